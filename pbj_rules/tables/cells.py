@@ -49,12 +49,16 @@ Cell: TypeAlias = str | bool | int | float | Decimal | date | time | list[Any] |
 
 
 class Row(NamedTuple):
-    """``line`` counts from 1. ``problem`` says why the row is unreadable; ``hidden`` is Excel's hide or filter."""
+    """``line`` counts from 1. ``problem`` says why the row is unreadable; ``hidden`` is Excel's hide or filter.
+
+    ``width`` counts trailing empty cells too, in formats where a stray separator can shift cells; elsewhere it is 0.
+    """
 
     line: int
     cells: tuple[Cell, ...]
     problem: Problem | None = None
     hidden: bool = False
+    width: int = 0
 
 
 class Merge(NamedTuple):

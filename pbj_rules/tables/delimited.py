@@ -52,7 +52,7 @@ def read_rows(open_file: Callable[[], BinaryIO], encoding: str, limits: Limits, 
         separator = separator or max(_SEPARATORS, key=lambda sign: _score_separator(head, sign))
         for line, texts, problem in _split_records(chain(head, lines), separator):
             cells = [clean_text(text, line, at, limits.cell) if text else None for at, text in enumerate(texts)]
-            yield Row(line, trim_cells(cells), problem)
+            yield Row(line, trim_cells(cells), problem, width=0 if separator == "\t" else len(texts))
 
 
 def _read_lines(stream: TextIO) -> Iterator[str]:
@@ -79,13 +79,13 @@ def _take_sample(lines: Iterator[str]) -> list[str]:
     return head
 
 
-def _score_separator(head: Sequence[str], separator: str) -> tuple[int, bool, int]:
+def _score_separator(head: Sequence[str], separator: str) -> tuple[float, bool, int]:
     """The real separator splits most rows, and splits them evenly."""
-    records = [texts for _, texts, problem in _split_records(head, separator) if problem is None]
+    records = [texts for _, texts, _ in _split_records(head, separator)]
     widths = Counter(len(texts) for texts in records if len(texts) > 1)
     count, width = max(((count, width) for width, count in widths.items()), default=(0, 0))
     split = sum(any(text.strip() for text in islice(texts, 1, None)) for texts in records)
-    return 2 * split + count, separator == "\t", width
+    return (2 * split + count) / (len(records) or 1), separator == "\t", width
 
 
 def _split_records(lines: Iterable[str], separator: str) -> Iterator[tuple[int, list[str], Problem | None]]:
