@@ -1,0 +1,64 @@
+"""An office stored by release 0be4d61 opens whole."""
+
+import json
+import shutil
+from hashlib import sha256
+from io import BytesIO
+from pathlib import Path
+
+import pytest
+from docx import Document
+
+from pbj_rules import Result
+from pbj_rules.cli.main import main
+from tests.releases.office import LOGIN, PASSWORD, list_history, open_office
+from tests.web.pages import words_of
+
+RELEASE = Path(__file__).parent / "0be4d61"
+EXPECTED = json.loads((RELEASE / "expected.json").read_text())
+
+
+@pytest.fixture(scope="module")
+def opened(tmp_path_factory):
+    return open_office(shutil.copytree(RELEASE / "kantor", tmp_path_factory.mktemp("rilis") / "kantor"))
+
+
+def summarize(package):
+    result = package["hasil"]
+    issued = [paper["id"] for paper in package["naskah"] if paper["keadaan"] == "terbit"]
+    decisions = [(one["id"], one["nilai"]) for one in result["keputusan"]]
+    return package["kasus"], package["revisi"], result["status"], result["jalur"], decisions, issued
+
+
+@pytest.mark.parametrize("stored", EXPECTED["packages"], ids=lambda package: package["kasus"]["kasus"])
+def test_package_keeps_its_values_decisions_and_history(opened, stored):
+    desk, client = opened
+    assert summarize(client.get(f"/api/kasus/{stored['id']}").json()) == summarize(stored)
+    assert list_history(desk, stored["id"]) == stored["riwayat"]
+    assert f"/paket/{stored['id']}" in client.get("/").text
+    assert client.get(f"/paket/{stored['id']}").status_code == 200
+    assert Result.from_dict(stored["hasil"]).to_dict() == stored["hasil"]
+
+
+def test_issued_papers_keep_their_bytes_and_seals(opened, tmp_path):
+    _, client = opened
+    for address, digest in EXPECTED["papers"].items():
+        content = client.get(address).content
+        assert sha256(content).hexdigest() == digest
+        (tmp_path / "naskah.docx").write_bytes(content)
+        assert main(["verify", str(tmp_path / "naskah.docx")]) == 0
+
+
+def test_signed_review_and_account_remain(opened):
+    desk, client = opened
+    assert "Staf Contoh" in words_of(client.get("/paket/1/tinjauan").text, "persetujuan-hukum")
+    with desk.office().store.reading() as store:
+        assert [(one.who, one.agreed) for one in store.signoffs.of(1)] == [("Staf Contoh", True)]
+        assert store.people.with_password(LOGIN, PASSWORD).name == "Hukum Contoh"
+
+
+def test_numbers_continue(opened):
+    desk, _ = opened
+    package = desk.begin({**EXPECTED["packages"][0]["kasus"], "kasus": "berikutnya"}, "Staf Contoh")
+    paper = desk.issue(package.stored.id, "Staf Contoh", "hps")
+    assert "027/2/HPS/2020" in "".join(Document(BytesIO(paper.content)).element.itertext())
