@@ -1,10 +1,7 @@
-"""What takes long to make and was found right, kept between runs in the user's own cache folder.
+"""Disk cache for regulations, checks, field declarations and compiled templates.
 
-Regulations, compiled templates and their data fields.
-
-An entry is named by the digest of everything that it was made from, so it never goes stale; it is written
-whole or not at all, and one that is damaged or not this user's own is made anew. Without a folder that can
-be written, nothing is kept and everything works.
+A key is the digest of an entry's inputs, of this package and of the installed libraries, so entries never go stale.
+Entries are written atomically; a damaged or foreign one is rebuilt. Without a writable folder nothing is cached.
 """
 
 from __future__ import annotations
@@ -13,63 +10,83 @@ import hashlib
 import marshal
 import os
 import pickle
+import re
 import stat
 import sys
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
+from functools import cache
 from pathlib import Path
 from typing import Any, Final, TypeVar, cast
 
-__all__ = ["keep", "kept", "key_of", "program_stamps", "ready"]
+import pbj_rules
+
+__all__ = ["get", "get_or_build", "make_key", "put"]
 
 MAX_ENTRIES: Final = 400
 _DIGEST: Final = 32
 _SWITCH: Final = "PBJ_CACHE"
+# PBJ_CACHE may name a folder that holds other files, so entries have a subfolder and a suffix of their own.
+_SUBFOLDER: Final = "pbj-rules-cache"
+_SUFFIX: Final = ".pbjcache"
 
 T = TypeVar("T")
 
 
-def key_of(pieces: Iterable[bytes | Path]) -> str:
-    """The name of an entry that is made from these pieces by this Python; a file is a piece by its name and content.
+def make_key(pieces: Iterable[bytes | Path]) -> str:
+    """Return the key for an entry built from these inputs; a file counts by its name and content.
 
-    Empty, under which nothing is kept, where a file cannot be read: whoever makes the entry tells it.
+    An unreadable file gives the empty key, which is never cached, so that the builder reports the error.
     """
-    made = hashlib.sha256(sys.version.encode())
+    digest = hashlib.sha256(_fingerprint_program())
     for piece in pieces:
         try:
-            parts = (piece,) if isinstance(piece, bytes) else (str(piece).encode(), piece.read_bytes())
+            parts = (piece,) if isinstance(piece, bytes) else (os.fsencode(piece), piece.read_bytes())
         except OSError:
             return ""
         for part in parts:
-            made.update(len(part).to_bytes(8) + part)
-    return made.hexdigest()
+            digest.update(len(part).to_bytes(8) + part)
+    return digest.hexdigest()
 
 
-def program_stamps(*folders: str) -> bytes:
-    """The modules of these folders of the package, else of all, as they are now: what they make changes with them."""
-    package = Path(__file__).parent
-    homes = folders or [home for home, *_ in os.walk(package)]
-    files = (file for home in homes for file in os.scandir(package / home) if file.name.endswith(".py"))
-    return repr(sorted((file.path, file.stat().st_mtime_ns, file.stat().st_size) for file in files)).encode()
+@cache
+def _fingerprint_program() -> bytes:
+    """Digest the interpreter, every file of the package, and the versions of all installed libraries."""
+    libraries: set[str] = set()
+    for folder in sys.path:
+        # The folder names carry the versions; importlib.metadata would slow every start.
+        with suppress(OSError):
+            libraries.update(name for name in os.listdir(folder) if name.endswith(".dist-info"))
+    files = sorted(_stat_files(os.path.dirname(pbj_rules.__file__)))
+    return hashlib.sha256(ascii((sys.version, files, sorted(libraries))).encode()).digest()
 
 
-def ready(key: str, make: Callable[[], T], unchanged: Callable[[], bool] = lambda: True) -> T:
-    """An object as an earlier run made it, else made now; kept if what it was made of is ``unchanged`` by then."""
-    if (known := kept(key)) is not None:
-        return cast(T, pickle.loads(known))
-    made = make()
+def _stat_files(folder: str) -> Iterator[tuple[str, int, int]]:
+    for entry in os.scandir(folder):
+        if entry.is_file():
+            yield entry.path, entry.stat().st_mtime_ns, entry.stat().st_size
+        # Shipped rules and templates enter keys by their content.
+        elif entry.is_dir() and entry.name not in ("__pycache__", "data"):
+            yield from _stat_files(entry.path)
+
+
+def get_or_build(key: str, build: Callable[[], T], unchanged: Callable[[], bool] = lambda: True) -> T:
+    """Return the cached object, or build it; it is cached only if its inputs are still ``unchanged`` afterwards."""
+    if (cached := get(key)) is not None:
+        return cast(T, pickle.loads(cached))
+    built = build()
     if key and unchanged():
-        keep(key, pickle.dumps(made))
-    return made
+        put(key, pickle.dumps(built))
+    return built
 
 
-def kept(key: str) -> Any:
-    """The entry, or None. Only what this user alone can have written is read, for it holds code."""
+def get(key: str) -> Any:
+    """Return the entry, or None. Entries hold code, so only those that no other user can write are read."""
     folder = _folder()
     if folder is None or not key:
         return None
     try:
-        with (folder / key).open("rb") as file:
+        with (folder / (key + _SUFFIX)).open("rb") as file:
             if not _own(os.fstat(file.fileno())):
                 return None
             data = file.read()
@@ -78,12 +95,12 @@ def kept(key: str) -> Any:
     if hashlib.sha256(data[_DIGEST:]).digest() != data[:_DIGEST]:
         return None
     with suppress(OSError):
-        os.utime(folder / key)  # what is used stays longest
+        os.utime(folder / (key + _SUFFIX))  # eviction takes the least recently used
     return marshal.loads(data[_DIGEST:])
 
 
-def keep(key: str, entry: Any) -> None:
-    """Keeps an entry, if that can be done."""
+def put(key: str, entry: Any) -> None:
+    """Store an entry; failure to do so is no error."""
     folder = _folder()
     if folder is None or not key:
         return
@@ -98,25 +115,26 @@ def keep(key: str, entry: Any) -> None:
         try:
             with os.fdopen(handle, "wb") as file:
                 file.write(hashlib.sha256(data).digest() + data)
-            os.replace(temporary, folder / key)
+            os.replace(temporary, folder / (key + _SUFFIX))
         except BaseException:
             with suppress(OSError):
                 os.unlink(temporary)
             raise
-        _forget_old(folder)
+        _evict_oldest(folder)
 
 
-def _forget_old(folder: Path) -> None:
-    entries = sorted(folder.iterdir(), key=lambda entry: entry.stat().st_mtime)
+def _evict_oldest(folder: Path) -> None:
+    ours = (entry for entry in folder.iterdir() if re.fullmatch(rf"[0-9a-f]{{64}}{re.escape(_SUFFIX)}", entry.name))
+    entries = sorted(ours, key=lambda entry: entry.stat().st_mtime)
     for entry in entries[:-MAX_ENTRIES]:
         entry.unlink(missing_ok=True)
 
 
 def _folder() -> Path | None:
-    """Where entries lie: the folder that PBJ_CACHE names (empty: nowhere), else the user's cache."""
+    """Return the cache folder: inside PBJ_CACHE (empty disables it), else inside the user's cache folder."""
     named = os.environ.get(_SWITCH)
     if named is not None:
-        return Path(named) if named else None
+        return Path(named, _SUBFOLDER) if named else None
     # Spelt out here: the library for it takes as long to import as a paper takes to render.
     home = os.path.expanduser("~")
     if sys.platform == "win32":
@@ -125,7 +143,7 @@ def _folder() -> Path | None:
         base = os.path.join(home, "Library", "Caches")
     else:
         base = os.environ.get("XDG_CACHE_HOME") or os.path.join(home, ".cache")
-    return Path(base, "pbj-rules", "templat") if os.path.isabs(base) else None
+    return Path(base, "pbj-rules", _SUBFOLDER) if os.path.isabs(base) else None
 
 
 def _own(status: os.stat_result) -> bool:

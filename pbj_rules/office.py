@@ -17,7 +17,7 @@ from typing import TYPE_CHECKING, Any, Final
 
 from attrs import evolve, frozen
 
-from pbj_rules.cache import key_of, program_stamps, ready
+from pbj_rules.cache import get_or_build, make_key
 from pbj_rules.errors import InputError, Problem, RuleError
 from pbj_rules.logs import log
 from pbj_rules.resources import (
@@ -136,7 +136,7 @@ class Office:
             return evolve(national_calendar(), own=own) if own is not None else national_calendar()
 
         files = (self._profile_file, *self.templates.field_files, HOLIDAYS)
-        return ready(key_of([b"kalender", program_stamps("", "reading", "documents"), *files]), made)
+        return get_or_build(make_key([b"kalender", *files]), made)
 
     @cached_property
     def engine(self) -> Engine:
@@ -203,7 +203,7 @@ class Office:
         """A digest that changes with the program, the rules and templates that it ships, and the office's files."""
         shipped = (file for home in (rules_directory(), templates_directory()) for file in sorted(home.rglob("*.*")))
         own = _files_of(self.folder) if self.folder is not None else ()
-        return key_of([program_stamps(), self._profile_file, *filter(Path.is_file, shipped), *own])
+        return make_key([self._profile_file, *filter(Path.is_file, shipped), *own])
 
     @property
     def rules(self) -> Path | None:

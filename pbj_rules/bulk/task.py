@@ -11,7 +11,7 @@ from attrs import frozen
 from pbj_rules.bulk.refusing import refused
 from pbj_rules.bulk.sources import Piece, Source
 from pbj_rules.bulk.summary import Counts, counted
-from pbj_rules.cache import key_of
+from pbj_rules.cache import make_key
 from pbj_rules.office import Office, stamps_of
 from pbj_rules.regulation.ready import key_of_rules
 
@@ -35,7 +35,7 @@ class Task:
         own = stamps_of(office.folder) if office.folder is not None else ()
         files = [(str(file.resolve()), file.stat().st_size, file.stat().st_mtime_ns) for file in self.source.files()]
         asked = (self.perbedaan, self.pemeriksaan, office.blacklist and office.blacklist.entries)
-        return key_of([rules.encode(), repr((own, files, asked)).encode()])
+        return make_key([rules.encode(), repr((own, files, asked)).encode()])
 
     def line(self, number: int | None, content: Any) -> str:
         """The line of a case, as ``pbj run --json`` has it: its result, or why it is refused."""

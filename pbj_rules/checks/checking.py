@@ -7,7 +7,7 @@ from decimal import Decimal
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
-from pbj_rules.cache import key_of, program_stamps, ready
+from pbj_rules.cache import get_or_build, make_key
 from pbj_rules.case import Case, written_value
 from pbj_rules.checks.compiling import Alike, Compiler, Row, Told, alike_in, each_of, elements_of
 from pbj_rules.checks.trees import ReadChecks, ReadFinding, ReadQuantity
@@ -68,18 +68,15 @@ class Checks:
     @cached_property
     def _read(self) -> ReadChecks:
         """As an earlier run kept them, else read from the rules."""
-        program = program_stamps("", "language", "checks", "regulation", "documents/fields")
         files = self.templates.field_files
-        key = key_of(
-            [b"pemeriksaan", program, self.regulation.versi.encode(), *(str(f).encode() for f in files), *files]
-        )
+        key = make_key([b"pemeriksaan", self.regulation.versi.encode(), *(str(f).encode() for f in files), *files])
 
         def read() -> ReadChecks:
             from pbj_rules.checks.reading import read_checks
 
             return read_checks(self.regulation, self.templates.fields)
 
-        return ready(key, read)
+        return get_or_build(key, read)
 
     @cached_property
     def _sources(self) -> Mapping[str, tuple[Source, ...]]:
@@ -94,7 +91,7 @@ class Checks:
             }
             return {name: tuple(source for source in sources if source is not None) for name, sources in cited.items()}
 
-        return ready(key_of_rules(f"dasar {self.regulation.versi}", *regulation_directories()), found)
+        return get_or_build(key_of_rules(f"dasar {self.regulation.versi}", *regulation_directories()), found)
 
     @cached_property
     def _quantities(self) -> dict[str, Told]:

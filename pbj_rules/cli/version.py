@@ -4,11 +4,9 @@ from __future__ import annotations
 
 import argparse
 import platform
-from importlib.util import find_spec
-from pathlib import Path
 from typing import TYPE_CHECKING
 
-from pbj_rules.cache import keep, kept
+from pbj_rules import cache
 from pbj_rules.regulation.ready import key_of_rules
 from pbj_rules.version import VERSION
 
@@ -27,13 +25,11 @@ def arguments(_command: Parser) -> None:
 def run(_options: argparse.Namespace, office: Office) -> int:
     """Prints the versions of the program, the regulation and what evaluates."""
     # What was said stays true until the rules, this Python or its evaluator change: no rules are read to say it again.
-    core = find_spec("durable_rules_engine")
-    made = Path(core.origin).stat().st_mtime_ns if core is not None and core.origin is not None else 0
-    key = key_of_rules(f"versi {made}", *(folder for folders in office.regulations for folder in folders))
-    told = kept(key)
+    key = key_of_rules("versi", *(folder for folders in office.regulations for folder in folders))
+    told = cache.get(key)
     if told is None:
         told = [*_regulations(office.engine), _evaluator(office.engine)]
-        keep(key, told)
+        cache.put(key, told)
     print(f"pbj-rules {VERSION}", *told, sep="\n", end=f", Python {platform.python_version()}\n")
     return 0
 

@@ -8,7 +8,7 @@ from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, TypeVar
 
-from pbj_rules.cache import key_of, ready
+from pbj_rules.cache import get_or_build, make_key
 from pbj_rules.logs import log
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.ready import key_of_rules
@@ -58,8 +58,8 @@ class Library(Mapping[str, Regulation]):
 
     def _ready(self, what: str, make: Callable[[], T]) -> T:
         """What an earlier run made of the same files, else made now."""
-        key = key_of([self._files.encode(), what.encode()]) if self._files else ""
-        return ready(key, make, unchanged=lambda: self._digest() == self._files)
+        key = make_key([self._files.encode(), what.encode()]) if self._files else ""
+        return get_or_build(key, make, unchanged=lambda: self._digest() == self._files)
 
     # What only rules that are read anew need is imported where it is used.
 

@@ -1,11 +1,11 @@
-"""Under what the cache has that which was made of rule files, by an earlier run and this very program."""
+"""Cache keys for loaded regulations."""
 
 from __future__ import annotations
 
 import os
 from pathlib import Path
 
-from pbj_rules.cache import key_of, program_stamps
+from pbj_rules.cache import make_key
 from pbj_rules.resources import HEAD_NAME, LAYER_NAME
 
 __all__ = ["key_of_rules"]
@@ -14,8 +14,7 @@ __all__ = ["key_of_rules"]
 def key_of_rules(what: str, *folders: Path) -> str:
     """The key of ``what`` was made of the rules in these folders, of which a later one may lie over those before."""
     files = sorted({file for folder in folders for home in (folder, *_beneath(folder)) for file in home.glob("*.*")})
-    program = program_stamps("", "reading", "language", "regulation")
-    return key_of([what.encode(), program, *(str(folder).encode() for folder in folders), *files])
+    return make_key([what.encode(), *(str(folder).encode() for folder in folders), *files])
 
 
 def _beneath(folder: Path) -> list[Path]:

@@ -57,7 +57,7 @@ def test_rules_that_are_kept_are_those_of_the_files(tmp_path: Path, monkeypatch:
 
     first = text()
     assert text() == first
-    for entry in (tmp_path / "tembolok").iterdir():
+    for entry in (tmp_path / "tembolok").glob("*/*"):
         entry.write_bytes(entry.read_bytes()[:-1] + b"x")
     assert text() == first
     table = rules / "05-prakualifikasi.yaml"

@@ -21,7 +21,7 @@ def common(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 
 def kept(common: Path) -> list[Path]:
-    return [*(common.parents[1] / "tembolok").glob("*")]
+    return [*(common.parents[1] / "tembolok").glob("*/*")]
 
 
 def change(file: Path, old: str, new: str) -> None:

@@ -167,5 +167,5 @@ def test_offices_that_differ_by_their_emblem_alone_share_what_is_made_of_a_templ
     assert office.logo is not None
     monkeypatch.setenv("PBJ_CACHE", str(tmp_path))
     others = [evolve(bearing_qr(office), logo=office.logo + name) for name in (b"a", b"b", b"c")]
-    kept = [(len(render(full_case("auditor"), by=other)), len(list(tmp_path.iterdir()))) for other in others]
+    kept = [(len(render(full_case("auditor"), by=other)), len(list(tmp_path.glob("*/*")))) for other in others]
     assert kept == kept[:1] * 3

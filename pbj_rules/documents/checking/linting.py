@@ -18,7 +18,6 @@ from pbj_rules.documents.fields.declared import Fields, key_of
 from pbj_rules.documents.fields.derived import read_through
 from pbj_rules.documents.fields.meanings import Meaning
 from pbj_rules.documents.template_folder import TemplateFolder, name_of
-from pbj_rules.documents.templates.compiled import makers
 from pbj_rules.documents.word.packing import unpack
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.resources import BLOCKS
@@ -71,11 +70,11 @@ def _check_whole(templates: TemplateFolder) -> list[Problem]:
     except InputError as error:
         return list(error.problems)
     key = _key(templates)
-    if key and cache.kept(key):
+    if key and cache.get(key):
         return []
     problems = [*_missing(templates, fields), *_check(templates, fields)]
     if key and not problems:
-        cache.keep(key, True)
+        cache.put(key, True)
     return problems
 
 
@@ -84,8 +83,8 @@ def _key(templates: TemplateFolder) -> str:
     pages = [*templates.files.values(), *templates.sheets.values()]
     blocks = (block for page in pages for block in templates.blocks_of(page).values())
     files = dict.fromkeys([*templates.field_files, *pages, *blocks])
-    known = repr((makers(), [regulation.versi for regulation in templates.regulations]))
-    return cache.key_of([b"periksa", cache.program_stamps(), known.encode(), *files])
+    known = repr([regulation.versi for regulation in templates.regulations])
+    return cache.make_key([b"periksa", known.encode(), *files])
 
 
 def _is_block(file: Path, templates: TemplateFolder) -> bool:

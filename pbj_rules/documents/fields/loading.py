@@ -14,7 +14,7 @@ from typing import Any, TypeVar
 from attrs import evolve
 
 from pbj_rules import shapes
-from pbj_rules.cache import key_of, program_stamps, ready
+from pbj_rules.cache import get_or_build, make_key
 from pbj_rules.declaring import Made
 from pbj_rules.documents.fields.declared import Fields, PaperFields
 from pbj_rules.documents.template_folder import FIELDS, OWN_TEMPLATES
@@ -50,7 +50,7 @@ def _kept(
     key: str, common: tuple[Path, ...], papers: tuple[tuple[str, tuple[Path, ...]], ...], bare: tuple[Path, ...]
 ) -> Fields:
     """The fields of files, as the cache has them under ``key``, else read; ``bare``: templates without any."""
-    return ready(key, lambda: _made(common, papers, bare))
+    return get_or_build(key, lambda: _made(common, papers, bare))
 
 
 def _made(common: tuple[Path, ...], papers: tuple[tuple[str, tuple[Path, ...]], ...], bare: tuple[Path, ...]) -> Fields:
@@ -88,5 +88,4 @@ def _read(of: type[_Declared], files: Iterable[Path], problems: list[Problem]) -
 
 def _key(files: Iterable[Path], bare: Iterable[Path]) -> str:
     """Under what the cache has these files; empty where one cannot be read, which reading it then tells."""
-    program = program_stamps("", "reading", "documents", "documents/fields")
-    return key_of([b"isian", program, *files, *(str(file).encode() for file in bare)])
+    return make_key([b"isian", *files, *(str(file).encode() for file in bare)])
