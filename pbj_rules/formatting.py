@@ -12,9 +12,13 @@ from datetime import date
 from decimal import Decimal
 from typing import Final
 
+from pbj_rules.values.npwp import restore_npwp
+
 __all__ = [
     "FILTERS",
+    "LARGEST",
     "MONTHS",
+    "ONES",
     "angka",
     "bulan",
     "bulan_romawi",
@@ -39,7 +43,7 @@ __all__ = [
 LARGEST: Final = 1_000_000_000_000_000
 NIP_DIGITS: Final = 18
 
-_ONES: Final = (
+ONES: Final = (
     "nol", "satu", "dua", "tiga", "empat", "lima", "enam", "tujuh", "delapan", "sembilan", "sepuluh", "sebelas",
 )  # fmt: skip
 _SCALES: Final = (
@@ -61,20 +65,23 @@ _ROMAN: Final = ("I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX", "X", "X
 
 def _below_thousand(number: int) -> str:
     if number < 12:
-        return _ONES[number]
+        return ONES[number]
     if number < 20:
-        return f"{_ONES[number - 10]} belas"
+        return f"{ONES[number - 10]} belas"
     if number < 100:
-        head, rest = f"{_ONES[number // 10]} puluh", number % 10
+        head, rest = f"{ONES[number // 10]} puluh", number % 10
     elif number < 200:
         head, rest = "seratus", number - 100
     else:
-        head, rest = f"{_ONES[number // 100]} ratus", number % 100
+        head, rest = f"{ONES[number // 100]} ratus", number % 100
     return f"{head} {_below_thousand(rest)}" if rest else head
 
 
-def terbilang(number: int) -> str:
-    """A whole number in words: ``1001000`` is ``satu juta seribu``."""
+def terbilang(number: int | Decimal) -> str:
+    """A number in words: ``1001000`` is ``satu juta seribu``, ``2,05`` is ``dua koma nol lima``."""
+    if isinstance(number, Decimal) and number.is_finite() and number >= 0:
+        digits = [ONES[int(digit)] for digit in f"{number:f}".partition(".")[2].rstrip("0")]
+        return " ".join([terbilang(int(number)), *(["koma", *digits] if digits else [])])
     if isinstance(number, bool) or not isinstance(number, int):
         raise TypeError(f"terbilang menerima bilangan bulat, bukan {number!r}")
     if not 0 <= number <= LARGEST:
@@ -119,7 +126,7 @@ def _number(word: str) -> Decimal | None:
     """What a word or a figure says by itself."""
     if word[:1].isdigit():
         return desimal(word)
-    return Decimal(_ONES.index(word)) if word in _ONES else None
+    return Decimal(ONES.index(word)) if word in ONES else None
 
 
 def desimal(written: str) -> Decimal:
@@ -137,14 +144,21 @@ def jumlah_terbilang(number: int) -> str:
     return f"{angka(number)} ({terbilang(number)})"
 
 
-def rupiah(amount: int) -> str:
+def _split_sen(amount: int | Decimal) -> tuple[int, int]:
+    """Return the rupiah and the sen of an amount, without its sign, rounded half up."""
+    if isinstance(amount, bool) or not isinstance(amount, int | Decimal):
+        raise TypeError(f"rupiah menerima bilangan bulat atau Decimal, bukan {amount!r}")
+    numerator, denominator = amount.as_integer_ratio()
+    return divmod((abs(numerator) * 200 + denominator) // (2 * denominator), 100)
+
+
+def rupiah(amount: int | Decimal) -> str:
     """The form that statutes use: ``Rp1.234.567,00``; what was lost is ``-Rp1.000,00``."""
-    if isinstance(amount, bool) or not isinstance(amount, int):
-        raise TypeError(f"rupiah menerima bilangan bulat, bukan {amount!r}")
-    return f"{'-' if amount < 0 else ''}Rp{angka(abs(amount))},00"
+    whole, sen = _split_sen(amount)
+    return f"{'-' if amount < 0 else ''}Rp{angka(whole)},{sen:02}"
 
 
-def rupiah_ringkas(amount: int) -> str:
+def rupiah_ringkas(amount: int | Decimal) -> str:
     """An amount at a glance, and never another one: ``Rp2,4 miliar``, ``Rp850 juta``, ``Rp1.234.567``."""
     for size, name in ((10**12, "triliun"), (10**9, "miliar"), (10**6, "juta")):
         if amount >= size and amount % (size // 1000) == 0:
@@ -152,9 +166,11 @@ def rupiah_ringkas(amount: int) -> str:
     return f"Rp{angka(amount)}"
 
 
-def rupiah_terbilang(amount: int) -> str:
-    """Figures and words: ``Rp1.000,00 (seribu rupiah)``."""
-    return f"{rupiah(amount)} ({'minus ' if amount < 0 else ''}{terbilang(abs(amount))} rupiah)"
+def rupiah_terbilang(amount: int | Decimal) -> str:
+    """Figures and words: ``Rp1.000,00 (seribu rupiah)``, ``Rp1.000,50 (seribu rupiah lima puluh sen)``."""
+    whole, sen = _split_sen(amount)
+    words = f"{terbilang(whole)} rupiah" + (f" {terbilang(sen)} sen" if sen else "")
+    return f"{rupiah(amount)} ({'minus ' if amount < 0 else ''}{words})"
 
 
 def bulan(day: date) -> str:
@@ -201,7 +217,7 @@ def nip(text: str) -> str:
 
 def npwp(text: str) -> str:
     """A taxpayer's number: 15 digits ``00.000.000.0-000.000``, 16 digits in fours."""
-    digits = _digits(text)
+    digits = _digits(restore_npwp(text))
     if len(digits) == 15:
         head = f"{digits[:2]}.{digits[2:5]}.{digits[5:8]}.{digits[8]}"
         return f"{head}-{digits[9:12]}.{digits[12:]}"

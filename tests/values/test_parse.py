@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 
 from pbj_rules.errors import InputError
 from pbj_rules.formatting import angka, hari, rupiah, tanggal_angka, tanggal_panjang
-from pbj_rules.typed import as_typed, typed
+from pbj_rules.values.parse import format_value, parse_value
 
 TODAY = date(2020, 4, 1)
 DAYS = st.dates(date(1950, 1, 1), date(2099, 12, 31))
@@ -25,9 +25,9 @@ def test_an_amount_is_read_however_it_is_printed(amount: int) -> None:
         str(amount),
         f"Rp. {angka(amount)},-",
         f"{amount:,}",
-        as_typed("rupiah", amount),
+        format_value("rupiah", amount),
     )
-    assert {typed("rupiah", text, (), TODAY) for text in written} == {amount}
+    assert {parse_value("rupiah", text, (), TODAY) for text in written} == {amount}
 
 
 @given(DAYS)
@@ -39,9 +39,9 @@ def test_a_day_is_read_however_it_is_printed(day: date) -> None:
         f"{hari(day)}, {long}",
         tanggal_angka(day),
         day.isoformat(),
-        as_typed("tanggal", day.isoformat()),
+        format_value("tanggal", day.isoformat()),
     )
-    assert {typed("tanggal", text, (), TODAY) for text in written} == {day}
+    assert {parse_value("tanggal", text, (), TODAY) for text in written} == {day}
 
 
 @pytest.mark.parametrize(
@@ -67,7 +67,7 @@ def test_a_day_is_read_however_it_is_printed(day: date) -> None:
     ],
 )
 def test_what_people_write_is_understood(kind: str, text: str, meant: Any) -> None:
-    assert typed(kind, text, ("Harga terendah", "Kualitas"), TODAY) == meant
+    assert parse_value(kind, text, ("Harga terendah", "Kualitas"), TODAY) == meant
 
 
 @pytest.mark.parametrize(
@@ -88,4 +88,4 @@ def test_what_people_write_is_understood(kind: str, text: str, meant: Any) -> No
 )
 def test_what_has_two_meanings_or_none_is_refused_in_words(kind: str, text: str, told: str) -> None:
     with pytest.raises(InputError, match=told):
-        typed(kind, text, ("Harga terendah", "Kualitas"), TODAY)
+        parse_value(kind, text, ("Harga terendah", "Kualitas"), TODAY)

@@ -1,0 +1,145 @@
+"""Infers how a table's columns are written: the heading's unit, the date order and the separators."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Sequence
+from typing import Final
+
+from pbj_rules.formatting import angka, rupiah
+from pbj_rules.values.convention import DAY_FIRST, MONTH_FIRST, Convention, ParseError
+from pbj_rules.values.dates import find_date_orders
+from pbj_rules.values.money import parse_exact_amount, round_money, strip_currency
+from pbj_rules.values.number_words import SCALES
+from pbj_rules.values.numbers import OTHER_SIGN, find_decimal_sign, is_ambiguous
+from pbj_rules.values.quantities import find_figures
+from pbj_rules.values.text import MAX_LENGTH, normalize_text
+
+__all__ = ["SCANNED_KINDS", "ColumnScanner", "find_scale", "infer_convention", "infer_conventions"]
+
+SCANNED_KINDS: Final = frozenset({"rupiah", "jumlah", "bilangan", "ukuran", "tanggal"})
+_SCALES: Final = {**SCALES, "thousand": 10**3, "million": 10**6, "billion": 10**9}
+_STYLES: Final = {
+    ",": "koma sebagai tanda desimal dan titik sebagai pemisah ribuan",
+    ".": "titik sebagai tanda desimal dan koma sebagai pemisah ribuan",
+    DAY_FIRST: "urutan hari/bulan/tahun",
+    MONTH_FIRST: "urutan bulan/hari/tahun",
+}
+
+
+def find_scale(heading: str) -> int:
+    """Return the multiple of rupiah that a heading names.
+
+    >>> [find_scale(text) for text in ("Pagu (Rp juta)", "HPS (Rp 000)", "pagu_miliar", "Harga (Rp/m)")]
+    [1000000, 1000, 1000000000, 1]
+    """
+    text = normalize_text(heading[:MAX_LENGTH]).replace("_", " ")
+    names = "|".join(name for name in _SCALES if name != "m")
+    if found := re.search(rf"(?<!per )(?<!/)\b(?:rp)?({names})(?:an|s)?\b", text):
+        return _SCALES[found[1]]
+    if re.search(r"\b(?:rp|idr|dalam)\.? ?m\b|\b(?:pagu|hps|anggaran|kontrak) ?\(m\)|\(m (?:rp|rupiah)\)", text):
+        return _SCALES["m"]  # elsewhere it is a metre
+    found = re.search(r"(?:\(|\b(?:rp|idr|x|dalam)|\u00d7)[ .']*1?((?:[.,]?000){1,4})(?![0-9])", text)
+    return int(10 ** found[1].count("0")) if found else 1
+
+
+class ColumnScanner:
+    """Collects, in constant memory, what the cells of one column show about how it is written."""
+
+    def __init__(self, kind: str, heading: str = "") -> None:
+        self.kind = kind
+        self.scale = find_scale(heading) if kind == "rupiah" else 1
+        self.evidence: dict[str, str] = {}  # a decimal sign or date order, and the first cell that proves it
+        self._ambiguous = ""
+        self._notes: dict[str, str] = {}
+
+    def add(self, cell: object) -> None:
+        """Take the next cell. Typed cells prove nothing about the text cells around them."""
+        if self.kind not in SCANNED_KINDS or cell is None or isinstance(cell, int):
+            return
+        if isinstance(cell, str):
+            if cell.isdecimal() or len(cell) > MAX_LENGTH:
+                return
+            (self._add_date if self.kind == "tanggal" else self._add_number)(cell.strip())
+        if self.kind == "rupiah" and (not isinstance(cell, str) or re.search("[0-9]{3}$", cell.strip())):
+            self._note_rounding(cell, "")
+
+    def convention(self, neighbours: Iterable[ColumnScanner] = ()) -> Convention:
+        """Decide by this column's cells, else by the other columns', else assume Indonesian and note that."""
+        dated = self.kind == "tanggal"
+        evidence = self.evidence or {
+            style: cell
+            for other in neighbours
+            if (other.kind == "tanggal") == dated
+            for style, cell in other.evidence.items()
+        }
+        notes = [f"angka dikalikan {angka(self.scale)} menurut judul kolom"] if self.scale != 1 else []
+        style = conflict = ""
+        if len(evidence) > 1:
+            cells = " dan ".join(f"“{cell:.40}”" for cell in evidence.values())
+            what = "urutan hari dan bulan" if dated else "pemisah ribuan dan tanda desimal"
+            conflict = f"{'kolom' if self.evidence else 'tabel'} ini mencampur {what} ({cells})"
+        else:
+            style = next(iter(evidence), "") or self._assume_style()
+            if self._ambiguous and (not evidence or style in (".", MONTH_FIRST)):
+                basis = f", seperti “{evidence[style]:.40}”" if evidence else "; periksa apakah itu maksudnya"
+                notes.append(f"“{self._ambiguous}” dapat berarti dua dan dibaca dengan {_STYLES[style]}{basis}")
+            if self._ambiguous and self.kind == "rupiah":
+                self._note_rounding(self._ambiguous, style)
+        decimal, order = ("", style) if dated else (style, "")
+        notes += self._notes.values()
+        return Convention(decimal, order, self.scale, table=True, conflict=conflict, notes=tuple(notes))
+
+    def _assume_style(self) -> str:
+        if self.kind == "tanggal":
+            return DAY_FIRST
+        whole = self.kind in ("rupiah", "jumlah") and self.scale == 1
+        return OTHER_SIGN[self._ambiguous[-4]] if whole and self._ambiguous else ","
+
+    def _add_date(self, cell: str) -> None:
+        orders = find_date_orders(cell)
+        if len(orders) == 1:
+            self.evidence.setdefault(orders[0], cell)
+        elif orders:
+            self._ambiguous = self._ambiguous or cell
+        elif re.search(r"[T ](?:1[5-9]|2[0-3]):[0-9:.]+(?:Z|\+00:?00)$", cell):
+            note = f"“{cell}” dibaca menurut tanggal yang tertulis, tanpa mengubah UTC ke waktu setempat"
+            self._notes.setdefault("zone", note)
+
+    def _add_number(self, cell: str) -> None:
+        text = normalize_text(cell)
+        for figures in [strip_currency(text)] if self.kind == "rupiah" else find_figures(text):
+            if not is_ambiguous(figures):
+                if sign := find_decimal_sign(figures):
+                    self.evidence.setdefault(sign, cell)
+                    if "e" in figures:
+                        self._notes.setdefault("power", f"“{cell}” bernotasi ilmiah dan mungkin sudah dibulatkan")
+            elif self.kind == "rupiah" and self.scale == 1 and figures.endswith("0"):
+                self.evidence.setdefault(OTHER_SIGN[figures[-4]], cell)  # no price is padded to three decimals
+            elif not self._ambiguous:
+                self._ambiguous = figures
+            elif self.kind == "rupiah" and self.scale == 1 and figures[-4] != self._ambiguous[-4]:
+                self.evidence |= {OTHER_SIGN[one[-4]]: one for one in (self._ambiguous, figures)}
+
+    def _note_rounding(self, cell: object, decimal: str) -> None:
+        if "sen" in self._notes:
+            return
+        try:
+            exact = parse_exact_amount(cell, Convention(decimal, scale=self.scale, table=True))
+        except ParseError:  # reported when its row is converted
+            return
+        if (rounded := round_money(exact)) != exact:
+            self._notes["sen"] = f"jumlah uang dibulatkan ke sen, mis. Rp{angka(exact)} menjadi {rupiah(rounded)}"
+
+
+def infer_conventions(columns: Sequence[ColumnScanner]) -> list[Convention]:
+    """Return the convention of each scanned column of one table."""
+    return [column.convention(columns) for column in columns]
+
+
+def infer_convention(kind: str, heading: str, cells: Iterable[object]) -> Convention:
+    """Return the convention of a column that stands alone."""
+    column = ColumnScanner(kind, heading)
+    for cell in cells:
+        column.add(cell)
+    return column.convention()

@@ -1,0 +1,24 @@
+"""Normalises the characters of a value before a grammar reads it."""
+
+from __future__ import annotations
+
+from typing import Final
+from unicodedata import normalize
+
+__all__ = ["MAX_LENGTH", "normalize_text"]
+
+MAX_LENGTH: Final = 400  # the largest amount in figures and words fits
+_SIGNS: Final = {
+    **dict.fromkeys(map(ord, "\u200b\u200c\u200d\u200e\u200f\u2060\ufeff\ufe0f\u00ad"), ""),
+    **dict.fromkeys(map(ord, "\u2010\u2011\u2012\u2013\u2014\u2212"), "-"),
+    **dict.fromkeys(map(ord, "\u2018\u2019"), "'"),
+    # NFKC would turn these into digits: a footnote mark must not lengthen the number before it.
+    **dict.fromkeys(map(ord, "⁰¹²³⁴⁵⁶⁷⁸⁹"), "^"),
+}
+
+
+def normalize_text(text: str) -> str:
+    """Return the text in lower case with plain spaces and dashes, without a spreadsheet's leading apostrophe."""
+    if not text.isascii():
+        text = normalize("NFKC", text.translate(_SIGNS))
+    return " ".join(text.lower().split()).removeprefix("'")
