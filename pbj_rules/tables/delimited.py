@@ -151,5 +151,8 @@ def _split_quoted(line: str, separator: str, following: Iterator[str]) -> list[s
 
 def _swallows_rows(lines: Sequence[str], width: int, separator: str) -> bool:
     """Whether a multi-line cell is really whole rows between two stray quotes, such as an inch mark."""
-    rows = [line for line in lines if not line.isspace()]
-    return len(rows) > 1 and width > 2 and all(line.count(separator) == width - 1 for line in rows)
+    if len(lines) < 2 or width < 3:
+        return False
+    sign = re.escape(separator)
+    whole_cell = re.compile(f'(?<![^{sign}])"(?:[^"]++|"")*+"(?={sign}|$)')
+    return all(whole_cell.sub("", line).count(separator) == width - 1 for line in lines if not line.isspace())
