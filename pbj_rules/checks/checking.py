@@ -10,7 +10,8 @@ from typing import TYPE_CHECKING, Any
 from pbj_rules.cache import get_or_build, make_key
 from pbj_rules.case import Case, written_value
 from pbj_rules.checks.compiling import Alike, Compiler, Row, Told, alike_in, each_of, elements_of
-from pbj_rules.checks.trees import ReadChecks, ReadFinding, ReadQuantity
+from pbj_rules.checks.quantities import compile_quantity
+from pbj_rules.checks.trees import ReadChecks, ReadFinding
 from pbj_rules.checks.values import CaseValues
 from pbj_rules.formatting import tanggal_panjang
 from pbj_rules.language.saying import say_value
@@ -74,7 +75,7 @@ class Checks:
         def read() -> ReadChecks:
             from pbj_rules.checks.reading import read_checks
 
-            return read_checks(self.regulation, self.templates.fields)
+            return read_checks(self.regulation, self.templates.fields, self.templates.definitions)
 
         return get_or_build(key, read)
 
@@ -95,7 +96,7 @@ class Checks:
 
     @cached_property
     def _quantities(self) -> dict[str, Told]:
-        return {name: _quantity(read, self._compiler) for name, read in self._read.quantities.items()}
+        return {name: compile_quantity(read, self._compiler) for name, read in self._read.quantities.items()}
 
     @cached_property
     def _finders(self) -> tuple[_Finder, ...]:
@@ -124,17 +125,6 @@ def _not_in_force(source: Source, case: Case) -> str:
         return f"(Dasarnya, {source.sumber}, baru berlaku {tanggal_panjang(source.sejak)}.)"
     assert source.sampai is not None
     return f"(Dasarnya, {source.sumber}, tidak berlaku lagi sejak {tanggal_panjang(source.sampai)}.)"
-
-
-def _quantity(read: ReadQuantity, compiler: Compiler) -> Told:
-    amounts = [(compiler.statement(tree), amount) for tree, amount in read.amounts]
-    share = read.kind is Kind.SHARE
-
-    def valid(known: dict[str, Any]) -> Any:
-        found = next((amount for holds, amount in amounts if holds(known) is True), None)
-        return Decimal(found) / 100 if share and found is not None else found
-
-    return valid
 
 
 @frozen

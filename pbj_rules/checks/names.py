@@ -12,6 +12,7 @@ from typing import Any, Final, TypeAlias
 
 from pbj_rules.checks import values
 from pbj_rules.checks.values import Name
+from pbj_rules.documents.definitions import Definitions
 from pbj_rules.documents.fields.declared import BIDDERS, MEMBERS, OFFICIALS, Entry, Fields
 from pbj_rules.documents.fields.derived import Derived
 from pbj_rules.documents.fields.meanings import Items, Meaning, Parts, Value
@@ -44,11 +45,12 @@ Names: TypeAlias = "Iterator[tuple[str, Name]]"
 Tell: TypeAlias = "Callable[[values.CaseValues], Any]"
 
 
-def names_of(regulation: Regulation, fields: Fields) -> dict[str, Name]:
+def names_of(regulation: Regulation, fields: Fields, definitions: Definitions) -> dict[str, Name]:
     """Every name that checks may use under a regulation, for papers with these fields."""
     fields = fields.under(regulation)
-    parts = (_case, _answers, _papers, _people, _bidders, _followed)
-    return dict(chain.from_iterable(part(regulation, fields) for part in parts))
+    declared = (part(regulation, fields) for part in (_case, _answers, _papers, _people))
+    defined = (part(regulation, fields, definitions) for part in (_bidders, _followed, _name_stages))
+    return dict(chain(*declared, *defined))
 
 
 def _value(title: str, kind: Kind) -> Subject:
@@ -200,7 +202,7 @@ def _people(_: Regulation, fields: Fields) -> Names:
     yield "orang", Name(everybody, values.everybody)
 
 
-def _bidders(_: Regulation, __: Fields) -> Names:
+def _bidders(_: Regulation, __: Fields, definitions: Definitions) -> Names:
     """Those with a bid, as they stand after corrections and negotiation; by rank; the winner; those who qualified."""
     bidder = _parts(BIDDERS)
     bidder["wakil"] = Subject("wakil", parts={**bidder["wakil"].parts, "nama": _value("nama wakil", Kind.PERSON)})
@@ -208,43 +210,58 @@ def _bidders(_: Regulation, __: Fields) -> Names:
     final = _value("harga akhir", Kind.RUPIAH)
     parts = {**offered, **bidder, "harga_akhir": final, "lulus_kualifikasi": _value("lulus kualifikasi", Kind.FLAG)}
     every = Subject("penawar", parts=parts, many=True)
-    yield "penawar", Name(every, partial(values.bidders, "penawaran", tuple(offered)), "penyedia")
-    yield "peserta", Name(every, partial(values.bidders, "kualifikasi", tuple(offered)), "penyedia")
-    yield "urut_peringkat", Name(every, values.ranked, "penyedia")
+    yield "penawar", Name(every, partial(values.bidders, "penawaran", tuple(offered), definitions.prices), "penyedia")
+    yield "peserta", Name(every, partial(values.bidders, "kualifikasi", tuple(offered), definitions.prices), "penyedia")
+    yield "urut_peringkat", Name(every, partial(values.ranked, tuple(offered), definitions.prices), "penyedia")
     told = {"kalimat": _value("kalimat", Kind.TEXT)}
     told |= {name: _value(f"jumlah {name}", Kind.COUNT) for name in ("tertulis", "tercatat")}
-    yield "penawaran_disebut", Name(Subject("jumlah penawaran", parts=told, many=True), values.told_offers)
+    yield (
+        "penawaran_disebut",
+        Name(Subject("jumlah penawaran", parts=told, many=True), partial(values.told_offers, definitions.offer_counts)),
+    )
     first = Subject("pemenang", parts=parts)
-    yield "pemenang", Name(first, values.winner, "penyedia")
+    yield (
+        "pemenang",
+        Name(first, partial(values.winner, tuple(offered), definitions.winner, definitions.prices), "penyedia"),
+    )
 
 
-def _followed(regulation: Regulation, fields: Fields) -> Names:
+def _followed(regulation: Regulation, fields: Fields, definitions: Definitions) -> Names:
     """What follows from several fields."""
     papers = (*fields.papers, *fields.cited)
-    yield "naskah", Name(Subject("naskah", parts=_NUMBERED, many=True), partial(values.numbered, papers))
+    yield (
+        "naskah",
+        Name(
+            Subject("naskah", parts=_NUMBERED, many=True), partial(values.numbered, papers, definitions.numbers.month)
+        ),
+    )
     cited = {f"{name}_terdahulu": _value(f"{part.title} terdahulu", Kind.DAY) for name, part in _DATED.items()}
     cited |= {name: _value(f"{of} terdahulu", Kind.TEXT) for name, of in _EARLIER.items()}
     order = regulation.naskah_berurutan
     pairs = Subject("naskah dan yang dirujuknya", parts={**_DATED, **cited}, many=True)
     yield "berurutan", Name(pairs, partial(values.in_order, order))
-    yield "menurut_nomor", Name(pairs, values.by_number)
-    stage = {**_DATED, "tahap": _value("tahap", Kind.TEXT)}
-    stage |= {"mulai": _value("tanggal mulai", Kind.DAY), "selesai": _value("tanggal selesai", Kind.DAY)}
-    stages = Subject("tahap", parts=stage, many=True)
-    yield "jadwal", Name(stages, partial(values.stages, tuple(_schedules(fields))))
-    yield (
-        "jadwal_diumumkan",
-        Name(stages, values.announced_stages),
-    )
-    for name, with_vat in (("hps_sebelum_ppn", False), ("hps_beserta_ppn", True)):
-        title = f"jumlah rincian HPS {'beserta' if with_vat else 'sebelum'} PPN"
-        yield name, Name(_value(title, Kind.RUPIAH), partial(values.estimate, with_vat), "isian.hps.rincian")
-    closing = _value("batas akhir pemasukan penawaran", Kind.DAY)
-    yield "batas_penawaran", Name(closing, values.closing, "isian.jadwal-pemilihan.tahapan")
+    yield "menurut_nomor", Name(pairs, partial(values.by_number, definitions.numbers.order))
     yield (
         "akhir_tahun_anggaran",
         Name(_value("akhir tahun anggaran", Kind.DAY), values.end_of_year, "paket.tahun_anggaran"),
     )
+
+
+def _name_stages(regulation: Regulation, fields: Fields, definitions: Definitions) -> Names:
+    """The lines of all schedules, of the master schedule, of the announced ones, and the changes to them."""
+    names, master = definitions.build_stage_names(regulation), definitions.stages.master
+    stage = {
+        "judul": _DATED["judul"],
+        "tahap": _value("tahap", Kind.TEXT),
+        "dikenali": Subject("tahap yang dikenali", Type(Kind.CHOICES, names.ids)),
+        "selesai": _value("tanggal selesai", Kind.DAY),
+    }
+    stages = Subject("tahap", parts={**_DATED, **stage, "mulai": _value("tanggal mulai", Kind.DAY)}, many=True)
+    yield "jadwal", Name(stages, partial(values.stages, tuple(_schedules(fields)), names))
+    yield "jadwal_induk", Name(stages, partial(values.list_master_stages, master), f"isian.{master}")
+    yield "jadwal_diumumkan", Name(stages, partial(values.announced_stages, master))
+    changes = Subject("perubahan jadwal", parts={**stage, "menjadi": _value("jadwal baru", Kind.TEXT)}, many=True)
+    yield "jadwal_diubah", Name(changes, partial(values.list_changed_stages, definitions.stages.changes, names))
 
 
 def _schedules(fields: Fields) -> Iterator[tuple[str, str, str]]:

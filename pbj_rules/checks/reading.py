@@ -4,21 +4,24 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Mapping
+from decimal import Decimal
+from operator import methodcaller
 from typing import Any, Final, TypeVar
 
 import attrs
 from attrs import field, frozen
 
 from pbj_rules.checks.names import names_of
-from pbj_rules.checks.trees import ReadChecks, ReadFinding, ReadQuantity
+from pbj_rules.checks.trees import ReadAmount, ReadChecks, ReadFinding, ReadQuantity
 from pbj_rules.checks.values import Name
+from pbj_rules.documents.definitions import Definitions
 from pbj_rules.documents.fields.declared import Fields
 from pbj_rules.errors import Problem, RuleError
 from pbj_rules.language.check_parser import parse_elements, parse_expression, parse_statement
 from pbj_rules.language.lexer import ConditionError
 from pbj_rules.language.statements import Elements, Expression, Subject
-from pbj_rules.language.tree import Symbol, Type
-from pbj_rules.regulation.checks import Check, Finding, Quantity
+from pbj_rules.language.tree import Kind, Literal, Symbol, Type
+from pbj_rules.regulation.checks import Amount, Check, Finding, Formula
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.shapes import nearest
 
@@ -28,11 +31,15 @@ _VALUE: Final = re.compile(r"\{([^{}]+)\}")
 Tree = TypeVar("Tree")
 
 
-def read_checks(regulation: Regulation, fields: Fields) -> ReadChecks:
+def read_checks(regulation: Regulation, fields: Fields, definitions: Definitions) -> ReadChecks:
     """The checks of a regulation over papers with these fields. Raises RuleError with everything that is wrong."""
-    reader = _Reader(names_of(regulation, fields))
+    reader = _Reader(names_of(regulation, fields, definitions))
     reader.order(regulation.naskah_berurutan)
-    quantities = {name: reader.quantity(quantity) for name, quantity in regulation.besaran.items()}
+    quantities = {
+        name: read
+        for name, formula in {**definitions.quantities, **regulation.besaran}.items()
+        if (read := reader.quantity(name, formula, optional=formula.file == definitions.base)) is not None
+    }
     findings = [reader.finding(check, finding) for check in regulation.pemeriksaan.values() for finding in check.temuan]
     if reader.problems:
         raise RuleError(reader.problems)
@@ -59,13 +66,37 @@ class _Reader:
                 remedy = nearest(name, self.names)
                 self.problems.append(Problem(f"naskah `{name}` tidak dikenal", path="naskah_berurutan", remedy=remedy))
 
-    def quantity(self, quantity: Quantity) -> ReadQuantity:
+    def quantity(self, name: str, formula: Formula, *, optional: bool) -> ReadQuantity | None:
+        """Parse a quantity and declare its name. An ``optional`` one is dropped where the papers lack its fields."""
+        before = len(self.problems)
+        amounts = [self.amount(name, formula, one) for one in formula.nilai]
+        if optional and self.problems[before:]:
+            del self.problems[before:]
+            return None
+        self.subjects[name] = Subject(formula.judul, Type(formula.tipe))
+        self.names[name] = Name(self.subjects[name], methodcaller("get", name), formula.tempat)
+        return ReadQuantity(formula.tipe, tuple(one for one in amounts if one is not None))
+
+    def amount(self, name: str, formula: Formula, amount: Amount) -> ReadAmount | None:
         known = dict(self.subjects)
-        self.subjects[quantity.id] = Subject(quantity.judul, Type(quantity.tipe))
-        read = [
-            (self.read(parse_statement, one.bila, known, quantity.id, quantity), one.nilai) for one in quantity.nilai
-        ]
-        return ReadQuantity(quantity.tipe, tuple((tree, amount) for tree, amount in read if tree is not None))
+        elements: tuple[Elements, ...] = ()
+        if amount.setiap and (read := self.read(parse_elements, amount.setiap, known, name, formula)):
+            elements, bound = read
+            known |= bound
+        condition = self.read(parse_statement, amount.bila, known, name, formula) if amount.bila else None
+        if isinstance(amount.nilai, str):
+            value = self.read(parse_expression, amount.nilai, known, name, formula)
+        elif formula.tipe is Kind.SHARE:
+            value = Literal(Decimal(amount.nilai) / 100, Type(Kind.SHARE))
+        else:
+            value = Literal(amount.nilai, Type(Kind.RUPIAH))
+        if value is None:
+            return None
+        if value.type.kind is not formula.tipe:
+            message = f"`{amount.nilai}` berjenis `{value.type.kind.value}`"
+            expected = f"nilai berjenis `{formula.tipe.value}`"
+            self.problems.append(Problem(message, formula.file, formula.line, name, expected, kode="kondisi-salah"))
+        return ReadAmount(elements, condition, value)
 
     def finding(self, check: Check, finding: Finding) -> ReadFinding | None:
         known = dict(self.subjects)
@@ -105,7 +136,7 @@ class _Reader:
         words: str,
         known: Mapping[str, Subject],
         owner: str,
-        at: Finding | Quantity,
+        at: Finding | Formula,
     ) -> Tree | None:
         try:
             return parse(words, known)

@@ -9,15 +9,24 @@ from pbj_rules.language.statements import Elements, Expression, Statement
 from pbj_rules.language.tree import Kind
 from pbj_rules.records import frozen
 
-__all__ = ["ReadChecks", "ReadFinding", "ReadQuantity"]
+__all__ = ["ReadAmount", "ReadChecks", "ReadFinding", "ReadQuantity"]
+
+
+@frozen
+class ReadAmount:
+    """One alternative of a quantity; without a condition it always applies."""
+
+    elements: tuple[Elements, ...]
+    condition: Statement | None
+    value: Expression
 
 
 @frozen
 class ReadQuantity:
-    """A value of each condition; the first that holds counts."""
+    """The alternatives of a quantity, in order."""
 
     kind: Kind
-    amounts: tuple[tuple[Statement, int], ...]
+    amounts: tuple[ReadAmount, ...]
 
 
 @frozen

@@ -12,22 +12,22 @@ from typing import TYPE_CHECKING, Any, Final
 from pbj_rules.case import Case
 from pbj_rules.checks.compiling import Row, elements_of
 from pbj_rules.checks.meaning import day_in
+from pbj_rules.documents.bids import choose_price, find_winner, rank_bidders
+from pbj_rules.documents.number_patterns import NumberPattern, parse_letter_number
 from pbj_rules.formatting import bulan_romawi, hari, numbers_in
 from pbj_rules.language.statements import Subject
 from pbj_rules.records import frozen
 
 if TYPE_CHECKING:  # else imported where a value is computed, which few cases need
+    from pbj_rules.documents.definitions import OfferCounts, Prices, StageChanges, Winner
     from pbj_rules.documents.fields.computed import ComputedPapers, Said
     from pbj_rules.documents.fields.declared import Fields
+    from pbj_rules.regulation.stage_names import StageNames
 
 __all__ = ["DATED", "CaseValues", "Found", "Name"]
 
 DATED: Final = ("id", "judul", "nomor", "tanggal")  # what every paper has
 _EARLIER: Final = tuple((f"{key}_terdahulu", key) for key in DATED)
-_OFFERS: Final = re.compile(r"(pemasukan|penyampaian) (dokumen )?penawaran", re.IGNORECASE)
-_COUNTED: Final = re.compile(r"((?:\w+ ){1,3})penawaran(?: (memenuhi syarat|gugur|dapat dibuka))?(?= dan |[.,;]|$)")
-_MONTH: Final = re.compile(r".*/([IVX]+/[0-9]{4})\s*")
-_ORDER: Final = re.compile(r"([^/]+)/([0-9]+)(?:\.([0-9]+))?/(?:.*/)?([^/]+)/[^/]+/([0-9]{4})\s*")
 
 
 class CaseValues(dict[str, Any]):
@@ -210,90 +210,90 @@ def _named_in_papers(known: CaseValues) -> Iterator[Row]:
                     yield from _rows(listed, f"isian.{paper}.{key}")
 
 
-def bidders(part: str, offered: tuple[str, ...], known: CaseValues) -> tuple[Row, ...]:
+def bidders(part: str, offered: tuple[str, ...], prices: Prices, known: CaseValues) -> tuple[Row, ...]:
     """Those that have a bid, or were qualified. ``offered``: what a bid may say."""
-    return tuple(_bidders(part, offered, known))
+    indexes = (index for index, one in enumerate(known.case.penyedia) if one.get(part))
+    return tuple(_build_bidder(known.case, index, index + 1, offered, prices) for index in indexes)
 
 
-def _bidders(part: str, offered: tuple[str, ...], known: CaseValues) -> Iterator[Row]:
-    """The bidders that have a part, each with what stands in its bid beside its own fields."""
-    for number, one in enumerate(known.case.penyedia, 1):
-        if not one.get(part):
-            continue
-        bid, qualified, proven = (one.get(key, {}) for key in ("penawaran", "kualifikasi", "pembuktian"))
-        valid = "harga_terkoreksi" if "harga_terkoreksi" in bid else "harga"
-        final = "harga_negosiasi" if "harga_negosiasi" in bid else valid
-        passed = qualified.get("lulus")
-        values = {**bid, **one, "ke": number, "harga": bid.get(valid), "harga_akhir": bid.get(final)}
-        values["lulus_kualifikasi"] = passed and proven.get("sesuai") is not False
-        here, refuted = f"penyedia[{number}]", passed and not values["lulus_kualifikasi"]
-        places = {key: f"{here}.penawaran.{key}" for key in offered if key not in one}
-        places |= {"harga": f"{here}.penawaran.{valid}", "harga_akhir": f"{here}.penawaran.{final}"}
-        places |= {"ke": "", "nilai_hitungan": ""}
-        places["lulus_kualifikasi"] = f"{here}.pembuktian.sesuai" if refuted else f"{here}.kualifikasi.lulus"
-        yield Row(values, here, places)
+def _build_bidder(case: Case, index: int, position: int, offered: tuple[str, ...], prices: Prices) -> Row:
+    """Flatten a bidder and its bid into one row; ``position`` becomes its ``ke``."""
+    one = case.penyedia[index]
+    bid, qualified, proven = (one.get(key, {}) for key in ("penawaran", "kualifikasi", "pembuktian"))
+    valid, final = choose_price(bid, prices.evaluated), choose_price(bid, prices.final)
+    passed = qualified.get("lulus")
+    values = {**bid, **one, "ke": position, "harga": bid.get(valid), "harga_akhir": bid.get(final)}
+    values["lulus_kualifikasi"] = passed and proven.get("sesuai") is not False
+    here, refuted = f"penyedia[{index + 1}]", passed and not values["lulus_kualifikasi"]
+    places = {key: f"{here}.penawaran.{key}" for key in offered if key not in one}
+    places |= {"harga": f"{here}.penawaran.{valid}", "harga_akhir": f"{here}.penawaran.{final}"}
+    places |= {"ke": "", "nilai_hitungan": ""}
+    places["lulus_kualifikasi"] = f"{here}.pembuktian.sesuai" if refuted else f"{here}.kualifikasi.lulus"
+    return Row(values, here, places)
 
 
-def winner(known: CaseValues) -> Row | None:
-    return next((one for one in known["urut_peringkat"] if one["peringkat"] == 1), None)
+def winner(offered: tuple[str, ...], rule: Winner, prices: Prices, known: CaseValues) -> Row | None:
+    index = find_winner(known.case.penyedia, rule)
+    return None if index is None else _build_bidder(known.case, index, 1, offered, prices)
 
 
-def ranked(known: CaseValues) -> tuple[Row, ...]:
+def ranked(offered: tuple[str, ...], prices: Prices, known: CaseValues) -> tuple[Row, ...]:
     """The bidders that passed, by their ranks; ``ke`` is the place in this order."""
-    ranked = [one for one in known["penawar"] if one["peringkat"] is not None and one["gugur"] is None]
-    ranked.sort(key=lambda one: one["peringkat"])
-    return tuple(Row({**one, "ke": number}, one.path, one.places) for number, one in enumerate(ranked, 1))
+    order = enumerate(rank_bidders(known.case.penyedia), 1)
+    return tuple(_build_bidder(known.case, index, position, offered, prices) for position, (_, index) in order)
 
 
-def told_offers(known: CaseValues) -> tuple[Row, ...]:
+def told_offers(counts: OfferCounts, known: CaseValues) -> tuple[Row, ...]:
     """Sentences of the selection's reports that say how many offers there were, beside how many the case has."""
-    return tuple(_told_offers(known))
+    return tuple(_told_offers(counts, known)) if known["penawar"] else ()
 
 
-def _told_offers(known: CaseValues) -> Iterator[Row]:
+def _told_offers(counts: OfferCounts, known: CaseValues) -> Iterator[Row]:
     failed = sum(one["gugur"] is not None for one in known["penawar"])
     every = len(known["penawar"])
-    counted = {"memenuhi syarat": every - failed, "gugur": failed, "dapat dibuka": every, "": every}
-    for listed, column in (("bahp.ringkasan", "hasil"), ("laporan-hasil-pemilihan.kronologi", "keterangan")):
-        for row in elements_of(known, (listed,)) if every else ():
-            for words, what in _COUNTED.findall(row[column] or ""):
-                told = {"kalimat": row[column], "tercatat": counted[what]}
+    counted = {"lulus": every - failed, "gugur": failed, "semua": every}
+    phrases = "|".join(map(re.escape, counts.phrases))
+    for listed, _, column in (path.rpartition(".") for path in counts.columns):
+        for row in elements_of(known, (listed,)) if phrases and listed.partition(".")[0] in known.known else ():
+            for words, phrase in re.findall(rf"((?:\w+ ){{1,3}})({phrases})(?= dan |[.,;]|$)", row[column] or ""):
+                told = {"kalimat": row[column], "tercatat": counted[counts.phrases[phrase]]}
                 for number in numbers_in(words):
                     yield Row(
                         {**told, "tertulis": number}, row.path, dict.fromkeys((*told, "tertulis"), row.place(column))
                     )
 
 
-def numbered(names: tuple[str, ...], known: CaseValues) -> tuple[Row, ...]:
-    return tuple(_dated(names, known))
+def numbered(names: tuple[str, ...], patterns: tuple[NumberPattern, ...], known: CaseValues) -> tuple[Row, ...]:
+    return tuple(_dated(names, patterns, known))
 
 
-def _dated(names: tuple[str, ...], known: CaseValues) -> Iterator[Row]:
+def _dated(names: tuple[str, ...], patterns: tuple[NumberPattern, ...], known: CaseValues) -> Iterator[Row]:
     """Every paper with a number or a day, by its day, and the month that its number says."""
     made: dict[str, Row] = {}
     for paper in (one for name in names for one in _made_of(known[name])):
         made.setdefault(paper.place("nomor"), paper)
     for paper in sorted(made.values(), key=lambda one: one["tanggal"] or date.max):
         day, number = paper["tanggal"], paper["nomor"] or ""
-        month = _MONTH.fullmatch(number)
+        month = parse_letter_number(number, patterns)
         values = {
             **{key: paper[key] for key in DATED},
             "hari": day and hari(day),
             "bulan": day and f"{bulan_romawi(day)}/{day.year}",
-            "bulan_nomor": month and month[1],
+            "bulan_nomor": month and f"{month['bulan_romawi']}/{month['tahun']}",
         }
         number, day = paper.place("nomor"), paper.place("tanggal")
         places = {"nomor": number, "bulan_nomor": number, "tanggal": day, "hari": day, "bulan": day}
         yield Row(values, paper.path, {"id": "", "judul": "", **places})
 
 
-def by_number(known: CaseValues) -> tuple[Row, ...]:
+def by_number(patterns: tuple[NumberPattern, ...], known: CaseValues) -> tuple[Row, ...]:
     """Papers of one series, each beside the one whose number comes before its own."""
     series: dict[str, list[tuple[int, int, date, Row]]] = {}
     for one in known["naskah"]:
-        if one["tanggal"] and (found := _ORDER.fullmatch(one["nomor"] or "")):
-            place = (int(found[2]), int(found[3] or 0), one["tanggal"], one)
-            series.setdefault(f"{found[1]}/{found[4]}/{found[5]}", []).append(place)
+        if one["tanggal"] and (found := parse_letter_number(one["nomor"] or "", patterns)):
+            running, _, inserted = found["urut"].partition(".")
+            place = (int(running), int(inserted or 0), one["tanggal"], one)
+            series.setdefault(f"{found.get('seri')}/{found['tahun']}", []).append(place)
     ordered = (sorted(papers, key=lambda one: one[:3]) for papers in series.values())
     return tuple(_beside(later, old) for papers in ordered for (*_, old), (*_, later) in pairwise(papers))
 
@@ -322,38 +322,49 @@ def _made_of(papers: Row | tuple[Row, ...] | None) -> tuple[Row, ...]:
     return (papers,) if isinstance(papers, Row) else papers or ()
 
 
-def stages(schedules: tuple[tuple[str, str, str], ...], known: CaseValues) -> tuple[Row, ...]:
+def stages(schedules: tuple[tuple[str, str, str], ...], names: StageNames, known: CaseValues) -> tuple[Row, ...]:
     """The lines of schedules. ``schedules``: paper, list, and the column that names the stage."""
     return tuple(
-        Row({**row, "tahap": row[stage]}, row.path, {"tahap": row.place(stage), "judul": ""})
+        _build_stage(row, stage, names)
         for name, key, stage in schedules
         for one in known[name]
         for row in _rows(one[key] or (), f"{one.path}.{key}", id=name, judul=one["judul"])
     )
 
 
-def announced_stages(known: CaseValues) -> tuple[Row, ...]:
-    return tuple(one for one in known["jadwal"] if one["id"] != "jadwal-pemilihan")
+def _build_stage(row: Row, column: str, names: StageNames) -> Row:
+    """Add the stage's name (``tahap``) and the ids that it is recognised as (``dikenali``) to a line."""
+    values = {**row, "tahap": row[column], "dikenali": names.find_stages(row[column]) if row[column] else None}
+    return Row(values, row.path, {"tahap": row.place(column), "dikenali": row.place(column), "judul": ""})
 
 
-def estimate(with_vat: bool, known: CaseValues) -> int | None:
-    """What the lines of the HPS come to; of what is added to them only VAT must be there."""
-    latest = known["hps"][-1] if known["hps"] else None
-    if latest is None or not latest["rincian"]:
-        return None
-    parts = [row["jumlah"] for row in latest["rincian"]] + [latest["ppn"]] * with_vat
-    return None if None in parts else sum(parts) + (latest["keuntungan_overhead"] or 0)
+def announced_stages(master: str, known: CaseValues) -> tuple[Row, ...]:
+    return tuple(one for one in known["jadwal"] if one["id"] != master)
 
 
-def closing(known: CaseValues) -> date | None:
-    """The last day for offers: as the schedule has it, or as the latest addendum changed it."""
-    stages = known["jadwal-pemilihan"][-1]["tahapan"] if known["jadwal-pemilihan"] else None
-    ends = [stage["selesai"] for stage in stages or () if _OFFERS.search(stage["tahap"] or "")]
-    for addendum in known["adendum"]:
-        for change in addendum["perubahan_jadwal"] or ():
-            if change["tahapan"] is None or _OFFERS.search(change["tahapan"]):
-                ends.append(day_in(change["menjadi"] or ""))
-    return ends[-1] if ends else None
+def list_master_stages(master: str, known: CaseValues) -> tuple[Row, ...]:
+    """Return the lines of the latest master schedule."""
+    lines = (one for one in known["jadwal"] if one["id"] == master)
+    return tuple(one for one in lines if one.path.startswith(f"{known[master][-1].path}."))
+
+
+def list_changed_stages(changes: StageChanges, names: StageNames, known: CaseValues) -> tuple[Row, ...]:
+    """Return every rescheduled stage, oldest first; ``selesai`` is None where its new date cannot be read."""
+    paper, key, stage = changes.stage.split(".")
+    new = changes.new.rpartition(".")[2]
+    lines = (
+        _build_stage(row, stage, names)
+        for one in (_made_of(known[paper]) if paper in known.known else ())
+        for row in _rows(one[key] or (), f"{one.path}.{key}", judul=one["judul"])
+    )
+    return tuple(
+        Row(
+            {**line, "menjadi": line[new], "selesai": day_in(line[new] or "")},
+            line.path,
+            {**line.places, **dict.fromkeys(("menjadi", "selesai"), line.place(new))},
+        )
+        for line in lines
+    )
 
 
 def end_of_year(known: CaseValues) -> date | None:

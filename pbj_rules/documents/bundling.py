@@ -29,8 +29,6 @@ from pbj_rules.writing import write_files
 __all__ = ["INDEX", "bundle", "index_page", "write_papers"]
 
 INDEX: Final = "indeks.html"
-# What stands in place of a row for a paper that no row names.
-EXTRA: Final = "tidak disebut dalam Perbup 21/2020"
 _KINDS_OF_FILE: Final = {".docx": "Word", ".pdf": "PDF"}
 
 
@@ -75,7 +73,7 @@ def index_page(
         anomali=[regulation.anomali[name] for name in readings_used(result.keputusan)],
         pemeriksaan=result.pemeriksaan,
         naskah=_sheets(result, papers),
-        pelengkap=EXTRA,
+        pelengkap=f"tidak disebut dalam {templates.definitions.shorten_title(regulation)}",
         tanpa_berkas=_without_file(result, papers),
         kosong=_blanks(papers),
     )

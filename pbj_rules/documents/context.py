@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections import ChainMap
 from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, Sequence
 from datetime import date
-from typing import Any, Final, TypeVar
+from typing import Any, TypeVar
 
 from attrs import asdict, define, field, frozen
 
@@ -23,7 +23,7 @@ from pbj_rules.documents.fields.ways import Sparse
 from pbj_rules.documents.filling import Filler
 from pbj_rules.documents.letters import Letter, Package
 from pbj_rules.documents.numbering import paper_number, running_number
-from pbj_rules.documents.parties import HEAD, appointed, bidders, officials
+from pbj_rules.documents.parties import appointed, bidders, officials
 from pbj_rules.documents.production import Production
 from pbj_rules.documents.profile import Letterhead, Profile
 from pbj_rules.documents.scoring import scored
@@ -32,8 +32,6 @@ from pbj_rules.errors import Problem
 
 __all__ = ["CaseValues", "Numbers"]
 
-# Papers whose day is the day of the case itself, unless staff say otherwise.
-DATED_BY_CASE: Final = frozenset({"surat-info-akun"})
 Made = TypeVar("Made")
 
 
@@ -112,7 +110,7 @@ class CaseValues:
             **{part: filler.record(entries, self.case.part(part), part) for part, entries in parts.items()},
             **officials(self.case, self.profile, filler),
             **{package_name(key): value for key, value in package.items()},
-            **bidders(bids.case, filler, self._usual("penyedia")),
+            **bidders(bids.case, filler, self._usual("penyedia"), self.profile.templates.definitions),
             "penilaian": bids.terms,
             "jenis_pengadaan": self._word(package["jenis"]),
             "hari_akun": self.case.tanggal,
@@ -133,7 +131,7 @@ class CaseValues:
             "kop": self._letterhead(everywhere),
             "dasar_hukum": list(self.profile.basis_on(day, paper)),
             "tembusan": list(self.profile.tembusan.get(paper) or ()),
-            "pengesah": everywhere[self.profile.pengesah.get(paper) or HEAD],
+            "pengesah": everywhere[self.profile.pengesah.get(paper) or self.profile.templates.definitions.roles.head],
             "pelengkap": declared.extra is not None and not declared.extra.named,
             "dasar_pelengkap": declared.extra.ground if declared.extra is not None else "",
             "naskah_ke": self._production.number,
@@ -176,7 +174,9 @@ class CaseValues:
         def filled(filler: Filler) -> dict[str, Any]:
             given, path = self._typed.given(paper, number)
             entries = self._filled(filler, paper, given, path)
-            if paper in DATED_BY_CASE and isinstance(entries["tanggal"], Blank):
+            if paper in self.profile.templates.definitions.papers.dated_by_case and isinstance(
+                entries["tanggal"], Blank
+            ):
                 entries["tanggal"] = self.case.tanggal
             # The pattern is that of the office's own papers; a paper from elsewhere has its own number.
             if paper in self.fields.papers:

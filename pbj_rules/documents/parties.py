@@ -6,73 +6,67 @@ from collections.abc import Collection, Mapping, Sequence
 from typing import Any, Final
 
 from pbj_rules.case import Case
+from pbj_rules.documents.bids import choose_price, find_winner, rank_bidders
 from pbj_rules.documents.blanks import Blank, MissingList, Withheld
+from pbj_rules.documents.definitions import Definitions, Prices, Roles
 from pbj_rules.documents.fields.declared import BIDDERS, MEMBERS, OFFICIALS
 from pbj_rules.documents.filling import Filler
 from pbj_rules.documents.profile import Profile
 from pbj_rules.errors import Problem
 
-__all__ = ["HEAD", "appointed", "bidders", "head_of", "holder_of", "officials"]
+__all__ = ["appointed", "bidders", "head_of", "holder_of", "officials"]
 
 _PATH: Final = "penyedia"
 TEAM: Final = "pokja"
-HEAD: Final = "kepala_ukpbj"
-
-
-# Roles that another role fills where nobody is named for them: the PPK signs contracts unless PA or KPA
-# does, and the head of the Bagian heads the procurement unit.
-STAND_INS: Final = {"pejabat_penandatangan_kontrak": "ppk", "kepala_ukpbj": "kepala_bagian_pbj"}
-# Who appoints the winner above the threshold: the PA, or the KPA where only a KPA is named; both while nobody knows.
-APPOINTERS: Final = {
-    "pa": "Pengguna Anggaran",
-    "kpa": "Kuasa Pengguna Anggaran",
-    "pa_kpa": "Pengguna Anggaran/Kuasa Pengguna Anggaran",
-}
 
 
 def officials(case: Case, profile: Profile, filler: Filler) -> dict[str, Any]:
     """Every role by its key; the case's officials stand before the office's."""
-    roles = profile.templates.fields.roles
+    roles, defined = profile.templates.fields.roles, profile.templates.definitions.roles
     given = {role: _named(case, profile, role) for role in roles}
     found: dict[str, Any] = {}
     for role, title in roles.items():
         if role == TEAM:
             found[role] = _team(given[role], filler, title)
             continue
-        source = _source(case, given, role)
+        source = _source(case, given, role, defined)
         found[role] = filler.record(OFFICIALS, given[source], f"pejabat.{source}", of=title)
-    found["ketua_pokja"] = _chair(found[TEAM])
+    found["ketua_pokja"] = _chair(found[TEAM], defined.chair)
     return found
 
 
 def head_of(profile: Profile) -> str:
     """The role of whoever answers for an office: its head, else the first official whom its profile names."""
     named = [role for role, person in profile.pejabat.items() if person and role != TEAM]
-    return next((role for role in (HEAD, STAND_INS[HEAD], *named) if role in named), HEAD)
+    defined = profile.templates.definitions.roles
+    candidates = (defined.head, defined.stand_ins.get(defined.head, defined.head), *named)
+    return next((role for role in candidates if role in named), defined.head)
 
 
 def appointed(case: Case, profile: Profile, people: Mapping[str, Any], decided: Collection[str]) -> dict[str, Any]:
     """Who appoints the winner, of all officials; ``decided``: the values of the decisions that the paper states."""
     appointer = holder_of(case, profile, "penetap", decided)
-    return {**people[appointer], "sebutan": APPOINTERS[appointer]}
+    return {**people[appointer], "sebutan": profile.templates.definitions.roles.appointers[appointer]}
 
 
 def holder_of(case: Case, profile: Profile, role: str, decided: Collection[str]) -> str:
     """The role under which case or office name the person that papers know as ``role``; ``decided`` as above."""
-    roles = (role, STAND_INS.get(role, role), *APPOINTERS)
+    defined = profile.templates.definitions.roles
+    roles = (role, defined.stand_ins.get(role, role), *defined.appointers)
     given = {each: _named(case, profile, each) for each in roles}
-    return _appointer(case, given, decided) if role == "penetap" else _source(case, given, role)
+    return _appointer(case, given, decided, defined) if role == "penetap" else _source(case, given, role, defined)
 
 
-def _appointer(case: Case, given: Mapping[str, Any], decided: Collection[str]) -> str:
-    named = [role for role in APPOINTERS if role in case.pejabat] or [role for role in APPOINTERS if given[role]]
-    return next((role for role in APPOINTERS if role in decided), next(iter(named), "pa_kpa"))
+def _appointer(case: Case, given: Mapping[str, Any], decided: Collection[str], defined: Roles) -> str:
+    roles = defined.appointers
+    named = [role for role in roles if role in case.pejabat] or [role for role in roles if given[role]]
+    return next((role for role in roles if role in decided), next(iter(named), defined.default_appointer))
 
 
-def _source(case: Case, given: Mapping[str, Any], role: str) -> str:
+def _source(case: Case, given: Mapping[str, Any], role: str, defined: Roles) -> str:
     """The role itself, or its stand-in where only that one is named, or only that one by the case."""
-    other = STAND_INS.get(role)
-    if other is None or given[other] is None or role in case.pejabat:
+    other = defined.stand_ins.get(role)
+    if other is None or given.get(other) is None or role in case.pejabat:
         return role
     return other if given[role] is None or other in case.pejabat else role
 
@@ -92,30 +86,30 @@ def _team(given: Any, filler: Filler, title: str) -> Any:
     return filler.rows(MEMBERS, given, path, of=title)
 
 
-def _chair(team: Sequence[dict[str, Any]]) -> dict[str, Any]:
+def _chair(team: Sequence[dict[str, Any]], positions: Sequence[str]) -> dict[str, Any]:
     """The member whose position is chair, else the first."""
     if isinstance(team, MissingList):
         return team.row
     for member in team:
         position = member["jabatan"]
-        if isinstance(position, str) and position.lower().startswith("ketua"):
+        if isinstance(position, str) and position.lower().startswith(tuple(map(str.lower, positions))):
             return member
     return team[0]
 
 
-def bidders(case: Case, filler: Filler, usual: Mapping[str, Any]) -> dict[str, Any]:
+def bidders(case: Case, filler: Filler, usual: Mapping[str, Any], definitions: Definitions) -> dict[str, Any]:
     """The bidders, those at the proof of qualification, those with a bid, winner and reserves.
 
     ``usual``: what is usually written of one.
     """
     if not case.penyedia:
         missing = filler.missing_rows(BIDDERS, _PATH, "peserta")
-        applicant = _conclude(missing.row)
-        winner = _conclude(filler.record(BIDDERS, None, f"{_PATH}[1]"))
+        applicant = _conclude(definitions.prices, missing.row)
+        winner = _conclude(definitions.prices, filler.record(BIDDERS, None, f"{_PATH}[1]"))
         every = dict.fromkeys(("peserta", "peserta_pembuktian", "penawar"), missing)
         return {**every, "pemenang": winner, "pemohon": applicant, "cadangan": []}
     rows = [
-        _conclude(filler.completed(BIDDERS, row, one, usual, f"{_PATH}[{number}]"))
+        _conclude(definitions.prices, filler.completed(BIDDERS, row, one, usual, f"{_PATH}[{number}]"))
         for number, (row, one) in enumerate(
             zip(filler.rows(BIDDERS, case.penyedia, _PATH), case.penyedia, strict=True), 1
         )
@@ -125,33 +119,28 @@ def bidders(case: Case, filler: Filler, usual: Mapping[str, Any]) -> dict[str, A
         if bid.get("harga_tertutup") and "peringkat" not in bid:
             _withhold_price(row)
     # The applicant of a registration is the first of the bidders.
-    return {"peserta": rows, "pemohon": rows[0], **_sorted(case, filler, rows)}
+    return {"peserta": rows, "pemohon": rows[0], **_sorted(case, filler, rows, definitions)}
 
 
-def _sorted(case: Case, filler: Filler, rows: list[dict[str, Any]]) -> dict[str, Any]:
+def _sorted(case: Case, filler: Filler, rows: list[dict[str, Any]], definitions: Definitions) -> dict[str, Any]:
     """The bidders by what papers ask of them."""
     given = list(zip(case.penyedia, rows, strict=True))
     proven = [row for one, row in given if one.get("kualifikasi", {}).get("lulus") is not False]
     offering = [row for one, row in given if one.get("penawaran")]
-    ranked = sorted(
-        (one["penawaran"]["peringkat"], number)
-        for number, (one, _) in enumerate(given)
-        if one.get("penawaran", {}).get("peringkat") is not None
-    )
-    filler.problems += _contradictions(case, ranked)
-    if ranked and ranked[0][0] == 1:
-        winner = rows[ranked[0][1]]
-    elif len(rows) == 1 and rows[0]["penawaran"]["gugur"] is None:
-        winner = rows[0]
+    filler.problems += _contradictions(case)
+    if (index := find_winner(case.penyedia, definitions.winner)) is not None:
+        winner = rows[index]
     else:
         path = f"{_PATH}.penawaran.peringkat"
-        winner = _conclude(filler.missing_rows(BIDDERS, path, "peringkat").row)
-    reserves = [rows[number] for rank, number in ranked if rank > 1]
+        winner = _conclude(definitions.prices, filler.missing_rows(BIDDERS, path, "peringkat").row)
+    reserves = [rows[number] for rank, number in rank_bidders(case.penyedia) if rank > 1]
     return {"peserta_pembuktian": proven, "penawar": offering or rows, "pemenang": winner, "cadangan": reserves}
 
 
-def _contradictions(case: Case, ranked: Sequence[tuple[int, int]]) -> list[Problem]:
+def _contradictions(case: Case) -> list[Problem]:
     """Bidders that share a rank, or have one although their bid failed, or failed without a reason."""
+    bids = enumerate(one.get("penawaran", {}) for one in case.penyedia)
+    ranked = sorted((bid["peringkat"], number) for number, bid in bids if bid.get("peringkat") is not None)
     problems = []
     for (rank, number), (before, _) in zip(ranked[1:], ranked, strict=False):
         if rank == before:
@@ -196,13 +185,12 @@ def _withhold_price(row: dict[str, Any]) -> None:
     row["penawaran"] |= {"harga_terkoreksi": None, "harga_negosiasi": None}
 
 
-def _conclude(row: dict[str, Any]) -> dict[str, Any]:
+def _conclude(prices: Prices, row: dict[str, Any]) -> dict[str, Any]:
     """Adds what follows: who proved its qualification, the valid price of its bid, and whether that passed."""
     if isinstance(row["pembuktian"]["wakil"], Blank):
         row["pembuktian"]["wakil"] = row["wakil"]["nama"]
     bid, row["harga_tertutup"] = row["penawaran"], False
-    prices = (bid["harga_negosiasi"], bid["harga_terkoreksi"])
-    row["harga"] = next((price for price in prices if price is not None), bid["harga"])
+    row["harga"] = bid[choose_price(bid, prices.final)]
     if bid["gugur"] is not None:
         row["hasil"] = "Gugur"
     elif isinstance(bid["peringkat"], Blank):

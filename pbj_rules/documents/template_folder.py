@@ -14,6 +14,7 @@ from pbj_rules.reading import read_file
 from pbj_rules.resources import BLOCKS, SHEETS, template_paths, templates_directory
 
 if TYPE_CHECKING:
+    from pbj_rules.documents.definitions import Definitions
     from pbj_rules.documents.fields.declared import Fields
     from pbj_rules.documents.fields.meanings import Meaning, Value
     from pbj_rules.regulation.model import Regulation
@@ -25,6 +26,8 @@ __all__ = ["FIELDS", "OWN_TEMPLATES", "SHIPPED", "TemplateFolder", "name_of"]
 FIELDS: Final = "isian.yaml"
 # Beside it: what is usually written in them, whoever the office is.
 WORDINGS: Final = "lazim.yaml"
+# And the terms that papers and checks share.
+DEFINITIONS: Final = "definisi.yaml"
 # Where an office's own templates stand in its folder.
 OWN_TEMPLATES: Final = "naskah"
 _ABOVE: Final = 3  # folders above a template in which what it needs is looked for
@@ -63,6 +66,18 @@ class TemplateFolder:
 
         fields = read_fields(self._declaring, self.own)
         return fields if self.rules is None else fields.under(self.rules)
+
+    @cached_property
+    def definitions(self) -> Definitions:
+        """The shipped definitions with this folder's and the office's overrides. Raises InputError."""
+        from pbj_rules.documents.definitions import read_definitions
+
+        return read_definitions(self._definition_files, self.fields)
+
+    @property
+    def _definition_files(self) -> tuple[Path, ...]:
+        homes = dict.fromkeys((templates_directory(), self._declaring, self.own))
+        return tuple(home / DEFINITIONS for home in homes if home is not None and (home / DEFINITIONS).is_file())
 
     def names(self, paper: str) -> Mapping[str, Meaning]:
         """What the names stand for that the template of a paper may use."""
@@ -111,9 +126,10 @@ class TemplateFolder:
 
     @property
     def field_files(self) -> tuple[Path, ...]:
-        """The files that declare the fields."""
+        """The files that declare the fields and definitions."""
         homes = (self._declaring, *(() if self.own is None else (self.own,)))
-        return tuple(file for home in homes for at in (FIELDS, "isian/*.yaml") for file in sorted(home.glob(at)))
+        fields = (file for home in homes for at in (FIELDS, "isian/*.yaml") for file in sorted(home.glob(at)))
+        return (*fields, *self._definition_files)
 
     @property
     def sheets(self) -> dict[str, Path]:

@@ -15,14 +15,29 @@ from attrs import evolve
 from pbj_rules.case_parts import MAX_AMOUNT
 from pbj_rules.declaring import Made, beside, inline, key
 from pbj_rules.language.tree import Kind
+from pbj_rules.reading import Node
 from pbj_rules.records import frozen
 from pbj_rules.regulation.citations import WORDS, Passage
 from pbj_rules.regulation.known import ID, NAME, Named, Single
-from pbj_rules.shapes import Choice, Field, Integer, Listed, MapOf, Place, Record, Text, TupleOf
+from pbj_rules.shapes import (
+    Choice,
+    Either,
+    Field,
+    Integer,
+    Listed,
+    MapOf,
+    Place,
+    Record,
+    Shape,
+    Text,
+    TupleOf,
+    read_shape,
+)
 
-__all__ = ["CHECKS", "Check", "Finding", "Ground", "Quantity", "Severity", "Source"]
+__all__ = ["CHECKS", "Check", "Finding", "Formula", "Ground", "Quantity", "Severity", "Source"]
 
 _PLACE: Final = r"[a-z][a-z0-9_-]*(?:\.[a-z][a-z0-9_]*)+"  # `hps.ppn`
+_CASE_PLACE: Final = r"[a-z][a-z0-9_.-]*"
 _SAID: Final = Text(longest=2000, meaning="kondisi, mis. `paket.hps > paket.pagu`")
 
 
@@ -61,24 +76,41 @@ class Source:
         return (self.sejak is None or self.sejak <= day) and (self.sampai is None or day < self.sampai)
 
 
+_FIXED: Final = Integer(0, MAX_AMOUNT, "rupiah")
+_EXPRESSION: Final = Text(longest=2000, meaning="hitungan, mis. `hps_sebelum_ppn + hps.ppn`")
+
+
+def _choose_value_shape(node: Node) -> Shape:
+    """A text such as ``Rp200.000.000`` is a fixed amount; any other text is an expression."""
+    return _EXPRESSION if isinstance(node.value, str) and read_shape(_FIXED, node, None)[1] else _FIXED
+
+
 @frozen(kw_only=True)
 class Amount:
-    """A value of a quantity, and when it is that."""
+    """One alternative of a quantity: a number or an expression, and when it applies."""
 
-    bila: str = key(_SAID)
-    nilai: int = key(Integer(0, MAX_AMOUNT, "rupiah"))
+    setiap: str = key(_SAID, "daftar yang ditelusuri; unsur terakhir yang memenuhi syarat berlaku", "")
+    bila: str = key(_SAID, "tanpa ini selalu berlaku", "")
+    nilai: int | str = key(Either(_choose_value_shape, (_FIXED, _EXPRESSION)))
 
 
 @frozen(kw_only=True)
-class Quantity:
-    """A value that checks use and that depends on the day or the package; the first whose condition holds counts."""
+class Formula:
+    """How a value that checks use follows from a case; the first alternative that applies counts."""
+
+    judul: str = key(WORDS)
+    tipe: Kind = key(Choice(("persen", "rupiah", "tanggal"), Kind))
+    tempat: str = key(Text(pattern=_CASE_PLACE), "tempat dalam berkas kasus yang ditunjuk temuan", "")
+    nilai: tuple[Amount, ...] = key(TupleOf(Made(Amount), 1))
+    file: str | None = beside(lambda node, place: place.within(node).at("nilai").file)
+    line: int | None = beside(lambda _, place: place.line)
+
+
+@frozen(kw_only=True)
+class Quantity(Formula):
+    """A formula that a regulation names."""
 
     id: str = key(Single("besaran", NAME))
-    judul: str = key(WORDS)
-    tipe: Kind = key(Choice(("persen", "rupiah"), Kind))
-    nilai: tuple[Amount, ...] = key(TupleOf(Made(Amount), 1))
-    file: str | None = beside(lambda _, place: place.file)
-    line: int | None = beside(lambda _, place: place.line)
 
 
 @frozen(kw_only=True)

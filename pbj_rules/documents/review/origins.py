@@ -8,7 +8,6 @@ from typing import Any, Final
 from attrs import evolve, field, frozen
 
 from pbj_rules.case import Case, PlannedDay
-from pbj_rules.documents.context import DATED_BY_CASE
 from pbj_rules.documents.fields.computed import TypedPapers
 from pbj_rules.documents.fields.declared import Fields, PaperFields
 from pbj_rules.documents.fields.derived import Derived
@@ -107,7 +106,7 @@ class Origins:
         """The role under which case or office name an official whom papers know as ``head``."""
         role = _TEAM.get(head, head)
         if role == "pengesah":
-            role = self.profile.pengesah.get(self.production.id) or "kepala_ukpbj"
+            role = self.profile.pengesah.get(self.production.id) or self.profile.templates.definitions.roles.head
         return holder_of(self.case, self.profile, role, self._paper.stated(self.production.conclusions.decisions))
 
     def _official(self, head: str, rest: str) -> Origin:
@@ -127,7 +126,11 @@ class Origins:
         given = self._given(paper)
         if key == "nomor" and given.get(key) is None and paper in self.fields.papers:
             return Origin(group, title, OFFICE, "nomor.pola")
-        if key == "tanggal" and given.get(key) is None and paper in DATED_BY_CASE:
+        if (
+            key == "tanggal"
+            and given.get(key) is None
+            and paper in self.profile.templates.definitions.papers.dated_by_case
+        ):
             return Origin(group, title, CASE, "tanggal")
         follows = self._follows(paper).get(name := key.partition(".")[0].removesuffix("[]"))
         if follows is not None and given.get(name) is None:

@@ -1,0 +1,105 @@
+# Definisi yang dipakai naskah dan pemeriksaan bersama-sama (docs/definisi.md).
+# Kantor menulis hanya yang berbeda dalam definisi.yaml di foldernya. Daftar dalam [ ] diganti seluruhnya.
+
+pemenang: # penawar peringkat 1 yang tidak gugur
+  peserta_tunggal: ya # tanpa peringkat 1: satu-satunya penyedia dalam kasus, kecuali ia gugur
+
+harga: # yang pertama terisi berlaku; cara memeringkatnya ada dalam `penilaian` di isian.yaml
+  dievaluasi: [harga_terkoreksi, harga]
+  akhir: [harga_negosiasi, harga_terkoreksi, harga] # dicetak naskah dan menjadi nilai kontrak
+
+pejabat:
+  pengganti: # yang menjalankan sebuah peran bila tidak ada orang yang disebut untuknya
+    pejabat_penandatangan_kontrak: ppk
+    kepala_ukpbj: kepala_bagian_pbj
+  # Penetap pemenang di atas ambang, dengan sebutannya: yang ditunjuk keputusan, atau yang pertama disebut kasus, lalu profil.
+  penetap:
+    pa: Pengguna Anggaran
+    kpa: Kuasa Pengguna Anggaran
+    pa_kpa: Pengguna Anggaran/Kuasa Pengguna Anggaran
+  penetap_bawaan: pa_kpa # selama tidak seorang pun disebut
+  pengesah: kepala_ukpbj # kecuali profil menyebut orang lain untuk naskah itu
+  ketua: [ketua] # awal kedudukan ketua Pokja; tanpa itu anggota pertama
+
+naskah:
+  bertanggal_kasus: [surat-info-akun] # tanggalnya hari kasus, bila tidak diketik
+  sesudah_penawaran: [kontrak] # naskah sejak tanggalnya tidak disalin ke paket baru, bila penawaran tidak bertanggal
+
+singkatan: # nama pendek peraturan; tanpa ini dipakai judulnya
+  perbup-balangan-21-2020: Perbup 21/2020
+
+# Cara pemeriksaan membaca nomor naskah; pola pertama yang cocok berlaku.
+# `*` satu bagian apa saja, `.../` nol bagian atau lebih. Nomor dengan {seri} dan {tahun} yang sama diurutkan menurut {urut}.
+nomor:
+  bulan: ["*/.../{bulan_romawi}/{tahun}"]
+  urutan: ["{seri}/{urut}/.../{seri}/*/{tahun}"]
+
+penawaran_disebut: # kalimat seperti "dua penawaran memenuhi syarat", yang dibandingkan dengan data penyedia
+  kolom: [bahp.ringkasan.hasil, laporan-hasil-pemilihan.kronologi.keterangan]
+  kata:
+    penawaran: semua
+    penawaran dapat dibuka: semua
+    penawaran memenuhi syarat: lulus
+    penawaran gugur: gugur
+
+jadwal:
+  induk: jadwal-pemilihan # jadwal dalam naskah lain adalah yang diumumkan
+  perubahan: {tahap: adendum.perubahan_jadwal.tahapan, menjadi: adendum.perubahan_jadwal.menjadi}
+  # Sebuah tahap dikenali dari namanya dalam waktu.yaml (`judul`, `juga`), atau bila namanya memuat salah satu frasa di bawah ini,
+  # yang mencakup nama dalam SPSE. `a/b` berarti a atau b. Huruf besar, tanda baca, dan kata yang diabaikan tidak berpengaruh.
+  diabaikan: [dokumen, dok, file, berkas, surat, data, ulang]
+  tahap:
+    pengumuman-prakualifikasi: [pengumuman prakualifikasi, download/unduh/pengunduhan kualifikasi/prakualifikasi]
+    penjelasan-kualifikasi: [penjelasan kualifikasi/prakualifikasi]
+    pemasukan-kualifikasi:
+      - pemasukan/penyampaian/upload/unggah/pengunggahan/kirim/pengiriman kualifikasi/prakualifikasi
+      - kirim/pengiriman persyaratan kualifikasi
+    evaluasi-kualifikasi: [evaluasi kualifikasi/prakualifikasi]
+    pembuktian-kualifikasi: [pembuktian]
+    pengumuman-kualifikasi: [penetapan/pengumuman hasil kualifikasi/prakualifikasi]
+    sanggah-kualifikasi: [sanggah kualifikasi/prakualifikasi, masa sanggah prakualifikasi]
+    pengumuman-tender: [pengumuman/undangan tender/seleksi/pascakualifikasi, download/unduh/pengunduhan pemilihan/tender/seleksi]
+    penjelasan: [penjelasan/aanwijzing]
+    pemasukan-penawaran:
+      - pemasukan/pemasukkan/penyampaian/penyerahan/penerimaan/upload/unggah/pengunggahan/kirim/pengiriman penawaran
+      - batas/penutupan penawaran
+      - batas akhir/waktu penawaran
+    pembukaan-penawaran: [pembukaan penawaran]
+    evaluasi-penawaran:
+      - evaluasi penawaran/administrasi/teknis/harga/biaya
+      - evaluasi administrasi kualifikasi teknis harga
+      - klarifikasi/negosiasi
+    pengumuman-hasil-teknis: [pengumuman peringkat teknis, pengumuman hasil evaluasi administrasi teknis]
+    penetapan-pemenang: [penetapan pemenang]
+    pengumuman-pemenang: [pengumuman pemenang]
+    masa-sanggah: [sanggah/sanggahan]
+    penunjukan-penyedia: [penunjukan penyedia, sppbj]
+    penandatanganan-kontrak: [penandatanganan kontrak]
+
+# Ditulis seperti `besaran` dalam pemeriksaan.yaml, tetapi menurut namanya.
+besaran:
+  hps_sebelum_ppn:
+    judul: jumlah rincian HPS sebelum PPN
+    tipe: rupiah
+    tempat: isian.hps.rincian
+    nilai:
+      - bila: ada hps.keuntungan_overhead
+        nilai: hps.keuntungan_overhead + jumlah b.jumlah untuk setiap b dalam hps.rincian
+      - nilai: jumlah b.jumlah untuk setiap b dalam hps.rincian
+  hps_beserta_ppn:
+    judul: jumlah rincian HPS beserta PPN
+    tipe: rupiah
+    tempat: isian.hps.rincian
+    nilai:
+      - nilai: hps_sebelum_ppn + hps.ppn
+  batas_penawaran: # menurut adendum terakhir yang mengubahnya; tanpa itu menurut jadwal pemilihan
+    judul: batas akhir pemasukan penawaran
+    tipe: tanggal
+    tempat: isian.jadwal-pemilihan.tahapan
+    nilai:
+      - setiap: t dalam jadwal_diubah
+        bila: tidak ada t.tahap atau t.dikenali memuat pemasukan-penawaran
+        nilai: t.selesai
+      - setiap: t dalam jadwal_induk
+        bila: t.dikenali memuat pemasukan-penawaran
+        nilai: t.selesai
