@@ -1,7 +1,8 @@
 # Arti judul kolom tabel dari sistem lain: judul, lalu tempat isinya dalam berkas kasus; `-` bila tidak dipakai.
 # Huruf besar, tanda baca, dan yang di antara kurung tidak dibedakan. Kantor menyimpan judulnya sendiri dalam impor.yaml di foldernya.
+# Tempat yang berawalan `_` tidak disimpan, tetapi ikut menentukan cara barisnya dibaca.
 
-paket: # SIRUP
+paket: # SIRUP, SPSE, INAPROC
   No: "-"
   Kode RUP: kode_rup
   ID RUP: kode_rup
@@ -32,6 +33,46 @@ paket: # SIRUP
   Kode Rekening: kode_rekening
   Lokasi: lokasi
   Lokasi Pekerjaan: lokasi
+  kd_rup: kode_rup
+  kd_rup_paket: kode_rup
+  ID SIRUP: kode_rup
+  Kode SIRUP: kode_rup
+  Nomor RUP: kode_rup
+  No RUP: kode_rup
+  kd_tender: kode_tender
+  kd_nontender: kode_tender
+  kd_nontender_pct: kode_tender
+  Kode Nontender: kode_tender
+  Kode Non Tender: kode_tender
+  Kode Lelang: kode_tender
+  kd_lelang: kode_tender
+  ID Tender: kode_tender
+  ID Lelang: kode_tender
+  Nama Tender: nama
+  Nama Lelang: nama
+  Nama Pekerjaan: nama
+  Nama Paket Pekerjaan: nama
+  Paket Pekerjaan: nama
+  Nilai Pagu Paket: pagu
+  Pagu Paket: pagu
+  Pagu RUP: pagu
+  Pagu Dana: pagu
+  Nilai HPS Paket: hps
+  HPS Paket: hps
+  Total HPS: hps
+  Harga Perkiraan Sendiri: hps
+  alamat_satker: alamat_perangkat_daerah
+  SKPD: perangkat_daerah
+  Nama SKPD: perangkat_daerah
+  Nama OPD: perangkat_daerah
+  Nama Perangkat Daerah: perangkat_daerah
+  Kategori Pengadaan: jenis
+  Jenis Pekerjaan: jenis
+  mtd_pemilihan: metode_pemilihan
+  Metode Pemilihan Penyedia: metode_pemilihan
+  TA: tahun_anggaran
+  status_delete_rup: _dihapus
+  tipe_swakelola: _swakelola
 
 penyedia: # SPSE
   Nama Peserta: nama
@@ -57,3 +98,102 @@ penyedia: # SPSE
   Peringkat: penawaran.peringkat
   Alasan: penawaran.gugur
   Alasan Gugur: penawaran.gugur
+  Penyedia: nama
+  Perusahaan: nama
+  Nama Rekanan: nama
+  Nama Pelaku Usaha: nama
+  npwp_penyedia: npwp
+  NPWP Peserta: npwp
+  NPWP Perusahaan: npwp
+  Nomor NPWP: npwp
+  No NPWP: npwp
+  npwp_penyedia_16: _npwp_16
+  npwp_16_penyedia: _npwp_16
+  npwp16_penyedia: _npwp_16
+  NPWP 16: _npwp_16
+  nib_penyedia: nib
+  nilai_penawaran: penawaran.harga
+  nilai_terkoreksi: penawaran.harga_terkoreksi
+  Harga Penawaran Terkoreksi: penawaran.harga_terkoreksi
+  nilai_negosiasi: penawaran.harga_negosiasi
+  kd_tender: _kode_tender
+  kd_nontender: _kode_tender
+  Kode Tender: _kode_tender
+  Kode Lelang: _kode_tender
+  ID Tender: _kode_tender
+
+rab: # setiap tabel naskah yang mempunyai harga satuan
+  Uraian: uraian
+  Uraian Pekerjaan: uraian
+  Uraian Kegiatan: uraian
+  Uraian Barang: uraian
+  Uraian Barang/Jasa: uraian
+  Uraian Belanja: uraian
+  Jenis Pekerjaan: uraian
+  Jenis Barang: uraian
+  Jenis Barang/Jasa: uraian
+  Macam Pekerjaan: uraian
+  Item: uraian
+  Item Pekerjaan: uraian
+  Nama Item: uraian
+  Nama Barang: uraian
+  Nama Barang/Jasa: uraian
+  Nama Pekerjaan: uraian
+  Pekerjaan: uraian
+  Rincian: uraian
+  Rincian Pekerjaan: uraian
+  Deskripsi: uraian
+  Description: uraian
+  Volume: volume
+  Vol: volume
+  Volume Pekerjaan: volume
+  Volume Jumlah: volume
+  Jumlah Volume: volume
+  Jumlah Barang: volume
+  Kuantitas: volume
+  Kwantitas: volume
+  Perkiraan Kuantitas: volume
+  Banyaknya: volume
+  Koefisien: volume
+  Qty: volume
+  Quantity: volume
+  Satuan: satuan
+  Sat: satuan
+  Stn: satuan
+  Satuan Ukuran: satuan
+  Unit: satuan
+  Harga Satuan: harga_satuan
+  Harga Sat: harga_satuan
+  Hrg Satuan: harga_satuan
+  Hrg Sat: harga_satuan
+  H Satuan: harga_satuan
+  H Sat: harga_satuan
+  Harsat: harga_satuan
+  Harga: harga_satuan
+  Harga/Unit: harga_satuan
+  Harga per Unit: harga_satuan
+  Harga per Satuan: harga_satuan
+  Harga/Biaya: harga_satuan
+  Satuan Harga: harga_satuan
+  Biaya Satuan: harga_satuan
+  Harga Satuan Pekerjaan: harga_satuan
+  Harga Satuan Jumlah: harga_satuan
+  Harga Satuan Total: harga_satuan
+  Unit Price: harga_satuan
+  Jumlah: jumlah
+  Jml: jumlah
+  Jlh: jumlah
+  Jumlah Harga: jumlah
+  Jumlah Harga-Harga: jumlah
+  Jml Harga: jumlah
+  Jlh Harga: jumlah
+  Jumlah Biaya: jumlah
+  Jumlah Total: jumlah
+  Total: jumlah
+  Total Harga: jumlah
+  Total Biaya: jumlah
+  Harga Total: jumlah
+  Harga Jumlah: jumlah
+  Sub Total: jumlah
+  Subtotal: jumlah
+  Amount: jumlah

@@ -1,0 +1,44 @@
+# Kata-kata dalam tabel dari sistem lain. Judul kolomnya ada dalam doc_templates/impor.yaml.
+
+# Isi sel yang berarti tidak ada nilai.
+kosong: ["-", "–", "—", "--", "n/a", "none", "null", "nan", "nat", "<na>", "rp -", "rp-", "rp. -"]
+
+# Sebutan lain bagi suatu pilihan.
+pilihan:
+  barang: [Pengadaan Barang]
+  konstruksi:
+    - Pekerjaan Konstruksi
+    - Pekerjaan Konstruksi Terintegrasi
+    - Jasa Konstruksi
+  jasa-lainnya: [Jasa Lain, Pengadaan Jasa Lainnya]
+  konsultansi:
+    - Jasa Konsultansi
+    - Jasa Konsultasi
+    - Jasa Konsultansi Konstruksi
+    - Jasa Konsultansi Non Konstruksi
+    - Jasa Konsultansi Badan Usaha
+    - Jasa Konsultansi Badan Usaha Konstruksi
+    - Jasa Konsultansi Badan Usaha Non Konstruksi
+    - Jasa Konsultansi Perorangan
+    - Jasa Konsultansi Perorangan Konstruksi
+    - Jasa Konsultansi Perorangan Non Konstruksi
+
+# Pola (regex) bagi seluruh isi sel, dalam huruf kecil, tanpa tanda baca dan tanpa yang di antara kurung.
+pola:
+  nomor_urut: ["no", nomor, (no|nomor) urut]
+  # Judul yang berarti volume bila tidak ada kolom volume dan letaknya sebelum harga satuan.
+  volume: [jumlah, jml, jlh]
+  jumlah:
+    - (sub ?total|sub ?jumlah|grand ?total|jumlah|jml|dibulatkan|pembulatan|terbilang|real cost)( .*)?
+    - total( ([ivx]{2,4}|[a-z]|[0-9]+))*
+    - total (harga|biaya|pagu|nilai|anggaran|hps|rab|jumlah|pekerjaan|pek|divisi|paket|belanja|akhir|semua)( .*)?
+    - total (keseluruhan|seluruhnya|sebelum|setelah|sesudah|termasuk|dengan|ppn|pajak|dibulatkan)( .*)?
+  # Baris jumlah hanya bila angkanya memang jumlah baris di atasnya: "Total Station" adalah barang.
+  mungkin_jumlah: [total .*]
+  pajak:
+    - (ppn|pajak|pajak ppn|pajak pertambahan nilai|dpp|dpp nilai lain|dasar pengenaan pajak)( ([0-9]|x|dari|sebesar).*)?
+  catatan: ["(catatan|keterangan|ket|sumber|sumber data|nb|note|source)"]
+  tanda_tangan:
+    - (mengetahui|menyetujui|mengesahkan)( .*)?
+    - (dibuat|disusun|dihitung|diperiksa|disetujui|ditetapkan|dicetak|diunduh) (oleh|di|pada|dari|tanggal)( .*)?
+    - nip [0-9 ]+
