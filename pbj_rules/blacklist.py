@@ -3,35 +3,47 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
+from datetime import date
+from functools import cached_property
 from typing import Any
 
-from pbj_rules.case_parts import canonical_npwp, is_regular_npwp
-from pbj_rules.records import frozen
+from attrs import field, frozen
+
+from pbj_rules.sanctions.entries import Entry
+from pbj_rules.sanctions.identity import Index
+from pbj_rules.values.npwp import is_regular_npwp
 
 __all__ = ["Blacklist", "doubts"]
-
-Entry = Mapping[str, Any]
 
 
 @frozen
 class Blacklist:
-    """Its entries by NPWP as it is compared."""
+    """``day``: when the list was taken from its source, if known. ``unread``: how many of its rows gave no entry."""
 
-    entries: Mapping[str, tuple[Entry, ...]]
+    entries: tuple[Entry, ...] = field(hash=False)
+    day: date | None = None
+    unread: int = 0
 
     @classmethod
-    def of(cls, entries: Iterable[Entry]) -> Blacklist:
+    def of(cls, entries: Iterable[Entry], day: date | None = None, unread: int = 0) -> Blacklist:
         """``entries``: as a case has them."""
-        found: dict[str, tuple[Entry, ...]] = {}
-        for entry in entries:
-            npwp = canonical_npwp(entry["npwp"])
-            found[npwp] = (*found.get(npwp, ()), entry)
-        return cls(found)
+        return cls(tuple(entries), day, unread)
 
     def about(self, bidders: Iterable[Mapping[str, Any]]) -> tuple[Entry, ...]:
-        """What it says of these bidders; nothing of one without an NPWP."""
-        given = dict.fromkeys(canonical_npwp(bidder["npwp"]) for bidder in bidders if "npwp" in bidder)
-        return tuple(entry for npwp in given for entry in self.entries.get(npwp, ()))
+        """The entries that are, or may be, about these bidders."""
+        positions = dict.fromkeys(position for bidder in bidders for position in self._index.find(bidder))
+        return tuple(self.entries[position] for position in positions)
+
+    @cached_property
+    def source(self) -> Mapping[str, Any]:
+        """What a case says about this list, as its `sumber_daftar_hitam`."""
+        newest = None if self.day else max((entry["mulai"] for entry in self.entries if "mulai" in entry), default=None)
+        known = {"tanggal": self.day, "entri_terakhir": newest, "tak_terbaca": self.unread}
+        return {"jumlah": len(self.entries), **{key: value for key, value in known.items() if value}}
+
+    @cached_property
+    def _index(self) -> Index:
+        return Index(self.entries)
 
 
 def doubts(given: Iterable[tuple[str, Mapping[str, Any]]]) -> Iterator[str]:

@@ -8,9 +8,10 @@ from typing import Any, Final
 
 from attrs import asdict, evolve, field, frozen
 
-from pbj_rules.case_parts import BIDDER, BLACKLISTED
+from pbj_rules.case_parts import BIDDER
 from pbj_rules.declaring import key
 from pbj_rules.language.tree import Source, Symbol
+from pbj_rules.sanctions.entries import ANSWERS, ENTRY, SOURCE
 from pbj_rules.shapes import Anything, Day, Text, TupleOf
 
 __all__ = ["Case", "PlannedDay", "written_value"]
@@ -39,7 +40,9 @@ class Case:
     paket: Mapping[str, Any] = key(TOLD, "paket pengadaan", {})
     pejabat: Mapping[str, Any] = key(TOLD, "pejabat, menurut peran", {})
     penyedia: tuple[Mapping[str, Any], ...] = key(TupleOf(BIDDER), "peserta atau penyedia, berurutan", ())
-    daftar_hitam: tuple[Mapping[str, Any], ...] | None = key(TupleOf(BLACKLISTED), "entri daftar hitam", None)
+    daftar_hitam: tuple[Mapping[str, Any], ...] | None = key(TupleOf(ENTRY), "entri daftar hitam", None)
+    sumber_daftar_hitam: Mapping[str, Any] = key(SOURCE, "daftar asal entri itu", {})
+    jawaban_daftar_hitam: Mapping[str, bool] = key(ANSWERS, "apakah entri yang diragukan mengenai peserta itu", {})
     fakta: Mapping[str, tuple[Any, ...]] = key(TOLD, "jawaban, menurut nama fakta", {})
     isian: Mapping[str, Any] = key(TOLD, "isian dokumen", {})
     alasan: Mapping[str, str] = key(TOLD, "mengapa suatu pemeriksaan tidak berlaku kali ini, menurut id-nya", {})

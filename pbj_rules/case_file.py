@@ -20,6 +20,7 @@ from pbj_rules.regulation.library import in_force
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.vocabulary import Fact
 from pbj_rules.ruling import IN_FORCE
+from pbj_rules.sanctions.excerpt import attach_excerpt
 from pbj_rules.shapes import (
     INVALID,
     Choice,
@@ -82,10 +83,9 @@ class CaseFile(Record):
         parts = {key: value for key, value in self.parts(node, place).items() if value is not INVALID}
         if "tanggal" not in parts or "parameter" not in parts:
             return INVALID
-        if self.blacklist is not None and "daftar_hitam" not in node.value:
-            parts["daftar_hitam"] = self.blacklist.about(parts.get("penyedia", ()))
         own = {name: part for name in self.own if (part := parts.pop(name, None))}
         case = Case(**{"kasus": "", "sop": "", **parts}, bagian=own)  # with a part refused: as far as the file says it
+        case = attach_excerpt(case, self.blacklist, self.regulation)
         if "fakta" in node.value:
             self._check_answers(case, node.value["fakta"], place.key("fakta", None))
         return case
@@ -99,7 +99,7 @@ class CaseFile(Record):
         return cast(Record, holder).fields[name].shape
 
     def _check_answers(self, case: Case, facts: Node, place: Place) -> None:
-        """Notes answers that differ from what the case's own lists say, also where other parts of it are wrong."""
+        """Notes each `tidak` against a certain match in the blacklist, also where other parts are wrong."""
         known = self.regulation.fakta
         given = facts.value if isinstance(facts.value, dict) else {}
         if not any(name in known and known[name].turunan is not None for name in given):
@@ -107,10 +107,10 @@ class CaseFile(Record):
         for name, truth in memory_of(case, self.regulation).derived(self.regulation).items():
             answers = given[name].value if name in given else []
             for answer in answers if isinstance(answers, list) else [given[name]]:
-                if Flag.meant(answer.value) is (not truth):
+                if truth and Flag.meant(answer.value) is False:
                     place.key(name, answer.line).note(
                         "jawaban bertentangan dengan `daftar_hitam` kasus ini",
-                        "ya menurut daftar itu" if truth else "tidak menurut daftar itu",
+                        "ya menurut daftar itu",
                         "hapus jawaban ini, atau perbaiki daftarnya",
                         kode="jawaban-bertentangan",
                     )

@@ -26,6 +26,7 @@ from pbj_rules.regulation.model import Regulation
 from pbj_rules.resources import HEAD_NAME, regulation_directories, template_paths, templates_directory
 from pbj_rules.result import Perbedaan, Result
 from pbj_rules.ruling import IN_FORCE, Ruling, law_in_force, out_of_force
+from pbj_rules.sanctions.vocabulary import load_vocabulary
 from pbj_rules.shapes import Anything, Day, MapOf, Shape, nearest, read_shape, shown
 
 __all__ = ["Engine"]
@@ -123,6 +124,7 @@ class Engine:
     @classmethod
     def of(cls, library: Library, evaluator: Literal["plain", "durable"] | None = None) -> Engine:
         """The engine with these regulations, which knows no template. Raises as above."""
+        load_vocabulary()  # now, so that evaluation reads no file
         return cls(library[next(iter(library))], evaluator_named(evaluator), regulations=library)
 
     def under(self, regulation: str) -> Engine:

@@ -12,8 +12,8 @@ import pytest
 
 from pbj_rules import Case, Engine, InputError, Problem
 from pbj_rules.case_file import MAX_ANSWERS
-from pbj_rules.case_parts import canonical_npwp
 from pbj_rules.resources import cases_in, samples_directory
+from pbj_rules.values.npwp import canonical_npwp
 
 BASE: dict[str, Any] = {"kasus": "x", "sop": "prakualifikasi", "tanggal": "2020-04-01"}
 NPWP = "01.234.567.8-901.000"
@@ -33,9 +33,9 @@ def test_a_case_in_the_words_of_people_is_the_case_in_plain_values(engine: Engin
     assert engine.read(written) == engine.read(plain)
 
 
-@pytest.mark.parametrize(("answer", "refused"), [("ya", True), ("tidak", False)])
+@pytest.mark.parametrize(("answer", "refused"), [("ya", False), ("tidak", True)])
 def test_an_answer_in_words_may_not_contradict_the_blacklist_either(engine: Engine, answer: str, refused: bool) -> None:
-    case = {"kasus": "x", "sop": "registrasi-penyedia", "tanggal": "2020-04-01", "daftar_hitam": []}
+    case = {"kasus": "x", "sop": "registrasi-penyedia", "tanggal": "2020-04-01", "daftar_hitam": [entry()]}
     case |= {"penyedia": [{"nama": "A", "npwp": "012345678901000"}], "fakta": {"masuk_daftar_hitam": answer}}
     with pytest.raises(InputError, match="bertentangan") if refused else nullcontext():
         engine.read(case)
@@ -225,10 +225,6 @@ class TestBlacklist:
         [
             ([entry()], False),
             ([entry()], [True, False]),
-            ([], True),
-            ([entry("02.000.000.0-000.000")], True),
-            ([entry(end="2020-03-31")], True),
-            ([entry(start="2020-04-02")], True),
             ([entry(start="2020-04-01", end="2020-04-01")], False),
         ],
     )
@@ -241,6 +237,14 @@ class TestBlacklist:
     def test_an_answer_that_agrees_with_the_list_is_taken(self, engine: Engine, entries: Any, answer: Any) -> None:
         status = engine.evaluate(applicant(entries, masuk_daftar_hitam=answer)).status
         assert status == ("ditolak" if answer is True else "menunggu")
+
+    @pytest.mark.parametrize(
+        "entries", [[], [entry("02.000.000.0-000.000")], [entry(end="2020-03-31")], [entry(start="2020-04-02")]]
+    )
+    def test_yes_against_a_list_without_the_firm_is_accepted_with_a_warning(self, engine: Engine, entries: Any) -> None:
+        result = engine.evaluate(applicant(entries, masuk_daftar_hitam=True))
+        assert result.status == "ditolak"
+        assert "jawaban itu dipakai" in result.peringatan[-1]
 
     def test_without_an_npwp_the_answer_decides(self, engine: Engine) -> None:
         assert engine.evaluate(applicant([entry()], npwp=None, masuk_daftar_hitam=True)).status == "ditolak"
@@ -256,6 +260,7 @@ class TestBlacklist:
             " 01 234 567 8 901 000 ",
             "01.234.567.8.901.000",
             "0012345678901000",
+            "12345678901000",
             "01.234.567.8–901.000",
             "01.234.567.8-901.000\u00a0",
             "01\u200b.234.567.8-901.000",
@@ -266,8 +271,8 @@ class TestBlacklist:
         assert engine.evaluate(case).status == "ditolak"
         assert engine.evaluate(case) == oracle.evaluate(case)
 
-    @pytest.mark.parametrize("written", ["012345678901001", "12345678901000", "00012345678901000", "A12345678901000"])
-    def test_another_npwp_is_another_firm(self, engine: Engine, written: str) -> None:
+    @pytest.mark.parametrize("written", ["012345678901001", "00012345678901000", "A12345678901000"])
+    def test_another_npwp_rejects_nobody(self, engine: Engine, written: str) -> None:
         assert engine.evaluate(applicant([entry(written)])).status == "menunggu"
 
     def test_only_the_first_bidder_is_the_applicant(self, engine: Engine) -> None:
@@ -281,12 +286,12 @@ def test_npwp_that_are_compared_hold_letters_and_digits_alone() -> None:
     assert canonical_npwp("AB-1 2") == "AB12"
 
 
-def test_a_sanction_that_ends_before_it_begins_is_in_force_on_no_day_and_warned_of(engine: Engine) -> None:
+def test_a_sanction_that_ends_before_it_begins_is_asked_about(engine: Engine) -> None:
     entry = {"npwp": "012345678901000", "nama": "PT Contoh", "mulai": "2020-05-01", "selesai": "2020-04-01"}
     applicant = {"nama": "PT Contoh", "npwp": "012345678901000"}
     case = {"kasus": "x", "sop": "registrasi-penyedia", "tanggal": "2020-04-15", "penyedia": [applicant]}
     result = engine.evaluate({**case, "daftar_hitam": [entry]})
-    assert result.keputusan[0].nilai == "tidak-masuk"
+    assert [one.fakta for one in result.menunggu] == ["masuk_daftar_hitam"]
     assert any("daftar_hitam[1]" in warning for warning in result.peringatan)
 
 

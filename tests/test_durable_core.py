@@ -228,7 +228,7 @@ class TestCases:
     def test_ten_thousand_blacklist_entries(self, durable: Engine, oracle: Engine, matching: bool, status: str) -> None:
         entries = [
             {"npwp": NPWP if matching else f"{n:016d}", "nama": "A", "mulai": "2020-01-01", "selesai": "2020-12-31"}
-            for n in range(10_000)
+            for n in range(1, 10_001)
         ]
         result = both(
             durable,
@@ -261,7 +261,7 @@ class TestCases:
             oracle,
             case("registrasi-penyedia", {}, penyedia=[{"nama": "A", "npwp": npwp}], daftar_hitam=[entry]),
         )
-        assert result.status == "ditolak"
+        assert result.status == ("menunggu" if npwp.isalpha() else "ditolak"), "a name alone rejects nobody"
 
     @pytest.mark.parametrize(
         ("amount", "who"), [(10**11, "pokja"), (10**11 + 1, "pa-kpa"), (10**15, "pa-kpa"), (0, "pokja")]

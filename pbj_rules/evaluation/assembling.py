@@ -8,7 +8,6 @@ from itertools import accumulate, count
 from typing import Any
 
 from pbj_rules.asking import Question
-from pbj_rules.blacklist import doubts
 from pbj_rules.case import Case
 from pbj_rules.errors import EvaluationError
 from pbj_rules.evaluation.memory import Memory
@@ -19,6 +18,7 @@ from pbj_rules.records import frozen
 from pbj_rules.regulation.citations import Basis, Citation
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.result import Dokumen, Jejak, Keputusan, Menunggu, Result, Sumber, Versi
+from pbj_rules.sanctions.notices import applicant_warnings, list_warnings
 from pbj_rules.version import VERSION
 
 __all__ = ["assemble", "awaited", "passed_over", "unanswered"]
@@ -37,6 +37,7 @@ def assemble(
     starts = accumulate(map(len, trace.legs), initial=1)
     told = [_told(regulation, templates, settings, *leg) for leg in zip(starts, trace.legs, strict=False)]
     decisions = [decision for leg in told for decision in leg.decisions]
+    has_list = case.daftar_hitam is not None or case.sumber_daftar_hitam
     return Result(
         kasus=case.kasus,
         regulasi=regulation.nama,
@@ -51,7 +52,7 @@ def assemble(
             *warnings,
             *_left_over(regulation, case, [name for leg in told for name in leg.asked], finished),
             *_early_end(case, decisions),
-            *(_doubtful_blacklist(case) if any(leg.derives for leg in told) else ()),
+            *(_blacklist_warnings(regulation, case, told, questions) if has_list else ()),
         ),
         versi=_version(regulation),
     )
@@ -109,7 +110,7 @@ def _answers(symbol: Symbol, value: Any) -> bool:
 class _Told:
     """What results say of a leg: the rows arrived at, its decisions, papers and steps.
 
-    ``asked``: the facts that its decisions read, one as often as they do. ``derives``: whether a fact is derived there.
+    ``asked``: the facts that its decisions read, one as often as they do.
     """
 
     rows: tuple[str, ...]
@@ -117,7 +118,6 @@ class _Told:
     papers: tuple[Dokumen, ...]
     steps: tuple[Jejak, ...]
     asked: tuple[str, ...]
-    derives: bool
 
 
 @lru_cache(PARTS_KEPT)
@@ -130,7 +130,6 @@ def _told(regulation: Regulation, templates: frozenset[str], settings: frozenset
         tuple(_document(regulation, firing, templates) for firing in leg if firing.rule.document is not None),
         tuple(map(_step, count(start), leg)),
         tuple(symbol.name for firing in decided if firing.rule.decision for symbol in firing.rule.decision.fakta),
-        any(firing.rule.fact is not None for firing in leg),
     )
 
 
@@ -216,9 +215,14 @@ def _left_over(regulation: Regulation, case: Case, asked: list[str], finished: b
             yield f"{left} jawaban `{name}` tidak terpakai{place}"
 
 
-def _doubtful_blacklist(case: Case) -> Iterator[str]:
-    given = [("penyedia[1]", case.penyedia[0])] if case.penyedia else []
-    return doubts([*given, *((f"daftar_hitam[{n}]", entry) for n, entry in enumerate(case.daftar_hitam or (), 1))])
+def _blacklist_warnings(
+    regulation: Regulation, case: Case, told: Iterable[_Told], questions: Iterable[Question]
+) -> Iterator[str]:
+    yield from list_warnings(case.sumber_daftar_hitam, case.tanggal)
+    asked = [*(name for leg in told for name in leg.asked), *(question.fakta for question in questions)]
+    derived = (name for name in asked if name in regulation.fakta and regulation.fakta[name].turunan is not None)
+    if name := next(derived, None):
+        yield from applicant_warnings(case, case.fakta.get(name, ()))
 
 
 def _early_end(case: Case, decisions: Iterable[Keputusan]) -> Iterator[str]:

@@ -9,12 +9,13 @@ from typing import Any
 from attrs import evolve
 
 from pbj_rules.case import Case
-from pbj_rules.case_parts import canonical_npwp
 from pbj_rules.language.python import compile_condition
 from pbj_rules.language.tree import Source, Symbol
 from pbj_rules.records import frozen
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.vocabulary import Fact
+from pbj_rules.sanctions.screening import entries_for_rules
+from pbj_rules.values.npwp import canonical_npwp
 
 __all__ = ["Memory", "memory_of"]
 
@@ -68,10 +69,11 @@ def memory_of(case: Case, regulation: Regulation) -> Memory:
         constants |= {f"{part}.{key}": value for key, value in fields.items() if value is not None}
     if "pemohon.npwp" in constants:
         constants["pemohon.npwp"] = canonical_npwp(constants["pemohon.npwp"])
-    if case.daftar_hitam is None:
+    if (entries := entries_for_rules(case)) is None:
         return Memory(case.fakta, constants, {})
-    entries = tuple([{**entry, "npwp": canonical_npwp(entry["npwp"])} for entry in case.daftar_hitam])
     memory = Memory(case.fakta, constants, {"daftar_hitam": entries})
     # An answer that the case's own lists decide is left out (a contradiction was refused).
     decided = [name for name in case.fakta if name in regulation.fakta and memory.decides(regulation.fakta[name])]
+    if any(True in case.fakta[name] and not memory.derived(regulation)[name] for name in decided):
+        return evolve(memory, collections={})  # the officer may know of a sanction that the list lacks
     return evolve(memory, answers={**case.fakta, **dict.fromkeys(decided, ())}) if decided else memory

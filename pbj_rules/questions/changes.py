@@ -116,7 +116,7 @@ def steps_at(walks: Walks, guesses: Guesses, walk: Walk, asked: Asked, item: Ite
     if item.rule is not None:
         changes = _of_list(walks, guesses, walk, asked, item.rule)
     for step in changes:
-        corrected = _corrections(walks, applied(walk.case, step), asked.row.id)
+        corrected = _corrections(walks, walk, applied(walk.case, step), asked.row.id)
         yield (*step, *corrected)
 
 
@@ -140,8 +140,8 @@ def _of_name(walks: Walks, guesses: Guesses, walk: Walk, asked: Asked, name: Sym
 
 def _of_answer(walks: Walks, guesses: Guesses, walk: Walk, asked: Asked, name: Symbol) -> Iterator[Step]:
     given = walk.case.fakta.get(name.name, ())
-    if len(given) < asked.visit - 1 or walk.memory.decides(walks.regulation.fakta[name.name]):
-        return  # an answer to a visit before is missing, or none is wanted
+    if len(given) < asked.visit - 1 or walk.memory.derived(walks.regulation).get(name.name):
+        return  # an answer to a visit before is missing, or a certain match allows no other
     before = given[asked.visit - 1] if len(given) >= asked.visit else ABSENT
     removed = (ABSENT,) if not name.wajib and len(given) == asked.visit else ()
     for value in (*guesses.values(name), *removed):
@@ -182,7 +182,7 @@ def _of_list(walks: Walks, guesses: Guesses, walk: Walk, asked: Asked, rule: Exi
             yield (matching[-1],)
         for changed in guesses.entries(rule, columns, known, entry):
             column = next(key for key in changed if changed[key] != entry[key])
-            yield (change(number, column, raw[column], changed[column]),)
+            yield (change(number, column, raw.get(column, ABSENT), changed[column]),)
     if len(matching) > 1:
         yield tuple(reversed(matching))
 
@@ -192,12 +192,12 @@ def _needed(rule: Exists, walks: Walks, asked: Asked) -> tuple[Symbol, ...]:
     return next(fact.needed_to_derive for fact in facts if fact.turunan == rule)
 
 
-def _corrections(walks: Walks, case: Case, row: str) -> Iterator[Change]:
-    """The answers that the case's own lists now contradict: a case may not say both."""
-    for name, truth in walks.memory(case).derived(walks.regulation).items():
+def _corrections(walks: Walks, before: Walk, case: Case, row: str) -> Iterator[Change]:
+    """The answers that the case's own lists now contradict; a `ya` that never rested on them may stay."""
+    for name, truth in walks.memory(evolve(case, fakta={})).derived(walks.regulation).items():
         answers = case.fakta.get(name, ())
         for visit, answer in enumerate(answers, 1):
-            if answer is not truth:
+            if answer is not truth and (truth or before.memory.derived(walks.regulation).get(name)):
                 at = visit if len(answers) > 1 else 0
                 yield Change(Source.ANSWER, name, at, "", answer, truth, row)
 

@@ -203,4 +203,4 @@ class _Search:
             return ()
         memory = self.walks.memory(self.walks.base)
         names = [symbol.name for symbol in fact.needed_to_derive if symbol.name not in memory.constants]
-        return (*names, *(name for name in (fact.turunan.collection,) if name not in memory.collections))
+        return (*names, fact.turunan.collection) if self.walks.base.daftar_hitam is None else tuple(names)

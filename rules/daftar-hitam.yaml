@@ -1,0 +1,26 @@
+# Kata-kata untuk mencocokkan penyedia dengan daftar hitam (docs/daftar-hitam.md). Huruf besar dan tanda baca diabaikan.
+
+# Dibuang dari nama sebelum dibandingkan.
+bentuk_usaha: [
+  pt, perseroan terbatas, perseroan perorangan, persero, perseroda, tbk, cv, commanditaire vennootschap,
+  persekutuan komanditer, perseroan komanditer, fa, firma, ud, usaha dagang, pd, perusahaan daerah, perum, perumda,
+  pb, po, nv, toko, koperasi, kop, ksu, kud, yayasan, kap, kjpp, kso, jo, jv, ltd, pte, co, inc,
+]
+gelar: [ir, dr, drs, dra, prof, h, hj, st, mt, se, sh, mh, mm, msi, msc, skom, ssos, spd, amd]
+
+# Kata ini dan semua sesudahnya menyebut kantornya, bukan perusahaannya.
+kantor_cabang: [kantor cabang, cabang, cab, perwakilan, kantor pusat]
+
+# Ejaan yang dianggap sama.
+ejaan: {" dan ": " ", oe: u, dj: j, tj: c}
+
+# Status sanksi. Yang tidak ada di sini ditanyakan kepada petugas.
+status:
+  berlaku: [berlaku, masih berlaku, published, active, aktif, tayang, ditayangkan, sedang tayang]
+  berakhir: [berakhir, sudah berakhir, expired, selesai, selesai tayang, kedaluwarsa, kadaluarsa, tidak aktif, nonaktif, turun tayang]
+  dibatalkan: [dibatalkan, batal, pembatalan, canceled, cancelled, dicabut]
+  ditunda: [ditunda, penundaan, canceled temporary, cancelled temporary, dibatalkan sementara, ditangguhkan, suspended]
+
+# Daftar disebut usang bila lebih tua daripada tanggal kasus sebanyak hari ini. Ini kebiasaan, bukan ketentuan hukum.
+usang_setelah_hari: 30
+usang_tanpa_tanggal_setelah_hari: 365 # dihitung dari entri terbarunya
