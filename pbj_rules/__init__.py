@@ -14,6 +14,7 @@ if TYPE_CHECKING:
     from pbj_rules.errors import EvaluationError, InputError, PbjError, Problem, RuleError
     from pbj_rules.office import Office, Offices
     from pbj_rules.places import with_values
+    from pbj_rules.prepared import PreparedCase
     from pbj_rules.result import (
         Dokumen,
         Jejak,
@@ -48,6 +49,7 @@ __all__ = [
     "PbjError",
     "Pemeriksaan",
     "Perbedaan",
+    "PreparedCase",
     "Problem",
     "Question",
     "Result",
@@ -69,6 +71,7 @@ _WHERE: Final = {
     "Office": "office",
     "Offices": "office",
     "Paper": "documents",
+    "PreparedCase": "prepared",
     **dict.fromkeys(("Form", "FormNote", "FormValue"), "documents.forms.form"),
     "with_values": "places",
     **dict.fromkeys(("EvaluationError", "InputError", "PbjError", "Problem", "RuleError"), "errors"),

@@ -15,11 +15,12 @@ from pathlib import Path
 from threading import Lock
 from typing import TYPE_CHECKING, Any, Final
 
-from attrs import evolve, frozen
+from attrs import evolve, field, frozen
 
 from pbj_rules.cache import get_or_build, make_key
 from pbj_rules.errors import InputError, Problem, RuleError
 from pbj_rules.logs import log
+from pbj_rules.prepared import PreparedCase
 from pbj_rules.resources import (
     HEAD_NAME,
     default_profile,
@@ -33,6 +34,7 @@ if TYPE_CHECKING:  # else imported where they are used: most commands need few o
     from pbj_rules.case import Case
     from pbj_rules.checks.checking import Checks
     from pbj_rules.documents import NumberFunction, NumberSource, Paper, Profile, TemplateFolder
+    from pbj_rules.documents.defaults import Defaults
     from pbj_rules.documents.forms.form import Form
     from pbj_rules.engine import Engine
     from pbj_rules.regulation.library import Library
@@ -77,6 +79,8 @@ class Office:
     own_profile: str | None = None
     register: str | None = None
     blacklist: Blacklist | None = None
+    _given_profile: Profile | None = field(default=None, kw_only=True, hash=False, repr=False)
+    _given_engine: Engine | None = field(default=None, kw_only=True, repr=False)
 
     @classmethod
     def open(
@@ -102,11 +106,22 @@ class Office:
         log("office opened: %s", office.name or "the shipped example")
         return office
 
+    def using(self, *, profile: Profile | None = None, engine: Engine | None = None) -> Office:
+        """Return this office with a profile (and its templates) or an engine that a program made, not its files'."""
+        return evolve(self, given_profile=profile or self._given_profile, given_engine=engine or self._given_engine)
+
+    @property
+    def is_example(self) -> bool:
+        """Whether its profile and papers are the shipped ones."""
+        return self.folder is None and self.own_profile is None and self._given_profile is None
+
     @cached_property
     def templates(self) -> TemplateFolder:
         """Its papers: its own over the shipped ones."""
         from pbj_rules.documents.template_folder import SHIPPED, TemplateFolder
 
+        if self._given_profile is not None:
+            return self._given_profile.templates
         if self.folder is None:
             return SHIPPED
         rules = self._asked.regulation if self.rules is not None else None
@@ -117,7 +132,17 @@ class Office:
         """Its letterhead, officials and numbers. Raises InputError with all that is wrong with the file."""
         from pbj_rules.documents.profile import Profile
 
-        return Profile.from_file(self._profile_file, self.templates, default_profile())
+        return self._given_profile or Profile.from_file(self._profile_file, self.templates, default_profile())
+
+    @cached_property
+    def defaults(self) -> Defaults:
+        """The officials and wordings that its profile proposes; the example's come from the cache."""
+        from pbj_rules.documents.template_folder import WORDINGS
+
+        if not self.is_example:
+            return self.profile.defaults
+        files = (self._profile_file, templates_directory() / WORDINGS, *self.templates.field_files)
+        return get_or_build(make_key([b"lazim", *files]), lambda: self.profile.defaults)
 
     @property
     def _profile_file(self) -> Path:
@@ -135,6 +160,8 @@ class Office:
             own = self.profile.kalender
             return evolve(national_calendar(), own=own) if own is not None else national_calendar()
 
+        if self._given_profile is not None:
+            return made()
         files = (self._profile_file, *self.templates.field_files, HOLIDAYS)
         return get_or_build(make_key([b"kalender", *files]), made)
 
@@ -144,7 +171,7 @@ class Office:
 
         Raises RuleError if they do not hold together.
         """
-        return self.with_papers(self._asked)
+        return self.with_papers(self._given_engine or self._asked)
 
     @cached_property
     def _asked(self) -> Engine:
@@ -159,6 +186,16 @@ class Office:
 
         return engine.with_papers(frozenset(self.templates.files), Lazy(self.templates.isian_shape), self.blacklist)
 
+    def prepare(
+        self, case: Case | Mapping[str, Any] | str | PathLike[str], result: Result | None = None
+    ) -> PreparedCase:
+        """Return a case ready to be rendered, shown as a form, reviewed or verified. Raises InputError for a bad one.
+
+        ``result``: what an engine said of it, if one was asked before. Its checks are never trusted, but run anew.
+        """
+        case = self.engine.read(case)
+        return PreparedCase(self, case, result or self.engine.evaluate(case, perbedaan=True))
+
     def evaluate(
         self, case: Case | Mapping[str, Any] | str | PathLike[str], *, perbedaan: bool = True, pemeriksaan: bool = True
     ) -> Result:
@@ -169,7 +206,7 @@ class Office:
         """
         case = self.engine.read(case)
         result = self.engine.evaluate(case, perbedaan=perbedaan)
-        return evolve(result, pemeriksaan=self.check(case)) if pemeriksaan else result
+        return evolve(result, pemeriksaan=self.prepare(case, result).findings) if pemeriksaan else result
 
     def check(self, case: Case | Mapping[str, Any] | str | PathLike[str]) -> tuple[Pemeriksaan, ...]:
         """What the file of a package contradicts in itself, or in the law: the checks of the rules that speak.
@@ -177,8 +214,7 @@ class Office:
         A check is silent until all that it compares is known. Raises InputError for a case that cannot be read, and
         RuleError for checks that cannot.
         """
-        case = self.planned(self.engine.read(case))
-        return self.checks(self.engine.ruling(case).regulation).failed(case)
+        return self.prepare(case).findings
 
     def checks(self, regulation: Regulation) -> Checks:
         """The checks of a regulation, over what the papers of this office hold."""
@@ -334,28 +370,15 @@ class Office:
         has it. ``numbers``: a register of one's own, in place of the office's store. Raises InputError with every
         problem of every paper.
         """
-        from pbj_rules.documents.letters import source_of
-        from pbj_rules.documents.rendering import render_papers
-
         case = self.engine.read(case)
-        result = result or self.engine.evaluate(case)
-        case = self.planned(case, result)
-        if final and result.pemeriksaan is None:
-            result = evolve(result, pemeriksaan=self.check(case))
-        with nullcontext(source_of(numbers)) if numbers is not None else self.numbering(final=final) as source:
-            return render_papers(case, result, self.profile, only=only, final=final, numbers=source)
+        return self.prepare(case, result or self.engine.evaluate(case)).render(only, final, numbers)
 
     def form(self, case: Case | Mapping[str, Any] | str | PathLike[str], result: Result | None, paper: str) -> Form:
         """A paper as a form: its page as HTML, on which every value knows where it is filled in.
 
         ``paper``: its name as ``only`` of `render` has it. Raises InputError where the case does not make it.
         """
-        from pbj_rules.documents.forms.form import form_of
-
-        case = self.engine.read(case)
-        result = result or self.engine.evaluate(case)
-        case = self.planned(case, result)
-        return form_of(case, result, self.profile, self.engine.ruling(case).regulation, paper)
+        return self.prepare(case, result).form(paper)
 
 
 class Offices(Mapping[str, Office]):

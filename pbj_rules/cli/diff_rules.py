@@ -45,7 +45,7 @@ def diff_rules(options: argparse.Namespace, office: Office) -> None:
     old, new = _versions(options.a, options.b, office)
     cases = _cases(options.kasus, old, new)
     found = amendments(old.regulation, new.regulation)
-    shown = try_versions(cases if found else {}, old, new, office.profile)
+    shown = try_versions(cases if found else {}, old, new, office.profile, office.render)
     sheet, redlines, folder = None, tuple[Difference, ...](), options.out
     if folder is not None and found:
         made = amendment_sheet(old, new, found, shown, office.profile)

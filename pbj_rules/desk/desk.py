@@ -114,7 +114,7 @@ class Desk:
         with office.store.writing() as kept:
             stored = _found(kept, number, seen)
             package, left = Package(stored, office), kept.numbers.issued_in(number)
-            (made,) = office.render(package.case, package.result, only=[paper], final=True, numbers=kept.numbers)
+            (made,) = package.prepared.issue([paper], kept.numbers)
             if kept.numbers.issued_in(number) != left:
                 kept.cases.change(stored, office.engine.read(stored.file), who, self.now(), issued=paper)
             return made

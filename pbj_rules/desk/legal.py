@@ -16,7 +16,7 @@ from pbj_rules.desk.desk import Desk, StaleError
 from pbj_rules.desk.package import Package, PaperState
 from pbj_rules.desk.places import called
 from pbj_rules.desk.sheet import Sheet
-from pbj_rules.documents import CaseReference, ReviewSheet
+from pbj_rules.documents import ReviewSheet
 from pbj_rules.documents.review.basis import Basis, basis_of, changes, digest_of_data
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.language.saying import say_value
@@ -115,8 +115,7 @@ class LegalReview:
 
     def sheet(self) -> ReviewSheet:
         """All of it as a Word file, to be signed on paper."""
-        package = self.package
-        return CaseReference(package.case, package.result, package.office.profile, package.regulation).sheet()
+        return self.package.prepared.reference.sheet()
 
 
 def signatures(package: Package) -> tuple[SignOff, ...]:

@@ -8,16 +8,17 @@ from collections.abc import Iterable, Mapping
 from functools import cached_property, lru_cache
 from typing import Any, Final
 
-from attrs import evolve, field, frozen
+from attrs import field, frozen
 
 from pbj_rules.asking import Question
 from pbj_rules.case import Case
 from pbj_rules.documents import IssuedPaper
-from pbj_rules.documents.production import Production, productions
-from pbj_rules.documents.rendering import Rendered, rendered_papers
+from pbj_rules.documents.production import Production
+from pbj_rules.documents.rendering import Rendered
 from pbj_rules.engine import Engine
 from pbj_rules.office import Office
 from pbj_rules.places import value_at
+from pbj_rules.prepared import PreparedCase
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.tables import Row
 from pbj_rules.result import Result
@@ -63,25 +64,25 @@ class Package:
     _read: Case | None = field(default=None, eq=False, repr=False)
 
     @cached_property
-    def case(self) -> Case:
-        """Its file, with the days that its schedule gives. Raises InputError where the rules no longer take it."""
-        return self.office.planned(*self._decided)
+    def prepared(self) -> PreparedCase:
+        """Its case, ready for papers. Raises InputError where the rules no longer take its file."""
+        case = self._read or self.office.engine.read(self.stored.file)
+        return self.office.prepare(case, _result_of(self.office.engine, case.ruled))
 
-    @cached_property
+    @property
+    def case(self) -> Case:
+        """Its file, with the days that its schedule gives."""
+        return self.prepared.case
+
+    @property
     def result(self) -> Result:
         """What the rules say, with what today's law says otherwise, and the checks that failed."""
-        return evolve(self._decided[1], pemeriksaan=self.office.check(self.case))
+        return self.prepared.result
 
-    @cached_property
-    def _decided(self) -> tuple[Case, Result]:
-        """What its file says, and what the rules say of that, which no day of a paper changes."""
-        case = self._read or self.office.engine.read(self.stored.file)
-        return case, _result_of(self.office.engine, case.ruled)
-
-    @cached_property
+    @property
     def regulation(self) -> Regulation:
         """The rules that decide it."""
-        return self.office.engine.ruling(self.case).regulation
+        return self.prepared.regulation
 
     @cached_property
     def names(self) -> ShortNames:
@@ -106,13 +107,12 @@ class Package:
     @cached_property
     def produced(self) -> Mapping[str, Production]:
         """Its papers, by the names that `--only` has for them."""
-        templates = self.office.templates
-        return _named(productions(self.result, templates.fields, frozenset(templates.files), self.case.isian))
+        return _named(self.prepared.productions)
 
     @cached_property
     def drafts(self) -> Mapping[str, Rendered]:
         """The same as they would be printed now."""
-        made = rendered_papers(self.case, self.result, self.office.profile)
+        made = self.prepared.drafts
         return dict(zip(_named(one.production for one in made), made, strict=True))
 
     @cached_property

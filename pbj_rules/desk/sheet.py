@@ -60,7 +60,7 @@ class Sheet:
     @cached_property
     def form(self) -> Form:
         """Its page. Raises InputError where the package has no such paper."""
-        return self.shown.office.form(self.shown.case, self.shown.result, self.name)
+        return self.shown.prepared.form(self.name)
 
     @cached_property
     def blanks(self) -> tuple[str, ...]:
@@ -115,7 +115,7 @@ class Sheet:
     def paper(self) -> Paper:
         """Its Word file: as it left, or as it would be printed now."""
         package = self.shown
-        (made,) = package.office.render(package.case, package.result, only=[self.name])
+        (made,) = package.prepared.render(only=[self.name])
         if self.issued is None:
             return made
         (content,) = package.office.store.contents([self.issued])
@@ -126,7 +126,7 @@ class Sheet:
         """Whether the package now says something else than the paper that left."""
         package = self.package
         try:
-            (made,) = package.office.render(package.case, only=[self.name], final=True)
+            (made,) = package.prepared.render(only=[self.name], final=True)
         except InputError:  # it could not leave now
             return True
         return bool(made.catatan)

@@ -13,13 +13,13 @@ if TYPE_CHECKING:
     from pbj_rules.documents.profile import Profile
     from pbj_rules.documents.redlines.pairing import differences, pair_papers
     from pbj_rules.documents.redlines.redlining import redline
-    from pbj_rules.documents.rendering import Paper, render_papers
-    from pbj_rules.documents.review.cover_sheet import ReviewSheet, review_sheet
-    from pbj_rules.documents.review.reviewing import Review, review_papers
+    from pbj_rules.documents.rendering import Paper
+    from pbj_rules.documents.review.cover_sheet import ReviewSheet
+    from pbj_rules.documents.review.reviewing import Review
     from pbj_rules.documents.review.sheet_reading import read_sheet
     from pbj_rules.documents.template_folder import TemplateFolder
-    from pbj_rules.documents.verification.by_case import CaseReference
     from pbj_rules.documents.verification.verifying import verify_paper
+    from pbj_rules.recipes import CaseReference, render_papers, review_papers, review_sheet
 
 __all__ = [
     "INDEX",
@@ -58,17 +58,20 @@ _WHERE: Final = {
     **dict.fromkeys(("find_soffice", "to_pdf"), "pdf"),
     **dict.fromkeys(("differences", "pair_papers"), "redlines.pairing"),
     "redline": "redlines.redlining",
-    **dict.fromkeys(("Paper", "render_papers"), "rendering"),
-    **dict.fromkeys(("ReviewSheet", "review_sheet"), "review.cover_sheet"),
-    **dict.fromkeys(("Review", "review_papers"), "review.reviewing"),
+    "Paper": "rendering",
+    "ReviewSheet": "review.cover_sheet",
+    "Review": "review.reviewing",
     "read_sheet": "review.sheet_reading",
     "TemplateFolder": "template_folder",
-    "CaseReference": "verification.by_case",
     "verify_paper": "verification.verifying",
 }
+# Published here for programs. They prepare their case through an office, so no module of this package may use them.
+_RECIPES: Final = ("CaseReference", "render_papers", "review_papers", "review_sheet")
 
 
 def __getattr__(name: str) -> Any:
+    if name in _RECIPES:
+        return getattr(import_module("pbj_rules.recipes"), name)
     if name not in _WHERE:
         raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
     return getattr(import_module(f"{__name__}.{_WHERE[name]}"), name)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
 from pathlib import Path
 from typing import Any, Final
 
@@ -13,7 +13,7 @@ from pbj_rules.case import Case
 from pbj_rules.documents.production import Production, productions
 from pbj_rules.documents.profile import Profile
 from pbj_rules.documents.redlines.pairing import pair_papers
-from pbj_rules.documents.rendering import render_papers
+from pbj_rules.documents.rendering import Paper
 from pbj_rules.engine import Engine
 from pbj_rules.errors import EvaluationError
 from pbj_rules.formatting import tanggal_panjang
@@ -25,6 +25,8 @@ from pbj_rules.telling.cases import CaseTeller
 __all__ = ["Effect", "Effects", "Version", "try_versions"]
 
 _NAMED: Final = 3  # cases that an effect names; a list of all would hide it
+# Renders some papers of a case by a result, as `Office.render` does.
+Render = Callable[[Case, Result, Collection[str]], tuple[Paper, ...]]
 
 
 @frozen
@@ -103,7 +105,7 @@ class Effects:
         return Counter(title for one in self.beda for title in dict.fromkeys(one.naskah))
 
 
-def try_versions(cases: Mapping[str, Case], old: Version, new: Version, profile: Profile) -> Effects:
+def try_versions(cases: Mapping[str, Case], old: Version, new: Version, profile: Profile, render: Render) -> Effects:
     """What becomes of cases, by their names."""
     found, outside = [], 0
     for name, case in cases.items():
@@ -113,13 +115,13 @@ def try_versions(cases: Mapping[str, Case], old: Version, new: Version, profile:
             outside += 1
             continue
         difference = compared(first, second)
-        papers = _reworded(case, first, second, profile)
+        papers = _reworded(case, first, second, profile, render)
         if papers or not difference.sama:
             found.append(Effect(name, difference, _said(difference, old.regulation, new.regulation), papers))
     return Effects(len(cases) - outside, outside, tuple(found))
 
 
-def _reworded(case: Case, first: Result, second: Result, profile: Profile) -> tuple[str, ...]:
+def _reworded(case: Case, first: Result, second: Result, profile: Profile, render: Render) -> tuple[str, ...]:
     """The papers of both results with other words; only those are rendered that state something else."""
     fields, files = profile.templates.fields, frozenset(profile.templates.files)
     made = (
@@ -133,7 +135,7 @@ def _reworded(case: Case, first: Result, second: Result, profile: Profile) -> tu
     if not changed:
         return ()
     only = {name for name, _ in changed}
-    sides = (render_papers(case, result, profile, only=only) for result in (first, second))
+    sides = (render(case, result, only) for result in (first, second))
     pairs = (pair for pair in pair_papers(*sides) if (pair.id, pair.number) in changed)
     return tuple(pair.title for pair in pairs if pair.a and pair.b and pair.a.kode != pair.b.kode)
 

@@ -7,9 +7,9 @@ its part of the file. The shipped profile (``doc_templates/profil/contoh.yaml``)
 from __future__ import annotations
 
 import re
-from collections import ChainMap
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import date
+from functools import cached_property
 from os import PathLike
 from pathlib import Path
 from typing import Any, Final
@@ -17,6 +17,7 @@ from typing import Any, Final
 from attrs import asdict, frozen
 
 from pbj_rules.declaring import Made, beside, key
+from pbj_rules.documents.defaults import Defaults
 from pbj_rules.documents.fields.declared import EVERY, MEMBERS, OFFICIALS, Fields, record_shape
 from pbj_rules.documents.template_folder import TemplateFolder
 from pbj_rules.documents.templates.look import LINE, Look, Page
@@ -235,18 +236,24 @@ class Profile:
         """The regulations that ``paper`` cites when it bears ``day``, in the profile's order."""
         return tuple(basis.teks for basis in self.dasar_hukum if basis.applies(day, paper))
 
+    @cached_property
+    def defaults(self) -> Defaults:
+        """What it proposes where a case gives no value."""
+        officials = {f"pejabat.{role}": holder for role, holder in self.pejabat.items()}
+        officials |= {f"kelompok_kerja.{name}": team for name, team in self.kelompok_kerja.items()}
+        wordings = {"lazim": self.lazim, "bawaan": self.templates.usual}
+        for name, unit in self.perangkat_daerah.items():
+            officials |= {f"perangkat_daerah.{name}.pejabat.{role}": holder for role, holder in unit.pejabat.items()}
+            wordings[f"perangkat_daerah.{name}.lazim"] = unit.lazim
+        return Defaults(tuple(self.templates.fields.roles), officials, wordings, EVERY)
+
     def official(self, role: str, package: Mapping[str, Any]) -> tuple[str, Any]:
         """Whom it names for a role, and where: the package's working group, an official of its unit, or its own."""
-        unit, team = package.get("perangkat_daerah", ""), package.get("kelompok_kerja", "")
-        if role == "pokja" and team in self.kelompok_kerja:
-            return f"kelompok_kerja.{team}", self.kelompok_kerja[team]
-        if unit in self.perangkat_daerah and (theirs := self.perangkat_daerah[unit].pejabat.get(role)):
-            return f"perangkat_daerah.{unit}.pejabat.{role}", theirs
-        return f"pejabat.{role}", self.pejabat.get(role)
+        return self.defaults.find_official(role, package)
 
     def usual(self, paper: str, package: Mapping[str, Any]) -> Mapping[str, Any]:
         """What is usually written in a paper: by the package's unit, for its kind, for every one."""
-        return ChainMap(*(said[paper] for said in self._habits(package).values() if paper in said))
+        return self.defaults.find_usual(paper, package)
 
     def usual_at(self, key: str, package: Mapping[str, Any] | None = None) -> str:
         """Where it says what is usual for a value of a case, `isian.bast.tempat`; empty where it does not.
@@ -259,16 +266,9 @@ class Profile:
 
     def _habits(self, package: Mapping[str, Any] | None) -> dict[str, Any]:
         """The usual wordings by where they stand: the unit's, the office's, any office's; each for the kind first."""
-        units, kinds = [*self.perangkat_daerah], [*self.templates.fields.words, EVERY]
-        if package is not None:
-            units, kinds = [package.get("perangkat_daerah", "")], [package.get("jenis", ""), EVERY]
-        by_place = {
-            f"perangkat_daerah.{one}.lazim": self.perangkat_daerah[one].lazim
-            for one in units
-            if one in self.perangkat_daerah
-        }
-        by_place |= {"lazim": self.lazim, "bawaan": self.templates.usual}
-        return {f"{place}.{kind}": said[kind] for place, said in by_place.items() for kind in kinds if kind in said}
+        if package is None:
+            return self.defaults.list_wordings(self.perangkat_daerah, self.templates.fields.words)
+        return self.defaults.list_wordings([package.get("perangkat_daerah", "")], [package.get("jenis", "")])
 
     def as_written(self) -> dict[str, Any]:
         """The profile under the names that its file has for it; units by their own."""

@@ -142,6 +142,9 @@ def rendered_papers(
     numbers: NumberSource | None = None,
 ) -> tuple[Rendered, ...]:
     """The same papers, each with its production, template and values."""
+    if final and result.pemeriksaan is None:
+        remedy = "terbitkan melalui `Office.prepare(kasus).render(final=True)`"
+        raise InputError([Problem("kasus ini belum diperiksa", remedy=remedy, kode="pemeriksaan-salah")])
     case = with_entries_read(case, profile.templates.fields)
     files, look = profile.templates.files, profile.look
     blocks: dict[Path, tuple[Stamp, ...]] = {}  # of each folder of templates, as they are now

@@ -8,6 +8,7 @@ paket:
   kode_rup: "25100002"
   nama: Jasa Konsultansi Perencanaan Gedung RSUD
   jenis: konsultansi
+  metode_pemilihan: Seleksi
   pagu: 10500000000
   hps: 10320000000
   perangkat_daerah: Dinas Kesehatan

@@ -4,7 +4,7 @@ kasus: pedoman-kesalahan-dokumen-pascakualifikasi
 sop: tender-seleksi
 regulasi: peraturan-lkpp-3-2026
 tanggal: 2026-12-02
-paket: {jenis: konsultansi, pagu: 900000000}
+paket: {jenis: konsultansi, pagu: 900000000, metode_pemilihan: Seleksi}
 fakta:
   perubahan_dokumen: []
   jumlah_penawaran: 3

@@ -3,7 +3,7 @@ kasus: pedoman-kesalahan-dokumen-setelah-prakualifikasi
 sop: tender-seleksi
 regulasi: peraturan-lkpp-3-2026
 tanggal: 2026-12-02
-paket: {jenis: barang, pagu: 900000000}
+paket: {jenis: barang, pagu: 900000000, metode_pemilihan: Tender}
 fakta:
   perubahan_dokumen: []
   jumlah_penawaran: 3

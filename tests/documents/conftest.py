@@ -8,8 +8,8 @@ from typing import Any
 import pytest
 from attrs import evolve
 
-from pbj_rules import Engine
-from pbj_rules.documents import Paper, Profile, render_papers
+from pbj_rules import Office
+from pbj_rules.documents import Paper, Profile
 from pbj_rules.documents.profile import Verification
 from pbj_rules.documents.template_folder import SHIPPED
 from pbj_rules.resources import default_profile
@@ -40,11 +40,12 @@ def office() -> Profile:
 
 
 @pytest.fixture(scope="session")
-def render(engine: Engine, office: Profile) -> Render:
+def render(office: Profile) -> Render:
     """Renders the papers of a case given as a mapping."""
+    shipped = Office.open()
 
     def rendered(case: Mapping[str, Any], *, final: bool = False, by: Profile = office) -> tuple[Paper, ...]:
-        checked = engine.read(case)
-        return render_papers(checked, engine.evaluate(checked), by, final=final)
+        prepared = (shipped if by is office else shipped.using(profile=by)).prepare(case)
+        return prepared.issue(None, None) if final else prepared.render()
 
     return rendered

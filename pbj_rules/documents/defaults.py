@@ -1,0 +1,66 @@
+"""The values that an office proposes where a case gives none: its officials and its `lazim`.
+
+Plain data with light imports, so that a command can check a case from the cache without reading the profile.
+"""
+
+from __future__ import annotations
+
+from collections import ChainMap
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+from attrs import evolve
+
+from pbj_rules.case import Case
+from pbj_rules.records import frozen
+
+__all__ = ["Defaults"]
+
+
+@frozen
+class Defaults:
+    """``officials``, ``wordings``: by their place in the profile. ``any_kind``: the `lazim` key for every package."""
+
+    roles: tuple[str, ...]
+    officials: Mapping[str, Any]
+    wordings: Mapping[str, Mapping[str, Any]]
+    any_kind: str
+
+    def find_official(self, role: str, package: Mapping[str, Any]) -> tuple[str, Any]:
+        """Return the place and holder of a role: from the package's working group, its unit, or the office."""
+        team = f"kelompok_kerja.{package.get('kelompok_kerja', '')}"
+        if role == "pokja" and team in self.officials:
+            return team, self.officials[team]
+        of_unit = f"perangkat_daerah.{package.get('perangkat_daerah', '')}.pejabat.{role}"
+        place = of_unit if self.officials.get(of_unit) else f"pejabat.{role}"
+        return place, self.officials.get(place)
+
+    def resolve_official(self, case: Case, role: str) -> Any:
+        """Return the case's holder of a role, else the office's; details without a name complete the office's."""
+        typed, proposed = case.pejabat.get(role), self.find_official(role, case.paket)[1]
+        if isinstance(typed, Mapping) and isinstance(proposed, Mapping) and "nama" not in typed:
+            return {**proposed, **typed}
+        return typed or proposed
+
+    def list_wordings(self, units: Iterable[str], kinds: Iterable[str]) -> dict[str, Any]:
+        """Return the `lazim` sections by place, the most specific first: unit, office, shipped."""
+        sections = (*kinds, self.any_kind)
+        places = (*(f"perangkat_daerah.{unit}.lazim" for unit in units), "lazim", "bawaan")
+        return {
+            f"{place}.{kind}": self.wordings[place][kind]
+            for place in places
+            for kind in sections
+            if kind in self.wordings.get(place, ())
+        }
+
+    def find_usual(self, part: str, package: Mapping[str, Any]) -> Mapping[str, Any]:
+        """Return the `lazim` of a paper, of `paket` or of `penyedia` for this package."""
+        sections = self.list_wordings([package.get("perangkat_daerah", "")], [package.get("jenis", "")])
+        return ChainMap(*(section[part] for section in sections.values() if part in section))
+
+    def complete_case(self, case: Case) -> Case:
+        """Return the case with the proposed officials and package fields written in."""
+        officials = {role: holder for role in self.roles if (holder := self.resolve_official(case, role))}
+        typed = {name: value for name, value in case.paket.items() if value is not None}
+        package = {**self.find_usual("paket", case.paket), **typed}
+        return evolve(case, paket=package, pejabat={**case.pejabat, **officials})

@@ -1,0 +1,87 @@
+"""Writes into a case what its papers print where nobody typed anything, so that checks see the same values."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from typing import Any
+
+from attrs import evolve
+
+from pbj_rules.case import Case
+from pbj_rules.documents.blanks import Blank, MissingList, PartlyBlank
+from pbj_rules.documents.context import CaseValues
+from pbj_rules.documents.fields.declared import Entry
+from pbj_rules.documents.production import Production
+from pbj_rules.documents.profile import Profile
+
+__all__ = ["fill_proposed_entries"]
+
+
+def fill_proposed_entries(case: Case, profile: Profile, papers: Sequence[Production]) -> Case:
+    """Return the case with the usual and computed entries of its papers, taken from the values that templates get."""
+    fields, values = profile.templates.fields, CaseValues(case, profile, None, papers)
+    isian = dict(case.isian)
+    for paper in papers:
+        typed = isian.get(paper.id)
+        several = isinstance(typed, list | tuple)
+        copies: list[Any] = list(typed or ()) if several else [typed]
+        copies += [None] * (paper.number - len(copies))
+        own, entries = copies[paper.number - 1], fields.entries_of(paper.id)
+        proposable = {*profile.usual(paper.id, case.paket), *(one.name for one in fields.papers[paper.id].derived)}
+        if own is None or _has_gap(entries, own, proposable):  # a context costs more than all checks of a paper
+            copies[paper.number - 1] = _merge_record(entries, own, values.of(paper, ())[0])
+            isian[paper.id] = copies if several or paper.number > 1 else copies[0]
+    for name in fields.shared:
+        holder = next((one for one in papers if one.id == fields.standing_for(name, case.isian)), None)
+        if papers and (holder is not None or isian.get(name) is not None):
+            printed = values.of(holder or papers[0], (name,))[0][name]
+            isian[name] = _merge_record(fields.entries_of(name), isian.get(name), printed)
+    usual = profile.usual("penyedia", case.paket)
+    return evolve(case, isian=isian, penyedia=tuple(_merge_bidder(one, usual) for one in case.penyedia))
+
+
+def _has_gap(entries: Sequence[Entry], typed: Mapping[str, Any], proposable: Collection[str]) -> bool:
+    """Return whether one of the named entries, or a cell of it, is left open."""
+    for entry in entries:
+        if entry.name not in proposable:
+            continue
+        value = typed.get(entry.name)
+        if value is None or value == []:
+            return True
+        rows = value if entry.kind == "daftar" else [value]
+        if any(row.get(column.name) is None for column in entry.columns for row in rows):
+            return True
+    return False
+
+
+def _merge_record(
+    entries: Sequence[Entry], typed: Mapping[str, Any] | None, printed: Mapping[str, Any]
+) -> dict[str, Any]:
+    given = typed or {}
+    return {**given, **{one.name: _merge_value(one, given.get(one.name), printed.get(one.name)) for one in entries}}
+
+
+def _merge_value(entry: Entry, typed: Any, printed: Any) -> Any:
+    """Return the typed value, completed by the printed one. A placeholder is no value."""
+    if printed is None or isinstance(printed, Blank | PartlyBlank | MissingList):
+        return typed
+    if entry.kind == "kelompok":
+        record = _merge_record(entry.columns, typed, printed)
+        return record if any(value is not None for value in record.values()) else typed
+    if entry.kind == "daftar":
+        rows = typed or [None] * len(printed)
+        if not printed or len(rows) != len(printed):
+            return typed
+        return [_merge_record(entry.columns, row, shown) for row, shown in zip(rows, printed, strict=True)]
+    return printed if typed is None else typed
+
+
+def _merge_bidder(typed: Mapping[str, Any], usual: Mapping[str, Any]) -> dict[str, Any]:
+    """Complete a bidder. A section that it lacks stays absent: a usual wording does not make it a firm that has bid."""
+    merged = dict(typed)
+    for name, value in usual.items():
+        if not isinstance(value, Mapping):
+            merged.setdefault(name, value)
+        elif typed.get(name):
+            merged[name] = _merge_bidder(typed[name], value)
+    return merged
