@@ -11,12 +11,12 @@ from typing import TYPE_CHECKING, Any, Final
 
 from pbj_rules.case import Case
 from pbj_rules.checks.compiling import Row, elements_of
-from pbj_rules.checks.meaning import day_in
 from pbj_rules.documents.bids import choose_price, find_winner, rank_bidders
 from pbj_rules.documents.number_patterns import NumberPattern, parse_letter_number
 from pbj_rules.formatting import bulan_romawi, hari, numbers_in
 from pbj_rules.language.statements import Subject
 from pbj_rules.records import frozen
+from pbj_rules.values.periods import find_last_day
 
 if TYPE_CHECKING:  # else imported where a value is computed, which few cases need
     from pbj_rules.documents.definitions import OfferCounts, Prices, StageChanges, Winner
@@ -359,7 +359,7 @@ def list_changed_stages(changes: StageChanges, names: StageNames, known: CaseVal
     )
     return tuple(
         Row(
-            {**line, "menjadi": line[new], "selesai": day_in(line[new] or "")},
+            {**line, "menjadi": line[new], "selesai": find_last_day(line[new] or "")},
             line.path,
             {**line.places, **dict.fromkeys(("menjadi", "selesai"), line.place(new))},
         )

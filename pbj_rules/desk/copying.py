@@ -39,7 +39,7 @@ def like_earlier(package: Package, kasus: str, start: date) -> dict[str, Any]:
 
     bidders = tuple(bidder["nama"] for bidder in case.penyedia)
     copying, fields = _Copying(moved, start.year - case.tanggal.year, bidders), office.templates.fields
-    until = _first_bid(case)
+    until = _first_bid(case, office.templates.definitions.papers.after_bids)
     isian = {}
     for name, paper in {**case.isian, "jadwal": typed.get("jadwal")}.items():
         last = paper[-1] if isinstance(paper, list) and paper else paper  # as it was in the end
@@ -55,11 +55,12 @@ def _is_said_in_words(name: str) -> bool:
     return name in PACKAGE.fields and PACKAGE.fields[name].shape == LINE
 
 
-def _first_bid(case: Case) -> date:
-    """The day since which papers tell of bidders; without bids, that of the contract."""
+def _first_bid(case: Case, later_papers: Iterable[str]) -> date:
+    """The day since which papers tell of bidders; without bids, that of the first of ``later_papers``."""
     days = [day for bidder in case.penyedia if (day := bidder.get("penawaran", {}).get("tanggal")) is not None]
-    contract = (case.isian.get("kontrak") or {}).get("tanggal")
-    return min(days, default=contract or date.max)
+    given = (case.isian.get(paper) or {} for paper in later_papers)
+    papers = (one for each in given for one in ([each] if isinstance(each, Mapping) else each))
+    return min(days or [one["tanggal"] for one in papers if one.get("tanggal")], default=date.max)
 
 
 @frozen

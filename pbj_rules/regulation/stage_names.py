@@ -13,8 +13,9 @@ __all__ = ["StageNames"]
 
 _WORD: Final = re.compile(r"[^\W_]+|[&/,]")
 _AND: Final = frozenset({"dan", "serta", "atau", "&", "/", ","})
-# Lets "pemasukan penawaran" be found in "pemasukan dan pembukaan penawaran".
-_GAP: Final = r"(?: &(?: \w+)?){0,4} "
+# Lets "pemasukan penawaran" be found in "pemasukan dan pembukaan penawaran"
+# and in "pemasukan kualifikasi dan penawaran".
+_GAP: Final = r"(?: \w+ &|(?: &(?: \w+)?){0,4}) "
 
 
 class StageNames:

@@ -10,6 +10,7 @@
 #   tingkat  salah: naskah final yang memuatnya tidak dicetak, kecuali petugas menulis alasannya. periksa: ditanyakan
 #
 # Kantor mengubah atau mematikan suatu pemeriksaan dalam aturan/pemeriksaan.yaml (docs/kantor.md).
+# Arti `pemenang`, `harga_akhir`, `batas_penawaran`, jumlah HPS, dan nama tahap ada dalam doc_templates/definisi.yaml.
 
 besaran: # nilai yang berubah menurut hari atau paketnya; yang pertama syaratnya benar berlaku
   - id: tarif_ppn # sejak 2025 12% x 11/12 = 11%, kecuali barang mewah
@@ -94,6 +95,7 @@ naskah_berurutan: # naskah, dan yang dirujuk atau dinilainya: tidak boleh lebih 
 dasar_pemeriksaan:
   - {id: hitungan, isi: "Jumlah, perkalian dan selisihnya harus cocok"}
   - {id: naskah, isi: Naskah itu sendiri menyatakan keduanya}
+  - {id: terbaca, isi: Tahap dan tanggal yang tidak terbaca tidak dapat diperiksa}
   - {id: urutan, isi: Naskah yang merujuk atau menilai naskah lain tidak dapat lebih tua daripadanya}
   - id: pasal-7-2a
     menurut:
@@ -791,6 +793,27 @@ pemeriksaan:
         pesan: "Penawaran dibuka {ba-evaluasi.tanggal_pembukaan} (berita acara evaluasi), sebelum batas akhir pemasukan {batas_penawaran}."
       - bila: ba-pembukaan-penawaran.tanggal < batas_penawaran
         pesan: "Penawaran dibuka {ba-pembukaan-penawaran.tanggal} (berita acara pembukaan), sebelum batas akhir pemasukan {batas_penawaran}."
+  - id: batas-penawaran-tidak-terbaca
+    tingkat: salah
+    dasar: [terbaca]
+    setiap: t dalam jadwal_diubah
+    bila: ada t.menjadi dan tidak ada t.selesai dan (tidak ada t.tahap atau t.dikenali memuat pemasukan-penawaran)
+    pesan: "Batas akhir pemasukan penawaran diubah menjadi \"{t.menjadi}\", yang tidak terbaca sebagai satu tanggal dalam kalender, sehingga tanggal lain tidak dapat diperiksa terhadapnya. Tulis tanggal, bulan, dan tahunnya, seperti 17 Maret 2021."
+  - id: jadwal-baru-tidak-terbaca
+    tingkat: periksa
+    dasar: [terbaca]
+    setiap: t dalam jadwal_diubah
+    bila: ada t.menjadi dan tidak ada t.selesai dan tidak t.dikenali memuat pemasukan-penawaran
+    pesan: "Tahap \"{t.tahap}\" diubah menjadi \"{t.menjadi}\", yang tidak terbaca sebagai satu tanggal dalam kalender. Tulis tanggal, bulan, dan tahunnya, seperti 17 Maret 2021."
+  - id: tahap-tidak-dikenali
+    tingkat: periksa
+    dasar: [terbaca]
+    pesan: "Tahap \"{t.tahap}\" dalam {t.judul} tidak dikenali, jadi tidak diketahui apakah itu batas akhir pemasukan penawaran. Pakai nama tahap dalam SPSE, atau tambahkan nama ini di `jadwal.tahap` dalam definisi.yaml kantor."
+    temuan:
+      - setiap: t dalam jadwal_diubah
+        bila: ada t.tahap dan tidak ada t.dikenali
+      - setiap: t dalam jadwal_induk
+        bila: ada t.tahap dan tidak ada t.dikenali dan tidak ada batas_penawaran
   - id: penawaran-sebelum-pengumuman
     tingkat: periksa
     dasar: [urutan]

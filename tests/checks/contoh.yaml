@@ -158,6 +158,15 @@
 - pemeriksaan: pembukaan-sebelum-batas-akhir
   salah: {kasus: barang, ubah: {isian.ba-evaluasi.tanggal_pembukaan: 2020-07-28}}
   boleh: {kasus: barang, ubah: {isian.ba-evaluasi.tanggal_pembukaan: 2020-08-03}, karena: dibuka beberapa hari sesudahnya}
+- pemeriksaan: batas-penawaran-tidak-terbaca
+  salah: {kasus: barang, ubah: {'isian.adendum.perubahan_jadwal[1].menjadi': 32 Juli 2020}}
+  boleh: {kasus: barang, ubah: {'isian.adendum.perubahan_jadwal[1].menjadi': 30/7/2020}, karena: ejaan lain dari hari yang sama}
+- pemeriksaan: jadwal-baru-tidak-terbaca
+  salah: {kasus: barang, ubah: {'isian.adendum.perubahan_jadwal[1].tahapan': Masa Sanggah, 'isian.adendum.perubahan_jadwal[1].menjadi': menyusul}}
+  boleh: {kasus: barang, ubah: {'isian.adendum.perubahan_jadwal[1].tahapan': Masa Sanggah}, karena: tanggalnya terbaca}
+- pemeriksaan: tahap-tidak-dikenali
+  salah: {kasus: barang, ubah: {'isian.adendum.perubahan_jadwal[1].tahapan': Setor amplop}}
+  boleh: {kasus: barang, ubah: {'isian.adendum.perubahan_jadwal[1].tahapan': Upload Dokumen Penawaran}, karena: nama tahap itu dalam SPSE}
 - pemeriksaan: penawaran-setelah-batas-akhir
   salah: {kasus: barang, ubah: {'penyedia[3].penawaran.tanggal': 2020-08-03}}
   boleh: {kasus: barang, ubah: {'penyedia[3].penawaran.tanggal': 2020-07-30}, karena: 'melewati jadwal semula 28 Juli, tetapi batasnya diundurkan dengan adendum menjadi 30 Juli'}

@@ -1,0 +1,41 @@
+"""Finds the last day of a period that is written as prose."""
+
+from __future__ import annotations
+
+import re
+from contextlib import suppress
+from datetime import date
+from typing import Final
+
+from pbj_rules.values.convention import FORM, ParseError
+from pbj_rules.values.dates import find_date, parse_date
+from pbj_rules.values.text import normalize_text
+
+__all__ = ["find_last_day"]
+
+_FORMER: Final = re.compile(r"\((?:semula|sebelumnya|dari)\b[^()]*\)")
+_HOUR: Final = (
+    r"(?:\b(?:pukul|pkl\.?|jam) ?[0-9]{1,2}(?:[.:][0-9]{2}){0,2}"
+    r"|(?<![0-9.:])[0-9]{1,2}(?:\.[0-9]{2}|(?::[0-9]{2}){1,2}))(?![.:]?[0-9])(?: ?wi(?:b|ta|t))?"
+)
+_CLOCK: Final = re.compile(rf"{_HOUR}(?: ?(?:-|s[./]?d\.?|sampai|hingga) ?{_HOUR})?")
+_UNTIL: Final = re.compile(
+    r"\b(?:s[./]? ?d|sampai|hingga|menjadi)\b\.?|(?<=[0-9]{4}) +- |(?<=[ /]20[0-9]{2})-(?![0-9]{1,2}-|[a-z])"
+)
+
+
+def find_last_day(text: str) -> date | None:
+    """Return the date of a text, or the end of its range; None where that is unreadable or ambiguous.
+
+    >>> find_last_day("25 Juni 2020 s.d. 30/6/2020 pukul 10.00")
+    datetime.date(2020, 6, 30)
+    >>> find_last_day("25 Juni 2020 s.d. akhir bulan") is None
+    True
+    """
+    with suppress(ParseError):
+        return parse_date(text, FORM)
+    parts = _UNTIL.split(_CLOCK.sub("", _FORMER.sub("", normalize_text(text))))
+    # "Sampai pukul 10.00" and "sampai selesai" end on the day before them in the text.
+    ends = [part for part in parts if set(re.findall(r"\w+", part)) - {"dengan", "selesai"}]
+    days = set(find_date(ends[-1]).days) if ends else set()
+    return days.pop() if len(days) == 1 else None
