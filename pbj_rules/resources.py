@@ -8,6 +8,7 @@ from typing import Final
 __all__ = [
     "BLOCKS",
     "DEFAULT_REGULATION",
+    "DEFINITIONS",
     "EXPECTATIONS",
     "HEAD_NAME",
     "LAYER_NAME",
@@ -25,6 +26,8 @@ __all__ = [
 BLOCKS: Final = "blok"
 # And of sheets about papers, which no document id names.
 SHEETS: Final = "lembar"
+# Beside the templates, or in an office: the terms that papers and checks share.
+DEFINITIONS: Final = "definisi.yaml"
 # Beside case files: what is expected of them, so no case itself.
 EXPECTATIONS: Final = "harapan.yaml"
 # The file that says which regulation a folder holds, or which layer over another.

@@ -10,7 +10,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Final
 
-from pbj_rules.resources import BLOCKS, DEFAULT_REGULATION, HEAD_NAME, rules_directory, templates_directory
+from pbj_rules.resources import BLOCKS, DEFAULT_REGULATION, DEFINITIONS, HEAD_NAME, rules_directory, templates_directory
 from pbj_rules.writing import write_files
 
 __all__ = ["changed_beneath"]
@@ -44,6 +44,8 @@ def _pairs(folder: Path) -> Iterator[tuple[str, Path]]:
         for file in sorted((folder / part).glob("*.*")):
             if (home / file.name).is_file():
                 yield f"{part}/{file.name}", home / file.name
+    if (folder / DEFINITIONS).is_file():
+        yield DEFINITIONS, templates / DEFINITIONS
     if (folder / "aturan" / HEAD_NAME).is_file():  # a regulation of its own lies over nothing
         return
     tables = {_rules_in(file): file for file in sorted(rules.glob("*.yaml"))}

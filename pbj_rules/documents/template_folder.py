@@ -11,7 +11,7 @@ from attrs import field, frozen
 
 from pbj_rules.errors import InputError
 from pbj_rules.reading import read_file
-from pbj_rules.resources import BLOCKS, SHEETS, template_paths, templates_directory
+from pbj_rules.resources import BLOCKS, DEFINITIONS, SHEETS, template_paths, templates_directory
 
 if TYPE_CHECKING:
     from pbj_rules.documents.definitions import Definitions
@@ -26,8 +26,6 @@ __all__ = ["FIELDS", "OWN_TEMPLATES", "SHIPPED", "TemplateFolder", "name_of"]
 FIELDS: Final = "isian.yaml"
 # Beside it: what is usually written in them, whoever the office is.
 WORDINGS: Final = "lazim.yaml"
-# And the terms that papers and checks share.
-DEFINITIONS: Final = "definisi.yaml"
 # Where an office's own templates stand in its folder.
 OWN_TEMPLATES: Final = "naskah"
 _ABOVE: Final = 3  # folders above a template in which what it needs is looked for
