@@ -14,6 +14,7 @@ from starlette.datastructures import MutableHeaders
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from pbj_rules.web.access import READING, opened, who_asks
+from pbj_rules.web.form_encoding import has_broken_text
 from pbj_rules.web.refusing import refusal
 
 __all__ = ["Guard"]
@@ -54,7 +55,7 @@ class Guard:
             answer = refusal(request, 403)
         else:
             answer = opened(request) or self.app
-        await answer(scope, _limited(request, receive), _with_headers(send))
+        await answer(scope, _validate_form(request, _limited(request, receive)), _with_headers(send))
 
     def _is_ours(self, request: Request) -> bool:
         host = _HOST.fullmatch(request.headers.get("host", "").lower())
@@ -90,6 +91,21 @@ def _limited(request: Request, receive: Receive) -> Receive:
             raise HTTPException(413)
         if before <= _LOGIN < size and await run_in_threadpool(who_asks, request) is None:
             raise HTTPException(401)
+        return message
+
+    return received
+
+
+def _validate_form(request: Request, receive: Receive) -> Receive:
+    """Refuse a form with broken text before its last chunk reaches the route."""
+    chunks: list[bytes] = []
+
+    async def received() -> Message:
+        message = await receive()
+        chunks.append(message.get("body", b""))
+        is_last = message["type"] == "http.request" and not message.get("more_body")
+        if is_last and has_broken_text(request.headers.get("content-type", ""), b"".join(chunks)):
+            raise HTTPException(400)
         return message
 
     return received

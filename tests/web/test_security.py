@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import re
+from urllib.parse import quote
 
 import pytest
 from starlette.testclient import TestClient
@@ -64,10 +65,29 @@ def test_a_form_that_broke_on_its_way_is_refused_in_our_words(program: TestClien
     assert (broken.status_code, "kirim sekali lagi" in broken.text.lower()) == (400, True)
 
 
-def test_a_form_with_half_a_character_is_refused_in_our_words(program: TestClient) -> None:
-    form = b'--a\r\nContent-Disposition: form-data; name="nama"\r\n\r\n\\ud800\r\n--a--\r\n'
-    kind = "multipart/form-data; boundary=a; charset=raw_unicode_escape"
-    assert program.post("/baru", content=form, headers={"Content-Type": kind}).status_code == 400
+def _multipart(name, options=""):
+    body = b'--a\r\nContent-Disposition: form-data; name="nama"\r\n\r\n%s\r\n--a--\r\n' % name
+    return {"content": body, "headers": {"Content-Type": f"multipart/form-data; boundary=a{options}"}}
+
+
+def _urlencoded(name):
+    return {"content": f"nama={quote(name)}", "headers": {"Content-Type": "application/x-www-form-urlencoded"}}
+
+
+def test_a_form_with_half_a_character_is_refused_in_our_words(program, desk):
+    broken = (b"Jalan \xed\xa0\x80", b"Jalan \xe2\x80", b"Kaf\xe9")
+    forms = [encode(name) for name in broken for encode in (_multipart, _urlencoded)]
+    for form in (*forms, _multipart(rb"\ud800", "; charset=raw_unicode_escape")):
+        answer = program.post("/baru", **form)
+        assert answer.status_code == 400
+        assert "rusak di jalan" in answer.text
+    assert desk.packages() == ()
+
+
+@pytest.mark.parametrize("encode", [_multipart, _urlencoded])
+def test_form_text_is_stored_as_typed(program, desk, encode):
+    program.post("/baru", **encode("Kafé 20 m² – 🏗".encode()))
+    assert [package.stored.file["paket"]["nama"] for package in desk.packages()] == ["Kafé 20 m² – 🏗"]
 
 
 def test_a_connection_that_breaks_off_is_no_fault_of_the_program(program: TestClient) -> None:
