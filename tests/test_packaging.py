@@ -46,7 +46,7 @@ def pbj(distributions: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
     folder = environment / ("Scripts" if sys.platform == "win32" else "bin")
     # By the pip that is here, and without compiling what is never imported.
     install = (sys.executable, "-m", "pip", "--python", folder / "python", "install", "--quiet", "--no-compile")
-    _run(*install, *distributions.glob("*.whl"), at=environment)
+    _run(*install, "--constraint", HOME / "constraints.txt", *distributions.glob("*.whl"), at=environment)
     return folder / "pbj"
 
 
