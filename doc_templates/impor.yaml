@@ -73,6 +73,7 @@ paket: # SIRUP, SPSE, INAPROC
   TA: tahun_anggaran
   status_delete_rup: _dihapus
   tipe_swakelola: _swakelola
+  status_nontender: _status
 
 penyedia: # SPSE
   Nama Peserta: nama

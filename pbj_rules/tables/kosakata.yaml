@@ -42,3 +42,5 @@ pola:
     - (mengetahui|menyetujui|mengesahkan)( .*)?
     - (dibuat|disusun|dihitung|diperiksa|disetujui|ditetapkan|dicetak|diunduh) (oleh|di|pada|dari|tanggal)( .*)?
     - nip [0-9 ]+
+  benar: ["1", "1 0", "true", "ya", "y", pemenang, menang]
+  batal: [(tender |paket )?(gagal|batal|dibatalkan)( .*)?]

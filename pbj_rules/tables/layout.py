@@ -80,7 +80,7 @@ def normalize_heading(heading: str) -> str:
     ('nilai pagu', 'uraian')
     """
     words = _WORD.findall(_BRACKETS.sub(" ", normalize("NFKC", heading)).casefold())
-    return ("" if all(len(word) == 1 for word in words) else " ").join(words)
+    return ("" if all(len(word) == 1 and word.isalpha() for word in words) else " ").join(words)
 
 
 def find_alias(aliases: Mapping[str, _T], heading: str) -> _T | None:
