@@ -354,7 +354,7 @@ class Office:
             return case
         from pbj_rules.schedule.in_papers import with_planned_days
 
-        return with_planned_days(self.engine, self.calendar, case, self.templates.fields, result)
+        return with_planned_days(self.engine, self.calendar, case, self.templates, result)
 
     def render(
         self,

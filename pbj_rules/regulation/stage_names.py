@@ -23,27 +23,25 @@ class StageNames:
 
     def __init__(self, stages: Iterable[Stage], phrases: Mapping[str, Iterable[str]], ignored: Iterable[str]) -> None:
         self._ignored = frozenset(word.casefold() for word in ignored)
-        self._names = {
-            self._normalize(name).replace("& ", ""): stage.id for stage in stages for name in (stage.judul, *stage.juga)
-        }
+        # As written first: normalising may make two names of an office's own stages equal.
+        self._written = {name: stage.id for stage in stages for name in (stage.judul, *stage.juga)}
+        self._names = {self._normalize(name).replace("& ", ""): stage for name, stage in self._written.items()}
         self._phrases = [
             (stage, words) for stage, own in phrases.items() for phrase in own if (words := self._parse_phrase(phrase))
         ]
-        self.ids = tuple(dict.fromkeys((*self._names.values(), *phrases)))
+        self.ids = tuple(dict.fromkeys((*self._written.values(), *phrases)))
 
     def match_stage(self, name: str) -> str | None:
         """Return the id of the stage that the whole name stands for."""
         text = self._normalize(name).replace("& ", "")
         matching = (stage for stage, words in self._phrases if re.fullmatch(" ".join(words), text))
-        return self._names.get(text) or next(matching, None)
+        return self._written.get(name) or self._names.get(text) or next(matching, None)
 
     def find_stages(self, name: str) -> tuple[str, ...]:
-        """Return the ids of all stages that a name mentions; a name known as a whole means that stage alone."""
-        if stage := self.match_stage(name):
-            return (stage,)
+        """Return the ids of all stages that a name mentions."""
         text = self._normalize(name)
         found = (stage for stage, words in self._phrases if re.search(rf"\b{_GAP.join(words)}\b", text))
-        return tuple(dict.fromkeys(found))
+        return tuple(dict.fromkeys(filter(None, (self.match_stage(name), *found))))
 
     def _normalize(self, name: str) -> str:
         words = _WORD.findall(name.casefold())

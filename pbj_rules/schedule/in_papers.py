@@ -20,18 +20,21 @@ from pbj_rules.working_days import Calendar
 
 if TYPE_CHECKING:
     from pbj_rules.documents.fields.declared import Entry, Fields
+    from pbj_rules.documents.template_folder import TemplateFolder
+    from pbj_rules.regulation.stage_names import StageNames
 
 __all__ = ["with_planned_days"]
 
 
 def with_planned_days(
-    engine: Engine, calendar: Calendar, case: Case, fields: Fields, result: Result | None = None
+    engine: Engine, calendar: Calendar, case: Case, templates: TemplateFolder, result: Result | None = None
 ) -> Case:
     """The case with the days of its schedule in its ``isian``; what is typed there stays."""
     result = result or engine.evaluate(case)
     regulation, schedule = engine.ruling(case).regulation, schedule_of(engine, calendar, case, result)
     asked = {**case.isian, "jadwal": None}  # what is given once is not asked for again
-    giving = _Giving(schedule, regulation, calendar, fields, deepcopy(asked))
+    stage_names = templates.definitions.build_stage_names(regulation)
+    giving = _Giving(schedule, regulation, calendar, templates.fields, stage_names, deepcopy(asked))
     made = list(papers_of(result))
     for each, number in made:
         giving.place(each, number)
@@ -54,6 +57,7 @@ class _Giving:
     regulation: Regulation
     calendar: Calendar
     fields: Fields
+    stage_names: StageNames
     isian: dict[str, Any]
     made: dict[tuple[str, int], int] = field(factory=dict)
     by_name: dict[str, list[tuple[int, Tahap | Tenggat]]] = field(init=False)
@@ -117,9 +121,9 @@ class _Giving:
             rows = (self.row(stages[name], paper, number, columns) for name in names or stages if name in stages)
             entry[key] = [row for row in rows if row] or None
             return
-        called = {name: stage for stage in stages.values() for name in (stage.judul, *stage.juga)}
         for row in entry[key]:
-            stage = called.get(row.get("tahap") or row.get("tahapan"))
+            name = row.get("tahap") or row.get("tahapan") or ""
+            stage = stages.get(self.stage_names.match_stage(name) or "")
             for column, value in self.row(stage, paper, number, columns).items() if stage is not None else ():
                 if isinstance(value, date):
                     _give(row, column, value)
