@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from datetime import date
+from decimal import Decimal
 from typing import Any, Final
 
 from attrs import asdict, evolve, field, frozen
@@ -13,6 +14,7 @@ from pbj_rules.declaring import key
 from pbj_rules.language.tree import Source, Symbol
 from pbj_rules.sanctions.entries import ANSWERS, ENTRY, SOURCE
 from pbj_rules.shapes import Anything, Day, Text, TupleOf
+from pbj_rules.values.money import Money
 
 __all__ = ["Case", "PlannedDay", "written_value"]
 
@@ -25,7 +27,7 @@ class PlannedDay(date):
 
 @frozen(kw_only=True, slots=False)
 class Case:
-    """A valid case (contract, "Case file"). Amounts are whole rupiah, days ``datetime.date``.
+    """A valid case (contract, "Case file"). Amounts are ``int``, with sen ``Decimal``; days ``datetime.date``.
 
     ``fakta`` holds the answers to each fact, one a visit; ``daftar_hitam`` is None where the case gives no
     list, which differs from an empty one. ``bagian``: further parts that the regulation declares for its cases, by
@@ -36,7 +38,7 @@ class Case:
     sop: str = key(TOLD, "SOP tempat kasus mulai")
     regulasi: str = key(TOLD, "peraturan yang dipakai", "")
     tanggal: date = key(Day(), "hari kasus mulai")
-    parameter: Mapping[str, int] = key(TOLD, "setelan lokal", {})
+    parameter: Mapping[str, Money] = key(TOLD, "setelan lokal", {})
     paket: Mapping[str, Any] = key(TOLD, "paket pengadaan", {})
     pejabat: Mapping[str, Any] = key(TOLD, "pejabat, menurut peran", {})
     penyedia: tuple[Mapping[str, Any], ...] = key(TupleOf(BIDDER), "peserta atau penyedia, berurutan", ())
@@ -95,9 +97,11 @@ class Case:
 
 
 def written_value(value: Any) -> Any:
-    """A value as a case file and JSON have it: a day is its ISO text, and what has no value is left out."""
+    """A value as a case file and JSON have it: a day and an amount with sen are text; what has no value is left out."""
     if isinstance(value, Mapping):
         return {key: written_value(item) for key, item in value.items() if item is not None}
     if isinstance(value, list | tuple):
         return [written_value(item) for item in value]
+    if isinstance(value, Decimal):
+        return f"{value:f}"
     return value.isoformat() if isinstance(value, date) else value

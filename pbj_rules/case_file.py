@@ -194,7 +194,7 @@ def _package(regulation: Regulation) -> Shape:
     fields = {**PACKAGE.fields, **own_parts(regulation).get("paket", {})}
     fact = regulation.fakta.get("paket.jenis")
     if fact is not None:
-        fields["jenis"] = evolve(fields["jenis"], shape=Choice(fact.nilai))
+        fields["jenis"] = evolve(fields["jenis"], shape=shape_of(Kind.CHOICE, fact.nilai))
     return evolve(PACKAGE, fields=fields)
 
 

@@ -38,12 +38,12 @@ MAX_COUNT: Final = 10**6
 
 LINE = Text(longest=1000)
 AMOUNT = Integer(0, MAX_AMOUNT, "rupiah")
-_NUMBER = Text(longest=40, meaning="nomor dalam tanda kutip")
-NIP = Text(longest=40, meaning="NIP 18 angka dalam tanda kutip")
+_NUMBER = Text(longest=40, meaning="nomor")
+NIP = Text(longest=40, meaning="NIP 18 angka")
 # A sign alone is no NPWP: two firms without one would be taken for the same.
-NPWP = Text(longest=64, pattern=r".*[0-9A-Za-z].*", meaning="NPWP dalam tanda kutip")
-SCORE = Text(longest=1000, meaning="nilai, mis. 88,40")
-_STAGES = Choice(("administrasi", "teknis", "harga", "kualifikasi"))
+NPWP = Text(longest=64, pattern=r".*[0-9A-Za-z].*", meaning="NPWP")
+SCORE = Text(longest=1000, meaning="nilai, mis. 88,40", quantity=True)
+_STAGES = Choice(("administrasi", "teknis", "harga", "kualifikasi"), any_case=True)
 
 
 @frozen
@@ -156,9 +156,10 @@ def shape_of(kind: Kind, words: tuple[str, ...] = (), unit: str = "") -> Shape:
     shapes: Mapping[Kind, Shape] = {
         Kind.FLAG: Flag(),
         Kind.DAY: Day(),
-        Kind.CHOICE: Choice(words),
-        Kind.CHOICES: TupleOf(Choice(words)),
+        Kind.CHOICE: Choice(words, any_case=True),
+        Kind.CHOICES: TupleOf(Choice(words, any_case=True)),
         Kind.TEXT: LINE,
+        Kind.RUPIAH: AMOUNT,
     }
     return shapes.get(kind) or Integer(0, largest(kind), unit)
 

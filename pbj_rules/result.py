@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Iterable, Mapping
+from decimal import Decimal
 from functools import cached_property
 from operator import attrgetter
 from typing import Any, Final
@@ -36,6 +38,16 @@ def _filled(instance: object, attribute: Attribute[Any], value: object) -> None:
     """A conclusion without its row, rule, words or basis cannot exist."""
     if not value:
         raise ValueError(f"{type(instance).__name__}.{attribute.name} is empty")
+
+
+def _encode_amounts(values: Mapping[str, Any]) -> dict[str, Any]:
+    """Values are compared as JSON has them, where the text `5.02` and the amount 5.02 look the same."""
+    return {name: str(value) if isinstance(value, Decimal) else value for name, value in values.items()}
+
+
+def _decode_amount(value: Any) -> Any:
+    is_amount = isinstance(value, str) and re.fullmatch(r"-?(?:0|[1-9][0-9]*)\.(?!00)[0-9]{2}", value)
+    return Decimal(value) if is_amount else value
 
 
 @frozen
@@ -77,7 +89,7 @@ class Keputusan(_Part):
 
     ``lanjut``: the next row. ``dasar``: tersurat, tafsir or setelan-lokal; ``anomali`` names what an
     interpretation reads. ``kutipan``: the regulation's words. ``fakta``, ``parameter``: the values used, and
-    ``hasil``: those computed; amounts are whole rupiah, days ISO text as in the JSON. ``sumber``: the override
+    ``hasil``: those computed; an amount with sen is a Decimal, a day ISO text. ``sumber``: the override
     whose words and basis these are, where a layer of the regulation changed the rule.
     """
 
@@ -89,8 +101,8 @@ class Keputusan(_Part):
     aturan: str = field(validator=_filled)
     kutipan: str = field(validator=_filled)
     anomali: tuple[str, ...]
-    fakta: Mapping[str, Any]
-    parameter: Mapping[str, int]
+    fakta: Mapping[str, Any] = field(eq=_encode_amounts)
+    parameter: Mapping[str, int | Decimal]
     hasil: Mapping[str, Any]
     sumber: Sumber | None = None
 
@@ -143,7 +155,7 @@ class Jejak(_Part):
     aturan: str
     baris: str
     kunjungan: int
-    premis: Mapping[str, Any]
+    premis: Mapping[str, Any] = field(eq=_encode_amounts)
     kesimpulan: Mapping[str, Any]
     catatan: tuple[str, ...]
 
@@ -171,7 +183,7 @@ class Pemeriksaan:
     tempat: tuple[str, ...]
     dasar: tuple[Bunyi, ...]
     alasan: str | None
-    seharusnya: Mapping[str, Any] = field(factory=dict)
+    seharusnya: Mapping[str, Any] = field(factory=dict, eq=_encode_amounts)
 
 
 @frozen
@@ -284,7 +296,7 @@ def _made(key: str, value: Any) -> Any:
         return tuple(_made(key, item) for item in value)
     if isinstance(value, Mapping):
         parts = {name: _made(name, item) for name, item in value.items()}
-        return _PARTS[key](**parts) if key in _PARTS else parts
+        return _PARTS[key](**parts) if key in _PARTS else {name: _decode_amount(item) for name, item in parts.items()}
     return value
 
 
@@ -325,7 +337,11 @@ def _plain(part: Any) -> dict[str, Any]:
     return keys
 
 
-_json: Final = json.JSONEncoder(ensure_ascii=False, allow_nan=False, check_circular=False, default=_plain).encode
+def _encode(value: Any) -> Any:
+    return str(value) if isinstance(value, Decimal) else _plain(value)
+
+
+_json: Final = json.JSONEncoder(ensure_ascii=False, allow_nan=False, check_circular=False, default=_encode).encode
 
 
 def _text(value: Any) -> str:

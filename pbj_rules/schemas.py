@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 from collections.abc import Mapping
 from datetime import date
+from decimal import Decimal
 from pathlib import Path
 from types import UnionType
 from typing import Any, Final, get_args, get_origin, get_type_hints
@@ -30,6 +31,7 @@ _PLAIN: Final[Mapping[Any, dict[str, Any]]] = {
     Any: {},
     bool: {"type": "boolean"},
     int: {"type": "integer"},
+    Decimal: {"type": "string", "pattern": r"^[0-9]+\.[0-9]{2}$"},
     str: {"type": "string"},
     type(None): {"type": "null"},
     date: {"type": "string", "format": "date"},

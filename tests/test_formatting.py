@@ -268,13 +268,13 @@ def test_an_identity_number_of_the_wrong_length_is_refused(text: str) -> None:
     ],
 )
 def test_the_numbers_of_a_text_are_read_in_figures_and_in_words(text: str, numbers: set[int]) -> None:
-    assert formatting.numbers_in(text) == numbers
+    assert formatting.find_numbers(text) == numbers
 
 
 @given(st.integers(0, formatting.LARGEST))
 def test_a_number_that_is_written_in_words_is_read_back(number: int) -> None:
-    assert formatting.numbers_in(f"sebanyak {formatting.terbilang(number)} rupiah") == {number}
-    assert formatting.numbers_in(f"sebanyak {formatting.rupiah(number)}") == {number}
+    assert formatting.find_numbers(f"sebanyak {formatting.terbilang(number)} rupiah") == {number}
+    assert formatting.find_numbers(f"sebanyak {formatting.rupiah(number)}") == {number}
 
 
 def test_items_are_listed_as_a_sentence_lists_them() -> None:

@@ -7,6 +7,7 @@ from typing import Any
 
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.reading import read_text, text_in
+from pbj_rules.reading.json_text import parse_json_float
 
 __all__ = ["case_of_json"]
 
@@ -14,7 +15,7 @@ __all__ = ["case_of_json"]
 def case_of_json(content: bytes) -> dict[str, Any]:
     """Raises InputError with all that is wrong with it."""
     try:
-        read = json.loads(content, object_pairs_hook=_once)
+        read = json.loads(content, object_pairs_hook=_once, parse_float=parse_json_float)
     except (ValueError, RecursionError):  # the slower reader knows what is wrong, and where
         read = read_text(text_in(content, None), None, is_json=True).plain()
     if not isinstance(read, dict):

@@ -21,6 +21,7 @@ from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.ready import key_of_rules
 from pbj_rules.resources import regulation_directories
 from pbj_rules.result import Bunyi, Pemeriksaan
+from pbj_rules.values.money import round_money
 
 if TYPE_CHECKING:
     from pbj_rules.checks.telling import ToldCheck
@@ -213,7 +214,7 @@ def _place(known: CaseValues, path: str) -> str:
 def _written(value: Any, kind: Kind) -> Any:
     """A value as a case's file has it."""
     if kind is Kind.RUPIAH:
-        return round(value)
+        return round_money(value)
     return _spoken(value, kind) if isinstance(value, Decimal | float) else written_value(value)
 
 
@@ -222,7 +223,7 @@ def _spoken(value: Any, kind: Kind) -> str:
     if value is None:
         return "(kosong)"
     if kind is Kind.RUPIAH:
-        return say_value(round(value), kind)
+        return say_value(round_money(value), kind)
     if isinstance(value, Decimal | float):
         number = value * 100 if kind is Kind.SHARE else value
         written = f"{number:.2f}".rstrip("0").rstrip(".").replace(".", ",")

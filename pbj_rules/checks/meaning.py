@@ -10,9 +10,9 @@ from functools import lru_cache
 from math import prod
 from typing import Any, Final
 
-from pbj_rules.case_parts import canonical_npwp
 from pbj_rules.formatting import MONTHS, desimal
 from pbj_rules.language.tree import Kind
+from pbj_rules.values.npwp import canonical_npwp
 
 __all__ = ["amount_of", "contains", "day_in", "sameness", "unit_of"]
 

@@ -13,9 +13,10 @@ from pbj_rules.case import Case
 from pbj_rules.checks.compiling import Row, elements_of
 from pbj_rules.documents.bids import choose_price, find_winner, rank_bidders
 from pbj_rules.documents.number_patterns import NumberPattern, parse_letter_number
-from pbj_rules.formatting import bulan_romawi, hari, numbers_in
+from pbj_rules.formatting import bulan_romawi, hari
 from pbj_rules.language.statements import Subject
 from pbj_rules.records import frozen
+from pbj_rules.values.number_words import find_numbers
 from pbj_rules.values.periods import find_last_day
 
 if TYPE_CHECKING:  # else imported where a value is computed, which few cases need
@@ -257,7 +258,7 @@ def _told_offers(counts: OfferCounts, known: CaseValues) -> Iterator[Row]:
         for row in elements_of(known, (listed,)) if phrases and listed.partition(".")[0] in known.known else ():
             for words, phrase in re.findall(rf"((?:\w+ ){{1,3}})({phrases})(?= dan |[.,;]|$)", row[column] or ""):
                 told = {"kalimat": row[column], "tercatat": counted[counts.phrases[phrase]]}
-                for number in numbers_in(words):
+                for number in find_numbers(words):
                     yield Row(
                         {**told, "tertulis": number}, row.path, dict.fromkeys((*told, "tertulis"), row.place(column))
                     )

@@ -12,7 +12,7 @@ from pbj_rules.desk.desk import Desk
 from pbj_rules.desk.package import Package
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.resources import samples_directory
-from pbj_rules.typed import typed
+from pbj_rules.values.parse import parse_value
 
 __all__ = ["example", "new_package"]
 
@@ -52,7 +52,7 @@ def new_package(
     )
     today, budget = desk.now().date(), None
     try:
-        budget = typed("rupiah", pagu, (), today, "paket.pagu")
+        budget = parse_value("rupiah", pagu, (), today, "paket.pagu")
     except InputError as error:
         problems += error.problems
     if problems:

@@ -17,7 +17,7 @@ from pbj_rules.documents.fields.declared import Entry
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.places import steps_to, value_at, with_values
 from pbj_rules.store import Change
-from pbj_rules.typed import as_typed, typed
+from pbj_rules.values.parse import format_value, parse_value
 
 __all__ = ["Filling", "OvertakenError"]
 
@@ -138,7 +138,7 @@ class Filling:
         for place, text in texts.items():
             entry = _declared(package, place)
             try:
-                found[place] = typed(entry.kind, text, entry.choices, today, place)
+                found[place] = parse_value(entry.kind, text, entry.choices, today, place)
             except InputError as error:
                 problems += error.problems
         if problems:
@@ -147,7 +147,7 @@ class Filling:
 
     def _check(self, package: Package, seen: Mapping[str, str]) -> None:
         for place, text in seen.items():
-            now = as_typed(_declared(package, place).kind, value_at(package.stored.file, place))
+            now = format_value(_declared(package, place).kind, value_at(package.stored.file, place))
             if now != text:
                 changes = [one for one in self.desk.history(self.package) if place in one.values]
                 if not changes:  # no page of ours ever said so

@@ -2,13 +2,22 @@
 
 from __future__ import annotations
 
-from attrs import asdict, frozen
+from decimal import Decimal
 
+from attrs import asdict, field, frozen
+
+from pbj_rules.case import written_value
 from pbj_rules.desk.package import Package
 from pbj_rules.errors import InputError
 from pbj_rules.office import Office
+from pbj_rules.values.money import Money
 
 __all__ = ["Summary", "overview"]
+
+
+def _load_amount(stored: Money | str | None) -> Money | None:
+    """The store has an amount with sen as text."""
+    return Decimal(stored) if isinstance(stored, str) else stored
 
 
 @frozen
@@ -21,7 +30,7 @@ class Summary:
     id: int
     title: str
     unit: str = ""
-    budget: int | None = None
+    budget: Money | None = field(default=None, converter=_load_amount)
     status: str = ""
     next: str = ""
     role: str = ""
@@ -71,7 +80,7 @@ def overview(office: Office) -> tuple[Summary, ...]:
         told = {case: said for case, (made_of, said) in kept.cases.summaries().items() if made_of == now.get(case)}
         changed = [stored for case in now.keys() - told.keys() if (stored := kept.cases.case(case)) is not None]
     if changed:
-        made = {stored.id: asdict(Summary.of(Package(stored, office))) for stored in changed}
+        made = {stored.id: written_value(asdict(Summary.of(Package(stored, office)))) for stored in changed}
         with office.store.writing() as kept:
             kept.cases.keep_summaries({case: (now[case], said) for case, said in made.items()})
         told |= made

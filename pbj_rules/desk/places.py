@@ -8,7 +8,7 @@ from typing import Any
 from pbj_rules.desk.package import Package
 from pbj_rules.documents.contradicting import prints
 from pbj_rules.documents.fields.declared import BIDDERS, MEMBERS, OFFICIALS, Entry
-from pbj_rules.typed import as_typed
+from pbj_rules.values.parse import format_value
 
 __all__ = ["called", "entries_in", "entry_of", "paper_with", "quoted"]
 
@@ -37,7 +37,7 @@ def quoted(package: Package, place: str, value: Any) -> str:
     if place.startswith("fakta.") or place == "paket.jenis":
         return package.names.value(value)
     entry = entry_of(package, place)
-    return as_typed(entry.kind if entry is not None else "", value)
+    return format_value(entry.kind if entry is not None else "", value)
 
 
 def entry_of(package: Package, place: str) -> Entry | None:

@@ -9,7 +9,7 @@ from typing import Any, Final
 from pbj_rules.desk.sheet import Sheet
 from pbj_rules.places import values_at_places
 from pbj_rules.store import StoredCase
-from pbj_rules.typed import as_typed
+from pbj_rules.values.parse import format_value
 
 __all__ = ["proposals"]
 
@@ -37,7 +37,7 @@ def _days(file: Mapping[str, Any]) -> dict[str, None]:
     known = {
         value for place, value in values_at_places(file) if re.fullmatch(r"isian\.[^.]+\.tanggal", place) and value
     }
-    return {as_typed("tanggal", day): None for day in sorted(known, reverse=True)}
+    return {format_value("tanggal", day): None for day in sorted(known, reverse=True)}
 
 
 def _written_before(package: StoredCase, others: Iterable[StoredCase]) -> dict[str, dict[str, None]]:

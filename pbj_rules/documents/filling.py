@@ -12,8 +12,9 @@ from pbj_rules.documents.blanks import Blanks, MissingList
 from pbj_rules.documents.fields.declared import Entry
 from pbj_rules.documents.fields.ways import is_known
 from pbj_rules.errors import Problem
-from pbj_rules.formatting import desimal, nip, npwp
+from pbj_rules.formatting import nip, npwp
 from pbj_rules.reading import told_unprintable
+from pbj_rules.values.quantities import quantity_amount
 
 __all__ = ["Filler"]
 
@@ -49,7 +50,7 @@ class Filler:
             given = self.printable(given, path)
         if entry.kind in _IDENTITIES:
             return self._identity(entry, given, path)
-        return desimal(given) if entry.kind == "bilangan" and isinstance(given, str) else given
+        return quantity_amount(given) if entry.kind == "bilangan" and isinstance(given, str) else given
 
     def rows(
         self, entries: Sequence[Entry], given: Sequence[Mapping[str, Any]], path: str, *, of: str = ""

@@ -10,7 +10,7 @@ from typing import Protocol, runtime_checkable
 from attrs import field, frozen
 
 from pbj_rules.case import Case
-from pbj_rules.case_parts import canonical_npwp
+from pbj_rules.values.npwp import canonical_npwp
 
 __all__ = [
     "IssuedPaper",

@@ -10,15 +10,16 @@ from typing import Any, Final
 from attrs import evolve, frozen
 
 from pbj_rules.case import Case
-from pbj_rules.checks.meaning import amount_of
 from pbj_rules.documents.blanks import Blanks
 from pbj_rules.documents.fields.declared import BIDS, Entry, Fields
 from pbj_rules.documents.fields.names import package_name
 from pbj_rules.documents.fields.ways import is_known
+from pbj_rules.values.quantities import quantity_amount
 
 __all__ = ["Scored", "scored"]
 
 _KEPT: Final = 200  # cases
+_AMOUNTS: Final = frozenset(entry.name for entry in BIDS if entry.kind == "rupiah")
 _SCORES: Final = frozenset(entry.name for entry in BIDS if entry.kind == "ukuran")
 
 
@@ -65,7 +66,7 @@ def _known(entries: Sequence[Entry], given: Mapping[str, Any]) -> dict[str, Any]
 
 def _number(entry: Entry, value: Any) -> Any:
     """A number that was written as text; None where the text names none."""
-    return amount_of(value) if entry.kind in ("ukuran", "bilangan") and isinstance(value, str) else value
+    return quantity_amount(value) if entry.kind in ("ukuran", "bilangan") and isinstance(value, str) else value
 
 
 def _bids(case: Case) -> Iterator[dict[str, Any]]:
@@ -93,4 +94,6 @@ def _completed(case: Case, rows: Sequence[Mapping[str, Any]]) -> tuple[Mapping[s
 
 def _written(name: str, value: Any) -> Any:
     """A score as people write it: ``90,31``."""
+    if name in _AMOUNTS:
+        return value
     return f"{value:.2f}".replace(".", ",") if name in _SCORES or isinstance(value, Decimal) else value

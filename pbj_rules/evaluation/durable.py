@@ -12,13 +12,14 @@ daftar:NAME        the case gives this collection;  unsur:NAME: one element of i
 turunan:NAME       a fact derived at a visit;  putus:ID: a decision made at a visit
 =================  ==========================================================================
 
-Days are ordinals: the core orders whole numbers correctly, and text not.
+Days are ordinals and numbers are hundredths: the core orders whole numbers correctly, and text not.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
+from decimal import Decimal
 from functools import lru_cache
 from itertools import product
 from typing import Any, Final
@@ -73,6 +74,7 @@ from pbj_rules.language.tree import (
     symbols_of,
 )
 from pbj_rules.records import frozen
+from pbj_rules.values.money import SEN
 
 __all__ = ["DurableEvaluator"]
 
@@ -276,13 +278,19 @@ def _is_column(term: Term, element: str) -> bool:
 
 
 def _coded(value: Any) -> bool | int | str:
-    """A value as the core compares it: a day as its ordinal."""
+    """A value as the core compares it: a day as its ordinal, any number in hundredths, so that sen count."""
+    if type(value) is int or isinstance(value, Decimal):
+        return int(value * 100)
     coded: bool | int | str = value.toordinal() if isinstance(value, date) else value
     return coded
 
 
 def _decoded(symbol: Symbol, value: Any) -> Any:
-    return date.fromordinal(value) if symbol.type.kind is Kind.DAY else value
+    if symbol.type.kind is Kind.DAY:
+        return date.fromordinal(value)
+    if type(value) is int:
+        return value * SEN if value % 100 else value // 100
+    return value
 
 
 @define

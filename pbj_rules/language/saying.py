@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from datetime import date
+from decimal import Decimal
 from typing import Any, Final
 
 from pbj_rules.formatting import angka, tanggal_panjang
@@ -67,7 +68,7 @@ def say_value(value: Any, kind: Kind | None = None) -> str:
         value = date.fromisoformat(value)
     if isinstance(value, date):
         return tanggal_panjang(value)
-    if isinstance(value, int):
+    if isinstance(value, int | Decimal):
         return f"Rp{angka(value)}" if kind is Kind.RUPIAH else angka(value)
     if isinstance(value, list | tuple):
         return ", ".join(say_value(item) for item in value) or "tidak ada"

@@ -13,7 +13,9 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import date
+from decimal import Decimal
 from itertools import chain, combinations, pairwise
+from math import ceil, floor
 from typing import Any, Final, TypeAlias
 
 from pbj_rules.case_parts import MAX_AMOUNT, MAX_COUNT
@@ -38,6 +40,7 @@ from pbj_rules.language.tree import (
 )
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.shapes import FIRST_DAY
+from pbj_rules.values.money import SEN, Money, round_money
 
 __all__ = ["ABSENT", "Assignment", "Domains", "as_value", "bounds_of", "compared", "equals", "names_of"]
 
@@ -80,11 +83,12 @@ class Domains:
         self, name: Symbol, group: frozenset[Symbol], trees: tuple[Condition, ...], answering: bool
     ) -> tuple[Any, ...]:
         low, high = bounds_of(self.regulation, name)
-        marks = {edge for member in group for edge in bounds_of(self.regulation, member)}
+        marks: set[Money] = {edge for member in group for edge in bounds_of(self.regulation, member)}
         marks |= {self._ordinary(member) for member in group}
         marks |= {_number(literal) for literal in _constants(group, trees)}
+        between = _amounts_between if name.type.kind is Kind.RUPIAH else _between
         inner = chain.from_iterable(
-            _between(one, other, len(group), answering) for one, other in pairwise(sorted(marks))
+            between(one, other, len(group), answering) for one, other in pairwise(sorted(marks))
         )
         ordinary = self._ordinary(name)
         found = sorted((value for value in {*marks, *inner} if low <= value <= high), key=lambda n: (n != ordinary, n))
@@ -129,21 +133,31 @@ def bounds_of(regulation: Regulation, name: Symbol) -> tuple[int, int]:
     return 0, fact.maksimum
 
 
-def as_value(name: Symbol, number: int) -> Any:
+def as_value(name: Symbol, number: Money) -> Any:
     """A number of a ranged name as conditions compare it: a day is a day, the n-th text some text."""
     if name.type.kind is Kind.DAY:
-        return date.fromordinal(number)
+        return date.fromordinal(int(number))
     return f"teks {number}" if name.type.kind is Kind.TEXT else number
 
 
-def _between(low: int, high: int, count: int, both_ends: bool) -> Iterator[int]:
-    """The first ``count`` numbers between two, and, if asked for, the last ones."""
-    yield from range(low + 1, min(low + 1 + count, high))
+def _between(low: Money, high: Money, count: int, both_ends: bool) -> Iterator[Money]:
+    """The first ``count`` whole numbers between two, and, if asked for, the last ones."""
+    numbers = range(floor(low) + 1, ceil(high))
+    yield from numbers[:count]
     if both_ends:
-        yield from range(max(low + 1, high - count), high)
+        yield from numbers[-count:]
 
 
-def _number(literal: Literal) -> int:
+def _amounts_between(low: Money, high: Money, count: int, both_ends: bool) -> Iterator[Money]:
+    """Whole rupiah where enough of them fit, else sen: `<= 100` and `>= 101` leave a gap."""
+    if high - low > count:
+        return _between(low, high, count, both_ends)
+    return (round_money(sen * SEN) for sen in _between(low * 100, high * 100, count, both_ends))
+
+
+def _number(literal: Literal) -> Money:
+    if isinstance(literal.value, Decimal):
+        return literal.value
     return literal.value.toordinal() if isinstance(literal.value, date) else int(literal.value)
 
 

@@ -30,6 +30,7 @@ from pbj_rules.language.tree import (
 )
 from pbj_rules.questions.domains import ABSENT, Domains, compared
 from pbj_rules.questions.walks import Walks, names_read
+from pbj_rules.values.money import Money
 
 __all__ = ["Guesses", "settled"]
 
@@ -138,7 +139,7 @@ class Guesses:
                 yield _fresh({known.get(name.name), entry.get(column)})
 
 
-def settled(tree: Condition, settings: Mapping[str, int]) -> Condition:
+def settled(tree: Condition, settings: Mapping[str, Money]) -> Condition:
     """The condition with the numbers of the settings in place of their names."""
 
     def term(one: Term) -> Term:

@@ -5,15 +5,23 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Iterator
+from decimal import Decimal
 from typing import Final
 
 from pbj_rules.reading.building import Builder
-from pbj_rules.reading.nodes import Node, number, refuse, too_deep
+from pbj_rules.reading.nodes import Node, WrittenNumber, number, refuse, too_deep
 
-__all__ = ["read_json"]
+__all__ = ["parse_json_float", "read_json"]
 
 _TOKEN: Final = re.compile(r'[ \t\r]*(?:(\n)|("[^"\\]*(?:\\.[^"\\]*)*")|([][{}:,])|([^][{}:,\s"]+))')
-_SCALAR: Final = json.JSONDecoder(parse_int=number)  # made once: there may be as many as nodes
+
+
+def parse_json_float(text: str) -> Decimal | WrittenNumber:
+    """Keep a fraction exact. In JSON a point is a decimal point, but no program writes `850.000`: a person did."""
+    return Decimal(text) if re.fullmatch(r"[0-9]{1,3}\.[0-9]{2}[1-9]", text) else WrittenNumber(text)
+
+
+_SCALAR: Final = json.JSONDecoder(parse_int=number, parse_float=parse_json_float)  # made once, for all nodes
 
 
 def read_json(text: str, name: str | None) -> Node:

@@ -16,6 +16,7 @@ __all__ = [
     "MAX_NODES",
     "MAX_PROBLEMS",
     "Node",
+    "WrittenNumber",
     "number",
     "path_of_key",
     "refuse",
@@ -38,7 +39,7 @@ _NO_KEYS: Final[Mapping[str, int | None]] = {}
 class Node:
     """A value and the line it stands on (from 1; None without a file).
 
-    ``value`` is a scalar (str, int, float, bool, None, date), a list of nodes, or a dict of nodes by
+    ``value`` is a scalar (str, int, float, Decimal, bool, None), a list of nodes, or a dict of nodes by
     key; ``key_lines`` gives the line of each key of a dict. ``file``: where the node comes from, if not from
     the file of the tree that it stands in.
     """
@@ -59,6 +60,16 @@ class Node:
         if isinstance(self.value, list):
             return [child.plain() for child in self.value]
         return self.value
+
+
+class WrittenNumber(float):
+    """A number with a point that keeps its text: `850.000` is not `850.0`, and a float would lose sen."""
+
+    def __init__(self, text: str) -> None:
+        self.text = text
+
+    def __str__(self) -> str:
+        return self.text
 
 
 def number(digits: str) -> int | float:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from datetime import date
+from decimal import Decimal
 from typing import Any, Final
 
 from pbj_rules.errors import Problem
@@ -14,7 +15,7 @@ from pbj_rules.reading.nodes import LONGEST_INTEGER, MAX_DEPTH, Node, path_of_ke
 __all__ = ["node_from_python"]
 
 # Whether a class is a Mapping takes long to find out, so what most values are comes first.
-_SCALARS: Final = (int, float, date, type(None), bytes, bytearray, memoryview)
+_SCALARS: Final = (int, float, Decimal, date, type(None), bytes, bytearray, memoryview)
 _MAPPINGS: Final = (dict, Mapping)
 _SEQUENCES: Final = (list, tuple, Sequence)
 _LARGEST_INTEGER: Final = 10**LONGEST_INTEGER
@@ -92,12 +93,12 @@ class _Reader(Builder):
             self.add(unprintable_text(text, self.name, None, self.path(), is_key=is_key))
 
     def _scalar(self, value: Any) -> Any:
-        if value is None or isinstance(value, (bool, float)):
+        if value is None or isinstance(value, (bool, float, Decimal)):
             return value
         if isinstance(value, int):
             return int(value) if abs(value) < _LARGEST_INTEGER else float("inf")
         if isinstance(value, date):
-            return value.isoformat()  # a moment keeps its hour, which no day has: a shape refuses it
+            return value.isoformat()
         message = f"nilai berjenis `{one_line(type(value).__name__)}` tidak dipakai di sini"
         self.add(
             Problem(

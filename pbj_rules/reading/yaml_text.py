@@ -11,7 +11,7 @@ import yaml
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.reading.building import Builder
 from pbj_rules.reading.characters import one_line
-from pbj_rules.reading.nodes import MAX_DEPTH, Node, number, refuse, too_deep
+from pbj_rules.reading.nodes import LONGEST_INTEGER, MAX_DEPTH, Node, WrittenNumber, refuse, too_deep
 
 __all__ = ["read_yaml"]
 
@@ -165,16 +165,6 @@ def _line(event: yaml.Event) -> int:
     return event.start_mark.line + 1 if event.start_mark is not None else 1
 
 
-class _Written(float):
-    """A number with a point, which errors quote as it was written: `850.000` is not `850.0`."""
-
-    def __init__(self, text: str) -> None:
-        self.text = text
-
-    def __str__(self) -> str:
-        return self.text
-
-
 def _resolve(text: str) -> Any:
     """The value of a plain scalar by the YAML 1.2 core schema; a date stays text."""
     if text in _WORDS:
@@ -182,9 +172,10 @@ def _resolve(text: str) -> Any:
     if text[0] not in _NUMBER_STARTS:
         return text
     if _INTEGER.fullmatch(text):
-        return number(text)
+        # `0012` and `+62811` stay text, or a text field would lose a part of them; a numeric field parses them.
+        return int(text) if len(text) <= LONGEST_INTEGER and str(int(text)) == text else text
     if _FLOAT.fullmatch(text):
-        return _Written(text)
+        return WrittenNumber(text)
     if _NOT_A_NUMBER.fullmatch(text):
         return float("nan")
     return text

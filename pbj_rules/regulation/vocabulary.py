@@ -10,12 +10,13 @@ from attrs import evolve, field
 from pbj_rules.case import Case
 from pbj_rules.case_parts import COLLECTIONS, PACKAGE, kinds_of, kinds_of_case, largest
 from pbj_rules.declaring import Made, inline, key
-from pbj_rules.formatting import angka, numbers_in
+from pbj_rules.formatting import angka
 from pbj_rules.language.tree import FACT_KINDS, Condition, Exists, Kind, Source, Symbol, Type, symbols_of
 from pbj_rules.records import frozen
 from pbj_rules.regulation.citations import ANOMALY, WORDS, Basis, Citation
 from pbj_rules.regulation.known import ID, JOIN, NAME, ROW, SHORT, Single, note_reserved, note_rows
 from pbj_rules.shapes import Choice, Flag, Integer, Place, Text, TupleOf, nearest
+from pbj_rules.values.number_words import find_numbers
 
 AMOUNT: Final = Integer(-(10**15), 10**15)
 FIELD_NAME: Final = Text(pattern=r"[a-z][a-z0-9_]*\.[a-z][a-z0-9_]*", meaning="nama `bagian.isian`, huruf kecil")
@@ -49,7 +50,9 @@ class Parameter:
     def check_number(self, at: Place) -> None:
         """The words quoted for the number name it; where those of a layer's law are a fragment, its content does."""
         quote = self.citation.kutipan
-        named = numbers_in(quote) or (numbers_in(self.citation.penjelasan) if self.citation.sumber is not None else ())
+        named = find_numbers(quote) or (
+            find_numbers(self.citation.penjelasan) if self.citation.sumber is not None else ()
+        )
         if self.nilai not in named:
             at.note(
                 f"nilai `{self.id}`, {angka(self.nilai)}, tidak disebut kutipannya: “{quote:.120}”",

@@ -11,7 +11,7 @@ __all__ = ["possible_answers"]
 
 _KINDS: Final = {
     Kind.COUNT: "bilangan bulat",
-    Kind.RUPIAH: "rupiah, bilangan bulat",
+    Kind.RUPIAH: "rupiah, boleh dengan sen",
     Kind.DAYS: "banyaknya hari",
     Kind.FLAG: "ya atau tidak",
     Kind.CHOICE: "salah satu dari",

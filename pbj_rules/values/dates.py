@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from contextlib import suppress
 from datetime import date, timedelta
 from typing import Final, NamedTuple
 
@@ -65,6 +66,9 @@ def parse_date(raw: object, convention: Convention, today: date | None = None) -
     """Read a date. A time after it is dropped: the day is the one that is written, in any time zone."""
     if isinstance(raw, date):
         return date(raw.year, raw.month, raw.day)
+    if isinstance(raw, str) and len(raw) == 10 and raw[4] == raw[7] == "-":  # most dates
+        with suppress(ValueError):
+            return date.fromisoformat(raw)
     text = normalize_text(raw) if isinstance(raw, str) else f"{to_decimal(raw):f}"
     if today is not None and text in _RELATIVE:
         return today + timedelta(_RELATIVE[text])

@@ -12,7 +12,7 @@ from pbj_rules.errors import InputError, Problem
 from pbj_rules.formatting import angka, nip, npwp, tanggal_panjang, ya_tidak
 from pbj_rules.values.convention import FILE, FORM, Convention, ParseError
 from pbj_rules.values.dates import parse_date
-from pbj_rules.values.money import parse_money
+from pbj_rules.values.money import parse_exact_amount, parse_money, round_money
 from pbj_rules.values.npwp import restore_npwp
 from pbj_rules.values.numbers import format_number, is_ambiguous, parse_count, parse_number, to_decimal
 from pbj_rules.values.quantities import normalize_quantity
@@ -78,7 +78,7 @@ def format_value(kind: str, value: Any) -> str:
         return ya_tidak(value)
     if kind == "tanggal":
         return tanggal_panjang(parse_date(value, FILE))
-    return angka(parse_money(value, FILE)) if kind == "rupiah" else str(value)
+    return angka(round_money(parse_exact_amount(value, FILE))) if kind == "rupiah" else str(value)
 
 
 def parse_flag(raw: object) -> bool:

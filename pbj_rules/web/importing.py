@@ -22,7 +22,7 @@ from pbj_rules.importing.tables import Table, table_in, table_text
 from pbj_rules.importing.targets import BIDDERS_PLACE, PACKAGES_PLACE, Target, target_named
 from pbj_rules.places import value_at
 from pbj_rules.reading import read_text
-from pbj_rules.typed import as_typed
+from pbj_rules.values.parse import format_value
 from pbj_rules.web.access import Asking
 from pbj_rules.web.rendering import page
 
@@ -159,7 +159,7 @@ def _examples(target: Target, table: Table, places: Sequence[str], brought: Inco
     """The first values of each column, as they were understood; of one that is not used as they stand there."""
     kinds = {column.place: column.kind for column in target.columns}
     return [
-        [as_typed(kinds[place], value_at(record.value, place)) for record in brought.records[:_EXAMPLES]]
+        [format_value(kinds[place], value_at(record.value, place)) for record in brought.records[:_EXAMPLES]]
         if place and brought.records
         else [cells[at] for _, cells in table.rows[:_EXAMPLES]]
         for at, place in enumerate(places)

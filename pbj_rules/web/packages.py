@@ -24,7 +24,7 @@ from pbj_rules.errors import InputError
 from pbj_rules.language.tree import Kind
 from pbj_rules.places import value_at
 from pbj_rules.telling.short_names import ShortNames
-from pbj_rules.typed import typed
+from pbj_rules.values.parse import parse_value
 from pbj_rules.web.access import Asking
 from pbj_rules.web.rendering import page
 
@@ -232,7 +232,7 @@ def _read(desk: Desk, asked: Asked, given: Sequence[str]) -> Any:
     if question.tipe == "daftar-pilihan":
         return list(given)
     kind = "jumlah" if question.tipe == "hari" else question.tipe
-    return typed(kind, "".join(given[:1]), question.pilihan, desk.now().date(), question.pertanyaan)
+    return parse_value(kind, "".join(given[:1]), question.pilihan, desk.now().date(), question.pertanyaan)
 
 
 def _said(problem: Any) -> str:

@@ -20,7 +20,7 @@ from pbj_rules.documents import to_pdf
 from pbj_rules.documents.forms.form import FormValue
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.places import value_at
-from pbj_rules.typed import as_typed
+from pbj_rules.values.parse import format_value
 from pbj_rules.web.access import Asking
 from pbj_rules.web.rendering import page, rendered
 
@@ -175,8 +175,8 @@ def _described(sheet: Sheet, one: FormValue) -> dict[str, Any]:
         "judul": called(sheet.package, one.place) if elsewhere else one.title,
         "jenis": one.kind,
         "pilihan": one.choices,
-        "isi": as_typed(one.kind, one.value if given is None else given),
-        "dulu": as_typed(one.kind, given),
+        "isi": format_value(one.kind, one.value if given is None else given),
+        "dulu": format_value(one.kind, given),
         "asal": " · ".join(filter(None, about)),
     }
 

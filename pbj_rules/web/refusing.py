@@ -16,7 +16,7 @@ from pbj_rules.desk import StaleError, UnknownPackageError
 from pbj_rules.desk.places import called
 from pbj_rules.errors import InputError, PbjError, Problem
 from pbj_rules.store import Change
-from pbj_rules.typed import as_typed
+from pbj_rules.values.parse import format_value
 from pbj_rules.web.access import NotAllowedError, UnknownPersonError
 from pbj_rules.web.people import ask_who
 from pbj_rules.web.rendering import moment, rendered
@@ -88,7 +88,7 @@ def _of_stale(request: Request, error: StaleError) -> Response:
             told.setdefault(change.issued, _changed(change, f"menerbitkan naskah `{change.issued}`"))
         for place, (_, now) in change.values.items():
             is_empty = now in (None, "", [], {})
-            what = "mengosongkannya" if is_empty else f"mengubahnya menjadi “{as_typed('', now)}”"
+            what = "mengosongkannya" if is_empty else f"mengubahnya menjadi “{format_value('', now)}”"
             told.setdefault(place, _changed(change, what, place))
     return refusal(request, 412, InputError(told.values()) if told else None)
 

@@ -9,7 +9,7 @@ import re
 from collections import ChainMap, Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date, timedelta
-from decimal import ROUND_HALF_UP, Decimal
+from decimal import ROUND_HALF_UP, Context, Decimal
 from itertools import chain
 from math import prod
 from typing import TYPE_CHECKING, Any, Final, TypeAlias
@@ -17,13 +17,13 @@ from typing import TYPE_CHECKING, Any, Final, TypeAlias
 import attrs
 
 from pbj_rules import shapes
-from pbj_rules.checks.meaning import amount_of, unit_of
 from pbj_rules.declaring import Made, key
 from pbj_rules.documents.blanks import Blank, MissingList, PartlyBlank, Withheld
 from pbj_rules.documents.fields.meanings import ANYTHING, Items, Meaning, Parts, Value, columns_of, meaning_at
-from pbj_rules.formatting import angka, desimal, tanggal_panjang
+from pbj_rules.formatting import angka, tanggal_panjang
 from pbj_rules.records import frozen
 from pbj_rules.shapes import Flag, MapOf, Text, TupleOf
+from pbj_rules.values.quantities import quantity_amount, quantity_unit
 
 if TYPE_CHECKING:
     from pbj_rules.documents.fields.derived import Derived
@@ -34,6 +34,7 @@ Values: TypeAlias = Mapping[str, Any]
 Term: TypeAlias = str | int
 Row: TypeAlias = "dict[str, Any]"
 
+_MAX_PLACES: Final = 12
 _COUNT: Final = Value("jumlah")
 NUMBERS: Final = ("rupiah", "jumlah", "bilangan", "ukuran")
 
@@ -187,8 +188,9 @@ class Counted(Way):
 
 @frozen(kw_only=True)
 class Calculated(Way):
-    """What is added less what is taken away, then times these, over the sum of those; rounded once it was divided.
+    """What is added less what is taken away, then times these, over the sum of those.
 
+    Without ``places`` the result is rounded to the sen; only a share of a whole amount is whole, unless ``sen``.
     No times anything is nothing, also where nobody knows of what.
     """
 
@@ -196,7 +198,8 @@ class Calculated(Way):
     minus: tuple[Term, ...] = key(_TERMS, default=(), name="kurang", looks_at="bilangan")
     times: tuple[Term, ...] = key(_TERMS, default=(), name="kali", looks_at="bilangan")
     over: tuple[Term, ...] = key(_TERMS, default=(), name="bagi", looks_at="bilangan")
-    places: int = key(shapes.Integer(0, 12), default=0, name="desimal")
+    places: int | None = key(shapes.Integer(0, _MAX_PLACES), default=None, name="desimal")
+    sen: bool = key(Flag(), default=False, name="sen")
 
     def value(self, known: Values) -> Any:
         parts = [[_amount(known, term) for term in terms] for terms in (self.plus, self.minus, self.times, self.over)]
@@ -211,7 +214,12 @@ class Calculated(Way):
         total = prod(times, start=_sum(plus) - _sum(minus))
         if over:
             total = Decimal(total) / whole if (whole := _sum(over)) else 0
-        return _rounded(total, self.places) if times or over else _plain(total)
+        if not times and not over:
+            return _plain(total)
+        if self.places is not None:
+            return _rounded(total, self.places)
+        has_sen = any(isinstance(value, Decimal) and value != int(value) for value in (*plus, *minus, *over))
+        return _rounded(total, 2 if self.sen or has_sen or not over else 0)
 
     def meaning(self, names: Mapping[str, Meaning]) -> Meaning:
         if self.places:
@@ -309,7 +317,7 @@ class Looked(Way):
         latest = max(reached, key=lambda start: _start(start, value), default=None)
         exact = {said.casefold(): told for said, told in self.exact.items()}
         told = exact.get(str(value).casefold(), self.rest if latest is None else self.since[latest])
-        return desimal(told) if shapes.Number.is_one(told) else told
+        return quantity_amount(told) if shapes.Number.is_one(told) else told
 
     def meaning(self, names: Mapping[str, Meaning]) -> Meaning:  # noqa: ARG002  # every way has this signature
         told = next(iter((*self.exact.values(), *self.since.values(), self.rest)))
@@ -325,7 +333,7 @@ class Unit(Way):
 
     def value(self, known: Values) -> Any:
         value = _at(known, self.name)
-        return unit_of(value) if isinstance(value, str) else value
+        return quantity_unit(value) if isinstance(value, str) else value
 
 
 @frozen(kw_only=True)
@@ -525,7 +533,7 @@ def _at(record: Values, path: Term) -> Any:
 def _amount(record: Values, path: Term) -> Any:
     """The number that stands there, or that of a quantity such as `120 orang bulan`."""
     value = _at(record, path)
-    return amount_of(value) if isinstance(value, str) else value
+    return quantity_amount(value) if isinstance(value, str) else value
 
 
 def _written(value: Any) -> Any:
@@ -548,7 +556,7 @@ def _sum(values: Iterable[Any]) -> Any:
             return value
         if value is not None and not isinstance(value, Withheld):
             total += value
-    return total
+    return _plain(total)
 
 
 def _total(rows: Sequence[Any], column: str) -> Any:
@@ -558,8 +566,10 @@ def _total(rows: Sequence[Any], column: str) -> Any:
 
 
 def _rounded(number: int | Decimal, places: int) -> int | Decimal:
-    """Half a rupiah is a whole one."""
-    return _plain(Decimal(number).quantize(Decimal(1).scaleb(-places), ROUND_HALF_UP))
+    """Round half up. The finest precision stands for "as it is", so it pads no more than two places."""
+    context = Context(prec=100, rounding=ROUND_HALF_UP)
+    rounded = Decimal(number).quantize(Decimal(1).scaleb(-places), context=context)
+    return _plain(rounded.normalize() + Decimal("0.00") if places == _MAX_PLACES else rounded)
 
 
 def _plain(number: int | Decimal) -> int | Decimal:
@@ -569,7 +579,7 @@ def _plain(number: int | Decimal) -> int | Decimal:
 
 def _start(written: str, value: Any) -> Any:
     """Where a line of a table begins: a day beside days, else a number."""
-    return date.fromisoformat(written) if isinstance(value, date) else Decimal(written.replace(",", "."))
+    return date.fromisoformat(written) if isinstance(value, date) else quantity_amount(written)
 
 
 def _column(names: Mapping[str, Meaning], rows: str, column: str) -> Meaning:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import io
 from collections.abc import Callable, Iterable, Iterator, Mapping
+from decimal import Decimal
 from functools import cached_property, lru_cache
 from typing import Any
 
@@ -28,6 +29,7 @@ from pbj_rules.places import value_at
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.result import Keputusan, Pemeriksaan, Result
 from pbj_rules.telling.cases import CaseTeller, reading_of
+from pbj_rules.values.numbers import format_number
 
 __all__ = ["Form", "FormNote", "FormValue", "form_of"]
 
@@ -154,7 +156,7 @@ class _Values:
     def printed(self, one: Bound) -> FormValue:
         """A value of the page."""
         of = one.meaning
-        return FormValue(one.place, of.title, of.kind, of.choices, _written(one.value), self._source(one))
+        return FormValue(one.place, of.title, of.kind, of.choices, _written(one.value, of.kind), self._source(one))
 
     def state(self, one: Bound) -> str:
         """How the page shows a value: one that is missing, comes by itself, or is proposed until somebody types it."""
@@ -193,8 +195,10 @@ class _Values:
             yield FormValue(place, entry.title, entry.kind, entry.choices, "", "kosong")
 
 
-def _written(value: Any) -> Any:
+def _written(value: Any, kind: str) -> Any:
     """A value as a case file has it."""
+    if isinstance(value, Decimal) and kind != "rupiah":
+        return format_number(value)
     return "" if value is None or isinstance(value, Blank | PartlyBlank) else written_value(value)
 
 
