@@ -2,18 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
-from datetime import datetime, time
-from decimal import Decimal
+from collections.abc import Iterable, Iterator, Sequence
 from typing import Any, Final
 
 import pyarrow as pa
 
-from pbj_rules.bulk.columns import Columns, Layout
+from pbj_rules.bulk.columns import LIMITS, WHOLE_CASE, CaseColumns, build_case
 from pbj_rules.bulk.refusing import refused
 from pbj_rules.office import Office
+from pbj_rules.tables.cells import Row
+from pbj_rules.tables.conversion import Converter
+from pbj_rules.tables.headings import Header
+from pbj_rules.tables.parquet import read_batch
 
-__all__ = ["cells", "evaluate_batches"]
+__all__ = ["evaluate_batches"]
 
 _ANSWERS: Final = pa.schema(
     {
@@ -43,49 +45,32 @@ def evaluate_batches(
     ``pemeriksaan``: also what the case contradicts.
     """
     office = office or Office.open()
-    layout = Layout(office.engine.schema(), words=office.templates.fields.words)
+    columns = CaseColumns(office.engine.schema(), office.templates.fields.words)
     for batch in batches:
-        columns = Columns.of(batch.schema.names, layout)
-        rows = [_answer(office, columns, row, perbedaan, pemeriksaan) for row in batch.to_struct_array()]
-        yield pa.RecordBatch.from_pylist(rows, _ANSWERS)
+        rows = list(read_batch(batch, LIMITS))
+        converter = Converter.from_rows(_make_header(batch.schema.names, columns), rows)
+        answers = [_answer(office, converter, row, perbedaan, pemeriksaan) for row in rows]
+        yield pa.RecordBatch.from_pylist(answers, _ANSWERS)
 
 
-def _answer(
-    office: Office, columns: Columns, row: pa.StructScalar, perbedaan: bool, pemeriksaan: bool
-) -> dict[str, Any]:
+def _make_header(names: Sequence[str], columns: CaseColumns) -> Header:
+    """There is no account to name unused columns in, so a value in an unknown column refuses its row."""
+    used = [name for name in names if name and not name.startswith("__")]  # pandas adds `__index_level_0__`
+    fields = {name: WHOLE_CASE if len(used) == 1 else columns.make_field(name) for name in used}
+    return Header((), tuple(names), tuple(map(fields.get, names)))
+
+
+def _answer(office: Office, converter: Converter, row: Row, perbedaan: bool, pemeriksaan: bool) -> dict[str, Any]:
     name = None
     try:
-        case = columns.file(cells(row))
+        record = converter.convert(row)
+        name = record.values.get("kasus")
+        case = build_case(record)
         name = case.get("kasus")
         result = office.evaluate(case, perbedaan=perbedaan, pemeriksaan=pemeriksaan)
         decided = {decision.id: decision.nilai for decision in result.keputusan}
         return {"kasus": name, "status": result.status, "keputusan": decided, "hasil": result.to_json()}
     except (OSError, MemoryError):
         raise
-    except Exception as error:  # Python cannot read everything that Arrow can hold, either
+    except Exception as error:  # a defect that one case reveals stops no other
         return {"kasus": name if isinstance(name, str) else None, "hasil": refused(error)}
-
-
-def cells(row: pa.StructScalar) -> list[Any]:
-    """What the columns of a row say, as a case file has it."""
-    return [_plain(value) for value in row.as_py(maps_as_pydicts="strict").values()]
-
-
-def _plain(value: Any) -> Any:
-    match value:
-        case dict():
-            return {key: said for key, item in value.items() if (said := _plain(item)) is not None}
-        case list():
-            return [_plain(item) for item in value]
-        case datetime():  # an hour may be of another day elsewhere: then it is no day, and refused as such
-            return value.date() if value.time() == time.min else str(value)
-        case float() | Decimal():
-            return _number(value)
-    return value
-
-
-def _number(value: float | Decimal) -> int | str | None:
-    """Other systems keep whole numbers as fractions, too, and a missing one as NaN."""
-    if value != value:
-        return None
-    return int(value) if value % 1 == 0 else f"{value:.15g}".replace(".", ",")

@@ -1,207 +1,148 @@
-"""What the columns of a table of cases are: each is a place in the case file, as ``paket.nama``."""
+"""Maps the columns of a table of cases to places in the case file, and builds a case from a converted row."""
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+import re
+from collections.abc import Callable, Iterator, Mapping
+from difflib import get_close_matches
+from functools import cached_property, lru_cache
 from typing import Any, Final
 
 from attrs import frozen
 
 from pbj_rules.bulk.json_case import case_of_json
 from pbj_rules.case import written_value
-from pbj_rules.errors import InputError, Problem
-from pbj_rules.importing.tables import cell_text, plain
+from pbj_rules.errors import InputError
 from pbj_rules.places import steps_to, with_values
-from pbj_rules.reading import read_text
-from pbj_rules.shapes import nearest
-from pbj_rules.typed import typed
+from pbj_rules.reading import MAX_BYTES, read_text
+from pbj_rules.tables.cells import Limits, cell_text
+from pbj_rules.tables.conversion import Record
+from pbj_rules.tables.layout import RAW, Field, find_alias, normalize_heading
+from pbj_rules.tables.vocabulary import choice_spellings
 
-__all__ = ["Columns", "Layout"]
+__all__ = ["LIMITS", "WHOLE_CASE", "CaseColumns", "build_case", "is_nested"]
 
-_SEVERAL: Final = ("array", "object")
-_NUMBERS: Final = ("rupiah", "bilangan")
+# A cell may hold a whole case, and a case has thousands of places.
+LIMITS: Final = Limits(columns=16_384, cell=MAX_BYTES)
+_MAX_COUNT: Final = 10**9  # the schema allows larger integers only for money
+_BRACKETED_UNIT: Final = re.compile(r"\s*\(.*\)$")
 
-
-@frozen
-class Layout:
-    """What a row makes, by its JSON Schema.
-
-    ``headings``: what else its places are called, as `plain` writes it, empty for what is not used; ``words``: what its
-    choices are called.
-    """
-
-    schema: Mapping[str, Any]
-    headings: Mapping[str, str] = {}
-    words: Mapping[str, str] = {}
-
-    def has(self, place: str) -> bool:
-        return _at(self.schema, place) is not None
-
-    def place(self, heading: str) -> str:
-        """That of a heading as people write it; where none is known, the heading."""
-        heading = heading.strip().lower()
-        return heading if self.has(heading) else self.headings.get(plain(heading), heading)
+Schema = Mapping[str, Any]
 
 
-@frozen
-class _Column:
-    """``place``: empty without a heading. ``kind``: what people type there, as `typed` has it, empty for a text.
+@frozen(slots=False)
+class CaseColumns:
+    """The places of a case file by its JSON Schema. ``words``: how papers print its choices."""
 
-    ``choices``: by all that people write for them. ``several``: whether more than one value may stand there.
-    """
+    schema: Schema
+    words: Mapping[str, str]
 
-    place: str
-    kind: str
-    choices: Mapping[str, str]
-    several: bool
+    def find_place(self, heading: str) -> str | None:
+        """The place that a heading spells out: `paket.pagu (Rp)`, `Paket Pagu`."""
+        place = _BRACKETED_UNIT.sub("", heading.strip().lower())
+        return place if _schema_at(self.schema, place) is not None else find_alias(self._spellings, heading)
 
-    @classmethod
-    def at(cls, place: str, layout: Layout) -> _Column:
-        forms = list(_forms(_at(layout.schema, place)))
-        kind, choices = next(filter(None, map(_typed_as, forms)), ("", ()))
-        written = {plain(said): choice for choice in choices for said in (layout.words.get(choice, choice), choice)}
-        return cls(place, kind, written, any(form.get("type") in _SEVERAL for form in forms))
+    def suggest_place(self, heading: str) -> str | None:
+        """The place that an unknown dotted heading is probably a typo of."""
+        parent, dot, name = heading.lower()[:200].rpartition(".")
+        if not dot:
+            return None
+        siblings = [key for form in _forms(_schema_at(self.schema, parent)) for key in form.get("properties", ())]
+        if siblings:
+            return next((f"{parent}.{key}" for key in get_close_matches(name, siblings, 1, 0.75)), None)
+        return next(iter(get_close_matches(f"{parent}.{name}", self._spellings.values(), 1, 0.88)), None)
 
-    def value(self, cell: Any) -> Any:
-        """What a cell says; a text has several answers as a case file does: ``[tidak, ya]``."""
-        if isinstance(cell, Mapping | list):
-            return written_value(cell)
-        if isinstance(cell, int) and self.kind in _NUMBERS:
-            return cell
-        text = cell_text(cell, self.place)
-        if text[:1] in ("[", "{") and self.several:
-            return read_text(text, None).plain()
-        return self._meant(text)
+    def make_field(self, place: str) -> Field:
+        """How cells at a place are parsed. An unknown place takes text, which the case reader then refuses."""
+        forms = list(_forms(_schema_at(self.schema, place)))
+        text = "teks" if place.startswith("paket.") else "paragraf"
+        kind, choices = next(filter(None, map(_find_kind, forms)), (text, ()))
+        nested = any(form.get("type") in ("array", "object") for form in forms)
+        return Field(place, kind, choice_spellings(choices, self.words), _parse_nested if nested else _parse_scalar)
 
-    def _meant(self, text: str) -> Any:
-        """What people plainly mean; of anything else the case file says what is wrong with it."""
-        if not self.kind or self.choices:
-            return self.choices.get(plain(text), text)
-        try:
-            return typed(self.kind, text, (), None)
-        except InputError:
-            return text
+    @cached_property
+    def _spellings(self) -> dict[str, str]:
+        return {normalize_heading(place): place for place in _list_places(self.schema)}
 
 
-@frozen
-class Columns:
-    """``alone``: whether there is a single one; it may hold a whole case file, whatever it is called."""
-
-    each: tuple[_Column, ...]
-    alone: bool
-
-    @classmethod
-    def under(cls, places: Sequence[str], layout: Layout, file: str) -> Columns:
-        """``places``: what the headings of a file say.
-
-        Raises InputError with every one that is none, or is missing.
-        """
-        columns = cls.of(places, layout)
-        given = [column.place for column in columns.each if column.place]
-        unknown = [place for place in given if not layout.has(place)]
-        known = list(_places(layout.schema)) if unknown else []
-        problems = [
-            Problem(
-                f"kolom `{place:.60}` tidak dikenal",
-                file,
-                expected="tempat dalam berkas kasus, mis. paket.nama",
-                remedy=nearest(place, known) or "hapus kolom ini, atau kosongkan judulnya",
-                kode="kunci-tidak-dikenal",
-            )
-            for place in unknown
-        ]
-        problems += [
-            Problem(f"kolom `{place}` ada dua", file, remedy="hapus salah satunya", kode="tulisan-rusak")
-            for place, number in Counter(given).items()
-            if number > 1
-        ]
-        problems += [
-            Problem(f"kolom `{name}` belum ada", file, remedy=f"tambahkan kolom `{name}`", kode="kunci-wajib-tidak-ada")
-            for name in layout.schema.get("required", ())
-            if name not in given
-        ]
-        if problems and not columns.alone:
-            raise InputError(problems)
-        return columns
-
-    @classmethod
-    def of(cls, places: Iterable[str], layout: Layout) -> Columns:
-        """These columns, whatever they are called: a row that says something at no place is refused by itself."""
-        # Programs keep columns of their own, as the `__index_level_0__` of pandas.
-        each = tuple(_Column.at("" if place.startswith("__") else place, layout) for place in places)
-        return cls(each, sum(column.place != "" for column in each) == 1)
-
-    def file(self, cells: Iterable[Any]) -> dict[str, Any]:
-        """The case file that a row makes; an empty cell says nothing. Raises InputError with all that is wrong."""
-        given = [
-            (column, cell) for column, cell in zip(self.each, cells, strict=False) if column.place and cell is not None
-        ]
-        if self.alone and given and isinstance(given[0][1], str | bytes | Mapping):
-            return _whole(given[0][1])
-        values: dict[str, Any] = {}
-        problems: list[Problem] = []
-        for column, cell in given:
-            try:
-                values[column.place] = column.value(cell)
-            except InputError as error:
-                problems += error.problems
-        if problems:
-            raise InputError(problems)
-        return with_values({}, {place: value for place, value in values.items() if value not in (None, "")})
+def is_nested(cell: object) -> bool:
+    """Whether a cell holds a list or a mapping, typed or written as in a case file: `[tidak, ya]`."""
+    return cell.startswith(("[", "{")) if isinstance(cell, str) else isinstance(cell, dict | list)
 
 
-def _whole(cell: str | bytes | Mapping[str, Any]) -> dict[str, Any]:
-    """The case file that a single column holds."""
-    if isinstance(cell, Mapping):
-        return dict(cell)
-    return case_of_json(cell.encode() if isinstance(cell, str) else cell)
+def _parse_scalar(cell: Any, default: Callable[[Any], Any]) -> Any:
+    return written_value(cell) if isinstance(cell, dict | list) else default(cell)
 
 
-def _at(schema: Mapping[str, Any], place: str) -> Mapping[str, Any] | None:
-    """What stands at a place, None where nothing can."""
-    found: Mapping[str, Any] | None = schema if steps_to(place) else None
+def _parse_nested(cell: Any, default: Callable[[Any], Any]) -> Any:
+    return read_text(cell, None).plain() if isinstance(cell, str) and is_nested(cell) else _parse_scalar(cell, default)
+
+
+def _parse_whole_case(cell: Any, _: object) -> dict[str, Any]:
+    return cell if isinstance(cell, dict) else case_of_json(cell_text(cell).encode())
+
+
+WHOLE_CASE: Final = Field("", RAW, parse=_parse_whole_case)
+
+
+def build_case(record: Record) -> dict[str, Any]:
+    """The case file of a row. Raises InputError with all of the row's problems."""
+    if record.problems:
+        raise InputError(record.problems)
+    if WHOLE_CASE.place in record.values:
+        return dict(record.values[WHOLE_CASE.place])
+    # Whatever the column order, `paket` must precede `paket.pagu`, and `penyedia[1]` must precede `penyedia[2]`.
+    return with_values({}, {place: record.values[place] for place in _sort_places(tuple(record.values))})
+
+
+@lru_cache(maxsize=256)
+def _sort_places(places: tuple[str, ...]) -> list[str]:
+    return sorted(places, key=lambda one: ([at for at in steps_to(one) if isinstance(at, int)], len(steps_to(one))))
+
+
+def _schema_at(schema: Schema, place: str) -> Schema | None:
+    found: Schema | None = schema if steps_to(place) else None
     for step in steps_to(place):
-        found = next((inner for form in _forms(found) if (inner := _within(form, step)) is not None), None)
+        found = next((inner for form in _forms(found) if (inner := _child(form, step)) is not None), None)
     return found
 
 
-def _forms(schema: Mapping[str, Any] | None) -> Iterator[Mapping[str, Any]]:
-    """The ways in which a value may be written."""
+def _forms(schema: Schema | None) -> Iterator[Schema]:
+    """A schema and all its alternatives."""
     if schema is not None:
         yield schema
         for form in schema.get("anyOf", ()):
             yield from _forms(form)
 
 
-def _typed_as(form: Mapping[str, Any]) -> tuple[str, Sequence[str]] | None:
-    """What people type for a value of this form, as `typed` has it, and among which choices; None for a text."""
-    match form:
-        case {"enum": [True, *_]}:
-            return "ya-tidak", ()
-        case {"enum": choices}:
-            return "pilihan", choices
-        case {"format": "date"}:
-            return "tanggal", ()
-        case {"type": "integer", "maximum": _}:
-            return "rupiah", ()
-        case {"type": "integer"}:
-            return "bilangan", ()
-    return None
-
-
-def _within(schema: Mapping[str, Any], step: str | int) -> Mapping[str, Any] | None:
+def _child(schema: Schema, step: str | int) -> Schema | None:
     if isinstance(step, int):
         return schema.get("items")
     return schema.get("properties", {}).get(step) or schema.get("additionalProperties") or None
 
 
-def _places(schema: Mapping[str, Any], before: str = "") -> Iterator[str]:
-    """Every place that a value may have, of lists the first."""
+def _find_kind(form: Schema) -> tuple[str, tuple[str, ...]] | None:
+    """The value kind and choices of a schema; None for text."""
+    match form:
+        case {"enum": [True, *_]}:
+            return "ya-tidak", ()
+        case {"enum": choices}:
+            return "pilihan", tuple(choices)
+        case {"format": "date"}:
+            return "tanggal", ()
+        case {"type": "integer" | "number", "maximum": maximum}:
+            return "rupiah" if maximum > _MAX_COUNT else "jumlah", ()
+        case {"type": "integer" | "number"}:
+            return "bilangan", ()
+    return None
+
+
+def _list_places(schema: Schema, parent: str = "") -> Iterator[str]:
+    """Every place; of a list, those of its first item."""
     for form in _forms(schema):
         for name, inner in form.get("properties", {}).items():
-            place = f"{before}.{name}" if before else name
+            place = f"{parent}.{name}" if parent else name
             yield place
-            yield from _places(inner, place)
+            yield from _list_places(inner, place)
         if "properties" in form.get("items", {}):
-            yield from _places(form["items"], f"{before}[1]")
+            yield from _list_places(form["items"], f"{parent}[1]")

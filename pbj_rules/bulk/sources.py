@@ -5,23 +5,21 @@ Whoever hands cases out reads no more than it must; what a case says is read by 
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
-from contextlib import closing
-from itertools import islice
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import IO, Any, Final, Protocol
 
 from attrs import frozen
 
-from pbj_rules.bulk.columns import Columns, Layout
+from pbj_rules.bulk.case_table import CaseTable
 from pbj_rules.bulk.json_case import case_of_json
-from pbj_rules.bulk.tables import FORMATS
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.importing.tables import SEARCHED
+from pbj_rules.office import Office
 from pbj_rules.reading import MAX_BYTES
 from pbj_rules.resources import cases_in
+from pbj_rules.tables.sources import SUFFIXES
 
-__all__ = ["Piece", "Source", "source_at"]
+__all__ = ["Lines", "Piece", "Source", "open_cases"]
 
 Piece = tuple[int | None, Any]  # the line or row that it stands on, and what stands there
 _LONGEST: Final = MAX_BYTES + 1  # of a line: one byte more than a case may have tells that it is too long
@@ -47,8 +45,8 @@ class Source(Protocol):
         """The case file that a piece is, or where it lies. Raises InputError."""
 
 
-def source_at(path: Path, layout: Callable[[], Layout]) -> Source:
-    """``layout``: what each row of a table makes. Raises InputError for what holds no cases."""
+def open_cases(path: Path, office: Office, supplied: Collection[str] = ()) -> Source:
+    """``supplied``: the keys that options give. Raises InputError for what holds no cases."""
     if path.is_dir():
         return Folder(path)
     if not path.exists():
@@ -57,19 +55,10 @@ def source_at(path: Path, layout: Callable[[], Layout]) -> Source:
     ending = path.suffix.lower()
     if ending in (".jsonl", ".ndjson"):
         return Lines(path)
-    if ending not in FORMATS:
-        expected = "folder berkas kasus, atau berkas .jsonl, " + ", ".join(FORMATS)
+    if ending not in SUFFIXES:
+        expected = "folder berkas kasus, atau berkas .jsonl, " + ", ".join(SUFFIXES)
         raise InputError([Problem("ini bukan kumpulan kasus", str(path), expected=expected, kode="bukan-kasus")])
-    return _table(path, layout())
-
-
-def _table(path: Path, layout: Layout) -> Table:
-    """The table beneath its headings: of its first rows the one that names most places, else the fullest."""
-    with closing(FORMATS[path.suffix.lower()].rows(path)) as rows:
-        first = [[layout.place(str(cell or "")) for cell in row] for row in islice(rows, SEARCHED)]
-    found = [(sum(map(layout.has, row)), sum(map(bool, row))) for row in first]
-    top = found.index(max(found)) if found else 0
-    return Table(path, top + 1, Columns.under(first[top] if found else (), layout, str(path)))
+    return CaseTable.open(path, office, supplied)
 
 
 @frozen
@@ -119,25 +108,3 @@ def _line(stream: IO[bytes]) -> bytes:
     while len(rest) == _LONGEST and not rest.endswith(b"\n"):
         rest = stream.readline(_LONGEST)
     return line
-
-
-@frozen
-class Table:
-    """Rows beneath headings, which stand in row ``top``, from 1; empty rows are none."""
-
-    path: Path
-    top: int
-    columns: Columns
-
-    def files(self) -> Iterable[Path]:
-        return (self.path,)
-
-    def pieces(self) -> Iterator[Piece]:
-        rows = enumerate(FORMATS[self.path.suffix.lower()].rows(self.path), 1)
-        return (row for row in islice(rows, self.top, None) if any(cell not in (None, "") for cell in row[1]))
-
-    def count(self) -> int | None:
-        return FORMATS[self.path.suffix.lower()].count(self.path, self.top)
-
-    def file(self, content: Iterable[Any]) -> Mapping[str, Any]:
-        return self.columns.file(content)

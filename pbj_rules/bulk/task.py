@@ -3,16 +3,19 @@
 from __future__ import annotations
 
 import gc
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
+from pathlib import Path
 from typing import Any
 
 from attrs import frozen
 
+from pbj_rules.bulk.case_table import CaseTable
 from pbj_rules.bulk.refusing import refused
 from pbj_rules.bulk.sources import Piece, Source
 from pbj_rules.bulk.summary import Counts, counted
 from pbj_rules.cache import make_key
 from pbj_rules.office import Office, stamps_of
+from pbj_rules.reading import read_file
 from pbj_rules.regulation.ready import key_of_rules
 
 __all__ = ["Task", "lines", "take"]
@@ -26,6 +29,7 @@ class Task:
     source: Source
     perbedaan: bool
     pemeriksaan: bool
+    defaults: Mapping[str, str]  # `sop`, `tanggal` and `regulasi` for the cases that lack them
 
     @property
     def key(self) -> str:
@@ -35,17 +39,26 @@ class Task:
         own = stamps_of(office.folder) if office.folder is not None else ()
         files = [(str(file.resolve()), file.stat().st_size, file.stat().st_mtime_ns) for file in self.source.files()]
         asked = (self.perbedaan, self.pemeriksaan, office.blacklist and office.blacklist.entries)
-        return make_key([rules.encode(), repr((own, files, asked)).encode()])
+        return make_key([rules.encode(), repr((own, files, asked, self.defaults)).encode()])
 
     def line(self, number: int | None, content: Any) -> str:
         """The line of a case, as ``pbj run --json`` has it: its result, or why it is refused."""
         try:
-            case = self.source.file(content)
+            case = self._apply_defaults(self.source.file(content))
             return self.office.evaluate(case, perbedaan=self.perbedaan, pemeriksaan=self.pemeriksaan).to_json()
         except (OSError, MemoryError):  # no fault of the case
             raise
         except Exception as error:  # a defect that one case brings to light stops none of the others
-            return refused(error, str(self.source.path), number)
+            file = content if isinstance(content, Path) else self.source.path
+            return refused(error, str(file), number, content[0] if isinstance(self.source, CaseTable) else "")
+
+    def _apply_defaults(self, case: Mapping[str, Any] | Path) -> Mapping[str, Any] | Path:
+        """A file that lacks nothing stays a path, so that its errors keep their line numbers."""
+        values = read_file(case).plain() if self.defaults and isinstance(case, Path) else case
+        if not isinstance(values, Mapping):
+            return case
+        missing = {key: value for key, value in self.defaults.items() if values.get(key) in (None, "")}
+        return {**values, **missing} if missing else case
 
 
 _mine: Task

@@ -1,0 +1,141 @@
+"""Finds the sheets that hold cases, under our own headings or those of SIRUP and SPSE exports."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Collection, Iterator, Mapping
+from functools import cache
+from itertools import islice
+from typing import Final
+
+from attrs import frozen
+
+from pbj_rules.bulk.columns import WHOLE_CASE, CaseColumns, is_nested
+from pbj_rules.errors import InputError, Problem
+from pbj_rules.importing.headings import headings_of_packages
+from pbj_rules.office import Office
+from pbj_rules.tables.account import Account
+from pbj_rules.tables.headings import SEARCHED_ROWS, Header
+from pbj_rules.tables.layout import Field, Layout, find_alias, normalize_heading
+from pbj_rules.tables.reader import Table, find_tables
+from pbj_rules.tables.sources import Source
+from pbj_rules.tables.vocabulary import is_blank, load_aliases
+
+__all__ = ["CODES", "FIRM_NAME", "find_case_tables"]
+
+CODES: Final = ("paket.kode_tender", "paket.kode_rup")
+FIRM_NAME: Final = "penyedia[1].nama"
+_FIRM: Final = {"nama": FIRM_NAME, "npwp": "penyedia[1].npwp"}
+_IDENTITIES: Final = frozenset({"kasus", *CODES, "paket", "paket.nama", FIRM_NAME})
+_REQUIRED: Final = {"sop": "--sop tender-seleksi", "tanggal": "--tanggal 2026-02-03"}
+
+
+def find_case_tables(source: Source, office: Office, supplied: Collection[str], account: Account) -> list[Table]:
+    """The sheets of cases; ``supplied`` places need no column. Raises InputError if there is none."""
+    if whole := _find_whole_cases(source, account):
+        return whole
+    headings = _Headings.from_office(office)
+    # The reader's own checks are off, because these name every fault at once, and the option that fixes it.
+    found = find_tables(source, Layout(cache(headings.find_field), interactive=True), account)
+    found = [headings.refine(table) for table in found]
+    required = [place for place in _REQUIRED if place not in supplied]
+    complete = [table for table in found if table.header.places and table.header.places.issuperset(required)]
+    tables = [table for table in complete if table.header.places & _IDENTITIES] or complete
+    checked = tables or [max(found, key=lambda table: len(table.header.places))]
+    if problems := [problem for table in checked for problem in headings.check(table, required)]:
+        raise InputError(problems)
+    account.unused.clear()
+    for table in found:
+        if table in tables:
+            headings.report_unused(table, account)
+        else:
+            missing = ", ".join(place for place in required if place not in table.header.places)
+            account.skip_sheet(table.sheet.name, f"tidak ada kolom {missing or 'nama atau kode paket'}")
+    return tables
+
+
+def _find_whole_cases(source: Source, account: Account) -> list[Table]:
+    """Sheets with one column, of any name, whose cells are whole case files."""
+    tables = []
+    for sheet in source.sheets:
+        rows = [] if sheet.hidden else list(islice(sheet.rows(), SEARCHED_ROWS))
+        names = tuple(str(cell or "") for cell in rows[0].cells) if rows else ()
+        used = [at for at, name in enumerate(names) if name and not name.startswith("__")]  # pandas adds its index
+        filled = [row.cells[used[0]] for row in rows[1:] if used and used[0] < len(row.cells) <= len(names)]
+        if len(used) == 1 and any(str(cell).startswith("{") for cell in filled):
+            fields = tuple(WHOLE_CASE if at in used else None for at in range(len(names)))
+            tables.append(Table(sheet, Header((rows[0],), names, fields), source.name))
+    for sheet in source.sheets if tables else ():
+        if all(table.sheet is not sheet for table in tables):
+            account.skip_sheet(sheet.name, "lembar tersembunyi" if sheet.hidden else "tidak memuat berkas kasus")
+    return tables
+
+
+@frozen
+class _Headings:
+    """``aliases``: places by the normalized headings of exports; empty for a known heading that cases do not use."""
+
+    columns: CaseColumns
+    aliases: Mapping[str, str]
+
+    @classmethod
+    def from_office(cls, office: Office) -> _Headings:
+        firms = {heading: _FIRM.get(place, "") for heading, place in load_aliases("penyedia", office.folder).items()}
+        columns = CaseColumns(office.engine.schema(), office.templates.fields.words)
+        return cls(columns, firms | headings_of_packages(office))
+
+    def find_field(self, heading: str) -> Field | None:
+        place = self.columns.find_place(heading) or find_alias(self.aliases, heading)
+        return self.columns.make_field(place) if place else None
+
+    def refine(self, table: Table) -> Table:
+        """Decide the headings whose meaning depends on their cells or on other columns."""
+        fields = list(table.fields)
+        spelled = set()
+        for at, heading in enumerate(table.headings):
+            place, alias = self.columns.find_place(heading), find_alias(self.aliases, heading)
+            if place in self.columns.schema["properties"] and alias is not None and not _holds_nested(table, at):
+                # `Paket`, `Penyedia` and `Alasan` are parts of a case file, but plain text in an export.
+                taken = not alias or alias in table.header.places
+                fields[at] = None if taken else self.columns.make_field(alias)
+            else:
+                spelled.add(place)
+        places = {field.place for field in fields if field}
+        # `Peserta` may count a package's bidders, and an NPWP without a name is nobody's.
+        if FIRM_NAME not in places or (_FIRM["npwp"] not in places and "paket.nama" in places):
+            doubtful = set(_FIRM.values()) - spelled
+            fields = [None if field and field.place in doubtful else field for field in fields]
+        return table.with_fields(fields)
+
+    def check(self, table: Table, required: Collection[str]) -> Iterator[Problem]:
+        """The faults of a table's headings that would affect every row."""
+
+        def problem(message: str, remedy: str, kode: str) -> Problem:
+            sheet = f" di lembar “{table.sheet.name}”" if table.sheet.name else ""
+            return Problem(message + sheet, table.file, table.line, remedy=remedy, kode=kode)
+
+        if not table.header.places:
+            yield problem("tidak ada judul kolom yang dikenal", "pakai judul seperti `Nama Paket`", "bukan-tabel")
+        for heading, count in Counter(map(str.lower, table.headings)).items():
+            if self.find_field(heading):
+                if count > 1:
+                    yield problem(f"kolom `{heading}` ada dua", "hapus salah satunya", "tulisan-rusak")
+            elif meant := self.columns.suggest_place(heading):
+                remedy = f"mungkin maksudnya `{meant}`"
+                yield problem(f"kolom `{heading:.60}` tidak dikenal", remedy, "kunci-tidak-dikenal")
+        for place in required:
+            if place not in table.header.places:
+                remedy = f"tambahkan kolomnya, atau sebutkan untuk semua baris, mis. {_REQUIRED[place]}"
+                yield problem(f"kolom `{place}` belum ada", remedy, "kunci-wajib-tidak-ada")
+
+    def report_unused(self, table: Table, account: Account) -> None:
+        account.ignore_columns(table.unused)
+        for heading in filter(normalize_heading, table.unused):
+            if fact := self.columns.find_place(f"fakta.{heading}"):
+                account.note(f"Bila kolom {heading} adalah jawaban, ganti judulnya menjadi {fact}.")
+
+
+def _holds_nested(table: Table, column: int) -> bool:
+    cells = (row.cells[column] for row in table.rows(Account()) if column < len(row.cells))
+    sample = list(islice((cell for cell in cells if not is_blank(cell)), SEARCHED_ROWS))
+    return any(is_nested(cell) and str(cell).lstrip("[ \n").startswith(("{", "]")) for cell in sample)
