@@ -89,9 +89,9 @@ def test_facts_may_come_as_a_map(engine: Engine) -> None:
 
 
 def test_a_faulty_row_is_told_in_its_place_and_stops_none() -> None:
-    late = {**CASE, "tanggal": "2020-04-01 17:00"}
+    no_day = {**CASE, "tanggal": "2020-04-31"}
     unknown = {**CASE, "kasus": "salah-ketik", "fakta.jumlah_pesreta": 2}
-    first, *faulty, last = answers(batch_of(CASE, late, unknown, {"kasus": "kosong"}, CASE))
+    first, *faulty, last = answers(batch_of(CASE, no_day, unknown, {"kasus": "kosong"}, CASE))
     assert first == last
     assert [(row["kasus"], row["status"], row["keputusan"]) for row in faulty] == [
         ("kuorum-kurang", None, None),
