@@ -11,10 +11,9 @@ from pbj_rules.documents import Paper, Profile, render_papers
 from pbj_rules.errors import InputError
 from pbj_rules.resources import samples_directory
 from pbj_rules.store import Store
-from pbj_rules.values.number_words import find_numbers
 from tests.documents.cases import full_case
 from tests.documents.conftest import text_of_paper
-from tests.store.letters import letter, take, unnumbered
+from tests.store.letters import letter, numbers_in, take, unnumbered
 
 
 @pytest.fixture
@@ -64,11 +63,11 @@ def test_a_paper_takes_its_own_number_and_cites_others_by_theirs(tmp_path: Any, 
     take(store, letter("lama", paper="ba-evaluasi", office=office.kantor.nama))
     with pytest.raises(InputError, match=r"isian\.ba-evaluasi\.nomor: .*nomor `ba-evaluasi` belum diberikan"):
         only(case, "ba-penetapan-pemenang", store=store)
-    assert find_numbers(store) == [("lama", "ba-evaluasi", 1)]
+    assert numbers_in(store) == [("lama", "ba-evaluasi", 1)]
     only(case, "bapp", "ba-evaluasi", store=store)
     papers = only(case, "ba-penetapan-pemenang", store=store)
     assert "027/2/BA-EVALUASI/PBJ/IV/2020" in text_of_paper(papers, "ba-penetapan-pemenang")
-    assert sorted(find_numbers(store))[1:] == [
+    assert sorted(numbers_in(store))[1:] == [
         ("paket-1", "ba-evaluasi", 2),
         ("paket-1", "ba-penetapan-pemenang", 1),
         ("paket-1", "bapp", 1),

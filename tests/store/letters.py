@@ -7,7 +7,6 @@ from typing import Any
 
 from pbj_rules.documents.letters import Letter
 from pbj_rules.store import Store
-from pbj_rules.values.number_words import find_numbers
 from tests.documents.cases import MADE, full_case
 
 
@@ -28,5 +27,5 @@ def take(store: Store, *letters: Letter) -> list[str | None]:
         return [number_of(one) for one in letters]
 
 
-def find_numbers(store: Store) -> list[tuple[str, str, int]]:
+def numbers_in(store: Store) -> list[tuple[str, str, int]]:
     return [(given.letter.case, given.letter.paper, given.number) for given in store.numbers()]

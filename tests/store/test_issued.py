@@ -12,11 +12,10 @@ from pbj_rules.documents.word.opened import open_paper
 from pbj_rules.documents.word.wording import paragraphs_in
 from pbj_rules.errors import InputError
 from pbj_rules.store import Store
-from pbj_rules.values.number_words import find_numbers
 from tests.documents.cases import MADE
 from tests.documents.reading_word import whole_text
 from tests.store.conftest import Render
-from tests.store.letters import unnumbered
+from tests.store.letters import numbers_in, unnumbered
 from tests.store.test_processes import RENDER, child, finish, kill, until
 
 FIRST, SECOND = "027/1/BAPP/PBJ/IV/2020", "027/2/BAPP/PBJ/IV/2020"
@@ -116,7 +115,7 @@ def test_a_killed_process_leaves_number_and_paper_or_neither(address: str, tmp_p
         killed = child(program, address, "a", tmp_path)
         until(killed, place)
         kill(killed)
-        assert len(Store(address).issued()) == len(find_numbers(Store(address))) == kept
+        assert len(Store(address).issued()) == len(numbers_in(Store(address))) == kept
 
 
 def test_of_two_processes_that_issue_the_same_papers_one_gives_what_the_other_issued(

@@ -17,12 +17,11 @@ from pbj_rules.documents.letters import Letter, Package
 from pbj_rules.errors import InputError
 from pbj_rules.resources import samples_directory
 from pbj_rules.store import Store
-from pbj_rules.values.number_words import find_numbers
 from tests.documents.cases import MADE, full_case
 from tests.documents.conftest import text_of_paper
 from tests.documents.reading_word import highlighted
 from tests.store.conftest import Render
-from tests.store.letters import letter, take, unnumbered
+from tests.store.letters import letter, numbers_in, take, unnumbered
 
 TENDER = MADE["tender"]
 OURS = "Bagian Pengadaan Barang dan Jasa Sekretariat Daerah Kabupaten Balangan"
@@ -56,7 +55,7 @@ def test_rendering_a_case_again_gives_the_same_bytes_and_takes_no_number(
             made.append(finally_rendered(unnumbered("tender", name), numbers))
     assert made[0] == made[1] == made[3]
     assert made[0] != made[2]
-    assert [line for line in find_numbers(store) if line[1] == "bapp"] == [
+    assert [line for line in numbers_in(store) if line[1] == "bapp"] == [
         ("paket-1", "bapp", 1),
         ("paket-2", "bapp", 2),
     ]
@@ -326,7 +325,7 @@ def test_of_two_rounds_neither_gets_the_number_that_was_typed_for_the_other(
     del second["nomor"]
     with store.numbering() as numbers:
         finally_rendered(case, numbers)
-    assert [line for line in find_numbers(store) if line[1] == "ba-reviu-dpp"] == [
+    assert [line for line in numbers_in(store) if line[1] == "ba-reviu-dpp"] == [
         ("persiapan-putaran", "ba-reviu-dpp", 1),
         ("persiapan-putaran", "ba-reviu-dpp", 2),
     ]

@@ -19,8 +19,7 @@ from pbj_rules.documents.letters import Package
 from pbj_rules.errors import InputError
 from pbj_rules.resources import samples_directory
 from pbj_rules.store import Store
-from pbj_rules.values.number_words import find_numbers
-from tests.store.letters import letter, take
+from tests.store.letters import letter, numbers_in, take
 
 # Made by pbj-rules as it was: the second was killed before it could say that the papers of `jalan` were written.
 REGISTERS = Path(__file__).parent / "lama"
@@ -45,7 +44,7 @@ def test_a_register_of_an_earlier_version_goes_on(version: int, tmp_path: Path) 
         ("jalan", "bapp", 3),
         ("jalan", "bapp", 1),
     ]
-    assert find_numbers(store) == before
+    assert numbers_in(store) == before
     abouts = {given.letter.case: given.letter.package for given in store.numbers()}
     assert abouts["gedung"] == (Package("23456789", "Gedung") if version == 2 else Package())
     assert take(store, letter("baru"), letter("jalan"), letter("jalan", year=2021)) == ["4", "3", "1"]
@@ -62,7 +61,7 @@ def make_earlier(store: Store, version: int) -> None:
 def test_a_store_from_before_papers_were_kept_goes_on(store: Store) -> None:
     make_earlier(store, 3)
     before = [("jalan", "adendum", 1), ("gedung", "bapp", 1), ("gedung", "bapp", 2), ("jalan", "bapp", 3)]
-    assert find_numbers(store) == before
+    assert numbers_in(store) == before
     assert store.issued() == ()
     correction = evolve(letter("jalan"), corrects="027/3/BAPP/PBJ/IV/2020")
     assert take(store, letter("baru"), letter("jalan"), correction) == ["4", "3", "5"]

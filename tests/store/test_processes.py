@@ -16,12 +16,11 @@ from pbj_rules import Engine
 from pbj_rules.documents import Profile, render_papers, write_papers
 from pbj_rules.errors import InputError
 from pbj_rules.store import Store
-from pbj_rules.values.number_words import find_numbers
 from tests.documents.cases import MADE
 from tests.documents.conftest import text_of_paper
 from tests.documents.reading_word import whole_text
 from tests.store.conftest import Render
-from tests.store.letters import letter, take, unnumbered
+from tests.store.letters import letter, numbers_in, take, unnumbered
 
 ROOT = Path(__file__).parents[2]
 TENDER = MADE["tender"]
@@ -152,7 +151,7 @@ def test_an_error_gives_back_the_new_numbers_and_leaves_the_earlier(error: BaseE
     take(store, letter("a"), letter("b"))
     with pytest.raises(type(error)):
         take_and_fail()
-    assert find_numbers(store) == [("a", "bapp", 1), ("b", "bapp", 2)]
+    assert numbers_in(store) == [("a", "bapp", 1), ("b", "bapp", 2)]
     assert take(store, letter("d")) == ["3"]
 
 
@@ -166,7 +165,7 @@ def test_a_full_disk_leaves_no_papers_and_takes_no_number(limit: int, tmp_path: 
     assert Store(address).numbers() == ()
     finish(child(RENDER, address, "paket-1", tmp_path / "keluaran"))
     assert len(list((tmp_path / "keluaran").iterdir())) == len(TENDER)
-    assert [number for *_, number in find_numbers(Store(address))] == [1] * len(TENDER)
+    assert [number for *_, number in numbers_in(Store(address))] == [1] * len(TENDER)
 
 
 def test_a_store_that_cannot_grow_refuses_before_anything_is_rendered(tmp_path: Path) -> None:
@@ -200,14 +199,14 @@ def test_a_waiting_process_gets_the_number_that_the_other_gives_back(address: st
     kill(first)
     finish(second)
     assert (tmp_path / "b").read_text() == "1"
-    assert find_numbers(Store(address)) == [("b", "bapp", 1)]
+    assert numbers_in(Store(address)) == [("b", "bapp", 1)]
 
 
 def test_numbers_may_be_read_while_another_process_gives_some(address: str, tmp_path: Path) -> None:
     take(Store(address), letter("a"))
     process = child(WRITE, address, "b", tmp_path)
     until(process, "belum ditetapkan")
-    assert find_numbers(Store(address, timeout=0.1)) == [("a", "bapp", 1)]
+    assert numbers_in(Store(address, timeout=0.1)) == [("a", "bapp", 1)]
     finish(process)
 
 
@@ -216,7 +215,7 @@ def test_processes_that_hurry_together_use_every_number_once(each: int, address:
     processes = [child(TAKE_MANY, address, name, each) for name in "abcd"]
     taken = [int(line) for process in processes for line in process.communicate()[0].split()]
     assert sorted(taken) == list(range(1, 4 * each + 1))
-    assert len(find_numbers(Store(address))) == 4 * each
+    assert len(numbers_in(Store(address))) == 4 * each
 
 
 @pytest.mark.parametrize("place", ["merender", "belum ditetapkan"])
