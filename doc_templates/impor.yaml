@@ -198,3 +198,58 @@ rab: # setiap tabel naskah yang mempunyai harga satuan
   Sub Total: jumlah
   Subtotal: jumlah
   Amount: jumlah
+
+daftar_hitam:
+  Penyedia: nama
+  Nama Penyedia: nama
+  Penyedia Barang/Jasa: nama
+  Nama Penyedia Barang/Jasa: nama
+  Perusahaan: nama
+  Nama Perusahaan: nama
+  Badan Usaha: nama
+  Nama Badan Usaha: nama
+  Pelaku Usaha: nama
+  Nama Pelaku Usaha: nama
+  Nama Peserta: nama
+  Rekanan: nama
+  Nama Rekanan: nama
+  NPWP Penyedia: npwp
+  NPWP Perusahaan: npwp
+  Nomor NPWP: npwp
+  No NPWP: npwp
+  NPWP 16: npwp
+  NPWP/NIK: npwp
+  NITKU: npwp
+  Tanggal Berlaku: mulai
+  Tgl Berlaku: mulai
+  Tanggal Mulai: mulai
+  Tgl Mulai: mulai
+  Mulai Berlaku: mulai
+  Berlaku Mulai: mulai
+  Berlaku Sejak: mulai
+  Mulai Sanksi: mulai
+  Awal Sanksi: mulai
+  Tanggal Mulai Sanksi: mulai
+  TMT: mulai
+  Tanggal Selesai: selesai
+  Tgl Selesai: selesai
+  Tanggal Berakhir: selesai
+  Tgl Berakhir: selesai
+  Tanggal Akhir: selesai
+  Berakhir: selesai
+  Sampai: selesai
+  Berlaku Sampai: selesai
+  Selesai Sanksi: selesai
+  Akhir Sanksi: selesai
+  Tanggal Selesai Sanksi: selesai
+  Masa Berlaku: masa
+  Masa Sanksi: masa
+  Masa Berlaku Sanksi: masa
+  Status Sanksi: status
+  Status Tayang: status
+  No SK: nomor_sk
+  SK Penetapan: nomor_sk
+  K/L/PD: penetap
+  KLPD: penetap
+  Ditetapkan Oleh: penetap
+  Alamat Penyedia: alamat

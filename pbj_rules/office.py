@@ -45,8 +45,9 @@ if TYPE_CHECKING:  # else imported where they are used: most commands need few o
     from pbj_rules.telling.departures import Departures
     from pbj_rules.working_days import Calendar
 
-__all__ = ["PROFILE", "RULES", "STORE", "Office", "Offices", "is_office", "stamps_of"]
+__all__ = ["BLACKLIST", "PROFILE", "RULES", "STORE", "Office", "Offices", "is_office", "stamps_of"]
 
+BLACKLIST: Final = "daftar-hitam.json"
 PROFILE: Final = "profil.yaml"
 RULES: Final = "aturan"
 STORE: Final = "berkas.sqlite"
@@ -68,7 +69,7 @@ class Office:
     """The rules, papers, profile and store of an office; what its folder lacks is the shipped example's.
 
     ``own_profile``, ``register``: another profile and another store than those of the folder. ``blacklist``: that of
-    cases which give none of their own.
+    cases which give none of their own, in place of the one imported into the folder.
 
     >>> office = Office.open()
     >>> office.profile.kantor.tempat
@@ -184,7 +185,18 @@ class Office:
         """Another engine, for cases with all that the papers of this office add."""
         from pbj_rules.shapes import Lazy
 
-        return engine.with_papers(frozenset(self.templates.files), Lazy(self.templates.isian_shape), self.blacklist)
+        return engine.with_papers(
+            frozenset(self.templates.files), Lazy(self.templates.isian_shape), self.current_blacklist
+        )
+
+    @cached_property
+    def current_blacklist(self) -> Blacklist | None:
+        """The list that its cases are screened with, if any. Raises InputError for a damaged file."""
+        if self.blacklist is not None or self.folder is None or not (self.folder / BLACKLIST).exists():
+            return self.blacklist
+        from pbj_rules.sanctions.storage import load_blacklist
+
+        return load_blacklist(self.folder / BLACKLIST)
 
     def prepare(
         self, case: Case | Mapping[str, Any] | str | PathLike[str], result: Result | None = None
@@ -456,7 +468,8 @@ def stamps_of(home: Path) -> _Stamps:
 def _files_of(home: Path) -> list[Path]:
     """The files that an office is read from."""
     files = [*home.glob("*.*"), *(file for folder in _FOLDERS for file in (home / folder).rglob("*.*"))]
-    return sorted(file for file in files if file.suffix.lower() in (".yaml", ".yml", ".png", ".docx"))
+    suffixes = (".yaml", ".yml", ".png", ".docx")
+    return sorted(file for file in files if file.suffix.lower() in suffixes or file.name == BLACKLIST)
 
 
 @cache

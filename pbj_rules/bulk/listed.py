@@ -1,34 +1,163 @@
-"""The blacklist that cases share, read from a table or from a file of lines."""
+"""Reads a blacklist from a table, a JSON or YAML file, or a folder of these.
+
+A row that is only partly readable is kept without those values: dropping it would clear its firm.
+"""
 
 from __future__ import annotations
 
+import re
+from collections.abc import Iterator
+from datetime import date
 from pathlib import Path
-from typing import Any
+from typing import Any, Final
 
 from attrs import evolve
 
-from pbj_rules.bulk.columns import Layout
-from pbj_rules.bulk.sources import source_at
-from pbj_rules.case_parts import BLACKLISTED
+from pbj_rules.blacklist import Blacklist
+from pbj_rules.bulk.json_case import case_of_json
+from pbj_rules.bulk.sources import Lines
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.reading import node_from_python
-from pbj_rules.shapes import read_shape
+from pbj_rules.formatting import angka
+from pbj_rules.reading import Node, node_from_python, read_file
+from pbj_rules.sanctions.entries import ENTRY, Entry
+from pbj_rules.sanctions.vocabulary import parse_status
+from pbj_rules.shapes import Day, TupleOf, read_shape
+from pbj_rules.tables.account import Account
+from pbj_rules.tables.cells import Row
+from pbj_rules.tables.layout import RAW, Field, Layout
+from pbj_rules.tables.reader import Record, find_tables
+from pbj_rules.tables.sources import SUFFIXES, Source, open_source
+from pbj_rules.tables.vocabulary import load_aliases
+from pbj_rules.values.dates import find_date
+from pbj_rules.values.npwp import parse_mask
 
-__all__ = ["entries_in"]
+__all__ = ["entries_in", "read_blacklist"]
+
+_LINES: Final = (".jsonl", ".ndjson")
+_DOCUMENTS: Final = (".json", ".yaml", ".yml")
+_UNTIL: Final = re.compile(r"\s(?:s\.?/?d\.?|sampai(?: dengan)?|hingga|[-\u2013])\s", re.IGNORECASE)
+_EXAMPLES: Final = 5
+_FIELDS: Final = (
+    *(
+        Field(key, "tanggal" if isinstance(field.shape, Day) else RAW if key == "npwp" else "teks")
+        for key, field in ENTRY.fields.items()
+    ),
+    Field("masa"),  # both days in one cell
+)
+
+
+def read_blacklist(
+    source: Path | Source, day: date | None = None, office_folder: Path | None = None
+) -> tuple[Blacklist, Account]:
+    """The list, dated ``day``, and the account of reading it. ``office_folder``: for the office's own headings.
+
+    Raises InputError for a file that cannot be read or has no entries.
+    """
+    layout = Layout.from_fields(_FIELDS, load_aliases("daftar_hitam", office_folder), required=("nama",))
+    account = Account(str(source) if isinstance(source, Path) else source.name)
+    found = _read_path(source, layout, account) if isinstance(source, Path) else _read_table(source, layout, account)
+    entries = list(found)
+    if not entries:
+        message, remedy = "daftar hitam ini kosong: tidak ada entri yang terbaca", "unduh lagi daftarnya"
+        raise InputError([Problem(message, account.file, remedy=remedy, kode="daftar-hitam-kosong")])
+    if unknown := sorted({entry["status"] for entry in entries if parse_status(entry.get("status")) is None}):
+        account.note(f"Status yang tidak dikenal, dan akan ditanyakan: {', '.join(unknown[:_EXAMPLES])}.")
+    return Blacklist.of(entries, day, account.refused), account
 
 
 def entries_in(path: Path) -> list[dict[str, Any]]:
-    """Its entries, as a case has them. Raises InputError with everything that is wrong with them."""
-    source = source_at(path, lambda: Layout(BLACKLISTED.schema()))
-    entries: list[dict[str, Any]] = []
-    problems: list[Problem] = []
-    for number, content in source.pieces():
-        try:
-            entry, found = read_shape(BLACKLISTED, node_from_python(source.file(content)), None)
-            entries.append(entry)
-        except InputError as error:
-            found = list(error.problems)
-        problems += [evolve(one, file=str(path), line=number) for one in found]
+    """The entries alone, as earlier releases gave them. Raises InputError."""
+    return [dict(entry) for entry in read_blacklist(path)[0].entries]
+
+
+def _read_path(path: Path, layout: Layout, account: Account) -> Iterator[Entry]:
+    if path.is_dir():
+        for file in sorted(path.glob("[!.~]*")):
+            if file.is_dir() or file.suffix.lower() in (*SUFFIXES, *_LINES, *_DOCUMENTS):
+                yield from _read_path(file, layout, account)
+            else:
+                account.note(f"Berkas {file.name} tidak dibaca: jenisnya tidak dikenal.")
+    elif path.suffix.lower() in _DOCUMENTS:
+        yield from _read_node(read_file(path), path, account)
+    elif path.suffix.lower() in _LINES and path.is_file():
+        for line, content in Lines(path).pieces():
+            try:
+                yield from _read_node(node_from_python(case_of_json(content)), path, account)
+            except InputError as error:
+                raise InputError(evolve(problem, file=str(path), line=line) for problem in error.problems) from None
+    else:
+        yield from _read_table(open_source(path), layout, account)
+
+
+def _read_node(node: Node, path: Path, account: Account) -> Iterator[Entry]:
+    """One entry, or a list of them, as a case file has it."""
+    entries, problems = read_shape(TupleOf(ENTRY), node if isinstance(node.value, list) else Node([node]), str(path))
     if problems:
         raise InputError(problems)
-    return entries
+    account.take(count=len(entries))
+    yield from entries
+
+
+def _read_table(source: Source, layout: Layout, account: Account) -> Iterator[Entry]:
+    tables = find_tables(source, layout, account)
+    if not any(place in table.header.places for table in tables for place in ("mulai", "selesai", "masa")):
+        # Any table of firms has names and NPWPs; taking the wrong file would replace the real list.
+        message, remedy = "tabel ini tidak menyebut masa sanksi", "beri judul `mulai` dan `selesai` pada kolomnya"
+        raise InputError([Problem(message, source.name, remedy=remedy, kode="kunci-wajib-tidak-ada")])
+    damaged = 0
+    for table in tables:
+        for note in table.converter.notes:
+            account.note(note)
+        for row in table.rows(account):
+            record = table.converter.convert(row)
+            entry = _salvage_row(row) if row.problem else _convert_record(record)
+            if "nama" not in entry and "npwp" not in entry:
+                over = parse_status(entry.get("status")) in ("berakhir", "dibatalkan")  # then nothing is missed
+                (account.skip if over else account.refuse)(row.line, "tanpa nama dan tanpa NPWP", record.sheet)
+                continue
+            account.take(record.sheet)
+            reversed_days = entry.get("selesai", date.max) < entry.get("mulai", date.min)
+            if (record.problems or reversed_days) and (damaged := damaged + 1) <= _EXAMPLES:
+                reason = record.problems[0].message if record.problems else "sanksinya selesai sebelum mulai"
+                account.note(f"Baris {row.line}{f' lembar “{record.sheet}”' if record.sheet else ''}: {reason}.")
+            yield _complete_entry(entry)
+    if damaged:
+        account.note(f"{angka(damaged)} baris tidak terbaca utuh, tetapi diambil: yang meragukan akan ditanyakan.")
+
+
+def _convert_record(record: Record) -> dict[str, Any]:
+    entry = dict(record.values)
+    if "npwp" in entry:
+        entry["npwp"] = str(entry["npwp"])
+    if len(period := _UNTIL.split(entry.pop("masa", ""))) == 2:
+        days = {key: find_date(text).day for key, text in zip(("mulai", "selesai"), period, strict=True)}
+        entry = {key: day for key, day in days.items() if day is not None} | entry
+    if "status" in record.cells and "status" not in entry:
+        entry["status"] = "tidak terbaca"
+    return entry
+
+
+def _salvage_row(row: Row) -> dict[str, Any]:
+    """An entry for a row whose cells are out of place: any of them may be the name."""
+    texts = [str(cell).strip('" ') for cell in row.cells if cell is not None]
+    names = "; ".join(text for text in texts if any(map(str.isalpha, text)))
+    entry = {"nama": names, "npwp": next(filter(parse_mask, texts), ""), "status": "tidak terbaca"}
+    return {key: value for key, value in entry.items() if value}
+
+
+def _complete_entry(entry: dict[str, Any]) -> Entry:
+    """The entry exactly as a case that quotes it reads it back."""
+    values = {"nama": "(tanpa nama)", "mulai": None, "selesai": None, **entry}
+    nodes = {
+        key: Node(_clean_text(value)[: 64 if key == "npwp" else 1000] if isinstance(value, str) else value)
+        for key, value in values.items()
+    }
+    checked, problems = read_shape(ENTRY, Node(nodes), None)
+    if problems:  # such as 31 December 9999 for "no end"
+        refused = {problem.path for problem in problems}
+        return _complete_entry({key: value for key, value in entry.items() if key not in refused})
+    return dict(checked)
+
+
+def _clean_text(text: str) -> str:
+    return text if text.isprintable() else "".join(filter(str.isprintable, " ".join(text.split())))

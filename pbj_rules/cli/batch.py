@@ -15,7 +15,6 @@ from rich.console import Console
 from rich.progress import MofNCompleteColumn, Progress
 from rich.table import Table
 
-from pbj_rules.blacklist import Blacklist, doubts
 from pbj_rules.bulk.case_table import CaseTable
 from pbj_rules.bulk.chart import report_chart
 from pbj_rules.bulk.report import Report, report_of, share
@@ -103,12 +102,11 @@ def _nothing_read(task: Task, remedy: str) -> InputError:
 def _task(options: argparse.Namespace, office: Office) -> Task:
     """What the options ask. Raises InputError."""
     if options.daftar_hitam is not None:
-        from pbj_rules.bulk.listed import entries_in
+        from pbj_rules.bulk.listed import read_blacklist
 
-        entries = entries_in(Path(options.daftar_hitam))
-        for doubt in islice(doubts((f"daftar_hitam[{number}]", one) for number, one in enumerate(entries, 1)), _SHOWN):
-            print(f"Peringatan: {doubt}.", file=sys.stderr)
-        office = evolve(office, blacklist=Blacklist.of(entries))
+        blacklist, read = read_blacklist(Path(options.daftar_hitam), office_folder=office.folder)
+        print("Daftar hitam:", *read.lines(), sep="\n  ", file=sys.stderr)
+        office = evolve(office, blacklist=blacklist)
     defaults = _parse_defaults(options, office)
     source = open_cases(Path(options.input), office, defaults)
     return Task(office, source, options.perbedaan, options.pemeriksaan, defaults)

@@ -32,6 +32,7 @@ _COMMANDS: Final = {
         "serve": "halaman kantor di peramban: paket, pertanyaan, naskah yang diisi di tempatnya",
         "run": "evaluasi berkas kasus",
         "batch": "evaluasi ribuan kasus sekaligus, dengan ringkasannya",
+        "blacklist": "impor daftar hitam kantor, atau lihat yang sedang dipakai",
         "explain": "ceritakan jalannya kasus, baris demi baris",
         "schedule": "jadwal kasus: mulai dan selesainya setiap baris, masa sanggah, tenggat",
         "missing": "fakta yang masih diperlukan kasus, dan hanya itu",

@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any
 from attrs import evolve
 
 from pbj_rules.case import Case, written_value
-from pbj_rules.sanctions.screening import describe_entry, entries_for_rules, screen_applicant
+from pbj_rules.sanctions.screening import entries_for_rules, screen_applicant
 from pbj_rules.values.npwp import canonical_npwp
 
 if TYPE_CHECKING:
@@ -85,7 +85,7 @@ def _changes(decided: Case, current: Case) -> Iterator[str]:
     for these, others, verb in ((now, before, "memuat"), (before, now, "tidak lagi memberlakukan")):
         for code, match in these.items():
             if code not in others:
-                entry = describe_entry(match.entry)
+                entry = match.description
                 yield f"daftar hitam kantor kini {verb} entri {entry}. Keputusan tidak diubah: periksa ulang"
 
 

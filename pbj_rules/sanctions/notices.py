@@ -9,7 +9,7 @@ from typing import Any
 from pbj_rules.case import Case
 from pbj_rules.formatting import angka, tanggal_panjang
 from pbj_rules.sanctions.identity import identify
-from pbj_rules.sanctions.screening import describe_entry, screen_applicant
+from pbj_rules.sanctions.screening import screen_applicant
 from pbj_rules.sanctions.vocabulary import load_vocabulary
 
 __all__ = ["applicant_warnings", "describe_source", "list_warnings"]
@@ -52,7 +52,7 @@ def applicant_warnings(case: Case, answers: tuple[bool, ...]) -> Iterator[str]:
     if all(match.doubt for match in matches):
         step = f"Petugas menjawab {'ya' if answers[-1] else 'tidak'}" if answers else "Pastikan di portal, lalu jawab"
         for match in matches:
-            entry = f"Entri `daftar_hitam[{match.number}]`: {describe_entry(match.entry)}"
+            entry = f"Entri `daftar_hitam[{match.number}]`: {match.description}"
             yield f"{firm['nama']} mungkin masuk daftar hitam ({match.doubt}). {entry}. {step}"
 
 

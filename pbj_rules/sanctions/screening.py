@@ -17,7 +17,7 @@ from pbj_rules.sanctions.identity import Index, compare_identities, identify
 from pbj_rules.sanctions.vocabulary import parse_status
 from pbj_rules.values.npwp import canonical_npwp
 
-__all__ = ["Match", "describe_entry", "entries_for_rules", "screen_applicant", "screen_bidders"]
+__all__ = ["Match", "entries_for_rules", "screen_applicant", "screen_bidders"]
 
 
 @frozen
@@ -36,6 +36,15 @@ class Match:
     last: date
     doubt: str
     answer: bool | None = None
+
+    @property
+    def description(self) -> str:
+        """The entry in one line, with all that helps to recognise the firm."""
+        entry = self.entry
+        days = (tanggal_panjang(entry[key]) if key in entry else "(tidak diketahui)" for key in ("mulai", "selesai"))
+        labels = {"status": "status", "nomor_sk": "SK", "penetap": "oleh", "alamat": "alamat"}
+        more = [f"{label} {entry[key]}" for key, label in labels.items() if key in entry]
+        return ", ".join([entry["nama"], f"NPWP {entry.get('npwp', 'tidak ada')}", " sampai ".join(days), *more])
 
     @property
     def code(self) -> str:
@@ -83,14 +92,6 @@ def entries_for_rules(case: Case) -> tuple[Entry, ...] | None:
         key = listed if listed and (listed != own or number in certain) else "-"
         entries.append({"mulai": case.tanggal, "selesai": case.tanggal, **entry, "npwp": key})
     return tuple(entries)
-
-
-def describe_entry(entry: Entry) -> str:
-    """An entry in one line, with all that helps to recognise the firm."""
-    first, last = (tanggal_panjang(entry[key]) if key in entry else "(tidak diketahui)" for key in ("mulai", "selesai"))
-    labels = {"status": "status", "nomor_sk": "SK", "penetap": "oleh", "alamat": "alamat"}
-    more = [f"{label} {entry[key]}" for key, label in labels.items() if key in entry]
-    return ", ".join([entry["nama"], f"NPWP {entry.get('npwp', 'tidak ada')}", f"{first} sampai {last}", *more])
 
 
 def _applicant_matches(case: Case) -> Iterator[Match]:

@@ -20,6 +20,7 @@ from pbj_rules.desk.mending import remedy
 from pbj_rules.desk.overview import overview
 from pbj_rules.desk.questioning import Asked, asked_again, asked_now
 from pbj_rules.desk.reconsidering import consequences
+from pbj_rules.desk.screening import screen_package
 from pbj_rules.errors import InputError
 from pbj_rules.language.tree import Kind
 from pbj_rules.places import value_at
@@ -209,6 +210,7 @@ def _package(request: Request, package: Package, message: str = "", status: int 
     decisions = decided.decisions(package)
     told: dict[str, Any] = {"tanya": asked_now(package), "pesan": message, "keputusan": decisions}
     told["tinjauan"] = next(iter(signatures(package)), None)
+    told["hitam"] = screen_package(package)
     told["lalu"] = next((one for one in decisions if one.answered), None)
     known = [law for one in decisions for law in one.otherwise]
     told["hukum_lain"] = [law for law in package.result.perbedaan or () if law not in known]

@@ -1,0 +1,45 @@
+"""``pbj blacklist``: imports the office's blacklist, or shows the one that it has."""
+
+from __future__ import annotations
+
+import argparse
+from datetime import datetime
+from pathlib import Path
+
+from pbj_rules.cli.argument_parser import Parser, UsageError
+from pbj_rules.desk.blacklist import import_blacklist, summarize_blacklist
+from pbj_rules.office import BLACKLIST, Office
+from pbj_rules.sanctions.notices import list_warnings
+from pbj_rules.values.parse import parse_value
+
+__all__ = ["arguments", "run"]
+
+
+def arguments(command: Parser) -> None:
+    command.description = (
+        "Mengimpor daftar hitam ke folder kantor, menggantikan yang lama. Setiap kasus yang tidak membawa daftarnya\n"
+        "sendiri lalu diperiksa dengannya. Tanpa BERKAS: menunjukkan daftar yang sedang dipakai."
+    )
+    command.add_argument("file", metavar="BERKAS", nargs="?", help="ekspor INAPROC atau tabel sendiri: .xlsx, .csv")
+    command.add_argument("--tanggal", metavar="TANGGAL", help="hari daftar itu diunduh; dicetak pada naskah")
+
+
+def run(options: argparse.Namespace, office: Office) -> int:
+    today = datetime.now().astimezone().date()
+    if options.file is not None:
+        day = parse_value("tanggal", options.tanggal or "", today=today, place="--tanggal")
+        blacklist, account = import_blacklist(office, Path(options.file), day, today)
+        print(*account.lines(), f"ditulis: {Path(office.folder or '', BLACKLIST)}", "", sep="\n")
+    elif options.tanggal is not None:
+        raise UsageError("--tanggal memerlukan BERKAS daftar hitamnya")
+    elif office.current_blacklist is None:
+        print("Kantor ini belum mempunyai daftar hitam. Impor dengan: pbj blacklist BERKAS --tanggal TANGGAL")
+        return 0
+    else:
+        blacklist = office.current_blacklist
+    print(*summarize_blacklist(blacklist), sep="\n")
+    for warning in list_warnings(blacklist.source, today):
+        print(f"Peringatan: {warning}.")
+    if blacklist.day is None:
+        print("Supaya naskah menyebut hari daftar ini diunduh, impor dengan --tanggal TANGGAL.")
+    return 0
