@@ -9,6 +9,7 @@ if TYPE_CHECKING:
     from pbj_rules.asking import Question
     from pbj_rules.case import Case
     from pbj_rules.documents import Paper
+    from pbj_rules.documents.contradicting import SkippedCheck
     from pbj_rules.documents.forms.form import Form, FormNote, FormValue
     from pbj_rules.engine import Engine
     from pbj_rules.errors import EvaluationError, InputError, PbjError, Problem, RuleError
@@ -55,6 +56,7 @@ __all__ = [
     "Result",
     "RuleError",
     "Schedule",
+    "SkippedCheck",
     "Sumber",
     "Tahap",
     "Tenggat",
@@ -72,6 +74,7 @@ _WHERE: Final = {
     "Offices": "office",
     "Paper": "documents",
     "PreparedCase": "prepared",
+    "SkippedCheck": "documents.contradicting",
     **dict.fromkeys(("Form", "FormNote", "FormValue"), "documents.forms.form"),
     "with_values": "places",
     **dict.fromkeys(("EvaluationError", "InputError", "PbjError", "Problem", "RuleError"), "errors"),

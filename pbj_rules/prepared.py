@@ -10,8 +10,12 @@ from typing import TYPE_CHECKING
 
 from attrs import evolve, field, frozen
 
+from pbj_rules.errors import InputError
+from pbj_rules.logs import log
+
 if TYPE_CHECKING:  # imported where they are used: a command that only evaluates needs none of them
     from pbj_rules.case import Case
+    from pbj_rules.documents.contradicting import SkippedCheck
     from pbj_rules.documents.forms.form import Form
     from pbj_rules.documents.letters import NumberFunction, NumberSource
     from pbj_rules.documents.production import Production
@@ -23,6 +27,7 @@ if TYPE_CHECKING:  # imported where they are used: a command that only evaluates
     from pbj_rules.office import Office
     from pbj_rules.regulation.model import Regulation
     from pbj_rules.result import Pemeriksaan, Result
+    from pbj_rules.unchecked import SkippedChecks
 
 __all__ = ["PreparedCase"]
 
@@ -81,6 +86,15 @@ class PreparedCase:
 
         return rendered_papers(self.case, self._evaluated, self.profile)
 
+    def validate(self) -> None:
+        """Raise InputError for what would stop every paper, such as two bidders of one rank. Nothing is rendered."""
+        from pbj_rules.documents.context import CaseValues
+
+        _ = self.result
+        values = CaseValues(self.case, self.profile, None, self.productions)
+        if self.productions and (problems := values.of(self.productions[0], ())[1]):
+            raise InputError(dict.fromkeys(problems))
+
     def render(
         self,
         only: Iterable[str] | None = None,
@@ -102,10 +116,19 @@ class PreparedCase:
 
     def issue(self, only: Iterable[str] | None, numbers: NumberSource | None) -> tuple[Paper, ...]:
         """Return final papers numbered by a register that is already open; without one the case states the numbers."""
-        from pbj_rules.documents.rendering import render_papers
+        from pbj_rules.documents.rendering import rendered_papers
 
         now = self._refresh()
-        return render_papers(now.case, now.result, now.profile, only=only, final=True, numbers=numbers)
+        made = rendered_papers(now.case, now.result, now.profile, only=only, final=True, numbers=numbers)
+        log("final papers made: %s", ", ".join(one.production.id for one in made))
+        return tuple(evolve(one.paper, tak_terperiksa=now.find_skipped(one)) for one in made)
+
+    def find_skipped(self, paper: str | Rendered) -> tuple[SkippedCheck, ...]:
+        """Return the blocking checks on a paper that cannot run, as issuing it now would report them."""
+        from pbj_rules.documents.rendering import ready_paper
+
+        made = ready_paper(self.case, self._evaluated, self.profile, paper) if isinstance(paper, str) else paper
+        return self._skipped.find(made.production, made.compiled)
 
     def form(self, paper: str) -> Form:
         """Return a paper as a form. Raises InputError where the case does not make it."""
@@ -135,6 +158,13 @@ class PreparedCase:
         if not self.office.keeps_numbers:
             return self.reference
         return evolve(self.reference, register={one.letter: str(one.number) for one in self.office.numbers()})
+
+    @cached_property
+    def _skipped(self) -> SkippedChecks:
+        from pbj_rules.unchecked import SkippedChecks
+
+        undecided = self.office.checks(self.regulation).find_undecided(self._printed)
+        return SkippedChecks(undecided, self.case, self._evaluated, self.profile, self.regulation, self.productions)
 
     @cached_property
     def _current(self) -> Result:

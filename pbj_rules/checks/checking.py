@@ -25,6 +25,7 @@ from pbj_rules.values.money import round_money
 
 if TYPE_CHECKING:
     from pbj_rules.checks.telling import ToldCheck
+    from pbj_rules.checks.undecided import Undecided
     from pbj_rules.documents.template_folder import TemplateFolder
     from pbj_rules.regulation.checks import Source
     from pbj_rules.working_days import Calendar
@@ -54,10 +55,31 @@ class Checks:
         """What is wrong or to be looked at, in the order of the rules. Raises as above."""
         if not self.regulation.pemeriksaan:
             return ()
+        known = self._collect_values(case)
+        return tuple(self._result(case, found) for finder in self._finders for found in finder.found_in(known))
+
+    def find_undecided(self, case: Case) -> tuple[Undecided, ...]:
+        """Return the blocking checks that lack a value to tell whether they fail. Raises as above."""
+        from pbj_rules.checks.undecided import GapFinder
+
+        if not self.regulation.pemeriksaan:
+            return ()
+        known = self._collect_values(case)
+        return tuple(
+            found
+            for finder in self._finders
+            if self._blocks(finder.read.check, case)
+            for found in GapFinder(finder.read, known, self._compiler, _place).find(finder.decide)
+        )
+
+    def _blocks(self, name: str, case: Case) -> bool:
+        return self._result(case, _Found(name, "", (), {})).tingkat == "salah"
+
+    def _collect_values(self, case: Case) -> CaseValues:
         known = CaseValues(self._scored(case), self._read.names, lambda: self.templates.fields)
         for name, value in self._quantities.items():
             known[name] = value(known)
-        return tuple(self._result(case, found) for finder in self._finders for found in finder.found_in(known))
+        return known
 
     def _scored(self, case: Case) -> Case:
         """With what follows from its bids. Most cases have none, and need not wait for what papers declare."""
@@ -165,7 +187,7 @@ class _Finder:
         elements = self.read.elements
         if len(elements) != 2 or not elements[1].after:
             for _ in each_of(known, elements, self.alike):
-                if self.speaks(known):
+                if self.decide(known):
                     yield self.finding(known)
             return
         (first, second), (_, alike) = elements, self.alike
@@ -177,15 +199,17 @@ class _Finder:
             known[second.name] = row
             for one in before.setdefault(key, []):
                 known[first.name] = one
-                if self.speaks(known):
+                if self.decide(known):
                     yield self.finding(known)
                     break  # each later element is told once
             before[key].append(row)
 
-    def speaks(self, known: CaseValues) -> bool:
+    def decide(self, known: CaseValues) -> bool | None:
+        """Return whether the check fails; None where it lacks a value."""
         for name, value in self.values:
             known[name] = value(known)
-        return self.holds(known) is True
+        fails: bool | None = self.holds(known)
+        return fails
 
     def finding(self, known: CaseValues) -> _Found:
         said = [part if isinstance(part, str) else _spoken(part[0](known), part[1]) for part in self.told]

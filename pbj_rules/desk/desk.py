@@ -64,7 +64,9 @@ class Desk:
         office = self.office()
         case = office.engine.read(file)
         with office.store.writing() as kept:
-            return Package(kept.cases.begin(case, who, self.now()), office)
+            package = Package(kept.cases.begin(case, who, self.now()), office)
+            package.prepared.validate()
+            return package
 
     def fill(self, number: int, who: str, values: Mapping[str, Any], seen: int | None = None) -> Package:
         """Puts values in their places in the file. Raises InputError for those that do not fit."""
@@ -124,8 +126,15 @@ class Desk:
         office = self.office()
         with office.store.writing() as kept:
             stored = _found(kept, number, seen)
-            case = change(Package(stored, office))
-            return Package(kept.cases.change(stored, case, who, self.now()), office, case)
+            before = Package(stored, office)
+            case = change(before)
+            after = Package(kept.cases.change(stored, case, who, self.now()), office, case)
+            try:
+                after.prepared.validate()
+            except Exception:
+                if not before.faults:  # which rolls the change back; a broken package is repaired step by step
+                    raise
+            return after
 
 
 def _found(kept: Kept, number: int, seen: int | None = None) -> StoredCase:

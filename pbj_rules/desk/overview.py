@@ -8,7 +8,6 @@ from attrs import asdict, field, frozen
 
 from pbj_rules.case import written_value
 from pbj_rules.desk.package import Package
-from pbj_rules.errors import InputError
 from pbj_rules.office import Office
 from pbj_rules.values.money import Money
 
@@ -45,10 +44,9 @@ class Summary:
     def of(cls, package: Package) -> Summary:
         """The summary of a package."""
         stored = package.stored
-        try:
-            about, row, papers = package.case.paket, package.waiting, package.papers
-        except InputError as error:
-            return cls(stored.id, stored.file["kasus"], fault=error.problems[0].message)
+        if package.faults:
+            return cls(stored.id, stored.file["kasus"], fault=package.faults[0].message)
+        about, row, papers = package.case.paket, package.waiting, package.papers
         return cls(
             stored.id,
             package.title,

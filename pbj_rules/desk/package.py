@@ -12,10 +12,12 @@ from attrs import field, frozen
 
 from pbj_rules.asking import Question
 from pbj_rules.case import Case
+from pbj_rules.desk.repair import describe_fault
 from pbj_rules.documents import IssuedPaper
 from pbj_rules.documents.production import Production
 from pbj_rules.documents.rendering import Rendered
 from pbj_rules.engine import Engine
+from pbj_rules.errors import Problem
 from pbj_rules.office import Office
 from pbj_rules.places import value_at
 from pbj_rules.prepared import PreparedCase
@@ -68,6 +70,15 @@ class Package:
         """Its case, ready for papers. Raises InputError where the rules no longer take its file."""
         case = self._read or self.office.engine.read(self.stored.file)
         return self.office.prepare(case, _result_of(self.office.engine, case.ruled))
+
+    @cached_property
+    def faults(self) -> tuple[Problem, ...]:
+        """Why it cannot be shown; empty for nearly every package."""
+        try:
+            _ = self.result, self.questions, self.drafts
+        except Exception as error:  # whatever one package does, the others must stay in reach
+            return describe_fault(error)
+        return ()
 
     @property
     def case(self) -> Case:
@@ -165,6 +176,11 @@ class Package:
         of = re.match(r"isian\.([a-z0-9-]+)(?:\[\d+\])?\.(?:nomor|tanggal)$", place)
         return of is not None and of[1] != paper and of[1] in {one.id for one in self.produced.values()}
 
+    def _describe_paper(self, paper: PaperState) -> dict[str, Any]:
+        described = {"id": paper.id, "judul": paper.judul, "keadaan": paper.keadaan, "kosong": list(paper.kosong)}
+        skipped = self.prepared.find_skipped(self.drafts[paper.id]) if paper.keadaan != "konsep" else ()
+        return {**described, "tak_terperiksa": [one.to_dict() for one in skipped]} if skipped else described
+
     def to_dict(self) -> dict[str, Any]:
         """Its state as the HTTP API gives it."""
         return {
@@ -172,10 +188,7 @@ class Package:
             "kasus": dict(self.stored.file),
             "hasil": self.result.to_dict(),
             "pertanyaan": [question.to_dict() for question in self.questions],
-            "naskah": [
-                {"id": one.id, "judul": one.judul, "keadaan": one.keadaan, "kosong": list(one.kosong)}
-                for one in self.papers
-            ],
+            "naskah": [self._describe_paper(one) for one in self.papers],
             "revisi": self.stored.revision,
         }
 

@@ -12,6 +12,7 @@ from pbj_rules.desk.copies import paper_named
 from pbj_rules.desk.package import Package
 from pbj_rules.desk.places import entry_of
 from pbj_rules.documents import IssuedPaper, Paper
+from pbj_rules.documents.contradicting import SkippedCheck
 from pbj_rules.documents.forms.form import Form, FormValue
 from pbj_rules.errors import InputError
 from pbj_rules.places import value_at, with_values
@@ -103,6 +104,12 @@ class Sheet:
     def held_back_by(self) -> tuple[Pemeriksaan, ...]:
         """The failed checks for which somebody has to give a reason before it may leave."""
         return tuple(one for one in self.form.findings if one.tingkat == "salah" and one.alasan is None)
+
+    @cached_property
+    def skipped(self) -> tuple[SkippedCheck, ...]:
+        """The blocking checks on it that cannot run, once it is complete."""
+        incomplete = self.issued is None and (self.blanks or self.elsewhere)
+        return () if incomplete else self.shown.prepared.find_skipped(self.name)
 
     @cached_property
     def entry(self) -> Dokumen | None:

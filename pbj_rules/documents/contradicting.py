@@ -3,7 +3,10 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from typing import Any
+
+from attrs import frozen
 
 from pbj_rules.documents.fields.meanings import value_at
 from pbj_rules.documents.production import Production
@@ -12,7 +15,24 @@ from pbj_rules.documents.templates.compiled import CompiledTemplate
 from pbj_rules.errors import Problem
 from pbj_rules.result import Pemeriksaan
 
-__all__ = ["kept_back", "prints", "reasons_of", "touching"]
+__all__ = ["SkippedCheck", "filter_printed", "kept_back", "prints", "reasons_of", "touching"]
+
+
+@frozen
+class SkippedCheck:
+    """A blocking check that could not run. ``kurang``: the places of the values that it lacks."""
+
+    id: str
+    kurang: tuple[str, ...]
+
+    @property
+    def pesan(self) -> str:
+        """The same in a sentence."""
+        return f"pemeriksaan `{self.id}` tidak dapat dijalankan tanpa {', '.join(f'`{one}`' for one in self.kurang)}"
+
+    def to_dict(self) -> dict[str, Any]:
+        """Return it as plain JSON values."""
+        return {"id": self.id, "kurang": list(self.kurang), "pesan": self.pesan}
 
 
 def kept_back(
@@ -50,6 +70,14 @@ def touching(
 def prints(place: str, paper: Production, template: CompiledTemplate, templates: TemplateFolder) -> bool:
     """Whether a paper prints the value at a place of a case's file, or a part of it."""
     return _is_printed(place, paper, _places(paper, template, templates))
+
+
+def filter_printed(
+    places: Collection[str], paper: Production, template: CompiledTemplate, templates: TemplateFolder
+) -> set[str]:
+    """Return those of several places that a paper prints."""
+    printed = _places(paper, template, templates) if places else set()
+    return {place for place in places if _is_printed(place, paper, printed)}
 
 
 def _places(paper: Production, template: CompiledTemplate, templates: TemplateFolder) -> set[str]:

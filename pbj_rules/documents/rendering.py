@@ -10,12 +10,12 @@ from html import unescape
 from pathlib import Path
 from typing import Any
 
-from attrs import evolve, frozen
+from attrs import evolve, field, frozen
 
 from pbj_rules.case import Case
 from pbj_rules.documents.blanks import Blanks
 from pbj_rules.documents.context import CaseValues, Numbers
-from pbj_rules.documents.contradicting import kept_back, reasons_of
+from pbj_rules.documents.contradicting import SkippedCheck, kept_back, reasons_of
 from pbj_rules.documents.entries import with_entries_read
 from pbj_rules.documents.issuing import Issuing
 from pbj_rules.documents.letters import Letter, NotingSource, NumberSource
@@ -40,6 +40,7 @@ class Paper:
     about papers); ``salinan``: the entries that are the same sheet. ``name``: the file's name. ``kosong``: the
     paths of a draft's blanks. ``title``: as the rules call it. ``kode``: the verification code that it prints.
     ``catatan``: what its case would print now in place of a paper that was issued before, and stands.
+    ``tak_terperiksa``: of a final paper, the blocking checks on it that could not run.
     """
 
     index: int | None
@@ -51,6 +52,7 @@ class Paper:
     title: str = ""
     kode: str = ""
     catatan: str = ""
+    tak_terperiksa: tuple[SkippedCheck, ...] = field(default=(), eq=False)
 
 
 @frozen

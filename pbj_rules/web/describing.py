@@ -27,17 +27,22 @@ def _named(schema: str) -> dict[str, Any]:
     return {"$ref": f"#/components/schemas/{schema}"}
 
 
-def _object(properties: dict[str, Any]) -> dict[str, Any]:
-    return {"type": "object", "properties": properties, "required": [*properties]}
+def _object(properties: dict[str, Any], **optional: Any) -> dict[str, Any]:
+    return {"type": "object", "properties": properties | optional, "required": [*properties]}
 
 
+_SKIPPED: Final = {
+    "description": "pemeriksaan yang menahan naskah bila gagal, tetapi tidak dapat dijalankan",
+    "type": "array",
+    "items": _object({"id": _TEXT, "kurang": {"type": "array", "items": _TEXT}, "pesan": _TEXT}),
+}
 _PACKAGE: Final = _object(
     {
         "id": _TEXT,
         "kasus": _named("kasus"),
         "hasil": _named("hasil"),
         "pertanyaan": _named("pertanyaan"),
-        "naskah": {"type": "array", "items": _object(_PAPER)},
+        "naskah": {"type": "array", "items": _object(_PAPER, tak_terperiksa=_SKIPPED)},
         "revisi": {"type": "integer"},
     }
 )
