@@ -3,18 +3,20 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Mapping
 from typing import Any, Final
 
 from attrs import evolve, frozen
 
 from pbj_rules.desk.desk import Desk, StaleError
 from pbj_rules.desk.package import Package
-from pbj_rules.desk.pasting import laid_out
+from pbj_rules.desk.pasting import parse_clipboard
 from pbj_rules.desk.places import entries_in, entry_of
 from pbj_rules.desk.sheet import Sheet
 from pbj_rules.documents.fields.declared import Entry
 from pbj_rules.errors import InputError, Problem
+from pbj_rules.importing.headings import Headings
+from pbj_rules.importing.targets import build_target
 from pbj_rules.places import steps_to, value_at, with_values
 from pbj_rules.store import Change
 from pbj_rules.values.parse import format_value, parse_value
@@ -82,21 +84,14 @@ class Filling:
         told: list[str] = []
 
         def values(package: Package) -> dict[str, Any]:
-            columns = _columns(package, of)
-            if cursor not in columns:
+            target = build_target(of, "", entries_in(package, of), package.office.templates.fields.words)
+            if cursor.startswith("_") or all(column.place != cursor for column in target.columns):
                 raise _unknown(cell)
-            pasted = laid_out(text, columns, cursor)
-            told.append(f"{len(pasted.rows)} baris ditempel.")
-            if pasted.unused:
-                told.append(f"Tidak dipakai: {', '.join(pasted.unused)}.")
-            found: dict[str, Any] = {}
-            for at, cells in enumerate(pasted.rows, number):
-                for column, said in cells.items():
-                    try:
-                        found |= self._read(package, {f"{of}[{at}].{column}": said})
-                    except InputError as error:
-                        told.append(f"Baris {at}, {columns[column]}: {error.problems[0].message}.")
-            return found
+            tender = str(value_at(package.stored.file, "paket.kode_tender") or "")
+            pasted = parse_clipboard(text, Headings(package.office.folder, target), cursor, tender)
+            told[:] = [pasted.message]
+            rows = enumerate(pasted.rows, number)
+            return {f"{of}[{at}].{column}": value for at, cells in rows for column, value in cells.items()}
 
         return self._fill(values), " ".join(told)
 
@@ -191,21 +186,6 @@ def _declared(package: Package, place: str) -> Entry:
     if entry := entry_of(package, place):
         return entry
     raise _unknown(place)
-
-
-def _columns(package: Package, table: str) -> dict[str, str]:
-    """The titles of what a row of a table holds, by dotted name. Raises InputError where there is no table."""
-    if entries := entries_in(package, table):
-        return dict(_titles(entries))
-    raise _unknown(table)
-
-
-def _titles(entries: Iterable[Entry], before: str = "") -> Iterator[tuple[str, str]]:
-    for entry in entries:
-        if entry.columns:
-            yield from _titles(entry.columns, f"{before}{entry.name}.")
-        else:
-            yield f"{before}{entry.name}", entry.title
 
 
 def _unknown(place: str) -> InputError:

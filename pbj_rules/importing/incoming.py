@@ -1,106 +1,152 @@
-"""The rows of a table as a case file would have them, and all that is wrong with the others."""
+"""Turns tables into rows of a case file. Upload and paste both come through here."""
 
 from __future__ import annotations
 
-import re
-from collections.abc import Mapping, Sequence
-from datetime import date
+from collections.abc import Iterator, Mapping, Sequence
+from functools import cache
+from itertools import islice
 from typing import Any, Final
 
 from attrs import evolve, frozen
 
 from pbj_rules.case import written_value
+from pbj_rules.documents.fields.declared import MAX_ROWS as MAX_PAPER_ROWS
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.importing.tables import Table, cell_text, plain
-from pbj_rules.importing.targets import PACKAGES_PLACE, Column, Target
+from pbj_rules.importing.bills import read_items
+from pbj_rules.importing.exports import TENDER, adjust_bidder, adjust_package, is_cancelled
+from pbj_rules.importing.targets import BIDDERS_PLACE, PACKAGES_PLACE, Target
 from pbj_rules.office import Office
 from pbj_rules.places import with_values
-from pbj_rules.typed import typed
+from pbj_rules.tables import reader
+from pbj_rules.tables.account import Account
+from pbj_rules.tables.cells import Limits, Sheet
+from pbj_rules.tables.reader import Table
+from pbj_rules.tables.sources import Source, open_source
+from pbj_rules.tables.vocabulary import matches
 
-__all__ = ["Fault", "Incoming", "Record", "incoming"]
+__all__ = ["MAX_ROWS", "Fault", "Incoming", "Record", "load_source", "read_rows", "row_limit", "validate_rows"]
 
+MAX_ROWS: Final = 50_000
+_SPARE_ROWS: Final = 1_000  # for titles, sections and totals
+_LIMITS: Final = Limits(columns=100, unpacked=250_000_000)
 _HEAD: Final = ("kasus", "sop", "regulasi", "tanggal")
-_SHORTENED_NPWP: Final = re.compile("[0-9]{13,14}")  # Excel drops the zeros before a number
-
-
-@frozen
-class Record:
-    """A row that can be taken in: its number in the table, and what it says."""
-
-    row: int
-    value: Mapping[str, Any]
 
 
 @frozen
 class Fault:
-    """What is wrong with a row, and in which of its columns."""
+    """What is wrong with a row, and under which heading."""
 
     row: int
     heading: str
     problem: Problem
+    sheet: str = ""
+
+
+@frozen
+class Record:
+    """A row as a case file holds it, without the cells that have ``faults``. ``cancelled``: a failed tender."""
+
+    row: int
+    value: Mapping[str, Any]
+    sheet: str = ""
+    faults: tuple[Fault, ...] = ()
+    cancelled: bool = False
 
 
 @frozen
 class Incoming:
-    """What a table brings: good rows may be taken while others are mended."""
+    """The valid rows, which can be taken while the others are being fixed."""
 
     records: tuple[Record, ...]
     faults: tuple[Fault, ...]
 
 
-def incoming(
-    office: Office, file: Mapping[str, Any], target: Target, table: Table, places: Sequence[str], today: date
-) -> Incoming:
-    """Reads a table for a case file, or for one that begins like it. ``places``: that of each column, or nothing."""
-    reading = _Reading(office, {part: file[part] for part in _HEAD if part in file}, target, today)
-    headings = {place: heading for place, heading in zip(places, table.headings, strict=True) if place}
-    records, faults = [], []
-    for number, cells in table.rows:
-        given = {place: cell for place, cell in zip(places, cells, strict=True) if place and cell}
-        value, problems = reading.row(given)
-        faults += [Fault(number, headings.get(one.path, ""), one) for one in problems]
-        if value and not problems:
-            records.append(Record(number, value))
-    return Incoming(tuple(records), tuple(faults))
+def row_limit(target: Target) -> int:
+    """The most data rows that a table for this target may have."""
+    return MAX_PAPER_ROWS if target.in_paper else MAX_ROWS
 
 
-@frozen
-class _Reading:
-    """``head``: how the case file begins that the rows are for."""
+def load_source(content: bytes | str, separator: str = "") -> Source:
+    """Read a table's visible sheets into memory, so that a file is parsed once. Raises InputError past the limits."""
+    source = open_source(content, limits=_LIMITS, separator=separator)
+    sheets: list[Sheet] = []
+    total = 0
+    for sheet in source.sheets:
+        rows = () if sheet.hidden else tuple(islice(sheet.rows(), MAX_ROWS + _SPARE_ROWS + 1 - total))
+        total += len(rows)
+        Limits(rows=MAX_ROWS).check_size(total - _SPARE_ROWS, 0)
+        sheets.append(evolve(sheet, rows=rows.__iter__, merged=cache(sheet.merged)))
+    return evolve(source, sheets=tuple(sheets))
 
-    office: Office
-    head: Mapping[str, Any]
-    target: Target
-    today: date
 
-    def row(self, cells: Mapping[str, str]) -> tuple[Mapping[str, Any], list[Problem]]:
-        """What a row says, and all that is wrong with it, by places within the row."""
-        values: dict[str, Any] = {}
-        problems: list[Problem] = []
-        for column in self.target.columns:
-            try:
-                if column.place in cells:
-                    values[column.place] = self.value(cells[column.place], column)
-            except InputError as error:
-                problems += error.problems
+def read_rows(target: Target, tables: Sequence[Table], account: Account, tender: str = "") -> list[Record]:
+    """The data rows of the tables; of a bidder export, those of ``tender``. Raises InputError if there are too many."""
+    read = [(table, row) for table in tables for row in _read_table(target, table, account)]
+    Limits(rows=row_limit(target)).check_size(len(read), 0)
+    tenders = {row.values[TENDER] for _, row in read if TENDER in row.values}
+    records = []
+    for table, row in read:
+        values, reason = row.values, ""
+        if target.place == PACKAGES_PLACE:
+            values, reason = adjust_package(values)
+        elif target.place == BIDDERS_PLACE:
+            values, reason = adjust_bidder(values), _check_tender(row, tender, len(tenders))
+        if reason or not (values or row.problems):
+            account.skip(row.line, reason or "tidak ada isi di kolom yang dipakai", row.sheet)
+            continue
+        if row.values.get("penawaran.harga") == 0:
+            account.note("Harga 0 dibaca sebagai tidak menawar.")
+        faults = tuple(Fault(row.line, _heading(table, one.path), one, row.sheet) for one in row.problems)
         value = written_value(with_values({}, values))
-        return value, problems or (self.refused(value) if value else [])
+        records.append(Record(row.line, value, row.sheet, faults, is_cancelled(row.values)))
+    if cancelled := sum(record.cancelled for record in records):
+        account.note(f"{cancelled} baris berstatus gagal atau batal; masing-masing menjadi paket sendiri.")
+    return records
 
-    def value(self, cell: str, column: Column) -> Any:
-        """What a cell says. Raises InputError."""
-        cell = cell_text(cell, column.place)
-        if column.kind == "npwp" and _SHORTENED_NPWP.fullmatch(cell):
-            cell = cell.zfill(16)
-        cell = column.choices.get(plain(cell), cell)
-        return typed(column.kind, cell, tuple(column.choices.values()), self.today, column.place)
 
-    def refused(self, value: Mapping[str, Any]) -> list[Problem]:
-        """What a case file refuses in a row."""
-        if self.target.place == PACKAGES_PLACE and "nama" not in value:  # the line that adds up the others has none
-            return [Problem("nama paket belum ada", path="nama", kode="kunci-wajib-tidak-ada")]
-        slot = self.target.place if self.target.place == PACKAGES_PLACE else f"{self.target.place}[1]"
-        try:
-            self.office.engine.read(with_values(self.head, {slot: value}))
-        except InputError as error:
-            return [evolve(one, path=one.path.removeprefix(slot).lstrip(".")) for one in error.problems]
-        return []
+def validate_rows(office: Office, file: Mapping[str, Any], target: Target, records: Sequence[Record]) -> Incoming:
+    """Separate the rows that a case beginning like ``file`` accepts from the others."""
+    head = {part: file[part] for part in _HEAD if part in file}
+    slot = target.place if target.place == PACKAGES_PLACE else f"{target.place}[1]"
+    titles = {f"{slot}.{column.place}": column.title for column in target.columns}
+    valid: list[Record] = []
+    faults: list[Fault] = []
+    for record in records:
+        if record.faults:
+            faults += record.faults
+        elif problems := _validate(office, head, slot, record.value):
+            faults += (Fault(record.row, titles.get(one.path, ""), one, record.sheet) for one in problems)
+        else:
+            valid.append(record)
+    return Incoming(tuple(valid), tuple(faults))
+
+
+def _read_table(target: Target, table: Table, account: Account) -> Iterator[reader.Record]:
+    account.ignore_columns(heading for heading in table.unused if not matches("nomor_urut", heading))
+    Limits(rows=row_limit(target)).check_size(sum(1 for _ in table.sheet.rows()) - _SPARE_ROWS, 0)
+    return read_items(table, account) if target.is_bill else table.records(account)
+
+
+def _check_tender(row: reader.Record, tender: str, tenders: int) -> str:
+    """Why a bidder is not of this package; empty if it is, or if its row is too damaged to tell."""
+    code = row.values.get(TENDER)
+    if code is None:
+        return "kode tendernya kosong" if tenders > 1 and not row.problems else ""
+    if tender:
+        return "" if code == tender else f"kode tendernya bukan {tender:.40}"
+    return f"tabel ini memuat {tenders} tender, dan kode tender paket ini belum diisi" if tenders > 1 else ""
+
+
+def _heading(table: Table, place: str) -> str:
+    columns = zip(table.headings, table.fields, strict=True)
+    return next((heading for heading, field in columns if field and field.place == place), "")
+
+
+def _validate(office: Office, head: Mapping[str, Any], slot: str, value: Mapping[str, Any]) -> Sequence[Problem]:
+    if slot == PACKAGES_PLACE and "nama" not in value:
+        return [Problem("nama paket belum ada", kode="kunci-wajib-tidak-ada")]
+    try:
+        office.engine.read({**head, **with_values({}, {slot: value})})
+    except InputError as error:
+        return error.problems
+    return ()

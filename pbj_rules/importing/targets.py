@@ -1,4 +1,4 @@
-"""What a table can become: packages, bidders, or the rows of a paper's table; each with the columns that it knows."""
+"""What a table can become: packages, bidders, or the rows of a paper's table."""
 
 from __future__ import annotations
 
@@ -7,85 +7,88 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Final
 
-from attrs import evolve, field, frozen
+from attrs import evolve, frozen
 
 from pbj_rules.documents.fields.declared import BIDDERS, Entry, entry_at
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.importing.tables import plain
+from pbj_rules.importing.bills import assign_roles
+from pbj_rules.importing.exports import BIDDER_HELPERS, PACKAGE_HELPERS
 from pbj_rules.office import Office
+from pbj_rules.tables.layout import Field
+from pbj_rules.tables.vocabulary import choice_spellings
 
-__all__ = ["BIDDERS_PLACE", "PACKAGES_PLACE", "Column", "Target", "target_named"]
+__all__ = ["BIDDERS_PLACE", "PACKAGES_PLACE", "Target", "build_target", "target_named"]
 
 PACKAGES_PLACE: Final = "paket"
 BIDDERS_PLACE: Final = "penyedia"
 
 
 @frozen
-class Column:
-    """A value of a row: ``place`` within it, ``kind`` as papers declare it, ``choices`` by how people write them."""
-
-    place: str
-    title: str
-    kind: str
-    choices: Mapping[str, str] = field(factory=dict)
-
-
-@frozen
 class Target:
-    """``place``: where in a case file its rows stand."""
+    """``place``: where in a case file its rows go. ``optional``: the places that a row may leave empty."""
 
     place: str
     title: str
-    columns: tuple[Column, ...]
+    columns: tuple[Field, ...]
+    optional: frozenset[str] = frozenset()
+
+    @property
+    def is_bill(self) -> bool:
+        return any(column.role for column in self.columns)
+
+    @property
+    def in_paper(self) -> bool:
+        return self.place not in (PACKAGES_PLACE, BIDDERS_PLACE)
 
 
 def target_named(office: Office, place: str) -> Target:
-    """What a table becomes at this place, in whichever paper of a kind. Raises InputError where nothing does."""
-    place = re.sub(r"\[[0-9]+\]", "", place)
+    """The target at a place of a case file. Raises InputError where no table can go."""
+    place = _strip_indexes(place)
     fields = office.templates.fields
     if place == PACKAGES_PLACE:
         facts = office.engine.regulation.fakta
-        chosen = {name: fact.nilai for name, fact in facts.items() if name.startswith(f"{place}.") and fact.nilai}
-        columns = [
-            evolve(one, kind="pilihan", choices=_written(chosen[f"{place}.{one.place}"], fields.words))
-            if f"{place}.{one.place}" in chosen
+        entries = [
+            evolve(one, kind="pilihan", choices=tuple(fact.nilai))
+            if (fact := facts.get(f"{place}.{one.name}")) and fact.nilai
             else one
-            for one in _columns(fields.package, fields.words)
+            for one in fields.package
         ]
-        return Target(place, "Paket", tuple(columns))
+        return build_target(place, "Paket", entries, fields.words)
     if place == BIDDERS_PLACE:
-        return Target(place, "Penyedia", tuple(_columns(BIDDERS, fields.words)))
+        return build_target(place, "Penyedia", BIDDERS, fields.words)
     _, _, name = place.partition("isian.")
     paper, _, table = name.partition(".")
     entry = entry_at(fields.entries_of(paper), table)
     if entry is None or entry.kind != "daftar":
         raise InputError([Problem("di sini tidak ada tabel yang dapat diisi", path=place, kode="kunci-tidak-dikenal")])
-    return Target(place, entry.title[0].upper() + entry.title[1:], tuple(_columns(entry.columns, fields.words)))
+    return build_target(place, entry.title[0].upper() + entry.title[1:], entry.columns, fields.words)
 
 
-def _columns(entries: Iterable[Entry], words: Mapping[str, str]) -> list[Column]:
-    """Every single value of a row; one whose title another has too is told by its group."""
-    found = list(_single(entries, "", ""))
-    several = Counter(entry.title for _, _, entry in found)
-    return [
-        Column(
-            place,
-            f"{entry.title} ({group})" if several[entry.title] > 1 and group else entry.title,
+def build_target(place: str, title: str, entries: Iterable[Entry], words: Mapping[str, str]) -> Target:
+    """A target with one column per value of a row. Columns with the same title get their group's title too."""
+    leaves = list(_flatten(entries, "", ""))
+    titles = Counter(entry.title for _, _, entry in leaves)
+    columns = [
+        Field(
+            name,
             entry.kind,
-            _written(entry.choices, words),
+            choice_spellings(entry.choices, words),
+            title=f"{entry.title} ({group})" if titles[entry.title] > 1 and group else entry.title,
         )
-        for place, group, entry in found
+        for name, group, entry in leaves
     ]
+    helpers = {PACKAGES_PLACE: PACKAGE_HELPERS, BIDDERS_PLACE: BIDDER_HELPERS}.get(place, ())
+    optional = frozenset(name for name, _, entry in leaves if not entry.required)
+    return Target(_strip_indexes(place), title, (*assign_roles(columns), *helpers), optional)
 
 
-def _single(entries: Iterable[Entry], before: str, group: str) -> Iterator[tuple[str, str, Entry]]:
+def _strip_indexes(place: str) -> str:
+    return re.sub(r"\[[0-9]+\]", "", place)
+
+
+def _flatten(entries: Iterable[Entry], prefix: str, group: str) -> Iterator[tuple[str, str, Entry]]:
     for entry in entries:
         if entry.kind == "kelompok":
-            yield from _single(entry.columns, f"{before}{entry.name}.", entry.title)
+            yield from _flatten(entry.columns, f"{prefix}{entry.name}.", entry.title)
         elif entry.kind != "daftar":
-            yield before + entry.name, group, entry
-
-
-def _written(choices: Iterable[str], words: Mapping[str, str]) -> dict[str, str]:
-    """Choices by all that people write for them."""
-    return {plain(written): choice for choice in choices for written in (choice, words.get(choice, choice))}
+            yield prefix + entry.name, group, entry

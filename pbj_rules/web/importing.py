@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from importlib.util import find_spec
+from itertools import islice
 from typing import Annotated, Final
 from urllib.parse import quote
 
@@ -15,43 +17,52 @@ from pbj_rules.case_writing import case_text
 from pbj_rules.desk import Desk
 from pbj_rules.desk.filling import Filling
 from pbj_rules.desk.importing import Importing
-from pbj_rules.errors import InputError
-from pbj_rules.importing.headings import Headings
-from pbj_rules.importing.incoming import Incoming, incoming
-from pbj_rules.importing.tables import Table, table_in, table_text
+from pbj_rules.errors import InputError, Problem
+from pbj_rules.formatting import angka
+from pbj_rules.importing.exports import TENDER
+from pbj_rules.importing.headings import Headings, choose_places, list_places
+from pbj_rules.importing.incoming import Fault, Record, load_source, read_rows, row_limit, validate_rows
 from pbj_rules.importing.targets import BIDDERS_PLACE, PACKAGES_PLACE, Target, target_named
 from pbj_rules.places import value_at
 from pbj_rules.reading import read_text
+from pbj_rules.tables.account import Account
+from pbj_rules.tables.cells import cell_text
+from pbj_rules.tables.reader import Table
+from pbj_rules.tables.sources import SUFFIXES
 from pbj_rules.values.parse import format_value
 from pbj_rules.web.access import Asking
 from pbj_rules.web.rendering import page
+from pbj_rules.web.uploads import MAX_TABLE_BYTES, MAX_TABLE_REQUEST, pack_upload, unpack_upload
 
 __all__ = ["ROUTES"]
 
 ROUTES: Final = APIRouter(include_in_schema=False)
 _EXAMPLES: Final = 3
-_LARGEST: Final = 20_000_000  # bytes of a field: what is pasted has no file of its own
+_MEGABYTES: Final = MAX_TABLE_BYTES // 1_000_000
 
 
 @frozen
 class Sent:
-    """What a form holds: a file or a text; then, once it was shown, the places of its columns and what to take."""
+    """A file or a text; after its preview also the choices made there. ``seen``: the choices that it showed."""
 
     name: str
     content: bytes | str
     places: tuple[str, ...]
+    sheets: tuple[str, ...]
     seen: str
     take: str
+    tender: str
 
 
 async def _sent(request: Request, _: Asking) -> Sent:
-    async with request.form(max_part_size=_LARGEST) as form:
-        said = {key: str(form.get(key, "")) for key in ("tabel", "dilihat", "ambil")}
-        places = tuple(map(str, form.getlist("kolom")))
+    async with request.form(max_part_size=MAX_TABLE_REQUEST) as form:
+        text, packed, seen, take = (str(form.get(key, "")) for key in ("tabel", "unggahan", "dilihat", "ambil"))
+        places, sheets = (tuple(map(str, form.getlist(key))) for key in ("kolom", "lembar"))
+        name, content = "", unpack_upload(packed) if packed else text
         file = form.get("berkas")
         if isinstance(file, UploadFile) and file.filename:
-            return Sent(file.filename, await file.read(), places, said["dilihat"], said["ambil"])
-        return Sent("", said["tabel"], places, said["dilihat"], said["ambil"])
+            name, content = file.filename, await file.read()
+        return Sent(name, content, places, sheets, seen, take, str(form.get("tender", "")).strip())
 
 
 def _packages(request: Request, _: Asking) -> Importing:
@@ -120,47 +131,100 @@ def _case_file(request: Request, who: str, desk: Desk, name: str, content: bytes
 def _choosing(request: Request, into: Importing, error: InputError | None = None, came: int = 0) -> Response:
     target = target_named(into.desk.office(), into.place)
     wrong = error.problems if error is not None else ()
-    return page(request, "impor.html", 422 if wrong else 200, ke=target, paket=into.package, salah=wrong, masuk=came)
+    limits = f"{angka(row_limit(target))} baris dan {_MEGABYTES} MB"
+    suffixes = [suffix for suffix in SUFFIXES if suffix != ".parquet" or find_spec("pyarrow")]
+    values = {"ke": target, "paket": into.package, "salah": wrong, "masuk": came, "batas": limits, "jenis": suffixes}
+    return page(request, "impor.html", 422 if wrong else 200, **values)
 
 
 def _brought(request: Request, who: str, into: Importing, sent: Sent) -> Response:
-    office = into.desk.office()
-    target, headings = target_named(office, into.place), Headings.of(office)
+    office, file, account = into.desk.office(), into.beginning(), Account()
+    target = target_named(office, into.place)
+    headings = Headings(office.folder, target)
     try:
-        table = table_in(sent.content, headings.known(target))
+        _check_size(sent.content)
+        found = headings.find_tables(load_source(sent.content), account)
     except InputError as error:
         return _choosing(request, into, error)
-    known = {column.place for column in target.columns}
-    chosen = len(sent.places) == len(table.headings) and known.issuperset(filter(None, sent.places))
-    places = sent.places if chosen else headings.proposed(target, table)
-    brought = incoming(office, into.beginning(), target, table, places, into.desk.now().date())
-    if sent.take and sent.seen == " ".join(places):
+    proposed = _choose_sheets(found, target, sent.sheets, account)
+    sheets = "".join(f"{table.sheet.name}/" for table in proposed) if len(found) > 1 else ""
+    # Columns that were chosen for another sheet do not carry over.
+    same_sheet = not sheets or sent.seen.startswith(f"{proposed[0].sheet.name}/")
+    tables = choose_places(proposed, target, sent.places if same_sheet else ())
+    places = list_places(tables[0])
+    tender = sent.tender or str(value_at(file, "paket.kode_tender") or "")
+    try:
+        records, problems = read_rows(target, tables, account, tender), []
+    except InputError as error:
+        if len(found) == 1:
+            return _choosing(request, into, error)
+        records, problems = [], list(error.problems)  # another sheet can still be chosen
+    brought = validate_rows(office, file, target, records)
+    seen = sheets + " ".join(places) + (tender if TENDER in places else "")
+    if sent.take and sent.seen == seen and brought.records:
         into.take(brought.records, who, known_too=sent.take == "semua")
-        headings.keep(target, table, places)
+        headings.remember(proposed[0], places)
         told = f"/paket/{into.package}/impor?ke={quote(into.place)}&masuk={len(brought.records)}"
         return RedirectResponse("/" if into.package is None else told, 303)
     arrival = into.arrival(brought.records)
+    faults = sorted((*brought.faults, *arrival.faults), key=lambda fault: (fault.sheet, fault.row))
+    _settle_account(account, records, faults)
     return page(
         request,
         "impor_tabel.html",
         ke=target,
         paket=into.package,
-        tabel=table,
-        teks=table_text(table),
+        tabel=tables[0],
+        unggahan=pack_upload(sent.content),
+        dilihat=seen,
         tempat=places,
-        contoh=_examples(target, table, places, brought),
+        lembar={table.sheet.name: table.sheet.name not in account.unread for table in found},
+        tender=tender if TENDER in places else None,
+        contoh=_examples(tables[0], brought.records),
         datang=arrival,
-        salah=sorted((*brought.faults, *arrival.faults), key=lambda fault: fault.row),
-        berubah=bool(sent.take),
+        salah=faults,
+        masalah=problems,
+        laporan=account,
+        berubah=bool(sent.take) and sent.seen != seen,
     )
 
 
-def _examples(target: Target, table: Table, places: Sequence[str], brought: Incoming) -> list[list[str]]:
-    """The first values of each column, as they were understood; of one that is not used as they stand there."""
-    kinds = {column.place: column.kind for column in target.columns}
+def _check_size(content: bytes | str) -> None:
+    if len(content) > MAX_TABLE_BYTES:
+        expected, remedy = f"paling besar {_MEGABYTES} MB", "bagi menjadi beberapa tabel"
+        problem = Problem("tabel ini terlalu besar", expected=expected, remedy=remedy, kode="berkas-terlalu-besar")
+        raise InputError([problem])
+
+
+def _choose_sheets(tables: Sequence[Table], target: Target, names: Sequence[str], account: Account) -> list[Table]:
+    """By default a paper takes one sheet: beside a RAB lie its summary and price analyses, which would count twice."""
+    chosen = [table for table in tables if table.sheet.name in names] or [*(tables[:1] if target.in_paper else tables)]
+    for table in tables:
+        if table not in chosen:
+            account.skip_sheet(table.sheet.name, "tidak dipilih")
+    return chosen
+
+
+def _settle_account(account: Account, records: Sequence[Record], faults: Sequence[Fault]) -> None:
+    refused = {(fault.sheet, fault.row): fault for fault in faults}
+    for record in records:
+        if (fault := refused.get((record.sheet, record.row))) is None:
+            account.take(record.sheet)
+        elif fault.problem.kode == "baris-ganda":
+            account.refuse(record.row, "sama dengan baris lain", record.sheet)
+        else:
+            reason = f"isi kolom {fault.heading} tidak dapat dipakai" if fault.heading else fault.problem.message
+            account.refuse(record.row, reason, record.sheet)
+
+
+def _examples(table: Table, records: Sequence[Record]) -> list[list[str]]:
+    """The first values of each column as they were understood; of one that is not stored, as they are written."""
+    lines = {record.row for record in records[:_EXAMPLES] if record.sheet == table.sheet.name}
+    body = (row for row in table.sheet.rows() if row.line in lines) if lines else table.rows(Account())
+    rows = list(islice(body, _EXAMPLES))
     return [
-        [format_value(kinds[place], value_at(record.value, place)) for record in brought.records[:_EXAMPLES]]
-        if place and brought.records
-        else [cells[at] for _, cells in table.rows[:_EXAMPLES]]
-        for at, place in enumerate(places)
+        [format_value(field.kind, value_at(record.value, field.place)) for record in records[:_EXAMPLES]]
+        if field and records and not field.place.startswith("_")
+        else [cell_text(cell) for row in rows for cell in row.cells[at : at + 1]]
+        for at, field in enumerate(table.fields)
     ]

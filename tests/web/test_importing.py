@@ -22,10 +22,13 @@ from pbj_rules.desk import Desk
 from pbj_rules.desk.copying import like_earlier
 from pbj_rules.desk.importing import Importing
 from pbj_rules.errors import InputError
-from pbj_rules.importing.incoming import Record
-from pbj_rules.importing.tables import table_in, table_text
+from pbj_rules.importing.incoming import Record, load_source
 from pbj_rules.importing.targets import PACKAGES_PLACE
 from pbj_rules.resources import samples_directory
+from pbj_rules.tables.account import Account
+from pbj_rules.tables.layout import Field, Layout
+from pbj_rules.tables.reader import find_tables
+from pbj_rules.web.uploads import pack_upload, unpack_upload
 from tests.web.pages import words_of
 
 SIRUP = """sep=;
@@ -35,7 +38,7 @@ No.;Kode RUP;Nama Paket;Total Pagu (Rp);Satuan Kerja;Jenis Pengadaan;Sumber Dana
 (1);(2);(3);(4);(5);(6);(7);(8)
 1;45000001;"Rehabilitasi Gedung Contoh; tahap I";Rp 1.250.000.000,00;Dinas Contoh;Pekerjaan Konstruksi;APBD;April 2020
 2;45000002;Pengadaan Meja Contoh;850.000;Dinas Contoh;Barang;APBD;Mei 2020
-3;45000003;Pengawasan Gedung Contoh;seratus juta;Dinas Contoh;Jasa Konsultansi;APBD;Mei 2020
+3;45000003;Pengawasan Gedung Contoh;belum tahu;Dinas Contoh;Jasa Konsultansi;APBD;Mei 2020
 ;;Jumlah;1.350.850.000;;;;
 """
 CASE = {"kasus": "gedung", "sop": "prakualifikasi", "tanggal": "2020-04-01"}
@@ -75,7 +78,7 @@ def begun(program: TestClient, **more: Any) -> str:
 def test_packages_come_from_sirup_and_never_twice(program: TestClient, desk: Desk) -> None:
     page = shown(program, "/impor", SIRUP.encode("cp1252"))
     assert "2 paket baru" in page
-    assert "Baris 7, Total Pagu (Rp): “seratus juta” tidak terbaca" in page
+    assert "Baris 8, Total Pagu (Rp): “belum tahu” tidak terbaca" in page
     assert "1.250.000.000 · 850.000" in page  # as they were understood
     assert desk.packages() == ()
     take(program, "/impor", SIRUP.encode("cp1252"))
@@ -187,12 +190,12 @@ def test_a_package_begins_like_an_earlier_one(desk: Desk) -> None:
     assert desk.begin(file, "Staf Contoh").case.tanggal == date(2021, 3, 1)
 
 
-KNOWN = {"nama paket", "pagu", "lokasi"}
-# A dash is nothing.
+KNOWN = Layout.from_fields(map(Field, ("nama paket", "pagu", "lokasi")), {})
+# Formulas and error values are no text.
 cells = (
     st.text(st.characters(categories=("L", "P", "S", "Zs")), max_size=12)
     .map(str.strip)
-    .filter(lambda cell: cell not in ("-", "–") and not cell.startswith("="))
+    .filter(lambda cell: not cell.startswith(("=", "#")))
 )
 
 
@@ -200,10 +203,10 @@ cells = (
 def test_a_table_is_read_as_it_was_written(rows: list[list[str]]) -> None:
     written = io.StringIO(newline="")
     csv.writer(written).writerows([("Nama Paket", "Pagu", "Lokasi"), *rows])
-    read = table_in(written.getvalue(), KNOWN)
+    (read,) = find_tables(load_source(unpack_upload(pack_upload(written.getvalue()))), KNOWN, Account())
     assert read.headings == ("Nama Paket", "Pagu", "Lokasi")
-    assert [cells for _, cells in read.rows] == [tuple(row) for row in rows if any(row)]
-    assert table_in(table_text(read), KNOWN) == read
+    found = [[cell or "" for cell in (*row.cells, None, None)[:3]] for row in read.sheet.rows()]
+    assert found[1:] == [row for row in rows if any(row)]
 
 
 def zipped(**parts: bytes) -> bytes:
@@ -211,6 +214,20 @@ def zipped(**parts: bytes) -> bytes:
     with zipfile.ZipFile(file, "w", zipfile.ZIP_DEFLATED) as archive:
         for name, content in parts.items():
             archive.writestr(name.replace("__", "/"), content)
+    return file.getvalue()
+
+
+def with_entities() -> bytes:
+    with zipfile.ZipFile(io.BytesIO(workbook(("Nama Paket", "Pagu")))) as archive:
+        parts = {name: archive.read(name) for name in archive.namelist()}
+    return zipped(**parts | {"xl/workbook.xml": b'<!DOCTYPE x [<!ENTITY a "a">]><x>&a;</x>'})
+
+
+def oversized() -> bytes:
+    file = io.BytesIO(workbook(("Nama Paket", "Pagu")))
+    with zipfile.ZipFile(file, "a") as archive:
+        archive.writestr("xl/bom", b"")
+        archive.getinfo("xl/bom").file_size = 300_000_000
     return file.getvalue()
 
 
@@ -228,18 +245,18 @@ def endless() -> bytes:
     [
         (b"Nama Paket;Pagu\n" + b"Meja;1000000\n" * 100_000, "terlalu besar"),
         (b"Nama Paket;" + b"Pagu;" * 200, "terlalu besar"),
-        (zipped(**{"xl/workbook.xml": b"<x/>", "xl/bom": bytes(100_000_000)}), "lebih besar dari"),
-        (zipped(**{"xl/workbook.xml": b'<!DOCTYPE x [<!ENTITY a "a">]><x>&a;</x>'}), "tidak aman"),
+        (oversized(), "250 MB setelah dibuka"),
+        (with_entities(), "tidak aman"),
         (zipped(**{"word/document.xml": b"<x/>"}), "bukan berkas Excel"),
-        (b"PK\x03\x04rusak", "bukan berkas Excel"),
+        (b"PK\x03\x04rusak", "berkas Excel ini rusak"),
         (b"", "judul kolom tidak ditemukan"),
-        (b'Nama Paket;Pagu\n"' + b"x" * 200_000, "tidak dapat dibaca"),
         (bytes(range(256)) * 10, ""),
     ],
+    ids=lambda value: value if isinstance(value, str) else "",
 )
 def test_a_hostile_table_is_refused_in_words(table: bytes, said: str) -> None:
     with pytest.raises(InputError) as refused:
-        table_in(table, {"pagu"})
+        find_tables(load_source(table), KNOWN, Account())
     assert said in str(refused.value)
 
 
@@ -253,7 +270,7 @@ LAUGHS = b"a0: &a0 [x]\n" + b"".join(b"a%d: &a%d [*a%d, *a%d]\n" % (n, n, n - 1,
         ("paket.yaml", b"kasus: !!python/object/apply:os.system [id]\n", "tanda jenis"),
         ("paket.json", b"[" * 100_000, "dalam"),
         ("paket.yaml", bytes(range(256)), ""),
-        ("paket.xlsx", zipped(**{"xl/workbook.xml": b'<!DOCTYPE x [<!ENTITY a "a">]><x>&a;</x>'}), "tidak aman"),
+        ("paket.xlsx", with_entities(), "tidak aman"),
     ],
 )
 def test_a_hostile_file_is_refused_on_its_page(program: TestClient, name: str, file: bytes, said: str) -> None:
@@ -263,7 +280,13 @@ def test_a_hostile_file_is_refused_on_its_page(program: TestClient, name: str, f
 
 
 def test_rows_without_end_are_not_waited_for() -> None:
-    assert table_in(endless(), {"pagu"}).rows == ()
+    assert [row.line for row in load_source(endless()).sheets[0].rows()] == [1, 999_999_999]
+
+
+def test_an_open_quote_costs_only_its_row(program: TestClient) -> None:
+    page = shown(program, "/impor", b'Nama Paket;Pagu\nMeja;1000\n"' + b"x" * 200_000)
+    assert "1 paket baru" in page
+    assert "Baris 3: tanda petik" in page
 
 
 def test_a_formula_is_no_value(program: TestClient) -> None:
