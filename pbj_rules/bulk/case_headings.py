@@ -12,6 +12,7 @@ from attrs import frozen
 
 from pbj_rules.bulk.columns import WHOLE_CASE, CaseColumns, is_nested
 from pbj_rules.errors import InputError, Problem
+from pbj_rules.importing.exports import PACKAGE_HELPERS
 from pbj_rules.importing.headings import headings_of_packages
 from pbj_rules.office import Office
 from pbj_rules.tables.account import Account
@@ -27,6 +28,8 @@ CODES: Final = ("paket.kode_tender", "paket.kode_rup")
 FIRM_NAME: Final = "penyedia[1].nama"
 _FIRM: Final = {"nama": FIRM_NAME, "npwp": "penyedia[1].npwp"}
 _IDENTITIES: Final = frozenset({"kasus", *CODES, "paket", "paket.nama", FIRM_NAME})
+# A failed tender is still a case, so its status is not used.
+_HELPERS: Final = {field.place for field in PACKAGE_HELPERS} - {"_status"}
 _REQUIRED: Final = {"sop": "--sop tender-seleksi", "tanggal": "--tanggal 2026-02-03"}
 
 
@@ -39,7 +42,7 @@ def find_case_tables(source: Source, office: Office, supplied: Collection[str], 
     found = find_tables(source, Layout(cache(headings.find_field), interactive=True), account)
     found = [headings.refine(table) for table in found]
     required = [place for place in _REQUIRED if place not in supplied]
-    complete = [table for table in found if table.header.places and table.header.places.issuperset(required)]
+    complete = [table for table in found if _describes_cases(table) and table.header.places.issuperset(required)]
     tables = [table for table in complete if table.header.places & _IDENTITIES] or complete
     checked = tables or [max(found, key=lambda table: len(table.header.places))]
     if problems := [problem for table in checked for problem in headings.check(table, required)]:
@@ -82,7 +85,9 @@ class _Headings:
     def from_office(cls, office: Office) -> _Headings:
         firms = {heading: _FIRM.get(place, "") for heading, place in load_aliases("penyedia", office.folder).items()}
         columns = CaseColumns(office.engine.schema(), office.templates.fields.words)
-        return cls(columns, firms | headings_of_packages(office))
+        packages = load_aliases("paket", office.folder)
+        helpers = {heading: f"paket.{place}" for heading, place in packages.items() if place in _HELPERS}
+        return cls(columns, firms | headings_of_packages(office) | helpers)
 
     def find_field(self, heading: str) -> Field | None:
         place = self.columns.find_place(heading) or find_alias(self.aliases, heading)
@@ -114,7 +119,7 @@ class _Headings:
             sheet = f" di lembar “{table.sheet.name}”" if table.sheet.name else ""
             return Problem(message + sheet, table.file, table.line, remedy=remedy, kode=kode)
 
-        if not table.header.places:
+        if not _describes_cases(table):
             yield problem("tidak ada judul kolom yang dikenal", "pakai judul seperti `Nama Paket`", "bukan-tabel")
         for heading, count in Counter(map(str.lower, table.headings)).items():
             if self.find_field(heading):
@@ -133,6 +138,11 @@ class _Headings:
         for heading in filter(normalize_heading, table.unused):
             if fact := self.columns.find_place(f"fakta.{heading}"):
                 account.note(f"Bila kolom {heading} adalah jawaban, ganti judulnya menjadi {fact}.")
+
+
+def _describes_cases(table: Table) -> bool:
+    """Any ledger has a `Tanggal` column."""
+    return bool(table.header.places - {"tanggal"})
 
 
 def _holds_nested(table: Table, column: int) -> bool:

@@ -7,12 +7,13 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import Any, Final
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 from pbj_rules.bulk.case_headings import CODES, FIRM_NAME, find_case_tables
 from pbj_rules.bulk.columns import LIMITS, WHOLE_CASE, build_case
 from pbj_rules.bulk.refusing import SHEET_SUFFIX
 from pbj_rules.errors import SCHEMA
+from pbj_rules.importing.exports import adjust_package
 from pbj_rules.office import Office
 from pbj_rules.tables.account import Account
 from pbj_rules.tables.cells import Row
@@ -63,7 +64,7 @@ class CaseTable:
     def file(self, content: SheetRow) -> Mapping[str, Any]:
         sheet, row = content
         record = self.converters[sheet].convert(row)
-        case = build_case(record)
+        case = build_case(evolve(record, values=adjust_package(record.values, "paket.")[0]))
         if "kasus" not in case and WHOLE_CASE.place not in record.values:
             case["kasus"] = _name_case(record)
         return case
@@ -80,8 +81,15 @@ class CaseTable:
 
     def _read_rows(self, account: Account) -> Iterator[SheetRow]:
         for sheet in open_source(self.path, limits=LIMITS).sheets:
-            if sheet.name in self.headers:
-                for row in Table(sheet, self.headers[sheet.name]).rows(account):
+            if sheet.name not in self.headers:
+                continue
+            # Only the helper columns decide whether a row is skipped; workers convert the others.
+            converter = self.converters[sheet.name]
+            helpers = evolve(converter, columns=tuple(one for one in converter.columns if "._" in one.field.place))
+            for row in Table(sheet, self.headers[sheet.name]).rows(account):
+                if helpers.columns and (reason := adjust_package(helpers.convert(row).values, "paket.")[1]):
+                    account.skip(row.line, reason, sheet.name)
+                else:
                     yield sheet.name, row
 
 

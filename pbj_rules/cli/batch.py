@@ -59,7 +59,7 @@ def arguments(command: Parser) -> None:
 
 
 def run(options: argparse.Namespace, office: Office) -> int:
-    """Refused cases have their lines too; raises InputError only if no case could be read."""
+    """Returns 0 if any case could be read, else 2. Refused cases have their lines too."""
     target = target_of(Path(options.out))
     if target.suffix.lower() != ".jsonl":
         raise UsageError("hasilnya satu baris JSON setiap kasus: sebutkan berkas .jsonl setelah --out")
@@ -90,7 +90,8 @@ def run(options: argparse.Namespace, office: Office) -> int:
         said = "sisa perintah lain yang terhenti; hapus bila tidak akan dilanjutkan"
         print(f"Catatan: {', '.join(left)}: {said}", file=sys.stderr)
     if counts["kesalahan",] == file.lines:
-        raise _nothing_read(task, f"lihat sebab dan perbaikannya dalam {options.out}")
+        print(_nothing_read(task, f"lihat sebab dan perbaikannya dalam {options.out}"), file=sys.stderr)
+        return 2
     return 0
 
 

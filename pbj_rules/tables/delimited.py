@@ -5,6 +5,7 @@ from __future__ import annotations
 import codecs
 import csv
 import io
+import json
 import re
 from collections import Counter, deque
 from collections.abc import Callable, Iterable, Iterator, Sequence
@@ -122,6 +123,8 @@ def _split_records(lines: Iterable[str], separator: str) -> Iterator[tuple[int, 
 
 def _split_quoted(line: str, separator: str, following: Iterator[str]) -> list[str] | None:
     """The cells of a record that may continue on following lines; None if a quote stays open."""
+    if ('\\"' in line or "\\r\\n" in line) and (escaped := _split_escaped(line, separator)):
+        return escaped
     with suppress(csv.Error):
         return next(csv.reader([line], delimiter=separator, skipinitialspace=True, strict=True))
     # The csv module either gives up on a stray quote or drops it silently, and its cell limit is process-wide.
@@ -147,6 +150,23 @@ def _split_quoted(line: str, separator: str, following: Iterator[str]) -> list[s
         texts.append(line[start:end])
         start = end + 1
     return texts
+
+
+def _split_escaped(line: str, separator: str) -> list[str] | None:
+    """The cells of a line whose texts are JSON strings, as in some SIRUP and SPSE exports; else None."""
+    sign = re.escape(separator)
+    cell = rf'("(?:[^"\\]++|\\.)*+"|[^"{sign}]*+){sign}'
+    line = line.rstrip("\n") + separator
+    texts, start = [], 0
+    pattern = re.compile(cell)
+    while found := pattern.match(line, start):
+        try:
+            texts.append(json.loads(found[1], strict=False) if found[1].startswith('"') else found[1])
+        except ValueError:
+            return None
+        start = found.end()
+    # An escape can spell half a character, which no file or page can hold.
+    return [text.encode(errors="replace").decode() for text in texts] if start == len(line) else None
 
 
 def _swallows_rows(lines: Sequence[str], width: int, separator: str) -> bool:

@@ -38,6 +38,8 @@ def test_mixed_encodings():
         ("Meja\t1,500,000", ("Meja", "1,500,000")),
         ("nama,kode\na,1;2;3\nb,4;5;6\n", ("b", "4;5;6")),
         ("nama,kode\na,\t0012\n", ("a", "0012")),
+        ("a,b,c\n" + r'"Pipa 2\", besi",,"x\r\ny"', ('Pipa 2", besi', None, "x\ny")),
+        ("a,b\n" + r'"C:\baru\","x"', ("C:\\baru\\", "x")),
         ("nama|kode\na|1\n", ("a", "1")),
         ("sep=;\na,b;c,d\n", ("a,b", "c,d")),
         ('a, b\n1, "x, y"\n', ("1", "x, y")),
