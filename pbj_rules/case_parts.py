@@ -65,7 +65,8 @@ def _line(title: str) -> Field:
 # A title also names the blank that a draft leaves where the value is missing.
 PACKAGE: Final = Given(
     {
-        "kode_rup": Field(_NUMBER, False, "kode RUP"),
+        # A consolidated package lists the RUP codes and budget accounts of all its parts.
+        "kode_rup": Field(Text(longest=2000, meaning="nomor"), False, "kode RUP"),
         "kode_tender": Field(_NUMBER, False, "kode tender"),
         "nama": _line("nama paket"),
         "jenis": _line("jenis pengadaan"),  # one of the regulation's own words, where it has any
@@ -76,7 +77,7 @@ PACKAGE: Final = Given(
         "metode_pemilihan": _line("metode pemilihan"),
         "sumber_dana": _line("sumber dana"),
         "tahun_anggaran": Field(Integer(2000, 2100), False, "tahun anggaran"),
-        "kode_rekening": _line("kode rekening"),
+        "kode_rekening": Field(Text(), False, "kode rekening"),
         "lokasi": _line("lokasi"),
         "kelompok_kerja": _line("nama Pokja Pemilihan"),
     },
