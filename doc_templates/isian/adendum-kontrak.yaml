@@ -1,5 +1,6 @@
 # Isian naskah adendum-kontrak: lihat ../isian.yaml untuk arti kuncinya. Dibuat bila `isian` kasus memuat id ini, satu isian tiap adendum.
 # Nilai, waktu, dan jaminan mengikuti kontrak, adendum sebelumnya, pemeriksaan bersama, dan keadaan kahar.
+# Dalam turunan di sini `kontrak` adalah kontrak seperti ditandatangani; adendum berurutan menurut tanggalnya.
 
 pelengkap:
   judul: Adendum kontrak
@@ -36,9 +37,15 @@ isian:
   tanpa_denda_sampai: {judul: hari terakhir tanpa denda keterlambatan, tipe: tanggal}
   jaminan_baru: {judul: jaminan pelaksanaan berlaku sampai, tipe: tanggal}
 turunan:
-  ke: {hitung: {tambah: [naskah_ke]}}
+  banyak_terdahulu: {banyak: {dari: sebelumnya.adendum_kontrak}}
+  ke: {hitung: {tambah: [banyak_terdahulu, 1]}}
   karena_lapangan: {menurut: {nilai: sebab, isi: {kondisi lapangan: 1}, lain: 0}}
-  pemeriksaan_ke: {hitung: {tambah: [ke], kali: [karena_lapangan]}}
+  # Yang dipakai pemeriksaan bersama terakhir, kecuali adendum terdahulu sudah memuatnya.
+  lapangan_terdahulu: {saring: {dari: sebelumnya.adendum_kontrak, kolom: sebab, sama: [kondisi lapangan]}}
+  jeda_pemeriksaan: {hari: {dari: lapangan_terdahulu.tanggal, sampai: sebelumnya.ba_pemeriksaan_bersama.tanggal}}
+  belum_dimuat: {menurut: {nilai: jeda_pemeriksaan, isi: {"0": 0}, lain: 1}}
+  banyak_pemeriksaan: {banyak: {dari: sebelumnya.ba_pemeriksaan_bersama}}
+  pemeriksaan_ke: {hitung: {tambah: [banyak_pemeriksaan], kali: [karena_lapangan, belum_dimuat]}}
   pengukuran: {ambil: {dari: sebelumnya.ba_pemeriksaan_bersama, kolom: pengukuran, ke: pemeriksaan_ke}}
   terukur:
     setiap:
@@ -63,12 +70,22 @@ turunan:
   hari_terhenti: {hitung: {tambah: [sebelumnya.ba_keadaan_kahar.tambahan_hari], kali: [karena_kahar]}}
   selesai_baru: {tanggal: {sesudah: selesai_semula, hari: hari_terhenti}}
   tambahan_hari: {hari: {dari: selesai_semula, sampai: selesai_baru}}
+  pengurangan_hari: {hari: {dari: selesai_baru, sampai: selesai_semula}}
   # Pemberian kesempatan memberi waktu, tetapi tidak membebaskan dari denda.
   bebas_denda: {menurut: {nilai: sebab, isi: {pemberian kesempatan: 0}, lain: 1}}
-  hari_tanpa_denda: {hitung: {tambah: [tambahan_hari], kali: [bebas_denda]}}
+  hari_tanpa_denda: {hitung: {tambah: [tambahan_hari], kurang: [pengurangan_hari], kali: [bebas_denda]}}
   tanpa_denda_semula: {pakai: {yang_ada: [sebelumnya.adendum_kontrak.tanpa_denda_sampai, kontrak.selesai]}}
   tanpa_denda_sampai: {tanggal: {sesudah: tanpa_denda_semula, hari: hari_tanpa_denda}}
   jaminan_pelaksanaan: {saring: {dari: kontrak.jaminan, kolom: jenis, sama: [pelaksanaan]}}
   jaminan_awal: {ambil: {dari: jaminan_pelaksanaan, kolom: selesai}}
   jaminan_semula: {pakai: {yang_ada: [sebelumnya.adendum_kontrak.jaminan_baru, jaminan_awal]}}
   jaminan_baru: {tanggal: {sesudah: jaminan_semula, hari: tambahan_hari}}
+  # Bila perpanjangannya diketik sebagai jaminan tersendiri, setiap jaminan tetap menyebut masanya sendiri.
+  banyak_jaminan: {banyak: {dari: jaminan_pelaksanaan}}
+  masa_jaminan:
+    setiap:
+      dari: jaminan_pelaksanaan
+      turunan:
+        sampai: {pakai: {yang_ada: [jaminan_baru]}}
+        tunggal: {menurut: {nilai: banyak_jaminan, isi: {"1": 1}}}
+  jaminan_diperpanjang: {saring: {dari: masa_jaminan, kolom: tunggal, ada: true}}

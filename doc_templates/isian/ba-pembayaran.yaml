@@ -28,7 +28,7 @@ isian:
       dokumen: {judul: dokumen lampiran, tipe: teks}
       ada: {judul: ada atau tidak, tipe: ya-tidak}
 turunan:
-  nilai_kontrak: {pakai: {yang_ada: [sebelumnya.adendum_kontrak.nilai_baru, kontrak.nilai]}}
+  nilai_kontrak: {pakai: {yang_ada: [kontrak.nilai]}}
   ke: {hitung: {tambah: [naskah_ke]}}
   pemeriksaan_nomor: {ambil: {dari: sebelumnya.ba_pemeriksaan_termin, kolom: nomor}}
   pemeriksaan_tanggal: {ambil: {dari: sebelumnya.ba_pemeriksaan_termin, kolom: tanggal}}

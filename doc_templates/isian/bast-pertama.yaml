@@ -26,5 +26,5 @@ turunan:
   pemeliharaan_mulai: {pakai: {yang_ada: [tanggal]}}
   pemeliharaan_selesai: {tanggal: {sesudah: pemeliharaan_mulai, hari: kontrak.pemeliharaan_hari}}
   pemeliharaan_hari: {hari: {dari: pemeliharaan_mulai, sampai: pemeliharaan_selesai}}
-  nilai_kontrak: {pakai: {yang_ada: [sebelumnya.adendum_kontrak.nilai_baru, kontrak.nilai]}}
+  nilai_kontrak: {pakai: {yang_ada: [kontrak.nilai]}}
   nilai_retensi: {hitung: {tambah: [nilai_kontrak], kali: [5], bagi: [100]}}

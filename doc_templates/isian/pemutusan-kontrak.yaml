@@ -46,7 +46,7 @@ turunan:
   peringatan: {saring: {dari: sebelumnya.surat_peringatan, kolom: ke, ada: true}}
   paling_cepat: {tanggal: {sesudah: tanggal, hari: 14}}
   prestasi: {ambil: {dari: sebelumnya.ba_pemeriksaan_termin, kolom: kemajuan}}
-  nilai_kontrak: {pakai: {yang_ada: [sebelumnya.adendum_kontrak.nilai_baru, kontrak.nilai]}}
+  nilai_kontrak: {pakai: {yang_ada: [kontrak.nilai]}}
   nilai_prestasi: {hitung: {tambah: [nilai_kontrak], kali: [prestasi], bagi: [100]}}
   dibayar: {jumlah: {dari: sebelumnya.ba_pembayaran, kolom: bruto}}
   belum_dibayar: {hitung: {tambah: [nilai_prestasi], kurang: [dibayar]}}

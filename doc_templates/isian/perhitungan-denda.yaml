@@ -14,7 +14,7 @@ turunan:
   diserahkan: {ambil: {dari: sebelumnya.ba_pemeriksaan_hasil, kolom: permohonan_tanggal}}
   harus_selesai: {pakai: {yang_ada: [sebelumnya.adendum_kontrak.tanpa_denda_sampai, kontrak.selesai]}}
   hari: {hari: {dari: harus_selesai, sampai: diserahkan}}
-  nilai_kontrak: {pakai: {yang_ada: [sebelumnya.adendum_kontrak.nilai_baru, kontrak.nilai]}}
+  nilai_kontrak: {pakai: {yang_ada: [kontrak.nilai]}}
   nilai_sebelum_ppn: {hitung: {tambah: [nilai_kontrak], kali: [kontrak.nilai_sebelum_ppn], bagi: [kontrak.nilai]}}
   dasar_denda: {pakai: {yang_ada: [nilai_bagian, nilai_sebelum_ppn]}}
   jumlah: {hitung: {tambah: [dasar_denda], kali: [hari], bagi: [1000]}}

@@ -19,6 +19,7 @@ from pbj_rules.documents.fields.computed import Before, TypedPapers
 from pbj_rules.documents.fields.declared import Fields, PaperFields, key_of
 from pbj_rules.documents.fields.derived import Derived
 from pbj_rules.documents.fields.names import package_name
+from pbj_rules.documents.fields.revisions import Revised, Reviser
 from pbj_rules.documents.fields.ways import Sparse
 from pbj_rules.documents.filling import Filler
 from pbj_rules.documents.letters import Letter, Package
@@ -140,12 +141,14 @@ class CaseValues:
         wanted = {*read, *(name.partition(".")[0] for one in declared.derived for name in one.looks_at())}
         if "berkas_terdahulu" in wanted or self.numbers is not None:  # which take note of all that came before
             made["berkas_terdahulu"] = self._enclosures()
+        shared = [name for name in self.fields.shared if name in read and name not in made]
         for name in sorted(wanted - made.keys()):
             if name in self.fields.shared:
                 made[name] = self._shared(name)
             elif name in self.fields.citable:
                 made[name] = self._cited(self.fields.citable[name])
         self._follow(declared.derived, made, made, paper, self._production.number)
+        made |= {name: self._shared(name, printed=True) for name in shared}
         return made
 
     def _said(self, paper: str, number: int) -> Sparse:
@@ -158,7 +161,9 @@ class CaseValues:
             here, self._production = self._production, made
             values = self._variables(self._once("kasus", self._everywhere), ())
             self._production = here
-            self._made[key] = Sparse({entry.name: values[entry.name] for entry in self.fields.entries_of(paper)}), []
+            names = [one.name for one in self.fields.entries_of(paper)]
+            names += [one.name for one in self.fields.papers[paper].derived]
+            self._made[key] = Sparse({name: values[name] for name in names}), []
         said: Sparse = self._made[key][0]
         return said
 
@@ -314,8 +319,21 @@ class CaseValues:
             )
         return rows
 
-    def _shared(self, name: str) -> dict[str, Any]:
-        """Entries that several papers read, with what follows from them; the register may know their number."""
+    def _shared(self, name: str, *, printed: bool = False) -> dict[str, Any]:
+        """Entries that several papers read, as amended on this paper's date."""
+        signed, revision = self.get_signed(name), self.fields.shared[name].revision
+        if revision is None:
+            return signed
+        before = Before(self._typed, self._typed.holder(name), 1, lambda *one: Sparse(self._entries(*one)))
+        known = ChainMap(signed, {"sebelumnya": before}, self._made["kasus"][0])
+        reviser = self._once(
+            ("diubah", name), lambda _: Reviser(self._typed, name, revision, known, self._said, self.blanks)
+        )
+        revised = reviser.revise(self._production.id, self._production.number, printed=printed)
+        return signed if revised is None else Revised({**revised, "nomor": signed["nomor"]}, revised.places)
+
+    def get_signed(self, name: str) -> dict[str, Any]:
+        """Shared entries before any amendment, for the latest paper; the register may know their number."""
         holder, shared = self._typed.holder(name), self.fields.shared[name]
 
         def filled(filler: Filler) -> dict[str, Any]:

@@ -34,7 +34,8 @@ def fill_proposed_entries(case: Case, profile: Profile, papers: Sequence[Product
     for name in fields.shared:
         holder = next((one for one in papers if one.id == fields.standing_for(name, case.isian)), None)
         if papers and (holder is not None or isian.get(name) is not None):
-            printed = values.of(holder or papers[0], (name,))[0][name]
+            values.of(holder or papers[0], ())
+            printed = values.get_signed(name)
             isian[name] = _merge_record(fields.entries_of(name), isian.get(name), printed)
     usual = profile.usual("penyedia", case.paket)
     return evolve(case, isian=isian, penyedia=tuple(_merge_bidder(one, usual) for one in case.penyedia))

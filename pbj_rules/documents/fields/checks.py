@@ -10,11 +10,11 @@ from typing import Any
 
 from attrs import define, field
 
-from pbj_rules.documents.fields.declared import BIDS, Entry, Fields, entry_at
+from pbj_rules.documents.fields.declared import BIDS, Entry, Fields, Revision, entry_at
 from pbj_rules.documents.fields.derived import Derived
 from pbj_rules.documents.fields.meanings import ANYTHING, Items, Meaning, Parts, Value, columns_of, meaning_at
-from pbj_rules.documents.fields.names import given_to, scoring_names, shared_names
-from pbj_rules.documents.fields.ways import NUMBERS, Each, Picked, Use
+from pbj_rules.documents.fields.names import given_to, known_names, scoring_names, shared_names
+from pbj_rules.documents.fields.ways import NUMBERS, Each, Picked, Use, Worded
 from pbj_rules.errors import Problem
 from pbj_rules.shapes import nearest, shown
 
@@ -38,7 +38,43 @@ def unknown_names(fields: Fields) -> list[Problem]:
             check = _Check(fields, paper.file, "turunan", fields.entries_of(paper.id))
             check.run(paper.derived, given_to(fields, paper))
             found += check.found
+    for name, shared in fields.shared.items():
+        if not found and shared.revision is not None:
+            found += _validate_revision(fields, name, shared.revision)
     return found
+
+
+def _validate_revision(fields: Fields, name: str, revision: Revision) -> list[Problem]:
+    """Return a problem for each paper, value or column that ``diubah`` names and that does not exist."""
+    path = f"bersama.{name}.diubah"
+    check = _Check(fields, fields.file, f"{path}.turunan", ())
+
+    def require(key: str, names: Iterable[str], known: Mapping[str, Any]) -> None:
+        check.found += [
+            Problem(f"`{one}` tidak dikenal", fields.file, path=f"{path}{key}", remedy=nearest(one, known))
+            for one in names
+            if one not in known
+        ]
+
+    require(".oleh", [revision.paper], fields.papers)
+    require(".didahului", revision.earlier, fields.papers)
+    if check.found:
+        return check.found
+    names, derived = known_names(fields, revision.paper), fields.papers[revision.paper].derived
+    own = columns_of(names[name])
+    said = {one.name: names[one.name] for one in fields.entries_of(revision.paper)}
+    said |= {one.name: names[one.name] for one in derived}
+    require("", revision.targets, own)
+    require(".ganti", revision.replaced.values(), said)
+    require(".sebut", (use.name for words in revision.citation.values() for use in Worded(words=words).uses()), said)
+    for target, rows in revision.rows.items():
+        key, sources = f".baris.{target}", [rows.key, *rows.columns.values(), *rows.previous.values()]
+        require(f"{key}.dari", [rows.source], said)
+        if target in own and rows.source in said:
+            require(key, [rows.key, *rows.columns, *rows.previous], columns_of(own[target]))
+            require(key, sources, columns_of(said[rows.source]))
+    check.run(revision.derived, {**own, "awal": Parts(own), "pengubah": Parts(said)}, own)
+    return check.found
 
 
 @define

@@ -18,6 +18,7 @@ from pbj_rules.documents.blanks import Blank, Blanks, MissingList
 from pbj_rules.documents.fields.declared import Entry, Fields
 from pbj_rules.documents.fields.derived import Derived
 from pbj_rules.documents.fields.names import package_name
+from pbj_rules.documents.fields.revisions import Reviser
 from pbj_rules.documents.filling import Filler
 
 __all__ = ["Before", "ComputedPapers", "Said", "TypedPapers", "known_part"]
@@ -105,16 +106,28 @@ class TypedPapers:
     def before(self, paper: str, number: int, other: str) -> Iterator[tuple[str, int]]:
         """The papers of a kind that were written before another: by their order, or by their days."""
         other = self.holder(other)
+        order = self.list_in_order(other)
         if other == paper:
-            yield from ((other, at) for at in range(1, number))
+            yield from ((other, at) for at in (order[: order.index(number)] if number in order else range(1, number)))
             return
-        day = self._day(paper, number)
-        for at in range(1, max(self.count(other), self.made.get(other, 0)) + 1):
-            own = self._day(other, at)
+        day = self.get_date(paper, number)
+        for at in order:
+            own = self.get_date(other, at)
             if day is None or own is None or own <= day:
                 yield other, at
 
-    def _day(self, paper: str, number: int) -> date | None:
+    def list_in_order(self, paper: str) -> list[int]:
+        """Return the numbers of the papers of a kind: as typed, but by date where they amend shared entries."""
+        numbers = list(range(1, max(self.count(paper), self.made.get(paper, 0)) + 1))
+        if not any(one.revision and one.revision.paper == paper for one in self.fields.shared.values()):
+            return numbers
+        days = [date.min]
+        for number in numbers:  # an undated one stays behind those typed before it
+            days.append(self.get_date(paper, number) or max(days))
+        return sorted(numbers, key=days.__getitem__)
+
+    def get_date(self, paper: str, number: int) -> date | None:
+        """Return the date typed for a paper."""
         return (self.given(paper, number)[0] or {}).get("tanggal")
 
 
@@ -138,6 +151,7 @@ class ComputedPapers(TypedPapers):
 
     _papers: dict[tuple[str, int], Said] = field(factory=dict, init=False)
     _shared: dict[str, Said] = field(factory=dict, init=False)
+    _revisers: dict[str, Reviser] = field(factory=dict, init=False)
 
     def said(self, paper: str, number: int) -> Said:
         """The names of the ``number``-th paper of its kind, counted from 1."""
@@ -166,7 +180,16 @@ class ComputedPapers(TypedPapers):
             return number
         if name == "sebelumnya":
             return Before(self, paper, number, self.said)
-        return self.shared(name) if name in self.fields.shared else self._of_case(name)
+        return self._revise(name, paper, number) if name in self.fields.shared else self._of_case(name)
+
+    def _revise(self, name: str, paper: str, number: int) -> Mapping[str, Any]:
+        """Return shared entries as amended on the date of a paper."""
+        signed, revision = self.shared(name), self.fields.shared[name].revision
+        if revision is None:
+            return signed
+        if name not in self._revisers:
+            self._revisers[name] = Reviser(self, name, revision, signed, self.said, Blanks())
+        return self._revisers[name].revise(paper, number) or signed
 
     def _of_case(self, name: str) -> Any:
         """A field of the package, or the day of the case; what only printing knows is not known here."""

@@ -17,6 +17,7 @@ from pbj_rules.documents.blanks import Blank, MissingList, PartlyBlank
 from pbj_rules.documents.fields.computed import TypedPapers
 from pbj_rules.documents.fields.meanings import Value
 from pbj_rules.documents.fields.names import CASE, COMPUTED, EITHER, NUMBERED, OFFICE
+from pbj_rules.documents.fields.revisions import Revised
 from pbj_rules.documents.fields.ways import Each
 from pbj_rules.documents.review.origins import Origins
 from pbj_rules.documents.templates.printout import BEGIN, END, Printout
@@ -146,18 +147,34 @@ class Binder:
                 place = self._place(name, meaning, rows)
                 if place and meaning.origin == OFFICE:
                     meaning = self._by_key[place]
-                found.append(Bound(place, name, meaning, self._value(name, rows), shown))
+                found.append(self._redirect(Bound(place, name, meaning, self._value(name, rows), shown)))
         best = next((one for one in found if one.value is not None), found[0] if found else None)
         pieces = shown.pieces if isinstance(shown, PartlyBlank) else (shown,)
         blank = next((piece for piece in pieces if isinstance(piece, Blank)), None)
         return best if best is None or blank is None else self._missing(best, blank)
+
+    def _redirect(self, one: Bound) -> Bound:
+        """Bind an amended value to the paper that amended it: typing over it must not change the original."""
+        for name in self.origins.fields.shared:
+            shared = self.context.get(name)
+            if isinstance(shared, Revised) and (place := shared.places.get(one.place)) is not None:
+                meaning = self._find_entry(place)
+                return evolve(one, place="") if meaning is None else evolve(one, place=place, meaning=meaning)
+        return one
+
+    def _find_entry(self, place: str) -> Value | None:
+        """Return the meaning of a place in another paper's entries."""
+        return self._by_key.get(re.sub(r"^(isian\.[^.]+)", r"\1[]", _NUMBER.sub("", place)))
 
     def _missing(self, one: Bound, blank: Blank) -> Bound:
         """A value that follows from others is filled in where the one stands that it lacks."""
         if one.place.startswith(f"{blank.path}["):  # all blanks of a list that nobody gave bear the list's place
             return one
         key = _NUMBER.sub("[]", _PAPER.sub(r"\1", blank.path))
-        return evolve(one, place=blank.path, meaning=self._by_key[key]) if key in self._by_key else one
+        meaning = self._by_key.get(key)
+        if meaning is None and isinstance(self.context.get(one.name.partition(".")[0]), Revised):
+            meaning = self._find_entry(blank.path)
+        return one if meaning is None else evolve(one, place=blank.path, meaning=meaning)
 
     @property
     def _by_key(self) -> Mapping[str, Value]:

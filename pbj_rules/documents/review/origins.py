@@ -13,6 +13,7 @@ from pbj_rules.documents.fields.declared import Fields, PaperFields
 from pbj_rules.documents.fields.derived import Derived
 from pbj_rules.documents.fields.meanings import Meaning, Value, value_at
 from pbj_rules.documents.fields.names import CASE, EITHER, HABIT, OFFICE, PROGRAM
+from pbj_rules.documents.fields.revisions import select_revisions
 from pbj_rules.documents.parties import holder_of
 from pbj_rules.documents.production import Production
 from pbj_rules.documents.profile import Profile, values_at
@@ -133,9 +134,20 @@ class Origins:
         ):
             return Origin(group, title, CASE, "tanggal")
         follows = self._follows(paper).get(name := key.partition(".")[0].removesuffix("[]"))
+        if amending := self._list_revisions(paper, name):
+            return Origin(group, title, PROGRAM, f"{found.key} sesudah {', '.join(amending)}")
         if follows is not None and given.get(name) is None:
             return Origin(group, title, PROGRAM, follows.source)
         return Origin(group, title, SCHEDULE if _is_planned(given.get(key.partition(".")[0])) else CASE, found.key)
+
+    def _list_revisions(self, shared: str, name: str) -> list[str]:
+        """Return the places of the papers that may have amended a shared value by this paper's date."""
+        revision = self.fields.shared[shared].revision if shared in self.fields.shared else None
+        if revision is None or name not in revision.targets:
+            return []
+        typed = TypedPapers(self.case, self.fields)
+        selected = select_revisions(typed, shared, self.production.id, self.production.number)
+        return [typed.given(revision.paper, number)[1] for number, _ in selected]
 
     def _follows(self, paper: str) -> Mapping[str, Derived]:
         """What a paper, or what several share, has that follows from other values."""
