@@ -23,7 +23,7 @@ TEAM: Final = "pokja"
 def officials(case: Case, profile: Profile, filler: Filler) -> dict[str, Any]:
     """Every role by its key; the case's officials stand before the office's."""
     roles, defined = profile.templates.fields.roles, profile.templates.definitions.roles
-    given = {role: _named(case, profile, role) for role in roles}
+    given = {role: profile.defaults.resolve_official(case, role) for role in roles}
     found: dict[str, Any] = {}
     for role, title in roles.items():
         if role == TEAM:
@@ -53,7 +53,7 @@ def holder_of(case: Case, profile: Profile, role: str, decided: Collection[str])
     """The role under which case or office name the person that papers know as ``role``; ``decided`` as above."""
     defined = profile.templates.definitions.roles
     roles = (role, defined.stand_ins.get(role, role), *defined.appointers)
-    given = {each: _named(case, profile, each) for each in roles}
+    given = {each: profile.defaults.resolve_official(case, each) for each in roles}
     return _appointer(case, given, decided, defined) if role == "penetap" else _source(case, given, role, defined)
 
 
@@ -69,14 +69,6 @@ def _source(case: Case, given: Mapping[str, Any], role: str, defined: Roles) -> 
     if other is None or given.get(other) is None or role in case.pejabat:
         return role
     return other if given[role] is None or other in case.pejabat else role
-
-
-def _named(case: Case, profile: Profile, role: str) -> Any:
-    """The official of a role, or None; a person known in part to the case is completed by the office."""
-    mine, theirs = case.pejabat.get(role), profile.official(role, case.paket)[1]
-    if isinstance(mine, Mapping) and isinstance(theirs, Mapping) and "nama" not in mine:
-        return {**theirs, **mine}
-    return mine or theirs
 
 
 def _team(given: Any, filler: Filler, title: str) -> Any:

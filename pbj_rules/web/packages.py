@@ -28,6 +28,7 @@ from pbj_rules.telling.short_names import ShortNames
 from pbj_rules.values.parse import parse_value
 from pbj_rules.web.access import Asking
 from pbj_rules.web.rendering import page
+from pbj_rules.web.repair import show_repair
 
 __all__ = ["ROUTES"]
 
@@ -85,7 +86,8 @@ def begin(
 @ROUTES.get("/paket/{number}")
 def package(request: Request, _: Asking, number: int) -> Response:
     """Where a package stands, and what to do now."""
-    return _package(request, _desk(request).package(number))
+    found = _desk(request).package(number)
+    return show_repair(request, found) if found.faults else _package(request, found)
 
 
 @ROUTES.post("/paket/{number}/jawaban")
