@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterator, Mapping
 from functools import partial
 from typing import Final
 
+from benchmarks.blacklist import blacklist
 from benchmarks.bulk import batch
 from benchmarks.evaluation import asking, evaluation, mapping
 from benchmarks.growth import growth
@@ -26,6 +27,7 @@ PARTS: Final[Mapping[str, Part]] = {
     "mapping": mapping,
     "papers": papers,
     "growth": growth,
+    "blacklist": blacklist,
     "start": start,
     "check": check,
     "page": page,

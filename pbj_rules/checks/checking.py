@@ -68,7 +68,7 @@ class Checks:
         return tuple(
             found
             for finder in self._finders
-            if self._blocks(finder.read.check, case)
+            if not finder.read.asks and self._blocks(finder.read.check, case)
             for found in GapFinder(finder.read, known, self._compiler, _place).find(finder.decide)
         )
 
@@ -134,7 +134,7 @@ class Checks:
         valid = bool(said) or not cited or any(source.in_force(case.tanggal) for source in cited)
         return Pemeriksaan(
             id=found.check,
-            tingkat=check.tingkat.value if valid else "periksa",
+            tingkat=check.tingkat.value if valid and not found.asks else "periksa",
             pesan=words if valid else f"{words} {_not_in_force(cited[0], case)}",
             tempat=found.places,
             dasar=(*(Bunyi(source.sumber, source.bunyi) for source in cited), *said),
@@ -158,6 +158,7 @@ class _Found:
     told: str
     places: tuple[str, ...]
     right: Mapping[str, Any]
+    asks: bool = False
 
 
 @frozen
@@ -219,7 +220,7 @@ class _Finder:
             for name, tell, kind in self.right
             if (place := _place(known, name)) and (value := tell(known)) is not None
         }
-        return _Found(self.read.check, "".join(said), tuple(place for place in places if place), right)
+        return _Found(self.read.check, "".join(said), tuple(place for place in places if place), right, self.read.asks)
 
 
 def _place(known: CaseValues, path: str) -> str:

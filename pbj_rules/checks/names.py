@@ -11,6 +11,7 @@ from itertools import chain
 from typing import Any, Final, TypeAlias
 
 from pbj_rules.checks import values
+from pbj_rules.checks.sanctions import declare_screening
 from pbj_rules.checks.values import Name
 from pbj_rules.documents.definitions import Definitions
 from pbj_rules.documents.fields.declared import BIDDERS, MEMBERS, OFFICIALS, Entry, Fields
@@ -95,6 +96,7 @@ def _case(regulation: Regulation, fields: Fields) -> Names:
         many=True,
     )
     yield "daftar_hitam", Name(listed, values.blacklist, "daftar_hitam")
+    yield "cek_daftar_hitam", declare_screening(regulation)
 
 
 def _answers(regulation: Regulation, _: Fields) -> Names:

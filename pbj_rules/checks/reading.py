@@ -128,7 +128,9 @@ class _Reader:
         deciding, said = _named(tree, rests_on), _named(tuple(told), rests_on)
         both = tuple(name for name in deciding if name in said)
         compared = both if len(both) > 1 else deciding
-        return ReadFinding(check.id, elements, tuple(values.items()), tree, tuple(told), compared, tuple(right))
+        return ReadFinding(
+            check.id, elements, tuple(values.items()), tree, tuple(told), compared, tuple(right), finding.bertanya
+        )
 
     def read(
         self,

@@ -59,7 +59,7 @@ def _when(finding: ReadFinding) -> str:
     """When it speaks, in one sentence."""
     each = f"Untuk {say_elements(finding.elements)}: " if finding.elements else ""
     named = "".join(f"; {name.replace('_', ' ')} = {say_statement(term)}" for name, term in finding.values)
-    return f"{each}{say_statement(finding.condition)}{named}"
+    return f"{each}{say_statement(finding.condition)}{named}{' (hanya ditanyakan)' if finding.asks else ''}"
 
 
 def _papers(finding: ReadFinding) -> Iterator[str]:

@@ -33,7 +33,7 @@ class ReadQuantity:
 class ReadFinding:
     """What a check finds. ``told``: words, and between them values; ``compared``: the names whose places are told.
 
-    ``right``: by name what a value should be.
+    ``right``: by name what a value should be. ``asks``: it never blocks, whatever the level of its check.
     """
 
     check: str
@@ -43,6 +43,7 @@ class ReadFinding:
     told: tuple[str | Expression, ...]
     compared: tuple[str, ...]
     right: tuple[tuple[str, Expression], ...]
+    asks: bool = False
 
 
 @frozen

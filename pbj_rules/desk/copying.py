@@ -31,7 +31,7 @@ def like_earlier(package: Package, kasus: str, start: date) -> dict[str, Any]:
     paper since its first bid. A typed day lies as many working days after the new start as it did after the old.
     """
     case, office = package.case, package.office
-    typed = office.engine.read(package.stored.file).isian
+    typed = office.engine.read(package.file).isian
 
     def moved(day: date) -> date:
         passed = office.calendar.between(case.tanggal, day, working=True)

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 from pbj_rules.case import Case
 from pbj_rules.desk.package import Package
@@ -78,13 +78,13 @@ class Desk:
         """The same with values that follow from the package, which nobody else changes meanwhile."""
 
         def filled(package: Package) -> Case:
-            return package.office.engine.read(with_values(package.stored.file, values(package)))
+            return package.office.engine.read(with_values(package.file, values(package)))
 
         return self._change(number, who, seen, filled)
 
     def answer(self, number: int, who: str, fact: str, value: Any, seen: int | None = None) -> Package:
         """Answers a question that the package waits for. Raises InputError."""
-        return self._change(number, who, seen, lambda now: now.office.engine.answer(now.stored.file, fact, value))
+        return self._change(number, who, seen, lambda now: now.office.engine.answer(now.file, fact, value))
 
     def reconsider(self, number: int, who: str, fact: str, visit: int, value: Any, seen: int | None = None) -> Package:
         """Answers a question anew; the answers of its later visits fall away. Raises InputError."""
@@ -107,7 +107,7 @@ class Desk:
             _refuse_changed_again(change, places, history)
             places |= {place: old for place, (old, _) in change.values.items()}
             before = with_values({}, {place: value for place, value in places.items() if value is not None})
-            case = office.engine.read(before)
+            case = office.engine.read(Package(evolve(stored, file=before), office).file)
             return Package(kept.cases.change(stored, case, who, self.now(), undoes=change.revision), office)
 
     def issue(self, number: int, who: str, paper: str, seen: int | None = None) -> Paper:
@@ -118,7 +118,7 @@ class Desk:
             package, left = Package(stored, office), kept.numbers.issued_in(number)
             (made,) = package.prepared.issue([paper], kept.numbers)
             if kept.numbers.issued_in(number) != left:
-                kept.cases.change(stored, office.engine.read(stored.file), who, self.now(), issued=paper)
+                kept.cases.change(stored, office.engine.read(package.file), who, self.now(), issued=paper)
             return made
 
     def _change(self, number: int, who: str, seen: int | None, change: Callable[[Package], Case]) -> Package:

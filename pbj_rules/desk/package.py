@@ -24,6 +24,7 @@ from pbj_rules.prepared import PreparedCase
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.tables import Row
 from pbj_rules.result import Result
+from pbj_rules.sanctions.excerpt import protect_answer
 from pbj_rules.store import StoredCase
 from pbj_rules.telling.short_names import ShortNames
 
@@ -65,10 +66,16 @@ class Package:
     office: Office
     _read: Case | None = field(default=None, eq=False, repr=False)
 
+    @property
+    def file(self) -> Mapping[str, Any]:
+        """Its stored file for the engine to read: an answer given before the office had a blacklist stands."""
+        engine = self.office.engine
+        return self.stored.file if engine.blacklist is None else protect_answer(self.stored.file, engine.regulation)
+
     @cached_property
     def prepared(self) -> PreparedCase:
         """Its case, ready for papers. Raises InputError where the rules no longer take its file."""
-        case = self._read or self.office.engine.read(self.stored.file)
+        case = self._read or self.office.engine.read(self.file)
         return self.office.prepare(case, _result_of(self.office.engine, case.ruled))
 
     @cached_property

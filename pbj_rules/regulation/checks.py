@@ -23,6 +23,7 @@ from pbj_rules.shapes import (
     Choice,
     Either,
     Field,
+    Flag,
     Integer,
     Listed,
     MapOf,
@@ -124,6 +125,7 @@ class Finding:
     nilai: Mapping[str, str] = key(MapOf(_SAID, NAME.pattern), "nilai yang diberi nama, untuk syarat dan pesan", {})
     bila: str = key(_SAID, "syarat yang membuat pemeriksaan ini berbicara")
     pesan: str = key(WORDS, "kalimat untuk petugas; {…} diisi nilai", "")
+    bertanya: bool = key(Flag(), "true: temuan ini bertingkat periksa, apa pun tingkat pemeriksaannya", False)
     seharusnya: Mapping[str, str] = key(
         MapOf(_SAID, _PLACE), "nilai yang benar menurut tempatnya, bila hanya itu perbaikannya", {}
     )

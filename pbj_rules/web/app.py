@@ -11,7 +11,19 @@ from fastapi.staticfiles import StaticFiles
 
 from pbj_rules.desk import Desk
 from pbj_rules.version import VERSION
-from pbj_rules.web import api, importing, legal, packages, papers, people, regulation, repair, schedules, templates
+from pbj_rules.web import (
+    api,
+    blacklist,
+    importing,
+    legal,
+    packages,
+    papers,
+    people,
+    regulation,
+    repair,
+    schedules,
+    templates,
+)
 from pbj_rules.web.access import Entrance
 from pbj_rules.web.guarding import Guard
 from pbj_rules.web.people import Tries
@@ -20,7 +32,7 @@ from pbj_rules.web.refusing import REFUSALS
 __all__ = ["application"]
 
 HERE: Final = Path(__file__).parent
-PARTS: Final = (api, importing, legal, packages, papers, people, regulation, repair, schedules, templates)
+PARTS: Final = (api, blacklist, importing, legal, packages, papers, people, regulation, repair, schedules, templates)
 
 
 def application(

@@ -7,6 +7,7 @@
 #   pesan    kalimat untuk petugas; {…} diisi nilai, ditulis menurut jenisnya
 #   seharusnya   nilai yang benar, menurut tempatnya, bila hanya itu perbaikannya: petugas menulisnya dengan satu klik
 #   temuan   dua kalimat atau lebih untuk satu pemeriksaan; yang sama bagi semuanya ditulis di atasnya
+#   bertanya true: temuan ini bertingkat periksa, apa pun tingkat pemeriksaannya
 #   tingkat  salah: naskah final yang memuatnya tidak dicetak, kecuali petugas menulis alasannya. periksa: ditanyakan
 #
 # Kantor mengubah atau mematikan suatu pemeriksaan dalam aturan/pemeriksaan.yaml (docs/kantor.md).
@@ -1168,15 +1169,35 @@ pemeriksaan:
   - id: pemenang-dalam-daftar-hitam
     tingkat: salah
     dasar: [daftar-hitam, pedoman-6-3-1-hitam]
-    setiap: h dalam daftar_hitam, n dalam [ba-penetapan-pemenang, sppbj, kontrak]
-    bila: h.npwp = pemenang.npwp dan n.tanggal antara h.mulai dan h.selesai
-    pesan: "{pemenang.nama} dalam daftar hitam {h.mulai} sampai {h.selesai}, masih berlaku pada {n.judul} {n.tanggal}."
+    setiap: h dalam cek_daftar_hitam
+    temuan:
+      - setiap: h dalam cek_daftar_hitam, n dalam [ba-penetapan-pemenang, sppbj, kontrak]
+        bila: h.kedudukan = "pemenang" dan h.tercantum = ya dan n.tanggal antara h.mulai dan h.selesai
+        pesan: "{h.nama} dalam daftar hitam ({h.entri}), masih berlaku pada {n.judul} {n.tanggal}."
+      - bertanya: true # naskah yang akan terkena belum bertanggal
+        bila: >-
+          h.kedudukan = "pemenang" dan h.tercantum = ya dan h.selesai >= tanggal dan tidak ada kontrak.tanggal
+          dan (tidak ada ba-penetapan-pemenang.tanggal atau ba-penetapan-pemenang.tanggal < h.mulai)
+          dan (tidak ada sppbj.tanggal atau sppbj.tanggal < h.mulai)
+        pesan: "{h.nama} dalam daftar hitam ({h.entri}): penetapan, SPPBJ dan kontraknya tidak boleh jatuh dalam masa itu."
+      - bertanya: true
+        bila: h.kedudukan = "pemenang" dan ada h.keraguan dan h.selesai >= tanggal dan (tidak ada kontrak.tanggal atau h.mulai <= kontrak.tanggal)
+        pesan: "Pemenang {h.nama} mungkin dalam daftar hitam ({h.keraguan}). Entrinya: {h.entri}. Pastikan di portal, lalu jawab ya atau tidak (jawaban_daftar_hitam.{h.kode})."
   - id: peserta-dalam-daftar-hitam-tidak-gugur
     tingkat: salah
     dasar: [daftar-hitam]
-    setiap: p dalam penawar, h dalam daftar_hitam
-    bila: tidak ada p.gugur dan p.npwp != pemenang.npwp dan h.npwp = p.npwp dan ba-evaluasi.tanggal antara h.mulai dan h.selesai
-    pesan: "{p.nama} masih dalam daftar hitam sampai {h.selesai}, tetapi tidak gugur pada evaluasi {ba-evaluasi.tanggal}."
+    setiap: h dalam cek_daftar_hitam
+    temuan:
+      - bila: h.kedudukan = "penawar" dan h.tercantum = ya dan ba-evaluasi.tanggal antara h.mulai dan h.selesai
+        pesan: "{h.nama} masih dalam daftar hitam ({h.entri}), tetapi tidak gugur pada evaluasi {ba-evaluasi.tanggal}."
+      - bertanya: true # belum dievaluasi
+        bila: (h.kedudukan = "penawar" atau h.kedudukan = "peserta") dan h.tercantum = ya dan h.selesai >= tanggal dan tidak ada ba-evaluasi.tanggal
+        pesan: "Peserta {h.nama} dalam daftar hitam ({h.entri}) dan belum digugurkan."
+      - bertanya: true
+        bila: >-
+          (h.kedudukan = "penawar" atau h.kedudukan = "peserta") dan ada h.keraguan dan h.selesai >= tanggal
+          dan (tidak ada ba-evaluasi.tanggal atau h.mulai <= ba-evaluasi.tanggal)
+        pesan: "Peserta {h.nama} mungkin dalam daftar hitam ({h.keraguan}). Entrinya: {h.entri}. Pastikan di portal, lalu jawab ya atau tidak (jawaban_daftar_hitam.{h.kode})."
 
   # ======== metode
   - id: pengadaan-langsung-di-atas-batas

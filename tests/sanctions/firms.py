@@ -1,0 +1,31 @@
+"""A fictitious firm, its entry in a blacklist, and cases about it."""
+
+from pathlib import Path
+
+from pbj_rules import Office
+
+INPUTS = Path(__file__).parent / "inputs"
+OFFICE = Office.open()
+FIRM = {"nama": "PT Contoh Dua", "npwp": "02.222.333.4-735.000"}
+OTHER = {"nama": "CV Rekaan Lain", "npwp": "71.234.567.8-735.000"}
+MASK = "**.***.333.*-*35.***"
+ENTRY = {**FIRM, "mulai": "2026-02-10", "selesai": "2027-02-09"}
+
+
+def registration(firm=FIRM, **parts):
+    return {"kasus": "daftar", "sop": "registrasi-penyedia", "tanggal": "2026-06-15", "penyedia": [firm], **parts}
+
+
+def tender(*firms, **parts):
+    bids = [{**firm, "penawaran": {"harga": 10**8 + rank, "peringkat": rank}} for rank, firm in enumerate(firms, 1)]
+    days = {"ba-evaluasi": {"tanggal": "2026-06-30"}, "ba-penetapan-pemenang": {"tanggal": "2026-07-01"}}
+    head = {"kasus": "tender", "sop": "tender-seleksi", "tanggal": "2026-06-15"}
+    return {**head, "penyedia": bids, "isian": days, **parts}
+
+
+def verdict(result):
+    """`masuk`, `tidak-masuk` or `tanya`, of a result in plain values."""
+    if result["keputusan"]:
+        return result["keputusan"][0]["nilai"]
+    assert result["menunggu"][0]["fakta"] == "masuk_daftar_hitam"
+    return "tanya"
