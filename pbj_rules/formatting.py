@@ -6,7 +6,6 @@ The filters of the Word templates are these functions, so a template reads
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable, Sequence
 from datetime import date
 from decimal import Decimal
@@ -22,13 +21,11 @@ __all__ = [
     "angka",
     "bulan",
     "bulan_romawi",
-    "desimal",
     "hari",
     "hari_tanggal_terbilang",
     "jumlah_terbilang",
     "nip",
     "npwp",
-    "numbers_in",
     "pilih",
     "rangkai",
     "rupiah",
@@ -52,8 +49,6 @@ _SCALES: Final = (
     (1_000_000, "juta"),
     (1_000, "ribu"),
 )
-_TIMES: Final = {"puluh": 10, "ratus": 100}
-_LARGE: Final = {**{name: scale for scale, name in _SCALES}, "m": 10**9, "milyar": 10**9}
 _DAYS: Final = ("Senin", "Selasa", "Rabu", "Kamis", "Jumat", "Sabtu", "Minggu")
 MONTHS: Final = (
     "Januari", "Februari", "Maret", "April", "Mei", "Juni",
@@ -97,41 +92,6 @@ def terbilang(number: int | Decimal) -> str:
     if rest or not words:
         words.append(_below_thousand(rest))
     return " ".join(words)
-
-
-def numbers_in(text: str) -> frozenset[int]:
-    """The whole numbers that a text names, in figures or in words: `100 M`, `Rp1.000,00`, `dua belas`."""
-    text = re.sub(r"\bse(puluh|belas|ratus|ribu|juta|miliar|milyar)\b", r"satu \1", text.casefold())
-    found: set[Decimal] = set()
-    total = group = last = Decimal(0)  # of millions and thousands; of the hundreds and tens before; the latest word
-    reading = False
-    for word in (*re.findall(r"\d+(?:\.\d{3})*(?:,\d+)?|[a-z]+|[,;:()]", text), ""):
-        if reading and word in _TIMES:
-            group, last = group + last * _TIMES[word], Decimal(0)
-        elif reading and word == "belas":
-            group, last = group + last + 10, Decimal(0)
-        elif reading and word in _LARGE:
-            total = total + (group + last) * _LARGE[word] if group + last else total * _LARGE[word]
-            group = last = Decimal(0)
-        else:
-            number = _number(word)
-            if reading and (number is None or last or word[0].isdigit()):
-                found.add(total + group + last)
-                total = group = Decimal(0)
-            reading, last = number is not None, number or Decimal(0)
-    return frozenset(int(number) for number in found if number == int(number))
-
-
-def _number(word: str) -> Decimal | None:
-    """What a word or a figure says by itself."""
-    if word[:1].isdigit():
-        return desimal(word)
-    return Decimal(ONES.index(word)) if word in ONES else None
-
-
-def desimal(written: str) -> Decimal:
-    """A number as people write it: ``1.250,5``."""
-    return Decimal(written.replace(".", "").replace(",", "."))
 
 
 def angka(number: int | Decimal) -> str:

@@ -100,13 +100,13 @@ def test_a_bad_yaml_file_is_refused(engine: Engine, tmp_path: Path, content: str
         ".nan",
         "1.5",
         "-1",
-        "3.0",
-        "1e2",
+        "3.000",
+        "1e-2",
         "1000001",
         "0x10",
-        "1_000",
-        '"3"',
-        "3 peserta",
+        "1_00",
+        '"3a"',
+        "3 hari",
         "true",
         "null",
         "2020-01-01",
@@ -131,10 +131,10 @@ def test_a_count_that_is_no_count_is_refused_in_yaml(engine: Engine, tmp_path: P
         "Infinity",
         "-Infinity",
         "1.5",
-        "3.0",
+        "3.000",
         "-1",
         "1000001",
-        '"3"',
+        '"3a"',
         "true",
         "null",
         "{}",
@@ -146,7 +146,7 @@ def test_a_count_that_is_no_count_is_refused_in_json(engine: Engine, tmp_path: P
     assert (problem.path, problem.line) == ("fakta.jumlah_peserta", 3)
 
 
-@pytest.mark.parametrize("amount", ["1000000000000001", "-1", "12.5", "850.000", "Rp12000000", "Rp12.000,00", "9" * 30])
+@pytest.mark.parametrize("amount", ["1000000000000001", "-1", "0.125", "850.000", "$12000000", "Rp12.00,00", "9" * 30])
 def test_an_amount_beyond_the_limit_is_refused(engine: Engine, tmp_path: Path, amount: str) -> None:
     error = refused(engine, tmp_path / "k.yaml", GOOD + f"paket:\n  pagu: {amount}\n  hps: {amount}\n")
     assert [(problem.path, problem.line) for problem in error.problems] == [("paket.pagu", 6), ("paket.hps", 7)]

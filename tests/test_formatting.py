@@ -10,6 +10,8 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from pbj_rules import formatting
+from pbj_rules.values.npwp import restore_npwp
+from pbj_rules.values.number_words import find_numbers
 
 ONES = ["nol", "satu", "dua", "tiga", "empat", "lima", "enam", "tujuh", "delapan", "sembilan", "sepuluh", "sebelas"]
 SCALES = {"triliun": 10**12, "miliar": 10**9, "juta": 10**6, "ribu": 10**3, "": 1}
@@ -241,12 +243,14 @@ def test_an_identity_number_has_one_of_its_lengths_or_is_refused(digits: str) ->
     for written, lengths in ((formatting.nip, (18,)), (formatting.npwp, (15, 16))):
         if len(digits) in lengths:
             assert re.sub(r"\D", "", written(digits)) == digits
+        elif written is formatting.npwp and restore_npwp(digits) != digits:
+            assert re.sub(r"\D", "", written(digits)) in (digits.zfill(15), digits.zfill(22)[:16])
         else:
             with pytest.raises(ValueError, match=f"bukan {len(digits)}"):
                 written(digits)
 
 
-@pytest.mark.parametrize("text", ["", "123", "1234567890123456781", "١٢٣٤٥٦٧٨٩٠١٢٣٤٥٦٧٨"])
+@pytest.mark.parametrize("text", ["", "123", "12345678901234567", "١٢٣٤٥٦٧٨٩٠١٢٣٤٥٦٧٨"])
 def test_an_identity_number_of_the_wrong_length_is_refused(text: str) -> None:
     with pytest.raises(ValueError, match="harus 18 angka"):
         formatting.nip(text)
@@ -268,13 +272,13 @@ def test_an_identity_number_of_the_wrong_length_is_refused(text: str) -> None:
     ],
 )
 def test_the_numbers_of_a_text_are_read_in_figures_and_in_words(text: str, numbers: set[int]) -> None:
-    assert formatting.find_numbers(text) == numbers
+    assert find_numbers(text) == numbers
 
 
 @given(st.integers(0, formatting.LARGEST))
 def test_a_number_that_is_written_in_words_is_read_back(number: int) -> None:
-    assert formatting.find_numbers(f"sebanyak {formatting.terbilang(number)} rupiah") == {number}
-    assert formatting.find_numbers(f"sebanyak {formatting.rupiah(number)}") == {number}
+    assert find_numbers(f"sebanyak {formatting.terbilang(number)} rupiah") == {number}
+    assert find_numbers(f"sebanyak {formatting.rupiah(number)}") == {number}
 
 
 def test_items_are_listed_as_a_sentence_lists_them() -> None:

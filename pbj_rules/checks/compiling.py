@@ -11,7 +11,7 @@ from datetime import date
 from math import prod
 from typing import TYPE_CHECKING, Any, Final, TypeAlias
 
-from pbj_rules.checks.meaning import amount_of, contains, day_in, sameness
+from pbj_rules.checks.meaning import contains, sameness
 from pbj_rules.language.statements import (
     Count,
     DaysBetween,
@@ -28,6 +28,8 @@ from pbj_rules.language.statements import (
 )
 from pbj_rules.language.tree import And, Compare, Kind, Literal, Not, OneOf, Operator, Or, Present, Symbol
 from pbj_rules.records import frozen
+from pbj_rules.values.dates import find_date
+from pbj_rules.values.quantities import quantity_amount
 
 if TYPE_CHECKING:
     from pbj_rules.working_days import Calendar
@@ -199,7 +201,7 @@ class Compiler:
 
     def day(self, tree: Expression) -> Told:
         value = self.expression(tree)
-        return value if tree.type.kind is Kind.DAY else lambda names: day_in(value(names) or "")
+        return value if tree.type.kind is Kind.DAY else lambda names: find_date(value(names) or "").day
 
     def written(self, tree: Expression) -> Told:
         """A value as it stands in the file, where it does."""
@@ -231,7 +233,7 @@ def _value_at(path: str) -> Told:
 def _amount_at(path: str) -> Told:
     """A number that papers write as a text; one that was computed is a number already."""
     value = _value_at(path)
-    return lambda names: amount_of(found) if isinstance(found := value(names), str) else found
+    return lambda names: quantity_amount(found) if isinstance(found := value(names), str) else found
 
 
 def _known(parts: list[Told], tell: Callable[..., Any]) -> Told:

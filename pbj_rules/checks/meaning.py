@@ -1,51 +1,19 @@
-"""What values that people write mean, for whoever compares them: `90 orang bulan` is 90, a name has no titles."""
+"""How checks compare texts: by letters and digits, a name without its titles."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Callable
-from datetime import date
-from decimal import Decimal
 from functools import lru_cache
-from math import prod
 from typing import Any, Final
 
-from pbj_rules.formatting import MONTHS, desimal
 from pbj_rules.language.tree import Kind
 from pbj_rules.values.npwp import canonical_npwp
 
-__all__ = ["amount_of", "contains", "day_in", "sameness", "unit_of"]
+__all__ = ["contains", "sameness"]
 
-_NUMBER: Final = r"[0-9]{1,3}(?:\.[0-9]{3})+(?:,[0-9]+)?|[0-9]+(?:,[0-9]+)?"
-_ALONE: Final = re.compile(rf"(?<![\w.,])(?:{_NUMBER})(?!\w)")
-_COUNTED: Final = re.compile(rf"(?:{_NUMBER}) +([^0-9]+)")
-_DAY: Final = re.compile(rf"([0-9]{{1,2}}) ({'|'.join(MONTHS)}) ([0-9]{{4}})")
 _TITLES: Final = re.compile(r"((prof|dr|drs|dra|drg|drh|ir|apt|h|hj|kh) )+")
 _KEPT: Final = 1024
-
-
-@lru_cache(_KEPT)
-def amount_of(written: str) -> Decimal | None:
-    """The number of a quantity: `85,25`, `1.250,5 m2`, `masing-masing 5 eksemplar`; `12 orang x 10 bulan` is 120.
-
-    One with several numbers that are no product could mean any of them.
-    """
-    factors = [_ALONE.findall(part) for part in re.split(r"\sx\s", written)]
-    if any(len(found) != 1 for found in factors):
-        return None
-    return prod((desimal(found[0]) for found in factors), start=Decimal(1))
-
-
-def unit_of(written: str) -> str | None:
-    """What a quantity counts: `unit` in `3 unit`; nothing where more than one number is written."""
-    found = _COUNTED.fullmatch(written)
-    return found[1] if found else None
-
-
-def day_in(written: str) -> date | None:
-    """The day that a text tells: `44/CTP/VIII/2020 tanggal 19 Agustus 2020`."""
-    found = _DAY.search(written)
-    return date(int(found[3]), MONTHS.index(found[2]) + 1, int(found[1])) if found else None
 
 
 @lru_cache(_KEPT)

@@ -34,7 +34,20 @@ def read_file(path: str | PathLike[str]) -> Node:
 def read_text(text: str, name: str | None, *, is_json: bool = False) -> Node:
     """The tree of a text; ``name`` stands for the file in errors, None for none."""
     _check_signs(text, name, _NO_JSON if is_json else UNPRINTABLE)
-    return read_json(text, name) if is_json else read_yaml(text, name)
+    read = read_json if is_json else read_yaml
+    try:
+        return read(text, name)
+    except InputError:
+        if (cleaned := _clean_pasted(text)) == text:
+            raise
+    return read(cleaned, name)
+
+
+def _clean_pasted(text: str) -> str:
+    """Remove what copying from a chat or a web page adds: a code fence and no-break spaces. Line numbers stay."""
+    if text.lstrip().startswith("```"):
+        text = re.sub(r"(?m)^```[a-z]*(?=\r?$)", "", text)
+    return text.replace("\u00a0", " ")
 
 
 def _check_signs(text: str, name: str | None, refused: re.Pattern[str]) -> None:

@@ -38,7 +38,7 @@ class _Reader(Builder):
                 self.name,
                 f"tulisan JSON tidak dapat dibaca di kolom {error.colno}",
                 line=error.lineno,
-                remedy="periksa koma, tanda kutip dan kurung di sekitarnya",
+                remedy="periksa koma, tanda kutip dan kurung di sekitarnya; JSON tidak mengenal komentar",
                 kode="tulisan-rusak",
             ) from None
         except RecursionError:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
 from attrs import define
@@ -52,6 +52,14 @@ class Node:
     def in_file(self, file: str | None) -> Node:
         """This node as it stands among those of another file: it knows its own."""
         return Node(self.value, self.line, self.key_lines, self.file or file)
+
+    def texts(self) -> Iterator[str]:
+        """Every text in the tree, keys aside."""
+        if isinstance(self.value, str):
+            yield self.value
+        elif isinstance(self.value, dict | list):
+            for child in self.value.values() if isinstance(self.value, dict) else self.value:
+                yield from child.texts()
 
     def plain(self) -> Any:
         """The same value without lines."""

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterable
 from contextlib import suppress
 from datetime import date, timedelta
 from typing import Final, NamedTuple
@@ -12,7 +13,7 @@ from pbj_rules.values.convention import DAY_FIRST, FORM, MONTH_FIRST, Convention
 from pbj_rules.values.numbers import to_decimal
 from pbj_rules.values.text import MAX_LENGTH, normalize_text
 
-__all__ = ["FoundDate", "find_date", "find_date_orders", "parse_date"]
+__all__ = ["FoundDate", "find_date", "find_date_orders", "infer_date_order", "parse_date"]
 
 _RELATIVE: Final = {"kemarin": -1, "hari ini": 0, "besok": 1}
 _OTHER_NAMES: Final = (
@@ -90,6 +91,13 @@ def find_date_orders(text: str) -> tuple[str, ...]:
     return _possible_orders(int(found["day"]), int(found["month"])) if found else ()
 
 
+def infer_date_order(texts: Iterable[str]) -> str:
+    """Return the order that the dates among these texts prove; empty where they prove none, or both."""
+    dated = (text for text in texts if re.search("[-/.](?:19|20)[0-9]{2}", text))  # `5.22.01` is an account code
+    proven = {orders[0] for orders in map(find_date_orders, dated) if len(orders) == 1}
+    return proven.pop() if len(proven) == 1 else ""
+
+
 def find_date(text: str) -> FoundDate:
     """Find the dates in Indonesian prose; never raises.
 
@@ -150,7 +158,8 @@ def _build_date(found: re.Match[str], convention: Convention) -> date:
         year += 2000
     if "sign" in found.re.groupindex:
         orders = _possible_orders(day, month)
-        if len(orders) == 2 and not convention.date_order:
+        dotted = found["sign"] == "." and not convention.conflict  # no locale puts the month first with dots
+        if len(orders) == 2 and not convention.date_order and not dotted:
             raise ParseError(
                 f"dapat berarti dua: {convention.conflict or 'hari/bulan atau bulan/hari'}",
                 f"tulis `{day} {MONTHS[month - 1]} {year}` atau `{month} {MONTHS[day - 1]} {year}`",

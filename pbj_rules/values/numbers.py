@@ -6,7 +6,7 @@ import re
 from decimal import Decimal
 from typing import Final
 
-from pbj_rules.values.convention import Convention, ParseError
+from pbj_rules.values.convention import FILE, Convention, ParseError
 from pbj_rules.values.number_words import parse_words, split_words
 from pbj_rules.values.text import MAX_LENGTH, normalize_text
 
@@ -85,7 +85,7 @@ def _parse_count_text(raw: str, convention: Convention, unit: str) -> Decimal:
     if len(raw) > MAX_LENGTH:
         raise ParseError
     text, words = split_words(normalize_text(raw).removesuffix(unit.lower()).strip())
-    if text[:1].isalpha():
+    if text[:1].isalpha() and convention != FILE:  # in a file, a word for a count is a wrong type
         number = Decimal(parse_words(text))
     elif convention.decimal and not convention.table and is_ambiguous(text):
         number = parse_figures(text, OTHER_SIGN[text[-4]])  # nobody types a count with three decimals

@@ -37,7 +37,9 @@ def quantity_amount(text: str) -> Decimal | None:
     if any(len(found) != 1 for found in factors):
         return None
     try:
-        return prod((parse_figures(found[0], ",") for found in factors), start=Decimal(1))
+        return prod(
+            (parse_figures(found[0], ",") for found in factors), start=Decimal(-1 if re.match("-[0-9]", text) else 1)
+        )
     except ParseError:
         return None
 
@@ -50,7 +52,7 @@ def _find_factor(text: str) -> list[str]:
 def quantity_unit(text: str) -> str | None:
     """Return `m3` for `10 m3`; None where there is no unit, or more than one number."""
     found = re.fullmatch(rf"(?>{_NUMBER})\s*+(.+)", text)
-    return found[1] if found and not find_figures(found[1]) else None
+    return found[1] if found and not find_figures(re.sub(_TIMES, " ", found[1])) else None
 
 
 def normalize_quantity(text: str, convention: Convention) -> str:

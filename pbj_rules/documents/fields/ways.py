@@ -190,7 +190,8 @@ class Counted(Way):
 class Calculated(Way):
     """What is added less what is taken away, then times these, over the sum of those.
 
-    Without ``places`` the result is rounded to the sen; only a share of a whole amount is whole, unless ``sen``.
+    Without ``places`` the result is rounded to the sen; a share of a whole amount is rounded to the rupiah, unless a
+    value or list named in ``sen`` has sen.
     No times anything is nothing, also where nobody knows of what.
     """
 
@@ -199,7 +200,7 @@ class Calculated(Way):
     times: tuple[Term, ...] = key(_TERMS, default=(), name="kali", looks_at="bilangan")
     over: tuple[Term, ...] = key(_TERMS, default=(), name="bagi", looks_at="bilangan")
     places: int | None = key(shapes.Integer(0, _MAX_PLACES), default=None, name="desimal")
-    sen: bool = key(Flag(), default=False, name="sen")
+    sen: tuple[str, ...] = key(TupleOf(_NAME), default=(), name="sen", looks_at="")
 
     def value(self, known: Values) -> Any:
         parts = [[_amount(known, term) for term in terms] for terms in (self.plus, self.minus, self.times, self.over)]
@@ -218,8 +219,8 @@ class Calculated(Way):
             return _plain(total)
         if self.places is not None:
             return _rounded(total, self.places)
-        has_sen = any(isinstance(value, Decimal) and value != int(value) for value in (*plus, *minus, *over))
-        return _rounded(total, 2 if self.sen or has_sen or not over else 0)
+        in_sen = not over or _has_fraction([plus, minus, over, [_at(known, name) for name in self.sen]])
+        return _rounded(total, 2 if in_sen else 0)
 
     def meaning(self, names: Mapping[str, Meaning]) -> Meaning:
         if self.places:
@@ -563,6 +564,13 @@ def _total(rows: Sequence[Any], column: str) -> Any:
     """The sum of a group, None where no row has the value."""
     values = [_amount(row, column) for row in rows]
     return None if all(value is None for value in values) else _sum(values)
+
+
+def _has_fraction(value: Any) -> bool:
+    """Whether a number, or any number in a list or a row, is not whole."""
+    if isinstance(value, list | dict):
+        return any(map(_has_fraction, value.values() if isinstance(value, dict) else value))
+    return isinstance(value, Decimal) and value != int(value)
 
 
 def _rounded(number: int | Decimal, places: int) -> int | Decimal:
