@@ -73,6 +73,7 @@ paket: # SIRUP, SPSE, INAPROC
   TA: tahun_anggaran
   status_delete_rup: _dihapus
   tipe_swakelola: _swakelola
+  status_nontender_pct_ket: _status
   status_nontender: _status
 
 penyedia: # SPSE
@@ -180,6 +181,10 @@ rab: # setiap tabel naskah yang mempunyai harga satuan
   Harga Satuan Pekerjaan: harga_satuan
   Harga Satuan Jumlah: harga_satuan
   Harga Satuan Total: harga_satuan
+  Total Harga Satuan: harga_satuan
+  Total Harga Sat: harga_satuan
+  Jumlah Harga Satuan: harga_satuan
+  Total Unit Price: harga_satuan
   Unit Price: harga_satuan
   Jumlah: jumlah
   Jml: jumlah
@@ -197,6 +202,7 @@ rab: # setiap tabel naskah yang mempunyai harga satuan
   Harga Jumlah: jumlah
   Sub Total: jumlah
   Subtotal: jumlah
+  Total Price: jumlah
   Amount: jumlah
 
 daftar_hitam:

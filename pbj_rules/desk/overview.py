@@ -3,15 +3,20 @@
 from __future__ import annotations
 
 from decimal import Decimal
+from typing import Any, Final
 
 from attrs import asdict, field, frozen
 
 from pbj_rules.case import written_value
 from pbj_rules.desk.package import Package
 from pbj_rules.office import Office
+from pbj_rules.store import StoredCase
 from pbj_rules.values.money import Money
 
 __all__ = ["Summary", "overview"]
+
+_MANY: Final = 1_000
+_AT_ONCE: Final = 200
 
 
 def _load_amount(stored: Money | str | None) -> Money | None:
@@ -76,10 +81,27 @@ def overview(office: Office) -> tuple[Summary, ...]:
     with office.store.reading() as kept:
         now = {case: f"{office.version} {version}" for case, version in kept.cases.versions().items()}
         told = {case: said for case, (made_of, said) in kept.cases.summaries().items() if made_of == now.get(case)}
-        changed = [stored for case in now.keys() - told.keys() if (stored := kept.cases.case(case)) is not None]
+        stale = now.keys() - told.keys()
+        if len(stale) > _MANY:  # after a large import; packages that have been worked on come first
+            waiting = sorted((one for one in kept.cases.all() if one.id in stale), key=lambda one: -one.revision)
+            changed = waiting[:_AT_ONCE]
+            told |= {one.id: _summarize_unevaluated(one) for one in waiting[_AT_ONCE:]}
+        else:
+            changed = [stored for case in stale if (stored := kept.cases.case(case)) is not None]
     if changed:
         made = {stored.id: written_value(asdict(Summary.of(Package(stored, office)))) for stored in changed}
         with office.store.writing() as kept:
             kept.cases.keep_summaries({case: (now[case], said) for case, said in made.items()})
         told |= made
     return tuple(sorted((Summary(**told[case]) for case in now), key=lambda one: one.order))
+
+
+def _summarize_unevaluated(stored: StoredCase) -> dict[str, Any]:
+    about = stored.file.get("paket", {})
+    return {
+        "id": stored.id,
+        "title": about.get("nama") or stored.file["kasus"],
+        "unit": about.get("perangkat_daerah", ""),
+        "budget": about.get("pagu"),
+        "status": "buka untuk melihat langkahnya",
+    }

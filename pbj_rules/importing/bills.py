@@ -1,26 +1,28 @@
-"""What is particular to a bill of quantities (RAB): split cells, the unit column, and subtotals without a label."""
+"""What is particular to a bill of quantities (RAB): the roles of its columns, split cells, and units."""
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping, Sequence
-from decimal import Decimal
-from itertools import accumulate, count, takewhile
+from itertools import count, islice
 from typing import Any, Final
 
 from attrs import evolve
 
+from pbj_rules.importing.subtotals import Line, drop_subtotals
 from pbj_rules.tables.account import Account
 from pbj_rules.tables.cells import Cell, Row, cell_text, trim_cells
 from pbj_rules.tables.layout import Field, Role, is_unit
 from pbj_rules.tables.reader import Record, Table
-from pbj_rules.tables.rows import SECTION, TOTAL, is_figure, is_ordinal, is_section_number
+from pbj_rules.tables.rows import is_figure, is_ordinal
 from pbj_rules.tables.vocabulary import is_blank, matches
-from pbj_rules.values.quantities import quantity_amount, quantity_unit
+from pbj_rules.values.quantities import quantity_unit
 
-__all__ = ["assign_roles", "bill_aliases", "correct_fields", "read_items"]
+__all__ = ["assign_roles", "bill_aliases", "correct_fields", "guess_description", "read_items"]
 
 _UNIT: Final = Field("_satuan", title="satuan", role=Role.UNIT)
 _AMOUNT: Final = Field("_jumlah", "rupiah", title="jumlah harga (tidak disimpan)", role=Role.AMOUNT)
+_SAMPLE_ROWS: Final = 20
 _ROLES: Final = {role.value: role for role in Role} | {"kuantitas": Role.QUANTITY}
 
 
@@ -59,43 +61,41 @@ def correct_fields(
     return fields
 
 
+def guess_description(table: Table, columns: Sequence[Field], unknown: Sequence[int]) -> Table:
+    """Bills call their items anything: without a known heading, take the first ``unknown`` column of words."""
+    description = next((column for column in columns if column.role is Role.DESCRIPTION), None)
+    if description is None or description in table.fields or len(table.header.places) < 2:
+        return table
+    rows = list(islice(table.rows(Account()), _SAMPLE_ROWS))
+    for at in unknown:
+        cells = [cell for row in rows for cell in row.cells[at : at + 1] if cell]
+        words = [cell for cell in cells if not is_figure(cell) and re.search("[A-Za-z]{4}", cell_text(cell))]
+        if table.fields[at] is None and 2 * len(words) > len(rows):
+            return table.with_fields([*table.fields[:at], description, *table.fields[at + 1 :]])
+    return table
+
+
 def read_items(table: Table, account: Account) -> Iterator[Record]:
     """The items of a bill. Sections, totals and taxes are recorded in ``account``."""
-    numbered = {row.line for row in table.sheet.rows() if any(map(is_section_number, row.cells[:2]))}
+    numbers = {row.line: _find_number(row) for row in table.sheet.rows()}
+    table = _join_split_cells(table)
     places = {field.role: field.place for field in table.fields if field and field.role}
-    records = list(_join_split_cells(table).records(account))
-    rows = [{role: one.values[place] for role, place in places.items() if place in one.values} for one in records]
-    amounts = list(map(_amount, rows))
-    # Only a row with nothing but an amount can be the sum of others.
-    bare = [Role.AMOUNT in row and not row.get(Role.QUANTITY) and not row.get(Role.PRICE) for row in rows]
-    priced = [0 if lone else amount for amount, lone in zip(amounts, bare, strict=True)]
-    least = 2 if all(bare) else 1  # equal neighbours are common where every row is a lump sum
-    taken: list[Decimal] = []
-    for at, (record, row) in enumerate(zip(records, rows, strict=True)):
-        label = row.get(Role.DESCRIPTION, "")
-        if bare[at] and Role.UNIT not in row and Role.DESCRIPTION in places:
-            if not label or (matches("mungkin_jumlah", label) and _is_sum(amounts[at], taken[::-1], least)):
-                account.skip(record.line, TOTAL, record.sheet)
-                continue
-            heads = record.line in numbered or (label.isupper() and not all(bare))
-            if heads and any(_is_sum(amounts[at], below[at + 1 :], least) for below in (priced, amounts)):
-                account.skip(record.line, SECTION, record.sheet)
-                continue
-            if not all(bare):
-                account.note(f"Baris {record.line} (“{label:.40}”) diambil tanpa volume dan harga satuan; periksalah.")
-        taken.append(amounts[at])
-        yield evolve(record, values=_join_unit(record.values, places.get(Role.QUANTITY, "")))
+    records = {record.line: record for record in table.records(account)}
+    lines = [Line.from_record(record, places, numbers[record.line]) for record in records.values()]
+    skipped = (row for row in table.sheet.rows() if row.line > table.line and row.line not in records)
+    amounts = (table.converter.convert(row).values.get(places.get(Role.AMOUNT, ""), 0) for row in skipped)
+    stated = [amount for amount in amounts if amount > len(table.fields)]  # not the number of the column
+    for line in drop_subtotals(lines, stated, account) if Role.DESCRIPTION in places else lines:
+        values = _join_unit(line.record.values, places.get(Role.QUANTITY, ""))
+        if not line.amount and places.get(Role.PRICE) not in values:  # a formula that still waits for its price
+            values.pop(places.get(Role.AMOUNT, ""), None)
+        yield evolve(line.record, values=values)
 
 
-def _amount(row: Mapping[Role, Any]) -> Decimal:
-    quantity = quantity_amount(str(row.get(Role.QUANTITY, ""))) or 0
-    return Decimal(row.get(Role.AMOUNT) or quantity * row.get(Role.PRICE, 0))
-
-
-def _is_sum(amount: Decimal, parts: Sequence[Decimal | int], least: int) -> bool:
-    """Whether the first ``least`` or more parts add up to the amount; each may have been rounded to a rupiah."""
-    sums = takewhile(lambda total: total <= amount + len(parts), accumulate(filter(None, parts)))
-    return any(number >= least and abs(amount - total) <= number for number, total in enumerate(sums, 1))
+def _find_number(row: Row) -> str:
+    first = next((cell for cell in row.cells if cell is not None), None)
+    number = cell_text(first).replace(",", ".").partition(" ")[0]
+    return number.strip("().") if is_ordinal(number) else ""
 
 
 def _join_unit(values: Mapping[str, Any], quantity: str) -> dict[str, Any]:

@@ -9,7 +9,7 @@ from typing import Final
 from attrs import frozen
 
 from pbj_rules.case_writing import case_text
-from pbj_rules.importing.bills import bill_aliases, correct_fields
+from pbj_rules.importing.bills import bill_aliases, correct_fields, guess_description
 from pbj_rules.importing.targets import PACKAGES_PLACE, Target, target_named
 from pbj_rules.office import Office
 from pbj_rules.tables.account import Account
@@ -72,7 +72,9 @@ class Headings:
                 # `Harga Satuan Upah` is only a part of the price: the figures of a bill are never guessed.
                 free = [one for one in self.target.columns if one not in fields]
                 fields[at] = _find_similar(heading, [one for one in free if one.role in (None, Role.DESCRIPTION)])
-        return table.with_fields(fields)
+        table = table.with_fields(fields)
+        unknown = [at for at, heading in enumerate(table.headings) if heading and not find_alias(aliases, heading)]
+        return guess_description(table, self.target.columns, unknown)
 
 
 def list_places(table: Table) -> tuple[str, ...]:

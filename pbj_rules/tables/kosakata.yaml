@@ -30,13 +30,17 @@ pola:
   volume: [jumlah, jml, jlh]
   jumlah:
     - (sub ?total|sub ?jumlah|grand ?total|jumlah|jml|dibulatkan|pembulatan|terbilang|real cost)( .*)?
+    - (jumlah|total|subtotal)[ivx]+
+    - (j u m l a h|t o t a l) .*
+    - (harga|nilai|biaya) .*(sebelum|setelah|sesudah) (ppn|pajak)
     - total( ([ivx]{2,4}|[a-z]|[0-9]+))*
     - total (harga|biaya|pagu|nilai|anggaran|hps|rab|jumlah|pekerjaan|pek|divisi|paket|belanja|akhir|semua)( .*)?
     - total (keseluruhan|seluruhnya|sebelum|setelah|sesudah|termasuk|dengan|ppn|pajak|dibulatkan)( .*)?
   # Baris jumlah hanya bila angkanya memang jumlah baris di atasnya: "Total Station" adalah barang.
-  mungkin_jumlah: [total .*]
+  mungkin_jumlah: ["(total|nilai|harga|biaya (total|konstruksi|fisik)|hps|rab|keseluruhan)( .*)?"]
   pajak:
-    - (ppn|pajak|pajak ppn|pajak pertambahan nilai|dpp|dpp nilai lain|dasar pengenaan pajak)( ([0-9]|x|dari|sebesar).*)?
+    - (ppn|pajak|pajak ppn|pajak pertambahan nilai|dpp|dpp nilai lain|dasar pengenaan pajak)( ?[0-9].*| (x|dari|sebesar) .*)?
+    - (ppn|p p n)( .*)?
   catatan: ["(catatan|keterangan|ket|sumber|sumber data|nb|note|source)"]
   tanda_tangan:
     - (mengetahui|menyetujui|mengesahkan)( .*)?

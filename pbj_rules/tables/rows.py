@@ -18,7 +18,7 @@ __all__ = ["NUMBER_KINDS", "SECTION", "TOTAL", "classify_rows", "is_figure", "is
 NUMBER_KINDS: Final = frozenset({"rupiah", "jumlah", "bilangan", "ukuran"})
 TOTAL: Final = "baris jumlah"
 SECTION: Final = "judul bagian atau catatan"
-_TAX: Final = "baris pajak"
+_TAX: Final = "baris pajak, yang dihitung sendiri oleh naskah"
 _SIGNATURE: Final = "tanda tangan"
 
 _FIGURE: Final = re.compile(r"[-(=' ]*(?:(?:rp|idr)[. \xa0]*)?[0-9*]", re.IGNORECASE)
@@ -69,11 +69,15 @@ class _Classifier:
         self.heading_words = {text for line in self.heading_lines for text in line if text}
         self.width = max((row.width for row in header.rows), default=0)
         self.narrowest = 0
+        self.after_total = False
         self.after_headings = bool(header.rows)
         self.in_signatures = False
         self.other_table = 0  # the line of headings that differ from the table's own
 
     def classify(self, row: Row) -> str:
+        if self._is_plain_data(row):
+            self.in_signatures = False
+            return ""
         cells = {at: cell for at, cell in enumerate(row.cells) if not is_blank(cell)}
         after_headings, self.after_headings = self.after_headings, False
         if self._repeats_headings(row, cells):
@@ -88,7 +92,10 @@ class _Classifier:
             return "tidak ada isi di kolom yang dipakai"
         if self._is_signature(cells):
             return _SIGNATURE
-        return self._classify_bill_row(cells) if self.is_bill else self._classify_list_row(cells)
+        reason = self._classify_bill_row(cells) if self.is_bill else self._classify_list_row(cells)
+        if reason != SECTION:
+            self.after_total = bool(reason)
+        return reason
 
     def check_alignment(self, row: Row) -> Problem | None:
         if self.other_table:
@@ -100,6 +107,12 @@ class _Classifier:
         else:
             return None
         return Problem(message, line=row.line, remedy=remedy, kode="tulisan-rusak")
+
+    def _is_plain_data(self, row: Row) -> bool:
+        """A shortcut for nearly every row of an export: it leads with a figure and fills a used column."""
+        if self.is_bill or self.after_headings or not any(map(is_figure, row.cells[:1])):
+            return False
+        return any(at < len(row.cells) and not is_blank(row.cells[at]) for at in self.fields)
 
     def _is_too_wide(self, row: Row) -> bool:
         """Extra empty cells betray a stray separator too, unless every row ends with them."""
@@ -138,7 +151,8 @@ class _Classifier:
             if role is not Role.DESCRIPTION and at in cells and at != label_at
         }
         figures = {role for role, cell in given.items() if is_figure(cell) and not _ZERO.fullmatch(cell_text(cell))}
-        if matches("pajak", label):
+        has_unit = cell_text(given.get(Role.UNIT)).lower() not in ("", "%", "ls", "x")
+        if matches("pajak", label) and not (has_unit and Role.PRICE in figures):
             return _TAX
         if Role.QUANTITY in figures and (Role.PRICE in figures or Role.UNIT in given):
             return ""
@@ -147,7 +161,8 @@ class _Classifier:
         described = self.roles[Role.DESCRIPTION] in cells
         has_numbers = figures or any(is_figure(cells.get(at)) for at in self.numbers if not self.fields[at].role)
         has_words = any(not is_figure(cell) and cell_text(cell)[0] != ":" for cell in given.values())
-        return "" if has_numbers or (described and has_words) else SECTION
+        is_footer = self.after_total and not any(map(is_ordinal, cells.values()))
+        return "" if has_numbers or (described and has_words and not is_footer) else SECTION
 
     def _classify_list_row(self, cells: Mapping[int, Cell]) -> str:
         label_at, label = _find_label(cells)

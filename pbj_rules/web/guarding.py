@@ -16,10 +16,11 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 from pbj_rules.web.access import READING, opened, who_asks
 from pbj_rules.web.form_encoding import has_broken_text
 from pbj_rules.web.refusing import refusal
+from pbj_rules.web.uploads import MAX_TABLE_REQUEST
 
 __all__ = ["Guard"]
 
-_LARGEST: Final = 20_000_000  # bytes of a request: a Word template with its pictures, a table of a year's packages
+_LARGEST: Final = 20_000_000  # bytes of a request: a Word template with its pictures
 _LOGIN: Final = 20_000  # bytes that are read from somebody who has not said who they are
 _HOST: Final = re.compile(r"(\[[0-9a-f:.]+\]|[^:\[\]]+)(?::[0-9]+)?")
 # Papers bring their own styles; a script comes from our own files alone. With `no-referrer`, browsers would not say
@@ -82,12 +83,13 @@ def _is_from_here(request: Request) -> bool:
 def _limited(request: Request, receive: Receive) -> Receive:
     """Stops reading a request where it becomes too long; forms are read before anything else asks whose they are."""
     size = 0
+    largest = MAX_TABLE_REQUEST if request.scope["path"].endswith("/impor") else _LARGEST
 
     async def received() -> Message:
         nonlocal size
         message = await receive()
         before, size = size, size + len(message.get("body", b""))
-        if size > _LARGEST:
+        if size > largest:
             raise HTTPException(413)
         if before <= _LOGIN < size and await run_in_threadpool(who_asks, request) is None:
             raise HTTPException(401)

@@ -35,7 +35,11 @@ _SAID: Final = {
     404: Problem("tidak ada apa-apa di alamat ini", kode="tidak-ada"),
     405: Problem("alamat ini tidak menerima permintaan seperti itu", kode="cara-tidak-dikenal"),
     412: Problem("sudah diubah sejak Anda melihatnya", remedy="muat ulang, lalu ulangi", kode="sudah-berubah"),
-    413: Problem("kiriman ini terlalu besar", expected="paling besar 20 MB", kode="berkas-terlalu-besar"),
+    413: Problem(
+        "kiriman ini terlalu besar",
+        expected="paling besar 20 MB, atau 60 MB untuk tabel yang diimpor",
+        kode="berkas-terlalu-besar",
+    ),
     421: Problem("nama ini tidak dikenal sebagai alamat halaman kantor", kode="alamat-tidak-dikenal"),
     500: Problem("kesalahan dalam program", remedy="laporkan beserta berkas kasusnya", kode="kesalahan-program"),
 }
