@@ -99,7 +99,8 @@ class _Headings:
         spelled = set()
         for at, heading in enumerate(table.headings):
             place, alias = self.columns.find_place(heading), find_alias(self.aliases, heading)
-            if place in self.columns.schema["properties"] and alias is not None and not _holds_nested(table, at):
+            is_part = self.columns.schema["properties"].get(place, {}).get("type") in ("object", "array")
+            if is_part and alias is not None and not _holds_nested(table, at):
                 # `Paket`, `Penyedia` and `Alasan` are parts of a case file, but plain text in an export.
                 taken = not alias or alias in table.header.places
                 fields[at] = None if taken else self.columns.make_field(alias)

@@ -28,7 +28,7 @@ __all__ = [
 ]
 
 _ERROR: Final = re.compile(r"#(?:N/A|REF!|VALUE!|NAME\?|DIV/0!|NUM!|NULL!|SPILL!|CALC!|#{3,})")
-_ROUNDED: Final = re.compile(r"[0-9](?:[.,][0-9]+)?E\+[0-9]+")  # how Excel saves a long number in CSV
+_SCIENTIFIC: Final = re.compile(r"[0-9](?:[.,]([0-9]+))?E\+([0-9]{1,3})")  # how Excel saves a long number in CSV
 _FORMULA: Final = re.compile(r"=[\w(+$'\"@-]")
 _FORCED_TEXT: Final = re.compile(r'="([^"]*)"')  # how exports keep leading zeros
 
@@ -133,7 +133,10 @@ def clean_text(text: str, line: int, column: int, limit: int) -> Cell:
     if text[0] in "=#" or "E+" in text:
         if forced := _FORCED_TEXT.fullmatch(text):
             return forced[1].strip() or None
-        if _ERROR.fullmatch(text) or _ROUNDED.fullmatch(text) or _FORMULA.match(text):
+        scientific = _SCIENTIFIC.fullmatch(text)
+        if scientific and len(scientific[1] or "") >= int(scientific[2]):  # every whole digit is still there
+            return Decimal(text.replace(",", "."))
+        if scientific or _ERROR.fullmatch(text) or _FORMULA.match(text):
             return BadCell(text, f"“{text:.40}” bukan isi sel yang utuh (sel {cell_name(line, column)})")
     return text.replace("\r\n", "\n").replace("\r", "\n") if "\r" in text else text
 

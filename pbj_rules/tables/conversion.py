@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Mapping
-from typing import Any
+from typing import Any, Final
 
-from attrs import evolve, frozen
+from attrs import Factory, evolve, frozen
 
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.tables.cells import BadCell, Cell, Row
@@ -18,6 +18,9 @@ from pbj_rules.values.convention import Convention
 from pbj_rules.values.parse import parse_value
 
 __all__ = ["Converter", "Record"]
+
+_CACHED_CELLS: Final = 400  # per column: dates, choices and counts repeat
+_CACHED_LENGTH: Final = 100
 
 
 @frozen
@@ -37,8 +40,18 @@ class _Column:
     heading: str
     field: Field
     convention: Convention
+    cache: dict[str, Any] = Factory(dict)
 
     def parse(self, cell: Cell) -> Any:
+        if not isinstance(cell, str):
+            return self._parse(cell)
+        if (value := self.cache.get(cell)) is None:
+            value = self._parse(cell)
+            if len(self.cache) < _CACHED_CELLS and len(cell) <= _CACHED_LENGTH:
+                self.cache[cell] = value
+        return value
+
+    def _parse(self, cell: Cell) -> Any:
         field = self.field
         if field.kind == RAW:
             return cell

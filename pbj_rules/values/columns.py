@@ -19,6 +19,9 @@ __all__ = ["SCANNED_KINDS", "ColumnScanner", "find_scale", "infer_convention", "
 
 SCANNED_KINDS: Final = frozenset({"rupiah", "jumlah", "bilangan", "ukuran", "tanggal"})
 _SCALES: Final = {**SCALES, "thousand": 10**3, "million": 10**6, "billion": 10**9}
+# The commonest spellings, whose meaning needs no parsing.
+_ISO_DATE: Final = re.compile(r"[0-9]{4}-[0-9]{2}-[0-9]{2}")
+_MILLIONS: Final = re.compile(r"[1-9][0-9]{0,2}(?:\.[0-9]{3}){2,}")
 _STYLES: Final = {
     ",": "koma sebagai tanda desimal dan titik sebagai pemisah ribuan",
     ".": "titik sebagai tanda desimal dan koma sebagai pemisah ribuan",
@@ -59,6 +62,8 @@ class ColumnScanner:
             return
         if isinstance(cell, str):
             if cell.isdecimal() or len(cell) > MAX_LENGTH:
+                return
+            if _ISO_DATE.fullmatch(cell) or ("," in self.evidence and _MILLIONS.fullmatch(cell)):
                 return
             (self._add_date if self.kind == "tanggal" else self._add_number)(cell.strip())
         if self.kind == "rupiah" and (not isinstance(cell, str) or re.search("[0-9]{3}$", cell.strip())):

@@ -135,6 +135,14 @@ def test_headings_and_cell_types_decide_the_values(read, table, package):
     assert case == {"kasus": case["kasus"], "paket": package}
 
 
+def test_an_office_adds_its_own_headings(write, tmp_path):
+    (tmp_path / "aturan").mkdir()
+    write('paket: {Anggaran Kami: pagu, Tanggal: "-"}', "impor.yaml")
+    table = CaseTable.open(write(f"{HEAD},Anggaran Kami\njalan,{ROW},5"), Office.open(tmp_path))
+    (case,) = (table.file(row) for _, row in table.pieces())
+    assert (case["tanggal"], case["paket"]) == (date(2026, 2, 3), {"pagu": 5})
+
+
 def test_one_month_first_date_decides_its_column(read):
     cases = read("kasus,tanggal\n" + "awal,6/1/2026\n" * 300 + "akhir,6/15/2026\n")
     assert {case["tanggal"] for case in cases} == {date(2026, 6, 1), date(2026, 6, 15)}

@@ -3,6 +3,7 @@
 import csv
 import io
 import random
+from decimal import Decimal
 
 import pytest
 
@@ -72,6 +73,10 @@ def test_a_lost_or_huge_cell_is_named(text):
     assert isinstance(bad, BadCell)
     assert "B2" in bad.message
     assert after == ("2", "ok")
+
+
+def test_scientific_notation_that_lost_no_digit_is_a_number():
+    assert cells("a;1,39981234561E+09\nb;c")[0] == ("a", Decimal("1399812345.61"))
 
 
 def test_an_overlong_line_costs_only_its_row(monkeypatch):
