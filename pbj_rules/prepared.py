@@ -188,10 +188,13 @@ class PreparedCase:
         has_papers = any(paper.templat for paper in self._evaluated.dokumen)
         if not has_papers and not case.isian:
             return case
-        # Loading what papers declare doubles the start-up. A case that only asks for decisions can skip it as long as
-        # the wordings are the shipped ones, which contradict nothing by themselves.
+        defaults, reached = self.office.defaults, {paper.id for paper in self._evaluated.dokumen}
         if case.isian or case.penyedia or not self.office.is_example:
             from pbj_rules.documents.proposed import fill_proposed_entries
 
-            case = fill_proposed_entries(case, self.profile, self.productions)
-        return self.office.defaults.complete_case(case)
+            return defaults.complete_case(fill_proposed_entries(case, self.profile, self.productions, reached))
+        # A case that only asks for decisions gives the shipped papers nothing to compute with. Taking the wordings as
+        # they stand spares start-up and batches the profile and a context for every paper.
+        compared = self.office.checks(self.regulation).compared_entries
+        usual = defaults.list_usual_entries(case, {paper: compared[paper] for paper in compared if paper in reached})
+        return defaults.complete_case(evolve(case, isian=usual))

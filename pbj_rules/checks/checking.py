@@ -58,6 +58,15 @@ class Checks:
         known = self._collect_values(case)
         return tuple(self._result(case, found) for finder in self._finders for found in finder.found_in(known))
 
+    @cached_property
+    def compared_entries(self) -> Mapping[str, set[str]]:
+        """The entries that checks compare by name, by their paper."""
+        found: dict[str, set[str]] = {}
+        for name in (name for finding in self._read.findings for name in finding.compared):
+            paper, _, entry = name.partition(".")
+            found.setdefault(paper, set()).add(entry)
+        return found
+
     def find_undecided(self, case: Case) -> tuple[Undecided, ...]:
         """Return the blocking checks that lack a value to tell whether they fail. Raises as above."""
         from pbj_rules.checks.undecided import GapFinder

@@ -64,3 +64,12 @@ class Defaults:
         typed = {name: value for name, value in case.paket.items() if value is not None}
         package = {**self.find_usual("paket", case.paket), **typed}
         return evolve(case, paket=package, pejabat={**case.pejabat, **officials})
+
+    def list_usual_entries(self, case: Case, wanted: Mapping[str, Iterable[str]]) -> dict[str, dict[str, Any]]:
+        """Return the `lazim` of the wanted entries, by paper; papers that have none are left out."""
+        found = {}
+        for paper, names in wanted.items():
+            usual = self.find_usual(paper, case.paket)
+            if entries := {name: usual[name] for name in names if name in usual}:
+                found[paper] = entries
+        return found

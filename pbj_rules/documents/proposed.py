@@ -11,14 +11,18 @@ from pbj_rules.case import Case
 from pbj_rules.documents.blanks import Blank, MissingList, PartlyBlank
 from pbj_rules.documents.context import CaseValues
 from pbj_rules.documents.fields.declared import Entry
+from pbj_rules.documents.fields.derived import Derived
 from pbj_rules.documents.production import Production
 from pbj_rules.documents.profile import Profile
 
 __all__ = ["fill_proposed_entries"]
 
 
-def fill_proposed_entries(case: Case, profile: Profile, papers: Sequence[Production]) -> Case:
-    """Return the case with the usual and computed entries of its papers, taken from the values that templates get."""
+def fill_proposed_entries(case: Case, profile: Profile, papers: Sequence[Production], reached: Collection[str]) -> Case:
+    """Return the case with the usual and computed entries of its papers, taken from the values that templates get.
+
+    ``reached``: the documents of the rows walked. Their shared entries are printed on other papers, too.
+    """
     fields, values = profile.templates.fields, CaseValues(case, profile, None, papers)
     isian = dict(case.isian)
     for paper in papers:
@@ -27,13 +31,13 @@ def fill_proposed_entries(case: Case, profile: Profile, papers: Sequence[Product
         copies: list[Any] = list(typed or ()) if several else [typed]
         copies += [None] * (paper.number - len(copies))
         own, entries = copies[paper.number - 1], fields.entries_of(paper.id)
-        proposable = {*profile.usual(paper.id, case.paket), *(one.name for one in fields.papers[paper.id].derived)}
-        if own is None or _has_gap(entries, own, proposable):  # a context costs more than all checks of a paper
+        usual, derived = profile.usual(paper.id, case.paket), fields.papers[paper.id].derived
+        if own is None or _has_gap(entries, own, usual, derived):  # a context costs more than all checks of a paper
             copies[paper.number - 1] = _merge_record(entries, own, values.of(paper, ())[0])
             isian[paper.id] = copies if several or paper.number > 1 else copies[0]
     for name in fields.shared:
         holder = next((one for one in papers if one.id == fields.standing_for(name, case.isian)), None)
-        if papers and (holder is not None or isian.get(name) is not None):
+        if papers and (holder is not None or name in reached or isian.get(name) is not None):
             values.of(holder or papers[0], ())
             printed = values.get_signed(name)
             isian[name] = _merge_record(fields.entries_of(name), isian.get(name), printed)
@@ -41,16 +45,22 @@ def fill_proposed_entries(case: Case, profile: Profile, papers: Sequence[Product
     return evolve(case, isian=isian, penyedia=tuple(_merge_bidder(one, usual) for one in case.penyedia))
 
 
-def _has_gap(entries: Sequence[Entry], typed: Mapping[str, Any], proposable: Collection[str]) -> bool:
-    """Return whether one of the named entries, or a cell of it, is left open."""
+def _has_gap(
+    entries: Sequence[Entry], typed: Mapping[str, Any], usual: Mapping[str, Any], derived: Sequence[Derived]
+) -> bool:
+    """Return whether an entry, or a cell of it, is left open that may be proposed."""
+    computed = {one.name: one for one in derived}
     for entry in entries:
-        if entry.name not in proposable:
+        if entry.name not in usual and entry.name not in computed:
             continue
         value = typed.get(entry.name)
-        if value is None or value == []:
+        if value is None or value == [] or entry.kind == "kelompok":
             return True
-        rows = value if entry.kind == "daftar" else [value]
-        if any(row.get(column.name) is None for column in entry.columns for row in rows):
+        columns = [column.name for column in entry.columns]
+        open_to = columns[:1] if entry.name in usual else []  # a usual row only completes one without a name
+        if entry.name in computed:
+            open_to += [name for name in columns if computed[entry.name].gives(entry.name, [name])]
+        if any(row.get(name) is None for name in open_to for row in value):
             return True
     return False
 

@@ -16,7 +16,7 @@ from pbj_rules.documents.fields.names import package_name
 from pbj_rules.documents.fields.ways import is_known
 from pbj_rules.values.quantities import quantity_amount
 
-__all__ = ["Scored", "scored"]
+__all__ = ["Scored", "score_with_usual", "scored"]
 
 _KEPT: Final = 200  # cases
 _AMOUNTS: Final = frozenset(entry.name for entry in BIDS if entry.kind == "rupiah")
@@ -38,6 +38,23 @@ def scored(case: Case, fields: Fields) -> Scored:
     paper = fields.scoring.paper
     found = _scored(evolve(case.ruled, isian={paper: case.isian.get(paper) or {}}), fields)
     return evolve(found, case=evolve(case, penyedia=found.case.penyedia))
+
+
+def score_with_usual(case: Case, fields: Fields, usual: Mapping[str, Any]) -> Scored:
+    """Score the bids by the terms as they are printed: typed, else computed, else the ``usual`` ones of their paper."""
+    found = scored(case, fields)
+    if fields.scoring is None:
+        return found
+    paper, computed = fields.scoring.paper, [one.name for one in fields.scoring.derived]
+    given = case.isian.get(paper) or {}
+    terms = dict(given[-1] if isinstance(given, list | tuple) else given)
+    read = {name for one in fields.scoring.derived for name in one.looks_at()}
+    # One at a time and in order, because a usual method decides the weights before usual weights do.
+    for name in (*(name for name in usual if name in read and name not in computed), *computed):
+        if name in usual and found.terms.get(name) is None:
+            terms = {**terms, name: usual[name]}
+            found = scored(evolve(case, isian={**case.isian, paper: terms}), fields)
+    return found
 
 
 @lru_cache(_KEPT)

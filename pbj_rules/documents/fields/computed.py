@@ -14,7 +14,7 @@ from typing import Any
 from attrs import define, field
 
 from pbj_rules.case import Case
-from pbj_rules.documents.blanks import Blank, Blanks, MissingList
+from pbj_rules.documents.blanks import Blank, Blanks, MissingList, PartlyBlank
 from pbj_rules.documents.fields.declared import Entry, Fields
 from pbj_rules.documents.fields.derived import Derived
 from pbj_rules.documents.fields.names import package_name
@@ -202,7 +202,7 @@ class ComputedPapers(TypedPapers):
 
 def known_part(value: Any) -> Any:
     """A value without what nobody knows of it, which is None."""
-    if isinstance(value, Blank | MissingList):
+    if isinstance(value, Blank | PartlyBlank | MissingList):
         return None
     if isinstance(value, dict):
         return {key: known_part(part) for key, part in value.items()}
