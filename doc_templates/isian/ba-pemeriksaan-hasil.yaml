@@ -22,6 +22,7 @@ isian:
 turunan:
   pemeriksaan_terdahulu:
     kalimat: {bunyi: "{sebelumnya.ba_pemeriksaan_hasil.nomor} tanggal {sebelumnya.ba_pemeriksaan_hasil.tanggal}"}
+  ada_adendum: {menurut: {nilai: kontrak.banyak_adendum, isi: {"0": 0}, lain: 1}}
   hasil_periksa:
     setiap:
       dari: hasil_periksa
@@ -29,4 +30,11 @@ turunan:
       turunan:
         uraian: {pakai: {yang_ada: [lalu.uraian, butir.uraian]}}
         volume_butir: {kalimat: {bunyi: "{butir.kuantitas} {butir.satuan}"}}
-        volume_kontrak: {pakai: {yang_ada: [lalu.volume_kontrak, volume_butir]}}
+        # Sesudah adendum, volume dalam pemeriksaan terdahulu mungkin sudah berubah: yang dipakai butir kontrak senama.
+        senama: {saring: {dari: kontrak.barang, kolom: uraian, seperti: uraian}}
+        banyak_senama: {banyak: {dari: senama}}
+        tunggal: {menurut: {nilai: banyak_senama, isi: {"1": 1}, lain: 0}}
+        butir_ke: {hitung: {tambah: [tunggal], kali: [ada_adendum]}}
+        kuantitas_kini: {ambil: {dari: senama, kolom: kuantitas, ke: butir_ke}}
+        volume_kini: {kalimat: {bunyi: "{kuantitas_kini} {senama.satuan}"}}
+        volume_kontrak: {pakai: {yang_ada: [volume_kini, lalu.volume_kontrak, volume_butir]}}

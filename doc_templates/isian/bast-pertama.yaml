@@ -22,7 +22,9 @@ isian:
 turunan:
   permohonan_nomor: {ambil: {dari: sebelumnya.ba_pemeriksaan_hasil, kolom: permohonan_nomor}}
   permohonan_tanggal: {ambil: {dari: sebelumnya.ba_pemeriksaan_hasil, kolom: permohonan_tanggal}}
-  hasil_pekerjaan: {saring: {dari: sebelumnya.ba_pemeriksaan_hasil.hasil_periksa, kolom: sesuai, sama: [true]}}
+  diperiksa: # `volume` seperti dalam bast, yang dibaca penyerahan-ke-pa
+    setiap: {dari: sebelumnya.ba_pemeriksaan_hasil.hasil_periksa, turunan: {volume: {pakai: {yang_ada: [volume_diterima]}}}}
+  hasil_pekerjaan: {saring: {dari: diperiksa, kolom: sesuai, sama: [true]}}
   pemeliharaan_mulai: {pakai: {yang_ada: [tanggal]}}
   pemeliharaan_selesai: {tanggal: {sesudah: pemeliharaan_mulai, hari: kontrak.pemeliharaan_hari}}
   pemeliharaan_hari: {hari: {dari: pemeliharaan_mulai, sampai: pemeliharaan_selesai}}

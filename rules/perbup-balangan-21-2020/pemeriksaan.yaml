@@ -1012,9 +1012,10 @@ pemeriksaan:
           denda: 0,1% dari kontrak.nilai kali lama
         bila: lama > 0 dan kontrak.selesai >= kontrak.mulai dan tidak ada kontrak.perubahan dan tidak ada adendum-kontrak dan tidak ada perhitungan-denda
         pesan: "Serah terima diajukan {ba-pemeriksaan-hasil.permohonan_tanggal}, {lama} hari setelah masa kontrak berakhir {kontrak.selesai}. Perkiraan dendanya {denda}; catat denda atau adendum perpanjangannya."
-      - nilai: {lama: hari dari adendum-kontrak.tanpa_denda_sampai sampai ba-pemeriksaan-hasil.permohonan_tanggal}
-        bila: lama > 0 dan tidak ada perhitungan-denda
-        pesan: "Serah terima diajukan {ba-pemeriksaan-hasil.permohonan_tanggal}, {lama} hari setelah {adendum-kontrak.tanpa_denda_sampai}, akhir masa kontrak menurut adendumnya; catat dendanya."
+      - setiap: a dalam adendum-kontrak
+        nilai: {lama: hari dari a.tanpa_denda_sampai sampai ba-pemeriksaan-hasil.permohonan_tanggal}
+        bila: lama > 0 dan tidak ada perhitungan-denda dan (tidak ada b dalam adendum-kontrak dengan b.ke > a.ke)
+        pesan: "Serah terima diajukan {ba-pemeriksaan-hasil.permohonan_tanggal}, {lama} hari setelah {a.tanpa_denda_sampai}, akhir masa kontrak menurut adendumnya; catat dendanya."
   - id: naskah-bertanggal-hari-libur
     tingkat: periksa
     dasar: [naskah]
@@ -1468,7 +1469,7 @@ pemeriksaan:
   - id: volume-berubah-tanpa-adendum
     tingkat: periksa
     dasar: [pedoman-6-10]
-    bila: ba-pemeriksaan-bersama.banyak_berubah > 0 dan ada ba-pemeriksaan-hasil dan tidak ada adendum-kontrak
+    bila: ba-pemeriksaan-bersama.banyak_berubah > 0 dan ada ba-pemeriksaan-hasil.tanggal dan tidak ada adendum-kontrak
     pesan: "Pemeriksaan bersama {ba-pemeriksaan-bersama.tanggal} mengubah volume, tetapi tidak ada adendum kontrak."
   - id: kemajuan-turun
     tingkat: salah
@@ -1498,6 +1499,39 @@ pemeriksaan:
     setiap: a dalam adendum-kontrak
     bila: a.tanggal > a.selesai_semula
     pesan: "Adendum kontrak ke-{a.ke} bertanggal {a.tanggal}, sesudah kontrak berakhir {a.selesai_semula}."
+  - id: adendum-belum-selaras
+    tingkat: periksa
+    dasar: [naskah, hitungan]
+    temuan:
+      - setiap: a dan b dalam adendum-kontrak
+        bila: b.tanggal < a.tanggal
+        pesan: "Adendum kontrak bertanggal {b.tanggal} ditulis sesudah yang bertanggal {a.tanggal}; naskah mengurutkannya menurut tanggal. Pastikan tanggalnya benar."
+      - setiap: a dalam adendum-kontrak
+        nilai: {total: jumlah b.kuantitas kali b.harga_satuan untuk setiap b dalam kontrak.barang}
+        bila: ada kontrak.barang dan selisih total dan kontrak.nilai <= 1% dari kontrak.nilai dan selisih a.nilai_baru dan a.dihitung.nilai_baru > Rp1.000
+        pesan: "Adendum kontrak ke-{a.ke} menjadikan nilainya {a.nilai_baru}, tetapi menurut volume yang berubah {a.dihitung.nilai_baru}; tulis volumenya supaya daftar barang ikut berubah."
+      - setiap: a dalam adendum-kontrak
+        nilai: {total: jumlah b.kuantitas kali b.harga_satuan untuk setiap b dalam kontrak.barang}
+        bila: ada kontrak.barang dan selisih total dan kontrak.nilai > 1% dari kontrak.nilai dan a.nilai_baru != a.nilai_semula dan a.nilai_baru = a.dihitung.nilai_baru
+        pesan: "Harga satuan dalam kontrak tampaknya belum termasuk PPN, tetapi nilai {a.nilai_baru} dalam adendum ke-{a.ke} tidak memperhitungkan PPN atas perubahannya; ketik nilai barunya."
+      - setiap: a dalam adendum-kontrak, v dalam a.volume
+        bila: v.semula > 0 dan (ada b dalam kontrak.barang dengan b.uraian = v.uraian) dan (tidak ada b dalam kontrak.barang dengan (b.uraian = v.uraian dan b.harga_satuan = v.harga_satuan))
+        pesan: "Harga satuan {v.uraian} dalam adendum ke-{a.ke}, {v.harga_satuan}, berbeda dari kontrak; naskah sesudahnya memakainya untuk seluruh volume."
+      - setiap: a dalam adendum-kontrak, v dalam a.volume, p dalam ba-pemeriksaan-hasil, b dalam p.hasil_periksa
+        bila: p.tanggal >= a.tanggal dan b.uraian = v.uraian dan b.volume_kontrak = v.semula dan v.semula != v.menjadi
+        pesan: "Pemeriksaan hasil masih menyebut {b.uraian} {b.volume_kontrak}; adendum ke-{a.ke} menjadikannya {v.menjadi}."
+      - setiap: p dalam penyerahan-ke-pa
+        bila: ada adendum-kontrak dan p.nilai_perolehan != p.dihitung.nilai_perolehan
+        pesan: "Nilai perolehan tertulis {p.nilai_perolehan}; nilai kontrak menurut adendumnya {p.dihitung.nilai_perolehan}."
+      - setiap: b dalam bast-pertama
+        bila: ada adendum-kontrak dan selisih b.nilai_retensi dan b.dihitung.nilai_retensi > Rp1.000
+        pesan: "Retensi tertulis {b.nilai_retensi}; dari nilai kontrak menurut adendumnya {b.dihitung.nilai_retensi}."
+      - setiap: a dalam adendum-kontrak, j dalam kontrak.jaminan
+        bila: j.jenis = "uang muka" dan a.tambahan_hari > 0 dan j.selesai < a.selesai_baru
+        pesan: "Jaminan uang muka {j.nomor} berlaku sampai {j.selesai}, sebelum kontrak menurut adendum ke-{a.ke} berakhir {a.selesai_baru}."
+      - setiap: u dalam ba-uang-muka, j dalam kontrak.jaminan
+        bila: ada adendum-kontrak dan j.jenis = "uang muka" dan j.nilai + 1 < u.nilai
+        pesan: "Jaminan uang muka {j.nomor} bernilai {j.nilai}, kurang dari uang muka yang dibayarkan, {u.nilai}."
   - id: adendum-mengubah-persaingan
     tingkat: salah
     dasar: [pedoman-6-14-isi]

@@ -511,13 +511,16 @@
   boleh: {kasus: jalan, ubah: {'isian.ba-pemeriksaan-termin[2].pekerjaan[2].kini': 80}, karena: tidak dikerjakan sejak pemeriksaan sebelumnya}
 - pemeriksaan: kontrak-kritis-tanpa-peringatan
   salah: {kasus: jalan, hapus: [isian.surat-peringatan]}
-  boleh: {kasus: jalan, ubah: {'isian.ba-pemeriksaan-termin[1].rencana': "37,90"}, hapus: [isian.surat-peringatan], karena: tertinggal kurang dari 10%}
+  boleh: {kasus: jalan, ubah: {'isian.ba-pemeriksaan-termin[1].rencana': "37,62"}, hapus: [isian.surat-peringatan], karena: tertinggal kurang dari 10%}
 - pemeriksaan: adendum-di-atas-sepuluh-persen
   salah: {kasus: jalan, ubah: {'isian.ba-pemeriksaan-bersama.pengukuran[5].lapangan': 1200}}
   boleh: {kasus: jalan, ubah: {'isian.adendum-kontrak[1].nilai_baru': 3045570000}, karena: tepat 110%}
 - pemeriksaan: adendum-setelah-kontrak-berakhir
   salah: {kasus: jalan, ubah: {'isian.adendum-kontrak[2].tanggal': 2020-10-12}}
   boleh: {kasus: jalan, ubah: {'isian.adendum-kontrak[2].tanggal': 2020-10-07}, karena: pada hari terakhir kontrak}
+- pemeriksaan: adendum-belum-selaras
+  salah: {kasus: jalan, ubah: {isian.penyerahan-ke-pa.nilai_perolehan: 2768700000}}
+  boleh: {kasus: jalan, ubah: {isian.penyerahan-ke-pa.nilai_perolehan: 2795100000}, karena: nilai sesudah adendum}
 - pemeriksaan: adendum-mengubah-persaingan
   salah: {kasus: jalan, ubah: {'isian.adendum-kontrak[1].perubahan': [{hal: Cara pembayaran, semula: termin, menjadi: sekaligus}]}}
   boleh: {kasus: jalan, ubah: {'isian.adendum-kontrak[1].perubahan': [{hal: Rekening penyedia, semula: Bank Satu, menjadi: Bank Dua}]}, karena: perubahan administrasi}
@@ -554,7 +557,7 @@
   boleh: {kasus: jalan, ubah: {'isian.ba-pembayaran[2].bruto': 1300000000}, karena: dibayar menurut volume yang terpasang}
 - pemeriksaan: pembayaran-melebihi-kemajuan
   salah: {kasus: jalan, ubah: {'isian.kontrak.termin[1].persen': 70, 'isian.kontrak.termin[2].persen': 30}}
-  boleh: {kasus: jalan, ubah: {'isian.kontrak.termin[1].persen': "58,78", 'isian.kontrak.termin[2].persen': "41,22"}, karena: tepat sebesar kemajuannya}
+  boleh: {kasus: jalan, ubah: {'isian.kontrak.termin[1].persen': "58,35", 'isian.kontrak.termin[2].persen': "41,65"}, karena: tepat sebesar kemajuannya}
 - pemeriksaan: pembayaran-terakhir-sebelum-serah-terima
   salah: {kasus: jalan, ubah: {'isian.ba-pembayaran[2].tanggal': 2020-10-15}}
   boleh: {kasus: jalan, ubah: {'isian.ba-pembayaran[2].tanggal': 2020-10-16}, karena: pada hari serah terima}

@@ -8,6 +8,7 @@ import pytest
 import yaml
 
 from pbj_rules import InputError, Office
+from pbj_rules.places import with_values
 from tests.documents.reading_word import whole_text
 
 OFFICE = Office.open()
@@ -149,6 +150,50 @@ def test_the_form_binds_an_amended_value_to_the_addendum_that_set_it(road, adden
     replaced = ("nilai", "selesai", "masa_hari", "perubahan", "barang[2].kuantitas", "barang[5].kuantitas")
     assert [name for name in replaced if f"isian.kontrak.{name}" in values] == []
     assert "isian.kontrak.nilai" in OFFICE.form(road, None, "spmk").values
+
+
+def test_a_second_inspection_takes_the_volume_amended_since_the_first(road, addenda):
+    first = road["isian"]["ba-pemeriksaan-hasil"]
+    road["fakta"]["hasil_sesuai"] = [False, True]
+    road["isian"]["ba-pemeriksaan-hasil"] = [first, {"tanggal": date(2020, 10, 16)}]
+    addenda.append(make_addendum(tanggal=date(2020, 10, 15), volume=[DITCH | {"menjadi": 1400}]))
+    assert "drainase\n1.350 m³" in read_paper(road, "ba-pemeriksaan-hasil.1")
+    assert "drainase\n1.400 m³" in read_paper(road, "ba-pemeriksaan-hasil.2")
+
+
+def test_an_addendum_above_the_limit_blocks_the_papers_that_state_its_value(road, addenda):
+    addenda[0]["nilai_baru"] = 3_500_000_000
+    with pytest.raises(InputError, match="110%"):
+        read_paper(road, "penyerahan-ke-pa", final=True)
+
+
+def test_lateness_is_judged_by_the_latest_addendum_however_they_are_typed(road, addenda):
+    before = {one.id for one in OFFICE.check(road)}
+    addenda.reverse()
+    assert {one.id for one in OFFICE.check(road)} - before == {"adendum-belum-selaras"}
+    road["isian"]["ba-pemeriksaan-hasil"]["permohonan_tanggal"] = date(2020, 10, 20)
+    [late] = [one.pesan for one in OFFICE.check(road) if one.id == "terlambat-tanpa-denda"]
+    assert "3 hari setelah 17 Oktober 2020" in late
+
+
+ADVANCE = {"kontrak.jaminan[1].jenis": "uang muka"}
+
+
+@pytest.mark.parametrize(
+    ("changes", "message"),
+    [
+        ({"adendum-kontrak[2].nilai_baru": 2_800_000_000}, "tulis volumenya"),
+        ({"kontrak.nilai": 3_045_570_000}, "belum termasuk PPN"),
+        ({"adendum-kontrak[2].volume": [DITCH | {"menjadi": 1400, "harga_satuan": 70000}]}, "berbeda dari kontrak"),
+        ({"ba-pemeriksaan-hasil.hasil_periksa[1].volume_kontrak": "1.200 m³"}, "masih menyebut"),
+        ({"bast-pertama.nilai_retensi": 138_435_000}, "Rp139.755.000"),
+        (ADVANCE | {"kontrak.jaminan[1].selesai": date(2020, 10, 7)}, "berakhir 17 Oktober"),
+        (ADVANCE | {"kontrak.uang_muka_persen": 5, "ba-uang-muka.tanggal": date(2020, 7, 1)}, "Rp139.755.000"),
+    ],
+)
+def test_a_typed_value_that_does_not_fit_the_addenda_is_questioned(road, changes, message):
+    case = with_values(road, {f"isian.{place}": value for place, value in changes.items()})
+    assert message in " ".join(one.pesan for one in OFFICE.check(case) if one.id == "adendum-belum-selaras")
 
 
 @pytest.fixture

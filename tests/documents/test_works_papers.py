@@ -72,7 +72,7 @@ def test_repairs_that_are_not_done_keep_the_retention_back(road: dict[str, Any],
 
 def test_a_contract_is_ended_after_a_notice_that_names_its_warnings(road: dict[str, Any], render: Render) -> None:
     isian = road["isian"]
-    warning = isian["surat-peringatan"]
+    warning = isian["surat-peringatan"] | {"batas": date(2020, 8, 19)}
     isian["surat-peringatan"] = [warning | {"nomor": f"SP-{day}", "tanggal": date(2020, 8, day)} for day in (1, 9, 14)]
     isian["pemutusan-kontrak"] = [
         {
