@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Mapping
 from datetime import date
 from functools import cached_property
 from typing import Any
@@ -11,9 +11,8 @@ from attrs import field, frozen
 
 from pbj_rules.sanctions.entries import Entry
 from pbj_rules.sanctions.identity import Index
-from pbj_rules.values.npwp import is_regular_npwp
 
-__all__ = ["Blacklist", "doubts"]
+__all__ = ["Blacklist"]
 
 
 @frozen
@@ -44,15 +43,3 @@ class Blacklist:
     @cached_property
     def _index(self) -> Index:
         return Index(self.entries)
-
-
-def doubts(given: Iterable[tuple[str, Mapping[str, Any]]]) -> Iterator[str]:
-    """What may make a check against the blacklist miss an entry: a misspelt NPWP, a sanction with its days swapped.
-
-    ``given``: bidders and entries, each by its place.
-    """
-    for place, entry in given:
-        if "npwp" in entry and not is_regular_npwp(entry["npwp"]):
-            yield f"`{place}.npwp` ({entry['npwp']}) tidak terdiri atas 15 atau 16 angka: periksa dulu penulisannya"
-        if "mulai" in entry and entry["selesai"] < entry["mulai"]:
-            yield f"`{place}` selesai sebelum mulai, jadi tidak berlaku pada hari apa pun: periksa dulu tanggalnya"

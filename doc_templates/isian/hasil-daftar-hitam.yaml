@@ -1,5 +1,5 @@
 # Isian naskah hasil-daftar-hitam: lihat ../isian.yaml untuk arti kuncinya.
-# Pemohon adalah penyedia yang pertama dalam kasus. Entri daftar hitam yang berlaku diisi di sini: kontrak naskah tidak membawanya.
+# Pemohon adalah penyedia yang pertama dalam kasus. Sanksi yang tidak diketik diambil dari entri daftar hitamnya.
 
 keputusan: [daftar-hitam]
 isian:
@@ -17,3 +17,12 @@ isian:
       selesai: {judul: akhir masa sanksi, tipe: tanggal}
 turunan:
   sumber: {ambil: {dari: sebelumnya.hasil_daftar_hitam, kolom: sumber}}
+  sanksi:
+    setiap:
+      dari: sanksi
+      dengan: {entri: sanksi_pemohon}
+      turunan:
+        nomor_sk: {pakai: {yang_ada: [entri.nomor_sk]}}
+        penetap: {pakai: {yang_ada: [entri.penetap]}}
+        mulai: {pakai: {yang_ada: [entri.mulai]}}
+        selesai: {pakai: {yang_ada: [entri.selesai]}}

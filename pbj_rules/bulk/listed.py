@@ -31,7 +31,7 @@ from pbj_rules.tables.vocabulary import load_aliases
 from pbj_rules.values.dates import find_date
 from pbj_rules.values.npwp import parse_mask
 
-__all__ = ["entries_in", "read_blacklist"]
+__all__ = ["read_blacklist"]
 
 _LINES: Final = (".jsonl", ".ndjson")
 _DOCUMENTS: Final = (".json", ".yaml", ".yml")
@@ -63,11 +63,6 @@ def read_blacklist(
     if unknown := sorted({entry["status"] for entry in entries if parse_status(entry.get("status")) is None}):
         account.note(f"Status yang tidak dikenal, dan akan ditanyakan: {', '.join(unknown[:_EXAMPLES])}.")
     return Blacklist.of(entries, day, account.refused), account
-
-
-def entries_in(path: Path) -> list[dict[str, Any]]:
-    """The entries alone, as earlier releases gave them. Raises InputError."""
-    return [dict(entry) for entry in read_blacklist(path)[0].entries]
 
 
 def _read_path(path: Path, layout: Layout, account: Account) -> Iterator[Entry]:

@@ -30,6 +30,8 @@ from pbj_rules.documents.profile import Letterhead, Profile
 from pbj_rules.documents.scoring import scored
 from pbj_rules.documents.word.seal import VerificationCode
 from pbj_rules.errors import Problem
+from pbj_rules.sanctions.notices import describe_source
+from pbj_rules.sanctions.screening import applicant_sanctions
 
 __all__ = ["CaseValues", "Numbers"]
 
@@ -115,6 +117,8 @@ class CaseValues:
             "penilaian": bids.terms,
             "jenis_pengadaan": self._word(package["jenis"]),
             "hari_akun": self.case.tanggal,
+            "tanggal_daftar_hitam": describe_source(self.case.sumber_daftar_hitam, self.case.tanggal),
+            "sanksi_pemohon": [Sparse(entry) for entry in applicant_sanctions(self.case)],
             "kantor": asdict(self.profile.kantor),
             "kode_verifikasi": VerificationCode(),
         }

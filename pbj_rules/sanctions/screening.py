@@ -17,7 +17,7 @@ from pbj_rules.sanctions.identity import Index, compare_identities, identify
 from pbj_rules.sanctions.vocabulary import parse_status
 from pbj_rules.values.npwp import canonical_npwp
 
-__all__ = ["Match", "entries_for_rules", "screen_applicant", "screen_bidders"]
+__all__ = ["Match", "applicant_sanctions", "entries_for_rules", "screen_applicant", "screen_bidders"]
 
 
 @frozen
@@ -58,6 +58,13 @@ class Match:
 def screen_applicant(case: Case) -> tuple[Match, ...]:
     """The sanctions that the first of `penyedia` is or may be under on the day of the case."""
     return tuple(match for match in _applicant_matches(case) if match.first <= case.tanggal <= match.last)
+
+
+def applicant_sanctions(case: Case) -> list[Entry]:
+    """The entries that a rejection of the applicant can cite. Among several doubtful ones the officer must choose."""
+    matches = screen_applicant(case)
+    cited = (match.entry for match in matches if not match.doubt or len(matches) == 1)
+    return [entry for entry in cited if entry.get("mulai", date.min) <= entry.get("selesai", date.max)]
 
 
 def screen_bidders(case: Case) -> Iterator[Match]:

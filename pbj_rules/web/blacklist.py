@@ -21,7 +21,7 @@ from pbj_rules.web.rendering import page
 __all__ = ["ROUTES"]
 
 ROUTES: Final = APIRouter(include_in_schema=False)
-_LIMITS: Final = Limits(rows=50_100, unpacked=200_000_000)
+_LIMITS: Final = Limits(rows=100_000, unpacked=250_000_000)
 Text = Annotated[str, Form()]
 
 

@@ -181,7 +181,7 @@ def test_a_blacklist_that_lost_its_content_clears_nobody(tmp_path: Path, capsys:
     blacklist.touch()
     asked = ["batch", str(source), "--out", str(tmp_path / "hasil.jsonl"), "--daftar-hitam", str(blacklist)]
     assert main(asked) == 2
-    assert "kolom `npwp` belum ada" in capsys.readouterr().err
+    assert "judul kolom tidak ditemukan" in capsys.readouterr().err
 
 
 def test_a_table_is_read_as_people_type_it_beneath_its_title(tmp_path: Path) -> None:

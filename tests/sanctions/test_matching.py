@@ -107,5 +107,4 @@ def test_five_thousand_masked_entries():
     ]
     asked = [engine.questions(registration(firm))[0].fakta == "masuk_daftar_hitam" for firm in firms]
     assert all(asked[:5000])
-    print(f"{sum(asked[5000:])} of 5000 unrelated firms are questioned")
     assert sum(asked[5000:]) < 50
