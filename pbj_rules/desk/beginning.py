@@ -75,4 +75,4 @@ def new_package(
 def _unit(desk: Desk, said: str) -> str:
     """A unit as the profile writes it, which knows its letterhead and its officials; another as it was typed."""
     plain = " ".join(said.split())
-    return next((unit for unit in desk.office().profile.perangkat_daerah if unit.lower() == plain.lower()), plain)
+    return desk.office().defaults.find_unit({"perangkat_daerah": plain})

@@ -383,8 +383,8 @@ class CaseValues:
         """
         if self._declared.letterhead_for(self._decisions) == "kantor":
             return self._lines(self.profile.kop)
-        unit = self.case.paket.get("perangkat_daerah")
-        if unit is not None and unit in self.profile.perangkat_daerah:
+        unit = self.profile.defaults.find_unit(self.case.paket)
+        if unit in self.profile.perangkat_daerah:
             return self._lines(self.profile.perangkat_daerah[unit].kop)
         nobodys = self.blanks.blank("paket.perangkat_daerah", "alamat perangkat daerah")
         return {

@@ -25,13 +25,22 @@ class Defaults:
     officials: Mapping[str, Any]
     wordings: Mapping[str, Mapping[str, Any]]
     any_kind: str
+    units: tuple[str, ...]
+
+    def find_unit(self, package: Mapping[str, Any]) -> str:
+        """Return the package's unit as the profile spells it, else as given. Exports write units in capitals."""
+        name: str = package.get("perangkat_daerah") or ""
+        if name in self.units:
+            return name
+        words = name.casefold().split()
+        return next((unit for unit in self.units if unit.casefold().split() == words), name)
 
     def find_official(self, role: str, package: Mapping[str, Any]) -> tuple[str, Any]:
         """Return the place and holder of a role: from the package's working group, its unit, or the office."""
         team = f"kelompok_kerja.{package.get('kelompok_kerja', '')}"
         if role == "pokja" and team in self.officials:
             return team, self.officials[team]
-        of_unit = f"perangkat_daerah.{package.get('perangkat_daerah', '')}.pejabat.{role}"
+        of_unit = f"perangkat_daerah.{self.find_unit(package)}.pejabat.{role}"
         place = of_unit if self.officials.get(of_unit) else f"pejabat.{role}"
         return place, self.officials.get(place)
 
@@ -55,7 +64,7 @@ class Defaults:
 
     def find_usual(self, part: str, package: Mapping[str, Any]) -> Mapping[str, Any]:
         """Return the `lazim` of a paper, of `paket` or of `penyedia` for this package."""
-        sections = self.list_wordings([package.get("perangkat_daerah", "")], [package.get("jenis", "")])
+        sections = self.list_wordings([self.find_unit(package)], [package.get("jenis", "")])
         return ChainMap(*(section[part] for section in sections.values() if part in section))
 
     def complete_case(self, case: Case) -> Case:

@@ -245,7 +245,7 @@ class Profile:
         for name, unit in self.perangkat_daerah.items():
             officials |= {f"perangkat_daerah.{name}.pejabat.{role}": holder for role, holder in unit.pejabat.items()}
             wordings[f"perangkat_daerah.{name}.lazim"] = unit.lazim
-        return Defaults(tuple(self.templates.fields.roles), officials, wordings, EVERY)
+        return Defaults(tuple(self.templates.fields.roles), officials, wordings, EVERY, tuple(self.perangkat_daerah))
 
     def official(self, role: str, package: Mapping[str, Any]) -> tuple[str, Any]:
         """Whom it names for a role, and where: the package's working group, an official of its unit, or its own."""
@@ -268,7 +268,7 @@ class Profile:
         """The usual wordings by where they stand: the unit's, the office's, any office's; each for the kind first."""
         if package is None:
             return self.defaults.list_wordings(self.perangkat_daerah, self.templates.fields.words)
-        return self.defaults.list_wordings([package.get("perangkat_daerah", "")], [package.get("jenis", "")])
+        return self.defaults.list_wordings([self.defaults.find_unit(package)], [package.get("jenis", "")])
 
     def as_written(self) -> dict[str, Any]:
         """The profile under the names that its file has for it; units by their own."""

@@ -96,7 +96,7 @@ class Origins:
     def _letterhead(self, found: Value) -> Origin:
         """That of the office or of a unit; the address of a unit that the profile does not know is the case's own."""
         package, key = self.case.paket, "alamat_perangkat_daerah"
-        unit = package.get("perangkat_daerah", "belum diisi")
+        unit = self.profile.defaults.find_unit(package) or "belum diisi"
         if self._paper.letterhead_for(self.production.conclusions.decisions) == "kantor":
             return Origin("kop surat", found.title, OFFICE, "kop")
         if found.key == "kop.alamat" and key in package and unit not in self.profile.perangkat_daerah:
