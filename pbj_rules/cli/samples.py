@@ -32,6 +32,7 @@ def run(options: argparse.Namespace, _office: Office) -> int:
         raise InputError(
             [Problem("folder tujuan sudah ada", str(target), remedy="sebutkan folder baru", kode="berkas-sudah-ada")]
         )
-    write_files((target / file.relative_to(home), file.read_bytes()) for file in home.rglob("*.yaml"))
+    files = (file for pattern in ("*.yaml", "*.csv", "*.xlsx") for file in home.rglob(pattern))
+    write_files((target / file.relative_to(home), file.read_bytes()) for file in files)
     print(f"{len(cases)} kasus contoh disalin ke {target}")
     return 0

@@ -33,9 +33,9 @@ APPLICANT = {
 }
 
 
-def open_office(folder):
+def open_office(folder, now=NOW):
     office = Office.open(folder)
-    desk = Desk(lambda: office, lambda: NOW)
+    desk = Desk(lambda: office, lambda: now)
     app = application(desk, "kunci", "Staf Contoh")
     return desk, TestClient(app, "http://127.0.0.1:8731", headers={"Authorization": "Bearer kunci"})
 
