@@ -11,7 +11,7 @@ from attrs import evolve
 
 from pbj_rules.importing.subtotals import Line, drop_subtotals
 from pbj_rules.tables.account import Account
-from pbj_rules.tables.cells import Cell, Row, cell_text, trim_cells
+from pbj_rules.tables.cells import BadCell, Cell, Row, cell_text, trim_cells
 from pbj_rules.tables.layout import Field, Role, is_unit
 from pbj_rules.tables.reader import Record, Table
 from pbj_rules.tables.rows import is_figure, is_ordinal
@@ -80,7 +80,7 @@ def read_items(table: Table, account: Account) -> Iterator[Record]:
     numbers = {row.line: _find_number(row) for row in table.sheet.rows()}
     table = _join_split_cells(table)
     places = {field.role: field.place for field in table.fields if field and field.role}
-    records = {record.line: record for record in table.records(account)}
+    records = {record.line: _excuse_lost_amount(record, places, account) for record in table.records(account)}
     lines = [Line.from_record(record, places, numbers[record.line]) for record in records.values()]
     skipped = (row for row in table.sheet.rows() if row.line > table.line and row.line not in records)
     amounts = (table.converter.convert(row).values.get(places.get(Role.AMOUNT, ""), 0) for row in skipped)
@@ -90,6 +90,16 @@ def read_items(table: Table, account: Account) -> Iterator[Record]:
         if not line.amount and places.get(Role.PRICE) not in values:  # a formula that still waits for its price
             values.pop(places.get(Role.AMOUNT, ""), None)
         yield evolve(line.record, values=values)
+
+
+def _excuse_lost_amount(record: Record, places: Mapping[Role, str], account: Account) -> Record:
+    """A formula without a stored value costs nothing where the paper multiplies quantity and price itself."""
+    amount = places.get(Role.AMOUNT, "")
+    computable = all(places.get(role) in record.values for role in (Role.QUANTITY, Role.PRICE))
+    if not computable or not isinstance(record.cells.get(amount), BadCell):
+        return record
+    account.note("Jumlah harga yang rumusnya tidak mempunyai nilai dihitung dari volume dan harga satuan.")
+    return evolve(record, problems=tuple(one for one in record.problems if one.path != amount))
 
 
 def _find_number(row: Row) -> str:

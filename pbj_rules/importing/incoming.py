@@ -13,7 +13,7 @@ from pbj_rules.case import written_value
 from pbj_rules.documents.fields.declared import MAX_ROWS as MAX_PAPER_ROWS
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.importing.bills import read_items
-from pbj_rules.importing.exports import TENDER, adjust_bidder, adjust_package, is_cancelled
+from pbj_rules.importing.exports import TENDER, adjust_bidder, adjust_package, is_cancelled, restore_code
 from pbj_rules.importing.targets import BIDDERS_PLACE, PACKAGES_PLACE, Target
 from pbj_rules.office import Office
 from pbj_rules.places import with_values
@@ -83,7 +83,7 @@ def read_rows(target: Target, tables: Sequence[Table], account: Account, tender:
     """The data rows of the tables; of a bidder export, those of ``tender``. Raises InputError if there are too many."""
     read = [(table, row) for table in tables for row in _read_table(target, table, account)]
     Limits(rows=row_limit(target)).check_size(len(read), 0)
-    tenders = {row.values[TENDER] for _, row in read if TENDER in row.values}
+    tenders = {restore_code(row.values[TENDER]) for _, row in read if TENDER in row.values}
     records = []
     for table, row in read:
         values, reason = row.values, ""
@@ -133,7 +133,7 @@ def _check_tender(row: reader.Record, tender: str, tenders: int) -> str:
     if code is None:
         return "kode tendernya kosong" if tenders > 1 and not row.problems else ""
     if tender:
-        return "" if code == tender else f"kode tendernya bukan {tender:.40}"
+        return "" if restore_code(code) == restore_code(tender) else f"kode tendernya bukan {tender:.40}"
     return f"tabel ini memuat {tenders} tender, dan kode tender paket ini belum diisi" if tenders > 1 else ""
 
 

@@ -90,6 +90,8 @@ class _Classifier:
         if self.fields and self.fields.keys().isdisjoint(cells):
             self._is_signature(cells)
             return "tidak ada isi di kolom yang dipakai"
+        if len(cells) == 1 and not cell_text(*cells.values()).strip("`-=_. "):
+            return "garis pemisah"
         if self._is_signature(cells):
             return _SIGNATURE
         reason = self._classify_bill_row(cells) if self.is_bill else self._classify_list_row(cells)
@@ -154,9 +156,8 @@ class _Classifier:
         has_unit = cell_text(given.get(Role.UNIT)).lower() not in ("", "%", "ls", "x")
         if matches("pajak", label) and not (has_unit and Role.PRICE in figures):
             return _TAX
-        if Role.QUANTITY in figures and (Role.PRICE in figures or Role.UNIT in given):
-            return ""
-        if matches("jumlah", label):
+        # A SUM may be dragged over every column, but a total has no unit.
+        if matches("jumlah", label) and not (Role.QUANTITY in figures and Role.UNIT in given and " " in label):
             return TOTAL
         described = self.roles[Role.DESCRIPTION] in cells
         has_numbers = figures or any(is_figure(cells.get(at)) for at in self.numbers if not self.fields[at].role)
@@ -169,15 +170,20 @@ class _Classifier:
         others = [at for at in self.fields if at in cells and at != label_at]
         first = next(iter(cells.values()))
         # A row with a running number, a code or other text is data, whatever it is called.
-        if not label or is_figure(first) or not all(at in self.numbers or is_ordinal(cells[at]) for at in others):
+        if not label or is_figure(first) or not all(at in self.numbers or _is_number(cells[at]) for at in others):
             return ""
-        if matches("jumlah", label) and (" " not in label or ":" in label or any(map(is_figure, cells.values()))):
+        sums = self.numbers.issuperset(others) and any(map(is_figure, cells.values()))
+        if matches("jumlah", label) and (" " not in label or ":" in label or sums):
             return TOTAL
         if others or len(self.fields) < 2:
             return ""
         is_note = label.startswith(("*", "#")) or (":" in label and matches("catatan", label.partition(":")[0]))
         is_section = is_section_number(first) and len(cells) == 2 and label.isupper()
         return SECTION if is_note or is_section else ""
+
+
+def _is_number(cell: Cell) -> bool:
+    return not cell_text(cell).strip("0123456789.,")
 
 
 def _fold(row: Row) -> tuple[str, ...]:

@@ -162,16 +162,21 @@ def _brought(request: Request, who: str, into: Importing, sent: Sent) -> Respons
     brought = validate_rows(office, file, target, records)
     seen = sheets + " ".join(places) + (tender if TENDER in places else "")
     if sent.take and sent.seen == seen and brought.records:
-        into.take(brought.records, who, known_too=sent.take == "semua")
-        headings.remember(proposed[0], places)
-        told = f"/paket/{into.package}/impor?ke={quote(into.place)}&masuk={len(brought.records)}"
-        return RedirectResponse("/" if into.package is None else told, 303)
+        try:
+            into.take(brought.records, who, known_too=sent.take == "semua")
+        except InputError as error:  # valid rows may still clash with the package, as a second winner does
+            problems += error.problems
+        else:
+            headings.remember(proposed[0], places)
+            told = f"/paket/{into.package}/impor?ke={quote(into.place)}&masuk={len(brought.records)}"
+            return RedirectResponse("/" if into.package is None else told, 303)
     arrival = into.arrival(brought.records)
     faults = sorted((*brought.faults, *arrival.faults), key=lambda fault: (fault.sheet, fault.row))
     _settle_account(account, records, faults)
     return page(
         request,
         "impor_tabel.html",
+        422 if problems else 200,
         ke=target,
         paket=into.package,
         tabel=tables[0],

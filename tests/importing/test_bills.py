@@ -76,6 +76,7 @@ def test_number_cells_keep_their_value():
         "No|U R A I A N|Vol.||Harga Sat.|Total\n" + ROW,
         "Uraian||Vol|Sat|Harga Satuan||Jumlah\na.|Galian|10|m3|Rp|100.000|Rp|1.000.000",
         "Uraian|Vol|Sat|Harga Satuan|||Total\n|||Bahan|Upah|Jumlah\nGalian|10|m3|60.000|40.000|100.000|1.000.000",
+        HEAD + ROW + "Total||10||100.000|1.000.000\n```",
         HEAD + "I|Pekerjaan Tanah||||1.000.000\n" + ROW,
         HEAD + "1|Pekerjaan Tanah||||1.000.000\n1." + ROW,
         HEAD + ROW + "|||||1.000.000\n|Total Tanah||||1.000.000\n||||Jumlah I|1.000.000",
@@ -99,6 +100,7 @@ def test_only_the_item_is_taken(text):
         ("2|Pajak kendaraan|1|tahun|500.000|", ("Pajak kendaraan", "1 tahun", 500_000)),
         ("II|MOBILISASI||||5.000.000", ("MOBILISASI", 5_000_000)),
         ("2|Mobilisasi||||1.000.000", ("Mobilisasi", 1_000_000)),
+        ("2|Urugan|5|m3|2.000|=C3*E3", ("Urugan", "5 m3", 2000)),
         ("2|Urugan|5|m3||0", ("Urugan", "5 m3")),
     ],
 )

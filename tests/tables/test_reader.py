@@ -41,6 +41,7 @@ def read(content):
         "Nama Paket;Nilai (Rp juta);\n;Pagu;HPS\nMeja;2,4;-",
         ";Nilai (Rp juta);\nNama Paket;Pagu;HPS\nMeja;2,4;-",
         "Satker;Dinas Contoh\nNo;Nama Paket;Pagu\n1;Meja;2400000",
+        "Nama Paket;Satker;Pagu\nMeja;;2400000\nTotal;180000006;2400000",
         "Data;;Anggaran\nNo;Nama Paket;Pagu\n1;Meja;2400000",
         "(dalam ribuan rupiah)\nNama Paket;Pagu\nMeja;2400",
         "namaPaket;pagu_juta\nMeja;2,4\nnamaPaket;pagu_juta\nSumber: SIRUP;",

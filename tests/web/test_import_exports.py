@@ -11,6 +11,7 @@ import pytest
 from openpyxl import load_workbook
 
 from pbj_rules.desk.filling import Filling
+from pbj_rules.documents.scoring import scored
 from pbj_rules.importing.incoming import Record
 from pbj_rules.importing.matching import identify_package, match_rows
 from tests.web.test_importing import begun, fields, shown, take, workbook
@@ -47,6 +48,17 @@ def test_spse_bidders_are_those_of_the_package(program, desk):
     assert "0 penyedia baru" in page
     assert "memuat 2 tender" in page
     assert "1 penyedia baru" in program.post(address, data=fields(page) | {"tender": "10000002000"}).text
+
+
+def test_the_winner_of_an_export_need_not_be_the_cheapest(program, desk):
+    address = begun(program, paket={"kode_tender": "1000", "hps": 9000}) + "/impor"
+    head = "kd_tender,nama_penyedia,nilai_penawaran,pemenang\n"
+    take(program, address, head + "1000.0,CV Murah,5000,0\n1000.0,CV Menang,6000,1")
+    bidders = scored(desk.package(1).case, desk.office().templates.fields).case.penyedia
+    assert [one["nama"] for one in bidders if one["penawaran"].get("peringkat") == 1] == ["CV Menang"]
+    second = fields(shown(program, address, head + "1000,CV Lain,7000,1")) | {"ambil": "baru"}
+    refused = program.post(address, data=second)
+    assert (refused.status_code, fields(refused.text)["unggahan"]) == (422, second["unggahan"])
 
 
 def test_the_preview_accounts_for_everything(program):
