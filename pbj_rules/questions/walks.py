@@ -23,6 +23,7 @@ from pbj_rules.regulation.decisions import Decision
 from pbj_rules.regulation.flow import successors
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.tables import Row
+from pbj_rules.values.money import Money
 
 __all__ = ["Asked", "Walk", "Walks", "names_read"]
 
@@ -91,7 +92,7 @@ class Walks:
         return self.program.regulation
 
     @property
-    def settings(self) -> dict[str, int]:
+    def settings(self) -> dict[str, Money]:
         """The parameters, as the case sets them."""
         return {name: item.nilai for name, item in self.regulation.parameter.items()} | dict(self.base.parameter)
 

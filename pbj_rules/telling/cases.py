@@ -17,6 +17,7 @@ from pbj_rules.regulation.decisions import Branch, Decision
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.vocabulary import Anomaly
 from pbj_rules.result import Dokumen, Keputusan, Sumber
+from pbj_rules.values.money import Money
 
 __all__ = ["CaseTeller", "basis_in_short", "reading_of", "readings_used"]
 
@@ -102,7 +103,7 @@ class CaseTeller:
         read = (symbol for row in self.regulation.rows() for symbol in row.names if symbol.name == name)
         return next((symbol.title, symbol.type.kind) for symbol in read)
 
-    def _parameter(self, name: str, value: int) -> str:
+    def _parameter(self, name: str, value: Money) -> str:
         parameter = self.regulation.parameter[name]
         said, own = self.value(name, value), self.value(name, parameter.nilai)
         whose = "setelan kantor" if parameter.citation.dasar is Basis.LOCAL_SETTING else "menurut peraturan"

@@ -13,6 +13,7 @@ from pbj_rules.language.tree import Condition, Kind, Literal, Source, Symbol, Te
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.tables import Row
 from pbj_rules.telling.rules import activity_in_short, short_title
+from pbj_rules.values.money import Money
 
 __all__ = ["ShortNames"]
 
@@ -73,7 +74,7 @@ class ShortNames:
 
         return re.sub(r"[a-z]+(?:-[a-z]+)*/[0-9]+[a-z]?\b|\b[a-z]+(?:_[a-z]+)+\b", said, text)
 
-    def answer(self, condition: Condition, fact: str, numbers: Mapping[str, int]) -> str:
+    def answer(self, condition: Condition, fact: str, numbers: Mapping[str, Money]) -> str:
         """The answers to a question for which a condition holds: ``kurang dari 3``."""
         return " ".join(_AnswerSayer(self, fact, numbers).say(condition).split())
 
@@ -81,7 +82,7 @@ class ShortNames:
 class _AnswerSayer(Sayer):
     """Says conditions beneath the question that they are about, and of numbers only how much they are."""
 
-    def __init__(self, names: ShortNames, fact: str, numbers: Mapping[str, int]) -> None:
+    def __init__(self, names: ShortNames, fact: str, numbers: Mapping[str, Money]) -> None:
         super().__init__(numbers)
         self.names, self.fact = names, fact
 

@@ -38,7 +38,7 @@ def test_the_full_sample_fits_what_is_declared() -> None:
         ({"bapp": {"tempat": "a\nb"}}, "teks satu baris"),
         ({"bapp": {"tanggal": "18/03/2020"}}, "tanggal TTTT-BB-HH"),
         ({"bapp": {"tanya_jawab": [{"pertanyaan": 3}]}}, "bapp.tanya_jawab[1].pertanyaan"),
-        ({"kontrak": {"nilai": 1.5}}, "bilangan bulat"),
+        ({"kontrak": {"nilai": 1.505}}, "lebih kecil dari satu sen"),
         ({"kontrak": {"nilai": -1}}, "di luar batas"),
         ({"bapp": [{"tempat": "x"}, {"tempat": 3}]}, "bapp[2].tempat"),
         ({"adendum": {"perubahan": [{}] * 501}}, "daftar terlalu panjang"),

@@ -199,7 +199,7 @@ def test_the_copy_that_the_tests_spoil_is_good(rules: Path) -> None:
             CHECKED + "    panggil: [{sop: prakualifikasi}]\n",
             "baris keputusan tidak memanggil SOP lain",
         ),
-        (REPORT, 'label: "1"', "label: 1", "`1` bukan teks"),
+        (REPORT, 'label: "1"', "label: true", "true bukan teks"),
     ],
 )
 def test_a_spoilt_rule_file_is_refused_at_its_line(rules: Path, file: str, old: str, new: str, said: str) -> None:

@@ -557,7 +557,7 @@ def _sum(values: Iterable[Any]) -> Any:
             return value
         if value is not None and not isinstance(value, Withheld):
             total += value
-    return _plain(total)
+    return total
 
 
 def _total(rows: Sequence[Any], column: str) -> Any:

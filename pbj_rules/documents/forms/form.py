@@ -29,6 +29,7 @@ from pbj_rules.places import value_at
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.result import Keputusan, Pemeriksaan, Result
 from pbj_rules.telling.cases import CaseTeller, reading_of
+from pbj_rules.values.money import round_money
 from pbj_rules.values.numbers import format_number
 
 __all__ = ["Form", "FormNote", "FormValue", "form_of"]
@@ -197,8 +198,8 @@ class _Values:
 
 def _written(value: Any, kind: str) -> Any:
     """A value as a case file has it."""
-    if isinstance(value, Decimal) and kind != "rupiah":
-        return format_number(value)
+    if isinstance(value, Decimal):
+        return written_value(round_money(value)) if kind == "rupiah" else format_number(value)
     return "" if value is None or isinstance(value, Blank | PartlyBlank) else written_value(value)
 
 
