@@ -27,7 +27,7 @@ from pbj_rules.documents.numbering import paper_number, running_number
 from pbj_rules.documents.parties import appointed, bidders, officials
 from pbj_rules.documents.production import Production
 from pbj_rules.documents.profile import Letterhead, Profile
-from pbj_rules.documents.scoring import scored
+from pbj_rules.documents.scoring import score_with_usual
 from pbj_rules.documents.word.seal import VerificationCode
 from pbj_rules.errors import Problem
 from pbj_rules.sanctions.notices import describe_source
@@ -107,7 +107,8 @@ class CaseValues:
         filler.printable(self.case.kasus, "kasus")
         package = filler.record(self.fields.package, self.case.paket, "paket")
         package = filler.completed(self.fields.package, package, self.case.paket, self._usual("paket"), "paket")
-        bids = scored(self.case, self.fields)
+        terms = self.fields.scoring.paper if self.fields.scoring is not None else ""
+        bids = score_with_usual(self.case, self.fields, self._usual(terms) if terms in self._typed.made else {})
         parts = {part: entries for part, entries in self.fields.case_parts.items() if part != "paket"}
         return {
             **{part: filler.record(entries, self.case.part(part), part) for part, entries in parts.items()},
