@@ -48,7 +48,7 @@ def test_what_is_no_json_or_none_of_ours_is_refused_in_our_words(program: TestCl
     refused = program.post("/api/kasus", content="{")
     assert (refused.status_code, refused.json()["kesalahan"][0]["kode"]) == (422, "tulisan-rusak")
     address = f"/api/kasus/{program.post('/api/kasus', json=CASE).json()['id']}"
-    wrong = program.post(f"{address}/jawaban", json={"fakta": 1, "jawab": 5}).json()["kesalahan"]
+    wrong = program.post(f"{address}/jawaban", json={"fakta": True, "jawab": 5}).json()["kesalahan"]
     assert {(one["kode"], one["tempat"]) for one in wrong} == {
         ("bukan-teks", "fakta"),
         ("kunci-tidak-dikenal", "jawab"),
