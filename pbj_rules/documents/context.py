@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections import ChainMap
 from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, Sequence
 from datetime import date
+from functools import partial
 from typing import Any, TypeVar
 
 from attrs import asdict, define, field, frozen
@@ -17,7 +18,7 @@ from pbj_rules.case import Case
 from pbj_rules.documents.blanks import Blank, Blanks
 from pbj_rules.documents.fields.computed import Before, TypedPapers
 from pbj_rules.documents.fields.declared import Fields, PaperFields, key_of
-from pbj_rules.documents.fields.derived import Derived
+from pbj_rules.documents.fields.derived import Derived, select_needed
 from pbj_rules.documents.fields.names import package_name
 from pbj_rules.documents.fields.revisions import Revised, Reviser
 from pbj_rules.documents.fields.ways import Sparse
@@ -49,6 +50,18 @@ class Numbers:
     holder: Callable[[str, str, int, str], Letter | None]
     issued: Mapping[tuple[str, int, str], str]
     note: Callable[[Letter, int, str], None] | None = None
+
+
+class _LazyPaper(dict[str, Any]):
+    """The values of a paper, of which each derived one is computed when it is first read."""
+
+    def __init__(self, entries: Mapping[str, Any], compute: Callable[[str], Any]) -> None:
+        super().__init__(entries)
+        self._compute = compute
+
+    def __missing__(self, name: str) -> Any:
+        value = self[name] = self._compute(name)
+        return value
 
 
 @define
@@ -124,8 +137,11 @@ class CaseValues:
             "kode_verifikasi": VerificationCode(),
         }
 
-    def _variables(self, everywhere: Mapping[str, Any], read: Collection[str]) -> dict[str, Any]:
+    def _variables(self, everywhere: Mapping[str, Any], read: Collection[str], only: str = "") -> dict[str, Any]:
+        """The variables of the current paper; with ``only``, no derived values but that one and those it needs."""
         paper, declared = self._production.id, self._declared
+        derived = select_needed(declared.derived, only) if only else declared.derived
+        read_earlier = self._read_source if self.fields.is_amending(paper) else self._said
         own = self._entries(paper, self._production.number)
         day = own["tanggal"] if isinstance(own["tanggal"], date) else self.case.tanggal
         made = {
@@ -141,9 +157,9 @@ class CaseValues:
             "pelengkap": declared.extra is not None and not declared.extra.named,
             "dasar_pelengkap": declared.extra.ground if declared.extra is not None else "",
             "naskah_ke": self._production.number,
-            "sebelumnya": Before(self._typed, paper, self._production.number, self._said),
+            "sebelumnya": Before(self._typed, paper, self._production.number, read_earlier),
         }
-        wanted = {*read, *(name.partition(".")[0] for one in declared.derived for name in one.looks_at())}
+        wanted = {*read, *(name.partition(".")[0] for one in derived for name in one.looks_at())}
         if "berkas_terdahulu" in wanted or self.numbers is not None:  # which take note of all that came before
             made["berkas_terdahulu"] = self._enclosures()
         shared = [name for name in self.fields.shared if name in read and name not in made]
@@ -152,9 +168,24 @@ class CaseValues:
                 made[name] = self._shared(name)
             elif name in self.fields.citable:
                 made[name] = self._cited(self.fields.citable[name])
-        self._follow(declared.derived, made, made, paper, self._production.number)
+        self._follow(derived, made, made, paper, self._production.number)
         made |= {name: self._shared(name, printed=True) for name in shared}
         return made
+
+    def _read_source(self, paper: str, number: int) -> Mapping[str, Any]:
+        """A paper as an amending one reads it. Its other values may depend on that amendment, so they wait."""
+        made = next((one for one in self.papers if (one.id, one.number) == (paper, number)), None)
+        if made is None or self.fields.is_amending(paper):
+            return self._said(paper, number)
+        later = {"nomor", *(one.name for one in self.fields.papers[paper].derived)}
+        entries = {name: value for name, value in self._entries(paper, number).items() if name not in later}
+        return _LazyPaper(entries, partial(self._compute_value, made))
+
+    def _compute_value(self, paper: Production, name: str) -> Any:
+        here, self._production = self._production, paper
+        values = self._variables(self._once("kasus", self._everywhere), (), name)
+        self._production = here
+        return values.get(name)
 
     def _said(self, paper: str, number: int) -> Sparse:
         """The entries of a paper of this case, with those that it computes."""

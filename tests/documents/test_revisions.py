@@ -63,6 +63,8 @@ def test_addenda_apply_by_date_in_whatever_order_they_are_typed(road, addenda):
 def test_an_addendum_applies_on_its_day_except_to_the_paper_it_rests_on(road, addenda):
     for kind in ("ba-pemeriksaan-bersama", "surat-peringatan"):
         road["isian"][kind]["tanggal"] = addenda[0]["tanggal"]
+    road["isian"]["ba-pemeriksaan-termin"][0]["tanggal"] = addenda[0]["tanggal"]
+    assert AMENDED in read_paper(road, "ba-pemeriksaan-termin.1")
     assert AMENDED in read_paper(road, "surat-peringatan")
     assert AMENDED not in read_paper(road, "ba-pemeriksaan-bersama")
 
@@ -78,7 +80,7 @@ def test_an_undated_addendum_leaves_blank_what_it_would_change(road, addenda):
     assert OFFICE.form(road, None, "bast-pertama").values["isian.adendum-kontrak[2].tanggal"].kind == "tanggal"
 
 
-@pytest.mark.parametrize("kind", ["penyerahan-ke-pa", "ba-pemeriksaan-bersama"])
+@pytest.mark.parametrize("kind", ["penyerahan-ke-pa", "ba-pemeriksaan-bersama", "ba-keadaan-kahar"])
 def test_an_undated_paper_states_neither_value(road, kind):
     del road["isian"][kind]["tanggal"]
     text = read_paper(road, kind)
@@ -102,6 +104,11 @@ def test_a_measurement_is_applied_once_by_the_addendum_that_follows_it(road, add
     addenda.insert(0, make_addendum(nomor="ADD-0", tanggal=date(2020, 6, 11), sebab="administrasi"))
     addenda.append(make_addendum())
     assert AMENDED in read_paper(road, "penyerahan-ke-pa")
+
+
+def test_works_without_an_item_list_hand_over_what_was_inspected(road):
+    del road["isian"]["kontrak"]["barang"]
+    assert "drainase\n1.350 m³" in read_paper(road, "penyerahan-ke-pa")
 
 
 def test_an_item_that_was_zero_is_added(road, addenda):

@@ -119,7 +119,7 @@ class TypedPapers:
     def list_in_order(self, paper: str) -> list[int]:
         """Return the numbers of the papers of a kind: as typed, but by date where they amend shared entries."""
         numbers = list(range(1, max(self.count(paper), self.made.get(paper, 0)) + 1))
-        if not any(one.revision and one.revision.paper == paper for one in self.fields.shared.values()):
+        if not self.fields.is_amending(paper):
             return numbers
         days = [date.min]
         for number in numbers:  # an undated one stays behind those typed before it

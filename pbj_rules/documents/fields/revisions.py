@@ -57,17 +57,9 @@ def select_revisions(typed: TypedPapers, name: str, paper: str, number: int) -> 
 
 
 def _find_sources(fields: Fields, paper: str) -> set[str]:
-    """Return the kinds of papers that one is computed from, directly or not."""
-    found: set[str] = set()
-    pending = [paper]
-    while pending:
-        declared = fields.papers.get(pending.pop())
-        names = [name for one in (declared.derived if declared else ()) for name in one.looks_at()]
-        kinds = {fields.citable[name.split(".")[1]] for name in names if name.startswith("sebelumnya.")}
-        kinds |= {other for kind in kinds for other in fields.stand_ins.get(kind, ())}
-        pending += kinds - found
-        found |= kinds
-    return found
+    """Return the kinds of papers that the formulas of one read."""
+    names = [name for one in fields.papers[paper].derived for name in one.looks_at()]
+    return {fields.citable[name.split(".")[1]] for name in names if name.startswith("sebelumnya.")}
 
 
 @define
