@@ -22,6 +22,7 @@ def arguments(command: Parser) -> None:
     )
     command.add_argument("file", metavar="BERKAS", nargs="?", help="ekspor INAPROC atau tabel sendiri: .xlsx, .csv")
     command.add_argument("--tanggal", metavar="TANGGAL", help="hari daftar itu diunduh; dicetak pada naskah")
+    command.add_argument("--database", metavar="ALAMAT", dest="register", help="bila paket kantor disimpan di sana")
 
 
 def run(options: argparse.Namespace, office: Office) -> int:

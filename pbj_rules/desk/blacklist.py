@@ -3,14 +3,17 @@
 from __future__ import annotations
 
 from collections import Counter
-from datetime import date
+from contextlib import suppress
+from datetime import date, datetime
 from pathlib import Path
 
 from pbj_rules.blacklist import Blacklist
 from pbj_rules.bulk.listed import read_blacklist
+from pbj_rules.desk.package import Package
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.formatting import angka, tanggal_panjang
 from pbj_rules.office import BLACKLIST, Office
+from pbj_rules.sanctions.excerpt import derived_facts
 from pbj_rules.sanctions.notices import describe_source
 from pbj_rules.sanctions.storage import serialize_blacklist
 from pbj_rules.sanctions.vocabulary import parse_status
@@ -31,8 +34,24 @@ def import_blacklist(office: Office, source: Path | Source, day: date | None, to
         message = f"tanggal daftar, {tanggal_panjang(day)}, belum tiba"
         raise InputError([Problem(message, remedy="tulis hari daftar itu diunduh", kode="bukan-tanggal")])
     blacklist, account = read_blacklist(source, day, office.folder)
+    _store_excerpts(office)
     write_files([(office.folder / BLACKLIST, serialize_blacklist(blacklist))])
     return blacklist, account
+
+
+def _store_excerpts(office: Office) -> None:
+    """Keeps what the outgoing list decided in packages that were waiting for it and that nobody has saved since."""
+    try:
+        if office.current_blacklist is None:
+            return
+    except InputError:  # a damaged list decided nothing, and must be replaceable
+        return
+    with office.store.writing() as kept:
+        for stored in kept.cases.all():
+            if derived_facts(office.engine.regulation, stored.file.get("sop", "")):
+                with suppress(InputError):  # a package that cannot be read has no decision to keep
+                    case = office.engine.read(Package(stored, office).file)
+                    kept.cases.change(stored, case, "Impor daftar hitam", datetime.now().astimezone())
 
 
 def summarize_blacklist(blacklist: Blacklist) -> list[str]:

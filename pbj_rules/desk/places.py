@@ -25,6 +25,8 @@ def called(package: Package, place: str) -> str:
         title = package.names.paper(paper, shared.title if shared is not None else paper.replace("-", " "))
         return f"{title}: {entry.title}" if entry is not None else title
     said = entry.title if entry is not None else (rest or part).replace("_", " ").replace(".", ", ")
+    if part.endswith("daftar_hitam") and rest:
+        return f"{part.replace('_', ' ')}, {said}"
     if part == "pejabat" and entry is not None:
         role = rest.partition(".")[0]
         return f"{said} {package.office.templates.fields.roles.get(role, role.replace('_', ' '))}"

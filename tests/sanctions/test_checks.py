@@ -51,3 +51,16 @@ def test_cancelled_or_past_sanction_is_no_finding(change):
 
 def test_applicant_is_no_winner():
     assert levels(registration(daftar_hitam=[ENTRY])) == []
+
+
+@pytest.mark.parametrize(
+    ("firm", "parts", "lacking"),
+    [
+        (OTHER, {"daftar_hitam": [ENTRY]}, set()),
+        (OTHER, {}, {"daftar_hitam"}),
+        ({"nama": OTHER["nama"]}, {"daftar_hitam": [ENTRY]}, {"penyedia[1].npwp"}),
+    ],
+)
+def test_check_that_cannot_compare_says_what_it_lacks(firm, parts, lacking):
+    undecided = OFFICE.checks(OFFICE.engine.regulation).find_undecided(OFFICE.engine.read(tender(firm, **parts)))
+    assert {place for one in undecided if one.check == WINNER for place in one.missing} == lacking

@@ -106,6 +106,15 @@ def test_newer_list_warns_and_decides_anew_only_on_request(client, old, answer, 
     assert verdict(result_of(client)) == after
 
 
+def test_waiting_package_keeps_what_the_first_list_decided(client):
+    client.post("/api/kasus", json=registration())
+    upload(client, "1/6/2026", OTHER)
+    assert verdict(result_of(client)) == "tidak-masuk"
+    upload(client, "18/6/2026", FIRM)
+    assert verdict(result_of(client)) == "tidak-masuk"
+    assert "Keputusan tidak diubah" in result_of(client)["peringatan"][0]
+
+
 def test_excerpt_never_clears_a_firm_that_it_was_not_taken_for(client):
     upload(client, "1/6/2026", FIRM)
     exported = client.post("/api/kasus", json=registration(OTHER)).json()["kasus"]
@@ -129,3 +138,8 @@ def test_running_tender_is_checked_with_the_newest_list(client):
         assert levels() == expected
     upload(client, "19/6/2026", OTHER, {**FIRM, "npwp": MASK})
     assert levels() == ["salah"]
+
+
+def test_first_format_of_the_stored_list_opens(folder):
+    (folder / BLACKLIST).write_bytes((INPUTS / "daftar-hitam-1.json").read_bytes())
+    assert Office.open(folder).evaluate(registration()).status == "ditolak"
