@@ -106,7 +106,7 @@ def _read_table(source: Source, layout: Layout, account: Account) -> Iterator[En
         for row in table.rows(account):
             record = table.converter.convert(row)
             entry = _salvage_row(row) if row.problem else _convert_record(record)
-            if "nama" not in entry and "npwp" not in entry:
+            if not any(map(str.isalnum, entry.get("nama", "") + entry.get("npwp", ""))):
                 over = parse_status(entry.get("status")) in ("berakhir", "dibatalkan")  # then nothing is missed
                 (account.skip if over else account.refuse)(row.line, "tanpa nama dan tanpa NPWP", record.sheet)
                 continue
@@ -142,7 +142,7 @@ def _salvage_row(row: Row) -> dict[str, Any]:
 
 def _complete_entry(entry: dict[str, Any]) -> Entry:
     """The entry exactly as a case that quotes it reads it back."""
-    values = {"nama": "(tanpa nama)", "mulai": None, "selesai": None, **entry}
+    values = {"nama": "?", "mulai": None, "selesai": None, **entry}
     nodes = {
         key: Node(_clean_text(value)[: 64 if key == "npwp" else 1000] if isinstance(value, str) else value)
         for key, value in values.items()

@@ -56,7 +56,7 @@ def _identify(name: str, npwp: str) -> Identity:
 
 def compare_identities(firm: Identity, entry: Identity) -> str | None:
     """None for different firms; otherwise why the match is in doubt, which is empty for a certain one."""
-    same_name = any(name in entry.names for name in firm.names)
+    same_name = any(name and name in entry.names for name in firm.names)
     if firm.number and firm.number == entry.number:
         return "" if firm.whole or same_name else "NPWP-nya sama, tetapi bukan 15 atau 16 angka"
     if firm.taxpayer and firm.taxpayer == entry.taxpayer:
@@ -64,7 +64,7 @@ def compare_identities(firm: Identity, entry: Identity) -> str | None:
     if same_name:
         return _compare_namesakes(firm, entry)
     if firm.whole and HIDDEN in entry.digits and _fit(firm.digits, entry.digits):
-        if _is_telling(entry.digits):
+        if _is_telling(entry.digits) or not entry.names[0]:
             return "angka NPWP yang terlihat cocok"
         if entry.digits[1:].strip(HIDDEN) and are_similar(firm.names[0], entry.names[0]):
             return "namanya mirip dan angka NPWP yang terlihat cocok"
@@ -104,7 +104,8 @@ class Index:
         for position, entry in enumerate(self._identities):
             masks = [entry.digits] if HIDDEN in entry.digits else []
             self._masks.update(re.sub("[0-9]", "0", mask) for mask in masks)
-            for key in _keys(entry, masks):
+            by_digits = [mask for mask in masks if _is_telling(mask) or not entry.names[0]]
+            for key in (*_keys(entry, masks), *by_digits):
                 self._positions.setdefault(key, []).append(position)
 
     def find(self, record: Mapping[str, Any]) -> dict[int, str]:
@@ -114,7 +115,8 @@ class Index:
             "".join([HIDDEN if sign == HIDDEN else digit for digit, sign in zip(firm.digits, mask, strict=True)])
             for mask in (self._masks if firm.whole else ())
         ]
-        candidates = sorted({position for key in _keys(firm, masks) for position in self._positions.get(key, ())})
+        keys = (*_keys(firm, masks), *masks)
+        candidates = sorted({position for key in keys for position in self._positions.get(key, ())})
         doubts = ((position, compare_identities(firm, self._identities[position])) for position in candidates)
         return {position: doubt for position, doubt in doubts if doubt is not None}
 
@@ -124,4 +126,4 @@ def _keys(identity: Identity, masks: Sequence[str]) -> Iterator[str]:
     if identity.number:
         yield identity.taxpayer or identity.number
     for mask in masks:
-        yield from [mask] if _is_telling(mask) else (mask + end for end in name_ends(identity.names[0]))
+        yield from (mask + end for end in name_ends(identity.names[0]))

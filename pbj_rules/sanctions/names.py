@@ -14,6 +14,7 @@ __all__ = ["are_similar", "name_ends", "normalize_name"]
 
 _WORD: Final = re.compile(r"[^\W_]+")
 _PARTS: Final = re.compile(r"[(),/;]| [-\u2013] ")
+_MARKUP: Final = re.compile(r"</?[a-z]+/?>|&(?:amp|nbsp|quot|#[0-9]+);")  # left by copying from the portal
 _END: Final = 3  # letters
 _SHORTEST_SIMILAR: Final = 2 * _END + 1  # so one change leaves an end of the name intact
 
@@ -26,7 +27,7 @@ def normalize_name(written: str) -> tuple[str, ...]:
     >>> normalize_name("KSO PT Contoh Satu - CV Contoh Dua")
     ('contohsatucontohdua', 'contohsatu', 'contohdua')
     """
-    text = written.casefold()
+    text = _MARKUP.sub(" ", written.casefold())
     if not text.isascii():
         text = "".join(letter for letter in normalize("NFKD", text) if category(letter) not in ("Mn", "Cf"))
     forms, branch = _patterns()

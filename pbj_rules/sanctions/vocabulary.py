@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from functools import cache
 from typing import Any, Final
+from unicodedata import normalize
 
 from pbj_rules.cache import get_or_build, make_key
 from pbj_rules.errors import RuleError
@@ -50,4 +51,4 @@ def _statuses() -> dict[str, str]:
 
 
 def _letters(text: str) -> str:
-    return "".join(filter(str.isalpha, text.casefold()))
+    return "".join(filter(str.isalpha, normalize("NFKC", text).casefold()))

@@ -21,6 +21,7 @@ CHANGES = [
     ({"npwp": 22223334735000}, "masuk"),
     ({"status": "Published"}, "masuk"),
     ({"status": "EXPIRED", "tanggal_status": "2027-02-09"}, "masuk"),
+    ({"status": "\uff21ktif"}, "masuk"),
     ({"status": "CANCELED"}, "tidak-masuk"),
     ({"status": "EXPIRED", "selesai": "N/A", "tanggal_status": "2026-05-01"}, "tidak-masuk"),
     ({"npwp": "03.222.333.4-735.000"}, "tidak-masuk"),

@@ -54,6 +54,8 @@ def test_list_file(name):
         "N/A,Contoh Dua, PT,2026-02-10,2027-02-09",
         '022223334735000,"PT Contoh Dua,2026-02-10,2027-02-09',
         ",PT Contoh Dua,,",
+        "**.***.333.*-*35.***,,2026-02-10,2027-02-09",
+        "N/A,<b>PT Contoh&nbsp;Dua</b>,2026-02-10,2027-02-09",
     ],
 )
 def test_damaged_row_neither_refuses_the_list_nor_clears_its_firm(row):
@@ -64,6 +66,11 @@ def test_damaged_row_neither_refuses_the_list_nor_clears_its_firm(row):
 @pytest.mark.parametrize("name", ["TOTAL CONTOH PERSADA", "Jumlah", "PPN Contoh"])
 def test_firm_named_like_a_total_is_an_entry(name):
     assert judge(open_source(f"nama,npwp,mulai,selesai\n{name},022223334735000,2026-02-10,2027-02-09\n")) == "masuk"
+
+
+def test_assumed_date_order_is_in_the_account():
+    _, account = read_blacklist(open_source("nama,mulai,selesai\nPT Contoh Dua,02/10/2026,02/09/2027\n"))
+    assert [note.partition(":")[0] for note in account.notes] == ["Kolom mulai", "Kolom selesai"]
 
 
 def test_period_in_one_cell():
