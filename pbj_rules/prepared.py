@@ -16,6 +16,7 @@ from pbj_rules.logs import log
 if TYPE_CHECKING:  # imported where they are used: a command that only evaluates needs none of them
     from pbj_rules.case import Case
     from pbj_rules.documents.contradicting import SkippedCheck
+    from pbj_rules.documents.fields.computed import PrintedName
     from pbj_rules.documents.forms.form import Form
     from pbj_rules.documents.letters import NumberFunction, NumberSource
     from pbj_rules.documents.production import Production
@@ -61,7 +62,9 @@ class PreparedCase:
     @cached_property
     def findings(self) -> tuple[Pemeriksaan, ...]:
         """The checks that fail on the values that the papers print."""
-        return self.office.checks(self.regulation).failed(self._printed) if self.regulation.pemeriksaan else ()
+        if not self.regulation.pemeriksaan:
+            return ()
+        return self.office.checks(self.regulation).failed(self._printed, self._create_lookup())
 
     @cached_property
     def result(self) -> Result:
@@ -163,7 +166,7 @@ class PreparedCase:
     def _skipped(self) -> SkippedChecks:
         from pbj_rules.unchecked import SkippedChecks
 
-        undecided = self.office.checks(self.regulation).find_undecided(self._printed)
+        undecided = self.office.checks(self.regulation).find_undecided(self._printed, self._create_lookup())
         return SkippedChecks(undecided, self.case, self._evaluated, self.profile, self.regulation, self.productions)
 
     @cached_property
@@ -181,6 +184,20 @@ class PreparedCase:
             return self
         return PreparedCase(self.office, self.typed, current)
 
+    def _create_lookup(self) -> PrintedName | None:
+        """Return what gives checks the bidders, officials and decisions that computed values rest on."""
+        if self._is_bare or not self._printed.isian or not self.productions:
+            return None
+        from pbj_rules.documents.proposed import create_lookup
+
+        return create_lookup(self.case, self.profile, self.productions)
+
+    @property
+    def _is_bare(self) -> bool:
+        """Whether the case only asks the shipped example for decisions."""
+        has_bids = any(one.get("penawaran") for one in self.case.penyedia)
+        return not self.case.isian and not has_bids and self.office.is_example
+
     @cached_property
     def _printed(self) -> Case:
         """The case with every value that its papers propose written in."""
@@ -189,7 +206,7 @@ class PreparedCase:
         if not has_papers and not case.isian:
             return case
         defaults, reached = self.office.defaults, {paper.id for paper in self._evaluated.dokumen}
-        if case.isian or case.penyedia or not self.office.is_example:
+        if not self._is_bare:
             from pbj_rules.documents.proposed import fill_proposed_entries
 
             return defaults.complete_case(fill_proposed_entries(case, self.profile, self.productions, reached))

@@ -26,6 +26,7 @@ from pbj_rules.values.money import round_money
 if TYPE_CHECKING:
     from pbj_rules.checks.telling import ToldCheck
     from pbj_rules.checks.undecided import Undecided
+    from pbj_rules.documents.fields.computed import PrintedName
     from pbj_rules.documents.template_folder import TemplateFolder
     from pbj_rules.regulation.checks import Source
     from pbj_rules.working_days import Calendar
@@ -51,11 +52,11 @@ class Checks:
 
         return tuple(told(self.regulation, self._read)) if self.regulation.pemeriksaan else ()
 
-    def failed(self, case: Case) -> tuple[Pemeriksaan, ...]:
+    def failed(self, case: Case, printed: PrintedName | None = None) -> tuple[Pemeriksaan, ...]:
         """What is wrong or to be looked at, in the order of the rules. Raises as above."""
         if not self.regulation.pemeriksaan:
             return ()
-        known = self._collect_values(case)
+        known = self._collect_values(case, printed)
         return tuple(self._result(case, found) for finder in self._finders for found in finder.found_in(known))
 
     @cached_property
@@ -67,13 +68,13 @@ class Checks:
             found.setdefault(paper, set()).add(entry)
         return found
 
-    def find_undecided(self, case: Case) -> tuple[Undecided, ...]:
+    def find_undecided(self, case: Case, printed: PrintedName | None = None) -> tuple[Undecided, ...]:
         """Return the blocking checks that lack a value to tell whether they fail. Raises as above."""
         from pbj_rules.checks.undecided import GapFinder
 
         if not self.regulation.pemeriksaan:
             return ()
-        known = self._collect_values(case)
+        known = self._collect_values(case, printed)
         return tuple(
             found
             for finder in self._finders
@@ -84,8 +85,8 @@ class Checks:
     def _blocks(self, name: str, case: Case) -> bool:
         return self._result(case, _Found(name, "", (), {})).tingkat == "salah"
 
-    def _collect_values(self, case: Case) -> CaseValues:
-        known = CaseValues(self._scored(case), self._read.names, lambda: self.templates.fields)
+    def _collect_values(self, case: Case, printed: PrintedName | None) -> CaseValues:
+        known = CaseValues(self._scored(case), self._read.names, lambda: self.templates.fields, printed)
         for name, value in self._quantities.items():
             known[name] = value(known)
         return known

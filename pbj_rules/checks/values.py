@@ -21,7 +21,7 @@ from pbj_rules.values.periods import find_last_day
 
 if TYPE_CHECKING:  # else imported where a value is computed, which few cases need
     from pbj_rules.documents.definitions import OfferCounts, Prices, StageChanges, Winner
-    from pbj_rules.documents.fields.computed import ComputedPapers, Said
+    from pbj_rules.documents.fields.computed import ComputedPapers, PrintedName, Said
     from pbj_rules.documents.fields.declared import Fields
     from pbj_rules.regulation.stage_names import StageNames
 
@@ -37,18 +37,21 @@ class CaseValues(dict[str, Any]):
     ``known``: how each name is found. ``fields``: gives what papers declare, where one computes a value.
     """
 
-    def __init__(self, case: Case, known: Mapping[str, Found], fields: Callable[[], Fields]) -> None:
+    def __init__(
+        self, case: Case, known: Mapping[str, Found], fields: Callable[[], Fields], printed: PrintedName | None = None
+    ) -> None:
         super().__init__()
         self.case = case
         self.known = known
         self._fields = fields
+        self._printed = printed
 
     @cached_property
     def computed(self) -> ComputedPapers:
         """What the papers say, with what follows from it."""
         from pbj_rules.documents.fields.computed import ComputedPapers
 
-        return ComputedPapers(self.case, self._fields())
+        return ComputedPapers(self.case, self._fields(), printed=self._printed)
 
     def said(self, paper: str, number: int) -> Said:
         return self.computed.said(paper, number)

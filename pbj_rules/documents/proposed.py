@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
+from functools import cache
 from typing import Any
 
 from attrs import evolve
@@ -10,12 +11,13 @@ from attrs import evolve
 from pbj_rules.case import Case
 from pbj_rules.documents.blanks import Blank, MissingList, PartlyBlank
 from pbj_rules.documents.context import CaseValues
+from pbj_rules.documents.fields.computed import PrintedName
 from pbj_rules.documents.fields.declared import Entry
 from pbj_rules.documents.fields.derived import Derived
 from pbj_rules.documents.production import Production
 from pbj_rules.documents.profile import Profile
 
-__all__ = ["fill_proposed_entries"]
+__all__ = ["create_lookup", "fill_proposed_entries"]
 
 
 def fill_proposed_entries(case: Case, profile: Profile, papers: Sequence[Production], reached: Collection[str]) -> Case:
@@ -43,6 +45,18 @@ def fill_proposed_entries(case: Case, profile: Profile, papers: Sequence[Product
             isian[name] = _merge_record(fields.entries_of(name), isian.get(name), printed)
     usual = profile.usual("penyedia", case.paket)
     return evolve(case, isian=isian, penyedia=tuple(_merge_bidder(one, usual) for one in case.penyedia))
+
+
+def create_lookup(case: Case, profile: Profile, papers: Sequence[Production]) -> PrintedName:
+    """Return a function that reads one name of a paper's context. A paper that is only typed counts as made last."""
+    values, made = CaseValues(case, profile, None, papers), {(one.id, one.number): one for one in papers}
+
+    @cache
+    def build_context(paper: str, number: int) -> Mapping[str, Any]:
+        last = evolve(papers[-1], id=paper, number=number) if paper in values.fields.papers else papers[-1]
+        return values.of(made.get((paper, number), last), ())[0]
+
+    return lambda paper, number, name: build_context(paper, number).get(name)
 
 
 def _has_gap(

@@ -60,7 +60,7 @@ def test_a_crash_in_one_package_spares_the_list(program, desk, monkeypatch):
     store_unchecked(desk, {"paket.hps": 13})
     desk.begin(CASE, "Staf Contoh")
     failed = Checks.failed
-    monkeypatch.setattr(Checks, "failed", lambda self, case: 1 / 0 if case.paket.get("hps") else failed(self, case))
+    monkeypatch.setattr(Checks, "failed", lambda self, case, _: 1 / 0 if case.paket.get("hps") else failed(self, case))
     assert program.get("/").text.count("Tidak terbaca") == 1
     assert 'value="paket.hps"' in program.get("/paket/1").text
     assert program.patch("/api/kasus/1", json={"paket.hps": None}).status_code == 200

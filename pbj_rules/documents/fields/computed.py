@@ -21,7 +21,10 @@ from pbj_rules.documents.fields.names import package_name
 from pbj_rules.documents.fields.revisions import Reviser
 from pbj_rules.documents.filling import Filler
 
-__all__ = ["Before", "ComputedPapers", "Said", "TypedPapers", "known_part"]
+__all__ = ["Before", "ComputedPapers", "PrintedName", "Said", "TypedPapers", "known_part"]
+
+# Gives what the template of a paper gets under a name (paper, number, name); None where it gets nothing.
+PrintedName = Callable[[str, int, str], Any]
 
 
 class Said(dict[str, Any]):
@@ -147,8 +150,9 @@ class Before(dict[str, Any]):
 
 @define
 class ComputedPapers(TypedPapers):
-    """What each paper of a case says, whether or not rules make it."""
+    """What each paper of a case says, whether or not rules make it. ``printed``: gives bidders and officials."""
 
+    printed: PrintedName | None = None
     _papers: dict[tuple[str, int], Said] = field(factory=dict, init=False)
     _shared: dict[str, Said] = field(factory=dict, init=False)
     _revisers: dict[str, Reviser] = field(factory=dict, init=False)
@@ -180,7 +184,7 @@ class ComputedPapers(TypedPapers):
             return number
         if name == "sebelumnya":
             return Before(self, paper, number, self.said)
-        return self._revise(name, paper, number) if name in self.fields.shared else self._of_case(name)
+        return self._revise(name, paper, number) if name in self.fields.shared else self._of_case(paper, number, name)
 
     def _revise(self, name: str, paper: str, number: int) -> Mapping[str, Any]:
         """Return shared entries as amended on the date of a paper."""
@@ -191,12 +195,12 @@ class ComputedPapers(TypedPapers):
             self._revisers[name] = Reviser(self, name, revision, signed, self.said, Blanks())
         return self._revisers[name].revise(paper, number) or signed
 
-    def _of_case(self, name: str) -> Any:
-        """A field of the package, or the day of the case; what only printing knows is not known here."""
+    def _of_case(self, paper: str, number: int, name: str) -> Any:
+        """A field of the package, the day of the case, or what printing knows."""
         if name == "hari_akun":
             return self.case.tanggal
         key = next((entry.name for entry in self.fields.package if package_name(entry.name) == name), "")
-        value = self.case.paket.get(key)
+        value = self.case.paket.get(key) if key or self.printed is None else self.printed(paper, number, name)
         return Blanks().blank(name, name) if value is None else value
 
 
