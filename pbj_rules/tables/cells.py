@@ -29,6 +29,7 @@ __all__ = [
 
 _ERROR: Final = re.compile(r"#(?:N/A|REF!|VALUE!|NAME\?|DIV/0!|NUM!|NULL!|SPILL!|CALC!|#{3,})")
 _SCIENTIFIC: Final = re.compile(r"[0-9](?:[.,]([0-9]+))?E\+([0-9]{1,3})")  # how Excel saves a long number in CSV
+_CONTROL: Final = re.compile(r"[\x01-\x08\x0b\x0c]")  # invisible in Excel; text copied from PDF or Word brings them
 _FORMULA: Final = re.compile(r"=[\w(+$'\"@-]")
 _FORCED_TEXT: Final = re.compile(r'="([^"]*)"')  # how exports keep leading zeros
 
@@ -124,8 +125,8 @@ def cell_name(line: int, column: int) -> str:
 def clean_text(text: str, line: int, column: int, limit: int) -> Cell:
     """Strips a text cell, and recognises what spreadsheets leave in place of a value."""
     text = text.strip()
-    if not text.isascii():
-        text = text.strip("\ufeff\u200b\u200e\u200f").strip()
+    if not text.isprintable():
+        text = _CONTROL.sub(" ", text).strip("\ufeff\u200b\u200e\u200f").strip()
     if not text:
         return None
     if len(text) > limit:

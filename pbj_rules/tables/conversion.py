@@ -21,6 +21,9 @@ __all__ = ["Converter", "Record"]
 
 _CACHED_CELLS: Final = 400  # per column: dates, choices and counts repeat
 _CACHED_LENGTH: Final = 100
+# Spreadsheets and pandas format a package's code as a number: `60.000.001`, `60000001.0`.
+_CODE_PLACES: Final = ("kode_rup", "kode_tender")
+_FORMATTED_CODE: Final = re.compile(r"([0-9]{5,}|[1-9][0-9]{0,2}(?:[.,\s][0-9]{3}){2,})(?:[.,]00?)?")
 
 
 @frozen
@@ -55,6 +58,8 @@ class _Column:
         field = self.field
         if field.kind == RAW:
             return cell
+        if field.place.endswith(_CODE_PLACES) and isinstance(cell, str) and (code := _FORMATTED_CODE.fullmatch(cell)):
+            return re.sub("[^0-9]", "", code[1])
         if field.choices and isinstance(cell, str):
             if choice := field.choices.get(normalize_heading(cell)):
                 return choice

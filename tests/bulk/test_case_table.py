@@ -126,6 +126,8 @@ def test_a_bidder_export_is_checked_against_the_blacklist(write, batch):
         ("paket.nama,paket.pagu (Rp juta)\nJalan,2400", {"nama": "Jalan", "pagu": 2_400_000_000}),
         ("No,Paket,Pagu (Rp),Peserta\n1,[Ulang] Jalan,1000000,5", {"nama": "[Ulang] Jalan", "pagu": 1_000_000}),
         ("paket.pagu;paket\n5;{nama: Jalan}", {"nama": "Jalan", "pagu": 5}),
+        ("kd_rup;kd_tender\n60000001.0;10.000.001.000", {"kode_rup": "60000001", "kode_tender": "10000001000"}),
+        ({"a": [["Nama Paket"], ["Cat 97D_x0002_02A"]]}, {"nama": "Cat 97D 02A"}),
         ("Nama Paket\nJalan", {"nama": "Jalan"}),
         ({"a": [["Nama Paket", "HPS"], ["Bata", 962.125]]}, {"nama": "Bata", "hps": Decimal("962.13")}),
     ],
