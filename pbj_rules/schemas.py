@@ -19,6 +19,7 @@ from pbj_rules.expectations import expectation_shape
 from pbj_rules.regulation.files import FILES, HEAD_FILE, SOP_FILE, file_schema
 from pbj_rules.regulation.layers import LAYER_FILE
 from pbj_rules.result import LEFT_OUT, Result
+from pbj_rules.sanctions.vocabulary import VOCABULARY_FILE
 from pbj_rules.schedule import Schedule, stages
 from pbj_rules.shapes import MapOf, Shape
 from pbj_rules.working_days import HOLIDAY_FILE
@@ -45,6 +46,7 @@ def schemas(engine: Engine) -> dict[str, dict[str, Any]]:
     """
     shapes: dict[str, Shape] = {"regulasi": HEAD_FILE, "sop": SOP_FILE, **FILES, "lapisan": LAYER_FILE}
     shapes["hari-libur"] = HOLIDAY_FILE
+    shapes["daftar-hitam"] = VOCABULARY_FILE
     made = {f"{name}.schema.json": file_schema(shape) for name, shape in shapes.items()}
     made["kasus.schema.json"] = engine.schema()
     made["harapan.schema.json"] = {**_HEAD, **MapOf(expectation_shape(engine.regulations.values(), "")).schema()}

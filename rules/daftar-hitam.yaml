@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=skema/daftar-hitam.schema.json
 # Kata-kata untuk mencocokkan penyedia dengan daftar hitam (docs/daftar-hitam.md). Huruf besar dan tanda baca diabaikan.
 
 # Dibuang dari nama sebelum dibandingkan.

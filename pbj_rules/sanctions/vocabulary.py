@@ -13,10 +13,10 @@ from pbj_rules.reading import read_file
 from pbj_rules.resources import rules_directory
 from pbj_rules.shapes import Field, Integer, MapOf, Record, Text, TupleOf, read_shape
 
-__all__ = ["load_vocabulary", "parse_status"]
+__all__ = ["VOCABULARY_FILE", "load_vocabulary", "parse_status"]
 
 _WORDS: Final = Field(TupleOf(Text(), 1))
-_SHAPE: Final = Record(
+VOCABULARY_FILE: Final = Record(
     {
         **dict.fromkeys(("bentuk_usaha", "gelar", "kantor_cabang"), _WORDS),
         "ejaan": Field(MapOf(Text(blank=True))),
@@ -32,7 +32,7 @@ def load_vocabulary() -> Mapping[str, Any]:
     file = rules_directory() / "daftar-hitam.yaml"
 
     def parse() -> dict[str, Any]:
-        values, problems = read_shape(_SHAPE, read_file(file), str(file))
+        values, problems = read_shape(VOCABULARY_FILE, read_file(file), str(file))
         if problems:
             raise RuleError(problems)
         return dict(values)

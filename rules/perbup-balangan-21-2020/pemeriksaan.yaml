@@ -239,8 +239,7 @@ dasar_pemeriksaan:
     menurut:
       - tempat: Pasal 1 angka 49
         kutipan: >-
-          larangan mengikuti Pengadaan Barang/Jasa di seluruh Kementerian/Lembaga/Perangkat Daerah/Institusi Lainnya dalam jangka waktu
-          tertentu
+          Sanksi Daftar Hitam adalah sanksi yang diberikan kepada peserta pemilihan/Penyedia berupa larangan mengikuti Pengadaan Barang/Jasa
   - id: pedoman-2-2-4
     menurut:
       - {tempat: Lampiran I 2.2.4 huruf d, kutipan: Nilai HPS bersifat terbuka dan tidak rahasia serta paling tinggi sama dengan nilai pagu anggaran}

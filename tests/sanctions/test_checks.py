@@ -49,6 +49,12 @@ def test_cancelled_or_past_sanction_is_no_finding(change):
     assert levels(tender(FIRM, OTHER, daftar_hitam=[{**ENTRY, **change}])) == []
 
 
+@pytest.mark.parametrize("year", ["2020", "2023", "2026"])
+def test_listed_firms_block_under_every_perpres(year):
+    case = json.dumps(tender(FIRM, OTHER, daftar_hitam=[ENTRY, {**ENTRY, **OTHER}])).replace("2026", year)
+    assert levels(json.loads(case)) == [(WINNER, "salah"), (BIDDER, "salah")]
+
+
 def test_applicant_is_no_winner():
     assert levels(registration(daftar_hitam=[ENTRY])) == []
 
