@@ -213,5 +213,7 @@ class PreparedCase:
         # A case that only asks for decisions gives the shipped papers nothing to compute with. Taking the wordings as
         # they stand spares start-up and batches the profile and a context for every paper.
         compared = self.office.checks(self.regulation).compared_entries
-        usual = defaults.list_usual_entries(case, {paper: compared[paper] for paper in compared if paper in reached})
+        usual = defaults.list_usual_entries(
+            case, {paper: compared.get(paper, ()) for paper in sorted(reached) if paper in self.office.templates.files}
+        )
         return defaults.complete_case(evolve(case, isian=usual))

@@ -19,12 +19,16 @@ __all__ = ["Defaults"]
 
 @frozen
 class Defaults:
-    """``officials``, ``wordings``: by their place in the profile. ``any_kind``: the `lazim` key for every package."""
+    """``officials``, ``wordings``: by their place in the profile. ``any_kind``: the `lazim` key for every package.
+
+    ``dated_by_case``: the papers that bear the day of their case.
+    """
 
     roles: tuple[str, ...]
     officials: Mapping[str, Any]
     wordings: Mapping[str, Mapping[str, Any]]
     any_kind: str
+    dated_by_case: tuple[str, ...]
     units: tuple[str, ...]
 
     def find_unit(self, package: Mapping[str, Any]) -> str:
@@ -75,10 +79,11 @@ class Defaults:
         return evolve(case, paket=package, pejabat={**case.pejabat, **officials})
 
     def list_usual_entries(self, case: Case, wanted: Mapping[str, Iterable[str]]) -> dict[str, dict[str, Any]]:
-        """Return the `lazim` of the wanted entries, by paper; papers that have none are left out."""
+        """Return the day and the `lazim` of the wanted entries, by paper; papers that have none are left out."""
         found = {}
         for paper, names in wanted.items():
             usual = self.find_usual(paper, case.paket)
-            if entries := {name: usual[name] for name in names if name in usual}:
+            day = {"tanggal": case.tanggal} if paper in self.dated_by_case else {}
+            if entries := day | {name: usual[name] for name in names if name in usual}:
                 found[paper] = entries
         return found

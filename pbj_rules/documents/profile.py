@@ -245,7 +245,10 @@ class Profile:
         for name, unit in self.perangkat_daerah.items():
             officials |= {f"perangkat_daerah.{name}.pejabat.{role}": holder for role, holder in unit.pejabat.items()}
             wordings[f"perangkat_daerah.{name}.lazim"] = unit.lazim
-        return Defaults(tuple(self.templates.fields.roles), officials, wordings, EVERY, tuple(self.perangkat_daerah))
+        dated = tuple(self.templates.definitions.papers.dated_by_case)
+        return Defaults(
+            tuple(self.templates.fields.roles), officials, wordings, EVERY, dated, tuple(self.perangkat_daerah)
+        )
 
     def official(self, role: str, package: Mapping[str, Any]) -> tuple[str, Any]:
         """Whom it names for a role, and where: the package's working group, an official of its unit, or its own."""

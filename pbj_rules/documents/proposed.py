@@ -26,7 +26,9 @@ def fill_proposed_entries(case: Case, profile: Profile, papers: Sequence[Product
     ``reached``: the documents of the rows walked. Their shared entries are printed on other papers, too.
     """
     fields, values = profile.templates.fields, CaseValues(case, profile, None, papers)
-    isian = dict(case.isian)
+    # What is typed for a paper that another one replaces is printed nowhere.
+    replaced = (one for one in fields.stand_ins if fields.standing_for(one, case.isian) != one)
+    isian = {**case.isian, **{one: None for one in replaced if one not in fields.shared}}
     for paper in papers:
         typed = isian.get(paper.id)
         several = isinstance(typed, list | tuple)
@@ -34,7 +36,8 @@ def fill_proposed_entries(case: Case, profile: Profile, papers: Sequence[Product
         copies += [None] * (paper.number - len(copies))
         own, entries = copies[paper.number - 1], fields.entries_of(paper.id)
         usual, derived = profile.usual(paper.id, case.paket), fields.papers[paper.id].derived
-        if own is None or _has_gap(entries, own, usual, derived):  # a context costs more than all checks of a paper
+        # A context costs more than all checks of a paper.
+        if own is None or own.get("tanggal") is None or _has_gap(entries, own, usual, derived):
             copies[paper.number - 1] = _merge_record(entries, own, values.of(paper, ())[0])
             isian[paper.id] = copies if several or paper.number > 1 else copies[0]
     for name in fields.shared:

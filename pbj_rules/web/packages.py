@@ -150,6 +150,8 @@ def add_paper(request: Request, who: Asking, number: int, naskah: Text) -> Respo
 def lead(request: Request, _: Asking, number: int, p: str) -> Response:
     """Leads to wherever the value of a place is filled in."""
     package = _desk(request).package(number)
+    if p == "daftar_hitam":
+        return RedirectResponse("/daftar-hitam", 303)
     if p.startswith("fakta."):
         fact, _bracket, visit = p.removeprefix("fakta.").rstrip("]").partition("[")
         return _to(package, f"/ubah/{quote(fact)}/{quote(visit) or 1}")

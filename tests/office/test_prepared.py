@@ -1,0 +1,206 @@
+"""Every route prepares a case the same way, and checks see what papers print."""
+
+import json
+import random
+import re
+from datetime import date
+
+import pytest
+from attrs import evolve
+
+from pbj_rules import InputError, Office, with_values
+from pbj_rules.cli.main import main
+from pbj_rules.cli.sides import read_sides
+from pbj_rules.documents import CaseReference, render_papers, rendering, review_papers, verify_paper
+from pbj_rules.documents.blanks import OPEN, Withheld
+from pbj_rules.places import value_at, values_at_places
+from pbj_rules.resources import cases_in, samples_directory, templates_directory
+from tests.checks.packages import OFFICE, changed, package
+
+# Computed cells that forms show but a case file does not take, and a table of which they show only some columns.
+UNTYPED = re.compile(r"pejabat\.(.*\.sebutan|pokja.*\.instansi)|.*\.(selisih|petugas\.\w+|volume\[.*)")
+OTHER_FIRM = {"nama": "CV Lain", "npwp": "099999999999000", "mulai": "2026-01-01", "selesai": "2027-01-01"}
+SCHEDULED = samples_directory() / "proses-utama" / "tender-yang-diketik.yaml"
+
+
+def find_ids(case, office=OFFICE):
+    return {one.id for one in office.check(case)}
+
+
+def propose(**parts):
+    return OFFICE.using(profile=evolve(OFFICE.profile, **parts))
+
+
+@pytest.mark.parametrize("origin", ["bare", "stale", "foreign", "emptied"])
+def test_no_result_lets_a_failing_case_issue_a_final_paper(origin):
+    case = changed("barang", {"paket.pagu": 1_000_000})
+    result = {
+        "bare": lambda: OFFICE.engine.evaluate(case),
+        "stale": lambda: OFFICE.evaluate(package("barang")),
+        "foreign": lambda: OFFICE.evaluate(package("konsultansi")),
+        "emptied": lambda: evolve(OFFICE.engine.evaluate(case), pemeriksaan=()),
+    }[origin]()
+    with pytest.raises(InputError, match="melebihi pagu"):
+        OFFICE.render(case, result, ["hps"], final=True)
+    with pytest.raises(InputError, match="melebihi pagu"):
+        render_papers(case, result, OFFICE.profile, only=["hps"], final=True)
+
+
+def test_the_renderer_refuses_an_unchecked_result():
+    case = changed("barang", {})
+    with pytest.raises(InputError, match="belum diperiksa"):
+        rendering.render_papers(case, OFFICE.engine.evaluate(case), OFFICE.profile, final=True)
+
+
+def test_a_final_paper_ignores_the_decisions_and_findings_of_a_stale_result():
+    stale = OFFICE.evaluate(changed("konsultansi", {"paket.pagu": 1_000_000}))
+    case, only = changed("konsultansi", {}), ["ba-penetapan-pemenang"]
+    assert render_papers(case, stale, OFFICE.profile, only=only, final=True) == Office.open().render(
+        case, None, only, True
+    )
+
+
+def test_the_released_recipes_agree_with_prepare_on_a_scheduled_case():
+    case = changed("tender-yang-diketik", {}, ("fakta.dokumen_lengkap",))
+    prepared, bare = OFFICE.prepare(case), OFFICE.engine.evaluate(case)
+    arguments = (case, bare, OFFICE.profile, OFFICE.engine.regulation)
+    papers, reference = prepared.render(), CaseReference(*arguments)
+    assert render_papers(case, bare, OFFICE.profile) == papers
+    assert {verify_paper(one.content, reference).putusan for one in papers} == {"asli"}
+    assert prepared.verify(papers[0].content).terbukti
+    assert [one.draft for one in review_papers(*arguments)] == [one.draft for one in prepared.review()]
+    assert reference.sheet().content == prepared.reference.sheet().content
+
+
+def test_a_template_comparison_plans_the_days():
+    template = str(templates_directory() / "bahp.docx")
+    (pair,) = read_sides("word", template, template, str(SCHEDULED), OFFICE).pairs
+    assert {place.rpartition(".")[2] for place in pair.a.kosong} == {"nomor"}
+
+
+def test_the_bond_check_sees_the_usual_method():
+    case = changed("barang", {}, ("paket.metode_pemilihan", "isian.sppbj.jaminan_nilai", "isian.sppbj.jaminan_hari"))
+    assert "jaminan-pelaksanaan-tidak-diminta" in find_ids(case)
+
+
+def test_checks_see_the_profiles_officials():
+    members = OFFICE.profile.kelompok_kerja["Kelompok Kerja Pemilihan 1"]
+    ppk = OFFICE.profile.perangkat_daerah["Dinas Kesehatan"].pejabat["ppk"]
+    office = propose(kelompok_kerja=dict.fromkeys(OFFICE.profile.kelompok_kerja, (*members, ppk)))
+    assert find_ids(SCHEDULED, office) - find_ids(SCHEDULED) == {"pokja-tidak-gasal", "ppk-anggota-pokja"}
+
+
+def test_checks_see_a_usual_wording_of_a_paper_that_nobody_typed():
+    office = propose(lazim={"semua": {"kontrak": {"denda": "5% per hari"}}})
+    assert "denda-bukan-satu-permil" in find_ids(changed("barang", {}, ("isian", "penyedia")), office)
+
+
+def test_bids_are_ranked_by_the_usual_evaluation_method():
+    typed = OFFICE.engine.read(SCHEDULED)
+    method = {"metode_evaluasi": typed.isian["penetapan-metode"]["metode_evaluasi"]}
+    office = propose(
+        lazim={**OFFICE.profile.lazim, "barang": {**OFFICE.profile.lazim["barang"], "penetapan-metode": method}}
+    )
+    usual = changed("tender-yang-diketik", {}, ("isian.penetapan-metode.metode_evaluasi",))
+    assert office.render(usual, only=["bahp"]) == OFFICE.render(typed, only=["bahp"])
+    assert office.check(usual) == OFFICE.check(typed)
+
+
+def test_the_shortcut_for_cases_without_entries_changes_no_finding():
+    cases = [OFFICE.engine.read(file) for file in cases_in(samples_directory())]
+    cases, thorough = [case for case in cases if not case.isian], propose()
+    assert [OFFICE.check(case) for case in cases] == [thorough.check(case) for case in cases]
+
+
+def damage(name, seed):
+    """A sample with some values removed and some amounts changed, so that values are proposed and checks fail."""
+    draw, changes = random.Random(seed), {}
+    for place, value in values_at_places(package(name)):
+        if place.startswith(("isian.", "paket.")) and not place.endswith(("]", ".jenis", ".pagu")):
+            if draw.random() < 0.1:
+                changes[place] = None
+            elif isinstance(value, int) and value > 10_000 and draw.random() < 0.3:
+                changes[place] = value * 2
+    return with_values(package(name), changes)
+
+
+@pytest.mark.parametrize("seed", [0, *(pytest.param(seed, marks=pytest.mark.lama) for seed in range(1, 10))])
+@pytest.mark.parametrize("name", ["tender-yang-diketik", "seleksi-yang-diketik", "jalan"])
+def test_writing_proposed_values_into_the_case_changes_no_finding(name, seed):
+    file = damage(name, seed)
+    prepared = OFFICE.prepare(file)
+    forms = [prepared.form(f"{one.id}.{one.number}") for one in prepared.productions]
+    values = [one for form in forms for one in form.values.values() if not UNTYPED.fullmatch(one.place)]
+    assert prepared.findings
+    assert not any(OPEN in one.pesan for one in prepared.findings)
+    # Whole tables and people at a time: typing one row or one name replaces the proposed list or person.
+    for parts in (("paket",), ("pejabat",), ("isian",), ("paket", "pejabat", "penyedia", "isian")):
+        proposed = {
+            one.place: one.value
+            for one in values
+            if one.value != "" and value_at(file, one.place) is None and one.place.startswith(parts)
+        }
+        assert OFFICE.check(with_values(file, proposed)) == prepared.findings, parts
+    assert len(proposed) > 20
+
+
+@pytest.mark.parametrize("name", ["tender-yang-diketik", "seleksi-yang-diketik", "jalan", "surat-perintah-kerja"])
+def test_every_value_that_a_check_compares_is_the_printed_one(name):
+    prepared = OFFICE.prepare(damage(name, 0))
+    checks = OFFICE.checks(prepared.regulation)
+    known, different, compared = checks._collect_values(prepared._printed, prepared._create_lookup()), [], 0
+    for draft in prepared.drafts:
+        paper = OFFICE.templates.fields.papers[draft.production.id]
+        if paper.id in OFFICE.templates.fields.shared:
+            continue
+        for key in (one.name for one in (*paper.entries, *paper.derived)):
+            printed, seen = draft.context[key], known[paper.id][draft.production.number - 1][key]
+            if isinstance(printed, int | date | str) and not isinstance(printed, Withheld):
+                compared += 1
+                if str(seen).strip() != str(printed):
+                    different.append((paper.id, key, printed, seen))
+    assert compared > 20
+    assert different == []
+
+
+def test_a_half_blank_sentence_is_not_compared():
+    without = ("isian.ba-pemeriksaan-hasil[1].tanggal", "isian.ba-pemeriksaan-hasil[2].pemeriksaan_terdahulu")
+    assert not any(one.startswith("rujukan-pemeriksaan") for one in find_ids(changed("barang", {}, without)))
+
+
+@pytest.mark.parametrize(
+    ("without", "paper", "check"),
+    [
+        ("isian.pengumuman-pemenang.sanggah_akhir", "sppbj", "sppbj-dalam-masa-sanggah"),
+        ("penyedia[1].wakil.nama", "spp", "dua-penawar-satu-wakil"),
+        ("isian.jadwal-pemilihan.tahapan", "pengumuman-tender", "jadwal-pengumuman-berbeda"),
+    ],
+)
+def test_a_final_paper_names_the_checks_that_could_not_run(without, paper, check):
+    (issued,) = OFFICE.prepare(changed("barang", {}, (without,))).issue([paper], None)
+    assert {one.id: one.kurang for one in issued.tak_terperiksa}[check] == (without,)
+
+
+@pytest.mark.parametrize("name", ["barang", "konsultansi", "jalan"])
+def test_a_complete_package_skips_no_check(name):
+    prepared = OFFICE.prepare(package(name))
+    assert [one for draft in prepared.drafts for one in prepared.find_skipped(draft)] == []
+
+
+@pytest.mark.parametrize(("listed", "lacks"), [({}, ("daftar_hitam",)), ({"daftar_hitam": [OTHER_FIRM]}, None)])
+def test_the_blacklist_check_needs_a_list(listed, lacks):
+    skipped = OFFICE.prepare(changed("barang", {"tanggal": "2026-12-01"}, **listed)).find_skipped("sppbj")
+    assert {one.id: one.kurang for one in skipped}.get("pemenang-dalam-daftar-hitam") == lacks
+
+
+def test_a_check_that_waits_for_a_later_paper_is_not_reported():
+    prepared = OFFICE.prepare(changed("barang", {}, ("isian.sppbj", "isian.kontrak", "penyedia")))
+    assert prepared.find_skipped("hps") == prepared.find_skipped("pengumuman-tender") == ()
+
+
+def test_the_command_reports_a_skipped_check(tmp_path, capsys):
+    file = tmp_path / "kasus.json"
+    file.write_text(json.dumps(with_values(package("barang"), {"isian.pengumuman-pemenang.sanggah_akhir": None})))
+    assert main(["run", str(file), "--json", "--final", "--only", "sppbj", "--out", str(tmp_path / "naskah")]) == 0
+    expected = "`sppbj-dalam-masa-sanggah` tidak dapat dijalankan tanpa `isian.pengumuman-pemenang.sanggah_akhir`"
+    assert expected in capsys.readouterr().err
