@@ -7,10 +7,9 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
 from pathlib import Path
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
 from pbj_rules.declaring import Made, beside, key
-from pbj_rules.documents.fields.declared import BIDS, KEY, Fields
 from pbj_rules.documents.number_patterns import NumberPattern, PatternShape
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.reading import Node, laid_over, read_file
@@ -19,9 +18,18 @@ from pbj_rules.regulation.checks import Formula
 from pbj_rules.regulation.known import ID
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.stage_names import StageNames
-from pbj_rules.shapes import INVALID, Choice, Flag, MapOf, Place, Text, TupleOf, nearest, read_shape
+from pbj_rules.shapes import INVALID, Choice, Flag, Lazy, MapOf, Place, Text, TupleOf, nearest, read_shape
+
+if TYPE_CHECKING:  # cached checks hold these classes, and must load without the field model
+    from pbj_rules.documents.fields.declared import Fields
 
 __all__ = ["Definitions", "OfferCounts", "Prices", "Roles", "StageChanges", "Stages", "Winner", "read_definitions"]
+
+
+def _list_prices() -> Choice:
+    from pbj_rules.documents.fields.declared import BIDS
+
+    return Choice(tuple(entry.name for entry in BIDS if entry.kind == "rupiah"))
 
 
 @frozen
@@ -51,7 +59,8 @@ class _Reference(Text):
 _ROLE: Final = _Reference(meaning="peran")
 _PAPER: Final = _Reference(meaning="naskah")
 _COLUMN: Final = _Reference(meaning="kolom teks")
-_PRICES: Final = TupleOf(Choice(tuple(entry.name for entry in BIDS if entry.kind == "rupiah")), 1)
+_KEY: Final = r"[a-z][a-z0-9_]*"
+_PRICES: Final = TupleOf(Lazy(_list_prices), 1)
 _PHRASES: Final = TupleOf(Text(longest=300))
 
 
@@ -76,8 +85,8 @@ class Prices:
 
 @frozen(kw_only=True)
 class Roles:
-    stand_ins: Mapping[str, str] = key(MapOf(_ROLE, KEY), name="pengganti")
-    appointers: Mapping[str, str] = key(MapOf(Text(), KEY), name="penetap")
+    stand_ins: Mapping[str, str] = key(MapOf(_ROLE, _KEY), name="pengganti")
+    appointers: Mapping[str, str] = key(MapOf(Text(), _KEY), name="penetap")
     default_appointer: str = key(_ROLE, name="penetap_bawaan")
     head: str = key(_ROLE, name="pengesah")
     chair: tuple[str, ...] = key(_PHRASES, name="ketua")
@@ -143,7 +152,7 @@ class Definitions:
     numbers: LetterNumbers = key(Made(LetterNumbers), name="nomor")
     offer_counts: OfferCounts = key(Made(OfferCounts), name="penawaran_disebut")
     stages: Stages = key(Made(Stages), name="jadwal")
-    quantities: Mapping[str, Formula] = key(MapOf(Made(Formula), KEY), name="besaran")
+    quantities: Mapping[str, Formula] = key(MapOf(Made(Formula), _KEY), name="besaran")
 
     def build_stage_names(self, regulation: Regulation) -> StageNames:
         """Combine the stage names of a regulation with the phrases defined here."""

@@ -183,7 +183,7 @@ def test_a_final_paper_names_the_checks_that_could_not_run(without, paper, check
 
 @pytest.mark.parametrize("name", ["barang", "konsultansi", "jalan"])
 def test_a_complete_package_skips_no_check(name):
-    prepared = OFFICE.prepare(package(name))
+    prepared = OFFICE.prepare(changed(name, {}, daftar_hitam=[OTHER_FIRM]))
     assert [one for draft in prepared.drafts for one in prepared.find_skipped(draft)] == []
 
 

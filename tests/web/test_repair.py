@@ -78,8 +78,9 @@ def test_page_and_api_report_a_skipped_check(program, desk):
     desk.begin(with_values(package("barang"), {place: None}), "Staf Contoh")
     papers = {one["id"]: one for one in program.post("/api/kasus/1/naskah/sppbj/terbit").json()["naskah"]}
     assert [(one["id"], one["kurang"]) for one in papers["sppbj"]["tak_terperiksa"]] == [
-        ("sppbj-dalam-masa-sanggah", [place])
+        ("sppbj-dalam-masa-sanggah", [place]),
+        ("pemenang-dalam-daftar-hitam", ["daftar_hitam"]),
     ]
     assert "tak_terperiksa" not in papers["hps"]
     page = fromstring(program.get("/paket/1/naskah/sppbj").text)
-    assert page.xpath("//ul[@id='tak-terperiksa']//a/@href") == [f"/paket/1/ke?p={place}"]
+    assert page.xpath("//ul[@id='tak-terperiksa']//a/@href") == [f"/paket/1/ke?p={place}", "/paket/1/ke?p=daftar_hitam"]
