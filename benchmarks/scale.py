@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Final
 
 from benchmarks.report import Found, processor
-from pbj_rules.formatting import angka
+from pbj_rules.values.formatting import angka
 
 PAGE: Final = Path(__file__).resolve().parents[1] / "docs" / "skala.md"
 DAY: Final = 24 * 3600

@@ -6,16 +6,16 @@ from importlib import import_module
 from typing import TYPE_CHECKING, Any, Final
 
 if TYPE_CHECKING:
-    from pbj_rules.asking import Question
-    from pbj_rules.case import Case
+    from pbj_rules.case.model import Case
     from pbj_rules.documents import Paper
     from pbj_rules.documents.contradicting import SkippedCheck
     from pbj_rules.documents.forms.form import Form, FormNote, FormValue
     from pbj_rules.engine import Engine
     from pbj_rules.errors import EvaluationError, InputError, PbjError, Problem, RuleError
-    from pbj_rules.office import Office, Offices
-    from pbj_rules.places import with_values
-    from pbj_rules.prepared import PreparedCase
+    from pbj_rules.evaluation.question import Question
+    from pbj_rules.inputs.places import with_values
+    from pbj_rules.office.model import Office, Offices
+    from pbj_rules.office.prepared import PreparedCase
     from pbj_rules.result import (
         Dokumen,
         Jejak,
@@ -67,16 +67,16 @@ __all__ = [
 
 # Imported when asked for: a program that only renders a paper from the cache must not wait for the engine.
 _WHERE: Final = {
-    "Case": "case",
+    "Case": "case.model",
     "Engine": "engine",
-    "Question": "asking",
-    "Office": "office",
-    "Offices": "office",
+    "Question": "evaluation.question",
+    "Office": "office.model",
+    "Offices": "office.model",
     "Paper": "documents",
-    "PreparedCase": "prepared",
+    "PreparedCase": "office.prepared",
     "SkippedCheck": "documents.contradicting",
     **dict.fromkeys(("Form", "FormNote", "FormValue"), "documents.forms.form"),
-    "with_values": "places",
+    "with_values": "inputs.places",
     **dict.fromkeys(("EvaluationError", "InputError", "PbjError", "Problem", "RuleError"), "errors"),
     **dict.fromkeys(
         (

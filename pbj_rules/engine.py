@@ -10,24 +10,24 @@ from typing import Any, Literal, cast
 
 from attrs import define, evolve, field
 
-from pbj_rules.asking import Question
-from pbj_rules.blacklist import Blacklist
-from pbj_rules.case import Case
-from pbj_rules.case_file import CaseFile
+from pbj_rules.case.model import Case
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.evaluation.assembling import assemble, awaited, passed_over
+from pbj_rules.evaluation.case_reader import CaseFile
 from pbj_rules.evaluation.memory import Memory, memory_of
 from pbj_rules.evaluation.program import Program, program_for
+from pbj_rules.evaluation.question import Question
 from pbj_rules.evaluation.trace import Evaluator, Trace, waiting
+from pbj_rules.inputs import Node, node_from_python, printable, read_file
+from pbj_rules.inputs.shapes import Anything, Day, MapOf, Shape, nearest, read_shape, shown
 from pbj_rules.language.tree import Source
-from pbj_rules.reading import Node, node_from_python, printable, read_file
+from pbj_rules.regulation.in_force import IN_FORCE, Ruling, law_in_force, out_of_force
 from pbj_rules.regulation.library import Library, in_force
 from pbj_rules.regulation.model import Regulation
-from pbj_rules.resources import HEAD_NAME, regulation_directories, template_paths, templates_directory
 from pbj_rules.result import Perbedaan, Result
-from pbj_rules.ruling import IN_FORCE, Ruling, law_in_force, out_of_force
+from pbj_rules.sanctions.blacklist import Blacklist
 from pbj_rules.sanctions.vocabulary import load_vocabulary
-from pbj_rules.shapes import Anything, Day, MapOf, Shape, nearest, read_shape, shown
+from pbj_rules.support.resources import HEAD_NAME, regulation_directories, template_paths, templates_directory
 
 __all__ = ["Engine"]
 

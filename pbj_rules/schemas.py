@@ -13,17 +13,17 @@ from typing import Any, Final, get_args, get_origin, get_type_hints
 from attrs import fields
 
 from pbj_rules import errors, result
-from pbj_rules.asking import Question
+from pbj_rules.analysis.expectations import expectation_shape
 from pbj_rules.engine import Engine
-from pbj_rules.expectations import expectation_shape
+from pbj_rules.evaluation.question import Question
+from pbj_rules.inputs.shapes import MapOf, Shape
+from pbj_rules.regulation.calendar import HOLIDAY_FILE
 from pbj_rules.regulation.files import FILES, HEAD_FILE, SOP_FILE, file_schema
 from pbj_rules.regulation.layers import LAYER_FILE
 from pbj_rules.result import LEFT_OUT, Result
 from pbj_rules.sanctions.vocabulary import VOCABULARY_FILE
 from pbj_rules.schedule import Schedule, stages
-from pbj_rules.shapes import MapOf, Shape
-from pbj_rules.working_days import HOLIDAY_FILE
-from pbj_rules.writing import write_files
+from pbj_rules.support.files import write_files
 
 __all__ = ["answers", "schemas", "write_schemas"]
 

@@ -11,7 +11,7 @@ from attrs import evolve
 from pbj_rules.regulation.decisions import Branch, Decision
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.tables import Row
-from pbj_rules.resources import DEFAULT_REGULATION, rules_directory
+from pbj_rules.support.resources import DEFAULT_REGULATION, rules_directory
 
 SHIPPED = rules_directory() / DEFAULT_REGULATION
 

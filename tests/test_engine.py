@@ -17,8 +17,8 @@ from pbj_rules import Case, Engine, EvaluationError, InputError, Keputusan, Resu
 from pbj_rules.evaluation.durable import DurableEvaluator
 from pbj_rules.evaluation.plain import PlainEvaluator
 from pbj_rules.regulation.loading import load_regulation
-from pbj_rules.resources import DEFAULT_REGULATION, rules_directory
 from pbj_rules.result import NaskahTambahan
+from pbj_rules.support.resources import DEFAULT_REGULATION, rules_directory
 from pbj_rules.version import VERSION
 
 CASE: dict[str, Any] = {

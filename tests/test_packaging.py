@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pytest
 
-from pbj_rules.resources import cases_in
+from pbj_rules.support.resources import cases_in
 
 HOME = Path(__file__).resolve().parent.parent
 SOURCES = ("pbj_rules", "rules", "doc_templates", "samples", "setup.cfg", "pyproject.toml", "README.md")

@@ -12,9 +12,9 @@ from attrs import evolve
 
 from pbj_rules import Engine
 from pbj_rules.cli.main import main
-from pbj_rules.reading import read_file
-from pbj_rules.resources import DEFAULT_REGULATION, EXPECTATIONS, cases_in, rules_directory, samples_directory
+from pbj_rules.inputs import read_file
 from pbj_rules.schemas import schemas
+from pbj_rules.support.resources import DEFAULT_REGULATION, EXPECTATIONS, cases_in, rules_directory, samples_directory
 
 RULES = rules_directory() / DEFAULT_REGULATION
 FILES = [*sorted(RULES.glob("*.yaml")), *rules_directory().glob("*.yaml")]

@@ -9,7 +9,7 @@ import pyarrow as pa
 
 from pbj_rules.bulk.columns import LIMITS, WHOLE_CASE, CaseColumns, build_case
 from pbj_rules.bulk.refusing import refused
-from pbj_rules.office import Office
+from pbj_rules.office.model import Office
 from pbj_rules.tables.cells import Row
 from pbj_rules.tables.conversion import Converter
 from pbj_rules.tables.headings import Header

@@ -14,7 +14,7 @@ from pbj_rules.bulk.columns import WHOLE_CASE, CaseColumns, is_nested
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.importing.exports import PACKAGE_HELPERS
 from pbj_rules.importing.headings import headings_of_packages
-from pbj_rules.office import Office
+from pbj_rules.office.model import Office
 from pbj_rules.tables.account import Account
 from pbj_rules.tables.headings import SEARCHED_ROWS, Header
 from pbj_rules.tables.layout import Field, Layout, find_alias, normalize_heading

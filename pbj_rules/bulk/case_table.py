@@ -14,7 +14,7 @@ from pbj_rules.bulk.columns import LIMITS, WHOLE_CASE, build_case
 from pbj_rules.bulk.refusing import SHEET_SUFFIX
 from pbj_rules.errors import SCHEMA
 from pbj_rules.importing.exports import adjust_package
-from pbj_rules.office import Office
+from pbj_rules.office.model import Office
 from pbj_rules.tables.account import Account
 from pbj_rules.tables.cells import Row
 from pbj_rules.tables.conversion import Converter, Record

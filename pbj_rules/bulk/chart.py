@@ -8,7 +8,7 @@ from typing import Final
 from pbj_rules.bulk.report import Finding, Report, share
 from pbj_rules.charts.canvas import GREY, INK, Canvas, short
 from pbj_rules.charts.metrics import wrapped
-from pbj_rules.formatting import angka
+from pbj_rules.values.formatting import angka
 
 __all__ = ["report_chart"]
 

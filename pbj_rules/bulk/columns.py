@@ -11,10 +11,10 @@ from typing import Any, Final
 from attrs import frozen
 
 from pbj_rules.bulk.json_case import case_of_json
-from pbj_rules.case import written_value
+from pbj_rules.case.model import written_value
 from pbj_rules.errors import InputError
-from pbj_rules.places import steps_to, with_values
-from pbj_rules.reading import MAX_BYTES, read_text
+from pbj_rules.inputs import MAX_BYTES, read_text
+from pbj_rules.inputs.places import steps_to, with_values
 from pbj_rules.tables.cells import Limits, cell_text
 from pbj_rules.tables.conversion import Record
 from pbj_rules.tables.layout import RAW, Field, find_alias, normalize_heading

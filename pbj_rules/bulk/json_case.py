@@ -6,8 +6,8 @@ import json
 from typing import Any
 
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.reading import read_text, text_in
-from pbj_rules.reading.json_text import parse_json_float
+from pbj_rules.inputs import read_text, text_in
+from pbj_rules.inputs.json_text import parse_json_float
 
 __all__ = ["case_of_json"]
 

@@ -14,9 +14,9 @@ from attrs import frozen
 from pbj_rules.bulk.case_table import CaseTable
 from pbj_rules.bulk.json_case import case_of_json
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.office import Office
-from pbj_rules.reading import MAX_BYTES
-from pbj_rules.resources import cases_in
+from pbj_rules.inputs import MAX_BYTES
+from pbj_rules.office.model import Office
+from pbj_rules.support.resources import cases_in
 from pbj_rules.tables.sources import SUFFIXES
 
 __all__ = ["Lines", "Piece", "Source", "open_cases"]

@@ -13,7 +13,7 @@ from pbj_rules.charts.drawing import Drawing
 from pbj_rules.charts.metrics import LINE_SPACING, MM_PER_POINT, wrapped
 from pbj_rules.charts.printed import Line, PlacedRow, PrintedRow, PrintedTable
 from pbj_rules.charts.sop_flow import Edge, Node, Sign, flow_of
-from pbj_rules.documents.word.tables import PAD
+from pbj_rules.ooxml.tables import PAD
 
 __all__ = ["DEPARTED", "ENDED", "HEAD_POINTS", "MARKER", "POINTS", "Page", "Sheet", "cell_lines", "laid_out"]
 

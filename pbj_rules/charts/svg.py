@@ -14,8 +14,8 @@ from pbj_rules.charts.metrics import LINE_SPACING, MM_PER_POINT, text_width, wra
 from pbj_rules.charts.printed import Line, PlacedRow
 from pbj_rules.charts.routing import MARK_POINTS
 from pbj_rules.charts.sop_flow import Sign
-from pbj_rules.documents.word.tables import PAD
-from pbj_rules.telling.paragraphs import anchor_of
+from pbj_rules.explanation.paragraphs import anchor_of
+from pbj_rules.ooxml.tables import PAD
 
 __all__ = ["sheet_svg"]
 

@@ -7,29 +7,29 @@ from decimal import Decimal
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
-from pbj_rules.cache import get_or_build, make_key
-from pbj_rules.case import Case, written_value
+from pbj_rules.case.model import Case, written_value
 from pbj_rules.checks.compiling import Alike, Compiler, Row, Told, alike_in, each_of, elements_of
 from pbj_rules.checks.quantities import compile_quantity
 from pbj_rules.checks.trees import ReadChecks, ReadFinding
 from pbj_rules.checks.values import CaseValues
-from pbj_rules.formatting import tanggal_panjang
 from pbj_rules.language.saying import say_value
 from pbj_rules.language.tree import Kind
-from pbj_rules.records import frozen
+from pbj_rules.regulation.cache_keys import key_of_rules
 from pbj_rules.regulation.model import Regulation
-from pbj_rules.regulation.ready import key_of_rules
-from pbj_rules.resources import regulation_directories
 from pbj_rules.result import Bunyi, Pemeriksaan
+from pbj_rules.support.cache import get_or_build, make_key
+from pbj_rules.support.records import frozen
+from pbj_rules.support.resources import regulation_directories
+from pbj_rules.values.formatting import tanggal_panjang
 from pbj_rules.values.money import round_money
 
 if TYPE_CHECKING:
     from pbj_rules.checks.telling import ToldCheck
     from pbj_rules.checks.undecided import Undecided
-    from pbj_rules.documents.fields.computed import PrintedName
-    from pbj_rules.documents.template_folder import TemplateFolder
+    from pbj_rules.fields.computed import PrintedName
+    from pbj_rules.fields.template_folder import TemplateFolder
+    from pbj_rules.regulation.calendar import Calendar
     from pbj_rules.regulation.checks import Source
-    from pbj_rules.working_days import Calendar
 
 __all__ = ["Checks"]
 
@@ -95,7 +95,7 @@ class Checks:
         """With what follows from its bids. Most cases have none, and need not wait for what papers declare."""
         if not any(one.get("penawaran") for one in case.penyedia):
             return case
-        from pbj_rules.documents.scoring import scored
+        from pbj_rules.fields.scoring import scored
 
         return scored(case, self.templates.fields).case
 

@@ -27,12 +27,12 @@ from pbj_rules.language.statements import (
     Total,
 )
 from pbj_rules.language.tree import And, Compare, Kind, Literal, Not, OneOf, Operator, Or, Present, Symbol
-from pbj_rules.records import frozen
+from pbj_rules.support.records import frozen
 from pbj_rules.values.dates import find_date
 from pbj_rules.values.quantities import quantity_amount
 
 if TYPE_CHECKING:
-    from pbj_rules.working_days import Calendar
+    from pbj_rules.regulation.calendar import Calendar
 
 __all__ = [
     "Alike",

@@ -13,11 +13,11 @@ from typing import Any, Final, TypeAlias
 from pbj_rules.checks import values
 from pbj_rules.checks.sanctions import declare_screening
 from pbj_rules.checks.values import Name
-from pbj_rules.documents.definitions import Definitions
-from pbj_rules.documents.fields.declared import BIDDERS, MEMBERS, OFFICIALS, Entry, Fields
-from pbj_rules.documents.fields.derived import Derived
-from pbj_rules.documents.fields.meanings import Items, Meaning, Parts, Value
-from pbj_rules.documents.fields.names import known_names, shared_names
+from pbj_rules.fields.declared import BIDDERS, MEMBERS, OFFICIALS, Entry, Fields
+from pbj_rules.fields.definitions import Definitions
+from pbj_rules.fields.derived import Derived
+from pbj_rules.fields.meanings import Items, Meaning, Parts, Value
+from pbj_rules.fields.names import known_names, shared_names
 from pbj_rules.language.statements import Subject
 from pbj_rules.language.tree import Kind, Source, Type
 from pbj_rules.regulation.model import Regulation

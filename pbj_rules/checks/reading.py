@@ -14,16 +14,16 @@ from attrs import field, frozen
 from pbj_rules.checks.names import names_of
 from pbj_rules.checks.trees import ReadAmount, ReadChecks, ReadFinding, ReadQuantity
 from pbj_rules.checks.values import Name
-from pbj_rules.documents.definitions import Definitions
-from pbj_rules.documents.fields.declared import Fields
 from pbj_rules.errors import Problem, RuleError
+from pbj_rules.fields.declared import Fields
+from pbj_rules.fields.definitions import Definitions
+from pbj_rules.inputs.shapes import nearest
 from pbj_rules.language.check_parser import parse_elements, parse_expression, parse_statement
 from pbj_rules.language.lexer import ConditionError
 from pbj_rules.language.statements import Elements, Expression, Subject
 from pbj_rules.language.tree import Kind, Literal, Symbol, Type
 from pbj_rules.regulation.checks import Amount, Check, Finding, Formula
 from pbj_rules.regulation.model import Regulation
-from pbj_rules.shapes import nearest
 
 __all__ = ["read_checks"]
 

@@ -7,13 +7,13 @@ from datetime import date
 from functools import partial
 from typing import Any, Final
 
-from pbj_rules.case import Case
+from pbj_rules.case.model import Case
 from pbj_rules.checks.compiling import Row
 from pbj_rules.checks.values import CaseValues, Name
+from pbj_rules.evaluation.blacklist_excerpt import derived_facts
 from pbj_rules.language.statements import Subject
 from pbj_rules.language.tree import Kind, Type
 from pbj_rules.regulation.model import Regulation
-from pbj_rules.sanctions.excerpt import derived_facts
 from pbj_rules.sanctions.identity import identify
 from pbj_rules.sanctions.screening import Match, screen_bidders
 

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from pbj_rules.checks.values import Found
 from pbj_rules.language.statements import Elements, Expression, Statement
 from pbj_rules.language.tree import Kind
-from pbj_rules.records import frozen
+from pbj_rules.support.records import frozen
 
 __all__ = ["ReadAmount", "ReadChecks", "ReadFinding", "ReadQuantity"]
 

@@ -9,20 +9,20 @@ from functools import cached_property, partial
 from itertools import chain, pairwise
 from typing import TYPE_CHECKING, Any, Final
 
-from pbj_rules.case import Case
+from pbj_rules.case.model import Case
 from pbj_rules.checks.compiling import Row, elements_of
-from pbj_rules.documents.bids import choose_price, find_winner, rank_bidders
-from pbj_rules.documents.number_patterns import NumberPattern, parse_letter_number
-from pbj_rules.formatting import bulan_romawi, hari
+from pbj_rules.fields.bids import choose_price, find_winner, rank_bidders
+from pbj_rules.fields.number_patterns import NumberPattern, parse_letter_number
 from pbj_rules.language.statements import Subject
-from pbj_rules.records import frozen
+from pbj_rules.support.records import frozen
+from pbj_rules.values.formatting import bulan_romawi, hari
 from pbj_rules.values.number_words import find_numbers
 from pbj_rules.values.periods import find_last_day
 
 if TYPE_CHECKING:  # else imported where a value is computed, which few cases need
-    from pbj_rules.documents.definitions import OfferCounts, Prices, StageChanges, Winner
-    from pbj_rules.documents.fields.computed import ComputedPapers, PrintedName, Said
-    from pbj_rules.documents.fields.declared import Fields
+    from pbj_rules.fields.computed import ComputedPapers, PrintedName, Said
+    from pbj_rules.fields.declared import Fields
+    from pbj_rules.fields.definitions import OfferCounts, Prices, StageChanges, Winner
     from pbj_rules.regulation.stage_names import StageNames
 
 __all__ = ["DATED", "CaseValues", "Found", "Name"]
@@ -49,7 +49,7 @@ class CaseValues(dict[str, Any]):
     @cached_property
     def computed(self) -> ComputedPapers:
         """What the papers say, with what follows from it."""
-        from pbj_rules.documents.fields.computed import ComputedPapers
+        from pbj_rules.fields.computed import ComputedPapers
 
         return ComputedPapers(self.case, self._fields(), printed=self._printed)
 
@@ -146,7 +146,7 @@ class _Computed(Row):
 
 
 def _known(value: Any) -> Any:
-    from pbj_rules.documents.fields.computed import known_part
+    from pbj_rules.fields.computed import known_part
 
     return known_part(value)
 

@@ -27,7 +27,7 @@ class UsageError(Exception):
 
 def unknown(what: str, name: str, names: Iterable[str]) -> UsageError:
     """The refusal of a name that is none of these, with the nearest of them."""
-    from pbj_rules.shapes import nearest  # who calls every command by its name need not wait for it
+    from pbj_rules.inputs.shapes import nearest  # who calls every command by its name need not wait for it
 
     names = tuple(names)
     hint = nearest(name, names) or f"pilih dari {', '.join(names)}"

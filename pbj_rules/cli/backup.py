@@ -6,7 +6,7 @@ import argparse
 from pathlib import Path
 
 from pbj_rules.cli.argument_parser import Parser, UsageError
-from pbj_rules.office import Office
+from pbj_rules.office.model import Office
 
 __all__ = ["arguments", "run"]
 

@@ -26,11 +26,11 @@ from pbj_rules.bulk.working import Workers, cores
 from pbj_rules.cli.argument_parser import Parser, UsageError
 from pbj_rules.cli.screen import plain_table, screen
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.formatting import angka
-from pbj_rules.office import Office
-from pbj_rules.reading import printable
+from pbj_rules.inputs import printable
+from pbj_rules.office.model import Office
+from pbj_rules.support.files import target_of, write_files
+from pbj_rules.values.formatting import angka
 from pbj_rules.values.parse import parse_value
-from pbj_rules.writing import target_of, write_files
 
 __all__ = ["arguments", "run"]
 

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from pbj_rules.cli.argument_parser import Parser, UsageError
 from pbj_rules.desk.blacklist import import_blacklist, summarize_blacklist
-from pbj_rules.office import BLACKLIST, Office
+from pbj_rules.office.model import BLACKLIST, Office
 from pbj_rules.sanctions.notices import list_warnings
 from pbj_rules.values.parse import parse_value
 

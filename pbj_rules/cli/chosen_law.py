@@ -7,11 +7,11 @@ from datetime import date
 
 from pbj_rules.cli.argument_parser import Parser
 from pbj_rules.errors import InputError
-from pbj_rules.office import Office
-from pbj_rules.reading import node_from_python
+from pbj_rules.inputs import node_from_python
+from pbj_rules.inputs.shapes import Day, read_shape
+from pbj_rules.office.model import Office
+from pbj_rules.regulation.in_force import IN_FORCE
 from pbj_rules.regulation.model import Regulation
-from pbj_rules.ruling import IN_FORCE
-from pbj_rules.shapes import Day, read_shape
 
 __all__ = ["add_day_option", "chosen_regulation", "law_over"]
 

@@ -9,8 +9,8 @@ from pathlib import Path
 from typing import Final, Protocol, cast
 
 from pbj_rules.cli.argument_parser import Parser, UsageError
-from pbj_rules.office import Office
-from pbj_rules.resources import EXPECTATIONS
+from pbj_rules.office.model import Office
+from pbj_rules.support.resources import EXPECTATIONS
 
 __all__ = ["parse"]
 
@@ -54,9 +54,6 @@ _COMMANDS: Final = {
         "conflicts": "di mana Perbup berbeda dari hukum nasional",
         "check": "periksa aturan dan templat, atau berkas yang disebut",
         "version": "versi program, peraturan dan mesin",
-    },
-    # The tools that audit rules; nothing else of the program knows them.
-    "pbj_rules.audit.commands": {
         "rulebook": "buku aturan, dan Lampiran dengan bagan alurnya",
         "prove": "buktikan aturan: tanpa celah, tanpa tumpang tindih, setiap baris terjangkau",
         "matrix": "matriks ketertelusuran: setiap baris dengan aturan, skenario, dokumen, templat, anomali, pelakunya",

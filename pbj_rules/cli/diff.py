@@ -8,7 +8,7 @@ from pbj_rules.cli.argument_parser import Parser, UsageError
 from pbj_rules.cli.diff_papers import diff_papers
 from pbj_rules.cli.diff_rules import diff_rules
 from pbj_rules.cli.sides import kind_of_both, read_sides
-from pbj_rules.office import Office
+from pbj_rules.office.model import Office
 
 __all__ = ["arguments", "run"]
 

@@ -14,7 +14,7 @@ from attrs import asdict, evolve, frozen
 from rich.console import Console
 from rich.text import Text
 
-from pbj_rules.case import Case
+from pbj_rules.case.model import Case
 from pbj_rules.cli.diff_papers import show_papers, told_paper
 from pbj_rules.cli.naming import holds_rules, read_case
 from pbj_rules.cli.run import tell_kept
@@ -28,13 +28,13 @@ from pbj_rules.documents.redlines.pairing import Difference, differences, pair_p
 from pbj_rules.documents.rendering import Paper
 from pbj_rules.engine import Engine
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.office import RULES, Office, is_office
+from pbj_rules.explanation.amendments import Amendment, amendments, by_reason
+from pbj_rules.explanation.marking import marked
+from pbj_rules.explanation.rules import short_title
+from pbj_rules.office.model import RULES, Office, is_office
 from pbj_rules.regulation.library import Library, shipped_regulations
 from pbj_rules.regulation.tables import Sop
-from pbj_rules.resources import cases_in, regulation_directories, samples_directory
-from pbj_rules.telling.amendments import Amendment, amendments, by_reason
-from pbj_rules.telling.marking import marked
-from pbj_rules.telling.rules import short_title
+from pbj_rules.support.resources import cases_in, regulation_directories, samples_directory
 
 __all__ = ["diff_rules"]
 

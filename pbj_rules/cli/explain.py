@@ -11,7 +11,7 @@ from rich.console import Console
 from rich.rule import Rule as Line
 from rich.text import Text
 
-from pbj_rules.case import Case
+from pbj_rules.case.model import Case
 from pbj_rules.cli.argument_parser import Parser
 from pbj_rules.cli.naming import read_cases
 from pbj_rules.cli.screen import (
@@ -23,14 +23,14 @@ from pbj_rules.cli.screen import (
     screen,
     status_text,
 )
+from pbj_rules.explanation.cases import CaseTeller, basis_in_short, reading_of, readings_used
+from pbj_rules.explanation.national import by_visit, difference
+from pbj_rules.explanation.rules import activity_in_short, how_known, short_title
 from pbj_rules.language.saying import say_value
 from pbj_rules.language.tree import Kind
-from pbj_rules.office import Office
+from pbj_rules.office.model import Office
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.result import Dokumen, Jejak, Keputusan, Perbedaan, Result
-from pbj_rules.telling.cases import CaseTeller, basis_in_short, reading_of, readings_used
-from pbj_rules.telling.national import by_visit, difference
-from pbj_rules.telling.rules import activity_in_short, how_known, short_title
 
 __all__ = ["arguments", "run"]
 

@@ -10,9 +10,9 @@ from rich.text import Text
 
 from pbj_rules.cli.argument_parser import Parser, unknown
 from pbj_rules.cli.screen import plain_table, screen
-from pbj_rules.documents.fields.names import CASE, HABIT, NUMBERED
 from pbj_rules.documents.template_fields import fields_of
-from pbj_rules.office import Office
+from pbj_rules.fields.names import CASE, HABIT, NUMBERED
+from pbj_rules.office.model import Office
 
 __all__ = ["arguments", "run"]
 

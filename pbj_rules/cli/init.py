@@ -10,9 +10,9 @@ from typing import Final
 
 from pbj_rules.cli.argument_parser import Parser
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.office import PROFILE, STORE, Office
-from pbj_rules.resources import default_profile
-from pbj_rules.writing import write_files
+from pbj_rules.office.model import PROFILE, STORE, Office
+from pbj_rules.support.files import write_files
+from pbj_rules.support.resources import default_profile
 
 __all__ = ["arguments", "run", "write_office"]
 

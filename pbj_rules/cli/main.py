@@ -20,8 +20,8 @@ from typing import Final, NoReturn, TextIO
 from pbj_rules.cli.argument_parser import UsageError
 from pbj_rules.cli.commands import parse
 from pbj_rules.errors import InputError, Problem, refusal_of
-from pbj_rules.office import Office
-from pbj_rules.system import reason_of
+from pbj_rules.office.model import Office
+from pbj_rules.support.system import reason_of
 
 __all__ = ["main"]
 
@@ -79,7 +79,7 @@ def _office(options: argparse.Namespace) -> Office:
 
 def _tell_upgrade(folder: Path) -> None:
     """Says once what an upgrade of the program changed beneath the office's own files, which go on as they are."""
-    from pbj_rules.upgrades import changed_beneath
+    from pbj_rules.office.upgrades import changed_beneath
 
     if changed := changed_beneath(folder):
         files = "\n".join(f"  {folder / name}  di atas  {shipped}" for name, shipped in changed.items())

@@ -9,12 +9,12 @@ from typing import Any
 from rich.console import Console
 from rich.text import Text
 
+from pbj_rules.analysis.needs import Missing, Needed, missing
 from pbj_rules.cli.argument_parser import Parser
 from pbj_rules.cli.naming import read_case
 from pbj_rules.cli.screen import print_hanging, print_heading, screen
-from pbj_rules.office import Office
-from pbj_rules.questions.needs import Missing, Needed, missing
-from pbj_rules.telling.facts import possible_answers
+from pbj_rules.explanation.facts import possible_answers
+from pbj_rules.office.model import Office
 
 __all__ = ["arguments", "run"]
 

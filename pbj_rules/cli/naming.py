@@ -10,15 +10,15 @@ from typing import Final, Literal, TypeAlias
 
 from attrs import evolve
 
-from pbj_rules.case import Case
+from pbj_rules.case.model import Case
 from pbj_rules.cli.argument_parser import Parser, UsageError, unknown
 from pbj_rules.cli.chosen_law import add_day_option, chosen_regulation
 from pbj_rules.engine import Engine
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.office import RULES, Office
-from pbj_rules.resources import HEAD_NAME, LAYER_NAME
-from pbj_rules.ruling import IN_FORCE
-from pbj_rules.shapes import Shape
+from pbj_rules.inputs.shapes import Shape
+from pbj_rules.office.model import RULES, Office
+from pbj_rules.regulation.in_force import IN_FORCE
+from pbj_rules.support.resources import HEAD_NAME, LAYER_NAME
 
 __all__ = ["Kind", "add_rules_options", "chosen_rules", "holds_rules", "kind_of", "read_case", "read_cases", "rules_of"]
 

@@ -8,9 +8,9 @@ from pathlib import Path
 
 from pbj_rules.cli.argument_parser import Parser
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.office import Office
-from pbj_rules.resources import cases_in, samples_directory
-from pbj_rules.writing import write_files
+from pbj_rules.office.model import Office
+from pbj_rules.support.files import write_files
+from pbj_rules.support.resources import cases_in, samples_directory
 
 __all__ = ["arguments", "run"]
 

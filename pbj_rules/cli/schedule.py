@@ -14,11 +14,11 @@ from pbj_rules.cli.argument_parser import Parser, UsageError
 from pbj_rules.cli.naming import read_cases
 from pbj_rules.cli.screen import print_hanging, screen
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.formatting import tanggal_panjang
-from pbj_rules.office import Office
+from pbj_rules.office.model import Office
 from pbj_rules.schedule import Schedule, Tahap
 from pbj_rules.schedule.wording import days_said, length_said, limit_said, other_end_cited, shown_stages
-from pbj_rules.writing import write_files
+from pbj_rules.support.files import write_files
+from pbj_rules.values.formatting import tanggal_panjang
 
 __all__ = ["arguments", "run"]
 

@@ -7,7 +7,7 @@ import json
 from pathlib import Path
 
 from pbj_rules.cli.argument_parser import Parser
-from pbj_rules.office import Office
+from pbj_rules.office.model import Office
 from pbj_rules.schemas import schemas, write_schemas
 
 __all__ = ["arguments", "run"]

@@ -16,10 +16,10 @@ from pbj_rules.cli.screen import (
     print_open_ends,
     screen,
 )
+from pbj_rules.explanation.cases import CaseTeller
+from pbj_rules.explanation.rules import short_title
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.result import Dokumen, NaskahTambahan, Result
-from pbj_rules.telling.cases import CaseTeller
-from pbj_rules.telling.rules import short_title
 
 __all__ = ["show"]
 

@@ -6,14 +6,14 @@ import argparse
 import platform
 from typing import TYPE_CHECKING
 
-from pbj_rules import cache
-from pbj_rules.regulation.ready import key_of_rules
+from pbj_rules.regulation.cache_keys import key_of_rules
+from pbj_rules.support import cache
 from pbj_rules.version import VERSION
 
 if TYPE_CHECKING:
     from pbj_rules.cli.argument_parser import Parser
     from pbj_rules.engine import Engine
-    from pbj_rules.office import Office
+    from pbj_rules.office.model import Office
 
 __all__ = ["arguments", "run"]
 

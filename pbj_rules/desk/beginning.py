@@ -11,7 +11,7 @@ from pbj_rules.desk.copying import like_earlier
 from pbj_rules.desk.desk import Desk
 from pbj_rules.desk.package import Package
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.resources import samples_directory
+from pbj_rules.support.resources import samples_directory
 from pbj_rules.values.parse import parse_value
 
 __all__ = ["example", "new_package"]

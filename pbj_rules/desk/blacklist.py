@@ -7,20 +7,20 @@ from contextlib import suppress
 from datetime import date, datetime
 from pathlib import Path
 
-from pbj_rules.blacklist import Blacklist
 from pbj_rules.bulk.listed import read_blacklist
 from pbj_rules.desk.package import Package
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.formatting import angka, tanggal_panjang
-from pbj_rules.office import BLACKLIST, Office
-from pbj_rules.sanctions.excerpt import derived_facts
+from pbj_rules.evaluation.blacklist_excerpt import derived_facts
+from pbj_rules.office.model import BLACKLIST, Office
+from pbj_rules.sanctions.blacklist import Blacklist
 from pbj_rules.sanctions.notices import describe_source
 from pbj_rules.sanctions.storage import serialize_blacklist
 from pbj_rules.sanctions.vocabulary import parse_status
+from pbj_rules.support.files import write_files
 from pbj_rules.tables.account import Account
 from pbj_rules.tables.sources import Source
+from pbj_rules.values.formatting import angka, tanggal_panjang
 from pbj_rules.values.npwp import is_regular_npwp
-from pbj_rules.writing import write_files
 
 __all__ = ["import_blacklist", "summarize_blacklist"]
 

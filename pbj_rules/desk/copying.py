@@ -9,11 +9,11 @@ from typing import Any, Final
 
 from attrs import frozen
 
-from pbj_rules.case import Case, PlannedDay, written_value
-from pbj_rules.case_parts import LINE, PACKAGE
+from pbj_rules.case.model import Case, PlannedDay, written_value
+from pbj_rules.case.parts import LINE, PACKAGE
 from pbj_rules.desk.package import Package
-from pbj_rules.documents.fields.declared import Entry
-from pbj_rules.formatting import MONTHS
+from pbj_rules.fields.declared import Entry
+from pbj_rules.values.formatting import MONTHS
 
 __all__ = ["like_earlier"]
 

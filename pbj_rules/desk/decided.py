@@ -8,10 +8,10 @@ from collections.abc import Iterator
 from attrs import frozen
 
 from pbj_rules.desk.package import Package
+from pbj_rules.explanation.cases import CaseTeller
 from pbj_rules.language.tree import Kind, Source
 from pbj_rules.regulation.vocabulary import Anomaly
 from pbj_rules.result import Keputusan, Perbedaan
-from pbj_rules.telling.cases import CaseTeller
 
 __all__ = ["Decided", "decisions"]
 

@@ -8,13 +8,13 @@ from typing import Any
 
 from attrs import evolve, frozen
 
-from pbj_rules.case import Case
+from pbj_rules.case.model import Case
 from pbj_rules.desk.package import Package
 from pbj_rules.desk.questioning import asked_again
 from pbj_rules.documents.rendering import Paper
 from pbj_rules.errors import InputError, PbjError, Problem
-from pbj_rules.office import Office
-from pbj_rules.places import values_at_places, with_values
+from pbj_rules.inputs.places import values_at_places, with_values
+from pbj_rules.office.model import Office
 from pbj_rules.store import Change, Kept, StoredCase
 
 __all__ = ["Desk", "StaleError", "UnknownPackageError"]

@@ -13,11 +13,11 @@ from pbj_rules.desk.package import Package
 from pbj_rules.desk.pasting import parse_clipboard
 from pbj_rules.desk.places import entries_in, entry_of
 from pbj_rules.desk.sheet import Sheet
-from pbj_rules.documents.fields.declared import Entry
 from pbj_rules.errors import InputError, Problem
+from pbj_rules.fields.declared import Entry
 from pbj_rules.importing.headings import Headings
 from pbj_rules.importing.targets import build_target
-from pbj_rules.places import steps_to, value_at, with_values
+from pbj_rules.inputs.places import steps_to, value_at, with_values
 from pbj_rules.store import Change
 from pbj_rules.values.parse import format_value, parse_value
 

@@ -8,13 +8,13 @@ from typing import Any, Final
 
 from attrs import frozen
 
-from pbj_rules.case import Case
+from pbj_rules.case.model import Case
 from pbj_rules.desk.desk import Desk
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.importing.incoming import Record
 from pbj_rules.importing.matching import Arrival, Row, identify_bidder, identify_package, match_rows
 from pbj_rules.importing.targets import BIDDERS_PLACE
-from pbj_rules.places import value_at
+from pbj_rules.inputs.places import value_at
 from pbj_rules.store import StoredCase
 
 __all__ = ["Arrival", "Importing"]

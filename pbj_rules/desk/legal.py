@@ -19,12 +19,12 @@ from pbj_rules.desk.sheet import Sheet
 from pbj_rules.documents import ReviewSheet
 from pbj_rules.documents.review.basis import Basis, basis_of, changes, digest_of_data
 from pbj_rules.errors import InputError, Problem
+from pbj_rules.explanation.cases import CaseTeller
+from pbj_rules.explanation.national import by_visit
 from pbj_rules.language.saying import say_value
 from pbj_rules.regulation.vocabulary import Anomaly
 from pbj_rules.result import Perbedaan
 from pbj_rules.store import SignOff
-from pbj_rules.telling.cases import CaseTeller
-from pbj_rules.telling.national import by_visit
 
 __all__ = ["Difference", "LegalReview", "MarginNote", "margin_notes", "review_of", "sign", "signatures"]
 

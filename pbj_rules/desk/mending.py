@@ -6,7 +6,7 @@ from attrs import frozen
 
 from pbj_rules.desk.package import Package
 from pbj_rules.desk.places import quoted
-from pbj_rules.places import value_at
+from pbj_rules.inputs.places import value_at
 from pbj_rules.result import Pemeriksaan
 
 __all__ = ["Remedy", "remedy"]

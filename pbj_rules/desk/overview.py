@@ -7,9 +7,9 @@ from typing import Any, Final
 
 from attrs import asdict, field, frozen
 
-from pbj_rules.case import written_value
+from pbj_rules.case.model import written_value
 from pbj_rules.desk.package import Package
-from pbj_rules.office import Office
+from pbj_rules.office.model import Office
 from pbj_rules.store import StoredCase
 from pbj_rules.values.money import Money
 

@@ -10,23 +10,23 @@ from typing import Any, Final
 
 from attrs import field, frozen
 
-from pbj_rules.asking import Question
-from pbj_rules.case import Case
+from pbj_rules.case.model import Case
 from pbj_rules.desk.repair import describe_fault
 from pbj_rules.documents import IssuedPaper
 from pbj_rules.documents.production import Production
 from pbj_rules.documents.rendering import Rendered
 from pbj_rules.engine import Engine
 from pbj_rules.errors import Problem
-from pbj_rules.office import Office
-from pbj_rules.places import value_at
-from pbj_rules.prepared import PreparedCase
+from pbj_rules.evaluation.blacklist_excerpt import protect_answer
+from pbj_rules.evaluation.question import Question
+from pbj_rules.explanation.short_names import ShortNames
+from pbj_rules.inputs.places import value_at
+from pbj_rules.office.model import Office
+from pbj_rules.office.prepared import PreparedCase
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.tables import Row
 from pbj_rules.result import Result
-from pbj_rules.sanctions.excerpt import protect_answer
 from pbj_rules.store import StoredCase
-from pbj_rules.telling.short_names import ShortNames
 
 __all__ = ["Package", "PaperState"]
 

@@ -13,7 +13,7 @@ from pbj_rules.errors import InputError, Problem
 from pbj_rules.importing.headings import Headings
 from pbj_rules.importing.incoming import Record, load_source, read_rows, row_limit
 from pbj_rules.importing.targets import Target
-from pbj_rules.places import value_at
+from pbj_rules.inputs.places import value_at
 from pbj_rules.tables.account import Account
 from pbj_rules.tables.cells import Limits, Row, Sheet
 from pbj_rules.tables.conversion import Converter

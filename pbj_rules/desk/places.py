@@ -7,7 +7,7 @@ from typing import Any
 
 from pbj_rules.desk.package import Package
 from pbj_rules.documents.contradicting import prints
-from pbj_rules.documents.fields.declared import BIDDERS, MEMBERS, OFFICIALS, Entry
+from pbj_rules.fields.declared import BIDDERS, MEMBERS, OFFICIALS, Entry
 from pbj_rules.values.parse import format_value
 
 __all__ = ["called", "entries_in", "entry_of", "paper_with", "quoted"]

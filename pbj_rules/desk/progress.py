@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from attrs import frozen
 
 from pbj_rules.desk.package import Package, PaperState
-from pbj_rules.documents.fields.declared import PaperFields
+from pbj_rules.fields.declared import PaperFields
 
 __all__ = ["Before", "Stage", "addable", "before", "from_elsewhere", "papers_by_sop", "stages"]
 

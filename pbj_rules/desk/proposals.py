@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping
 from typing import Any, Final
 
 from pbj_rules.desk.sheet import Sheet
-from pbj_rules.places import values_at_places
+from pbj_rules.inputs.places import values_at_places
 from pbj_rules.store import StoredCase
 from pbj_rules.values.parse import format_value
 

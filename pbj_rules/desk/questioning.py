@@ -8,10 +8,10 @@ from typing import Any
 
 from attrs import evolve, frozen
 
-from pbj_rules.asking import Question
-from pbj_rules.case import Case
+from pbj_rules.case.model import Case
 from pbj_rules.desk.package import Package
 from pbj_rules.errors import InputError, Problem
+from pbj_rules.evaluation.question import Question
 from pbj_rules.language.tree import Kind, Source
 from pbj_rules.regulation.tables import Row
 from pbj_rules.result import Keputusan

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from attrs import evolve, frozen
 
-from pbj_rules.case import Case
+from pbj_rules.case.model import Case
 from pbj_rules.desk.decided import decisions
 from pbj_rules.desk.package import Package
-from pbj_rules.differing import differing
+from pbj_rules.support.differences import differing
 
 __all__ = ["Consequences", "consequences"]
 

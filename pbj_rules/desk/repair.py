@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from pbj_rules.errors import InputError, PbjError, Problem
-from pbj_rules.places import value_at, values_at_places
+from pbj_rules.inputs.places import value_at, values_at_places
 from pbj_rules.values.parse import format_value
 
 __all__ = ["describe_fault", "list_suspects", "parse_corrections"]

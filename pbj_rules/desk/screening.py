@@ -7,7 +7,7 @@ from typing import Any
 from attrs import frozen
 
 from pbj_rules.desk.package import Package
-from pbj_rules.sanctions.excerpt import derived_facts
+from pbj_rules.evaluation.blacklist_excerpt import derived_facts
 from pbj_rules.sanctions.notices import applicant_warnings, describe_source, list_warnings
 from pbj_rules.sanctions.screening import Match, screen_applicant, screen_bidders
 

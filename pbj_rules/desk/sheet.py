@@ -15,7 +15,7 @@ from pbj_rules.documents import IssuedPaper, Paper
 from pbj_rules.documents.contradicting import SkippedCheck
 from pbj_rules.documents.forms.form import Form, FormValue
 from pbj_rules.errors import InputError
-from pbj_rules.places import value_at, with_values
+from pbj_rules.inputs.places import value_at, with_values
 from pbj_rules.result import Dokumen, Pemeriksaan
 
 __all__ = ["Sheet"]

@@ -7,12 +7,12 @@ from tempfile import TemporaryDirectory
 
 from attrs import frozen
 
-from pbj_rules.documents.checking.linting import check_instead
-from pbj_rules.documents.template_folder import OWN_TEMPLATES
+from pbj_rules.documents.lint.linting import check_instead
 from pbj_rules.errors import InputError
-from pbj_rules.office import Office
-from pbj_rules.resources import BLOCKS
-from pbj_rules.writing import write_files
+from pbj_rules.fields.template_folder import OWN_TEMPLATES
+from pbj_rules.office.model import Office
+from pbj_rules.support.files import write_files
+from pbj_rules.support.resources import BLOCKS
 
 __all__ = ["Template", "put_back", "take_in", "templates_of"]
 

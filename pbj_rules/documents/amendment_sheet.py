@@ -8,20 +8,20 @@ from typing import Any, Final
 
 from attrs import asdict
 
-from pbj_rules.documents.blanks import Blanks
 from pbj_rules.documents.effects import Effects, Version
-from pbj_rules.documents.fields.declared import OFFICIALS
-from pbj_rules.documents.filling import Filler
 from pbj_rules.documents.parties import head_of
 from pbj_rules.documents.profile import Profile
 from pbj_rules.documents.rendering import Paper
 from pbj_rules.documents.templates.compiled import compile_template
-from pbj_rules.documents.word.properties import file_properties
-from pbj_rules.documents.word.seal import VerificationCode
+from pbj_rules.explanation.amendments import Amendment, by_reason
+from pbj_rules.explanation.marking import marked
+from pbj_rules.explanation.rules import activity_in_short, short_title
+from pbj_rules.fields.blanks import Blanks
+from pbj_rules.fields.declared import OFFICIALS
+from pbj_rules.fields.filling import Filler
+from pbj_rules.ooxml.properties import file_properties
+from pbj_rules.ooxml.seal import VerificationCode
 from pbj_rules.regulation.model import Regulation
-from pbj_rules.telling.amendments import Amendment, by_reason
-from pbj_rules.telling.marking import marked
-from pbj_rules.telling.rules import activity_in_short, short_title
 
 __all__ = ["amendment_sheet"]
 

@@ -12,19 +12,19 @@ from urllib.parse import quote
 from attrs import frozen
 from jinja2 import Environment, FileSystemLoader, StrictUndefined, Template
 
-from pbj_rules.case import Case
+from pbj_rules.case.model import Case
 from pbj_rules.documents.keeping import sealed_page
 from pbj_rules.documents.rendering import Paper
-from pbj_rules.documents.template_folder import TemplateFolder
-from pbj_rules.documents.word.packing import pack
-from pbj_rules.formatting import tanggal_panjang
+from pbj_rules.explanation.cases import CaseTeller, readings_used
+from pbj_rules.explanation.national import differences, title
+from pbj_rules.fields.template_folder import TemplateFolder
 from pbj_rules.language.saying import say_value
 from pbj_rules.language.tree import Kind
+from pbj_rules.ooxml.packing import pack
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.result import Result
-from pbj_rules.telling.cases import CaseTeller, readings_used
-from pbj_rules.telling.national import differences, title
-from pbj_rules.writing import write_files
+from pbj_rules.support.files import write_files
+from pbj_rules.values.formatting import tanggal_panjang
 
 __all__ = ["INDEX", "bundle", "index_page", "write_papers"]
 

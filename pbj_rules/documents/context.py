@@ -14,23 +14,23 @@ from typing import Any, TypeVar
 
 from attrs import asdict, define, field, frozen
 
-from pbj_rules.case import Case
-from pbj_rules.documents.blanks import Blank, Blanks
-from pbj_rules.documents.fields.computed import Before, TypedPapers
-from pbj_rules.documents.fields.declared import Fields, PaperFields, key_of
-from pbj_rules.documents.fields.derived import Derived, select_needed
-from pbj_rules.documents.fields.names import package_name
-from pbj_rules.documents.fields.revisions import Revised, Reviser
-from pbj_rules.documents.fields.ways import Sparse
-from pbj_rules.documents.filling import Filler
+from pbj_rules.case.model import Case
 from pbj_rules.documents.letters import Letter, Package
 from pbj_rules.documents.numbering import paper_number, running_number
 from pbj_rules.documents.parties import appointed, bidders, officials
 from pbj_rules.documents.production import Production
 from pbj_rules.documents.profile import Letterhead, Profile
-from pbj_rules.documents.scoring import score_with_usual
-from pbj_rules.documents.word.seal import VerificationCode
 from pbj_rules.errors import Problem
+from pbj_rules.fields.blanks import Blank, Blanks
+from pbj_rules.fields.computed import Before, TypedPapers
+from pbj_rules.fields.declared import Fields, PaperFields, key_of
+from pbj_rules.fields.derived import Derived, select_needed
+from pbj_rules.fields.filling import Filler
+from pbj_rules.fields.names import package_name
+from pbj_rules.fields.revisions import Revised, Reviser
+from pbj_rules.fields.scoring import score_with_usual
+from pbj_rules.fields.ways import Sparse
+from pbj_rules.ooxml.seal import VerificationCode
 from pbj_rules.sanctions.notices import describe_source
 from pbj_rules.sanctions.screening import applicant_sanctions
 

@@ -8,11 +8,11 @@ from typing import Any
 
 from attrs import frozen
 
-from pbj_rules.documents.fields.meanings import value_at
 from pbj_rules.documents.production import Production
-from pbj_rules.documents.template_folder import TemplateFolder
 from pbj_rules.documents.templates.compiled import CompiledTemplate
 from pbj_rules.errors import Problem
+from pbj_rules.fields.meanings import value_at
+from pbj_rules.fields.template_folder import TemplateFolder
 from pbj_rules.result import Pemeriksaan
 
 __all__ = ["SkippedCheck", "filter_printed", "kept_back", "prints", "reasons_of", "touching"]

@@ -11,8 +11,8 @@ from typing import Any
 
 from attrs import evolve
 
-from pbj_rules.case import Case
-from pbj_rules.records import frozen
+from pbj_rules.case.model import Case
+from pbj_rules.support.records import frozen
 
 __all__ = ["Defaults"]
 

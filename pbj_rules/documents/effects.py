@@ -9,18 +9,18 @@ from typing import Any, Final
 
 from attrs import evolve, frozen
 
-from pbj_rules.case import Case
+from pbj_rules.analysis.comparing import Comparison, compared
+from pbj_rules.case.model import Case
 from pbj_rules.documents.production import Production, productions
 from pbj_rules.documents.profile import Profile
 from pbj_rules.documents.redlines.pairing import pair_papers
 from pbj_rules.documents.rendering import Paper
 from pbj_rules.engine import Engine
 from pbj_rules.errors import EvaluationError
-from pbj_rules.formatting import tanggal_panjang
-from pbj_rules.questions.comparing import Comparison, compared
+from pbj_rules.explanation.cases import CaseTeller
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.result import Keputusan, Result
-from pbj_rules.telling.cases import CaseTeller
+from pbj_rules.values.formatting import tanggal_panjang
 
 __all__ = ["Effect", "Effects", "Version", "try_versions"]
 

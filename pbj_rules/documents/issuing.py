@@ -10,10 +10,10 @@ from typing import TYPE_CHECKING, Final
 
 from attrs import evolve, frozen
 
-from pbj_rules.case import Case
-from pbj_rules.documents.blanks import OPEN, Blanks
-from pbj_rules.documents.filling import Filler
+from pbj_rules.case.model import Case
 from pbj_rules.documents.letters import IssuedPaper, KeepingSource, Letter, NumberSource, Package
+from pbj_rules.fields.blanks import OPEN, Blanks
+from pbj_rules.fields.filling import Filler
 
 if TYPE_CHECKING:
     from pbj_rules.documents.rendering import Paper
@@ -59,8 +59,8 @@ class Issuing:
 
 def _left_behind(paper: IssuedPaper, content: bytes, now: Paper) -> str:
     """What the case would print now in place of a paper that stands; nothing where only the look is another."""
-    from pbj_rules.documents.word.opened import open_paper  # needed only where a case changed
-    from pbj_rules.documents.word.wording import likeness, paragraphs_in
+    from pbj_rules.ooxml.opened import open_paper  # needed only where a case changed
+    from pbj_rules.ooxml.wording import likeness, paragraphs_in
 
     written = [line.replace(paper.code, now.kode) for line in paragraphs_in(open_paper(content))]
     like, told = likeness(list(paragraphs_in(open_paper(now.content))), written, _TOLD)

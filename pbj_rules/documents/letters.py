@@ -9,7 +9,7 @@ from typing import Protocol, runtime_checkable
 
 from attrs import field, frozen
 
-from pbj_rules.case import Case
+from pbj_rules.case.model import Case
 from pbj_rules.values.npwp import canonical_npwp
 
 __all__ = [

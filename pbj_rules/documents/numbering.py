@@ -7,9 +7,9 @@ from collections.abc import Callable
 from datetime import date
 from typing import Any, Final
 
-from pbj_rules.documents.blanks import Blank, PartlyBlank
 from pbj_rules.documents.profile import Profile
-from pbj_rules.formatting import bulan_romawi
+from pbj_rules.fields.blanks import Blank, PartlyBlank
+from pbj_rules.values.formatting import bulan_romawi
 
 __all__ = ["paper_number", "running_number"]
 

@@ -5,14 +5,14 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any, Final
 
-from pbj_rules.case import Case
-from pbj_rules.documents.bids import choose_price, find_winner, rank_bidders
-from pbj_rules.documents.blanks import Blank, MissingList, Withheld
-from pbj_rules.documents.definitions import Definitions, Prices, Roles
-from pbj_rules.documents.fields.declared import BIDDERS, MEMBERS, OFFICIALS
-from pbj_rules.documents.filling import Filler
+from pbj_rules.case.model import Case
 from pbj_rules.documents.profile import Profile
 from pbj_rules.errors import Problem
+from pbj_rules.fields.bids import choose_price, find_winner, rank_bidders
+from pbj_rules.fields.blanks import Blank, MissingList, Withheld
+from pbj_rules.fields.declared import BIDDERS, MEMBERS, OFFICIALS
+from pbj_rules.fields.definitions import Definitions, Prices, Roles
+from pbj_rules.fields.filling import Filler
 
 __all__ = ["appointed", "bidders", "head_of", "holder_of", "officials"]
 

@@ -25,7 +25,7 @@ from attrs import evolve
 
 from pbj_rules.documents.rendering import Paper
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.system import reason_of
+from pbj_rules.support.system import reason_of
 
 __all__ = ["find_soffice", "is_as_made", "to_pdf"]
 

@@ -11,10 +11,10 @@ from typing import Any, Final
 
 from attrs import define, field, frozen
 
-from pbj_rules.documents.fields.declared import Fields
 from pbj_rules.errors import InputError, Problem
+from pbj_rules.fields.declared import Fields
+from pbj_rules.inputs.shapes import nearest
 from pbj_rules.result import Keputusan, Result
-from pbj_rules.shapes import nearest
 
 __all__ = ["Conclusions", "Production", "chosen", "productions"]
 

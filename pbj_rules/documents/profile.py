@@ -16,14 +16,14 @@ from typing import Any, Final
 
 from attrs import asdict, frozen
 
-from pbj_rules.declaring import Made, beside, key
 from pbj_rules.documents.defaults import Defaults
-from pbj_rules.documents.fields.declared import EVERY, MEMBERS, OFFICIALS, Fields, record_shape
-from pbj_rules.documents.template_folder import TemplateFolder
 from pbj_rules.documents.templates.look import LINE, Look, Page
 from pbj_rules.errors import InputError
-from pbj_rules.reading import Node, read_file
-from pbj_rules.shapes import (
+from pbj_rules.fields.declared import EVERY, MEMBERS, OFFICIALS, Fields, record_shape
+from pbj_rules.fields.template_folder import TemplateFolder
+from pbj_rules.inputs import Node, read_file
+from pbj_rules.inputs.declarations import Made, beside, key
+from pbj_rules.inputs.shapes import (
     INVALID,
     Choice,
     Day,
@@ -40,8 +40,8 @@ from pbj_rules.shapes import (
     nearest,
     read_shape,
 )
-from pbj_rules.system import reason_of
-from pbj_rules.working_days import OwnDays
+from pbj_rules.regulation.calendar import OwnDays
+from pbj_rules.support.system import reason_of
 
 __all__ = ["LegalBasis", "Letterhead", "Profile", "values_at"]
 

@@ -8,14 +8,14 @@ from typing import Any
 
 from attrs import evolve
 
-from pbj_rules.case import Case
-from pbj_rules.documents.blanks import Blank, MissingList, PartlyBlank
+from pbj_rules.case.model import Case
 from pbj_rules.documents.context import CaseValues
-from pbj_rules.documents.fields.computed import PrintedName
-from pbj_rules.documents.fields.declared import Entry
-from pbj_rules.documents.fields.derived import Derived
 from pbj_rules.documents.production import Production
 from pbj_rules.documents.profile import Profile
+from pbj_rules.fields.blanks import Blank, MissingList, PartlyBlank
+from pbj_rules.fields.computed import PrintedName
+from pbj_rules.fields.declared import Entry
+from pbj_rules.fields.derived import Derived
 
 __all__ = ["create_lookup", "fill_proposed_entries"]
 

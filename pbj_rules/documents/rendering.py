@@ -12,11 +12,9 @@ from typing import Any
 
 from attrs import evolve, field, frozen
 
-from pbj_rules.case import Case
-from pbj_rules.documents.blanks import Blanks
+from pbj_rules.case.model import Case
 from pbj_rules.documents.context import CaseValues, Numbers
 from pbj_rules.documents.contradicting import SkippedCheck, kept_back, reasons_of
-from pbj_rules.documents.entries import with_entries_read
 from pbj_rules.documents.issuing import Issuing
 from pbj_rules.documents.letters import Letter, NotingSource, NumberSource
 from pbj_rules.documents.production import Production, chosen, productions
@@ -24,10 +22,12 @@ from pbj_rules.documents.profile import Profile
 from pbj_rules.documents.templates.compiled import CompiledTemplate, Stamp, compile_template, stamps_of
 from pbj_rules.documents.templates.printing import TemplateFaultError
 from pbj_rules.documents.templates.printout import Printout
-from pbj_rules.documents.word.properties import file_properties
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.logs import log
+from pbj_rules.fields.blanks import Blanks
+from pbj_rules.fields.entries import with_entries_read
+from pbj_rules.ooxml.properties import file_properties
 from pbj_rules.result import Result
+from pbj_rules.support.logs import log
 
 __all__ = ["Paper", "Ready", "Rendered", "ready_paper", "render_papers", "rendered_papers"]
 

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from attrs import frozen
 
-from pbj_rules.documents.checking.linting import read_template
-from pbj_rules.documents.fields.meanings import value_at
-from pbj_rules.documents.fields.names import known_names
-from pbj_rules.documents.template_folder import TemplateFolder
+from pbj_rules.documents.lint.linting import read_template
 from pbj_rules.errors import InputError
+from pbj_rules.fields.meanings import value_at
+from pbj_rules.fields.names import known_names
+from pbj_rules.fields.template_folder import TemplateFolder
 
 __all__ = ["TemplateField", "fields_of"]
 

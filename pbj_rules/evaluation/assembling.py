@@ -7,18 +7,18 @@ from functools import lru_cache
 from itertools import accumulate, count
 from typing import Any
 
-from pbj_rules.asking import Question
-from pbj_rules.case import Case
+from pbj_rules.case.model import Case
 from pbj_rules.errors import EvaluationError
 from pbj_rules.evaluation.memory import Memory
 from pbj_rules.evaluation.program import Program, RuleKind
+from pbj_rules.evaluation.question import Question
 from pbj_rules.evaluation.trace import PARTS_KEPT, Firing, Leg, Trace, said
 from pbj_rules.language.tree import Symbol
-from pbj_rules.records import frozen
 from pbj_rules.regulation.citations import Basis, Citation
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.result import Dokumen, Jejak, Keputusan, Menunggu, Result, Sumber, Versi
 from pbj_rules.sanctions.notices import applicant_warnings, list_warnings
+from pbj_rules.support.records import frozen
 from pbj_rules.version import VERSION
 
 __all__ = ["assemble", "awaited", "passed_over", "unanswered"]

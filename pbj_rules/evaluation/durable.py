@@ -73,7 +73,7 @@ from pbj_rules.language.tree import (
     flipped,
     symbols_of,
 )
-from pbj_rules.records import frozen
+from pbj_rules.support.records import frozen
 from pbj_rules.values.money import SEN
 
 __all__ = ["DurableEvaluator"]

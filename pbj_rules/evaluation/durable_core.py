@@ -30,7 +30,7 @@ import durable_rules_engine as core  # type: ignore[import-not-found]  # a C ext
 from attrs import field
 
 from pbj_rules.errors import PbjError
-from pbj_rules.records import frozen
+from pbj_rules.support.records import frozen
 
 __all__ = ["MAX_TEXT", "Comparison", "CoreError", "Fact", "Pattern", "Production", "Reference", "RuleBase"]
 

@@ -8,13 +8,13 @@ from typing import Any
 
 from attrs import evolve
 
-from pbj_rules.case import Case
+from pbj_rules.case.model import Case
 from pbj_rules.language.python import compile_condition
 from pbj_rules.language.tree import Source, Symbol
-from pbj_rules.records import frozen
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.vocabulary import Fact
 from pbj_rules.sanctions.screening import entries_for_rules
+from pbj_rules.support.records import frozen
 from pbj_rules.values.npwp import canonical_npwp
 
 __all__ = ["Memory", "memory_of"]

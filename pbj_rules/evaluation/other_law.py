@@ -11,16 +11,16 @@ from collections.abc import Iterator, Mapping
 
 from attrs import evolve, field
 
-from pbj_rules.case import Case
+from pbj_rules.case.model import Case
 from pbj_rules.evaluation.memory import Memory, memory_of
 from pbj_rules.evaluation.plain import PlainEvaluator
 from pbj_rules.evaluation.program import Program
-from pbj_rules.records import frozen
 from pbj_rules.regulation.citations import Article
 from pbj_rules.regulation.decisions import Branch, Decision
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.tables import Row
 from pbj_rules.result import Perbedaan, Result
+from pbj_rules.support.records import frozen
 
 __all__ = ["differences"]
 

@@ -37,8 +37,8 @@ from pbj_rules.language.python import (
     compile_term,
 )
 from pbj_rules.language.tree import And, Source
-from pbj_rules.records import frozen
 from pbj_rules.regulation.decisions import Branch, Decision
+from pbj_rules.support.records import frozen
 
 __all__ = ["PlainEvaluator"]
 

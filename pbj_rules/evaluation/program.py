@@ -22,12 +22,12 @@ from collections.abc import Iterator
 from attrs import field
 
 from pbj_rules.language.tree import Condition, Exists, Not, Source, Symbol, symbols_of
-from pbj_rules.records import frozen
 from pbj_rules.regulation.decisions import Branch, Decision
 from pbj_rules.regulation.known import END
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.tables import Call, Row, RowDocument, Sop
 from pbj_rules.regulation.vocabulary import Fact
+from pbj_rules.support.records import frozen
 
 __all__ = ["FINISHED", "Program", "Rule", "RuleKind", "Stage", "arrival", "program_for", "stage_after"]
 

@@ -14,7 +14,7 @@ from attrs import field
 
 from pbj_rules.evaluation.program import Program, Rule, RuleKind, arrival, stage_after
 from pbj_rules.evaluation.trace import PARTS_KEPT, Firing, Leg
-from pbj_rules.records import frozen
+from pbj_rules.support.records import frozen
 
 __all__ = ["Stretch", "stretches_of"]
 

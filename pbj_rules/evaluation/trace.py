@@ -13,7 +13,7 @@ from pbj_rules.evaluation.memory import Memory
 from pbj_rules.evaluation.program import FINISHED, Program, Rule, RuleKind
 from pbj_rules.language.normal import Alternative, as_condition
 from pbj_rules.language.tree import Source, Symbol, symbols_of
-from pbj_rules.records import frozen
+from pbj_rules.support.records import frozen
 
 __all__ = [
     "MAX_LEGS",

@@ -8,16 +8,16 @@ from typing import Final
 
 from attrs import frozen
 
-from pbj_rules.case_writing import case_text
+from pbj_rules.case.writer import case_text
 from pbj_rules.importing.bills import bill_aliases, correct_fields, guess_description
 from pbj_rules.importing.targets import PACKAGES_PLACE, Target, target_named
-from pbj_rules.office import Office
+from pbj_rules.office.model import Office
+from pbj_rules.support.files import write_files
 from pbj_rules.tables.account import Account
 from pbj_rules.tables.layout import Field, Layout, Role, find_alias, normalize_heading
 from pbj_rules.tables.reader import Table, find_tables
 from pbj_rules.tables.sources import Source
 from pbj_rules.tables.vocabulary import ALIAS_FILE, UNUSED, load_aliases, matches, read_alias_file
-from pbj_rules.writing import write_files
 
 __all__ = ["Headings", "choose_places", "headings_of_packages", "list_places"]
 

@@ -9,7 +9,7 @@ from attrs import frozen
 
 from pbj_rules.errors import Problem
 from pbj_rules.importing.incoming import Fault, Record
-from pbj_rules.places import values_at_places, with_values
+from pbj_rules.inputs.places import values_at_places, with_values
 from pbj_rules.values.npwp import canonical_npwp
 
 __all__ = ["Arrival", "Row", "identify_bidder", "identify_package", "match_rows"]

@@ -9,12 +9,12 @@ from typing import Final
 
 from attrs import frozen
 
-from pbj_rules.formatting import rupiah
 from pbj_rules.tables.account import Account
 from pbj_rules.tables.layout import Role
 from pbj_rules.tables.reader import Record
 from pbj_rules.tables.rows import SECTION, TOTAL, is_section_number
 from pbj_rules.tables.vocabulary import matches
+from pbj_rules.values.formatting import rupiah
 from pbj_rules.values.money import Money, round_money
 from pbj_rules.values.quantities import quantity_amount
 

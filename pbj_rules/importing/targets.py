@@ -9,11 +9,11 @@ from typing import Final
 
 from attrs import evolve, frozen
 
-from pbj_rules.documents.fields.declared import BIDDERS, Entry, entry_at
 from pbj_rules.errors import InputError, Problem
+from pbj_rules.fields.declared import BIDDERS, Entry, entry_at
 from pbj_rules.importing.bills import assign_roles
 from pbj_rules.importing.exports import BIDDER_HELPERS, PACKAGE_HELPERS
-from pbj_rules.office import Office
+from pbj_rules.office.model import Office
 from pbj_rules.tables.layout import Field
 from pbj_rules.tables.vocabulary import choice_spellings
 

@@ -8,7 +8,6 @@ from typing import Any, Final
 
 from attrs import evolve
 
-from pbj_rules.formatting import rangkai
 from pbj_rules.language.saying import Sayer
 from pbj_rules.language.statements import (
     Count,
@@ -25,6 +24,7 @@ from pbj_rules.language.statements import (
     Total,
 )
 from pbj_rules.language.tree import Kind, Literal, Not, Present, Source, Symbol
+from pbj_rules.values.formatting import rangkai
 
 __all__ = ["say_elements", "say_statement"]
 

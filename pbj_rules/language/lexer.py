@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from typing import Final
 
-from pbj_rules.records import frozen
+from pbj_rules.support.records import frozen
 
 __all__ = ["ConditionError", "Token", "tokens_of"]
 

@@ -24,7 +24,7 @@ from pbj_rules.language.tree import (
     Present,
     negated,
 )
-from pbj_rules.records import frozen
+from pbj_rules.support.records import frozen
 
 __all__ = [
     "Absent",

@@ -43,7 +43,7 @@ from pbj_rules.language.tree import (
     Term,
     Type,
 )
-from pbj_rules.records import frozen
+from pbj_rules.support.records import frozen
 
 __all__ = [
     "LAST_DAY", "MAX_DAYS", "MAX_NUMBER", "OPERATORS", "RESERVED", "Parser", "Vocabulary", "parse_condition",

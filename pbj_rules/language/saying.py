@@ -7,7 +7,6 @@ from datetime import date
 from decimal import Decimal
 from typing import Any, Final
 
-from pbj_rules.formatting import angka, tanggal_panjang
 from pbj_rules.language.tree import (
     AddDays,
     And,
@@ -27,6 +26,7 @@ from pbj_rules.language.tree import (
     Symbol,
     Term,
 )
+from pbj_rules.values.formatting import angka, tanggal_panjang
 
 __all__ = ["Sayer", "say", "say_value"]
 

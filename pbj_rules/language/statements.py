@@ -11,7 +11,7 @@ from typing import Final, TypeAlias
 from attrs import field
 
 from pbj_rules.language.tree import And, Compare, Kind, Literal, Not, OneOf, Or, Present, Symbol, Type
-from pbj_rules.records import frozen
+from pbj_rules.support.records import frozen
 
 __all__ = [
     "Count",

@@ -11,7 +11,7 @@ from datetime import date
 from decimal import Decimal
 from typing import TYPE_CHECKING, Final, Generic, TypeAlias
 
-from pbj_rules.records import frozen
+from pbj_rules.support.records import frozen
 
 __all__ = [
     "FACT_KINDS",

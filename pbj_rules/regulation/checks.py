@@ -12,14 +12,10 @@ from typing import Final
 
 from attrs import evolve
 
-from pbj_rules.case_parts import MAX_AMOUNT
-from pbj_rules.declaring import Made, beside, inline, key
-from pbj_rules.language.tree import Kind
-from pbj_rules.reading import Node
-from pbj_rules.records import frozen
-from pbj_rules.regulation.citations import WORDS, Passage
-from pbj_rules.regulation.known import ID, NAME, Named, Single
-from pbj_rules.shapes import (
+from pbj_rules.case.parts import MAX_AMOUNT
+from pbj_rules.inputs import Node
+from pbj_rules.inputs.declarations import Made, beside, inline, key
+from pbj_rules.inputs.shapes import (
     Choice,
     Either,
     Field,
@@ -34,6 +30,10 @@ from pbj_rules.shapes import (
     TupleOf,
     read_shape,
 )
+from pbj_rules.language.tree import Kind
+from pbj_rules.regulation.citations import WORDS, Passage
+from pbj_rules.regulation.known import ID, NAME, Named, Single
+from pbj_rules.support.records import frozen
 
 __all__ = ["CHECKS", "Check", "Finding", "Formula", "Ground", "Quantity", "Severity", "Source"]
 

@@ -8,10 +8,10 @@ from typing import Final
 
 from attrs import field
 
-from pbj_rules.declaring import Made, key
-from pbj_rules.records import frozen
+from pbj_rules.inputs.declarations import Made, key
+from pbj_rules.inputs.shapes import Choice, Place, Text, TupleOf
 from pbj_rules.regulation.known import ID, NAME, Named
-from pbj_rules.shapes import Choice, Place, Text, TupleOf
+from pbj_rules.support.records import frozen
 
 WORDS: Final = Text(longest=3000)
 ANOMALY: Final = Text(pattern=r"AN-[0-9]{2,4}", meaning="id anomali, mis. AN-01")

@@ -5,12 +5,25 @@ from __future__ import annotations
 import enum
 from typing import Any, Final
 
-from pbj_rules.declaring import Made, inline, key
-from pbj_rules.reading import Node
-from pbj_rules.records import frozen
+from pbj_rules.inputs import Node
+from pbj_rules.inputs.declarations import Made, inline, key
+from pbj_rules.inputs.shapes import (
+    INVALID,
+    Choice,
+    Field,
+    Flag,
+    Integer,
+    Listed,
+    MapOf,
+    Place,
+    Record,
+    Text,
+    TupleOf,
+    nearest,
+)
 from pbj_rules.regulation.citations import WORDS, Citation
 from pbj_rules.regulation.known import ID, ROW, Single, note_rows
-from pbj_rules.shapes import INVALID, Choice, Field, Flag, Integer, Listed, MapOf, Place, Record, Text, TupleOf, nearest
+from pbj_rules.support.records import frozen
 
 __all__ = ["DEADLINES", "Count", "Deadline", "Edge", "Limit", "Moment", "Stage", "TimeWord"]
 

@@ -7,13 +7,13 @@ from typing import Final
 
 from attrs import evolve, field
 
-from pbj_rules.declaring import Made, inline, key
+from pbj_rules.inputs.declarations import Made, inline, key
+from pbj_rules.inputs.shapes import Choice, MapOf, Place, TupleOf, nearest
 from pbj_rules.language.normal import alternatives, count_alternatives
 from pbj_rules.language.tree import Condition, Kind, Present, Source, Symbol, Term, symbols_of
-from pbj_rules.records import frozen
 from pbj_rules.regulation.citations import ANOMALY, WORDS, Citation
 from pbj_rules.regulation.known import CONDITION, ID, MOST_ALTERNATIVES, NAME, TARGET, TERM, Named, Single
-from pbj_rules.shapes import Choice, MapOf, Place, TupleOf, nearest
+from pbj_rules.support.records import frozen
 
 STATUSES: Final = ("gagal", "dibatalkan", "kembali", "ditolak")
 CASE_FACTS: Final = (Source.ANSWER, Source.PACKAGE, Source.APPLICANT)

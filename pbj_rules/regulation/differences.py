@@ -13,11 +13,11 @@ from typing import Any, Final
 
 from attrs import frozen
 
-from pbj_rules.declaring import Made
-from pbj_rules.reading import Node
+from pbj_rules.inputs import Node
+from pbj_rules.inputs.declarations import Made
+from pbj_rules.inputs.shapes import Field, ListOf, Place, Record, Shape, nearest
 from pbj_rules.regulation.files import FILES, SOP_FILE
 from pbj_rules.regulation.known import Single
-from pbj_rules.shapes import Field, ListOf, Place, Record, Shape, nearest
 
 __all__ = ["GONE", "NEIGHBOURS", "RULES", "Differences", "Entries", "changes_in", "entries_in", "fields_of", "goes"]
 

@@ -14,7 +14,7 @@ from pbj_rules.regulation.files import TEXT_NAME
 from pbj_rules.regulation.laws import Law, read_law
 from pbj_rules.regulation.layers import read_layer
 from pbj_rules.regulation.model import Regulation
-from pbj_rules.resources import LAYER_NAME, rules_directory
+from pbj_rules.support.resources import LAYER_NAME, rules_directory
 
 __all__ = ["ground_problems", "source_of"]
 

@@ -11,9 +11,10 @@ from typing import Any, Final
 
 from attrs import field, frozen
 
-from pbj_rules.declaring import Made, inline, key
 from pbj_rules.errors import InputError, Problem, RuleError
-from pbj_rules.reading import Node, read_file
+from pbj_rules.inputs import Node, read_file
+from pbj_rules.inputs.declarations import Made, inline, key
+from pbj_rules.inputs.shapes import Day, Flag, ListOf, Place, Record, Shape, TupleOf, nearest, read_shape
 from pbj_rules.regulation.citations import WORDS, Basis, Ended, Override, Passage, Validity
 from pbj_rules.regulation.differences import RULES, Differences, fields_of
 from pbj_rules.regulation.files import TEXT_NAME, unread_files
@@ -21,8 +22,7 @@ from pbj_rules.regulation.known import ID
 from pbj_rules.regulation.laws import Law, read_law
 from pbj_rules.regulation.overlaying import CITED, Overlay
 from pbj_rules.regulation.points import Points, Standing
-from pbj_rules.resources import LAYER_NAME
-from pbj_rules.shapes import Day, Flag, ListOf, Place, Record, Shape, TupleOf, nearest, read_shape
+from pbj_rules.support.resources import LAYER_NAME
 
 __all__ = ["LAYER_FILE", "Layer", "Layers", "base_of", "read_layer", "read_layers", "succession"]
 

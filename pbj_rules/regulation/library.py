@@ -8,11 +8,11 @@ from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, TypeVar
 
-from pbj_rules.cache import get_or_build, make_key
-from pbj_rules.logs import log
+from pbj_rules.regulation.cache_keys import key_of_rules
 from pbj_rules.regulation.model import Regulation
-from pbj_rules.regulation.ready import key_of_rules
-from pbj_rules.resources import regulation_directories
+from pbj_rules.support.cache import get_or_build, make_key
+from pbj_rules.support.logs import log
+from pbj_rules.support.resources import regulation_directories
 
 if TYPE_CHECKING:
     from pbj_rules.regulation.loading import Files

@@ -11,11 +11,11 @@ from collections.abc import Iterable, Mapping
 from typing import Any, Final
 
 from pbj_rules.errors import Problem
-from pbj_rules.reading import Node
+from pbj_rules.inputs import Node
+from pbj_rules.inputs.shapes import Field, Place, nearest
 from pbj_rules.regulation.citations import Basis
 from pbj_rules.regulation.differences import GONE, NEIGHBOURS, RULES, Entries, entries_in, goes
 from pbj_rules.regulation.files import FILES
-from pbj_rules.shapes import Field, Place, nearest
 
 __all__ = ["CITED", "Overlay"]
 

@@ -11,13 +11,13 @@ from typing import Final
 
 from attrs import evolve, field, frozen
 
-from pbj_rules.declaring import Made
 from pbj_rules.errors import Problem
-from pbj_rules.reading import Node, laid_over
+from pbj_rules.inputs import Node, laid_over
+from pbj_rules.inputs.declarations import Made
+from pbj_rules.inputs.shapes import Place, nearest, read_shape
 from pbj_rules.regulation.citations import Article, Ended, Override, Passage
 from pbj_rules.regulation.differences import changes_in
 from pbj_rules.regulation.laws import Law, newest
-from pbj_rules.shapes import Place, nearest, read_shape
 
 __all__ = ["CHANGES", "Points", "Standing"]
 

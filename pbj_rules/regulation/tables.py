@@ -8,14 +8,14 @@ from typing import Final
 
 from attrs import Factory, evolve, field
 
-from pbj_rules.declaring import Made, beside, inline, key
+from pbj_rules.inputs import Node
+from pbj_rules.inputs.declarations import Made, beside, inline, key
+from pbj_rules.inputs.shapes import Choice, Flag, Listed, Place, Text, TupleOf
 from pbj_rules.language.tree import Condition, Source, Symbol, Term, symbols_of
-from pbj_rules.reading import Node
-from pbj_rules.records import frozen
 from pbj_rules.regulation.citations import WORDS, Basis, Citation
 from pbj_rules.regulation.decisions import STATUSES, Decision
 from pbj_rules.regulation.known import CONDITION, END, LABEL, ROW, SHORT, TARGET, Named, Single, note_rows
-from pbj_rules.shapes import Choice, Flag, Listed, Place, Text, TupleOf
+from pbj_rules.support.records import frozen
 
 PERAN: Final = Named("peran")
 DOKUMEN: Final = Named("dokumen")

@@ -7,15 +7,15 @@ from typing import Final
 
 from attrs import evolve, field
 
-from pbj_rules.case import Case
-from pbj_rules.case_parts import COLLECTIONS, PACKAGE, kinds_of, kinds_of_case, largest
-from pbj_rules.declaring import Made, inline, key
-from pbj_rules.formatting import angka
+from pbj_rules.case.model import Case
+from pbj_rules.case.parts import COLLECTIONS, PACKAGE, kinds_of, kinds_of_case, largest
+from pbj_rules.inputs.declarations import Made, inline, key
+from pbj_rules.inputs.shapes import Choice, Flag, Integer, Place, Text, TupleOf, nearest
 from pbj_rules.language.tree import FACT_KINDS, Condition, Exists, Kind, Source, Symbol, Type, symbols_of
-from pbj_rules.records import frozen
 from pbj_rules.regulation.citations import ANOMALY, WORDS, Basis, Citation
 from pbj_rules.regulation.known import ID, JOIN, NAME, ROW, SHORT, Single, note_reserved, note_rows
-from pbj_rules.shapes import Choice, Flag, Integer, Place, Text, TupleOf, nearest
+from pbj_rules.support.records import frozen
+from pbj_rules.values.formatting import angka
 from pbj_rules.values.number_words import find_numbers
 
 AMOUNT: Final = Integer(-(10**15), 10**15)

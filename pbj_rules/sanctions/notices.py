@@ -6,11 +6,11 @@ from collections.abc import Iterator, Mapping
 from datetime import date
 from typing import Any
 
-from pbj_rules.case import Case
-from pbj_rules.formatting import angka, tanggal_panjang
+from pbj_rules.case.model import Case
 from pbj_rules.sanctions.identity import identify
 from pbj_rules.sanctions.screening import screen_applicant
 from pbj_rules.sanctions.vocabulary import load_vocabulary
+from pbj_rules.values.formatting import angka, tanggal_panjang
 
 __all__ = ["applicant_warnings", "describe_source", "list_warnings"]
 

@@ -9,12 +9,12 @@ from typing import Any
 
 from attrs import evolve
 
-from pbj_rules.case import Case
-from pbj_rules.formatting import tanggal_panjang
-from pbj_rules.records import frozen
-from pbj_rules.sanctions.entries import Entry
+from pbj_rules.case.blacklist_entries import Entry
+from pbj_rules.case.model import Case
 from pbj_rules.sanctions.identity import Index, compare_identities, identify
 from pbj_rules.sanctions.vocabulary import parse_status
+from pbj_rules.support.records import frozen
+from pbj_rules.values.formatting import tanggal_panjang
 from pbj_rules.values.npwp import canonical_npwp
 
 __all__ = ["Match", "applicant_sanctions", "entries_for_rules", "screen_applicant", "screen_bidders"]

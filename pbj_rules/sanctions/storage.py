@@ -7,9 +7,9 @@ from datetime import date
 from pathlib import Path
 from typing import Any, Final
 
-from pbj_rules.blacklist import Blacklist
-from pbj_rules.case import written_value
+from pbj_rules.case.model import written_value
 from pbj_rules.errors import InputError, Problem
+from pbj_rules.sanctions.blacklist import Blacklist
 
 __all__ = ["load_blacklist", "serialize_blacklist"]
 

@@ -7,11 +7,11 @@ from functools import cache
 from typing import Any, Final
 from unicodedata import normalize
 
-from pbj_rules.cache import get_or_build, make_key
 from pbj_rules.errors import RuleError
-from pbj_rules.reading import read_file
-from pbj_rules.resources import rules_directory
-from pbj_rules.shapes import Field, Integer, MapOf, Record, Text, TupleOf, read_shape
+from pbj_rules.inputs import read_file
+from pbj_rules.inputs.shapes import Field, Integer, MapOf, Record, Text, TupleOf, read_shape
+from pbj_rules.support.cache import get_or_build, make_key
+from pbj_rules.support.resources import rules_directory
 
 __all__ = ["VOCABULARY_FILE", "load_vocabulary", "parse_status"]
 

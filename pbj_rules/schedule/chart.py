@@ -8,11 +8,11 @@ from typing import Final
 from attrs import field, frozen
 
 from pbj_rules.charts.canvas import GREY, INK, Canvas, short
-from pbj_rules.formatting import MONTHS
+from pbj_rules.regulation.calendar import Calendar
 from pbj_rules.regulation.deadlines import Limit
 from pbj_rules.schedule.stages import Schedule, Tahap, Tenggat
 from pbj_rules.schedule.wording import days_said, shown_stages
-from pbj_rules.working_days import Calendar
+from pbj_rules.values.formatting import MONTHS
 
 __all__ = ["schedule_chart"]
 

@@ -9,18 +9,18 @@ from typing import TYPE_CHECKING, Any
 
 from attrs import define, evolve, field
 
-from pbj_rules.case import Case, PlannedDay
+from pbj_rules.case.model import Case, PlannedDay
 from pbj_rules.engine import Engine
+from pbj_rules.regulation.calendar import Calendar
 from pbj_rules.regulation.deadlines import Count, Edge, Moment, Stage
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.result import Dokumen, Result
 from pbj_rules.schedule.planning import Time, papers_of, schedule_of
 from pbj_rules.schedule.stages import Schedule, Tahap, Tenggat
-from pbj_rules.working_days import Calendar
 
 if TYPE_CHECKING:
-    from pbj_rules.documents.fields.declared import Entry, Fields
-    from pbj_rules.documents.template_folder import TemplateFolder
+    from pbj_rules.fields.declared import Entry, Fields
+    from pbj_rules.fields.template_folder import TemplateFolder
     from pbj_rules.regulation.stage_names import StageNames
 
 __all__ = ["with_planned_days"]

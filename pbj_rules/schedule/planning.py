@@ -12,16 +12,16 @@ from typing import Any, Final
 
 from attrs import define, evolve, field, frozen
 
-from pbj_rules.case import Case
+from pbj_rules.case.model import Case
 from pbj_rules.engine import Engine
+from pbj_rules.explanation.rules import activity_in_short
+from pbj_rules.regulation.calendar import Calendar
 from pbj_rules.regulation.deadlines import Count, Deadline, Edge, Limit, TimeWord
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.tables import Row
 from pbj_rules.result import Dokumen, Result
 from pbj_rules.schedule.stages import Dianggap, Schedule, Tahap, Tenggat, UjungLain
 from pbj_rules.schedule.usual_way import carried_on
-from pbj_rules.telling.rules import activity_in_short
-from pbj_rules.working_days import Calendar
 
 __all__ = ["Time", "papers_of", "schedule_of"]
 

@@ -7,7 +7,7 @@ from typing import Any, Final
 
 from attrs import asdict, frozen
 
-from pbj_rules.case import written_value
+from pbj_rules.case.model import written_value
 
 __all__ = ["SCHEMA", "Dianggap", "Schedule", "Tahap", "Tenggat", "UjungLain"]
 

@@ -9,11 +9,11 @@ from collections.abc import Iterable, Iterator
 from functools import lru_cache
 from itertools import product
 
-from pbj_rules.case import Case
+from pbj_rules.analysis.guesses import Guesses
+from pbj_rules.analysis.walks import Asked, Walk, Walks
+from pbj_rules.case.model import Case
 from pbj_rules.errors import PbjError
 from pbj_rules.evaluation.program import Program
-from pbj_rules.questions.guesses import Guesses
-from pbj_rules.questions.walks import Asked, Walk, Walks
 from pbj_rules.schedule.stages import Dianggap
 
 __all__ = ["carried_on"]

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from datetime import date
 
-from pbj_rules.formatting import bulan, tanggal_panjang
 from pbj_rules.regulation.deadlines import Limit
 from pbj_rules.schedule.stages import Schedule, Tahap, Tenggat, UjungLain
+from pbj_rules.values.formatting import bulan, tanggal_panjang
 
 __all__ = ["days_said", "length_said", "limit_said", "other_end_cited", "other_end_said", "shown_stages"]
 

@@ -12,7 +12,7 @@ from openpyxl.utils import get_column_letter
 from openpyxl.worksheet.properties import PageSetupProperties
 from openpyxl.worksheet.worksheet import Worksheet
 
-from pbj_rules.documents.workbooks import packed_workbook
+from pbj_rules.ooxml.workbooks import packed_workbook
 from pbj_rules.schedule.stages import Schedule
 from pbj_rules.schedule.wording import limit_said, other_end_cited, shown_stages
 

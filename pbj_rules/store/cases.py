@@ -9,13 +9,13 @@ from typing import Any, Final
 from attrs import frozen
 from sqlalchemy import Connection, delete, func, insert, select, update
 
-from pbj_rules.case import Case
-from pbj_rules.differing import differing
+from pbj_rules.case.model import Case
 from pbj_rules.documents.letters import Package
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.places import values_at_places
+from pbj_rules.inputs.places import values_at_places
 from pbj_rules.store.numbers import Numbering
 from pbj_rules.store.tables import CASES, FILES, HISTORY, ISSUED, SUMMARIES
+from pbj_rules.support.differences import differing
 
 __all__ = ["CaseFiles", "Change", "StoredCase"]
 

@@ -8,7 +8,7 @@ from typing import Any, Final
 
 from attrs import Factory, define
 
-from pbj_rules.formatting import angka
+from pbj_rules.values.formatting import angka
 
 __all__ = ["Account"]
 

@@ -11,7 +11,7 @@ from typing import Any, Final, NamedTuple, TypeAlias
 from attrs import frozen
 
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.formatting import angka, ya_tidak
+from pbj_rules.values.formatting import angka, ya_tidak
 
 __all__ = [
     "BadCell",

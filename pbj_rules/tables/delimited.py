@@ -14,8 +14,8 @@ from itertools import chain, islice
 from typing import BinaryIO, Final, TextIO
 
 from pbj_rules.errors import Problem
-from pbj_rules.formatting import angka
 from pbj_rules.tables.cells import Limits, Row, clean_text, trim_cells
+from pbj_rules.values.formatting import angka
 
 __all__ = ["detect_encoding", "read_rows"]
 

@@ -9,9 +9,9 @@ from pathlib import Path
 from typing import Any, Final
 
 from pbj_rules.errors import InputError
-from pbj_rules.reading import read_file
-from pbj_rules.resources import templates_directory
-from pbj_rules.shapes import MapOf, Text, read_shape
+from pbj_rules.inputs import read_file
+from pbj_rules.inputs.shapes import MapOf, Text, read_shape
+from pbj_rules.support.resources import templates_directory
 from pbj_rules.tables.layout import normalize_heading
 
 __all__ = ["ALIAS_FILE", "UNUSED", "choice_spellings", "is_blank", "load_aliases", "matches", "read_alias_file"]

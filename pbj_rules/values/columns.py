@@ -6,9 +6,9 @@ import re
 from collections.abc import Iterable, Sequence
 from typing import Final
 
-from pbj_rules.formatting import angka, rupiah
 from pbj_rules.values.convention import DAY_FIRST, MONTH_FIRST, Convention, ParseError
 from pbj_rules.values.dates import find_date_orders
+from pbj_rules.values.formatting import angka, rupiah
 from pbj_rules.values.money import parse_exact_amount, round_money, strip_currency
 from pbj_rules.values.number_words import SCALES
 from pbj_rules.values.numbers import OTHER_SIGN, find_decimal_sign, is_ambiguous

@@ -8,8 +8,8 @@ from contextlib import suppress
 from datetime import date, timedelta
 from typing import Final, NamedTuple
 
-from pbj_rules.formatting import MONTHS, hari, tanggal_panjang
 from pbj_rules.values.convention import DAY_FIRST, FORM, MONTH_FIRST, Convention, ParseError
+from pbj_rules.values.formatting import MONTHS, hari, tanggal_panjang
 from pbj_rules.values.numbers import to_decimal
 from pbj_rules.values.text import MAX_LENGTH, normalize_text
 

@@ -6,8 +6,8 @@ import re
 from decimal import Decimal
 from typing import Final
 
-from pbj_rules.formatting import LARGEST, ONES, terbilang
 from pbj_rules.values.convention import ParseError
+from pbj_rules.values.formatting import LARGEST, ONES, terbilang
 
 __all__ = ["SCALES", "find_numbers", "parse_words", "split_words"]
 

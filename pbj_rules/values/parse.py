@@ -9,9 +9,9 @@ from decimal import Decimal
 from typing import Any, Final
 
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.formatting import angka, nip, npwp, tanggal_panjang, ya_tidak
 from pbj_rules.values.convention import FILE, FORM, Convention, ParseError
 from pbj_rules.values.dates import parse_date
+from pbj_rules.values.formatting import angka, nip, npwp, tanggal_panjang, ya_tidak
 from pbj_rules.values.money import parse_exact_amount, parse_money, round_money
 from pbj_rules.values.npwp import restore_npwp
 from pbj_rules.values.numbers import format_number, is_ambiguous, parse_count, parse_number, to_decimal

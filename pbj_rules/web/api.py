@@ -9,7 +9,7 @@ from fastapi.responses import JSONResponse
 
 from pbj_rules.desk import Desk, Package, StaleError
 from pbj_rules.desk.copies import copy_of, draft_of, one_paper
-from pbj_rules.shapes import Anything, Field, MapOf, Record, Text
+from pbj_rules.inputs.shapes import Anything, Field, MapOf, Record, Text
 from pbj_rules.web.access import Asking
 from pbj_rules.web.describing import READING, WORD, WRITING, description, gives, takes
 from pbj_rules.web.receiving import sent

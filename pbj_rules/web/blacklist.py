@@ -7,10 +7,10 @@ from typing import Annotated, Any, Final
 from fastapi import APIRouter, Form, Request, Response, UploadFile
 from fastapi.responses import RedirectResponse
 
-from pbj_rules.blacklist import Blacklist
 from pbj_rules.desk.blacklist import import_blacklist, summarize_blacklist
 from pbj_rules.desk.screening import reset_screening
 from pbj_rules.errors import InputError
+from pbj_rules.sanctions.blacklist import Blacklist
 from pbj_rules.sanctions.notices import list_warnings
 from pbj_rules.tables.cells import Limits
 from pbj_rules.tables.sources import open_source

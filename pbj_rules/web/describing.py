@@ -7,7 +7,7 @@ from typing import Any, Final
 
 from fastapi import FastAPI
 
-from pbj_rules.office import Office
+from pbj_rules.office.model import Office
 from pbj_rules.schemas import answers
 
 __all__ = ["READING", "WORD", "WRITING", "description", "gives", "takes"]

@@ -13,22 +13,22 @@ from fastapi import APIRouter, Depends, Request, Response
 from fastapi.responses import RedirectResponse
 from starlette.datastructures import UploadFile
 
-from pbj_rules.case_writing import case_text
+from pbj_rules.case.writer import case_text
 from pbj_rules.desk import Desk
 from pbj_rules.desk.filling import Filling
 from pbj_rules.desk.importing import Importing
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.formatting import angka
 from pbj_rules.importing.exports import TENDER
 from pbj_rules.importing.headings import Headings, choose_places, list_places
 from pbj_rules.importing.incoming import Fault, Record, load_source, read_rows, row_limit, validate_rows
 from pbj_rules.importing.targets import BIDDERS_PLACE, PACKAGES_PLACE, Target, target_named
-from pbj_rules.places import value_at
-from pbj_rules.reading import read_text
+from pbj_rules.inputs import read_text
+from pbj_rules.inputs.places import value_at
 from pbj_rules.tables.account import Account
 from pbj_rules.tables.cells import cell_text
 from pbj_rules.tables.reader import Table
 from pbj_rules.tables.sources import SUFFIXES
+from pbj_rules.values.formatting import angka
 from pbj_rules.values.parse import format_value
 from pbj_rules.web.access import Asking
 from pbj_rules.web.rendering import page

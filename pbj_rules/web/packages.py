@@ -22,9 +22,9 @@ from pbj_rules.desk.questioning import Asked, asked_again, asked_now
 from pbj_rules.desk.reconsidering import consequences
 from pbj_rules.desk.screening import screen_package
 from pbj_rules.errors import InputError
+from pbj_rules.explanation.short_names import ShortNames
+from pbj_rules.inputs.places import value_at
 from pbj_rules.language.tree import Kind
-from pbj_rules.places import value_at
-from pbj_rules.telling.short_names import ShortNames
 from pbj_rules.values.parse import parse_value
 from pbj_rules.web.access import Asking
 from pbj_rules.web.rendering import page

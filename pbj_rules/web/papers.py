@@ -19,7 +19,7 @@ from pbj_rules.desk.sheet import Sheet
 from pbj_rules.documents import to_pdf
 from pbj_rules.documents.forms.form import FormValue
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.places import value_at
+from pbj_rules.inputs.places import value_at
 from pbj_rules.values.parse import format_value
 from pbj_rules.web.access import Asking
 from pbj_rules.web.rendering import page, rendered

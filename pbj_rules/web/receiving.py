@@ -7,8 +7,8 @@ from typing import Any
 from fastapi import Depends, Request
 
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.reading import read_text
-from pbj_rules.shapes import Shape, read_shape
+from pbj_rules.inputs import read_text
+from pbj_rules.inputs.shapes import Shape, read_shape
 from pbj_rules.web.access import Asking
 
 __all__ = ["sent"]

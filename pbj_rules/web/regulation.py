@@ -10,12 +10,12 @@ from fastapi import APIRouter, Depends, HTTPException, Request, Response
 from pbj_rules.charts.layout import laid_out
 from pbj_rules.charts.printed import printed_table
 from pbj_rules.charts.svg import sheet_svg
-from pbj_rules.office import Office
+from pbj_rules.explanation.rules import RuleTeller
+from pbj_rules.explanation.short_names import ShortNames
+from pbj_rules.office.model import Office
+from pbj_rules.regulation.in_force import IN_FORCE
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.tables import Sop
-from pbj_rules.ruling import IN_FORCE
-from pbj_rules.telling.rules import RuleTeller
-from pbj_rules.telling.short_names import ShortNames
 from pbj_rules.web.access import Asking
 from pbj_rules.web.rendering import page
 

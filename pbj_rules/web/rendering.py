@@ -10,7 +10,7 @@ from fastapi import Request
 from fastapi.responses import HTMLResponse
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 
-from pbj_rules.formatting import FILTERS, rupiah_ringkas, tanggal_panjang
+from pbj_rules.values.formatting import FILTERS, rupiah_ringkas, tanggal_panjang
 
 __all__ = ["moment", "page", "rendered"]
 

@@ -11,7 +11,7 @@ from fastapi.responses import RedirectResponse
 from pbj_rules.desk import Desk, Package
 from pbj_rules.desk.repair import list_suspects, parse_corrections
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.places import value_at
+from pbj_rules.inputs.places import value_at
 from pbj_rules.web.access import Asking
 from pbj_rules.web.rendering import page
 

@@ -8,6 +8,8 @@ from datetime import date, timedelta
 import pytest
 
 from pbj_rules import Engine
+from pbj_rules.analysis.domains import Assignment, equals, names_of
+from pbj_rules.analysis.enumerating import Enumeration
 from pbj_rules.language.parser import Vocabulary, parse_condition
 from pbj_rules.language.tree import (
     And,
@@ -26,8 +28,6 @@ from pbj_rules.language.tree import (
     Symbol,
     Type,
 )
-from pbj_rules.questions.domains import Assignment, equals, names_of
-from pbj_rules.questions.enumerating import Enumeration
 from tests.audit.z3_oracle import Checked
 
 COUNTS = ("jumlah_peserta", "jumlah_lulus", "kuorum_peserta", "kuorum_lulus")

@@ -8,10 +8,10 @@ import pytest
 from attrs import evolve
 
 from pbj_rules import Engine
+from pbj_rules.analysis.enumerating import Enumeration
 from pbj_rules.language.parser import Vocabulary, parse_condition
 from pbj_rules.language.saying import say
 from pbj_rules.language.tree import Not
-from pbj_rules.questions.enumerating import Enumeration
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.quotes import quote_problems
 from tests.audit.mutation.altering import alterations

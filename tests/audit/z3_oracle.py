@@ -13,6 +13,8 @@ from typing import Any, ClassVar, Final, TypeAlias
 
 import z3  # type: ignore[import-untyped]  # it has no annotations
 
+from pbj_rules.analysis.domains import ABSENT, Assignment, as_value, bounds_of, names_of
+from pbj_rules.analysis.enumerating import Enumeration
 from pbj_rules.language.python import compile_condition
 from pbj_rules.language.tree import (
     And,
@@ -31,8 +33,6 @@ from pbj_rules.language.tree import (
     Symbol,
     Term,
 )
-from pbj_rules.questions.domains import ABSENT, Assignment, as_value, bounds_of, names_of
-from pbj_rules.questions.enumerating import Enumeration
 from pbj_rules.regulation.model import Regulation
 
 _Formula: TypeAlias = Any  # z3's own objects

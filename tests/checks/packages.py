@@ -11,7 +11,7 @@ from typing import Any
 from attrs import evolve
 
 from pbj_rules import Case, Office
-from pbj_rules.resources import samples_directory
+from pbj_rules.support.resources import samples_directory
 
 OFFICE = Office.open()
 PACKAGES = ("barang", "konsultansi", "jalan")

@@ -10,7 +10,7 @@ import yaml
 
 from pbj_rules import Case, with_values
 from pbj_rules.documents.templates.compiled import compile_template, stamps_of
-from pbj_rules.resources import cases_in, samples_directory
+from pbj_rules.support.resources import cases_in, samples_directory
 from tests.checks.packages import OFFICE, PACKAGES, at, changed, left_out, steps
 
 EXAMPLES = yaml.safe_load((Path(__file__).parent / "contoh.yaml").read_text(encoding="utf-8"))

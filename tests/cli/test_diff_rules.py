@@ -10,7 +10,7 @@ import pytest
 
 from pbj_rules.cli.main import main
 from pbj_rules.documents import verify_paper
-from pbj_rules.resources import DEFAULT_REGULATION, rules_directory, samples_directory
+from pbj_rules.support.resources import DEFAULT_REGULATION, rules_directory, samples_directory
 from tests.documents.reading_word import whole_text
 from tests.documents.test_validity import faults
 

@@ -12,7 +12,7 @@ import yaml
 
 from pbj_rules.cli.main import main
 from pbj_rules.documents import find_soffice
-from pbj_rules.resources import default_profile
+from pbj_rules.support.resources import default_profile
 from tests.documents.cases import full_case, minimal_case
 from tests.documents.test_cover_sheet import convert
 from tests.documents.test_pdf import needs_libreoffice

@@ -11,7 +11,7 @@ from shutil import copytree
 import pytest
 
 from pbj_rules.regulation.library import Library
-from pbj_rules.resources import DEFAULT_REGULATION, rules_directory, samples_directory
+from pbj_rules.support.resources import DEFAULT_REGULATION, rules_directory, samples_directory
 
 CASE = str(samples_directory() / "analisa-pelaku-usaha" / "dua-pelaku-usaha-memenuhi.yaml")
 SLOW = {
@@ -20,7 +20,7 @@ SLOW = {
     "sqlalchemy",
     "importlib.metadata",
     "typing_extensions",
-    "pbj_rules.documents.fields.declared",
+    "pbj_rules.fields.declared",
 }
 # What only rules that are read anew need.
 READING = {"pbj_rules.regulation.loading", "pbj_rules.regulation.layers", "pbj_rules.language.parser"}

@@ -15,12 +15,12 @@ import pytest
 from attrs import evolve
 
 from pbj_rules import Engine
-from pbj_rules.case import Case
+from pbj_rules.case.model import Case
 from pbj_rules.documents import Paper, Profile, render_papers
 from pbj_rules.documents.bundling import bundle, index_page
-from pbj_rules.documents.template_folder import SHIPPED
-from pbj_rules.resources import cases_in, samples_directory
+from pbj_rules.fields.template_folder import SHIPPED
 from pbj_rules.result import Result
+from pbj_rules.support.resources import cases_in, samples_directory
 from tests.documents.cases import CASES, full_case, minimal_case
 from tests.documents.reading_word import parts_of
 

@@ -12,9 +12,9 @@ from attrs import evolve
 
 from pbj_rules import Engine
 from pbj_rules.documents import CaseReference, Paper, Profile, render_papers, verify_paper
-from pbj_rules.documents.template_folder import TemplateFolder
-from pbj_rules.documents.word.page_text import PageText
-from pbj_rules.documents.word.seal import (  # fmt: skip
+from pbj_rules.fields.template_folder import TemplateFolder
+from pbj_rules.ooxml.page_text import PageText
+from pbj_rules.ooxml.seal import (  # fmt: skip
     CODE_MARK,
     SEAL_PART,
     Seal,
@@ -24,9 +24,9 @@ from pbj_rules.documents.word.seal import (  # fmt: skip
     seal_part,
     short_code,
 )
-from pbj_rules.documents.word.shown_words import words_of
-from pbj_rules.resources import templates_directory
+from pbj_rules.ooxml.shown_words import words_of
 from pbj_rules.store import Store
+from pbj_rules.support.resources import templates_directory
 from tests.documents.cases import full_case, minimal_case
 from tests.documents.conftest import bearing_qr
 from tests.documents.reading_word import parts_of, whole_text

@@ -12,7 +12,7 @@ import pytest
 
 from pbj_rules import Engine
 from pbj_rules.documents import CaseReference, Paper, Profile, verify_paper
-from pbj_rules.documents.word.seal import CODE_MARK, QR_PICTURE, SEAL_PART, qr_picture, swapped
+from pbj_rules.ooxml.seal import CODE_MARK, QR_PICTURE, SEAL_PART, qr_picture, swapped
 from tests.documents.cases import CASES, full_case, minimal_case
 from tests.documents.conftest import Render, bearing_qr
 from tests.documents.reading_word import parts_of

@@ -16,10 +16,10 @@ from attrs import evolve
 
 from pbj_rules import Engine
 from pbj_rules.documents import Profile, ReviewSheet, find_soffice, read_sheet, review_sheet
-from pbj_rules.documents.template_folder import TemplateFolder
-from pbj_rules.documents.word.packing import pack, unpack
-from pbj_rules.documents.word.seal import short_code
-from pbj_rules.formatting import rupiah, tanggal_panjang
+from pbj_rules.fields.template_folder import TemplateFolder
+from pbj_rules.ooxml.packing import pack, unpack
+from pbj_rules.ooxml.seal import short_code
+from pbj_rules.values.formatting import rupiah, tanggal_panjang
 from tests.documents.cases import CASES, full_case
 from tests.documents.reading_review import review_of, reviewed
 from tests.documents.reading_word import whole_text

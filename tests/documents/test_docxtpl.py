@@ -17,13 +17,13 @@ from pbj_rules import Engine
 from pbj_rules.documents import Profile
 from pbj_rules.documents.context import CaseValues
 from pbj_rules.documents.production import productions
-from pbj_rules.documents.template_folder import SHIPPED, TemplateFolder
 from pbj_rules.documents.templates.compiled import CompiledTemplate, compile_template
 from pbj_rules.documents.templates.composing import dressed_template
 from pbj_rules.documents.templates.look import Look
 from pbj_rules.documents.templates.sandbox import environment
-from pbj_rules.documents.word.emblem import with_emblem
-from pbj_rules.documents.word.packing import pack, unpack
+from pbj_rules.fields.template_folder import SHIPPED, TemplateFolder
+from pbj_rules.ooxml.emblem import with_emblem
+from pbj_rules.ooxml.packing import pack, unpack
 from tests.documents.cases import CASES, full_case, minimal_case
 from tests.documents.reading_word import W, highlighted, parts_of
 
@@ -102,7 +102,7 @@ def test_drafts_hold_the_same_words_and_blanks(name: str, engine: Engine, office
 
 
 def words(data: bytes) -> list[str]:
-    from pbj_rules.documents.blanks import MARKED
+    from pbj_rules.fields.blanks import MARKED
 
     return [
         MARKED.sub(r"\1", "".join(node.text or "" for node in paragraph.iter(f"{W}t")))

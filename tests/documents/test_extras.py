@@ -10,7 +10,7 @@ import pytest
 import yaml
 
 from pbj_rules.cli.main import main
-from pbj_rules.documents.template_folder import SHIPPED
+from pbj_rules.fields.template_folder import SHIPPED
 from tests.documents.cases import full_case, minimal_case
 from tests.documents.conftest import Render
 from tests.documents.reading_word import every_text

@@ -11,8 +11,8 @@ import pytest
 from lxml import html
 
 from pbj_rules import Form, Office, Paper, with_values
-from pbj_rules.documents.word.shown_words import paragraphs_of, words_of
-from pbj_rules.resources import cases_in, samples_directory
+from pbj_rules.ooxml.shown_words import paragraphs_of, words_of
+from pbj_rules.support.resources import cases_in, samples_directory
 from tests.documents.reading_word import parts_of
 
 SAMPLES = cases_in(samples_directory())

@@ -19,8 +19,8 @@ from pbj_rules.cli.main import main
 from pbj_rules.documents import Profile, check_templates
 from pbj_rules.documents.templates.compiled import compile_template
 from pbj_rules.documents.templates.printing import TemplateFaultError
-from pbj_rules.documents.word.packing import Record, deflated, joined, pack
-from pbj_rules.resources import BLOCKS
+from pbj_rules.ooxml.packing import Record, deflated, joined, pack
+from pbj_rules.support.resources import BLOCKS
 from tests.documents.writing_word import MAIN, document, line, relations, row, run, table, types, word_file, word_parts
 
 GOOD = line("{{ kode_verifikasi }}")

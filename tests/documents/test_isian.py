@@ -9,16 +9,16 @@ import pytest
 
 from pbj_rules import Engine
 from pbj_rules.documents import Profile, render_papers
-from pbj_rules.documents.blanks import Blanks
 from pbj_rules.documents.context import CaseValues
-from pbj_rules.documents.fields.names import known_names
-from pbj_rules.documents.filling import Filler
 from pbj_rules.documents.production import productions
-from pbj_rules.documents.template_folder import SHIPPED
 from pbj_rules.errors import InputError
-from pbj_rules.reading import node_from_python, read_text
-from pbj_rules.resources import default_profile
-from pbj_rules.shapes import read_shape
+from pbj_rules.fields.blanks import Blanks
+from pbj_rules.fields.filling import Filler
+from pbj_rules.fields.names import known_names
+from pbj_rules.fields.template_folder import SHIPPED
+from pbj_rules.inputs import node_from_python, read_text
+from pbj_rules.inputs.shapes import read_shape
+from pbj_rules.support.resources import default_profile
 from tests.documents.cases import CASES, FULL, full_case
 
 

@@ -9,8 +9,8 @@ from attrs import evolve
 
 from pbj_rules import Engine
 from pbj_rules.documents import Profile, check_templates, render_papers
-from pbj_rules.documents.template_folder import TemplateFolder
-from pbj_rules.resources import templates_directory
+from pbj_rules.fields.template_folder import TemplateFolder
+from pbj_rules.support.resources import templates_directory
 from tests.documents.reading_word import every_text
 
 

@@ -9,7 +9,7 @@ from syrupy.assertion import SnapshotAssertion
 from syrupy.extensions.single_file import SingleFileSnapshotExtension, WriteMode
 
 from pbj_rules import Engine
-from pbj_rules.documents.template_folder import SHIPPED
+from pbj_rules.fields.template_folder import SHIPPED
 from tests.documents.cases import CASES, MADE, full_case, minimal_case
 from tests.documents.conftest import Render, paper
 from tests.documents.reading_word import digest, highlighted, outline, parts_of, whole_text

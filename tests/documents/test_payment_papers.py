@@ -8,9 +8,9 @@ from typing import Any
 import pytest
 import yaml
 
-from pbj_rules.documents.fields.declared import PaperFields
-from pbj_rules.documents.template_folder import SHIPPED
-from pbj_rules.resources import samples_directory
+from pbj_rules.fields.declared import PaperFields
+from pbj_rules.fields.template_folder import SHIPPED
+from pbj_rules.support.resources import samples_directory
 from tests.documents.conftest import Render, text_of_paper
 from tests.documents.reading_word import every_text
 

@@ -12,9 +12,9 @@ import yaml
 from attrs import evolve
 
 from pbj_rules.documents import Profile
-from pbj_rules.documents.template_folder import SHIPPED
 from pbj_rules.errors import InputError
-from pbj_rules.resources import default_profile
+from pbj_rules.fields.template_folder import SHIPPED
+from pbj_rules.support.resources import default_profile
 from tests.documents.cases import full_case
 from tests.documents.conftest import Render, bearing_qr, paper, text_of_paper
 from tests.documents.reading_word import W, body_of, parts_of, whole_text

@@ -19,10 +19,10 @@ from pbj_rules import Engine
 from pbj_rules.documents import Paper, Profile, redline, render_papers
 from pbj_rules.documents.redlines.pairing import pair_papers
 from pbj_rules.documents.redlines.redlining import blank, same_pages
-from pbj_rules.documents.template_folder import SHIPPED, TemplateFolder
-from pbj_rules.documents.word.packing import pack
 from pbj_rules.errors import InputError, PbjError
-from pbj_rules.resources import templates_directory
+from pbj_rules.fields.template_folder import SHIPPED, TemplateFolder
+from pbj_rules.ooxml.packing import pack
+from pbj_rules.support.resources import templates_directory
 from tests.documents.cases import CASES, full_case, minimal_case
 from tests.documents.conftest import Render, paper
 from tests.documents.reading_word import W, digest, parts_of, whole_text

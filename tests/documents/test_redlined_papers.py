@@ -12,8 +12,8 @@ import pytest
 from attrs import evolve
 
 from pbj_rules.documents import Paper, differences, pair_papers, to_pdf
-from pbj_rules.documents.word.packing import pack
 from pbj_rules.errors import InputError, PbjError
+from pbj_rules.ooxml.packing import pack
 from tests.documents.cases import full_case
 from tests.documents.conftest import Render, paper
 from tests.documents.reading_word import parts_of, whole_text

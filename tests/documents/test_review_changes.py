@@ -18,9 +18,9 @@ from pbj_rules import Engine
 from pbj_rules.documents import CaseReference, Profile, ReviewSheet, review_sheet
 from pbj_rules.documents.review.basis import Change
 from pbj_rules.documents.review.cover_sheet import seal_of
-from pbj_rules.documents.template_folder import SHIPPED, TemplateFolder
-from pbj_rules.documents.word.packing import pack, unpack
-from pbj_rules.resources import rules_directory, templates_directory
+from pbj_rules.fields.template_folder import SHIPPED, TemplateFolder
+from pbj_rules.ooxml.packing import pack, unpack
+from pbj_rules.support.resources import rules_directory, templates_directory
 from tests.documents.cases import full_case
 from tests.documents.reading_review import reviewed
 

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from lxml import etree
 
-from pbj_rules.documents.word.packing import BODY, pack, unpack
+from pbj_rules.ooxml.packing import BODY, pack, unpack
 from tests.documents.reading_review import comments_of, printed
 from tests.documents.reading_word import W, parts_of
 from tests.documents.test_docxtpl import ROW, SKELETON, TABLE, line

@@ -14,12 +14,12 @@ from hypothesis import strategies as st
 
 from pbj_rules import Engine
 from pbj_rules.documents import Profile
-from pbj_rules.documents.blanks import Blanks
 from pbj_rules.documents.review.parts import commented, first_number
 from pbj_rules.documents.review.placing import placed
-from pbj_rules.documents.template_folder import SHIPPED, TemplateFolder
 from pbj_rules.documents.templates.compiled import compile_template
-from pbj_rules.documents.word.packing import BODY, pack, unpack
+from pbj_rules.fields.blanks import Blanks
+from pbj_rules.fields.template_folder import SHIPPED, TemplateFolder
+from pbj_rules.ooxml.packing import BODY, pack, unpack
 from tests.documents.cases import full_case, minimal_case
 from tests.documents.reading_review import comments_of, printed, review_of, reviewed
 from tests.documents.reading_word import highlighted, whole_text

@@ -16,10 +16,10 @@ import pytest
 
 from pbj_rules import Engine
 from pbj_rules.documents import CaseReference, Profile, ReviewSheet, read_sheet, verify_paper
-from pbj_rules.documents.template_folder import SHIPPED
-from pbj_rules.documents.word.packing import pack
-from pbj_rules.documents.word.seal import short_code
 from pbj_rules.errors import InputError
+from pbj_rules.fields.template_folder import SHIPPED
+from pbj_rules.ooxml.packing import pack
+from pbj_rules.ooxml.seal import short_code
 from tests.documents.cases import full_case, minimal_case
 from tests.documents.reading_word import parts_of
 from tests.documents.tampering import edited as edited_file

@@ -10,9 +10,9 @@ import pytest
 import yaml
 
 from pbj_rules import Engine
-from pbj_rules.documents.checking.linting import read_template
-from pbj_rules.documents.fields.derived import read_through
-from pbj_rules.documents.template_folder import SHIPPED
+from pbj_rules.documents.lint.linting import read_template
+from pbj_rules.fields.derived import read_through
+from pbj_rules.fields.template_folder import SHIPPED
 
 TABLE: dict[str, Any] = yaml.safe_load(Path(__file__).with_name("bidang.yaml").read_text(encoding="utf-8"))
 PAPERS: dict[str, list[str]] = TABLE["naskah"]

@@ -8,10 +8,10 @@ from pathlib import Path
 import pytest
 
 from pbj_rules.documents import check_templates
-from pbj_rules.documents.template_folder import SHIPPED, TemplateFolder
 from pbj_rules.documents.templates.compiled import compile_template
 from pbj_rules.documents.templates.printing import TemplateFaultError
-from pbj_rules.documents.word.packing import pack, unpack
+from pbj_rules.fields.template_folder import SHIPPED, TemplateFolder
+from pbj_rules.ooxml.packing import pack, unpack
 from tests.documents.writing_word import line, word_file
 
 PLACE = "bertempat di {{ tempat }}"

@@ -11,7 +11,7 @@ import pytest
 
 from pbj_rules import Office
 from pbj_rules.errors import InputError
-from pbj_rules.resources import default_profile
+from pbj_rules.support.resources import default_profile
 from tests.documents.conftest import paper
 from tests.documents.reading_word import whole_text
 

@@ -11,7 +11,7 @@ import yaml
 from ooxml_integrity import check
 from openxml_audit import OpenXmlValidator  # type: ignore[import-untyped]  # it ships no types
 
-from pbj_rules.documents.template_folder import SHIPPED
+from pbj_rules.fields.template_folder import SHIPPED
 from tests.documents.cases import CASES, full_case, minimal_case
 from tests.documents.conftest import Render
 from tests.documents.reading_word import parts_of

@@ -11,10 +11,10 @@ import pytest
 
 from pbj_rules import Engine
 from pbj_rules.documents import Profile
-from pbj_rules.documents.checking.linting import read_template
+from pbj_rules.documents.lint.linting import read_template
 from pbj_rules.documents.production import Production, productions
 from pbj_rules.documents.rendering import rendered_papers
-from pbj_rules.documents.template_folder import SHIPPED
+from pbj_rules.fields.template_folder import SHIPPED
 from tests.documents.cases import CASES, full_case
 from tests.documents.reading_word import whole_text
 from tests.perbup_samples import PERBUP_SAMPLES

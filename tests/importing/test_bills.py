@@ -9,11 +9,11 @@ from hypothesis import strategies as st
 from pbj_rules import Office
 from pbj_rules.desk.pasting import parse_clipboard
 from pbj_rules.errors import InputError
-from pbj_rules.formatting import angka
 from pbj_rules.importing.headings import Headings
 from pbj_rules.importing.incoming import load_source, read_rows
 from pbj_rules.importing.targets import target_named
 from pbj_rules.tables.account import Account
+from pbj_rules.values.formatting import angka
 from tests.web.test_importing import workbook
 
 INPUTS = Path(__file__).with_name("inputs")

@@ -12,9 +12,9 @@ from pbj_rules import InputError, Office, with_values
 from pbj_rules.cli.main import main
 from pbj_rules.cli.sides import read_sides
 from pbj_rules.documents import CaseReference, render_papers, rendering, review_papers, verify_paper
-from pbj_rules.documents.blanks import OPEN, Withheld
-from pbj_rules.places import value_at, values_at_places
-from pbj_rules.resources import cases_in, samples_directory, templates_directory
+from pbj_rules.fields.blanks import OPEN, Withheld
+from pbj_rules.inputs.places import value_at, values_at_places
+from pbj_rules.support.resources import cases_in, samples_directory, templates_directory
 from tests.checks.packages import OFFICE, changed, package
 
 # Computed cells that forms show but a case file does not take, and a table of which they show only some columns.

@@ -7,16 +7,16 @@ from pathlib import Path
 import pytest
 
 import pbj_rules
-from pbj_rules.documents.template_folder import SHIPPED
+from pbj_rules.fields.template_folder import SHIPPED
 
 SOURCE = Path(pbj_rules.__file__).parent
 # Keys of the case and profile formats, which happen to be role ids too.
 FORMAT_KEYS = {"penyedia", "peserta", "pokja", "kelompok-kerja"}
 # By file name, so that moving a module does not change this list.
 EXCEPTIONS = {
-    ("case_parts.py", "hps"): "the amount `paket.hps`, not the paper",
+    ("parts.py", "hps"): "the amount `paket.hps`, not the paper",
     ("bundling.py", "hps"): "the amount `paket.hps`, not the paper",
-    ("case_file.py", "pa-kpa"): "the case format accepts `pa` and `kpa` for this role",
+    ("case_reader.py", "pa-kpa"): "the case format accepts `pa` and `kpa` for this role",
     ("letters.py", "auditor"): "identifies a case in stored registers, so it must not be configurable",
     ("planning.py", "kontrak"): "the meaning of `hitungan: menurut-kontrak`",
     ("beginning.py", "proses-utama"): "the path of the sample that the page opens",

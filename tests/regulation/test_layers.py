@@ -12,7 +12,7 @@ from pbj_rules import Engine, InputError, Problem, Result, RuleError
 from pbj_rules.regulation.library import Library
 from pbj_rules.regulation.loading import load_regulation
 from pbj_rules.regulation.quotes import quote_problems
-from pbj_rules.resources import regulation_directories, rules_directory
+from pbj_rules.support.resources import regulation_directories, rules_directory
 
 PERBUP, NATIONAL, AMENDED = "perbup-balangan-21-2020", "perpres-16-2018", "perpres-12-2021"
 

@@ -12,7 +12,7 @@ from pbj_rules import Engine, InputError, Problem, Result, RuleError
 from pbj_rules.evaluation.plain import PlainEvaluator
 from pbj_rules.regulation.loading import load_regulation
 from pbj_rules.regulation.quotes import quote_problems
-from pbj_rules.resources import DEFAULT_REGULATION, regulation_directories, rules_directory
+from pbj_rules.support.resources import DEFAULT_REGULATION, regulation_directories, rules_directory
 
 SHIPPED = rules_directory() / DEFAULT_REGULATION
 LEAVE = Path(__file__).parents[2] / "docs" / "contoh" / "kecamatan-misal" / "aturan"

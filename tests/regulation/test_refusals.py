@@ -9,7 +9,7 @@ import pytest
 
 from pbj_rules import Problem, RuleError
 from pbj_rules.regulation.loading import load_regulation
-from pbj_rules.resources import DEFAULT_REGULATION, rules_directory
+from pbj_rules.support.resources import DEFAULT_REGULATION, rules_directory
 
 SHIPPED = rules_directory() / DEFAULT_REGULATION
 REPORT = "11-laporan-pemilihan.yaml"

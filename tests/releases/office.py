@@ -12,7 +12,7 @@ from starlette.testclient import TestClient
 from pbj_rules import Office
 from pbj_rules.cli.main import main
 from pbj_rules.desk import Desk
-from pbj_rules.resources import samples_directory
+from pbj_rules.support.resources import samples_directory
 from pbj_rules.web.app import application
 
 NOW = datetime(2020, 4, 1, 9, 30, tzinfo=UTC)

@@ -7,7 +7,7 @@ import pytest
 from attrs import evolve
 
 from pbj_rules import Engine, InputError
-from pbj_rules.blacklist import Blacklist
+from pbj_rules.sanctions.blacklist import Blacklist
 from pbj_rules.sanctions.identity import Index, compare_identities, identify
 from tests.sanctions.firms import ENTRY, FIRM, INPUTS, MASK, OFFICE, OTHER, registration, verdict
 

@@ -12,7 +12,7 @@ from starlette.testclient import TestClient
 from pbj_rules import InputError, Office
 from pbj_rules.cli.main import main
 from pbj_rules.desk import Desk
-from pbj_rules.office import BLACKLIST, Offices
+from pbj_rules.office.model import BLACKLIST, Offices
 from pbj_rules.web.app import application
 from tests.sanctions.firms import FIRM, INPUTS, MASK, OFFICE, OTHER, registration, tender, verdict
 

@@ -16,9 +16,9 @@ import pytest
 
 from pbj_rules import Engine
 from pbj_rules.documents import NumberSource, Paper, Profile, render_papers
-from pbj_rules.documents.template_folder import SHIPPED
-from pbj_rules.resources import default_profile
+from pbj_rules.fields.template_folder import SHIPPED
 from pbj_rules.store import Store
+from pbj_rules.support.resources import default_profile
 
 Render = Callable[..., tuple[Paper, ...]]
 

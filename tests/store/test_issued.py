@@ -8,9 +8,9 @@ import pytest
 
 from pbj_rules import Office
 from pbj_rules.documents import Paper
-from pbj_rules.documents.word.opened import open_paper
-from pbj_rules.documents.word.wording import paragraphs_in
 from pbj_rules.errors import InputError
+from pbj_rules.ooxml.opened import open_paper
+from pbj_rules.ooxml.wording import paragraphs_in
 from pbj_rules.store import Store
 from tests.documents.cases import MADE
 from tests.documents.reading_word import whole_text

@@ -30,7 +30,7 @@ CHILD = """
 import os, sys
 from pathlib import Path
 from pbj_rules.store import Store
-from pbj_rules.writing import write_files
+from pbj_rules.support.files import write_files
 from tests.store.letters import letter
 
 def pause(place):

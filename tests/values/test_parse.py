@@ -10,7 +10,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from pbj_rules.errors import InputError
-from pbj_rules.formatting import angka, hari, rupiah, tanggal_angka, tanggal_panjang
+from pbj_rules.values.formatting import angka, hari, rupiah, tanggal_angka, tanggal_panjang
 from pbj_rules.values.parse import format_value, parse_value
 
 TODAY = date(2020, 4, 1)

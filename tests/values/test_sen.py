@@ -9,9 +9,9 @@ import jsonschema
 import pytest
 
 from pbj_rules import Engine, Office, Result
+from pbj_rules.analysis.domains import Domains
+from pbj_rules.analysis.nearest import why_not
 from pbj_rules.language.tree import Compare, Kind, Literal, Operator, Type
-from pbj_rules.questions.domains import Domains
-from pbj_rules.questions.nearest import why_not
 from pbj_rules.schemas import answers
 
 

@@ -6,10 +6,10 @@ import pytest
 from starlette.testclient import TestClient
 
 from pbj_rules.desk import Desk
-from pbj_rules.documents.word.opened import open_paper
-from pbj_rules.documents.word.wording import paragraphs_in
-from pbj_rules.reading import read_file
-from pbj_rules.resources import samples_directory
+from pbj_rules.inputs import read_file
+from pbj_rules.ooxml.opened import open_paper
+from pbj_rules.ooxml.wording import paragraphs_in
+from pbj_rules.support.resources import samples_directory
 
 SAMPLE = samples_directory() / "prakualifikasi" / "gagal-dengan-laporan-lengkap.yaml"
 CASE = {"kasus": "prakualifikasi-1", "sop": "prakualifikasi", "tanggal": "2020-04-01"}

@@ -11,7 +11,7 @@ import pytest
 from openpyxl import load_workbook
 
 from pbj_rules.desk.filling import Filling
-from pbj_rules.documents.scoring import scored
+from pbj_rules.fields.scoring import scored
 from pbj_rules.importing.incoming import Record
 from pbj_rules.importing.matching import identify_package, match_rows
 from tests.web.test_importing import begun, fields, shown, take, workbook

@@ -24,7 +24,7 @@ from pbj_rules.desk.importing import Importing
 from pbj_rules.errors import InputError
 from pbj_rules.importing.incoming import Record, load_source
 from pbj_rules.importing.targets import PACKAGES_PLACE
-from pbj_rules.resources import samples_directory
+from pbj_rules.support.resources import samples_directory
 from pbj_rules.tables.account import Account
 from pbj_rules.tables.layout import Field, Layout
 from pbj_rules.tables.reader import find_tables

@@ -11,7 +11,7 @@ from docx import Document
 from lxml.html import fromstring
 from starlette.testclient import TestClient
 
-from pbj_rules.resources import samples_directory
+from pbj_rules.support.resources import samples_directory
 from tests.web.pages import words_of
 
 SAMPLE = samples_directory() / "tender-seleksi" / "barang-di-atas-100-miliar-ditetapkan-pa.yaml"

@@ -13,9 +13,9 @@ from pbj_rules.desk import Desk
 from pbj_rules.desk.legal import review_of, sign
 from pbj_rules.documents import index_page
 from pbj_rules.errors import InputError
-from pbj_rules.places import values_at_places, with_values
-from pbj_rules.reading import read_file
-from pbj_rules.resources import samples_directory
+from pbj_rules.inputs import read_file
+from pbj_rules.inputs.places import values_at_places, with_values
+from pbj_rules.support.resources import samples_directory
 from pbj_rules.web.app import application
 from tests.web.conftest import ADDRESS, KEY
 

@@ -10,7 +10,7 @@ from starlette.testclient import TestClient
 from pbj_rules import Office
 from pbj_rules.desk import Desk
 from pbj_rules.desk.overview import overview
-from pbj_rules.resources import cases_in, samples_directory
+from pbj_rules.support.resources import cases_in, samples_directory
 
 QUALIFYING = {
     "kasus": "prakualifikasi-1",

@@ -16,7 +16,7 @@ from attrs import frozen
 from lxml import html
 from starlette.testclient import TestClient
 
-from pbj_rules.resources import samples_directory
+from pbj_rules.support.resources import samples_directory
 
 SAMPLE = samples_directory() / "proses-utama" / "tender-yang-diketik.yaml"
 

@@ -9,9 +9,9 @@ from starlette.testclient import TestClient
 
 from pbj_rules.cli.main import main
 from pbj_rules.desk import Desk
-from pbj_rules.documents.word.packing import BODY, pack, unpack
-from pbj_rules.office import Offices
-from pbj_rules.resources import templates_directory
+from pbj_rules.office.model import Offices
+from pbj_rules.ooxml.packing import BODY, pack, unpack
+from pbj_rules.support.resources import templates_directory
 from tests.documents.writing_word import line, word_parts
 from tests.web.conftest import NOW
 from tests.web.pages import words_of

@@ -8,7 +8,7 @@ from pbj_rules.desk import Desk
 from pbj_rules.desk.filling import Filling
 from pbj_rules.desk.sheet import Sheet
 from pbj_rules.documents.forms.form import FormValue
-from pbj_rules.resources import samples_directory
+from pbj_rules.support.resources import samples_directory
 
 WHO = "Staf Contoh"
 ANSWERS = ("kasus", "sop", "tanggal", "fakta")

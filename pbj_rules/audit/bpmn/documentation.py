@@ -6,13 +6,13 @@ from collections.abc import Collection, Iterable
 
 from attrs import frozen
 
+from pbj_rules.explanation.cases import reading_of
+from pbj_rules.explanation.paragraphs import Paragraph
+from pbj_rules.explanation.rules import RuleTeller
 from pbj_rules.regulation.citations import Basis
 from pbj_rules.regulation.decisions import Branch
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.tables import Item, Row, Sop
-from pbj_rules.telling.cases import reading_of
-from pbj_rules.telling.paragraphs import Paragraph
-from pbj_rules.telling.rules import RuleTeller
 
 __all__ = ["Telling"]
 

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from pbj_rules.audit.matrix.contents import Matrix, MatrixRow
+from pbj_rules.explanation.rules import RuleTeller, how_known
 from pbj_rules.regulation.model import Regulation
-from pbj_rules.telling.rules import RuleTeller, how_known
 
 __all__ = ["actor_of", "summary_of"]
 

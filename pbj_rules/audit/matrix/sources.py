@@ -11,18 +11,18 @@ from typing import Any
 from attrs import evolve, field, frozen
 
 from pbj_rules.audit.matrix.contents import Orphan
-from pbj_rules.documents.fields.declared import Extra, PaperFields
 from pbj_rules.engine import Engine
 from pbj_rules.errors import InputError, PbjError, Problem
 from pbj_rules.evaluation.plain import PlainEvaluator
 from pbj_rules.evaluation.program import Rule, program_for
-from pbj_rules.reading import Node, read_file
+from pbj_rules.fields.declared import Extra, PaperFields
+from pbj_rules.inputs import Node, read_file
 from pbj_rules.regulation.layers import Layers, read_layers
 from pbj_rules.regulation.loading import load_regulation, survey_regulation
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.tables import Row
-from pbj_rules.resources import cases_in
 from pbj_rules.result import Result
+from pbj_rules.support.resources import cases_in
 
 __all__ = ["Accepted", "Sources", "Template"]
 

@@ -14,8 +14,8 @@ from openpyxl.worksheet.worksheet import Worksheet
 
 from pbj_rules.audit.matrix.captions import actor_of, summary_of
 from pbj_rules.audit.matrix.contents import Matrix
-from pbj_rules.documents.workbooks import packed_workbook
-from pbj_rules.reading import UNPRINTABLE
+from pbj_rules.inputs import UNPRINTABLE
+from pbj_rules.ooxml.workbooks import packed_workbook
 
 __all__ = ["matrix_workbook"]
 

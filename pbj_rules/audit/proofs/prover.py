@@ -6,12 +6,12 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from itertools import chain, combinations
 
+from pbj_rules.analysis.domains import equals, names_of
+from pbj_rules.analysis.enumerating import Enumeration
 from pbj_rules.audit.proofs.findings import Gap, Literal, Overlap, Proof, Trap, Unreachable
 from pbj_rules.audit.proofs.witnesses import Witnesses
 from pbj_rules.errors import Problem
 from pbj_rules.language.tree import And, Condition, Not, Or, Source, Symbol
-from pbj_rules.questions.domains import equals, names_of
-from pbj_rules.questions.enumerating import Enumeration
 from pbj_rules.regulation.decisions import Decision, LiteralBranch
 from pbj_rules.regulation.flow import successors
 from pbj_rules.regulation.known import END

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections import Counter
 from typing import Any
 
+from pbj_rules.analysis.domains import ABSENT, Assignment
+from pbj_rules.analysis.enumerating import Enumeration
 from pbj_rules.audit.proofs.ways import Way, Ways
-from pbj_rules.case import written_value
+from pbj_rules.case.model import written_value
 from pbj_rules.language.tree import Condition, Source
-from pbj_rules.questions.domains import ABSENT, Assignment
-from pbj_rules.questions.enumerating import Enumeration
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.tables import Row
 

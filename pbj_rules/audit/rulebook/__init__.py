@@ -15,8 +15,8 @@ from pbj_rules.charts.printed import naskah_lines
 from pbj_rules.charts.svg import sheet_svg
 from pbj_rules.checks.telling import ToldCheck
 from pbj_rules.documents.rendering import Paper
-from pbj_rules.documents.word.report import report_docx
-from pbj_rules.telling.departures import Departures
+from pbj_rules.explanation.departures import Departures
+from pbj_rules.ooxml.report import report_docx
 
 __all__ = ["RuleBook", "rule_book"]
 

@@ -10,18 +10,18 @@ from attrs import frozen
 
 from pbj_rules.charts.printed import PrintedRow, PrintedTable
 from pbj_rules.checks.telling import ToldCheck
+from pbj_rules.explanation.citing import with_links
+from pbj_rules.explanation.departures import BESIDE, ENDED, Departures, when_in_force
+from pbj_rules.explanation.facts import possible_answers
+from pbj_rules.explanation.paragraphs import Look, Paragraph, Span, Style, Table, TableRow, anchor_of, plain
+from pbj_rules.explanation.rules import RuleTeller, short_title
 from pbj_rules.language.saying import say_value
 from pbj_rules.regulation.citations import Basis, Citation
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.tables import Row
 from pbj_rules.regulation.vocabulary import Anomaly, Parameter
-from pbj_rules.resources import LAYER_NAME
 from pbj_rules.result import Bunyi
-from pbj_rules.telling.citing import with_links
-from pbj_rules.telling.departures import BESIDE, ENDED, Departures, when_in_force
-from pbj_rules.telling.facts import possible_answers
-from pbj_rules.telling.paragraphs import Look, Paragraph, Span, Style, Table, TableRow, anchor_of, plain
-from pbj_rules.telling.rules import RuleTeller, short_title
+from pbj_rules.support.resources import LAYER_NAME
 
 __all__ = ["Block", "Figure", "book_blocks"]
 

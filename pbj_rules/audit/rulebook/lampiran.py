@@ -13,13 +13,13 @@ from pbj_rules.audit.rulebook.word_drawing import anchored
 from pbj_rules.charts.layout import DEPARTED, ENDED, HEAD_POINTS, MARKER, POINTS, Page, Sheet, laid_out
 from pbj_rules.charts.metrics import LINE_SPACING, MM_PER_POINT, wrapped
 from pbj_rules.charts.printed import Aside, Line, PlacedRow, PrintedRow, printed_table
-from pbj_rules.documents.word.ooxml import Style, docx, element, field_run, linked, section, twips, words
-from pbj_rules.documents.word.report import report_body, report_styles
-from pbj_rules.documents.word.tables import GREY, cell, grid, paragraph, table_row
+from pbj_rules.explanation.departures import Departures
+from pbj_rules.explanation.paragraphs import Paragraph, Table, anchor_of, plain
+from pbj_rules.explanation.paragraphs import Style as TextStyle
+from pbj_rules.ooxml.ooxml import Style, docx, element, field_run, linked, section, twips, words
+from pbj_rules.ooxml.report import report_body, report_styles
+from pbj_rules.ooxml.tables import GREY, cell, grid, paragraph, table_row
 from pbj_rules.regulation.model import Regulation
-from pbj_rules.telling.departures import Departures
-from pbj_rules.telling.paragraphs import Paragraph, Table, anchor_of, plain
-from pbj_rules.telling.paragraphs import Style as TextStyle
 
 __all__ = ["Lampiran", "lampiran", "lampiran_docx"]
 

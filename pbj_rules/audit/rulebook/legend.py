@@ -9,7 +9,7 @@ from pbj_rules.audit.rulebook.word_drawing import anchored
 from pbj_rules.charts.drawing import Box, Drawing, Point, Polyline, Shape
 from pbj_rules.charts.layout import DEPARTED, ENDED
 from pbj_rules.charts.sop_flow import Sign
-from pbj_rules.documents.word.tables import cell, grid, paragraph, table_row
+from pbj_rules.ooxml.tables import cell, grid, paragraph, table_row
 
 __all__ = ["ADDS", "DIFFERS", "ENDS", "legend"]
 

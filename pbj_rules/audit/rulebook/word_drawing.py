@@ -9,7 +9,7 @@ from xml.sax.saxutils import escape
 from pbj_rules.charts.drawing import Box, Drawing, Mark, Point, Polyline, Shape
 from pbj_rules.charts.routing import MARK_POINTS
 from pbj_rules.charts.sop_flow import Sign
-from pbj_rules.documents.word.ooxml import EMU_PER_MM, NAMESPACES, element
+from pbj_rules.ooxml.ooxml import EMU_PER_MM, NAMESPACES, element
 
 __all__ = ["anchored"]
 

@@ -13,15 +13,15 @@ from typing import Any, Final
 from attrs import evolve, field, frozen
 from markupsafe import Markup
 
-from pbj_rules.documents.blanks import Blank, MissingList, PartlyBlank
-from pbj_rules.documents.fields.computed import TypedPapers
-from pbj_rules.documents.fields.meanings import Value
-from pbj_rules.documents.fields.names import CASE, COMPUTED, EITHER, NUMBERED, OFFICE
-from pbj_rules.documents.fields.revisions import Revised
-from pbj_rules.documents.fields.ways import Each
 from pbj_rules.documents.review.origins import Origins
 from pbj_rules.documents.templates.printout import BEGIN, END, Printout
 from pbj_rules.documents.templates.source_names import alternatives, is_ruled
+from pbj_rules.fields.blanks import Blank, MissingList, PartlyBlank
+from pbj_rules.fields.computed import TypedPapers
+from pbj_rules.fields.meanings import Value
+from pbj_rules.fields.names import CASE, COMPUTED, EITHER, NUMBERED, OFFICE
+from pbj_rules.fields.revisions import Revised
+from pbj_rules.fields.ways import Each
 
 __all__ = ["VALUE", "VALUE_END", "Binder", "Bound", "FormPrintout", "unmarked"]
 

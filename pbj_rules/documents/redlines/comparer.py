@@ -16,7 +16,7 @@ from pathlib import Path
 from typing import Final
 
 from pbj_rules.errors import InputError, PbjError, Problem
-from pbj_rules.system import reason_of
+from pbj_rules.support.system import reason_of
 
 __all__ = ["compare", "find_comparer"]
 

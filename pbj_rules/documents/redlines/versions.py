@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
-from pbj_rules.documents.word.markup import parse, w
-from pbj_rules.documents.word.package import Package
-from pbj_rules.documents.word.packing import BODY
+from pbj_rules.ooxml.markup import parse, w
+from pbj_rules.ooxml.package import Package
+from pbj_rules.ooxml.packing import BODY
 
 __all__ = [
     "CHANGED", "DELETED", "INSERTED", "accepted_text", "changes_of", "goes", "mark_goes", "pages_of",

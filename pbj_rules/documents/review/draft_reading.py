@@ -5,10 +5,10 @@ from __future__ import annotations
 from typing import Final
 
 from pbj_rules.documents.review.parts import COMMENTS
-from pbj_rules.documents.word.markup import parse, w
-from pbj_rules.documents.word.opened import OpenedPaper
-from pbj_rules.documents.word.package import Package, write
-from pbj_rules.documents.word.shown_words import words_of
+from pbj_rules.ooxml.markup import parse, w
+from pbj_rules.ooxml.opened import OpenedPaper
+from pbj_rules.ooxml.package import Package, write
+from pbj_rules.ooxml.shown_words import words_of
 
 __all__ = ["paper_under_review"]
 

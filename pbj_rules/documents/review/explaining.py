@@ -6,14 +6,14 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from attrs import frozen
 
-from pbj_rules.documents.fields.declared import key_of
 from pbj_rules.documents.production import Production
 from pbj_rules.documents.review.placing import TITLE, Anchor
 from pbj_rules.documents.templates.source_names import is_ruled
+from pbj_rules.explanation.cases import CaseTeller, basis_in_short, reading_of
+from pbj_rules.explanation.national import difference
+from pbj_rules.fields.declared import key_of
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.result import Dokumen, Keputusan, Perbedaan
-from pbj_rules.telling.cases import CaseTeller, basis_in_short, reading_of
-from pbj_rules.telling.national import difference
 
 __all__ = ["Explainer"]
 

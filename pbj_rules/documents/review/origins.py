@@ -7,16 +7,16 @@ from typing import Any, Final
 
 from attrs import evolve, field, frozen
 
-from pbj_rules.case import Case, PlannedDay
-from pbj_rules.documents.fields.computed import TypedPapers
-from pbj_rules.documents.fields.declared import Fields, PaperFields
-from pbj_rules.documents.fields.derived import Derived
-from pbj_rules.documents.fields.meanings import Meaning, Value, value_at
-from pbj_rules.documents.fields.names import CASE, EITHER, HABIT, OFFICE, PROGRAM
-from pbj_rules.documents.fields.revisions import select_revisions
+from pbj_rules.case.model import Case, PlannedDay
 from pbj_rules.documents.parties import holder_of
 from pbj_rules.documents.production import Production
 from pbj_rules.documents.profile import Profile, values_at
+from pbj_rules.fields.computed import TypedPapers
+from pbj_rules.fields.declared import Fields, PaperFields
+from pbj_rules.fields.derived import Derived
+from pbj_rules.fields.meanings import Meaning, Value, value_at
+from pbj_rules.fields.names import CASE, EITHER, HABIT, OFFICE, PROGRAM
+from pbj_rules.fields.revisions import select_revisions
 
 __all__ = ["Origin", "Origins"]
 

@@ -9,8 +9,8 @@ from typing import Final
 from xml.sax.saxutils import escape
 
 from pbj_rules.documents.templates.printing import printable
-from pbj_rules.documents.word.package import Package
-from pbj_rules.documents.word.packing import BODY
+from pbj_rules.ooxml.package import Package
+from pbj_rules.ooxml.packing import BODY
 
 __all__ = ["commented", "first_number"]
 

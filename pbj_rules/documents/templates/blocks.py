@@ -15,10 +15,10 @@ from typing import Any, Final
 from attrs import define, field, frozen
 
 from pbj_rules.documents.templates.signposts import SIGN, own_text
-from pbj_rules.documents.word.markup import W, parse, w
-from pbj_rules.documents.word.package import NUMBERING, STYLES, Package, write
-from pbj_rules.documents.word.packing import BODY, unpack
-from pbj_rules.shapes import nearest
+from pbj_rules.inputs.shapes import nearest
+from pbj_rules.ooxml.markup import W, parse, w
+from pbj_rules.ooxml.package import NUMBERING, STYLES, Package, write
+from pbj_rules.ooxml.packing import BODY, unpack
 
 __all__ = [
     "MAX_CALLS",

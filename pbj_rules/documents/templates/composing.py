@@ -6,7 +6,6 @@ from collections.abc import Sequence
 from functools import cache, lru_cache
 from pathlib import Path
 
-from pbj_rules.documents.template_folder import name_of
 from pbj_rules.documents.templates.blocks import Block, BlockError, Blocks, compose
 from pbj_rules.documents.templates.dressing import PAGES, dress
 from pbj_rules.documents.templates.look import Look
@@ -15,9 +14,10 @@ from pbj_rules.documents.templates.opening import open_template
 from pbj_rules.documents.templates.printing import TemplateFaultError
 from pbj_rules.documents.templates.signposts import Signs, part_words
 from pbj_rules.documents.templates.tags import BrokenTagError
-from pbj_rules.documents.word.markup import parse
-from pbj_rules.documents.word.package import write
-from pbj_rules.documents.word.packing import BODY
+from pbj_rules.fields.template_folder import name_of
+from pbj_rules.ooxml.markup import parse
+from pbj_rules.ooxml.package import write
+from pbj_rules.ooxml.packing import BODY
 
 __all__ = ["dressed_template", "signed_template"]
 

@@ -8,10 +8,10 @@ from typing import Any, Final
 
 from pbj_rules.documents.templates.look import Look, Page
 from pbj_rules.documents.templates.printing import TemplateFaultError
-from pbj_rules.documents.word.emblem import room
-from pbj_rules.documents.word.markup import QR, WP, A, R, parse, w
-from pbj_rules.documents.word.package import Package, write
-from pbj_rules.documents.word.seal import QR_PICTURE, SEAL_PART, SEAL_TYPE, empty_seal
+from pbj_rules.ooxml.emblem import room
+from pbj_rules.ooxml.markup import QR, WP, A, R, parse, w
+from pbj_rules.ooxml.package import Package, write
+from pbj_rules.ooxml.seal import QR_PICTURE, SEAL_PART, SEAL_TYPE, empty_seal
 
 __all__ = ["PAGES", "dress"]
 

@@ -15,7 +15,7 @@ from attrs import frozen
 
 from pbj_rules.documents.templates.signposts import own_nodes
 from pbj_rules.documents.templates.tags import BrokenTagError, Tag, tags_of
-from pbj_rules.documents.word.markup import w
+from pbj_rules.ooxml.markup import w
 
 __all__ = ["SplitTag", "mend_tags", "split_tags", "typed_text"]
 

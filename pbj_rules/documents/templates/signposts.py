@@ -15,9 +15,9 @@ from typing import Any, Final
 from attrs import define, field, frozen
 from lxml import etree
 
-from pbj_rules.documents.word.markup import R, parse, w
-from pbj_rules.documents.word.package import Package
-from pbj_rules.documents.word.packing import BODY
+from pbj_rules.ooxml.markup import R, parse, w
+from pbj_rules.ooxml.package import Package
+from pbj_rules.ooxml.packing import BODY
 
 __all__ = [
     "SIGN",

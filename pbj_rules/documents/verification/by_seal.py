@@ -14,12 +14,13 @@ from attrs import frozen
 
 from pbj_rules.documents.review.cover_sheet import SHEET
 from pbj_rules.documents.review.sheet_reading import sheet_data
-from pbj_rules.documents.word.markup import QR, WP, A, R, parse
-from pbj_rules.documents.word.opened import OpenedPaper
-from pbj_rules.documents.word.package import Package
-from pbj_rules.documents.word.page_text import PageText
-from pbj_rules.documents.word.pictures import same_picture
-from pbj_rules.documents.word.seal import (
+from pbj_rules.inputs import printable
+from pbj_rules.ooxml.markup import QR, WP, A, R, parse
+from pbj_rules.ooxml.opened import OpenedPaper
+from pbj_rules.ooxml.package import Package
+from pbj_rules.ooxml.page_text import PageText
+from pbj_rules.ooxml.pictures import same_picture
+from pbj_rules.ooxml.seal import (
     CODE_MARK,
     QR_PICTURE,
     SEAL_PART,
@@ -32,8 +33,7 @@ from pbj_rules.documents.word.seal import (
     short_code,
     swapped,
 )
-from pbj_rules.documents.word.shown_words import hides_text, marks_of
-from pbj_rules.reading import printable
+from pbj_rules.ooxml.shown_words import hides_text, marks_of
 
 __all__ = ["Finding", "Verdict", "by_seal", "worse"]
 

@@ -12,8 +12,8 @@ from attrs import frozen
 from pbj_rules.documents.review.draft_reading import paper_under_review
 from pbj_rules.documents.verification.by_case import CaseReference
 from pbj_rules.documents.verification.by_seal import Finding, Verdict, by_seal, worse
-from pbj_rules.documents.word.opened import open_paper
-from pbj_rules.documents.word.seal import SEAL_PART, read_seal, short_code
+from pbj_rules.ooxml.opened import open_paper
+from pbj_rules.ooxml.seal import SEAL_PART, read_seal, short_code
 
 __all__ = ["Verification", "verify_paper"]
 

@@ -20,7 +20,7 @@ from SpiffWorkflow.bpmn.script_engine import PythonScriptEngine, TaskDataEnviron
 from SpiffWorkflow.util.task import TaskState
 
 from pbj_rules.audit.bpmn.process_file import EXTENSION
-from pbj_rules.case import Case
+from pbj_rules.case.model import Case
 from pbj_rules.evaluation.memory import memory_of
 from pbj_rules.regulation.model import Regulation
 

@@ -20,7 +20,7 @@ from pbj_rules.language.tree import AddDays, Compare, Kind, Literal, Operator, S
 from pbj_rules.regulation.decisions import Branch, Decision
 from pbj_rules.regulation.loading import load_regulation
 from pbj_rules.regulation.model import Regulation
-from pbj_rules.resources import rules_directory
+from pbj_rules.support.resources import rules_directory
 from tests.audit.bpmn.spiff import SPACES, Spiff
 from tests.spoiling import spoilt
 

@@ -11,11 +11,11 @@ from typing import Any, Final
 
 from attrs import frozen
 
+from pbj_rules.analysis.domains import names_of
+from pbj_rules.analysis.enumerating import Enumeration
 from pbj_rules.evaluation.memory import Memory, memory_of
 from pbj_rules.language.python import compile_condition
 from pbj_rules.language.tree import And, Condition, Not, Or
-from pbj_rules.questions.domains import names_of
-from pbj_rules.questions.enumerating import Enumeration
 from pbj_rules.regulation.decisions import Branch
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.tables import Row

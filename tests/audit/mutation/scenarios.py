@@ -9,15 +9,15 @@ from typing import Any, Final
 
 from attrs import evolve, field, frozen
 
-from pbj_rules.case import Case
+from pbj_rules.case.model import Case
 from pbj_rules.engine import Engine
 from pbj_rules.errors import PbjError
 from pbj_rules.evaluation.plain import PlainEvaluator
+from pbj_rules.regulation.in_force import out_of_force
 from pbj_rules.regulation.layers import read_layers
 from pbj_rules.regulation.model import Regulation
-from pbj_rules.resources import DEFAULT_REGULATION, cases_in, rules_directory, samples_directory
 from pbj_rules.result import Result
-from pbj_rules.ruling import out_of_force
+from pbj_rules.support.resources import DEFAULT_REGULATION, cases_in, rules_directory, samples_directory
 
 __all__ = ["Scenarios"]
 

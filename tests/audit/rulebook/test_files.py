@@ -19,11 +19,11 @@ from pbj_rules.audit.rulebook import RuleBook, rule_book
 from pbj_rules.audit.rulebook.lampiran import Lampiran
 from pbj_rules.charts.sop_flow import Sign
 from pbj_rules.documents import Paper, to_pdf
+from pbj_rules.explanation.departures import Departures
 from pbj_rules.regulation.citations import Basis
 from pbj_rules.regulation.loading import load_regulation
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.quotes import normal_text
-from pbj_rules.telling.departures import Departures
 from tests.documents.reading_word import body_of, text_of, whole_text
 
 W = "{http://schemas.openxmlformats.org/wordprocessingml/2006/main}"

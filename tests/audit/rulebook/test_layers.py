@@ -11,12 +11,12 @@ import pytest
 from pbj_rules.audit.rulebook import RuleBook, rule_book
 from pbj_rules.charts.printed import printed_table
 from pbj_rules.charts.sop_flow import flow_of
+from pbj_rules.explanation.departures import Departures
+from pbj_rules.explanation.paragraphs import anchor_of
 from pbj_rules.regulation.layers import read_layers
 from pbj_rules.regulation.loading import load_regulation
 from pbj_rules.regulation.model import Regulation
-from pbj_rules.resources import rules_directory
-from pbj_rules.telling.departures import Departures
-from pbj_rules.telling.paragraphs import anchor_of
+from pbj_rules.support.resources import rules_directory
 
 AMENDED = rules_directory() / "perpres-12-2021"
 

@@ -1,1 +1,0 @@
-"""The commands of the tools that audit rules."""

@@ -1,0 +1,1 @@
+"""The case model: its parts, and how it is written to a file."""

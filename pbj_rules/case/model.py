@@ -1,0 +1,107 @@
+"""A case: what a person or an application asks the rules about."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from datetime import date
+from decimal import Decimal
+from typing import Any, Final
+
+from attrs import asdict, evolve, field, frozen
+
+from pbj_rules.case.blacklist_entries import ANSWERS, ENTRY, SOURCE
+from pbj_rules.case.parts import BIDDER
+from pbj_rules.inputs.declarations import key
+from pbj_rules.inputs.shapes import Anything, Day, Text, TupleOf
+from pbj_rules.language.tree import Source, Symbol
+from pbj_rules.values.money import Money
+
+__all__ = ["Case", "PlannedDay", "written_value"]
+
+TOLD: Final = Anything()  # by the regulation, or by its papers: `case_file`
+
+
+class PlannedDay(date):
+    """A day of a case that nobody typed: its schedule gives it."""
+
+
+@frozen(kw_only=True, slots=False)
+class Case:
+    """A valid case (contract, "Case file"). Amounts are ``int``, with sen ``Decimal``; days ``datetime.date``.
+
+    ``fakta`` holds the answers to each fact, one a visit; ``daftar_hitam`` is None where the case gives no
+    list, which differs from an empty one. ``bagian``: further parts that the regulation declares for its cases, by
+    name; they stand in the file beside the others.
+    """
+
+    kasus: str = key(Text(longest=200), "nama kasus")
+    sop: str = key(TOLD, "SOP tempat kasus mulai")
+    regulasi: str = key(TOLD, "peraturan yang dipakai", "")
+    tanggal: date = key(Day(), "hari kasus mulai")
+    parameter: Mapping[str, Money] = key(TOLD, "setelan lokal", {})
+    paket: Mapping[str, Any] = key(TOLD, "paket pengadaan", {})
+    pejabat: Mapping[str, Any] = key(TOLD, "pejabat, menurut peran", {})
+    penyedia: tuple[Mapping[str, Any], ...] = key(TupleOf(BIDDER), "peserta atau penyedia, berurutan", ())
+    daftar_hitam: tuple[Mapping[str, Any], ...] | None = key(TupleOf(ENTRY), "entri daftar hitam", None)
+    sumber_daftar_hitam: Mapping[str, Any] = key(SOURCE, "daftar asal entri itu", {})
+    jawaban_daftar_hitam: Mapping[str, bool] = key(ANSWERS, "apakah entri yang diragukan mengenai peserta itu", {})
+    fakta: Mapping[str, tuple[Any, ...]] = key(TOLD, "jawaban, menurut nama fakta", {})
+    isian: Mapping[str, Any] = key(TOLD, "isian dokumen", {})
+    alasan: Mapping[str, str] = key(TOLD, "mengapa suatu pemeriksaan tidak berlaku kali ini, menurut id-nya", {})
+    bagian: Mapping[str, Mapping[str, Any]] = field(factory=dict)
+
+    def __hash__(self) -> int:
+        return hash((self.kasus, self.sop, self.tanggal))  # the parts are no keys; equal cases have these in common
+
+    def to_dict(self) -> dict[str, Any]:
+        """The case as a file has it, in plain JSON values; reading them gives this very case."""
+        parts = asdict(self, recurse=False, filter=lambda item, part: part != item.default)
+        parts |= parts.pop("bagian")
+        if self.fakta:
+            parts["fakta"] = {name: given[0] if len(given) == 1 else given for name, given in self.fakta.items()}
+        file: dict[str, Any] = written_value(parts)
+        return file
+
+    @property
+    def ruled(self) -> Case:
+        """The case without what its papers alone say, which no rule reads: it stays while people fill them in."""
+        return evolve(self, isian={}, pejabat={}, alasan={})
+
+    def part(self, name: str) -> Mapping[str, Any]:
+        """The fields of the package, or of another part."""
+        return self.paket if name == "paket" else self.bagian.get(name, {})
+
+    def with_field(self, name: str, value: Any) -> Case:
+        """The case with another value of a field: ``part.field``, or ``pemohon.field`` of the first of ``penyedia``."""
+        part, _, field_name = name.partition(".")
+        if part == "pemohon":
+            first, *others = self.penyedia or ({},)
+            return evolve(self, penyedia=({**first, field_name: value}, *others))
+        fields = {**self.part(part), field_name: value}
+        return evolve(self, paket=fields) if part == "paket" else evolve(self, bagian={**self.bagian, part: fields})
+
+    def with_answer(self, fact: Symbol, visit: int, value: Any) -> Case:
+        """The case with a value that a visit lacks; visits before it that nobody answered get the same."""
+        if fact.source is not Source.ANSWER:
+            return self.with_field(fact.name, value)
+        given = self.fakta.get(fact.name, ())
+        return evolve(self, fakta={**self.fakta, fact.name: (*given, *(value,) * (visit - len(given)))})
+
+    def before_answer(self, fact: Symbol, visit: int) -> Case:
+        """The case as it was when a visit asked for this fact: what was answered then, and at later visits, is gone."""
+        if fact.source is not Source.ANSWER:
+            return self.with_field(fact.name, None)
+        earlier = self.fakta.get(fact.name, ())[: visit - 1]
+        others = {name: given for name, given in self.fakta.items() if name != fact.name}
+        return evolve(self, fakta={**others, fact.name: earlier} if earlier else others)
+
+
+def written_value(value: Any) -> Any:
+    """A value as a case file and JSON have it: a day and an amount with sen are text; what has no value is left out."""
+    if isinstance(value, Mapping):
+        return {key: written_value(item) for key, item in value.items() if item is not None}
+    if isinstance(value, list | tuple):
+        return [written_value(item) for item in value]
+    if isinstance(value, Decimal):
+        return f"{value:f}"
+    return value.isoformat() if isinstance(value, date) else value

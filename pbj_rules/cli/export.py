@@ -1,0 +1,43 @@
+"""``pbj export``: the SOPs in a form that other programs read; BPMN 2.0 for now."""
+
+from __future__ import annotations
+
+import argparse
+
+from pbj_rules.audit.bpmn import bpmn_files
+from pbj_rules.cli.argument_parser import Parser, unknown
+from pbj_rules.cli.naming import add_rules_options, chosen_rules
+from pbj_rules.cli.screen import screen
+from pbj_rules.documents import write_papers
+from pbj_rules.office.model import Office
+from pbj_rules.regulation.loading import load_regulation
+
+__all__ = ["arguments", "run"]
+
+
+def arguments(command: Parser) -> None:
+    command.description = (
+        "Menulis satu berkas BPMN 2.0 untuk setiap SOP: kolam dan lajur, tugas, gerbang keputusan dengan\n"
+        "syaratnya, SOP yang dipanggil, dan tata letaknya."
+    )
+    add_rules_options(command)
+    command.add_argument("--format", choices=["bpmn"], required=True, help="bentuknya: bpmn")
+    command.add_argument("--sop", metavar="ID", help="hanya SOP ini, mis. prakualifikasi")
+    command.add_argument("--out", metavar="FOLDER", required=True, help="folder tujuan")
+
+
+def run(options: argparse.Namespace, office: Office) -> int:
+    """Writes every file, or none."""
+    regulation = load_regulation(*chosen_rules(options, office))
+    if options.sop is not None and options.sop not in regulation.sop:
+        raise unknown("SOP", options.sop, regulation.sop)
+    files = bpmn_files(regulation, regulation.sop if options.sop is None else [options.sop])
+    write_papers(files, options.out)
+    console = screen()
+    console.print(f"{len(files)} berkas BPMN di {options.out}:", style="bold")
+    for file in files:
+        console.print(f"  {file.name}", markup=False)
+    called = {call.sop for file in files for row in regulation.sop[file.id].baris.values() for call in row.panggil}
+    if missing := sorted(called - {file.id for file in files}):
+        console.print(f"Untuk dijalankan perlu juga SOP yang dipanggilnya: {', '.join(missing)}.")
+    return 0

@@ -1,0 +1,198 @@
+"""``pbj prove``: proves that the rules leave nothing open, or shows the cases that they leave open."""
+
+from __future__ import annotations
+
+import argparse
+import json
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Any
+
+from rich.console import Console
+from rich.text import Text
+
+from pbj_rules.analysis.enumerating import Enumeration
+from pbj_rules.audit.proofs.findings import Gap, Literal, Overlap, Proof, Trap
+from pbj_rules.audit.proofs.prover import Prover
+from pbj_rules.case.writer import write_cases
+from pbj_rules.cli.argument_parser import Parser
+from pbj_rules.cli.naming import add_rules_options, chosen_rules
+from pbj_rules.cli.screen import screen
+from pbj_rules.engine import Engine
+from pbj_rules.errors import EvaluationError
+from pbj_rules.evaluation.plain import PlainEvaluator
+from pbj_rules.language.saying import say_value
+from pbj_rules.office.model import Office
+from pbj_rules.regulation.decisions import Decision
+from pbj_rules.regulation.loading import survey_regulation
+from pbj_rules.regulation.tables import Row
+
+__all__ = ["arguments", "run"]
+
+
+def arguments(command: Parser) -> None:
+    command.description = (
+        "Membuktikan dengan mencoba setiap nilai yang dapat membuat perbedaan: untuk setiap keputusan\n"
+        "tepat satu cabang berlaku, setiap baris terjangkau, setiap jalan berakhir. Setiap temuan disertai\n"
+        "kasusnya. Celah menurut bunyi teks apa adanya dilaporkan terpisah."
+    )
+    command.epilog = "Status keluar: 0 tuntas, 1 ada temuan, 2 folder aturan tidak dapat dibaca."
+    add_rules_options(command)
+    command.add_argument("--json", action="store_true", help="sebagai JSON")
+    command.add_argument("--out", metavar="FOLDER", help="tulis kasus setiap temuan ke folder ini")
+
+
+def run(options: argparse.Namespace, office: Office) -> int:
+    """Proves the rules of a folder. Returns 1 where something was found."""
+    regulation, problems = survey_regulation(*chosen_rules(options, office))
+    proof = Prover(regulation, Enumeration(regulation)).prove(problems)
+    if options.out is not None:
+        write_cases(_cases(proof), Path(options.out))
+    if options.json:
+        print(json.dumps(_as_json(proof), ensure_ascii=False))
+    else:
+        _Report(proof, Engine(regulation, PlainEvaluator()), screen()).show()
+        if options.out is not None:
+            print(f"{len(_cases(proof))} kasus ditulis ke {options.out}")
+    return 0 if proof.tuntas else 1
+
+
+def _as_json(proof: Proof) -> dict[str, Any]:
+    return {
+        "tuntas": proof.tuntas,
+        "celah": [{"baris": gap.row.id, "contoh": gap.kasus} for gap in proof.celah],
+        "tumpang_tindih": [
+            {"baris": overlap.row.id, "cabang": list(overlap.cabang), "contoh": overlap.kasus}
+            for overlap in proof.tumpang_tindih
+        ],
+        "tak_terjangkau": [{"baris": found.row.id, "cabang": found.cabang} for found in proof.tak_terjangkau],
+        "buntu": [{"baris": trap.row.id, "contoh": trap.kasus} for trap in proof.buntu],
+        "kesalahan": [str(problem) for problem in proof.muatan],
+        "harfiah": [
+            {
+                "baris": found.row.id,
+                "keputusan": found.decision.id,
+                "jenis": _literal_kind(found),
+                "nilai": list(found.nilai),
+                "anomali": list(_anomalies(found.decision)),
+                "bacaan": found.bacaan,
+                "tunggal": found.tunggal,
+                "contoh": found.kasus,
+            }
+            for found in proof.harfiah
+        ],
+    }
+
+
+def _literal_kind(found: Literal) -> str:
+    return "tumpang-tindih" if found.nilai else "celah"
+
+
+def _anomalies(decision: Decision) -> tuple[str, ...]:
+    return decision.harfiah.anomali if decision.harfiah is not None else ()
+
+
+def _cases(proof: Proof) -> list[tuple[str, Mapping[str, Any]]]:
+    """Every case with what it shows."""
+    findings: list[tuple[str, Gap | Overlap | Trap | Literal]] = [
+        *(("celah: tidak ada cabang yang berlaku", gap) for gap in proof.celah),
+        *(("tumpang tindih: dua cabang berlaku sekaligus", overlap) for overlap in proof.tumpang_tindih),
+        *(("jalan buntu: tidak ada jawaban yang mengakhirinya", trap) for trap in proof.buntu),
+        *((f"{_literal_kind(found)} menurut bunyi teks; bacaan: {found.bacaan}", found) for found in proof.harfiah),
+    ]
+    return [(f"Baris {found.row.id}, {what}.", found.kasus) for what, found in findings]
+
+
+class _Report:
+    """What a person sees."""
+
+    def __init__(self, proof: Proof, engine: Engine, console: Console) -> None:
+        self.proof, self.engine, self.console = proof, engine, console
+
+    def show(self) -> None:
+        proof = self.proof
+        for gap in proof.celah:
+            self.finding("CELAH", gap.row, f"{gap.decision.judul}: tidak ada cabang yang berlaku")
+            self.case(gap.kasus, gap.decision)
+        for overlap in proof.tumpang_tindih:
+            rules = " dan ".join(f"`{rule}`" for rule in overlap.cabang)
+            self.finding("TUMPANG TINDIH", overlap.row, f"{overlap.decision.judul}: {rules} berlaku bersamaan")
+            self.case(overlap.kasus, overlap.decision)
+        for found in proof.tak_terjangkau:
+            what = "tidak ada kasus yang sampai di baris ini"
+            if found.cabang is not None:
+                what = f"cabang `{found.cabang}` tidak pernah berlaku"
+            self.finding("TAK TERJANGKAU", found.row, what)
+        for trap in proof.buntu:
+            self.finding("BUNTU", trap.row, "tidak ada jawaban yang membawa kasus ini keluar dari putarannya")
+            self.case(trap.kasus, None)
+        if proof.muatan:
+            self.console.print(Text("Kesalahan berkas aturan (pbj check):", style="bold red"))
+            for problem in proof.muatan:
+                self.console.print(Text(f"  {problem}"))
+        self.literal()
+        self.verdict()
+
+    def finding(self, what: str, row: Row, words: str) -> None:
+        self.console.print(Text.assemble((f"{what}  ", "bold red"), (f"{row.id}  ", "bold cyan"), words))
+        self.console.print(Text(f"  di {row.file}:{row.line}", style="dim"))
+
+    def case(self, case: Mapping[str, Any], decision: Decision | None) -> None:
+        self.console.print(Text(f"  contoh: {_values(case, decision)}"))
+        if self.proof.muatan:
+            return  # rules that loading refuses are not run
+        try:
+            self.engine.evaluate(case)
+        except EvaluationError as error:
+            self.console.print(Text(f"  bila dijalankan: {error}"))
+
+    def literal(self) -> None:
+        if not self.proof.harfiah:
+            return
+        self.console.print()
+        self.console.print(Text("Menurut bunyi teks apa adanya (bukan bacaan yang dipakai aturan)", style="bold"))
+        for found in self.proof.harfiah:
+            what = "teks tidak memberi keputusan"
+            if found.tunggal:
+                what = "hanya pada nilai ini teks tidak memberi keputusan"
+            if found.nilai:
+                what = f"teks memberi dua keputusan: {' dan '.join(found.nilai)}"
+            self.console.print(
+                Text.assemble((f"  {found.row.id}  ", "bold cyan"), f"{_values(found.kasus, found.decision)}: {what}")
+            )
+            read = f"    {', '.join(_anomalies(found.decision))}; dibaca {found.bacaan}"
+            self.console.print(Text(read, style="yellow"))
+
+    def verdict(self) -> None:
+        proof = self.proof
+        self.console.print()
+        size = f"{proof.keputusan} keputusan, {proof.baris} baris"
+        if proof.tuntas:
+            self.console.print(Text(f"Tuntas: {size}.", style="bold green"))
+            return
+        numbers = {
+            "celah": proof.celah,
+            "tumpang tindih": proof.tumpang_tindih,
+            "tak terjangkau": proof.tak_terjangkau,
+            "buntu": proof.buntu,
+            "kesalahan berkas": proof.muatan,
+        }
+        found = ", ".join(f"{len(findings)} {name}" for name, findings in numbers.items() if findings)
+        self.console.print(Text(f"Tidak tuntas: {found} ({size}).", style="bold red"))
+
+
+def _values(case: Mapping[str, Any], decision: Decision | None) -> str:
+    """What the case says of the decision's facts, and its settings; all of it where no decision is named."""
+    asked = None if decision is None else {symbol.name for symbol in decision.fakta}
+    parts = {name: part for name, part in case.items() if isinstance(part, Mapping)}
+    answers, settings = parts.pop("fakta", {}), parts.pop("parameter", {})
+    given = {f"{name}.{key}": value for name, part in parts.items() for key, value in part.items()}
+    given.update(answers)
+    shown = {name: value for name, value in given.items() if asked is None or name in asked}
+    shown.update(settings)
+    for name in asked or ():
+        if name == "tanggal":
+            shown[name] = case["tanggal"]
+        elif name not in shown:
+            shown[name] = "tidak dicantumkan"
+    return ", ".join(f"{name} = {say_value(value)}" for name, value in shown.items()) or "kasus tanpa jawaban"

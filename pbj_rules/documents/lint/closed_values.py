@@ -1,0 +1,78 @@
+"""Names that can hold only certain values, as the rules list them, for a template's vocabulary.
+
+A template that compares such a name with any other text prints the wrong branch in every paper, and nothing else
+would show it: decisions and facts are not declared in a file of fields, so their values come from the rules.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+
+from attrs import evolve
+
+from pbj_rules.fields.declared import Fields, key_of
+from pbj_rules.fields.meanings import Items, Meaning, Parts, Value
+from pbj_rules.fields.names import known_names, package_name
+from pbj_rules.language.tree import Kind, Type
+from pbj_rules.regulation.model import Regulation
+
+__all__ = ["checked_names", "closed_values"]
+
+_DECISIONS = "keputusan"
+_FACTS = "fakta"
+
+
+def checked_names(fields: Fields, paper: str, values: Mapping[str, tuple[str, ...]]) -> dict[str, Meaning]:
+    """The variables of the template of ``paper``, each with its ``values`` where they are a closed list."""
+    names = known_names(fields, paper)
+    kind = package_name("jenis")
+    codes = values.get("paket.jenis", ())  # papers read it as it is, and in words
+    return {
+        **names,
+        kind: _closed(names[kind], codes),
+        "jenis_pengadaan": _closed(names["jenis_pengadaan"], _worded(codes, fields)),
+        **{head: _ruled(head, names[head], values, fields) for head in (_DECISIONS, _FACTS)},
+    }
+
+
+def _closed(value: Meaning, choices: tuple[str, ...]) -> Meaning:
+    return evolve(value, kind="teks", choices=choices) if isinstance(value, Value) else value
+
+
+def _ruled(head: str, parts: Meaning, values: Mapping[str, tuple[str, ...]], fields: Fields) -> Meaning:
+    assert isinstance(parts, Parts)
+    names = dict(parts.names)
+    for name, value in parts.names.items():
+        if found := values.get(f"{head}.{name}"):
+            names[name] = _closed(value, found)
+        elif found := values.get(f"{head}.{name}[]"):
+            names[name] = Items(_closed(value, _worded(found, fields)))
+    return Parts(names)
+
+
+def _worded(codes: tuple[str, ...], fields: Fields) -> tuple[str, ...]:
+    return tuple(fields.words.get(code, code) for code in codes)
+
+
+def closed_values(regulations: Iterable[Regulation]) -> dict[str, tuple[str, ...]]:
+    """The values of every decision and fact that these regulations know."""
+    found: dict[str, dict[str, None]] = {}
+    for name, value in (said for regulation in regulations for said in _said(regulation)):
+        found.setdefault(name, {})[value] = None
+    return {name: tuple(values) for name, values in found.items()}
+
+
+def _said(regulation: Regulation) -> Iterator[tuple[str, str]]:
+    for row in regulation.rows():
+        for decision in row.keputusan:
+            for branch in decision.cabang:
+                yield f"{_DECISIONS}.{key_of(decision.id)}", branch.nilai
+    for fact in regulation.fakta.values():
+        for value in fact.symbol.type.values:
+            yield _place(fact.id, fact.symbol.type), value
+
+
+def _place(fact: str, of: Type) -> str:
+    """How a template calls a fact; a list of choices ends in ``[]``."""
+    dotted = fact if fact.startswith("paket.") else f"{_FACTS}.{fact}"
+    return f"{dotted}[]" if of.kind is Kind.CHOICES else dotted

@@ -1,0 +1,241 @@
+"""Checks of template files: tags are whole, every name exists, every declared field and every block is used."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Mapping
+from os import PathLike
+from pathlib import Path
+from types import MappingProxyType
+from typing import Final
+
+from pbj_rules.documents.lint.block_faults import BlockFaults
+from pbj_rules.documents.lint.block_reading import read_shelf
+from pbj_rules.documents.lint.closed_values import checked_names, closed_values
+from pbj_rules.documents.lint.template_reading import ReadTemplate, read_parts
+from pbj_rules.errors import InputError, Problem
+from pbj_rules.fields.declared import Fields, key_of
+from pbj_rules.fields.derived import read_through
+from pbj_rules.fields.meanings import Meaning
+from pbj_rules.fields.template_folder import TemplateFolder, name_of
+from pbj_rules.ooxml.packing import unpack
+from pbj_rules.support import cache
+from pbj_rules.support.resources import BLOCKS
+
+__all__ = ["check_instead", "check_templates", "read_template"]
+
+_CODE: Final = "kode_verifikasi"
+
+
+def check_templates(given: TemplateFolder | str | PathLike[str]) -> list[Problem]:
+    """Everything wrong with the templates and blocks of a folder, or with one.
+
+    Where the folder declares its own fields, what they read is checked by these.
+    """
+    if isinstance(given, TemplateFolder):
+        return _check_whole(given)
+    root = Path(given)
+    if root.is_dir() and root.resolve().name == BLOCKS:
+        root = root.resolve().parent  # blocks show what they are in the templates that use them
+    if not root.exists():
+        return [Problem("berkas tidak ada", str(root), remedy="periksa namanya", kode="berkas-tidak-ditemukan")]
+    templates = TemplateFolder(root)
+    try:
+        fields = templates.fields
+    except InputError as error:
+        return list(error.problems)
+    if root.is_file() and _is_block(root, templates):
+        return _check_block(root, templates)
+    return _check(templates, fields)
+
+
+def check_instead(name: str, file: Path, templates: TemplateFolder) -> list[Problem]:
+    """What is wrong with a file that is to take the place of a paper's template, or of a block, of this folder."""
+    if name in templates.files:
+        faults = BlockFaults(read_shelf(templates.blocks_of(templates.files[name])))
+        known = checked_names(templates.fields, name, closed_values(templates.regulations))
+        problems = _read(file, name, templates.fields, known, faults).problems
+    else:
+        problems = _check(templates, templates.fields, {name: file})
+    return [problem for problem in problems if problem.file == str(file)]
+
+
+def _check_whole(templates: TemplateFolder) -> list[Problem]:
+    """The shipped templates, or those of an office over them: no paper may be without one.
+
+    That all of them are right is kept between runs: most runs follow a change of something else.
+    """
+    try:
+        fields = templates.fields
+    except InputError as error:
+        return list(error.problems)
+    key = _key(templates)
+    if key and cache.get(key):
+        return []
+    problems = [*_missing(templates, fields), *_check(templates, fields)]
+    if key and not problems:
+        cache.put(key, True)
+    return problems
+
+
+def _key(templates: TemplateFolder) -> str:
+    """Under what the cache has these templates; empty where a file cannot be read, which checking it then tells."""
+    pages = [*templates.files.values(), *templates.sheets.values()]
+    blocks = (block for page in pages for block in templates.blocks_of(page).values())
+    files = dict.fromkeys([*templates.field_files, *pages, *blocks])
+    known = repr([regulation.versi for regulation in templates.regulations])
+    return cache.make_key([b"periksa", known.encode(), *files])
+
+
+def _is_block(file: Path, templates: TemplateFolder) -> bool:
+    """A file of a folder of blocks, or a copy of a shipped block that lies elsewhere."""
+    shipped = {path.stem for path in templates.beneath.blocks_of(templates.shipped).values()}
+    return file.resolve().parent.name == BLOCKS or (file.stem not in templates.fields.papers and file.stem in shipped)
+
+
+def _check_block(file: Path, templates: TemplateFolder) -> list[Problem]:
+    """A block is checked in the templates that use it: beside its folder, else the shipped ones."""
+    folder = file.resolve().parent
+    home = TemplateFolder(folder.parent) if folder.name == BLOCKS else templates.beneath
+    instead = {name_of(file)[0]: file}
+    return [problem for problem in _check(home, templates.fields, instead) if problem.file == str(file)]
+
+
+def _missing(templates: TemplateFolder, fields: Fields) -> list[Problem]:
+    """Papers whose fields are declared, without a template."""
+    return [
+        Problem(
+            f"naskah `{paper}` dideklarasikan tetapi tidak bertemplat",
+            fields.file,
+            path=f"naskah.{paper}",
+            expected=f"berkas {paper}.docx",
+            remedy="buat templatnya, atau pindahkan ke `disebut`",
+        )
+        for paper in fields.papers
+        if paper not in templates.files
+    ]
+
+
+def _check(
+    templates: TemplateFolder, fields: Fields, instead: Mapping[str, Path] = MappingProxyType({})
+) -> list[Problem]:
+    """Everything wrong with templates and the blocks that they use; of a folder's own blocks, with all of them.
+
+    ``instead``: blocks in place of those of the same name.
+    """
+    shelves: dict[tuple[Path, ...], BlockFaults] = {}
+    used: dict[tuple[Path, ...], set[str]] = {}
+    unread: set[tuple[Path, ...]] = set()
+    problems: list[Problem] = []
+    sheets = list(templates.sheets.values()) if templates == templates.beneath else []
+    values = closed_values(templates.regulations)
+    for path in (*templates.files.values(), *sheets):
+        files = {**templates.blocks_of(path), **instead}
+        shelf = tuple(files.values())
+        if shelf not in shelves:
+            shelves[shelf] = BlockFaults(read_shelf(files))
+        if instead and not _mentions(path, shelves[shelf].shelf.calling(instead)):
+            continue
+        paper = "" if path in sheets else path.stem
+        known = checked_names(fields, paper, values) if paper in fields.papers else None
+        read = _read(path, paper, fields, known, shelves[shelf])
+        used.setdefault(shelf, set()).update(read.blocks)
+        problems += read.problems
+        unread |= set() if read.whole else {shelf}
+    home = (templates.own or templates.place) / BLOCKS
+    for shelf, faults in shelves.items():
+        reached = faults.shelf.reach(used.get(shelf, ()))
+        own = {name for name, file in faults.shelf.files.items() if file.parent == home}
+        names = [name for name in faults.shelf.files if name in reached | own]
+        problems += [problem for name in names for problem in faults.shelf.problems[name]]
+        problems += faults.problems()
+        unused = [faults.shelf.files[name] for name in names if name not in reached]
+        problems += map(_unused_block, unused) if shelf not in unread else []
+    return list(dict.fromkeys(problems))
+
+
+def _mentions(path: Path, blocks: Iterable[str]) -> bool:
+    """Whether a template may use one of these blocks; to read it whole takes a hundred times as long."""
+    try:
+        pages = [page.decode(errors="replace") for name, page in unpack(path).items() if name.endswith(".xml")]
+    except ValueError:  # a damaged one says nothing of its blocks
+        return True
+    words = "".join(re.sub("<[^>]*>", "", page) for page in pages)
+    return re.search(rf"p\s+(?:{'|'.join(map(re.escape, blocks))})\b", words) is not None
+
+
+def read_template(paper: str, templates: TemplateFolder) -> ReadTemplate:
+    """A template with the dotted names of every value that it reads, and what is wrong inside it and its blocks."""
+    path = templates.files[paper]
+    faults = BlockFaults(read_shelf(templates.blocks_of(path)))
+    names = checked_names(templates.fields, paper, closed_values(templates.regulations))
+    read = read_parts(path, names, faults)
+    inside = [problem for name in faults.shelf.reach(read.blocks) for problem in faults.shelf.problems[name]]
+    read.problems += [*inside, *faults.problems()]
+    return read
+
+
+def _read(
+    path: Path, paper: str, fields: Fields, known: Mapping[str, Meaning] | None, faults: BlockFaults
+) -> ReadTemplate:
+    """A template with its faults.
+
+    ``paper``: empty for a sheet about papers, whose names only its program knows. ``known``: the others' names.
+    """
+    if paper and paper not in fields.papers:
+        declared = ", ".join(sorted(fields.papers))
+        problem = Problem(
+            f"naskah `{paper}` tidak dideklarasikan",
+            str(path),
+            expected=f"nama salah satu dari {declared}",
+            remedy="tambahkan isian/<id>.yaml, atau perbaiki nama berkas",
+        )
+        return ReadTemplate([problem])
+    read = read_parts(path, known, faults)
+    # What a template does not say because of a fault is not missing.
+    if paper and read.whole and not read.problems:
+        read.problems += [*_without_code(path, read.used), *_unused(path, paper, fields, read.used)]
+    return read
+
+
+def _without_code(path: Path, used: set[str]) -> list[Problem]:
+    if _CODE in used:
+        return []
+    remedy = "beri kaki halaman sebuah alinea `{{p kaki }}`, atau tulis `{{ kode_verifikasi }}` di halaman"
+    return [Problem("kode verifikasi tidak dicetak di halaman", str(path), path="kaki halaman", remedy=remedy)]
+
+
+def _unused_block(file: Path) -> Problem:
+    remedy = f"tulis `{{{{p {file.stem} }}}}` di templat, atau hapus berkasnya"
+    return Problem(f"blok `{name_of(file)[0]}` tidak dipakai naskah mana pun", str(file), remedy=remedy)
+
+
+def _unused(path: Path, paper: str, fields: Fields, used: set[str]) -> list[Problem]:
+    """Declared names that the template never reads: staff would fill them in for nothing.
+
+    Decisions that must be there are conditions of the paper, whether it states them or not; what follows costs nobody
+    anything.
+    """
+    declared = fields.papers[paper]
+    used = read_through(declared.derived, used)
+    names = {f"isian.{entry.name}": entry.name for entry in declared.entries}
+    for entry in declared.entries:
+        for column in entry.columns:
+            names[f"isian.{entry.name}.{column.name}"] = f"{entry.name}.{column.name}"
+    for key, of in (
+        ("keputusan", declared.possible),
+        ("fakta", declared.facts),
+        ("parameter", declared.parameters),
+        ("hasil", declared.outcomes),
+    ):
+        names |= {f"{key}.{name}": f"{key}.{key_of(name)}" for name in of}
+    return [
+        Problem(
+            f"`{name}` dideklarasikan tetapi tidak dipakai {path.name}",
+            declared.file,
+            path=where,
+            remedy="pakai di templat, atau hapus dari isian/<id>.yaml",
+        )
+        for where, name in names.items()
+        if name not in used
+    ]

@@ -1,0 +1,188 @@
+"""The model and reader of ``definisi.yaml``: procurement terms that papers and checks share.
+
+The shipped file is always the base, so template folders and offices need to state only what differs.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, Final
+
+from pbj_rules.errors import InputError, Problem
+from pbj_rules.fields.number_patterns import NumberPattern, PatternShape
+from pbj_rules.inputs import Node, laid_over, read_file
+from pbj_rules.inputs.declarations import Made, beside, key
+from pbj_rules.inputs.shapes import INVALID, Choice, Flag, Lazy, MapOf, Place, Text, TupleOf, nearest, read_shape
+from pbj_rules.regulation.checks import Formula
+from pbj_rules.regulation.known import ID
+from pbj_rules.regulation.model import Regulation
+from pbj_rules.regulation.stage_names import StageNames
+from pbj_rules.support.records import frozen
+
+if TYPE_CHECKING:  # cached checks hold these classes, and must load without the field model
+    from pbj_rules.fields.declared import Fields
+
+__all__ = ["Definitions", "OfferCounts", "Prices", "Roles", "StageChanges", "Stages", "Winner", "read_definitions"]
+
+
+def _list_prices() -> Choice:
+    from pbj_rules.fields.declared import BIDS
+
+    return Choice(tuple(entry.name for entry in BIDS if entry.kind == "rupiah"))
+
+
+@frozen
+class _Declared:
+    """The names that definitions may refer to, by sort. ``base``: the shipped file."""
+
+    names: Mapping[str, Collection[str]]
+    base: str
+
+    def validate(self, sort: str, name: str, place: Place) -> Any:
+        # A template folder need not have every paper and role that the shipped file mentions.
+        if name in self.names[sort] or place.file == self.base:
+            return name
+        remedy = nearest(name, self.names[sort])
+        return place.note(f"{sort} `{name}` tidak dikenal", remedy=remedy, kode="nilai-tidak-dikenal")
+
+
+@frozen
+class _Reference(Text):
+    """The name of a declared role, paper or column; ``meaning`` says which."""
+
+    def read(self, node: Node, place: Place) -> Any:
+        name = super().read(node, place)
+        return name if name is INVALID else place.known.validate(self.meaning, name, place)
+
+
+_ROLE: Final = _Reference(meaning="peran")
+_PAPER: Final = _Reference(meaning="naskah")
+_COLUMN: Final = _Reference(meaning="kolom teks")
+_KEY: Final = r"[a-z][a-z0-9_]*"
+_PRICES: Final = TupleOf(Lazy(_list_prices), 1)
+_PHRASES: Final = TupleOf(Text(longest=300))
+
+
+@frozen(kw_only=True)
+class Winner:
+    sole_bidder: bool = key(Flag(), name="peserta_tunggal")
+
+
+@frozen(kw_only=True)
+class Prices:
+    """Keys of a bid, in order of precedence."""
+
+    evaluated: tuple[str, ...] = key(_PRICES, name="dievaluasi")
+    final: tuple[str, ...] = key(_PRICES, name="akhir")
+
+    def check(self, at: Place) -> None:
+        # The others are optional, so a paper would print nothing where it should show a blank.
+        for name, keys in (("dievaluasi", self.evaluated), ("akhir", self.final)):
+            if keys[-1] != "harga":
+                at.at(name).note("urutan harga ini tidak berakhir dengan `harga`", remedy="tulis `harga` paling akhir")
+
+
+@frozen(kw_only=True)
+class Roles:
+    stand_ins: Mapping[str, str] = key(MapOf(_ROLE, _KEY), name="pengganti")
+    appointers: Mapping[str, str] = key(MapOf(Text(), _KEY), name="penetap")
+    default_appointer: str = key(_ROLE, name="penetap_bawaan")
+    head: str = key(_ROLE, name="pengesah")
+    chair: tuple[str, ...] = key(_PHRASES, name="ketua")
+
+    def check(self, at: Place) -> None:
+        for name, roles in (("pengganti", self.stand_ins), ("penetap", self.appointers)):
+            for role in roles:
+                at.known.validate("peran", role, at.at(name).at(role))
+        if self.default_appointer not in self.appointers:
+            at.note("`penetap_bawaan` tidak ada di bawah `penetap`", f"salah satu dari {', '.join(self.appointers)}")
+
+
+@frozen(kw_only=True)
+class Papers:
+    dated_by_case: tuple[str, ...] = key(TupleOf(_PAPER), name="bertanggal_kasus")
+    after_bids: tuple[str, ...] = key(TupleOf(_PAPER), name="sesudah_penawaran")
+
+
+@frozen(kw_only=True)
+class LetterNumbers:
+    month: tuple[NumberPattern, ...] = key(TupleOf(PatternShape(required=("bulan_romawi", "tahun"))), name="bulan")
+    order: tuple[NumberPattern, ...] = key(TupleOf(PatternShape(required=("urut", "tahun"))), name="urutan")
+
+
+@frozen(kw_only=True)
+class OfferCounts:
+    """Where prose counts offers (``paper.list.column``), and which offers each phrase counts."""
+
+    columns: tuple[str, ...] = key(TupleOf(_COLUMN), name="kolom")
+    phrases: Mapping[str, str] = key(MapOf(Choice(("semua", "lulus", "gugur"))), name="kata")
+
+
+@frozen(kw_only=True)
+class StageChanges:
+    """The columns (``paper.list.column``) that name a rescheduled stage and its new date."""
+
+    stage: str = key(_COLUMN, name="tahap")
+    new: str = key(_COLUMN, name="menjadi")
+
+    def check(self, at: Place) -> None:
+        if self.stage.rpartition(".")[0] != self.new.rpartition(".")[0]:
+            at.note("`tahap` dan `menjadi` bukan kolom dari daftar yang sama", "dua kolom dari satu daftar")
+
+
+@frozen(kw_only=True)
+class Stages:
+    master: str = key(_PAPER, name="induk")
+    changes: StageChanges = key(Made(StageChanges), name="perubahan")
+    ignored: tuple[str, ...] = key(_PHRASES, name="diabaikan")
+    phrases: Mapping[str, tuple[str, ...]] = key(MapOf(_PHRASES, ID.pattern), name="tahap")
+
+
+@frozen(kw_only=True)
+class Definitions:
+    """All definitions; the shipped file, ``base``, documents each key."""
+
+    base: str = beside(lambda _, place: place.known.base)
+    winner: Winner = key(Made(Winner), name="pemenang")
+    prices: Prices = key(Made(Prices), name="harga")
+    roles: Roles = key(Made(Roles), name="pejabat")
+    papers: Papers = key(Made(Papers), name="naskah")
+    short_titles: Mapping[str, str] = key(MapOf(Text(), ID.pattern), name="singkatan")
+    numbers: LetterNumbers = key(Made(LetterNumbers), name="nomor")
+    offer_counts: OfferCounts = key(Made(OfferCounts), name="penawaran_disebut")
+    stages: Stages = key(Made(Stages), name="jadwal")
+    quantities: Mapping[str, Formula] = key(MapOf(Made(Formula), _KEY), name="besaran")
+
+    def build_stage_names(self, regulation: Regulation) -> StageNames:
+        """Combine the stage names of a regulation with the phrases defined here."""
+        return StageNames(regulation.tahapan.values(), self.stages.phrases, self.stages.ignored)
+
+    def shorten_title(self, regulation: Regulation) -> str:
+        """Return the short title of a regulation; for a national layer, that of the regulation beneath it."""
+        base = regulation.keberlakuan[-1].regulasi if regulation.keberlakuan else regulation.id
+        return self.short_titles.get(base, regulation.judul)
+
+
+def read_definitions(files: Sequence[Path], fields: Fields) -> Definitions:
+    """Merge the files, the shipped one first, and validate them. Raises InputError with every fault."""
+    problems: list[Problem] = []
+    base, *overrides = files
+    node = read_file(base).in_file(str(base))
+    for file in overrides:
+        node = laid_over(node, read_file(file).in_file(str(file)), str(file), problems)
+    papers = {*fields.papers, *fields.shared, *fields.cited}
+    columns = {
+        f"{paper}.{entry.name}.{column.name}"
+        for paper in papers
+        for entry in fields.entries_of(paper)
+        for column in entry.columns
+        if entry.kind == "daftar" and column.kind in ("teks", "paragraf")
+    }
+    roles = fields.roles.keys() - {"pokja"}  # a team cannot take the place of one person
+    declared = _Declared({"peran": roles, "naskah": papers, "kolom teks": columns}, str(base))
+    definitions: Definitions
+    definitions, found = read_shape(Made(Definitions), node, str(files[-1]), declared)
+    if problems or found:
+        raise InputError([*problems, *found])
+    return definitions

@@ -1,0 +1,90 @@
+"""Reads what the papers of a folder declare of their fields, or refuses it with everything wrong.
+
+Sixty small files take as long to check as several papers to render, and change only when somebody edits them: what was
+found right is kept between runs.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from functools import lru_cache
+from pathlib import Path
+from typing import Any, TypeVar
+
+from attrs import evolve
+
+from pbj_rules.errors import InputError, Problem
+from pbj_rules.fields.declared import Fields, PaperFields
+from pbj_rules.fields.template_folder import FIELDS, OWN_TEMPLATES
+from pbj_rules.inputs import Node, laid_over, read_file, shapes
+from pbj_rules.inputs.declarations import Made
+from pbj_rules.support.cache import get_or_build, make_key
+from pbj_rules.support.resources import template_paths
+
+__all__ = ["read_fields"]
+
+_Declared = TypeVar("_Declared", Fields, PaperFields)
+
+
+def read_fields(folder: Path, own: Path | None = None) -> Fields:
+    """The fields that a folder declares in ``isian.yaml``, and in ``isian/<id>.yaml`` for each paper.
+
+    ``own``: an office's folder, whose files of the same names hold what differs. A template of its own needs none.
+    Raises InputError with all faults of all files.
+    """
+    homes = (folder,) if own is None else (folder, own)
+    common = [home / FIELDS for home in homes if home is folder or (home / FIELDS).is_file()]
+    papers: dict[str, tuple[Path, ...]] = {}
+    for file in (file for home in homes for file in sorted((home / "isian").glob("*.yaml"))):
+        papers[file.stem] = (*papers.get(file.stem, ()), file)
+    own_files = {} if own is None else template_paths(own / OWN_TEMPLATES)
+    bare = tuple(file for name, file in own_files.items() if name not in papers)
+    key = _key([*common, *(file for files in papers.values() for file in files)], bare)
+    kept = _kept if key else _kept.__wrapped__
+    return kept(key, tuple(common), tuple(papers.items()), bare)
+
+
+@lru_cache(maxsize=32)
+def _kept(
+    key: str, common: tuple[Path, ...], papers: tuple[tuple[str, tuple[Path, ...]], ...], bare: tuple[Path, ...]
+) -> Fields:
+    """The fields of files, as the cache has them under ``key``, else read; ``bare``: templates without any."""
+    return get_or_build(key, lambda: _made(common, papers, bare))
+
+
+def _made(common: tuple[Path, ...], papers: tuple[tuple[str, tuple[Path, ...]], ...], bare: tuple[Path, ...]) -> Fields:
+    # A program that finds the fields in the cache needs none of what checks them.
+    from pbj_rules.fields.checks import unknown_names
+
+    problems: list[Problem] = []
+    declared = _read(Fields, common, problems)
+    made = {name: _read(PaperFields, files, problems) for name, files in papers}
+    if problems:
+        raise InputError(problems)
+    made |= {file.stem: PaperFields(id=file.stem, file=str(file)) for file in bare}
+    fields = evolve(declared, papers=made)
+    if problems := unknown_names(fields):
+        raise InputError(problems)
+    return fields
+
+
+def _read(of: type[_Declared], files: Iterable[Path], problems: list[Problem]) -> _Declared:
+    """What files declare, each laid over the one before; their faults are noted."""
+    node: Node | None = None
+    value: Any = shapes.INVALID
+    try:
+        for file in files:
+            upper = read_file(file).in_file(str(file))
+            node = upper if node is None else laid_over(node, upper, str(file), problems)
+        assert node is not None  # there is at least one
+        value, found = shapes.read_shape(Made(of), node, str(file))
+        problems += found
+    except InputError as error:
+        problems += error.problems
+    made: _Declared = value
+    return made
+
+
+def _key(files: Iterable[Path], bare: Iterable[Path]) -> str:
+    """Under what the cache has these files; empty where one cannot be read, which reading it then tells."""
+    return make_key([b"isian", *files, *(str(file).encode() for file in bare)])

@@ -1,0 +1,181 @@
+"""Where papers, their blocks and their declared fields lie: a folder of templates, and an office's own over it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from functools import cached_property
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, Final
+
+from attrs import field, frozen
+
+from pbj_rules.errors import InputError
+from pbj_rules.inputs import read_file
+from pbj_rules.support.resources import BLOCKS, DEFINITIONS, SHEETS, template_paths, templates_directory
+
+if TYPE_CHECKING:
+    from pbj_rules.fields.declared import Fields
+    from pbj_rules.fields.definitions import Definitions
+    from pbj_rules.fields.meanings import Meaning, Value
+    from pbj_rules.inputs.shapes import Shape
+    from pbj_rules.regulation.model import Regulation
+
+__all__ = ["FIELDS", "OWN_TEMPLATES", "SHIPPED", "TemplateFolder", "name_of"]
+
+# Where the papers of a folder declare what they share.
+FIELDS: Final = "isian.yaml"
+# Beside it: what is usually written in them, whoever the office is.
+WORDINGS: Final = "lazim.yaml"
+# Where an office's own templates stand in its folder.
+OWN_TEMPLATES: Final = "naskah"
+_ABOVE: Final = 3  # folders above a template in which what it needs is looked for
+
+
+@frozen
+class TemplateFolder:
+    """The templates of a folder and its subfolders, or a single one; what it lacks is the shipped one's.
+
+    ``own``: the folder of an office, whose papers, blocks and fields lie over these; ``rules``: what the office's own
+    rules make of the regulation, with officials and parts of cases that papers may name. ``shipped``: the folder
+    that has what is missing here. What was found once stays: another instance looks anew.
+    """
+
+    place: Path
+    own: Path | None = None
+    rules: Regulation | None = field(default=None, eq=False, repr=False)
+    shipped: Path = field(factory=templates_directory)
+
+    @cached_property
+    def files(self) -> Mapping[str, Path]:
+        """Every template by its document id; Word's lock files, hidden files and shared blocks do not count."""
+        if self.place.is_file():
+            return {self.place.stem: self.place}
+        return template_paths(self.place) | self.own_files
+
+    @property
+    def own_files(self) -> dict[str, Path]:
+        """The office's own templates."""
+        return template_paths(self.own / OWN_TEMPLATES) if self.own is not None else {}
+
+    @cached_property
+    def fields(self) -> Fields:
+        """What its papers read: declared in it or above it. Raises InputError with all faults of all files."""
+        from pbj_rules.fields.loading import read_fields  # most cases give their papers nothing
+
+        fields = read_fields(self._declaring, self.own)
+        return fields if self.rules is None else fields.under(self.rules)
+
+    @cached_property
+    def definitions(self) -> Definitions:
+        """The shipped definitions with this folder's and the office's overrides. Raises InputError."""
+        from pbj_rules.fields.definitions import read_definitions
+
+        return read_definitions(self._definition_files, self.fields)
+
+    @property
+    def _definition_files(self) -> tuple[Path, ...]:
+        homes = dict.fromkeys((templates_directory(), self._declaring, self.own))
+        return tuple(home / DEFINITIONS for home in homes if home is not None and (home / DEFINITIONS).is_file())
+
+    def names(self, paper: str) -> Mapping[str, Meaning]:
+        """What the names stand for that the template of a paper may use."""
+        if paper not in self._names:
+            from pbj_rules.fields.names import known_names
+
+            self._names[paper] = known_names(self.fields, paper)
+        return self._names[paper]
+
+    def places(self, paper: str) -> Mapping[str, Value]:
+        """The values among these, by where a case has them."""
+        if paper not in self._places:
+            from pbj_rules.fields.meanings import values_in
+
+            self._places[paper] = {value.key: value for value in values_in(self.names(paper))}
+        return self._places[paper]
+
+    @cached_property
+    def _names(self) -> dict[str, Mapping[str, Meaning]]:
+        """Those of each paper, found once."""
+        return {}
+
+    @cached_property
+    def _places(self) -> dict[str, Mapping[str, Value]]:
+        """The same."""
+        return {}
+
+    @property
+    def _declaring(self) -> Path:
+        """The folder whose files declare the fields."""
+        return next((folder for folder in _near(self.place) if (folder / FIELDS).is_file()), self.shipped)
+
+    @cached_property
+    def usual(self) -> Mapping[str, Any]:
+        """What any office usually writes in its papers. Raises InputError with all faults of the file."""
+        from pbj_rules.inputs.shapes import read_shape
+
+        file = self._declaring / WORDINGS
+        if not file.is_file():
+            return {}
+        read, problems = read_shape(self.fields.usual_shape(), read_file(file), str(file))
+        if problems:
+            raise InputError(problems)
+        said: Mapping[str, Any] = read
+        return said
+
+    @property
+    def field_files(self) -> tuple[Path, ...]:
+        """The files that declare the fields and definitions."""
+        homes = (self._declaring, *(() if self.own is None else (self.own,)))
+        fields = (file for home in homes for at in (FIELDS, "isian/*.yaml") for file in sorted(home.glob(at)))
+        return (*fields, *self._definition_files)
+
+    @property
+    def sheets(self) -> dict[str, Path]:
+        """The templates of sheets that are about papers, not papers themselves; they are no office's own."""
+        return {path.stem: path for path in sorted((self.shipped / SHEETS).glob("*.docx"))}
+
+    @property
+    def regulations(self) -> tuple[Regulation, ...]:
+        """Those whose decisions and facts a paper may read: a layer may know more than its base, and an office, too."""
+        from pbj_rules.regulation.library import shipped_regulations
+
+        return (*shipped_regulations().values(), *(() if self.rules is None else (self.rules,)))
+
+    def isian_shape(self) -> Shape:
+        """The shape of what its papers add to a case."""
+        return self.fields.isian_shape()
+
+    @property
+    def beneath(self) -> TemplateFolder:
+        """The shipped templates alone."""
+        return TemplateFolder(self.shipped)
+
+    def blocks_of(self, template: Path) -> dict[str, Path]:
+        """The files of the blocks that a template may use, by name: beside it or above it, else the shipped ones.
+
+        Those of an office lie over these, for every template.
+        """
+        if self.own is not None:
+            return _blocks_in(self.place / BLOCKS) | _blocks_in(self.own / BLOCKS)
+        found = (folder / BLOCKS for folder in _near(template) if (folder / BLOCKS).is_dir())
+        return _blocks_in(next(found, self.shipped / BLOCKS))
+
+
+def _near(place: Path) -> Iterable[Path]:
+    """The folder of a template, or of templates, and those above it."""
+    home = place if place.is_dir() else place.parent
+    return (home, *home.resolve().parents[: _ABOVE - 1])
+
+
+def _blocks_in(folder: Path) -> dict[str, Path]:
+    files = sorted(path for path in folder.glob("*.docx") if not path.name.startswith(("~", ".")))
+    return {name_of(path)[0]: path for path in files}
+
+
+def name_of(block: Path) -> tuple[str, tuple[str, ...]]:
+    """The name of a block and its parameters: ``tanda_tangan(pejabat).docx`` has one."""
+    name, _, rest = block.stem.partition("(")
+    return name.strip(), tuple(part.strip() for part in rest.rstrip(")").split(",") if part.strip())
+
+
+SHIPPED: Final = TemplateFolder(templates_directory())

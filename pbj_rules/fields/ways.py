@@ -1,0 +1,594 @@
+"""The ways in which a value follows from others: each class is the shape of its declaration, and tells the value.
+
+What is missing stays missing: what follows from a blank is that blank. An optional value that is absent adds nothing.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import ChainMap, Counter
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from datetime import date, timedelta
+from decimal import ROUND_HALF_UP, Context, Decimal
+from itertools import chain
+from math import prod
+from typing import TYPE_CHECKING, Any, Final, TypeAlias
+
+import attrs
+
+from pbj_rules.fields.blanks import Blank, MissingList, PartlyBlank, Withheld
+from pbj_rules.fields.meanings import ANYTHING, Items, Meaning, Parts, Value, columns_of, meaning_at
+from pbj_rules.inputs import shapes
+from pbj_rules.inputs.declarations import Made, key
+from pbj_rules.inputs.shapes import Flag, MapOf, Text, TupleOf
+from pbj_rules.support.records import frozen
+from pbj_rules.values.formatting import angka, tanggal_panjang
+from pbj_rules.values.quantities import quantity_amount, quantity_unit
+
+if TYPE_CHECKING:
+    from pbj_rules.fields.derived import Derived
+
+__all__ = ["NUMBERS", "WAYS", "Each", "Picked", "Sparse", "Use", "Way", "is_known"]
+
+Values: TypeAlias = Mapping[str, Any]
+Term: TypeAlias = str | int
+Row: TypeAlias = "dict[str, Any]"
+
+_MAX_PLACES: Final = 12
+_COUNT: Final = Value("jumlah")
+NUMBERS: Final = ("rupiah", "jumlah", "bilangan", "ukuran")
+
+
+@frozen
+class Use:
+    """A name that a value follows from, and under which key of its declaration that is said.
+
+    ``kind``: what it must be: bilangan, daftar, tanggal, or one value. ``of``: the list of whose rows it is a column.
+    """
+
+    key: str
+    name: str
+    kind: str = ""
+    of: str = ""
+
+
+@frozen
+class Way:
+    """How a value follows from those that the keys of its declaration name.
+
+    ``looks_at`` of a key: of which kind these must be; ``column``: the same for columns of ``rows``. ``gives``: what it
+    stands for, where that does not depend on them.
+    """
+
+    rows = ""
+    gives = _COUNT
+
+    def uses(self) -> Iterator[Use]:
+        for item in attrs.fields(type(self)):
+            told, given = item.metadata, getattr(self, item.name)
+            of, kind = (self.rows, told["column"]) if "column" in told else ("", told.get("looks_at"))
+            if kind is None:
+                continue
+            if isinstance(given, Mapping):
+                yield from (Use(f"{told['name']}.{key}", name, kind, of) for key, name in given.items())
+            else:
+                terms = given if isinstance(given, tuple) else (given,)
+                yield from (Use(told["name"], term, kind, of) for term in terms if term and isinstance(term, str))
+
+    def value(self, known: Values) -> Any:
+        raise NotImplementedError
+
+    def meaning(self, names: Mapping[str, Meaning]) -> Meaning:  # noqa: ARG002  # most look at them
+        return self.gives
+
+
+_NAME: Final = Text(pattern=r"[a-z][a-z0-9_]*(\.[a-z][a-z0-9_]*)*", meaning="nama isian, mis. `rincian.jumlah`")
+_WHOLE: Final = shapes.Integer(0, 10**15)
+_TERM: Final = shapes.Either(lambda node: _WHOLE if isinstance(node.value, int) else _NAME, (_NAME, _WHOLE))
+_TERMS: Final = TupleOf(_TERM)
+_VALUES: Final = TupleOf(
+    shapes.Either(lambda node: Flag() if isinstance(node.value, bool) else Text(), (Flag(), Text())), 1
+)
+_TOLD: Final = shapes.Either(
+    lambda node: Text() if isinstance(node.value, str) and not shapes.Number.is_one(node.value) else shapes.Number(),
+    (shapes.Number(), Text()),
+)
+_AMONG_WORDS: Final = re.compile(r"\{([a-z0-9_.]+)\}")
+_CELLS: Final = MapOf(Text())
+_START: Final = r"[0-9]{4}-[0-9]{2}-[0-9]{2}|[0-9]+(,[0-9]+)?"
+
+
+@frozen(kw_only=True)
+class Picked(Way):
+    """Rows of a list whose column is filled in, is not, is one of some values, none of them, or what a name says."""
+
+    rows: str = key(_NAME, name="dari", looks_at="daftar")
+    column: str = key(_NAME, name="kolom", column="nilai")
+    present: bool = key(Flag(), default=False, name="ada")
+    absent: bool = key(Flag(), default=False, name="kosong")
+    equal: tuple[Any, ...] = key(_VALUES, default=(), name="sama")
+    other: tuple[Any, ...] = key(_VALUES, default=(), name="selain")
+    alike: str = key(_NAME, default="", name="seperti", looks_at="nilai")
+
+    def value(self, known: Values) -> Any:
+        rows = _at(known, self.rows)
+        if isinstance(rows, MissingList):
+            return rows if self.other else []
+        equal = (_at(known, self.alike),) if self.alike else self.equal
+        return [row for row in rows or () if self._fits(_at(row, self.column), equal)]
+
+    def _fits(self, value: Any, equal: tuple[Any, ...]) -> bool:
+        if self.present or self.absent:
+            return is_known(value) is self.present
+        if equal:
+            return is_known(value) and value in equal
+        return not is_known(value) or value not in self.other
+
+    def meaning(self, names: Mapping[str, Meaning]) -> Meaning:
+        return meaning_at(names, self.rows)
+
+
+@frozen(kw_only=True)
+class Summed(Way):
+    """The sum of a column."""
+
+    rows: str = key(_NAME, name="dari", looks_at="daftar")
+    column: str = key(_NAME, name="kolom", column="bilangan")
+
+    def value(self, known: Values) -> Any:
+        return _sum(_amount(row, self.column) for row in _each(_at(known, self.rows)))
+
+    def meaning(self, names: Mapping[str, Meaning]) -> Meaning:
+        return _column(names, self.rows, self.column)
+
+
+@frozen(kw_only=True)
+class Ordered(Way):
+    """The rows by a column, the lowest first or the highest, each with its rank.
+
+    Equal rows have none, as nothing says which comes first. What nobody knows could be anywhere: it comes first, and no
+    row has a rank.
+    """
+
+    rows: str = key(_NAME, name="dari", looks_at="daftar")
+    column: str = key(_NAME, name="kolom", column="bilangan")
+    highest: bool = key(Flag(), default=False, name="tertinggi")
+
+    def value(self, known: Values) -> Any:
+        rows = _at(known, self.rows)
+        if isinstance(rows, MissingList):
+            return rows
+        values = [_at(row, self.column) for row in rows]
+        if not all(map(is_known, values)):
+            return [{**row, "peringkat": None} for row in sorted(rows, key=lambda row: is_known(_at(row, self.column)))]
+        alike = Counter(values)
+        ordered = sorted(rows, key=lambda row: _at(row, self.column), reverse=self.highest)
+        return [
+            {**row, "peringkat": rank if alike[_at(row, self.column)] == 1 else None}
+            for rank, row in enumerate(ordered, 1)
+        ]
+
+    def meaning(self, names: Mapping[str, Meaning]) -> Meaning:
+        of = meaning_at(names, self.rows)
+        if not isinstance(of, Items) or not isinstance(of.item, Parts):
+            return ANYTHING
+        return Items(Parts({**of.item.names, "peringkat": _COUNT}))
+
+
+@frozen(kw_only=True)
+class Counted(Way):
+    """The number of rows."""
+
+    rows: str = key(_NAME, name="dari", looks_at="daftar")
+
+    def value(self, known: Values) -> Any:
+        rows = _at(known, self.rows)
+        return rows.blank if isinstance(rows, MissingList) else len(rows)
+
+
+@frozen(kw_only=True)
+class Calculated(Way):
+    """What is added less what is taken away, then times these, over the sum of those.
+
+    Without ``places`` the result is rounded to the sen; a share of a whole amount is rounded to the rupiah, unless a
+    value or list named in ``sen`` has sen.
+    No times anything is nothing, also where nobody knows of what.
+    """
+
+    plus: tuple[Term, ...] = key(_TERMS, default=(), name="tambah", looks_at="bilangan")
+    minus: tuple[Term, ...] = key(_TERMS, default=(), name="kurang", looks_at="bilangan")
+    times: tuple[Term, ...] = key(_TERMS, default=(), name="kali", looks_at="bilangan")
+    over: tuple[Term, ...] = key(_TERMS, default=(), name="bagi", looks_at="bilangan")
+    places: int | None = key(shapes.Integer(0, _MAX_PLACES), default=None, name="desimal")
+    sen: tuple[str, ...] = key(TupleOf(_NAME), default=(), name="sen", looks_at="")
+
+    def value(self, known: Values) -> Any:
+        parts = [[_amount(known, term) for term in terms] for terms in (self.plus, self.minus, self.times, self.over)]
+        plus, minus, times, over = parts
+        if any(is_known(value) and value == 0 for value in times):
+            return 0
+        blank = next((value for part in parts for value in part if isinstance(value, Blank)), None)
+        if blank is not None:
+            return blank
+        if None in times:
+            return None
+        total = prod(times, start=_sum(plus) - _sum(minus))
+        if over:
+            total = Decimal(total) / whole if (whole := _sum(over)) else 0
+        if not times and not over:
+            return _plain(total)
+        if self.places is not None:
+            return _rounded(total, self.places)
+        in_sen = not over or _has_fraction([plus, minus, over, [_at(known, name) for name in self.sen]])
+        return _rounded(total, 2 if in_sen else 0)
+
+    def meaning(self, names: Mapping[str, Meaning]) -> Meaning:
+        if self.places:
+            return Value("bilangan")
+        found = [meaning_at(names, one.name) for one in self.uses()]
+        amount = next((one for one in found if isinstance(one, Value) and one.kind == "rupiah"), None)
+        return amount or next(iter(found), _COUNT)
+
+
+@frozen(kw_only=True)
+class Grouped(Way):
+    """One row for each value of a column, with its name, the number of its rows, and sums of columns."""
+
+    rows: str = key(_NAME, name="dari", looks_at="daftar")
+    column: str = key(_NAME, name="menurut", column="nilai")
+    sums: Mapping[str, str] = key(MapOf(_NAME), default={}, name="jumlah", column="bilangan")
+
+    def value(self, known: Values) -> Any:
+        rows = _at(known, self.rows)
+        if isinstance(rows, MissingList):
+            row = rows.row
+            blanks = {name: _at(row, column) for name, column in self.sums.items()}
+            return MissingList(rows.blank, {"nama": _at(row, self.column), "banyak": rows.blank, **blanks})
+        found: dict[Any, list[Any]] = {}
+        for row in rows:
+            found.setdefault(_at(row, self.column), []).append(row)
+        return [
+            {"nama": name, "banyak": len(same), **{total: _total(same, column) for total, column in self.sums.items()}}
+            for name, same in found.items()
+        ]
+
+    def meaning(self, names: Mapping[str, Meaning]) -> Meaning:
+        sums = {name: _column(names, self.rows, column) for name, column in self.sums.items()}
+        return Items(Parts({"nama": _column(names, self.rows, self.column), "banyak": _COUNT, **sums}))
+
+
+@frozen(kw_only=True)
+class Taken(Way):
+    """A column of one row of a list: of that with a number, from 1, else of the last; nothing where there is none.
+
+    ``where``: a column that must say yes.
+    """
+
+    rows: str = key(_NAME, name="dari", looks_at="daftar")
+    column: str = key(_NAME, name="kolom", column="")
+    number: Term | None = key(_TERM, default=None, name="ke", looks_at="bilangan")
+    where: str = key(_NAME, default="", name="bila", column="nilai")
+
+    def value(self, known: Values) -> Any:
+        rows, number = _at(known, self.rows), None if self.number is None else _at(known, self.number)
+        if isinstance(rows, MissingList):
+            return _at(rows.row, self.column)
+        if isinstance(number, Blank):
+            return number
+        at = len(rows) if number is None else number
+        if not 0 < at <= len(rows) or (self.where and _at(rows[at - 1], self.where) is not True):
+            return None
+        return _at(rows[at - 1], self.column)
+
+    def meaning(self, names: Mapping[str, Meaning]) -> Meaning:
+        return _column(names, self.rows, self.column)
+
+
+@frozen(kw_only=True)
+class First(Way):
+    """The first of several values that is there."""
+
+    terms: tuple[Term, ...] = key(_TERMS, name="yang_ada", looks_at="")
+
+    def value(self, known: Values) -> Any:
+        values = [_at(known, term) for term in self.terms]
+        return next(filter(is_known, values), next((value for value in values if value is not None), None))
+
+    def meaning(self, names: Mapping[str, Meaning]) -> Meaning:
+        return next((meaning_at(names, one.name) for one in self.uses()), _COUNT)
+
+
+@frozen(kw_only=True)
+class Looked(Way):
+    """What a table says of a value: of just this one, or since the latest start that it has reached; else the rest.
+
+    Words are the same in capitals.
+    """
+
+    name: str = key(_NAME, name="nilai", looks_at="nilai")
+    exact: Mapping[str, Any] = key(MapOf(_TOLD), default={}, name="isi")
+    since: Mapping[str, Any] = key(MapOf(_TOLD, _START), default={}, name="sejak")
+    rest: Any = key(_TOLD, default=None, name="lain")
+
+    def value(self, known: Values) -> Any:
+        value = _at(known, self.name)
+        if value is None or isinstance(value, Blank):
+            return self.rest if value is None else value
+        reached = [start for start in self.since if _start(start, value) <= value]
+        latest = max(reached, key=lambda start: _start(start, value), default=None)
+        exact = {said.casefold(): told for said, told in self.exact.items()}
+        told = exact.get(str(value).casefold(), self.rest if latest is None else self.since[latest])
+        return quantity_amount(told) if shapes.Number.is_one(told) else told
+
+    def meaning(self, names: Mapping[str, Meaning]) -> Meaning:  # noqa: ARG002  # every way has this signature
+        told = next(iter((*self.exact.values(), *self.since.values(), self.rest)))
+        return Value("teks" if isinstance(told, str) else "bilangan")
+
+
+@frozen(kw_only=True)
+class Unit(Way):
+    """What a quantity counts: `unit` in `3 unit`."""
+
+    name: str = key(_NAME, name="dari", looks_at="nilai")
+    gives = Value("teks")
+
+    def value(self, known: Values) -> Any:
+        value = _at(known, self.name)
+        return quantity_unit(value) if isinstance(value, str) else value
+
+
+@frozen(kw_only=True)
+class Worded(Way):
+    """Words with values among them, as papers write them: `{nomor} tanggal {tanggal}`; nothing where one is absent."""
+
+    words: str = key(Text(), name="bunyi")
+
+    def uses(self) -> Iterator[Use]:
+        yield from (Use("bunyi", name, "nilai") for name in _AMONG_WORDS.findall(self.words))
+
+    def value(self, known: Values) -> Any:
+        words, values = _AMONG_WORDS.split(self.words)[::2], [_at(known, one.name) for one in self.uses()]
+        if any(value is None for value in values):
+            return None
+        if words == ["", ""] or (values and all(isinstance(value, Blank) for value in values)):
+            return values[0]
+        pieces = (*chain.from_iterable(zip(words, map(_written, values))), words[-1])  # noqa: B905  # one word more
+        return "".join(pieces) if all(isinstance(one, str) for one in pieces) else PartlyBlank(pieces)
+
+    def meaning(self, names: Mapping[str, Meaning]) -> Meaning:
+        alone = _AMONG_WORDS.fullmatch(self.words)
+        return meaning_at(names, alone[1]) if alone else Value("teks")
+
+
+@frozen(kw_only=True)
+class Listed(Way):
+    """Rows as they are written here, with values among their words; a name is a record, or all rows of a list."""
+
+    entries: tuple[str | Mapping[str, str], ...] = key(
+        TupleOf(shapes.Either(lambda node: _NAME if isinstance(node.value, str) else _CELLS, (_NAME, _CELLS))),
+        name="isi",
+    )
+
+    def uses(self) -> Iterator[Use]:
+        for entry in self.entries:
+            if isinstance(entry, str):
+                yield Use("isi", entry)
+            else:
+                yield from (Use("isi", name, "nilai") for cell in entry.values() for name in _AMONG_WORDS.findall(cell))
+
+    def value(self, known: Values) -> Any:
+        made: list[Any] = []
+        for entry in self.entries:
+            if isinstance(entry, str):
+                found = _at(known, entry)
+                made += [found] if isinstance(found, Mapping) else _each(found)
+            else:
+                made.append(Sparse({name: Worded(words=cell).value(known) for name, cell in entry.items()}))
+        return made
+
+    def meaning(self, names: Mapping[str, Meaning]) -> Meaning:
+        columns: dict[str, Meaning] = {}
+        for entry in self.entries:
+            if isinstance(entry, str):
+                columns |= columns_of(meaning_at(names, entry))
+            else:
+                columns |= {name: Worded(words=cell).meaning(names) for name, cell in entry.items()}
+        return Items(Parts(columns))
+
+
+@frozen(kw_only=True)
+class Days(Way):
+    """How many days lie between two; none where the second is not the later one."""
+
+    first: str = key(_NAME, name="dari", looks_at="tanggal")
+    last: str = key(_NAME, name="sampai", looks_at="tanggal")
+
+    def value(self, known: Values) -> Any:
+        first, last = _at(known, self.first), _at(known, self.last)
+        if isinstance(first, date) and isinstance(last, date):
+            return max((last - first).days, 0)
+        return last if isinstance(first, date) else first
+
+
+@frozen(kw_only=True)
+class Later(Way):
+    """The day so many days after another."""
+
+    first: str = key(_NAME, name="sesudah", looks_at="tanggal")
+    days: Term = key(_TERM, name="hari", looks_at="bilangan")
+    gives = Value("tanggal")
+
+    def value(self, known: Values) -> Any:
+        day, days = _at(known, self.first), _at(known, self.days)
+        if not isinstance(day, date) or isinstance(days, Blank):
+            return days if isinstance(day, date) else day
+        return day + timedelta(int(days or 0))
+
+
+@frozen(kw_only=True)
+class Each(Way):
+    """The rows of a list with columns that follow from theirs; ``beside``: rows of other lists at the same place.
+
+    Where nobody gave the list, there is a row for each that stands beside it. The first of the columns names a row:
+    nothing stands beside one that is given another name.
+    """
+
+    rows: str = key(_NAME, name="dari", looks_at="daftar")
+    beside: Mapping[str, str] = key(MapOf(_NAME), default={}, name="dengan", looks_at="daftar")
+    derived: tuple[Derived, ...] = key(shapes.Lazy(lambda: _columns()), name="turunan")
+
+    def value(self, known: Values) -> Any:
+        rows = _at(known, self.rows)
+        others = {name: _at(known, other) for name, other in self.beside.items()}
+        given, beside = _each(rows), [len(other) for other in others.values() if is_known(other)]
+        if isinstance(rows, MissingList) and beside:
+            rows = given = given * max(beside)
+        made = [
+            self._row(known, row, {name: _each(other)[at : at + 1] for name, other in others.items()})
+            for at, row in enumerate(given)
+        ]
+        return MissingList(rows.blank, made[0]) if isinstance(rows, MissingList) else made
+
+    def _row(self, known: Any, row: Row, beside: Row) -> Row:
+        made, first = dict(row), self.derived[0]
+        if beside and is_known(given := row.get(first.name)):
+            follows = first.how.value(ChainMap(made, beside, known))
+            beside = {name: [] for name in beside} if is_known(follows) and given != follows else beside
+        around = ChainMap(made, beside, known)
+        for one in self.derived:
+            made[one.name] = one.unless(row.get(one.name), around)
+        return made
+
+    def meaning(self, names: Mapping[str, Meaning]) -> Meaning:
+        columns = dict(columns_of(meaning_at(names, self.rows)))
+        for one in self.derived:
+            columns.setdefault(one.name, one.meaning({**self.seen(names), **columns}))
+        return Items(Parts(columns))
+
+    def seen(self, names: Mapping[str, Meaning]) -> dict[str, Meaning]:
+        """The names that its columns may follow from, but for those before them."""
+        of = columns_of(meaning_at(names, self.rows))
+        others = {name: meaning_at(names, other) for name, other in self.beside.items()}
+        return {**names, **of, **{name: one.item if isinstance(one, Items) else one for name, one in others.items()}}
+
+
+class Sparse(dict[str, Any]):
+    """A record that says nothing of what it does not have."""
+
+    def __missing__(self, key: str) -> None:
+        return None
+
+
+# How a value may follow: exactly one of these is written.
+WAYS: Final[Mapping[str, Made]] = {
+    "saring": Made(Picked),
+    "urut": Made(Ordered),
+    "jumlah": Made(Summed),
+    "banyak": Made(Counted),
+    "hitung": Made(Calculated),
+    "kelompok": Made(Grouped),
+    "ambil": Made(Taken),
+    "pakai": Made(First),
+    "menurut": Made(Looked),
+    "satuan": Made(Unit),
+    "kalimat": Made(Worded),
+    "baris": Made(Listed),
+    "hari": Made(Days),
+    "tanggal": Made(Later),
+    "setiap": Made(Each),
+}
+
+
+def _columns() -> shapes.Shape:
+    """What columns follow from: declared as any other derived values."""
+    from pbj_rules.fields.derived import DERIVED
+
+    return DERIVED
+
+
+def is_known(value: Any) -> bool:
+    """Whether somebody gave it: an empty list is none, nor is a record without any value."""
+    if isinstance(value, dict):
+        return any(map(is_known, value.values()))
+    return value is not None and not isinstance(value, Blank | MissingList) and value != []
+
+
+def _at(record: Values, path: Term) -> Any:
+    """The value of a dotted name, of a list that of its last row, if it has any; a number is itself."""
+    if isinstance(path, int):
+        return path
+    if "." not in path:  # most names: time is spent here
+        return record[path]
+    found: Any = record
+    for part in path.split("."):
+        if isinstance(found, MissingList):
+            found = found.row
+        elif isinstance(found, list):
+            found = found[-1] if found else None
+        if found is None or isinstance(found, Blank):
+            return found  # nothing is known of what is missing
+        found = found[part]
+    return found
+
+
+def _amount(record: Values, path: Term) -> Any:
+    """The number that stands there, or that of a quantity such as `120 orang bulan`."""
+    value = _at(record, path)
+    return quantity_amount(value) if isinstance(value, str) else value
+
+
+def _written(value: Any) -> Any:
+    """A value as a sentence has it; what is blank stays so until it is printed."""
+    if isinstance(value, date):
+        return tanggal_panjang(value)
+    return angka(value) if isinstance(value, int | Decimal) else value
+
+
+def _each(rows: Any) -> list[Any]:
+    """The rows, without noting that a missing list was looked at."""
+    return [rows.row] if isinstance(rows, MissingList) else list(rows or ())
+
+
+def _sum(values: Iterable[Any]) -> Any:
+    """The sum of what is there and may be told; a blank is the sum of all that it is among."""
+    total: Any = 0
+    for value in values:
+        if isinstance(value, Blank):
+            return value
+        if value is not None and not isinstance(value, Withheld):
+            total += value
+    return total
+
+
+def _total(rows: Sequence[Any], column: str) -> Any:
+    """The sum of a group, None where no row has the value."""
+    values = [_amount(row, column) for row in rows]
+    return None if all(value is None for value in values) else _sum(values)
+
+
+def _has_fraction(value: Any) -> bool:
+    """Whether a number, or any number in a list or a row, is not whole."""
+    if isinstance(value, list | dict):
+        return any(map(_has_fraction, value.values() if isinstance(value, dict) else value))
+    return isinstance(value, Decimal) and value != int(value)
+
+
+def _rounded(number: int | Decimal, places: int) -> int | Decimal:
+    """Round half up. The finest precision stands for "as it is", so it pads no more than two places."""
+    context = Context(prec=100, rounding=ROUND_HALF_UP)
+    rounded = Decimal(number).quantize(Decimal(1).scaleb(-places), context=context)
+    return _plain(rounded.normalize() + Decimal("0.00") if places == _MAX_PLACES else rounded)
+
+
+def _plain(number: int | Decimal) -> int | Decimal:
+    """A whole number as such, however it was come by."""
+    return int(number) if number == int(number) else number
+
+
+def _start(written: str, value: Any) -> Any:
+    """Where a line of a table begins: a day beside days, else a number."""
+    return date.fromisoformat(written) if isinstance(value, date) else quantity_amount(written)
+
+
+def _column(names: Mapping[str, Meaning], rows: str, column: str) -> Meaning:
+    return meaning_at(columns_of(meaning_at(names, rows)), column)

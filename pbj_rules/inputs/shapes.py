@@ -1,0 +1,621 @@
+"""Shapes: one description of an input that both checks it and says it as JSON Schema.
+
+A shape reads a located node to plain Python values and notes every problem on the way, with the
+nearest valid name where a name is misspelt.
+"""
+
+from __future__ import annotations
+
+import difflib
+import math
+import re
+from collections.abc import Callable, Iterable, Mapping
+from contextlib import suppress
+from datetime import date
+from decimal import Decimal
+from functools import cached_property
+from typing import Any, Final, Protocol
+
+import attrs
+from attrs import define
+
+from pbj_rules.errors import UNSORTED, Problem
+from pbj_rules.inputs import MAX_PROBLEMS, Node, one_line
+from pbj_rules.inputs.nodes import WrittenNumber
+from pbj_rules.support.records import frozen
+from pbj_rules.values.convention import FILE, Convention, ParseError
+from pbj_rules.values.dates import infer_date_order, parse_date
+from pbj_rules.values.formatting import MONTHS
+from pbj_rules.values.money import parse_money
+from pbj_rules.values.numbers import format_number, parse_count, parse_number
+from pbj_rules.values.parse import parse_choice, parse_flag, parse_text
+
+__all__ = [
+    "INVALID",
+    "Anything",
+    "Choice",
+    "Day",
+    "Either",
+    "Field",
+    "Flag",
+    "Integer",
+    "Lazy",
+    "ListOf",
+    "Listed",
+    "MapOf",
+    "Number",
+    "Place",
+    "Record",
+    "Shape",
+    "Text",
+    "TupleOf",
+    "nearest",
+    "read_shape",
+]
+
+FIRST_DAY: Final = date(1900, 1, 1)
+LAST_DAY: Final = date(2999, 12, 31)
+
+# The usual spellings, which the schemas offer to editors; `values` reads many more.
+_WRITTEN_FLAGS: Final = ("ya", "tidak")
+_WRITTEN_AMOUNT: Final = (
+    r"(?:Rp(?:0|[1-9][0-9]{0,2}(?:\.[0-9]{3})*)|[1-9][0-9]{0,2}(?:\.[0-9]{3}){2,})(?:,[0-9]{2})?|[0-9]+\.[0-9]{2}"
+)
+_WRITTEN_DAY: Final = rf"[1-9][0-9]? (?:{'|'.join(MONTHS)}) [0-9]{{4}}"
+
+
+class _Invalid:
+    """What a shape returns for a node that it refused; the problem is noted already."""
+
+    def __repr__(self) -> str:
+        return "INVALID"
+
+
+INVALID: Final = _Invalid()
+
+
+class _Dates:
+    """Reads the dates of one input: its `18/4/2020` settles what its `4/5/2020` means."""
+
+    def __init__(self, root: Node) -> None:
+        self.root = root
+
+    def parse(self, raw: Any) -> date:
+        try:
+            return parse_date(raw, FILE)
+        except ParseError:
+            return parse_date(raw, self._convention)
+
+    @cached_property
+    def _convention(self) -> Convention:
+        return Convention(date_order=infer_date_order(self.root.texts()))
+
+
+@define(eq=False, repr=False)
+class Place:
+    """Where in an input a shape is reading, the list that problems go to, and the names that are known there."""
+
+    file: str | None
+    problems: list[Problem]
+    path: str = ""
+    line: int | None = None
+    known: Any = None
+    node: Node | None = None
+    dates: _Dates | None = None
+
+    def key(self, key: str, line: int | None, file: str | None = None) -> Place:
+        """The place of a key; ``file``: where its value comes from, if from another file."""
+        path = f"{self.path}.{key}" if self.path else key
+        return Place(file or self.file, self.problems, path, line, self.known, None, self.dates)
+
+    def item(self, number: int, line: int | None, file: str | None = None) -> Place:
+        """The place of item ``number`` of a list, counted from 1 as people do; ``file``: as for a key."""
+        return Place(file or self.file, self.problems, f"{self.path}[{number}]", line, self.known, None, self.dates)
+
+    def within(self, node: Node) -> Place:
+        """This place, which can tell where the keys of its node stand."""
+        return Place(node.file or self.file, self.problems, self.path, self.line, self.known, node, self.dates)
+
+    @property
+    def written(self) -> Node:
+        """What stands here; for places that were made of a node, as those of changes are."""
+        assert self.node is not None
+        return self.node
+
+    def has(self, key: str) -> bool:
+        """Whether the node says anything under a key."""
+        return self.node is not None and key in self.node.value
+
+    def at(self, *keys: str | int) -> Place:
+        """The place of a part of the node, by its keys and positions (from 0)."""
+        here, node = self, self.node
+        for key in keys:
+            assert node is not None
+            if isinstance(key, int):
+                node = node.value[key]
+                here = here.item(key + 1, node.line, node.file)
+            else:
+                child = node.value.get(key)
+                line = node.key_lines.get(key) or (child.line if child is not None else node.line)
+                here = here.key(key, line, child.file if child is not None else None)
+                node = child
+        return Place(here.file, here.problems, here.path, here.line, here.known, node, self.dates)
+
+    def problem(self, message: str, expected: str = "", remedy: str = "", kode: str = UNSORTED) -> Problem:
+        return Problem(message, self.file, self.line, self.path, expected, remedy, kode)
+
+    def note(self, message: str, expected: str = "", remedy: str = "", kode: str = UNSORTED) -> _Invalid:
+        self.problems.append(self.problem(message, expected, remedy, kode))
+        if len(self.problems) >= MAX_PROBLEMS:
+            raise _TooManyProblems
+        return INVALID
+
+
+class _TooManyProblems(Exception):  # noqa: N818  # ends the reading, and never leaves this module
+    """The report is long enough."""
+
+
+class Shape(Protocol):
+    """Reads a node to a plain value, or notes why not; and describes itself as JSON Schema."""
+
+    def read(self, node: Node, place: Place) -> Any: ...
+
+    def schema(self) -> dict[str, Any]: ...
+
+    def expected(self) -> str: ...
+
+
+def read_shape(
+    shape: Shape, node: Node, file: str | None, known: Any = None, path: str = ""
+) -> tuple[Any, list[Problem]]:
+    """The value of the whole input, or of its part at a path, and everything that is wrong with it."""
+    problems: list[Problem] = []
+    try:
+        value = shape.read(node, Place(file, problems, path, node.line, known, None, _Dates(node)))
+    except _TooManyProblems:
+        more = "masih ada kesalahan lain sesudah ini"
+        problems.append(Problem(more, file, remedy="perbaiki yang di atas lebih dulu", kode="kesalahan-terlalu-banyak"))
+        value = INVALID
+    return value, problems
+
+
+def nearest(name: str, names: Iterable[str]) -> str:
+    """The remedy that names the most similar valid name, or an empty string; capitals make no name another."""
+    small: dict[str, str] = {}
+    for valid in names:
+        small.setdefault(valid.casefold(), valid)
+    close = difflib.get_close_matches(name[:80].casefold(), small, n=1, cutoff=0.5)
+    return f"mungkin maksudnya `{small[close[0]]}`" if close else ""
+
+
+def shown(value: Any) -> str:
+    """A value as an error quotes it: short, on one line."""
+    if isinstance(value, dict):
+        return "isian berkunci"
+    if isinstance(value, list):
+        return "daftar"
+    if value is None:
+        return "kosong"
+    if isinstance(value, bool):
+        return "true" if value else "false"
+    if isinstance(value, float) and not math.isfinite(value):
+        return "nilai yang tak terhingga, terlalu besar atau bukan bilangan"
+    return f"`{one_line(str(value), 40)}`"
+
+
+def _raw(node: Node) -> Any:
+    """The value for a parser: a number with a point as it was written."""
+    return str(node.value) if isinstance(node.value, WrittenNumber) else node.value
+
+
+def _is_number(value: Any) -> bool:
+    return isinstance(value, int | float | Decimal) and not isinstance(value, bool)
+
+
+@frozen
+class Text:
+    """Text of at least one character that is not a blank; digits without quotes are that text.
+
+    ``quantity``: the text is also computed with, so a bare number must have one meaning.
+    """
+
+    longest: int = 20_000
+    pattern: str = ""
+    meaning: str = "teks"
+    blank: bool = False
+    quantity: bool = False
+
+    def read(self, node: Node, place: Place) -> Any:
+        text = node.value
+        if not isinstance(text, str):
+            try:
+                text = self._convert_number(node)
+            except ParseError as error:
+                message = f"{shown(text)} {error.reason or 'bukan teks'}"
+                return place.note(message, self.expected(), error.remedy, kode="bukan-teks")
+        if not self.blank and not text.strip():
+            return place.note("teks kosong", self.expected(), "isi atau hapus kunci ini", kode="teks-kosong")
+        if len(text) > self.longest:
+            return place.note(
+                "teks terlalu panjang", f"paling banyak {self.longest} huruf", kode="teks-terlalu-panjang"
+            )
+        if self.pattern and not re.fullmatch(self.pattern, text):
+            return place.note(f"{shown(text)} tidak sesuai bentuknya", self.expected(), kode="teks-tidak-sesuai-bentuk")
+        return text
+
+    def _convert_number(self, node: Node) -> str:
+        if not _is_number(node.value):
+            raise ParseError
+        raw = _raw(node)
+        if self.quantity:
+            return parse_text(parse_number(raw, FILE))
+        if isinstance(raw, str):
+            return re.sub(r"(?<=[0-9]{5})\.0$", "", raw)  # a code that a program passed through a float
+        return parse_text(raw).replace(",", ".")
+
+    def schema(self) -> dict[str, Any]:
+        return {
+            "type": "string",
+            **({} if self.blank else {"minLength": 1}),
+            **({"pattern": f"^(?:{self.pattern})$"} if self.pattern else {}),
+        }
+
+    def expected(self) -> str:
+        return self.meaning
+
+
+@frozen
+class Integer:
+    """A whole number within bounds, both included; with the unit `rupiah` an amount, which may have sen."""
+
+    minimum: int
+    maximum: int
+    unit: str = ""
+
+    def read(self, node: Node, place: Place) -> Any:
+        value = node.value
+        if type(value) is not int:
+            money = self.unit == "rupiah"
+            try:
+                value = parse_money(_raw(node), FILE) if money else parse_count(_raw(node), FILE, self.unit)
+            except ParseError as error:
+                reason = error.reason or ("bukan jumlah uang" if money else "bukan bilangan bulat")
+                example = (
+                    "angkanya lengkap, mis. 850000000 atau Rp850.000.000" if money else "bilangannya saja, mis. 12"
+                )
+                remedy = error.remedy or f"tulis {example}"
+                return place.note(f"{shown(value)} {reason}", self.expected(), remedy, kode="bukan-bilangan-bulat")
+        if not self.minimum <= value <= self.maximum:
+            return place.note(f"{shown(node.value)} di luar batas", self.expected(), kode="di-luar-batas")
+        return value
+
+    def schema(self) -> dict[str, Any]:
+        bounds = {"minimum": self.minimum, "maximum": self.maximum}
+        if self.unit != "rupiah":
+            return {"type": "integer", **bounds}
+        return {"anyOf": [{"type": "number", **bounds}, {"type": "string", "pattern": f"^(?:{_WRITTEN_AMOUNT})$"}]}
+
+    def expected(self) -> str:
+        what = "jumlah rupiah" if self.unit == "rupiah" else f"bilangan bulat {self.unit}".strip()
+        return f"{what} {self.minimum} sampai {self.maximum}"
+
+
+@frozen
+class Number:
+    """A number that may have a fraction; kept as Indonesian text: ``62,5``, ``1.250,75``."""
+
+    pattern = (
+        r"[0-9]{1,12}(?:,[0-9]{1,20})?|[1-9][0-9]{0,2}(?:\.[0-9]{3}){1,3},[0-9]{1,4}|[1-9][0-9]{0,2}(?:\.[0-9]{3}){2,3}"
+    )
+
+    def read(self, node: Node, place: Place) -> Any:
+        value = node.value
+        if self.is_one(value):
+            return value
+        try:
+            number = parse_number(_raw(node), FILE)
+        except ParseError as error:
+            message = f"{shown(value)} {error.reason or 'bukan bilangan'}"
+            remedy = error.remedy or "tulis dengan koma, mis. 62,5"
+            return place.note(message, self.expected(), remedy, kode="bukan-bilangan")
+        if not self.is_one(text := format_number(number)):
+            return place.note(f"{shown(value)} di luar batas", self.expected(), kode="bukan-bilangan")
+        return int(number) if number == int(number) else text
+
+    @classmethod
+    def is_one(cls, value: Any) -> bool:
+        """Whether a text is such a number; of ``1.250`` nobody knows what its dot is."""
+        return isinstance(value, str) and re.fullmatch(cls.pattern, value) is not None
+
+    def schema(self) -> dict[str, Any]:
+        return {"anyOf": [{"type": "number", "minimum": 0}, {"type": "string", "pattern": f"^(?:{self.pattern})$"}]}
+
+    def expected(self) -> str:
+        return "bilangan, mis. 62,5"
+
+
+@frozen
+class Flag:
+    """Yes or no: ``ya`` and ``tidak``, or true and false."""
+
+    def read(self, node: Node, place: Place) -> Any:
+        value = self.meant(node.value)
+        if value is None:
+            remedy = "tulis ya atau tidak"
+            return place.note(f"{shown(node.value)} bukan ya/tidak", self.expected(), remedy, kode="bukan-ya-tidak")
+        return value
+
+    @staticmethod
+    def meant(value: Any) -> bool | None:
+        """What a value as written says, or None."""
+        # A number is a count under the wrong key, and `t` is `true` to a program and `tidak` to a person.
+        if isinstance(value, str) and value.strip().lower() not in ("0", "1", "t", "x"):
+            with suppress(ParseError):
+                return parse_flag(value)
+        return value if isinstance(value, bool) else None
+
+    def schema(self) -> dict[str, Any]:
+        return {"enum": [True, False, *_WRITTEN_FLAGS]}
+
+    def expected(self) -> str:
+        return "ya atau tidak"
+
+
+@frozen
+class Day:
+    """A calendar day, in any spelling with one meaning; read to datetime.date."""
+
+    def read(self, node: Node, place: Place) -> Any:
+        try:
+            day = (place.dates or _Dates(node)).parse(node.value)
+        except ParseError as error:
+            said = shown(node.value)
+            message = f"tanggal {said} {error.reason}" if error.reason else f"{said} bukan tanggal"
+            remedy = error.remedy if error.reason else "tulis mis. `2 April 2020` atau `2020-04-02`"
+            return place.note(message, self.expected(), remedy, kode="bukan-tanggal")
+        if not FIRST_DAY <= day <= LAST_DAY:
+            return place.note(
+                f"tanggal {shown(node.value)} di luar batas",
+                f"tahun {FIRST_DAY.year} sampai {LAST_DAY.year}",
+                kode="di-luar-batas",
+            )
+        return day
+
+    def schema(self) -> dict[str, Any]:
+        return {"type": "string", "anyOf": [{"format": "date"}, {"pattern": f"^(?:{_WRITTEN_DAY})$"}]}
+
+    def expected(self) -> str:
+        return "tanggal TTTT-BB-HH"
+
+
+@frozen
+class Choice:
+    """One of the given words; read to what ``give`` makes of it. ``what``: what they name, told where one is none."""
+
+    values: tuple[str, ...]
+    give: Callable[[str], Any] = str
+    what: str = ""
+    unknown: str = "pilihan-tidak-dikenal"  # the `kode` of another word
+    any_case: bool = False  # `Jasa Lainnya` is `jasa-lainnya`: for values that staff type, not for ids
+
+    def read(self, node: Node, place: Place) -> Any:
+        if node.value not in self.values or not isinstance(node.value, str):
+            if self.any_case and (isinstance(node.value, str) or _is_number(node.value)):
+                with suppress(ParseError):
+                    return self.give(parse_choice(_raw(node), self.values))
+            remedy = nearest(node.value, self.values) if isinstance(node.value, str) else ""
+            return place.note(
+                f"{self.what} {shown(node.value)} tidak dikenal".strip(), self.expected(), remedy, self.unknown
+            )
+        return self.give(node.value)
+
+    def schema(self) -> dict[str, Any]:
+        return {"enum": list(self.values)}
+
+    def expected(self) -> str:
+        return "salah satu dari " + ", ".join(self.values)
+
+
+@frozen
+class ListOf:
+    """A list whose items all have one shape."""
+
+    item: Shape
+    minimum: int = 0
+
+    def read(self, node: Node, place: Place) -> Any:
+        if not isinstance(node.value, list):
+            return place.note(f"{shown(node.value)} bukan daftar", self.expected(), kode="bukan-daftar")
+        if len(node.value) < self.minimum:
+            return place.note("daftar terlalu pendek", self.expected(), kode="daftar-terlalu-pendek")
+        children = enumerate(node.value, 1)
+        values = [self.item.read(child, place.item(number, child.line, child.file)) for number, child in children]
+        return INVALID if INVALID in values else values
+
+    def schema(self) -> dict[str, Any]:
+        return {"type": "array", "items": self.item.schema(), **({"minItems": self.minimum} if self.minimum else {})}
+
+    def expected(self) -> str:
+        return f"daftar{f' paling sedikit {self.minimum}' if self.minimum else ''} {self.item.expected()}"
+
+
+@frozen
+class TupleOf(ListOf):
+    """A list that cannot change once it is read."""
+
+    def read(self, node: Node, place: Place) -> Any:
+        values = super().read(node, place)
+        return tuple(values) if isinstance(values, list) else values
+
+
+@frozen
+class Listed(ListOf):
+    """A list read to a mapping of its items, each by the attribute that names it."""
+
+    by: str = "id"
+
+    def read(self, node: Node, place: Place) -> Any:
+        values = super().read(node, place)
+        return {getattr(value, self.by): value for value in values} if isinstance(values, list) else values
+
+
+@frozen
+class MapOf:
+    """Any names, all with one shape."""
+
+    item: Shape
+    names: str = r"[^\x00]+"
+
+    def read(self, node: Node, place: Place) -> Any:
+        if not isinstance(node.value, dict):
+            return place.note(f"{shown(node.value)} bukan isian berkunci", self.expected(), kode="bukan-isian-berkunci")
+        values = {}
+        for key, child in node.value.items():
+            here = place.key(one_line(key), node.key_lines.get(key) or child.line, child.file)
+            values[key] = self.item.read(child, here)
+            if not re.fullmatch(self.names, key):
+                values[key] = here.note(
+                    f"kunci `{one_line(key)}` tidak sesuai bentuknya", self.names, kode="kunci-tidak-dikenal"
+                )
+        return INVALID if INVALID in values.values() else values
+
+    def schema(self) -> dict[str, Any]:
+        return {"type": "object", "additionalProperties": self.item.schema()}
+
+    def expected(self) -> str:
+        return "isian berkunci"
+
+
+@frozen
+class Either:
+    """One of several shapes, chosen by looking at the node."""
+
+    choose: Callable[[Node], Shape]
+    options: tuple[Shape, ...]
+
+    def read(self, node: Node, place: Place) -> Any:
+        return self.choose(node).read(node, place)
+
+    def schema(self) -> dict[str, Any]:
+        return {"anyOf": [option.schema() for option in self.options]}
+
+    def expected(self) -> str:
+        return " atau ".join(option.expected() for option in self.options)
+
+
+@attrs.frozen  # with slots: an engine that is sent elsewhere leaves behind what was made
+class Lazy:
+    """A shape that is made when a value of it is met: what most inputs do without costs them nothing."""
+
+    make: Callable[[], Shape]
+
+    @cached_property
+    def made(self) -> Shape:
+        return self.make()
+
+    def read(self, node: Node, place: Place) -> Any:
+        return self.made.read(node, place)
+
+    def schema(self) -> dict[str, Any]:
+        return self.made.schema()
+
+    def expected(self) -> str:
+        return self.made.expected()
+
+
+@frozen
+class Anything:
+    """Any plain value; somebody further on knows its shape."""
+
+    def read(self, node: Node, place: Place) -> Any:  # noqa: ARG002  # every shape has this signature
+        return node.plain()
+
+    def schema(self) -> dict[str, Any]:
+        return {}
+
+    def expected(self) -> str:
+        return "isian apa pun"
+
+
+@frozen
+class Field:
+    """A key of a record."""
+
+    shape: Shape
+    required: bool = True
+    title: str = ""
+    default: Any = None
+
+
+@frozen
+class Record:
+    """Known keys, each with its own shape; any other key is refused.
+
+    A key that is absent and not required gets its field's ``default`` in the value read.
+    """
+
+    fields: Mapping[str, Field]
+    title: str = ""
+    unknown: str = "kunci-tidak-dikenal"  # the `kode` of another key
+
+    def read(self, node: Node, place: Place) -> Any:
+        if not isinstance(node.value, dict):
+            remedy = "isi atau hapus kunci ini" if node.value is None else ""
+            return place.note(
+                f"{shown(node.value)} bukan isian berkunci", self.expected(), remedy, kode="bukan-isian-berkunci"
+            )
+        values = self.parts(node, place)
+        return INVALID if INVALID in values.values() else values
+
+    def parts(self, node: Node, place: Place) -> dict[str, Any]:
+        """The value of each key, INVALID where it or the key itself was refused: some are of use without the others."""
+        nodes, lines = node.value, node.key_lines
+        values = self.absent()
+        if not nodes.keys() <= self.fields.keys():
+            values |= {key: self._unknown(node, key, place) for key in nodes if key not in self.fields}
+        due = nodes.keys() | self._required
+        for key in [key for key in self.fields if key in due]:  # few of many
+            shape = self.fields[key].shape
+            if key in nodes:
+                child = nodes[key]
+                values[key] = shape.read(child, place.key(key, lines.get(key) or child.line, child.file))
+            else:
+                expected, remedy = shape.expected(), f"tambahkan `{key}:`"
+                values[key] = place.note(
+                    f"kunci wajib `{key}` tidak ada", expected, remedy, kode="kunci-wajib-tidak-ada"
+                )
+        return values
+
+    def absent(self) -> dict[str, Any]:
+        """The value of each key that a node leaves out."""
+        return {key: item.default for key, item in self.fields.items()}
+
+    @cached_property
+    def _required(self) -> frozenset[str]:
+        return frozenset(key for key, item in self.fields.items() if item.required)
+
+    def _unknown(self, node: Node, key: str, place: Place) -> Any:
+        child = node.value[key]
+        here = place.key(one_line(key), node.key_lines.get(key) or child.line, child.file)
+        return here.note(
+            f"kunci `{one_line(key)}` tidak dikenal",
+            "salah satu dari " + ", ".join(self.fields),
+            nearest(key, self.fields) or "hapus kunci ini",
+            self.unknown,
+        )
+
+    def schema(self) -> dict[str, Any]:
+        properties = {}
+        for key, item in self.fields.items():
+            properties[key] = {**item.shape.schema(), **({"description": item.title} if item.title else {})}
+        required = [key for key, item in self.fields.items() if item.required]
+        return {
+            "type": "object",
+            **({"title": self.title} if self.title else {}),
+            "additionalProperties": False,
+            "properties": properties,
+            **({"required": required} if required else {}),
+        }
+
+    def expected(self) -> str:
+        return "isian berkunci " + ", ".join(self.fields)

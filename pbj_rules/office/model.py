@@ -1,0 +1,481 @@
+"""An office: a folder of what differs from the shipped files, handed down as one thing.
+
+Its parts are read when they are first asked for, and stay as they were then. `Offices` opens it again when it changed.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from contextlib import AbstractContextManager, nullcontext, suppress
+from datetime import date
+from functools import cache, cached_property
+from os import PathLike
+from os.path import isdir
+from pathlib import Path
+from threading import Lock
+from typing import TYPE_CHECKING, Any, Final
+
+from attrs import evolve, field, frozen
+
+from pbj_rules.errors import InputError, Problem, RuleError
+from pbj_rules.office.prepared import PreparedCase
+from pbj_rules.support.cache import get_or_build, make_key
+from pbj_rules.support.logs import log
+from pbj_rules.support.resources import (
+    HEAD_NAME,
+    default_profile,
+    regulation_directories,
+    rules_directory,
+    templates_directory,
+)
+
+if TYPE_CHECKING:  # else imported where they are used: most commands need few of them
+    from pbj_rules.case.model import Case
+    from pbj_rules.checks.checking import Checks
+    from pbj_rules.documents import NumberFunction, NumberSource, Paper, Profile, TemplateFolder
+    from pbj_rules.documents.defaults import Defaults
+    from pbj_rules.documents.forms.form import Form
+    from pbj_rules.engine import Engine
+    from pbj_rules.explanation.departures import Departures
+    from pbj_rules.regulation.calendar import Calendar
+    from pbj_rules.regulation.library import Library
+    from pbj_rules.regulation.model import Regulation
+    from pbj_rules.result import Pemeriksaan, Result
+    from pbj_rules.sanctions.blacklist import Blacklist
+    from pbj_rules.schedule import Schedule
+    from pbj_rules.store import GivenNumber, Numbering, Store
+
+__all__ = ["BLACKLIST", "PROFILE", "RULES", "STORE", "Office", "Offices", "is_office", "stamps_of"]
+
+BLACKLIST: Final = "daftar-hitam.json"
+PROFILE: Final = "profil.yaml"
+RULES: Final = "aturan"
+STORE: Final = "berkas.sqlite"
+_FOLDERS: Final = ("naskah", "blok", "isian", RULES)
+_PARTS: Final = (PROFILE, *_FOLDERS, STORE)
+_PATIENCE: Final = 5.0  # seconds; an office is read in a fraction of one
+
+
+def is_office(folder: Path) -> bool:
+    """Whether a folder holds anything of an office."""
+    if not isdir(folder) or any(folder.glob("*.docx")):  # a folder of templates has blocks and fields, too
+        return False
+    return any((folder / part).exists() for part in _PARTS)
+
+
+# With slots, cached properties take no lock: a fork beside a busy thread would keep it for ever.
+@frozen
+class Office:
+    """The rules, papers, profile and store of an office; what its folder lacks is the shipped example's.
+
+    ``own_profile``, ``register``: another profile and another store than those of the folder. ``blacklist``: that of
+    cases which give none of their own, in place of the one imported into the folder.
+
+    >>> office = Office.open()
+    >>> office.profile.kantor.tempat
+    'Paringin'
+    """
+
+    folder: Path | None = None
+    own_profile: str | None = None
+    register: str | None = None
+    blacklist: Blacklist | None = None
+    _given_profile: Profile | None = field(default=None, kw_only=True, hash=False, repr=False)
+    _given_engine: Engine | None = field(default=None, kw_only=True, repr=False)
+
+    @classmethod
+    def open(
+        cls, folder: str | PathLike[str] | None = None, *, profile: str | None = None, register: str | None = None
+    ) -> Office:
+        """The office of a folder; without one, the shipped example. Raises InputError for a folder that is none."""
+        home = Path(folder) if folder is not None else None
+        if home is not None and not is_office(home):
+            message = "folder ini bukan kantor" if isdir(home) else "folder kantor tidak ada"
+            remedy = f"periksa namanya, atau buat dengan `pbj init {home}`"
+            raise InputError(
+                [
+                    Problem(
+                        message,
+                        str(home),
+                        expected=f"folder yang memuat {PROFILE}",
+                        remedy=remedy,
+                        kode="kantor-tidak-ditemukan",
+                    )
+                ]
+            )
+        office = cls(home, profile, register)
+        log("office opened: %s", office.name or "the shipped example")
+        return office
+
+    def using(self, *, profile: Profile | None = None, engine: Engine | None = None) -> Office:
+        """Return this office with a profile (and its templates) or an engine that a program made, not its files'."""
+        return evolve(self, given_profile=profile or self._given_profile, given_engine=engine or self._given_engine)
+
+    @property
+    def is_example(self) -> bool:
+        """Whether its profile and papers are the shipped ones."""
+        return self.folder is None and self.own_profile is None and self._given_profile is None
+
+    @cached_property
+    def templates(self) -> TemplateFolder:
+        """Its papers: its own over the shipped ones."""
+        from pbj_rules.fields.template_folder import SHIPPED, TemplateFolder
+
+        if self._given_profile is not None:
+            return self._given_profile.templates
+        if self.folder is None:
+            return SHIPPED
+        rules = self._asked.regulation if self.rules is not None else None
+        return TemplateFolder(templates_directory(), self.folder, rules)
+
+    @cached_property
+    def profile(self) -> Profile:
+        """Its letterhead, officials and numbers. Raises InputError with all that is wrong with the file."""
+        from pbj_rules.documents.profile import Profile
+
+        return self._given_profile or Profile.from_file(self._profile_file, self.templates, default_profile())
+
+    @cached_property
+    def defaults(self) -> Defaults:
+        """The officials and wordings that its profile proposes; the example's come from the cache."""
+        from pbj_rules.fields.template_folder import WORDINGS
+
+        if not self.is_example:
+            return self.profile.defaults
+        files = (self._profile_file, templates_directory() / WORDINGS, *self.templates.field_files)
+        return get_or_build(make_key([b"lazim", *files]), lambda: self.profile.defaults)
+
+    @property
+    def _profile_file(self) -> Path:
+        if self.own_profile is not None:
+            return Path(self.own_profile)
+        own = self.folder / PROFILE if self.folder is not None else None
+        return own if own is not None and own.exists() else default_profile()
+
+    @cached_property
+    def calendar(self) -> Calendar:
+        """The national holidays, and where this office differs."""
+        from pbj_rules.regulation.calendar import HOLIDAYS, national_calendar
+
+        def made() -> Calendar:
+            own = self.profile.kalender
+            return evolve(national_calendar(), own=own) if own is not None else national_calendar()
+
+        if self._given_profile is not None:
+            return made()
+        files = (self._profile_file, *self.templates.field_files, HOLIDAYS)
+        return get_or_build(make_key([b"kalender", *files]), made)
+
+    @cached_property
+    def engine(self) -> Engine:
+        """The shipped rules with its own over them, for cases with all that its papers add.
+
+        Raises RuleError if they do not hold together.
+        """
+        return self.with_papers(self._given_engine or self._asked)
+
+    @cached_property
+    def _asked(self) -> Engine:
+        """The engine before it knows any paper."""
+        from pbj_rules.engine import Engine
+
+        return _shipped_engine() if self.rules is None else Engine.of(self.library)
+
+    def with_papers(self, engine: Engine) -> Engine:
+        """Another engine, for cases with all that the papers of this office add."""
+        from pbj_rules.inputs.shapes import Lazy
+
+        return engine.with_papers(
+            frozenset(self.templates.files), Lazy(self.templates.isian_shape), self.current_blacklist
+        )
+
+    @cached_property
+    def current_blacklist(self) -> Blacklist | None:
+        """The list that its cases are screened with, if any. Raises InputError for a damaged file."""
+        if self.blacklist is not None or self.folder is None or not (self.folder / BLACKLIST).exists():
+            return self.blacklist
+        from pbj_rules.sanctions.storage import load_blacklist
+
+        return load_blacklist(self.folder / BLACKLIST)
+
+    def prepare(
+        self, case: Case | Mapping[str, Any] | str | PathLike[str], result: Result | None = None
+    ) -> PreparedCase:
+        """Return a case ready to be rendered, shown as a form, reviewed or verified. Raises InputError for a bad one.
+
+        ``result``: what an engine said of it, if one was asked before. Its checks are never trusted, but run anew.
+        """
+        case = self.engine.read(case)
+        return PreparedCase(self, case, result or self.engine.evaluate(case, perbedaan=True))
+
+    def evaluate(
+        self, case: Case | Mapping[str, Any] | str | PathLike[str], *, perbedaan: bool = True, pemeriksaan: bool = True
+    ) -> Result:
+        """The result of a case as its engine gives it, with what else there is to say of it.
+
+        ``perbedaan``: where national law in force on the case's day would decide otherwise; ``pemeriksaan``: what
+        `check` finds. Raises as both do.
+        """
+        case = self.engine.read(case)
+        result = self.engine.evaluate(case, perbedaan=perbedaan)
+        return evolve(result, pemeriksaan=self.prepare(case, result).findings) if pemeriksaan else result
+
+    def check(self, case: Case | Mapping[str, Any] | str | PathLike[str]) -> tuple[Pemeriksaan, ...]:
+        """What the file of a package contradicts in itself, or in the law: the checks of the rules that speak.
+
+        A check is silent until all that it compares is known. Raises InputError for a case that cannot be read, and
+        RuleError for checks that cannot.
+        """
+        return self.prepare(case).findings
+
+    def checks(self, regulation: Regulation) -> Checks:
+        """The checks of a regulation, over what the papers of this office hold."""
+        if regulation.id not in self._checks:
+            from pbj_rules.checks.checking import Checks
+
+            self._checks[regulation.id] = Checks(regulation, self.templates, lambda: self.calendar)
+        return self._checks[regulation.id]
+
+    @cached_property
+    def _checks(self) -> dict[str, Checks]:
+        """Those of each regulation, compiled once."""
+        return {}
+
+    @property
+    def name(self) -> str:
+        """That of its folder; empty for the shipped example."""
+        return self.folder.absolute().name if self.folder is not None else ""
+
+    @cached_property
+    def version(self) -> str:
+        """A digest that changes with the program, the rules and templates that it ships, and the office's files."""
+        shipped = (file for home in (rules_directory(), templates_directory()) for file in sorted(home.rglob("*.*")))
+        own = _files_of(self.folder) if self.folder is not None else ()
+        return make_key([self._profile_file, *filter(Path.is_file, shipped), *own])
+
+    @property
+    def rules(self) -> Path | None:
+        """The folder of its own rules, where it has any."""
+        folder = self.folder / RULES if self.folder is not None else None
+        return folder if folder is not None and any(folder.glob("*.y*ml")) else None
+
+    @property
+    def stands_alone(self) -> bool:
+        """Whether its rules are a regulation of their own, which lies over nothing."""
+        return self.rules is not None and (self.rules / HEAD_NAME).is_file()
+
+    @property
+    def regulations(self) -> tuple[tuple[Path, ...], ...]:
+        """The folders of each regulation and of what lies over it; the first is that of cases which name none."""
+        shipped, own = regulation_directories(), self.rules
+        if own is None:
+            return tuple((folder,) for folder in shipped)
+        if self.stands_alone:
+            return ((own,), *((folder,) for folder in shipped))
+        return tuple((folder, own) for folder in shipped)
+
+    @cached_property
+    def library(self) -> Library:
+        """The same by id, each read once, when it is first asked for. Raises RuleError for one without id."""
+        from pbj_rules.regulation.library import Library, shipped_regulations
+
+        if self.rules is None:
+            return shipped_regulations()
+        over = () if self.stands_alone else (self.rules,)
+        return Library((folder for folder, *_ in self.regulations), over, beside=shipped_regulations())
+
+    def law_over(self, regulation: Regulation, day: date) -> tuple[str, ...]:
+        """The national law over a regulation on a day; nothing where there is none."""
+        from pbj_rules.regulation.library import in_force
+
+        *laws, beneath = in_force(self.engine.regulations, day) or ("",)
+        return tuple(laws[:1]) if beneath == regulation.id else ()
+
+    def departures(self, regulation: Regulation, laws: Iterable[str]) -> Departures:
+        """What these laws say otherwise than a regulation."""
+        names = tuple(laws)
+        if (regulation.id, names) not in self._departures:
+            from pbj_rules.explanation.departures import Departures
+            from pbj_rules.regulation.layers import read_layers  # most commands never compare
+
+            folders = dict(zip(self.engine.regulations, self.regulations, strict=True))
+            texts = {law.id: law for name in names for law in read_layers(folders[name][0]).laws}
+            versions = sorted((self.engine.regulations[name] for name in names), key=lambda law: law.berlaku_sejak)
+            self._departures[regulation.id, names] = Departures(regulation, tuple(versions), tuple(texts.values()))
+        return self._departures[regulation.id, names]
+
+    @cached_property
+    def _departures(self) -> dict[tuple[str, tuple[str, ...]], Departures]:
+        """Those that were asked for, compared once."""
+        return {}
+
+    @cached_property
+    def store(self) -> Store:
+        """Where its numbers are kept; that of the example is forgotten with every run."""
+        from pbj_rules.store import Store
+
+        if not self.keeps_numbers:
+            return Store.passing()
+        return Store(self.register or str(Path(self.folder or "", STORE)))
+
+    @property
+    def keeps_numbers(self) -> bool:
+        """Whether numbers that are given now are known tomorrow."""
+        return self.register is not None or self.folder is not None
+
+    def numbers(self) -> tuple[GivenNumber, ...]:
+        """Every number that was given. Raises InputError for a register that is not there."""
+        if self.register is not None and "://" not in self.register and not Path(self.register).is_file():
+            remedy = "periksa nama berkas yang dipakai --register"
+            raise InputError(
+                [
+                    Problem(
+                        "buku register nomor tidak ditemukan",
+                        self.register,
+                        remedy=remedy,
+                        kode="berkas-tidak-ditemukan",
+                    )
+                ]
+            )
+        return self.store.numbers()
+
+    def numbering(self, *, final: bool) -> AbstractContextManager[Numbering | None]:
+        """What gives final papers their numbers; drafts have none."""
+        return self.store.numbering() if final else nullcontext()
+
+    def schedule(self, case: Case | Mapping[str, Any] | str | PathLike[str]) -> Schedule:
+        """When each row of a case begins and ends, and the limits that the law sets.
+
+        A case that waits is carried on along the usual way; what its papers say of its days stands.
+        """
+        from pbj_rules.schedule import schedule_of
+
+        return schedule_of(self.engine, self.calendar, self.engine.read(case))
+
+    def planned(self, case: Case, result: Result | None = None) -> Case:
+        """The case with the days that its schedule gives, where it asks for them with ``isian.jadwal``.
+
+        Each is a `PlannedDay`; what is typed stays, and the rest follows it. ``result``: as `render` has it.
+        """
+        if not case.isian:
+            return case
+        from pbj_rules.fields.entries import with_entries_read
+
+        case = with_entries_read(case, self.templates.fields)
+        if case.isian.get("jadwal") is None:
+            return case
+        from pbj_rules.schedule.in_papers import with_planned_days
+
+        return with_planned_days(self.engine, self.calendar, case, self.templates, result)
+
+    def render(
+        self,
+        case: Case | Mapping[str, Any] | str | PathLike[str],
+        result: Result | None = None,
+        only: Collection[str] | None = None,
+        final: bool = False,
+        numbers: NumberSource | NumberFunction | None = None,
+    ) -> tuple[Paper, ...]:
+        """The papers of a case; nothing is written but the numbers of final ones.
+
+        ``result``: what the engine said of the case, if it was asked before. ``only``: these alone, as `render_papers`
+        has it. ``numbers``: a register of one's own, in place of the office's store. Raises InputError with every
+        problem of every paper.
+        """
+        case = self.engine.read(case)
+        return self.prepare(case, result or self.engine.evaluate(case)).render(only, final, numbers)
+
+    def form(self, case: Case | Mapping[str, Any] | str | PathLike[str], result: Result | None, paper: str) -> Form:
+        """A paper as a form: its page as HTML, on which every value knows where it is filled in.
+
+        ``paper``: its name as ``only`` of `render` has it. Raises InputError where the case does not make it.
+        """
+        return self.prepare(case, result).form(paper)
+
+
+class Offices(Mapping[str, Office]):
+    """The offices in a folder by the names of theirs, for a server: each as its files are now.
+
+    Ask for the office once a request. It is the same one until a file of its rules, papers or profile changes; then
+    all of it is read again, and whoever is at work goes on with the one they have. Raises InputError for an office that
+    does not hold together, until it is mended, and KeyError for a name that is none.
+
+    ``register``: where they keep their numbers, if not each in its own folder.
+    """
+
+    def __init__(self, folder: str | PathLike[str], *, register: str | None = None) -> None:
+        self._home, self._register = Path(folder), register
+        self._opened: dict[str, tuple[_Stamps, Office]] = {}
+        self._turns: dict[str, Lock] = {}
+
+    def __getitem__(self, name: str) -> Office:
+        if name not in self:
+            raise KeyError(name)
+        stamps, office = self._opened.get(name, (None, None))
+        return office if office is not None and stamps == stamps_of(self._home / name) else self._read(name)
+
+    def __contains__(self, name: object) -> bool:
+        # A name comes from an address that anybody may have typed.
+        return isinstance(name, str) and Path(name).name == name and is_office(self._home / name)
+
+    def __iter__(self) -> Iterator[str]:
+        return (folder.name for folder in sorted(self._home.iterdir()) if folder.name in self)
+
+    def __len__(self) -> int:
+        return sum(1 for _ in self)
+
+    def _read(self, name: str) -> Office:
+        """The office, read whole by the first who asks while others wait."""
+        turn = self._turns.setdefault(name, Lock())
+        taken = turn.acquire(timeout=_PATIENCE)
+        try:
+            while True:
+                now = stamps_of(self._home / name)
+                stamps, office = self._opened.get(name, (None, None))
+                if office is not None and stamps == now:
+                    return office
+                office = Office.open(self._home / name, register=self._register)
+                _read_whole(office)
+                self._opened[name] = now, office  # and look again: a file may have changed meanwhile
+        finally:
+            if taken:
+                turn.release()
+            else:  # whoever had the turn is gone: interrupted, or left behind by a fork; waiting only saves work
+                self._turns.pop(name, None)
+
+
+def _read_whole(office: Office) -> None:
+    """Reads now what an office would else read later, when its files may be others."""
+    _ = office.profile
+    for regulation in () if office.stands_alone else office.engine.regulations:
+        with suppress(RuleError):  # a case that chooses it is told
+            _ = office.engine.regulations[regulation]
+
+
+_Stamps = tuple[tuple[str, int, int, int], ...]
+
+
+def stamps_of(home: Path) -> _Stamps:
+    """What changes with any file that an office is read from."""
+    stamps = []
+    for file in _files_of(home):
+        with suppress(FileNotFoundError):  # an editor's own, gone again
+            status = file.stat()
+            stamps.append((str(file), status.st_mtime_ns, status.st_size, status.st_ino))
+    return tuple(stamps)
+
+
+def _files_of(home: Path) -> list[Path]:
+    """The files that an office is read from."""
+    files = [*home.glob("*.*"), *(file for folder in _FOLDERS for file in (home / folder).rglob("*.*"))]
+    suffixes = (".yaml", ".yml", ".png", ".docx")
+    return sorted(file for file in files if file.suffix.lower() in suffixes or file.name == BLACKLIST)
+
+
+@cache
+def _shipped_engine() -> Engine:
+    """The shipped rules, read once for every office that has none of its own."""
+    from pbj_rules.engine import Engine
+    from pbj_rules.regulation.library import shipped_regulations
+
+    return Engine.of(shipped_regulations())

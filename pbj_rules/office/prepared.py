@@ -1,0 +1,219 @@
+"""The one preparation of a case, on every route to a paper: evaluate, plan its days, add proposed values, check."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from contextlib import nullcontext
+from functools import cached_property
+from os import PathLike
+from typing import TYPE_CHECKING
+
+from attrs import evolve, field, frozen
+
+from pbj_rules.errors import InputError
+from pbj_rules.support.logs import log
+
+if TYPE_CHECKING:  # imported where they are used: a command that only evaluates needs none of them
+    from pbj_rules.case.model import Case
+    from pbj_rules.documents.contradicting import SkippedCheck
+    from pbj_rules.documents.forms.form import Form
+    from pbj_rules.documents.letters import NumberFunction, NumberSource
+    from pbj_rules.documents.production import Production
+    from pbj_rules.documents.profile import Profile
+    from pbj_rules.documents.rendering import Paper, Rendered
+    from pbj_rules.documents.review.reviewing import Review
+    from pbj_rules.documents.verification.by_case import CaseReference
+    from pbj_rules.documents.verification.verifying import Verification
+    from pbj_rules.fields.computed import PrintedName
+    from pbj_rules.office.model import Office
+    from pbj_rules.office.skipped_checks import SkippedChecks
+    from pbj_rules.regulation.model import Regulation
+    from pbj_rules.result import Pemeriksaan, Result
+
+__all__ = ["PreparedCase"]
+
+
+@frozen(eq=False)
+class PreparedCase:
+    """A case with all that its papers are made from; `Office.prepare` returns it. Each step runs once, on first use.
+
+    ``typed``: the case as it was given.
+    """
+
+    office: Office = field(repr=False)
+    typed: Case
+    _evaluated: Result = field(repr=False)
+
+    @property
+    def profile(self) -> Profile:
+        """The office's profile."""
+        return self.office.profile
+
+    @cached_property
+    def regulation(self) -> Regulation:
+        """The regulation that decides the case."""
+        return self.office.engine.ruling(self.typed).regulation
+
+    @cached_property
+    def case(self) -> Case:
+        """The case with the days that its schedule gives."""
+        return self.office.planned(self.typed, self._evaluated)
+
+    @cached_property
+    def findings(self) -> tuple[Pemeriksaan, ...]:
+        """The checks that fail on the values that the papers print."""
+        if not self.regulation.pemeriksaan:
+            return ()
+        return self.office.checks(self.regulation).failed(self._printed, self._create_lookup())
+
+    @cached_property
+    def result(self) -> Result:
+        """The result with ``perbedaan`` and ``pemeriksaan``, as `pbj run` gives it."""
+        result = self._evaluated
+        if result.perbedaan is None and result.versi == self._current.versi:
+            result = evolve(result, perbedaan=self._current.perbedaan)
+        return evolve(result, pemeriksaan=self.findings)
+
+    @cached_property
+    def productions(self) -> tuple[Production, ...]:
+        """Which papers the case makes, in order."""
+        from pbj_rules.documents.production import productions
+
+        templates = self.office.templates
+        return productions(self._evaluated, templates.fields, frozenset(templates.files), self.case.isian)
+
+    @cached_property
+    def drafts(self) -> tuple[Rendered, ...]:
+        """Every draft with its template and values. Raises InputError."""
+        from pbj_rules.documents.rendering import rendered_papers
+
+        return rendered_papers(self.case, self._evaluated, self.profile)
+
+    def validate(self) -> None:
+        """Raise InputError for what would stop every paper, such as two bidders of one rank. Nothing is rendered."""
+        from pbj_rules.documents.context import CaseValues
+
+        _ = self.result
+        values = CaseValues(self.case, self.profile, None, self.productions)
+        if self.productions and (problems := values.of(self.productions[0], ())[1]):
+            raise InputError(dict.fromkeys(problems))
+
+    def render(
+        self,
+        only: Iterable[str] | None = None,
+        final: bool = False,
+        numbers: NumberSource | NumberFunction | None = None,
+    ) -> tuple[Paper, ...]:
+        """Return the papers; nothing is written but the numbers and copies of final ones.
+
+        ``only``: all papers of an id (``sppbj``), or the second (``sppbj.2``). ``numbers``: a register in place of the
+        office's store. Raises InputError with every problem of every paper.
+        """
+        from pbj_rules.documents.letters import source_of
+        from pbj_rules.documents.rendering import render_papers
+
+        if not final:
+            return render_papers(self.case, self._evaluated, self.profile, only=only)
+        with self.office.numbering(final=True) if numbers is None else nullcontext(source_of(numbers)) as source:
+            return self.issue(only, source)
+
+    def issue(self, only: Iterable[str] | None, numbers: NumberSource | None) -> tuple[Paper, ...]:
+        """Return final papers numbered by a register that is already open; without one the case states the numbers."""
+        from pbj_rules.documents.rendering import rendered_papers
+
+        now = self._refresh()
+        made = rendered_papers(now.case, now.result, now.profile, only=only, final=True, numbers=numbers)
+        log("final papers made: %s", ", ".join(one.production.id for one in made))
+        return tuple(evolve(one.paper, tak_terperiksa=now.find_skipped(one)) for one in made)
+
+    def find_skipped(self, paper: str | Rendered) -> tuple[SkippedCheck, ...]:
+        """Return the blocking checks on a paper that cannot run, as issuing it now would report them."""
+        from pbj_rules.documents.rendering import ready_paper
+
+        made = ready_paper(self.case, self._evaluated, self.profile, paper) if isinstance(paper, str) else paper
+        return self._skipped.find(made.production, made.compiled)
+
+    def form(self, paper: str) -> Form:
+        """Return a paper as a form. Raises InputError where the case does not make it."""
+        from pbj_rules.documents.forms.form import form_of
+
+        return form_of(self.case, self.result, self.profile, self.regulation, paper)
+
+    def review(self) -> tuple[Review, ...]:
+        """Return the review draft of every paper."""
+        return self.reference.reviews
+
+    def verify(self, file: str | PathLike[str] | bytes) -> Verification:
+        """Compare a Word file with what the case makes now, and its number with the office's register."""
+        from pbj_rules.documents.verification.verifying import verify_paper
+
+        return verify_paper(file, self.read_register())
+
+    @cached_property
+    def reference(self) -> CaseReference:
+        """What makes the review sheet, and finds the changes since one was signed."""
+        from pbj_rules.documents.verification.by_case import CaseReference
+
+        return CaseReference(self.case, self.result, self.profile, self.regulation)
+
+    def read_register(self) -> CaseReference:
+        """Return `reference` with the numbers that the office has given until now."""
+        if not self.office.keeps_numbers:
+            return self.reference
+        return evolve(self.reference, register={one.letter: str(one.number) for one in self.office.numbers()})
+
+    @cached_property
+    def _skipped(self) -> SkippedChecks:
+        from pbj_rules.office.skipped_checks import SkippedChecks
+
+        undecided = self.office.checks(self.regulation).find_undecided(self._printed, self._create_lookup())
+        return SkippedChecks(undecided, self.case, self._evaluated, self.profile, self.regulation, self.productions)
+
+    @cached_property
+    def _current(self) -> Result:
+        return self.office.engine.evaluate(self.typed, perbedaan=True)
+
+    def _refresh(self) -> PreparedCase:
+        """Drop a result that the caller kept from before a change, or from another case.
+
+        One of this case by other rules stands: the caller chose that engine, and we cannot run it.
+        """
+        given, current = self._evaluated, self._current
+        same_case = (given.kasus, given.sop, given.regulasi) == (current.kasus, current.sop, current.regulasi)
+        if given == current or (same_case and given.versi.aturan != current.versi.aturan):
+            return self
+        return PreparedCase(self.office, self.typed, current)
+
+    def _create_lookup(self) -> PrintedName | None:
+        """Return what gives checks the bidders, officials and decisions that computed values rest on."""
+        if self._is_bare or not self._printed.isian or not self.productions:
+            return None
+        from pbj_rules.documents.proposed import create_lookup
+
+        return create_lookup(self.case, self.profile, self.productions)
+
+    @property
+    def _is_bare(self) -> bool:
+        """Whether the case only asks the shipped example for decisions."""
+        has_bids = any(one.get("penawaran") for one in self.case.penyedia)
+        return not self.case.isian and not has_bids and self.office.is_example
+
+    @cached_property
+    def _printed(self) -> Case:
+        """The case with every value that its papers propose written in."""
+        case = self.case
+        has_papers = any(paper.templat for paper in self._evaluated.dokumen)
+        if not has_papers and not case.isian:
+            return case
+        defaults, reached = self.office.defaults, {paper.id for paper in self._evaluated.dokumen}
+        if not self._is_bare:
+            from pbj_rules.documents.proposed import fill_proposed_entries
+
+            return defaults.complete_case(fill_proposed_entries(case, self.profile, self.productions, reached))
+        # A case that only asks for decisions gives the shipped papers nothing to compute with. Taking the wordings as
+        # they stand spares start-up and batches the profile and a context for every paper.
+        compared = self.office.checks(self.regulation).compared_entries
+        usual = defaults.list_usual_entries(
+            case, {paper: compared.get(paper, ()) for paper in sorted(reached) if paper in self.office.templates.files}
+        )
+        return defaults.complete_case(evolve(case, isian=usual))

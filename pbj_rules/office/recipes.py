@@ -1,0 +1,90 @@
+"""The functions of `pbj_rules.documents` that take a case, a result and a profile. They go through `Office.prepare`."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from functools import lru_cache
+
+from attrs import define, evolve, field, frozen
+
+from pbj_rules.case.model import Case
+from pbj_rules.documents.letters import NumberSource
+from pbj_rules.documents.profile import Profile
+from pbj_rules.documents.rendering import Paper
+from pbj_rules.documents.review import cover_sheet, reviewing
+from pbj_rules.documents.verification import by_case
+from pbj_rules.office.model import Office
+from pbj_rules.office.prepared import PreparedCase
+from pbj_rules.regulation.model import Regulation
+from pbj_rules.result import Result
+
+__all__ = ["CaseReference", "render_papers", "review_papers", "review_sheet"]
+
+
+def render_papers(
+    case: Case,
+    result: Result,
+    profile: Profile,
+    *,
+    only: Iterable[str] | None = None,
+    final: bool = False,
+    numbers: NumberSource | None = None,
+) -> tuple[Paper, ...]:
+    """Return the papers as `PreparedCase.render` does; without ``numbers`` the case must state those of final ones."""
+    prepared = _prepare_case(case, result, profile)
+    return prepared.issue(only, numbers) if final else prepared.render(only)
+
+
+def review_papers(case: Case, result: Result, profile: Profile, regulation: Regulation) -> tuple[reviewing.Review, ...]:
+    """Return the review drafts as `PreparedCase.review` does."""
+    return CaseReference(case, result, profile, regulation).reviews
+
+
+def review_sheet(
+    case: Case,
+    result: Result,
+    profile: Profile,
+    regulation: Regulation,
+    reviews: Sequence[reviewing.Review],
+    *,
+    file: str = "",
+    profile_file: str = "",
+) -> cover_sheet.ReviewSheet:
+    """Return the sheet of a review. ``file``, ``profile_file``: named on it for whoever verifies it later."""
+    now = CaseReference(case, result, profile, regulation)
+    return cover_sheet.review_sheet(
+        now.case, now.result, profile, now.regulation, reviews, file=file, profile_file=profile_file
+    )
+
+
+@define
+class CaseReference(by_case.CaseReference):
+    """A case to compare files with, as `PreparedCase.reference` is."""
+
+    def __attrs_post_init__(self) -> None:
+        decides = self.regulation.id == self.result.regulasi  # callers pass the engine's default for any case
+        prepared = _prepare_case(self.case, self.result, self.profile, self.regulation if decides else None)
+        self.case, self.result = prepared.case, prepared.result
+        self.regulation = self.regulation if decides else prepared.regulation
+
+
+def _prepare_case(case: Case, result: Result, profile: Profile, regulation: Regulation | None = None) -> PreparedCase:
+    office = _open_office(_ProfileKey(profile))
+    if regulation is not None:
+        known = office.engine.regulations
+        if regulation.id not in known or known[regulation.id].versi != regulation.versi:
+            office = office.using(engine=evolve(office.engine, regulation=regulation))
+    return office.prepare(case, result)
+
+
+@frozen
+class _ProfileKey:
+    """A profile by identity; it holds mappings, which have no hash."""
+
+    profile: Profile = field(eq=id)
+
+
+@lru_cache(maxsize=8)
+def _open_office(key: _ProfileKey) -> Office:
+    """Return the office that a profile was read from. Cached, because an office compiles its checks once."""
+    return Office(key.profile.templates.own).using(profile=key.profile)

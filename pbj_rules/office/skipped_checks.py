@@ -1,0 +1,148 @@
+"""Which blocking checks on a paper could not run, and what they lack.
+
+Most open conditions are no news: they concern a later paper, a branch that the case did not take, or an optional
+value. A check is reported only when every value that it lacks is due by the time of this paper.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Sequence
+from datetime import date
+from functools import cached_property
+from typing import Any, Final
+
+from attrs import define, field
+
+from pbj_rules.case.model import Case
+from pbj_rules.checks.undecided import CALENDAR, Undecided
+from pbj_rules.documents.contradicting import SkippedCheck, filter_printed
+from pbj_rules.documents.production import Production
+from pbj_rules.documents.profile import Profile
+from pbj_rules.documents.rendering import Rendered, rendered_papers
+from pbj_rules.documents.templates.compiled import CompiledTemplate
+from pbj_rules.errors import InputError
+from pbj_rules.inputs.places import value_at
+from pbj_rules.regulation.model import Regulation
+from pbj_rules.result import Result
+
+__all__ = ["SkippedChecks"]
+
+_ENTRY: Final = re.compile(r"isian\.([^.\[]+)(?:\[([0-9]+)\])?(?:\.(.+))?")
+# A field of an official whom the case names, who a bidder is, or its price. Scores and verdicts are optional.
+_PARTY: Final = re.compile(
+    r"pejabat\.[^.]+\..+|penyedia\[[0-9]+\]\.(?:nama|npwp|wakil\.nama|penawaran\.(?:harga|tanggal))"
+)
+
+
+@define
+class SkippedChecks:
+    """Assigns the undecided checks of a case to its papers."""
+
+    undecided: Sequence[Undecided]
+    case: Case
+    result: Result
+    profile: Profile
+    regulation: Regulation
+    papers: Sequence[Production]
+    _blanks: dict[int, tuple[str, ...]] = field(factory=dict, init=False)
+
+    def find(self, paper: Production, template: CompiledTemplate) -> tuple[SkippedCheck, ...]:
+        """Return the checks that would hold this paper back if they failed, in the order of the rules."""
+        here = self._positions[paper.id, paper.number]
+        due = [one for one in self._candidates if self._applies(one, here)]
+        places = {place for one in due for place in (*one.places, *one.missing) if place}
+        printed = filter_printed(places, paper, template, self.profile.templates)
+        missing: dict[str, dict[str, None]] = {}
+        for one in due:
+            # A paper that says nothing of the bidders may be older than their bids.
+            of_bidders = [place for place in one.missing if place.startswith("penyedia")]
+            if of_bidders and not printed.intersection(of_bidders) and here not in map(self._locate, one.places):
+                continue
+            if printed.intersection(one.places) and (lacks := self._resolve(one.missing)):
+                missing.setdefault(one.check, {}).update(dict.fromkeys(lacks))
+        return tuple(SkippedCheck(check, tuple(lacks)) for check, lacks in missing.items())
+
+    @cached_property
+    def _candidates(self) -> tuple[Undecided, ...]:
+        unanswered = (one for one in dict.fromkeys(self.undecided) if one.check not in self.case.alasan)
+        return tuple(one for one in unanswered if all(map(self._is_expected, one.missing)))
+
+    def _is_expected(self, place: str) -> bool:
+        """Return whether a complete file of this case could be expected to have a value."""
+        if entry := _ENTRY.fullmatch(place):
+            if not entry[3] or entry[3] == "nomor":  # a paper that is not there, or what the register will give
+                return False
+            return self._locate(place) is not None or entry[1] in self._from_earlier_sops
+        if place == "daftar_hitam":
+            return self.case.daftar_hitam is None
+        part = place.partition(".")[0]
+        return place == CALENDAR or part in ("paket", *self.case.bagian) or _PARTY.fullmatch(place) is not None
+
+    def _applies(self, check: Undecided, here: int) -> bool:
+        """Return whether the check is about this paper: not about a later one, nor only about others."""
+        papers = {at for place in (*check.places, *check.missing) if (at := self._locate(place)) is not None}
+        if any(self._is_later(at, here) for at in papers):
+            return False
+        return here in papers or not any(place.startswith("isian.") for place in check.places)
+
+    def _resolve(self, missing: Iterable[str]) -> list[str]:
+        """Return what to fill in; nothing where an entry is missing that its own paper does without."""
+        found: list[str] = []
+        for place in missing:
+            at = self._locate(place)
+            blanks = [place] if at is None else [one for one in self._list_blanks(at) if _overlap(one, place)]
+            if not blanks and self._has_text(place):  # typed, but no number or day
+                blanks = [place]
+            if not blanks:
+                return []
+            found += blanks
+        return found
+
+    def _has_text(self, place: str) -> bool:
+        return isinstance(value_at({"isian": self.case.isian}, place), str)
+
+    def _list_blanks(self, at: int) -> tuple[str, ...]:
+        if at not in self._blanks:
+            name = f"{self.papers[at].id}.{self.papers[at].number}"
+            drafts: tuple[Rendered, ...]
+            try:
+                drafts = rendered_papers(self.case, self.result, self.profile, only=[name])
+            except InputError:  # a fault of another paper does not hold this one back
+                drafts = ()
+            self._blanks[at] = tuple(place for draft in drafts for place in draft.kosong)
+        return self._blanks[at]
+
+    @cached_property
+    def _positions(self) -> dict[tuple[str, int], int]:
+        return {(one.id, one.number): at for at, one in enumerate(self.papers)}
+
+    def _locate(self, place: str) -> int | None:
+        """Return the position of the paper that a place belongs to, if the case makes it."""
+        if (entry := _ENTRY.fullmatch(place)) is None:
+            return None
+        paper = self.profile.templates.fields.standing_for(entry[1], self.case.isian)
+        return self._positions.get((paper, int(entry[2] or 1)))
+
+    def _is_later(self, at: int, here: int) -> bool:
+        """Compare by date where that decides: supplementary papers are listed last whenever they were written."""
+        day, today = self._get_day(at), self._get_day(here)
+        return day > today if isinstance(day, date) and isinstance(today, date) and day != today else at > here
+
+    def _get_day(self, at: int) -> Any:
+        return value_at(self.case.isian, f"{self.papers[at].id}[{self.papers[at].number}].tanggal")
+
+    @cached_property
+    def _from_earlier_sops(self) -> frozenset[str]:
+        """The regular papers of the SOPs before the one at which the case starts."""
+        sops, declared = list(self.regulation.sop), self.profile.templates.fields.papers
+        earlier = sops[: sops.index(self.case.sop)]
+        last_sop = {one.id: row.id.partition("/")[0] for row in self.regulation.rows() for one in row.dokumen}
+        made = (paper for paper, sop in last_sop.items() if sop in earlier)
+        return frozenset(paper for paper in made if paper in declared and declared[paper].extra is None)
+
+
+def _overlap(one: str, other: str) -> bool:
+    """Return whether one place is the other, or lies within it. A single paper is the first of its kind."""
+    first, second = (re.sub(r"^(isian\.[^.\[]+)\[1\]", r"\1", place).replace("[", ".[") + "." for place in (one, other))
+    return first.startswith(second) or second.startswith(first)

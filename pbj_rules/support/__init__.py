@@ -1,0 +1,1 @@
+"""Helpers that know nothing of procurement: cache, files, logging, shipped resources."""

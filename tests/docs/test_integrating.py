@@ -1,0 +1,131 @@
+"""The applications that the integrator's guide shows work, and the guide shows them as they are."""
+
+from __future__ import annotations
+
+import io
+import re
+import sys
+import zipfile
+from collections.abc import Iterator
+from contextlib import redirect_stdout
+from importlib import import_module
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from tests.documents.reading_word import every_text
+
+DOCS = Path(__file__).parents[2] / "docs"
+GUIDE = (DOCS / "integrator.md").read_text(encoding="utf-8")
+BEGUN = {
+    "sop": "cuti",
+    "tanggal": "2021-06-01",
+    "pegawai": {"nama": "Nama Pegawai Misal", "nip": "000000000000000302"},
+    "isian": {
+        "surat-izin-cuti": {
+            "tanggal": "2021-06-02",
+            "mulai": "2021-06-14",
+            "selesai": "2021-06-16",
+            "alamat": "Misalsari",
+        }
+    },
+}
+ANSWERS = {"hari_diminta": 3, "pegawai.sisa_cuti": 8, "camat_setuju": True}
+
+
+@pytest.fixture(scope="module", autouse=True)
+def data(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
+    """Where the applications, which can be imported meanwhile, keep what they store."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.syspath_prepend(str(DOCS / "contoh"))
+        patch.setattr(sys, "dont_write_bytecode", True)  # the folder is an example to be copied
+        patch.setenv("DATA", str(folder := tmp_path_factory.mktemp("data")))
+        yield folder
+
+
+@pytest.fixture(scope="module")
+def fastapi() -> Iterator[Any]:
+    from fastapi.testclient import TestClient
+
+    app = import_module("fastapi_app")
+    with TestClient(app.app) as client, app.WORKERS:
+        yield client
+
+
+@pytest.fixture(scope="module")
+def django() -> Any:
+    app = import_module("django_proyek")
+    app.tasks.conf.task_always_eager = True
+    app.tasks.conf.task_eager_propagates = True
+    from django.test import Client
+
+    return Client(headers={"host": "localhost"})
+
+
+def send(client: Any, method: str, address: str, body: Any = None) -> Any:
+    """Both clients take JSON, each in its way."""
+    if type(client).__module__.startswith("django"):
+        return getattr(client, method)(address, body, content_type="application/json")
+    return client.request(method.upper(), address, json=body)
+
+
+def answered(client: Any, name: str) -> None:
+    """A case of this name, answered question by question to its end."""
+    state = send(client, "put", f"/kecamatan-misal/{name}", BEGUN).json()
+    asked = []
+    while state["pertanyaan"]:
+        asked.append(state["pertanyaan"][0]["fakta"])
+        answer = {"fakta": asked[-1], "nilai": ANSWERS[asked[-1]]}
+        state = send(client, "post", f"/kecamatan-misal/{name}/jawaban", answer).json()
+    assert asked == list(ANSWERS)
+
+
+def test_the_guide_shows_each_application_whole() -> None:
+    shown = dict(re.findall(r"```python\n# (\S+\.py)\n(.*?)```", GUIDE, re.DOTALL))
+    assert shown == {file.name: file.read_text(encoding="utf-8") for file in (DOCS / "contoh").glob("*.py")}
+
+
+@pytest.mark.parametrize("code", re.findall(r"```python\n((?!# ).*?)```", GUIDE, re.DOTALL), ids=["begin", "limit"])
+def test_what_the_guide_shows_in_passing_prints_what_it_says(code: str) -> None:
+    printed = io.StringIO()
+    with redirect_stdout(printed):
+        exec(code, {})
+    assert printed.getvalue().splitlines() == re.findall(r"^# (.*)$", code, re.MULTILINE)
+
+
+@pytest.mark.parametrize("server", ["fastapi", "django"])
+def test_a_refusal_says_what_is_wrong(server: str, request: pytest.FixtureRequest) -> None:
+    client = request.getfixturevalue(server)
+    send(client, "put", "/kecamatan-misal/ditolak", BEGUN)
+    refused = send(client, "post", "/kecamatan-misal/ditolak/jawaban", {"fakta": "hari_diminta", "nilai": "tiga"})
+    assert refused.status_code == 422
+    assert refused.json()["skema"] == "pbj-kesalahan/1"
+    assert [problem["tempat"] for problem in refused.json()["kesalahan"]] == ["fakta.hari_diminta"]
+    for unknown in ("/kecamatan-misal/tidak-ada", "/kantor-lain/ditolak"):
+        assert send(client, "post", f"{unknown}/jawaban", {"fakta": "x", "nilai": 1}).status_code == 404
+    assert send(client, "put", "/kantor-lain/ditolak", BEGUN).status_code == 404
+
+
+def test_fastapi_gives_papers_with_the_hosts_own_numbers(fastapi: Any) -> None:
+    for name, number in [("satu", "1"), ("dua", "2"), ("satu", "1")]:
+        answered(fastapi, name)
+        with zipfile.ZipFile(io.BytesIO(fastapi.post(f"/kecamatan-misal/{name}/naskah").content)) as papers:
+            (paper,) = papers.namelist()
+            assert f"851/{number}/2021" in every_text(papers.read(paper))
+
+
+def test_a_paper_that_a_worker_refuses_is_a_refusal_of_the_server(fastapi: Any) -> None:
+    incomplete = {**BEGUN, "isian": {}, "fakta": {"hari_diminta": 3, "camat_setuju": True}}
+    incomplete["pegawai"] = {**BEGUN["pegawai"], "sisa_cuti": 8}  # type: ignore[dict-item]
+    fastapi.put("/kecamatan-misal/kurang", json=incomplete)
+    refused = fastapi.post("/kecamatan-misal/kurang/naskah")
+    assert refused.status_code == 422
+    assert {problem["kode"] for problem in refused.json()["kesalahan"]} == {"naskah-belum-lengkap"}
+
+
+def test_django_hands_the_papers_to_celery(django: Any, data: Path) -> None:
+    answered(django, "tiga")
+    assert django.post("/kecamatan-misal/tiga/naskah").status_code == 202
+    (paper,) = (data / "kecamatan-misal" / "tiga").glob("*.docx")
+    assert re.search(r"851/\d+/2021", every_text(paper.read_bytes()))
