@@ -19,7 +19,7 @@ from functools import cache
 from pathlib import Path
 from typing import Any, Final, TypeVar, cast
 
-import pbj_rules
+from pbj_rules.support.resources import PACKAGE
 
 __all__ = ["get", "get_or_build", "make_key", "put"]
 
@@ -57,7 +57,7 @@ def _fingerprint_program() -> bytes:
         # The folder names carry the versions; importlib.metadata would slow every start.
         with suppress(OSError):
             libraries.update(name for name in os.listdir(folder) if name.endswith(".dist-info"))
-    files = sorted(_stat_files(os.path.dirname(pbj_rules.__file__)))
+    files = sorted(_stat_files(str(PACKAGE)))
     return hashlib.sha256(ascii((sys.version, files, sorted(libraries))).encode()).digest()
 
 

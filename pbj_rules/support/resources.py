@@ -12,6 +12,7 @@ __all__ = [
     "EXPECTATIONS",
     "HEAD_NAME",
     "LAYER_NAME",
+    "PACKAGE",
     "SHEETS",
     "cases_in",
     "default_profile",
@@ -35,12 +36,12 @@ HEAD_NAME: Final = "regulasi.yaml"
 LAYER_NAME: Final = "lapisan.yaml"
 DEFAULT_REGULATION: Final = "perbup-balangan-21-2020"
 
-_PACKAGE: Final = Path(__file__).resolve().parents[1]
+PACKAGE: Final = Path(__file__).resolve().parents[1]
 
 
 def _directory(name: str) -> Path:
-    inside = _PACKAGE / "data" / name
-    return inside if inside.is_dir() else _PACKAGE.parent / name
+    inside = PACKAGE / "data" / name
+    return inside if inside.is_dir() else PACKAGE.parent / name
 
 
 def rules_directory() -> Path:

@@ -4,7 +4,6 @@ import os
 
 import pytest
 
-import pbj_rules
 from pbj_rules.support import cache
 
 
@@ -34,7 +33,7 @@ def test_eviction_spares_files_that_the_cache_did_not_write(tmp_path, monkeypatc
 )
 def test_key_follows_the_package_and_its_libraries(tmp_path, monkeypatch, added, changes):
     (tmp_path / "package").mkdir()
-    monkeypatch.setattr(pbj_rules, "__file__", str(tmp_path / "package" / "__init__.py"))
+    monkeypatch.setattr(cache, "PACKAGE", tmp_path / "package")
     monkeypatch.setattr(cache, "_fingerprint_program", cache._fingerprint_program.__wrapped__)
     monkeypatch.syspath_prepend(tmp_path / "site")
     before = cache.make_key([b"entry"])
