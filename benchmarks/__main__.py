@@ -1,4 +1,4 @@
-"""Measures how fast all this is, and whether what must hold does. All parts together write `docs/benchmarks.md`."""
+"""Run the benchmarks. A full run writes `docs/development/benchmarks.md`."""
 
 from __future__ import annotations
 

@@ -16,7 +16,7 @@ from attrs import frozen
 from benchmarks.measuring import ROOT, Measurement, Must
 from pbj_rules.charts.canvas import GREY, INK, Canvas
 
-PAGE: Final = ROOT / "docs" / "benchmarks.md"
+PAGE: Final = ROOT / "docs" / "development/benchmarks.md"
 CHART: Final = ROOT / "docs" / "images" / "benchmarks.svg"
 SCALES: Final = {"µs": 1e6, "ms": 1e3, "s": 1.0, "kB": 1e-3, "MB": 1e-6}
 PACKAGES: Final = {"clipspy", "rule-engine", "zen-engine", "durable_rules", "docxtpl", "docx-mailmerge2"}
@@ -90,7 +90,7 @@ def write_report(found: Sequence[Found], rounds: int, left_out: Sequence[str]) -
         f"Measured on {machine()}.",
         *(f"Left out: {reason}." for reason in left_out),
         "",
-        f"![What took how long, ours in blue](images/{CHART.name})",
+        f"![What took how long, ours in blue](../images/{CHART.name})",
         "",
         "## What must hold",
         "",

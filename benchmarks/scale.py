@@ -11,7 +11,7 @@ from typing import Final
 from benchmarks.report import Found, processor
 from pbj_rules.values.formatting import angka
 
-PAGE: Final = Path(__file__).resolve().parents[1] / "docs" / "skala.md"
+PAGE: Final = Path(__file__).resolve().parents[1] / "docs" / "kantor/skala.md"
 DAY: Final = 24 * 3600
 MILLION: Final = 1_000_000
 RENT: Final = 0.0816  # USD for an hour of two cores; its source is named in the text

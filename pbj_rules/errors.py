@@ -39,7 +39,7 @@ class Problem:
 
     ``path`` is dotted (``fakta.jumlah_peserta``, ``penyedia[2].npwp``); ``line`` counts from 1 and
     is None where the input has no lines (a Python mapping). ``kode`` tells programs which kind of fault it is, and
-    stays when the words change (docs/errors.md).
+    stays when the words change (docs/reference/errors.md).
     """
 
     message: str

@@ -1,4 +1,4 @@
-"""An application by somebody who has read docs/api.md alone; `mypy --strict` must have nothing to say of it."""
+"""An application that uses the documented API alone; it must pass `mypy --strict`."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What docs/api.md promises is there, and is enough for an application."""
+"""What docs/reference/api.md promises is there, and is enough for an application."""
 
 from __future__ import annotations
 
@@ -15,11 +15,15 @@ from tests import stranger
 from tests.stranger import Desk
 
 PAGES = Path(__file__).parents[2] / "docs"
-PAGE = (PAGES / "api.md").read_text(encoding="utf-8")
+PAGE = (PAGES / "reference/api.md").read_text(encoding="utf-8")
 APPLICATION = Path(stranger.__file__)
 PROMISED = re.findall(r"^\| `(\w+)` \|", PAGE, re.MULTILINE)
 OF_PAPERS = re.findall(r"^\| `documents\.(\w+)` \|", PAGE, re.MULTILINE)
-GUIDE = [PAGES / "integrator.md", *sorted((PAGES / "contoh").glob("*_app.py")), PAGES / "contoh" / "basis_data.py"]
+GUIDE = [
+    PAGES / "integration/guide.md",
+    *sorted((PAGES / "contoh").glob("*_app.py")),
+    PAGES / "contoh" / "basis_data.py",
+]
 MEMBERS = re.findall(r"`([A-Z]\w+)\.(\w+)", PAGE)
 
 

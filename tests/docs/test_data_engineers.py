@@ -18,7 +18,7 @@ from pbj_rules import Engine
 from pbj_rules.bulk import evaluate_batches
 from tests.drawing import draw_case
 
-PAGE = (Path(__file__).parents[2] / "docs" / "data-engineers.md").read_text(encoding="utf-8")
+PAGE = (Path(__file__).parents[2] / "docs" / "integration/data-engineers.md").read_text(encoding="utf-8")
 CODE = dict(re.findall(r"^## (\w+)[^#]*?```python\n(.*?)```", PAGE, re.MULTILINE | re.DOTALL))
 FILES = 8
 

@@ -17,7 +17,7 @@ import pytest
 from tests.documents.reading_word import every_text
 
 DOCS = Path(__file__).parents[2] / "docs"
-GUIDE = (DOCS / "integrator.md").read_text(encoding="utf-8")
+GUIDE = (DOCS / "integration/guide.md").read_text(encoding="utf-8")
 BEGUN = {
     "sop": "cuti",
     "tanggal": "2021-06-01",

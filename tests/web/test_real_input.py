@@ -14,7 +14,7 @@ from pbj_rules.cli.main import main
 from tests.releases.office import open_office
 from tests.web.test_importing import take
 
-GUIDE = (Path(__file__).parents[2] / "docs" / "dari-ekspor.md").read_text(encoding="utf-8")
+GUIDE = (Path(__file__).parents[2] / "docs" / "staf/dari-ekspor.md").read_text(encoding="utf-8")
 BLOCKS = dict(re.findall(r"```(\w+)\n(.*?)```", GUIDE, re.DOTALL))
 ANSWERS = {
     "perlu_asistensi": False,
