@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Iterable, Mapping
-from os import PathLike, fspath
+from functools import cache
+from os import PathLike, environ, fspath
 from pathlib import Path
 from typing import Any, Literal, cast
 
@@ -32,21 +33,38 @@ from pbj_rules.support.resources import HEAD_NAME, regulation_directories, templ
 __all__ = ["Engine"]
 
 
-def evaluator_named(name: str | None = None) -> Evaluator:
-    """``durable``: forward chaining on durable-rules. ``plain``: the same rules compiled to Python.
+_NO_DURABLE = "durable-rules tidak dapat dimuat"
 
-    Without a name the first; from Python 3.13 on, where its release cannot be imported, the second. Both give the same
-    result for every case, byte for byte.
+
+@cache
+def _announce_fallback() -> None:
+    import logging
+    from multiprocessing import current_process
+
+    if current_process().name == "MainProcess":  # the workers of a batch would repeat it
+        logging.getLogger("pbj_rules").warning("%s; mesin Python murni dipakai, dengan hasil yang sama.", _NO_DURABLE)
+
+
+def evaluator_named(name: str | None = None) -> Evaluator:
+    """Return ``durable`` (forward chaining on durable-rules) or ``plain`` (compiled Python); results are identical.
+
+    Without a name, PBJ_EVALUATOR decides; else ``durable`` where it can be imported, which is never from Python 3.13.
     """
-    name = name or ("plain" if sys.version_info >= (3, 13) else "durable")
-    if name == "plain":
+    name = name or environ.get("PBJ_EVALUATOR") or ("plain" if sys.version_info >= (3, 13) else None)
+    if name in ("durable", None):
+        try:
+            from pbj_rules.evaluation.durable import DurableEvaluator
+        except ImportError as error:
+            if name:
+                remedy = "pasang durable-rules (perlu kompiler C dan Python 3.11 atau 3.12), atau pilih evaluator plain"
+                raise InputError([Problem(_NO_DURABLE, remedy=remedy, kode="program-lain-tidak-ada")]) from error
+            _announce_fallback()
+        else:
+            return DurableEvaluator()
+    if name in ("plain", None):
         from pbj_rules.evaluation.plain import PlainEvaluator
 
         return PlainEvaluator()
-    if name == "durable":
-        from pbj_rules.evaluation.durable import DurableEvaluator  # a C extension: loaded where it is used
-
-        return DurableEvaluator()
     message = f"evaluator {shown(name)} tidak dikenal"
     raise InputError([Problem(message, expected="plain atau durable", kode="pilihan-tidak-dikenal")])
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import argparse
+import os
 import platform
 from typing import TYPE_CHECKING
 
@@ -25,7 +26,9 @@ def arguments(_command: Parser) -> None:
 def run(_options: argparse.Namespace, office: Office) -> int:
     """Prints the versions of the program, the regulation and what evaluates."""
     # What was said stays true until the rules, this Python or its evaluator change: no rules are read to say it again.
-    key = key_of_rules("versi", *(folder for folders in office.regulations for folder in folders))
+    key = key_of_rules(
+        f"versi {os.environ.get('PBJ_EVALUATOR')}", *(folder for folders in office.regulations for folder in folders)
+    )
     told = cache.get(key)
     if told is None:
         told = [*_regulations(office.engine), _evaluator(office.engine)]
@@ -46,7 +49,7 @@ def _regulations(engine: Engine) -> list[str]:
 
 def _evaluator(engine: Engine) -> str:
     if type(engine.evaluator).__name__ == "PlainEvaluator":
-        return "mesin Python murni (durable-rules belum dapat dipakai pada versi Python ini)"
+        return "mesin Python murni (tanpa durable-rules)"
     from importlib import metadata
 
     return f"mesin durable-rules {metadata.version('durable-rules')}"
