@@ -39,6 +39,7 @@ _USUAL_PLACES: Final = (
 # Seconds. A start takes two and a paper a fifth of one; a slow office computer may take twenty times that.
 _START_LIMIT: Final = 60.0
 _PAPER_LIMIT: Final = 5.0
+_KILL_LIMIT: Final = 10.0
 # The filters are named: left to guess, LibreOffice takes a broken Word file for plain text and prints its bytes.
 _READ_AS: Final = "--infilter=MS Word 2007 XML"
 _WRITE_AS: Final = "pdf:writer_pdf_Export"
@@ -63,8 +64,8 @@ def find_soffice() -> Path:
             Problem(
                 "PDF dibuat oleh LibreOffice, yang tidak ditemukan di komputer ini",
                 expected="perintah `soffice`",
-                remedy="pasang LibreOffice Writer (Debian/Ubuntu: `apt install libreoffice-writer-nogui`), "
-                "atau jalankan tanpa PDF",
+                remedy="pasang LibreOffice Writer (Debian/Ubuntu: `apt install libreoffice-writer-nogui`; "
+                "Windows dan macOS: unduh dari libreoffice.org), atau jalankan tanpa PDF",
                 kode="program-lain-tidak-ada",
             )
         ]
@@ -134,14 +135,13 @@ def _convert(soffice: Path, folder: Path, names: Sequence[str], seconds: float) 
 def _kill(process: subprocess.Popen[bytes]) -> None:
     """Ends the process and those that it started, and waits until the last of them is gone."""
     if sys.platform == "win32":
-        process.kill()
+        subprocess.run(["taskkill", "/F", "/T", "/PID", str(process.pid)], capture_output=True, check=False)
     else:
         with suppress(ProcessLookupError):
             os.killpg(process.pid, signal.SIGKILL)
-    if process.stdout is not None and not process.stdout.closed:
-        process.stdout.read()  # all of them hold this pipe: it ends with the last one
-        process.stdout.close()
-    process.wait()
+    # All of them hold the pipe, so it ends with the last one; one that escaped must not block us.
+    with suppress(subprocess.TimeoutExpired):
+        process.communicate(timeout=_KILL_LIMIT)
 
 
 def _remove_socket(profile: Path) -> None:

@@ -179,7 +179,18 @@ def _held(folder: Path) -> Iterator[None]:
 def lock(handle: int, *, alone: bool) -> None:
     """Holds an open file or folder until it is closed. Raises OSError where that cannot be had at once."""
     if sys.platform == "win32":
-        raise OSError(errno.ENOTSUP, os.strerror(errno.ENOTSUP))
+        import msvcrt
+
+        # Windows keeps readers out of locked bytes, so lock one far past the end. It opens no folder to share.
+        position = os.lseek(handle, 0, os.SEEK_CUR)
+        os.lseek(handle, 1 << 40, os.SEEK_SET)
+        try:
+            msvcrt.locking(handle, msvcrt.LK_NBLCK, 1)
+        except PermissionError as error:
+            raise BlockingIOError(errno.EAGAIN, error.strerror) from None
+        finally:
+            os.lseek(handle, position, os.SEEK_SET)
+        return
     import fcntl
 
     fcntl.flock(handle, fcntl.LOCK_EX | fcntl.LOCK_NB if alone else fcntl.LOCK_SH)
