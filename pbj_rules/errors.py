@@ -16,6 +16,7 @@ __all__ = [
     "PbjError",
     "Problem",
     "RuleError",
+    "explain_missing_extra",
     "refusal_of",
 ]
 
@@ -102,3 +103,10 @@ def refusal_of(error: Exception) -> InputError:
         return InputError([Problem(str(error), kode="aturan-tidak-menjawab")])
     said = f"kesalahan dalam program ({type(error).__name__}: {error}). Laporkan beserta berkas kasusnya."
     return InputError([Problem(said, kode="kesalahan-program")])
+
+
+def explain_missing_extra(feature: str, library: str | None, extra: str) -> InputError:
+    """Return the error for an optional library. The remedy names a path: the project is not on PyPI."""
+    message = f"{feature} memerlukan {library}, yang tidak terpasang"
+    remedy = f'jalankan `pip install ".[{extra}]"` di folder pbj-rules'
+    return InputError([Problem(message, remedy=remedy, kode="program-lain-tidak-ada")])

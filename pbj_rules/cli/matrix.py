@@ -22,7 +22,7 @@ from pbj_rules.checks.telling import ToldCheck
 from pbj_rules.cli.argument_parser import Parser, UsageError
 from pbj_rules.cli.naming import add_rules_options, chosen_rules
 from pbj_rules.cli.screen import screen
-from pbj_rules.errors import InputError, Problem, RuleError
+from pbj_rules.errors import InputError, Problem, RuleError, explain_missing_extra
 from pbj_rules.fields.template_folder import TemplateFolder
 from pbj_rules.office.model import Office
 from pbj_rules.regulation.model import Regulation
@@ -89,14 +89,7 @@ def _files(matrix: Matrix, options: argparse.Namespace) -> Iterator[tuple[Path, 
         try:
             from pbj_rules.audit.matrix.workbook import matrix_workbook  # an extra: only this needs it
         except ImportError:
-            remedy = "pasang dengan: pip install 'pbj-rules[xlsx]'"
-            raise InputError(
-                [
-                    Problem(
-                        "--xlsx memerlukan openpyxl, yang belum terpasang", remedy=remedy, kode="program-lain-tidak-ada"
-                    )
-                ]
-            ) from None
+            raise explain_missing_extra("--xlsx", "openpyxl", "xlsx") from None
         yield Path(options.xlsx), matrix_workbook(matrix)
     if options.html is not None:
         yield Path(options.html), matrix_page(matrix)

@@ -13,7 +13,7 @@ from rich.text import Text
 from pbj_rules.cli.argument_parser import Parser, UsageError
 from pbj_rules.cli.naming import read_cases
 from pbj_rules.cli.screen import print_hanging, screen
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import explain_missing_extra
 from pbj_rules.office.model import Office
 from pbj_rules.schedule import Schedule, Tahap
 from pbj_rules.schedule.wording import days_said, length_said, limit_said, other_end_cited, shown_stages
@@ -58,10 +58,7 @@ def _files(schedule: Schedule, office: Office, options: argparse.Namespace) -> I
         try:
             from pbj_rules.schedule.workbook import schedule_workbook  # an extra: only this needs it
         except ImportError:
-            message, remedy = "--xlsx memerlukan openpyxl, yang belum terpasang", "pip install 'pbj-rules[xlsx]'"
-            raise InputError(
-                [Problem(message, remedy=f"pasang dengan: {remedy}", kode="program-lain-tidak-ada")]
-            ) from None
+            raise explain_missing_extra("--xlsx", "openpyxl", "xlsx") from None
         yield Path(options.xlsx), schedule_workbook(schedule)
     if options.ics is not None:
         from pbj_rules.schedule.calendar_file import schedule_calendar

@@ -15,7 +15,7 @@ from typing import Final
 
 from pbj_rules.cli.argument_parser import Parser, UsageError
 from pbj_rules.cli.init import write_office
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError, Problem, explain_missing_extra
 from pbj_rules.office.model import Office, Offices, is_office
 from pbj_rules.support.system import reason_of
 
@@ -55,9 +55,7 @@ def run(options: argparse.Namespace, office: Office) -> int:
         from pbj_rules.desk.beginning import example
         from pbj_rules.web.app import application
     except ModuleNotFoundError as error:
-        remedy = "pasang dengan: pip install 'pbj-rules[web]'"
-        message = f"halaman kantor memerlukan {error.name}, yang belum terpasang"
-        raise InputError([Problem(message, remedy=remedy, kode="program-lain-tidak-ada")]) from None
+        raise explain_missing_extra("halaman kantor", error.name, "web") from None
     folder = (office.folder or _own_office()).absolute()
     offices = Offices(folder.parent, register=options.register)
     desk = Desk(lambda: offices[folder.name], lambda: datetime.now().astimezone())

@@ -14,7 +14,7 @@ from sqlalchemy import URL, Connection, Engine, NullPool, create_engine, make_ur
 from sqlalchemy.exc import ArgumentError
 
 from pbj_rules.documents.letters import IssuedPaper
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError, Problem, explain_missing_extra
 from pbj_rules.store.faults import saying
 from pbj_rules.store.kept import Kept
 from pbj_rules.store.numbers import GivenNumber, Numbering
@@ -163,6 +163,4 @@ def _engine(store: Store, _process: int, *, to_write: bool) -> Engine:
     try:
         return create_engine(store.address, pool_pre_ping=True, connect_args={"connect_timeout": 10}, **most)
     except ModuleNotFoundError:
-        message = "PostgreSQL memerlukan psycopg, yang belum terpasang"
-        remedy = "pasang dengan: pip install 'pbj-rules[postgresql]'"
-        raise InputError([Problem(message, remedy=remedy, kode="program-lain-tidak-ada")]) from None
+        raise explain_missing_extra("PostgreSQL", "psycopg", "postgresql") from None

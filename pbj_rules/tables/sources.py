@@ -12,7 +12,7 @@ from typing import BinaryIO, Final, Literal
 
 from attrs import evolve, frozen
 
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError, Problem, explain_missing_extra
 from pbj_rules.tables import delimited
 from pbj_rules.tables.cells import Limits, Merge, Row, Sheet
 
@@ -119,8 +119,7 @@ def _explain_errors(name: str, kind: Kind) -> Iterator[None]:
         message, remedy = "berkas tidak ditemukan", "periksa nama dan foldernya"
         raise InputError([Problem(message, file, remedy=remedy, kode="berkas-tidak-ditemukan")]) from None
     except ImportError as error:
-        message, remedy = f"untuk berkas ini perlu {error.name}", "pasang dengan: pip install 'pbj-rules[bulk]'"
-        raise InputError([Problem(message, file, remedy=remedy, kode="program-lain-tidak-ada")]) from None
+        raise explain_missing_extra(file or "berkas ini", error.name, "bulk") from None
     except Exception as error:  # parsers raise almost anything for a damaged file
         if kind == "text" or isinstance(error, MemoryError | PermissionError):
             raise

@@ -483,4 +483,4 @@ def test_without_its_extra_the_workbook_says_how_to_install_it(
     monkeypatch.delitem(sys.modules, "pbj_rules.audit.matrix.workbook", raising=False)
     monkeypatch.setitem(sys.modules, "openpyxl", None)
     assert main(["matrix", "--xlsx", str(tmp_path / "m.xlsx")]) == 2
-    assert "pip install 'pbj-rules[xlsx]'" in capsys.readouterr().err
+    assert 'pip install ".[xlsx]"' in capsys.readouterr().err

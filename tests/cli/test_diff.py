@@ -288,7 +288,7 @@ def test_without_the_extra_the_way_to_install_it_is_said(
 ) -> None:
     monkeypatch.setitem(sys.modules, "python_redlines", None)
     said = refused([old, new, "--out", str(tmp_path / "beda")], capsys, tmp_path / "beda")
-    assert "pip install 'pbj-rules[redline]'" in said
+    assert 'pip install ".[redline]"' in said
 
 
 def test_a_failure_writes_nothing(tmp_path: Path, capsys: Capture, monkeypatch: pytest.MonkeyPatch) -> None:

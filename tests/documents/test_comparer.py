@@ -80,7 +80,7 @@ def test_without_the_extra_the_way_to_install_it_is_said(
     missing: str, cache: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setitem(sys.modules, missing, None)
-    with pytest.raises(InputError, match=r"tidak terpasang.*pip install 'pbj-rules\[redline\]'"):
+    with pytest.raises(InputError, match=r'tidak terpasang.*pip install ".\[redline\]"'):
         find_comparer()
     assert not cache.exists() or list(cache.iterdir()) == []
 

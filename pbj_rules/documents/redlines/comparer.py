@@ -15,7 +15,7 @@ from importlib import metadata
 from pathlib import Path
 from typing import Final
 
-from pbj_rules.errors import InputError, PbjError, Problem
+from pbj_rules.errors import InputError, PbjError, Problem, explain_missing_extra
 from pbj_rules.support.system import reason_of
 
 __all__ = ["compare", "find_comparer"]
@@ -39,13 +39,13 @@ def find_comparer() -> Path:
 
         home = user_cache_path("pbj-rules") / "pembanding" / metadata.version(_PACKAGE)
     except ImportError as error:
-        raise InputError([_missing()]) from error
+        raise explain_missing_extra("perbandingan naskah", "python-redlines", "redline") from error
     try:
         if not home.is_dir():
             _unpack(DocxodusEngine, home)
         return Path(DocxodusEngine(target_path=str(home)).extracted_binaries_path)
     except EngineNotInstalledError as error:
-        raise InputError([_missing()]) from error
+        raise explain_missing_extra("perbandingan naskah", "python-redlines", "redline") from error
     except OSError as error:
         raise InputError([_refused(error, home)]) from error
 
@@ -60,14 +60,6 @@ def _unpack(engine: type, home: Path) -> None:
             made.rename(home)
     if not home.is_dir():
         raise OSError(f"`{home}` tidak dapat dibuat")
-
-
-def _missing() -> Problem:
-    return Problem(
-        "naskah dibandingkan oleh pustaka python-redlines, yang tidak terpasang",
-        remedy="pasang dengan `pip install 'pbj-rules[redline]'`",
-        kode="program-lain-tidak-ada",
-    )
 
 
 def _refused(error: OSError, home: Path) -> Problem:
