@@ -25,39 +25,47 @@ class Command(Protocol):
         """Does it for an office. Returns the exit status."""
 
 
-# What each is for, in the order of the help.
+# By reader, in the order of the help. A command is the module of its name in this package.
 _COMMANDS: Final = {
-    "pbj_rules.cli": {
-        "init": "buat folder kantor: profil, templat, aturan dan nomor sendiri",
-        "serve": "halaman kantor di peramban: paket, pertanyaan, naskah yang diisi di tempatnya",
-        "run": "evaluasi berkas kasus",
-        "batch": "evaluasi ribuan kasus sekaligus, dengan ringkasannya",
-        "blacklist": "impor daftar hitam kantor, atau lihat yang sedang dipakai",
+    "Untuk staf pengadaan": {
+        "serve": "buka halaman kantor di peramban: paket, pertanyaan, naskah",
+        "samples": "daftar kasus contoh, atau salin ke sebuah folder",
+        "run": "evaluasi berkas kasus, dan tulis naskah Word-nya",
         "explain": "ceritakan jalannya kasus, baris demi baris",
-        "schedule": "jadwal kasus: mulai dan selesainya setiap baris, masa sanggah, tenggat",
         "missing": "fakta yang masih diperlukan kasus, dan hanya itu",
         "why-not": "perubahan fakta terkecil yang memberi keputusan nilai lain",
-        "compare": "bandingkan kasus menurut dua peraturan",
-        "facts": "fakta dan parameter yang dipakai aturan",
-        "samples": "daftar kasus contoh, atau salin ke sebuah folder",
-        "test": "apakah kasus memberi hasil yang diharapkan",
-        "schema": "skema JSON berkas kasus dan berkas aturan, untuk penyunting",
-        "review": "draf berkomentar untuk tim hukum, dengan lembar tinjauannya",
-        "diff": "apa yang berubah antara dua versi aturan; atau antara naskah dua kasus, templat atau berkas Word",
-        "verify": "apakah naskah Word benar hasil render pbj-rules",
+        "schedule": "jadwal kasus: tanggal setiap baris, masa sanggah, tenggat",
+        "fields": "isian templat suatu naskah: jenis, wajib, dan di mana mengisinya",
+    },
+    "Untuk pengelola kantor": {
+        "init": "buat folder kantor: profil, templat, aturan dan nomor sendiri",
+        "template": "salin templat atau blok ke folder kantor, untuk diubah di Word",
+        "check": "periksa aturan dan templat, atau berkas yang disebut",
+        "blacklist": "impor daftar hitam kantor, atau lihat yang sedang dipakai",
         "register": "daftar nomor yang sudah diberikan register nomor",
         "backup": "salin semua simpanan kantor ke satu berkas",
         "restore": "pulihkan salinan itu, atau pindahkan ke database",
-        "template": "salin templat atau blok ke folder kantor, untuk diubah di Word",
-        "fields": "isian templat suatu naskah: jenis, wajib, dan di mana mengisinya",
+    },
+    "Untuk tim hukum dan auditor": {
         "sop": "daftar SOP, atau satu SOP baris demi baris",
-        "conflicts": "di mana Perbup berbeda dari hukum nasional",
-        "check": "periksa aturan dan templat, atau berkas yang disebut",
-        "version": "versi program, peraturan dan mesin",
         "rulebook": "buku aturan, dan Lampiran dengan bagan alurnya",
-        "prove": "buktikan aturan: tanpa celah, tanpa tumpang tindih, setiap baris terjangkau",
-        "matrix": "matriks ketertelusuran: setiap baris dengan aturan, skenario, dokumen, templat, anomali, pelakunya",
+        "conflicts": "di mana Perbup berbeda dari hukum nasional",
+        "compare": "bandingkan kasus menurut dua peraturan",
+        "review": "draf berkomentar untuk tim hukum, dengan lembar tinjauannya",
+        "diff": "perubahan antara dua versi aturan, kasus, templat atau berkas Word",
+        "verify": "apakah naskah Word benar hasil render pbj-rules",
+    },
+    "Untuk penulis aturan": {
+        "facts": "fakta dan parameter yang dipakai aturan",
+        "test": "apakah kasus memberi hasil yang diharapkan",
+        "prove": "buktikan aturan: tanpa celah, tumpang tindih atau baris mati",
+        "matrix": "telusuri setiap baris ke aturan, skenario, dokumen dan templatnya",
+    },
+    "Untuk integrator": {
+        "batch": "evaluasi ribuan kasus sekaligus, dengan ringkasannya",
+        "schema": "skema JSON berkas kasus dan berkas aturan, untuk penyunting",
         "export": "SOP sebagai proses BPMN 2.0, untuk mesin dan penyunting alur kerja",
+        "version": "versi program, peraturan dan mesin",
     },
 }
 _WITHOUT_OFFICE: Final = ("init",)  # it makes one
@@ -70,24 +78,28 @@ def parse(arguments: list[str]) -> tuple[Command, argparse.Namespace]:
     """
     parser = Parser(
         prog="pbj",
-        description="Menjalankan SOP pengadaan (Perbup Balangan 21/2020) sebagai aturan: kasus masuk, keputusan\n"
-        "berkutipan dan naskah Word keluar.",
-        epilog="Status keluar: 0 berhasil, apa pun status kasusnya; 1 ada temuan (test, verify, prove,\n"
-        "matrix, why-not) atau kesalahan lain; 2 masukan atau pemakaian salah.",
+        usage="pbj PERINTAH [ARGUMEN ...]",
+        description="Menjalankan SOP pengadaan (Perbup Balangan 21/2020) sebagai aturan:\n"
+        "kasus masuk, keputusan berkutipan dan naskah Word keluar.\n\n"
+        "Mulai dengan: pbj serve --contoh    Bantuan suatu perintah: pbj PERINTAH --help",
+        epilog="Status keluar: 0 berhasil, apa pun status kasusnya; 1 ada temuan (test,\n"
+        "verify, prove, matrix, why-not) atau kesalahan lain; 2 masukan/pemakaian salah.",
     )
     commands = parser.add_subparsers(
-        dest="command", metavar="PERINTAH", title="Perintah", parser_class=Parser, prog=parser.prog
+        dest="command", metavar="PERINTAH", help=argparse.SUPPRESS, parser_class=Parser, prog=parser.prog
     )
     called = next((word for word in arguments if not word.startswith("-")), None)
     # Whoever calls a command at once will not be shown the others, which take longer to declare than it.
     alone = arguments[:1] == [called] and any(called in named for named in _COMMANDS.values())
-    for package, named in _COMMANDS.items():
+    for reader, named in _COMMANDS.items():
+        # argparse cannot group subcommands, so each group is a section of text.
+        parser.add_argument_group(reader, "\n".join(f"{name:<11}{purpose}" for name, purpose in named.items()))
         for name, purpose in named.items():
             if alone and name != called:
                 continue
             command = commands.add_parser(name, help=purpose)
             if name == called:
-                module = cast(Command, importlib.import_module(f"{package}.{name.replace('-', '_')}"))
+                module = cast(Command, importlib.import_module(f"pbj_rules.cli.{name.replace('-', '_')}"))
                 module.arguments(command)
                 if name not in _WITHOUT_OFFICE:
                     text = "folder kantor: profil, templat, aturan dan nomornya (bawaan: isi variabel PBJ_KANTOR)"
