@@ -16,7 +16,7 @@ from attrs import evolve
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.fields.declared import Fields, PaperFields
 from pbj_rules.fields.template_folder import FIELDS, OWN_TEMPLATES
-from pbj_rules.inputs import Node, laid_over, read_file, shapes
+from pbj_rules.inputs import Node, merge_nodes, read_file, shapes
 from pbj_rules.inputs.declarations import Made
 from pbj_rules.support.cache import get_or_build, make_key
 from pbj_rules.support.resources import template_paths
@@ -75,7 +75,7 @@ def _read(of: type[_Declared], files: Iterable[Path], problems: list[Problem]) -
     try:
         for file in files:
             upper = read_file(file).in_file(str(file))
-            node = upper if node is None else laid_over(node, upper, str(file), problems)
+            node = upper if node is None else merge_nodes(node, upper, str(file), problems)
         assert node is not None  # there is at least one
         value, found = shapes.read_shape(Made(of), node, str(file))
         problems += found

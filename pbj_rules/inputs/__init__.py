@@ -7,8 +7,7 @@ size, depth and number of nodes (an alias counts as often as it is used).
 
 from pbj_rules.inputs.characters import UNPRINTABLE, one_line, printable, told_unprintable
 from pbj_rules.inputs.files import read_file, read_text, text_in
-from pbj_rules.inputs.nodes import MAX_BYTES, MAX_DEPTH, MAX_NODES, MAX_PROBLEMS, Node
-from pbj_rules.inputs.overlay import laid_over
+from pbj_rules.inputs.nodes import MAX_BYTES, MAX_DEPTH, MAX_NODES, MAX_PROBLEMS, Node, merge_nodes
 from pbj_rules.inputs.python_values import node_from_python
 
 __all__ = [
@@ -18,7 +17,7 @@ __all__ = [
     "MAX_PROBLEMS",
     "UNPRINTABLE",
     "Node",
-    "laid_over",
+    "merge_nodes",
     "node_from_python",
     "one_line",
     "printable",

@@ -17,6 +17,7 @@ __all__ = [
     "MAX_PROBLEMS",
     "Node",
     "WrittenNumber",
+    "merge_nodes",
     "number",
     "path_of_key",
     "refuse",
@@ -122,3 +123,20 @@ def too_many_problems(name: str | None) -> InputError:
         remedy="perbaiki yang di atas lebih dulu",
         kode="kesalahan-terlalu-banyak",
     )
+
+
+def merge_nodes(base: Node, override: Node, file: str, problems: list[Problem]) -> Node:
+    """Merge ``override``, read from ``file``, into ``base`` by key; its ``hapus`` lists the keys to remove."""
+    if not isinstance(base.value, dict) or not isinstance(override.value, dict):
+        return override.in_file(file)
+    values, lines = {key: child.in_file(base.file) for key, child in base.value.items()}, dict(base.key_lines)
+    gone = override.value.get("hapus", Node([]))
+    for name in gone.value if isinstance(gone.value, list) else [gone]:
+        if values.pop(name.value, None) is None:
+            message, remedy = f"`{name.value}` tidak ada, jadi tidak dapat dihapus", "tulis nama yang ada, dalam [ ]"
+            problems.append(Problem(message, file, name.line or gone.line, "hapus", remedy=remedy))
+    for key, child in override.value.items():
+        if key != "hapus":
+            values[key] = merge_nodes(values.get(key, Node(None)), child, file, problems)
+            lines[key] = override.key_lines.get(key)
+    return Node(values, override.line, lines, file)

@@ -12,7 +12,7 @@ from typing import Final
 from attrs import evolve, field, frozen
 
 from pbj_rules.errors import Problem
-from pbj_rules.inputs import Node, laid_over
+from pbj_rules.inputs import Node, merge_nodes
 from pbj_rules.inputs.declarations import Made
 from pbj_rules.inputs.shapes import Place, nearest, read_shape
 from pbj_rules.regulation.citations import Article, Ended, Override, Passage
@@ -92,7 +92,7 @@ class Points:
         if under is not None and "menurut" not in entry.value:
             writer = under.writer
         said = Node({key: child for key, child in entry.value.items() if key != CHANGES}, entry.line, entry.key_lines)
-        node = laid_over(under.node if under is not None else Node({}), said, at.file or "", self.problems)
+        node = merge_nodes(under.node if under is not None else Node({}), said, at.file or "", self.problems)
         self.written[name] = _Written(node, evolve(at, node=node), writer)
 
     def misspelt(self, name: str, entry: Node) -> str:
