@@ -15,7 +15,7 @@ from pbj_rules.bulk.sources import Piece, Source
 from pbj_rules.bulk.summary import Counts, counted
 from pbj_rules.inputs import read_file
 from pbj_rules.office.model import Office, stamps_of
-from pbj_rules.regulation.cache_keys import key_of_rules
+from pbj_rules.regulation.library import key_of_rules
 from pbj_rules.support.cache import make_key
 
 __all__ = ["Task", "lines", "take"]

@@ -14,7 +14,7 @@ from pbj_rules.checks.trees import ReadChecks, ReadFinding
 from pbj_rules.checks.values import CaseValues
 from pbj_rules.language.saying import say_value
 from pbj_rules.language.tree import Kind
-from pbj_rules.regulation.cache_keys import key_of_rules
+from pbj_rules.regulation.library import key_of_rules
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.result import Bunyi, Pemeriksaan
 from pbj_rules.support.cache import get_or_build, make_key

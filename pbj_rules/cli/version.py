@@ -7,7 +7,7 @@ import os
 import platform
 from typing import TYPE_CHECKING
 
-from pbj_rules.regulation.cache_keys import key_of_rules
+from pbj_rules.regulation.library import key_of_rules
 from pbj_rules.support import cache
 from pbj_rules.version import VERSION
 

@@ -2,22 +2,22 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from datetime import date
 from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, TypeVar
 
-from pbj_rules.regulation.cache_keys import key_of_rules
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.support.cache import get_or_build, make_key
 from pbj_rules.support.logs import log
-from pbj_rules.support.resources import regulation_directories
+from pbj_rules.support.resources import HEAD_NAME, LAYER_NAME, regulation_directories
 
 if TYPE_CHECKING:
     from pbj_rules.regulation.loading import Files
 
-__all__ = ["Library", "in_force", "shipped_regulations"]
+__all__ = ["Library", "in_force", "key_of_rules", "shipped_regulations"]
 
 T = TypeVar("T")
 
@@ -98,3 +98,17 @@ def in_force(regulations: Mapping[str, Regulation], day: date) -> tuple[str, ...
 def shipped_regulations() -> Library:
     """The shipped regulations, each read once for all that ask."""
     return Library(regulation_directories())
+
+
+def key_of_rules(what: str, *folders: Path) -> str:
+    """The key of ``what`` was made of the rules in these folders, of which a later one may lie over those before."""
+    files = sorted({file for folder in folders for home in (folder, *_beneath(folder)) for file in home.glob("*.*")})
+    return make_key([what.encode(), *(str(folder).encode() for folder in folders), *files])
+
+
+def _beneath(folder: Path) -> list[Path]:
+    """Whatever the layer in a folder may lie on: the regulations and layers beside it."""
+    if not (folder / LAYER_NAME).is_file():
+        return []
+    home = Path(os.path.abspath(folder)).parent
+    return [file.parent for name in (HEAD_NAME, LAYER_NAME) for file in home.glob(f"*/{name}")]
