@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import errno
 from collections.abc import Iterable
 from typing import Any, Final
 
@@ -17,6 +18,7 @@ __all__ = [
     "Problem",
     "RuleError",
     "explain_missing_extra",
+    "reason_of",
     "refusal_of",
 ]
 
@@ -110,3 +112,25 @@ def explain_missing_extra(feature: str, library: str | None, extra: str) -> Inpu
     message = f"{feature} memerlukan {library}, yang tidak terpasang"
     remedy = f'jalankan `pip install ".[{extra}]"` di folder pbj-rules'
     return InputError([Problem(message, remedy=remedy, kode="program-lain-tidak-ada")])
+
+
+_REASONS: Final = {
+    errno.EACCES: "tidak ada izin",
+    errno.EPERM: "tidak ada izin",
+    errno.EROFS: "disk hanya dapat dibaca",
+    errno.ENOSPC: "disk penuh",
+    errno.ENOENT: "berkas tidak ada",
+    errno.EEXIST: "sudah ada berkas dengan nama itu",
+    errno.ENOTDIR: "bukan folder",
+    errno.EISDIR: "itu folder, bukan berkas",
+    errno.ENAMETOOLONG: "namanya terlalu panjang",
+    errno.EFBIG: "berkas melampaui batas ukuran",
+    errno.EDQUOT: "jatah disk habis",
+    errno.EADDRINUSE: "sedang dipakai program lain",
+    errno.ELOOP: "tautannya berputar",
+}
+
+
+def reason_of(error: OSError) -> str:
+    """Describe an OS error, in Indonesian for the common ones."""
+    return _REASONS.get(error.errno or 0) or error.strerror or str(error)

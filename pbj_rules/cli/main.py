@@ -19,9 +19,8 @@ from typing import Final, NoReturn, TextIO
 
 from pbj_rules.cli.argument_parser import UsageError
 from pbj_rules.cli.commands import parse
-from pbj_rules.errors import InputError, Problem, refusal_of
+from pbj_rules.errors import InputError, Problem, reason_of, refusal_of
 from pbj_rules.office.model import Office
-from pbj_rules.support.system import reason_of
 
 __all__ = ["main"]
 

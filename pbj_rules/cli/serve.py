@@ -15,9 +15,8 @@ from typing import Final
 
 from pbj_rules.cli.argument_parser import Parser, UsageError
 from pbj_rules.cli.init import write_office
-from pbj_rules.errors import InputError, Problem, explain_missing_extra
+from pbj_rules.errors import InputError, Problem, explain_missing_extra, reason_of
 from pbj_rules.office.model import Office, Offices, is_office
-from pbj_rules.support.system import reason_of
 
 __all__ = ["arguments", "run"]
 

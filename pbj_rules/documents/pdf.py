@@ -24,8 +24,7 @@ from typing import Final
 from attrs import evolve
 
 from pbj_rules.documents.rendering import Paper
-from pbj_rules.errors import InputError, Problem
-from pbj_rules.support.system import reason_of
+from pbj_rules.errors import InputError, Problem, reason_of
 
 __all__ = ["find_soffice", "is_as_made", "to_pdf"]
 

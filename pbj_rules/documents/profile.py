@@ -18,7 +18,7 @@ from attrs import asdict, frozen
 
 from pbj_rules.documents.defaults import Defaults
 from pbj_rules.documents.templates.look import LINE, Look, Page
-from pbj_rules.errors import InputError
+from pbj_rules.errors import InputError, reason_of
 from pbj_rules.fields.declared import EVERY, MEMBERS, OFFICIALS, Fields, record_shape
 from pbj_rules.fields.template_folder import TemplateFolder
 from pbj_rules.inputs import Node, read_file
@@ -41,7 +41,6 @@ from pbj_rules.inputs.shapes import (
     read_shape,
 )
 from pbj_rules.regulation.calendar import OwnDays
-from pbj_rules.support.system import reason_of
 
 __all__ = ["LegalBasis", "Letterhead", "Profile", "values_at"]
 

@@ -11,13 +11,12 @@ from typing import Final, NamedTuple
 
 from lxml import etree
 
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError, Problem, reason_of
 from pbj_rules.inputs import printable
 from pbj_rules.ooxml.package import Package
 from pbj_rules.ooxml.packing import not_plain_xml, unpack
 from pbj_rules.ooxml.page_text import PageText
 from pbj_rules.ooxml.shown_words import words_of
-from pbj_rules.support.system import reason_of
 
 __all__ = ["OpenedPaper", "open_paper"]
 

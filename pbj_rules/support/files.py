@@ -16,8 +16,7 @@ from typing import Final
 
 from attrs import frozen
 
-from pbj_rules.errors import InputError, Problem
-from pbj_rules.support.system import reason_of
+from pbj_rules.errors import InputError, Problem, reason_of
 
 __all__ = ["lock", "target_of", "write_files"]
 

@@ -15,8 +15,7 @@ from importlib import metadata
 from pathlib import Path
 from typing import Final
 
-from pbj_rules.errors import InputError, PbjError, Problem, explain_missing_extra
-from pbj_rules.support.system import reason_of
+from pbj_rules.errors import InputError, PbjError, Problem, explain_missing_extra, reason_of
 
 __all__ = ["compare", "find_comparer"]
 

@@ -11,11 +11,10 @@ from typing import Any, Final
 from lxml import etree
 
 from pbj_rules.documents.review.cover_sheet import DATA_NAMESPACE, SCHEMA, SHEET, seal_of, stated
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError, Problem, reason_of
 from pbj_rules.ooxml.markup import parse
 from pbj_rules.ooxml.opened import OpenedPaper, open_paper
 from pbj_rules.ooxml.seal import short_code
-from pbj_rules.support.system import reason_of
 
 __all__ = ["is_whole", "read_sheet", "sheet_data"]
 

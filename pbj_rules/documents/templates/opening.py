@@ -15,11 +15,11 @@ from lxml import etree
 
 from pbj_rules.documents.templates.dressing import PAGES
 from pbj_rules.documents.templates.printing import TemplateFaultError
+from pbj_rules.errors import reason_of
 from pbj_rules.ooxml.markup import R, parse, w
 from pbj_rules.ooxml.package import NUMBERING, STYLES, TYPES, Package
 from pbj_rules.ooxml.packing import BODY, unpack
 from pbj_rules.ooxml.pictures import picture_fault
-from pbj_rules.support.system import reason_of
 
 __all__ = ["MAX_PART_BYTES", "open_template"]
 
