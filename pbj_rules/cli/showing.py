@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from attrs import evolve
 from rich.console import Console
 from rich.text import Text
 
@@ -24,22 +25,23 @@ from pbj_rules.result import Dokumen, NaskahTambahan, Result
 __all__ = ["show"]
 
 
-def show(regulations: list[Regulation], results: list[Result], folder: str | None) -> None:
-    """Each result, with where its papers were written."""
+def show(regulations: list[Regulation], results: list[Result], folder: str | None, *, brief: bool = False) -> None:
+    """Print each result. ``brief`` omits reasons and the list of papers, but never a finding or a warning."""
     console = screen()
     for number, (regulation, result) in enumerate(zip(regulations, results, strict=True)):
         if number:
             console.print()
-        _show_one(console, regulation, result, folder)
+        _show_one(console, regulation, result, folder, brief)
 
 
-def _show_one(console: Console, regulation: Regulation, result: Result, folder: str | None) -> None:
+def _show_one(console: Console, regulation: Regulation, result: Result, folder: str | None, brief: bool) -> None:
     print_heading(console, result)
     _print_way(console, regulation, result)
     if result.keputusan:
-        _print_decisions(console, regulation, result)
-    print_differences(console, result)
-    if result.dokumen or result.naskah_tambahan:
+        _print_decisions(console, regulation, result, brief)
+    decided = tuple(one for one in result.perbedaan or () if one.nilai_berlaku != "")  # a hint points to the rest
+    print_differences(console, evolve(result, perbedaan=decided) if brief else result)
+    if not brief and (result.dokumen or result.naskah_tambahan):
         _print_papers(console, result)
     if folder is not None:
         _print_written(console, result, folder)
@@ -59,12 +61,12 @@ def _print_way(console: Console, regulation: Regulation, result: Result) -> None
         console.print(Text(f"Menurut {regulation.id}: {regulation.judul}"), style="magenta")
 
 
-def _print_decisions(console: Console, regulation: Regulation, result: Result) -> None:
+def _print_decisions(console: Console, regulation: Regulation, result: Result, brief: bool) -> None:
     console.print()
-    table = plain_table("Baris", "Keputusan", "Nilai", "Karena", "Dasar")
+    table = plain_table("Baris", "Keputusan", "Nilai", *([] if brief else ["Karena"]), "Dasar")
     for decision in result.keputusan:
-        reason = CaseTeller(regulation).decision(decision)["karena"]
-        table.add_row(decision.baris, decision.id, Text(decision.nilai, style="bold"), reason, basis_text(decision))
+        reason = [] if brief else [CaseTeller(regulation).decision(decision)["karena"]]
+        table.add_row(decision.baris, decision.id, Text(decision.nilai, style="bold"), *reason, basis_text(decision))
     console.print(table)
 
 
