@@ -116,7 +116,7 @@ class TemplateFolder:
         file = self._declaring / WORDINGS
         if not file.is_file():
             return {}
-        read, problems = read_shape(self.fields.usual_shape(), read_file(file), str(file))
+        read, problems = read_shape(self.fields.usual_shape(), read_file(file, cached=True), str(file))
         if problems:
             raise InputError(problems)
         said: Mapping[str, Any] = read

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import re
+from contextlib import suppress
+from functools import lru_cache
 from os import PathLike, fspath
 from pathlib import Path
 from typing import Final
@@ -17,10 +19,14 @@ __all__ = ["read_file", "read_text", "text_in"]
 
 # What JSON admits nowhere, not even in quotes. Other signs are JSON's to read, and are told with their field.
 _NO_JSON: Final = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f]")
+_MAX_CACHED: Final = 250_000  # characters
 
 
-def read_file(path: str | PathLike[str]) -> Node:
+def read_file(path: str | PathLike[str], *, cached: bool = False) -> Node:
     """The tree of the file at ``path``; ``.json`` is read as JSON, anything else as YAML.
+
+    ``cached``: share the tree between files with the same text; the caller must not change it. For rules and
+    declarations, most of which are unchanged when an office is reloaded.
 
     Raises InputError with every problem found: missing file, folder, no permission, too large, not
     UTF-8, not YAML or JSON, duplicate keys, unprintable characters, nesting too deep.
@@ -28,7 +34,16 @@ def read_file(path: str | PathLike[str]) -> Node:
     name = printable(fspath(path))
     if not name:
         raise refuse(name, "nama berkas kosong", remedy="sebutkan nama berkasnya", kode="berkas-tidak-ditemukan")
-    return read_text(text_in(_bytes_of(Path(path), name), name), name, is_json=name.lower().endswith(".json"))
+    text, is_json = text_in(_bytes_of(Path(path), name), name), name.lower().endswith(".json")
+    if cached and len(text) <= _MAX_CACHED:
+        with suppress(InputError):  # parsed again below, so that the errors name the file
+            return _parse_cached(text, is_json)
+    return read_text(text, name, is_json=is_json)
+
+
+@lru_cache(maxsize=256)
+def _parse_cached(text: str, is_json: bool) -> Node:
+    return read_text(text, None, is_json=is_json)
 
 
 def read_text(text: str, name: str | None, *, is_json: bool = False) -> Node:

@@ -206,7 +206,7 @@ def _read(path: Path) -> tuple[Layer, Place]:
 def _shaped(path: Path, *_: int) -> tuple[Node, Any, list[Problem]]:
     """A file, read once while its time and size stay the same: each layer looks at those beneath and over it."""
     try:
-        node = read_file(path)
+        node = read_file(path, cached=True)
     except InputError as error:
         raise RuleError(error.problems) from error
     return node, *read_shape(LAYER_FILE, node, str(path))

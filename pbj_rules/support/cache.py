@@ -23,7 +23,7 @@ from pbj_rules.support.resources import PACKAGE
 
 __all__ = ["get", "get_or_build", "make_key", "put"]
 
-MAX_ENTRIES: Final = 400
+MAX_ENTRIES: Final = 1000  # the shipped templates take about 250
 _DIGEST: Final = 32
 _SWITCH: Final = "PBJ_CACHE"
 # PBJ_CACHE may name a folder that holds other files, so entries have a subfolder and a suffix of their own.
@@ -124,10 +124,13 @@ def put(key: str, entry: Any) -> None:
 
 
 def _evict_oldest(folder: Path) -> None:
-    ours = (entry for entry in folder.iterdir() if re.fullmatch(rf"[0-9a-f]{{64}}{re.escape(_SUFFIX)}", entry.name))
+    if len(os.listdir(folder)) <= MAX_ENTRIES:
+        return
+    pattern = re.compile(rf"[0-9a-f]{{64}}{re.escape(_SUFFIX)}")
+    ours = (entry for entry in os.scandir(folder) if pattern.fullmatch(entry.name))
     entries = sorted(ours, key=lambda entry: entry.stat().st_mtime)
     for entry in entries[:-MAX_ENTRIES]:
-        entry.unlink(missing_ok=True)
+        Path(entry).unlink(missing_ok=True)
 
 
 def _folder() -> Path | None:

@@ -153,7 +153,7 @@ class Sources:
         """The line of the entry with this id."""
         if path not in self._nodes:
             try:
-                self._nodes[path] = read_file(path)
+                self._nodes[path] = read_file(path, cached=True)
             except InputError:
                 self._nodes[path] = None
         node = self._nodes[path]
@@ -187,7 +187,7 @@ def _name(path: Path, folder: Path) -> str:
 def _law_of(path: Path) -> Any:
     """The regulation that a case file names; None where it names none, or cannot be read."""
     with suppress(InputError):
-        node = read_file(path)
+        node = read_file(path, cached=True)
         return node.value["regulasi"].value if isinstance(node.value, dict) and "regulasi" in node.value else None
     return None
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Final
@@ -56,10 +57,10 @@ class _Met:
 
 @define
 class BlockFaults:
-    """Gathers what all templates meet in the blocks of a folder."""
+    """Gathers what all templates meet in the blocks of a folder. ``calls``: how often each is placed."""
 
     shelf: Shelf
-    instances: dict[Instance, None] = field(factory=dict)
+    calls: Counter[str] = field(factory=Counter)
     found: dict[_Fault, dict[Instance, _Met]] = field(factory=dict)
 
     def note(self, instance: Instance, sign: str, finding: Finding, vocabulary: Mapping[str, Meaning]) -> None:
@@ -74,11 +75,17 @@ class BlockFaults:
         met = _Met(finding, bool(parameter), surely)
         self.found.setdefault(_Fault(sign, message, remedy, finding.expected), {})[instance] = met
 
+    def merge(self, other: BlockFaults) -> None:
+        """Add what another template met in the same blocks."""
+        self.calls.update(other.calls)
+        for fault, met in other.found.items():
+            self.found.setdefault(fault, {}).update(met)
+
     def problems(self) -> list[Problem]:
         """One problem a fault of a block, or one a call that gives what other calls show to be wrong."""
         made: dict[Problem, None] = {}
         for fault, met in self.found.items():
-            everywhere = sum(each.call.name == next(iter(met)).call.name for each in self.instances)
+            everywhere = self.calls[next(iter(met)).call.name]
             blamed = []
             for instance, how in met.items():
                 if how.surely or (how.through and len(met) < everywhere):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Mapping
+from functools import lru_cache
 from pathlib import Path
 
 from attrs import define, field
@@ -26,6 +27,7 @@ from pbj_rules.errors import Problem
 from pbj_rules.fields.template_folder import name_of
 from pbj_rules.ooxml.markup import w
 from pbj_rules.ooxml.packing import BODY
+from pbj_rules.support import cache
 
 __all__ = ["Shelf", "read_shelf"]
 
@@ -35,10 +37,12 @@ class Shelf:
     """The blocks of a folder. ``files``: of all of them; ``broken``: those that no template can use as they are.
 
     ``pages``: those that could be read. ``sources``: of each as it is called. ``problems``: of each block.
+    ``key``: the cache key of their names and contents, wherever they lie; empty if one is unreadable.
     """
 
     files: Mapping[str, Path]
     parameters: Mapping[str, tuple[str, ...]]
+    key: str
     signs: Signs = field(factory=Signs)
     pages: dict[str, ReadPage] = field(factory=dict)
     sources: dict[Call, Source] = field(factory=dict)
@@ -79,8 +83,18 @@ class Shelf:
 
 
 def read_shelf(files: Mapping[str, Path]) -> Shelf:
-    """The blocks of these files."""
-    shelf = Shelf(files, {name: name_of(file)[1] for name, file in files.items()})
+    """Read the blocks in these files, or reuse the shelf while none of them has changed."""
+    try:
+        key = cache.make_key(part for file in files.values() for part in (ascii(file.name).encode(), file.read_bytes()))
+    except OSError:
+        return _build_shelf.__wrapped__(tuple(files.items()), "")
+    return _build_shelf(tuple(files.items()), key)
+
+
+@lru_cache(maxsize=4)
+def _build_shelf(blocks: tuple[tuple[str, Path], ...], key: str) -> Shelf:
+    files = dict(blocks)
+    shelf = Shelf(files, {name: name_of(file)[1] for name, file in files.items()}, key)
     for name, file in files.items():
         _open(shelf, name, file)
     _note_circles(shelf)

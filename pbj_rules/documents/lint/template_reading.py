@@ -22,6 +22,7 @@ from pbj_rules.fields.meanings import Meaning
 from pbj_rules.ooxml.markup import parse
 from pbj_rules.ooxml.package import Package
 from pbj_rules.ooxml.packing import BODY
+from pbj_rules.support import cache
 
 __all__ = ["ReadTemplate", "read_parts"]
 
@@ -49,7 +50,20 @@ def read_parts(path: Path, vocabulary: Mapping[str, Meaning] | None, faults: Blo
     except TemplateFaultError as fault:
         expected = "templat Word (.docx) yang aman"
         return ReadTemplate([Problem(fault.message, str(path), path=fault.place, expected=expected)], whole=False)
-    return _Reader(path, parts, vocabulary, faults, Signs(dict(faults.shelf.signs.places))).read()
+    shelf = faults.shelf
+    contents = (piece for name, data in parts.items() for piece in (ascii(name).encode(), data))
+    key = shelf.key and cache.make_key([b"baca", shelf.key.encode(), ascii(vocabulary).encode(), *contents])
+    if entry := cache.get(key):
+        used, always, blocks, calls = entry
+        faults.calls.update(calls)
+        return ReadTemplate([], used, always, blocks)
+    own = BlockFaults(shelf)
+    read = _Reader(path, parts, vocabulary, own, Signs(dict(shelf.signs.places))).read()
+    faults.merge(own)
+    # Problems name their files, so only a faultless reading holds for a copy elsewhere.
+    if read.whole and not read.problems and not own.found:
+        cache.put(key, (read.used, read.always, read.blocks, dict(own.calls)))
+    return read
 
 
 @define
@@ -101,7 +115,7 @@ class _Reader:
         self.made.used |= tracer.used
         self.made.always |= tracer.always
         if self.vocabulary is not None:
-            self.faults.instances.update(dict.fromkeys(placed.values()))
+            self.faults.calls.update(instance.call.name for instance in placed.values())
         for finding in tracer.findings:
             sign, *calls = finding.signs
             if calls:
