@@ -14,7 +14,7 @@ from os import PathLike
 from pathlib import Path
 from typing import Any, Final
 
-from attrs import asdict, frozen
+from attrs import asdict, evolve, frozen
 
 from pbj_rules.documents.defaults import Defaults
 from pbj_rules.documents.templates.look import LINE, Look, Page
@@ -216,10 +216,11 @@ class Profile:
 
         ``example``: the profile that says how papers look and are numbered where this one does not.
         """
-        node = read_file(path)
+        node = read_file(path, cached=True)
         if example is not None and isinstance(node.value, dict) and any(key not in node.value for key in _USUAL):
-            usual = read_file(example)
-            node.value |= {key: usual.value[key] for key in _USUAL if key in usual.value and key not in node.value}
+            usual = read_file(example, cached=True)
+            inherited = {key: usual.value[key] for key in _USUAL if key in usual.value and key not in node.value}
+            node = evolve(node, value=node.value | inherited)
         read, problems = read_shape(Made(cls, "Profil kantor"), node, str(path), templates)
         if problems:
             raise InputError(problems)

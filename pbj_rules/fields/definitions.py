@@ -168,9 +168,9 @@ def read_definitions(files: Sequence[Path], fields: Fields) -> Definitions:
     """Merge the files, the shipped one first, and validate them. Raises InputError with every fault."""
     problems: list[Problem] = []
     base, *overrides = files
-    node = read_file(base).in_file(str(base))
+    node = read_file(base, cached=True).in_file(str(base))
     for file in overrides:
-        node = merge_nodes(node, read_file(file).in_file(str(file)), str(file), problems)
+        node = merge_nodes(node, read_file(file, cached=True).in_file(str(file)), str(file), problems)
     papers = {*fields.papers, *fields.shared, *fields.cited}
     columns = {
         f"{paper}.{entry.name}.{column.name}"

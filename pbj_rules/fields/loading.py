@@ -74,7 +74,7 @@ def _read(of: type[_Declared], files: Iterable[Path], problems: list[Problem]) -
     value: Any = shapes.INVALID
     try:
         for file in files:
-            upper = read_file(file).in_file(str(file))
+            upper = read_file(file, cached=True).in_file(str(file))
             node = upper if node is None else merge_nodes(node, upper, str(file), problems)
         assert node is not None  # there is at least one
         value, found = shapes.read_shape(Made(of), node, str(file))
