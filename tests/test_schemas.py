@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -15,6 +16,7 @@ from pbj_rules.cli.main import main
 from pbj_rules.inputs import read_file
 from pbj_rules.schemas import schemas
 from pbj_rules.support.resources import DEFAULT_REGULATION, EXPECTATIONS, cases_in, rules_directory, samples_directory
+from tests.trials import sizes
 
 RULES = rules_directory() / DEFAULT_REGULATION
 FILES = [*sorted(RULES.glob("*.yaml")), *rules_directory().glob("*.yaml")]
@@ -26,6 +28,7 @@ def test_the_schemas_in_the_rules_folder_are_those_that_the_model_generates(engi
         assert written == schema, f"write {name} anew: pbj schema --out rules/skema"
 
 
+@cache
 def _schema(name: str) -> dict[str, Any]:
     loaded: dict[str, Any] = json.loads((rules_directory() / "skema" / name).read_text(encoding="utf-8"))
     jsonschema.Draft202012Validator.check_schema(loaded)
@@ -49,13 +52,14 @@ def test_every_sample_fits_the_schema_of_cases() -> None:
         validator.validate(read_file(file).plain())
 
 
-def test_what_the_samples_give_and_ask_fits_its_schema(engine: Engine) -> None:
+@sizes("step", 20, 1)
+def test_what_the_samples_give_and_ask_fits_its_schema(step, engine: Engine) -> None:
     results = jsonschema.Draft202012Validator(_schema("hasil.schema.json"))
     questions = jsonschema.Draft202012Validator(_schema("pertanyaan.schema.json"))
     asked = 0
-    for file in cases_in(samples_directory()):
+    for number, file in enumerate(cases_in(samples_directory())):
         case = engine.read(file)
-        for regulation in engine.regulations:
+        for regulation in () if number % step else engine.regulations:
             given = engine.evaluate(evolve(case, regulasi=regulation)).to_dict()
             results.validate(given)
             assert given.keys() <= results.schema["properties"].keys()

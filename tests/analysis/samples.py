@@ -5,9 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any
 
-import pytest
-
 from tests.perbup_samples import PERBUP_SAMPLES
+from tests.trials import subset
 
 PATHS = {f"{path.parent.name}/{path.stem}": path for path in PERBUP_SAMPLES}
 OF_ONE_SOP = [name for name in PATHS if not name.startswith("proses-utama/")]
@@ -16,5 +15,4 @@ FEW = 6  # one of so many is asked about every day
 
 def mostly_long(names: Iterable[str]) -> list[Any]:
     """The names as parameters of a test, all but a few of them for the long trials."""
-    long = pytest.mark.lama
-    return [pytest.param(name, marks=long) if number % FEW else name for number, name in enumerate(names)]
+    return subset(names, slice(None, None, FEW))

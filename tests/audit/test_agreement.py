@@ -29,6 +29,7 @@ from pbj_rules.language.tree import (
     Type,
 )
 from tests.audit.z3_oracle import Checked
+from tests.trials import sizes
 
 COUNTS = ("jumlah_peserta", "jumlah_lulus", "kuorum_peserta", "kuorum_lulus")
 
@@ -74,18 +75,20 @@ def several(count: int, names: dict[str, Symbol], rng: random.Random) -> list[Co
     return [tree for tree in trees if 2 <= len(names_of((tree,))) <= 4][:count]
 
 
-def test_both_answer_alike_and_their_values_hold(engine: Engine, names: dict[str, Symbol]) -> None:
+@sizes("count", 80, 400)
+def test_both_answer_alike_and_their_values_hold(count, engine: Engine, names: dict[str, Symbol]) -> None:
     rng = random.Random(33)
     checked = Checked(engine.regulation)
-    seen = {checked.solve((tree,)) is None for tree in several(400, names, rng)}
+    seen = {checked.solve((tree,)) is None for tree in several(count, names, rng)}
     assert seen == {True, False}
 
 
-def test_both_say_alike_what_can_always_be_answered(engine: Engine, names: dict[str, Symbol]) -> None:
+@sizes("count", 40, 150)
+def test_both_say_alike_what_can_always_be_answered(count, engine: Engine, names: dict[str, Symbol]) -> None:
     rng = random.Random(35)
     checked = Checked(engine.regulation)
     seen = set()
-    for tree in several(150, names, rng):
+    for tree in several(count, names, rng):
         given = [name for name in names_of((tree,)) if name.source is not Source.ANSWER]
         seen.add(checked.always_answerable(tree, given))
     assert seen == {True, False}

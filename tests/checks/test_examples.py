@@ -2,19 +2,21 @@
 
 from __future__ import annotations
 
+from itertools import islice
 from pathlib import Path
 from typing import Any
 
 import pytest
-import yaml
 
 from pbj_rules import Case, with_values
 from pbj_rules.documents.templates.compiled import compile_template, stamps_of
 from pbj_rules.support.resources import cases_in, samples_directory
 from tests.checks.packages import OFFICE, PACKAGES, at, changed, left_out, steps
+from tests.trials import sizes
+from tests.yaml_files import load_yaml
 
-EXAMPLES = yaml.safe_load((Path(__file__).parent / "contoh.yaml").read_text(encoding="utf-8"))
-ODD = yaml.safe_load((Path(__file__).parent / "ganjil.yaml").read_text(encoding="utf-8"))
+EXAMPLES = load_yaml((Path(__file__).parent / "contoh.yaml").read_text(encoding="utf-8"))
+ODD = load_yaml((Path(__file__).parent / "ganjil.yaml").read_text(encoding="utf-8"))
 CHECKS = OFFICE.engine.regulation.pemeriksaan
 
 
@@ -76,11 +78,15 @@ REPLACED = {
 
 
 @pytest.mark.parametrize("name", PACKAGES)
-def test_a_missing_value_makes_no_check_speak_but_those_that_ask_whether_it_is_there(name: str) -> None:
+@sizes("step", 25, 1)
+def test_a_missing_value_makes_no_check_speak_but_those_that_ask_whether_it_is_there(step, name: str) -> None:
     asking = {check.id for check in CHECKS.values() if any("ada " in finding.bila for finding in check.temuan)}
     before = {one.id for one in OFFICE.check(changed(name, {}))}
     spoke = [
-        (way, one.id) for way, case in left_out(name) for one in OFFICE.check(case) if one.id not in before | asking
+        (way, one.id)
+        for way, case in islice(left_out(name), 0, None, step)
+        for one in OFFICE.check(case)
+        if one.id not in before | asking
     ]
     # An offer without a reason to fail has passed.
     assert [(way, check) for way, check in spoke if way not in REPLACED and way[-1] != "gugur"] == []

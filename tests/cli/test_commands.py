@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import os
 import re
 import shutil
 import subprocess
@@ -18,6 +17,7 @@ from pbj_rules.fields.template_folder import SHIPPED
 from pbj_rules.support.resources import cases_in, samples_directory
 from tests.documents.cases import full_case
 from tests.documents.reading_word import whole_text
+from tests.trials import subset
 
 KUORUM_KURANG = """\
 kasus: kuorum-kurang
@@ -164,7 +164,7 @@ SAMPLES = cases_in(samples_directory())
 
 @pytest.mark.parametrize(
     "sample",
-    [*SAMPLES[::5], *(pytest.param(one, marks=pytest.mark.lama) for one in SAMPLES if one not in SAMPLES[::5])],
+    subset(SAMPLES, SAMPLES[::5]),
     ids=lambda path: path.stem,
 )
 def test_every_sample_can_be_explained(sample: Path, capsys: pytest.CaptureFixture[str]) -> None:
@@ -391,7 +391,7 @@ def test_a_register_is_for_final_papers(case_file: Path, capsys: pytest.CaptureF
     assert "--final" in capsys.readouterr().err
 
 
-@pytest.mark.skipif(shutil.which("soffice") is None and "CI" not in os.environ, reason="LibreOffice makes the PDF")
+@pytest.mark.needs("LibreOffice")
 def test_papers_are_written_as_pdf_with_an_index_page(case_file: Path, tmp_path: Path) -> None:
     assert main(["run", str(case_file), "--json", "--pdf", "--index", "--out", str(tmp_path / "keluaran")]) == 0
     written = {path.name: path.read_bytes() for path in (tmp_path / "keluaran").iterdir()}
@@ -429,6 +429,7 @@ def test_a_case_is_written_as_one_zip_whose_page_leads_to_its_papers(
     assert main(["verify", *map(str, opened.glob("*.docx")), "--kasus", str(case_file)]) == 0
 
 
+@pytest.mark.needs("LibreOffice")
 def test_a_zip_holds_pdf_too_and_is_the_same_each_time(case_file: Path, tmp_path: Path) -> None:
     for folder in ("satu", "dua"):
         assert main(["run", str(case_file), "--out", str(tmp_path / folder), "--zip", "--pdf"]) == 0

@@ -12,7 +12,6 @@ import yaml
 from pbj_rules.cli.main import main
 from tests.documents.cases import full_case
 from tests.documents.tampering import BODY, edited, with_part, zipped
-from tests.documents.test_pdf import needs_libreoffice
 
 Screen = pytest.CaptureFixture[str]
 
@@ -96,7 +95,7 @@ def test_a_zip_in_which_a_paper_was_changed_stays(case_file: str, tmp_path: Path
     assert f"{made.stem}.baru.zip/{paper}" in files
 
 
-@needs_libreoffice
+@pytest.mark.needs("LibreOffice")
 def test_a_pdf_that_was_signed_stays_and_so_does_its_paper(case_file: str, tmp_path: Path) -> None:
     out = tmp_path / "naskah"
     command = ["run", case_file, "--out", str(out), "--pdf", "--only", "bapp"]

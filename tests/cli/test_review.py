@@ -15,7 +15,6 @@ from pbj_rules.documents import find_soffice
 from pbj_rules.support.resources import default_profile
 from tests.documents.cases import full_case, minimal_case
 from tests.documents.test_cover_sheet import convert
-from tests.documents.test_pdf import needs_libreoffice
 
 Screen = pytest.CaptureFixture[str]
 
@@ -144,7 +143,7 @@ def test_json_of_a_verification_has_the_values_before_and_after(folder: Path, ca
     }
 
 
-@needs_libreoffice
+@pytest.mark.needs("LibreOffice")
 def test_a_sheet_that_libreoffice_saved_is_verified_too(folder: Path, tmp_path: Path, capsys: Screen) -> None:
     assert find_soffice() is not None
     saved = tmp_path / "ditandatangani"

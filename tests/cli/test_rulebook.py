@@ -10,6 +10,10 @@ import pytest
 from pbj_rules.cli.main import main
 from pbj_rules.documents import pdf
 
+RULEBOOK = ["rulebook", "--tanggal", "2026-12-01"]
+# A regulation of one SOP, where only the handling of files is tested.
+SMALL = ["--kantor", str(Path(__file__).parents[2] / "docs" / "contoh" / "kecamatan-misal")]
+
 
 @pytest.fixture
 def without_libreoffice(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
@@ -22,7 +26,7 @@ def test_without_libreoffice_everything_but_the_pdf_is_written(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     out = tmp_path / "buku"
-    assert main(["rulebook", "--out", str(out), "--json"]) == 0
+    assert main([*RULEBOOK, "--out", str(out), "--json"]) == 0
     printed = capsys.readouterr()
     figures = json.loads(printed.out)
     assert figures["baris"] == 160
@@ -37,7 +41,7 @@ def test_without_libreoffice_everything_but_the_pdf_is_written(
 
 @pytest.mark.usefixtures("without_libreoffice")
 def test_a_person_is_told_what_was_written(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    assert main(["rulebook", "--out", str(tmp_path / "buku")]) == 0
+    assert main([*RULEBOOK, "--out", str(tmp_path / "buku")]) == 0
     said = capsys.readouterr().out
     assert "buku-aturan.docx" in said
     assert "70 anomali" in said
@@ -47,12 +51,12 @@ def test_a_person_is_told_what_was_written(tmp_path: Path, capsys: pytest.Captur
 def test_an_older_pdf_does_not_stay_beside_new_word_files(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     for name in ("buku-aturan.pdf", "lampiran.pdf", "catatan.pdf"):
         (tmp_path / name).write_bytes(b"%PDF aturan lain")
-    assert main(["rulebook", "--out", str(tmp_path), "--json"]) == 0
+    assert main([*RULEBOOK, *SMALL, "--out", str(tmp_path), "--json"]) == 0
     printed = capsys.readouterr()
     assert sorted(path.name for path in tmp_path.glob("*.pdf")) == ["catatan.pdf"]
     assert "PDF lama dihapus karena tidak lagi sesuai: buku-aturan.pdf, lampiran.pdf." in printed.err
     assert not [name for name in json.loads(printed.out)["berkas"] if name.endswith(".pdf")]
-    assert main(["rulebook", "--out", str(tmp_path)]) == 0
+    assert main([*RULEBOOK, *SMALL, "--out", str(tmp_path)]) == 0
     assert "PDF lama" not in capsys.readouterr().err
 
 
@@ -60,7 +64,7 @@ def test_an_older_pdf_does_not_stay_beside_new_word_files(tmp_path: Path, capsys
 def test_a_book_that_cannot_be_written_keeps_the_older_pdf(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     (tmp_path / "buku-aturan.pdf").write_bytes(b"%PDF")
     (tmp_path / "buku-aturan.html").mkdir()
-    assert main(["rulebook", "--out", str(tmp_path)]) == 2
+    assert main([*RULEBOOK, *SMALL, "--out", str(tmp_path)]) == 2
     assert [path.name for path in tmp_path.iterdir() if path.is_file()] == ["buku-aturan.pdf"]
     assert "PDF lama" not in capsys.readouterr().err
 
@@ -68,7 +72,7 @@ def test_a_book_that_cannot_be_written_keeps_the_older_pdf(tmp_path: Path, capsy
 def test_a_folder_without_rules_is_refused_and_nothing_is_written(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    assert main(["rulebook", "--out", str(tmp_path / "buku"), "--rules", str(tmp_path)]) == 2
+    assert main([*RULEBOOK, "--out", str(tmp_path / "buku"), "--rules", str(tmp_path)]) == 2
     assert "regulasi.yaml" in capsys.readouterr().err
     assert not (tmp_path / "buku").exists()
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import io
 from collections import Counter
 from collections.abc import Mapping, Sequence
+from functools import lru_cache
 from typing import Any
 
 import docx
@@ -36,6 +37,7 @@ class Comment:
         return "\n".join(self.lines)
 
 
+@lru_cache(maxsize=256)
 def comments_of(content: bytes) -> list[Comment]:
     """The comments in the order in which they begin; fails where a mark is missing, doubled or misplaced."""
     texts = {
@@ -109,24 +111,26 @@ def printed(content: bytes) -> tuple[Any, list[tuple[str, bytes]]]:
         holder = node if node.tag == f"{W}p" else node.getparent()
         look = holder.find(f"{holder.tag}Pr")
         said = node.text or "" if node.tag == f"{W}t" else [node.tag]
-        signs += [(sign, b"" if look is None else etree.tostring(look, method="c14n", exclusive=True)) for sign in said]
+        style = b"" if look is None else etree.tostring(look, method="c14n", exclusive=True)
+        signs += [(sign, style) for sign in said]
     return paper_under_review(open_paper(content)).pages, signs
 
 
 Reviewed = tuple[Case, Result, tuple[Review, ...]]
-# By the case: who reviewed it, and what came of it.
+# An entry holds its engine and profile, so that their ids in the key are not reused.
 _REVIEWED: dict[str, tuple[Engine, Profile, Reviewed]] = {}
 
 
 def reviewed(engine: Engine, office: Profile, mapping: Mapping[str, Any]) -> Reviewed:
     """The review of a case given as a mapping, made once for all tests that ask for the same."""
-    known = _REVIEWED.get(repr(mapping))
-    if known and known[0] is engine and known[1] is office:
+    key = repr((id(engine), id(office), mapping))
+    known = _REVIEWED.get(key)
+    if known:
         return known[2]
     case = engine.read(mapping)
     result = engine.evaluate(case)
     made = case, result, review_papers(case, result, office, engine.regulation)
-    _REVIEWED[repr(mapping)] = engine, office, made
+    _REVIEWED[key] = engine, office, made
     return made
 
 

@@ -7,6 +7,7 @@ import io
 import re
 import zipfile
 from collections.abc import Iterator
+from functools import lru_cache
 from typing import Any
 
 from lxml import etree
@@ -31,6 +32,7 @@ def text_of(element: Any) -> str:
     return "".join(node.text or "" if node.tag == f"{W}t" else signs.get(node.tag, "") for node in element.iter())
 
 
+@lru_cache(maxsize=256)
 def whole_text(content: bytes) -> str:
     """The paper's text, a line per paragraph."""
     return "\n".join(text_of(paragraph) for paragraph in body_of(content).iter(f"{W}p"))

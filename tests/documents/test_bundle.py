@@ -21,8 +21,9 @@ from pbj_rules.documents.bundling import bundle, index_page
 from pbj_rules.fields.template_folder import SHIPPED
 from pbj_rules.result import Result
 from pbj_rules.support.resources import cases_in, samples_directory
-from tests.documents.cases import CASES, full_case, minimal_case
+from tests.documents.cases import CASES, COVERING, full_case, minimal_case
 from tests.documents.reading_word import parts_of
+from tests.trials import subset
 
 VOID = {"meta", "br"}
 
@@ -165,7 +166,7 @@ def test_the_page_needs_no_other_file_and_no_network(engine: Engine, made: Any) 
     assert b"url(" not in content
 
 
-@pytest.mark.parametrize("name", CASES)
+@pytest.mark.parametrize("name", subset(CASES, COVERING))
 def test_every_paper_of_the_result_is_on_the_page(name: str, engine: Engine, made: Any) -> None:
     case, result, papers = made(full_case(name))
     text = Page(index_page(case, result, papers, engine.regulation, SHIPPED)).text

@@ -13,10 +13,11 @@ import pytest
 from pbj_rules import Engine
 from pbj_rules.documents import CaseReference, Paper, Profile, verify_paper
 from pbj_rules.ooxml.seal import CODE_MARK, QR_PICTURE, SEAL_PART, qr_picture, swapped
-from tests.documents.cases import CASES, full_case, minimal_case
+from tests.documents.cases import CASES, TYPICAL, full_case, minimal_case
 from tests.documents.conftest import Render, bearing_qr
 from tests.documents.reading_word import parts_of
 from tests.documents.tampering import BODY, FOOTER, STYLES, edited, with_part, zipped
+from tests.trials import subset
 
 Change = Callable[[bytes], bytes]
 PARAGRAPH = "<w:p><w:r><w:t>Pemenang mendapat uang muka.</w:t></w:r></w:p>"
@@ -39,7 +40,7 @@ def with_qr(render: Render, office: Profile) -> bytes:
     return next(paper for paper in render(full_case("tender"), by=bearing_qr(office)) if paper.id == "bapp").content
 
 
-@pytest.mark.parametrize("name", CASES)
+@pytest.mark.parametrize("name", subset(CASES, TYPICAL))
 def test_every_paper_is_what_was_rendered(name: str, render: Render, office: Profile) -> None:
     for by in (office, bearing_qr(office)):
         for paper in render(full_case(name), by=by):

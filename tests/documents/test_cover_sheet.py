@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import Any
 
 import docx
+import pytest
 from attrs import evolve
 
 from pbj_rules import Engine
@@ -20,13 +21,13 @@ from pbj_rules.fields.template_folder import TemplateFolder
 from pbj_rules.ooxml.packing import pack, unpack
 from pbj_rules.ooxml.seal import short_code
 from pbj_rules.values.formatting import rupiah, tanggal_panjang
-from tests.documents.cases import CASES, full_case
+from tests.documents.cases import CASES, TYPICAL, every_case, full_case
 from tests.documents.reading_review import review_of, reviewed
 from tests.documents.reading_word import whole_text
-from tests.documents.test_pdf import needs_libreoffice
 from tests.documents.test_review import EVERY, LOCAL
 from tests.documents.test_review_templates import template_folder
 from tests.documents.test_validity import faults
+from tests.trials import sizes
 
 HOME = Path(__file__).resolve().parents[2]
 BLOCKS = tuple((HOME / "doc_templates" / "blok").glob("*.docx"))
@@ -144,7 +145,7 @@ def test_what_headers_and_footers_print_is_stated_too(engine: Engine, office: Pr
     assert "persetujuan-ppk" in {one.isi for one in review.statements if one.asal == "aturan"}
 
 
-@EVERY
+@every_case(TYPICAL)
 def test_the_pages_hold_every_statement(name: str, make: Any, engine: Engine, office: Profile, tmp_path: Path) -> None:
     sheet = sheet_of(engine, office, make(name))
     shown = bare(whole_text(sheet.content))
@@ -184,9 +185,12 @@ def test_a_case_without_papers_has_a_sheet_that_says_so(engine: Engine, office: 
     assert faults(tmp_path / "lembar.docx") == []
 
 
-@needs_libreoffice
-def test_the_sheet_takes_about_a_page_a_paper(engine: Engine, office: Profile, tmp_path: Path) -> None:
-    sheets = {name: sheet_of(engine, office, full_case(name)) for name in ("tender", "kontrak", "prakualifikasi")}
+@pytest.mark.needs("LibreOffice")
+@sizes("count", 1, 3)
+def test_the_sheet_takes_about_a_page_a_paper(count, engine: Engine, office: Profile, tmp_path: Path) -> None:
+    sheets = {
+        name: sheet_of(engine, office, full_case(name)) for name in ("tender", "kontrak", "prakualifikasi")[:count]
+    }
     for name, sheet in sheets.items():
         (tmp_path / f"{name}.docx").write_bytes(sheet.content)
     convert([tmp_path / f"{name}.docx" for name in sheets], "pdf", tmp_path)
@@ -195,11 +199,12 @@ def test_the_sheet_takes_about_a_page_a_paper(engine: Engine, office: Profile, t
         assert 1 < pages <= len(sheet.data["naskah"]) + 1
 
 
-@needs_libreoffice
-def test_libreoffice_lays_a_draft_out_like_its_paper(engine: Engine, office: Profile, tmp_path: Path) -> None:
+@pytest.mark.needs("LibreOffice")
+@sizes("step", 5, 1)
+def test_libreoffice_lays_a_draft_out_like_its_paper(step, engine: Engine, office: Profile, tmp_path: Path) -> None:
     """It puts an empty line before a table that a commented file begins with; Word does not."""
     reviews = reviewed(engine, office, full_case("tender"))[2]
-    files = [(tmp_path / paper.name, paper.content) for one in reviews for paper in (one.paper, one.draft)]
+    files = [(tmp_path / paper.name, paper.content) for one in reviews[::step] for paper in (one.paper, one.draft)]
     for file, content in files:
         file.write_bytes(content)
     convert([file for file, _ in files], "pdf", tmp_path)

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 from docxtpl import DocxTemplate  # type: ignore[import-untyped]  # it ships no types
-from hypothesis import given, settings
+from hypothesis import given
 from hypothesis import strategies as st
 from lxml import etree
 
@@ -24,8 +24,9 @@ from pbj_rules.documents.templates.sandbox import environment
 from pbj_rules.fields.template_folder import SHIPPED, TemplateFolder
 from pbj_rules.ooxml.emblem import with_emblem
 from pbj_rules.ooxml.packing import pack, unpack
-from tests.documents.cases import CASES, full_case, minimal_case
+from tests.documents.cases import CASES, TYPICAL, full_case, minimal_case
 from tests.documents.reading_word import W, highlighted, parts_of
+from tests.trials import examples, subset
 
 # Parts that every paper gets anew, from the case.
 OWN = {"docProps/core.xml", "docProps/app.xml", "docProps/custom.xml"}
@@ -71,7 +72,7 @@ def by_code(template: CompiledTemplate, context: dict[str, Any]) -> dict[str, by
     return parts_of(template.pack(template.render(context)))
 
 
-@pytest.mark.parametrize("name", CASES)
+@pytest.mark.parametrize("name", subset(CASES, TYPICAL))
 def test_every_paper_of_every_case_is_what_docxtpl_makes(name: str, engine: Engine, office: Profile) -> None:
     case = engine.read(full_case(name))
     fields, files = SHIPPED.fields, SHIPPED.files
@@ -84,7 +85,7 @@ def test_every_paper_of_every_case_is_what_docxtpl_makes(name: str, engine: Engi
         assert comparable(by_code(template, context)) == comparable(by_docxtpl(files[made.id], look, context))
 
 
-@pytest.mark.parametrize("name", CASES)
+@pytest.mark.parametrize("name", subset(CASES, TYPICAL))
 def test_drafts_hold_the_same_words_and_blanks(name: str, engine: Engine, office: Profile) -> None:
     """docxtpl prints the marks of blanks, which compiled templates have made yellow."""
     case = engine.read(minimal_case(name))
@@ -189,7 +190,7 @@ def test_what_a_template_may_say_means_what_it_means_to_docxtpl(body: str, tmp_p
     assert ours == canonical(by_docxtpl(path, Look(), CONTEXT)["word/document.xml"])
 
 
-@settings(max_examples=100, deadline=None)
+@examples(20, 100)
 @given(
     value=st.text(
         st.characters(codec="utf-8", exclude_categories=["Cs", "Cc", "Cn"], include_characters="\n\t"), max_size=40

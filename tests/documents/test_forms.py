@@ -14,6 +14,7 @@ from pbj_rules import Form, Office, Paper, with_values
 from pbj_rules.ooxml.shown_words import paragraphs_of, words_of
 from pbj_rules.support.resources import cases_in, samples_directory
 from tests.documents.reading_word import parts_of
+from tests.trials import subset
 
 SAMPLES = cases_in(samples_directory())
 SOME = SAMPLES[3::40]
@@ -57,7 +58,7 @@ def paper_says(paper: Paper) -> list[str]:
 
 @pytest.mark.parametrize(
     "path",
-    [*SOME, *(pytest.param(one, marks=pytest.mark.lama) for one in SAMPLES if one not in SOME)],
+    subset(SAMPLES, SOME),
     ids=lambda path: path.stem,
 )
 def test_the_page_says_what_the_paper_says_word_for_word(shipped: Office, path: Path) -> None:

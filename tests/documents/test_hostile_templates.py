@@ -368,11 +368,10 @@ LARGE = {
     "white space between elements": body(GOOD + "<w:p>" + "\n" * 1_900_000 + "</w:p>"),
 }  # fmt: skip
 APART = """
-import json, os, resource, sys
+import json, resource, sys
 from datetime import date
 from pathlib import Path
 resource.setrlimit(resource.RLIMIT_AS, (1 << 30, 1 << 30))
-os.environ["PBJ_CACHE"] = ""
 from pbj_rules.documents import check_templates
 from pbj_rules.documents.templates.compiled import compile_template
 from pbj_rules.documents.templates.printing import TemplateFaultError

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 from attrs import evolve
-from hypothesis import HealthCheck, given, settings
+from hypothesis import HealthCheck, given
 from hypothesis import strategies as st
 from lxml import etree
 
@@ -21,6 +21,7 @@ from tests.documents.cases import full_case
 from tests.documents.conftest import Render, paper, text_of_paper
 from tests.documents.reading_word import body_of, parts_of, text_of, whole_text
 from tests.documents.writing_word import BOLD, KIND, MAIN, line, relations, row, run, table, with_footer, word_file
+from tests.trials import examples
 
 HOSTILE = [
     "A & B <C> \"D\" 'E'",
@@ -76,7 +77,7 @@ def test_a_sign_that_word_cannot_hold_is_refused_with_its_field(sign: str, engin
     assert "huruf ke-6" in str(refused.value)
 
 
-@settings(max_examples=60, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
+@examples(20, 60, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(value=st.text(st.characters(codec="utf-8", categories=["L", "M", "N", "P", "S", "Zs"]), min_size=1, max_size=60))
 def test_any_printable_text_survives_into_the_paper(value: str, render: Render) -> None:
     case = full_case("auditor")
@@ -84,7 +85,7 @@ def test_any_printable_text_survives_into_the_paper(value: str, render: Render) 
     assert f"({value})" in text_of_paper(render(case), "surat-info-akun")
 
 
-@settings(max_examples=60, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
+@examples(20, 60, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(value=st.text(st.characters(), min_size=1, max_size=30))
 def test_any_text_at_all_is_printed_as_it_is_or_refused_with_its_field(
     value: str, engine: Engine, office: Profile

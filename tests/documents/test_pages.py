@@ -3,21 +3,20 @@
 from __future__ import annotations
 
 import io
-import os
 import re
-import shutil
 import zlib
 from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-import yaml
 from docx import Document
 from docx.shared import Pt
 
 from pbj_rules.documents import Paper, to_pdf
 from tests.documents.conftest import Render
 from tests.documents.reading_word import whole_text
+from tests.trials import sizes
+from tests.yaml_files import load_yaml
 
 COMPLETE = [Path(f"samples/proses-utama/pengadaan-lengkap-{kind}.yaml") for kind in ("konsultansi", "jalan", "barang")]
 _FOOTER = 110  # points from the edge of the page
@@ -25,7 +24,7 @@ _FOOTER = 110  # points from the edge of the page
 
 @pytest.fixture(scope="module")
 def packages(render: Render) -> list[tuple[Paper, ...]]:
-    return [render(yaml.safe_load(sample.read_text(encoding="utf-8"))) for sample in COMPLETE]
+    return [render(load_yaml(sample.read_text(encoding="utf-8"))) for sample in COMPLETE]
 
 
 def ends(pdf: bytes) -> Iterator[float]:
@@ -38,12 +37,13 @@ def ends(pdf: bytes) -> Iterator[float]:
         yield 1 - min(line for line in lines if line > _FOOTER) / float(height)
 
 
-@pytest.mark.skipif(shutil.which("soffice") is None and "CI" not in os.environ, reason="LibreOffice makes the PDF")
-def test_no_page_holds_a_few_lines_and_a_signature(packages: list[tuple[Paper, ...]]) -> None:
+@pytest.mark.needs("LibreOffice")
+@sizes("step", 6, 1)
+def test_no_page_holds_a_few_lines_and_a_signature(step, packages: list[tuple[Paper, ...]]) -> None:
     one_of_each = {paper.id: paper for papers in packages for paper in papers}
     short = {
         f"{paper.id}, halaman {page}": round(end, 2)
-        for paper in to_pdf(tuple(one_of_each.values()))
+        for paper in to_pdf(tuple(one_of_each.values())[::step])
         for page, end in enumerate(ends(paper.content), 1)
         if end < 0.25
     }

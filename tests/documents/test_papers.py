@@ -10,9 +10,10 @@ from syrupy.extensions.single_file import SingleFileSnapshotExtension, WriteMode
 
 from pbj_rules import Engine
 from pbj_rules.fields.template_folder import SHIPPED
-from tests.documents.cases import CASES, MADE, full_case, minimal_case
+from tests.documents.cases import CASES, COVERING, MADE, every_case, full_case, minimal_case
 from tests.documents.conftest import Render, paper
 from tests.documents.reading_word import digest, highlighted, outline, parts_of, whole_text
+from tests.trials import subset
 
 
 class PaperSnapshot(SingleFileSnapshotExtension):
@@ -44,6 +45,7 @@ def test_the_rules_rank_fifty_two_papers_and_practice_and_national_law_add_twent
 def test_every_paper_that_the_rules_rank_is_made_by_a_row_in_some_case(ranked: set[str], render: Render) -> None:
     made = [paper for name in CASES for paper in render(full_case(name))]
     assert sorted(ranked - {paper.id for paper in made if paper.index is not None}) == []
+    assert {paper.id for name in COVERING for paper in render(full_case(name))} == {paper.id for paper in made}
 
 
 @pytest.mark.parametrize("name", CASES)
@@ -71,8 +73,7 @@ def test_a_draft_of_a_minimal_case_marks_and_lists_its_blanks(name: str, render:
         assert len(set(made.kosong)) == len(made.kosong)
 
 
-@pytest.mark.parametrize("make", [full_case, minimal_case])
-@pytest.mark.parametrize("name", CASES)
+@every_case(COVERING, COVERING)
 def test_no_trace_of_the_machinery_is_left_in_a_paper(name: str, make: Any, render: Render) -> None:
     for made in render(make(name)):
         for part, data in parts_of(made.content).items():
@@ -85,10 +86,10 @@ def test_no_trace_of_the_machinery_is_left_in_a_paper(name: str, make: Any, rend
         assert "Undefined" not in whole_text(made.content)
 
 
-def test_the_same_case_gives_the_same_bytes(render: Render) -> None:
-    for name in CASES:
-        first, second = render(full_case(name)), render(full_case(name))
-        assert [paper.content for paper in first] == [paper.content for paper in second]
+@pytest.mark.parametrize("name", subset(CASES, COVERING))
+def test_the_same_case_gives_the_same_bytes(name: str, render: Render) -> None:
+    first, second = render(full_case(name)), render(full_case(name))
+    assert [paper.content for paper in first] == [paper.content for paper in second]
 
 
 def test_a_changed_word_changes_the_paper(render: Render) -> None:

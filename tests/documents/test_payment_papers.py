@@ -6,20 +6,20 @@ import re
 from typing import Any
 
 import pytest
-import yaml
 
 from pbj_rules.fields.declared import PaperFields
 from pbj_rules.fields.template_folder import SHIPPED
 from pbj_rules.support.resources import samples_directory
 from tests.documents.conftest import Render, text_of_paper
 from tests.documents.reading_word import every_text
+from tests.yaml_files import load_yaml
 
 Case = dict[str, Any]
 
 
 def sample(name: str, sop: str = "pelaksanaan-kontrak") -> Case:
     file = samples_directory() / sop / f"{name}.yaml"
-    case: Case = yaml.safe_load(file.read_text(encoding="utf-8"))
+    case: Case = load_yaml(file.read_text(encoding="utf-8"))
     return case
 
 

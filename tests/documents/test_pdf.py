@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import os
 import re
-import shutil
 import signal
 import socket
 import stat
@@ -22,11 +21,6 @@ from pbj_rules.documents.pdf import find_soffice, to_pdf
 from pbj_rules.errors import InputError
 from tests.documents.cases import full_case
 from tests.documents.conftest import Render
-
-# In CI a missing LibreOffice is a failure, not a reason to skip.
-needs_libreoffice = pytest.mark.skipif(
-    shutil.which("soffice") is None and "CI" not in os.environ, reason="LibreOffice (soffice) is not installed"
-)
 
 
 @pytest.fixture(scope="module")
@@ -80,7 +74,7 @@ def is_running(process: int) -> bool:
         return False
 
 
-@needs_libreoffice
+@pytest.mark.needs("LibreOffice")
 def test_every_paper_becomes_a_pdf_of_the_same_name(papers: tuple[Paper, ...], converted: tuple[Paper, ...]) -> None:
     assert [paper.name for paper in converted] == [paper.name.replace(".docx", ".pdf") for paper in papers]
     assert [(paper.index, paper.id, paper.kosong, paper.salinan) for paper in converted] == [
@@ -89,10 +83,7 @@ def test_every_paper_becomes_a_pdf_of_the_same_name(papers: tuple[Paper, ...], c
     assert all(paper.content.startswith(b"%PDF-") for paper in converted)
 
 
-@needs_libreoffice
-@pytest.mark.skipif(
-    shutil.which("pdftotext") is None and "CI" not in os.environ, reason="poppler-utils is not installed"
-)
+@pytest.mark.needs("LibreOffice", "Poppler")
 def test_a_pdf_reads_as_its_paper_and_every_reader_finds_its_parts(
     converted: tuple[Paper, ...], tmp_path: Path
 ) -> None:
@@ -108,12 +99,12 @@ def test_a_pdf_reads_as_its_paper_and_every_reader_finds_its_parts(
         assert drawn.stderr == b""
 
 
-@needs_libreoffice
+@pytest.mark.needs("LibreOffice")
 def test_the_same_papers_are_the_same_pdf(papers: tuple[Paper, ...], converted: tuple[Paper, ...]) -> None:
     assert to_pdf(papers) == converted
 
 
-@needs_libreoffice
+@pytest.mark.needs("LibreOffice")
 def test_a_pdf_is_dated_by_its_case_and_two_have_different_identities(converted: tuple[Paper, ...]) -> None:
     assert {tuple(re.findall(rb"/CreationDate\(D:(\d+)", paper.content)) for paper in converted} == {
         (b"20200401000000",)
@@ -122,7 +113,7 @@ def test_a_pdf_is_dated_by_its_case_and_two_have_different_identities(converted:
     assert len(identities) == len(converted)
 
 
-@needs_libreoffice
+@pytest.mark.needs("LibreOffice")
 def test_papers_of_the_same_name_are_kept_apart_and_folders_stay(papers: tuple[Paper, ...]) -> None:
     first, second = (Paper(0, "x", f"{case}/01-x.docx", papers[n].content, ()) for n, case in enumerate(("a", "b")))
     made = to_pdf([first, second])
@@ -130,7 +121,7 @@ def test_papers_of_the_same_name_are_kept_apart_and_folders_stay(papers: tuple[P
     assert made[0].content != made[1].content
 
 
-@needs_libreoffice
+@pytest.mark.needs("LibreOffice")
 def test_a_broken_word_file_is_named_and_not_printed_as_text(papers: tuple[Paper, ...], own_folder: Path) -> None:
     before = left_behind(own_folder)
     with pytest.raises(InputError, match=r"rusak\.docx.*tidak dapat membaca") as raised:
@@ -139,14 +130,14 @@ def test_a_broken_word_file_is_named_and_not_printed_as_text(papers: tuple[Paper
     assert left_behind(own_folder) <= before
 
 
-@needs_libreoffice
+@pytest.mark.needs("LibreOffice")
 def test_a_conversion_leaves_nothing_behind(papers: tuple[Paper, ...], own_folder: Path) -> None:
     before = left_behind(own_folder)
     to_pdf(papers[:1])
     assert left_behind(own_folder) <= before
 
 
-@needs_libreoffice
+@pytest.mark.needs("LibreOffice")
 @pytest.mark.parametrize("limit", [0.3, 1.0])
 def test_too_little_time_is_said_and_leaves_nothing_behind(
     papers: tuple[Paper, ...], own_folder: Path, limit: float
@@ -157,7 +148,7 @@ def test_too_little_time_is_said_and_leaves_nothing_behind(
     assert left_behind(own_folder) <= before
 
 
-@needs_libreoffice
+@pytest.mark.needs("LibreOffice")
 @pytest.mark.skipif(sys.platform == "win32", reason="signals are sent")
 def test_an_interruption_leaves_nothing_behind(papers: tuple[Paper, ...], own_folder: Path) -> None:
     before = left_behind(own_folder)

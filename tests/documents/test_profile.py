@@ -18,12 +18,13 @@ from pbj_rules.support.resources import default_profile
 from tests.documents.cases import full_case
 from tests.documents.conftest import Render, bearing_qr, paper, text_of_paper
 from tests.documents.reading_word import W, body_of, parts_of, whole_text
+from tests.yaml_files import load_yaml
 
 
 @pytest.fixture
 def profile(tmp_path: Path) -> dict[str, Any]:
     shutil.copy(default_profile().with_name("logo.png"), tmp_path / "logo.png")
-    loaded: dict[str, Any] = yaml.safe_load(default_profile().read_text(encoding="utf-8"))
+    loaded: dict[str, Any] = load_yaml(default_profile().read_text(encoding="utf-8"))
     return loaded
 
 

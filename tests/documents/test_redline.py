@@ -7,6 +7,7 @@ import shutil
 from collections.abc import Callable
 from copy import deepcopy
 from datetime import date
+from itertools import product
 from pathlib import Path
 from typing import Any
 
@@ -29,6 +30,7 @@ from tests.documents.reading_word import W, digest, parts_of, whole_text
 from tests.documents.test_hostile_values import HOSTILE
 from tests.documents.test_validity import faults
 from tests.documents.tracked import accept_all, changes_in, reject_all, story
+from tests.trials import sizes, subset
 
 DAY = date(2020, 5, 2)
 # Each comparison starts a program, which takes a second: most papers have theirs in the trials.
@@ -104,14 +106,14 @@ def tender(render: Render) -> dict[str, bytes]:
     return {paper.id: paper.content for paper in render(full_case("tender"))}
 
 
-@pytest.mark.parametrize("name", [name if name == "tender" else pytest.param(name, marks=long) for name in CASES])
+@pytest.mark.parametrize("name", subset(CASES, ["auditor"]))
 def test_other_words_come_and_go(name: str, render: Render, tmp_path: Path) -> None:
     assert pairs_lead(render(full_case(name)), render(with_other_words(full_case(name))), tmp_path)
 
 
-@pytest.mark.parametrize("step", [3, pytest.param(1, marks=long)])
+@sizes("step", 25, 1)
 def test_blanks_are_filled_in_and_come_back(step: int, render: Render, tmp_path: Path) -> None:
-    """Each kind of paper once, or every third of them; every other one backwards."""
+    """Each kind of paper once, or a few of them; every other one backwards."""
     kinds: set[str] = set()
     for name in CASES:
         for pair in pair_papers(render(minimal_case(name)), render(full_case(name))):
@@ -123,17 +125,24 @@ def test_blanks_are_filled_in_and_come_back(step: int, render: Render, tmp_path:
     assert len(kinds) > 50
 
 
-@pytest.mark.parametrize("count", [pytest.param(1, marks=long), 60])
-@pytest.mark.parametrize("name", [pytest.param("prakualifikasi", marks=long), "tender"])
-def test_bidders_come_and_go(name: str, count: int, render: Render, tmp_path: Path) -> None:
+@pytest.mark.parametrize(
+    ("name", "count", "only"),
+    subset([("tender", 60, "pengumuman-pemenang"), *product(["tender", "prakualifikasi"], [1, 60], [None])], slice(1)),
+)
+def test_bidders_come_and_go(only, name: str, count: int, render: Render, tmp_path: Path) -> None:
     few, many = render(full_case(name)), render(with_bidders(full_case(name), count))
+    if only:
+        few, many = (paper(few, only),), (paper(many, only),)
     assert pairs_lead(few, many, tmp_path)
     assert pairs_lead(many, few, tmp_path)
 
 
 @pytest.mark.parametrize(
     ("one", "other"),
-    [("tender", "tender-tanpa-perubahan-pa"), pytest.param("kontrak", "kontrak-barang", marks=long)],
+    subset(
+        [("analisa", "analisa-tidak-tersedia"), ("tender", "tender-tanpa-perubahan-pa"), ("kontrak", "kontrak-barang")],
+        slice(1),
+    ),
 )
 def test_another_way_through_the_sop_gives_other_sentences(
     one: str, other: str, render: Render, tmp_path: Path
@@ -207,11 +216,9 @@ TEMPLATE_CHANGES: dict[str, Callable[[str], str]] = {
 }
 
 
-@pytest.mark.parametrize("change", TEMPLATE_CHANGES.values(), ids=TEMPLATE_CHANGES)
-def test_two_versions_of_a_page_differ_in_words_and_form(
-    change: Callable[[str], str], tender: dict[str, bytes], tmp_path: Path
-) -> None:
-    other = edited(tender["bapp"], change)
+@pytest.mark.parametrize("change", subset(TEMPLATE_CHANGES, ["a table less", "no emblem", "another size of paper"]))
+def test_two_versions_of_a_page_differ_in_words_and_form(change: str, tender: dict[str, bytes], tmp_path: Path) -> None:
+    other = edited(tender["bapp"], TEMPLATE_CHANGES[change])
     assert changes_in(leads(tender["bapp"], other, tmp_path))
     assert changes_in(leads(other, tender["bapp"], tmp_path))
 
@@ -238,8 +245,9 @@ def test_footers_are_compared_too(tender: dict[str, bytes], tmp_path: Path) -> N
     leads(other, tender["bapp"], tmp_path)
 
 
-def test_a_paper_of_one_side_is_wholly_inserted_or_deleted(tender: dict[str, bytes], tmp_path: Path) -> None:
-    for kind in ("bapp", "adendum", "laporan-hasil-pemilihan"):
+@sizes("count", 1, 3)
+def test_a_paper_of_one_side_is_wholly_inserted_or_deleted(count, tender: dict[str, bytes], tmp_path: Path) -> None:
+    for kind in ("bapp", "adendum", "laporan-hasil-pemilihan")[:count]:
         content = tender[kind]
         nothing = blank(content)
         assert not any(text.strip() for text in whole_text(nothing))
@@ -247,9 +255,10 @@ def test_a_paper_of_one_side_is_wholly_inserted_or_deleted(tender: dict[str, byt
         assert whole_text(reject_all(leads(content, nothing, tmp_path))) == whole_text(content)
 
 
-def test_two_quite_different_papers_can_be_compared(tender: dict[str, bytes], tmp_path: Path) -> None:
+@sizes("count", 1, 3)
+def test_two_quite_different_papers_can_be_compared(count, tender: dict[str, bytes], tmp_path: Path) -> None:
     kinds = ("bapp", "pengumuman-pemenang", "laporan-hasil-pemilihan")
-    for a, b in zip(kinds, (*kinds[1:], kinds[0]), strict=True):
+    for a, b in list(zip(kinds, (*kinds[1:], kinds[0]), strict=True))[:count]:
         leads(tender[a], tender[b], tmp_path)
 
 

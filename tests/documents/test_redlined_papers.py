@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import os
-import shutil
 import subprocess
 from datetime import date
 from pathlib import Path
@@ -20,9 +18,6 @@ from tests.documents.reading_word import parts_of, whole_text
 from tests.documents.tracked import accept_all, changes_in, reject_all, story
 
 DAY = date(2020, 5, 2)
-needs_libreoffice = pytest.mark.skipif(
-    shutil.which("soffice") is None and "CI" not in os.environ, reason="LibreOffice (soffice) is not installed"
-)
 
 
 def named(kind: str, name: str) -> Paper:
@@ -104,7 +99,7 @@ def test_a_paper_that_cannot_be_compared_is_named(bapp: Paper, other: Paper, mon
         differences(pair_papers([bapp], [other]), day=DAY)
 
 
-@needs_libreoffice
+@pytest.mark.needs("LibreOffice", "Poppler")
 def test_libreoffice_shows_both_versions(bapp: Paper, other: Paper, tmp_path: Path) -> None:
     (found,) = differences(pair_papers([bapp], [other]), day=DAY)
     assert found.paper is not None

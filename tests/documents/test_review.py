@@ -8,15 +8,14 @@ from datetime import date, timedelta
 from difflib import SequenceMatcher
 from typing import Any
 
-import pytest
 from lxml import etree
 
 from pbj_rules import Engine, Result
-from pbj_rules.documents import Profile, Review
+from pbj_rules.documents import Profile, Review, review_papers
 from pbj_rules.documents.review.explaining import Explainer
 from pbj_rules.documents.templates.compiled import compile_template
 from pbj_rules.result import Keputusan
-from tests.documents.cases import CASES, full_case, minimal_case
+from tests.documents.cases import COVERING, TYPICAL, every_case, full_case
 from tests.documents.conftest import Render, bearing_qr
 from tests.documents.reading_review import (
     ABOUT_THE_PAPER,
@@ -31,10 +30,7 @@ from tests.documents.reading_review import (
 from tests.documents.reading_word import W, parts_of, text_of, whole_text
 from tests.documents.test_validity import faults
 
-EVERY = pytest.mark.parametrize(
-    ("name", "make"),
-    [pytest.param(name, make, id=f"{name}-{make.__name__}") for name in CASES for make in (full_case, minimal_case)],
-)
+EVERY = every_case(COVERING)
 LOCAL: dict[str, Any] = {
     "kasus": "setelan",
     "sop": "prakualifikasi",
@@ -56,7 +52,7 @@ def comment_on(review: Review, words: str) -> Comment:
     return found
 
 
-@EVERY
+@every_case(TYPICAL)
 def test_a_draft_is_the_ordinary_paper_under_its_comments(
     name: str, make: Any, engine: Engine, office: Profile, render: Render
 ) -> None:
@@ -83,7 +79,7 @@ def test_every_comment_stands_on_words_in_its_own_right(name: str, make: Any, en
         assert [one.words for one in comments] == [anchor.words for anchor in review.anchors]
 
 
-@EVERY
+@every_case(TYPICAL)
 def test_validators_find_nothing_wrong_with_a_draft(
     name: str, make: Any, engine: Engine, office: Profile, tmp_path: Any
 ) -> None:
@@ -272,7 +268,9 @@ def test_a_paper_with_a_qr_code_has_it_in_its_draft_too(engine: Engine, office: 
 
 
 def test_drafts_are_the_same_bytes_every_time(engine: Engine, office: Profile) -> None:
-    drafts = [[one.draft.content for one in reviewed(engine, office, full_case("tender"))[2]] for _ in range(2)]
+    case, result, first = reviewed(engine, office, full_case("tender"))
+    second = review_papers(case, result, office, engine.regulation)  # `reviewed` would return the same objects
+    drafts = [[one.draft.content for one in reviews] for reviews in (first, second)]
     assert drafts[0] == drafts[1]
 
 

@@ -277,6 +277,7 @@ def test_a_changed_declaration_of_an_own_folder_is_named(engine: Engine, office:
     assert set(beneath(found(sheet, engine, own))) == {("templat", "isian/bapp.yaml")}
 
 
+@pytest.mark.lama
 def test_a_changed_declaration_of_a_paper_is_named(tmp_path: Path) -> None:
     """By the command in a copy of the program: declarations are those of the installation."""
     for name in ("pbj_rules", "rules", "doc_templates"):

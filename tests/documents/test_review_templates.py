@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 from attrs import evolve
-from hypothesis import given, settings
+from hypothesis import given
 from hypothesis import strategies as st
 
 from pbj_rules import Engine
@@ -24,6 +24,7 @@ from tests.documents.cases import full_case, minimal_case
 from tests.documents.reading_review import comments_of, printed, review_of, reviewed
 from tests.documents.reading_word import highlighted, whole_text
 from tests.documents.test_docxtpl import BOLD, ROW, TABLE, line, template_of
+from tests.trials import examples
 
 DAY = date(2020, 4, 1)
 CONTEXT: dict[str, Any] = {
@@ -147,7 +148,7 @@ def test_comments_stand_on_the_words_that_a_rule_decided(body: str, words: list[
     assert commented_words(template_of(tmp_path, TITLE + body)) == words
 
 
-@settings(max_examples=150, deadline=None)
+@examples(25, 150)
 @given(
     value=st.text(
         st.characters(codec="utf-8", exclude_categories=["Cs", "Cc", "Cn"], include_characters="\n\t"), max_size=30
@@ -169,7 +170,7 @@ def test_any_value_goes_into_a_draft_and_comes_out_of_it_as_it_was(
     assert (words in found) if words else (words not in found)
 
 
-@settings(max_examples=60, deadline=None)
+@examples(15, 60)
 @given(data=st.data())
 def test_branches_however_nested_come_out_of_the_draft_again(
     data: st.DataObject, tmp_path_factory: pytest.TempPathFactory

@@ -24,7 +24,7 @@ from tests.documents.cases import full_case, minimal_case
 from tests.documents.reading_word import parts_of
 from tests.documents.tampering import edited as edited_file
 from tests.documents.test_cover_sheet import convert, sheet_of
-from tests.documents.test_pdf import needs_libreoffice
+from tests.trials import sizes
 
 
 def edited(data: Mapping[str, Any], change: Callable[[Any], None]) -> dict[str, Any]:
@@ -142,8 +142,8 @@ def reference(engine: Engine, office: Profile, given: Mapping[str, Any]) -> Case
     return CaseReference(case, engine.evaluate(case), office, engine.regulation)
 
 
-@needs_libreoffice
-@pytest.mark.parametrize("make", [full_case, minimal_case])
+@pytest.mark.needs("LibreOffice")
+@sizes("make", full_case, minimal_case)
 def test_a_sheet_that_libreoffice_saved_is_still_whole(
     make: Any, engine: Engine, office: Profile, tmp_path: Path
 ) -> None:

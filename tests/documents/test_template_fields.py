@@ -7,14 +7,14 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-import yaml
 
 from pbj_rules import Engine
 from pbj_rules.documents.lint.linting import read_template
 from pbj_rules.fields.derived import read_through
 from pbj_rules.fields.template_folder import SHIPPED
+from tests.yaml_files import load_yaml
 
-TABLE: dict[str, Any] = yaml.safe_load(Path(__file__).with_name("bidang.yaml").read_text(encoding="utf-8"))
+TABLE: dict[str, Any] = load_yaml(Path(__file__).with_name("bidang.yaml").read_text(encoding="utf-8"))
 PAPERS: dict[str, list[str]] = TABLE["naskah"]
 UNREAD: dict[str, list[str]] = TABLE["tidak_dibaca"]
 

@@ -7,16 +7,16 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-import yaml
 
 from tests.documents.conftest import Render, text_of_paper
+from tests.yaml_files import load_yaml
 
 ROAD = Path("samples/proses-utama/pengadaan-lengkap-jalan.yaml")
 
 
 @pytest.fixture
 def road() -> dict[str, Any]:
-    case: dict[str, Any] = yaml.safe_load(ROAD.read_text(encoding="utf-8"))
+    case: dict[str, Any] = load_yaml(ROAD.read_text(encoding="utf-8"))
     return case
 
 

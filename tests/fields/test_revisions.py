@@ -5,11 +5,11 @@ from datetime import date, timedelta
 from pathlib import Path
 
 import pytest
-import yaml
 
 from pbj_rules import InputError, Office
 from pbj_rules.inputs.places import with_values
 from tests.documents.reading_word import whole_text
+from tests.yaml_files import load_yaml
 
 OFFICE = Office.open()
 SIGNED, AMENDED = "Rp2.768.700.000,00", "Rp2.795.100.000,00"
@@ -18,7 +18,7 @@ DITCH = {"uraian": "Galian untuk selokan drainase", "satuan": "m³", "semula": 1
 
 
 def load_sample(name):
-    return yaml.safe_load(Path(f"samples/{name}.yaml").read_text(encoding="utf-8"))
+    return load_yaml(Path(f"samples/{name}.yaml").read_text(encoding="utf-8"))
 
 
 @pytest.fixture

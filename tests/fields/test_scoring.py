@@ -7,7 +7,6 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-import yaml
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
@@ -18,9 +17,10 @@ from pbj_rules.values.formatting import rupiah
 from tests.documents.cases import full_case
 from tests.documents.conftest import Render, text_of_paper
 from tests.documents.reading_word import whole_text
+from tests.yaml_files import load_yaml
 
 SAMPLES = Path(__file__).parents[2] / "samples" / "proses-utama"
-SELECTION = yaml.safe_load((SAMPLES / "pengadaan-lengkap-konsultansi.yaml").read_text(encoding="utf-8"))
+SELECTION = load_yaml((SAMPLES / "pengadaan-lengkap-konsultansi.yaml").read_text(encoding="utf-8"))
 FAILED_EARLY = ("administrasi", "teknis")
 
 Bid = dict[str, Any]

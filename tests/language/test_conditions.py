@@ -6,13 +6,14 @@ from datetime import date
 from typing import Any
 
 import pytest
-from hypothesis import HealthCheck, given, settings
+from hypothesis import HealthCheck, given
 
 from pbj_rules.language.normal import alternatives, count_alternatives
 from pbj_rules.language.parser import parse_condition, parse_term
 from pbj_rules.language.python import compile_alternative, compile_condition, compile_term
 from pbj_rules.language.tree import Condition, Not
 from tests.language.vocabulary import CONDITIONS, ELEMENTS, FIRST, VALUES, VOCABULARY
+from tests.trials import examples
 
 GIVEN: dict[str, Any] = {
     "jumlah": 3,
@@ -26,7 +27,7 @@ GIVEN: dict[str, Any] = {
     "warna_warna": ("merah",),
     "teks": "x",
 }
-RARELY_SMALL = settings(max_examples=400, deadline=None, suppress_health_check=[HealthCheck.too_slow])
+RARELY_SMALL = examples(80, 400, suppress_health_check=[HealthCheck.too_slow])
 
 
 @RARELY_SMALL

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import os
-import shutil
 import subprocess
 from pathlib import Path
 
@@ -15,17 +13,16 @@ from pbj_rules.documents import Profile, verify_paper
 from pbj_rules.fields.template_folder import SHIPPED
 from pbj_rules.ooxml.page_text import page_text
 from pbj_rules.ooxml.shown_words import are_plain, marks_of, paragraphs_of, words_of
-from tests.documents.cases import CASES, full_case, minimal_case
+from tests.documents.cases import CASES, TYPICAL, full_case, minimal_case
 from tests.documents.conftest import Render, bearing_qr
 from tests.documents.reading_word import parts_of
+from tests.programs import require
+from tests.trials import sizes, subset
 
 NAMES = (
     'xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main" '
     'xmlns:mc="http://schemas.openxmlformats.org/markup-compatibility/2006" '
     'xmlns:a="http://schemas.openxmlformats.org/drawingml/2006/main" xmlns:v="urn:schemas-microsoft-com:vml"'
-)
-needs_libreoffice = pytest.mark.skipif(
-    shutil.which("soffice") is None and "CI" not in os.environ, reason="LibreOffice (soffice) is not installed"
 )
 
 
@@ -52,7 +49,7 @@ def field(instruction: str, result: str, properties: str = "") -> str:
     return signs[0] + asked + signs[1] + run(f"{properties}<w:t>{result}</w:t>") + signs[2]
 
 
-@pytest.mark.parametrize("name", CASES)
+@pytest.mark.parametrize("name", subset(CASES, TYPICAL))
 def test_both_readers_read_every_rendered_page_alike(name: str, render: Render, office: Profile) -> None:
     papers = [
         *render(full_case(name)),
@@ -203,14 +200,22 @@ def test_words_can_be_shown_to_a_person() -> None:
     assert list(paragraphs_of(words(body))) == ["satu dua"]
 
 
-@needs_libreoffice
-def test_libreoffice_may_save_any_paper_and_its_words_stay(render: Render, office: Profile, tmp_path: Path) -> None:
+@pytest.mark.needs("LibreOffice")
+@sizes("names", TYPICAL, CASES)
+def test_libreoffice_may_save_any_paper_and_its_words_stay(
+    names, render: Render, office: Profile, tmp_path: Path
+) -> None:
     """One paper of each kind, in one start."""
-    papers = {paper.id: paper for name in CASES for paper in render(full_case(name), by=bearing_qr(office))}
+    papers = {paper.id: paper for name in names for paper in render(full_case(name), by=bearing_qr(office))}
     for paper in papers.values():
         (tmp_path / f"{paper.id}.docx").write_bytes(paper.content)
     saved = tmp_path / "disimpan"
-    command = ["soffice", f"-env:UserInstallation={(tmp_path / 'profil').as_uri()}", "--headless", "--convert-to"]
+    command = [
+        require("LibreOffice"),
+        f"-env:UserInstallation={(tmp_path / 'profil').as_uri()}",
+        "--headless",
+        "--convert-to",
+    ]
     files = [str(file) for file in tmp_path.glob("*.docx")]
     subprocess.run([*command, "docx:MS Word 2007 XML", "--outdir", saved, *files], check=True, capture_output=True)
     assert {file.stem for file in saved.iterdir()} == set(papers)

@@ -21,6 +21,7 @@ DAYS = st.dates(date(2020, 2, 1), date(2027, 10, 31))
 
 
 def test_the_holidays_are_those_that_were_decided() -> None:
+    """The package corrects its data between releases, so setup.cfg pins it: raise the pin with our calendar."""
     assert sorted(CALENDAR.days_off) == sorted(day for day in KEPT if day.year in YEARS)
     assert all(day.year == year.tahun for year in CALENDAR.years.values() for day in (*year.libur, *year.cuti_bersama))
 

@@ -19,23 +19,16 @@ from pbj_rules.documents import NumberSource, Paper, Profile, render_papers
 from pbj_rules.fields.template_folder import SHIPPED
 from pbj_rules.store import Store
 from pbj_rules.support.resources import default_profile
+from tests.programs import require
 
 Render = Callable[..., tuple[Paper, ...]]
 
 _DATABASES = count(1)
 
 
-def _programs() -> Path | None:
-    """Where Debian and others put what starts a server, which is seldom on the PATH."""
-    found = shutil.which("pg_ctl")
-    places = [Path(found).resolve().parent] if found else []
-    return next(iter([*places, *sorted(Path("/usr/lib/postgresql").glob("*/bin"), reverse=True)]), None)
-
-
 def postgresql_program(folder: str, program: str, *arguments: str) -> None:
     """Runs a program of the server whose data are in a folder."""
-    programs = _programs()
-    assert programs is not None
+    programs = require("PostgreSQL").resolve().parent
     command = [str(programs / program), "-D", f"{folder}/data", *arguments]
     # It refuses to run as root.
     user = None if os.getuid() else Path(folder).owner()
@@ -45,8 +38,7 @@ def postgresql_program(folder: str, program: str, *arguments: str) -> None:
 @pytest.fixture(scope="session")
 def postgresql() -> Iterator[str]:
     """The address of a server, without the name of a database."""
-    if _programs() is None:
-        pytest.skip("PostgreSQL is not installed")
+    require("PostgreSQL")
     with tempfile.TemporaryDirectory(prefix="pg-") as folder:
         if not os.getuid():
             names = {one.pw_name for one in pwd.getpwall()}

@@ -9,7 +9,6 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-import yaml
 from attrs import define, evolve, field
 
 from pbj_rules.documents import Profile, write_papers
@@ -22,6 +21,7 @@ from tests.documents.conftest import text_of_paper
 from tests.documents.reading_word import highlighted
 from tests.store.conftest import Render
 from tests.store.letters import letter, numbers_in, take, unnumbered
+from tests.yaml_files import load_yaml
 
 TENDER = MADE["tender"]
 OURS = "Bagian Pengadaan Barang dan Jasa Sekretariat Daerah Kabupaten Balangan"
@@ -210,7 +210,7 @@ def test_registrations_of_one_name_are_told_apart_by_who_applies(
     """They have no package."""
     ((code, numbers_of_both),) = codes.items()
     first, second = cases = [
-        yaml.safe_load((samples_directory() / sample).read_text(encoding="utf-8")) | {"kasus": "akun"} for _ in "ab"
+        load_yaml((samples_directory() / sample).read_text(encoding="utf-8")) | {"kasus": "akun"} for _ in "ab"
     ]
     for case, name, number in zip(cases, ("Sari", "Budi"), numbers_of_both, strict=True):
         applicant(case).update({"nama": name, code: number})

@@ -258,7 +258,7 @@ def test_papers_left_by_a_killed_process_are_written_again_byte_by_byte(tmp_path
     )
 
 
-@pytest.mark.parametrize("runs", [8, pytest.param(60, marks=pytest.mark.lama)])
+@pytest.mark.parametrize("runs", [3, pytest.param(60, marks=pytest.mark.lama)])
 def test_whenever_processes_are_killed_no_number_is_used_twice_or_lost(runs: int, address: str, tmp_path: Path) -> None:
     rng = random.Random(7)
     cases = [f"kasus-{number}" for number in range(runs)]

@@ -6,12 +6,13 @@ import re
 from datetime import date
 
 import pytest
-from hypothesis import example, given, settings
+from hypothesis import example, given
 from hypothesis import strategies as st
 
 from pbj_rules.values import formatting
 from pbj_rules.values.npwp import restore_npwp
 from pbj_rules.values.number_words import find_numbers
+from tests.trials import examples
 
 ONES = ["nol", "satu", "dua", "tiga", "empat", "lima", "enam", "tujuh", "delapan", "sembilan", "sepuluh", "sebelas"]
 SCALES = {"triliun": 10**12, "miliar": 10**9, "juta": 10**6, "ribu": 10**3, "": 1}
@@ -101,7 +102,7 @@ def test_a_number_is_written_in_words(number: int, words: str) -> None:
     assert formatting.terbilang(number) == words
 
 
-@settings(max_examples=2_000)
+@examples(200, 2_000)
 @given(BELOW_THOUSAND_TRILLION)
 @example(999_999_999_999_999)
 @example(1_001_001_001_001)

@@ -8,7 +8,8 @@ from pathlib import Path
 
 from playwright.sync_api import Page, expect, sync_playwright
 
-from tests.web.test_browser import CHROMIUM, WITHOUT_SANDBOX, serving
+from tests.programs import require
+from tests.web.test_browser import WITHOUT_SANDBOX, serving
 
 IMAGES = Path(__file__).parents[2] / "docs" / "images"
 
@@ -38,7 +39,7 @@ def draw(screen: Page, address: str) -> None:
 
 def main() -> None:
     with tempfile.TemporaryDirectory() as home, serving(Path(home)) as address, sync_playwright() as playwright:
-        browser = playwright.chromium.launch(executable_path=CHROMIUM, args=WITHOUT_SANDBOX)
+        browser = playwright.chromium.launch(executable_path=require("Chromium"), args=WITHOUT_SANDBOX)
         size = {"width": 1280, "height": 660}
         draw(browser.new_page(viewport=size, base_url=address.partition("?")[0]), address)
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import os
 import re
-import shutil
 import subprocess
 import sys
 from collections.abc import Iterator
@@ -15,10 +14,12 @@ import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, Locator, Page, expect, sync_playwright
 
-CHROMIUM = next(filter(None, map(shutil.which, ("chromium", "chromium-browser", "google-chrome"))), None)
+from tests.programs import require
+from tests.trials import subset
+
 # Chromium's sandbox refuses root, as whom containers run.
 WITHOUT_SANDBOX = ["--no-sandbox"] if os.name == "posix" and os.geteuid() == 0 else []
-pytestmark = pytest.mark.skipif(CHROMIUM is None and not os.environ.get("CI"), reason="no Chromium on this machine")
+pytestmark = pytest.mark.needs("Chromium")
 
 PBJ = Path(sys.executable).with_name("pbj")
 DESK, TABLET, PHONE = 1440, 820, 390
@@ -46,7 +47,7 @@ REFUSALS = re.compile(r"status of (404|409|422)")
 @pytest.fixture(scope="module")
 def browser() -> Iterator[Browser]:
     with sync_playwright() as playwright:
-        yield playwright.chromium.launch(executable_path=CHROMIUM, args=WITHOUT_SANDBOX)
+        yield playwright.chromium.launch(executable_path=require("Chromium"), args=WITHOUT_SANDBOX)
 
 
 @contextmanager
@@ -83,7 +84,7 @@ def screen(browser: Browser, address: str) -> Iterator[Page]:
     assert [error for error in errors if not REFUSALS.search(error)] == []
 
 
-@pytest.mark.parametrize("path", SCREENS)
+@pytest.mark.parametrize("path", subset(SCREENS, ["/", "/baru", "/paket/1", "/paket/1/naskah/bahp"]))
 def test_everybody_can_use_every_screen_at_any_width(screen: Page, path: str) -> None:
     screen.goto(path)
     for width in (DESK, TABLET, PHONE):
@@ -197,6 +198,16 @@ def issue_papers(screen: Page, number: int) -> None:
         issue(screen)
 
 
+def test_a_clerk_issues_a_first_paper_with_the_keyboard_alone(screen: Page) -> None:
+    begin_package(screen)
+    for said in ("Tidak", "Ya", "Tidak", "Ya"):
+        answer(screen, said)
+    issue_papers(screen, 1)
+    screen.goto("/")
+    expect(screen.get_by_role("row", name="Laptop").first).to_contain_text("1 dari")
+
+
+@pytest.mark.lama
 def test_a_clerk_takes_a_new_package_to_ten_issued_papers_with_the_keyboard_alone(screen: Page) -> None:
     begin_package(screen)
     for said in ("Tidak", "Ya", "Tidak", "Ya"):

@@ -30,6 +30,7 @@ from pbj_rules.tables.layout import Field, Layout
 from pbj_rules.tables.reader import find_tables
 from pbj_rules.web.uploads import pack_upload, unpack_upload
 from tests.web.pages import words_of
+from tests.yaml_files import load_yaml
 
 SIRUP = """sep=;
 Rencana Umum Pengadaan Kabupaten Contoh;;;;;;;
@@ -179,7 +180,7 @@ def test_a_package_leaves_as_a_file_and_comes_in_again(program: TestClient, desk
 
 
 def test_a_package_begins_like_an_earlier_one(desk: Desk) -> None:
-    sample = yaml.safe_load((samples_directory() / "proses-utama" / "pengadaan-lengkap-jalan.yaml").read_text())
+    sample = load_yaml((samples_directory() / "proses-utama" / "pengadaan-lengkap-jalan.yaml").read_text())
     file = like_earlier(desk.begin(sample, "Staf Contoh"), "jalan-2021", date(2021, 3, 1))
     written = yaml.safe_dump(file, allow_unicode=True)
     assert "CV Contoh" not in written

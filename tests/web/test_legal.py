@@ -6,13 +6,13 @@ import re
 from io import BytesIO
 
 import pytest
-import yaml
 from docx import Document
 from lxml.html import fromstring
 from starlette.testclient import TestClient
 
 from pbj_rules.support.resources import samples_directory
 from tests.web.pages import words_of
+from tests.yaml_files import load_yaml
 
 SAMPLE = samples_directory() / "tender-seleksi" / "barang-di-atas-100-miliar-ditetapkan-pa.yaml"
 
@@ -20,7 +20,7 @@ SAMPLE = samples_directory() / "tender-seleksi" / "barang-di-atas-100-miliar-dit
 @pytest.fixture
 def package(program: TestClient) -> str:
     """The address of a package whose winner the PA appoints."""
-    case = yaml.safe_load(SAMPLE.read_text(encoding="utf-8"))
+    case = load_yaml(SAMPLE.read_text(encoding="utf-8"))
     begun = program.post("/api/kasus", json={**case, "tanggal": str(case["tanggal"])})
     assert begun.status_code == 201, begun.text
     return f"/paket/{begun.json()['id']}"

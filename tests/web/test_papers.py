@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import shutil
 from html import unescape
 from json import loads
 from pathlib import Path
@@ -11,12 +10,12 @@ from re import findall, search
 from typing import Any
 
 import pytest
-import yaml
 from attrs import frozen
 from lxml import html
 from starlette.testclient import TestClient
 
 from pbj_rules.support.resources import samples_directory
+from tests.yaml_files import load_yaml
 
 SAMPLE = samples_directory() / "proses-utama" / "tender-yang-diketik.yaml"
 
@@ -52,7 +51,7 @@ class Clerk:
 @pytest.fixture
 def clerk(program: TestClient) -> Clerk:
     """At the minutes of the selection's result, of which nothing is typed yet."""
-    file = yaml.safe_load(SAMPLE.read_text("utf-8"))
+    file = load_yaml(SAMPLE.read_text("utf-8"))
     del file["isian"]["bahp"]
     begun = program.post("/api/kasus", json=loads(yaml_as_json(file)))
     assert begun.status_code == 201, begun.text
@@ -196,7 +195,6 @@ def test_what_a_check_calls_wrong_leaves_with_a_reason_alone(clerk: Clerk) -> No
     assert "Terbit dengan alasan: SK lama masih berlaku" in at.sees()
 
 
-@pytest.mark.skipif(shutil.which("soffice") is None and "CI" not in os.environ, reason="LibreOffice makes the PDF")
 def test_what_a_check_calls_right_takes_its_place_with_one_click_and_is_taken_back(clerk: Clerk) -> None:
     estimate, tax = clerk.at("hps"), "isian.hps.ppn"
     wrong = estimate.types(tax, "900 juta", estimate.values()[tax]["dulu"]).json()["samping"]
@@ -206,6 +204,7 @@ def test_what_a_check_calls_right_takes_its_place_with_one_click_and_is_taken_ba
     assert "PPN dalam HPS tertulis Rp900.000.000" in estimate.does("urung").json()["samping"]
 
 
+@pytest.mark.needs("LibreOffice")
 def test_a_paper_is_seen_as_it_will_be_printed(clerk: Clerk) -> None:
     printed = clerk.client.get(f"{clerk.paper}/cetakan.pdf")
     assert printed.headers["content-type"] == "application/pdf"

@@ -6,13 +6,13 @@ from datetime import UTC, datetime
 from io import BytesIO
 from pathlib import Path
 
-import yaml
 from docx import Document
 from lxml.html import fromstring
 
 from pbj_rules.cli.main import main
 from tests.releases.office import open_office
 from tests.web.test_importing import take
+from tests.yaml_files import load_yaml
 
 GUIDE = (Path(__file__).parents[2] / "docs" / "staf/dari-ekspor.md").read_text(encoding="utf-8")
 BLOCKS = dict(re.findall(r"```(\w+)\n(.*?)```", GUIDE, re.DOTALL))
@@ -54,7 +54,7 @@ def test_exports_reach_cited_decisions_and_final_papers(tmp_path, monkeypatch):
     assert "CV. ANDAI JAYA" in doubt
 
     client.post("/paket/1/daftar-hitam", data={"kode": code, "nilai": "ya"}).raise_for_status()
-    client.patch("/api/kasus/1", json=yaml.safe_load(BLOCKS["yaml"])).raise_for_status()
+    client.patch("/api/kasus/1", json=load_yaml(BLOCKS["yaml"])).raise_for_status()
     hps, award = issue_paper(client, "hps"), issue_paper(client, "ba-penetapan-pemenang")
     assert [text for text in ("612.500,50", "77.758.513,14", "784.654.087,14", "belas sen") if text not in hps] == []
     assert "CV. CONTOH MEBEL" in award

@@ -11,9 +11,9 @@ from pbj_rules import Engine
 from tests.audit.bpmn.spiff import Place, Spiff, Walk
 from tests.drawing import draw_case
 from tests.perbup_samples import PERBUP_SAMPLES
+from tests.trials import sizes
 
 SEED = 20_200_318
-DRAWN = 40  # cases drawn for each SOP
 
 
 @pytest.fixture(scope="module")
@@ -32,10 +32,11 @@ def test_a_sample_is_walked_row_by_row_as_by_our_engine(oracle: Engine, walks: d
     assert walks[path.stem].status == result.status
 
 
-def test_random_cases_are_walked_as_by_our_engine(oracle: Engine, spiff: Spiff) -> None:
+@sizes("per_sop", 8, 40)
+def test_random_cases_are_walked_as_by_our_engine(per_sop, oracle: Engine, spiff: Spiff) -> None:
     for sop in oracle.regulation.sop:
         rng = random.Random(f"{SEED}-{sop}")
-        for number in range(DRAWN):
+        for number in range(per_sop):
             case = oracle.read(draw_case(oracle.regulation, sop, rng))
             result, walk = oracle.evaluate(case), spiff.walk(oracle.regulation, case)
             assert (walk.rows, walk.status) == (result.jalur, result.status), f"kasus acak {sop} nomor {number}"

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 import re
 import shutil
 from collections import Counter
@@ -48,6 +47,7 @@ def page_text(book: RuleBook) -> str:
 
 
 @pytest.mark.parametrize("name", ["buku-aturan.docx", "lampiran.docx"])
+@pytest.mark.lama
 def test_validators_find_nothing_wrong(book: RuleBook, name: str, tmp_path: Path) -> None:
     path = tmp_path / name
     path.write_bytes(named(book, name).content)
@@ -207,9 +207,8 @@ def test_a_changed_rule_changes_its_drawing_and_its_sentence(shipped: Path, tmp_
     assert f"maka gagal; lanjut ke baris{NBSP}7." in whole_text(named(changed, "buku-aturan.docx").content)
 
 
-@pytest.mark.skipif(
-    shutil.which("soffice") is None and "CI" not in os.environ, reason="LibreOffice (soffice) is not installed"
-)
+@pytest.mark.needs("LibreOffice")
+@pytest.mark.lama
 def test_libreoffice_breaks_the_pages_where_the_layout_does(book: RuleBook) -> None:
     (printed,) = to_pdf([named(book, "lampiran.docx")])
     assert len(re.findall(rb"/Type\s*/Page\b", printed.content)) == book.pages

@@ -75,11 +75,10 @@ def test_the_period_ends_where_the_next_law_begins() -> None:
     assert "Berlaku sejak 22 Maret 2018 sampai 1 Februari 2021." in words(page)
 
 
-def test_the_head_of_the_tables_is_that_of_the_text_beneath() -> None:
-    shipped = rules_directory() / "perbup-balangan-21-2020"
+def test_the_head_of_the_tables_is_that_of_the_text_beneath(amended: Regulation, book: RuleBook) -> None:
     name = "lampiran/02-perencanaan-pengadaan.svg"
-    layered, base = (rule_book(Departures(load_regulation(folder)), folder) for folder in (AMENDED, shipped))
-    one, other = ([paper.content for paper in book.others if paper.name == name] for book in (layered, base))
+    layered = rule_book(Departures(amended), AMENDED)
+    one, other = ([paper.content for paper in each.others if paper.name == name] for each in (layered, book))
     assert one == other
 
 
