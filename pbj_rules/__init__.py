@@ -2,10 +2,16 @@
 
 from __future__ import annotations
 
+import sys
 from importlib import import_module
 from typing import TYPE_CHECKING, Any, Final
 
+from pbj_rules.support.deprecation import MovedModuleFinder
+
 if TYPE_CHECKING:
+    from pbj_rules.analysis.expectations import try_cases
+    from pbj_rules.analysis.nearest import why_not
+    from pbj_rules.analysis.needs import missing
     from pbj_rules.case.model import Case
     from pbj_rules.documents import Paper
     from pbj_rules.documents.contradicting import SkippedCheck
@@ -62,6 +68,9 @@ __all__ = [
     "Tenggat",
     "UjungLain",
     "Versi",
+    "missing",
+    "try_cases",
+    "why_not",
     "with_values",
 ]
 
@@ -76,6 +85,9 @@ _WHERE: Final = {
     "PreparedCase": "office.prepared",
     "SkippedCheck": "documents.contradicting",
     **dict.fromkeys(("Form", "FormNote", "FormValue"), "documents.forms.form"),
+    "missing": "analysis.needs",
+    "try_cases": "analysis.expectations",
+    "why_not": "analysis.nearest",
     "with_values": "inputs.places",
     **dict.fromkeys(("EvaluationError", "InputError", "PbjError", "Problem", "RuleError"), "errors"),
     **dict.fromkeys(
@@ -101,3 +113,6 @@ def __getattr__(name: str) -> Any:
     if name not in _WHERE:
         raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
     return getattr(import_module(f"{__name__}.{_WHERE[name]}"), name)
+
+
+sys.meta_path.append(MovedModuleFinder())

@@ -14,6 +14,7 @@ from attrs import Attribute, evolve, field, fields, frozen
 from attrs.validators import in_
 
 from pbj_rules.errors import InputError, Problem
+from pbj_rules.support.deprecation import OldMember, accept_old_calls
 
 __all__ = [
     "LEFT_OUT",
@@ -68,7 +69,8 @@ class Menunggu:
     baris: str
 
 
-@frozen
+@accept_old_calls("model.init_sumber", when=lambda args: isinstance(args[-1], bool))
+@frozen(slots=False)
 class Sumber:
     """The law that a decision rests on, where a layer says otherwise than the regulation beneath.
 
@@ -81,6 +83,8 @@ class Sumber:
     pasal: str
     kutipan: str
     isi: str
+
+    terverifikasi = OldMember("model.terverifikasi")
 
 
 @frozen
@@ -215,6 +219,7 @@ class Versi(_Part):
     aturan: str
 
 
+@accept_old_calls("model.init_result")
 @frozen(kw_only=True)
 class Result:
     """What the rules say of a case. Built by the engine alone; equal cases give equal results.

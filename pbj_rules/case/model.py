@@ -14,6 +14,7 @@ from pbj_rules.case.parts import BIDDER
 from pbj_rules.inputs.declarations import key
 from pbj_rules.inputs.shapes import Anything, Day, Text, TupleOf
 from pbj_rules.language.tree import Source, Symbol
+from pbj_rules.support.deprecation import OldMember, accept_old_calls
 from pbj_rules.values.money import Money
 
 __all__ = ["Case", "PlannedDay", "written_value"]
@@ -25,6 +26,7 @@ class PlannedDay(date):
     """A day of a case that nobody typed: its schedule gives it."""
 
 
+@accept_old_calls("model.init_case")
 @frozen(kw_only=True, slots=False)
 class Case:
     """A valid case (contract, "Case file"). Amounts are ``int``, with sen ``Decimal``; days ``datetime.date``.
@@ -49,6 +51,9 @@ class Case:
     isian: Mapping[str, Any] = key(TOLD, "isian dokumen", {})
     alasan: Mapping[str, str] = key(TOLD, "mengapa suatu pemeriksaan tidak berlaku kali ini, menurut id-nya", {})
     bagian: Mapping[str, Mapping[str, Any]] = field(factory=dict)
+
+    from_file = OldMember("model.from_file")
+    from_mapping = OldMember("model.from_mapping")
 
     def __hash__(self) -> int:
         return hash((self.kasus, self.sop, self.tanggal))  # the parts are no keys; equal cases have these in common

@@ -59,6 +59,7 @@ _COMMANDS: Final = {
         "facts": "fakta dan parameter yang dipakai aturan",
         "test": "apakah kasus memberi hasil yang diharapkan",
         "prove": "buktikan aturan: tanpa celah, tumpang tindih atau baris mati",
+        "mutate": "uji kasus contoh: apakah aturan yang diubah di satu tempat ketahuan",
         "matrix": "telusuri setiap baris ke aturan, skenario, dokumen dan templatnya",
     },
     "Untuk integrator": {

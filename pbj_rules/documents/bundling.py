@@ -23,6 +23,7 @@ from pbj_rules.language.tree import Kind
 from pbj_rules.ooxml.packing import pack
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.result import Result
+from pbj_rules.support.deprecation import accept_old_calls
 from pbj_rules.support.files import write_files
 from pbj_rules.values.formatting import tanggal_panjang
 
@@ -46,6 +47,7 @@ class _Sheet:
     kode: str
 
 
+@accept_old_calls("documents.index_page")
 def index_page(
     case: Case, result: Result, papers: Sequence[Paper], regulation: Regulation, templates: TemplateFolder
 ) -> bytes:

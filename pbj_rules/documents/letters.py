@@ -10,6 +10,7 @@ from typing import Protocol, runtime_checkable
 from attrs import field, frozen
 
 from pbj_rules.case.model import Case
+from pbj_rules.support.deprecation import accept_old_calls
 from pbj_rules.values.npwp import canonical_npwp
 
 __all__ = [
@@ -36,6 +37,7 @@ class Package:
     kind: str = "paket"
 
     @classmethod
+    @accept_old_calls("documents.make_package", when=lambda args: isinstance(args[-1], Mapping))
     def of(cls, case: Case) -> Package:
         """The applicant is the first of the bidders, or the auditor."""
         if case.paket:

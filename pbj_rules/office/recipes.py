@@ -17,10 +17,16 @@ from pbj_rules.office.model import Office
 from pbj_rules.office.prepared import PreparedCase
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.result import Result
+from pbj_rules.support.deprecation import OldMember, accept_old_calls
 
 __all__ = ["CaseReference", "render_papers", "review_papers", "review_sheet"]
 
 
+def _has_old_office(args: tuple[object, ...]) -> bool:
+    return any(hasattr(arg, "letterhead") for arg in args)
+
+
+@accept_old_calls("documents.render_papers", when=_has_old_office)
 def render_papers(
     case: Case,
     result: Result,
@@ -35,11 +41,13 @@ def render_papers(
     return prepared.issue(only, numbers) if final else prepared.render(only)
 
 
+@accept_old_calls("documents.review_papers", when=_has_old_office)
 def review_papers(case: Case, result: Result, profile: Profile, regulation: Regulation) -> tuple[reviewing.Review, ...]:
     """Return the review drafts as `PreparedCase.review` does."""
     return CaseReference(case, result, profile, regulation).reviews
 
 
+@accept_old_calls("documents.review_sheet", when=_has_old_office)
 def review_sheet(
     case: Case,
     result: Result,
@@ -57,9 +65,14 @@ def review_sheet(
     )
 
 
-@define
+@accept_old_calls("documents.init_reference", when=_has_old_office)
+@define(slots=False)
 class CaseReference(by_case.CaseReference):
     """A case to compare files with, as `PreparedCase.reference` is."""
+
+    office = OldMember("documents.reference_office")
+    directory = OldMember("documents.reference_directory")
+    compare = accept_old_calls("documents.compare_paper")(by_case.CaseReference.compare)
 
     def __attrs_post_init__(self) -> None:
         decides = self.regulation.id == self.result.regulasi  # callers pass the engine's default for any case

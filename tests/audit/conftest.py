@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from pbj_rules import Engine
-from tests.audit.mutation.mutants import Mutant, mutants
-from tests.audit.mutation.scenarios import Scenarios
+from pbj_rules.audit.mutation.mutants import Mutant, mutants
+from pbj_rules.audit.mutation.scenarios import Scenarios
 from tests.perbup_samples import PERBUP_SAMPLES
 
 

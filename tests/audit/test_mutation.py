@@ -9,41 +9,27 @@ from attrs import evolve
 
 from pbj_rules import Engine
 from pbj_rules.analysis.enumerating import Enumeration
+from pbj_rules.audit.mutation.altering import alterations
+from pbj_rules.audit.mutation.effects import effects, unshown
+from pbj_rules.audit.mutation.mutants import DOCUMENT, Mutant, mutants
+from pbj_rules.audit.mutation.scenarios import Scenarios
+from pbj_rules.audit.mutation.survivors import explain_survivor, find_survivors
 from pbj_rules.language.parser import Vocabulary, parse_condition
 from pbj_rules.language.saying import say
-from pbj_rules.language.tree import Not
 from pbj_rules.regulation.model import Regulation
-from pbj_rules.regulation.quotes import quote_problems
-from tests.audit.mutation.altering import alterations
-from tests.audit.mutation.effects import effects, unshown
-from tests.audit.mutation.mutants import DOCUMENT, Mutant, mutants
-from tests.audit.mutation.scenarios import Scenarios
+from tests.audit.law_scenarios import scenarios_under
 from tests.spoiling import SHIPPED
 
 FEW = 12  # one mutant of so many is enough for every day
 
 
 def survivors(scenarios: Scenarios, altered: Iterable[Mutant]) -> list[Mutant]:
-    """What neither loading nor a scenario notices, nor `pbj check`, which compares quotations with the text."""
-    unseen = (one for one in altered if one.loads and not scenarios.notice(one.regulation, one.baris))
-    return [mutant for mutant in unseen if not quote_problems(mutant.regulation, SHIPPED)]
-
-
-def is_equivalent(mutant: Mutant, enumeration: Enumeration) -> bool:
-    """Whether the altered condition holds exactly when the right one does."""
-    if mutant.kondisi is None:
-        return False
-    right, altered = mutant.kondisi
-    return all(enumeration.solve(apart) is None for apart in ((right, Not(altered)), (Not(right), altered)))
+    return find_survivors(scenarios, altered, SHIPPED)
 
 
 def unexplained(regulation: Regulation, surviving: Iterable[Mutant]) -> list[tuple[str, str]]:
     enumeration = Enumeration(regulation)
-    return [
-        (mutant.tempat, mutant.ubahan)
-        for mutant in surviving
-        if not mutant.tak_tampak and not is_equivalent(mutant, enumeration)
-    ]
+    return [(mutant.tempat, mutant.ubahan) for mutant in surviving if not explain_survivor(mutant, enumeration)]
 
 
 def test_the_scenarios_notice_altered_rules(engine: Engine, scenarios: Scenarios, altered: tuple[Mutant, ...]) -> None:
@@ -71,7 +57,7 @@ def test_the_scenarios_notice_98_of_100_alterations_of_what_a_law_changed(
     regulation = engine.regulations[law]
     changed = {row.id for row in regulation.rows() if any(one.sumber is not None for one in row.citations)}
     made = [mutant for mutant in mutants(regulation) if mutant.baris in changed and not mutant.tak_tampak][::few]
-    unnoticed = unexplained(regulation, survivors(Scenarios.under(law, engine), made))
+    unnoticed = unexplained(regulation, survivors(scenarios_under(law, engine), made))
     assert len(unnoticed) <= len(made) * unseen, unnoticed
 
 

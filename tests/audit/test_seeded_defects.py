@@ -20,10 +20,10 @@ from typing import Any
 
 import pytest
 
+from pbj_rules.audit.mutation.mutants import Mutant
+from pbj_rules.audit.mutation.scenarios import Scenarios
 from pbj_rules.cli.main import main
 from pbj_rules.regulation.loading import load_regulation
-from tests.audit.mutation.mutants import Mutant
-from tests.audit.mutation.scenarios import Scenarios
 from tests.spoiling import spoilt
 
 QUORUM = "05-prakualifikasi.yaml"

@@ -7,11 +7,11 @@ import shutil
 from pathlib import Path
 
 from pbj_rules import Engine
+from pbj_rules.audit.mutation.mutants import TARGET, Mutant, mutants
 from pbj_rules.explanation.amendments import Amendment, amendments
 from pbj_rules.regulation.citations import Basis
 from pbj_rules.regulation.loading import load_regulation
 from pbj_rules.support.resources import DEFAULT_REGULATION, rules_directory
-from tests.audit.mutation.mutants import TARGET, Mutant, mutants
 
 LEAVE = Path(__file__).parents[2] / "docs" / "contoh" / "kecamatan-misal" / "aturan"
 NEW_ROW = """\

@@ -5,6 +5,7 @@ from functools import reduce
 from importlib import import_module
 from pathlib import Path
 
+import attrs
 import pytest
 
 from tests.releases.surface import describe_parameters, list_flags, list_routes
@@ -25,16 +26,35 @@ def accepts_calls(old, new):
     return new_order[: len(old_order)] == old_order and old_names <= new_names and new_required <= old_required
 
 
+def find_member(owner, name):
+    """A field of a class without slots exists only on its instances."""
+    fields = attrs.fields_dict(owner) if isinstance(owner, type) and attrs.has(owner) else {}
+    return fields[name] if name in fields else getattr(owner, name)
+
+
+def list_signatures(value):
+    """Return the parameters of a callable, and of the adapter that takes its old calls."""
+    load_adapter = getattr(value.__init__ if isinstance(value, type) else value, "load_adapter", None)
+    adapted = [[one for one in describe_parameters(load_adapter()) if one != "cls"]] if load_adapter else []
+    return [describe_parameters(value), *adapted]
+
+
+def test_names_are_still_exported(released):
+    names = (name.split(":") for name in released["names"])
+    assert [path for module, path in names if path.split(".")[0] not in import_module(module).__all__] == []
+
+
 def test_names_accept_their_released_arguments(released):
     broken = {}
     for name, old in released["names"].items():
         module, path = name.split(":")
         try:
-            new = describe_parameters(reduce(getattr, path.split("."), import_module(module)))
+            value = reduce(find_member, path.split("."), import_module(module))
         except AttributeError:
             broken[name] = "missing"
             continue
-        if old is not None and (new is None or not accepts_calls(old, new)):
+        new = list_signatures(value)
+        if old is not None and not any(one is not None and accepts_calls(old, one) for one in new):
             broken[name] = (old, new)
     assert broken == {}
 

@@ -20,6 +20,7 @@ from pbj_rules.fields.meanings import Meaning
 from pbj_rules.fields.template_folder import TemplateFolder, name_of
 from pbj_rules.ooxml.packing import unpack
 from pbj_rules.support import cache
+from pbj_rules.support.deprecation import accept_old_calls
 from pbj_rules.support.resources import BLOCKS
 
 __all__ = ["check_instead", "check_templates", "read_template"]
@@ -27,6 +28,7 @@ __all__ = ["check_instead", "check_templates", "read_template"]
 _CODE: Final = "kode_verifikasi"
 
 
+@accept_old_calls("documents.check_templates", when=lambda args: args == (None,))
 def check_templates(given: TemplateFolder | str | PathLike[str]) -> list[Problem]:
     """Everything wrong with the templates and blocks of a folder, or with one.
 

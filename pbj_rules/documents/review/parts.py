@@ -25,7 +25,7 @@ _NAMESPACES: Final = (
     f'xmlns:r="{_RELATION}" xmlns:v="urn:schemas-microsoft-com:vml" xmlns:o="urn:schemas-microsoft-com:office:office"'
 )
 _HEAD: Final = '<?xml version="1.0" encoding="UTF-8" standalone="yes"?>\n'
-_STYLES: Final = (
+COMMENT_STYLES: Final = (
     b'<w:style w:type="character" w:customStyle="1" w:styleId="PbjAcuanKomentar"><w:name w:val="PBJ Acuan Komentar"/>'
     b'<w:rPr><w:sz w:val="16"/><w:szCs w:val="16"/></w:rPr></w:style>'
     b'<w:style w:type="paragraph" w:customStyle="1" w:styleId="PbjTeksKomentar"><w:name w:val="PBJ Teks Komentar"/>'
@@ -57,8 +57,8 @@ _LINE: Final = (
 _HEADER: Final = f"{_HEAD}<w:hdr {_NAMESPACES}>{_LINE}</w:hdr>".encode()
 # The same for a header that the paper has already; its names are declared where it stands.
 _SHAPES: Final = '<w:pict xmlns:v="urn:schemas-microsoft-com:vml" xmlns:o="urn:schemas-microsoft-com:office:office">'
-_OWN_RUN: Final = _RUN.replace("<w:pict>", _SHAPES).encode()
-_OWN_LINE: Final = _LINE.replace("<w:pict>", _SHAPES).encode()
+WATERMARK_RUN: Final = _RUN.replace("<w:pict>", _SHAPES).encode()
+WATERMARK_LINE: Final = _LINE.replace("<w:pict>", _SHAPES).encode()
 _END_OF_HEADER: Final = re.compile(rb"</w:p>(?=\s*</w:hdr>)|(?=</w:hdr>)")
 
 
@@ -74,7 +74,7 @@ def commented(parts: Mapping[str, bytes], comments: Sequence[Sequence[str]], fir
     made[COMMENTS] = _inserted(made[COMMENTS], b"w:comments", _comments(comments, first, day))
     _give_header(package)
     if _STYLES_PART in made:
-        made[_STYLES_PART] = _inserted(made[_STYLES_PART], b"w:styles", _STYLES)
+        made[_STYLES_PART] = _inserted(made[_STYLES_PART], b"w:styles", COMMENT_STYLES)
     return made
 
 
@@ -91,7 +91,7 @@ def _headers(package: Package) -> list[str]:
 
 def _with_watermark(end: re.Match[bytes]) -> bytes:
     """The end of a header with the watermark in its last paragraph, or after what else it ends with."""
-    return _OWN_RUN + end[0] if end[0] else _OWN_LINE
+    return WATERMARK_RUN + end[0] if end[0] else WATERMARK_LINE
 
 
 def _give_header(package: Package) -> None:

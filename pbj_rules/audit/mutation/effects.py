@@ -13,6 +13,7 @@ from attrs import frozen
 
 from pbj_rules.analysis.domains import names_of
 from pbj_rules.analysis.enumerating import Enumeration
+from pbj_rules.audit.mutation.scenarios import Scenarios
 from pbj_rules.evaluation.memory import Memory, memory_of
 from pbj_rules.language.python import compile_condition
 from pbj_rules.language.tree import And, Condition, Not, Or
@@ -20,7 +21,6 @@ from pbj_rules.regulation.decisions import Branch
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.tables import Row
 from pbj_rules.result import Jejak
-from tests.audit.mutation.scenarios import Scenarios
 
 __all__ = ["Effect", "effects", "unshown"]
 

@@ -11,6 +11,7 @@ from typing import Any, Final
 
 from attrs import evolve, frozen
 
+from pbj_rules.audit.mutation.altering import THRESHOLD, Alteration, alterations
 from pbj_rules.language.saying import say
 from pbj_rules.language.tree import AddDays, Condition, Exists, Literal, Term
 from pbj_rules.regulation.citations import Basis, Citation
@@ -19,7 +20,6 @@ from pbj_rules.regulation.flow import flow_problems, successors
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.tables import Row, RowDocument
 from pbj_rules.regulation.vocabulary import Fact, Parameter
-from tests.audit.mutation.altering import THRESHOLD, Alteration, alterations
 
 __all__ = ["DOCUMENT", "Mutant", "mutants"]
 

@@ -1,0 +1,1 @@
+"""Adapters for programs written against earlier releases; each loads on first use."""

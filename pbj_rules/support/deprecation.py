@@ -1,0 +1,91 @@
+"""The hooks through which old imports, calls and attributes reach `pbj_rules.compat` without loading it at start-up."""
+
+from __future__ import annotations
+
+import sys
+import warnings
+from collections.abc import Callable
+from functools import reduce, wraps
+from importlib import import_module
+from typing import Any, TypeVar, cast
+
+__all__ = ["MovedModuleFinder", "OldMember", "accept_old_calls", "forward_old_names", "warn_deprecated"]
+
+_Target = TypeVar("_Target", bound=Callable[..., Any])
+
+
+def warn_deprecated(old: str, new: str) -> None:
+    """Issue a DeprecationWarning that points at the first caller outside this package."""
+    frame, level = sys._getframe(), 1
+    while frame.f_back and frame.f_globals.get("__name__", "").startswith(("pbj_rules.", "importlib")):
+        level += "_bootstrap" not in frame.f_code.co_filename  # `warn` skips the import system's frames itself
+        frame = frame.f_back
+    warnings.warn(f"{old} is deprecated; use {new}", DeprecationWarning, stacklevel=level)
+
+
+def _load(adapter: str) -> Any:
+    module, *names = adapter.split(".")
+    return reduce(getattr, names, import_module(f"pbj_rules.compat.{module}"))
+
+
+def accept_old_calls(
+    adapter: str, when: Callable[[tuple[Any, ...]], bool] | None = None
+) -> Callable[[_Target], _Target]:
+    """Decorate a function or class so that calls in an earlier release's form go to ``compat.<adapter>``.
+
+    A call is old if its arguments fit the adapter only, or if ``when`` says so of its positional arguments.
+    """
+
+    def decorate(target: Any) -> Any:
+        if isinstance(target, type):
+            cast(Any, target).__init__ = decorate(vars(target)["__init__"])
+            return target
+
+        @wraps(target)
+        def dispatch(*args: Any, **kwargs: Any) -> Any:
+            if when is None or not when(args):
+                try:
+                    return target(*args, **kwargs)
+                except TypeError:
+                    if _fits(target, args, kwargs) or not _fits(_load(adapter), args, kwargs):
+                        raise
+            return _load(adapter)(*args, **kwargs)
+
+        vars(dispatch)["load_adapter"] = lambda: _load(adapter)
+        return dispatch
+
+    return decorate
+
+
+def _fits(function: Callable[..., Any], args: tuple[Any, ...], kwargs: dict[str, Any]) -> bool:
+    from inspect import signature
+
+    try:
+        signature(function).bind(*args, **kwargs)
+    except TypeError:
+        return False
+    return True
+
+
+class OldMember:
+    """A class member of an earlier release, defined by the property or static method ``compat.<adapter>``."""
+
+    def __init__(self, adapter: str) -> None:
+        self.adapter = adapter
+
+    def __get__(self, instance: object, owner: type | None = None) -> Any:
+        return _load(self.adapter).__get__(instance, owner)
+
+
+def forward_old_names(package: str) -> Callable[[str], Any]:
+    """Return the ``__getattr__`` of a package that was a single module in an earlier release."""
+    return lambda name: _load("modules.find_name")(package, name)
+
+
+class MovedModuleFinder:
+    """Last on ``sys.meta_path``, so it is asked only for modules that do not exist."""
+
+    @staticmethod
+    def find_spec(name: str, *_: Any, **__: Any) -> Any:
+        ours = name.startswith("pbj_rules.") and not name.startswith("pbj_rules.compat")
+        return _load("modules.find_spec")(name) if ours else None

@@ -1,0 +1,51 @@
+"""The samples as scenarios of a national law."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from datetime import date
+from typing import Any, Final
+
+from attrs import evolve
+
+from pbj_rules.audit.mutation.scenarios import Scenarios
+from pbj_rules.engine import Engine
+from pbj_rules.regulation.layers import read_layers
+from pbj_rules.support.resources import DEFAULT_REGULATION, cases_in, rules_directory, samples_directory
+
+# Answers to what only a later law asks, so that a sample goes the way that it was written for.
+NOTHING_BESIDES: Final[Mapping[str, tuple[Any, ...]]] = {
+    "kebutuhan_strategis": (False,),
+    "katalog_elektronik": ("tidak-tersedia",),
+    "sebab_gagal": ("tidak-ada",),
+    "tender_ulang": (False,),
+    "prakualifikasi_ulang": (False,),
+    "negosiasi_tercapai": (True,),
+    "sanggah_banding": ("tidak-ada",),
+    "metode_kualifikasi": ("pascakualifikasi",),
+    "hasil_pembahasan_reviu": ("ppk-sependapat",),
+    "penyedia_terdekat": ("kabupaten-kota",),
+    "tanggal_pengumuman": (date(2026, 11, 2),),
+    "pemilik_manfaat_sama": (False,),
+    "sebab_prakualifikasi_gagal": ("yang-lulus-kurang",),
+    "sanggah_kualifikasi": ("tidak-ada",),
+    "penawaran_lulus": ("lainnya",),
+    "penawaran_ulang": (False,),
+    "jawaban_pa": ("menetapkan",),
+    "pa_merangkap_ppk": (False,),
+    "dokumen_pemilihan_salah": (True,),
+}
+
+
+def scenarios_under(law: str, engine: Engine) -> Scenarios:
+    """The samples of a law and of those beneath it, all decided by that law."""
+    regulation = engine.regulations[law]
+    older = {DEFAULT_REGULATION, *(layer.id for layer in read_layers(rules_directory() / law).layers)}
+    cases = {}
+    for path in cases_in(samples_directory()):
+        case = engine.read(path)
+        if case.regulasi in older:
+            answers = case.fakta if case.regulasi == law else {**NOTHING_BESIDES, **case.fakta}
+            asked = {name: one for name, one in answers.items() if name in regulation.fakta}
+            cases[f"{path.parent.name}/{path.stem}"] = evolve(case, regulasi=law, fakta=asked)
+    return Scenarios.from_cases(cases, regulation)
