@@ -71,17 +71,20 @@ def evaluator_named(name: str | None = None) -> Evaluator:
 
 @define(eq=False)
 class Engine:
-    """Asks regulations' rules about cases; pure: no clock, no network; no files once its regulations are read.
+    """Evaluates cases against regulations. Once the rules are loaded it uses no clock, network or file.
 
-    ``regulation`` is that of a case which names none; ``regulations`` are those that a case may choose, by id.
-    ``isian``: the shape of what papers add to a case; without it that part is taken as it is. ``blacklist``: that of
-    cases which give none of their own.
+    Attributes:
+        regulation: The default, for cases that name none.
+        regulations: All that a case may choose, by id.
+        isian: The shape that validates the ``isian`` of a case; by default anything passes.
+        blacklist: The list for cases without their own.
 
-    >>> engine = Engine.default()
-    >>> case = {"kasus": "contoh", "sop": "analisa-pelaku-usaha", "tanggal": "2020-04-01",
-    ...         "fakta": {"jumlah_pelaku_usaha_memenuhi": 2}}
-    >>> engine.evaluate(case).keputusan[0].nilai
-    'tersedia'
+    Examples:
+        >>> engine = Engine.default()
+        >>> case = {"kasus": "contoh", "sop": "analisa-pelaku-usaha", "tanggal": "2020-04-01",
+        ...         "fakta": {"jumlah_pelaku_usaha_memenuhi": 2}}
+        >>> engine.evaluate(case).keputusan[0].nilai
+        'tersedia'
     """
 
     regulation: Regulation
@@ -101,13 +104,14 @@ class Engine:
     def default(
         cls, own: str | PathLike[str] | None = None, *, evaluator: Literal["plain", "durable"] | None = None
     ) -> Engine:
-        """The engine with all shipped regulations; a case that names none is asked about the Perbup.
+        """Return an engine with all shipped regulations and the Perbup as its default.
 
-        ``own``: a folder of an office's rules. They lie over every shipped regulation; where they are a regulation of
-        their own, it stands beside these, and is that of a case which names none. ``evaluator``: what runs the rules;
-        the results are the same.
+        Args:
+            own: An office's rule folder. It overlays the shipped rules; a whole regulation becomes the default.
+            evaluator: The backend. Both give the same results.
 
-        Raises RuleError if the files do not hold together.
+        Raises:
+            RuleError: The rule files are invalid.
         """
         shipped = regulation_directories()
         if own is None or not any(Path(own).glob("*.y*ml")):
@@ -118,7 +122,7 @@ class Engine:
 
     @classmethod
     def from_directory(cls, directory: str | PathLike[str]) -> Engine:
-        """The engine with the rule files of a folder alone, and the shipped templates."""
+        """Return an engine for one rule folder and the shipped templates. Raises RuleError for invalid rules."""
         return cls.with_regulations(directory)
 
     @classmethod
@@ -129,24 +133,28 @@ class Engine:
         over: Iterable[str | PathLike[str]] = (),
         evaluator: Literal["plain", "durable"] | None = None,
     ) -> Engine:
-        """The engine with the rule files of several folders; a case that names none is asked about the first.
+        """Return an engine for several rule folders.
 
-        ``over``: folders of what differs, laid over each of them, the lowest first.
+        Args:
+            directory: The default regulation.
+            *others: Further regulations, each loaded and validated on first use.
+            over: Overlay folders applied to all of them, lowest first.
+            evaluator: As in `default`.
 
-        Raises RuleError if the first does not hold together, or two have one id. Any other is read when it is first
-        chosen; that raises RuleError if it does not hold together.
+        Raises:
+            RuleError: The first regulation is invalid, or two share an id.
         """
         library = Library(map(Path, (directory, *others)), map(Path, over))
         return evolve(cls.of(library, evaluator), templates=frozenset(template_paths(templates_directory())))
 
     @classmethod
     def of(cls, library: Library, evaluator: Literal["plain", "durable"] | None = None) -> Engine:
-        """The engine with these regulations, which knows no template. Raises as above."""
+        """Return an engine without templates for a library of regulations. Raises RuleError for invalid rules."""
         load_vocabulary()  # now, so that evaluation reads no file
         return cls(library[next(iter(library))], evaluator_named(evaluator), regulations=library)
 
     def under(self, regulation: str) -> Engine:
-        """This engine as it answers cases that choose this regulation. Raises InputError for one it does not know."""
+        """Return this engine with another default regulation. Raises InputError for an unknown id."""
         if regulation == self.regulation.id:
             return self
         if regulation not in self.regulations:
@@ -168,28 +176,31 @@ class Engine:
 
     @property
     def sops(self) -> dict[str, str]:
-        """The SOPs that a case may begin with: what each is called, by id."""
+        """The titles of the SOPs that a case may start in, by id."""
         return {name: sop.sebutan for name, sop in self.regulation.sop.items()}
 
     def schema(self) -> dict[str, Any]:
-        """The JSON Schema of its case files, with all that its papers add: what an application makes forms of."""
+        """Return the JSON Schema of a case file, including the fields of its papers."""
         from pbj_rules.regulation.files import file_schema  # with the shapes of all rule files
 
         return file_schema(self._case_file(self.regulation))
 
     def with_papers(self, templates: frozenset[str], isian: Shape, blacklist: Blacklist | None = None) -> Engine:
-        """This engine for an office with these templates, whose papers add ``isian`` to a case, and its blacklist."""
+        """Return a copy with an office's template ids, ``isian`` shape and blacklist."""
         made = evolve(self, templates=templates, isian=isian, blacklist=blacklist)
         made._programs = self._programs
         return made
 
     def evaluate(self, case: Case | Mapping[str, Any] | str | PathLike[str], *, perbedaan: bool = False) -> Result:
-        """The result of a case, of a mapping with a case file's keys, or of the case file at a path.
+        """Walk a case through its SOP and return the result. `Office.evaluate` also runs the checks.
 
-        ``perbedaan``: also where national law in force on the case's day would decide otherwise.
+        Args:
+            case: A `Case`, a mapping with the keys of a case file, or the path of one.
+            perbedaan: Also compare with the national law in force on the date of the case.
 
-        Raises InputError with everything that is wrong with the case, EvaluationError where the rules give
-        no answer or two.
+        Raises:
+            InputError: The case is invalid.
+            EvaluationError: The rules give no answer, or two.
         """
         case = self.read(case)
         ruling = self.ruling(case)
@@ -209,19 +220,21 @@ class Engine:
     def questions(
         self, case: Case | Mapping[str, Any] | str | PathLike[str], *, optional: bool = False
     ) -> tuple[Question, ...]:
-        """What the case waits for now, in the order of its row; nothing where it has come to its end.
+        """Return the questions that the case waits for; none once it has ended. Raises as `evaluate` does.
 
-        ``optional``: then also what it went on without and may still be told, which changes what was decided there.
-        Raises as ``evaluate`` does, and costs less.
+        Args:
+            case: As in `evaluate`.
+            optional: Include unanswered optional facts, which may change earlier decisions.
         """
         case = self.read(case)
         walked = self._walked(case, self.ruling(case))
         return (*awaited(*walked), *(passed_over(*walked) if optional else ()))
 
     def answer(self, case: Case | Mapping[str, Any] | str | PathLike[str], fakta: str, nilai: Any) -> Case:
-        """The case with one answer to one of its questions, optional or not; one to ``fakta`` is for this visit alone.
+        """Return a copy of the case with ``nilai`` as the answer to ``fakta`` for the current visit.
 
-        Raises InputError for an answer that does not fit, and for a fact that is not asked for now.
+        Raises:
+            InputError: The value is invalid, or the fact is not among the current `questions`.
         """
         case = self.read(case)
         asked = {question.fakta: question for question in self.questions(case, optional=True)}
@@ -254,7 +267,7 @@ class Engine:
         return case.with_answer(fact.symbol, asked[fakta].kunjungan, value)
 
     def ruling(self, case: Case) -> Ruling:
-        """Which regulation decides a case. Raises InputError where it names one that is not known."""
+        """Return the regulation that decides a case, with its warnings. Raises InputError for an unknown one."""
         if case.regulasi == IN_FORCE:
             return law_in_force(case, self.regulations, self.regulation)
         regulation = self.under(case.regulasi).regulation
@@ -268,9 +281,10 @@ class Engine:
         return program, memory, self.evaluator.run(program, memory)
 
     def read(self, case: Case | Mapping[str, Any] | str | PathLike[str]) -> Case:
-        """A checked case from a mapping, whose days may be ``datetime.date``, or from a YAML or JSON file.
+        """Validate a mapping or a YAML or JSON file and return its `Case`. A `Case` is returned unchanged.
 
-        One that is checked already stays as it is. Raises InputError with all that is wrong with it.
+        Raises:
+            InputError: The case is invalid; every problem is listed.
         """
         if isinstance(case, Case):
             return case
@@ -309,7 +323,7 @@ class Engine:
         return self._case_files[regulation.id]
 
     def program(self, sop: str) -> Program:
-        """The rules of walks that start at a SOP, made once."""
+        """Return the compiled rules for cases that start in ``sop``. Cached."""
         key = (self.regulation.id, sop)
         # Threads that come at once must get one and the same, for which evaluators compile it.
         return self._programs.get(key) or self._programs.setdefault(key, program_for(self.regulation, sop))

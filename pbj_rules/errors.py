@@ -38,11 +38,12 @@ UNSORTED: Final = "isi-tidak-sesuai"  # what people alone can act on: most defec
 
 @frozen
 class Problem:
-    """One thing wrong with an input, said in Indonesian.
+    """One fault in an input, worded in Indonesian.
 
-    ``path`` is dotted (``fakta.jumlah_peserta``, ``penyedia[2].npwp``); ``line`` counts from 1 and
-    is None where the input has no lines (a Python mapping). ``kode`` tells programs which kind of fault it is, and
-    stays when the words change (docs/reference/errors.md).
+    Attributes:
+        line: Counted from 1; None for a Python mapping.
+        path: The field, such as ``penyedia[2].npwp``.
+        kode: A stable code for programs (docs/reference/errors.md); the wording may change.
     """
 
     message: str
@@ -54,7 +55,7 @@ class Problem:
     kode: str = UNSORTED
 
     def to_dict(self) -> dict[str, Any]:
-        """The problem in plain JSON values, by the keys of ``pbj-kesalahan/1``."""
+        """Return the problem as JSON values, with the keys of ``pbj-kesalahan/1``."""
         return {key: getattr(self, name) for key, name in KEYS.items()}
 
     def __str__(self) -> str:
@@ -73,7 +74,7 @@ class PbjError(Exception):
 
 
 class InputError(PbjError, ValueError):
-    """An input is refused; ``problems`` lists everything that is wrong with it, not the first."""
+    """An input is invalid. ``problems`` lists every fault found."""
 
     problems: tuple[Problem, ...]
 
@@ -85,12 +86,12 @@ class InputError(PbjError, ValueError):
         return type(self), (self.problems,)  # so a worker process can send it
 
     def to_dict(self) -> dict[str, Any]:
-        """The refusal in plain JSON values, ``pbj-kesalahan/1``: what a server answers with status 422."""
+        """Return the error as JSON values (``pbj-kesalahan/1``), the body of an HTTP 422 response."""
         return {"skema": SCHEMA, "kesalahan": [problem.to_dict() for problem in self.problems]}
 
 
 class RuleError(InputError):
-    """The rule files are refused; nothing is evaluated with rules that contradict themselves."""
+    """The rule files are invalid, so nothing is evaluated."""
 
 
 class EvaluationError(PbjError, RuntimeError):

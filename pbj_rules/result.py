@@ -72,10 +72,12 @@ class Menunggu:
 @accept_old_calls("model.init_sumber", when=lambda args: isinstance(args[-1], bool))
 @frozen(slots=False)
 class Sumber:
-    """The law that a decision rests on, where a layer says otherwise than the regulation beneath.
+    """The national law behind a decision that a layer overrides.
 
-    ``regulasi``: the layer whose text has the words, ``pengecualian`` the point that applies them. ``pasal`` as people
-    cite it; ``kutipan``: the law's own words, which those of the decision need not be. ``isi`` says them in ours.
+    Attributes:
+        regulasi: The id of the layer.
+        pengecualian: The id of the override.
+        pasal: The article; ``kutipan`` quotes it and ``isi`` paraphrases it.
     """
 
     regulasi: str
@@ -89,12 +91,14 @@ class Sumber:
 
 @frozen
 class Keputusan(_Part):
-    """A decision with everything that it rests on.
+    """A decision and its grounds. In its mappings an amount with sen is a Decimal and a date is ISO text.
 
-    ``lanjut``: the next row. ``dasar``: tersurat, tafsir or setelan-lokal; ``anomali`` names what an
-    interpretation reads. ``kutipan``: the regulation's words. ``fakta``, ``parameter``: the values used, and
-    ``hasil``: those computed; an amount with sen is a Decimal, a day ISO text. ``sumber``: the override
-    whose words and basis these are, where a layer of the regulation changed the rule.
+    Attributes:
+        lanjut: The next row.
+        dasar: ``tersurat``, ``setelan-lokal``, or ``tafsir`` of the anomalies in ``anomali``.
+        kutipan: The regulation's words, verbatim.
+        hasil: The values computed from ``fakta`` and ``parameter``.
+        sumber: The override, if a layer changed the rule.
     """
 
     id: str = field(validator=_filled)
@@ -117,11 +121,14 @@ class Keputusan(_Part):
 
 @frozen
 class Dokumen(_Part):
-    """A paper that a visited row produces.
+    """A document that a visited row produces.
 
-    ``templat``: whether a Word template exists. ``berkas``: the rendered file, relative to the output
-    folder. ``salinan_dari``: the row that made the very sheet. ``kunjungan``: the row's visit number.
-    ``kosong``: the blanks of a draft, by field path.
+    Attributes:
+        templat: Whether it has a Word template.
+        berkas: The rendered file, relative to the output folder.
+        salinan_dari: The earlier row that produced the same sheet.
+        kunjungan: The visit of the row, from 1.
+        kosong: The field paths left blank in the draft.
     """
 
     id: str
@@ -139,7 +146,7 @@ class Dokumen(_Part):
 
 @frozen
 class NaskahTambahan:
-    """A paper that the case asked for and no row of the regulation names; so it rests on no rule."""
+    """An extra paper that the case requested and that no row produces."""
 
     id: str
     judul: str
@@ -149,10 +156,7 @@ class NaskahTambahan:
 
 @frozen
 class Jejak(_Part):
-    """One firing: rule, row, what it rested on, what it concluded.
-
-    ``catatan``: the anomalies that the regulation's register notes for the row, read or not.
-    """
+    """One rule firing, with its premises and conclusion. ``catatan`` lists the anomalies of its row."""
 
     langkah: int
     jenis: str
@@ -174,11 +178,13 @@ class Bunyi:
 
 @frozen
 class Pemeriksaan:
-    """A check that failed. ``tingkat``: salah, which keeps final papers back, or periksa, which asks.
+    """A failed check.
 
-    ``tempat``: the fields that contradict each other, as places in the case's file. ``alasan``: why it is right
-    this time, as the case says; None where it says nothing. ``seharusnya``: by its place the value that mends it, where
-    only one does.
+    Attributes:
+        tingkat: ``salah`` blocks final papers; ``periksa`` only warns.
+        tempat: The paths of the conflicting fields.
+        alasan: The justification given in the case, which lifts the block.
+        seharusnya: The correct values by path, where only one is possible.
     """
 
     id: str
@@ -192,12 +198,13 @@ class Pemeriksaan:
 
 @frozen
 class Perbedaan:
-    """Where national law in force on the case's day says something else at a row that the case visited.
+    """A visited row that the national law in force decides differently.
 
-    ``keputusan`` and ``judul``, its title, are None for a row without one that it abolished. ``nilai``: what was
-    decided, None where only national law asks; ``nilai_berlaku``: what that law decides with the same facts, None where
-    it no longer asks, empty while a fact for it is missing. ``kunjungan``: the row's visit number. ``regulasi``: the
-    Perpres in force; ``pasal`` and ``kutipan``: the article that says so, and its words.
+    Attributes:
+        keputusan: The decision id; None for an abolished row without a decision.
+        nilai: The value decided; None where only national law asks.
+        nilai_berlaku: The national value; None where that law no longer asks, empty while a fact is missing.
+        regulasi: The Perpres in force; ``pasal`` and ``kutipan`` cite it.
     """
 
     keputusan: str | None
@@ -213,7 +220,7 @@ class Perbedaan:
 
 @frozen
 class Versi(_Part):
-    """What gave the result: the version of the program, and a digest that changes when a rule does."""
+    """The program version and the digest of the rules that produced a result."""
 
     program: str
     aturan: str
@@ -222,11 +229,14 @@ class Versi(_Part):
 @accept_old_calls("model.init_result")
 @frozen(kw_only=True)
 class Result:
-    """What the rules say of a case. Built by the engine alone; equal cases give equal results.
+    """The outcome of evaluating a case (``pbj-hasil/1``). Equal cases give equal results.
 
-    ``naskah_tambahan``: the papers beside those of the rows, empty until papers are made and where none were asked for.
-    ``pemeriksaan``: the checks that failed; None unless it was asked for.
-    ``perbedaan``: where national law in force would decide otherwise; None unless it was asked for.
+    Attributes:
+        status: ``selesai``, ``menunggu``, ``gagal``, ``dibatalkan``, ``kembali`` or ``ditolak``.
+        jalur: Every visited row, in order.
+        perbedaan: Differences from national law; None unless requested.
+        naskah_tambahan: Extra papers; empty until they are rendered.
+        pemeriksaan: Failed checks; None unless requested.
     """
 
     skema: str = field(default=SCHEMA, validator=in_((SCHEMA,)))
@@ -249,17 +259,17 @@ class Result:
         return hash(self.kasus)  # the other parts are no keys
 
     def to_dict(self) -> dict[str, Any]:
-        """The result as plain values, keys in the contract's order."""
+        """Return the result as JSON values."""
         plain: dict[str, Any] = json.loads(self.to_json())
         return plain
 
     def to_json(self) -> str:
-        """The result as one line of JSON (UTF-8 text, not escaped)."""
+        """Return the result as one line of JSON, without ASCII escapes."""
         return "{" + ", ".join([f'"{key}": {_text(value)}' for key, value in _plain(self).items()]) + "}"
 
     @classmethod
     def from_dict(cls, plain: Mapping[str, Any]) -> Result:
-        """The result that ``to_dict`` made these plain values of. Raises InputError for anything else."""
+        """Rebuild a result from the output of `to_dict`, of any release. Raises InputError for other data."""
         try:
             return cls(**{key: _made(key, value) for key, value in plain.items()})
         except (AttributeError, TypeError, ValueError) as error:
@@ -270,10 +280,7 @@ class Result:
     def with_files(
         self, files: Mapping[int, tuple[str, tuple[str, ...]]], extras: Iterable[NaskahTambahan] = ()
     ) -> Result:
-        """The result with the name of the rendered file, and its blanks, at each index of ``dokumen``.
-
-        ``extras``: the papers beside those of the rows.
-        """
+        """Return a copy with file names and blanks, given by index of ``dokumen``, and with the extra papers."""
         papers = tuple(
             evolve(paper, berkas=files[i][0], kosong=files[i][1]) if i in files else paper
             for i, paper in enumerate(self.dokumen)

@@ -34,15 +34,16 @@ def evaluate_batches(
     perbedaan: bool = False,
     pemeriksaan: bool = False,
 ) -> Iterator[pa.RecordBatch]:
-    """Record batches of as many rows in the same order, each made when it is asked for.
+    """Evaluate Arrow record batches lazily, one case per row. An invalid case gets no status and stops no other.
 
-    A row is a case: its columns are keys of a case file (``kasus``, ``fakta``), places in it (``paket.pagu``), or one
-    column holds the whole file, as JSON too; null says nothing. Of each it gives ``hasil``, a line of ``pbj batch``,
-    and of this ``kasus``, ``status`` and ``keputusan``, the values last decided by their ids. A case that is refused
-    has no status and stops none.
+    Args:
+        batches: Columns are case keys (``fakta``), paths (``paket.pagu``) or the whole case; nulls are ignored.
+        office: Whose rules apply; by default the shipped ones.
+        perbedaan: Compare with the national law in force.
+        pemeriksaan: Run the checks.
 
-    ``office``: whose rules apply, else the shipped. ``perbedaan``: also where national law would decide otherwise;
-    ``pemeriksaan``: also what the case contradicts.
+    Yields:
+        The rows in order, as ``kasus``, ``status``, ``keputusan`` (latest values by id) and ``hasil`` (the JSON).
     """
     office = office or Office.open()
     columns = CaseColumns(office.engine.schema(), office.templates.fields.words)

@@ -29,11 +29,12 @@ class PlannedDay(date):
 @accept_old_calls("model.init_case")
 @frozen(kw_only=True, slots=False)
 class Case:
-    """A valid case (contract, "Case file"). Amounts are ``int``, with sen ``Decimal``; days ``datetime.date``.
+    """A validated case file; see `Engine.read`. Amounts are ``int`` or, with sen, ``Decimal``; dates are ``date``.
 
-    ``fakta`` holds the answers to each fact, one a visit; ``daftar_hitam`` is None where the case gives no
-    list, which differs from an empty one. ``bagian``: further parts that the regulation declares for its cases, by
-    name; they stand in the file beside the others.
+    Attributes:
+        daftar_hitam: None if the case gives no list, which differs from an empty list.
+        fakta: The answers to each fact, one per visit.
+        bagian: Further top-level sections that the regulation declares, by name.
     """
 
     kasus: str = key(Text(longest=200), "nama kasus")
@@ -59,7 +60,7 @@ class Case:
         return hash((self.kasus, self.sop, self.tanggal))  # the parts are no keys; equal cases have these in common
 
     def to_dict(self) -> dict[str, Any]:
-        """The case as a file has it, in plain JSON values; reading them gives this very case."""
+        """Return the case as JSON values; `Engine.read` reverses this."""
         parts = asdict(self, recurse=False, filter=lambda item, part: part != item.default)
         parts |= parts.pop("bagian")
         if self.fakta:
@@ -69,15 +70,15 @@ class Case:
 
     @property
     def ruled(self) -> Case:
-        """The case without what its papers alone say, which no rule reads: it stays while people fill them in."""
+        """The case without the sections that no rule reads: ``isian``, ``pejabat`` and ``alasan``."""
         return evolve(self, isian={}, pejabat={}, alasan={})
 
     def part(self, name: str) -> Mapping[str, Any]:
-        """The fields of the package, or of another part."""
+        """Return the fields of ``paket`` or of a section in ``bagian``."""
         return self.paket if name == "paket" else self.bagian.get(name, {})
 
     def with_field(self, name: str, value: Any) -> Case:
-        """The case with another value of a field: ``part.field``, or ``pemohon.field`` of the first of ``penyedia``."""
+        """Return a copy with ``section.field`` set, unvalidated. ``pemohon`` is the first of ``penyedia``."""
         part, _, field_name = name.partition(".")
         if part == "pemohon":
             first, *others = self.penyedia or ({},)
@@ -86,14 +87,14 @@ class Case:
         return evolve(self, paket=fields) if part == "paket" else evolve(self, bagian={**self.bagian, part: fields})
 
     def with_answer(self, fact: Symbol, visit: int, value: Any) -> Case:
-        """The case with a value that a visit lacks; visits before it that nobody answered get the same."""
+        """Return a copy with a fact answered for ``visit`` and any unanswered earlier visit, unvalidated."""
         if fact.source is not Source.ANSWER:
             return self.with_field(fact.name, value)
         given = self.fakta.get(fact.name, ())
         return evolve(self, fakta={**self.fakta, fact.name: (*given, *(value,) * (visit - len(given)))})
 
     def before_answer(self, fact: Symbol, visit: int) -> Case:
-        """The case as it was when a visit asked for this fact: what was answered then, and at later visits, is gone."""
+        """Return a copy without the answers to a fact from ``visit`` on."""
         if fact.source is not Source.ANSWER:
             return self.with_field(fact.name, None)
         earlier = self.fakta.get(fact.name, ())[: visit - 1]

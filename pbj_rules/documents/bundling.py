@@ -51,10 +51,7 @@ class _Sheet:
 def index_page(
     case: Case, result: Result, papers: Sequence[Paper], regulation: Regulation, templates: TemplateFolder
 ) -> bytes:
-    """The page of a case, in Indonesian: one file that needs no other, to be read or printed.
-
-    ``papers``: the files that lie beside the page, Word and PDF alike; folders in their names do not count.
-    """
+    """Return a self-contained HTML index of a case, with links to the Word and PDF ``papers`` beside it."""
     sop, teller = regulation.sop[result.sop], CaseTeller(regulation)
     page = _index(templates.shipped)
     text = page.render(
@@ -89,10 +86,13 @@ def write_papers(
     stale: Iterable[str] = (),
     when_staged: Callable[[], object] | None = None,
 ) -> tuple[Path, ...]:
-    """Writes every paper into ``directory``, which is made if need be; returns the files.
+    """Write all papers, replacing files of the same names, and return their paths. A failure changes nothing.
 
-    A name may begin with a folder. Files of the same names are replaced, those named in ``stale`` removed.
-    A failure leaves the folder as it was. ``when_staged`` is called when nothing but the moving into place is left.
+    Args:
+        papers: Their names may include a subfolder.
+        directory: Created if missing.
+        stale: Names of files to remove.
+        when_staged: Called just before the files are moved into place.
     """
     target = Path(directory)
     files = tuple(target / paper.name for paper in papers)
@@ -103,10 +103,10 @@ def write_papers(
 
 
 def bundle(files: Mapping[str, bytes]) -> bytes:
-    """One ZIP of the files by name, the same bytes for the same files.
+    """Return a reproducible ZIP of the files, given by name.
 
-    Raises ValueError for a name that would leave the folder in which the ZIP is opened, or that is
-    another's on a disk that does not tell capital letters from small ones.
+    Raises:
+        ValueError: A name leaves the archive's folder, or differs from another only in case.
     """
     seen: dict[str, str] = {}
     for name in files:

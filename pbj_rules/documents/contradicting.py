@@ -27,7 +27,7 @@ class SkippedCheck:
 
     @property
     def pesan(self) -> str:
-        """The same in a sentence."""
+        """The warning as an Indonesian sentence."""
         return f"pemeriksaan `{self.id}` tidak dapat dijalankan tanpa {', '.join(f'`{one}`' for one in self.kurang)}"
 
     def to_dict(self) -> dict[str, Any]:

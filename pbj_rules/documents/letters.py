@@ -64,10 +64,12 @@ class Package:
 class Letter:
     """A final paper that needs a number.
 
-    ``paper``: the id of its kind; ``day``: its date; ``office``: whose letterhead it bears, the office's own
-    or the package's unit; ``case``: the name of the case; ``production``: the how-manieth of its kind there;
-    ``corrects``: the whole number of the paper that it corrects, which keeps its own.
-    ``package`` is told besides: a paper is known by the rest, so that a name may be put right.
+    Attributes:
+        paper: The document id.
+        office: The office or unit on its letterhead.
+        production: Its position among the papers of this id in the named ``case``, from 1.
+        package: Ignored in comparisons, so that a package can be renamed.
+        corrects: The full number of the paper that it corrects.
     """
 
     paper: str
@@ -80,21 +82,18 @@ class Letter:
 
     @property
     def place(self) -> tuple[str, int, str]:
-        """Which paper of its case it is, whatever its day and letterhead."""
+        """The key of the paper within its case, regardless of date and letterhead."""
         return self.paper, self.production, self.corrects
 
     def is_of_same_paper(self, other: Letter) -> bool:
-        """Whether both are one paper of one case."""
+        """Return whether both letters are the same paper of the same case."""
         same_case = self.case == other.case and not self.package.differs_from(other.package)
         return same_case and self.place == other.place
 
 
 @frozen
 class IssuedPaper:
-    """A final paper that left the office. ``number``: the whole number that it bears; ``code``: its verification code.
-
-    ``reasons``: why it left although checks had failed, by the ids of these.
-    """
+    """An issued paper: its full number, verification code, and the justifications of failed checks by id."""
 
     letter: Letter
     number: str
@@ -104,29 +103,22 @@ class IssuedPaper:
 
 @runtime_checkable
 class NumberSource(Protocol):
-    """Where the running numbers of final papers come from; any object with these methods will do."""
+    """The protocol of a register that gives final papers their running numbers."""
 
     def issue(self) -> AbstractContextManager[Callable[[Letter], str | None]]:
-        """The numbers of one rendering.
+        """Open a transaction for one rendering: a normal exit must persist its numbers, an exception frees them.
 
-        The function that is entered gives what stands at ``{urut}`` of the office's pattern, or None for a
-        paper that it has no number for: then the number is a missing value. It is asked once for each paper
-        of a rendering, in their order. The same paper of the same case must get the number it got before; a
-        case of the same name with another package is not the same case (InputError tells the user).
-
-        Left normally, the rendering succeeded and its papers may be written at any moment, so the numbers
-        must survive the process. Left with an exception, no paper was made and the new numbers are free.
+        Returns:
+            A context manager that yields a function, called once per paper in order. The function returns the value of
+                ``{urut}``, or None to leave it missing. It must repeat a paper's earlier number, and raise InputError
+                if the case name belongs to another package.
         """
 
     def given_before(self, letter: Letter, /) -> str | None:
-        """The number that a paper has already; None where it has none. Asked of papers that are cited, not made."""
+        """Return the existing number of a cited paper, or None."""
 
     def holder(self, office: str, paper: str, year: int, number: str, /) -> Letter | None:
-        """The paper that has been given ``number`` in a series; None where there is none, or nobody knows.
-
-        Asked during a rendering about a number that a case states itself. Where another paper has it, the
-        case is refused.
-        """
+        """Return the paper that holds ``number`` in a series, or None. A case may not state another's number."""
 
 
 @runtime_checkable
@@ -152,7 +144,7 @@ class KeepingSource(NumberSource, Protocol):
 
 
 class NumberFunction(Protocol):
-    """A register that is a function: the number that a paper has; else the next one if it may be ``new``, or None."""
+    """A register as a function: returns a paper's existing number, else the next one if ``new``, else None."""
 
     def __call__(self, letter: Letter, new: bool, /) -> str | None: ...
 

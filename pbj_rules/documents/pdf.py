@@ -53,7 +53,7 @@ _CREATED: Final = re.compile(rb"<dcterms:created[^>]*>(\d{4})-(\d\d)-(\d\d)T")
 
 
 def find_soffice() -> Path:
-    """The LibreOffice of this machine. Raises InputError, with the package's name, where there is none."""
+    """Return the path of LibreOffice. Raises InputError if it is not installed."""
     named = shutil.which("soffice") or shutil.which("libreoffice")
     for place in (named, *_USUAL_PLACES):
         if place is not None and os.access(place, os.X_OK):
@@ -72,10 +72,10 @@ def find_soffice() -> Path:
 
 
 def to_pdf(papers: Sequence[Paper], *, limit: float | None = None) -> tuple[Paper, ...]:
-    """The papers as PDF, in their order: the same papers, named ``.pdf``; nothing is written.
+    """Return the papers converted to PDF, within ``limit`` seconds in all. No file or process is left behind.
 
-    ``limit``: the seconds that all of them may take together, by default more than enough. Raises
-    InputError where LibreOffice is missing, fails or takes too long. No process and no file is left.
+    Raises:
+        InputError: LibreOffice is missing, fails or times out.
     """
     if not papers:
         return ()

@@ -212,9 +212,9 @@ class Profile:
         templates: TemplateFolder,
         example: str | PathLike[str] | None = None,
     ) -> Profile:
-        """The profile at ``path``; raises InputError with all that is wrong with it.
+        """Read and validate a profile. Raises InputError with every problem.
 
-        ``example``: the profile that says how papers look and are numbered where this one does not.
+        ``example`` names a profile that supplies the layout and number patterns missing from this one.
         """
         node = read_file(path, cached=True)
         if example is not None and isinstance(node.value, dict) and any(key not in node.value for key in _USUAL):
@@ -229,16 +229,16 @@ class Profile:
 
     @property
     def look(self) -> Look:
-        """What it changes of a template."""
+        """The page setup, logo and QR setting applied to templates."""
         return Look(self.halaman, self.logo, self.verifikasi.qr)
 
     def basis_on(self, day: date, paper: str) -> tuple[str, ...]:
-        """The regulations that ``paper`` cites when it bears ``day``, in the profile's order."""
+        """Return the regulations that ``paper`` cites on a date, in the profile's order."""
         return tuple(basis.teks for basis in self.dasar_hukum if basis.applies(day, paper))
 
     @cached_property
     def defaults(self) -> Defaults:
-        """What it proposes where a case gives no value."""
+        """The officials and wordings used where a case gives none."""
         officials = {f"pejabat.{role}": holder for role, holder in self.pejabat.items()}
         officials |= {f"kelompok_kerja.{name}": team for name, team in self.kelompok_kerja.items()}
         wordings = {"lazim": self.lazim, "bawaan": self.templates.usual}
@@ -251,18 +251,15 @@ class Profile:
         )
 
     def official(self, role: str, package: Mapping[str, Any]) -> tuple[str, Any]:
-        """Whom it names for a role, and where: the package's working group, an official of its unit, or its own."""
+        """Return the profile path and holder of a role: from the package's team, its unit, or the office."""
         return self.defaults.find_official(role, package)
 
     def usual(self, paper: str, package: Mapping[str, Any]) -> Mapping[str, Any]:
-        """What is usually written in a paper: by the package's unit, for its kind, for every one."""
+        """Return a paper's default wordings for the package's unit and kind."""
         return self.defaults.find_usual(paper, package)
 
     def usual_at(self, key: str, package: Mapping[str, Any] | None = None) -> str:
-        """Where it says what is usual for a value of a case, `isian.bast.tempat`; empty where it does not.
-
-        Without a package: for any.
-        """
+        """Return the profile path of a field's default wording, or "". Without a package, any unit counts."""
         names = key.removeprefix("isian.").replace("[]", "").split(".")
         places = (place for place, said in self._habits(package).items() if any(values_at(said, names)))
         return next((".".join((place, *names)) for place in places), "")
@@ -274,7 +271,7 @@ class Profile:
         return self.defaults.list_wordings([self.defaults.find_unit(package)], [package.get("jenis", "")])
 
     def as_written(self) -> dict[str, Any]:
-        """The profile under the names that its file has for it; units by their own."""
+        """Return the profile as a mapping with the keys of its file; units are keyed by name."""
         written = asdict(self, filter=lambda item, _: item.name != "templates")
         units = {
             name: asdict(unit, filter=lambda item, _: item.name != "nama")

@@ -34,13 +34,15 @@ __all__ = ["Paper", "Ready", "Rendered", "ready_paper", "render_papers", "render
 
 @frozen
 class Paper:
-    """A rendered paper.
+    """A rendered file: its ``name`` and ``content``.
 
-    ``index``: its entry in the result's ``dokumen``, None for a paper that no row produces (and for a page
-    about papers); ``salinan``: the entries that are the same sheet. ``name``: the file's name. ``kosong``: the
-    paths of a draft's blanks. ``title``: as the rules call it. ``kode``: the verification code that it prints.
-    ``catatan``: what its case would print now in place of a paper that was issued before, and stands.
-    ``tak_terperiksa``: of a final paper, the blocking checks on it that could not run.
+    Attributes:
+        index: Its position in `Result.dokumen`; None if no row produces it.
+        kosong: The field paths left blank in a draft.
+        salinan: The positions of other entries that are the same sheet.
+        kode: The printed verification code.
+        catatan: For a paper issued earlier, how its case has changed since.
+        tak_terperiksa: For a final paper, the blocking checks that could not run.
     """
 
     index: int | None

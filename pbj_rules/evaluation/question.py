@@ -15,11 +15,14 @@ __all__ = ["Question"]
 
 @frozen
 class Question:
-    """What a case waits for now: ``engine.answer(case, question.fakta, …)`` answers it.
+    """A fact that a case asks for. Answer it with `Engine.answer`.
 
-    ``tipe``: jumlah, rupiah, hari, ya-tidak, pilihan, daftar-pilihan, tanggal or teks.
-    ``pilihan``: the words of which one, or for a list any, is an answer. ``satuan``: what a number counts.
-    ``baris``: the row that asks, at its visit ``kunjungan``, from 1. ``wajib``: whether the case waits for it.
+    Attributes:
+        tipe: jumlah, rupiah, hari, ya-tidak, pilihan, daftar-pilihan, tanggal or teks.
+        pilihan: The allowed values of a choice.
+        satuan: The unit of a number.
+        kunjungan: The visit of the row ``baris``, from 1.
+        wajib: Whether the case waits for the answer.
     """
 
     fakta: str
@@ -33,10 +36,10 @@ class Question:
 
     @classmethod
     def of(cls, fact: Fact, row: str, visit: int) -> Question:
-        """The question of a fact, asked at a visit of a row."""
+        """Return the question for a fact at one visit of a row."""
         return cls(fact.id, fact.pertanyaan, fact.tipe.value, fact.nilai, fact.satuan, row, visit, fact.wajib)
 
     def to_dict(self) -> dict[str, Any]:
-        """The question in plain JSON values."""
+        """Return the question as JSON values."""
         plain: dict[str, Any] = written_value(asdict(self))
         return plain

@@ -33,11 +33,13 @@ _ABOVE: Final = 3  # folders above a template in which what it needs is looked f
 
 @frozen
 class TemplateFolder:
-    """The templates of a folder and its subfolders, or a single one; what it lacks is the shipped one's.
+    """A set of Word templates with their blocks and fields. Lookups are cached per instance.
 
-    ``own``: the folder of an office, whose papers, blocks and fields lie over these; ``rules``: what the office's own
-    rules make of the regulation, with officials and parts of cases that papers may name. ``shipped``: the folder
-    that has what is missing here. What was found once stays: another instance looks anew.
+    Attributes:
+        place: A folder of templates, or a single template.
+        own: An office folder whose templates, blocks and fields override these.
+        rules: The office's regulation, whose roles and case sections templates may use.
+        shipped: The fallback for anything missing.
     """
 
     place: Path
@@ -59,7 +61,7 @@ class TemplateFolder:
 
     @cached_property
     def fields(self) -> Fields:
-        """What its papers read: declared in it or above it. Raises InputError with all faults of all files."""
+        """The declared fields of the papers. Raises InputError for invalid declarations."""
         from pbj_rules.fields.loading import read_fields  # most cases give their papers nothing
 
         fields = read_fields(self._declaring, self.own)
@@ -78,7 +80,7 @@ class TemplateFolder:
         return tuple(home / DEFINITIONS for home in homes if home is not None and (home / DEFINITIONS).is_file())
 
     def names(self, paper: str) -> Mapping[str, Meaning]:
-        """What the names stand for that the template of a paper may use."""
+        """Return the variables that a paper's template may use, with their meanings."""
         if paper not in self._names:
             from pbj_rules.fields.names import known_names
 
@@ -86,7 +88,7 @@ class TemplateFolder:
         return self._names[paper]
 
     def places(self, paper: str) -> Mapping[str, Value]:
-        """The values among these, by where a case has them."""
+        """Return the values among `names`, by their path in a case file."""
         if paper not in self._places:
             from pbj_rules.fields.meanings import values_in
 
@@ -110,7 +112,7 @@ class TemplateFolder:
 
     @cached_property
     def usual(self) -> Mapping[str, Any]:
-        """What any office usually writes in its papers. Raises InputError with all faults of the file."""
+        """The default wordings for every office. Raises InputError for an invalid file."""
         from pbj_rules.inputs.shapes import read_shape
 
         file = self._declaring / WORDINGS
@@ -131,18 +133,18 @@ class TemplateFolder:
 
     @property
     def sheets(self) -> dict[str, Path]:
-        """The templates of sheets that are about papers, not papers themselves; they are no office's own."""
+        """The shipped templates of cover sheets, which an office cannot override."""
         return {path.stem: path for path in sorted((self.shipped / SHEETS).glob("*.docx"))}
 
     @property
     def regulations(self) -> tuple[Regulation, ...]:
-        """Those whose decisions and facts a paper may read: a layer may know more than its base, and an office, too."""
+        """The regulations whose decisions and facts a template may read."""
         from pbj_rules.regulation.library import shipped_regulations
 
         return (*shipped_regulations().values(), *(() if self.rules is None else (self.rules,)))
 
     def isian_shape(self) -> Shape:
-        """The shape of what its papers add to a case."""
+        """Return the shape that validates the ``isian`` of a case."""
         return self.fields.isian_shape()
 
     @property
@@ -151,10 +153,7 @@ class TemplateFolder:
         return TemplateFolder(self.shipped)
 
     def blocks_of(self, template: Path) -> dict[str, Path]:
-        """The files of the blocks that a template may use, by name: beside it or above it, else the shipped ones.
-
-        Those of an office lie over these, for every template.
-        """
+        """Return a template's block files by name: the office's over those near it, else the shipped ones."""
         if self.own is not None:
             return _blocks_in(self.place / BLOCKS) | _blocks_in(self.own / BLOCKS)
         found = (folder / BLOCKS for folder in _near(template) if (folder / BLOCKS).is_dir())

@@ -17,10 +17,10 @@ _STEP: Final = re.compile(r"\[?[^.\[\]]+")
 
 
 def with_values(file: Mapping[str, Any], values: Mapping[str, Any]) -> dict[str, Any]:
-    """The file with other values at these places, None taking away what stands there.
+    """Return a copy of a case mapping with values set by path, such as ``penyedia[2].npwp``.
 
-    What leads to a place is made where it is missing; a paper that is made once is the first of its kind. Raises
-    InputError for each place that cannot be one.
+    None removes a value. Missing parents are created; a single record counts as a list of one. Raises InputError for
+    each invalid path.
     """
     made: dict[str, Any] = deepcopy(dict(file))
     problems = [problem for place, value in values.items() if (problem := _put(made, place, value)) is not None]

@@ -66,14 +66,14 @@ def is_office(folder: Path) -> bool:
 # With slots, cached properties take no lock: a fork beside a busy thread would keep it for ever.
 @frozen
 class Office:
-    """The rules, papers, profile and store of an office; what its folder lacks is the shipped example's.
+    """An office's rules, templates, profile and store. The shipped example supplies what its folder lacks.
 
-    ``own_profile``, ``register``: another profile and another store than those of the folder. ``blacklist``: that of
-    cases which give none of their own, in place of the one imported into the folder.
+    ``own_profile``, ``register`` and ``blacklist`` replace the folder's profile, store and imported blacklist.
 
-    >>> office = Office.open()
-    >>> office.profile.kantor.tempat
-    'Paringin'
+    Examples:
+        >>> office = Office.open()
+        >>> office.profile.kantor.tempat
+        'Paringin'
     """
 
     folder: Path | None = None
@@ -87,7 +87,16 @@ class Office:
     def open(
         cls, folder: str | PathLike[str] | None = None, *, profile: str | None = None, register: str | None = None
     ) -> Office:
-        """The office of a folder; without one, the shipped example. Raises InputError for a folder that is none."""
+        """Open an office. Its files are read on first use.
+
+        Args:
+            folder: A folder made by ``pbj init``; None opens the shipped example.
+            profile: The path of another profile.
+            register: The path or database URL of another store.
+
+        Raises:
+            InputError: The folder is missing or is not an office.
+        """
         home = Path(folder) if folder is not None else None
         if home is not None and not is_office(home):
             message = "folder ini bukan kantor" if isdir(home) else "folder kantor tidak ada"
@@ -108,7 +117,7 @@ class Office:
         return office
 
     def using(self, *, profile: Profile | None = None, engine: Engine | None = None) -> Office:
-        """Return this office with a profile (and its templates) or an engine that a program made, not its files'."""
+        """Return a copy that uses the given profile, with its templates, or the given engine."""
         return evolve(self, given_profile=profile or self._given_profile, given_engine=engine or self._given_engine)
 
     @property
@@ -118,7 +127,7 @@ class Office:
 
     @cached_property
     def templates(self) -> TemplateFolder:
-        """Its papers: its own over the shipped ones."""
+        """The shipped templates, overlaid with the office's own."""
         from pbj_rules.fields.template_folder import SHIPPED, TemplateFolder
 
         if self._given_profile is not None:
@@ -130,7 +139,7 @@ class Office:
 
     @cached_property
     def profile(self) -> Profile:
-        """Its letterhead, officials and numbers. Raises InputError with all that is wrong with the file."""
+        """The letterhead, officials and number patterns. Raises InputError for an invalid file."""
         from pbj_rules.documents.profile import Profile
 
         return self._given_profile or Profile.from_file(self._profile_file, self.templates, default_profile())
@@ -154,7 +163,7 @@ class Office:
 
     @cached_property
     def calendar(self) -> Calendar:
-        """The national holidays, and where this office differs."""
+        """The national holidays, with the office's exceptions."""
         from pbj_rules.regulation.calendar import HOLIDAYS, national_calendar
 
         def made() -> Calendar:
@@ -168,10 +177,7 @@ class Office:
 
     @cached_property
     def engine(self) -> Engine:
-        """The shipped rules with its own over them, for cases with all that its papers add.
-
-        Raises RuleError if they do not hold together.
-        """
+        """The engine with the office's rules, fields and blacklist. Raises RuleError for invalid rules."""
         return self.with_papers(self._given_engine or self._asked)
 
     @cached_property
@@ -182,7 +188,7 @@ class Office:
         return _shipped_engine() if self.rules is None else Engine.of(self.library)
 
     def with_papers(self, engine: Engine) -> Engine:
-        """Another engine, for cases with all that the papers of this office add."""
+        """Return a copy of ``engine`` with this office's templates, fields and blacklist."""
         from pbj_rules.inputs.shapes import Lazy
 
         return engine.with_papers(
@@ -201,9 +207,11 @@ class Office:
     def prepare(
         self, case: Case | Mapping[str, Any] | str | PathLike[str], result: Result | None = None
     ) -> PreparedCase:
-        """Return a case ready to be rendered, shown as a form, reviewed or verified. Raises InputError for a bad one.
+        """Return a case ready to render, review or verify. Raises InputError for an invalid case.
 
-        ``result``: what an engine said of it, if one was asked before. Its checks are never trusted, but run anew.
+        Args:
+            case: A `Case`, a mapping with the keys of a case file, or the path of one.
+            result: An earlier result to reuse. The checks always run again.
         """
         case = self.engine.read(case)
         return PreparedCase(self, case, result or self.engine.evaluate(case, perbedaan=True))
@@ -211,25 +219,27 @@ class Office:
     def evaluate(
         self, case: Case | Mapping[str, Any] | str | PathLike[str], *, perbedaan: bool = True, pemeriksaan: bool = True
     ) -> Result:
-        """The result of a case as its engine gives it, with what else there is to say of it.
+        """Return the result of a case. Raises as `Engine.evaluate` and `check` do.
 
-        ``perbedaan``: where national law in force on the case's day would decide otherwise; ``pemeriksaan``: what
-        `check` finds. Raises as both do.
+        Args:
+            case: As in `prepare`.
+            perbedaan: Compare with the national law in force.
+            pemeriksaan: Run the checks.
         """
         case = self.engine.read(case)
         result = self.engine.evaluate(case, perbedaan=perbedaan)
         return evolve(result, pemeriksaan=self.prepare(case, result).findings) if pemeriksaan else result
 
     def check(self, case: Case | Mapping[str, Any] | str | PathLike[str]) -> tuple[Pemeriksaan, ...]:
-        """What the file of a package contradicts in itself, or in the law: the checks of the rules that speak.
+        """Return the failed checks of a case. A check is skipped until all its values are known.
 
-        A check is silent until all that it compares is known. Raises InputError for a case that cannot be read, and
-        RuleError for checks that cannot.
+        Raises:
+            InputError: The case is invalid; `RuleError` if the checks are.
         """
         return self.prepare(case).findings
 
     def checks(self, regulation: Regulation) -> Checks:
-        """The checks of a regulation, over what the papers of this office hold."""
+        """Return the checks of a regulation, compiled for this office's fields. Cached."""
         if regulation.id not in self._checks:
             from pbj_rules.checks.checking import Checks
 
@@ -243,7 +253,7 @@ class Office:
 
     @property
     def name(self) -> str:
-        """That of its folder; empty for the shipped example."""
+        """The name of the folder; empty for the shipped example."""
         return self.folder.absolute().name if self.folder is not None else ""
 
     @cached_property
@@ -261,12 +271,12 @@ class Office:
 
     @property
     def stands_alone(self) -> bool:
-        """Whether its rules are a regulation of their own, which lies over nothing."""
+        """Whether the office's rules are a whole regulation rather than an overlay."""
         return self.rules is not None and (self.rules / HEAD_NAME).is_file()
 
     @property
     def regulations(self) -> tuple[tuple[Path, ...], ...]:
-        """The folders of each regulation and of what lies over it; the first is that of cases which name none."""
+        """Each regulation's folder followed by its overlays, the default regulation first."""
         shipped, own = regulation_directories(), self.rules
         if own is None:
             return tuple((folder,) for folder in shipped)
@@ -276,7 +286,7 @@ class Office:
 
     @cached_property
     def library(self) -> Library:
-        """The same by id, each read once, when it is first asked for. Raises RuleError for one without id."""
+        """The regulations by id, loaded on first use. Raises RuleError for one without an id."""
         from pbj_rules.regulation.library import Library, shipped_regulations
 
         if self.rules is None:
@@ -285,14 +295,14 @@ class Office:
         return Library((folder for folder, *_ in self.regulations), over, beside=shipped_regulations())
 
     def law_over(self, regulation: Regulation, day: date) -> tuple[str, ...]:
-        """The national law over a regulation on a day; nothing where there is none."""
+        """Return the id of the national law over a regulation on a date, or an empty tuple."""
         from pbj_rules.regulation.library import in_force
 
         *laws, beneath = in_force(self.engine.regulations, day) or ("",)
         return tuple(laws[:1]) if beneath == regulation.id else ()
 
     def departures(self, regulation: Regulation, laws: Iterable[str]) -> Departures:
-        """What these laws say otherwise than a regulation."""
+        """Return the points on which the named laws differ from a regulation. Cached."""
         names = tuple(laws)
         if (regulation.id, names) not in self._departures:
             from pbj_rules.explanation.departures import Departures
@@ -311,7 +321,7 @@ class Office:
 
     @cached_property
     def store(self) -> Store:
-        """Where its numbers are kept; that of the example is forgotten with every run."""
+        """The database of cases, numbers and issued papers; temporary for the shipped example."""
         from pbj_rules.store import Store
 
         if not self.keeps_numbers:
@@ -320,11 +330,11 @@ class Office:
 
     @property
     def keeps_numbers(self) -> bool:
-        """Whether numbers that are given now are known tomorrow."""
+        """Whether issued numbers persist between runs."""
         return self.register is not None or self.folder is not None
 
     def numbers(self) -> tuple[GivenNumber, ...]:
-        """Every number that was given. Raises InputError for a register that is not there."""
+        """Return every issued number. Raises InputError if the register is missing."""
         if self.register is not None and "://" not in self.register and not Path(self.register).is_file():
             remedy = "periksa nama berkas yang dipakai --register"
             raise InputError(
@@ -340,23 +350,20 @@ class Office:
         return self.store.numbers()
 
     def numbering(self, *, final: bool) -> AbstractContextManager[Numbering | None]:
-        """What gives final papers their numbers; drafts have none."""
+        """Return a transaction that numbers final papers; for drafts it yields None."""
         return self.store.numbering() if final else nullcontext()
 
     def schedule(self, case: Case | Mapping[str, Any] | str | PathLike[str]) -> Schedule:
-        """When each row of a case begins and ends, and the limits that the law sets.
+        """Return the dates of each row and the legal deadlines. Raises InputError for an invalid case.
 
-        A case that waits is carried on along the usual way; what its papers say of its days stands.
+        Dates in the case's papers are kept; open decisions are assumed to go the usual way.
         """
         from pbj_rules.schedule import schedule_of
 
         return schedule_of(self.engine, self.calendar, self.engine.read(case))
 
     def planned(self, case: Case, result: Result | None = None) -> Case:
-        """The case with the days that its schedule gives, where it asks for them with ``isian.jadwal``.
-
-        Each is a `PlannedDay`; what is typed stays, and the rest follows it. ``result``: as `render` has it.
-        """
+        """Return the case with missing dates filled from its schedule, if it has ``isian.jadwal``."""
         if not case.isian:
             return case
         from pbj_rules.fields.entries import with_entries_read
@@ -376,31 +383,24 @@ class Office:
         final: bool = False,
         numbers: NumberSource | NumberFunction | None = None,
     ) -> tuple[Paper, ...]:
-        """The papers of a case; nothing is written but the numbers of final ones.
-
-        ``result``: what the engine said of the case, if it was asked before. ``only``: these alone, as `render_papers`
-        has it. ``numbers``: a register of one's own, in place of the office's store. Raises InputError with every
-        problem of every paper.
-        """
+        """Return the Word papers of a case. See `prepare` and `PreparedCase.render` for arguments and errors."""
         case = self.engine.read(case)
         return self.prepare(case, result or self.engine.evaluate(case)).render(only, final, numbers)
 
     def form(self, case: Case | Mapping[str, Any] | str | PathLike[str], result: Result | None, paper: str) -> Form:
-        """A paper as a form: its page as HTML, on which every value knows where it is filled in.
-
-        ``paper``: its name as ``only`` of `render` has it. Raises InputError where the case does not make it.
-        """
+        """Return a paper as an HTML form. See `prepare` and `PreparedCase.form` for arguments and errors."""
         return self.prepare(case, result).form(paper)
 
 
 class Offices(Mapping[str, Office]):
-    """The offices in a folder by the names of theirs, for a server: each as its files are now.
+    """The offices in a parent folder, by name, for a server. Look an office up once per request.
 
-    Ask for the office once a request. It is the same one until a file of its rules, papers or profile changes; then
-    all of it is read again, and whoever is at work goes on with the one they have. Raises InputError for an office that
-    does not hold together, until it is mended, and KeyError for a name that is none.
+    A lookup reloads an office whose files changed; running requests keep the old instance. It raises KeyError for an
+    unknown name and InputError for an invalid office.
 
-    ``register``: where they keep their numbers, if not each in its own folder.
+    Args:
+        folder: The parent folder.
+        register: A shared store, in place of one per office.
     """
 
     def __init__(self, folder: str | PathLike[str], *, register: str | None = None) -> None:

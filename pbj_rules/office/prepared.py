@@ -35,10 +35,7 @@ __all__ = ["PreparedCase"]
 
 @frozen(eq=False)
 class PreparedCase:
-    """A case with all that its papers are made from; `Office.prepare` returns it. Each step runs once, on first use.
-
-    ``typed``: the case as it was given.
-    """
+    """The case ``typed``, evaluated, scheduled and checked by `Office.prepare`. Each step runs once, on first use."""
 
     office: Office = field(repr=False)
     typed: Case
@@ -76,7 +73,7 @@ class PreparedCase:
 
     @cached_property
     def productions(self) -> tuple[Production, ...]:
-        """Which papers the case makes, in order."""
+        """The papers that the case produces, in order."""
         from pbj_rules.documents.production import productions
 
         templates = self.office.templates
@@ -104,10 +101,15 @@ class PreparedCase:
         final: bool = False,
         numbers: NumberSource | NumberFunction | None = None,
     ) -> tuple[Paper, ...]:
-        """Return the papers; nothing is written but the numbers and copies of final ones.
+        """Return the Word papers. No file is written, but final papers and their numbers are stored.
 
-        ``only``: all papers of an id (``sppbj``), or the second (``sppbj.2``). ``numbers``: a register in place of the
-        office's store. Raises InputError with every problem of every paper.
+        Args:
+            only: Paper ids: ``sppbj`` selects all of that kind, ``sppbj.2`` the second.
+            final: Issue numbered papers instead of drafts. A paper issued before is returned unchanged.
+            numbers: A register to use in place of the office's store.
+
+        Raises:
+            InputError: A paper cannot be rendered, or a final one has a blank or fails a blocking check.
         """
         from pbj_rules.documents.letters import source_of
         from pbj_rules.documents.rendering import render_papers
@@ -134,7 +136,7 @@ class PreparedCase:
         return self._skipped.find(made.production, made.compiled)
 
     def form(self, paper: str) -> Form:
-        """Return a paper as a form. Raises InputError where the case does not make it."""
+        """Return a paper, named as in `render`, as a form. Raises InputError if the case does not produce it."""
         from pbj_rules.documents.forms.form import form_of
 
         return form_of(self.case, self.result, self.profile, self.regulation, paper)
@@ -151,7 +153,7 @@ class PreparedCase:
 
     @cached_property
     def reference(self) -> CaseReference:
-        """What makes the review sheet, and finds the changes since one was signed."""
+        """The reference that builds the review sheet and finds changes since it was signed."""
         from pbj_rules.documents.verification.by_case import CaseReference
 
         return CaseReference(self.case, self.result, self.profile, self.regulation)

@@ -16,7 +16,7 @@ SCHEMA: Final = "pbj-jadwal/1"
 
 @frozen(kw_only=True)
 class Dianggap:
-    """A decision that the case has not made yet, taken as it usually falls."""
+    """An open decision, assumed to take its usual value."""
 
     baris: str
     keputusan: str
@@ -26,7 +26,7 @@ class Dianggap:
 
 @frozen(kw_only=True)
 class UjungLain:
-    """Another day on which a stage ends, where the regulation leaves it open or contradicts itself."""
+    """An alternative end date of a stage, where the regulation is unclear."""
 
     selesai: date
     sebab: str
@@ -35,10 +35,11 @@ class UjungLain:
 
 @frozen(kw_only=True)
 class Tenggat:
-    """A limit that the law sets: from the day ``mulai`` until ``selesai``, both included.
+    """A legal deadline, from ``mulai`` to ``selesai`` inclusive.
 
-    ``batas``: ``paling-kurang``, ``paling-lambat``, or ``menunggu``: the row begins after it. ``bila_lewat``: what the
-    law makes of silence.
+    Attributes:
+        batas: ``paling-kurang``, ``paling-lambat``, or ``menunggu`` (the row starts after it).
+        bila_lewat: The legal effect of letting it pass.
     """
 
     id: str
@@ -55,11 +56,12 @@ class Tenggat:
 
 @frozen(kw_only=True)
 class Tahap:
-    """A row at one visit. ``keadaan``: ``terjadi``, ``berjalan`` (the case waits there) or ``rencana``.
+    """One visit of a row. Its dates are None while they depend on an unknown contract period.
 
-    ``tercatat``: whether its papers say its day. ``tingkat``: 1 for a row of a SOP that another row runs. A stage has
-    no days where what comes before it takes as long as a contract that is not known yet. ``hari_kerja``: how many of
-    its days are working days.
+    Attributes:
+        tingkat: 1 for a row of a called SOP, else 0.
+        keadaan: ``terjadi``, ``berjalan`` (the case waits here) or ``rencana``.
+        tercatat: Whether a paper states its date.
     """
 
     baris: str
@@ -80,10 +82,7 @@ class Tahap:
 
 @frozen(kw_only=True)
 class Schedule:
-    """The stages of a case in their order. ``schedule["tender-seleksi/12"]`` is the latest visit of that row.
-
-    ``dianggap``: what the case has not decided yet.
-    """
+    """The stages of a case, in order. ``schedule["tender-seleksi/12"]`` is the latest visit of that row."""
 
     skema: str = SCHEMA
     kasus: str
@@ -102,14 +101,14 @@ class Schedule:
         raise KeyError(row)
 
     def limit(self, name: str) -> Tenggat:
-        """A limit by its id, e.g. ``masa-sanggah``. Raises KeyError for one that no stage has."""
+        """Return a deadline by id, such as ``masa-sanggah``. Raises KeyError if no stage has it."""
         for limit in (limit for stage in reversed(self.tahap) for limit in stage.tenggat):
             if limit.id == name:
                 return limit
         raise KeyError(name)
 
     def to_dict(self) -> dict[str, Any]:
-        """The schedule as plain JSON values; a day that is not known yet is None."""
+        """Return the schedule as JSON values; an unknown date is None."""
         plain: dict[str, Any] = _plain(asdict(self))
         return plain
 

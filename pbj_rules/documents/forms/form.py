@@ -37,10 +37,12 @@ __all__ = ["Form", "FormNote", "FormValue", "form_of"]
 
 @frozen
 class FormValue:
-    """A value that a person may fill in. ``place``: where the case has it; ``kind``, ``choices``: as papers declare it.
+    """An editable value on a form.
 
-    ``value``: as somebody would type it, empty where there is none. ``source``: ketik, turunan, jadwal, lazim, profil,
-    register or kosong.
+    Attributes:
+        place: Its path in the case file.
+        value: As a person would type it; empty if missing.
+        source: ketik, turunan, jadwal, lazim, profil, register or kosong.
     """
 
     place: str
@@ -53,7 +55,7 @@ class FormValue:
 
 @frozen
 class FormNote:
-    """A decision by which words of the page were chosen. ``number``: that of those words on the page."""
+    """A decision that chose wording on a form; ``number`` matches its ``data-a``."""
 
     number: int
     decision: str
@@ -66,13 +68,15 @@ class FormNote:
 
 @frozen
 class Form:
-    """A paper that can be filled in on its own page.
+    """A paper as an HTML page that can be filled in.
 
-    ``html``: the sheet, in which each value stands in an element with its place as ``data-p``, words that a rule chose
-    in one with the number of their notes as ``data-a``, and rows of lists have their place as ``data-baris``.
-    ``values``: what it prints and a person may fill in, by place; ``optional``: what nobody gave that it would print.
-    ``lacks``: the places of all that is missing, also of what it only goes by and does not print. ``lists``: those of
-    lists to which rows may be added. ``findings``: the failed checks that are about it.
+    Attributes:
+        html: The page. ``data-p`` holds a value's path, ``data-baris`` a row's, and ``data-a`` a note's number.
+        values: The printed, editable values, by path.
+        optional: Empty optional values that it would print.
+        lacks: The paths of all missing values, printed or not.
+        lists: The paths of lists that accept more rows.
+        findings: The failed checks that concern it.
     """
 
     id: str
@@ -87,7 +91,7 @@ class Form:
 
     @cached_property
     def notes(self) -> tuple[FormNote, ...]:
-        """Why the page says what rules chose, in the order of the page."""
+        """The decisions behind the wording, in page order."""
         return self._notes()
 
 

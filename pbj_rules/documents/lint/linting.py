@@ -30,10 +30,7 @@ _CODE: Final = "kode_verifikasi"
 
 @accept_old_calls("documents.check_templates", when=lambda args: args == (None,))
 def check_templates(given: TemplateFolder | str | PathLike[str]) -> list[Problem]:
-    """Everything wrong with the templates and blocks of a folder, or with one.
-
-    Where the folder declares its own fields, what they read is checked by these.
-    """
+    """Return the problems of a template, or of a folder's templates and blocks, given its declared fields."""
     if isinstance(given, TemplateFolder):
         return _check_whole(given)
     root = Path(given)

@@ -55,7 +55,7 @@ class Difference:
 
 
 def pair_papers(a: Iterable[Paper], b: Iterable[Paper]) -> tuple[Pair, ...]:
-    """The papers of both sides by document id and how-manieth of its kind: in B's order, then what A alone has."""
+    """Pair papers by document id and occurrence: in the order of ``b``, then those only in ``a``."""
     before, after = _numbered(a), _numbered(b)
     keys = [*after, *(key for key in before if key not in after)]
     return tuple(Pair(*key, before.get(key), after.get(key)) for key in keys)
@@ -71,10 +71,9 @@ def _numbered(papers: Iterable[Paper]) -> dict[tuple[str, int], Paper]:
 
 
 def differences(pairs: Sequence[Pair], *, day: date, author: str = AUTHOR) -> tuple[Difference, ...]:
-    """The redline of every pair that differs; nothing is written. A paper of one side is wholly inserted or deleted.
+    """Compare each pair and return its state, with a redline such as ``03-bapp-redline.docx`` where it differs.
 
-    Files are named after B's paper (A's where B has none): ``03-bapp-redline.docx``. Raises InputError where a paper
-    cannot be compared or the engine is not installed.
+    A paper on one side only is wholly inserted or deleted. No file is written. Raises as `redline` does.
     """
     taken: set[str] = set()
     return tuple(_difference(pair, taken, author, day) for pair in pairs)

@@ -29,11 +29,11 @@ _PROPERTIES: Final = ("docProps/core.xml", "docProps/app.xml")
 
 
 def redline(a: bytes, b: bytes, *, author: str, day: date) -> bytes:
-    """The Word file ``b`` with tracked changes against ``a``, by ``author`` on ``day``: same inputs, same bytes.
+    """Return the Word file ``b`` with tracked changes against ``a``, headers and footers included. Reproducible.
 
-    Rejecting all changes gives the text of ``a``, accepting all that of ``b``, headers and footers included.
-    Raises InputError if either is no Word file or already has tracked changes, or if the engine is not installed;
-    PbjError if the engine fails, or makes something that does not lead from ``a`` to ``b``.
+    Raises:
+        InputError: An input is not a Word file or has tracked changes, or the comparer is not installed.
+        PbjError: The comparer fails, or its changes do not lead from ``a`` to ``b``.
     """
     before, after = check_version(a, "A"), check_version(b, "B")
     made = _tidied(unpack(io.BytesIO(compare(a, b, author=author, day=day))))

@@ -62,14 +62,14 @@ _UNSEALED: Final = ("segel", "berkas", "profil")
 
 @attrs.frozen
 class ReviewSheet:
-    """The sheet: its data for programs, and the Word file, which holds the data too."""
+    """The cover sheet of a review: its ``data``, and the Word file that embeds it."""
 
     data: Mapping[str, Any]
     content: bytes
 
     @property
     def json(self) -> bytes:
-        """The data as a file."""
+        """The data as UTF-8 JSON."""
         return json.dumps(self.data, ensure_ascii=False, indent=1).encode("utf-8")
 
 

@@ -23,10 +23,7 @@ _UNSEEN: Final = re.compile(r"[\s\u200b\u00ad]+")
 
 
 def read_sheet(file: Path) -> dict[str, Any]:
-    """The data of a sheet, from the Word file itself or from the JSON beside it.
-
-    Raises InputError for a file that is none, or whose data or words somebody changed.
-    """
+    """Return the data of a review sheet (.docx or .json). Raises InputError if it is not one or was altered."""
     try:
         return _checked(file.read_bytes()) if file.suffix.lower() == ".json" else sheet_data(open_paper(file))
     except InputError as error:

@@ -38,10 +38,12 @@ class Verification:
 def verify_paper(
     file: str | PathLike[str] | bytes, reference: CaseReference | None = None, *, name: str = "naskah"
 ) -> Verification:
-    """What a Word file is, compared with its seal and, where ``reference`` is given, with what the case makes.
+    """Return the verdict on a Word file, checked against its seal. Raises InputError for an unreadable or unsafe file.
 
-    ``file`` may be the file's bytes, which ``name`` then stands for. Raises InputError for what is no Word file,
-    is damaged or dangerous to open.
+    Args:
+        file: A path, or the content.
+        reference: A case to render again and compare with.
+        name: The name to report when ``file`` is bytes.
     """
     opened = open_paper(file, name)
     seal = read_seal(opened.parts.get(SEAL_PART, b""))
