@@ -9,10 +9,9 @@ from attrs import frozen
 
 from pbj_rules.documents.lint.linting import check_instead
 from pbj_rules.errors import InputError
-from pbj_rules.fields.template_folder import OWN_TEMPLATES
 from pbj_rules.office.model import Office
 from pbj_rules.support.files import write_files
-from pbj_rules.support.resources import BLOCKS
+from pbj_rules.support.resources import BLOCKS, OWN_TEMPLATES
 
 __all__ = ["Template", "put_back", "take_in", "templates_of"]
 

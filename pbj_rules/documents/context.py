@@ -22,13 +22,13 @@ from pbj_rules.documents.production import Production
 from pbj_rules.documents.profile import Letterhead, Profile
 from pbj_rules.errors import Problem
 from pbj_rules.fields.blanks import Blank, Blanks
-from pbj_rules.fields.computed import Before, TypedPapers
 from pbj_rules.fields.declared import Fields, PaperFields, key_of
 from pbj_rules.fields.derived import Derived, select_needed
 from pbj_rules.fields.filling import Filler
 from pbj_rules.fields.names import package_name
 from pbj_rules.fields.revisions import Revised, Reviser
 from pbj_rules.fields.scoring import score_with_usual
+from pbj_rules.fields.typed_papers import Before, TypedPapers
 from pbj_rules.fields.ways import Sparse
 from pbj_rules.ooxml.seal import VerificationCode
 from pbj_rules.sanctions.notices import describe_source

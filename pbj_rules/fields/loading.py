@@ -15,11 +15,10 @@ from attrs import evolve
 
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.fields.declared import Fields, PaperFields
-from pbj_rules.fields.template_folder import FIELDS, OWN_TEMPLATES
 from pbj_rules.inputs import Node, merge_nodes, read_file, shapes
 from pbj_rules.inputs.declarations import Made
 from pbj_rules.support.cache import get_or_build, make_key
-from pbj_rules.support.resources import template_paths
+from pbj_rules.support.resources import FIELDS, OWN_TEMPLATES, template_paths
 
 __all__ = ["read_fields"]
 

@@ -5,16 +5,14 @@ from __future__ import annotations
 from collections import ChainMap
 from collections.abc import Callable, Mapping, Sequence
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from attrs import define, field
 
 from pbj_rules.fields.blanks import Blank, Blanks, MissingList, PartlyBlank
 from pbj_rules.fields.declared import Fields, Revision, RowRevision, entry_at
+from pbj_rules.fields.typed_papers import TypedPapers
 from pbj_rules.fields.ways import Worded, is_known
-
-if TYPE_CHECKING:
-    from pbj_rules.fields.computed import TypedPapers
 
 __all__ = ["Revised", "Reviser", "select_revisions"]
 

@@ -11,7 +11,15 @@ from attrs import field, frozen
 
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import read_file
-from pbj_rules.support.resources import BLOCKS, DEFINITIONS, SHEETS, template_paths, templates_directory
+from pbj_rules.support.resources import (
+    BLOCKS,
+    DEFINITIONS,
+    FIELDS,
+    OWN_TEMPLATES,
+    SHEETS,
+    template_paths,
+    templates_directory,
+)
 
 if TYPE_CHECKING:
     from pbj_rules.fields.declared import Fields
@@ -20,14 +28,10 @@ if TYPE_CHECKING:
     from pbj_rules.inputs.shapes import Shape
     from pbj_rules.regulation.model import Regulation
 
-__all__ = ["FIELDS", "OWN_TEMPLATES", "SHIPPED", "TemplateFolder", "name_of"]
+__all__ = ["SHIPPED", "TemplateFolder", "name_of"]
 
-# Where the papers of a folder declare what they share.
-FIELDS: Final = "isian.yaml"
-# Beside it: what is usually written in them, whoever the office is.
+# Beside the fields: what is usually written in them, whoever the office is.
 WORDINGS: Final = "lazim.yaml"
-# Where an office's own templates stand in its folder.
-OWN_TEMPLATES: Final = "naskah"
 _ABOVE: Final = 3  # folders above a template in which what it needs is looked for
 
 

@@ -10,8 +10,10 @@ __all__ = [
     "DEFAULT_REGULATION",
     "DEFINITIONS",
     "EXPECTATIONS",
+    "FIELDS",
     "HEAD_NAME",
     "LAYER_NAME",
+    "OWN_TEMPLATES",
     "PACKAGE",
     "SHEETS",
     "cases_in",
@@ -27,6 +29,8 @@ __all__ = [
 BLOCKS: Final = "blok"
 # And of sheets about papers, which no document id names.
 SHEETS: Final = "lembar"
+FIELDS: Final = "isian.yaml"  # declares the fields that the papers of a folder share
+OWN_TEMPLATES: Final = "naskah"  # the folder of an office's own templates
 # Beside the templates, or in an office: the terms that papers and checks share.
 DEFINITIONS: Final = "definisi.yaml"
 # Beside case files: what is expected of them, so no case itself.

@@ -11,12 +11,12 @@ from pbj_rules.case.model import Case, PlannedDay
 from pbj_rules.documents.parties import holder_of
 from pbj_rules.documents.production import Production
 from pbj_rules.documents.profile import Profile, values_at
-from pbj_rules.fields.computed import TypedPapers
 from pbj_rules.fields.declared import Fields, PaperFields
 from pbj_rules.fields.derived import Derived
 from pbj_rules.fields.meanings import Meaning, Value, value_at
 from pbj_rules.fields.names import CASE, EITHER, HABIT, OFFICE, PROGRAM
 from pbj_rules.fields.revisions import select_revisions
+from pbj_rules.fields.typed_papers import TypedPapers
 
 __all__ = ["Origin", "Origins"]
 
