@@ -21,18 +21,22 @@ from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from decimal import Decimal
 from functools import lru_cache
-from itertools import product
+from itertools import product, repeat
 from typing import Any, Final
 
-from attrs import define, evolve
+from attrs import evolve
 
 from pbj_rules.evaluation.durable_core import (
+    MATCHES_KEPT,
     Comparison,
+    EncodedFact,
     Fact,
+    Match,
     Pattern,
     Production,
     Reference,
     RuleBase,
+    encode_fact,
 )
 from pbj_rules.evaluation.memory import Memory
 from pbj_rules.evaluation.program import FINISHED, Program, Rule, RuleKind, arrival, stage_after
@@ -89,7 +93,7 @@ class _Made:
     """What a production concludes: its rule, the names that its patterns bind, by alias, and those that it rests on.
 
     ``target``: the stage that the token moves to, "" where a branch before it said that. ``following``: the stage that
-    its own branch leads to, once the row is done.
+    its own branch leads to, once the row is done. ``lists``: the list answers among the names.
     """
 
     rule: Rule
@@ -98,6 +102,7 @@ class _Made:
     results: Mapping[str, TermFunction]
     target: str
     following: str
+    lists: tuple[Symbol, ...]
 
 
 @frozen(eq=False)
@@ -105,13 +110,14 @@ class _Compiled:
     """A program's rule base, and what each production concludes, by name.
 
     ``constants``: those that the patterns read, by fact type. ``stretches``: what lies between its choices, which no
-    production need go.
+    production need go. ``answers``: each answer that is read, with its fact type and whether it is a list.
     """
 
     base: RuleBase
     made: Mapping[str, _Made]
     constants: Mapping[str, Symbol]
     stretches: Mapping[tuple[str, str], Stretch]
+    answers: tuple[tuple[str, str, bool], ...]
 
 
 class DurableEvaluator:
@@ -143,9 +149,12 @@ def _compile(program: Program) -> _Compiled:
                 name = f"{rule.id}@{number}.{variant}"
                 patterns = _Patterns(rule, sources)
                 productions.append(Production(name, _PRIORITY[rule.kind], patterns.build(way)))
-                made[name] = _Made(rule, patterns.names, premise_names(rule, way), results, target, following)
+                lists = tuple(one for one in patterns.names.values() if one.type.kind is Kind.CHOICES)
+                made[name] = _Made(rule, patterns.names, premise_names(rule, way), results, target, following, lists)
                 constants |= patterns.constants
-    return _Compiled(RuleBase(tuple(productions)), made, constants, stretches)
+    asked = (one for one in program.symbols if one.source is Source.ANSWER)
+    answers = tuple((one.name, f"jawab:{one.name}", one.type.kind is Kind.CHOICES) for one in asked)
+    return _Compiled(RuleBase(tuple(productions)), made, constants, stretches, answers)
 
 
 def _sources(program: Program, rule: Rule) -> Iterator[Mapping[str, bool]]:
@@ -293,116 +302,106 @@ def _decoded(symbol: Symbol, value: Any) -> Any:
     return value
 
 
-@define
-class _Token:
-    """Where the walk stands. The core knows of it what its rules test: see `told`.
+@lru_cache(MATCHES_KEPT)
+def _describe_match(made: _Made, matched: Match, visit: int, following: str, lists: tuple[Any, ...]) -> Leg:
+    """Return the trace entry for a match that the core reported. ``lists``: the values of ``made.lists``."""
+    values = {symbol.name: value for symbol, value in zip(made.lists, lists, strict=True)}
+    for alias, symbol in made.names.items():
+        if symbol.name not in values:
+            values[symbol.name] = _decoded(symbol, matched[alias]["nilai"])
+    results: dict[str, Any] = {name: compute(values, {}) for name, compute in made.results.items()}
+    if not made.target and made.rule.kind is RuleKind.MOVE:
+        results |= arrival(following)
+    return (fired(made.rule, visit, premises_of(values, made.premises), results),)
+
+
+class _Walk:
+    """One case on its way through the core. The token stands at ``stage``, at ``visit`` of its row.
 
     ``step``: the number of the row on the way, which tells its visits apart across rows. ``caller``: the call to return
     to, and where that stood. ``following``: the stage that a branch leads to, once the row is done.
     """
 
-    stage: str
-    visit: int = 0
-    step: int = 0
-    status: str = FINISHED
-    caller: str = ""
-    calling: tuple[int, int] = (0, 0)
-    following: str = ""
-
-    def told(self) -> Fact:
-        at: dict[str, int | str] = {"t": self.stage, "urut": self.step, "ke": self.visit}
-        if self.stage.startswith("akhir:"):
-            at |= {"pemanggil": self.caller, "status": self.status}
-        return at
-
-
-class _Walk:
-    """One case on its way through the core."""
-
     def __init__(self, program: Program, compiled: _Compiled, memory: Memory) -> None:
         self.program, self.compiled, self.memory = program, compiled, memory
         self.legs: list[Leg] = []
         self.visits: dict[str, int] = {}
-        self.steps = 0
-        self.token = _Token("")
-        self.concluded: dict[tuple[str, int], Rule] = {}
+        self.steps = self.step = self.visit = 0
+        self.stage = self.caller = self.following = ""
+        self.status, self.calling = FINISHED, (0, 0)
+        self.concluded: dict[tuple[str, object], Rule] = {}
         self.matches: dict[tuple[str, int], tuple[int, list[int]]] = {}
 
     def run(self) -> Trace:
         start = self.arrive(f"di:{self.program.start.first.id}")
         if not self.compiled.base.run(self.facts(), start, self.conclude, MAX_LEGS):
-            raise looping(self.token.stage)
-        return Trace(self.record(), self.token.stage, self.token.visit, self.token.status)
+            raise looping(self.stage)
+        return Trace(self.record(), self.stage, self.visit, self.status)
 
-    def arrive(self, stage: str) -> Fact:
+    def arrive(self, stage: str) -> EncodedFact:
         """The token at a stage, or where the stretch from there ends; each row on the way is a new step and visit."""
-        token = self.token
-        token.stage = stage
         if stage.startswith("di:"):
-            self.steps += 1
-            self.visits[stage] = self.visits.get(stage, 0) + 1
-            token.step, token.visit = self.steps, self.visits[stage]
-        while (stretch := self.compiled.stretches.get((token.stage, token.following))) is not None:
-            token.visit = stretch.go(token.visit, self.visits, self.legs)
+            self.step = self.steps = self.steps + 1
+            self.visit = self.visits[stage] = self.visits.get(stage, 0) + 1
+        while (stretch := self.compiled.stretches.get((stage, self.following))) is not None:
+            self.visit = stretch.go(self.visit, self.visits, self.legs)
             if stretch.arrivals:
-                self.steps += 1
-                token.step = self.steps
-            token.stage, token.following, token.status = stretch.end, "", stretch.status or token.status
+                self.step = self.steps = self.steps + 1
+            stage, self.following, self.status = stretch.end, "", stretch.status or self.status
             if len(self.legs) > MAX_LEGS:
-                raise looping(stretch.end)
-        return token.told()
+                raise looping(stage)
+        self.stage = stage
+        if stage.startswith("akhir:"):
+            return encode_fact("t urut ke pemanggil status", stage, self.step, self.visit, self.caller, self.status)
+        return encode_fact("t urut ke", stage, self.step, self.visit)
 
-    def facts(self) -> Iterator[Fact]:
+    def facts(self) -> list[EncodedFact]:
         """The case as facts; only names that some rule of the program reads."""
-        for symbol in self.program.symbols:
-            if symbol.source is Source.ANSWER:
-                yield from self.answers(symbol)
+        memory, facts = self.memory, []
+        for name, kind, is_list in self.compiled.answers:
+            for visit, answer in enumerate(memory.answers[name], 1) if name in memory.answers else ():
+                if is_list:
+                    facts.append(encode_fact("t ke banyak", kind, visit, len(answer)))
+                    facts += [encode_fact("t ke nilai", f"isi:{name}", visit, word) for word in dict.fromkeys(answer)]
+                else:
+                    facts.append(encode_fact("t ke nilai", kind, visit, _coded(answer)))
         for kind, symbol in self.compiled.constants.items():
-            if symbol.name in self.memory.constants:
-                yield {"t": kind, "nilai": _coded(self.memory.constants[symbol.name])}
+            if symbol.name in memory.constants:
+                facts.append(encode_fact("t nilai", kind, _coded(memory.constants[symbol.name])))
         for name, columns in self.program.collections.items():
-            if name in self.memory.collections:
-                yield {"t": f"daftar:{name}"}
-                for number, element in enumerate(self.memory.collections[name], 1):
-                    yield {
-                        "t": f"unsur:{name}",
-                        "nomor": number,
-                        **{column: _coded(element[column]) for column in columns},
-                    }
+            if name in memory.collections:
+                facts.append(encode_fact("t", f"daftar:{name}"))
+                for number, element in enumerate(memory.collections[name], 1):
+                    cells = [_coded(element[column]) for column in columns]
+                    facts.append(encode_fact(f"t nomor {' '.join(columns)}", f"unsur:{name}", number, *cells))
+        return facts
 
-    def answers(self, symbol: Symbol) -> Iterator[Fact]:
-        for visit, answer in enumerate(self.memory.answers.get(symbol.name, ()), 1):
-            if symbol.type.kind is Kind.CHOICES:
-                yield {"t": f"jawab:{symbol.name}", "ke": visit, "banyak": len(answer)}
-                for word in dict.fromkeys(answer):
-                    yield {"t": f"isi:{symbol.name}", "ke": visit, "nilai": word}
-            else:
-                yield {"t": f"jawab:{symbol.name}", "ke": visit, "nilai": _coded(answer)}
-
-    def conclude(self, name: str, matched: Mapping[str, Fact]) -> Sequence[Fact]:
+    def conclude(self, name: str, matched: Match) -> Sequence[Fact | EncodedFact]:
         """What a production concludes from the facts that it matched."""
-        made = self.compiled.made[name]
-        rule = made.rule
-        step, visit = int(matched[_TOKEN]["urut"]), int(matched[_TOKEN]["ke"])
-        if rule.kind is RuleKind.DERIVE:
-            return self.derive(made, step, visit, matched)
+        made, token = self.compiled.made[name], matched[_TOKEN]
+        rule, decision = made.rule, made.rule.decision
+        if rule.fact is not None:
+            return self.derive(made, int(token["urut"]), int(token["ke"]), matched)
         # An alternative or a repeated match of what has been concluded says nothing new.
-        key = (rule.decision.id if rule.decision is not None else rule.id, step)
+        key = (decision.id if decision is not None else rule.id, token["urut"])
         if key in self.concluded:
-            if rule.decision is not None and self.concluded[key] is not rule:
+            if decision is not None and self.concluded[key] is not rule:
                 raise overlap(self.concluded[key], rule)
             return ()
         self.concluded[key] = rule
-        values = {symbol.name: self.decode(symbol, matched[alias], visit) for alias, symbol in made.names.items()}
+        if rule.caller and rule.kind is RuleKind.CALL:
+            self.caller, self.calling = rule.caller, (self.step, self.visit)
+        elif rule.caller:
+            self.caller, (self.step, self.visit) = "", self.calling
+        lists = made.lists and tuple(map(self.memory.value, made.lists, repeat(int(token["ke"]))))
+        self.legs.append(_describe_match(made, matched, self.visit, self.following, lists))
         if rule.document is not None:
-            self.note(made, values, {})
             return ()
-        return self.move(made, values)
-
-    def decode(self, symbol: Symbol, fact: Fact, visit: int) -> Any:
-        if symbol.type.kind is Kind.CHOICES:
-            return self.memory.value(symbol, visit)
-        return _decoded(symbol, fact["nilai"])
+        target, self.following = made.target or self.following, made.following
+        self.status = rule.status or self.status
+        if rule.branch is None or decision is None:
+            return (self.arrive(target),)
+        return encode_fact("t urut nilai", f"putus:{decision.id}", self.step, rule.branch.nilai), self.arrive(target)
 
     def derive(self, made: _Made, step: int, visit: int, matched: Mapping[str, Fact]) -> Sequence[Fact]:
         """A derived fact is told at its first match; every further match is another element that supports it."""
@@ -424,23 +423,3 @@ class _Walk:
             (one,) = self.legs[index]
             self.legs[index] = (fired(one.rule, one.visit, one.premises, one.results, tuple(sorted(numbers))),)
         return tuple(self.legs)
-
-    def move(self, made: _Made, values: Mapping[str, Any]) -> Sequence[Fact]:
-        rule, token = made.rule, self.token
-        if rule.kind in (RuleKind.RETURN, RuleKind.ABORT):
-            token.caller, (token.step, token.visit) = "", token.calling
-        results: dict[str, Any] = {name: compute(values, {}) for name, compute in made.results.items()}
-        if rule.kind is RuleKind.MOVE and not made.target:
-            results |= arrival(token.following)
-        self.note(made, values, results)
-        if rule.kind is RuleKind.CALL:
-            token.caller, token.calling = rule.caller, (token.step, token.visit)
-        target, token.following = made.target or token.following, made.following
-        token.status = rule.status or token.status
-        told: list[Fact] = []
-        if rule.branch is not None and rule.decision is not None:
-            told.append({"t": f"putus:{rule.decision.id}", "urut": token.step, "nilai": rule.branch.nilai})
-        return (*told, self.arrive(target))
-
-    def note(self, made: _Made, values: Mapping[str, Any], results: Mapping[str, Any]) -> None:
-        self.legs.append((fired(made.rule, self.token.visit, premises_of(values, made.premises), results),))

@@ -21,7 +21,7 @@ import json
 import re
 import weakref
 from collections import Counter
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Container, Mapping, Sequence
 from functools import lru_cache
 from itertools import count
 from typing import Any, Final, TypeAlias
@@ -32,7 +32,10 @@ from attrs import field
 from pbj_rules.errors import PbjError
 from pbj_rules.support.records import frozen
 
-__all__ = ["MAX_TEXT", "Comparison", "CoreError", "Fact", "Pattern", "Production", "Reference", "RuleBase"]
+__all__ = [
+    "MATCHES_KEPT", "MAX_TEXT", "Comparison", "CoreError", "EncodedFact", "Fact", "Match", "Pattern", "Production",
+    "Reference", "RuleBase", "encode_fact",
+]  # fmt: skip
 
 Fact: TypeAlias = "Mapping[str, bool | int | str]"
 
@@ -52,9 +55,10 @@ _SESSION: Final = "s"
 _BOOT: Final = "_boot"
 _ALREADY_TOLD: Final = 2
 _FACTS_KEPT: Final = 4_000
+MATCHES_KEPT: Final = 1_000
 _NAMES: Final = count(1)
 # The core compares byte by byte, so rules and facts must escape alike.
-_json: Final = json.JSONEncoder(ensure_ascii=False).encode
+_json: Final = json.JSONEncoder(ensure_ascii=False, separators=(",", ":")).encode
 _parsed: Final = json.JSONDecoder().raw_decode
 
 
@@ -62,7 +66,7 @@ class CoreError(PbjError, ValueError):
     """Something that the C core would not evaluate as Python does; refused before it gets there."""
 
 
-@frozen
+@frozen(eq=False)
 class Reference:
     """A property of the fact that an earlier pattern matched."""
 
@@ -70,7 +74,7 @@ class Reference:
     name: str
 
 
-@frozen
+@frozen(eq=False)
 class Comparison:
     """``property sign operand``; ``sign`` is =, !=, <, <=, > or >=."""
 
@@ -79,7 +83,7 @@ class Comparison:
     operand: bool | int | str | Reference
 
 
-@frozen
+@frozen(eq=False)
 class Pattern:
     """A fact of type ``type`` that passes the tests; denied: that no such fact exists."""
 
@@ -89,7 +93,7 @@ class Pattern:
     denied: bool = False
 
 
-@frozen
+@frozen(eq=False)
 class Production:
     """A rule; of those that can fire, the one with the lowest ``priority`` and then the first defined does."""
 
@@ -98,18 +102,24 @@ class Production:
     patterns: tuple[Pattern, ...]
 
 
+class Match(dict[str, Fact]):
+    """The facts that a production matched, by alias. It is shared between sessions, so it must not be changed."""
+
+    __hash__ = object.__hash__  # type: ignore[assignment]
+
+
+# A validated fact: its type, the sort of each property, and its JSON up to the value of its id.
+EncodedFact: TypeAlias = "tuple[str, Mapping[str, type], str]"
+_Facts: TypeAlias = "Sequence[Fact | EncodedFact]"
 _Slot: TypeAlias = "tuple[str, str]"  # a fact type and a property of it
-_Form: TypeAlias = (
-    "tuple[str, tuple[str, ...], tuple[type, ...]]"  # a fact type, with the names and sorts of all it says
-)
 
 
-@frozen
+@frozen(eq=False)
 class _Vocabulary:
     """What the rules look at: types, denied ones, tested properties, and which properties are compared to each other.
 
     ``groups``: the slot that stands for all those compared to each other; ``sorts``: by that slot, the sort
-    of value that the rules' constants and orderings ask for. ``forms``: what `sorts_in` has said.
+    of value that the rules' constants and orderings ask for.
     """
 
     types: frozenset[str]
@@ -117,18 +127,16 @@ class _Vocabulary:
     tested: Mapping[str, frozenset[str]]
     groups: Mapping[_Slot, _Slot]
     sorts: Mapping[_Slot, type]
-    forms: dict[_Form, tuple[tuple[_Slot, type], ...]] = field(factory=dict, init=False)
 
-    def sorts_in(self, form: _Form) -> tuple[tuple[_Slot, type], ...]:
-        """The sort of each property that a rule tests. Raises CoreError for a fact that lacks one."""
-        if form not in self.forms:
-            kind, names, sorts = form
-            tested = self.tested.get(kind, frozenset())
-            if missing := tested.difference(names):
-                raise CoreError(f"a fact of type {kind} lacks {', '.join(sorted(missing))}, which a rule tests")
-            given = [((kind, name), sort) for name, sort in zip(names, sorts, strict=True) if name in tested]
-            self.forms[form] = tuple([(self.groups.get(slot, slot), sort) for slot, sort in given])
-        return self.forms[form]
+    def validate(self, kind: str, given: Mapping[str, type], sorts: dict[_Slot, type]) -> None:
+        """Raise CoreError unless a fact has every tested property, of the sort in ``sorts``; add new ones there."""
+        tested = self.tested.get(kind, frozenset())
+        if missing := tested.difference(given):
+            raise CoreError(f"a fact of type {kind} lacks {', '.join(sorted(missing))}, which a rule tests")
+        for name in sorted(tested):
+            slot = self.groups.get((kind, name), (kind, name))
+            if sorts.setdefault(slot, given[name]) is not given[name]:
+                raise CoreError(f"{slot[1]} of {slot[0]} has values of two sorts, or is compared to another sort")
 
     @classmethod
     def of(cls, productions: Sequence[Production]) -> _Vocabulary:
@@ -167,11 +175,49 @@ def _join(groups: dict[_Slot, _Slot], one: _Slot, other: _Slot) -> None:
 
 
 class _RuleSet:
-    """A rule set in the core, which keeps it until it is told otherwise."""
+    """A rule set in the core, with its one session. A property keeps its sort for as long as the rule set lives."""
 
-    def __init__(self, rules: str) -> None:
+    def __init__(self, rules: str, vocabulary: _Vocabulary) -> None:
         self.handle = core.create_ruleset(f"pbj{next(_NAMES)}", rules)
         weakref.finalize(self, core.delete_ruleset, self.handle).atexit = False  # then nothing need be told
+        self.vocabulary, self.sorts = vocabulary, dict(vocabulary.sorts)
+        self.validated: dict[str, Mapping[str, type]] = {}
+        self.told = self.offset = 0
+
+    def begin(self) -> None:
+        """A session that never fired must not be deleted: fire one rule first."""
+        self.told = 0
+        self.tell([encode_fact("t", _BOOT)])
+        started = core.start_action_for_state(self.handle, self.offset)
+        if not started or core.complete_and_start_action(self.handle, self.offset):
+            raise CoreError("the session did not begin")
+
+    def tell(self, facts: _Facts, too_late: Container[str] = ()) -> None:
+        for fact in facts:
+            kind, sorts, text = fact if isinstance(fact, tuple) else _encode_mapping(fact)
+            if self.validated.get(kind) is not sorts:
+                if kind not in self.vocabulary.types:
+                    continue  # no rule would match it
+                self.vocabulary.validate(kind, sorts, self.sorts)
+                self.validated[kind] = sorts
+            if kind in too_late:
+                raise CoreError(f"a fact of type {kind} comes too late: a rule has denied it")
+            self.told += 1
+            code, self.offset = core.assert_fact(self.handle, f'{text}{self.told}"}}')
+            if code == _ALREADY_TOLD:
+                raise CoreError(f"the core took fact {self.told} for an earlier one")
+
+    def fire(self, conclude: Callable[[str, Match], _Facts], max_firings: int) -> bool:
+        started = core.start_action_for_state(self.handle, self.offset)
+        message = started[1] if started else None
+        for _ in range(max_firings):
+            if not message:
+                return True
+            name, matched = _parse_match(message)
+            if facts := conclude(name, matched):
+                self.tell(facts, self.vocabulary.denied)
+            message = core.complete_and_start_action(self.handle, self.offset)
+        return False
 
 
 @frozen(eq=False)
@@ -195,126 +241,65 @@ class RuleBase:
             rules[production.name] = {"pri": production.priority, "all": _patterns_json(production)}
         object.__setattr__(self, "_vocabulary", _Vocabulary.of(self.productions))
         object.__setattr__(self, "_rules", _json(rules))
-        object.__setattr__(self, "_idle", [_RuleSet(self._rules)])
+        object.__setattr__(self, "_idle", [_RuleSet(self._rules, self._vocabulary)])
 
     def run(
-        self,
-        base: Iterable[Fact],
-        token: Fact,
-        conclude: Callable[[str, Mapping[str, Fact]], Sequence[Fact]],
-        max_firings: int,
+        self, base: _Facts, token: Fact | EncodedFact, conclude: Callable[[str, Match], _Facts], max_firings: int
     ) -> bool:
         """Tells the base facts and the token, then fires until no rule can.
 
         ``conclude`` gets the rule's name and the facts that its patterns matched, by alias, and returns the
         facts to tell next. Returns False if ``max_firings`` was reached.
         """
-        facts = [_checked(fact) for fact in base]
         try:
             rule_set = self._idle.pop()
         except IndexError:
-            rule_set = _RuleSet(self._rules)
-        session = _Session(rule_set.handle, self._vocabulary)
-        session.begin()
+            rule_set = _RuleSet(self._rules, self._vocabulary)
+        rule_set.begin()
         try:
-            for fact in facts:
-                session.tell(fact)
-            session.seal()
-            session.tell(_checked(token))
-            finished = session.fire(conclude, max_firings)
+            rule_set.tell(base)
+            rule_set.tell([token], self._vocabulary.denied)
+            finished = rule_set.fire(conclude, max_firings)
         finally:
-            session.end()
+            core.delete_state(rule_set.handle, _SESSION)
         self._idle.append(rule_set)
         return finished
 
 
-class _Session:
-    """The life of one set of facts in the core."""
-
-    def __init__(self, handle: int, vocabulary: _Vocabulary) -> None:
-        self.handle, self.vocabulary = handle, vocabulary
-        self.told = 0
-        self.offset = 0
-        self.sealed = False
-        self.sorts = dict(vocabulary.sorts)
-
-    def begin(self) -> None:
-        """A session that never fired must not be deleted: fire one rule first."""
-        self.tell(_checked({"t": _BOOT}))
-        started = core.start_action_for_state(self.handle, self.offset)
-        if not started or core.complete_and_start_action(self.handle, self.offset):
-            raise CoreError("the session did not begin")
-
-    def seal(self) -> None:
-        self.sealed = True
-
-    def end(self) -> None:
-        core.delete_state(self.handle, _SESSION)
-
-    def tell(self, fact: _Checked) -> None:
-        if fact.type not in self.vocabulary.types:
-            return  # no rule would match it
-        if self.sealed and fact.type in self.vocabulary.denied:
-            raise CoreError(f"a fact of type {fact.type} comes too late: a rule has denied it")
-        for slot, sort in self.vocabulary.sorts_in(fact.form):
-            if self.sorts.setdefault(slot, sort) is not sort:
-                raise CoreError(f"{slot[1]} of {slot[0]} has values of two sorts, or is compared to another sort")
-        self.told += 1
-        code, self.offset = core.assert_fact(self.handle, f'{fact.text}, "id": "{self.told}"}}')
-        if code == _ALREADY_TOLD:
-            raise CoreError(f"the core took fact {self.told} for an earlier one")
-
-    def fire(self, conclude: Callable[[str, Mapping[str, Fact]], Sequence[Fact]], max_firings: int) -> bool:
-        started = core.start_action_for_state(self.handle, self.offset)
-        message = started[1] if started else None
-        for _ in range(max_firings):
-            if not message:
-                return True
-            ((name, matched),) = _parsed(message)[0].items()
-            for fact in conclude(name, matched):
-                self.tell(_checked(fact))
-            message = core.complete_and_start_action(self.handle, self.offset)
-        return False
-
-
-@frozen(eq=False)
-class _Checked:
-    """A fact that the core evaluates as Python does. ``text``: its JSON, which lacks an id and its end."""
-
-    type: str
-    form: _Form
-    text: str
-
-
-def _checked(fact: Fact) -> _Checked:
-    """The fact, if the core evaluates every value of it as Python does."""
-    try:
-        return _check(tuple(fact), *fact.values())
-    except TypeError:  # something that can change
-        raise _refused(fact) from None
-
-
-def _refused(fact: Fact) -> CoreError:
-    return CoreError(f"fact {fact!r:.60} holds something else than text, whole numbers, true and false")
+@lru_cache(MATCHES_KEPT)
+def _parse_match(message: str) -> tuple[str, Match]:
+    ((name, matched),) = _parsed(message)[0].items()
+    return name, Match(matched)
 
 
 @lru_cache(_FACTS_KEPT, typed=True)  # most facts are told of many cases; `1` is not `True`
-def _check(names: tuple[str, ...], *values: bool | int | str) -> _Checked:
-    fact, sorts = dict(zip(names, values, strict=True)), tuple(map(type, values))
+def encode_fact(names: str, *values: bool | int | str) -> EncodedFact:
+    """Validate and encode a fact, given as space-separated property names and their values. Raises CoreError."""
+    return _encode_mapping(dict(zip(names.split(), values, strict=True)))
+
+
+@lru_cache(_FACTS_KEPT)
+def _validate_properties(names: tuple[str, ...], sorts: tuple[type, ...]) -> Mapping[str, type]:
     if not _SORTS.issuperset(sorts):
-        raise _refused(fact)
+        raise CoreError(f"a fact with {names!r:.60} holds something else than text, whole numbers, true and false")
+    for name in names:
+        if name != "t" and (not _PROPERTY.fullmatch(name) or name in _OWN_PROPERTIES):
+            raise CoreError(f"property {name!r:.60} is not a plain name")
+    return dict(zip(names, sorts, strict=True))
+
+
+def _encode_mapping(fact: Fact) -> EncodedFact:
+    sorts = _validate_properties(tuple(fact), tuple(map(type, fact.values())))
     kind = fact.get("t")
     if not isinstance(kind, str) or len(fact) > _MAX_PROPERTIES:
         raise CoreError(f"a fact names its type and has at most {_MAX_PROPERTIES} properties")
-    for name, value in fact.items():
-        if name != "t" and (not _PROPERTY.fullmatch(name) or name in _OWN_PROPERTIES):
-            raise CoreError(f"property {name!r:.60} is not a plain name")
+    for value in fact.values():
         if isinstance(value, str):
             if len(value) > MAX_TEXT or _SURROGATE.search(value):
                 raise CoreError(f"text {value!r:.60} is too long or is no Unicode text")
         elif not -_MAX_NUMBER < value < _MAX_NUMBER:
             raise CoreError(f"number {value} does not fit 63 bits")
-    return _Checked(kind, (kind, names, sorts), _json({**fact, "_g": 1, "sid": _SESSION})[:-1])
+    return kind, sorts, f'{_json(dict(fact))[:-1]},"_g":1,"sid":"{_SESSION}","id":"'
 
 
 def _check_types(productions: Sequence[Production]) -> None:
@@ -354,7 +339,7 @@ def _pattern_json(pattern: Pattern, seen: set[str]) -> dict[str, Any]:
                 raise CoreError(f"{operand.alias}.{operand.name} is not matched before {pattern.alias}")
             joined, operand = operand, {operand.alias: operand.name}
         else:
-            _checked({"t": pattern.type, test.name: operand})
+            _encode_mapping({"t": pattern.type, test.name: operand})
         comparison = {test.name: operand}
         sign = _SIGNS[test.sign]
         tests.append({sign: comparison} if sign else comparison)
