@@ -7,6 +7,7 @@ for the program that sets the page.
 from __future__ import annotations
 
 import re
+from functools import lru_cache
 from typing import Final
 
 __all__ = ["LINE_SPACING", "MM_PER_POINT", "text_width", "wrapped"]
@@ -39,6 +40,7 @@ def text_width(text: str, points: float, *, bold: bool = False) -> float:
     return units / 1000 * points * MM_PER_POINT
 
 
+@lru_cache(maxsize=4096)
 def wrapped(text: str, width: float, points: float, *, bold: bool = False) -> tuple[str, ...]:
     """The lines of a text in a column of ``width`` millimetres; a word that is too long is broken.
 

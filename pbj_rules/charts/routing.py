@@ -7,6 +7,7 @@ below it. Each arrow tries every such way and takes the cheapest; arrows to one 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import lru_cache
 from itertools import pairwise
 from typing import Final
 
@@ -15,6 +16,7 @@ from attrs import define, field, frozen
 from pbj_rules.charts.drawing import Box, Mark, Point, Polyline, Shape
 from pbj_rules.charts.metrics import MM_PER_POINT, text_width
 from pbj_rules.charts.sop_flow import Edge, Sign
+from pbj_rules.support.cache import get_or_build, make_key
 
 __all__ = ["MARK_POINTS", "Board", "routed"]
 
@@ -115,7 +117,11 @@ class _Search:
 
 
 def routed(board: Board, edges: Sequence[Edge]) -> tuple[tuple[Polyline, ...], tuple[Mark, ...]]:
-    """The lines of the arrows with the marks beside them."""
+    """The lines of the arrows with the marks beside them. The search takes most of a chart's time, so it is cached."""
+    return get_or_build(make_key([b"panah", ascii((board, edges)).encode()]), lambda: _find_routes(board, edges))
+
+
+def _find_routes(board: Board, edges: Sequence[Edge]) -> tuple[tuple[Polyline, ...], tuple[Mark, ...]]:
     order = {name: number for number, name in enumerate(board.signs)}
     straight = [edge for edge in edges if order[edge.target] == order[edge.source] + 1]
     jumps = [edge for edge in edges if edge not in straight]
@@ -224,10 +230,10 @@ def _through(line: tuple[Point, Point], boxes: Sequence[_Sides]) -> int:
     return count
 
 
-def _meeting(one: Sequence[Point], other: Sequence[Point], *, together: bool) -> float:
+def _meeting(one: tuple[Point, ...], other: tuple[Point, ...], *, together: bool) -> float:
     """The price of two lines that cross or run on each other; to one target they may run as one."""
     price = 0.0
-    if _apart(one, other, 0) or _apart(one, other, 1):
+    if _apart(_find_bounds(one), _find_bounds(other)):
         return price
     for a in pairwise(one):
         for b in pairwise(other):
@@ -242,10 +248,15 @@ def _meeting(one: Sequence[Point], other: Sequence[Point], *, together: bool) ->
     return price
 
 
-def _apart(one: Sequence[Point], other: Sequence[Point], axis: int) -> bool:
-    """Whether two lines are too far from each other, along an axis, to meet."""
-    mine, others = [point[axis] for point in one], [point[axis] for point in other]
-    return min(mine) > max(others) + _NEAR or min(others) > max(mine) + _NEAR
+@lru_cache(maxsize=256)
+def _find_bounds(points: tuple[Point, ...]) -> _Sides:
+    xs, ys = zip(*points, strict=True)
+    return min(xs), max(xs), min(ys), max(ys)
+
+
+def _apart(a: _Sides, b: _Sides) -> bool:
+    """Whether lines within these bounds are too far from each other to meet."""
+    return a[0] > b[1] + _NEAR or b[0] > a[1] + _NEAR or a[2] > b[3] + _NEAR or b[2] > a[3] + _NEAR
 
 
 def _level(line: tuple[Point, Point]) -> bool:

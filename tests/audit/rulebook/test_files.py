@@ -55,7 +55,8 @@ def test_validators_find_nothing_wrong(book: RuleBook, name: str, tmp_path: Path
     assert [str(finding) for finding in check(str(path))] == []
 
 
-def test_the_same_rules_give_the_same_bytes(book: RuleBook, shipped: Path) -> None:
+def test_the_same_rules_give_the_same_bytes(book: RuleBook, shipped: Path, monkeypatch) -> None:
+    monkeypatch.setenv("PBJ_CACHE", "")
     again = rule_book(Departures(load_regulation(shipped)), shipped)
     assert [(p.name, p.content) for p in again.word + again.others] == [
         (p.name, p.content) for p in book.word + book.others
