@@ -5,6 +5,7 @@ Mark a test with `@pytest.mark.needs("LibreOffice")`, or call `require` in a fix
 
 import os
 import shutil
+from importlib import import_module
 from pathlib import Path
 
 import pytest
@@ -29,21 +30,37 @@ def find_postgresql():
     return find_command("pg_ctl", *sorted(Path("/usr/lib/postgresql").glob("*/bin/pg_ctl"), reverse=True))
 
 
-# name: how to find it, its Debian packages
+def find_durable_rules():
+    try:
+        return import_module("durable_rules_engine").__file__
+    except ImportError:
+        return None
+
+
+# name: how to find it, how to get it on Debian or Ubuntu
 PROGRAMS = {
-    "LibreOffice": (find_libreoffice, "libreoffice-writer-nogui fonts-urw-base35"),
-    "Poppler": (lambda: find_command("pdftoppm") and find_command("pdftotext"), "poppler-utils"),
-    "Chromium": (lambda: find_command("chromium", "chromium-browser", "google-chrome"), "chromium"),
-    "PostgreSQL": (find_postgresql, "postgresql"),
+    "LibreOffice": (find_libreoffice, "apt install libreoffice-writer-nogui fonts-urw-base35"),
+    "Poppler": (lambda: find_command("pdftoppm") and find_command("pdftotext"), "apt install poppler-utils"),
+    "Chromium": (lambda: find_command("chromium", "chromium-browser", "google-chrome"), "apt install chromium"),
+    "PostgreSQL": (find_postgresql, "apt install postgresql"),
+    "Git": (lambda: find_command("git"), "apt install git"),
+    "durable-rules": (find_durable_rules, "apt install gcc python3-dev, then delete .venv and run dev.py again"),
 }
 
 
 def require(name):
-    """Return the path of a program, or end the test saying how to install it."""
-    find, packages = PROGRAMS[name]
+    """Return the path of a program, or end the test or module saying how to install it."""
+    find, remedy = PROGRAMS[name]
     if path := find():
         return Path(path)
-    message = f"{name} is not installed (Debian, Ubuntu: apt install {packages})"
+    message = f"{name} is not installed (Debian, Ubuntu: {remedy})"
     if os.environ.get("CI"):
         pytest.fail(f"{message}; CI is set, so this test may not be skipped", pytrace=False)
-    pytest.skip(message)
+    pytest.skip(message, allow_module_level=True)
+
+
+def create_durable_evaluator():
+    require("durable-rules")
+    from pbj_rules.evaluation.durable import DurableEvaluator
+
+    return DurableEvaluator()

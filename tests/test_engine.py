@@ -14,12 +14,12 @@ import attrs
 import pytest
 
 from pbj_rules import Case, Engine, EvaluationError, InputError, Keputusan, Result, RuleError, Versi
-from pbj_rules.evaluation.durable import DurableEvaluator
 from pbj_rules.evaluation.plain import PlainEvaluator
 from pbj_rules.regulation.loading import load_regulation
 from pbj_rules.result import NaskahTambahan
 from pbj_rules.support.resources import DEFAULT_REGULATION, rules_directory
 from pbj_rules.version import VERSION
+from tests.programs import create_durable_evaluator
 
 CASE: dict[str, Any] = {
     "kasus": "contoh",
@@ -135,9 +135,9 @@ def _altered(tmp_path: Path, file: str, old: str, new: str) -> Engine:
     return Engine(load_regulation(tmp_path))
 
 
-@pytest.mark.parametrize("evaluator", [DurableEvaluator(), PlainEvaluator()], ids=["durable", "plain"])
+@pytest.mark.parametrize("create", [create_durable_evaluator, PlainEvaluator], ids=["durable", "plain"])
 class TestDefectiveRules:
-    def test_two_branches_that_hold_at_once_are_an_error(self, tmp_path: Path, evaluator: Any) -> None:
+    def test_two_branches_that_hold_at_once_are_an_error(self, tmp_path: Path, create) -> None:
         engine = attrs.evolve(
             _altered(
                 tmp_path,
@@ -145,12 +145,12 @@ class TestDefectiveRules:
                 "jika: jumlah_peserta < kuorum_peserta",
                 "jika: jumlah_peserta <= kuorum_peserta",
             ),
-            evaluator=evaluator,
+            evaluator=create(),
         )
         with pytest.raises(EvaluationError, match="berlaku bersamaan di baris prakualifikasi/6"):
             engine.evaluate({**CASE, "fakta": {"jumlah_peserta": 3}})
 
-    def test_no_branch_that_holds_is_an_error(self, tmp_path: Path, evaluator: Any) -> None:
+    def test_no_branch_that_holds_is_an_error(self, tmp_path: Path, create) -> None:
         engine = attrs.evolve(
             _altered(
                 tmp_path,
@@ -158,7 +158,7 @@ class TestDefectiveRules:
                 "jika: jumlah_peserta >= kuorum_peserta",
                 "jika: jumlah_peserta > kuorum_peserta",
             ),
-            evaluator=evaluator,
+            evaluator=create(),
         )
         with pytest.raises(EvaluationError, match="tidak ada cabang yang berlaku di baris prakualifikasi/6"):
             engine.evaluate({**CASE, "fakta": {"jumlah_peserta": 3}})
@@ -219,9 +219,10 @@ def test_papers_that_no_row_names_are_in_the_json_only_where_a_case_asked_for_th
     assert said_by(written) == json.loads(written.to_json())
 
 
+@pytest.mark.needs("durable-rules")
 def test_an_application_chooses_what_runs_the_rules(engine: Engine) -> None:
     chosen = Engine.default(evaluator="plain"), Engine.default(evaluator="durable")
-    assert [type(one.evaluator) for one in chosen] == [PlainEvaluator, DurableEvaluator]
+    assert [type(one.evaluator) for one in chosen] == [PlainEvaluator, type(create_durable_evaluator())]
     assert {one.evaluate(CASE).to_json() for one in chosen} == {engine.evaluate(CASE).to_json()}
     with pytest.raises(InputError, match="evaluator `cepat` tidak dikenal"):
         Engine.default(evaluator="cepat")  # type: ignore[arg-type]

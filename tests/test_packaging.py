@@ -6,13 +6,17 @@ import json
 import shutil
 import subprocess
 import sys
+import sysconfig
 import tarfile
 import venv
+import zipfile
 from pathlib import Path
 
 import pytest
 
 from pbj_rules.support.resources import cases_in
+from tests.programs import require
+from tests.trials import sizes, subset
 
 HOME = Path(__file__).resolve().parent.parent
 SOURCES = ("pbj_rules", "rules", "doc_templates", "samples", "setup.cfg", "pyproject.toml", "README.md")
@@ -25,8 +29,8 @@ def _run(*command: str | Path, at: Path) -> str:
 
 
 @pytest.fixture(scope="module")
-def distributions(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """The sdist, and the wheel built from it, of a copy of the project."""
+def source(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """A copy of the project."""
     source = tmp_path_factory.mktemp("sumber")
     ignored = shutil.ignore_patterns("__pycache__", "*.egg-info")
     for name in SOURCES:
@@ -34,19 +38,39 @@ def distributions(tmp_path_factory: pytest.TempPathFactory) -> Path:
             shutil.copytree(HOME / name, source / name, ignore=ignored)
         else:
             shutil.copy(HOME / name, source / name)
+    return source
+
+
+@pytest.fixture(scope="module")
+def distributions(source: Path) -> Path:
+    """The sdist, and the wheel built from it."""
     _run(sys.executable, "-m", "build", "--outdir", source / "dist", source, at=source)
     return source / "dist"
 
 
-@pytest.fixture(scope="module")
-def pbj(distributions: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """The command of the wheel, installed into an empty environment."""
+def _commit_sources(source: Path) -> str:
+    git = (require("Git"), "-c", "user.name=Contoh", "-c", "user.email=contoh@example.org")
+    for command in (["init"], ["add", *SOURCES], ["commit", "--no-gpg-sign", "-m", "Add sources"]):
+        _run(*git, *command, at=source)
+    return f"git+{source.as_uri()}"
+
+
+@pytest.fixture(scope="module", params=subset(["wheel-alone", "wheel", "git"], ["wheel-alone"]))
+def pbj(request, source: Path, distributions: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """The command, installed into an empty environment. `wheel-alone` borrows the libraries of this one."""
     environment = tmp_path_factory.mktemp("lingkungan")
     venv.create(environment)
     folder = environment / ("Scripts" if sys.platform == "win32" else "bin")
     # By the pip that is here, and without compiling what is never imported.
     install = (sys.executable, "-m", "pip", "--python", folder / "python", "install", "--quiet", "--no-compile")
-    _run(*install, "--constraint", HOME / "constraints.txt", *distributions.glob("*.whl"), at=environment)
+    target = _commit_sources(source) if request.param == "git" else next(distributions.glob("*.whl"))
+    if request.param == "wheel-alone":
+        _run(*install, "--no-deps", target, at=environment)
+        site = Path(sysconfig.get_path("purelib", "venv", {"base": str(environment)}))
+        (site / "libraries.pth").write_text(str(Path(pytest.__file__).parents[1]), encoding="utf-8")
+    else:
+        require("durable-rules")
+        _run(*install, "--constraint", HOME / "constraints.txt", target, at=environment)
     return folder / "pbj"
 
 
@@ -65,14 +89,23 @@ def test_the_source_distribution_carries_rules_templates_and_samples(distributio
         assert expected <= names
 
 
+def test_the_wheel_carries_every_file_of_the_package(source: Path, distributions: Path) -> None:
+    with zipfile.ZipFile(next(distributions.glob("*.whl"))) as wheel:
+        names = set(wheel.namelist())
+    files = (file for file in (source / "pbj_rules").rglob("*") if file.is_file() and file.suffix != ".pyc")
+    assert {file.relative_to(source).as_posix() for file in files} - names == set()
+
+
+@pytest.mark.lama
 def test_the_installed_command_checks_what_it_carries(pbj: Path, tmp_path: Path) -> None:
     assert "Tidak ada kesalahan." in _run(pbj, "check", at=tmp_path)
 
 
-def test_the_installed_command_runs_a_sample_of_its_own_and_writes_its_papers(pbj: Path, tmp_path: Path) -> None:
+@sizes("name", "akun-auditor-dengan-surat-lengkap", "pengadaan-lengkap-konsultansi")
+def test_the_installed_command_runs_a_sample_of_its_own_and_writes_its_papers(name, pbj: Path, tmp_path: Path) -> None:
     samples = _run(pbj, "samples", at=tmp_path).split()
     assert len(samples) == len(cases_in(HOME / "samples"))
-    sample = next(path for path in samples if path.endswith("pengadaan-lengkap-konsultansi.yaml"))
+    sample = next(path for path in samples if path.endswith(f"{name}.yaml"))
     result = json.loads(_run(pbj, "run", sample, "--json", "--final", "--out", "keluaran", at=tmp_path))
     assert result["status"] == "selesai"
     papers = result["dokumen"] + result["naskah_tambahan"]

@@ -96,7 +96,7 @@ def test_papers_without_a_difference_are_named_and_not_written(old: str, tmp_pat
 
 def test_json_is_one_object_that_names_every_paper(tmp_path: Path, capsys: Capture) -> None:
     case = full_case("prakualifikasi")
-    old, new = saved(tmp_path, "a.yaml", full_case("tender")), saved(tmp_path, "b.json", case)
+    old, new = saved(tmp_path, "a.yaml", full_case("tender-perpanjangan-ditunggu")), saved(tmp_path, "b.json", case)
     assert main(["diff", old, new, "--out", str(tmp_path / "beda"), "--json"]) == 0
     told = json.loads(capsys.readouterr().out)
     assert (told["skema"], told["a"], told["b"]) == ("pbj-beda/1", old, new)

@@ -8,6 +8,11 @@ from typing import Any
 
 import pytest
 
+from tests.programs import require
+
+require("durable-rules")  # the imports below need it
+# ruff: noqa: E402
+
 from pbj_rules import Engine, Result
 from pbj_rules.evaluation.durable import DurableEvaluator
 from pbj_rules.evaluation.durable_core import (

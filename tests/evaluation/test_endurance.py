@@ -10,9 +10,9 @@ from pathlib import Path
 import pytest
 
 from pbj_rules import Case, Engine
-from pbj_rules.evaluation.durable import DurableEvaluator
 from pbj_rules.support.resources import cases_in, samples_directory
 from tests.drawing import draw_case
+from tests.programs import create_durable_evaluator
 
 WARM = 2_000
 MAY_GROW = 6 * 1024  # kilobytes: the allocator's own unevenness, a fiftieth of what leaking each case would add
@@ -26,7 +26,7 @@ def resident_kilobytes() -> int:
 @pytest.mark.lama
 @pytest.mark.skipif(not Path("/proc/self/status").exists(), reason="the memory of a process is read from /proc")
 def test_ten_thousand_cases_leave_memory_and_threads_as_they_were(engine: Engine) -> None:
-    engine = Engine(engine.regulation, DurableEvaluator(), engine.templates)
+    engine = Engine(engine.regulation, create_durable_evaluator(), engine.templates)
     rng = random.Random(21)
     files = cases_in(samples_directory())
     cases: list[Case] = [engine.read(file) for file in files]

@@ -7,9 +7,9 @@ import random
 import pytest
 
 from pbj_rules import Engine
-from pbj_rules.evaluation.durable import DurableEvaluator
 from pbj_rules.evaluation.plain import PlainEvaluator
 from tests.drawing import draw_case
+from tests.programs import create_durable_evaluator
 
 SEED = 20_200_318
 SOPS = (
@@ -31,7 +31,7 @@ SOPS = (
 
 @pytest.fixture(scope="module")
 def durable(engine: Engine) -> Engine:
-    return Engine(engine.regulation, DurableEvaluator(), engine.templates)
+    return Engine(engine.regulation, create_durable_evaluator(), engine.templates)
 
 
 LAYERED = ("prakualifikasi", "tender-seleksi", "pelaksanaan-kontrak", "proses-utama")
@@ -41,7 +41,7 @@ LAYERED = ("prakualifikasi", "tender-seleksi", "pelaksanaan-kontrak", "proses-ut
 @pytest.mark.parametrize("layer", ["perpres-16-2018", "perpres-12-2021", "perpres-46-2025"])
 @pytest.mark.parametrize("sop", LAYERED)
 def test_both_evaluators_agree_under_a_layer_too(engine: Engine, layer: str, sop: str, cases: int) -> None:
-    durable = Engine(engine.regulation, DurableEvaluator(), engine.templates, engine.regulations)
+    durable = Engine(engine.regulation, create_durable_evaluator(), engine.templates, engine.regulations)
     plain = Engine(engine.regulation, PlainEvaluator(), engine.templates, engine.regulations)
     rng = random.Random(f"{SEED}-{layer}-{sop}")
     seen, sources = set(), set()

@@ -16,16 +16,16 @@ from typing import Any
 import pytest
 
 from pbj_rules import Case, Engine
-from pbj_rules.evaluation.durable import DurableEvaluator
 from pbj_rules.evaluation.plain import PlainEvaluator
 from pbj_rules.evaluation.trace import Evaluator
+from tests.programs import create_durable_evaluator
 
 SHORT, LONG = 1, 10  # how many times as much is tried
 EFFORT = [SHORT, pytest.param(LONG, marks=pytest.mark.lama)]
 PATIENCE = 60  # seconds; an answer takes milliseconds, and a busy machine is slow
 
 
-@pytest.fixture(params=[DurableEvaluator, PlainEvaluator], ids=["durable", "plain"])
+@pytest.fixture(params=[create_durable_evaluator, PlainEvaluator], ids=["durable", "plain"])
 def cold(request: pytest.FixtureRequest, engine: Engine) -> Engine:
     """An engine that nobody has asked anything yet."""
     evaluator: Evaluator = request.param()
