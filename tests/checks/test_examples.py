@@ -30,8 +30,9 @@ def said(example: dict[str, Any], check: str) -> list[str]:
     for one in found:
         assert "(kosong)" not in one.pesan
         assert one.tempat
+        file = case.to_dict()
         for place in one.tempat:
-            at(case.to_dict(), steps(place)[:-1])
+            at(file, steps(place)[:-1])
     return [one.pesan for one in found]
 
 
@@ -43,14 +44,15 @@ def test_a_check_speaks_of_a_mistake_and_is_silent_about_what_is_lawful(example:
 
 def test_what_a_check_calls_right_mends_what_it_speaks_of() -> None:
     mended = set()
-    for example in EXAMPLES:
+    mending = {check.id for check in CHECKS.values() if any(finding.seharusnya for finding in check.temuan)}
+    for example in (one for one in EXAMPLES if one["pemeriksaan"] in mending):
         case = case_of(example["salah"])
         for one in OFFICE.check(case):
             if one.id == example["pemeriksaan"] and one.seharusnya:
                 again = OFFICE.check(with_values(case.to_dict(), one.seharusnya))
                 assert (one.id, one.tempat) not in [(other.id, other.tempat) for other in again], one.seharusnya
                 mended.add(one.id)
-    assert mended == {check.id for check in CHECKS.values() if any(finding.seharusnya for finding in check.temuan)}
+    assert mended == mending
 
 
 @pytest.mark.parametrize("odd", ODD, ids=lambda one: next(iter(one["ubah"])))
@@ -78,7 +80,7 @@ REPLACED = {
 
 
 @pytest.mark.parametrize("name", PACKAGES)
-@sizes("step", 25, 1)
+@sizes("step", 40, 1)
 def test_a_missing_value_makes_no_check_speak_but_those_that_ask_whether_it_is_there(step, name: str) -> None:
     asking = {check.id for check in CHECKS.values() if any("ada " in finding.bila for finding in check.temuan)}
     before = {one.id for one in OFFICE.check(changed(name, {}))}

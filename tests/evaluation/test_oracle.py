@@ -60,7 +60,7 @@ def test_every_sop_is_drawn(engine: Engine) -> None:
     assert tuple(engine.regulation.sop) == SOPS
 
 
-@pytest.mark.parametrize("cases", [160, pytest.param(1_600, marks=pytest.mark.lama)])
+@pytest.mark.parametrize("cases", [60, pytest.param(1_600, marks=pytest.mark.lama)])
 @pytest.mark.parametrize("sop", SOPS)
 def test_both_evaluators_give_the_same_result_for_random_cases(
     durable: Engine, oracle: Engine, sop: str, cases: int

@@ -259,8 +259,9 @@ def test_where_a_case_takes_the_same_way_only_other_decisions_are_differences(en
     """Of every sample on three days: nothing is told without a cause, and nothing is passed over."""
     compared = 0
     for file in cases_in(samples_directory()):
+        sample = engine.read(file)
         for day in ("2020-04-01", "2023-04-01", "2026-12-01"):
-            given = evolve(engine.read(file), tanggal=date.fromisoformat(day), parameter={})
+            given = evolve(sample, tanggal=date.fromisoformat(day), parameter={})
             here = engine.evaluate(given, perbedaan=True)
             there = engine.evaluate(evolve(given, regulasi="berlaku"))
             if (here.regulasi, here.jalur) == (DEFAULT_REGULATION, there.jalur):

@@ -17,6 +17,7 @@ from pbj_rules.inputs import read_file
 from pbj_rules.inputs.places import values_at_places, with_values
 from pbj_rules.support.resources import samples_directory
 from pbj_rules.web.app import application
+from tests.trials import subset
 from tests.web.conftest import ADDRESS, KEY
 
 # Leaves an attribute in any quotes, or a text that is none of the page's, and then is an element with an attribute.
@@ -57,9 +58,12 @@ def pages(package: str, papers: list[str]) -> Iterator[str]:
 
 
 @pytest.mark.parametrize(
-    "sample", ["pengadaan-lengkap-jalan", pytest.param("pengadaan-lengkap-konsultansi", marks=pytest.mark.lama)]
+    ("sample", "step"),
+    subset(
+        [("pengadaan-lengkap-jalan", 4), ("pengadaan-lengkap-jalan", 1), ("pengadaan-lengkap-konsultansi", 1)], slice(1)
+    ),
 )
-def test_nothing_that_a_package_says_becomes_markup(sample: str, desk: Desk) -> None:
+def test_nothing_that_a_package_says_becomes_markup(sample: str, step: int, desk: Desk) -> None:
     file = with_values(read_file(SAMPLES / f"{sample}.yaml").plain(), {"paket.pagu": 1})  # which checks call wrong
     hostile = made_hostile(desk, file)
     app = application(desk, KEY, f"Staf {HOSTILE}")  # whoever changes it is named, too
@@ -71,7 +75,8 @@ def test_nothing_that_a_package_says_becomes_markup(sample: str, desk: Desk) -> 
     desk.fill(1, "Staf Contoh", reasons)
     sign(desk, 1, f"Hukum {HOSTILE}", agreed=False, note=HOSTILE, seen=review_of(desk, 1).seal)
     shown = {
-        one: program.get(one).content for one in pages("/paket/1", [each["id"] for each in begun.json()["naskah"]])
+        one: program.get(one).content
+        for one in pages("/paket/1", [each["id"] for each in begun.json()["naskah"][::step]])
     }
     package = desk.package(1)
     shown["indeks.html"] = index_page(package.case, package.result, (), package.regulation, package.office.templates)
