@@ -12,7 +12,7 @@ from typing import Any, Literal, cast
 from attrs import define, evolve, field
 
 from pbj_rules.case.model import Case
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError
 from pbj_rules.evaluation.assembling import assemble, awaited, passed_over
 from pbj_rules.evaluation.case_reader import CaseFile
 from pbj_rules.evaluation.memory import Memory, memory_of
@@ -20,7 +20,7 @@ from pbj_rules.evaluation.program import Program, program_for
 from pbj_rules.evaluation.question import Question
 from pbj_rules.evaluation.trace import Evaluator, Trace, waiting
 from pbj_rules.inputs import Node, node_from_python, printable, read_file
-from pbj_rules.inputs.shapes import Anything, Day, MapOf, Shape, nearest, read_shape, shown
+from pbj_rules.inputs.shapes import Anything, Day, MapOf, Shape, nearest, parse_shape, read_shape, shown
 from pbj_rules.language.tree import Source
 from pbj_rules.regulation.in_force import IN_FORCE, Ruling, law_in_force, out_of_force
 from pbj_rules.regulation.library import Library, in_force
@@ -57,7 +57,7 @@ def evaluator_named(name: str | None = None) -> Evaluator:
         except ImportError as error:
             if name:
                 remedy = "pasang durable-rules (perlu kompiler C dan Python 3.11 atau 3.12), atau pilih evaluator plain"
-                raise InputError([Problem(_NO_DURABLE, remedy=remedy, kode="program-lain-tidak-ada")]) from error
+                raise InputError.of(_NO_DURABLE, remedy=remedy, kode="program-lain-tidak-ada") from error
             _announce_fallback()
         else:
             return DurableEvaluator()
@@ -66,7 +66,7 @@ def evaluator_named(name: str | None = None) -> Evaluator:
 
         return PlainEvaluator()
     message = f"evaluator {shown(name)} tidak dikenal"
-    raise InputError([Problem(message, expected="plain atau durable", kode="pilihan-tidak-dikenal")])
+    raise InputError.of(message, expected="plain atau durable", kode="pilihan-tidak-dikenal")
 
 
 @define(eq=False)
@@ -160,15 +160,11 @@ class Engine:
         if regulation not in self.regulations:
             remedy = nearest(regulation, self.regulations)
             expected = "salah satu dari " + ", ".join(self.regulations)
-            raise InputError(
-                [
-                    Problem(
-                        f"peraturan `{regulation}` tidak dikenal",
-                        expected=expected,
-                        remedy=remedy,
-                        kode="peraturan-tidak-dikenal",
-                    )
-                ]
+            raise InputError.of(
+                f"peraturan `{regulation}` tidak dikenal",
+                expected=expected,
+                remedy=remedy,
+                kode="peraturan-tidak-dikenal",
             )
         chosen = evolve(self, regulation=self.regulations[regulation])
         chosen._programs = self._programs
@@ -240,30 +236,20 @@ class Engine:
         asked = {question.fakta: question for question in self.questions(case, optional=True)}
         if fakta not in asked:
             now = "yang ditanyakan sekarang: " + ", ".join(asked) if asked else "kasus yang masih menunggu jawaban"
-            raise InputError(
-                [
-                    Problem(
-                        f"fakta {shown(fakta)} tidak ditanyakan sekarang", expected=now, kode="fakta-tidak-ditanyakan"
-                    )
-                ]
+            raise InputError.of(
+                f"fakta {shown(fakta)} tidak ditanyakan sekarang", expected=now, kode="fakta-tidak-ditanyakan"
             )
         regulation = self.ruling(case).regulation
         fact = regulation.fakta[fakta]
         if fact.asal is Source.APPLICANT and not case.penyedia:
-            raise InputError(
-                [
-                    Problem(
-                        "kasus belum menyebut pemohon",
-                        path="penyedia",
-                        expected="nama pemohonnya",
-                        kode="pemohon-belum-disebut",
-                    )
-                ]
+            raise InputError.of(
+                "kasus belum menyebut pemohon",
+                path="penyedia",
+                expected="nama pemohonnya",
+                kode="pemohon-belum-disebut",
             )
         shape = self._case_file(regulation).answer(fact)
-        value, problems = read_shape(shape, node_from_python(nilai), None, path=fact.place)
-        if problems:
-            raise InputError(problems)
+        value = parse_shape(shape, node_from_python(nilai), None, path=fact.place)
         return case.with_answer(fact.symbol, asked[fakta].kunjungan, value)
 
     def ruling(self, case: Case) -> Ruling:
@@ -293,14 +279,8 @@ class Engine:
         elif isinstance(case, str | PathLike):
             node, file = read_file(case), printable(fspath(case))
         else:
-            raise InputError(
-                [
-                    Problem(
-                        f"{type(case).__name__} bukan kasus",
-                        expected="Case, mapping, atau nama berkas",
-                        kode="bukan-kasus",
-                    )
-                ]
+            raise InputError.of(
+                f"{type(case).__name__} bukan kasus", expected="Case, mapping, atau nama berkas", kode="bukan-kasus"
             )
         read, problems = read_shape(self._case_file(self._chosen_in(node)), node, file)
         if problems:

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import errno
-from collections.abc import Iterable
-from typing import Any, Final
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
+from typing import Any, Final, Self
 
 from attrs import frozen
 
@@ -17,6 +18,7 @@ __all__ = [
     "PbjError",
     "Problem",
     "RuleError",
+    "collect_problems",
     "explain_missing_extra",
     "reason_of",
     "refusal_of",
@@ -82,6 +84,20 @@ class InputError(PbjError, ValueError):
         self.problems = tuple(problems)
         super().__init__("\n".join(map(str, self.problems)))
 
+    @classmethod
+    def of(
+        cls,
+        message: str,
+        file: str | None = None,
+        line: int | None = None,
+        path: str = "",
+        expected: str = "",
+        remedy: str = "",
+        kode: str = UNSORTED,
+    ) -> Self:
+        """Return the error for a single `Problem`, given by its fields."""
+        return cls([Problem(message, file, line, path, expected, remedy, kode)])
+
     def __reduce__(self) -> tuple[Any, ...]:
         return type(self), (self.problems,)  # so a worker process can send it
 
@@ -103,16 +119,16 @@ def refusal_of(error: Exception) -> InputError:
     if isinstance(error, InputError):
         return error
     if isinstance(error, PbjError):
-        return InputError([Problem(str(error), kode="aturan-tidak-menjawab")])
+        return InputError.of(str(error), kode="aturan-tidak-menjawab")
     said = f"kesalahan dalam program ({type(error).__name__}: {error}). Laporkan beserta berkas kasusnya."
-    return InputError([Problem(said, kode="kesalahan-program")])
+    return InputError.of(said, kode="kesalahan-program")
 
 
 def explain_missing_extra(feature: str, library: str | None, extra: str) -> InputError:
     """Return the error for an optional library. The remedy names a path: the project is not on PyPI."""
     message = f"{feature} memerlukan {library}, yang tidak terpasang"
     remedy = f'jalankan `pip install ".[{extra}]"` di folder pbj-rules'
-    return InputError([Problem(message, remedy=remedy, kode="program-lain-tidak-ada")])
+    return InputError.of(message, remedy=remedy, kode="program-lain-tidak-ada")
 
 
 _REASONS: Final = {
@@ -135,3 +151,12 @@ _REASONS: Final = {
 def reason_of(error: OSError) -> str:
     """Describe an OS error, in Indonesian for the common ones."""
     return _REASONS.get(error.errno or 0) or error.strerror or str(error)
+
+
+@contextmanager
+def collect_problems(problems: list[Problem]) -> Iterator[None]:
+    """Catch an InputError and add its problems to the list, so that all inputs are reported at once."""
+    try:
+        yield
+    except InputError as error:
+        problems += error.problems

@@ -13,7 +13,7 @@ from typing import Any, Final
 from attrs import Attribute, evolve, field, fields, frozen
 from attrs.validators import in_
 
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError
 from pbj_rules.support.deprecation import OldMember, accept_old_calls
 
 __all__ = [
@@ -273,9 +273,7 @@ class Result:
         try:
             return cls(**{key: _made(key, value) for key, value in plain.items()})
         except (AttributeError, TypeError, ValueError) as error:
-            raise InputError(
-                [Problem("ini bukan hasil evaluasi yang utuh", expected=SCHEMA, kode="bukan-hasil")]
-            ) from error
+            raise InputError.of("ini bukan hasil evaluasi yang utuh", expected=SCHEMA, kode="bukan-hasil") from error
 
     def with_files(
         self, files: Mapping[int, tuple[str, tuple[str, ...]]], extras: Iterable[NaskahTambahan] = ()

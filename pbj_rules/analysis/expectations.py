@@ -14,7 +14,7 @@ from attrs import frozen
 
 from pbj_rules.case.model import Case
 from pbj_rules.engine import Engine
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError, Problem, collect_problems
 from pbj_rules.inputs import Node, one_line, read_file
 from pbj_rules.inputs.shapes import (
     Anything,
@@ -77,10 +77,8 @@ def try_cases(engine: Engine, folder: Path) -> tuple[Tried, ...]:
         problems.append(Problem("ini bukan folder berkas kasus", str(folder), remedy=remedy))
     cases: dict[Path, Case] = {}
     for file in files:
-        try:
+        with collect_problems(problems):
             cases[file] = engine.read(file)
-        except InputError as error:
-            problems += error.problems
     stated: dict[Path, tuple[Mapping[str, Any], Node]] = {}
     for file in sorted(folder.rglob(EXPECTATIONS)):
         beside = [path for path in files if path.parent == file.parent]

@@ -59,16 +59,12 @@ def wanted_of(regulation: Regulation, words: str) -> Wanted:
     """
     form = _FORM.fullmatch(words.strip())
     if form is None:
-        raise InputError([Problem(f"{shown(words)} bukan pertanyaan", expected=_EXAMPLE, kode="pemakaian-salah")])
+        raise InputError.of(f"{shown(words)} bukan pertanyaan", expected=_EXAMPLE, kode="pemakaian-salah")
     if form[2] is not None and not 1 <= int(form[2]) <= _MOST_VISITS:
-        raise InputError(
-            [
-                Problem(
-                    f"kunjungan ke-{form[2]} tidak dapat ditanyakan",
-                    expected=f"1 sampai {_MOST_VISITS}",
-                    kode="pemakaian-salah",
-                )
-            ]
+        raise InputError.of(
+            f"kunjungan ke-{form[2]} tidak dapat ditanyakan",
+            expected=f"1 sampai {_MOST_VISITS}",
+            kode="pemakaian-salah",
         )
     name, visit, value = form[1].strip(), form[2], form[3].strip()
     places = [(row, decision) for row in regulation.rows() for decision in row.keputusan]
@@ -80,15 +76,11 @@ def wanted_of(regulation: Regulation, words: str) -> Wanted:
             return Wanted(row, decision, value, int(visit) if visit else None)
     values = list(dict.fromkeys(branch.nilai for _, decision in meant for branch in decision.cabang))
     title = " dan ".join(f"`{decision.id}`" for _, decision in meant)
-    raise InputError(
-        [
-            Problem(
-                f"{shown(value)} bukan nilai keputusan {title} ({meant[0][0].id})",
-                expected="salah satu dari " + ", ".join(values),
-                remedy=nearest(value, values),
-                kode="nilai-tidak-dikenal",
-            )
-        ]
+    raise InputError.of(
+        f"{shown(value)} bukan nilai keputusan {title} ({meant[0][0].id})",
+        expected="salah satu dari " + ", ".join(values),
+        remedy=nearest(value, values),
+        kode="nilai-tidak-dikenal",
     )
 
 

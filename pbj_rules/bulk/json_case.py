@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from typing import Any
 
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError
 from pbj_rules.inputs import read_text, text_in
 from pbj_rules.inputs.json_text import parse_json_float
 
@@ -19,7 +19,7 @@ def case_of_json(content: bytes) -> dict[str, Any]:
     except (ValueError, RecursionError):  # the slower reader knows what is wrong, and where
         read = read_text(text_in(content, None), None, is_json=True).plain()
     if not isinstance(read, dict):
-        raise InputError([Problem("baris ini bukan kasus", expected="isian berkunci, {…}", kode="bukan-kasus")])
+        raise InputError.of("baris ini bukan kasus", expected="isian berkunci, {…}", kode="bukan-kasus")
     return read
 
 

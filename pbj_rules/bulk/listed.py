@@ -16,9 +16,9 @@ from attrs import evolve
 from pbj_rules.bulk.json_case import case_of_json
 from pbj_rules.bulk.sources import Lines
 from pbj_rules.case.blacklist_entries import ENTRY, Entry
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError
 from pbj_rules.inputs import Node, node_from_python, read_file
-from pbj_rules.inputs.shapes import Day, TupleOf, read_shape
+from pbj_rules.inputs.shapes import Day, TupleOf, parse_shape, read_shape
 from pbj_rules.sanctions.blacklist import Blacklist
 from pbj_rules.sanctions.vocabulary import parse_status
 from pbj_rules.tables.account import Account
@@ -59,7 +59,7 @@ def read_blacklist(
     entries = list(found)
     if not entries:
         message, remedy = "daftar hitam ini kosong: tidak ada entri yang terbaca", "unduh lagi daftarnya"
-        raise InputError([Problem(message, account.file, remedy=remedy, kode="daftar-hitam-kosong")])
+        raise InputError.of(message, account.file, remedy=remedy, kode="daftar-hitam-kosong")
     if unknown := sorted({entry["status"] for entry in entries if parse_status(entry.get("status")) is None}):
         account.note(f"Status yang tidak dikenal, dan akan ditanyakan: {', '.join(unknown[:_EXAMPLES])}.")
     return Blacklist.of(entries, day, account.refused), account
@@ -86,9 +86,7 @@ def _read_path(path: Path, layout: Layout, account: Account) -> Iterator[Entry]:
 
 def _read_node(node: Node, path: Path, account: Account) -> Iterator[Entry]:
     """One entry, or a list of them, as a case file has it."""
-    entries, problems = read_shape(TupleOf(ENTRY), node if isinstance(node.value, list) else Node([node]), str(path))
-    if problems:
-        raise InputError(problems)
+    entries = parse_shape(TupleOf(ENTRY), node if isinstance(node.value, list) else Node([node]), str(path))
     account.take(count=len(entries))
     yield from entries
 
@@ -98,7 +96,7 @@ def _read_table(source: Source, layout: Layout, account: Account) -> Iterator[En
     if not any(place in table.header.places for table in tables for place in ("mulai", "selesai", "masa")):
         # Any table of firms has names and NPWPs; taking the wrong file would replace the real list.
         message, remedy = "tabel ini tidak menyebut masa sanksi", "beri judul `mulai` dan `selesai` pada kolomnya"
-        raise InputError([Problem(message, source.name, remedy=remedy, kode="kunci-wajib-tidak-ada")])
+        raise InputError.of(message, source.name, remedy=remedy, kode="kunci-wajib-tidak-ada")
     damaged = 0
     for table in tables:
         for note in table.converter.notes:

@@ -13,7 +13,7 @@ from attrs import frozen
 
 from pbj_rules.bulk.case_table import CaseTable
 from pbj_rules.bulk.json_case import case_of_json
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError
 from pbj_rules.inputs import MAX_BYTES
 from pbj_rules.office.model import Office
 from pbj_rules.support.resources import cases_in
@@ -51,13 +51,13 @@ def open_cases(path: Path, office: Office, supplied: Collection[str] = ()) -> So
         return Folder(path)
     if not path.exists():
         remedy = "periksa nama dan foldernya"
-        raise InputError([Problem("berkas tidak ditemukan", str(path), remedy=remedy, kode="berkas-tidak-ditemukan")])
+        raise InputError.of("berkas tidak ditemukan", str(path), remedy=remedy, kode="berkas-tidak-ditemukan")
     ending = path.suffix.lower()
     if ending in (".jsonl", ".ndjson"):
         return Lines(path)
     if ending not in SUFFIXES:
         expected = "folder berkas kasus, atau berkas .jsonl, " + ", ".join(SUFFIXES)
-        raise InputError([Problem("ini bukan kumpulan kasus", str(path), expected=expected, kode="bukan-kasus")])
+        raise InputError.of("ini bukan kumpulan kasus", str(path), expected=expected, kode="bukan-kasus")
     return CaseTable.open(path, office, supplied)
 
 

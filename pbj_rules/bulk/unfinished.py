@@ -11,7 +11,7 @@ from typing import IO, Final
 
 from attrs import define
 
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError
 from pbj_rules.support.files import lock
 
 __all__ = ["Unfinished", "left_beside"]
@@ -41,7 +41,7 @@ class Unfinished:
                 lock(stream.fileno(), alone=True)
             except BlockingIOError:
                 message, remedy = "perintah yang sama sedang menulis berkas ini", "tunggu sampai selesai"
-                raise InputError([Problem(message, str(target), remedy=remedy, kode="sedang-ditulis")]) from None
+                raise InputError.of(message, str(target), remedy=remedy, kode="sedang-ditulis") from None
             except OSError:  # a system or a disk without locks
                 pass
             file = cls(path, _cut_to_whole_lines(stream), stream)

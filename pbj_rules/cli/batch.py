@@ -25,7 +25,7 @@ from pbj_rules.bulk.unfinished import Unfinished, left_beside
 from pbj_rules.bulk.working import Workers, cores
 from pbj_rules.cli.argument_parser import Parser, UsageError
 from pbj_rules.cli.screen import plain_table, screen
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError
 from pbj_rules.inputs import printable
 from pbj_rules.office.model import Office
 from pbj_rules.support.files import target_of, write_files
@@ -97,7 +97,7 @@ def run(options: argparse.Namespace, office: Office) -> int:
 
 def _nothing_read(task: Task, remedy: str) -> InputError:
     message = "tidak ada satu kasus pun yang dapat dibaca"
-    return InputError([Problem(message, str(task.source.path), remedy=remedy, kode="bukan-kasus")])
+    return InputError.of(message, str(task.source.path), remedy=remedy, kode="bukan-kasus")
 
 
 def _task(options: argparse.Namespace, office: Office) -> Task:

@@ -6,9 +6,8 @@ import argparse
 from datetime import date
 
 from pbj_rules.cli.argument_parser import Parser
-from pbj_rules.errors import InputError
 from pbj_rules.inputs import node_from_python
-from pbj_rules.inputs.shapes import Day, read_shape
+from pbj_rules.inputs.shapes import Day, parse_shape
 from pbj_rules.office.model import Office
 from pbj_rules.regulation.in_force import IN_FORCE
 from pbj_rules.regulation.model import Regulation
@@ -25,9 +24,7 @@ def law_over(regulation: Regulation, options: argparse.Namespace, office: Office
     """The national law over a regulation on the day that is named, or today; nothing where there is none."""
     day = date.today()
     if options.tanggal is not None:
-        day, problems = read_shape(Day(), node_from_python(options.tanggal), None, path="--tanggal")
-        if problems:
-            raise InputError(problems)
+        day = parse_shape(Day(), node_from_python(options.tanggal), None, path="--tanggal")
     return office.law_over(regulation, day)
 
 

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Final
 
 from pbj_rules.cli.argument_parser import Parser
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError
 from pbj_rules.office.model import PROFILE, STORE, Office
 from pbj_rules.support.files import write_files
 from pbj_rules.support.resources import default_profile
@@ -66,8 +66,8 @@ def run(options: argparse.Namespace, _office: Office) -> int:
 def write_office(folder: Path, register: str | None = None) -> None:
     """Writes the whole folder, or nothing; never over one that holds something."""
     if folder.exists() and (not folder.is_dir() or any(folder.iterdir())):
-        raise InputError(
-            [Problem("folder ini sudah berisi", str(folder), remedy="sebutkan folder baru", kode="berkas-sudah-ada")]
+        raise InputError.of(
+            "folder ini sudah berisi", str(folder), remedy="sebutkan folder baru", kode="berkas-sudah-ada"
         )
     example = default_profile()
     files = {PROFILE: example.read_bytes(), "logo.png": example.with_name("logo.png").read_bytes()}

@@ -22,7 +22,7 @@ from pbj_rules.checks.telling import ToldCheck
 from pbj_rules.cli.argument_parser import Parser, UsageError
 from pbj_rules.cli.naming import add_rules_options, chosen_rules
 from pbj_rules.cli.screen import screen
-from pbj_rules.errors import InputError, Problem, RuleError, explain_missing_extra
+from pbj_rules.errors import InputError, RuleError, explain_missing_extra
 from pbj_rules.fields.template_folder import TemplateFolder
 from pbj_rules.office.model import Office
 from pbj_rules.regulation.model import Regulation
@@ -111,7 +111,7 @@ def _sources(options: argparse.Namespace, office: Office) -> Sources:
 def _folder(name: str, what: str) -> Path:
     path = Path(name)
     if not name or not path.is_dir():
-        raise InputError([Problem(f"folder {what} tidak ada", name, remedy="periksa namanya")])
+        raise InputError.of(f"folder {what} tidak ada", name, remedy="periksa namanya")
     return path
 
 

@@ -14,7 +14,7 @@ from pbj_rules.case.model import Case
 from pbj_rules.cli.argument_parser import Parser, UsageError, unknown
 from pbj_rules.cli.chosen_law import add_day_option, chosen_regulation
 from pbj_rules.engine import Engine
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError, Problem, collect_problems
 from pbj_rules.inputs.shapes import Shape
 from pbj_rules.office.model import RULES, Office
 from pbj_rules.regulation.in_force import IN_FORCE
@@ -49,10 +49,8 @@ def read_cases(engine: Engine, files: Sequence[str], isian: Shape | None = None)
     cases: list[Case] = []
     problems: list[Problem] = []
     for file in files:
-        try:
+        with collect_problems(problems):
             cases.append(reader.read(file))
-        except InputError as error:
-            problems.extend(error.problems)
     if problems:
         raise InputError(problems)
     return cases
@@ -92,7 +90,7 @@ def rules_of(name: str) -> Path:
     if not holds_rules(name):
         message = f"ini bukan folder aturan: tidak memuat {' atau '.join(_RULES)}"
         remedy = "sebutkan folder satu peraturan, mis. rules/perbup-balangan-21-2020"
-        raise InputError([Problem(message, name, remedy=remedy)])
+        raise InputError.of(message, name, remedy=remedy)
     return Path(name)
 
 

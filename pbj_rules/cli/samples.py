@@ -7,7 +7,7 @@ import os
 from pathlib import Path
 
 from pbj_rules.cli.argument_parser import Parser
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError
 from pbj_rules.office.model import Office
 from pbj_rules.support.files import write_files
 from pbj_rules.support.resources import cases_in, samples_directory
@@ -29,8 +29,8 @@ def run(options: argparse.Namespace, _office: Office) -> int:
         return 0
     target = Path(options.out)
     if os.path.lexists(target):
-        raise InputError(
-            [Problem("folder tujuan sudah ada", str(target), remedy="sebutkan folder baru", kode="berkas-sudah-ada")]
+        raise InputError.of(
+            "folder tujuan sudah ada", str(target), remedy="sebutkan folder baru", kode="berkas-sudah-ada"
         )
     files = (file for pattern in ("*.yaml", "*.csv", "*.xlsx") for file in home.rglob(pattern))
     write_files((target / file.relative_to(home), file.read_bytes()) for file in files)

@@ -15,7 +15,7 @@ from typing import Final
 
 from pbj_rules.cli.argument_parser import Parser, UsageError
 from pbj_rules.cli.init import write_office
-from pbj_rules.errors import InputError, Problem, explain_missing_extra, reason_of
+from pbj_rules.errors import InputError, explain_missing_extra, reason_of
 from pbj_rules.office.model import Office, Offices, is_office
 
 __all__ = ["arguments", "run"]
@@ -92,7 +92,7 @@ def _check_entrance(options: argparse.Namespace, office: Office) -> None:
         if kept.people.all():
             return
     remedy = "jalankan dulu tanpa --alamat dan buat akun di halaman Akun, atau pakai --login-proxy"
-    raise InputError([Problem("belum ada akun untuk orang lain di kantor ini", remedy=remedy, kode="akun-belum-ada")])
+    raise InputError.of("belum ada akun untuk orang lain di kantor ini", remedy=remedy, kode="akun-belum-ada")
 
 
 def _owner() -> str:
@@ -118,7 +118,6 @@ def _listening(address: str, port: int | None) -> socket:
         if port is None and error.errno == EADDRINUSE:
             return create_server((address, 0))
         remedy = "sebutkan porta lain, atau `--port 0` untuk yang bebas"
-        problem = Problem(
+        raise InputError.of(
             f"{address}:{port} tidak dapat dipakai: {reason_of(error)}", remedy=remedy, kode="sistem-menolak"
-        )
-        raise InputError([problem]) from None
+        ) from None

@@ -19,7 +19,7 @@ from pbj_rules.cli.argument_parser import Parser
 from pbj_rules.cli.naming import rules_of
 from pbj_rules.cli.screen import print_hanging, screen
 from pbj_rules.engine import Engine
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError, Problem, collect_problems
 from pbj_rules.office.model import Office
 from pbj_rules.result import Result
 from pbj_rules.support.resources import EXPECTATIONS, samples_directory
@@ -46,10 +46,8 @@ def run(options: argparse.Namespace, office: Office) -> int:
     tried: dict[Path, Tried] = {}
     problems: list[Problem] = []
     for folder in map(Path, options.folders or [samples_directory()]):
-        try:
+        with collect_problems(problems):
             tried.update((one.file, one) for one in try_cases(engine, folder))
-        except InputError as error:
-            problems += error.problems
     if problems:
         raise InputError(problems)
     if options.json:

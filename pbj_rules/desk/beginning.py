@@ -10,7 +10,7 @@ from attrs import evolve
 from pbj_rules.desk.copying import like_earlier
 from pbj_rules.desk.desk import Desk
 from pbj_rules.desk.package import Package
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError, Problem, collect_problems
 from pbj_rules.support.resources import samples_directory
 from pbj_rules.values.parse import parse_value
 
@@ -51,10 +51,8 @@ def new_package(
         [] if nama.strip() else [Problem("nama paket belum ditulis", path="paket.nama", kode="kunci-wajib-tidak-ada")]
     )
     today, budget = desk.now().date(), None
-    try:
+    with collect_problems(problems):
         budget = parse_value("rupiah", pagu, (), today, "paket.pagu")
-    except InputError as error:
-        problems += error.problems
     if problems:
         raise InputError(problems)
     name = nama.strip()

@@ -9,7 +9,7 @@ from pathlib import Path
 
 from pbj_rules.bulk.listed import read_blacklist
 from pbj_rules.desk.package import Package
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError
 from pbj_rules.evaluation.blacklist_excerpt import derived_facts
 from pbj_rules.office.model import BLACKLIST, Office
 from pbj_rules.sanctions.blacklist import Blacklist
@@ -29,10 +29,10 @@ def import_blacklist(office: Office, source: Path | Source, day: date | None, to
     """Makes a file the office's list, in place of the last one. Raises InputError; then nothing changes."""
     if office.folder is None:
         message, remedy = "daftar hitam disimpan dalam folder kantor", "buat dengan `pbj init`, lalu pakai --kantor"
-        raise InputError([Problem(message, remedy=remedy, kode="kantor-tidak-ditemukan")])
+        raise InputError.of(message, remedy=remedy, kode="kantor-tidak-ditemukan")
     if day is not None and day > today:  # such a list would never be called stale
         message = f"tanggal daftar, {tanggal_panjang(day)}, belum tiba"
-        raise InputError([Problem(message, remedy="tulis hari daftar itu diunduh", kode="bukan-tanggal")])
+        raise InputError.of(message, remedy="tulis hari daftar itu diunduh", kode="bukan-tanggal")
     blacklist, account = read_blacklist(source, day, office.folder)
     _store_excerpts(office)
     write_files([(office.folder / BLACKLIST, serialize_blacklist(blacklist))])

@@ -152,7 +152,7 @@ def _to_undo(history: Sequence[Change], who: str) -> Change:
     for change in history[:-1]:
         if change.who == who and change.values and change.undoes is None and change.revision not in undone:
             return change
-    raise InputError([Problem("belum ada yang dapat diurungkan", kode="tidak-ada-yang-diurungkan")])
+    raise InputError.of("belum ada yang dapat diurungkan", kode="tidak-ada-yang-diurungkan")
 
 
 def _refuse_changed_again(change: Change, now: Mapping[str, Any], history: Sequence[Change]) -> None:

@@ -13,7 +13,7 @@ from pbj_rules.desk.package import Package
 from pbj_rules.desk.pasting import parse_clipboard
 from pbj_rules.desk.places import entries_in, entry_of
 from pbj_rules.desk.sheet import Sheet
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError, Problem, collect_problems
 from pbj_rules.fields.declared import Entry
 from pbj_rules.importing.headings import Headings
 from pbj_rules.importing.targets import build_target
@@ -132,10 +132,8 @@ class Filling:
         today = self.desk.now().date()
         for place, text in texts.items():
             entry = _declared(package, place)
-            try:
+            with collect_problems(problems):
                 found[place] = parse_value(entry.kind, text, entry.choices, today, place)
-            except InputError as error:
-                problems += error.problems
         if problems:
             raise InputError(problems)
         return found
@@ -189,4 +187,4 @@ def _declared(package: Package, place: str) -> Entry:
 
 
 def _unknown(place: str) -> InputError:
-    return InputError([Problem("isian ini tidak ada pada naskah", path=place, kode="isian-tidak-dikenal")])
+    return InputError.of("isian ini tidak ada pada naskah", path=place, kode="isian-tidak-dikenal")

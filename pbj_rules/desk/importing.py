@@ -10,7 +10,7 @@ from attrs import frozen
 
 from pbj_rules.case.model import Case
 from pbj_rules.desk.desk import Desk
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError
 from pbj_rules.importing.incoming import Record
 from pbj_rules.importing.matching import Arrival, Row, identify_bidder, identify_package, match_rows
 from pbj_rules.importing.targets import BIDDERS_PLACE
@@ -48,7 +48,7 @@ class Importing:
         made = value_at(self.beginning(), paper)
         if isinstance(made, list) and len(made) > 1:
             message, expected = "naskah ini dibuat beberapa kali", f"tempat dengan nomornya, `{paper}[2].{table}`"
-            raise InputError([Problem(message, path=self.place, expected=expected, kode="kunci-tidak-dikenal")])
+            raise InputError.of(message, path=self.place, expected=expected, kode="kunci-tidak-dikenal")
         replaced = len(value_at(self.beginning(), self.place) or ())
         return Arrival(tuple(record.value for record in records), {}, 0, (), replaced)
 

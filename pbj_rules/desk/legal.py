@@ -18,7 +18,7 @@ from pbj_rules.desk.places import called
 from pbj_rules.desk.sheet import Sheet
 from pbj_rules.documents import ReviewSheet
 from pbj_rules.documents.review.basis import Basis, basis_of, changes, digest_of_data
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError
 from pbj_rules.explanation.cases import CaseTeller
 from pbj_rules.explanation.national import by_visit
 from pbj_rules.language.saying import say_value
@@ -137,7 +137,7 @@ def sign(desk: Desk, number: int, who: str, *, agreed: bool, note: str, seen: st
     """
     if not agreed and not note:
         remedy = "tulis apa yang perlu diperbaiki"
-        raise InputError([Problem("paket dikembalikan tanpa catatan", path="catatan", remedy=remedy)])
+        raise InputError.of("paket dikembalikan tanpa catatan", path="catatan", remedy=remedy)
     review = review_of(desk, number)
     with review.package.office.store.writing() as kept:
         now = kept.cases.case(number)

@@ -9,7 +9,7 @@ from typing import Any, Final
 
 from attrs import evolve, frozen
 
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError
 from pbj_rules.importing.headings import Headings
 from pbj_rules.importing.incoming import Record, load_source, read_rows, row_limit
 from pbj_rules.importing.targets import Target
@@ -65,7 +65,7 @@ def parse_clipboard(text: str, headings: Headings, cursor: str, tender: str = ""
         rows.append({at: one for at, one in values.items() if one is not None or (at in places and at[0] != "_")})
     message = " ".join(_describe(records, account))
     if not rows:
-        raise InputError([Problem(message.rstrip("."), kode="bukan-tabel")])
+        raise InputError.of(message.rstrip("."), kode="bukan-tabel")
     return Pasted(tuple(rows), message)
 
 

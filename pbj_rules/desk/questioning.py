@@ -10,7 +10,7 @@ from attrs import evolve, frozen
 
 from pbj_rules.case.model import Case
 from pbj_rules.desk.package import Package
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError
 from pbj_rules.evaluation.question import Question
 from pbj_rules.language.tree import Kind, Source
 from pbj_rules.regulation.tables import Row
@@ -58,7 +58,7 @@ def asked_again(package: Package, fact: str, visit: int) -> Asked:
             if question.fakta == fact and 0 < visit <= len(given):
                 now = package.names.value(given[visit - 1], of.tipe)
                 return evolve(_asked(package, before, question), now=now)
-    raise InputError([Problem("pertanyaan itu belum dijawab di sini", kode="fakta-tidak-ditanyakan")])
+    raise InputError.of("pertanyaan itu belum dijawab di sini", kode="fakta-tidak-ditanyakan")
 
 
 def _of_package(package: Package, fact: str) -> Any:

@@ -58,16 +58,12 @@ def find_soffice() -> Path:
     for place in (named, *_USUAL_PLACES):
         if place is not None and os.access(place, os.X_OK):
             return Path(place)
-    raise InputError(
-        [
-            Problem(
-                "PDF dibuat oleh LibreOffice, yang tidak ditemukan di komputer ini",
-                expected="perintah `soffice`",
-                remedy="pasang LibreOffice Writer (Debian/Ubuntu: `apt install libreoffice-writer-nogui`; "
-                "Windows dan macOS: unduh dari libreoffice.org), atau jalankan tanpa PDF",
-                kode="program-lain-tidak-ada",
-            )
-        ]
+    raise InputError.of(
+        "PDF dibuat oleh LibreOffice, yang tidak ditemukan di komputer ini",
+        expected="perintah `soffice`",
+        remedy="pasang LibreOffice Writer (Debian/Ubuntu: `apt install libreoffice-writer-nogui`; "
+        "Windows dan macOS: unduh dari libreoffice.org), atau jalankan tanpa PDF",
+        kode="program-lain-tidak-ada",
     )
 
 
@@ -116,14 +112,10 @@ def _convert(soffice: Path, folder: Path, names: Sequence[str], seconds: float) 
     try:
         process.communicate(timeout=seconds)
     except subprocess.TimeoutExpired as error:
-        raise InputError(
-            [
-                Problem(
-                    f"LibreOffice tidak selesai dalam {seconds:.0f} detik dan dihentikan",
-                    remedy="coba lagi saat komputer tidak sibuk, atau dengan lebih sedikit kasus",
-                    kode="pdf-gagal",
-                )
-            ]
+        raise InputError.of(
+            f"LibreOffice tidak selesai dalam {seconds:.0f} detik dan dihentikan",
+            remedy="coba lagi saat komputer tidak sibuk, atau dengan lebih sedikit kasus",
+            kode="pdf-gagal",
         ) from error
     finally:
         # Also where it has ended by itself: what it started must not outlive it.

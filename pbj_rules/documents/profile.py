@@ -18,7 +18,7 @@ from attrs import asdict, evolve, frozen
 
 from pbj_rules.documents.defaults import Defaults
 from pbj_rules.documents.templates.look import LINE, Look, Page
-from pbj_rules.errors import InputError, reason_of
+from pbj_rules.errors import reason_of
 from pbj_rules.fields.declared import EVERY, MEMBERS, OFFICIALS, Fields, record_shape
 from pbj_rules.fields.template_folder import TemplateFolder
 from pbj_rules.inputs import Node, read_file
@@ -38,7 +38,7 @@ from pbj_rules.inputs.shapes import (
     Text,
     TupleOf,
     nearest,
-    read_shape,
+    parse_shape,
 )
 from pbj_rules.regulation.calendar import OwnDays
 
@@ -221,10 +221,7 @@ class Profile:
             usual = read_file(example, cached=True)
             inherited = {key: usual.value[key] for key in _USUAL if key in usual.value and key not in node.value}
             node = evolve(node, value=node.value | inherited)
-        read, problems = read_shape(Made(cls, "Profil kantor"), node, str(path), templates)
-        if problems:
-            raise InputError(problems)
-        profile: Profile = read
+        profile: Profile = parse_shape(Made(cls, "Profil kantor"), node, str(path), templates)
         return profile
 
     @property

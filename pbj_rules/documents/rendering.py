@@ -148,7 +148,7 @@ def rendered_papers(
     """The same papers, each with its production, template and values."""
     if final and result.pemeriksaan is None:
         remedy = "terbitkan melalui `Office.prepare(kasus).render(final=True)`"
-        raise InputError([Problem("kasus ini belum diperiksa", remedy=remedy, kode="pemeriksaan-salah")])
+        raise InputError.of("kasus ini belum diperiksa", remedy=remedy, kode="pemeriksaan-salah")
     case = with_entries_read(case, profile.templates.fields)
     files, look = profile.templates.files, profile.look
     blocks: dict[Path, tuple[Stamp, ...]] = {}  # of each folder of templates, as they are now

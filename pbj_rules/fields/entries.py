@@ -5,10 +5,9 @@ from __future__ import annotations
 from attrs import evolve
 
 from pbj_rules.case.model import Case
-from pbj_rules.errors import InputError
 from pbj_rules.fields.declared import Fields
 from pbj_rules.inputs import node_from_python
-from pbj_rules.inputs.shapes import Field, Record, read_shape
+from pbj_rules.inputs.shapes import Field, Record, parse_shape
 
 __all__ = ["with_entries_read"]
 
@@ -21,8 +20,6 @@ def with_entries_read(case: Case, fields: Fields) -> Case:
     if not case.isian or case.isian.keys() >= {*fields.papers, *fields.shared}:  # reading gives every key a value
         return case
     shape = Record({"isian": Field(fields.isian_shape())})
-    read, problems = read_shape(shape, node_from_python({"isian": case.isian}), None)
-    if problems:
-        raise InputError(problems)
+    read = parse_shape(shape, node_from_python({"isian": case.isian}), None)
     made: Case = evolve(case, isian=read["isian"])
     return made

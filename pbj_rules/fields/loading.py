@@ -13,7 +13,7 @@ from typing import Any, TypeVar
 
 from attrs import evolve
 
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError, Problem, collect_problems
 from pbj_rules.fields.declared import Fields, PaperFields
 from pbj_rules.inputs import Node, merge_nodes, read_file, shapes
 from pbj_rules.inputs.declarations import Made
@@ -71,15 +71,13 @@ def _read(of: type[_Declared], files: Iterable[Path], problems: list[Problem]) -
     """What files declare, each laid over the one before; their faults are noted."""
     node: Node | None = None
     value: Any = shapes.INVALID
-    try:
+    with collect_problems(problems):
         for file in files:
             upper = read_file(file, cached=True).in_file(str(file))
             node = upper if node is None else merge_nodes(node, upper, str(file), problems)
         assert node is not None  # there is at least one
         value, found = shapes.read_shape(Made(of), node, str(file))
         problems += found
-    except InputError as error:
-        problems += error.problems
     made: _Declared = value
     return made
 

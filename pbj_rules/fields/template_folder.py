@@ -9,7 +9,6 @@ from typing import TYPE_CHECKING, Any, Final
 
 from attrs import field, frozen
 
-from pbj_rules.errors import InputError
 from pbj_rules.inputs import read_file
 from pbj_rules.support.resources import (
     BLOCKS,
@@ -117,15 +116,12 @@ class TemplateFolder:
     @cached_property
     def usual(self) -> Mapping[str, Any]:
         """The default wordings for every office. Raises InputError for an invalid file."""
-        from pbj_rules.inputs.shapes import read_shape
+        from pbj_rules.inputs.shapes import parse_shape
 
         file = self._declaring / WORDINGS
         if not file.is_file():
             return {}
-        read, problems = read_shape(self.fields.usual_shape(), read_file(file, cached=True), str(file))
-        if problems:
-            raise InputError(problems)
-        said: Mapping[str, Any] = read
+        said: Mapping[str, Any] = parse_shape(self.fields.usual_shape(), read_file(file, cached=True), str(file))
         return said
 
     @property

@@ -9,7 +9,7 @@ from typing import Final
 
 from attrs import evolve, frozen
 
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError
 from pbj_rules.fields.declared import BIDDERS, Entry, entry_at
 from pbj_rules.importing.bills import assign_roles
 from pbj_rules.importing.exports import BIDDER_HELPERS, PACKAGE_HELPERS
@@ -60,7 +60,7 @@ def target_named(office: Office, place: str) -> Target:
     paper, _, table = name.partition(".")
     entry = entry_at(fields.entries_of(paper), table)
     if entry is None or entry.kind != "daftar":
-        raise InputError([Problem("di sini tidak ada tabel yang dapat diisi", path=place, kode="kunci-tidak-dikenal")])
+        raise InputError.of("di sini tidak ada tabel yang dapat diisi", path=place, kode="kunci-tidak-dikenal")
     return build_target(place, entry.title[0].upper() + entry.title[1:], entry.columns, fields.words)
 
 

@@ -101,19 +101,17 @@ def unprintable_text(text: str, file: str | None, line: int | None, path: str, *
 def refuse(
     name: str | None, message: str, *, line: int | None = None, expected: str = "", remedy: str, kode: str
 ) -> InputError:
-    return InputError([Problem(message, name, line, "", expected, remedy, kode)])
+    return InputError.of(message, name, line, "", expected, remedy, kode)
 
 
 def too_deep(name: str | None, line: int | None) -> InputError:
     expected = f"paling banyak {MAX_DEPTH} tingkat"
-    return InputError([Problem("isi bersarang terlalu dalam", name, line, expected=expected, kode="isi-terlalu-dalam")])
+    return InputError.of("isi bersarang terlalu dalam", name, line, expected=expected, kode="isi-terlalu-dalam")
 
 
 def too_many(name: str | None, line: int | None) -> InputError:
     message = "isi terlalu banyak (alias dihitung setiap kali dipakai)"
-    return InputError(
-        [Problem(message, name, line, expected=f"paling banyak {MAX_NODES} butir", kode="isi-terlalu-banyak")]
-    )
+    return InputError.of(message, name, line, expected=f"paling banyak {MAX_NODES} butir", kode="isi-terlalu-banyak")
 
 
 def too_many_problems(name: str | None) -> InputError:

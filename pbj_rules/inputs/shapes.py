@@ -19,9 +19,9 @@ from typing import Any, Final, Protocol
 import attrs
 from attrs import define
 
-from pbj_rules.errors import UNSORTED, Problem
+from pbj_rules.errors import UNSORTED, InputError, Problem
 from pbj_rules.inputs import MAX_PROBLEMS, Node, one_line
-from pbj_rules.inputs.nodes import WrittenNumber
+from pbj_rules.inputs.nodes import WrittenNumber, too_many_problems
 from pbj_rules.support.records import frozen
 from pbj_rules.values.convention import FILE, Convention, ParseError
 from pbj_rules.values.dates import infer_date_order, parse_date
@@ -50,6 +50,7 @@ __all__ = [
     "Text",
     "TupleOf",
     "nearest",
+    "parse_shape",
     "read_shape",
 ]
 
@@ -173,10 +174,17 @@ def read_shape(
     try:
         value = shape.read(node, Place(file, problems, path, node.line, known, None, _Dates(node)))
     except _TooManyProblems:
-        more = "masih ada kesalahan lain sesudah ini"
-        problems.append(Problem(more, file, remedy="perbaiki yang di atas lebih dulu", kode="kesalahan-terlalu-banyak"))
+        problems += too_many_problems(file).problems
         value = INVALID
     return value, problems
+
+
+def parse_shape(shape: Shape, node: Node, file: str | None, known: Any = None, path: str = "") -> Any:
+    """Return the value as `read_shape` does, or raise InputError with its problems."""
+    value, problems = read_shape(shape, node, file, known, path)
+    if problems:
+        raise InputError(problems)
+    return value
 
 
 def nearest(name: str, names: Iterable[str]) -> str:

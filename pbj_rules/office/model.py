@@ -17,7 +17,7 @@ from typing import TYPE_CHECKING, Any, Final
 
 from attrs import evolve, field, frozen
 
-from pbj_rules.errors import InputError, Problem, RuleError
+from pbj_rules.errors import InputError, RuleError
 from pbj_rules.office.prepared import PreparedCase
 from pbj_rules.support.cache import get_or_build, make_key
 from pbj_rules.support.logs import log
@@ -101,16 +101,12 @@ class Office:
         if home is not None and not is_office(home):
             message = "folder ini bukan kantor" if isdir(home) else "folder kantor tidak ada"
             remedy = f"periksa namanya, atau buat dengan `pbj init {home}`"
-            raise InputError(
-                [
-                    Problem(
-                        message,
-                        str(home),
-                        expected=f"folder yang memuat {PROFILE}",
-                        remedy=remedy,
-                        kode="kantor-tidak-ditemukan",
-                    )
-                ]
+            raise InputError.of(
+                message,
+                str(home),
+                expected=f"folder yang memuat {PROFILE}",
+                remedy=remedy,
+                kode="kantor-tidak-ditemukan",
             )
         office = cls(home, profile, register)
         log("office opened: %s", office.name or "the shipped example")
@@ -337,15 +333,8 @@ class Office:
         """Return every issued number. Raises InputError if the register is missing."""
         if self.register is not None and "://" not in self.register and not Path(self.register).is_file():
             remedy = "periksa nama berkas yang dipakai --register"
-            raise InputError(
-                [
-                    Problem(
-                        "buku register nomor tidak ditemukan",
-                        self.register,
-                        remedy=remedy,
-                        kode="berkas-tidak-ditemukan",
-                    )
-                ]
+            raise InputError.of(
+                "buku register nomor tidak ditemukan", self.register, remedy=remedy, kode="berkas-tidak-ditemukan"
             )
         return self.store.numbers()
 

@@ -11,7 +11,7 @@ from typing import Final, NamedTuple
 
 from lxml import etree
 
-from pbj_rules.errors import InputError, Problem, reason_of
+from pbj_rules.errors import InputError, reason_of
 from pbj_rules.inputs import printable
 from pbj_rules.ooxml.package import Package
 from pbj_rules.ooxml.packing import not_plain_xml, unpack
@@ -85,9 +85,7 @@ def _what_is_wrong(data: bytes, reason: str) -> str:
 
 
 def _refused(name: str, message: str) -> InputError:
-    return InputError(
-        [Problem(message, name, expected="naskah Word (.docx) buatan pbj-rules", kode="berkas-word-rusak")]
-    )
+    return InputError.of(message, name, expected="naskah Word (.docx) buatan pbj-rules", kode="berkas-word-rusak")
 
 
 def _body_of(parts: dict[str, bytes]) -> str:

@@ -13,7 +13,7 @@ from typing import Final
 
 from attrs import frozen
 
-from pbj_rules.errors import Problem, RuleError
+from pbj_rules.errors import RuleError
 
 __all__ = ["Law", "newest", "read_law", "same_words", "text_in"]
 
@@ -92,7 +92,7 @@ def text_in(file: Path) -> str:
         return file.read_text(encoding="utf-8")
     except (OSError, UnicodeDecodeError) as error:
         remedy = "salin naskah peraturan itu ke sana"
-        raise RuleError([Problem("naskah tidak dapat dibaca", str(file), None, "", "teks UTF-8", remedy)]) from error
+        raise RuleError.of("naskah tidak dapat dibaca", str(file), None, "", "teks UTF-8", remedy) from error
 
 
 def same_words(text: str) -> str:

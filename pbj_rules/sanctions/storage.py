@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any, Final
 
 from pbj_rules.case.model import written_value
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError
 from pbj_rules.sanctions.blacklist import Blacklist
 
 __all__ = ["load_blacklist", "serialize_blacklist"]
@@ -32,9 +32,7 @@ def load_blacklist(file: Path) -> Blacklist:
     except (OSError, ValueError, KeyError, TypeError):
         pass
     remedy = "impor lagi dengan `pbj blacklist BERKAS`"
-    raise InputError(
-        [Problem("daftar hitam kantor tidak terbaca", str(file), remedy=remedy, kode="daftar-hitam-rusak")]
-    )
+    raise InputError.of("daftar hitam kantor tidak terbaca", str(file), remedy=remedy, kode="daftar-hitam-rusak")
 
 
 def _parse_days(record: dict[str, Any]) -> dict[str, Any]:

@@ -11,7 +11,7 @@ from sqlalchemy import Connection, delete, func, insert, select, update
 
 from pbj_rules.case.model import Case
 from pbj_rules.documents.letters import Package
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import values_at_places
 from pbj_rules.store.numbers import Numbering
 from pbj_rules.store.tables import CASES, FILES, HISTORY, ISSUED, SUMMARIES
@@ -165,4 +165,4 @@ def _places(file: Mapping[str, Any], beside: Mapping[str, Any] | None = None) ->
 
 def _name_taken(name: str) -> InputError:
     remedy, kode = "beri nama lain", "nama-kasus-sudah-dipakai"
-    return InputError([Problem(f"sudah ada kasus `{name}`", path="kasus", remedy=remedy, kode=kode)])
+    return InputError.of(f"sudah ada kasus `{name}`", path="kasus", remedy=remedy, kode=kode)

@@ -7,7 +7,7 @@ from pathlib import Path
 
 from sqlalchemy import Connection, func, insert, select
 
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError
 from pbj_rules.store.opening import Store
 from pbj_rules.store.tables import LAYOUT, TABLES
 
@@ -19,9 +19,7 @@ _ROWS = 100  # read and written at once: an issued paper is a row, too
 def back_up(store: Store, file: Path) -> None:
     """Writes all of it into a new file, which is a store itself; a killed backup leaves none that looks like one."""
     if file.exists():
-        raise InputError(
-            [Problem("berkas ini sudah ada", str(file), remedy="sebutkan berkas baru", kode="berkas-sudah-ada")]
-        )
+        raise InputError.of("berkas ini sudah ada", str(file), remedy="sebutkan berkas baru", kode="berkas-sudah-ada")
     unfinished = file.with_name(f"{file.name}.belum-selesai")
     unfinished.unlink(missing_ok=True)
     try:
@@ -34,7 +32,7 @@ def back_up(store: Store, file: Path) -> None:
 def restore(file: Path, store: Store) -> None:
     """Takes in all of a backup. Raises InputError for a store that holds anything: nothing is ever overwritten."""
     if not file.is_file():
-        raise InputError([Problem("salinan cadangan tidak ditemukan", str(file), kode="berkas-tidak-ditemukan")])
+        raise InputError.of("salinan cadangan tidak ditemukan", str(file), kode="berkas-tidak-ditemukan")
     _copy(Store(file), store)
 
 
@@ -43,7 +41,7 @@ def _copy(source: Store, target: Store) -> None:
         tables = [table for table in TABLES.sorted_tables if table is not LAYOUT]
         if any(made.connection.execute(select(table).limit(1)).first() for table in tables):
             message, remedy = "simpanan tujuan sudah berisi", "pindahkan dulu, atau sebutkan yang kosong"
-            raise InputError([Problem(message, remedy=remedy, kode="simpanan-sudah-berisi")])
+            raise InputError.of(message, remedy=remedy, kode="simpanan-sudah-berisi")
         for table in tables:
             rows = kept.connection.execute(select(table), execution_options={"yield_per": _ROWS})
             for some in rows.mappings().partitions():

@@ -10,7 +10,7 @@ from sqlalchemy import URL
 from sqlalchemy.exc import DBAPIError
 from sqlalchemy.exc import TimeoutError as NoConnectionError
 
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError
 
 __all__ = ["newer_store", "not_a_store", "refused", "saying"]
 
@@ -75,4 +75,4 @@ def newer_store(store: URL) -> InputError:
 
 def refused(store: URL, message: str, expected: str = "", remedy: str = "") -> InputError:
     name = store.database if store.drivername == "sqlite" else store.render_as_string()
-    return InputError([Problem(message, name, expected=expected, remedy=remedy, kode="buku-register-ditolak")])
+    return InputError.of(message, name, expected=expected, remedy=remedy, kode="buku-register-ditolak")

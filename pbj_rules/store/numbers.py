@@ -13,7 +13,7 @@ from attrs import frozen
 from sqlalchemy import ColumnElement, Connection, RowMapping, Select, Table, and_, func, insert, select, update
 
 from pbj_rules.documents.letters import IssuedPaper, Letter, Package
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError
 from pbj_rules.store.faults import not_a_store
 from pbj_rules.store.tables import CASES, ISSUED, NUMBERS
 
@@ -157,7 +157,7 @@ class Numbering:
         known = None if row is None else _about(row)
         if known is None or not known.differs_from(package):
             return known
-        problem = Problem(
+        raise InputError.of(
             f"nama kasus `{case}` sudah dipakai {known.kind} lain: naskahnya sudah diberi nomor untuk {known.kind}"
             f" {known}, sedangkan kasus ini {package.kind} {package}",
             path="kasus",
@@ -165,7 +165,6 @@ class Numbering:
             remedy=f"beri kasus ini nama lain; bila {known.kind}nya memang sama, tulis seperti yang tercatat itu",
             kode="nama-kasus-sudah-dipakai",
         )
-        raise InputError([problem])
 
 
 def _series(office: str, paper: str, year: int) -> ColumnElement[bool]:

@@ -14,7 +14,7 @@ from sqlalchemy import URL, Connection, Engine, NullPool, create_engine, make_ur
 from sqlalchemy.exc import ArgumentError
 
 from pbj_rules.documents.letters import IssuedPaper
-from pbj_rules.errors import InputError, Problem, explain_missing_extra
+from pbj_rules.errors import InputError, explain_missing_extra
 from pbj_rules.store.faults import saying
 from pbj_rules.store.kept import Kept
 from pbj_rules.store.numbers import GivenNumber, Numbering
@@ -42,9 +42,7 @@ def _address(given: str | PathLike[str] | URL) -> URL:
     if url is None or url.get_backend_name() not in ("postgresql", "postgres"):
         named = text.partition("://")[0] + "://…"  # there may be a password in the rest
         expected = "postgresql://PENGGUNA@HOST/DATABASE, atau nama berkas"
-        raise InputError(
-            [Problem("alamat database ini tidak dikenal", named, expected=expected, kode="alamat-tidak-dikenal")]
-        )
+        raise InputError.of("alamat database ini tidak dikenal", named, expected=expected, kode="alamat-tidak-dikenal")
     return url.set(drivername="postgresql+psycopg")
 
 

@@ -206,18 +206,14 @@ def target_of(path: Path) -> Path:
             raise IsADirectoryError(errno.EISDIR, os.strerror(errno.EISDIR))
     if not stat.S_ISREG(mode):
         expected = "nama berkas biasa, atau nama yang belum dipakai"
-        raise InputError(
-            [
-                Problem(
-                    f"berkas tidak dapat ditulis: {_SPECIAL}",
-                    str(path),
-                    None,
-                    "",
-                    expected,
-                    "pilih nama lain",
-                    kode="berkas-tidak-dapat-ditulis",
-                )
-            ]
+        raise InputError.of(
+            f"berkas tidak dapat ditulis: {_SPECIAL}",
+            str(path),
+            None,
+            "",
+            expected,
+            "pilih nama lain",
+            kode="berkas-tidak-dapat-ditulis",
         )
     return Path(os.path.realpath(path))
 

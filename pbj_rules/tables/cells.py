@@ -105,8 +105,7 @@ class Limits:
 
 def _too_large(limit: str) -> InputError:
     expected, remedy = f"paling banyak {limit}", "bagi menjadi beberapa tabel"
-    problem = Problem("tabel ini terlalu besar", expected=expected, remedy=remedy, kode="berkas-terlalu-besar")
-    return InputError([problem])
+    return InputError.of("tabel ini terlalu besar", expected=expected, remedy=remedy, kode="berkas-terlalu-besar")
 
 
 def cell_name(line: int, column: int) -> str:

@@ -154,11 +154,10 @@ def _missing_column(table: Table, place: str) -> Problem:
 
 def _no_headings(source: Source, account: Account) -> InputError:
     sheets = "".join(f"; lembar “{name}”: {reason}" for name, reason in account.unread.items())
-    problem = Problem(
+    return InputError.of(
         f"judul kolom tidak ditemukan{sheets}",
         source.name or None,
         expected=f"judul kolom yang dikenal dalam {SEARCHED_ROWS} baris pertama",
         remedy="salin tabelnya bersama baris judul kolomnya",
         kode="bukan-tabel",
     )
-    return InputError([problem])

@@ -12,7 +12,7 @@ from typing import BinaryIO, Final, Literal
 
 from attrs import evolve, frozen
 
-from pbj_rules.errors import InputError, Problem, explain_missing_extra
+from pbj_rules.errors import InputError, explain_missing_extra
 from pbj_rules.tables import delimited
 from pbj_rules.tables.cells import Limits, Merge, Row, Sheet
 
@@ -83,7 +83,7 @@ def _read_sheets(
     encoding = delimited.detect_encoding(head)
     if other or encoding is None:
         message = f"tabel ini tidak dapat dibaca: isinya {other or 'bukan teks'}"
-        raise InputError([Problem(message, remedy="simpan tabelnya sebagai .xlsx atau .csv", kode="bukan-tabel")])
+        raise InputError.of(message, remedy="simpan tabelnya sebagai .xlsx atau .csv", kode="bukan-tabel")
     return [Sheet("", partial(delimited.read_rows, open_file, encoding, limits, separator))]
 
 
@@ -117,7 +117,7 @@ def _explain_errors(name: str, kind: Kind) -> Iterator[None]:
         raise InputError(evolve(problem, file=file) for problem in error.problems) from None
     except FileNotFoundError:
         message, remedy = "berkas tidak ditemukan", "periksa nama dan foldernya"
-        raise InputError([Problem(message, file, remedy=remedy, kode="berkas-tidak-ditemukan")]) from None
+        raise InputError.of(message, file, remedy=remedy, kode="berkas-tidak-ditemukan") from None
     except ImportError as error:
         raise explain_missing_extra(file or "berkas ini", error.name, "bulk") from None
     except Exception as error:  # parsers raise almost anything for a damaged file
@@ -125,4 +125,4 @@ def _explain_errors(name: str, kind: Kind) -> Iterator[None]:
             raise
         what, kode = ("Excel", "berkas-excel-rusak") if kind == "xlsx" else ("Parquet", "bukan-tabel")
         message = f"tabel ini tidak dapat dibaca: berkas {what} ini rusak"
-        raise InputError([Problem(message, file, remedy="unduh atau simpan ulang berkasnya", kode=kode)]) from error
+        raise InputError.of(message, file, remedy="unduh atau simpan ulang berkasnya", kode=kode) from error

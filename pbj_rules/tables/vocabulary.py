@@ -8,9 +8,8 @@ from functools import cache
 from pathlib import Path
 from typing import Any, Final
 
-from pbj_rules.errors import InputError
 from pbj_rules.inputs import read_file
-from pbj_rules.inputs.shapes import MapOf, Text, read_shape
+from pbj_rules.inputs.shapes import MapOf, Text, parse_shape
 from pbj_rules.support.resources import templates_directory
 from pbj_rules.tables.layout import normalize_heading
 
@@ -38,9 +37,7 @@ def read_alias_file(file: Path) -> Aliases:
     """The sections of an `impor.yaml`, none if it does not exist. Raises InputError."""
     if not file.exists():
         return {}
-    sections, problems = read_shape(_ALIASES, read_file(file), str(file))
-    if problems:
-        raise InputError(problems)
+    sections = parse_shape(_ALIASES, read_file(file), str(file))
     return dict(sections)
 
 

@@ -20,7 +20,7 @@ from openpyxl.styles.numbers import BUILTIN_FORMATS, is_date_format
 from openpyxl.utils.cell import column_index_from_string
 from openpyxl.utils.datetime import MAC_EPOCH, WINDOWS_EPOCH, from_excel, from_ISO8601
 
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError
 from pbj_rules.ooxml.packing import not_plain_xml
 from pbj_rules.tables.cells import (
     BadCell,
@@ -242,4 +242,4 @@ def _part_name(target: str) -> str:
 
 
 def _damaged(message: str) -> InputError:
-    return InputError([Problem(message, remedy="simpan ulang sebagai .xlsx atau .csv", kode="berkas-excel-rusak")])
+    return InputError.of(message, remedy="simpan ulang sebagai .xlsx atau .csv", kode="berkas-excel-rusak")

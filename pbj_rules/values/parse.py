@@ -8,7 +8,7 @@ from datetime import date
 from decimal import Decimal
 from typing import Any, Final
 
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError
 from pbj_rules.values.convention import FILE, FORM, Convention, ParseError
 from pbj_rules.values.dates import parse_date
 from pbj_rules.values.formatting import angka, nip, npwp, tanggal_panjang, ya_tidak
@@ -67,7 +67,7 @@ def parse_value(
         message = f"“{' '.join(str(raw).split()):.60}” {error.reason or 'tidak terbaca'}"
         expected = _EXPECTED.get(kind) or ", ".join(dict.fromkeys(choices))
         kode = _CODES.get(kind, "bukan-bilangan")
-        raise InputError([Problem(message, path=place, expected=expected, remedy=error.remedy, kode=kode)]) from None
+        raise InputError.of(message, path=place, expected=expected, remedy=error.remedy, kode=kode) from None
 
 
 def format_value(kind: str, value: Any) -> str:

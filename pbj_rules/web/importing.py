@@ -17,7 +17,7 @@ from pbj_rules.case.writer import case_text
 from pbj_rules.desk import Desk
 from pbj_rules.desk.filling import Filling
 from pbj_rules.desk.importing import Importing
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError
 from pbj_rules.importing.exports import TENDER
 from pbj_rules.importing.headings import Headings, choose_places, list_places
 from pbj_rules.importing.incoming import Fault, Record, load_source, read_rows, row_limit, validate_rows
@@ -197,8 +197,7 @@ def _brought(request: Request, who: str, into: Importing, sent: Sent) -> Respons
 def _check_size(content: bytes | str) -> None:
     if len(content) > MAX_TABLE_BYTES:
         expected, remedy = f"paling besar {_MEGABYTES} MB", "bagi menjadi beberapa tabel"
-        problem = Problem("tabel ini terlalu besar", expected=expected, remedy=remedy, kode="berkas-terlalu-besar")
-        raise InputError([problem])
+        raise InputError.of("tabel ini terlalu besar", expected=expected, remedy=remedy, kode="berkas-terlalu-besar")
 
 
 def _choose_sheets(tables: Sequence[Table], target: Target, names: Sequence[str], account: Account) -> list[Table]:

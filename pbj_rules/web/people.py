@@ -87,12 +87,12 @@ def _account_of(request: Request, login: str, password: str, message: str) -> Ac
     entrance, tries = entrance_of(request), request.app.state.tries
     now, address = entrance.now(), request.client.host if request.client else ""
     if tries.are_over(address, login, now):
-        raise InputError([Problem("terlalu banyak percobaan", remedy="coba lagi seperempat jam lagi")])
+        raise InputError.of("terlalu banyak percobaan", remedy="coba lagi seperempat jam lagi")
     with entrance.store.reading() as kept:
         account = kept.people.with_password(login, password)
     if account is None:
         tries.made.append((now, address, login))
-        raise InputError([Problem(message)])
+        raise InputError.of(message)
     return account
 
 

@@ -6,9 +6,9 @@ from typing import Any
 
 from fastapi import Depends, Request
 
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError
 from pbj_rules.inputs import read_text
-from pbj_rules.inputs.shapes import Shape, read_shape
+from pbj_rules.inputs.shapes import Shape, parse_shape
 from pbj_rules.web.access import Asking
 
 __all__ = ["sent"]
@@ -21,10 +21,7 @@ def sent(shape: Shape) -> Any:
         try:
             text = (await request.body()).decode("utf-8-sig")
         except UnicodeDecodeError:
-            raise InputError([Problem("kiriman ini bukan UTF-8", expected="JSON", kode="bukan-utf-8")]) from None
-        value, problems = read_shape(shape, read_text(text, None, is_json=True), None)
-        if problems:
-            raise InputError(problems)
-        return value
+            raise InputError.of("kiriman ini bukan UTF-8", expected="JSON", kode="bukan-utf-8") from None
+        return parse_shape(shape, read_text(text, None, is_json=True), None)
 
     return Depends(received)

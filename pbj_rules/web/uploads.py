@@ -7,7 +7,7 @@ from base64 import urlsafe_b64decode, urlsafe_b64encode
 from contextlib import suppress
 from typing import Final
 
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError
 
 __all__ = ["MAX_TABLE_BYTES", "MAX_TABLE_REQUEST", "pack_upload", "unpack_upload"]
 
@@ -28,4 +28,4 @@ def unpack_upload(packed: str) -> bytes:
         content = stream.decompress(urlsafe_b64decode(packed), MAX_TABLE_BYTES + 1)
         if stream.eof:
             return content
-    raise InputError([Problem("tabelnya tidak terkirim utuh", remedy="pilih berkasnya lagi", kode="bukan-tabel")])
+    raise InputError.of("tabelnya tidak terkirim utuh", remedy="pilih berkasnya lagi", kode="bukan-tabel")

@@ -13,7 +13,7 @@ from typing import Any, Final
 
 from attrs import field, frozen
 
-from pbj_rules.errors import Problem, RuleError
+from pbj_rules.errors import RuleError
 from pbj_rules.language.python import Writer, all_of, any_of, item_of, name_of
 from pbj_rules.language.tree import (
     AddDays,
@@ -78,7 +78,7 @@ class Expressions(Writer):
             if symbol.source is Source.ANSWER and len(self.regulation.fakta[symbol.name].baris) > 1:
                 message = f"`{asked.name}` tidak dapat dibaca kembali dalam BPMN: `{symbol.name}` ditanyakan berulang"
                 remedy = "beri setiap baris faktanya sendiri"
-                raise RuleError([Problem(message, path=asked.name, remedy=remedy)])
+                raise RuleError.of(message, path=asked.name, remedy=remedy)
         wanted_values = tuple(values)
         branches = [self.condition(branch.jika) for branch in decision.cabang if branch.nilai in wanted_values]
         held = any_of(branches)

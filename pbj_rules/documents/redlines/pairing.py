@@ -13,7 +13,7 @@ from attrs import evolve, frozen
 from pbj_rules.documents.redlines.redlining import blank, redline, same_pages
 from pbj_rules.documents.redlines.versions import changes_of
 from pbj_rules.documents.rendering import Paper
-from pbj_rules.errors import InputError, PbjError, Problem
+from pbj_rules.errors import InputError, PbjError
 from pbj_rules.ooxml.packing import unpack
 
 __all__ = ["AUTHOR", "Difference", "Pair", "differences", "pair_papers"]
@@ -91,7 +91,7 @@ def _difference(pair: Pair, taken: set[str], author: str, day: date) -> Differen
     except InputError:
         raise
     except PbjError as error:
-        raise InputError([Problem(f"tidak dapat dibandingkan: {error}", paper.name)]) from error
+        raise InputError.of(f"tidak dapat dibandingkan: {error}", paper.name) from error
     counts = changes_of(unpack(io.BytesIO(made)))
     if not any(counts):
         return Difference(pair, "tampilan", None)

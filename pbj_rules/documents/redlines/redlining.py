@@ -16,7 +16,7 @@ from pbj_rules.documents.redlines.comparer import compare
 from pbj_rules.documents.redlines.table_grids import with_fitting_columns
 from pbj_rules.documents.redlines.versions import accepted_text, changes_of, pages_of, rejected_text
 from pbj_rules.documents.redlines.whole_rows import with_whole_rows
-from pbj_rules.errors import InputError, PbjError, Problem
+from pbj_rules.errors import InputError, PbjError
 from pbj_rules.ooxml.markup import parse, w
 from pbj_rules.ooxml.package import Package, write
 from pbj_rules.ooxml.packing import BODY, pack, unpack
@@ -52,14 +52,12 @@ def check_version(content: bytes, file: str) -> dict[str, bytes]:
         parts = unpack(io.BytesIO(content))
         changes = changes_of(parts)
     except ValueError as error:
-        raise InputError([Problem(str(error), file)]) from error
+        raise InputError.of(str(error), file) from error
     except etree.XMLSyntaxError as error:
-        raise InputError(
-            [Problem(f"bukan berkas Word yang utuh: {error.msg}", file, kode="berkas-word-rusak")]
-        ) from error
+        raise InputError.of(f"bukan berkas Word yang utuh: {error.msg}", file, kode="berkas-word-rusak") from error
     if any(changes):
         remedy = "terima atau tolak semuanya di Word dahulu (Tinjau > Terima, Tolak)"
-        raise InputError([Problem("naskah sudah memuat perubahan terlacak", file, remedy=remedy)])
+        raise InputError.of("naskah sudah memuat perubahan terlacak", file, remedy=remedy)
     return parts
 
 

@@ -11,7 +11,7 @@ from typing import Any, Final
 from lxml import etree
 
 from pbj_rules.documents.review.cover_sheet import DATA_NAMESPACE, SCHEMA, SHEET, seal_of, stated
-from pbj_rules.errors import InputError, Problem, reason_of
+from pbj_rules.errors import InputError, reason_of
 from pbj_rules.ooxml.markup import parse
 from pbj_rules.ooxml.opened import OpenedPaper, open_paper
 from pbj_rules.ooxml.seal import short_code
@@ -32,15 +32,11 @@ def read_sheet(file: Path) -> dict[str, Any]:
         said = reason_of(error)
     except ValueError as error:
         said = str(error)
-    raise InputError(
-        [
-            Problem(
-                f"bukan lembar tinjauan pbj-rules yang utuh: {said}",
-                str(file),
-                expected=f"{SHEET}.docx atau {SHEET}.json sebagaimana ditulis `pbj review`",
-                remedy="pakai berkas aslinya, atau buat tinjauan baru",
-            )
-        ]
+    raise InputError.of(
+        f"bukan lembar tinjauan pbj-rules yang utuh: {said}",
+        str(file),
+        expected=f"{SHEET}.docx atau {SHEET}.json sebagaimana ditulis `pbj review`",
+        remedy="pakai berkas aslinya, atau buat tinjauan baru",
     )
 
 
