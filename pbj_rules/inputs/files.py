@@ -12,13 +12,18 @@ from typing import Final
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.inputs.characters import UNPRINTABLE, printable, sign
 from pbj_rules.inputs.json_text import read_json
-from pbj_rules.inputs.nodes import MAX_BYTES, MAX_PROBLEMS, Node, refuse, too_many_problems
+from pbj_rules.inputs.nodes import MAX_BYTES, MAX_PROBLEMS, Node, too_many_problems
 from pbj_rules.inputs.yaml_text import read_yaml
 
 __all__ = ["read_file", "read_text", "text_in"]
 
 # What JSON admits nowhere, not even in quotes. Other signs are JSON's to read, and are told with their field.
 _NO_JSON: Final = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f]")
+_READ_ERRORS: Final[dict[type, tuple[str, str]]] = {
+    FileNotFoundError: ("berkas tidak ditemukan", "periksa nama dan foldernya"),
+    IsADirectoryError: ("ini folder, bukan berkas", "sebutkan berkas di dalamnya"),
+    PermissionError: ("berkas tidak boleh dibaca", "minta izin baca atas berkas ini"),
+}
 _MAX_CACHED: Final = 250_000  # characters
 
 
@@ -33,7 +38,7 @@ def read_file(path: str | PathLike[str], *, cached: bool = False) -> Node:
     """
     name = printable(fspath(path))
     if not name:
-        raise refuse(name, "nama berkas kosong", remedy="sebutkan nama berkasnya", kode="berkas-tidak-ditemukan")
+        raise InputError.of("nama berkas kosong", name, remedy="sebutkan nama berkasnya", kode="berkas-tidak-ditemukan")
     text, is_json = text_in(_bytes_of(Path(path), name), name), name.lower().endswith(".json")
     if cached and len(text) <= _MAX_CACHED:
         with suppress(InputError):  # parsed again below, so that the errors name the file
@@ -90,9 +95,9 @@ def _check_signs(text: str, name: str | None, refused: re.Pattern[str]) -> None:
 def text_in(data: bytes, name: str | None) -> str:
     """The text of a file's content. Raises InputError where it is too large, or not UTF-8."""
     if len(data) > MAX_BYTES:
-        raise refuse(
-            name,
+        raise InputError.of(
             "berkas terlalu besar",
+            name,
             expected=f"paling banyak {MAX_BYTES // 1_000_000} MB",
             remedy="pisahkan menjadi beberapa berkas",
             kode="berkas-terlalu-besar",
@@ -102,9 +107,9 @@ def text_in(data: bytes, name: str | None) -> str:
     except UnicodeDecodeError as error:
         before = error.object[: error.start].decode("utf-8")  # without the mark of byte order, unlike data
         column = len(before) - before.rfind("\n")
-        raise refuse(
-            name,
+        raise InputError.of(
             f"pengodean huruf berkas bukan UTF-8 di kolom {column}",
+            name,
             line=before.count("\n") + 1,
             expected="UTF-8",
             remedy="simpan ulang berkas dengan pengodean UTF-8",
@@ -116,19 +121,7 @@ def _bytes_of(path: Path, name: str) -> bytes:
     try:
         with path.open("rb") as stream:
             return stream.read(MAX_BYTES + 1)
-    except FileNotFoundError:
-        raise refuse(
-            name, "berkas tidak ditemukan", remedy="periksa nama dan foldernya", kode="berkas-tidak-ditemukan"
-        ) from None
-    except IsADirectoryError:
-        raise refuse(
-            name, "ini folder, bukan berkas", remedy="sebutkan berkas di dalamnya", kode="berkas-tidak-terbaca"
-        ) from None
-    except PermissionError:
-        raise refuse(
-            name, "berkas tidak boleh dibaca", remedy="minta izin baca atas berkas ini", kode="berkas-tidak-terbaca"
-        ) from None
-    except (OSError, ValueError):
-        raise refuse(
-            name, "berkas tidak dapat dibaca", remedy="periksa nama dan foldernya", kode="berkas-tidak-terbaca"
-        ) from None
+    except (OSError, ValueError) as error:
+        message, remedy = _READ_ERRORS.get(type(error), ("berkas tidak dapat dibaca", "periksa nama dan foldernya"))
+        kode = "berkas-tidak-ditemukan" if isinstance(error, FileNotFoundError) else "berkas-tidak-terbaca"
+        raise InputError.of(message, name, remedy=remedy, kode=kode) from None

@@ -8,8 +8,9 @@ from collections.abc import Iterator
 from decimal import Decimal
 from typing import Final
 
+from pbj_rules.errors import InputError
 from pbj_rules.inputs.node_builder import Builder
-from pbj_rules.inputs.nodes import Node, WrittenNumber, number, refuse, too_deep
+from pbj_rules.inputs.nodes import Node, WrittenNumber, number, too_deep
 
 __all__ = ["parse_json_float", "read_json"]
 
@@ -34,9 +35,9 @@ class _Reader(Builder):
         try:
             json.loads(text, parse_int=number)
         except json.JSONDecodeError as error:
-            raise refuse(
-                self.name,
+            raise InputError.of(
                 f"tulisan JSON tidak dapat dibaca di kolom {error.colno}",
+                self.name,
                 line=error.lineno,
                 remedy="periksa koma, tanda kutip dan kurung di sekitarnya; JSON tidak mengenal komentar",
                 kode="tulisan-rusak",

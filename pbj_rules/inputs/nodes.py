@@ -20,7 +20,6 @@ __all__ = [
     "merge_nodes",
     "number",
     "path_of_key",
-    "refuse",
     "too_deep",
     "too_many",
     "too_many_problems",
@@ -98,12 +97,6 @@ def unprintable_text(text: str, file: str | None, line: int | None, path: str, *
     return Problem(message, file, line, path, remedy=f"hapus karakter itu dari {where}", kode="karakter-tidak-tercetak")
 
 
-def refuse(
-    name: str | None, message: str, *, line: int | None = None, expected: str = "", remedy: str, kode: str
-) -> InputError:
-    return InputError.of(message, name, line, "", expected, remedy, kode)
-
-
 def too_deep(name: str | None, line: int | None) -> InputError:
     expected = f"paling banyak {MAX_DEPTH} tingkat"
     return InputError.of("isi bersarang terlalu dalam", name, line, expected=expected, kode="isi-terlalu-dalam")
@@ -115,9 +108,9 @@ def too_many(name: str | None, line: int | None) -> InputError:
 
 
 def too_many_problems(name: str | None) -> InputError:
-    return refuse(
-        name,
+    return InputError.of(
         "masih ada kesalahan lain sesudah ini",
+        name,
         remedy="perbaiki yang di atas lebih dulu",
         kode="kesalahan-terlalu-banyak",
     )

@@ -11,7 +11,7 @@ import yaml
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.inputs.characters import one_line
 from pbj_rules.inputs.node_builder import Builder
-from pbj_rules.inputs.nodes import LONGEST_INTEGER, MAX_DEPTH, Node, WrittenNumber, refuse, too_deep
+from pbj_rules.inputs.nodes import LONGEST_INTEGER, MAX_DEPTH, Node, WrittenNumber, too_deep
 
 __all__ = ["read_yaml"]
 
@@ -62,9 +62,9 @@ class _Composer(Builder):
         for event in yaml.parse(text, Loader=loader):
             line = _line(event)
             if isinstance(event, yaml.DocumentStartEvent) and self.root is not None:
-                raise refuse(
-                    self.name,
+                raise InputError.of(
                     "berkas memuat lebih dari satu dokumen YAML",
+                    self.name,
                     line=line,
                     remedy="hapus pemisah `---`",
                     kode="tulisan-rusak",
@@ -79,7 +79,7 @@ class _Composer(Builder):
             elif isinstance(event, yaml.AliasEvent):
                 self._add_alias(str(event.anchor), line)
         if self.root is None:
-            raise refuse(self.name, "berkas kosong", remedy="isi berkas ini", kode="berkas-kosong")
+            raise InputError.of("berkas kosong", self.name, remedy="isi berkas ini", kode="berkas-kosong")
 
     def _close(self) -> None:
         done = self.stack.pop()
@@ -95,9 +95,9 @@ class _Composer(Builder):
 
     def _add_alias(self, anchor: str, line: int) -> None:
         if anchor not in self.anchors:
-            raise refuse(
-                self.name,
+            raise InputError.of(
                 f"alias `*{one_line(anchor)}` merujuk dirinya sendiri atau tidak ada",
+                self.name,
                 line=line,
                 remedy="tulis isinya langsung",
                 kode="tulisan-rusak",
