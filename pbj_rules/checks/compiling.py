@@ -127,10 +127,8 @@ class Compiler:
     def statement(self, tree: Statement) -> Told:
         """Whether something is so: True, False, or None."""
         match tree:
-            case And(parts):
-                return _all([self.statement(part) for part in parts])
-            case Or(parts):
-                return _any([self.statement(part) for part in parts])
+            case And(parts) | Or(parts):
+                return _join([self.statement(part) for part in parts], decisive=isinstance(tree, Or))
             case Not(part):
                 inner = self.statement(part)
                 return lambda names: None if (found := inner(names)) is None else not found
@@ -257,27 +255,15 @@ def _known(parts: list[Told], tell: Callable[..., Any]) -> Told:
     return of_several
 
 
-def _all(parts: list[Told]) -> Told:
+def _join(parts: list[Told], *, decisive: bool) -> Told:
+    """Three-valued `and` (False is decisive) or `or` (True is)."""
+
     def holds(names: Known) -> bool | None:
-        known: bool | None = True
+        known: bool | None = not decisive
         for part in parts:
             told = part(names)
-            if told is False:
-                return False
-            if told is None:
-                known = None
-        return known
-
-    return holds
-
-
-def _any(parts: list[Told]) -> Told:
-    def holds(names: Known) -> bool | None:
-        known: bool | None = False
-        for part in parts:
-            told = part(names)
-            if told is True:
-                return True
+            if told is decisive:
+                return decisive
             if told is None:
                 known = None
         return known

@@ -236,27 +236,14 @@ Condition: TypeAlias = "Compare | OneOf | IsEmpty | Contains | Present | Exists 
 
 def symbols_of(tree: Condition | Term) -> tuple[Symbol, ...]:
     """Every name that the tree uses, once each, in the order of first use."""
-    found: dict[Symbol, None] = {}
-    _collect(tree, found)
-    return tuple(found)
-
-
-def _collect(tree: Condition | Term, found: dict[Symbol, None]) -> None:
     match tree:
-        case Symbol():
-            found[tree] = None
         case Literal():
-            pass
-        case AddDays(day, days):
-            _collect(day, found)
-            _collect(days, found)
-        case Compare(left, _, right):
-            _collect(left, found)
-            _collect(right, found)
-        case OneOf(name) | IsEmpty(name) | Contains(name) | Present(name):
-            found[name] = None
+            return ()
+        case (Symbol() as name) | OneOf(name) | IsEmpty(name) | Contains(name) | Present(name):
+            return (name,)
+        case AddDays(left, right) | Compare(left, _, right):
+            return tuple(dict.fromkeys(symbols_of(left) + symbols_of(right)))
         case Exists(condition=part) | Not(part):
-            _collect(part, found)
+            return symbols_of(part)
         case And(parts) | Or(parts):
-            for part in parts:
-                _collect(part, found)
+            return tuple(dict.fromkeys(name for part in parts for name in symbols_of(part)))
