@@ -12,10 +12,10 @@ from attrs import define, field
 
 from pbj_rules.errors import Problem
 from pbj_rules.fields.declared import BIDS, Entry, Fields, Revision, entry_at
-from pbj_rules.fields.derived import Derived
+from pbj_rules.fields.derived import Derived, Each
 from pbj_rules.fields.meanings import ANYTHING, Items, Meaning, Parts, Value, columns_of, meaning_at
 from pbj_rules.fields.names import given_to, known_names, scoring_names, shared_names
-from pbj_rules.fields.ways import NUMBERS, Each, Picked, Use, Worded
+from pbj_rules.fields.ways import NUMBERS, Picked, Use, Worded
 from pbj_rules.inputs.shapes import nearest, shown
 
 __all__ = ["unknown_names"]

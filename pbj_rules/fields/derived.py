@@ -5,18 +5,20 @@ So a template prints ``{{ jumlah_rincian | rupiah }}`` and never computes.
 
 from __future__ import annotations
 
+from collections import ChainMap
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from attrs import evolve
 
-from pbj_rules.fields.blanks import Blank
-from pbj_rules.fields.meanings import Items, Meaning, Parts
-from pbj_rules.fields.ways import WAYS, Each, Picked, Way, is_known
+from pbj_rules.fields.blanks import Blank, MissingList
+from pbj_rules.fields.meanings import Items, Meaning, Parts, columns_of, meaning_at
+from pbj_rules.fields.ways import NAME, WAYS, Picked, Values, Way, is_known, list_rows, look_up
 from pbj_rules.inputs import Node, shapes
+from pbj_rules.inputs.declarations import Made, key
 from pbj_rules.support.records import frozen
 
-__all__ = ["DERIVED", "Derived", "Named", "own_name", "read_through", "select_needed"]
+__all__ = ["DERIVED", "Derived", "Each", "Named", "own_name", "read_through", "select_needed"]
 
 
 @frozen
@@ -71,6 +73,53 @@ class Derived:
         return evolve(of, title=self.title, origin="program", key=self.source, required=True)
 
 
+@frozen(kw_only=True)
+class Each(Way):
+    """The rows of a list with columns that follow from theirs; ``beside``: rows of other lists at the same place.
+
+    Where nobody gave the list, there is a row for each that stands beside it. The first of the columns names a row:
+    nothing stands beside one that is given another name.
+    """
+
+    rows: str = key(NAME, name="dari", looks_at="daftar")
+    beside: Mapping[str, str] = key(shapes.MapOf(NAME), default={}, name="dengan", looks_at="daftar")
+    derived: tuple[Derived, ...] = key(shapes.Lazy(lambda: DERIVED), name="turunan")
+
+    def value(self, known: Values) -> Any:
+        rows = look_up(known, self.rows)
+        others = {name: look_up(known, other) for name, other in self.beside.items()}
+        given, beside = list_rows(rows), [len(other) for other in others.values() if is_known(other)]
+        if isinstance(rows, MissingList) and beside:
+            rows = given = given * max(beside)
+        made = [
+            self._row(known, row, {name: list_rows(other)[at : at + 1] for name, other in others.items()})
+            for at, row in enumerate(given)
+        ]
+        return MissingList(rows.blank, made[0]) if isinstance(rows, MissingList) else made
+
+    def _row(self, known: Any, row: dict[str, Any], beside: dict[str, Any]) -> dict[str, Any]:
+        made, first = dict(row), self.derived[0]
+        if beside and is_known(given := row.get(first.name)):
+            follows = first.how.value(ChainMap(made, beside, known))
+            beside = {name: [] for name in beside} if is_known(follows) and given != follows else beside
+        around = ChainMap(made, beside, known)
+        for one in self.derived:
+            made[one.name] = one.unless(row.get(one.name), around)
+        return made
+
+    def meaning(self, names: Mapping[str, Meaning]) -> Meaning:
+        columns = dict(columns_of(meaning_at(names, self.rows)))
+        for one in self.derived:
+            columns.setdefault(one.name, one.meaning({**self.seen(names), **columns}))
+        return Items(Parts(columns))
+
+    def seen(self, names: Mapping[str, Meaning]) -> dict[str, Meaning]:
+        """The names that its columns may follow from, but for those before them."""
+        of = columns_of(meaning_at(names, self.rows))
+        others = {name: meaning_at(names, other) for name, other in self.beside.items()}
+        return {**names, **of, **{name: one.item if isinstance(one, Items) else one for name, one in others.items()}}
+
+
 def own_name(_: Node, place: shapes.Place) -> str:
     """The key under which a part stands."""
     return place.path.rpartition(".")[2]
@@ -85,6 +134,7 @@ class Named(shapes.MapOf):
         return values if values is shapes.INVALID else tuple(values.values())
 
 
+_WAYS = {**WAYS, "setiap": Made(Each)}
 # By what rows are picked: exactly one of these is written.
 _PICKS = {"ada": "present", "kosong": "absent", "sama": "equal", "selain": "other", "seperti": "alike"}
 
@@ -95,7 +145,7 @@ class _Declared(shapes.Record):
 
     def read(self, node: Node, place: shapes.Place) -> Any:
         item = super().read(node, place)
-        way = shapes.INVALID if item is shapes.INVALID else _only(WAYS, item, place)
+        way = shapes.INVALID if item is shapes.INVALID else _only(_WAYS, item, place)
         if way is shapes.INVALID:
             return way
         how = item[way]
@@ -118,8 +168,8 @@ def _only(choices: Iterable[str], item: Mapping[str, Any], place: shapes.Place) 
 
 
 # The derived values of a paper, in their order: one may look at those before it.
-_KEYS: Mapping[str, shapes.Shape] = {"judul": shapes.Text(), **WAYS}
-DERIVED = Named(_Declared({name: shapes.Field(shape, False) for name, shape in _KEYS.items()}))
+_KEYS: Mapping[str, shapes.Shape] = {"judul": shapes.Text(), **_WAYS}
+DERIVED: Named = Named(_Declared({name: shapes.Field(shape, False) for name, shape in _KEYS.items()}))
 
 
 def select_needed(derived: Sequence[Derived], name: str) -> tuple[Derived, ...]:

@@ -6,13 +6,13 @@ What is missing stays missing: what follows from a blank is that blank. An optio
 from __future__ import annotations
 
 import re
-from collections import ChainMap, Counter
+from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date, timedelta
 from decimal import ROUND_HALF_UP, Context, Decimal
 from itertools import chain
 from math import prod
-from typing import TYPE_CHECKING, Any, Final, TypeAlias
+from typing import Any, Final, TypeAlias
 
 import attrs
 
@@ -25,14 +25,10 @@ from pbj_rules.support.records import frozen
 from pbj_rules.values.formatting import angka, tanggal_panjang
 from pbj_rules.values.quantities import quantity_amount, quantity_unit
 
-if TYPE_CHECKING:
-    from pbj_rules.fields.derived import Derived
-
-__all__ = ["NUMBERS", "WAYS", "Each", "Picked", "Sparse", "Use", "Way", "is_known"]
+__all__ = ["NAME", "NUMBERS", "WAYS", "Picked", "Sparse", "Use", "Values", "Way", "is_known", "list_rows", "look_up"]
 
 Values: TypeAlias = Mapping[str, Any]
 Term: TypeAlias = str | int
-Row: TypeAlias = "dict[str, Any]"
 
 _MAX_PLACES: Final = 12
 _COUNT: Final = Value("jumlah")
@@ -82,9 +78,9 @@ class Way:
         return self.gives
 
 
-_NAME: Final = Text(pattern=r"[a-z][a-z0-9_]*(\.[a-z][a-z0-9_]*)*", meaning="nama isian, mis. `rincian.jumlah`")
+NAME: Final = Text(pattern=r"[a-z][a-z0-9_]*(\.[a-z][a-z0-9_]*)*", meaning="nama isian, mis. `rincian.jumlah`")
 _WHOLE: Final = shapes.Integer(0, 10**15)
-_TERM: Final = shapes.Either(lambda node: _WHOLE if isinstance(node.value, int) else _NAME, (_NAME, _WHOLE))
+_TERM: Final = shapes.Either(lambda node: _WHOLE if isinstance(node.value, int) else NAME, (NAME, _WHOLE))
 _TERMS: Final = TupleOf(_TERM)
 _VALUES: Final = TupleOf(
     shapes.Either(lambda node: Flag() if isinstance(node.value, bool) else Text(), (Flag(), Text())), 1
@@ -102,20 +98,20 @@ _START: Final = r"[0-9]{4}-[0-9]{2}-[0-9]{2}|[0-9]+(,[0-9]+)?"
 class Picked(Way):
     """Rows of a list whose column is filled in, is not, is one of some values, none of them, or what a name says."""
 
-    rows: str = key(_NAME, name="dari", looks_at="daftar")
-    column: str = key(_NAME, name="kolom", column="nilai")
+    rows: str = key(NAME, name="dari", looks_at="daftar")
+    column: str = key(NAME, name="kolom", column="nilai")
     present: bool = key(Flag(), default=False, name="ada")
     absent: bool = key(Flag(), default=False, name="kosong")
     equal: tuple[Any, ...] = key(_VALUES, default=(), name="sama")
     other: tuple[Any, ...] = key(_VALUES, default=(), name="selain")
-    alike: str = key(_NAME, default="", name="seperti", looks_at="nilai")
+    alike: str = key(NAME, default="", name="seperti", looks_at="nilai")
 
     def value(self, known: Values) -> Any:
-        rows = _at(known, self.rows)
+        rows = look_up(known, self.rows)
         if isinstance(rows, MissingList):
             return rows if self.other else []
-        equal = (_at(known, self.alike),) if self.alike else self.equal
-        return [row for row in rows or () if self._fits(_at(row, self.column), equal)]
+        equal = (look_up(known, self.alike),) if self.alike else self.equal
+        return [row for row in rows or () if self._fits(look_up(row, self.column), equal)]
 
     def _fits(self, value: Any, equal: tuple[Any, ...]) -> bool:
         if self.present or self.absent:
@@ -132,11 +128,11 @@ class Picked(Way):
 class Summed(Way):
     """The sum of a column."""
 
-    rows: str = key(_NAME, name="dari", looks_at="daftar")
-    column: str = key(_NAME, name="kolom", column="bilangan")
+    rows: str = key(NAME, name="dari", looks_at="daftar")
+    column: str = key(NAME, name="kolom", column="bilangan")
 
     def value(self, known: Values) -> Any:
-        return _sum(_amount(row, self.column) for row in _each(_at(known, self.rows)))
+        return _sum(_amount(row, self.column) for row in list_rows(look_up(known, self.rows)))
 
     def meaning(self, names: Mapping[str, Meaning]) -> Meaning:
         return _column(names, self.rows, self.column)
@@ -150,21 +146,23 @@ class Ordered(Way):
     row has a rank.
     """
 
-    rows: str = key(_NAME, name="dari", looks_at="daftar")
-    column: str = key(_NAME, name="kolom", column="bilangan")
+    rows: str = key(NAME, name="dari", looks_at="daftar")
+    column: str = key(NAME, name="kolom", column="bilangan")
     highest: bool = key(Flag(), default=False, name="tertinggi")
 
     def value(self, known: Values) -> Any:
-        rows = _at(known, self.rows)
+        rows = look_up(known, self.rows)
         if isinstance(rows, MissingList):
             return rows
-        values = [_at(row, self.column) for row in rows]
+        values = [look_up(row, self.column) for row in rows]
         if not all(map(is_known, values)):
-            return [{**row, "peringkat": None} for row in sorted(rows, key=lambda row: is_known(_at(row, self.column)))]
+            return [
+                {**row, "peringkat": None} for row in sorted(rows, key=lambda row: is_known(look_up(row, self.column)))
+            ]
         alike = Counter(values)
-        ordered = sorted(rows, key=lambda row: _at(row, self.column), reverse=self.highest)
+        ordered = sorted(rows, key=lambda row: look_up(row, self.column), reverse=self.highest)
         return [
-            {**row, "peringkat": rank if alike[_at(row, self.column)] == 1 else None}
+            {**row, "peringkat": rank if alike[look_up(row, self.column)] == 1 else None}
             for rank, row in enumerate(ordered, 1)
         ]
 
@@ -179,10 +177,10 @@ class Ordered(Way):
 class Counted(Way):
     """The number of rows."""
 
-    rows: str = key(_NAME, name="dari", looks_at="daftar")
+    rows: str = key(NAME, name="dari", looks_at="daftar")
 
     def value(self, known: Values) -> Any:
-        rows = _at(known, self.rows)
+        rows = look_up(known, self.rows)
         return rows.blank if isinstance(rows, MissingList) else len(rows)
 
 
@@ -200,7 +198,7 @@ class Calculated(Way):
     times: tuple[Term, ...] = key(_TERMS, default=(), name="kali", looks_at="bilangan")
     over: tuple[Term, ...] = key(_TERMS, default=(), name="bagi", looks_at="bilangan")
     places: int | None = key(shapes.Integer(0, _MAX_PLACES), default=None, name="desimal")
-    sen: tuple[str, ...] = key(TupleOf(_NAME), default=(), name="sen", looks_at="")
+    sen: tuple[str, ...] = key(TupleOf(NAME), default=(), name="sen", looks_at="")
 
     def value(self, known: Values) -> Any:
         parts = [[_amount(known, term) for term in terms] for terms in (self.plus, self.minus, self.times, self.over)]
@@ -219,7 +217,7 @@ class Calculated(Way):
             return _plain(total)
         if self.places is not None:
             return _rounded(total, self.places)
-        in_sen = not over or _has_fraction([plus, minus, over, [_at(known, name) for name in self.sen]])
+        in_sen = not over or _has_fraction([plus, minus, over, [look_up(known, name) for name in self.sen]])
         return _rounded(total, 2 if in_sen else 0)
 
     def meaning(self, names: Mapping[str, Meaning]) -> Meaning:
@@ -234,19 +232,19 @@ class Calculated(Way):
 class Grouped(Way):
     """One row for each value of a column, with its name, the number of its rows, and sums of columns."""
 
-    rows: str = key(_NAME, name="dari", looks_at="daftar")
-    column: str = key(_NAME, name="menurut", column="nilai")
-    sums: Mapping[str, str] = key(MapOf(_NAME), default={}, name="jumlah", column="bilangan")
+    rows: str = key(NAME, name="dari", looks_at="daftar")
+    column: str = key(NAME, name="menurut", column="nilai")
+    sums: Mapping[str, str] = key(MapOf(NAME), default={}, name="jumlah", column="bilangan")
 
     def value(self, known: Values) -> Any:
-        rows = _at(known, self.rows)
+        rows = look_up(known, self.rows)
         if isinstance(rows, MissingList):
             row = rows.row
-            blanks = {name: _at(row, column) for name, column in self.sums.items()}
-            return MissingList(rows.blank, {"nama": _at(row, self.column), "banyak": rows.blank, **blanks})
+            blanks = {name: look_up(row, column) for name, column in self.sums.items()}
+            return MissingList(rows.blank, {"nama": look_up(row, self.column), "banyak": rows.blank, **blanks})
         found: dict[Any, list[Any]] = {}
         for row in rows:
-            found.setdefault(_at(row, self.column), []).append(row)
+            found.setdefault(look_up(row, self.column), []).append(row)
         return [
             {"nama": name, "banyak": len(same), **{total: _total(same, column) for total, column in self.sums.items()}}
             for name, same in found.items()
@@ -264,21 +262,21 @@ class Taken(Way):
     ``where``: a column that must say yes.
     """
 
-    rows: str = key(_NAME, name="dari", looks_at="daftar")
-    column: str = key(_NAME, name="kolom", column="")
+    rows: str = key(NAME, name="dari", looks_at="daftar")
+    column: str = key(NAME, name="kolom", column="")
     number: Term | None = key(_TERM, default=None, name="ke", looks_at="bilangan")
-    where: str = key(_NAME, default="", name="bila", column="nilai")
+    where: str = key(NAME, default="", name="bila", column="nilai")
 
     def value(self, known: Values) -> Any:
-        rows, number = _at(known, self.rows), None if self.number is None else _at(known, self.number)
+        rows, number = look_up(known, self.rows), None if self.number is None else look_up(known, self.number)
         if isinstance(rows, MissingList):
-            return _at(rows.row, self.column)
+            return look_up(rows.row, self.column)
         if isinstance(number, Blank):
             return number
         at = len(rows) if number is None else number
-        if not 0 < at <= len(rows) or (self.where and _at(rows[at - 1], self.where) is not True):
+        if not 0 < at <= len(rows) or (self.where and look_up(rows[at - 1], self.where) is not True):
             return None
-        return _at(rows[at - 1], self.column)
+        return look_up(rows[at - 1], self.column)
 
     def meaning(self, names: Mapping[str, Meaning]) -> Meaning:
         return _column(names, self.rows, self.column)
@@ -291,7 +289,7 @@ class First(Way):
     terms: tuple[Term, ...] = key(_TERMS, name="yang_ada", looks_at="")
 
     def value(self, known: Values) -> Any:
-        values = [_at(known, term) for term in self.terms]
+        values = [look_up(known, term) for term in self.terms]
         return next(filter(is_known, values), next((value for value in values if value is not None), None))
 
     def meaning(self, names: Mapping[str, Meaning]) -> Meaning:
@@ -305,13 +303,13 @@ class Looked(Way):
     Words are the same in capitals.
     """
 
-    name: str = key(_NAME, name="nilai", looks_at="nilai")
+    name: str = key(NAME, name="nilai", looks_at="nilai")
     exact: Mapping[str, Any] = key(MapOf(_TOLD), default={}, name="isi")
     since: Mapping[str, Any] = key(MapOf(_TOLD, _START), default={}, name="sejak")
     rest: Any = key(_TOLD, default=None, name="lain")
 
     def value(self, known: Values) -> Any:
-        value = _at(known, self.name)
+        value = look_up(known, self.name)
         if value is None or isinstance(value, Blank):
             return self.rest if value is None else value
         reached = [start for start in self.since if _start(start, value) <= value]
@@ -329,11 +327,11 @@ class Looked(Way):
 class Unit(Way):
     """What a quantity counts: `unit` in `3 unit`."""
 
-    name: str = key(_NAME, name="dari", looks_at="nilai")
+    name: str = key(NAME, name="dari", looks_at="nilai")
     gives = Value("teks")
 
     def value(self, known: Values) -> Any:
-        value = _at(known, self.name)
+        value = look_up(known, self.name)
         return quantity_unit(value) if isinstance(value, str) else value
 
 
@@ -347,7 +345,7 @@ class Worded(Way):
         yield from (Use("bunyi", name, "nilai") for name in _AMONG_WORDS.findall(self.words))
 
     def value(self, known: Values) -> Any:
-        words, values = _AMONG_WORDS.split(self.words)[::2], [_at(known, one.name) for one in self.uses()]
+        words, values = _AMONG_WORDS.split(self.words)[::2], [look_up(known, one.name) for one in self.uses()]
         if any(value is None for value in values):
             return None
         if words == ["", ""] or (values and all(isinstance(value, Blank) for value in values)):
@@ -365,7 +363,7 @@ class Listed(Way):
     """Rows as they are written here, with values among their words; a name is a record, or all rows of a list."""
 
     entries: tuple[str | Mapping[str, str], ...] = key(
-        TupleOf(shapes.Either(lambda node: _NAME if isinstance(node.value, str) else _CELLS, (_NAME, _CELLS))),
+        TupleOf(shapes.Either(lambda node: NAME if isinstance(node.value, str) else _CELLS, (NAME, _CELLS))),
         name="isi",
     )
 
@@ -380,8 +378,8 @@ class Listed(Way):
         made: list[Any] = []
         for entry in self.entries:
             if isinstance(entry, str):
-                found = _at(known, entry)
-                made += [found] if isinstance(found, Mapping) else _each(found)
+                found = look_up(known, entry)
+                made += [found] if isinstance(found, Mapping) else list_rows(found)
             else:
                 made.append(Sparse({name: Worded(words=cell).value(known) for name, cell in entry.items()}))
         return made
@@ -400,11 +398,11 @@ class Listed(Way):
 class Days(Way):
     """How many days lie between two; none where the second is not the later one."""
 
-    first: str = key(_NAME, name="dari", looks_at="tanggal")
-    last: str = key(_NAME, name="sampai", looks_at="tanggal")
+    first: str = key(NAME, name="dari", looks_at="tanggal")
+    last: str = key(NAME, name="sampai", looks_at="tanggal")
 
     def value(self, known: Values) -> Any:
-        first, last = _at(known, self.first), _at(known, self.last)
+        first, last = look_up(known, self.first), look_up(known, self.last)
         if isinstance(first, date) and isinstance(last, date):
             return max((last - first).days, 0)
         return last if isinstance(first, date) else first
@@ -414,62 +412,15 @@ class Days(Way):
 class Later(Way):
     """The day so many days after another."""
 
-    first: str = key(_NAME, name="sesudah", looks_at="tanggal")
+    first: str = key(NAME, name="sesudah", looks_at="tanggal")
     days: Term = key(_TERM, name="hari", looks_at="bilangan")
     gives = Value("tanggal")
 
     def value(self, known: Values) -> Any:
-        day, days = _at(known, self.first), _at(known, self.days)
+        day, days = look_up(known, self.first), look_up(known, self.days)
         if not isinstance(day, date) or isinstance(days, Blank):
             return days if isinstance(day, date) else day
         return day + timedelta(int(days or 0))
-
-
-@frozen(kw_only=True)
-class Each(Way):
-    """The rows of a list with columns that follow from theirs; ``beside``: rows of other lists at the same place.
-
-    Where nobody gave the list, there is a row for each that stands beside it. The first of the columns names a row:
-    nothing stands beside one that is given another name.
-    """
-
-    rows: str = key(_NAME, name="dari", looks_at="daftar")
-    beside: Mapping[str, str] = key(MapOf(_NAME), default={}, name="dengan", looks_at="daftar")
-    derived: tuple[Derived, ...] = key(shapes.Lazy(lambda: _columns()), name="turunan")
-
-    def value(self, known: Values) -> Any:
-        rows = _at(known, self.rows)
-        others = {name: _at(known, other) for name, other in self.beside.items()}
-        given, beside = _each(rows), [len(other) for other in others.values() if is_known(other)]
-        if isinstance(rows, MissingList) and beside:
-            rows = given = given * max(beside)
-        made = [
-            self._row(known, row, {name: _each(other)[at : at + 1] for name, other in others.items()})
-            for at, row in enumerate(given)
-        ]
-        return MissingList(rows.blank, made[0]) if isinstance(rows, MissingList) else made
-
-    def _row(self, known: Any, row: Row, beside: Row) -> Row:
-        made, first = dict(row), self.derived[0]
-        if beside and is_known(given := row.get(first.name)):
-            follows = first.how.value(ChainMap(made, beside, known))
-            beside = {name: [] for name in beside} if is_known(follows) and given != follows else beside
-        around = ChainMap(made, beside, known)
-        for one in self.derived:
-            made[one.name] = one.unless(row.get(one.name), around)
-        return made
-
-    def meaning(self, names: Mapping[str, Meaning]) -> Meaning:
-        columns = dict(columns_of(meaning_at(names, self.rows)))
-        for one in self.derived:
-            columns.setdefault(one.name, one.meaning({**self.seen(names), **columns}))
-        return Items(Parts(columns))
-
-    def seen(self, names: Mapping[str, Meaning]) -> dict[str, Meaning]:
-        """The names that its columns may follow from, but for those before them."""
-        of = columns_of(meaning_at(names, self.rows))
-        others = {name: meaning_at(names, other) for name, other in self.beside.items()}
-        return {**names, **of, **{name: one.item if isinstance(one, Items) else one for name, one in others.items()}}
 
 
 class Sparse(dict[str, Any]):
@@ -479,7 +430,7 @@ class Sparse(dict[str, Any]):
         return None
 
 
-# How a value may follow: exactly one of these is written.
+# How a value may follow: exactly one of these is written, or `setiap` (`derived.Each`).
 WAYS: Final[Mapping[str, Made]] = {
     "saring": Made(Picked),
     "urut": Made(Ordered),
@@ -495,15 +446,7 @@ WAYS: Final[Mapping[str, Made]] = {
     "baris": Made(Listed),
     "hari": Made(Days),
     "tanggal": Made(Later),
-    "setiap": Made(Each),
 }
-
-
-def _columns() -> shapes.Shape:
-    """What columns follow from: declared as any other derived values."""
-    from pbj_rules.fields.derived import DERIVED
-
-    return DERIVED
 
 
 def is_known(value: Any) -> bool:
@@ -513,7 +456,7 @@ def is_known(value: Any) -> bool:
     return value is not None and not isinstance(value, Blank | MissingList) and value != []
 
 
-def _at(record: Values, path: Term) -> Any:
+def look_up(record: Values, path: Term) -> Any:
     """The value of a dotted name, of a list that of its last row, if it has any; a number is itself."""
     if isinstance(path, int):
         return path
@@ -533,7 +476,7 @@ def _at(record: Values, path: Term) -> Any:
 
 def _amount(record: Values, path: Term) -> Any:
     """The number that stands there, or that of a quantity such as `120 orang bulan`."""
-    value = _at(record, path)
+    value = look_up(record, path)
     return quantity_amount(value) if isinstance(value, str) else value
 
 
@@ -544,7 +487,7 @@ def _written(value: Any) -> Any:
     return angka(value) if isinstance(value, int | Decimal) else value
 
 
-def _each(rows: Any) -> list[Any]:
+def list_rows(rows: Any) -> list[Any]:
     """The rows, without noting that a missing list was looked at."""
     return [rows.row] if isinstance(rows, MissingList) else list(rows or ())
 

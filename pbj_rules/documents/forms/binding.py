@@ -17,11 +17,11 @@ from pbj_rules.documents.review.origins import Origins
 from pbj_rules.documents.templates.printout import BEGIN, END, Printout
 from pbj_rules.documents.templates.source_names import alternatives, is_ruled
 from pbj_rules.fields.blanks import Blank, MissingList, PartlyBlank
+from pbj_rules.fields.derived import Each
 from pbj_rules.fields.meanings import Value
 from pbj_rules.fields.names import CASE, COMPUTED, EITHER, NUMBERED, OFFICE
 from pbj_rules.fields.revisions import Revised
 from pbj_rules.fields.typed_papers import TypedPapers
-from pbj_rules.fields.ways import Each
 
 __all__ = ["VALUE", "VALUE_END", "Binder", "Bound", "FormPrintout", "unmarked"]
 
