@@ -6,17 +6,15 @@ Whatever its case says by then is told beside it. To correct it is to issue anot
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from attrs import evolve, frozen
 
 from pbj_rules.case.model import Case
 from pbj_rules.documents.letters import IssuedPaper, KeepingSource, Letter, NumberSource, Package
+from pbj_rules.documents.paper import Paper
 from pbj_rules.fields.blanks import OPEN, Blanks
 from pbj_rules.fields.filling import Filler
-
-if TYPE_CHECKING:
-    from pbj_rules.documents.rendering import Paper
 
 __all__ = ["Issuing"]
 

@@ -10,13 +10,14 @@ from html import unescape
 from pathlib import Path
 from typing import Any
 
-from attrs import evolve, field, frozen
+from attrs import evolve, frozen
 
 from pbj_rules.case.model import Case
 from pbj_rules.documents.context import CaseValues, Numbers
-from pbj_rules.documents.contradicting import SkippedCheck, kept_back, reasons_of
+from pbj_rules.documents.contradicting import kept_back, reasons_of
 from pbj_rules.documents.issuing import Issuing
 from pbj_rules.documents.letters import Letter, NotingSource, NumberSource
+from pbj_rules.documents.paper import Paper
 from pbj_rules.documents.production import Production, chosen, productions
 from pbj_rules.documents.profile import Profile
 from pbj_rules.documents.templates.compiled import CompiledTemplate, Stamp, compile_template, stamps_of
@@ -30,31 +31,6 @@ from pbj_rules.result import Result
 from pbj_rules.support.logs import log
 
 __all__ = ["Paper", "Ready", "Rendered", "ready_paper", "render_papers", "rendered_papers"]
-
-
-@frozen
-class Paper:
-    """A rendered file: its ``name`` and ``content``.
-
-    Attributes:
-        index: Its position in `Result.dokumen`; None if no row produces it.
-        kosong: The field paths left blank in a draft.
-        salinan: The positions of other entries that are the same sheet.
-        kode: The printed verification code.
-        catatan: For a paper issued earlier, how its case has changed since.
-        tak_terperiksa: For a final paper, the blocking checks that could not run.
-    """
-
-    index: int | None
-    id: str
-    name: str
-    content: bytes
-    kosong: tuple[str, ...]
-    salinan: tuple[int, ...] = ()
-    title: str = ""
-    kode: str = ""
-    catatan: str = ""
-    tak_terperiksa: tuple[SkippedCheck, ...] = field(default=(), eq=False)
 
 
 @frozen

@@ -32,11 +32,14 @@ from pbj_rules.support.resources import (
 if TYPE_CHECKING:  # else imported where they are used: most commands need few of them
     from pbj_rules.case.model import Case
     from pbj_rules.checks.checking import Checks
-    from pbj_rules.documents import NumberFunction, NumberSource, Paper, Profile, TemplateFolder
     from pbj_rules.documents.defaults import Defaults
     from pbj_rules.documents.forms.form import Form
+    from pbj_rules.documents.letters import NumberFunction, NumberSource
+    from pbj_rules.documents.paper import Paper
+    from pbj_rules.documents.profile import Profile
     from pbj_rules.engine import Engine
     from pbj_rules.explanation.departures import Departures
+    from pbj_rules.fields.template_folder import TemplateFolder
     from pbj_rules.regulation.calendar import Calendar
     from pbj_rules.regulation.library import Library
     from pbj_rules.regulation.model import Regulation
