@@ -20,7 +20,6 @@ __all__ = ["read_file", "read_text", "text_in"]
 # What JSON admits nowhere, not even in quotes. Other signs are JSON's to read, and are told with their field.
 _NO_JSON: Final = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f]")
 _READ_ERRORS: Final[dict[type, tuple[str, str]]] = {
-    FileNotFoundError: ("berkas tidak ditemukan", "periksa nama dan foldernya"),
     IsADirectoryError: ("ini folder, bukan berkas", "sebutkan berkas di dalamnya"),
     PermissionError: ("berkas tidak boleh dibaca", "minta izin baca atas berkas ini"),
 }
@@ -121,7 +120,9 @@ def _bytes_of(path: Path, name: str) -> bytes:
     try:
         with path.open("rb") as stream:
             return stream.read(MAX_BYTES + 1)
+    except FileNotFoundError:
+        remedy = "periksa nama dan foldernya"
+        raise InputError.of("berkas tidak ditemukan", name, remedy=remedy, kode="berkas-tidak-ditemukan") from None
     except (OSError, ValueError) as error:
         message, remedy = _READ_ERRORS.get(type(error), ("berkas tidak dapat dibaca", "periksa nama dan foldernya"))
-        kode = "berkas-tidak-ditemukan" if isinstance(error, FileNotFoundError) else "berkas-tidak-terbaca"
-        raise InputError.of(message, name, remedy=remedy, kode=kode) from None
+        raise InputError.of(message, name, remedy=remedy, kode="berkas-tidak-terbaca") from None

@@ -237,8 +237,6 @@ Condition: TypeAlias = "Compare | OneOf | IsEmpty | Contains | Present | Exists 
 def symbols_of(tree: Condition | Term) -> tuple[Symbol, ...]:
     """Every name that the tree uses, once each, in the order of first use."""
     match tree:
-        case Literal():
-            return ()
         case (Symbol() as name) | OneOf(name) | IsEmpty(name) | Contains(name) | Present(name):
             return (name,)
         case AddDays(left, right) | Compare(left, _, right):
@@ -247,3 +245,4 @@ def symbols_of(tree: Condition | Term) -> tuple[Symbol, ...]:
             return symbols_of(part)
         case And(parts) | Or(parts):
             return tuple(dict.fromkeys(name for part in parts for name in symbols_of(part)))
+    return ()  # a literal, or a condition that loading has not parsed yet
