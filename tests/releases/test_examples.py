@@ -1,0 +1,123 @@
+"""The Python examples in each release's README and docs run unchanged."""
+
+import logging
+import re
+import shutil
+from pathlib import Path
+
+import pytest
+
+from pbj_rules import Engine, Office, documents
+from pbj_rules.support.resources import default_profile, samples_directory
+
+pytestmark = pytest.mark.filterwarnings("ignore:.* is deprecated; use :DeprecationWarning")
+HERE = Path(__file__).parent
+EXAMPLES = {
+    (file.parent.name, name): code
+    for file in sorted(HERE.glob("*/examples.md"))
+    for name, code in re.findall(r"## (\S+)\n\n```python\n(.*?)```", file.read_text("utf-8"), re.DOTALL)
+}
+COMPLETE = samples_directory() / "registrasi-penyedia" / "pendaftaran-dengan-naskah-lengkap.yaml"
+# These need servers or clusters. Today's manual has the very same code, and its tests run it.
+APPLICATIONS = [*(f"integrator-{n}" for n in range(3, 7)), *(f"data-engineers-{n}" for n in range(2, 6))]
+
+
+@pytest.fixture(autouse=True)
+def _in_empty_folder(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+
+
+@pytest.fixture(params=["ca2de4e", "0be4d61"])
+def release(request):
+    return request.param
+
+
+@pytest.fixture
+def given(release):
+    """The variables that a release's pages take for granted."""
+    if release == "ca2de4e":
+        office = profile = documents.Office.from_file(default_profile())
+        engine = Engine.default()
+    else:
+        office = Office.open(register="register.sqlite")
+        engine, profile = office.engine, office.profile
+    case = engine.read(COMPLETE)
+    return {"engine": engine, "office": office, "profile": profile, "case": case, "result": engine.evaluate(case)}
+
+
+def run_example(release, name, **scope):
+    exec(EXAMPLES[release, name], scope)
+    return scope
+
+
+def evaluate_last_line(release, name, **scope):
+    return eval(EXAMPLES[release, name].splitlines()[-1], run_example(release, name, **scope))
+
+
+def render(given):
+    return documents.render_papers(given["case"], given["result"], given["profile"])
+
+
+@pytest.mark.parametrize(
+    "key", [key for key in EXAMPLES if key[1] in ("README-1", "integrator-1", "integrator-2")], ids="/".join
+)
+def test_prints_what_its_comments_say(key, capsys):
+    run_example(*key)
+    assert capsys.readouterr().out.splitlines() == re.findall(r"^# (.*)$", EXAMPLES[key], re.MULTILINE)
+
+
+def test_questions(release):
+    Path("kasus.yaml").write_text("{kasus: a, sop: prakualifikasi, tanggal: 2020-04-01, fakta: {jumlah_peserta: 2}}")
+    (change,) = evaluate_last_line(release, "questions-1")[0].perubahan
+    assert (change.fakta, change.menjadi) == ("jumlah_peserta", 3)
+
+
+def test_redline(release, given, capsys):
+    first, second, *_ = render(given)
+    sides = {"old": first.content, "new": second.content, "papers_a": [first], "papers_b": [first]}
+    assert run_example(release, "redline-1", **given, **sides)["word"].startswith(b"PK")
+    assert capsys.readouterr().out == f"{first.title} sama None\n"
+
+
+def test_review(release, given):
+    Path("lembar.docx").write_bytes(Office.open().prepare(COMPLETE).reference().sheet().content)
+    after = run_example(release, "review-1", **given, path=Path("lembar.docx"))
+    assert after["changes"] == []
+    assert after["sheet"].content == Path("lembar.docx").read_bytes()
+
+
+def test_numbering(release, given):
+    imported = {name: getattr(documents, name) for name in ("SqliteRegister", "render_papers", "write_papers")}
+    for folder in ("first", "again"):
+        run_example(release, "templates-1", **given, **imported, folder=folder)
+        assert {documents.verify_paper(file).putusan for file in Path(folder).iterdir()} == {"asli"}
+    assert {line.number for line in documents.SqliteRegister("register.sqlite").lines()} == {1}
+
+
+def test_verification(release, given):
+    Path("06-bapp.docx").write_bytes(render(given)[0].content)
+    assert evaluate_last_line(release, "verification-1", **given) is True
+
+
+def test_schedule():
+    shutil.copy(samples_directory() / "proses-utama" / "pengadaan-lengkap-jalan.yaml", "kasus.yaml")
+    assert evaluate_last_line("0be4d61", "jadwal-1") > Engine.default().read("kasus.yaml").tanggal
+
+
+def test_logging(monkeypatch, caplog, capsys):
+    with caplog.at_level(logging.WARNING), monkeypatch.context() as patch:
+        patch.setattr(logging.root, "handlers", [])
+        run_example("0be4d61", "api-1")
+        Office.open()
+    assert "INFO:pbj_rules:office opened" in capsys.readouterr().err
+
+
+def test_bulk_import():
+    assert list(run_example("0be4d61", "data-engineers-1")["evaluate_batches"]([])) == []
+
+
+@pytest.mark.parametrize("name", APPLICATIONS)
+def test_application_is_still_run_by_the_manual(name):
+    code = re.sub(r"\A# \S+\.py\n", "", EXAMPLES["0be4d61", name])
+    pages = (file for file in (HERE.parents[1] / "docs").rglob("*") if file.suffix in (".md", ".py"))
+    assert any(code in page.read_text("utf-8") for page in pages), "the manual changed: run the released code here"
