@@ -115,4 +115,4 @@ def __getattr__(name: str) -> Any:
     return getattr(import_module(f"{__name__}.{_WHERE[name]}"), name)
 
 
-sys.meta_path.append(MovedModuleFinder())
+sys.meta_path.insert(0, MovedModuleFinder())

@@ -16,6 +16,7 @@ __all__ = ["MOVED", "find_name", "find_spec"]
 # Old path to new, below `pbj_rules`. A package takes its modules with it; the longest match wins.
 MOVED: Final = {
     "asking": "evaluation.question",
+    "assurance": "compat.assurance",
     "audit.commands": "cli",
     "blacklist": "sanctions.blacklist",
     "cache": "support.cache",
@@ -83,7 +84,7 @@ class _Alias(Loader):
         self.target = target
 
     def exec_module(self, module: ModuleType) -> None:
-        warn_deprecated(module.__name__, self.target)
+        warn_deprecated(module.__name__, self.target.partition(".compat.")[0])
         target = import_module(self.target)
         if hasattr(target, "__path__"):
             # With the real package's search path, its modules would be executed again under their old names.

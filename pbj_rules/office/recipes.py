@@ -8,6 +8,7 @@ from functools import lru_cache
 from attrs import define, evolve, field, frozen
 
 from pbj_rules.case.model import Case
+from pbj_rules.documents import rendering
 from pbj_rules.documents.letters import NumberSource
 from pbj_rules.documents.profile import Profile
 from pbj_rules.documents.rendering import Paper
@@ -37,6 +38,8 @@ def render_papers(
     numbers: NumberSource | None = None,
 ) -> tuple[Paper, ...]:
     """Return the papers as `PreparedCase.render` does; without ``numbers`` the case must state those of final ones."""
+    if not _knows_rules(profile, result):
+        return rendering.render_papers(case, result, profile, only=only, final=final, numbers=numbers)
     prepared = _prepare_case(case, result, profile)
     return prepared.issue(only, numbers) if final else prepared.render(only)
 
@@ -76,9 +79,16 @@ class CaseReference(by_case.CaseReference):
 
     def __attrs_post_init__(self) -> None:
         decides = self.regulation.id == self.result.regulasi  # callers pass the engine's default for any case
+        if not decides and not _knows_rules(self.profile, self.result):
+            return
         prepared = _prepare_case(self.case, self.result, self.profile, self.regulation if decides else None)
         self.case, self.result = prepared.case, prepared.result
         self.regulation = self.regulation if decides else prepared.regulation
+
+
+def _knows_rules(profile: Profile, result: Result) -> bool:
+    """A regulation that the program loaded itself cannot be run again here: its result and findings stand as given."""
+    return result.regulasi in _open_office(_ProfileKey(profile)).engine.regulations
 
 
 def _prepare_case(case: Case, result: Result, profile: Profile, regulation: Regulation | None = None) -> PreparedCase:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import sys
 import warnings
 from collections.abc import Callable
@@ -11,6 +12,7 @@ from typing import Any, TypeVar, cast
 
 __all__ = ["MovedModuleFinder", "OldMember", "accept_old_calls", "forward_old_names", "warn_deprecated"]
 
+_HOME = os.path.dirname(os.path.dirname(__file__))
 _Target = TypeVar("_Target", bound=Callable[..., Any])
 
 
@@ -83,9 +85,13 @@ def forward_old_names(package: str) -> Callable[[str], Any]:
 
 
 class MovedModuleFinder:
-    """Last on ``sys.meta_path``, so it is asked only for modules that do not exist."""
+    """First on ``sys.meta_path``: an updated clone keeps a moved package's folder, which would import as empty."""
 
     @staticmethod
     def find_spec(name: str, *_: Any, **__: Any) -> Any:
-        ours = name.startswith("pbj_rules.") and not name.startswith("pbj_rules.compat")
-        return _load("modules.find_spec")(name) if ours else None
+        if not name.startswith("pbj_rules.") or name.startswith(("pbj_rules.compat", "pbj_rules.data.")):
+            return None
+        path = os.sep.join((_HOME, *name.split(".")[1:]))
+        if os.path.exists(f"{path}.py") or os.path.exists(f"{path}/__init__.py"):
+            return None
+        return _load("modules.find_spec")(name)

@@ -32,6 +32,12 @@ def result(engine, case):
     return engine.evaluate(case)
 
 
+def remove_numbers(case):
+    return evolve(
+        case, isian={name: {k: v for k, v in part.items() if k != "nomor"} for name, part in case.isian.items()}
+    )
+
+
 def test_case_readers(engine, case):
     assert case == Office.open().engine.read(FILE)
     wrong = {**case.to_dict(), "isian": {"tidak-dikenal": {}}, "regulasi": "perpres-12-2021"}
@@ -86,7 +92,7 @@ def test_directory_chooses_the_templates(engine, office, case, result, tmp_path)
     assert documents.sheet_changes(sheet.data, case, result, office, engine.regulation, reviews) == []
     moved = evolve(office, place="Misalsari")
     changes = documents.sheet_changes(sheet.data, case, result, moved, engine.regulation, reviews)
-    assert "Misalsari" in [change.kini for change in changes]
+    assert '"Misalsari"' in [change.kini for change in changes]
     assert made.name.encode() in documents.index_page(case, result, [made], engine.regulation)
 
 
@@ -97,13 +103,13 @@ def test_papers_under_a_programs_own_regulation(engine, office, tmp_path):
     case = Case.from_file(FILE, own.regulation)
     result = own.evaluate(case)
     assert result.regulasi == "sendiri"
-    paper = documents.render_papers(case, result, office)[0]
+    paper = documents.render_papers(case, result, office, final=True)[0]
     assert documents.verify_paper(paper.content, documents.CaseReference(case, result, office)).terbukti
 
 
 def test_number_source_with_two_methods(office, case, result):
     numbers = SimpleNamespace(issue=lambda: nullcontext(lambda _: "7171"), holder=lambda *_: None)
-    papers = documents.render_papers(case, result, office, final=True, numbers=numbers)
+    papers = documents.render_papers(remove_numbers(case), result, office, final=True, numbers=numbers)
     assert any("7171" in every_text(paper.content) for paper in papers)
 
 

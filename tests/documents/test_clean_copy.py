@@ -14,7 +14,9 @@ from pbj_rules.support.resources import samples_directory
 
 @pytest.fixture(scope="module")
 def reviews():
-    return Office.open().prepare(samples_directory() / "proses-utama" / "pengadaan-lengkap-jalan.yaml").review()
+    complete = samples_directory() / "registrasi-penyedia" / "pendaftaran-dengan-naskah-lengkap.yaml"
+    blank = {"kasus": "a", "sop": "prakualifikasi", "tanggal": "2020-04-01", "fakta": {"jumlah_peserta": 5}}
+    return [review for case in (complete, blank) for review in Office.open().prepare(case).review()]
 
 
 def test_command_writes_the_ordinary_papers(reviews, tmp_path):

@@ -9,6 +9,7 @@ import pytest
 
 from pbj_rules import Engine, Office, documents
 from pbj_rules.support.resources import default_profile, samples_directory
+from tests.compat.test_adapters import remove_numbers
 
 pytestmark = pytest.mark.filterwarnings("ignore:.* is deprecated; use :DeprecationWarning")
 HERE = Path(__file__).parent
@@ -72,7 +73,9 @@ def test_questions(release):
     assert (change.fakta, change.menjadi) == ("jumlah_peserta", 3)
 
 
+@pytest.mark.parametrize("release", ["ca2de4e"])
 def test_redline(release, given, capsys):
+    assert EXAMPLES[release, "redline-1"] == EXAMPLES["0be4d61", "redline-1"]
     first, second, *_ = render(given)
     sides = {"old": first.content, "new": second.content, "papers_a": [first], "papers_b": [first]}
     assert run_example(release, "redline-1", **given, **sides)["word"].startswith(b"PK")
@@ -80,13 +83,14 @@ def test_redline(release, given, capsys):
 
 
 def test_review(release, given):
-    Path("lembar.docx").write_bytes(Office.open().prepare(COMPLETE).reference().sheet().content)
+    Path("lembar.docx").write_bytes(Office.open().prepare(COMPLETE).reference.sheet().content)
     after = run_example(release, "review-1", **given, path=Path("lembar.docx"))
     assert after["changes"] == []
     assert after["sheet"].content == Path("lembar.docx").read_bytes()
 
 
 def test_numbering(release, given):
+    given["case"] = given["engine"].read(remove_numbers(given["case"]))
     imported = {name: getattr(documents, name) for name in ("SqliteRegister", "render_papers", "write_papers")}
     for folder in ("first", "again"):
         run_example(release, "templates-1", **given, **imported, folder=folder)
