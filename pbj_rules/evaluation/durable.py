@@ -53,11 +53,8 @@ from pbj_rules.evaluation.trace import (
     premises_of,
 )
 from pbj_rules.language.normal import (
-    Absent,
     Alternative,
     HasElement,
-    Lacks,
-    NotEmpty,
     NothingIn,
     Test,
     alternatives,
@@ -69,6 +66,7 @@ from pbj_rules.language.tree import (
     IsEmpty,
     Kind,
     Literal,
+    Not,
     Operator,
     Present,
     Source,
@@ -230,16 +228,16 @@ class _Patterns:
                 self.compare(left, operator, right)
             case IsEmpty(name):
                 self.extend(self.bind(name), Comparison("banyak", "=", 0))
-            case NotEmpty(empty):
+            case Not(IsEmpty() as empty):
                 self.extend(self.bind(empty.name), Comparison("banyak", ">", 0))
             case Contains(name, values):
                 self.word(alias, name, values[0], denied=False)  # `alternatives` leaves one
-            case Lacks(contains):
+            case Not(Contains() as contains):
                 for value_number, value in enumerate(contains.values):
                     self.word(f"{alias}x{value_number}", contains.name, value, denied=True)
             case Present(name):
                 self.bind(name)
-            case Absent(present):
+            case Not(Present() as present):
                 self.patterns[alias] = Pattern(alias, f"jawab:{present.name.name}", (_SAME_VISIT,), denied=True)
             case HasElement(element, collection, tests):
                 self.element(alias, element, collection, tests, denied=False)

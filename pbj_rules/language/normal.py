@@ -27,38 +27,14 @@ from pbj_rules.language.tree import (
 from pbj_rules.support.records import frozen
 
 __all__ = [
-    "Absent",
     "Alternative",
     "HasElement",
-    "Lacks",
-    "NotEmpty",
     "NothingIn",
     "Test",
     "alternatives",
     "as_condition",
     "count_alternatives",
 ]
-
-
-@frozen
-class Absent:
-    """The optional fact was not given."""
-
-    present: Present
-
-
-@frozen
-class NotEmpty:
-    """The list of words has an element."""
-
-    empty: IsEmpty
-
-
-@frozen
-class Lacks:
-    """The list of words has none of the values."""
-
-    contains: Contains
 
 
 @frozen
@@ -79,7 +55,7 @@ class NothingIn:
     tests: tuple[Compare, ...]
 
 
-Test: TypeAlias = "Compare | IsEmpty | NotEmpty | Contains | Lacks | Present | Absent | HasElement | NothingIn"
+Test: TypeAlias = "Compare | IsEmpty | Contains | Present | Not[IsEmpty | Contains | Present] | HasElement | NothingIn"
 Alternative: TypeAlias = "tuple[Test, ...]"
 
 
@@ -107,12 +83,6 @@ def count_alternatives(tree: Condition, truth: bool = True) -> int:
 def as_condition(test: Test) -> Condition:
     """The condition that says the same as the test."""
     match test:
-        case Absent(present):
-            return Not(present)
-        case NotEmpty(empty):
-            return Not(empty)
-        case Lacks(contains):
-            return Not(contains)
         case HasElement(element, collection, tests):
             return Exists(element, collection, And(tests))
         case NothingIn(element, collection, tests):
@@ -136,14 +106,12 @@ def _form(tree: Condition, truth: bool) -> tuple[Alternative, ...]:
             if truth:
                 return tuple((Compare(name, Operator.EQ, value),) for value in values)
             return (tuple(Compare(name, Operator.NE, value) for value in values),)
-        case IsEmpty():
-            return ((tree if truth else NotEmpty(tree),),)
+        case IsEmpty() | Present():
+            return ((tree if truth else Not(tree),),)
         case Contains(name, values):
             if truth:
                 return tuple((Contains(name, (value,)),) for value in values)
-            return ((Lacks(tree),),)
-        case Present():
-            return ((tree if truth else Absent(tree),),)
+            return ((Not(tree),),)
         case Exists(element, collection, condition):
             return _existence(element, collection, condition, truth)
 
