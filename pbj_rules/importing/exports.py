@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping
 from typing import Any, Final
 
@@ -17,7 +16,6 @@ __all__ = [
     "adjust_bidder",
     "adjust_package",
     "is_cancelled",
-    "restore_code",
 ]
 
 TENDER: Final = "_kode_tender"
@@ -36,21 +34,9 @@ BIDDER_HELPERS: Final = (
 def adjust_package(values: Mapping[str, Any], prefix: str = "") -> tuple[dict[str, Any], str]:
     """A package row without its helper columns, and the reason to skip it, if any. ``prefix`` leads each place."""
     package = {place: value for place, value in values.items() if not place.startswith(f"{prefix}_")}
-    for place in package.keys() & {f"{prefix}kode_rup", f"{prefix}kode_tender"}:
-        package[place] = restore_code(package[place])
     if f"{prefix}_swakelola" in values:
         package.setdefault(f"{prefix}metode_pemilihan", "Swakelola")
     return package, "sudah dihapus dari RUP" if matches("benar", values.get(f"{prefix}_dihapus", "")) else ""
-
-
-def restore_code(code: object) -> str:
-    """Undo the number format that a program gave to a RUP or tender code.
-
-    >>> [restore_code(code) for code in ("60000001.0", "60,000,001", "60000001,60000002")]
-    ['60000001', '60000001', '60000001,60000002']
-    """
-    number = re.fullmatch(r"([0-9]+|[1-9][0-9]{0,2}(?:[., ][0-9]{3}){2,})(?:[.,]00?)?", str(code))
-    return re.sub("[., ]", "", number[1]) if number else str(code)
 
 
 def is_cancelled(values: Mapping[str, Any]) -> bool:

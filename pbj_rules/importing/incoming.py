@@ -13,13 +13,14 @@ from pbj_rules.case.model import written_value
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.fields.declared import MAX_ROWS as MAX_PAPER_ROWS
 from pbj_rules.importing.bills import read_items
-from pbj_rules.importing.exports import TENDER, adjust_bidder, adjust_package, is_cancelled, restore_code
+from pbj_rules.importing.exports import TENDER, adjust_bidder, adjust_package, is_cancelled
 from pbj_rules.importing.targets import BIDDERS_PLACE, PACKAGES_PLACE, Target
 from pbj_rules.inputs.places import with_values
 from pbj_rules.office.model import Office
 from pbj_rules.tables import reader
 from pbj_rules.tables.account import Account
 from pbj_rules.tables.cells import Limits, Sheet
+from pbj_rules.tables.conversion import restore_code
 from pbj_rules.tables.reader import Table
 from pbj_rules.tables.sources import Source, open_source
 from pbj_rules.tables.vocabulary import matches

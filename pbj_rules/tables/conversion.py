@@ -17,13 +17,12 @@ from pbj_rules.values.columns import SCANNED_KINDS, ColumnScanner, find_scale, i
 from pbj_rules.values.convention import Convention
 from pbj_rules.values.parse import parse_value
 
-__all__ = ["Converter", "Record"]
+__all__ = ["Converter", "Record", "restore_code"]
 
 _CACHED_CELLS: Final = 400  # per column: dates, choices and counts repeat
 _CACHED_LENGTH: Final = 100
 # Spreadsheets and pandas format a package's code as a number: `60.000.001`, `60000001.0`.
 _CODE_PLACES: Final = ("kode_rup", "kode_tender")
-_FORMATTED_CODE: Final = re.compile(r"([0-9]{5,}|[1-9][0-9]{0,2}(?:[.,\s][0-9]{3}){2,})(?:[.,]00?)?")
 
 
 @frozen
@@ -58,8 +57,8 @@ class _Column:
         field = self.field
         if field.kind == RAW:
             return cell
-        if field.place.endswith(_CODE_PLACES) and isinstance(cell, str) and (code := _FORMATTED_CODE.fullmatch(cell)):
-            return re.sub("[^0-9]", "", code[1])
+        if field.place.endswith(_CODE_PLACES) and isinstance(cell, str) and (code := restore_code(cell)) != cell:
+            return code
         if field.choices and isinstance(cell, str):
             if choice := field.choices.get(normalize_heading(cell)):
                 return choice
@@ -121,3 +120,13 @@ class Converter:
                 problems += (evolve(one, path=one.path or place) for one in error.problems)
         located = tuple(evolve(one, file=self.file, line=row.line) for one in problems)
         return Record(self.sheet, row.line, values, located, cells)
+
+
+def restore_code(code: object) -> str:
+    """Undo the number format that a program gave to a RUP or tender code.
+
+    >>> [restore_code(code) for code in ("60000001.0", "60,000,001", "60000001,60000002")]
+    ['60000001', '60000001', '60000001,60000002']
+    """
+    number = re.fullmatch(r"([0-9]+|[1-9][0-9]{0,2}(?:[.,\s][0-9]{3}){2,})(?:[.,]00?)?", str(code))
+    return re.sub("[^0-9]", "", number[1]) if number else str(code)
