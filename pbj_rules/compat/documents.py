@@ -10,21 +10,32 @@ from typing import TYPE_CHECKING, Any
 
 from attrs import evolve
 
-from pbj_rules import documents
 from pbj_rules.compat.profile import Office
+from pbj_rules.documents import bundling
+from pbj_rules.documents.lint import linting
+from pbj_rules.documents.review import reviewing
 from pbj_rules.fields.template_folder import SHIPPED, TemplateFolder
+from pbj_rules.office import recipes
 from pbj_rules.regulation.library import shipped_regulations
 from pbj_rules.support.deprecation import warn_deprecated
 from pbj_rules.support.resources import DEFAULT_REGULATION
 
 if TYPE_CHECKING:
-    from pbj_rules import Case, Problem, Result
-    from pbj_rules.documents import CaseReference, Change, Letter, Package, Paper, Profile, Review, ReviewSheet
+    from pbj_rules.case.model import Case
+    from pbj_rules.documents.letters import Letter, Package
+    from pbj_rules.documents.profile import Profile
+    from pbj_rules.documents.rendering import Paper
+    from pbj_rules.documents.review.basis import Change
+    from pbj_rules.documents.review.cover_sheet import ReviewSheet
+    from pbj_rules.documents.review.reviewing import Review
+    from pbj_rules.errors import Problem
     from pbj_rules.fields.declared import Fields
     from pbj_rules.inputs.shapes import Shape
+    from pbj_rules.office.recipes import CaseReference
     from pbj_rules.ooxml.opened import OpenedPaper
     from pbj_rules.ooxml.seal import Seal
     from pbj_rules.regulation.model import Regulation
+    from pbj_rules.result import Result
 
 
 def _convert_office(office: Office | Profile, directory: Path | None = None) -> Profile:
@@ -50,14 +61,14 @@ def render_papers(
     if numbers is not None and not hasattr(numbers, "given_before"):
         # Asked only of papers that are cited but not made, and this call makes all.
         numbers = SimpleNamespace(issue=numbers.issue, holder=numbers.holder, given_before=lambda _: None)
-    return documents.render_papers(case, result, _convert_office(office, directory), final=final, numbers=numbers)
+    return recipes.render_papers(case, result, _convert_office(office, directory), final=final, numbers=numbers)
 
 
 def review_papers(
     case: Case, result: Result, office: Office | Profile, regulation: Regulation, *, directory: Path | None = None
 ) -> tuple[Review, ...]:
     warn_deprecated("review_papers with office or directory", "PreparedCase.review")
-    reviews = documents.review_papers(case, result, _convert_office(office, directory), regulation)
+    reviews = recipes.review_papers(case, result, _convert_office(office, directory), regulation)
     for review in reviews:
         vars(review)["directory"] = directory
     return reviews
@@ -75,7 +86,7 @@ def review_sheet(
 ) -> ReviewSheet:
     warn_deprecated("review_sheet with office and profile", "profile and profile_file")
     converted = _convert_reviewed(office, reviews)
-    return documents.review_sheet(case, result, converted, regulation, reviews, file=file, profile_file=profile)
+    return recipes.review_sheet(case, result, converted, regulation, reviews, file=file, profile_file=profile)
 
 
 def sheet_changes(
@@ -88,19 +99,19 @@ def sheet_changes(
 ) -> list[Change]:
     """Deprecated: use `CaseReference.changes_since`."""
     warn_deprecated("sheet_changes", "CaseReference.changes_since")
-    now = documents.CaseReference(case, result, _convert_reviewed(office, reviews), regulation)
+    now = recipes.CaseReference(case, result, _convert_reviewed(office, reviews), regulation)
     now.reviews = tuple(reviews)
     return now.changes_since(signed)
 
 
 def index_page(case: Case, result: Result, papers: Sequence[Paper], regulation: Regulation) -> bytes:
     warn_deprecated("index_page without templates", "templates=office.templates")
-    return documents.index_page(case, result, papers, regulation, SHIPPED)
+    return bundling.index_page(case, result, papers, regulation, SHIPPED)
 
 
 def check_templates(directory: str | PathLike[str] | None = None) -> list[Problem]:
     warn_deprecated("check_templates with directory or without argument", "check_templates(office.templates)")
-    return documents.check_templates(SHIPPED if directory is None else directory)
+    return linting.check_templates(SHIPPED if directory is None else directory)
 
 
 def available_templates(directory: Path | None = None) -> frozenset[str]:
@@ -130,7 +141,7 @@ def init_reference(
 ) -> None:
     warn_deprecated("CaseReference with office or directory", "PreparedCase.reference")
     regulation = shipped_regulations()[DEFAULT_REGULATION]
-    documents.CaseReference.__init__(self, case, result, _convert_office(office, directory), regulation, register)
+    recipes.CaseReference.__init__(self, case, result, _convert_office(office, directory), regulation, register)
     vars(self).update(office=office, directory=directory)
 
 
@@ -141,7 +152,7 @@ def compare_paper(self: CaseReference, paper: OpenedPaper, seal: Seal) -> Any:
 
 def init_review(self: Review, rendered: Any, draft: Paper, statements: Any, anchors: Any, traced: bool) -> None:
     warn_deprecated("Review with traced", "its first four arguments")
-    documents.Review.__init__(self, rendered, draft, statements, anchors)
+    reviewing.Review.__init__(self, rendered, draft, statements, anchors)
     vars(self)["traced"] = traced
 
 

@@ -69,45 +69,33 @@ __all__ = [
 ]
 
 # A program that renders one paper from the cache needs few of these; each is imported when it is asked for.
-_WHERE: Final = {
-    "Change": "documents.review.basis",
-    "Difference": "documents.redlines.pairing",
-    "Pair": "documents.redlines.pairing",
-    "Package": "documents.letters",
-    "Statement": "documents.review.statements",
-    "Verification": "documents.verification.verifying",
-    "clean_copy": "documents.review.clean_copy",
-    **dict.fromkeys(("INDEX", "bundle", "index_page", "write_papers"), "documents.bundling"),
-    "check_templates": "documents.lint.linting",
-    **dict.fromkeys(("IssuedPaper", "Letter", "NumberFunction", "NumberSource"), "documents.letters"),
-    "Profile": "documents.profile",
-    **dict.fromkeys(("find_soffice", "to_pdf"), "documents.pdf"),
-    **dict.fromkeys(("differences", "pair_papers"), "documents.redlines.pairing"),
-    "redline": "documents.redlines.redlining",
-    "Paper": "documents.rendering",
-    "ReviewSheet": "documents.review.cover_sheet",
-    "Review": "documents.review.reviewing",
-    "read_sheet": "documents.review.sheet_reading",
-    "TemplateFolder": "fields.template_folder",
-    "verify_paper": "documents.verification.verifying",
-}
-# Published here for programs. They prepare their case through an office, so no module of this package may use them.
-_RECIPES: Final = ("CaseReference", "render_papers", "review_papers", "review_sheet")
-_DEPRECATED: Final = {
-    "Office": "profile",
-    "RegisterLine": "register",
-    "SqliteRegister": "register",
-    "available_templates": "documents",
-    "isian_shape": "documents",
-    "sheet_changes": "documents",
+# Some lie in higher layers, so modules of this package must not import from here.
+_EXPORTS: Final = {
+    "compat.documents": ("available_templates", "isian_shape", "sheet_changes"),
+    "compat.profile": ("Office",),
+    "compat.register": ("RegisterLine", "SqliteRegister"),
+    "documents.bundling": ("INDEX", "bundle", "index_page", "write_papers"),
+    "documents.letters": ("IssuedPaper", "Letter", "NumberFunction", "NumberSource", "Package"),
+    "documents.lint.linting": ("check_templates",),
+    "documents.pdf": ("find_soffice", "to_pdf"),
+    "documents.profile": ("Profile",),
+    "documents.redlines.pairing": ("Difference", "Pair", "differences", "pair_papers"),
+    "documents.redlines.redlining": ("redline",),
+    "documents.rendering": ("Paper",),
+    "documents.review.basis": ("Change",),
+    "documents.review.clean_copy": ("clean_copy",),
+    "documents.review.cover_sheet": ("ReviewSheet",),
+    "documents.review.reviewing": ("Review",),
+    "documents.review.sheet_reading": ("read_sheet",),
+    "documents.review.statements": ("Statement",),
+    "documents.verification.verifying": ("Verification", "verify_paper"),
+    "fields.template_folder": ("TemplateFolder",),
+    "office.recipes": ("CaseReference", "render_papers", "review_papers", "review_sheet"),
 }
 
 
 def __getattr__(name: str) -> Any:
-    if name in _DEPRECATED:
-        return getattr(import_module(f"pbj_rules.compat.{_DEPRECATED[name]}"), name)
-    if name in _RECIPES:
-        return getattr(import_module("pbj_rules.office.recipes"), name)
-    if name not in _WHERE:
-        raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
-    return getattr(import_module(f"pbj_rules.{_WHERE[name]}"), name)
+    for module, names in _EXPORTS.items():
+        if name in names:
+            return getattr(import_module(f"pbj_rules.{module}"), name)
+    raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
