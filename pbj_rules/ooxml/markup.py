@@ -7,7 +7,7 @@ from typing import Any, Final
 
 from lxml import etree
 
-__all__ = ["QR", "SPACE", "WP", "A", "R", "W", "columns_in", "parse", "w"]
+__all__ = ["QR", "SPACE", "WP", "A", "Element", "R", "W", "columns_in", "parse", "w"]
 
 W: Final = "http://schemas.openxmlformats.org/wordprocessingml/2006/main"
 WP: Final = "http://schemas.openxmlformats.org/drawingml/2006/wordprocessingDrawing"

@@ -9,12 +9,12 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from typing import Any, Final
+from typing import Final
 
 from attrs import define, field
 from lxml import etree
 
-from pbj_rules.ooxml.markup import SPACE, parse
+from pbj_rules.ooxml.markup import SPACE, Element, parse
 from pbj_rules.ooxml.page_text import BLOCKS, COUNTED, MARK, PageText, without_counters
 
 __all__ = ["are_plain", "hides_text", "marks_of", "paragraphs_of", "without_comments", "words_of"]
@@ -45,7 +45,6 @@ _DEEPEST_FIELD: Final = 20
 _OFF: Final = frozenset({"0", "false", "off"})
 _SHOWN: Final = str.maketrans({"\x1f": " ", "\x1e": " ", "\v": " ", "\t": " ", "\xad": None})
 _ANY_MARK: Final = re.compile(f"{MARK}([A-Za-z]+)[^{MARK}]*{MARK}")
-Element = Any
 
 
 def words_of(data: bytes) -> PageText:

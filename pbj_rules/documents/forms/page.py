@@ -10,7 +10,7 @@ from base64 import b64encode
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence, Set
 from functools import lru_cache
-from typing import Any, Final
+from typing import Final
 
 from attrs import define, field
 from lxml import etree
@@ -18,7 +18,7 @@ from markupsafe import Markup, escape
 
 from pbj_rules.documents.forms.binding import VALUE, VALUE_END
 from pbj_rules.fields.blanks import DOTS
-from pbj_rules.ooxml.markup import WP, A, R, w
+from pbj_rules.ooxml.markup import WP, A, Element, R, w
 from pbj_rules.ooxml.package import NUMBERING, STYLES, Package
 from pbj_rules.ooxml.packing import BODY
 
@@ -45,7 +45,6 @@ _VALUE: Final = w("val")
 _NAMESPACE: Final = len(w(""))
 # What encloses a piece of text: a value by its number, or the words of a rule by theirs.
 _Mark = tuple[str, int]
-Element = Any
 # Properties of an element by their names.
 _Properties = Mapping[str, Element]
 

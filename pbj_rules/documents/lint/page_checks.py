@@ -4,14 +4,14 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from typing import Any, Final
+from typing import Final
 
 from attrs import frozen
 
 from pbj_rules.documents.templates.blocks import BlockError, call_of
 from pbj_rules.documents.templates.mending import SplitTag, split_tags, typed_text
 from pbj_rules.documents.templates.tags import BrokenTagError, Tag, own_kind, tags_of
-from pbj_rules.ooxml.markup import w
+from pbj_rules.ooxml.markup import Element, w
 
 __all__ = ["PageFault", "page_faults", "tagged"]
 
@@ -28,7 +28,6 @@ _CONTENT: Final = {
 # Properties of runs that nobody sees.
 _UNSEEN: Final = frozenset(map(w, ("lang", "noProof", "bCs", "iCs", "szCs", "rPrChange", "webHidden", "kern")))
 _FONT_NAMES: Final = (w("ascii"), w("hAnsi"), w("asciiTheme"), w("hAnsiTheme"))
-Element = Any
 
 
 @frozen

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 from pathlib import Path
-from typing import Any, Final
+from typing import Final
 
 from attrs import define, field
 from jinja2 import TemplateSyntaxError, nodes
@@ -18,7 +18,7 @@ from pbj_rules.documents.templates.sayings import said
 from pbj_rules.documents.templates.signposts import SIGN, Place, Signs, one_sign_a_line, signs_on
 from pbj_rules.documents.templates.templating import Cut, cuts_of, parsed, patched
 from pbj_rules.errors import Problem
-from pbj_rules.ooxml.markup import parse, w
+from pbj_rules.ooxml.markup import Element, parse, w
 from pbj_rules.ooxml.package import write
 
 __all__ = ["ReadPage", "Source", "parsed_source", "problem_at", "read_page", "read_source"]
@@ -29,7 +29,6 @@ _PRINTED: Final = re.compile(r"\{\{.*?\}\}", re.DOTALL)
 # Words and formats without a tag are nothing to Jinja, and reading them takes half of the time.
 _SILENT: Final = re.compile(rb"<w:(p|r|pPr|rPr|trPr|tblPr|tblGrid)(?: [^>]*[^/])?>(?:(?!<w:[rp][ >])[^{])*?</w:\1>")
 _JOINING: Final = re.compile(rb"\{%-|-%\}")  # these take the text beside them along
-Element = Any
 
 
 @define

@@ -11,13 +11,12 @@ from typing import Any, Final
 
 from lxml import etree
 
-from pbj_rules.ooxml.markup import columns_in, w
+from pbj_rules.ooxml.markup import Element, columns_in, w
 
 __all__ = ["with_fitting_columns"]
 
 # Twentieths of a point: edges nearer to each other than this are one.
 _NEAR: Final = 15
-Element = Any
 
 
 def with_fitting_columns(root: Element) -> bool:

@@ -8,12 +8,12 @@ from __future__ import annotations
 
 from copy import deepcopy
 from itertools import count
-from typing import Any, Final
+from typing import Final
 
 from lxml import etree
 
 from pbj_rules.documents.redlines.versions import CHANGED, DELETED, INSERTED, goes, mark_goes
-from pbj_rules.ooxml.markup import w
+from pbj_rules.ooxml.markup import Element, w
 
 __all__ = ["with_whole_rows"]
 
@@ -22,7 +22,6 @@ _CELL_MARKS: Final = (w("cellIns"), w("cellDel"))
 _NOT_FORM: Final = INSERTED | DELETED | {w("rPr"), w("sectPr")}
 _DELETED_TEXT: Final = {w("t"): w("delText"), w("instrText"): w("delInstrText")}
 _TEXT: Final = {deleted: kept for kept, deleted in _DELETED_TEXT.items()}
-Element = Any
 
 
 def with_whole_rows(root: Element) -> bool:

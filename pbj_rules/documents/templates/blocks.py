@@ -10,13 +10,13 @@ import re
 from collections.abc import Callable, Mapping, Sequence
 from copy import deepcopy
 from pathlib import Path
-from typing import Any, Final
+from typing import Final
 
 from attrs import define, field, frozen
 
 from pbj_rules.documents.templates.signposts import SIGN, own_text
 from pbj_rules.inputs.shapes import nearest
-from pbj_rules.ooxml.markup import W, parse, w
+from pbj_rules.ooxml.markup import Element, W, parse, w
 from pbj_rules.ooxml.package import NUMBERING, STYLES, Package, write
 from pbj_rules.ooxml.packing import BODY, unpack
 
@@ -50,7 +50,6 @@ _EMBED: Final = "{http://schemas.openxmlformats.org/officeDocument/2006/relation
 # What a line says that is in no list; so does one whose list is gone.
 _NO_LIST: Final = "0"
 _NUMBERING_TYPE: Final = "application/vnd.openxmlformats-officedocument.wordprocessingml.numbering+xml"
-Element = Any
 
 
 class BlockError(ValueError):

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from typing import Any, Final
+from typing import Final
 
 from pbj_rules.documents.templates.look import Look, Page
 from pbj_rules.documents.templates.printing import TemplateFaultError
 from pbj_rules.ooxml.emblem import room
-from pbj_rules.ooxml.markup import QR, WP, A, R, parse, w
+from pbj_rules.ooxml.markup import QR, WP, A, Element, R, parse, w
 from pbj_rules.ooxml.package import Package, write
 from pbj_rules.ooxml.seal import QR_PICTURE, SEAL_PART, SEAL_TYPE, empty_seal
 
@@ -20,7 +20,6 @@ TYPE_PARTS: Final = ("word/styles.xml", "word/fontTable.xml")
 _LOGO: Final = "Logo"  # the name by which a template's drawing of the emblem is known
 _TWIPS_PER_MM: Final = 1440 / 25.4
 _SIDES: Final = {"top": "atas", "bottom": "bawah", "left": "kiri", "right": "kanan"}
-Element = Any
 
 
 def dress(parts: dict[str, bytes], look: Look) -> tuple[dict[str, bytes], frozenset[str]]:

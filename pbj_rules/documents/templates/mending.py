@@ -9,13 +9,13 @@ from __future__ import annotations
 
 import re
 from bisect import bisect_left, bisect_right
-from typing import Any, Final
+from typing import Final
 
 from attrs import frozen
 
 from pbj_rules.documents.templates.signposts import own_nodes
 from pbj_rules.documents.templates.tags import BrokenTagError, Tag, tags_of
-from pbj_rules.ooxml.markup import w
+from pbj_rules.ooxml.markup import Element, w
 
 __all__ = ["SplitTag", "mend_tags", "split_tags", "typed_text"]
 
@@ -23,7 +23,6 @@ __all__ = ["SplitTag", "mend_tags", "split_tags", "typed_text"]
 _TYPED: Final = {w("tab"): " ", w("br"): " ", w("cr"): " ", w("noBreakHyphen"): "-", w("softHyphen"): ""}
 _SPACE: Final = "{http://www.w3.org/XML/1998/namespace}space"
 _UNKNOWN: Final = re.compile(r"\{\{(r|tr|tc)\s")
-Element = Any
 
 
 @frozen

@@ -10,12 +10,12 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
-from typing import Any, Final
+from typing import Final
 
 from attrs import define, field, frozen
 from lxml import etree
 
-from pbj_rules.ooxml.markup import R, parse, w
+from pbj_rules.ooxml.markup import Element, R, parse, w
 from pbj_rules.ooxml.package import Package
 from pbj_rules.ooxml.packing import BODY
 
@@ -40,7 +40,6 @@ _QUOTED: Final = 100
 _KINDS: Final = {"header": "kepala halaman", "footer": "kaki halaman"}
 _TYPES: Final = {"default": "", "first": " pertama", "even": " genap"}
 _OTHERS: Final = {"footnotes": "catatan kaki", "endnotes": "catatan akhir", "comments": "komentar"}
-Element = Any
 
 
 @frozen
