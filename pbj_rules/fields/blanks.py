@@ -114,16 +114,11 @@ class MissingList(list[Any]):
 
     def __init__(self, blank: Blank, row: dict[str, Any]) -> None:
         super().__init__([row])
-        self._blank = blank
+        self.blank = blank
 
     def __iter__(self) -> Iterator[Any]:
-        self._blank.note()
+        self.blank.note()
         return super().__iter__()
-
-    @property
-    def blank(self) -> Blank:
-        """The blank of the list itself."""
-        return self._blank
 
     @property
     def row(self) -> dict[str, Any]:

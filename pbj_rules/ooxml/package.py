@@ -64,7 +64,7 @@ class Package:
         root = parse(self.parts.get(name, _EMPTY_RELATIONS))
         taken = {item.get("Id") for item in root}
         identifier = next(f"rId{n}" for n in range(1, 10_000) if f"rId{n}" not in taken)
-        made = etree.SubElement(root, f"{_RELATIONS}Relationship", Id=identifier, Type=_type(kind))
+        made = etree.SubElement(root, f"{_RELATIONS}Relationship", Id=identifier, Type=RELATION + kind)
         made.set("Target", posixpath.relpath(target, posixpath.dirname(part) or "."))
         self.parts[name] = write(root)
         return identifier
@@ -105,10 +105,6 @@ class Package:
             root.insert(0, etree.Element(f"{_TYPES}Default", Extension="png", ContentType="image/png"))
             self.parts[TYPES] = write(root)
         return name
-
-
-def _type(kind: str) -> str:
-    return RELATION + kind
 
 
 def _relations_of(part: str) -> str:

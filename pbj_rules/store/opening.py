@@ -71,7 +71,7 @@ class Store:
         """Gives numbers to papers, while others wait their turn::
 
             with store.numbering() as numbers:
-                papers = render_papers(case, result, office, final=True, numbers=numbers)
+                papers = office.render(case, final=True, numbers=numbers)
                 write_papers(papers, folder, when_staged=numbers.keep)
 
         Left normally, the numbers are given; left with an error, or killed, none was. So they are kept after all

@@ -46,19 +46,12 @@ def alternatives(name: str) -> list[str]:
 
 def names_of(node: nodes.Node, scope: Scope) -> tuple[str, ...]:
     """Every dotted name that an expression reads, in their order; what chooses between others comes after them."""
-    found: dict[str, None] = {}
-    _collect(node, scope, found)
-    return tuple(found)
-
-
-def _collect(node: nodes.Node, scope: Scope, found: dict[str, None]) -> None:
     if isinstance(node, nodes.Name | nodes.Getattr | nodes.Getitem):
-        if name := dotted(node, scope):
-            found.update(dict.fromkeys(alternatives(name)))
-        return
-    chosen = (node.expr1, node.expr2, node.test) if isinstance(node, nodes.CondExpr) else node.iter_child_nodes()
-    for child in filter(None, chosen):
-        _collect(child, scope, found)
+        found = alternatives(name) if (name := dotted(node, scope)) else []
+    else:
+        children = (node.expr1, node.expr2, node.test) if isinstance(node, nodes.CondExpr) else node.iter_child_nodes()
+        found = [one for child in filter(None, children) for one in names_of(child, scope)]
+    return tuple(dict.fromkeys(found))
 
 
 def rule_names(node: nodes.Node, scope: Scope) -> tuple[str, ...]:
