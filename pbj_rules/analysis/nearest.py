@@ -68,9 +68,11 @@ class WhyNot:
 
 
 def why_not(engine: Engine, case: Case | Mapping[str, Any] | str | PathLike[str], wanted: Wanted | str) -> WhyNot:
-    """The smallest changes of the case that give the wanted value (``kuorum-peserta=terpenuhi``), each evaluated.
+    """Return the smallest changes of facts that give the ``wanted`` value, such as ``kuorum-peserta=terpenuhi``.
 
-    Raises InputError for a bad case or question, EvaluationError where the rules contradict themselves for the case.
+    Raises:
+        InputError: The case or ``wanted`` is invalid.
+        EvaluationError: The rules give no answer, or two.
     """
     case = engine.read(case)
     regulation = engine.ruling(case).regulation

@@ -67,9 +67,11 @@ class Missing:
 
 
 def missing(engine: Engine, case: Case | Mapping[str, Any] | str | PathLike[str]) -> Missing:
-    """The facts that the case (or the mapping or file of one) still needs.
+    """Return the facts that a case needs now or may need later.
 
-    Raises InputError for a bad case, PbjError where the ways on are too many to look at all.
+    Raises:
+        InputError: The case is invalid.
+        PbjError: There are too many paths to explore.
     """
     case = engine.read(case)
     result = engine.evaluate(case)

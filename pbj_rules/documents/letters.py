@@ -27,10 +27,7 @@ __all__ = [
 
 @frozen
 class Package:
-    """What a case is about, as far as it says: a package, by RUP code and name.
-
-    Where it has none, whoever applies for an account, by NPWP or NIP and name; ``kind`` is then `pemohon`.
-    """
+    """The subject of a case: a package by RUP code and name, or an applicant (``pemohon``) by NPWP or NIP."""
 
     code: str | None = None
     name: str | None = None
@@ -39,7 +36,7 @@ class Package:
     @classmethod
     @accept_old_calls("documents.make_package", when=lambda args: isinstance(args[-1], Mapping))
     def of(cls, case: Case) -> Package:
-        """The applicant is the first of the bidders, or the auditor."""
+        """Return the case's package, else its applicant: the first bidder or the auditor."""
         if case.paket:
             return cls(case.paket.get("kode_rup"), case.paket.get("nama"))
         applicant = next(iter(case.penyedia), None) or case.pejabat.get("auditor")
@@ -49,7 +46,7 @@ class Package:
         return cls(canonical_npwp(npwp) if npwp else applicant.get("nip"), applicant.get("nama"), "pemohon")
 
     def differs_from(self, other: Package) -> bool:
-        """By code, or by name where either has no code; where that is missing too, nothing tells them apart."""
+        """Return whether the codes differ, or the names if a code is missing; False if neither can be compared."""
         if self.code and other.code:
             return (self.kind, self.code) != (other.kind, other.code)
         return bool(self.name and other.name) and (self.kind, self.name) != (other.kind, other.name)

@@ -40,10 +40,11 @@ class Pair:
 
 @frozen
 class Difference:
-    """What became of a pair. ``paper``: the redline, None where there is nothing to show.
+    """The comparison of a pair, with counts of insertions, deletions and format changes.
 
-    ``state``: ``sama``, ``berubah``, ``baru`` (B alone has it), ``hilang`` (A alone), ``tampilan`` (another look that
-    tracked changes cannot tell, the same words). ``insertions``, ``deletions``, ``forms``: how many changes.
+    Attributes:
+        state: ``sama``, ``berubah``, ``baru`` (only in B), ``hilang`` (only in A) or ``tampilan`` (layout only).
+        paper: The redline; None if there is nothing to mark.
     """
 
     pair: Pair

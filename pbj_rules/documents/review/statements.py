@@ -25,10 +25,12 @@ _UNSAID: Final = "kode_verifikasi"
 
 @frozen
 class Statement:
-    """What a paper says.
+    """One statement of a paper: its subject ``hal`` and its wording ``isi``.
 
-    ``kelompok``: the record or the item of a list that it is about; empty where it stands alone. ``hal``: of what;
-    ``isi``: the words; ``asal``: from where; ``sumber``: its key there, or the decision with its row and basis.
+    Attributes:
+        kelompok: The record or list item that it belongs to, if any.
+        asal: Where the value comes from.
+        sumber: Its key there, or the decision with its row and basis.
     """
 
     kelompok: str
