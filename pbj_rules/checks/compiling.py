@@ -261,7 +261,7 @@ def _join(parts: list[Told], *, decisive: bool) -> Told:
     def holds(names: Known) -> bool | None:
         known: bool | None = not decisive
         for part in parts:
-            told = part(names)
+            told: bool | None = part(names)
             if told is decisive:
                 return decisive
             if told is None:

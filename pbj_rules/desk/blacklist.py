@@ -20,7 +20,7 @@ from pbj_rules.support.files import write_files
 from pbj_rules.tables.account import Account
 from pbj_rules.tables.sources import Source
 from pbj_rules.values.formatting import angka, tanggal_panjang
-from pbj_rules.values.npwp import is_regular_npwp
+from pbj_rules.values.npwp import parse_npwp
 
 __all__ = ["import_blacklist", "summarize_blacklist"]
 
@@ -61,6 +61,6 @@ def summarize_blacklist(blacklist: Blacklist) -> list[str]:
         f"{angka(len(blacklist.entries))} entri, {describe_source(blacklist.source, date.min) or 'tanpa tanggal'}.",
         f"Menurut statusnya: {', '.join(f'{angka(count)} {status}' for status, count in statuses.most_common())}.",
     ]
-    if partial := sum(not is_regular_npwp(entry.get("npwp", "")) for entry in blacklist.entries):
+    if partial := sum(not parse_npwp(entry.get("npwp", "")) for entry in blacklist.entries):
         lines.append(f"{angka(partial)} entri tanpa NPWP utuh: penyedia yang cocok ditanyakan, tidak langsung ditolak.")
     return lines

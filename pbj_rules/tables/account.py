@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable
-from typing import Any, Final
+from typing import Final
 
 from attrs import Factory, define
 
@@ -37,12 +37,6 @@ class _Tally:
             more = f" dan {angka(count - _EXAMPLES)} lainnya" if count > _EXAMPLES else ""
             where = f"Lembar “{sheet}” baris" if sheet else "Baris"
             yield f"{where} {lines}{more} {verb}: {reason.rstrip('.')}."
-
-    def to_list(self) -> list[dict[str, Any]]:
-        return [
-            {"lembar": sheet, "sebab": reason, "jumlah": count, "baris": list(self.examples[sheet, reason])}
-            for (sheet, reason), count in self.counts.items()
-        ]
 
 
 @define
@@ -100,16 +94,3 @@ class Account:
         if self.unused:
             lines.append(f"Kolom yang tidak dipakai: {', '.join(' '.join(one.split())[:60] for one in self.unused)}.")
         return lines + self.notes
-
-    def to_dict(self) -> dict[str, Any]:
-        """The account in plain JSON values."""
-        return {
-            "berkas": self.file,
-            "diambil": self.taken,
-            "lembar": dict(self.sheets),
-            "lembar_tidak_dibaca": dict(self.unread),
-            "dilewati": self._skipped.to_list(),
-            "ditolak": self._refused.to_list(),
-            "kolom_tidak_dipakai": list(self.unused),
-            "catatan": list(self.notes),
-        }

@@ -17,7 +17,7 @@ from pbj_rules.tables.layout import Field, Layout
 from pbj_rules.tables.rows import NUMBER_KINDS, classify_rows
 from pbj_rules.tables.sources import Source
 
-__all__ = ["Record", "Table", "find_tables", "read_records"]
+__all__ = ["Record", "Table", "find_tables"]
 
 
 @frozen(slots=False)
@@ -85,12 +85,6 @@ class Table:
                 yield row
             elif row.line < self.header.rows[0].line:
                 account.skip(row.line, "di atas judul kolom", self.sheet.name)
-
-
-def read_records(source: Source, layout: Layout, account: Account) -> Iterator[Record]:
-    """Every data row of every data sheet. The caller records each in ``account`` as taken or refused."""
-    for table in find_tables(source, layout, account):
-        yield from table.records(account)
 
 
 def find_tables(source: Source, layout: Layout, account: Account) -> list[Table]:

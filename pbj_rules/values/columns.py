@@ -15,7 +15,7 @@ from pbj_rules.values.numbers import OTHER_SIGN, find_decimal_sign, is_ambiguous
 from pbj_rules.values.quantities import find_figures
 from pbj_rules.values.text import MAX_LENGTH, normalize_text
 
-__all__ = ["SCANNED_KINDS", "ColumnScanner", "find_scale", "infer_convention", "infer_conventions"]
+__all__ = ["SCANNED_KINDS", "ColumnScanner", "find_scale", "infer_conventions"]
 
 SCANNED_KINDS: Final = frozenset({"rupiah", "jumlah", "bilangan", "ukuran", "tanggal"})
 _SCALES: Final = {**SCALES, "thousand": 10**3, "million": 10**6, "billion": 10**9}
@@ -140,11 +140,3 @@ class ColumnScanner:
 def infer_conventions(columns: Sequence[ColumnScanner]) -> list[Convention]:
     """Return the convention of each scanned column of one table."""
     return [column.convention(columns) for column in columns]
-
-
-def infer_convention(kind: str, heading: str, cells: Iterable[object]) -> Convention:
-    """Return the convention of a column that stands alone."""
-    column = ColumnScanner(kind, heading)
-    for cell in cells:
-        column.add(cell)
-    return column.convention()

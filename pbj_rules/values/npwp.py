@@ -6,7 +6,7 @@ import re
 from typing import Final
 from unicodedata import normalize
 
-__all__ = ["HIDDEN", "canonical_npwp", "is_regular_npwp", "parse_mask", "parse_npwp", "restore_npwp"]
+__all__ = ["HIDDEN", "canonical_npwp", "parse_mask", "parse_npwp", "restore_npwp"]
 
 HIDDEN: Final = "*"
 
@@ -60,11 +60,6 @@ def restore_npwp(written: str) -> str:
 def canonical_npwp(written: str) -> str:
     """A key that is equal for all spellings of one NPWP; of any other text, its letters and digits."""
     return parse_npwp(written) or "".join(filter(str.isalnum, written))
-
-
-def is_regular_npwp(written: str) -> bool:
-    """Whether the text gives a whole NPWP."""
-    return parse_npwp(written) is not None
 
 
 def _positions(written: str) -> str:

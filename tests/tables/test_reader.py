@@ -11,7 +11,7 @@ from openpyxl import Workbook
 from pbj_rules.errors import InputError
 from pbj_rules.tables.account import Account
 from pbj_rules.tables.layout import Field, Layout
-from pbj_rules.tables.reader import find_tables, read_records
+from pbj_rules.tables.reader import find_tables
 from pbj_rules.tables.sources import open_source
 from pbj_rules.tables.vocabulary import choice_spellings, load_aliases
 
@@ -28,7 +28,7 @@ LAYOUT = Layout.from_fields(FIELDS, load_aliases("paket"), ("nama",))
 
 def read(content):
     account = Account()
-    records = read_records(open_source(content), LAYOUT, account)
+    records = (one for table in find_tables(open_source(content), LAYOUT, account) for one in table.records(account))
     return [one.problems[0].message if one.problems else one.values for one in records], account
 
 

@@ -161,4 +161,4 @@ def test_the_account_counts_everything_and_keeps_little():
     ]
     assert lines[-1] == "Kolom yang tidak dipakai: mak."
     assert len(lines) < 30
-    assert sum(one["jumlah"] for one in account.to_dict()["ditolak"]) == 1000
+    assert account.refused == 1000

@@ -6,8 +6,9 @@ from decimal import Decimal
 import pytest
 
 from pbj_rules.errors import InputError
-from pbj_rules.values.columns import ColumnScanner, infer_convention, infer_conventions
+from pbj_rules.values.columns import ColumnScanner, infer_conventions
 from pbj_rules.values.parse import parse_value
+from tests.values.conventions import infer_convention
 
 
 @pytest.mark.parametrize(

@@ -14,12 +14,12 @@ from pbj_rules.case.parts import AMOUNT, LINE, MAX_COUNT, SCORE
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import node_from_python, read_text
 from pbj_rules.inputs.shapes import INVALID, Day, Flag, Integer, ListOf, Number, read_shape
-from pbj_rules.values.columns import infer_convention
 from pbj_rules.values.dates import find_date
 from pbj_rules.values.formatting import angka, rupiah, rupiah_ringkas, rupiah_terbilang
 from pbj_rules.values.money import round_money
 from pbj_rules.values.parse import parse_value
 from pbj_rules.values.quantities import quantity_amount, quantity_unit
+from tests.values.conventions import infer_convention
 
 SHAPES = {"rupiah": AMOUNT, "tanggal": Day(), "jumlah": Integer(0, MAX_COUNT), "bilangan": Number(), "ya-tidak": Flag()}
 SEN = Decimal("1399812345.61")
