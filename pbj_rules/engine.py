@@ -20,6 +20,7 @@ from pbj_rules.evaluation.program import Program, program_for
 from pbj_rules.evaluation.question import Question
 from pbj_rules.evaluation.trace import Evaluator, Trace, waiting
 from pbj_rules.inputs import Node, node_from_python, printable, read_file
+from pbj_rules.inputs.formats import allow_version, strip_version
 from pbj_rules.inputs.shapes import Anything, Day, MapOf, Shape, nearest, parse_shape, read_shape, shown
 from pbj_rules.language.tree import Source
 from pbj_rules.regulation.in_force import IN_FORCE, Ruling, law_in_force, out_of_force
@@ -179,7 +180,7 @@ class Engine:
         """Return the JSON Schema of a case file, including the fields of its papers."""
         from pbj_rules.regulation.files import file_schema  # with the shapes of all rule files
 
-        return file_schema(self._case_file(self.regulation))
+        return allow_version(file_schema(self._case_file(self.regulation)), "kasus")
 
     def with_papers(self, templates: frozenset[str], isian: Shape, blacklist: Blacklist | None = None) -> Engine:
         """Return a copy with an office's template ids, ``isian`` shape and blacklist."""
@@ -282,6 +283,7 @@ class Engine:
             raise InputError.of(
                 f"{type(case).__name__} bukan kasus", expected="Case, mapping, atau nama berkas", kode="bukan-kasus"
             )
+        node = strip_version(node, "kasus", file)
         read, problems = read_shape(self._case_file(self._chosen_in(node)), node, file)
         if problems:
             raise InputError(sorted(problems, key=lambda problem: problem.line or 0))

@@ -14,6 +14,7 @@ from attrs import Attribute, evolve, field, fields, frozen
 from attrs.validators import in_
 
 from pbj_rules.errors import InputError
+from pbj_rules.inputs.formats import parse_version
 from pbj_rules.support.deprecation import OldMember, accept_old_calls
 
 __all__ = [
@@ -270,9 +271,14 @@ class Result:
     @classmethod
     def from_dict(cls, plain: Mapping[str, Any]) -> Result:
         """Rebuild a result from the output of `to_dict`, of any release. Raises InputError for other data."""
+        parse_version(plain.get("skema") if isinstance(plain, Mapping) else None, "hasil")
         try:
+            if "versi" not in plain:
+                from pbj_rules.migrations.results import migrate_result
+
+                plain = migrate_result(plain)
             return cls(**{key: _made(key, value) for key, value in plain.items()})
-        except (AttributeError, TypeError, ValueError) as error:
+        except (AttributeError, KeyError, TypeError, ValueError) as error:
             raise InputError.of("ini bukan hasil evaluasi yang utuh", expected=SCHEMA, kode="bukan-hasil") from error
 
     def with_files(

@@ -16,6 +16,7 @@ from pbj_rules import errors, result
 from pbj_rules.analysis.expectations import expectation_shape
 from pbj_rules.engine import Engine
 from pbj_rules.evaluation.question import Question
+from pbj_rules.inputs.formats import allow_version
 from pbj_rules.inputs.shapes import MapOf, Shape
 from pbj_rules.regulation.calendar import HOLIDAY_FILE
 from pbj_rules.regulation.files import FILES, HEAD_FILE, SOP_FILE, file_schema
@@ -45,11 +46,12 @@ def schemas(engine: Engine) -> dict[str, dict[str, Any]]:
     Cases are those of the engine's own regulation, which may choose any that it knows.
     """
     shapes: dict[str, Shape] = {"regulasi": HEAD_FILE, "sop": SOP_FILE, **FILES, "lapisan": LAYER_FILE}
-    shapes["hari-libur"] = HOLIDAY_FILE
-    shapes["daftar-hitam"] = VOCABULARY_FILE
-    made = {f"{name}.schema.json": file_schema(shape) for name, shape in shapes.items()}
+    made = {f"{name}.schema.json": allow_version(file_schema(shape), "aturan") for name, shape in shapes.items()}
+    made["hari-libur.schema.json"] = file_schema(HOLIDAY_FILE)
+    made["daftar-hitam.schema.json"] = file_schema(VOCABULARY_FILE)
     made["kasus.schema.json"] = engine.schema()
-    made["harapan.schema.json"] = {**_HEAD, **MapOf(expectation_shape(engine.regulations.values(), "")).schema()}
+    expected = MapOf(expectation_shape(engine.regulations.values(), ""))
+    made["harapan.schema.json"] = allow_version(file_schema(expected), "harapan")
     return made | answers()
 
 

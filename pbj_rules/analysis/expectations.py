@@ -15,7 +15,8 @@ from attrs import frozen
 from pbj_rules.case.model import Case
 from pbj_rules.engine import Engine
 from pbj_rules.errors import InputError, Problem, collect_problems
-from pbj_rules.inputs import Node, one_line, read_file
+from pbj_rules.inputs import Node, one_line
+from pbj_rules.inputs.formats import read_versioned
 from pbj_rules.inputs.shapes import (
     Anything,
     Choice,
@@ -84,7 +85,7 @@ def try_cases(engine: Engine, folder: Path) -> tuple[Tried, ...]:
         beside = [path for path in files if path.parent == file.parent]
         shapes = {path.stem: _shape_of(engine, cases[path]) if path in cases else Anything() for path in beside}
         try:
-            node = read_file(file)
+            node = read_versioned(file, "harapan")
         except InputError as error:
             problems += error.problems
             continue

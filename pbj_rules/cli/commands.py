@@ -45,6 +45,7 @@ _COMMANDS: Final = {
         "register": "daftar nomor yang sudah diberikan register nomor",
         "backup": "salin semua simpanan kantor ke satu berkas",
         "restore": "pulihkan salinan itu, atau pindahkan ke database",
+        "upgrade": "mutakhirkan folder kantor, aturan atau templat versi lama",
     },
     "Untuk tim hukum dan auditor": {
         "sop": "daftar SOP, atau satu SOP baris demi baris",
@@ -69,7 +70,7 @@ _COMMANDS: Final = {
         "version": "versi program, peraturan dan mesin",
     },
 }
-_WITHOUT_OFFICE: Final = ("init",)  # it makes one
+_WITHOUT_OFFICE: Final = ("init", "upgrade")  # they take the folder as their argument
 
 
 def parse(arguments: list[str]) -> tuple[Command, argparse.Namespace]:

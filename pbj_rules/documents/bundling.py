@@ -13,7 +13,7 @@ from attrs import frozen
 from jinja2 import Environment, FileSystemLoader, StrictUndefined, Template
 
 from pbj_rules.case.model import Case
-from pbj_rules.documents.keeping import sealed_page
+from pbj_rules.documents.keeping import avoid_original, sealed_page
 from pbj_rules.documents.rendering import Paper
 from pbj_rules.explanation.cases import CaseTeller, readings_used
 from pbj_rules.explanation.national import differences, title
@@ -88,6 +88,8 @@ def write_papers(
 ) -> tuple[Path, ...]:
     """Write all papers, replacing files of the same names, and return their paths. A failure changes nothing.
 
+    A final paper of the first release is never replaced: the new one is written beside it as ``NAME.baru.docx``.
+
     Args:
         papers: Their names may include a subfolder.
         directory: Created if missing.
@@ -95,7 +97,7 @@ def write_papers(
         when_staged: Called just before the files are moved into place.
     """
     target = Path(directory)
-    files = tuple(target / paper.name for paper in papers)
+    files = tuple(avoid_original(target / paper.name, paper.content) for paper in papers)
     contents = (paper.content for paper in papers)
     stale_files = (target / name for name in stale)
     write_files(zip(files, contents, strict=True), folder=target, stale=stale_files, when_staged=when_staged)

@@ -5,8 +5,8 @@ Whatever its case says by then is told beside it. To correct it is to issue anot
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Final
+from collections.abc import Mapping, Sequence
+from typing import TYPE_CHECKING, Final
 
 from attrs import evolve, frozen
 
@@ -15,6 +15,9 @@ from pbj_rules.documents.letters import IssuedPaper, KeepingSource, Letter, Numb
 from pbj_rules.documents.paper import Paper
 from pbj_rules.fields.blanks import OPEN, Blanks
 from pbj_rules.fields.filling import Filler
+
+if TYPE_CHECKING:
+    from pbj_rules.documents.adoption import Original
 
 __all__ = ["Issuing"]
 
@@ -27,7 +30,7 @@ class Issuing:
     """The papers of a case that left before, by their places in it, and what keeps those that leave now."""
 
     source: KeepingSource | None
-    before: Mapping[tuple[str, int, str], IssuedPaper]
+    before: dict[tuple[str, int, str], IssuedPaper]
 
     @classmethod
     def of(cls, case: Case, source: NumberSource | None) -> Issuing:
@@ -42,6 +45,17 @@ class Issuing:
     def numbers(self) -> dict[tuple[str, int, str], str]:
         """The whole numbers of what left before."""
         return {place: paper.number for place, paper in self.before.items()}
+
+    def adopt(self, originals: Sequence[Original], letter: Letter, number: str) -> bool:
+        """Keep the original of a paper as issued, if there is one. ``number``: empty for a kind that prints none."""
+        from pbj_rules.documents.adoption import match_original
+
+        original = match_original(originals, letter.case, letter.paper, letter.production, number)
+        if original is None or letter.corrects or self.source is None:
+            return False
+        self.before[letter.place] = IssuedPaper(letter, number, original.code, {})
+        self.source.keep_paper(self.before[letter.place], original.content)
+        return True
 
     def issued(self, paper: Paper, letter: Letter, number: str, reasons: Mapping[str, str]) -> Paper:
         """The paper as it leaves: as it left before, or as it was made now, which is then kept."""

@@ -13,7 +13,7 @@ from typing import Final
 
 from pbj_rules.errors import InputError
 
-__all__ = ["BESIDE", "free_name", "sealed_page"]
+__all__ = ["BESIDE", "avoid_original", "free_name", "sealed_page"]
 
 # What the name of a file that another had to make way for ends in, before its kind.
 BESIDE: Final = ".baru"
@@ -31,6 +31,17 @@ def free_name(folder: str | PathLike[str], name: str, *others: str) -> str:
     return str(path)
 
 
+def avoid_original(file: Path, content: bytes) -> Path:
+    """Return the path to write to: another one where ``content`` would replace an old final paper."""
+    if file.suffix != ".docx" or not isfile(file):
+        return file
+    from pbj_rules.documents.adoption import read_original
+
+    if (old := file.read_bytes()) == content or read_original(file.name, old) is None:
+        return file
+    return file.with_name(free_name(file.parent, file.name))
+
+
 def sealed_page(page: bytes) -> bytes:
     """A page that tells whether somebody changed it."""
     return page + f"<!-- pbj-rules {hashlib.sha256(page).hexdigest()} -->\n".encode()
@@ -43,6 +54,7 @@ def _is_changed(file: Path) -> bool:
 
 def _is_as_written(name: str, data: bytes) -> bool:
     # Needed only where papers are written a second time.
+    from pbj_rules.documents.adoption import read_original
     from pbj_rules.documents.pdf import is_as_made
     from pbj_rules.documents.review.sheet_reading import is_whole
     from pbj_rules.documents.verification.verifying import verify_paper
@@ -50,7 +62,7 @@ def _is_as_written(name: str, data: bytes) -> bool:
     kind = PurePosixPath(name).suffix
     if kind == ".docx":
         try:
-            return verify_paper(data).putusan == "asli"
+            return verify_paper(data).putusan == "asli" and read_original(name, data) is None
         except InputError:
             return False
     if kind == ".zip":

@@ -23,6 +23,7 @@ from pbj_rules.fields.declared import EVERY, MEMBERS, OFFICIALS, Fields, record_
 from pbj_rules.fields.template_folder import TemplateFolder
 from pbj_rules.inputs import Node, read_file
 from pbj_rules.inputs.declarations import Made, beside, key
+from pbj_rules.inputs.formats import read_versioned
 from pbj_rules.inputs.shapes import (
     INVALID,
     Choice,
@@ -216,7 +217,7 @@ class Profile:
 
         ``example`` names a profile that supplies the layout and number patterns missing from this one.
         """
-        node = read_file(path, cached=True)
+        node = read_versioned(path, "profil")
         if example is not None and isinstance(node.value, dict) and any(key not in node.value for key in _USUAL):
             usual = read_file(example, cached=True)
             inherited = {key: usual.value[key] for key in _USUAL if key in usual.value and key not in node.value}

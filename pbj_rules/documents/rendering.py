@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import nullcontext
 from functools import cache, cached_property, partial
 from html import unescape
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from attrs import evolve, frozen
 
@@ -29,6 +29,9 @@ from pbj_rules.fields.entries import with_entries_read
 from pbj_rules.ooxml.properties import file_properties
 from pbj_rules.result import Result
 from pbj_rules.support.logs import log
+
+if TYPE_CHECKING:
+    from pbj_rules.documents.adoption import Original
 
 __all__ = ["Paper", "Ready", "Rendered", "ready_paper", "render_papers", "rendered_papers"]
 
@@ -120,8 +123,9 @@ def rendered_papers(
     only: Iterable[str] | None = None,
     final: bool = False,
     numbers: NumberSource | None = None,
+    originals: Sequence[Original] = (),
 ) -> tuple[Rendered, ...]:
-    """The same papers, each with its production, template and values."""
+    """The same papers, each with its production, template and values. ``originals``: old finals to adopt."""
     if final and result.pemeriksaan is None:
         remedy = "terbitkan melalui `Office.prepare(kasus).render(final=True)`"
         raise InputError.of("kasus ini belum diperiksa", remedy=remedy, kode="pemeriksaan-salah")
@@ -146,9 +150,12 @@ def rendered_papers(
                 blocks[file.parent] = stamps_of(profile.templates.blocks_of(file).values())
             try:
                 template = compile_template(file, look, blocks[file.parent])
+                context, found = values.of(production, template.variables)
+                if originals and not stands and not found:
+                    number = str(context["nomor"]) if "nomor" in template.variables else ""
+                    stands = issuing.adopt(originals, values.letter(production, context["tanggal"]), number)
                 if not stands:
                     read.append((production, template))
-                context, found = values.of(production, template.variables)
                 changed = {} if found else template.render(context)
             except TemplateFaultError as fault:
                 problems.append(_fault(file, fault))

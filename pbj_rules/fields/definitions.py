@@ -13,6 +13,7 @@ from pbj_rules.errors import InputError, Problem
 from pbj_rules.fields.number_patterns import NumberPattern, PatternShape
 from pbj_rules.inputs import Node, merge_nodes, read_file
 from pbj_rules.inputs.declarations import Made, beside, key
+from pbj_rules.inputs.formats import read_versioned
 from pbj_rules.inputs.shapes import INVALID, Choice, Flag, Lazy, MapOf, Place, Text, TupleOf, nearest, read_shape
 from pbj_rules.regulation.checks import Formula
 from pbj_rules.regulation.known import ID
@@ -170,7 +171,7 @@ def read_definitions(files: Sequence[Path], fields: Fields) -> Definitions:
     base, *overrides = files
     node = read_file(base, cached=True).in_file(str(base))
     for file in overrides:
-        node = merge_nodes(node, read_file(file, cached=True).in_file(str(file)), str(file), problems)
+        node = merge_nodes(node, read_versioned(file, "templat").in_file(str(file)), str(file), problems)
     papers = {*fields.papers, *fields.shared, *fields.cited}
     columns = {
         f"{paper}.{entry.name}.{column.name}"

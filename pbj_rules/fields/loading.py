@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from functools import lru_cache
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any, Final, TypeVar
 
 from attrs import evolve
 
@@ -17,12 +17,15 @@ from pbj_rules.errors import InputError, Problem, collect_problems
 from pbj_rules.fields.declared import Fields, PaperFields
 from pbj_rules.inputs import Node, merge_nodes, read_file, shapes
 from pbj_rules.inputs.declarations import Made
+from pbj_rules.inputs.formats import KEY, old_folder, read_versioned
 from pbj_rules.support.cache import get_or_build, make_key
-from pbj_rules.support.resources import FIELDS, OWN_TEMPLATES, template_paths
+from pbj_rules.support.resources import FIELDS, OWN_TEMPLATES, template_paths, templates_directory
 
 __all__ = ["read_fields"]
 
 _Declared = TypeVar("_Declared", Fields, PaperFields)
+# Keys that only the first release wrote.
+_OBSOLETE: Final = {Fields: {"kasus"}, PaperFields: {"dari", "bersama"}}
 
 
 def read_fields(folder: Path, own: Path | None = None) -> Fields:
@@ -48,7 +51,14 @@ def _kept(
     key: str, common: tuple[Path, ...], papers: tuple[tuple[str, tuple[Path, ...]], ...], bare: tuple[Path, ...]
 ) -> Fields:
     """The fields of files, as the cache has them under ``key``, else read; ``bare``: templates without any."""
-    return get_or_build(key, lambda: _made(common, papers, bare))
+    fields = get_or_build(key, lambda: _made(common, papers, bare))
+    folder = common[0].parent
+    if folder != templates_directory() and KEY not in read_file(common[0], cached=True).value:
+        import logging  # commands start without it
+
+        # It still loads, but lacks corrections such as printing a contract as its addenda changed it.
+        logging.getLogger("pbj_rules").warning("Peringatan: %s", old_folder(folder, "templat"))
+    return fields
 
 
 def _made(common: tuple[Path, ...], papers: tuple[tuple[str, tuple[Path, ...]], ...], bare: tuple[Path, ...]) -> Fields:
@@ -59,7 +69,7 @@ def _made(common: tuple[Path, ...], papers: tuple[tuple[str, tuple[Path, ...]], 
     declared = _read(Fields, common, problems)
     made = {name: _read(PaperFields, files, problems) for name, files in papers}
     if problems:
-        raise InputError(problems)
+        raise InputError([one for one in problems if one.kode.startswith("format-")][:1] or problems)
     made |= {file.stem: PaperFields(id=file.stem, file=str(file)) for file in bare}
     fields = evolve(declared, papers=made)
     if problems := unknown_names(fields):
@@ -73,7 +83,9 @@ def _read(of: type[_Declared], files: Iterable[Path], problems: list[Problem]) -
     value: Any = shapes.INVALID
     with collect_problems(problems):
         for file in files:
-            upper = read_file(file, cached=True).in_file(str(file))
+            upper = read_versioned(file, "templat").in_file(str(file))
+            if isinstance(upper.value, dict) and upper.value.keys() & _OBSOLETE[of]:
+                raise InputError([old_folder(file.parent if of is Fields else file.parent.parent, "templat")])
             node = upper if node is None else merge_nodes(node, upper, str(file), problems)
         assert node is not None  # there is at least one
         value, found = shapes.read_shape(Made(of), node, str(file))

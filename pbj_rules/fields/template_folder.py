@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any, Final
 
 from attrs import field, frozen
 
-from pbj_rules.inputs import read_file
+from pbj_rules.inputs.formats import read_versioned
 from pbj_rules.support.resources import (
     BLOCKS,
     DEFINITIONS,
@@ -121,7 +121,7 @@ class TemplateFolder:
         file = self._declaring / WORDINGS
         if not file.is_file():
             return {}
-        said: Mapping[str, Any] = parse_shape(self.fields.usual_shape(), read_file(file, cached=True), str(file))
+        said: Mapping[str, Any] = parse_shape(self.fields.usual_shape(), read_versioned(file, "templat"), str(file))
         return said
 
     @property

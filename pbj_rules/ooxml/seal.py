@@ -12,6 +12,7 @@ import re
 from collections.abc import Iterable, Mapping
 from typing import Final, NamedTuple
 
+from pbj_rules.inputs.formats import parse_version
 from pbj_rules.ooxml.page_text import PageText
 
 __all__ = [
@@ -108,6 +109,7 @@ def seal_part(seal: Seal) -> bytes:
 def read_seal(data: bytes) -> Seal | None:
     """The seal in a file's properties, however a word processor wrote them; None where there is none."""
     found = dict(_PROPERTY.findall(data.decode("utf-8", "replace")))
+    parse_version(found.get("pbj-skema"), "segel")  # the first version writes none
     if not all(shape.fullmatch(found.get(name, "")) for name, shape in _VALUES.items()):
         return None
     return Seal(found["pbj-naskah"], found["pbj-isi"], found["pbj-berkas"])

@@ -12,8 +12,9 @@ from typing import Any, Final
 from attrs import field, frozen
 
 from pbj_rules.errors import InputError, Problem, RuleError
-from pbj_rules.inputs import Node, read_file
+from pbj_rules.inputs import Node
 from pbj_rules.inputs.declarations import Made, inline, key
+from pbj_rules.inputs.formats import old_folder, read_versioned
 from pbj_rules.inputs.shapes import Day, Flag, ListOf, Place, Record, Shape, TupleOf, nearest, read_shape
 from pbj_rules.regulation.citations import WORDS, Basis, Ended, Override, Passage, Validity
 from pbj_rules.regulation.differences import RULES, Differences, fields_of
@@ -206,9 +207,11 @@ def _read(path: Path) -> tuple[Layer, Place]:
 def _shaped(path: Path, *_: int) -> tuple[Node, Any, list[Problem]]:
     """A file, read once while its time and size stay the same: each layer looks at those beneath and over it."""
     try:
-        node = read_file(path, cached=True)
+        node = read_versioned(path, "aturan")
     except InputError as error:
         raise RuleError(error.problems) from error
+    if isinstance(node.value, dict) and "naskah" in node.value and "sebutan" not in node.value:
+        raise RuleError([old_folder(path.parent, "aturan")])
     return node, *read_shape(LAYER_FILE, node, str(path))
 
 

@@ -9,11 +9,12 @@ from typing import Any, Final
 
 from pbj_rules.case.model import written_value
 from pbj_rules.errors import InputError
+from pbj_rules.inputs.formats import current_tag, parse_version
 from pbj_rules.sanctions.blacklist import Blacklist
 
 __all__ = ["load_blacklist", "serialize_blacklist"]
 
-_FORMAT: Final = "pbj-daftar-hitam/1"
+_FORMAT: Final = current_tag("daftar-hitam")
 _DAYS: Final = ("tanggal", "mulai", "selesai", "tanggal_status")
 
 
@@ -27,8 +28,11 @@ def load_blacklist(file: Path) -> Blacklist:
     """The list in such a file. Raises InputError for a damaged one, which must not pass for an empty list."""
     try:
         content = json.loads(file.read_bytes(), object_hook=_parse_days)
+        parse_version(content["skema"], "daftar-hitam", str(file))
         if content["skema"] == _FORMAT and all(isinstance(entry["nama"], str) for entry in content["entri"]):
             return Blacklist.of(content["entri"], content.get("tanggal"), int(content["tak_terbaca"]))
+    except InputError:
+        raise
     except (OSError, ValueError, KeyError, TypeError):
         pass
     remedy = "impor lagi dengan `pbj blacklist BERKAS`"

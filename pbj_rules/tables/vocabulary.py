@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Any, Final
 
 from pbj_rules.inputs import read_file
+from pbj_rules.inputs.formats import read_versioned
 from pbj_rules.inputs.shapes import MapOf, Text, parse_shape
 from pbj_rules.support.resources import templates_directory
 from pbj_rules.tables.layout import normalize_heading
@@ -37,7 +38,7 @@ def read_alias_file(file: Path) -> Aliases:
     """The sections of an `impor.yaml`, none if it does not exist. Raises InputError."""
     if not file.exists():
         return {}
-    sections = parse_shape(_ALIASES, read_file(file), str(file))
+    sections = parse_shape(_ALIASES, read_versioned(file, "impor"), str(file))
     return dict(sections)
 
 

@@ -1,6 +1,7 @@
 # Perbup Balangan 21/2020: identitas peraturan. Setiap tabel SOP adalah satu berkas di sini, bernomor menurut urutan
 # Pasal 4 ayat (1) huruf a sampai dengan huruf m; naskahnya dalam naskah.txt.
 
+skema: pbj-aturan/2
 id: perbup-balangan-21-2020
 judul: >-
   Peraturan Bupati Balangan Nomor 21 Tahun 2020 tentang Standar Operasional Prosedur pada Bagian Pengadaan

@@ -23,6 +23,7 @@ from pbj_rules.documents.review.sheet_rows import SheetRow, breakable, sheet_row
 from pbj_rules.documents.templates.compiled import compile_template
 from pbj_rules.explanation.cases import CaseTeller, readings_used
 from pbj_rules.explanation.national import differences, title
+from pbj_rules.inputs.formats import current_tag
 from pbj_rules.ooxml.package import Package
 from pbj_rules.ooxml.packing import BODY, pack, unpack
 from pbj_rules.ooxml.properties import file_properties
@@ -44,8 +45,7 @@ from pbj_rules.result import Result
 __all__ = ["SCHEMA", "SHEET", "ReviewSheet", "review_sheet", "seal_of", "stated"]
 
 SHEET: Final = "lembar-tinjauan"
-# Raised when data or basis change their shape: of a sheet of another shape nothing could be said that is true.
-SCHEMA: Final = "pbj-tinjauan/2"
+SCHEMA: Final = current_tag("tinjauan")
 DATA_NAMESPACE: Final = "urn:pbj-rules:tinjauan"
 _DATA: Final = "customXml/item1.xml"
 _PROPERTIES: Final = "customXml/itemProps1.xml"

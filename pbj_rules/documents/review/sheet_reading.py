@@ -11,12 +11,15 @@ from typing import Any, Final
 from lxml import etree
 
 from pbj_rules.documents.review.cover_sheet import DATA_NAMESPACE, SCHEMA, SHEET, seal_of, stated
+from pbj_rules.documents.review.sheet_rows import sheet_rows
+from pbj_rules.documents.review.statements import Statement
 from pbj_rules.errors import InputError, reason_of
+from pbj_rules.inputs.formats import parse_version
 from pbj_rules.ooxml.markup import parse
 from pbj_rules.ooxml.opened import OpenedPaper, open_paper
 from pbj_rules.ooxml.seal import short_code
 
-__all__ = ["is_whole", "read_sheet", "sheet_data"]
+__all__ = ["is_first_version", "is_whole", "read_sheet", "sheet_data"]
 
 _TEXTS: Final = ("kasus", "berkas", "profil", "segel")
 _UNSEEN: Final = re.compile(r"[\s\u200b\u00ad]+")
@@ -27,6 +30,8 @@ def read_sheet(file: Path) -> dict[str, Any]:
     try:
         return _checked(file.read_bytes()) if file.suffix.lower() == ".json" else sheet_data(open_paper(file))
     except InputError as error:
+        if error.problems[0].kode == "format-lebih-baru":
+            raise
         said = error.problems[0].message
     except OSError as error:
         said = reason_of(error)
@@ -43,12 +48,34 @@ def read_sheet(file: Path) -> dict[str, Any]:
 def sheet_data(sheet: OpenedPaper) -> dict[str, Any]:
     """The data of a sheet. Raises ValueError where these, or what its page states, are no longer what was sealed."""
     data = _checked(_text_of(sheet.parts))
+    if data["skema"] != SCHEMA:
+        _check_first_version(data, sheet.pages[0].words if sheet.pages else "")
+        return data
     shown = stated(sheet.pages[0].words, short_code(data["segel"])) if sheet.pages else []
     for sealed, found in zip_longest(data["halaman"], shown, fillvalue=""):
         # Word processors break lines and words where they like.
         if _UNSEEN.sub("", sealed) != _UNSEEN.sub("", found):
             raise ValueError(f"halamannya tidak lagi memuat “{sealed[:80]}”, tetapi “{found[:80]}”")
     return data
+
+
+def _check_first_version(data: dict[str, Any], words: str) -> None:
+    """Version 1 sealed the statements but not the page, which must still show each of them."""
+    try:
+        shared, own = sheet_rows([[Statement(**one) for one in paper["pernyataan"]] for paper in data["naskah"]])
+        wanted = [short_code(data["segel"]), *(paper["judul"] for paper in data["naskah"])]
+    except (KeyError, TypeError) as error:
+        raise ValueError("susunannya salah") from error
+    wanted += [cell for rows in (shared, *own) for row in rows for cell in (row.hal, row.isi, row.asal)]
+    shown = _UNSEEN.sub("", words)
+    for text in wanted:
+        if _UNSEEN.sub("", text) not in shown:
+            raise ValueError(f"halamannya tidak lagi memuat “{text[:80]}”")
+
+
+def is_first_version(file: OpenedPaper) -> bool:
+    """Return whether a Word file is a sheet of version 1, which has no seal among its properties."""
+    return any(name.startswith("customXml/") and b"pbj-tinjauan/1" in data for name, data in file.parts.items())
 
 
 def is_whole(data: bytes) -> bool:
@@ -76,7 +103,7 @@ def _checked(text: str | bytes) -> dict[str, Any]:
         data = json.loads(text)
     except (ValueError, RecursionError) as error:
         raise ValueError("susunannya salah") from error
-    if not isinstance(data, dict) or data.get("skema") != SCHEMA:
+    if not isinstance(data, dict) or parse_version(data.get("skema"), "tinjauan") is None:
         raise ValueError(f"skemanya bukan {SCHEMA}")
     if not _has_shape(data) or seal_of(data) != data["segel"]:
         raise ValueError("data di dalamnya tidak cocok dengan segelnya")
@@ -84,7 +111,7 @@ def _checked(text: str | bytes) -> dict[str, Any]:
 
 
 def _has_shape(data: dict[str, Any]) -> bool:
-    lines, basis = data.get("halaman"), data.get("dasar")
+    lines, basis = data.get("halaman") if data["skema"] == SCHEMA else [], data.get("dasar")
     return (
         all(isinstance(data.get(name), str) for name in _TEXTS)
         and isinstance(lines, list)

@@ -9,11 +9,13 @@ from os import PathLike
 
 from attrs import frozen
 
+from pbj_rules.documents.review.cover_sheet import SHEET
 from pbj_rules.documents.review.draft_reading import paper_under_review
+from pbj_rules.documents.review.sheet_reading import is_first_version, sheet_data
 from pbj_rules.documents.verification.by_case import CaseReference
 from pbj_rules.documents.verification.by_seal import Finding, Verdict, by_seal, worse
-from pbj_rules.ooxml.opened import open_paper
-from pbj_rules.ooxml.seal import SEAL_PART, read_seal, short_code
+from pbj_rules.ooxml.opened import OpenedPaper, open_paper
+from pbj_rules.ooxml.seal import SEAL_PART, Seal, read_seal, short_code
 
 __all__ = ["Verification", "verify_paper"]
 
@@ -47,6 +49,8 @@ def verify_paper(
     """
     opened = open_paper(file, name)
     seal = read_seal(opened.parts.get(SEAL_PART, b""))
+    if seal is None and is_first_version(opened):
+        return _verify_old_sheet(opened, reference)
     if seal is None:
         reason = "tidak memuat segel pbj-rules: buatan program lain, atau segelnya dihapus atau rusak"
         return Verification(opened.name, "bukan-naskah", alasan=(reason,))
@@ -64,3 +68,15 @@ def verify_paper(
     reasons = ("segelnya cocok dengan tulisannya, tetapi kasus tidak menghasilkan tulisan itu",) if forged else ()
     alasan = (*own.alasan, *reasons, *case.alasan)
     return Verification(opened.name, verdict, seal.paper, short_code(seal.content), verdict == "asli", alasan)
+
+
+def _verify_old_sheet(sheet: OpenedPaper, reference: CaseReference | None) -> Verification:
+    try:
+        digest = sheet_data(sheet)["segel"]
+    except ValueError as error:
+        return Verification(sheet.name, "berubah", SHEET, alasan=(str(error),))
+    reason = "lembar tinjauan versi lama: pernyataannya cocok dengan segelnya; bagian lainnya dahulu tidak disegel"
+    if reference is None:
+        return Verification(sheet.name, "tulisan-sama", SHEET, short_code(digest), alasan=(reason,))
+    found = reference.compare(sheet, Seal(SHEET, digest, ""), under_review=False)
+    return Verification(sheet.name, found.putusan, SHEET, short_code(digest), False, (reason, *found.alasan))

@@ -1,0 +1,69 @@
+"""``pbj upgrade``: migrates an office, rule or template folder of an earlier release in place."""
+
+from __future__ import annotations
+
+import argparse
+from functools import partial
+from pathlib import Path
+
+from pbj_rules.cli.argument_parser import Parser
+from pbj_rules.errors import InputError, Problem
+from pbj_rules.fields.template_folder import TemplateFolder
+from pbj_rules.migrations.folders import Kind, find_rule_folders, upgrade_folder
+from pbj_rules.office.model import PROFILE, RULES, STORE, Office, is_office
+from pbj_rules.regulation.loading import load_regulation
+from pbj_rules.support.resources import FIELDS, template_paths, templates_directory
+
+__all__ = ["arguments", "run"]
+
+
+def arguments(command: Parser) -> None:
+    command.description = (
+        "Memutakhirkan folder kantor, aturan atau templat dari versi lama, di tempatnya. Suntingan Anda tetap ada,\n"
+        "dan salinan folder lama disimpan di sampingnya. Bila gagal, tidak ada yang berubah."
+    )
+    command.add_argument("folder", metavar="FOLDER", help="folder kantor, aturan atau templat")
+
+
+def run(options: argparse.Namespace, _office: Office) -> int:
+    kind = _detect_kind(options.folder)
+    done = upgrade_folder(Path(options.folder), kind, partial(_validate, kind))
+    if done.backup is None:
+        print(f"Folder {kind} {options.folder} sudah mutakhir; tidak ada yang diubah.")
+    else:
+        print(f"Folder {kind} {options.folder} dimutakhirkan: {len(done.files)} berkas ditulis.")
+        print(f"Salinan yang lama: {done.backup}")
+    for note in done.notes:
+        print(f"Catatan: {note}")
+    return 0
+
+
+def _detect_kind(name: str) -> Kind:
+    folder = Path(name)
+    if not name or not folder.is_dir():
+        raise InputError([Problem("folder tidak ada", name, remedy="periksa namanya", kode="berkas-tidak-ditemukan")])
+    if is_office(folder) and any((folder / part).exists() for part in (PROFILE, RULES, STORE, "naskah")):
+        return "kantor"
+    if find_rule_folders(folder):
+        return "aturan"
+    # Not a folder above an office or a template folder: their Word files belong with their own declarations.
+    is_parent = any(any(folder.rglob(part)) for part in (FIELDS, PROFILE))
+    is_shipped = template_paths(folder).keys() & template_paths(templates_directory())
+    if (folder / FIELDS).is_file() or (not is_parent and (is_shipped or any(folder.glob("*.docx")))):
+        return "templat"
+    expected = f"folder yang memuat {PROFILE}, regulasi.yaml, lapisan.yaml, {FIELDS} atau templat .docx"
+    raise InputError([Problem("ini bukan folder kantor, aturan atau templat", name, expected=expected)])
+
+
+def _validate(kind: Kind, folder: Path) -> None:
+    """Load a folder as the other commands will. Raises InputError."""
+    if kind == "kantor":
+        office = Office.open(folder)
+        _ = office.profile
+        office.checks(office.engine.regulation).prepare()
+    elif kind == "aturan":
+        for one in find_rule_folders(folder):
+            load_regulation(one)
+    else:
+        templates = TemplateFolder(folder)
+        _ = templates.definitions, templates.usual

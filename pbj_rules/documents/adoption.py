@@ -1,0 +1,73 @@
+"""Final papers of the first release, whose register kept only numbers: the files are their only record."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from html import unescape
+from pathlib import Path
+from zipfile import BadZipFile, ZipFile
+
+from attrs import frozen
+
+from pbj_rules.documents.templates.signatures import with_company
+from pbj_rules.documents.verification.verifying import verify_paper
+from pbj_rules.errors import InputError
+from pbj_rules.ooxml.opened import open_paper
+
+__all__ = ["Original", "find_originals", "match_original", "read_original"]
+
+
+@frozen
+class Original:
+    """Such a paper: its file name and bytes, its kind and case, its verification code and its words."""
+
+    name: str
+    content: bytes
+    paper: str
+    case: str
+    code: str
+    words: str
+
+
+def read_original(name: str, content: bytes) -> Original | None:
+    """Return the file as an original if it is of the first release, untouched and without blanks; else None."""
+    try:
+        opened = open_paper(content)
+    except InputError:
+        return None
+    body = opened.parts.get(opened.body, b"").decode(errors="replace")
+    # Its seal names no release, but every later one keeps the lines above a signature on the signature's page.
+    if with_company(body) == body or '<w:highlight w:val="yellow"/>' in body:
+        return None
+    verdict = verify_paper(content)
+    subject = re.search(rb"<dc:subject>([^<]*)<", opened.parts.get("docProps/core.xml", b""))
+    if verdict.putusan != "asli" or verdict.alasan or subject is None:
+        return None
+    return Original(name, content, verdict.naskah, unescape(subject[1].decode()), verdict.kode, opened.pages[0].words)
+
+
+def find_originals(*places: Path) -> tuple[Original, ...]:
+    """Return the originals in these folders and ZIP files, as far as they exist."""
+    found = (read_original(*file) for place in places for file in _read_word_files(place))
+    return tuple({one.content: one for one in found if one is not None}.values())
+
+
+def match_original(originals: Sequence[Original], case: str, paper: str, nth: int, number: str) -> Original | None:
+    """Return the original that bears a number or, for a kind that prints none, the ``nth`` of its kind."""
+    same = [one for one in originals if (one.case, one.paper) == (case, paper)]
+    if not number:
+        return same[nth - 1] if nth <= len(same) else None
+    whole = re.compile(rf"(?<![\w/]){re.escape(number)}(?![\w/])")
+    return next((one for one in (*same[nth - 1 : nth], *same) if whole.search(one.words)), None)
+
+
+def _read_word_files(place: Path) -> Iterator[tuple[str, bytes]]:
+    # What cannot be read is not overwritten either.
+    with suppress(OSError, BadZipFile, RuntimeError):
+        if place.is_file():
+            with ZipFile(place) as archive:
+                yield from ((name, archive.read(name)) for name in archive.namelist() if name.endswith(".docx"))
+        else:
+            yield from ((file.name, file.read_bytes()) for file in sorted(place.glob("*.docx")) if file.is_file())
