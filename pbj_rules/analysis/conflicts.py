@@ -40,12 +40,17 @@ class Conflict:
             "sifat": point.sifat,
             "anomali": list(point.anomali),
             "perbup": {"tempat": point.teks.tempat, "kutipan": point.teks.kutipan} if point.teks is not None else None,
+            "nasional": {"pasal": point.menurut[0].pasal, "kutipan": point.menurut[0].kutipan, "isi": point.isi},
+            "mengubah": list(point.mengubah),
+            "keterangan": point.keterangan,
             "lapisan": [
                 {
                     "regulasi": layer,
                     **_said(one),
                     "mengubah": list(one.mengubah),
                     "keterangan": one.keterangan,
+                    "terverifikasi": bool(one.menurut[0].kutipan),
+                    "sumber": one.menurut[0].pasal,
                 }
                 for layer, one in self.lapisan.items()
             ],

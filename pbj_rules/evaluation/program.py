@@ -18,6 +18,7 @@ from __future__ import annotations
 
 import enum
 from collections.abc import Iterator
+from weakref import WeakValueDictionary
 
 from attrs import field
 
@@ -29,7 +30,17 @@ from pbj_rules.regulation.tables import Call, Row, RowDocument, Sop
 from pbj_rules.regulation.vocabulary import Fact
 from pbj_rules.support.records import frozen
 
-__all__ = ["FINISHED", "Program", "Rule", "RuleKind", "Stage", "arrival", "program_for", "stage_after"]
+__all__ = [
+    "FINISHED",
+    "Program",
+    "Rule",
+    "RuleKind",
+    "Stage",
+    "arrival",
+    "find_regulation",
+    "program_for",
+    "stage_after",
+]
 
 FINISHED = "selesai"
 
@@ -142,8 +153,17 @@ class Program:
         object.__setattr__(self, "collections", {name: tuple(used) for name, used in columns.items()})
 
 
+_IN_USE: WeakValueDictionary[int, Regulation] = WeakValueDictionary()  # evaluation never reads it
+
+
+def find_regulation(digest: str) -> Regulation | None:
+    """Return the regulation with this digest that a live engine has run, for callers that have only its result."""
+    return next((one for ref in _IN_USE.valuerefs() if (one := ref()) is not None and one.versi == digest), None)
+
+
 def program_for(regulation: Regulation, sop_id: str) -> Program:
     """The program of walks from the first row of ``sop_id``, with the SOPs that it calls."""
+    _IN_USE[id(regulation)] = regulation
     start = regulation.sop[sop_id]
     called = [call.sop for row in start.baris.values() for call in row.panggil]
     sops = (start, *(regulation.sop[name] for name in dict.fromkeys(called)))

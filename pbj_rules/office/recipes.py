@@ -8,12 +8,12 @@ from functools import lru_cache
 from attrs import define, evolve, field, frozen
 
 from pbj_rules.case.model import Case
-from pbj_rules.documents import rendering
 from pbj_rules.documents.letters import NumberSource
 from pbj_rules.documents.profile import Profile
 from pbj_rules.documents.rendering import Paper
 from pbj_rules.documents.review import cover_sheet, reviewing
 from pbj_rules.documents.verification import by_case
+from pbj_rules.evaluation.program import find_regulation
 from pbj_rules.office.model import Office
 from pbj_rules.office.prepared import PreparedCase
 from pbj_rules.regulation.model import Regulation
@@ -38,8 +38,6 @@ def render_papers(
     numbers: NumberSource | None = None,
 ) -> tuple[Paper, ...]:
     """Return the papers as `PreparedCase.render` does; without ``numbers`` the case must state those of final ones."""
-    if not _knows_rules(profile, result):
-        return rendering.render_papers(case, result, profile, only=only, final=final, numbers=numbers)
     prepared = _prepare_case(case, result, profile)
     return prepared.issue(only, numbers) if final else prepared.render(only)
 
@@ -79,20 +77,15 @@ class CaseReference(by_case.CaseReference):
 
     def __attrs_post_init__(self) -> None:
         decides = self.regulation.id == self.result.regulasi  # callers pass the engine's default for any case
-        if not decides and not _knows_rules(self.profile, self.result):
-            return
         prepared = _prepare_case(self.case, self.result, self.profile, self.regulation if decides else None)
         self.case, self.result = prepared.case, prepared.result
         self.regulation = self.regulation if decides else prepared.regulation
 
 
-def _knows_rules(profile: Profile, result: Result) -> bool:
-    """A regulation that the program loaded itself cannot be run again here: its result and findings stand as given."""
-    return result.regulasi in _open_office(_ProfileKey(profile)).engine.regulations
-
-
 def _prepare_case(case: Case, result: Result, profile: Profile, regulation: Regulation | None = None) -> PreparedCase:
     office = _open_office(_ProfileKey(profile))
+    if regulation is None and result.regulasi not in office.engine.regulations:
+        regulation = find_regulation(result.versi.aturan)  # the program's own, whose checks must run too
     if regulation is not None:
         known = office.engine.regulations
         if regulation.id not in known or known[regulation.id].versi != regulation.versi:

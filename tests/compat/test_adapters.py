@@ -1,5 +1,6 @@
 """Calls in the first release's form do their job."""
 
+import json
 import shutil
 from contextlib import nullcontext
 from types import SimpleNamespace
@@ -8,6 +9,7 @@ import pytest
 from attrs import asdict, evolve
 
 from pbj_rules import Case, Engine, InputError, Office, Result, Sumber, documents
+from pbj_rules.cli.main import main
 from pbj_rules.ooxml.opened import open_paper
 from pbj_rules.ooxml.seal import SEAL_PART, read_seal
 from pbj_rules.support.resources import default_profile, rules_directory, samples_directory
@@ -33,8 +35,9 @@ def result(engine, case):
 
 
 def remove_numbers(case):
+    parts = case.to_dict()["isian"]
     return evolve(
-        case, isian={name: {k: v for k, v in part.items() if k != "nomor"} for name, part in case.isian.items()}
+        case, isian={name: {key: part[key] for key in part if key != "nomor"} for name, part in parts.items()}
     )
 
 
@@ -127,3 +130,12 @@ def test_register_frees_numbers_only_if_nothing_was_written(case, tmp_path, erro
     with pytest.raises(error):
         issue()
     assert register.lines() == (documents.RegisterLine(letter, 1, True),) * kept
+
+
+def test_conflicts_keep_their_first_keys(capsys):
+    assert main(["conflicts", "--json", "--regulasi", "perpres-12-2021"]) == 0
+    point = json.loads(capsys.readouterr().out)["pertentangan"][0]
+    (layer,) = point["lapisan"]
+    assert point["nasional"] == {**layer["menurut"][0], "isi": layer["isi"]}
+    assert (point["mengubah"], point["keterangan"]) == (layer["mengubah"], layer["keterangan"])
+    assert (layer["terverifikasi"], layer["sumber"]) == (True, point["nasional"]["pasal"])
