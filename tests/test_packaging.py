@@ -108,6 +108,7 @@ def test_the_installed_command_runs_a_sample_of_its_own_and_writes_its_papers(na
     sample = next(path for path in samples if path.endswith(f"{name}.yaml"))
     result = json.loads(_run(pbj, "run", sample, "--json", "--final", "--out", "keluaran", at=tmp_path))
     assert result["status"] == "selesai"
-    papers = result["dokumen"] + result["naskah_tambahan"]
+    papers = result["dokumen"] + result.get("naskah_tambahan", [])
+    assert ("naskah_tambahan" in result) is name.startswith("pengadaan-lengkap")
     named = {paper["berkas"] for paper in papers if paper["berkas"]}
     assert named == {path.name for path in (tmp_path / "keluaran").iterdir()}

@@ -17,6 +17,7 @@ from pbj_rules.support.resources import DEFAULT_REGULATION, rules_directory, tem
 from tests.documents.cases import full_case, minimal_case
 from tests.documents.reading_word import parts_of, whole_text
 from tests.documents.tracked import accept_all, changes_in, reject_all, story
+from tests.trials import sizes
 
 Capture = pytest.CaptureFixture[str]
 DATE = "{http://schemas.openxmlformats.org/wordprocessingml/2006/main}date"
@@ -95,27 +96,26 @@ def test_papers_without_a_difference_are_named_and_not_written(old: str, tmp_pat
 
 
 def test_json_is_one_object_that_names_every_paper(tmp_path: Path, capsys: Capture) -> None:
-    case = full_case("prakualifikasi")
-    old, new = saved(tmp_path, "a.yaml", full_case("tender-perpanjangan-ditunggu")), saved(tmp_path, "b.json", case)
+    case = full_case("penyedia-daftar-hitam")
+    old, new = saved(tmp_path, "a.yaml", full_case("perencanaan")), saved(tmp_path, "b.json", case)
     assert main(["diff", old, new, "--out", str(tmp_path / "beda"), "--json"]) == 0
     told = json.loads(capsys.readouterr().out)
     assert (told["skema"], told["a"], told["b"]) == ("pbj-beda/1", old, new)
     states = {(one["id"], one["keadaan"]) for one in told["naskah"]}
-    assert {("bapp", "hilang"), ("ba-pembuktian", "baru")} <= states
+    assert {("surat-tugas-jf", "hilang"), ("hasil-daftar-hitam", "baru")} <= states
     assert {one["berkas"] for one in told["naskah"]} == {file.name for file in (tmp_path / "beda").iterdir()}
     assert list(told["naskah"][0]) == ["id", "ke", "judul", "keadaan", "sisipan", "hapusan", "bentuk", "berkas"]
 
 
 def test_a_paper_of_one_side_is_said_to_be_wholly_new_or_gone(tmp_path: Path, capsys: Capture) -> None:
-    case = full_case("tender")
-    case["fakta"]["perubahan_dokumen"] = []
-    del case["fakta"]["ppk_setuju_perubahan"]
-    old, new = saved(tmp_path, "a.yaml", full_case("tender")), saved(tmp_path, "b.yaml", case)
+    case = full_case("auditor")
+    del case["fakta"]["sudah_pelatihan"]
+    old, new = saved(tmp_path, "a.yaml", full_case("auditor")), saved(tmp_path, "b.yaml", case)
     assert main(["diff", old, new, "--out", str(tmp_path / "x")]) == 0
     assert "hanya pada A: seluruhnya hapusan" in capsys.readouterr().out
     assert main(["diff", new, old, "--out", str(tmp_path / "y")]) == 0
     assert "hanya pada B: seluruhnya sisipan" in capsys.readouterr().out
-    assert not whole_text(reject_all(redline_of(tmp_path / "y", "adendum"))).strip()
+    assert not whole_text(reject_all(redline_of(tmp_path / "y", "surat-info-akun"))).strip()
 
 
 def test_two_rule_folders_are_compared_through_a_case(tmp_path: Path, capsys: Capture) -> None:
@@ -146,7 +146,7 @@ def changed_templates(folder: Path) -> Path:
     return folder
 
 
-@pytest.mark.parametrize("name", ["", "bapp.docx"])
+@sizes("name", "", "bapp.docx")
 def test_two_template_folders_or_files_are_compared_through_a_case(name: str, tmp_path: Path, capsys: Capture) -> None:
     old, new = templates_directory() / name, changed_templates(tmp_path / "templat") / name
     case = saved(tmp_path, "kasus.yaml", full_case("tender"))
@@ -160,7 +160,7 @@ def test_two_template_folders_or_files_are_compared_through_a_case(name: str, tm
     assert "bertempat di" in whole_text(reject_all(made))
 
 
-@pytest.mark.parametrize("name", ["", "bapp.docx"])
+@sizes("name", "bapp.docx", "")
 def test_each_side_is_rendered_by_the_fields_of_its_own_folder(name: str, tmp_path: Path, capsys: Capture) -> None:
     newer = tmp_path / "templat"
     shutil.copytree(templates_directory(), newer)

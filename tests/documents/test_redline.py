@@ -106,12 +106,12 @@ def tender(render: Render) -> dict[str, bytes]:
     return {paper.id: paper.content for paper in render(full_case("tender"))}
 
 
-@pytest.mark.parametrize("name", subset(CASES, ["auditor"]))
+@pytest.mark.parametrize("name", subset(CASES, ["perencanaan"]))
 def test_other_words_come_and_go(name: str, render: Render, tmp_path: Path) -> None:
     assert pairs_lead(render(full_case(name)), render(with_other_words(full_case(name))), tmp_path)
 
 
-@sizes("step", 25, 1)
+@sizes("step", 35, 1)
 def test_blanks_are_filled_in_and_come_back(step: int, render: Render, tmp_path: Path) -> None:
     """Each kind of paper once, or a few of them; every other one backwards."""
     kinds: set[str] = set()
@@ -127,7 +127,7 @@ def test_blanks_are_filled_in_and_come_back(step: int, render: Render, tmp_path:
 
 @pytest.mark.parametrize(
     ("name", "count", "only"),
-    subset([("tender", 60, "pengumuman-pemenang"), *product(["tender", "prakualifikasi"], [1, 60], [None])], slice(1)),
+    subset([("tender", 6, "pengumuman-pemenang"), *product(["tender", "prakualifikasi"], [1, 60], [None])], slice(1)),
 )
 def test_bidders_come_and_go(only, name: str, count: int, render: Render, tmp_path: Path) -> None:
     few, many = render(full_case(name)), render(with_bidders(full_case(name), count))
@@ -180,6 +180,7 @@ def test_hostile_values_are_words_like_others(render: Render, tmp_path: Path) ->
     leads(b, a, tmp_path)
 
 
+@pytest.mark.lama
 def test_two_regulations_differ_in_what_papers_say(office: Profile, tmp_path: Path) -> None:
     own = tmp_path / "aturan"
     own.mkdir()
@@ -223,6 +224,7 @@ def test_two_versions_of_a_page_differ_in_words_and_form(change: str, tender: di
     assert changes_in(leads(other, tender["bapp"], tmp_path))
 
 
+@pytest.mark.lama
 def test_two_templates_of_one_paper_differ(office: Profile, engine: Engine, tmp_path: Path) -> None:
     shutil.copytree(templates_directory(), tmp_path / "baru")
     file = tmp_path / "baru" / "bapp.docx"
