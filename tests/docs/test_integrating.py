@@ -1,4 +1,4 @@
-"""The applications that the integrator's guide shows work, and the guide shows them as they are."""
+"""The example applications in docs/contoh work."""
 
 from __future__ import annotations
 
@@ -7,7 +7,6 @@ import re
 import sys
 import zipfile
 from collections.abc import Iterator
-from contextlib import redirect_stdout
 from importlib import import_module
 from pathlib import Path
 from typing import Any
@@ -17,7 +16,6 @@ import pytest
 from tests.documents.reading_word import every_text
 
 DOCS = Path(__file__).parents[2] / "docs"
-GUIDE = (DOCS / "integration/guide.md").read_text(encoding="utf-8")
 BEGUN = {
     "sop": "cuti",
     "tanggal": "2021-06-01",
@@ -79,19 +77,6 @@ def answered(client: Any, name: str) -> None:
         answer = {"fakta": asked[-1], "nilai": ANSWERS[asked[-1]]}
         state = send(client, "post", f"/kecamatan-misal/{name}/jawaban", answer).json()
     assert asked == list(ANSWERS)
-
-
-def test_the_guide_shows_each_application_whole() -> None:
-    shown = dict(re.findall(r"```python\n# (\S+\.py)\n(.*?)```", GUIDE, re.DOTALL))
-    assert shown == {file.name: file.read_text(encoding="utf-8") for file in (DOCS / "contoh").glob("*.py")}
-
-
-@pytest.mark.parametrize("code", re.findall(r"```python\n((?!# ).*?)```", GUIDE, re.DOTALL), ids=["begin", "limit"])
-def test_what_the_guide_shows_in_passing_prints_what_it_says(code: str) -> None:
-    printed = io.StringIO()
-    with redirect_stdout(printed):
-        exec(code, {})
-    assert printed.getvalue().splitlines() == re.findall(r"^# (.*)$", code, re.MULTILINE)
 
 
 @pytest.mark.parametrize("server", ["fastapi", "django"])

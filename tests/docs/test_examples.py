@@ -1,0 +1,61 @@
+"""Every example of the manual works as shown."""
+
+from pathlib import Path
+
+import pytest
+
+from pbj_rules import InputError
+from tests.docs.harness import CASES, PAGES, ROOT, PageRunner, find_blocks, find_runnable
+
+GUIDE = "docs/integration/guide.md"
+
+
+def list_cases(page):
+    takes_case = any(block.language == "python" and "kasus.yaml" in block.code for block in find_runnable(page))
+    return CASES if takes_case else ["scheduled"]
+
+
+@pytest.fixture(autouse=True)
+def _empty_folder(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.delenv("PBJ_KANTOR", raising=False)
+
+
+@pytest.mark.parametrize(
+    ("page", "case"),
+    [(page, case) for page in PAGES if page != GUIDE and find_runnable(page) for case in list_cases(page)],
+)
+def test_page_runs(page, case):
+    PageRunner(page, case).run()
+
+
+@pytest.mark.parametrize("case", CASES)
+def test_guide_issues_papers_unless_a_check_fails(case):
+    runner = PageRunner(GUIDE, case)
+    runner.run()
+    codes = {problem.kode for problem in runner.variables.get("problems", ())}
+    issued = any(Path("terbit").glob("*.docx"))
+    assert (codes, issued) == (({"pemeriksaan-salah"}, False) if case == "failing-check" else (set(), True))
+
+
+def test_delegated_examples_name_a_test_that_reads_their_page():
+    for page in PAGES:
+        for test in {block.tested_by for block in find_blocks(page)} - {""}:
+            assert Path(page).name in (ROOT / test).read_text(encoding="utf-8")
+
+
+@pytest.mark.parametrize(
+    "block",
+    [
+        "python\nprint(1)\n# -> 2",
+        "sh\npbj run tidak-ada.yaml",
+        "sh\npip install pbj-rules[web]",
+        "yaml\n# kasus.yaml\nfakta: {jumlah_pesreta: 1}",
+        "yaml\n# kantor/profil.yaml\nkalendar: {}",
+    ],
+)
+def test_wrong_example_fails(block, monkeypatch):
+    monkeypatch.setitem(PAGES, "wrong.md", f"```{block}\n```\n")
+    runner = PageRunner("wrong.md")
+    with pytest.raises((AssertionError, InputError)):
+        runner.run()

@@ -1,0 +1,50 @@
+"""Commands, paths and counts in the manual's prose match the project. The site build checks links."""
+
+import re
+import tomllib
+
+from docs.hooks import generate_cli, read_help
+from pbj_rules import Office
+from pbj_rules.cli.commands import _COMMANDS
+from tests.docs.harness import PAGES, ROOT
+
+TEXT = "\n".join(PAGES.values())
+
+
+def test_named_commands_and_flags_exist():
+    for command, rest in set(re.findall(r"`pbj ([a-z][a-z-]+)([^`]*)`", TEXT)):
+        assert set(re.findall(r"--[a-z-]+", rest)) <= set(re.findall(r"--[a-z-]+", read_help(command))), command
+
+
+def test_named_paths_exist():
+    paths = re.findall(r"`((?:rules|samples|doc_templates|docs|tests|pbj_rules)/[\w./-]*)`", TEXT)
+    assert [path for path in paths if not (ROOT / path).exists()] == []
+
+
+def test_command_reference_is_complete():
+    documented = re.findall(r"^## pbj (\S+)", "\n".join(generate_cli()), re.MULTILINE)
+    assert documented == [name for group in _COMMANDS.values() for name in group]
+
+
+def test_contributing_lists_the_layers_in_order():
+    contract = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["tool"]["importlinter"]["contracts"][0]
+    section = PAGES["CONTRIBUTING.md"].split("## Layers")[1].split("## ")[0]
+    listed = re.findall(r"\w+", " ".join(re.findall(r"^\| (`.*?) \|", section, re.MULTILINE)))
+    assert listed == re.findall(r"\w+", " ".join(reversed(contract["layers"])))
+
+
+def test_readme_counts_are_current():
+    office = Office.open()
+    regulation = office.engine.regulation
+    rows = [row for sop in regulation.sop.values() for row in sop.baris.values()]
+    decisions = [decision for row in rows for decision in row.keputusan]
+    counted = {
+        "rows": rows,
+        "decisions": decisions,
+        "branches": [branch for decision in decisions for branch in decision.cabang],
+        "recorded anomalies": regulation.anomali,
+        "checks": regulation.pemeriksaan,
+        "templates": office.templates.files,
+    }
+    for name, items in counted.items():
+        assert f" {len(items)} {name}" in PAGES["README.md"]
