@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from itertools import islice
 from pathlib import Path
 from typing import Any
 
@@ -86,7 +85,8 @@ def test_a_missing_value_makes_no_check_speak_but_those_that_ask_whether_it_is_t
     before = {one.id for one in OFFICE.check(changed(name, {}))}
     spoke = [
         (way, one.id)
-        for way, case in islice(left_out(name), 0, None, step)
+        for number, (way, case) in enumerate(left_out(name))
+        if number % step == 0 or way == ("penyedia", 0, "nama")
         for one in OFFICE.check(case)
         if one.id not in before | asking
     ]
