@@ -55,9 +55,8 @@ def alterations(tree: Condition) -> Iterator[Alteration]:
         case Exists(element, collection, condition):
             yield from _inside(condition, lambda part: Exists(element, collection, part))
         case And(parts) | Or(parts):
-            make = And if isinstance(tree, And) else Or
             for number, part in enumerate(parts):
-                yield from _inside(part, _rebuilding(make, parts, number))
+                yield from _inside(part, _rebuilding(type(tree), parts, number))
 
 
 def _inside(part: Condition, rebuilt: Callable[[Condition], Condition]) -> Iterator[Alteration]:
