@@ -15,6 +15,7 @@ theme:
   name: material
   font: false # no requests to a font service
   features: [navigation.tabs, navigation.footer, content.code.copy]
+extra_css: [site.css]
 markdown_extensions:
   - pymdownx.highlight
   - pymdownx.superfences
