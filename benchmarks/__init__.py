@@ -1,1 +1,1 @@
-"""How fast all this is: `python3 dev.py benchmark`. No program imports it."""
+"""Benchmarks against peers and floors: `python3 dev.py benchmark`. Not part of the package."""

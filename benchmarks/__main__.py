@@ -1,62 +1,53 @@
-"""Run the benchmarks. A full run writes `docs/development/benchmarks.md`."""
+"""Run the benchmarks and update their sections of docs/development/benchmarks.md. Needs Linux."""
 
 from __future__ import annotations
 
 import argparse
 import gc
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator
 from functools import partial
-from typing import Final
 
 from benchmarks.blacklist import blacklist
 from benchmarks.bulk import batch
 from benchmarks.evaluation import asking, evaluation, mapping
 from benchmarks.growth import growth
-from benchmarks.measuring import ROUNDS, LeftOutError, Measurement
+from benchmarks.measuring import ROUNDS, Measurement
 from benchmarks.page import page
 from benchmarks.papers import papers
-from benchmarks.report import Found, machine, write_report
+from benchmarks.report import format_result, write_report
+from benchmarks.results import describe_machine, load_results, measure, save_results
 from benchmarks.scale import write_scale
-from benchmarks.starting import check, start
-
-Part = Callable[[], Iterator[Measurement]]
-
-PARTS: Final[Mapping[str, Part]] = {
-    "evaluation": evaluation,
-    "asking": asking,
-    "mapping": mapping,
-    "papers": papers,
-    "growth": growth,
-    "blacklist": blacklist,
-    "start": start,
-    "check": check,
-    "page": page,
-}
+from benchmarks.starting import start
 
 
 def main() -> None:
+    parts: dict[str, Callable[[], Iterator[Measurement]]] = {
+        part.__name__: part for part in (evaluation, mapping, asking, papers, start, page, growth, blacklist)
+    }
     parser = argparse.ArgumentParser(prog="dev.py benchmark", description=__doc__)
-    parser.add_argument("parts", nargs="*", metavar="PART", help=f"of {', '.join(PARTS)}, batch; without one: all")
-    parser.add_argument("--cepat", action="store_true", help="three rounds instead of nine")
-    parser.add_argument("--kasus", type=int, default=100_000, help="for `pbj batch`; a million takes an hour")
+    parser.add_argument("parts", nargs="*", metavar="PART", help=f"{', '.join(parts)} or batch (default: all)")
+    parser.add_argument("--rounds", type=int, default=ROUNDS, help="at most this many rounds (default: %(default)s)")
+    parser.add_argument("--cepat", action="store_const", const=3, dest="rounds", help="same as --rounds 3")
+    parser.add_argument("--kasus", type=int, default=100_000, help="cases in the memory test of `pbj batch`")
+    parser.add_argument("--no-write", action="store_true", help="print the results and change no file")
     options = parser.parse_args()
-    parts: Mapping[str, Part] = {**PARTS, "batch": partial(batch, options.kasus)}
-    print(machine(), end="\n\n")
-    rounds = 3 if options.cepat else ROUNDS
-    found, left_out = [], []
+    parts["batch"] = partial(batch, options.kasus)
+    if unknown := set(options.parts).difference(parts):
+        parser.error(f"unknown part: {', '.join(sorted(unknown))}")
+    print(describe_machine(), end="\n\n")
+    results = load_results()
     for part in options.parts or parts:
         gc.collect()
-        gc.freeze()  # else each part would look through all that those before it keep
-        try:
-            for measurement in parts[part]():
-                found.append(Found(measurement, measurement.medians(rounds)))
-                print(found[-1].text(), flush=True)
-        except LeftOutError as reason:
-            left_out.append(f"{part}: {reason}")
-            print(f"Left out: {left_out[-1]}\n")
-    if not options.parts:
-        write_report(found, rounds, left_out)
-        write_scale(found)
+        gc.freeze()  # or the collector would rescan what earlier parts left
+        results[part] = []
+        for measurement in parts[part]():
+            results[part].append(measure(measurement, options.rounds))
+            print(format_result(results[part][-1]), flush=True)
+    if not options.no_write:
+        ordered = {part: results[part] for part in parts if part in results}
+        save_results(ordered)
+        write_report(ordered)
+        write_scale(ordered)
 
 
 if __name__ == "__main__":

@@ -18,7 +18,7 @@ from pbj_rules import Office
 
 FEW: Final = 10_000
 ENOUGH: Final = 30_000  # cases: beside them, starting a second process weighs little
-FILES: Final = 1_000
+FILES: Final = 500
 FINISHED: Final = sorted((ROOT / "samples" / "proses-utama").glob("pengadaan-lengkap-*.yaml"))
 BATCH: Final = """
 import json, resource
@@ -50,32 +50,36 @@ def batch(many: int) -> Iterator[Measurement]:
         decided = list(islice(cases(), 2000))
         enough = written(folder, decided, ENOUGH)
         yield Measurement(
-            "`pbj batch`: each case, from a line of JSON to the line of its result",
+            "`pbj batch`: time per case",
             {"1 process": lambda: run(enough, 1).busy, "2 processes": lambda: run(enough, 2).busy},
             [faster("2 processes", "1 process", least=1.6)],
             rounds=5,
+            note=f"{ENOUGH:,} cases, JSON Lines in and out. Two processes count as half of the workers' CPU time "
+            "plus all of the parent's, which starts, reads and writes alone.",
         )
         finished = written(folder, [Office.open().engine.read(file).to_dict() for file in FINISHED], FILES)
         yield Measurement(
-            "`pbj batch`: the whole file of a finished procurement (examined: with --perbedaan --pemeriksaan)",
+            "`pbj batch`: time per complete package",
             {
-                "decided": lambda: run(finished, 1).busy,
-                "examined, too": lambda: run(finished, 1, "--perbedaan", "--pemeriksaan").busy,
+                "decisions": lambda: run(finished, 1).busy,
+                "decisions and checks": lambda: run(finished, 1, "--perbedaan", "--pemeriksaan").busy,
             },
             unit="ms",
             rounds=3,
+            note="Checks are `--perbedaan --pemeriksaan`.",
         )
         ran = cache(partial(run, processes=1))
         few, most = written(folder, decided, FEW), written(folder, decided, many)
         yield Measurement(
-            f"`pbj batch`: memory, at most for {many:,} cases",
-            {f"{FEW:,} cases": lambda: ran(few).memory, "most cases": lambda: ran(most).memory},
-            [costs("most cases", f"{FEW:,} cases", most=1.3)],
+            "`pbj batch`: peak memory",
+            {f"{FEW:,} cases": lambda: ran(few).memory, "large run": lambda: ran(most).memory},
+            [costs("large run", f"{FEW:,} cases", most=1.3)],
             unit="MB",
+            note=f"The large run has {many:,} cases.",
             rounds=1,
         )
-        results = {"a result": lambda: ran(few).result, "of a finished procurement": lambda: ran(finished).result}
-        yield Measurement("`pbj batch`: what is written", results, unit="kB", rounds=1)
+        results = {"answers only": lambda: ran(few).result, "complete package": lambda: ran(finished).result}
+        yield Measurement("`pbj batch`: size of a result", results, unit="kB", rounds=1)
 
 
 def written(folder: Path, different: Sequence[Mapping[str, Any]], size: int) -> Path:

@@ -1,7 +1,7 @@
 """Decides cases in one way: a program of its own, for one way must not slow down another.
 
 Each line that comes in is a JSON list of cases; out goes the CPU time that one took, and what was decided in each.
-A way gets cases as it takes them; making them so is not measured. Earlier versions of `pbj_rules` run here, too.
+A way gets cases as it takes them; making them so is not measured.
 """
 
 from __future__ import annotations
@@ -9,7 +9,9 @@ from __future__ import annotations
 import json
 import sys
 from collections.abc import Callable, Iterator, Mapping
+from functools import partial
 from time import process_time
+from types import SimpleNamespace
 from typing import Any, Final, Literal
 
 MILIAR: Final = 1_000_000_000
@@ -318,16 +320,43 @@ class Evaluator(Way):
         return {firing.rule.decision.id: firing.rule.branch.nilai for firing in answer.firings if firing.rule.branch}
 
 
+class Core(Evaluator):
+    """The floor of the durable evaluator: its calls to the C core, recorded and replayed."""
+
+    def __init__(self) -> None:
+        from pbj_rules.evaluation import durable_core
+
+        super().__init__("durable")
+        for sop in FLOWS:
+            self.engine.evaluator.prepare(self.engine.program(sop))
+        module = vars(durable_core)
+        module["core"] = SimpleNamespace(
+            **{name: partial(self.record, one) for name, one in vars(module["core"]).items()}
+        )
+        self.calls: list[Callable[[], object]] = []
+
+    def record(self, function: Callable[..., object], *arguments: object) -> object:
+        self.calls.append(partial(function, *arguments))
+        return function(*arguments)
+
+    def given(self, case: Mapping[str, Any]) -> Any:
+        self.calls = []
+        return super().decide(super().given(case)), self.calls
+
+    def decide(self, given: Any) -> Any:
+        trace, calls = given
+        for call in calls:
+            call()
+        return trace
+
+
 class Json(Way):
     """Ours, whole: a mapping that nobody has checked becomes JSON text with everything that a result says."""
 
-    def __init__(self, name: str) -> None:
+    def __init__(self, name: Literal["plain", "durable"]) -> None:
         from pbj_rules import Engine
-        from pbj_rules.evaluation.plain import PlainEvaluator
 
-        self.engine = Engine.default()
-        if name == "plain":
-            self.engine.evaluator = PlainEvaluator()
+        self.engine = Engine.default(evaluator=name)
 
     def given(self, case: Mapping[str, Any]) -> Any:
         return case
@@ -347,6 +376,7 @@ WAYS: Final[Mapping[str, Callable[[], Way]]] = {
     "durable-rules' Host": Host,
     "plain": lambda: Evaluator("plain"),
     "durable": lambda: Evaluator("durable"),
+    "durable, C core only": Core,
     "plain, to JSON text": lambda: Json("plain"),
     "durable, to JSON text": lambda: Json("durable"),
 }

@@ -1,4 +1,4 @@
-"""Deciding: beside other engines; and from a mapping to JSON text, beside ourselves earlier."""
+"""Evaluation, compared with other rule engines."""
 
 from __future__ import annotations
 
@@ -7,31 +7,40 @@ from collections.abc import Iterator, Mapping
 from copy import copy
 from functools import cache
 from itertools import islice, tee
-from pathlib import Path
 from typing import Any, Final
 
 from benchmarks.cases import cases
 from benchmarks.deciding import Ifs
-from benchmarks.earlier import COMMIT, earlier
-from benchmarks.measuring import ROOT, Measurement, Turn, Worker, costs, faster, here
+from benchmarks.measuring import ROOT, Measurement, Turn, Worker, costs, faster, here, list_versions
 from pbj_rules import Engine
 
 Case = Mapping[str, Any]
 Thousand = tuple[list[Case], list[Mapping[str, str]]]
 
 OTHERS: Final = ("hand-written ifs", "rule-engine", "clipspy", "zen-engine")
+HOST: Final = "durable-rules' Host"
 EVALUATORS: Final = (
     ("plain",) if sys.version_info >= (3, 13) else ("plain", "durable")
 )  # its release cannot be imported there
 
 
 def evaluation() -> Iterator[Measurement]:
-    ways = (*OTHERS, *(["durable-rules' Host"] if "durable" in EVALUATORS else []), *EVALUATORS)
+    ways, targets = [*OTHERS, "plain"], [faster("plain", "clipspy", least=3)]
+    peers = list(OTHERS[1:])
+    if "durable" in EVALUATORS:
+        ways += [HOST, "durable", "durable, C core only"]
+        targets.append(costs("durable", HOST, most=1.3))
+        peers.append("durable-rules")
     yield Measurement(
-        "Deciding a case (ours with the trace of what fired and why)",
+        "Evaluating a case",
         {way: asked(way) for way in ways},
-        [faster("plain", "clipspy", least=3)],
+        targets,
         ours=EVALUATORS,
+        note="Each round has 1,000 new random cases of two SOPs. The peers only decide. Our evaluators, durable (the "
+        "default) and plain, also select the papers and record why each rule fired. Plain caches the outcome of a "
+        "step for equal inputs; durable runs every case on the C core of durable-rules, and caches only the encoding "
+        "and decoding of its messages. The last row replays those calls without the Python around them. "
+        f"Versions: {list_versions(*peers)}.",
     )
 
 
@@ -41,7 +50,7 @@ def asking() -> Iterator[Measurement]:
         *given, (fact, value) = case["fakta"].items()
         waiting.append((engine.read({**case, "fakta": dict(given)}), fact, value))
     yield Measurement(
-        "The next question of a case, and its answer",
+        "Asking and answering a question",
         {
             "evaluate": here(lambda: [engine.evaluate(case) for case, _, _ in waiting], len(waiting)),
             "questions": here(lambda: [engine.questions(case) for case, _, _ in waiting], len(waiting)),
@@ -52,20 +61,16 @@ def asking() -> Iterator[Measurement]:
 
 
 def mapping() -> Iterator[Measurement]:
-    before = earlier()
-    for evaluator, least in zip(EVALUATORS, (5, 4), strict=False):
-        way = f"{evaluator}, to JSON text"
-        yield Measurement(
-            f"From a mapping to JSON text with the {evaluator} evaluator",
-            {COMMIT: asked(way, before), "now": asked(way)},
-            [faster("now", COMMIT, least)],
-            ours=["now"],
-        )
+    yield Measurement(
+        "From a mapping to JSON text",
+        {name: asked(f"{name}, to JSON text") for name in EVALUATORS},
+        note="`Engine.evaluate(mapping).to_json()`: validation, evaluation, citations and serialisation.",
+    )
 
 
-def asked(way: str, checkout: Path = ROOT) -> Turn:
+def asked(way: str) -> Turn:
     """Decides another thousand cases each time, as everybody else does, and says what one took."""
-    worker = Worker(sys.executable, "-P", ROOT / "benchmarks" / "deciding.py", way, PYTHONPATH=str(checkout))
+    worker = Worker(sys.executable, "-P", ROOT / "benchmarks" / "deciding.py", way, PYTHONPATH=str(ROOT))
     unseen = copy(thousands())
 
     def turn() -> float:

@@ -38,7 +38,7 @@ def growth() -> Iterator[Measurement]:
 def growing(of: str, most: int, given: Callable[[int], Given], work: Callable[[Given], object]) -> Measurement:
     """``given``: what there is to work on, of a size; making it is not measured."""
     turns = {f"{size}": here(partial(work, given(size))) for size in (most // 16, most // 4, most)}
-    return Measurement(f"By the number of {of}", turns, [grows(1.05)], unit="ms")
+    return Measurement(f"Growth with the number of {of}", turns, [grows(1.05)], unit="ms")
 
 
 def bidding(size: int) -> dict[str, Any]:

@@ -1,7 +1,4 @@
-"""The one way to measure: everybody by turns, CPU time, the median of the rounds.
-
-A busy machine changes such times by half, and their ratios little.
-"""
+"""Timers and targets that all benchmarks share."""
 
 from __future__ import annotations
 
@@ -10,19 +7,20 @@ import os
 import subprocess
 import sys
 from collections.abc import Callable, Collection, Mapping, Sequence
+from importlib.metadata import version
 from math import inf, log
 from pathlib import Path
 from resource import RUSAGE_CHILDREN, getrusage
-from statistics import linear_regression, median
+from statistics import linear_regression
 from time import process_time
 from typing import Any, Final
 
 from attrs import frozen
 
 ROOT: Final = Path(__file__).resolve().parents[1]
-PBJ: Final = "from pbj_rules.cli.main import main; main()"  # the command line, of whichever version
+PBJ: Final = "from pbj_rules.cli.main import main; main()"
 ROUNDS: Final = 9
-INSTALLED: Final = {**os.environ, "PYTHONDONTWRITEBYTECODE": ""}  # compiled once, as where it is installed
+INSTALLED: Final = {**os.environ, "PYTHONDONTWRITEBYTECODE": ""}  # users have bytecode caches
 
 Turn = Callable[[], float]  # works once, and gives what that took
 
@@ -33,7 +31,7 @@ class LeftOutError(Exception):
 
 @frozen
 class Must:
-    """What has to hold: a figure, made of the medians by name, within its limits."""
+    """A target: a figure computed from the times of one round, and its limits."""
 
     said: str
     figure: Callable[[Mapping[str, float]], float]
@@ -43,7 +41,7 @@ class Must:
 
 @frozen
 class Measurement:
-    """What is compared, by name; told in ``unit``. ``ours``: those of this project."""
+    """Candidates to compare, by name. ``ours``: those highlighted in the chart. ``note``: the method, for the page."""
 
     title: str
     turns: Mapping[str, Turn]
@@ -51,10 +49,11 @@ class Measurement:
     ours: Collection[str] = ()
     unit: str = "µs"
     rounds: int = ROUNDS
+    note: str = ""
 
-    def medians(self, most: int) -> dict[str, float]:
-        taken = [{name: turn() for name, turn in self.turns.items()} for _ in range(min(most, self.rounds))]
-        return {name: median([each[name] for each in taken]) for name in self.turns}
+
+def list_versions(*packages: str) -> str:
+    return ", ".join(f"{name} {version(name)}" for name in packages)
 
 
 def faster(one: str, other: str, least: float) -> Must:
@@ -73,7 +72,7 @@ def grows(most: float) -> Must:
     def exponent(took: Mapping[str, float]) -> float:
         return linear_regression([log(int(size)) for size in took], [log(time) for time in took.values()]).slope
 
-    return Must("the power of {}", exponent, most=most)
+    return Must("exponent {}", exponent, most=most)
 
 
 def here(work: Callable[[], object], pieces: int = 1) -> Turn:

@@ -59,20 +59,22 @@ def page() -> Iterator[Measurement]:
     figures = cache(measured)
     slow = "95th percentile"
     yield Measurement(
-        f"The office's page after Tab, while {PEOPLE} people type",
+        "Web page: response after Tab",
         {
             "median": lambda: median(figures().answers),
             slow: lambda: quantiles(figures().answers, n=20)[-1],
             "CPU time": lambda: figures().cpu,
         },
-        [Must(f"its {slow} is {{}} ms", lambda took: took[slow] * 1e3, most=150)],
+        [Must(f"{slow}: {{}} ms", lambda took: took[slow] * 1e3, most=150)],
         unit="ms",
+        note=f"{PEOPLE} people each save a field about every two seconds. Median and percentile are wall-clock times and "
+        "need a quiet machine; CPU time is the server's, per response.",
         rounds=1,
     )
     yield Measurement(
-        "What a browser loads before a paper can be filled in",
-        {"at most": lambda: figures().first_view},
-        [Must("the first view is {} kB", lambda loaded: loaded["at most"] / 1e3, most=200)],
+        "Web page: first view of a paper",
+        {"largest download": lambda: figures().first_view},
+        [Must("{} kB", lambda loaded: loaded["largest download"] / 1e3, most=200)],
         unit="kB",
         rounds=1,
     )

@@ -21,7 +21,7 @@ from docx.text.paragraph import Paragraph
 from docxtpl import DocxTemplate
 from mailmerge import MailMerge
 
-from benchmarks.measuring import ROOT, LeftOutError, Measurement, Turn, Worker, here
+from benchmarks.measuring import ROOT, LeftOutError, Measurement, Turn, Worker, costs, here, list_versions
 from pbj_rules import Office
 from pbj_rules.documents.templates.compiled import compile_template
 
@@ -32,7 +32,7 @@ COLUMNS: Final = ("uraian", "volume", "harga")
 VALUES: Final = {name: f"Yang diisikan pada {name}" for name in SENTENCES}
 ROWS: Final = [{column: f"{column} {number}" for column in COLUMNS} for number in range(15)]
 FIELD: Final = re.compile("«(.+?)»")  # of Word's own mail merge
-MANY: Final = 20  # papers a turn, for the clock's sake
+MANY: Final = 20  # papers a turn, as one is too short to time
 NEEDED: Final = ("docxtemplater@3.71.1", "pizzip@3.3.0")
 DOCXTEMPLATER: Final = """
 const [Docxtemplater, PizZip] = [require("docxtemplater"), require("pizzip")]
@@ -55,9 +55,13 @@ require("readline").createInterface({ input: process.stdin }).on("line", line =>
 def papers() -> Iterator[Measurement]:
     with TemporaryDirectory() as folder:
         yield Measurement(
-            "A paper of 30 values, a picture and a table of 15 rows",
+            "Rendering a paper",
             dict(ways(Path(folder))),
-            ours=["pbj-rules, with its seal"],
+            [costs("pbj-rules", "ZIP floor", most=3)],
+            note="30 values, a picture and a table of 15 rows. The floor only compresses and packs the finished XML. "
+            "pbj-rules reuses its compiled template and also seals the paper; the peers open theirs for each paper. "
+            f"Versions: {list_versions('docx-mailmerge2', 'docxtpl')}. docxtemplater is measured where npm is installed.",
+            ours=["pbj-rules"],
             unit="ms",
         )
     office = Office.open()
@@ -67,7 +71,7 @@ def papers() -> Iterator[Measurement]:
     def render() -> int:
         return len(office.render({**file, "kasus": f"paket {next(names)}"}))
 
-    yield Measurement(f"The {render()} papers of a finished procurement", {"all papers": here(render)}, unit="ms")
+    yield Measurement(f"The {render()} papers of a complete package", {"all papers": here(render)}, unit="ms")
 
 
 def ways(folder: Path) -> Iterator[tuple[str, Turn]]:
@@ -84,8 +88,8 @@ def ways(folder: Path) -> Iterator[tuple[str, Turn]]:
     changed = ours.render(values)
     expected = words(ours.pack(changed))
     assert ROWS[-1]["harga"] == expected[-1]
-    yield "its ZIP file alone", here(lambda: [ours.pack(changed) for _ in range(MANY)], MANY)
-    yield "pbj-rules, with its seal", here(lambda: [ours.sealed(ours.render(values), "") for _ in range(MANY)], MANY)
+    yield "ZIP floor", here(lambda: [ours.pack(changed) for _ in range(MANY)], MANY)
+    yield "pbj-rules", here(lambda: [ours.sealed(ours.render(values), "") for _ in range(MANY)], MANY)
     try:
         curly = template(folder / "curly.docx", "{{{}}}", ["{#tabel}{uraian}", "{volume}", "{harga}{/tabel}"])
         yield "docxtemplater 3.71.1", docxtemplater(folder, curly, values, expected)

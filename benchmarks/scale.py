@@ -2,13 +2,11 @@
 
 from __future__ import annotations
 
-import os
-from collections.abc import Sequence
 from decimal import Decimal
 from pathlib import Path
 from typing import Final
 
-from benchmarks.report import Found, processor
+from benchmarks.results import Results
 from pbj_rules.values.formatting import angka
 
 PAGE: Final = Path(__file__).resolve().parents[1] / "docs" / "kantor/skala.md"
@@ -17,26 +15,30 @@ MILLION: Final = 1_000_000
 RENT: Final = 0.0816  # USD for an hour of two cores; its source is named in the text
 
 
-def write_scale(found: Sequence[Found]) -> None:
-    took = {name: median for one in found for name, median in one.medians.items()}
-    cores = os.cpu_count() or 1
+def write_scale(results: Results) -> None:
+    """Write the page, once the parts that it needs have been measured."""
+    if not {"batch", "papers", "page"} <= results.keys():
+        return
+    took = {name: median for part in results.values() for one in part for name, median in one.medians.items()}
+    speedup = took["1 process"] / took["2 processes"]
     figures = {
-        "gb_hasil": MILLION * took["a result"] / 1e9,
-        "gb_lengkap": MILLION * took["of a finished procurement"] / 1e9,
-        "mb_memori": took["most cases"] / 1e6,
+        "gb_hasil": MILLION * took["answers only"] / 1e9,
+        "gb_lengkap": MILLION * took["complete package"] / 1e9,
+        "mb_memori": took["large run"] / 1e6,
+        "kali": speedup,
         "orang": 2 / took["CPU time"],
     }
-    for work, name in {"kasus": "1 process", "berkas": "examined, too", "naskah": "all papers"}.items():
+    for work, name in {"kasus": "1 process", "berkas": "decisions and checks", "naskah": "all papers"}.items():
         hours = MILLION * took[name] / 3600
         figures |= {
             f"{work}_sehari": DAY / took[name],
-            f"{work}_sehari_semua": DAY / took[name] * cores,
+            f"{work}_sehari_semua": DAY / took[name] * speedup,
             f"jam_{work}": hours,
-            f"biaya_{work}": hours * RENT / 2,
+            f"biaya_{work}": hours * RENT / speedup,
         }
     template = Path(__file__).with_name("skala.md").read_text()
     said = {name: rounded(figure) for name, figure in figures.items()}
-    PAGE.write_text(template.format(mesin=processor(), inti=cores, sewa=angka(Decimal(f"{RENT}")), **said))
+    PAGE.write_text(template.format(sewa=angka(Decimal(f"{RENT}")), **said))
 
 
 def rounded(figure: float) -> str:

@@ -1,50 +1,33 @@
-"""The command line: how soon it begins, and how long it checks templates."""
+"""Start-up of the command line, compared with importing its libraries."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
-from pathlib import Path
-from shutil import copytree, ignore_patterns
+from tempfile import TemporaryDirectory
 from typing import Final
 
-from benchmarks.earlier import COMMIT, earlier
-from benchmarks.measuring import PBJ, ROOT, Measurement, Turn, costs, faster, python
+from benchmarks.measuring import PBJ, ROOT, Measurement, costs, python
 
 IMPORTS: Final = "import attrs, yaml, jinja2"
-CHECK: Final = "import sys; from pbj_rules.documents import check_templates; check_templates(sys.argv[1])"
 CASE: Final = ROOT / "samples" / "analisa-pelaku-usaha" / "dua-pelaku-usaha-memenuhi.yaml"
 
 
 def start() -> Iterator[Measurement]:
-    run, first = "pbj run FILE --json", "the same for the first time"
-    yield Measurement(
-        "Start of the command line",
-        {
+    run, cold = "pbj run FILE --json", "the same without the rule cache"
+    with TemporaryDirectory() as cache:
+        turns = {
             "python -c pass": python("pass"),
-            IMPORTS: python(IMPORTS),
             "pbj version": python(PBJ, "version"),
-            run: python(PBJ, "run", CASE, "--json"),
-            first: python(PBJ, "run", CASE, "--json", PBJ_CACHE=""),
-        },
-        [costs(run, IMPORTS, most=2), costs("pbj version", IMPORTS, most=1)],
-        ours=["pbj version", run, first],
-        unit="ms",
-    )
-
-
-def check() -> Iterator[Measurement]:
-    before = earlier()
-    # Its Word files alone: what their names stand for, each version knows by itself.
-    templates = copytree(before / "doc_templates", before / "templat", ignore=ignore_patterns("*.yaml"))
-    yield Measurement(
-        f"`pbj check` of the {len(list(templates.glob('*.docx')))} templates of {COMMIT}",
-        {COMMIT: checking(templates, before), "now": checking(templates, ROOT)},
-        [faster("now", COMMIT, least=2)],
-        ours=["now"],
-        unit="s",
-        rounds=3,
-    )
-
-
-def checking(templates: Path, checkout: Path) -> Turn:
-    return python(CHECK, templates, PYTHONPATH=str(checkout), PBJ_CACHE="")
+            "imports": python(IMPORTS),
+            run: python(PBJ, "run", CASE, "--json", PBJ_CACHE=cache),
+        }
+        for turn in turns.values():
+            turn()  # writes the bytecode and the rule cache
+        yield Measurement(
+            "Start-up",
+            {**turns, cold: python(PBJ, "run", CASE, "--json", PBJ_CACHE="")},
+            [costs(run, "imports", most=2), costs("pbj version", "imports", most=1)],
+            ours=["pbj version", run, cold],
+            unit="ms",
+            note=f"Whole processes, with bytecode caches as after `pip install`. The floor, imports, is `{IMPORTS}`.",
+        )
