@@ -67,7 +67,7 @@ def page() -> Iterator[Measurement]:
         },
         [Must(f"{slow}: {{}} ms", lambda took: took[slow] * 1e3, most=150)],
         unit="ms",
-        note=f"{PEOPLE} people each save a field about every two seconds. Median and percentile are wall-clock times and "
+        note=f"{PEOPLE} people each save a field every two seconds. Median and percentile are wall-clock times and "
         "need a quiet machine; CPU time is the server's, per response.",
         rounds=1,
     )

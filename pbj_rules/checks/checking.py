@@ -52,11 +52,11 @@ class Checks:
 
         return tuple(told(self.regulation, self._read)) if self.regulation.pemeriksaan else ()
 
-    def failed(self, case: Case, printed: PrintedName | None = None) -> tuple[Pemeriksaan, ...]:
+    def failed(self, case: Case, known: CaseValues | None = None) -> tuple[Pemeriksaan, ...]:
         """What is wrong or to be looked at, in the order of the rules. Raises as above."""
         if not self.regulation.pemeriksaan:
             return ()
-        known = self._collect_values(case, printed)
+        known = self.collect_values(case) if known is None else known
         return tuple(self._result(case, found) for finder in self._finders for found in finder.found_in(known))
 
     @cached_property
@@ -68,24 +68,24 @@ class Checks:
             found.setdefault(paper, set()).add(entry)
         return found
 
-    def find_undecided(self, case: Case, printed: PrintedName | None = None) -> tuple[Undecided, ...]:
+    def find_undecided(self, case: Case, known: CaseValues | None = None) -> tuple[Undecided, ...]:
         """Return the blocking checks that lack a value to tell whether they fail. Raises as above."""
         from pbj_rules.checks.undecided import GapFinder
 
         if not self.regulation.pemeriksaan:
             return ()
-        known = self._collect_values(case, printed)
+        known = self.collect_values(case) if known is None else known
+        blank = (self._result(case, _Found(name, "", (), {})) for name in {one.check for one in self._read.findings})
+        blocking = {one.id for one in blank if one.tingkat == "salah"}
         return tuple(
             found
             for finder in self._finders
-            if not finder.read.asks and self._blocks(finder.read.check, case)
+            if not finder.read.asks and finder.read.check in blocking
             for found in GapFinder(finder.read, known, self._compiler, _place).find(finder.decide)
         )
 
-    def _blocks(self, name: str, case: Case) -> bool:
-        return self._result(case, _Found(name, "", (), {})).tingkat == "salah"
-
-    def _collect_values(self, case: Case, printed: PrintedName | None) -> CaseValues:
+    def collect_values(self, case: Case, printed: PrintedName | None = None) -> CaseValues:
+        """Return the values that checks read; pass them as ``known`` to compute them once."""
         known = CaseValues(self._scored(case), self._read.names, lambda: self.templates.fields, printed)
         for name, value in self._quantities.items():
             known[name] = value(known)
@@ -160,7 +160,7 @@ def _not_in_force(source: Source, case: Case) -> str:
     return f"(Dasarnya, {source.sumber}, tidak berlaku lagi sejak {tanggal_panjang(source.sampai)}.)"
 
 
-@frozen
+@frozen(eq=False)
 class _Found:
     """What a check tells, where that stands, and by its place what a value should be."""
 
@@ -171,15 +171,14 @@ class _Found:
     asks: bool = False
 
 
-@frozen
+@frozen(eq=False)
 class _Finder:
     """A finding, compiled. ``alike``: for each element, what it must have in common with those before it."""
 
     read: ReadFinding
     values: tuple[tuple[str, Told], ...]
     holds: Told
-    told: tuple[str | tuple[Told, Kind], ...]
-    right: tuple[tuple[str, Told, Kind], ...]
+    compiler: Compiler
     alike: tuple[Alike | None, ...]
 
     @classmethod
@@ -188,8 +187,7 @@ class _Finder:
             read,
             tuple((name, compiler.expression(term)) for name, term in read.values),
             compiler.statement(read.condition),
-            tuple(part if isinstance(part, str) else (compiler.written(part), part.type.kind) for part in read.told),
-            tuple((name, compiler.expression(term), term.type.kind) for name, term in read.right),
+            compiler,
             tuple(alike_in(read.elements, at, read.condition) for at in range(len(read.elements))),
         )
 
@@ -223,12 +221,13 @@ class _Finder:
         return fails
 
     def finding(self, known: CaseValues) -> _Found:
-        said = [part if isinstance(part, str) else _spoken(part[0](known), part[1]) for part in self.told]
+        write = self.compiler.written  # compiled here, as most checks never fail
+        said = [one if isinstance(one, str) else _spoken(write(one)(known), one.type.kind) for one in self.read.told]
         places = dict.fromkeys(_place(known, name) for name in self.read.compared)
         right = {
-            place: _written(value, kind)
-            for name, tell, kind in self.right
-            if (place := _place(known, name)) and (value := tell(known)) is not None
+            place: _written(value, term.type.kind)
+            for name, term in self.read.right
+            if (place := _place(known, name)) and (value := self.compiler.expression(term)(known)) is not None
         }
         return _Found(self.read.check, "".join(said), tuple(place for place in places if place), right, self.read.asks)
 

@@ -147,7 +147,7 @@ def _computed(
             found[one.name] = subject
             if one.name not in parts or one.widens:
                 parts[one.name] = subject
-        places.setdefault(one.name, next((places[other] for other in one.looks_at() if places.get(other)), ""))
+        places.setdefault(one.name, next((places[other] for other in one.looks_at if places.get(other)), ""))
     parts["dihitung"] = Subject("hitungan", parts=found)
     return {name: places[name] for name in found}
 

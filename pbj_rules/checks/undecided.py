@@ -56,9 +56,12 @@ class GapFinder:
             yield ()
             return
         first = elements[0]
+        # A value that a pair lacks is lacked beside the first row, too.
+        if first.after and self.known[first.after].path != next(elements_of(self.known, first.of), Row({}, "")).path:
+            return
         rows, absent = list(elements_of(self.known, first.of)), tuple[str, ...]()
-        if first.after:  # a value that a pair lacks is lacked beside the first row, too
-            rows = rows[1:] if rows and self.known[first.after].path == rows[0].path else []
+        if first.after:
+            rows = rows[1:]
         elif not rows:
             absent = (self._place(first.of[0]),)
             rows = [_AbsentRow({}, absent[0])]

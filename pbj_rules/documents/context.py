@@ -86,15 +86,18 @@ class CaseValues:
     def _typed_papers(self) -> TypedPapers:
         return TypedPapers(self.case, self.fields, {one.id: one.number for one in self.papers})
 
-    def of(self, production: Production, read: Collection[str]) -> tuple[dict[str, Any], list[Problem]]:
+    def of(
+        self, production: Production, read: Collection[str], only: Collection[str] = ()
+    ) -> tuple[dict[str, Any], list[Problem]]:
         """The variables of a paper, and the values of the case that cannot be printed; papers come in their order.
 
         ``read``: the variables that its template reads, by which other papers and shared entries are known.
+        ``only``: compute no derived values but these and those that they need.
         """
         self.blanks.met.clear()
         self._production, self._problems = production, []
         everywhere = self._once("kasus", self._everywhere)
-        return self._variables(everywhere, read), self._problems
+        return self._variables(everywhere, read, only), self._problems
 
     def _once(self, key: Hashable, make: Callable[[Filler], Made]) -> Made:
         """What ``make`` gives, made for the first paper that reads it; every one that does has its problems."""
@@ -137,8 +140,10 @@ class CaseValues:
             "kode_verifikasi": VerificationCode(),
         }
 
-    def _variables(self, everywhere: Mapping[str, Any], read: Collection[str], only: str = "") -> dict[str, Any]:
-        """The variables of the current paper; with ``only``, no derived values but that one and those it needs."""
+    def _variables(
+        self, everywhere: Mapping[str, Any], read: Collection[str], only: Collection[str] = ()
+    ) -> dict[str, Any]:
+        """The variables of the current paper."""
         paper, declared = self._production.id, self._declared
         derived = select_needed(declared.derived, only) if only else declared.derived
         read_earlier = self._read_source if self.fields.is_amending(paper) else self._said
@@ -159,7 +164,7 @@ class CaseValues:
             "naskah_ke": self._production.number,
             "sebelumnya": Before(self._typed, paper, self._production.number, read_earlier),
         }
-        wanted = {*read, *(name.partition(".")[0] for one in derived for name in one.looks_at())}
+        wanted = {*read, *(name.partition(".")[0] for one in derived for name in one.looks_at)}
         if "berkas_terdahulu" in wanted or self.numbers is not None:  # which take note of all that came before
             made["berkas_terdahulu"] = self._enclosures()
         shared = [name for name in self.fields.shared if name in read and name not in made]
@@ -183,7 +188,7 @@ class CaseValues:
 
     def _compute_value(self, paper: Production, name: str) -> Any:
         here, self._production = self._production, paper
-        values = self._variables(self._once("kasus", self._everywhere), (), name)
+        values = self._variables(self._once("kasus", self._everywhere), (), [name])
         self._production = here
         return values.get(name)
 
@@ -229,11 +234,11 @@ class CaseValues:
     def _filled(self, filler: Filler, paper: str, given: Mapping[str, Any] | None, path: str) -> dict[str, Any]:
         """What the case says of a paper, else what is usual; but what may follow from other values waits for them."""
         entries, fields = self.fields.entries_of(paper), self.fields
-        derived = [one for of in (fields.papers, fields.shared) if paper in of for one in of[paper].derived]
+        derived = {one.name: one for of in (fields.papers, fields.shared) if paper in of for one in of[paper].derived}
         now = [
             entry
             for entry in entries
-            if not any(one.gives(entry.name, [column.name for column in entry.columns]) for one in derived)
+            if not (one := derived.get(entry.name)) or not one.gives(entry.name, [each.name for each in entry.columns])
         ]
         return filler.completed(now, filler.record(entries, given, path), given, self._usual(paper), path)
 

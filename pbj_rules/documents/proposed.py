@@ -38,12 +38,13 @@ def fill_proposed_entries(case: Case, profile: Profile, papers: Sequence[Product
         usual, derived = profile.usual(paper.id, case.paket), fields.papers[paper.id].derived
         # A context costs more than all checks of a paper.
         if own is None or own.get("tanggal") is None or _has_gap(entries, own, usual, derived):
-            copies[paper.number - 1] = _merge_record(entries, own, values.of(paper, ())[0])
+            context, _ = values.of(paper, (), only=[entry.name for entry in entries])
+            copies[paper.number - 1] = _merge_record(entries, own, context)
             isian[paper.id] = copies if several or paper.number > 1 else copies[0]
     for name in fields.shared:
         holder = next((one for one in papers if one.id == fields.standing_for(name, case.isian)), None)
         if papers and (holder is not None or name in reached or isian.get(name) is not None):
-            values.of(holder or papers[0], ())
+            values.of(holder or papers[0], (), only=["nomor"])
             printed = values.get_signed(name)
             isian[name] = _merge_record(fields.entries_of(name), isian.get(name), printed)
     usual = profile.usual("penyedia", case.paket)
@@ -55,11 +56,11 @@ def create_lookup(case: Case, profile: Profile, papers: Sequence[Production]) ->
     values, made = CaseValues(case, profile, None, papers), {(one.id, one.number): one for one in papers}
 
     @cache
-    def build_context(paper: str, number: int) -> Mapping[str, Any]:
+    def look_up(paper: str, number: int, name: str) -> Any:
         last = evolve(papers[-1], id=paper, number=number) if paper in values.fields.papers else papers[-1]
-        return values.of(made.get((paper, number), last), ())[0]
+        return values.of(made.get((paper, number), last), [name], only=[name])[0].get(name)
 
-    return lambda paper, number, name: build_context(paper, number).get(name)
+    return look_up
 
 
 def _has_gap(

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections import ChainMap
 from collections.abc import Iterable, Mapping, Sequence
+from functools import cached_property
 from typing import Any
 
 from attrs import evolve
@@ -30,14 +31,21 @@ class Derived:
     way: str
     how: Way
 
+    @cached_property
     def looks_at(self) -> tuple[str, ...]:
         """The names of the values that it follows from."""
         return tuple(dict.fromkeys(one.name for one in self.how.uses() if not one.of))
 
+    @cached_property
+    def inputs(self) -> frozenset[str]:
+        """The variables that it and its columns read."""
+        columns = self.how.derived if isinstance(self.how, Each) else ()
+        return frozenset(name.partition(".")[0] for name in self.looks_at).union(*(one.inputs for one in columns))
+
     @property
     def source(self) -> str:
         """What it follows from, as people are told."""
-        return f"turunan dari {', '.join(self.looks_at())}"
+        return f"turunan dari {', '.join(self.looks_at)}"
 
     def unless(self, given: Any, known: Mapping[str, Any]) -> Any:
         """What somebody gave, else what follows, be it the blank of what it follows from; else what was not given."""
@@ -172,18 +180,13 @@ _KEYS: Mapping[str, shapes.Shape] = {"judul": shapes.Text(), **_WAYS}
 DERIVED: Named = Named(_Declared({name: shapes.Field(shape, False) for name, shape in _KEYS.items()}))
 
 
-def select_needed(derived: Sequence[Derived], name: str) -> tuple[Derived, ...]:
-    """Return the derived values that must be computed for one of them, in their order."""
-    needed = {name}
+def select_needed(derived: Sequence[Derived], names: Iterable[str]) -> tuple[Derived, ...]:
+    """Return the derived values that must be computed for these names, in their order."""
+    needed = set(names)
     for one in reversed(derived):
         if one.name in needed:
-            needed |= _list_inputs(one)
+            needed |= one.inputs
     return tuple(one for one in derived if one.name in needed)
-
-
-def _list_inputs(one: Derived) -> set[str]:
-    columns = one.how.derived if isinstance(one.how, Each) else ()
-    return {name.partition(".")[0] for name in one.looks_at()}.union(*map(_list_inputs, columns))
 
 
 def read_through(derived: Sequence[Derived], used: set[str]) -> set[str]:

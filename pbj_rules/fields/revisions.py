@@ -56,7 +56,7 @@ def select_revisions(typed: TypedPapers, name: str, paper: str, number: int) -> 
 
 def _find_sources(fields: Fields, paper: str) -> set[str]:
     """Return the kinds of papers that the formulas of one read."""
-    names = [name for one in fields.papers[paper].derived for name in one.looks_at()]
+    names = [name for one in fields.papers[paper].derived for name in one.looks_at]
     return {fields.citable[name.split(".")[1]] for name in names if name.startswith("sebelumnya.")}
 
 
@@ -157,7 +157,7 @@ class Reviser:
             entry, rows = entry_at(shared.entries, one.name), version[one.name]
             if entry is not None and one.widens and not isinstance(rows, MissingList):
                 version[one.name] = [{column.name: row[column.name] for column in entry.columns} for row in rows]
-            elif entry or one.name in settled or changed.isdisjoint(name.split(".")[0] for name in one.looks_at()):
+            elif entry or one.name in settled or changed.isdisjoint(name.split(".")[0] for name in one.looks_at):
                 continue
             version[one.name] = one.how.value(known)
             changed.add(one.name)

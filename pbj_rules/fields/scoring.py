@@ -48,7 +48,7 @@ def score_with_usual(case: Case, fields: Fields, usual: Mapping[str, Any]) -> Sc
     paper, computed = fields.scoring.paper, [one.name for one in fields.scoring.derived]
     given = case.isian.get(paper) or {}
     terms = dict(given[-1] if isinstance(given, list | tuple) else given)
-    read = {name for one in fields.scoring.derived for name in one.looks_at()}
+    read = {name for one in fields.scoring.derived for name in one.looks_at}
     # One at a time and in order, because a usual method decides the weights before usual weights do.
     for name in (*(name for name in usual if name in read and name not in computed), *computed):
         if name in usual and found.terms.get(name) is None:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from contextlib import nullcontext
+from copy import copy
 from functools import cached_property
 from os import PathLike
 from typing import TYPE_CHECKING
@@ -15,12 +16,13 @@ from pbj_rules.support.logs import log
 
 if TYPE_CHECKING:  # imported where they are used: a command that only evaluates needs none of them
     from pbj_rules.case.model import Case
+    from pbj_rules.checks.values import CaseValues as CheckedValues
     from pbj_rules.documents.contradicting import SkippedCheck
     from pbj_rules.documents.forms.form import Form
     from pbj_rules.documents.letters import NumberFunction, NumberSource
     from pbj_rules.documents.production import Production
     from pbj_rules.documents.profile import Profile
-    from pbj_rules.documents.rendering import Paper, Rendered
+    from pbj_rules.documents.rendering import Paper, Ready, Rendered
     from pbj_rules.documents.review.reviewing import Review
     from pbj_rules.documents.verification.by_case import CaseReference
     from pbj_rules.documents.verification.verifying import Verification
@@ -56,12 +58,18 @@ class PreparedCase:
         """The case with the days that its schedule gives."""
         return self.office.planned(self.typed, self._evaluated)
 
-    @cached_property
+    @property
     def findings(self) -> tuple[Pemeriksaan, ...]:
         """The checks that fail on the values that the papers print."""
+        return self._checked[0]
+
+    @cached_property
+    def _checked(self) -> tuple[tuple[Pemeriksaan, ...], CheckedValues | None]:
         if not self.regulation.pemeriksaan:
-            return ()
-        return self.office.checks(self.regulation).failed(self._printed, self._create_lookup())
+            return (), None
+        checks = self.office.checks(self.regulation)
+        known = checks.collect_values(self._printed, self._create_lookup())
+        return checks.failed(self._printed, known), known
 
     @cached_property
     def result(self) -> Result:
@@ -128,7 +136,7 @@ class PreparedCase:
         log("final papers made: %s", ", ".join(one.production.id for one in made))
         return tuple(evolve(one.paper, tak_terperiksa=now.find_skipped(one)) for one in made)
 
-    def find_skipped(self, paper: str | Rendered) -> tuple[SkippedCheck, ...]:
+    def find_skipped(self, paper: str | Rendered | Ready) -> tuple[SkippedCheck, ...]:
         """Return the blocking checks on a paper that cannot run, as issuing it now would report them."""
         from pbj_rules.documents.rendering import ready_paper
 
@@ -168,7 +176,7 @@ class PreparedCase:
     def _skipped(self) -> SkippedChecks:
         from pbj_rules.office.skipped_checks import SkippedChecks
 
-        undecided = self.office.checks(self.regulation).find_undecided(self._printed, self._create_lookup())
+        undecided = self.office.checks(self.regulation).find_undecided(self._printed, copy(self._checked[1]))
         return SkippedChecks(undecided, self.case, self._evaluated, self.profile, self.regulation, self.productions)
 
     @cached_property

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Mapping
+from functools import lru_cache
 from typing import TYPE_CHECKING, Final
 
 if TYPE_CHECKING:
@@ -37,6 +38,7 @@ class StageNames:
         matching = (stage for stage, words in self._phrases if re.fullmatch(" ".join(words), text))
         return self._written.get(name) or self._names.get(text) or next(matching, None)
 
+    @lru_cache(1024)  # noqa: B019  # bounded; every check of a schedule asks for the same names
     def find_stages(self, name: str) -> tuple[str, ...]:
         """Return the ids of all stages that a name mentions."""
         text = self._normalize(name)

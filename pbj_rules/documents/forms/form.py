@@ -88,6 +88,7 @@ class Form:
     lists: tuple[str, ...]
     findings: tuple[Pemeriksaan, ...]
     _notes: Callable[[], tuple[FormNote, ...]] = field(eq=False, repr=False)
+    draft: Ready | None = field(default=None, eq=False, repr=False)  # what the page was printed from
 
     @cached_property
     def notes(self) -> tuple[FormNote, ...]:
@@ -123,6 +124,7 @@ def form_of(case: Case, result: Result, profile: Profile, regulation: Regulation
         tuple(dict.fromkeys([*_lists(found), *(one.place for one in optional if one.kind == "daftar")])),
         touching(result.pemeriksaan or (), made.production, made.compiled, profile.templates),
         lambda: tuple(_notes(noted, result, profile, regulation, made)),
+        made,
     )
 
 
