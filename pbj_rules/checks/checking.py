@@ -68,8 +68,10 @@ class Checks:
             found.setdefault(paper, set()).add(entry)
         return found
 
-    def find_undecided(self, case: Case, known: CaseValues | None = None) -> tuple[Undecided, ...]:
-        """Return the blocking checks that lack a value to tell whether they fail. Raises as above."""
+    def find_undecided(
+        self, case: Case, known: CaseValues | None = None, wanted: Callable[[str], bool] | None = None
+    ) -> tuple[Undecided, ...]:
+        """Return the blocking checks that lack a value to tell whether they fail, at places ``wanted`` or all."""
         from pbj_rules.checks.undecided import GapFinder
 
         if not self.regulation.pemeriksaan:
@@ -81,7 +83,7 @@ class Checks:
             found
             for finder in self._finders
             if not finder.read.asks and finder.read.check in blocking
-            for found in GapFinder(finder.read, known, self._compiler, _place).find(finder.decide)
+            for found in GapFinder(finder.read, known, self._compiler, _place).find(finder.decide, wanted)
         )
 
     def collect_values(self, case: Case, printed: PrintedName | None = None) -> CaseValues:

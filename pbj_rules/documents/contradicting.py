@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from functools import cache, partial
 from typing import Any
 
 from attrs import frozen
@@ -15,7 +16,7 @@ from pbj_rules.fields.meanings import value_at
 from pbj_rules.fields.template_folder import TemplateFolder
 from pbj_rules.result import Pemeriksaan
 
-__all__ = ["SkippedCheck", "filter_printed", "kept_back", "prints", "reasons_of", "touching"]
+__all__ = ["SkippedCheck", "kept_back", "match_printed", "prints", "reasons_of", "touching"]
 
 
 @frozen
@@ -72,12 +73,9 @@ def prints(place: str, paper: Production, template: CompiledTemplate, templates:
     return _is_printed(place, paper, _places(paper, template, templates))
 
 
-def filter_printed(
-    places: Collection[str], paper: Production, template: CompiledTemplate, templates: TemplateFolder
-) -> set[str]:
-    """Return those of several places that a paper prints."""
-    printed = _places(paper, template, templates) if places else set()
-    return {place for place in places if _is_printed(place, paper, printed)}
+def match_printed(paper: Production, template: CompiledTemplate, templates: TemplateFolder) -> Callable[[str], bool]:
+    """Return `prints` for many places of one paper."""
+    return cache(partial(_is_printed, paper=paper, printed=_places(paper, template, templates)))
 
 
 def _places(paper: Production, template: CompiledTemplate, templates: TemplateFolder) -> set[str]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from contextlib import nullcontext
 from copy import copy
 from functools import cached_property
@@ -138,10 +138,14 @@ class PreparedCase:
 
     def find_skipped(self, paper: str | Rendered | Ready) -> tuple[SkippedCheck, ...]:
         """Return the blocking checks on a paper that cannot run, as issuing it now would report them."""
-        from pbj_rules.documents.rendering import ready_paper
+        from pbj_rules.documents.contradicting import match_printed
+        from pbj_rules.documents.rendering import Ready, ready_paper
 
         made = ready_paper(self.case, self._evaluated, self.profile, paper) if isinstance(paper, str) else paper
-        return self._skipped.find(made.production, made.compiled)
+        is_printed = match_printed(made.production, made.compiled, self.profile.templates)
+        # A form asks about its paper alone, after every change.
+        skipped = self._collect_skipped(is_printed) if isinstance(paper, Ready) else self._skipped
+        return skipped.find(made.production, is_printed)
 
     def form(self, paper: str) -> Form:
         """Return a paper, named as in `render`, as a form. Raises InputError if the case does not produce it."""
@@ -174,9 +178,12 @@ class PreparedCase:
 
     @cached_property
     def _skipped(self) -> SkippedChecks:
+        return self._collect_skipped(None)
+
+    def _collect_skipped(self, wanted: Callable[[str], bool] | None) -> SkippedChecks:
         from pbj_rules.office.skipped_checks import SkippedChecks
 
-        undecided = self.office.checks(self.regulation).find_undecided(self._printed, copy(self._checked[1]))
+        undecided = self.office.checks(self.regulation).find_undecided(self._printed, copy(self._checked[1]), wanted)
         return SkippedChecks(undecided, self.case, self._evaluated, self.profile, self.regulation, self.productions)
 
     @cached_property

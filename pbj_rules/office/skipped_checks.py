@@ -7,7 +7,7 @@ value. A check is reported only when every value that it lacks is due by the tim
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from datetime import date
 from functools import cached_property
 from typing import Any, Final
@@ -16,11 +16,10 @@ from attrs import define, field
 
 from pbj_rules.case.model import Case
 from pbj_rules.checks.undecided import CALENDAR, Undecided
-from pbj_rules.documents.contradicting import SkippedCheck, filter_printed
+from pbj_rules.documents.contradicting import SkippedCheck
 from pbj_rules.documents.production import Production
 from pbj_rules.documents.profile import Profile
 from pbj_rules.documents.rendering import Rendered, rendered_papers
-from pbj_rules.documents.templates.compiled import CompiledTemplate
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import value_at
 from pbj_rules.regulation.model import Regulation
@@ -47,12 +46,11 @@ class SkippedChecks:
     papers: Sequence[Production]
     _blanks: dict[int, tuple[str, ...]] = field(factory=dict, init=False)
 
-    def find(self, paper: Production, template: CompiledTemplate) -> tuple[SkippedCheck, ...]:
+    def find(self, paper: Production, is_printed: Callable[[str], bool]) -> tuple[SkippedCheck, ...]:
         """Return the checks that would hold this paper back if they failed, in the order of the rules."""
         here = self._positions[paper.id, paper.number]
         due = [one for one in self._candidates if self._applies(one, here)]
-        places = {place for one in due for place in (*one.places, *one.missing) if place}
-        printed = filter_printed(places, paper, template, self.profile.templates)
+        printed = {place for one in due for place in (*one.places, *one.missing) if place and is_printed(place)}
         missing: dict[str, dict[str, None]] = {}
         for one in due:
             # A paper that says nothing of the bidders may be older than their bids.

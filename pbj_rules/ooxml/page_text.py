@@ -18,8 +18,12 @@ MARK: Final = "\ufdd3"
 # Fields whose result a word processor counts anew; as long as it is a number, it is none of the words.
 COUNTED: Final = ("PAGE", "NUMPAGES", "SECTION", "SECTIONPAGES")
 
-_PIECES: Final = re.compile(r"<w:t(?: [^>]*)?>([^<]*)</w:t>|<w:(p|tc|tr)[ />]|<w:(br|tab)/>")
-_SIGNS: Final = {**BLOCKS, "br": "\v", "tab": "\t"}
+_PIECES: Final = re.compile(r"<w:(?:t(?:>| [^>]*>)([^<]*)</w:t>|(p[ />]|t[cr][ />]|br/>|tab/>))")
+_SIGNS: Final = {tag + end: sign for tag, sign in BLOCKS.items() for end in " />"} | {
+    "br/>": "\v",
+    "tab/>": "\t",
+    "": "",
+}
 _ROOT: Final = re.compile(r"<w:(document|hdr|ftr)[ >]")
 _ESCAPED: Final = (
     ("&lt;", "<"),
@@ -54,7 +58,7 @@ def page_text(xml: str) -> PageText:
     """The words of a page that is plain."""
     if "fldChar" in xml:
         xml = without_counters(xml)
-    words = "".join([text or _SIGNS.get(block or sign, "") for text, block, sign in _PIECES.findall(xml)])
+    words = "".join([text or _SIGNS[tag] for text, tag in _PIECES.findall(xml)])
     if "&" in words:
         for written, sign in _ESCAPED:
             words = words.replace(written, sign)

@@ -11,7 +11,7 @@ from typing import Any, Final, NamedTuple
 
 from markupsafe import Markup
 
-from pbj_rules.documents.templates.printing import told
+from pbj_rules.documents.templates.printing import find_special, told
 
 __all__ = ["BEGIN", "END", "Item", "Printed", "Printout"]
 
@@ -71,7 +71,7 @@ class Printout:
 
     def value(self, value: Any, site: int) -> str:
         """Prints a value."""
-        text, xml = told(value)
+        text, xml = (value, value) if type(value) is str and find_special(value) is None else told(value)
         self._values.append((site, text, self._round))
         self._signs -= len(xml)
         if self._signs < 0:

@@ -20,6 +20,8 @@ _TAG: Final = re.compile(r"<[^>]*>")
 
 def with_company(xml: str) -> str:
     """The page with the paragraphs and rows before each signature kept on the page of what follows them."""
+    if _SIGNED not in xml:
+        return xml
     paragraphs = xml.split(_END)
     signed = [_SIGNED in paragraph for paragraph in paragraphs]
     for first in range(1, len(paragraphs)):
