@@ -67,9 +67,10 @@ class Tried:
 
 
 def try_cases(engine: Engine, folder: Path) -> tuple[Tried, ...]:
-    """Runs every case of a folder and its subfolders, and compares it with what is expected of it.
+    """Evaluate every case under a folder and return how each compares with its ``harapan.yaml``.
 
-    Raises InputError with everything that is wrong with the cases and with what is expected of them.
+    Raises:
+        InputError: A case or an expectation is invalid, or the folder has no cases.
     """
     files = cases_in(folder)
     problems: list[Problem] = []

@@ -22,11 +22,12 @@ __all__ = ["Verification", "verify_paper"]
 
 @frozen
 class Verification:
-    """What is known of a file.
+    """The verdict on a file. ``naskah`` and ``kode`` are the document id and code in its seal.
 
-    ``naskah``, ``kode``: the id of its kind and its verification code, as its seal says. ``terbukti``: whether the
-    case, rendered again, gives this very file; None where no case was given. ``alasan``: why it is not asli, or
-    what no comparison could tell.
+    Attributes:
+        putusan: ``asli``, ``tulisan-sama``, ``berubah`` or ``bukan-naskah``.
+        terbukti: Whether rendering the case again gives this file; None without a case.
+        alasan: Why it is not ``asli``, or what could not be compared.
     """
 
     berkas: str
