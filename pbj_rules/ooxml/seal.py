@@ -17,7 +17,7 @@ from pbj_rules.ooxml.page_text import PageText
 
 __all__ = [
     "CODE_MARK", "QR_PICTURE", "SEAL_PART", "SEAL_TYPE", "Seal", "VerificationCode", "content_digest", "digest_of",
-    "empty_seal", "file_digest", "qr_picture", "read_seal", "seal_part", "short_code", "swapped",
+    "digest_sealed", "empty_seal", "file_digest", "qr_picture", "read_seal", "seal_part", "short_code", "swapped",
 ]  # fmt: skip
 
 SEAL_PART: Final = "docProps/custom.xml"
@@ -129,3 +129,9 @@ def qr_picture(paper: str, digest: str) -> bytes:
     made = io.BytesIO()
     segno.make(f"pbj:{paper}:{digest}", error="m", micro=False).save(made, kind="png", scale=4, border=1)
     return made.getvalue()
+
+
+def digest_sealed(parts: Mapping[str, bytes], seal: Seal) -> str:
+    """Return the `file_digest` of parts that already print the code of ``seal``."""
+    code = short_code(seal.content)
+    return file_digest({name: digest_of(swapped(name, data, code, CODE_MARK)) for name, data in parts.items()})

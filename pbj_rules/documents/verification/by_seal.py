@@ -26,12 +26,10 @@ from pbj_rules.ooxml.seal import (
     SEAL_PART,
     Seal,
     content_digest,
-    digest_of,
-    file_digest,
+    digest_sealed,
     qr_picture,
     seal_part,
     short_code,
-    swapped,
 )
 from pbj_rules.ooxml.shown_words import hides_text, marks_of
 
@@ -133,12 +131,10 @@ def _digest_without(code: str, paper: OpenedPaper) -> str:
 
 def _is_untouched(paper: OpenedPaper, seal: Seal) -> bool:
     """Whether every part is, byte for byte, as it was rendered, and nothing was added."""
-    code = short_code(seal.content)
-    digests = {name: digest_of(swapped(name, data, code, CODE_MARK)) for name, data in paper.parts.items()}
     return (
         not paper.surplus
         and paper.parts[SEAL_PART] == seal_part(seal)
-        and file_digest(digests) == seal.file
+        and digest_sealed(paper.parts, seal) == seal.file
         and (QR_PICTURE not in paper.parts or _is_own_code(paper.parts[QR_PICTURE], seal))
     )
 
