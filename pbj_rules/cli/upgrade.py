@@ -7,7 +7,7 @@ from functools import partial
 from pathlib import Path
 
 from pbj_rules.cli.argument_parser import Parser
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError
 from pbj_rules.fields.template_folder import TemplateFolder
 from pbj_rules.migrations.folders import Kind, find_rule_folders, upgrade_folder
 from pbj_rules.office.model import PROFILE, RULES, STORE, Office, is_office
@@ -41,7 +41,7 @@ def run(options: argparse.Namespace, _office: Office) -> int:
 def _detect_kind(name: str) -> Kind:
     folder = Path(name)
     if not name or not folder.is_dir():
-        raise InputError([Problem("folder tidak ada", name, remedy="periksa namanya", kode="berkas-tidak-ditemukan")])
+        raise InputError.of("folder tidak ada", name, remedy="periksa namanya", kode="berkas-tidak-ditemukan")
     if is_office(folder) and any((folder / part).exists() for part in (PROFILE, RULES, STORE, "naskah")):
         return "kantor"
     if find_rule_folders(folder):
@@ -52,7 +52,7 @@ def _detect_kind(name: str) -> Kind:
     if (folder / FIELDS).is_file() or (not is_parent and (is_shipped or any(folder.glob("*.docx")))):
         return "templat"
     expected = f"folder yang memuat {PROFILE}, regulasi.yaml, lapisan.yaml, {FIELDS} atau templat .docx"
-    raise InputError([Problem("ini bukan folder kantor, aturan atau templat", name, expected=expected)])
+    raise InputError.of("ini bukan folder kantor, aturan atau templat", name, expected=expected)
 
 
 def _validate(kind: Kind, folder: Path) -> None:

@@ -39,7 +39,7 @@ def parse_version(tag: object, kind: str, file: str | None = None) -> int | None
     found = re.fullmatch(rf"pbj-{kind}/([1-9][0-9]{{0,8}})", tag) if isinstance(tag, str) else None
     if found and int(found[1]) > VERSIONS[kind]:
         message, expected = f"format `{tag}` berasal dari pbj-rules yang lebih baru", current_tag(kind)
-        raise InputError([Problem(message, file, None, KEY, expected, "perbarui pbj-rules", kode="format-lebih-baru")])
+        raise InputError.of(message, file, None, KEY, expected, "perbarui pbj-rules", kode="format-lebih-baru")
     return int(found[1]) if found else None
 
 
