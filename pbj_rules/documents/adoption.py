@@ -3,32 +3,19 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from contextlib import suppress
 from html import unescape
 from pathlib import Path
 from zipfile import BadZipFile, ZipFile
 
-from attrs import frozen
-
+from pbj_rules.documents.issuing import Original
 from pbj_rules.documents.templates.signatures import with_company
 from pbj_rules.documents.verification.verifying import verify_paper
 from pbj_rules.errors import InputError
 from pbj_rules.ooxml.opened import open_paper
 
-__all__ = ["Original", "find_originals", "match_original", "read_original"]
-
-
-@frozen
-class Original:
-    """Such a paper: its file name and bytes, its kind and case, its verification code and its words."""
-
-    name: str
-    content: bytes
-    paper: str
-    case: str
-    code: str
-    words: str
+__all__ = ["find_originals", "read_original"]
 
 
 def read_original(name: str, content: bytes) -> Original | None:
@@ -52,15 +39,6 @@ def find_originals(*places: Path) -> tuple[Original, ...]:
     """Return the originals in these folders and ZIP files, as far as they exist."""
     found = (read_original(*file) for place in places for file in _read_word_files(place))
     return tuple({one.content: one for one in found if one is not None}.values())
-
-
-def match_original(originals: Sequence[Original], case: str, paper: str, nth: int, number: str) -> Original | None:
-    """Return the original that bears a number or, for a kind that prints none, the ``nth`` of its kind."""
-    same = [one for one in originals if (one.case, one.paper) == (case, paper)]
-    if not number:
-        return same[nth - 1] if nth <= len(same) else None
-    whole = re.compile(rf"(?<![\w/]){re.escape(number)}(?![\w/])")
-    return next((one for one in (*same[nth - 1 : nth], *same) if whole.search(one.words)), None)
 
 
 def _read_word_files(place: Path) -> Iterator[tuple[str, bytes]]:

@@ -5,8 +5,9 @@ Whatever its case says by then is told beside it. To correct it is to issue anot
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping, Sequence
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from attrs import evolve, frozen
 
@@ -16,10 +17,7 @@ from pbj_rules.documents.paper import Paper
 from pbj_rules.fields.blanks import OPEN, Blanks
 from pbj_rules.fields.filling import Filler
 
-if TYPE_CHECKING:
-    from pbj_rules.documents.adoption import Original
-
-__all__ = ["Issuing"]
+__all__ = ["Issuing", "Original"]
 
 # Paragraphs that are told one by one of each paper that its case has left behind.
 _TOLD: Final = 2
@@ -48,8 +46,6 @@ class Issuing:
 
     def adopt(self, originals: Sequence[Original], letter: Letter, number: str) -> bool:
         """Keep the original of a paper as issued, if there is one. ``number``: empty for a kind that prints none."""
-        from pbj_rules.documents.adoption import match_original
-
         original = match_original(originals, letter.case, letter.paper, letter.production, number)
         if original is None or letter.corrects or self.source is None:
             return False
@@ -83,3 +79,24 @@ def _left_behind(paper: IssuedPaper, content: bytes, now: Paper) -> str:
         f"`{paper.letter.paper}` nomor {paper.number} sudah terbit dan tetap berlaku, sedangkan kasusnya berubah: "
         f"{'; '.join(told)}. Naskah baru yang mengoreksinya: `{entry}.koreksi: {{nomor: {paper.number}, sebab: …}}`"
     )
+
+
+@frozen
+class Original:
+    """A final paper of the first release: its file name, bytes, kind, case, verification code and words."""
+
+    name: str
+    content: bytes
+    paper: str
+    case: str
+    code: str
+    words: str
+
+
+def match_original(originals: Sequence[Original], case: str, paper: str, nth: int, number: str) -> Original | None:
+    """Return the original that bears a number or, for a kind that prints none, the ``nth`` of its kind."""
+    same = [one for one in originals if (one.case, one.paper) == (case, paper)]
+    if not number:
+        return same[nth - 1] if nth <= len(same) else None
+    whole = re.compile(rf"(?<![\w/]){re.escape(number)}(?![\w/])")
+    return next((one for one in (*same[nth - 1 : nth], *same) if whole.search(one.words)), None)

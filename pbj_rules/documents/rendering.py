@@ -8,14 +8,14 @@ from contextlib import nullcontext
 from functools import cache, cached_property, partial
 from html import unescape
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from attrs import evolve, frozen
 
 from pbj_rules.case.model import Case
 from pbj_rules.documents.context import CaseValues, Numbers
 from pbj_rules.documents.contradicting import kept_back, reasons_of
-from pbj_rules.documents.issuing import Issuing
+from pbj_rules.documents.issuing import Issuing, Original
 from pbj_rules.documents.letters import Letter, NotingSource, NumberSource
 from pbj_rules.documents.paper import Paper
 from pbj_rules.documents.production import Production, chosen, productions
@@ -29,9 +29,6 @@ from pbj_rules.fields.entries import with_entries_read
 from pbj_rules.ooxml.properties import file_properties
 from pbj_rules.result import Result
 from pbj_rules.support.logs import log
-
-if TYPE_CHECKING:
-    from pbj_rules.documents.adoption import Original
 
 __all__ = ["Paper", "Ready", "Rendered", "ready_paper", "render_papers", "rendered_papers"]
 
