@@ -11,7 +11,7 @@ from tempfile import TemporaryDirectory
 from typing import Literal, TypeAlias
 
 from attrs import evolve, frozen
-from ruamel.yaml import YAMLError
+from ruamel.yaml.error import YAMLError
 
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.inputs.formats import read_versioned

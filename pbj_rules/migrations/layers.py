@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
+from itertools import zip_longest
 from pathlib import Path
 from typing import Any, Final
 
@@ -11,6 +12,7 @@ from attrs import Factory, frozen
 
 from pbj_rules.inputs import read_text
 from pbj_rules.migrations.plan import Plan, drop_keys, stamp_version
+from pbj_rules.migrations.rules import mark_local_setting
 from pbj_rules.support.resources import LAYER_NAME
 
 __all__ = ["migrate_layer"]
@@ -41,6 +43,10 @@ def migrate_layer(plan: Plan, folder: Path, beneath: Sequence[Path]) -> None:
             for one in ended
         ]
     for point in layer["pengecualian"]:
+        for parameter in point.get("parameter", ()):
+            cited = {"dasar": "tersurat", "kutipan": "", "penjelasan": point["isi"], **point, **parameter}
+            for message in mark_local_setting(parameter, cited["dasar"], cited["kutipan"], cited["penjelasan"]):
+                plan.note(file, message)
         _convert_point(point, text, tables)
     plan.write(folder / _TEXT, plan.read(folder / layer["naskah"]) + "".join(text.sections).encode())
     drop_keys(layer, "naskah", "diteruskan")
@@ -95,8 +101,8 @@ def _convert_tables(point: Any, tables: Mapping[str, Any]) -> Iterator[dict[str,
     for sop, rows in sorted(tables.items()):
         gone = [name.partition("/")[2] for name in removal["baris"] if name.startswith(f"{sop}/")]
         changed = []
-        for row, following in zip(rows, [*rows[1:], {}], strict=True):
-            change = _convert_row(row, following.get("label"), branches, gone, removal)
+        for row, following in zip_longest(rows, (one["label"] for one in rows[1:])):
+            change = _convert_row(row, following, branches, gone, removal)
             if performer := performers.pop(f"{sop}/{row['label']}", None):
                 change["pelaksana"] = {key: value for key, value in performer.items() if key != "baris"}
             if change and row["label"] not in gone:

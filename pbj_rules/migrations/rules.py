@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from itertools import zip_longest
 from pathlib import Path
 from typing import Any, Final
 
@@ -10,13 +11,14 @@ from pbj_rules.inputs.formats import KEY, current_tag
 from pbj_rules.migrations.baseline import SECOND, Baseline
 from pbj_rules.migrations.plan import Plan, drop_keys, stamp_version
 from pbj_rules.support.resources import DEFAULT_REGULATION, HEAD_NAME, rules_directory
+from pbj_rules.values.number_words import find_numbers
 
-__all__ = ["migrate_checks", "migrate_regulation"]
+__all__ = ["mark_local_setting", "migrate_checks", "migrate_regulation"]
 
 _KIND: Final = "aturan"
 _CHECKS: Final = "pemeriksaan.yaml"
 # By file and list: keys that today follow from the tables, or that no rule reads.
-_OBSOLETE: Final = {
+_OBSOLETE: Final[dict[str, dict[str, tuple[str, ...]]]] = {
     "anomali": {"anomali": ("tambahan_baris",)},
     "dokumen": {"dokumen": ("dibuat_oleh", "penanda_tangan", "isi", "urutan_templat", "nama_dalam_teks")},
     "fakta": {"fakta": ("baris", "batas"), "koleksi": ("unsur",)},
@@ -44,12 +46,19 @@ def migrate_checks(plan: Plan, folder: Path, *, overlay: bool) -> None:
         baseline.update(plan, _CHECKS, folder / _CHECKS, overlay=overlay)
 
 
+def mark_local_setting(parameter: Any, basis: str, *texts: str) -> Iterator[str]:
+    """Mark a number that its quotation does not name, which today may not pass as the law's own; yield a note."""
+    if basis == "tersurat" and parameter["nilai"] not in next(filter(None, map(find_numbers, texts)), frozenset()):
+        parameter["dasar"] = "setelan-lokal"
+        yield f"`{parameter['id']}` tetap {parameter['nilai']}, sebagai setelan-lokal: kutipannya tidak menyebutnya"
+
+
 def _convert(plan: Plan, folder: Path, head: Any) -> None:
     for file in (folder / Path(name).name for name in head["sop"]):
         table = plan.load(file, _KIND)
         rows = table["baris"]
-        for row, following in zip(rows, [*rows[1:], {}], strict=True):
-            _convert_row(row, following.get("label"))
+        for row, following in zip_longest(rows, (one["label"] for one in rows[1:])):
+            _convert_row(row, following)
         plan.save(file, table)
     for name in _OBSOLETE:
         file = folder / f"{name}.yaml"
@@ -92,12 +101,14 @@ def _convert_row(row: Any, following: str | None) -> None:
 
 
 def _convert_vocabulary(name: str, document: Any) -> Iterator[str]:
-    """Convert one file in place; yield what today's format cannot express."""
+    """Convert one file in place; yield notes on what changes meaning."""
     drop_keys(document, "bukan_dokumen")
     for part, obsolete in _OBSOLETE[name].items():
         for entry in document.get(part, ()):
             if entry.get("urutan_templat") is not None:
                 entry.insert(1, "templat", True)
+            if part == "parameter":
+                yield from mark_local_setting(entry, entry["dasar"], entry["kutipan"])
             if entry.get("turunan"):
                 drop_keys(entry["turunan"], "baris")
             if entry.get("batas") and entry["batas"] not in _DEFAULT_BOUNDS:

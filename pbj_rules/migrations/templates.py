@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+import re
+from io import BytesIO
 from pathlib import Path
 from typing import Final
+from zipfile import ZipFile
 
 from pbj_rules.inputs.formats import KEY, current_tag
 from pbj_rules.migrations.baseline import FIRST, SECOND, Baseline
@@ -66,16 +69,22 @@ def _migrate_loose(plan: Plan, folder: Path) -> None:
     for name, file in _list_files(folder).items():
         if file.suffix == ".docx":
             (first if first.is_copy(name, file) else second).update(plan, name, file)
-    if plan.files:
-        _add_blocks(plan, folder)
+    _add_blocks(plan, folder)
 
 
 def _add_blocks(plan: Plan, folder: Path) -> None:
-    """A folder with blocks of its own sees none of the shipped ones."""
-    if (folder / BLOCKS).is_dir():
-        for file in (templates_directory() / BLOCKS).glob("*.docx"):
-            if not (folder / BLOCKS / file.name).exists():
-                plan.write(folder / BLOCKS / file.name, file.read_bytes())
+    """Add the blocks that the new Word files use: a folder with blocks of its own sees none of the shipped ones."""
+    if not (folder / BLOCKS).is_dir():
+        return
+    pending = [content for file, content in plan.files.items() if file.suffix == ".docx"]
+    blocks = {file.stem.partition("(")[0]: file for file in (templates_directory() / BLOCKS).glob("*.docx")}
+    while pending:
+        with ZipFile(BytesIO(pending.pop())) as archive:
+            xml = "".join(archive.read(name).decode() for name in archive.namelist() if name.endswith(".xml"))
+        for name in re.findall(r"\{\{p\s+(\w+)", re.sub("<[^>]*>", "", xml)):
+            if name in blocks and not plan.read(target := folder / BLOCKS / blocks[name].name):
+                plan.write(target, blocks[name].read_bytes())
+                pending.append(plan.read(target))
 
 
 def _list_obsolete(name: str) -> tuple[str, ...]:

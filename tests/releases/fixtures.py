@@ -9,6 +9,7 @@ import subprocess
 import sys
 import tarfile
 from contextlib import closing
+from functools import cache
 from hashlib import sha256
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -93,13 +94,24 @@ def pack(target, contents):
             archive.add(path, name, filter=normalize)
 
 
-def unpack(archive, target):
-    """Extract a fixture, named relative to this folder."""
+@cache
+def read_archive(archive):
+    """Return the files of a fixture, named relative to this folder."""
     with tarfile.open(HERE / archive) as opened:
-        for member in filter(tarfile.TarInfo.isfile, opened):
-            (target / member.name).parent.mkdir(parents=True, exist_ok=True)
-            (target / member.name).write_bytes(opened.extractfile(member).read())
+        return {member.name: opened.extractfile(member).read() for member in opened if member.isfile()}
+
+
+def unpack(archive, target):
+    for name, content in read_archive(archive).items():
+        if name != "hasil.json":
+            (target / name).parent.mkdir(parents=True, exist_ok=True)
+            (target / name).write_bytes(content)
     return target
+
+
+def load_results():
+    """Return the first release's sample cases, each with its result."""
+    return json.loads(read_archive("ca2de4e/files.tar.xz")["hasil.json"])
 
 
 if __name__ == "__main__":
