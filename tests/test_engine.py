@@ -204,7 +204,7 @@ def test_a_result_comes_back_from_its_plain_values(engine: Engine) -> None:
     assert Result.from_dict(written.to_dict()) == written
 
 
-@pytest.mark.parametrize("spoilt", [{"skema": "pbj-hasil/9"}, {"lain": 1}, {"keputusan": [{}]}])
+@pytest.mark.parametrize("spoilt", [{"skema": "pbj-jadwal/1"}, {"lain": 1}, {"keputusan": [{}]}])
 def test_plain_values_that_are_no_whole_result_are_refused(engine: Engine, spoilt: dict[str, Any]) -> None:
     with pytest.raises(InputError, match="bukan hasil evaluasi yang utuh"):
         Result.from_dict({**engine.evaluate(CASE).to_dict(), **spoilt})

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from contextlib import nullcontext
 from copy import copy
 from functools import cached_property
@@ -19,6 +19,7 @@ if TYPE_CHECKING:  # imported where they are used: a command that only evaluates
     from pbj_rules.checks.values import CaseValues as CheckedValues
     from pbj_rules.documents.contradicting import SkippedCheck
     from pbj_rules.documents.forms.form import Form
+    from pbj_rules.documents.issuing import Original
     from pbj_rules.documents.letters import NumberFunction, NumberSource
     from pbj_rules.documents.production import Production
     from pbj_rules.documents.profile import Profile
@@ -127,12 +128,16 @@ class PreparedCase:
         with self.office.numbering(final=True) if numbers is None else nullcontext(source_of(numbers)) as source:
             return self.issue(only, source)
 
-    def issue(self, only: Iterable[str] | None, numbers: NumberSource | None) -> tuple[Paper, ...]:
+    def issue(
+        self, only: Iterable[str] | None, numbers: NumberSource | None, originals: Sequence[Original] = ()
+    ) -> tuple[Paper, ...]:
         """Return final papers numbered by a register that is already open; without one the case states the numbers."""
         from pbj_rules.documents.rendering import rendered_papers
 
         now = self._refresh()
-        made = rendered_papers(now.case, now.result, now.profile, only=only, final=True, numbers=numbers)
+        made = rendered_papers(
+            now.case, now.result, now.profile, only=only, final=True, numbers=numbers, originals=originals
+        )
         log("final papers made: %s", ", ".join(one.production.id for one in made))
         return tuple(evolve(one.paper, tak_terperiksa=now.find_skipped(one)) for one in made)
 
