@@ -41,10 +41,16 @@ COMMANDS: Final = (
 
 
 @pytest.fixture(params=SHOWN, ids=lambda folder: folder.name)
-def home(request: pytest.FixtureRequest, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+def home(
+    request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch
+) -> Path:
     """A copy of an example, as the office of every command."""
-    monkeypatch.chdir(tmp_path)
-    monkeypatch.setenv("PBJ_KANTOR", str(shutil.copytree(request.param, tmp_path / "kantor")))
+    # One copy for all commands: rules are cached by their folder.
+    office = tmp_path_factory.getbasetemp() / request.param.name / "kantor"
+    if not office.exists():
+        shutil.copytree(request.param, office)
+    monkeypatch.chdir(office.parent)
+    monkeypatch.setenv("PBJ_KANTOR", str(office))
     monkeypatch.setenv("PATH", "")  # without LibreOffice: PDFs are tried elsewhere
     folder: Path = request.param
     return folder

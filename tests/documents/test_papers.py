@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import cache
 from typing import Any
 
 import pytest
@@ -34,6 +35,12 @@ def ranked(engine: Engine) -> set[str]:
     return {paper.id for paper in engine.regulation.dokumen.values() if paper.templat}
 
 
+@pytest.fixture(scope="module")
+def issue(render: Render):
+    """Issue the final papers of a full case, once for all tests."""
+    return cache(lambda name: render(full_case(name), final=True))
+
+
 def test_the_rules_rank_fifty_two_papers_and_practice_and_national_law_add_twenty_five(ranked: set[str]) -> None:
     extras = {paper.id for paper in SHIPPED.fields.papers.values() if paper.extra is not None}
     assert (len(ranked), len(extras)) == (52, 25)
@@ -49,17 +56,15 @@ def test_every_paper_that_the_rules_rank_is_made_by_a_row_in_some_case(ranked: s
 
 
 @pytest.mark.parametrize("name", CASES)
-def test_a_full_case_leaves_no_blank(name: str, render: Render) -> None:
-    for made in render(full_case(name), final=True):
+def test_a_full_case_leaves_no_blank(name: str, issue) -> None:
+    for made in issue(name):
         assert made.kosong == ()
         assert highlighted(made.content) == []
 
 
 @pytest.mark.parametrize("name", CASES)
-def test_papers_of_a_full_case_read_as_they_were_last_read(
-    name: str, render: Render, paper_snapshot: SnapshotAssertion
-) -> None:
-    for made in render(full_case(name), final=True):
+def test_papers_of_a_full_case_read_as_they_were_last_read(name: str, issue, paper_snapshot: SnapshotAssertion) -> None:
+    for made in issue(name):
         assert outline(made.content) == paper_snapshot(name=f"{name}-{made.name.removesuffix('.docx')}")
 
 
