@@ -116,6 +116,7 @@ class _Compiled:
     constants: Mapping[str, Symbol]
     stretches: Mapping[tuple[str, str], Stretch]
     answers: tuple[tuple[str, str, bool], ...]
+    decisions: frozenset[str]  # those that other rules read
 
 
 class DurableEvaluator:
@@ -152,7 +153,8 @@ def _compile(program: Program) -> _Compiled:
                 constants |= patterns.constants
     asked = (one for one in program.symbols if one.source is Source.ANSWER)
     answers = tuple((one.name, f"jawab:{one.name}", one.type.kind is Kind.CHOICES) for one in asked)
-    return _Compiled(RuleBase(tuple(productions)), made, constants, stretches, answers)
+    read = frozenset(one.name.removeprefix("keputusan.") for one in program.symbols if one.source is Source.DECISION)
+    return _Compiled(RuleBase(tuple(productions)), made, constants, stretches, answers, read)
 
 
 def _sources(program: Program, rule: Rule) -> Iterator[Mapping[str, bool]]:
@@ -286,7 +288,9 @@ def _is_column(term: Term, element: str) -> bool:
 
 def _coded(value: Any) -> bool | int | str:
     """A value as the core compares it: a day as its ordinal, any number in hundredths, so that sen count."""
-    if type(value) is int or isinstance(value, Decimal):
+    if type(value) is int:
+        return value * 100
+    if isinstance(value, Decimal):
         return int(value * 100)
     coded: bool | int | str = value.toordinal() if isinstance(value, date) else value
     return coded
@@ -397,7 +401,7 @@ class _Walk:
             return ()
         target, self.following = made.target or self.following, made.following
         self.status = rule.status or self.status
-        if rule.branch is None or decision is None:
+        if rule.branch is None or decision is None or decision.id not in self.compiled.decisions:
             return (self.arrive(target),)
         return encode_fact("t urut nilai", f"putus:{decision.id}", self.step, rule.branch.nilai), self.arrive(target)
 

@@ -53,6 +53,7 @@ _OWN_PROPERTIES: Final = frozenset({"sid", "id", "t"})
 _SURROGATE: Final = re.compile("[\ud800-\udfff]")
 _SESSION: Final = "s"
 _BOOT: Final = "_boot"
+_BOOT_FACT: Final = json.dumps({"t": _BOOT, "sid": _SESSION, "id": "0"})
 _ALREADY_TOLD: Final = 2
 _FACTS_KEPT: Final = 4_000
 MATCHES_KEPT: Final = 1_000
@@ -162,7 +163,7 @@ class _Vocabulary:
             if sorts.setdefault(groups.get(slot, slot), sort) is not sort:
                 raise CoreError(f"property {slot[1]} of {slot[0]} is compared to two sorts, or ordered as text")
         patterns = [pattern for production in productions for pattern in production.patterns]
-        told = frozenset([_BOOT, *(pattern.type for pattern in patterns)])
+        told = frozenset(pattern.type for pattern in patterns)
         denied = frozenset(pattern.type for pattern in patterns if pattern.denied)
         return cls(told, denied, {kind: frozenset(names) for kind, names in tested.items()}, groups, sorts)
 
@@ -186,8 +187,7 @@ class _RuleSet:
 
     def begin(self) -> None:
         """A session that never fired must not be deleted: fire one rule first."""
-        self.told = 0
-        self.tell([encode_fact("t", _BOOT)])
+        self.told, (_, self.offset) = 0, core.assert_fact(self.handle, _BOOT_FACT)
         started = core.start_action_for_state(self.handle, self.offset)
         if not started or core.complete_and_start_action(self.handle, self.offset):
             raise CoreError("the session did not begin")

@@ -9,20 +9,20 @@ from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, TypeVar
 
-from pbj_rules.regulation.model import Regulation
 from pbj_rules.support.cache import get_or_build, make_key
 from pbj_rules.support.logs import log
 from pbj_rules.support.resources import HEAD_NAME, LAYER_NAME, regulation_directories
 
 if TYPE_CHECKING:
     from pbj_rules.regulation.loading import Files
+    from pbj_rules.regulation.model import Regulation
 
 __all__ = ["Library", "in_force", "key_of_rules", "shipped_regulations"]
 
 T = TypeVar("T")
 
 
-class Library(Mapping[str, Regulation]):
+class Library(Mapping[str, "Regulation"]):
     """Regulations by id, in the order of their folders, each read and built when it is first asked for.
 
     One that held together in an earlier run comes ready from the cache. Most programs choose one only. Asking raises
@@ -102,13 +102,10 @@ def shipped_regulations() -> Library:
 
 def key_of_rules(what: str, *folders: Path) -> str:
     """The key of ``what`` was made of the rules in these folders, of which a later one may lie over those before."""
-    files = sorted({file for folder in folders for home in (folder, *_beneath(folder)) for file in home.glob("*.*")})
+    # A layer may lie on any regulation or layer beside it.
+    parents = {Path(os.path.abspath(folder)).parent for folder in folders if (folder / LAYER_NAME).is_file()}
+    beside = {
+        file.parent for parent in parents for name in (HEAD_NAME, LAYER_NAME) for file in parent.glob(f"*/{name}")
+    }
+    files = sorted((file for home in beside.union(folders) for file in home.glob("*.*")), key=str)
     return make_key([what.encode(), *(str(folder).encode() for folder in folders), *files])
-
-
-def _beneath(folder: Path) -> list[Path]:
-    """Whatever the layer in a folder may lie on: the regulations and layers beside it."""
-    if not (folder / LAYER_NAME).is_file():
-        return []
-    home = Path(os.path.abspath(folder)).parent
-    return [file.parent for name in (HEAD_NAME, LAYER_NAME) for file in home.glob(f"*/{name}")]

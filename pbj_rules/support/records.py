@@ -6,6 +6,7 @@ Without slots and a `repr` both take half the time. Classes with cached properti
 from __future__ import annotations
 
 from functools import partial
+from operator import attrgetter
 from typing import TYPE_CHECKING
 
 import attrs
@@ -13,6 +14,18 @@ import attrs
 if TYPE_CHECKING:
     from attrs import frozen
 else:
-    frozen = partial(attrs.frozen, slots=False, repr=False)
+
+    def frozen(cls=None, **options):
+        if cls is None:
+            return partial(frozen, **options)
+        if options.keys() - {"kw_only"}:
+            return attrs.frozen(cls, **{"slots": False, "repr": False, **options})
+        # attrs would compile these two methods for each class, at every start.
+        cls = attrs.frozen(cls, slots=False, repr=False, eq=False, **options)
+        key = attrgetter("__class__", *(one.name for one in attrs.fields(cls) if one.eq))
+        cls.__eq__ = lambda self, other: key(self) == key(other) if type(other) is type(self) else NotImplemented
+        cls.__hash__ = lambda self: hash(key(self))
+        return cls
+
 
 __all__ = ["frozen"]

@@ -13,13 +13,13 @@ from pbj_rules.values.text import normalize_text
 
 __all__ = ["find_last_day"]
 
-_FORMER: Final = re.compile(r"\((?:semula|sebelumnya|dari)\b[^()]*\)")
+_FORMER: Final = r"\((?:semula|sebelumnya|dari)\b[^()]*\)"
 _HOUR: Final = (
     r"(?:\b(?:pukul|pkl\.?|jam) ?[0-9]{1,2}(?:[.:][0-9]{2}){0,2}"
     r"|(?<![0-9.:])[0-9]{1,2}(?:\.[0-9]{2}|(?::[0-9]{2}){1,2}))(?![.:]?[0-9])(?: ?wi(?:b|ta|t))?"
 )
-_CLOCK: Final = re.compile(rf"{_HOUR}(?: ?(?:-|s[./]?d\.?|sampai|hingga) ?{_HOUR})?")
-_UNTIL: Final = re.compile(
+_CLOCK: Final = rf"{_HOUR}(?: ?(?:-|s[./]?d\.?|sampai|hingga) ?{_HOUR})?"
+_UNTIL: Final = (
     r"\b(?:s[./]? ?d|sampai|hingga|menjadi)\b\.?|(?<=[0-9]{4}) +- |(?<=[ /]20[0-9]{2})-(?![0-9]{1,2}-|[a-z])"
 )
 
@@ -34,7 +34,7 @@ def find_last_day(text: str) -> date | None:
     """
     with suppress(ParseError):
         return parse_date(text, FORM)
-    parts = _UNTIL.split(_CLOCK.sub("", _FORMER.sub("", normalize_text(text))))
+    parts = re.split(_UNTIL, re.sub(_CLOCK, "", re.sub(_FORMER, "", normalize_text(text))))
     # "Sampai pukul 10.00" and "sampai selesai" end on the day before them in the text.
     ends = [part for part in parts if set(re.findall(r"\w+", part)) - {"dengan", "selesai"}]
     days = set(find_date(ends[-1]).days) if ends else set()
