@@ -59,7 +59,7 @@ class VerificationCode:
 
 def short_code(digest: str) -> str:
     """The first 64 bits of a digest as they are printed: ``1a2b-3c4d-5e6f-7a8b``."""
-    return "-".join(digest[at : at + 4] for at in range(0, 16, 4))
+    return f"{digest[:4]}-{digest[4:8]}-{digest[8:12]}-{digest[12:16]}"
 
 
 def content_digest(pages: Iterable[PageText]) -> str:
@@ -84,11 +84,9 @@ def file_digest(digests: Mapping[str, bytes]) -> str:
 
     Of the QR code only its name counts: its picture is drawn from a digest and must not change one.
     """
-    made = hashlib.sha256()
-    for name in sorted(digests):
-        if name != SEAL_PART:
-            made.update(name.encode("utf-8") + b"\0" + (b"" if name == QR_PICTURE else digests[name]))
-    return made.hexdigest()
+    names = [name for name in sorted(digests) if name != SEAL_PART]
+    listed = [name.encode() + b"\0" + (b"" if name == QR_PICTURE else digests[name]) for name in names]
+    return hashlib.sha256(b"".join(listed)).hexdigest()
 
 
 def empty_seal() -> bytes:

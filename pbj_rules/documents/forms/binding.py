@@ -11,6 +11,7 @@ from collections.abc import Collection, Iterable, Mapping
 from typing import Any, Final
 
 from attrs import evolve, field, frozen
+from jinja2 import Undefined
 from markupsafe import Markup
 
 from pbj_rules.documents.review.origins import Origins
@@ -68,7 +69,7 @@ class FormPrintout(Printout):
     def value(self, value: Any, site: int) -> str:
         """Prints a value between its marks."""
         xml = super().value(value, site)
-        bound = self._binder.bound(self.sites[site], value, self._rows())
+        bound = None if isinstance(value, Undefined) else self._binder.bound(self.sites[site], value, self._rows())
         if bound is None:
             return xml
         self.printed.append(bound)

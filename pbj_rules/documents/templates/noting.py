@@ -1,4 +1,4 @@
-"""A parsed page that notes what it prints: its tree is given filters, which `printout.Printout` answers."""
+"""A parsed page that notes what it prints: its tree is given calls to methods of `printout.Printout`."""
 
 from __future__ import annotations
 
@@ -11,11 +11,8 @@ from jinja2 import nodes
 
 from pbj_rules.documents.templates.source_names import Scope, list_name, names_of, rule_names
 
-__all__ = ["NOTED", "PRINTED", "Noter"]
+__all__ = ["Noter"]
 
-# The filters that every printed value, and every other note, passes through.
-PRINTED: Final = "dicetak"
-NOTED: Final = "dicatat"
 _LATEST_TAG: Final = re.compile(r"<([^<>]*)(>?)[^<>]*\Z")
 # docxtpl's way to write braces that are no tag.
 _ESCAPED: Final = re.compile(r"(\{)_([{%])|([%}])_(\})")
@@ -76,7 +73,7 @@ class Noter:
                 self._in_text = bool(found[2]) and not found[1].startswith(_UNSEEN)
             return [nodes.TemplateData(_ESCAPED.sub(r"\1\2\3\4", node.data))]
         site = self._site(names_of(node, scope))
-        value = _filter(node, PRINTED, site)
+        value = _note("value", node, site)
         ruled = rule_names(node, scope) if self.commenting and self._in_text else ()
         return [_note("decided", site), value, _note("end")] if ruled else [value]
 
@@ -88,9 +85,6 @@ def _alone(what: str, *given: Any) -> nodes.Output:
     return nodes.Output([_note(what, *given)], lineno=1)
 
 
-def _note(what: str, *given: Any) -> nodes.Filter:
-    return _filter(nodes.Const(""), NOTED, what, *given)
-
-
-def _filter(node: nodes.Expr, name: str, *given: Any) -> nodes.Filter:
-    return nodes.Filter(node, name, [nodes.Const(one) for one in given], [], None, None, lineno=node.lineno or 1)
+def _note(method: str, *given: Any) -> nodes.Call:
+    arguments = [one if isinstance(one, nodes.Expr) else nodes.Const(one) for one in given]
+    return nodes.Call(nodes.Const(method), arguments, [], None, None, lineno=1)

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any, Final, NamedTuple
 
+from jinja2 import Undefined
 from markupsafe import Markup
 
 from pbj_rules.documents.templates.printing import find_special, told
@@ -71,7 +72,12 @@ class Printout:
 
     def value(self, value: Any, site: int) -> str:
         """Prints a value."""
-        text, xml = (value, value) if type(value) is str and find_special(value) is None else told(value)
+        if type(value) is str and find_special(value) is None:
+            text = xml = value
+        elif isinstance(value, Undefined):
+            return str(value)  # raises with its name; empty for an inline `if` without `else`
+        else:
+            text, xml = told(value)
         self._values.append((site, text, self._round))
         self._signs -= len(xml)
         if self._signs < 0:
