@@ -6,7 +6,7 @@ import re
 from typing import Any
 
 from pbj_rules.desk.package import Package
-from pbj_rules.documents.contradicting import prints
+from pbj_rules.documents.contradicting import match_printed
 from pbj_rules.fields.declared import BIDDERS, MEMBERS, OFFICIALS, Entry
 from pbj_rules.values.parse import format_value
 
@@ -70,4 +70,4 @@ def paper_with(package: Package, place: str) -> str | None:
     templates = package.office.templates
     own = re.match(r"isian\.([a-z0-9-]+)", place)
     made = sorted(package.drafts.items(), key=lambda one: own is None or one[1].production.id != own[1])
-    return next((name for name, one in made if prints(place, one.production, one.compiled, templates)), None)
+    return next((name for name, one in made if match_printed(one.production, one.compiled, templates)(place)), None)

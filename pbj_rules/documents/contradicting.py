@@ -16,7 +16,7 @@ from pbj_rules.fields.meanings import value_at
 from pbj_rules.fields.template_folder import TemplateFolder
 from pbj_rules.result import Pemeriksaan
 
-__all__ = ["SkippedCheck", "kept_back", "match_printed", "prints", "reasons_of", "touching"]
+__all__ = ["SkippedCheck", "kept_back", "match_printed", "reasons_of", "touching"]
 
 
 @frozen
@@ -41,9 +41,9 @@ def kept_back(
 ) -> Iterator[Problem]:
     """A problem for each check that says `salah`, touches one of the papers and has no reason in the case."""
     unanswered = [one for one in failed if one.tingkat == "salah" and one.alasan is None]
-    printed = [(production, _places(production, template, templates)) for production, template in papers if unanswered]
+    printed = [(paper, match_printed(paper, template, templates)) for paper, template in papers if unanswered]
     for one in unanswered:
-        if touched := dict.fromkeys(paper.id for paper, places in printed if _touches(one, paper, places)):
+        if touched := dict.fromkeys(paper.id for paper, prints in printed if any(map(prints, one.tempat))):
             yield Problem(
                 f"{one.pesan} Karena itu belum menjadi naskah final: {', '.join(touched)}",
                 path=next(iter(one.tempat), ""),
@@ -64,36 +64,22 @@ def touching(
     failed: Sequence[Pemeriksaan], paper: Production, template: CompiledTemplate, templates: TemplateFolder
 ) -> tuple[Pemeriksaan, ...]:
     """The failed checks that are about something which a paper says."""
-    printed = _places(paper, template, templates) if failed else set()
-    return tuple(one for one in failed if _touches(one, paper, printed))
-
-
-def prints(place: str, paper: Production, template: CompiledTemplate, templates: TemplateFolder) -> bool:
-    """Whether a paper prints the value at a place of a case's file, or a part of it."""
-    return _is_printed(place, paper, _places(paper, template, templates))
+    prints = match_printed(paper, template, templates) if failed else None
+    return tuple(one for one in failed if prints and any(map(prints, one.tempat)))
 
 
 def match_printed(paper: Production, template: CompiledTemplate, templates: TemplateFolder) -> Callable[[str], bool]:
-    """Return `prints` for many places of one paper."""
-    return cache(partial(_is_printed, paper=paper, printed=_places(paper, template, templates)))
-
-
-def _places(paper: Production, template: CompiledTemplate, templates: TemplateFolder) -> set[str]:
-    """Where the values that a paper prints, or decides by, stand in a case's file."""
+    """Return a test of whether a paper prints, or decides by, the value at a place of the case or a part of it."""
     names = templates.names(paper.id)
     read = {name for part in template.parts for site in part.sites for name in site}
     found = (value_at(names, name) for name in read)
-    return {_plain(value.key.removeprefix("disusun dari ")) for value in found if value is not None}
+    printed = {_plain(value.key.removeprefix("disusun dari ")) for value in found if value is not None}
+    return cache(partial(_is_printed, paper=paper, printed=printed))
 
 
 def _plain(place: str) -> str:
     """A place without the numbers of its lines."""
     return re.sub(r"\[[0-9]*\]", "", place).replace(" ", ".")
-
-
-def _touches(one: Pemeriksaan, paper: Production, printed: set[str]) -> bool:
-    """Whether a check is about something that a paper prints, or about a whole of which it prints a part."""
-    return any(_is_printed(place, paper, printed) for place in one.tempat)
 
 
 def _is_printed(place: str, paper: Production, printed: set[str]) -> bool:

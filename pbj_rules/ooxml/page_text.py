@@ -18,7 +18,7 @@ MARK: Final = "\ufdd3"
 # Fields whose result a word processor counts anew; as long as it is a number, it is none of the words.
 COUNTED: Final = ("PAGE", "NUMPAGES", "SECTION", "SECTIONPAGES")
 
-_PIECES: Final = re.compile(r"<w:(?:t(?:>| [^>]*>)([^<]*)</w:t>|(p[ />]|t[cr][ />]|br/>|tab/>))")
+_PIECES: Final = re.compile(r"<w:(?:t(?:>| [^>]*+>)([^<]*+)</w:t>|(p[ />]|t[cr][ />]|br/>|tab/>))")
 _SIGNS: Final = {tag + end: sign for tag, sign in BLOCKS.items() for end in " />"} | {
     "br/>": "\v",
     "tab/>": "\t",
