@@ -15,7 +15,7 @@ from benchmarks.measuring import ROUNDS, Measurement
 from benchmarks.page import page
 from benchmarks.papers import papers
 from benchmarks.report import format_result, write_report
-from benchmarks.results import describe_machine, load_results, measure, save_results
+from benchmarks.results import Result, describe_machine, load_results, measure, save_results
 from benchmarks.scale import write_scale
 from benchmarks.starting import start
 
@@ -35,7 +35,7 @@ def main() -> None:
     if unknown := set(options.parts).difference(parts):
         parser.error(f"unknown part: {', '.join(sorted(unknown))}")
     print(describe_machine(), end="\n\n")
-    results = load_results()
+    results: dict[str, list[Result]] = {}
     for part in options.parts or parts:
         gc.collect()
         gc.freeze()  # or the collector would rescan what earlier parts left
@@ -44,6 +44,7 @@ def main() -> None:
             results[part].append(measure(measurement, options.rounds))
             print(format_result(results[part][-1]), flush=True)
     if not options.no_write:
+        results = load_results() | results
         ordered = {part: results[part] for part in parts if part in results}
         save_results(ordered)
         write_report(ordered)

@@ -18,7 +18,7 @@ from pbj_rules import Office
 
 FEW: Final = 10_000
 ENOUGH: Final = 30_000  # cases: beside them, starting a second process weighs little
-FILES: Final = 500
+FILES: Final = 300
 FINISHED: Final = sorted((ROOT / "samples" / "proses-utama").glob("pengadaan-lengkap-*.yaml"))
 BATCH: Final = """
 import json, resource
