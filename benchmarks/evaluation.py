@@ -40,6 +40,9 @@ def evaluation() -> Iterator[Measurement]:
         "default) and plain, also select the papers and record why each rule fired. Plain caches the outcome of a "
         "step for equal inputs; durable runs every case on the C core of durable-rules, and caches only the encoding "
         "and decoding of its messages. The last row replays those calls without the Python around them. "
+        "That is the profile of durable: a case asserts 13 facts and fires 6 rules on average, where Host needs under "
+        "4 of each, because thresholds are facts and papers are rules. So the core alone takes over half of Host's "
+        "time; the rest is Python that validates each fact, moves through the SOP and builds the trace. "
         f"Versions: {list_versions(*peers)}.",
     )
 
