@@ -50,7 +50,7 @@ def _build_rows(registrations: Collection[str], known: CaseValues) -> tuple[Row,
         path = f"penyedia[{number}]"
         role = "pemohon" if case.sop in registrations else "pemenang" if winner and winner.path == path else _role(firm)
         for row in [_match_row(match, path) for match in matches.get(number, ())] or [_clear_row(case, firm, path)]:
-            row.update(nama=firm["nama"], kedudukan=role)
+            row.update(nama=firm.get("nama"), kedudukan=role)
             rows.append(row)
     return tuple(rows)
 
