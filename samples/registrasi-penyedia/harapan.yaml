@@ -67,6 +67,7 @@ sanksi-milik-npwp-lain:
     pendaftaran-lpse-lain: belum
 
 daftar-hitam-kosong:
+  peringatan: daftar hitam kosong
   status: selesai
   jalur: 1-8 10-11 12b 14-16
   keputusan:
@@ -157,6 +158,7 @@ verifikasi-berkas-ditunggu:
     daftar-hitam: tidak-masuk
 
 pendaftaran-lpse-lain-belum-diperiksa:
+  peringatan: daftar hitam kosong
   status: menunggu
   menunggu: terdaftar_lpse_lain
   jalur: 1-8 10-11

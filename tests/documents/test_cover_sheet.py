@@ -17,6 +17,7 @@ from attrs import evolve
 
 from pbj_rules import Engine
 from pbj_rules.documents import Profile, ReviewSheet, find_soffice, read_sheet, review_sheet
+from pbj_rules.documents.review import cover_sheet
 from pbj_rules.fields.template_folder import TemplateFolder
 from pbj_rules.ooxml.packing import pack, unpack
 from pbj_rules.ooxml.seal import short_code
@@ -188,9 +189,11 @@ def test_a_case_without_papers_has_a_sheet_that_says_so(engine: Engine, office: 
 @pytest.mark.needs("LibreOffice")
 @sizes("count", 1, 3)
 def test_the_sheet_takes_about_a_page_a_paper(count, engine: Engine, office: Profile, tmp_path: Path) -> None:
-    sheets = {
-        name: sheet_of(engine, office, full_case(name)) for name in ("tender", "kontrak", "prakualifikasi")[:count]
-    }
+    sheets = {}
+    for name in ("tender", "kontrak", "prakualifikasi")[:count]:
+        # From the bare result: these cases contradict themselves, and their findings would fill a page of their own.
+        case, result, reviews = reviewed(engine, office, full_case(name))
+        sheets[name] = cover_sheet.review_sheet(case, result, office, engine.regulation, reviews, file="kasus.yaml")
     for name, sheet in sheets.items():
         (tmp_path / f"{name}.docx").write_bytes(sheet.content)
     convert([tmp_path / f"{name}.docx" for name in sheets], "pdf", tmp_path)

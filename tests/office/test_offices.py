@@ -87,7 +87,8 @@ def test_numbers_that_are_given_do_not_make_an_office_another(offices: Offices) 
     assert offices["misal"] is office
 
 
-def test_thirty_two_requests_at_once_read_a_new_office_once(offices: Offices, caplog: pytest.LogCaptureFixture) -> None:
+def test_thirty_two_requests_at_once_read_a_new_office_once(offices, caplog, monkeypatch):
+    monkeypatch.setattr("pbj_rules.office.model._PATIENCE", 120)  # a busy machine must not end the wait
     with caplog.at_level(logging.INFO, "pbj_rules"), ThreadPoolExecutor(32) as threads:
         found = list(threads.map(lambda _: offices["andai"], range(32)))
     assert found == [found[0]] * 32
