@@ -130,6 +130,7 @@ pemeriksaan-kedua-daftar-hitam-ditunggu:
   peringatan: berkas_sesuai
 
 sudah-terdaftar-di-lpse-lain:
+  peringatan: daftar hitam kosong
   status: selesai
   jalur: 1-8 10-12 14-16
   keputusan:
@@ -151,6 +152,7 @@ pemohon-tanpa-npwp-menunggu:
   jalur: 1-8
 
 verifikasi-berkas-ditunggu:
+  peringatan: daftar hitam kosong
   status: menunggu
   menunggu: berkas_sesuai
   jalur: 1-8 10
