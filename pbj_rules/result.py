@@ -316,22 +316,7 @@ def _made(key: str, value: Any) -> Any:
     return value
 
 
-_KEYS: Final = {
-    part: tuple(item.name for item in fields(part))
-    for part in (
-        Menunggu,
-        Sumber,
-        Keputusan,
-        Dokumen,
-        NaskahTambahan,
-        Jejak,
-        Perbedaan,
-        Pemeriksaan,
-        Bunyi,
-        Versi,
-        Result,
-    )
-}
+_KEYS: Final = {part: tuple(item.name for item in fields(part)) for part in (*_PARTS.values(), Result)}
 # Keys that are absent where they have this value.
 LEFT_OUT: Final[Mapping[type, Mapping[str, Any]]] = {
     Result: {"perbedaan": None, "naskah_tambahan": (), "pemeriksaan": None},

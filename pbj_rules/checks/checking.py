@@ -8,9 +8,8 @@ from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
 from pbj_rules.case.model import Case, written_value
-from pbj_rules.checks.compiling import Alike, Compiler, Row, Told, alike_in, each_of, elements_of
-from pbj_rules.checks.quantities import compile_quantity
-from pbj_rules.checks.trees import ReadChecks, ReadFinding
+from pbj_rules.checks.compiling import Alike, Compiler, Known, Row, Told, alike_in, each_of, elements_of
+from pbj_rules.checks.trees import ReadAmount, ReadChecks, ReadFinding
 from pbj_rules.checks.values import CaseValues
 from pbj_rules.language.saying import say_value
 from pbj_rules.language.tree import Kind
@@ -131,7 +130,7 @@ class Checks:
 
     @cached_property
     def _quantities(self) -> dict[str, Told]:
-        return {name: compile_quantity(read, self._compiler) for name, read in self._read.quantities.items()}
+        return {name: _compile_quantity(read, self._compiler) for name, read in self._read.quantities.items()}
 
     @cached_property
     def _finders(self) -> tuple[_Finder, ...]:
@@ -153,6 +152,23 @@ class Checks:
             alasan=case.alasan.get(found.check),
             seharusnya=found.right,
         )
+
+
+def _compile_quantity(amounts: tuple[ReadAmount, ...], compiler: Compiler) -> Told:
+    """The first alternative that applies gives the value; over a list, its last matching element does."""
+    alternatives = [
+        (one.elements, compiler.statement(one.condition) if one.condition else None, compiler.expression(one.value))
+        for one in amounts
+    ]
+
+    def evaluate(known: Known) -> Any:
+        for elements, holds, value in alternatives:
+            # An unknown value stays unknown: falling through would revive, say, a superseded deadline.
+            if found := [value(known) for _ in each_of(known, elements) if holds is None or holds(known) is True]:
+                return found[-1]
+        return None
+
+    return evaluate
 
 
 def _not_in_force(source: Source, case: Case) -> str:

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import partial
 from itertools import chain
+from operator import attrgetter
 from typing import Any, Final, TypeAlias
 
 from pbj_rules.checks import values
@@ -74,7 +75,7 @@ def _record(title: str, entries: Iterable[Entry], part: str) -> Name:
 
 def _case(regulation: Regulation, fields: Fields) -> Names:
     """The package with the words that the rules have for its kind, other parts of a case, and its day."""
-    yield "tanggal", Name(_value("hari kasus", Kind.DAY), values.day_of, "tanggal")
+    yield "tanggal", Name(_value("hari kasus", Kind.DAY), attrgetter("case.tanggal"), "tanggal")
     package = _record("paket", fields.package, "paket")
     kind = regulation.fakta.get("paket.jenis")
     if kind is not None:
@@ -118,8 +119,7 @@ def _papers(regulation: Regulation, fields: Fields) -> Names:
         title = _called(name, regulation, fields) if name in fields.papers else shared.title
         parts = {**_DATED, **_parts(fields.entries_of(name))}
         follows = _computed(shared.derived, shared_names(fields, name), parts, {})
-        instead = tuple(one.id for one in fields.papers.values() if one.extra and name in one.extra.instead)
-        made: Tell = partial(values.shared, name, title, follows, instead)
+        made: Tell = partial(values.shared, name, title, follows, fields.stand_ins.get(name, ()))
         yield name, Name(Subject(title, parts=parts), made, f"isian.{name}")
     for name in (one for one in (*fields.papers, *fields.cited) if one not in fields.shared):
         title, declared = _called(name, regulation, fields), fields.papers.get(name)

@@ -12,7 +12,7 @@ import attrs
 from attrs import field, frozen
 
 from pbj_rules.checks.names import names_of
-from pbj_rules.checks.trees import ReadAmount, ReadChecks, ReadFinding, ReadQuantity
+from pbj_rules.checks.trees import ReadAmount, ReadChecks, ReadFinding
 from pbj_rules.checks.values import Name
 from pbj_rules.errors import Problem, RuleError
 from pbj_rules.fields.declared import Fields
@@ -66,7 +66,7 @@ class _Reader:
                 remedy = nearest(name, self.names)
                 self.problems.append(Problem(f"naskah `{name}` tidak dikenal", path="naskah_berurutan", remedy=remedy))
 
-    def quantity(self, name: str, formula: Formula, *, optional: bool) -> ReadQuantity | None:
+    def quantity(self, name: str, formula: Formula, *, optional: bool) -> tuple[ReadAmount, ...] | None:
         """Parse a quantity and declare its name. An ``optional`` one is dropped where the papers lack its fields."""
         before = len(self.problems)
         amounts = [self.amount(name, formula, one) for one in formula.nilai]
@@ -75,7 +75,7 @@ class _Reader:
             return None
         self.subjects[name] = Subject(formula.judul, Type(formula.tipe))
         self.names[name] = Name(self.subjects[name], methodcaller("get", name), formula.tempat)
-        return ReadQuantity(formula.tipe, tuple(one for one in amounts if one is not None))
+        return tuple(one for one in amounts if one is not None)
 
     def amount(self, name: str, formula: Formula, amount: Amount) -> ReadAmount | None:
         known = dict(self.subjects)
@@ -143,9 +143,8 @@ class _Reader:
         try:
             return parse(words, known)
         except ConditionError as error:
-            message = f"{error.message}, di kolom {error.column} dari `{words}`"
             self.problems.append(
-                Problem(message, at.file, at.line, owner, error.expected, error.remedy, kode="kondisi-salah")
+                Problem(error.describe(words), at.file, at.line, owner, error.expected, error.remedy, "kondisi-salah")
             )
             return None
 

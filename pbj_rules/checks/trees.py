@@ -6,10 +6,9 @@ from collections.abc import Mapping
 
 from pbj_rules.checks.values import Found
 from pbj_rules.language.statements import Elements, Expression, Statement
-from pbj_rules.language.tree import Kind
 from pbj_rules.support.records import frozen
 
-__all__ = ["ReadAmount", "ReadChecks", "ReadFinding", "ReadQuantity"]
+__all__ = ["ReadAmount", "ReadChecks", "ReadFinding"]
 
 
 @frozen
@@ -19,14 +18,6 @@ class ReadAmount:
     elements: tuple[Elements, ...]
     condition: Statement | None
     value: Expression
-
-
-@frozen
-class ReadQuantity:
-    """The alternatives of a quantity, in order."""
-
-    kind: Kind
-    amounts: tuple[ReadAmount, ...]
 
 
 @frozen
@@ -49,5 +40,5 @@ class ReadFinding:
 @frozen
 class ReadChecks:
     names: Mapping[str, Found]
-    quantities: Mapping[str, ReadQuantity]
+    quantities: Mapping[str, tuple[ReadAmount, ...]]
     findings: tuple[ReadFinding, ...]

@@ -88,10 +88,6 @@ def part_of(part: str, known: CaseValues) -> Row:
     return Row(known.case.part(part), part)
 
 
-def day_of(known: CaseValues) -> date:
-    return known.case.tanggal
-
-
 def blacklist(known: CaseValues) -> tuple[Row, ...]:
     return _rows(known.case.daftar_hitam or (), "daftar_hitam")
 
@@ -268,14 +264,11 @@ def _told_offers(counts: OfferCounts, known: CaseValues) -> Iterator[Row]:
 
 
 def numbered(names: tuple[str, ...], patterns: tuple[NumberPattern, ...], known: CaseValues) -> tuple[Row, ...]:
-    return tuple(_dated(names, patterns, known))
-
-
-def _dated(names: tuple[str, ...], patterns: tuple[NumberPattern, ...], known: CaseValues) -> Iterator[Row]:
     """Every paper with a number or a day, by its day, and the month that its number says."""
     made: dict[str, Row] = {}
     for paper in (one for name in names for one in _made_of(known[name])):
         made.setdefault(paper.place("nomor"), paper)
+    rows = []
     for paper in sorted(made.values(), key=lambda one: one["tanggal"] or date.max):
         day, number = paper["tanggal"], paper["nomor"] or ""
         month = parse_letter_number(number, patterns)
@@ -287,7 +280,8 @@ def _dated(names: tuple[str, ...], patterns: tuple[NumberPattern, ...], known: C
         }
         number, day = paper.place("nomor"), paper.place("tanggal")
         places = {"nomor": number, "bulan_nomor": number, "tanggal": day, "hari": day, "bulan": day}
-        yield Row(values, paper.path, {"id": "", "judul": "", **places})
+        rows.append(Row(values, paper.path, {"id": "", "judul": "", **places}))
+    return tuple(rows)
 
 
 def by_number(patterns: tuple[NumberPattern, ...], known: CaseValues) -> tuple[Row, ...]:
@@ -310,16 +304,14 @@ def _beside(one: Row, old: Row) -> Row:
 
 
 def in_order(order: Mapping[str, tuple[str, ...]], known: CaseValues) -> tuple[Row, ...]:
-    return tuple(_in_order(order, known))
-
-
-def _in_order(order: Mapping[str, tuple[str, ...]], known: CaseValues) -> Iterator[Row]:
     """Papers beside those that they cite or judge: the last of each kind, and of several the first beside the first."""
+    rows = []
     for name, cited in order.items():
         later = _made_of(known[name])
         for before in (_made_of(known[other]) for other in cited) if later else ():
             for at in ((0, -1) if len(later) > 1 else (-1,)) if before else ():
-                yield _beside(later[at], before[at])
+                rows.append(_beside(later[at], before[at]))
+    return tuple(rows)
 
 
 def _made_of(papers: Row | tuple[Row, ...] | None) -> tuple[Row, ...]:

@@ -58,6 +58,7 @@ class CaseFile(Record):
         blacklist: Blacklist | None = None,
     ) -> CaseFile:
         """``isian``: the shape of what papers add; ``regulations``: those that a case may choose, by id."""
+        reasons = dict.fromkeys(regulation.pemeriksaan, Field(LINE, False))
         told: dict[str, Shape] = {
             "sop": Choice(tuple(regulation.sop), what="SOP", unknown="sop-tidak-dikenal"),
             "regulasi": Choice((*regulations, IN_FORCE), unknown="peraturan-tidak-dikenal"),
@@ -68,7 +69,7 @@ class CaseFile(Record):
                 _answers(regulation), unknown="fakta-tidak-dikenal", regulation=regulation, regulations=regulations
             ),
             "isian": isian,
-            "alasan": _reasons(regulation),
+            "alasan": Given(reasons, unknown="pemeriksaan-tidak-dikenal"),
         }
         declared = Made(Case).record.fields
         keys = {name: evolve(item, shape=told.get(name, item.shape)) for name, item in declared.items()}
@@ -173,11 +174,6 @@ def _answers(regulation: Regulation) -> dict[str, Field]:
 
 def _answers_to(fact: Fact) -> Shape:
     return _Answers(shape_of(fact.tipe, fact.nilai, fact.satuan), fact.tipe is Kind.CHOICES, not fact.wajib)
-
-
-def _reasons(regulation: Regulation) -> Shape:
-    """A reason for any check of the regulation."""
-    return Given({name: Field(LINE, False) for name in regulation.pemeriksaan}, unknown="pemeriksaan-tidak-dikenal")
 
 
 def _settings(regulation: Regulation) -> Shape:

@@ -52,17 +52,13 @@ from pbj_rules.evaluation.trace import (
     premise_names,
     premises_of,
 )
-from pbj_rules.language.normal import (
-    Alternative,
-    HasElement,
-    NothingIn,
-    Test,
-    alternatives,
-)
+from pbj_rules.language.normal import Alternative, Test, alternatives
 from pbj_rules.language.python import TermFunction, compile_term
 from pbj_rules.language.tree import (
+    And,
     Compare,
     Contains,
+    Exists,
     IsEmpty,
     Kind,
     Literal,
@@ -159,13 +155,8 @@ def _compile(program: Program) -> _Compiled:
 
 def _sources(program: Program, rule: Rule) -> Iterator[Mapping[str, bool]]:
     """For each fact that the case may answer or derive: both ways, as two productions."""
-    names = sorted(
-        {
-            symbol.name
-            for symbol in rule.needs
-            if symbol.name in program.regulation.fakta and program.regulation.fakta[symbol.name].turunan is not None
-        }
-    )
+    facts = program.regulation.fakta
+    names = sorted({one.name for one in rule.needs if one.name in facts and facts[one.name].turunan is not None})
     for choice in product((True, False), repeat=len(names)):
         yield dict(zip(names, choice, strict=True))
 
@@ -241,10 +232,10 @@ class _Patterns:
                 self.bind(name)
             case Not(Present() as present):
                 self.patterns[alias] = Pattern(alias, f"jawab:{present.name.name}", (_SAME_VISIT,), denied=True)
-            case HasElement(element, collection, tests):
-                self.element(alias, element, collection, tests, denied=False)
-            case NothingIn(element, collection, tests):
-                self.element(alias, element, collection, tests, denied=True)
+            case Exists():
+                self.element(alias, test, denied=False)
+            case Not(Exists() as exists):
+                self.element(alias, exists, denied=True)
 
     def compare(self, left: Term, operator: Operator, right: Term) -> None:
         if isinstance(left, Literal):
@@ -269,21 +260,19 @@ class _Patterns:
         tests = (_SAME_VISIT, Comparison("nilai", "=", _coded(value.value)))
         self.patterns[alias] = Pattern(alias, f"isi:{name.name}", tests, denied)
 
-    def element(self, alias: str, element: str, collection: str, tests: Sequence[Compare], *, denied: bool) -> None:
+    def element(self, alias: str, exists: Exists, *, denied: bool) -> None:
+        assert isinstance(exists.condition, And)  # as `alternatives` leaves it
         made = []
-        for test in tests:
+        for test in exists.condition.parts:
+            assert isinstance(test, Compare)
             left, operator, right = test.left, test.operator, test.right
-            if not _is_column(left, element):
+            if not isinstance(left, Symbol) or left.source is not Source.ELEMENT:
                 left, operator, right = right, flipped(operator), left
             assert isinstance(left, Symbol)  # so the parser has it
             assert isinstance(right, Symbol | Literal)
             operand = Reference(self.bind(right), "nilai") if isinstance(right, Symbol) else _coded(right.value)
             made.append(Comparison(left.name.partition(".")[2], operator.value, operand))
-        self.patterns[alias] = Pattern(alias, f"unsur:{collection}", tuple(made), denied)
-
-
-def _is_column(term: Term, element: str) -> bool:
-    return isinstance(term, Symbol) and term.source is Source.ELEMENT and term.name.startswith(f"{element}.")
+        self.patterns[alias] = Pattern(alias, f"unsur:{exists.collection}", tuple(made), denied)
 
 
 def _coded(value: Any) -> bool | int | str:

@@ -56,7 +56,7 @@ class _Reading:
         """What differs at a visited row, where these decisions were made, and at the new rows that it leads to."""
         law = self.other.regulation
         asked = [decision.id for decision in row.keputusan]
-        there = _row(law, row.id)
+        there = law.find_row(row.id)
         kept = [decision.id for decision in there.keputusan] if there is not None else []
         gone: list[Decision | None] = [one for one in row.keputusan if one.id in made and one.id not in kept]
         for one in gone or ([None] if there is None else []):
@@ -75,9 +75,9 @@ class _Reading:
                     yield self.told(decision, there.id, visit, before, value, article)
                 if before or value:
                     self.decided[decision.id] = before or value
-            is_new = _row(self.own, following) is None and (following, visit) not in self.followed
+            is_new = self.own.find_row(following) is None and (following, visit) not in self.followed
             self.followed.add((following, visit))
-            there = _row(law, following) if is_new else None
+            there = law.find_row(following) if is_new else None
 
     def told(
         self, decision: Decision | None, row: str, visit: int, here: str | None, there: str | None, article: Article
@@ -85,11 +85,6 @@ class _Reading:
         name, title = (decision.id, decision.judul) if decision is not None else (None, None)
         law = self.other.regulation.nama
         return Perbedaan(name, title, row, visit, here, law, article.pasal, article.kutipan, nilai_berlaku=there)
-
-
-def _row(regulation: Regulation, name: str) -> Row | None:
-    sop, _, label = name.partition("/")
-    return regulation.sop[sop].baris.get(label) if sop in regulation.sop else None
 
 
 def _article(decision: Decision, branch: Branch | None) -> Article | None:

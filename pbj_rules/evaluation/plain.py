@@ -29,13 +29,7 @@ from pbj_rules.evaluation.trace import (
     premises_of,
 )
 from pbj_rules.language.normal import alternatives
-from pbj_rules.language.python import (
-    Predicate,
-    TermFunction,
-    compile_alternative,
-    compile_condition,
-    compile_term,
-)
+from pbj_rules.language.python import Predicate, TermFunction, compile_condition, compile_term
 from pbj_rules.language.tree import And, Source
 from pbj_rules.regulation.decisions import Branch, Decision
 from pbj_rules.support.records import frozen
@@ -131,7 +125,7 @@ def _step(rule: Rule) -> _Step:
         rule,
         frozenset(symbol.name for symbol in rule.needs),
         compile_condition(condition),
-        tuple((compile_alternative(way), premise_names(rule, way)) for way in alternatives(condition)),
+        tuple((compile_condition(And(way)), premise_names(rule, way)) for way in alternatives(condition)),
         tuple((name, compile_term(term)) for name, term in terms.items()),
         str(rule.target) if rule.target is not None else "",
         stage_after(rule.row, rule.branch) if rule.branch is not None else "",

@@ -22,7 +22,7 @@ from weakref import WeakValueDictionary
 
 from attrs import field
 
-from pbj_rules.language.tree import Condition, Exists, Not, Source, Symbol, symbols_of
+from pbj_rules.language.tree import Condition, Not, Source, Symbol, symbols_of
 from pbj_rules.regulation.decisions import Branch, Decision
 from pbj_rules.regulation.known import END
 from pbj_rules.regulation.model import Regulation
@@ -185,12 +185,9 @@ def _row_rules(regulation: Regulation, sop: Sop, row: Row) -> Iterator[Rule]:
         done = arrived
     for paper in row.dokumen:
         yield Rule(f"{row.id}:dokumen:{paper.id}", RuleKind.DOCUMENT, done, row, paper.jika, document=paper)
-    if row.keputusan:
-        yield Rule(f"{row.id}:lanjut", RuleKind.MOVE, done, row, status=row.status)
-    elif row.lanjut is not None:
-        yield Rule(
-            f"{row.id}:lanjut", RuleKind.MOVE, done, row, target=Stage("di", row.lanjut.baris), status=row.status
-        )
+    if row.keputusan or row.lanjut is not None:
+        target = None if row.keputusan or row.lanjut is None else Stage("di", row.lanjut.baris)
+        yield Rule(f"{row.id}:lanjut", RuleKind.MOVE, done, row, target=target, status=row.status)
     else:
         yield Rule(f"{row.id}:akhir", RuleKind.END, done, row, target=Stage("akhir", sop.id), status=row.status)
 
@@ -202,7 +199,9 @@ def _decision_rules(
     for symbol in needs:
         fact = regulation.fakta.get(symbol.name)
         if fact is not None and fact.turunan is not None:
-            yield from _derivation_rules(row, fact, fact.turunan, at)
+            for suffix, condition in (("ya", fact.turunan), ("tidak", Not(fact.turunan))):
+                name = f"{row.id}:turunan:{fact.id}:{suffix}"
+                yield Rule(name, RuleKind.DERIVE, at, row, condition, fact.needed_to_derive, fact=fact)
     for branch in decision.cabang:
         yield Rule(
             branch.aturan,
@@ -222,19 +221,6 @@ def _with_settings(needs: tuple[Symbol, ...], branch: Branch) -> tuple[Symbol, .
     """The decision's facts and whatever else the branch itself refers to (parameters, the day)."""
     used = [*symbols_of(branch.jika), *(symbol for term in branch.hasil.values() for symbol in symbols_of(term))]
     return tuple(dict.fromkeys((*needs, *(s for s in used if s.wajib and s.source is not Source.ELEMENT))))
-
-
-def _derivation_rules(row: Row, fact: Fact, exists: Exists, at: Stage) -> Iterator[Rule]:
-    for suffix, condition in (("ya", exists), ("tidak", Not(exists))):
-        yield Rule(
-            f"{row.id}:turunan:{fact.id}:{suffix}",
-            RuleKind.DERIVE,
-            at,
-            row,
-            condition,
-            fact.needed_to_derive,
-            fact=fact,
-        )
 
 
 def _call_rules(

@@ -80,9 +80,7 @@ def stretches_of(program: Program) -> dict[tuple[str, str], Stretch]:
 def _starts(program: Program) -> Iterator[tuple[str, str]]:
     for stage, rules in program.rules_at.items():
         row = rules[0].row
-        if not stage.startswith("usai:"):
-            yield stage, ""
-        elif row.keputusan:
+        if stage.startswith("usai:") and row.keputusan:
             yield from ((stage, stage_after(row, branch)) for branch in row.keputusan[-1].cabang)
         else:
             yield stage, ""

@@ -11,7 +11,7 @@ from typing import Any, Protocol, TypeAlias
 from pbj_rules.errors import EvaluationError
 from pbj_rules.evaluation.memory import Memory
 from pbj_rules.evaluation.program import FINISHED, Program, Rule, RuleKind
-from pbj_rules.language.normal import Alternative, as_condition
+from pbj_rules.language.normal import Alternative
 from pbj_rules.language.tree import Source, Symbol, symbols_of
 from pbj_rules.support.records import frozen
 
@@ -137,7 +137,7 @@ class Evaluator(Protocol):
 def premise_names(rule: Rule, way: Alternative) -> tuple[str, ...]:
     """The names that a conclusion rests on: the facts that its row asks for, and what the way that held reads."""
     names = {symbol.name for symbol in rule.needs if symbol.source is not Source.PARAMETER}
-    read = [symbol for test in way for symbol in symbols_of(as_condition(test))]
+    read = [symbol for test in way for symbol in symbols_of(test)]
     read += [symbol for term in (rule.branch.hasil.values() if rule.branch else ()) for symbol in symbols_of(term)]
     return tuple(sorted(names | {symbol.name for symbol in read if symbol.source is not Source.ELEMENT}))
 

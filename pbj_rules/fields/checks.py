@@ -25,19 +25,18 @@ def unknown_names(fields: Fields) -> list[Problem]:
     """Names that derived values look at and that stand for nothing."""
     found: list[Problem] = []
     for name, shared in fields.shared.items():
-        check = _Check(fields, fields.file, f"bersama.{name}.turunan", shared.entries)
+        check = _Check(fields, fields.file, f"bersama.{name}.turunan", shared.entries, found)
         check.run(shared.derived, shared_names(fields, name))
-        found += check.found
     if fields.scoring is not None:
         bids = Entry(name="penawar", title="penawar", kind="daftar", columns=BIDS)
-        check = _Check(fields, fields.file, "penilaian.turunan", (*fields.entries_of(fields.scoring.paper), bids))
+        check = _Check(
+            fields, fields.file, "penilaian.turunan", (*fields.entries_of(fields.scoring.paper), bids), found
+        )
         check.run(fields.scoring.derived, scoring_names(fields))
-        found += check.found
     for paper in fields.papers.values():
         if paper.derived:
-            check = _Check(fields, paper.file, "turunan", fields.entries_of(paper.id))
+            check = _Check(fields, paper.file, "turunan", fields.entries_of(paper.id), found)
             check.run(paper.derived, given_to(fields, paper))
-            found += check.found
     for name, shared in fields.shared.items():
         if not found and shared.revision is not None:
             found += _validate_revision(fields, name, shared.revision)
@@ -106,10 +105,9 @@ class _Check:
             if isinstance(one.how, Each):
                 of = picked.get(one.how.rows, one.how.rows)
                 columns = entry_at(self.entries, of) or entry_at(self.entries, one.name)
-                inner = _Check(self.fields, self.file, f"{self.path}.{one.name}.setiap.turunan", ())
-                inner.entries = columns.columns if columns is not None else ()
+                entries = columns.columns if columns is not None else ()
+                inner = _Check(self.fields, self.file, f"{self.path}.{one.name}.setiap.turunan", entries, self.found)
                 inner.run(one.how.derived, one.how.seen(names), columns_of(meaning_at(names, one.how.rows)))
-                self.found += inner.found
             # What follows from a wrong one is not wrong as well.
             if len(self.found) > before:
                 names[one.name] = ANYTHING

@@ -108,9 +108,7 @@ class Filler:
 
     def _missing(self, entry: Entry, path: str, of: str) -> Any:
         if entry.kind == "daftar":
-            if not entry.required:
-                return []
-            return self.missing_rows(entry.columns, path, entry.title)
+            return self.missing_rows(entry.columns, path, entry.title) if entry.required else []
         if not entry.required:
             return None
         return self.blanks.blank(path, f"{entry.title} {of}".strip())

@@ -41,7 +41,8 @@ def read_fields(folder: Path, own: Path | None = None) -> Fields:
         papers[file.stem] = (*papers.get(file.stem, ()), file)
     own_files = {} if own is None else template_paths(own / OWN_TEMPLATES)
     bare = tuple(file for name, file in own_files.items() if name not in papers)
-    key = _key([*common, *(file for files in papers.values() for file in files)], bare)
+    files = [*common, *(file for layers in papers.values() for file in layers)]
+    key = make_key([b"isian", *files, *(str(file).encode() for file in bare)])  # empty if one cannot be read
     kept = _kept if key else _kept.__wrapped__
     return kept(key, tuple(common), tuple(papers.items()), bare)
 
@@ -92,8 +93,3 @@ def _read(of: type[_Declared], files: Iterable[Path], problems: list[Problem]) -
         problems += found
     made: _Declared = value
     return made
-
-
-def _key(files: Iterable[Path], bare: Iterable[Path]) -> str:
-    """Under what the cache has these files; empty where one cannot be read, which reading it then tells."""
-    return make_key([b"isian", *files, *(str(file).encode() for file in bare)])

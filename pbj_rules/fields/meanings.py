@@ -50,10 +50,7 @@ def meaning_at(names: Mapping[str, Meaning], path: str) -> Meaning:
     """What a dotted name stands for, of a list that of its rows; ANYTHING where that is not known."""
     of: Meaning = Parts(names)
     for name in path.split("."):
-        of = of.item if isinstance(of, Items) else of
-        if not isinstance(of, Parts) or name not in of.names:
-            return ANYTHING
-        of = of.names[name]
+        of = columns_of(of).get(name, ANYTHING)
     return of
 
 

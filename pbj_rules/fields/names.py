@@ -72,7 +72,7 @@ def _with_derived(names: dict[str, Meaning], derived: Iterable[Derived]) -> dict
 
 def given_to(fields: Fields, declared: PaperFields) -> dict[str, Meaning]:
     """What a paper is given, without the values that it derives from that."""
-    before = "naskah-naskah sebelum naskah ini"
+    before = {"naskah": "teks", "dokumen": "teks", "nomor": "teks", "tanggal": "tanggal"}
     return {
         **_of_others(fields),
         **_of_case(fields),
@@ -100,16 +100,7 @@ def given_to(fields: Fields, declared: PaperFields) -> dict[str, Meaning]:
             }
         ),
         **{name: Items(_of_office(name)) for name in ("dasar_hukum", "tembusan")},
-        "berkas_terdahulu": Items(
-            Parts(
-                {
-                    "naskah": _value("naskah", "teks", PROGRAM, before),
-                    "dokumen": _value("dokumen", "teks", PROGRAM, before),
-                    "nomor": _value("nomor", "teks", PROGRAM, before),
-                    "tanggal": _value("tanggal", "tanggal", PROGRAM, before),
-                }
-            )
-        ),
+        "berkas_terdahulu": Items(Parts(_computed(before, "naskah-naskah sebelum naskah ini"))),
         "sebelumnya": _before(fields),
         **_record(fields.entries_of(declared.id), f"isian.{declared.id}", numbered=True),
     }
@@ -126,9 +117,8 @@ def _of_others(fields: Fields) -> dict[str, Meaning]:
 @lru_cache(maxsize=8)
 def _of_case(fields: Fields) -> dict[str, Meaning]:
     """What every paper of a case is given, and what follows from shared entries."""
-    bids = "disusun dari penyedia[].penawaran"
     kinds = {"harga": "rupiah", "hasil": "teks", "harga_tertutup": "ya-tidak"}
-    followed = {name: _value(name, kind, PROGRAM, bids) for name, kind in kinds.items()}
+    followed = _computed(kinds, "disusun dari penyedia[].penawaran")
     listed = "dikutip dari daftar hitam"
     sanction = {"nomor_sk": "teks", "penetap": "teks", "mulai": "tanggal", "selesai": "tanggal"}
     bidder = Parts({**_record(BIDDERS, "penyedia[]"), **followed})
@@ -144,7 +134,7 @@ def _of_case(fields: Fields) -> dict[str, Meaning]:
         **dict.fromkeys(("pemenang", "pemohon"), bidder),
         "hari_akun": _value("hari_akun", "tanggal", CASE, "tanggal"),
         "tanggal_daftar_hitam": _value("tanggal_daftar_hitam", "teks", PROGRAM, listed, required=False),
-        "sanksi_pemohon": Items(Parts({name: _value(name, kind, PROGRAM, listed) for name, kind in sanction.items()})),
+        "sanksi_pemohon": Items(Parts(_computed(sanction, listed))),
         "kantor": Parts({name: _of_office(f"kantor.{name}") for name in ("nama", "tempat", "laman_spse")}),
     }
 
@@ -197,6 +187,10 @@ def package_name(key: str) -> str:
 def _value(name: str, kind: str, origin: str, key: str, *, required: bool = True) -> Value:
     """A value that nobody fills in under this name, which is its title too."""
     return Value(kind, (), name.replace("_", " ").replace(".", " "), origin, key, required)
+
+
+def _computed(kinds: dict[str, str], source: str) -> dict[str, Meaning]:
+    return {name: _value(name, kind, PROGRAM, source) for name, kind in kinds.items()}
 
 
 def _of_office(key: str) -> Value:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Iterator
 from decimal import Decimal
 from typing import Final
 
@@ -14,7 +13,7 @@ from pbj_rules.inputs.nodes import Node, WrittenNumber, number, too_deep
 
 __all__ = ["parse_json_float", "read_json"]
 
-_TOKEN: Final = re.compile(r'[ \t\r]*(?:(\n)|("[^"\\]*(?:\\.[^"\\]*)*")|([][{}:,])|([^][{}:,\s"]+))')
+_TOKEN: Final = re.compile(r'[ \t\r]*(\n|"[^"\\]*(?:\\.[^"\\]*)*"|[][{}:,]|[^][{}:,\s"]+)')
 
 
 def parse_json_float(text: str) -> Decimal | WrittenNumber:
@@ -35,23 +34,23 @@ class _Reader(Builder):
         try:
             json.loads(text, parse_int=number)
         except json.JSONDecodeError as error:
-            raise InputError.of(
-                f"tulisan JSON tidak dapat dibaca di kolom {error.colno}",
-                self.name,
-                line=error.lineno,
-                remedy="periksa koma, tanda kutip dan kurung di sekitarnya; JSON tidak mengenal komentar",
-                kode="tulisan-rusak",
-            ) from None
+            message = f"tulisan JSON tidak dapat dibaca di kolom {error.colno}"
+            remedy = "periksa koma, tanda kutip dan kurung di sekitarnya; JSON tidak mengenal komentar"
+            raise InputError([self.malformed(message, error.lineno, remedy)]) from None
         except RecursionError:
             raise too_deep(self.name, None) from None
         return self.finish(lambda: self._build(text))
 
     def _build(self, text: str) -> None:
         """The tree of a text that is known to be JSON."""
-        for token, line in _tokens(text):
+        line = 1
+        for found in _TOKEN.finditer(text):
+            token = found[1]
             if token in (":", ","):
                 continue
-            if token in ("{", "["):
+            if token == "\n":
+                line += 1
+            elif token in ("{", "["):
                 self.open(line, mapping=token == "{")
             elif token in ("}", "]"):
                 self.place(self.stack.pop().node)
@@ -65,13 +64,3 @@ class _Reader(Builder):
         if isinstance(node.value, str):
             self.check_text(node.value, line)
         self.place(node)
-
-
-def _tokens(text: str) -> Iterator[tuple[str, int]]:
-    """The tokens of a JSON text, each with its line; text in quotes keeps them."""
-    line = 1
-    for found in _TOKEN.finditer(text):
-        if found[1]:
-            line += 1
-        else:
-            yield found[2] or found[3] or found[4], line

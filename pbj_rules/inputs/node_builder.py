@@ -37,13 +37,6 @@ class Open:
     key: str | None = None
     key_line: int | None = None
 
-    @classmethod
-    def at(cls, line: int | None, *, mapping: bool, anchor: str | None = None, nodes_before: int = 0) -> Open:
-        """A new collection at a line; a mapping's node shares the lines of its keys."""
-        lines: dict[str, int | None] = {}
-        node = Node({}, line, lines) if mapping else Node([], line)
-        return cls(node, anchor, nodes_before, key_lines=lines)
-
     @property
     def wants_key(self) -> bool:
         """Whether the next node is a key, and no value of one."""
@@ -71,7 +64,9 @@ class Builder:
         return self.root
 
     def open(self, line: int | None, *, mapping: bool, anchor: str | None = None) -> None:
-        self.stack.append(Open.at(line, mapping=mapping, anchor=anchor, nodes_before=self.nodes))
+        lines: dict[str, int | None] = {}  # shared with the node of a mapping
+        node = Node({}, line, lines) if mapping else Node([], line)
+        self.stack.append(Open(node, anchor, self.nodes, key_lines=lines))
         if len(self.stack) > MAX_DEPTH:
             raise too_deep(self.name, line)
         self.count(1, line)
@@ -96,7 +91,10 @@ class Builder:
             self.add(unprintable_text(text, self.name, line, path, is_key=is_key))
 
     def note(self, message: str, line: int | None, *, remedy: str) -> None:
-        self.add(Problem(message, self.name, line, remedy=remedy, kode="tulisan-rusak"))
+        self.add(self.malformed(message, line, remedy))
+
+    def malformed(self, message: str, line: int | None, remedy: str) -> Problem:
+        return Problem(message, self.name, line, remedy=remedy, kode="tulisan-rusak")
 
     def add(self, problem: Problem) -> None:
         self.problems.append(problem)

@@ -60,15 +60,10 @@ class _Composer(Builder):
     def _build(self, text: str) -> None:
         loader = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
         for event in yaml.parse(text, Loader=loader):
-            line = _line(event)
+            line = event.start_mark.line + 1 if event.start_mark is not None else 1
             if isinstance(event, yaml.DocumentStartEvent) and self.root is not None:
-                raise InputError.of(
-                    "berkas memuat lebih dari satu dokumen YAML",
-                    self.name,
-                    line=line,
-                    remedy="hapus pemisah `---`",
-                    kode="tulisan-rusak",
-                )
+                message = "berkas memuat lebih dari satu dokumen YAML"
+                raise InputError([self.malformed(message, line, "hapus pemisah `---`")])
             if isinstance(event, yaml.CollectionStartEvent):
                 self._check_tag(event.tag, line)
                 self.open(line, mapping=isinstance(event, yaml.MappingStartEvent), anchor=event.anchor)
@@ -95,13 +90,8 @@ class _Composer(Builder):
 
     def _add_alias(self, anchor: str, line: int) -> None:
         if anchor not in self.anchors:
-            raise InputError.of(
-                f"alias `*{one_line(anchor)}` merujuk dirinya sendiri atau tidak ada",
-                self.name,
-                line=line,
-                remedy="tulis isinya langsung",
-                kode="tulisan-rusak",
-            )
+            message = f"alias `*{one_line(anchor)}` merujuk dirinya sendiri atau tidak ada"
+            raise InputError([self.malformed(message, line, "tulis isinya langsung")])
         node, size, height = self.anchors[anchor]
         self.count(size, line)
         if len(self.stack) + height > MAX_DEPTH:
@@ -133,7 +123,7 @@ class _Composer(Builder):
 
     def _syntax_problem(self, error: yaml.YAMLError, text: str) -> Problem:
         if not isinstance(error, yaml.MarkedYAMLError) or error.problem_mark is None:
-            return Problem("berkas bukan YAML yang sah", self.name, remedy="periksa isinya", kode="tulisan-rusak")
+            return self.malformed("berkas bukan YAML yang sah", None, "periksa isinya")
         mark = error.problem_mark
         # libyaml looks ahead, so from 0.2.6 on it meets its own limit before we have its first event.
         if "nesting depth" in (error.problem or ""):
@@ -147,22 +137,12 @@ class _Composer(Builder):
         remedy = "periksa tanda titik dua, tanda kutip dan lekuk baris itu dan baris sebelumnya"
         if "\t" in around:
             remedy = "baris itu memakai tab; ganti tab dengan spasi"
-        return Problem(
-            f"tulisan YAML tidak dapat dibaca di kolom {column}",
-            self.name,
-            mark.line + 1,
-            remedy=remedy,
-            kode="tulisan-rusak",
-        )
+        return self.malformed(f"tulisan YAML tidak dapat dibaca di kolom {column}", mark.line + 1, remedy)
 
 
 def _shift(escape: re.Match[str]) -> str:
     """The escape of a surrogate as that of its private character; an escaped backslash stays."""
     return escape[0] if escape[1] else f"{escape[2]}{int(escape[3], 16) + _SHIFT:04X}"
-
-
-def _line(event: yaml.Event) -> int:
-    return event.start_mark.line + 1 if event.start_mark is not None else 1
 
 
 def _resolve(text: str) -> Any:

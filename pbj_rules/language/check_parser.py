@@ -52,25 +52,19 @@ _POSITION: Final = Subject("nomor urut", Type(Kind.COUNT))  # `b.ke`, of every e
 def parse_statement(text: str, names: Mapping[str, Subject]) -> Statement:
     """The tree of a check's condition. Raises ConditionError with the column of the first fault."""
     parser = _CheckParser(tokens_of(text, of_check=True), names)
-    tree = parser.condition()
-    parser.end()
-    return tree
+    return parser.end(parser.condition())
 
 
 def parse_expression(text: str, names: Mapping[str, Subject]) -> Expression:
     """The tree of a value that a check computes or tells."""
     parser = _CheckParser(tokens_of(text, of_check=True), names)
-    tree = parser.term(None)
-    parser.end()
-    return tree
+    return parser.end(parser.term(None))
 
 
 def parse_elements(text: str, names: Mapping[str, Subject]) -> tuple[tuple[Elements, ...], dict[str, Subject]]:
     """What a check looks at one by one, and what the names of these elements stand for."""
     parser = _CheckParser(tokens_of(text, of_check=True), names)
-    elements = parser.elements(pairs=True)
-    parser.end()
-    return elements, parser.bound
+    return parser.end(parser.elements(pairs=True)), parser.bound
 
 
 class _CheckParser(Parser[Statement]):
@@ -128,9 +122,7 @@ class _CheckParser(Parser[Statement]):
         return Compare(left, operator, right)
 
     def term(self, hint: Type | None) -> Expression:
-        start, parts = self.token, [self.factor(hint)]
-        while self.accept("+"):
-            parts.append(self.factor(hint))
+        start, parts = self.token, self.parse_series(lambda: self.factor(hint), "+")
         return parts[0] if len(parts) == 1 else Sum(tuple(parts), self.number(parts, start))
 
     def factor(self, hint: Type | None = None) -> Expression:
@@ -262,9 +254,7 @@ class _CheckParser(Parser[Statement]):
     def collections(self) -> list[Token]:
         if not self.accept("["):
             return [self.word("nama daftar")]
-        of = [self.word("nama daftar")]
-        while self.accept(","):
-            of.append(self.word("nama daftar"))
+        of = self.parse_series(lambda: self.word("nama daftar"), ",")
         self.expect("]")
         return of
 

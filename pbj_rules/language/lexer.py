@@ -35,6 +35,9 @@ class ConditionError(Exception):
         self.expected = expected
         self.remedy = remedy
 
+    def describe(self, condition: str) -> str:
+        return f"{self.message}, di kolom {self.column} dari `{condition}`"
+
 
 @frozen
 class Token:

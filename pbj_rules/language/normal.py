@@ -24,38 +24,17 @@ from pbj_rules.language.tree import (
     Present,
     negated,
 )
-from pbj_rules.support.records import frozen
 
 __all__ = [
     "Alternative",
-    "HasElement",
-    "NothingIn",
     "Test",
     "alternatives",
-    "as_condition",
     "count_alternatives",
 ]
 
 
-@frozen
-class HasElement:
-    """An element of the collection passes all ``tests``."""
-
-    element: str
-    collection: str
-    tests: tuple[Compare, ...]
-
-
-@frozen
-class NothingIn:
-    """No element of the collection passes all ``tests``."""
-
-    element: str
-    collection: str
-    tests: tuple[Compare, ...]
-
-
-Test: TypeAlias = "Compare | IsEmpty | Contains | Present | Not[IsEmpty | Contains | Present] | HasElement | NothingIn"
+# The condition of an `Exists` here is an `And` of comparisons.
+Test: TypeAlias = "Compare | IsEmpty | Contains | Present | Exists | Not[IsEmpty | Contains | Present | Exists]"
 Alternative: TypeAlias = "tuple[Test, ...]"
 
 
@@ -80,17 +59,6 @@ def count_alternatives(tree: Condition, truth: bool = True) -> int:
             return 1
 
 
-def as_condition(test: Test) -> Condition:
-    """The condition that says the same as the test."""
-    match test:
-        case HasElement(element, collection, tests):
-            return Exists(element, collection, And(tests))
-        case NothingIn(element, collection, tests):
-            return Not(Exists(element, collection, And(tests)))
-        case _:
-            return test
-
-
 def _form(tree: Condition, truth: bool) -> tuple[Alternative, ...]:
     match tree:
         case Not(part):
@@ -113,12 +81,6 @@ def _form(tree: Condition, truth: bool) -> tuple[Alternative, ...]:
                 return tuple((Contains(name, (value,)),) for value in values)
             return ((Not(tree),),)
         case Exists(element, collection, condition):
-            return _existence(element, collection, condition, truth)
-
-
-def _existence(element: str, collection: str, condition: Condition, truth: bool) -> tuple[Alternative, ...]:
-    """`there is an x with a or b` is `… with a` or `… with b`; its negation denies both."""
-    inner = [tuple(test for test in choice if isinstance(test, Compare)) for choice in _form(condition, True)]
-    if truth:
-        return tuple((HasElement(element, collection, tests),) for tests in inner)
-    return (tuple(NothingIn(element, collection, tests) for tests in inner),)
+            # `there is an x with a or b` is `… with a` or `… with b`; its negation denies both.
+            ways = [Exists(element, collection, And(tests)) for tests in _form(condition, True)]
+            return tuple((way,) for way in ways) if truth else (tuple(Not(way) for way in ways),)

@@ -51,6 +51,7 @@ __all__ = [
 ]  # fmt: skip
 
 Tree = TypeVar("Tree")
+Part = TypeVar("Part")
 
 RESERVED: Final = frozenset(
     {"ada", "antara", "atau", "dalam", "dan", "dari", "dengan", "hari"}
@@ -76,17 +77,13 @@ class Vocabulary:
 def parse_condition(text: str, vocabulary: Vocabulary) -> Condition:
     """The typed tree of a condition. Raises ConditionError with the column of the first fault."""
     parser = _RuleParser(tokens_of(text), vocabulary)
-    tree = parser.condition()
-    parser.end()
-    return tree
+    return parser.end(parser.condition())
 
 
 def parse_term(text: str, vocabulary: Vocabulary) -> Term:
     """The typed tree of a term (``tanggal + masa_audit_hari hari``)."""
     parser = _RuleParser(tokens_of(text), vocabulary)
-    term = parser.term(None)
-    parser.end()
-    return term
+    return parser.end(parser.term(None))
 
 
 class Parser(Generic[Tree]):
@@ -108,16 +105,18 @@ class Parser(Generic[Tree]):
     def token(self) -> Token:
         return self.tokens[self.position]
 
+    def parse_series(self, parse: Callable[[], Part], separator: str) -> list[Part]:
+        parts = [parse()]
+        while self.accept(separator):
+            parts.append(parse())
+        return parts
+
     def condition(self) -> Tree:
-        parts = [self.conjunction()]
-        while self.accept("atau"):
-            parts.append(self.conjunction())
+        parts = self.parse_series(self.conjunction, "atau")
         return parts[0] if len(parts) == 1 else cast(Tree, Or(tuple(parts)))
 
     def conjunction(self) -> Tree:
-        parts = [self.unit()]
-        while self.accept("dan"):
-            parts.append(self.unit())
+        parts = self.parse_series(self.unit, "dan")
         return parts[0] if len(parts) == 1 else cast(Tree, And(tuple(parts)))
 
     def unit(self) -> Tree:
@@ -164,15 +163,14 @@ class Parser(Generic[Tree]):
         self.expect("satu")
         self.expect("dari")
         self.expect("[")
-        values = [value(of)]
-        while self.accept(","):
-            values.append(value(of))
+        values = self.parse_series(lambda: value(of), ",")
         self.expect("]")
         return tuple(values)
 
-    def end(self) -> None:
+    def end(self, parsed: Part) -> Part:
         if self.token.kind != "end":
             raise self.error(f"`{self.token.text}` berlebih", expected="dan, atau, atau akhir kondisi")
+        return parsed
 
     def error(self, message: str, token: Token | None = None, expected: str = "", remedy: str = "") -> ConditionError:
         return ConditionError(message, (token or self.token).column, expected, remedy)

@@ -13,7 +13,6 @@ from datetime import date, timedelta
 from functools import lru_cache
 from typing import Any, Final, TypeAlias
 
-from pbj_rules.language.normal import Alternative, as_condition
 from pbj_rules.language.tree import (
     AddDays,
     And,
@@ -41,7 +40,6 @@ __all__ = [
     "Writer",
     "all_of",
     "any_of",
-    "compile_alternative",
     "compile_condition",
     "compile_term",
     "item_of",
@@ -76,12 +74,6 @@ def compile_condition(tree: Condition) -> Predicate:
 def compile_term(term: Term) -> TermFunction:
     """The function that computes the term."""
     return _function(_WRITER.term(term))
-
-
-@lru_cache(_KEPT)
-def compile_alternative(alternative: Alternative) -> Predicate:
-    """The function that tells whether every test of one alternative of a condition holds."""
-    return _function(all_of([_WRITER.condition(as_condition(test)) for test in alternative]))
 
 
 def _function(body: ast.expr) -> Callable[[Values, Collections], Any]:

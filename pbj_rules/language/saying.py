@@ -127,7 +127,7 @@ class Sayer:
     def name(self, symbol: Symbol) -> str:
         if symbol.source is Source.ELEMENT:
             element, _, column = symbol.name.partition(".")
-            return f"{_column(column)} {element} itu"
+            return f"{'NPWP' if column == 'npwp' else column} {element} itu"
         title = _lowered(symbol.title or symbol.name)
         if symbol.name in self.values:
             return f"{title} ({say_value(self.values[symbol.name], symbol.type.kind)})"
@@ -143,10 +143,6 @@ class Sayer:
 
 
 _RANGED: Final = frozenset({Kind.COUNT, Kind.RUPIAH, Kind.DAYS, Kind.AMOUNT, Kind.SHARE})
-
-
-def _column(name: str) -> str:
-    return name.upper() if name == "npwp" else name
 
 
 def _lowered(title: str) -> str:

@@ -99,16 +99,12 @@ class Differences:
             else item.shape.schema()
             for key, item in self.fields.items()
         }
+        schema = {"type": "object", "additionalProperties": False, "properties": properties}
         if not self.named:
-            return {"type": "object", "additionalProperties": False, "properties": properties}
+            return schema
         properties[GONE] = {"anyOf": [{"type": "array", "items": {"type": "string"}}, {"const": _ALL}]}
         properties |= {word: {"type": "string"} for word in NEIGHBOURS}
-        return {
-            "type": "object",
-            "additionalProperties": False,
-            "properties": properties,
-            "required": [self.named],
-        }
+        return {**schema, "required": [self.named]}
 
     def expected(self) -> str:
         return "yang berbeda, di bawah " + ", ".join(self.fields)

@@ -112,14 +112,7 @@ def _loops_without_question(regulation: Regulation, sop: Sop) -> Iterator[Proble
     """Only answers change from visit to visit; a loop that asks for none would turn for ever, or never."""
     silent = {row.id: row for row in sop.baris.values() if not _asks(regulation, row)}
     for row in silent.values():
-        seen: set[str] = set()
-        waiting = list(successors(row))
-        while waiting:
-            row_id = waiting.pop()
-            if row_id in silent and row_id not in seen:
-                seen.add(row_id)
-                waiting.extend(successors(silent[row_id]))
-        if row.id in seen:
+        if _in_loop(regulation, row, lambda one: successors(one) if one.id in silent else ()):
             yield _problem(
                 row,
                 f"putaran melalui baris `{row.id}` tidak menanyakan apa pun",
@@ -168,24 +161,16 @@ def _bad_references(regulation: Regulation) -> Iterator[Problem]:
                     continue
                 if decided is row:
                     made = [f"keputusan.{decision.id}" for decision in row.keputusan[:position]]
-                    if symbol.name not in made:
-                        yield _problem(
-                            row,
-                            f"`{symbol.name}` belum diputus ketika kondisi ini dibaca",
-                            "rujuk keputusan sebelumnya",
-                        )
+                    if symbol.name in made:
+                        continue
+                    fault, remedy = "belum diputus ketika kondisi ini dibaca", "sebelumnya"
                 elif _in_loop(regulation, decided):
-                    yield _problem(
-                        row,
-                        f"`{symbol.name}` dapat diputus lebih dari sekali sebelum baris ini",
-                        "rujuk keputusan baris ini sendiri",
-                    )
+                    fault, remedy = "dapat diputus lebih dari sekali sebelum baris ini", "baris ini sendiri"
                 elif not _always_before(regulation, decided, row):
-                    yield _problem(
-                        row,
-                        f"`{symbol.name}` belum tentu diputus sebelum baris ini",
-                        "rujuk keputusan yang dilalui setiap jalan ke baris ini",
-                    )
+                    fault, remedy = "belum tentu diputus sebelum baris ini", "yang dilalui setiap jalan ke baris ini"
+                else:
+                    continue
+                yield _problem(row, f"`{symbol.name}` {fault}", f"rujuk keputusan {remedy}")
 
 
 def _conditions(row: Row) -> Iterator[tuple[int, Condition]]:
@@ -196,17 +181,17 @@ def _conditions(row: Row) -> Iterator[tuple[int, Condition]]:
     yield from ((len(row.keputusan), user.jika) for user in users if user.jika is not None)
 
 
-def _in_loop(regulation: Regulation, row: Row) -> bool:
-    sop = regulation.sop[_sop_id(row)]
-    return any(row.id in _reached(sop, following) for following in successors(row))
+def _in_loop(regulation: Regulation, row: Row, following: Callable[[Row], tuple[str, ...]] = successors) -> bool:
+    sop = regulation.sop[row.sop]
+    return any(row.id in _reached(sop, start, following=following) for start in following(row))
 
 
 def _always_before(regulation: Regulation, decided: Row, user: Row) -> bool:
     """Whether every walk that comes to ``user`` has passed ``decided``, in its own SOP or in one called on the way."""
-    sop = regulation.sop[_sop_id(user)]
-    if _sop_id(decided) == sop.id:
+    sop = regulation.sop[user.sop]
+    if decided.sop == sop.id:
         return user.id not in _reached(sop, sop.first.id, without=decided.id)
-    inner = regulation.sop[_sop_id(decided)]
+    inner = regulation.sop[decided.sop]
     unbroken = _reached(inner, inner.first.id, decided.id, _successors_without_status)
     if not _ends(inner).isdisjoint(unbroken):
         return False
@@ -216,7 +201,3 @@ def _always_before(regulation: Regulation, decided: Row, user: Row) -> bool:
         for call in row.panggil
         if call.sop == inner.id and call.jika is None and row is not user and not _in_loop(regulation, row)
     )
-
-
-def _sop_id(row: Row) -> str:
-    return row.id.partition("/")[0]

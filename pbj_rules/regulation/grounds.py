@@ -21,10 +21,9 @@ __all__ = ["ground_problems", "source_of"]
 
 def source_of(passage: Passage, regulation: Regulation) -> Source | None:
     """Where words of a row or of a law stand; None where nothing has them there."""
-    sop, _, label = passage.tempat.partition("/")
-    if label:
-        row = regulation.sop[sop].baris.get(label) if sop in regulation.sop else None
-        cells = "" if row is None else " ".join(_cells(row.kegiatan, row.waktu, row.keterangan))
+    if passage.tempat.partition("/")[2]:
+        row = regulation.find_row(passage.tempat)
+        cells = "" if row is None else " ".join(f"{row.kegiatan} {row.waktu} {row.keterangan}".split())
         title = f"{regulation.judul}, baris {passage.tempat}"
         return Source(title, passage.kutipan) if passage.kutipan in cells else None
     having = [(day, law) for day, law in _laws(rules_directory()) if law.has(passage.tempat)]
@@ -36,10 +35,6 @@ def source_of(passage: Passage, regulation: Regulation) -> Source | None:
     (day, law), after = alike[first], held[first:]
     end = alike[first + after.index(False)][0] if False in after else None
     return Source(f"{passage.tempat} {law.sebutan}", passage.kutipan, day, end)
-
-
-def _cells(*cells: str | None) -> Iterator[str]:
-    return (" ".join(cell.split()) for cell in cells if cell)
 
 
 @cache

@@ -10,6 +10,8 @@ import re
 from collections.abc import Iterable, Mapping
 from typing import Any, Final
 
+from attrs import evolve
+
 from pbj_rules.errors import Problem
 from pbj_rules.inputs import Node
 from pbj_rules.inputs.shapes import Field, Place, nearest
@@ -121,7 +123,7 @@ class Overlay:
                 known += names
                 if gone in names:
                     self.take_out(listed, names.index(gone), entries.full_name(name, gone), here)
-                    record = _with(record, key, listed)
+                    record.value[key] = evolve(record.value[key], value=listed)
                     break
             else:
                 if gone not in record.value:
@@ -179,12 +181,6 @@ def _rest_anew(record: dict[str, Any], given: Mapping[str, Node]) -> None:
 def _order(label: str | None) -> tuple[int, str]:
     found = re.fullmatch(r"([0-9]+)(.*)", label or "")
     return (int(found[1]), found[2]) if found else (0, "")
-
-
-def _with(record: Node, key: str, listed: list[Node]) -> Node:
-    old = record.value[key]
-    changed = {**record.value, key: Node(listed, old.line, file=old.file)}
-    return Node(changed, record.line, record.key_lines, record.file)
 
 
 def _without(record: Node, keys: Iterable[str]) -> Node:

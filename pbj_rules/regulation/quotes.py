@@ -75,7 +75,8 @@ def _quotations(
     for row in regulation.rows():
         if Path(row.file or "").parent in folders:
             yield from ((cell, (), row.file, row.line, f"baris {row.id}") for cell in _cells(row))
-        for quote, law in _row_quotations(row):
+        literal = [(branch.kutipan, ()) for one in row.keputusan if one.harfiah for branch in one.harfiah.cabang]
+        for quote, law in (*literal, *(_cited(citation) for citation in row.citations if citation.kutipan)):
             yield quote, law, row.file, row.line, f"baris {row.id}"
     for name, parameter in regulation.parameter.items():
         yield *_cited(parameter.citation), None, None, f"parameter {name}"
@@ -89,16 +90,6 @@ def _quotations(
     for name, override in regulation.pengecualian.items():
         if override.teks is not None:
             yield override.teks.kutipan, (), None, None, f"pengecualian {name}, `teks`"
-
-
-def _row_quotations(row: Row) -> Iterator[tuple[str, tuple[str, ...]]]:
-    yield from (
-        (branch.kutipan, ())
-        for decision in row.keputusan
-        if decision.harfiah is not None
-        for branch in decision.harfiah.cabang
-    )
-    yield from (_cited(citation) for citation in row.citations if citation.kutipan)
 
 
 def _cells(row: Row) -> list[str]:

@@ -16,7 +16,7 @@ from typing import Final
 
 from attrs import frozen
 
-from pbj_rules.errors import InputError, Problem, reason_of
+from pbj_rules.errors import InputError, reason_of
 
 __all__ = ["lock", "target_of", "write_files"]
 
@@ -57,20 +57,16 @@ def write_files(
             with suppress(OSError):
                 one.rmdir()
         if isinstance(error, OSError):
-            raise InputError([_refused(error)]) from error
+            # Where every folder has been made, "no such file" is how /proc and its like say that they take none.
+            reason = "di sana tidak dapat dibuat berkas" if error.errno == errno.ENOENT else reason_of(error)
+            remedy = "pilih tempat lain, atau perbaiki izin dan ruang disk"
+            raise _refuse(reason, error.filename, "folder yang dapat ditulis", remedy) from error
         raise
 
 
-def _refused(error: OSError) -> Problem:
-    # Where every folder has been made, "no such file" is how /proc and its like say that they take none.
-    reason = "di sana tidak dapat dibuat berkas" if error.errno == errno.ENOENT else reason_of(error)
-    return Problem(
-        f"berkas tidak dapat ditulis: {reason}",
-        str(error.filename),
-        expected="folder yang dapat ditulis",
-        remedy="pilih tempat lain, atau perbaiki izin dan ruang disk",
-        kode="berkas-tidak-dapat-ditulis",
-    )
+def _refuse(reason: str, file: object, expected: str, remedy: str) -> InputError:
+    message = f"berkas tidak dapat ditulis: {reason}"
+    return InputError.of(message, str(file), expected=expected, remedy=remedy, kode="berkas-tidak-dapat-ditulis")
 
 
 @contextmanager
@@ -205,16 +201,7 @@ def target_of(path: Path) -> Path:
         if stat.S_ISDIR(mode):
             raise IsADirectoryError(errno.EISDIR, os.strerror(errno.EISDIR))
     if not stat.S_ISREG(mode):
-        expected = "nama berkas biasa, atau nama yang belum dipakai"
-        raise InputError.of(
-            f"berkas tidak dapat ditulis: {_SPECIAL}",
-            str(path),
-            None,
-            "",
-            expected,
-            "pilih nama lain",
-            kode="berkas-tidak-dapat-ditulis",
-        )
+        raise _refuse(_SPECIAL, path, "nama berkas biasa, atau nama yang belum dipakai", "pilih nama lain")
     return Path(os.path.realpath(path))
 
 

@@ -10,8 +10,8 @@ from hypothesis import HealthCheck, given
 
 from pbj_rules.language.normal import alternatives, count_alternatives
 from pbj_rules.language.parser import parse_condition, parse_term
-from pbj_rules.language.python import compile_alternative, compile_condition, compile_term
-from pbj_rules.language.tree import Condition, Not
+from pbj_rules.language.python import compile_condition, compile_term
+from pbj_rules.language.tree import And, Condition, Not
 from tests.language.vocabulary import CONDITIONS, ELEMENTS, FIRST, VALUES, VOCABULARY
 from tests.trials import examples
 
@@ -39,7 +39,7 @@ def test_a_condition_holds_exactly_when_one_of_its_alternatives_does(
         if count_alternatives(condition) > 200:
             continue
         whole = compile_condition(condition)(values, {"daftar": elements})
-        parts = [compile_alternative(way)(values, {"daftar": elements}) for way in alternatives(condition)]
+        parts = [compile_condition(And(way))(values, {"daftar": elements}) for way in alternatives(condition)]
         assert whole is any(parts)
 
 
