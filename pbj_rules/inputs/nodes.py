@@ -123,8 +123,8 @@ def merge_nodes(base: Node, override: Node, file: str, problems: list[Problem]) 
     values, lines = {key: child.in_file(base.file) for key, child in base.value.items()}, dict(base.key_lines)
     gone = override.value.get("hapus", Node([]))
     for name in gone.value if isinstance(gone.value, list) else [gone]:
-        if values.pop(name.value, None) is None:
-            message, remedy = f"`{name.value}` tidak ada, jadi tidak dapat dihapus", "tulis nama yang ada, dalam [ ]"
+        if values.pop(str(name.plain()), None) is None:
+            message, remedy = f"`{name.plain()}` tidak ada, jadi tidak dapat dihapus", "tulis nama yang ada, dalam [ ]"
             problems.append(Problem(message, file, name.line or gone.line, "hapus", remedy=remedy))
     for key, child in override.value.items():
         if key != "hapus":

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from pbj_rules import InputError
-from pbj_rules.inputs import MAX_DEPTH, MAX_PROBLEMS, Node, node_from_python, one_line, read_text
+from pbj_rules.inputs import MAX_DEPTH, MAX_PROBLEMS, Node, merge_nodes, node_from_python, one_line, read_text
 
 
 def refusal(text: str, *, is_json: bool = False) -> InputError:
@@ -145,3 +145,11 @@ def test_text_quoted_in_an_error_is_short_printable_and_on_one_line() -> None:
     assert one_line("a\n b\t\tc\x1b[31m") == "a b c\\x1b[31m"
     assert one_line("x" * 100, 10) == "x" * 10 + "…"
     assert one_line("\ud800").isprintable()
+
+
+@pytest.mark.parametrize("written", ["{a: ya}", "[[a]]", "[{a: 1}]"])
+def test_hapus_refuses_a_collection_as_a_name(written):
+    problems = []
+    merged = merge_nodes(read_text("a: 1", None), read_text(f"hapus: {written}", None), "isian.yaml", problems)
+    assert merged.plain() == {"a": 1}
+    assert [(one.file, one.line, one.path) for one in problems] == [("isian.yaml", 1, "hapus")]
