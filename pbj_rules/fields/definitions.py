@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Any, Final, cast
 
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.fields.number_patterns import NumberPattern, PatternShape
@@ -182,8 +182,7 @@ def read_definitions(files: Sequence[Path], fields: Fields) -> Definitions:
     }
     roles = fields.roles.keys() - {"pokja"}  # a team cannot take the place of one person
     declared = _Declared({"peran": roles, "naskah": papers, "kolom teks": columns}, str(base))
-    definitions: Definitions
     definitions, found = read_shape(Made(Definitions), node, str(files[-1]), declared)
     if problems or found:
         raise InputError([*problems, *found])
-    return definitions
+    return cast(Definitions, definitions)
