@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 from collections.abc import Callable, Iterator, Mapping
 from difflib import get_close_matches
@@ -10,17 +11,17 @@ from typing import Any, Final
 
 from attrs import frozen
 
-from pbj_rules.bulk.json_case import case_of_json
 from pbj_rules.case.model import written_value
 from pbj_rules.errors import InputError
-from pbj_rules.inputs import MAX_BYTES, read_text
+from pbj_rules.inputs import MAX_BYTES, read_text, text_in
+from pbj_rules.inputs.json_text import parse_json_float
 from pbj_rules.inputs.places import steps_to, with_values
 from pbj_rules.tables.cells import Limits, cell_text
 from pbj_rules.tables.conversion import Record
 from pbj_rules.tables.layout import RAW, Field, find_alias, normalize_heading
 from pbj_rules.tables.vocabulary import choice_spellings
 
-__all__ = ["LIMITS", "WHOLE_CASE", "CaseColumns", "build_case", "is_nested"]
+__all__ = ["LIMITS", "WHOLE_CASE", "CaseColumns", "build_case", "case_of_json", "is_nested"]
 
 # A cell may hold a whole case, and a case has thousands of places.
 LIMITS: Final = Limits(columns=16_384, cell=MAX_BYTES)
@@ -76,6 +77,25 @@ def _parse_scalar(cell: Any, default: Callable[[Any], Any]) -> Any:
 
 def _parse_nested(cell: Any, default: Callable[[Any], Any]) -> Any:
     return read_text(cell, None).plain() if isinstance(cell, str) and is_nested(cell) else _parse_scalar(cell, default)
+
+
+def case_of_json(content: bytes) -> dict[str, Any]:
+    """Raises InputError with all that is wrong with it."""
+    try:
+        read = json.loads(content, object_pairs_hook=_once, parse_float=parse_json_float)
+    except (ValueError, RecursionError):  # the slower reader knows what is wrong, and where
+        read = read_text(text_in(content, None), None, is_json=True).plain()
+    if not isinstance(read, dict):
+        raise InputError.of("baris ini bukan kasus", expected="isian berkunci, {…}", kode="bukan-kasus")
+    return read
+
+
+def _once(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
+    """A mapping. Raises ValueError where a key stands in it twice."""
+    made = dict(pairs)
+    if len(made) < len(pairs):
+        raise ValueError
+    return made
 
 
 def _parse_whole_case(cell: Any, _: object) -> dict[str, Any]:

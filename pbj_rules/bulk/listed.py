@@ -13,7 +13,7 @@ from typing import Any, Final
 
 from attrs import evolve
 
-from pbj_rules.bulk.json_case import case_of_json
+from pbj_rules.bulk.columns import case_of_json
 from pbj_rules.bulk.sources import Lines
 from pbj_rules.case.blacklist_entries import ENTRY, Entry
 from pbj_rules.errors import InputError

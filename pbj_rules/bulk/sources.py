@@ -12,7 +12,7 @@ from typing import IO, Any, Final, Protocol
 from attrs import frozen
 
 from pbj_rules.bulk.case_table import CaseTable
-from pbj_rules.bulk.json_case import case_of_json
+from pbj_rules.bulk.columns import case_of_json
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import MAX_BYTES
 from pbj_rules.office.model import Office

@@ -3,19 +3,18 @@
 from __future__ import annotations
 
 import json
-import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import Any, Final, TypeAlias
 
 from pbj_rules.errors import SCHEMA
+from pbj_rules.inputs.places import strip_indexes
 
 __all__ = ["Counts", "counted", "counted_part", "parts_of"]
 
 # Of how many cases a thing is true, by what it is: ("status", "selesai"), ("keputusan", "sanggah", "ada").
 Counts: TypeAlias = "Counter[tuple[str, ...]]"
-_ROW: Final = re.compile(r"\[[0-9]+\]")  # of a place within a list
 _PART: Final = 4_000_000  # bytes of a file that one worker reads
 
 
@@ -59,7 +58,7 @@ def _said(line: Mapping[str, Any]) -> Iterator[tuple[str, ...]]:
     """What a line says, be it a result or a refusal."""
     if line["skema"] == SCHEMA:
         yield ("kesalahan",)
-        yield from (("kesalahan", one["kode"], _ROW.sub("", one["tempat"])) for one in line["kesalahan"])
+        yield from (("kesalahan", one["kode"], strip_indexes(one["tempat"])) for one in line["kesalahan"])
         return
     yield "status", line["status"]
     for one in line["menunggu"]:

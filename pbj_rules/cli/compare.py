@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import argparse
-import json
 from typing import Final
 
 from rich.console import Console
@@ -12,7 +11,7 @@ from rich.text import Text
 from pbj_rules.analysis.comparing import Comparison, DecisionPair, compare
 from pbj_rules.cli.argument_parser import Parser, UsageError
 from pbj_rules.cli.naming import read_cases
-from pbj_rules.cli.screen import basis_text, plain_table, screen, status_text
+from pbj_rules.cli.screen import basis_text, plain_table, print_json, screen, status_text
 from pbj_rules.office.model import Office
 from pbj_rules.regulation.in_force import IN_FORCE
 from pbj_rules.result import Keputusan
@@ -47,7 +46,7 @@ def run(options: argparse.Namespace, office: Office) -> int:
     found = [compare(engine, case, *named) for case in read_cases(engine, options.files)]
     if options.json:
         data = {"skema": "pbj-banding/1", "regulasi": named, "kasus": [one.to_dict() for one in found]}
-        print(json.dumps(data, ensure_ascii=False))
+        print_json(data)
         return 0
     console = screen()
     for one in found:

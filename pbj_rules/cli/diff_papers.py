@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import argparse
-import json
 import os
 import sys
 from pathlib import Path
@@ -11,7 +10,7 @@ from typing import Any, Final
 
 from rich.text import Text
 
-from pbj_rules.cli.screen import plain_table, screen
+from pbj_rules.cli.screen import plain_table, print_json, screen
 from pbj_rules.cli.sides import Sides
 from pbj_rules.documents.bundling import write_papers
 from pbj_rules.documents.redlines.comparer import find_comparer
@@ -35,7 +34,7 @@ def diff_papers(options: argparse.Namespace, sides: Sides) -> None:
     if replaced:
         print(f"Catatan: {replaced} berkas yang sudah ada di {options.out} diganti.", file=sys.stderr)
     if options.json:
-        sys.stdout.write(json.dumps(_as_json(found, options), ensure_ascii=False) + "\n")
+        print_json({"skema": "pbj-beda/1", "a": options.a, "b": options.b, "naskah": [*map(told_paper, found)]})
     else:
         show_papers(found, options)
 
@@ -52,15 +51,6 @@ def _replaced(papers: list[Paper], options: argparse.Namespace) -> int:
     if own:
         raise InputError(own)
     return len(there)
-
-
-def _as_json(found: tuple[Difference, ...], options: argparse.Namespace) -> dict[str, Any]:
-    return {
-        "skema": "pbj-beda/1",
-        "a": options.a,
-        "b": options.b,
-        "naskah": [*map(told_paper, found)],
-    }
 
 
 def told_paper(one: Difference) -> dict[str, Any]:

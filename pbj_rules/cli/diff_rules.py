@@ -3,29 +3,26 @@
 from __future__ import annotations
 
 import argparse
-import json
 import os
 from collections.abc import Iterable, Mapping, Sequence
 from itertools import groupby
 from pathlib import Path
-from typing import Any
 
-from attrs import asdict, evolve, frozen
+from attrs import asdict, evolve
 from rich.console import Console
 from rich.text import Text
 
 from pbj_rules.case.model import Case
 from pbj_rules.cli.diff_papers import show_papers, told_paper
-from pbj_rules.cli.naming import holds_rules, read_case
+from pbj_rules.cli.naming import holds_rules
 from pbj_rules.cli.run import tell_kept
-from pbj_rules.cli.screen import print_hanging, screen
+from pbj_rules.cli.screen import print_hanging, print_json, screen
 from pbj_rules.documents.amendment_sheet import amendment_sheet
 from pbj_rules.documents.bundling import write_papers
 from pbj_rules.documents.effects import Effects, Version, try_versions
 from pbj_rules.documents.keeping import free_name
 from pbj_rules.documents.redlines.comparer import find_comparer
 from pbj_rules.documents.redlines.pairing import Difference, differences, pair_papers
-from pbj_rules.documents.rendering import Paper
 from pbj_rules.engine import Engine
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.explanation.amendments import Amendment, amendments, by_reason
@@ -55,50 +52,36 @@ def diff_rules(options: argparse.Namespace, office: Office) -> None:
     if papers := [paper for paper in (sheet, *(one.paper for one in redlines)) if paper is not None]:
         write_papers(papers, folder)
         tell_kept(papers)
-    report = _Report(old, new, found, shown, sheet, redlines)
     if options.json:
-        print(json.dumps(report.to_dict(), ensure_ascii=False))
+        report = {
+            "skema": "pbj-beda/2",
+            "a": _told_version(old),
+            "b": _told_version(new),
+            "sama": not found,
+            "perubahan": [asdict(one) for one in found],
+            "banyak_kasus": shown.banyak,
+            "kasus": [one.to_dict() for one in shown.beda],
+            "berkas": sheet.name if sheet is not None else None,
+            "naskah": [told_paper(one) for one in redlines],
+        }
+        print_json(report)
         return
-    report.show(screen())
+    _show(screen(), old, new, found, shown)
+    if sheet is not None:
+        screen().print(Text(f"\nUntuk ditandatangani: {sheet.name}", style="bold"))
     if redlines:
         show_papers(redlines, options)
 
 
-@frozen
-class _Report:
-    """What was found, and written."""
-
-    old: Version
-    new: Version
-    found: Sequence[Amendment]
-    shown: Effects
-    sheet: Paper | None
-    redlines: Sequence[Difference]
-
-    def to_dict(self) -> dict[str, Any]:
-        return {
-            "skema": "pbj-beda/2",
-            "a": _told_version(self.old),
-            "b": _told_version(self.new),
-            "sama": not self.found,
-            "perubahan": [asdict(one) for one in self.found],
-            "banyak_kasus": self.shown.banyak,
-            "kasus": [one.to_dict() for one in self.shown.beda],
-            "berkas": self.sheet.name if self.sheet is not None else None,
-            "naskah": [told_paper(one) for one in self.redlines],
-        }
-
-    def show(self, console: Console) -> None:
-        for mark, one in (("A", self.old), ("B", self.new)):
-            console.print(Text.assemble((f"{mark}  ", "bold"), one.nama, (f"  {one.keterangan}", "dim")))
-        if not self.found:
-            console.print("\nKedua versi sama.", style="bold")
-            return
-        _show_changes(console, self.found, {**self.old.regulation.sop, **self.new.regulation.sop})
-        console.print(f"\n{len(self.found)} perubahan. {self.shown}", style="bold")
-        _show_effects(console, self.shown)
-        if self.sheet is not None:
-            console.print(Text(f"\nUntuk ditandatangani: {self.sheet.name}", style="bold"))
+def _show(console: Console, old: Version, new: Version, found: Sequence[Amendment], shown: Effects) -> None:
+    for mark, one in (("A", old), ("B", new)):
+        console.print(Text.assemble((f"{mark}  ", "bold"), one.nama, (f"  {one.keterangan}", "dim")))
+    if not found:
+        console.print("\nKedua versi sama.", style="bold")
+        return
+    _show_changes(console, found, {**old.regulation.sop, **new.regulation.sop})
+    console.print(f"\n{len(found)} perubahan. {shown}", style="bold")
+    _show_effects(console, shown)
 
 
 def _told_version(of: Version) -> dict[str, str]:
@@ -158,10 +141,10 @@ def _cases(named: str | None, old: Version, new: Version) -> dict[str, Case]:
     for file in files:
         name = str(file.relative_to(home)) if file != home else file.name
         try:
-            found[name] = read_case(new.engine, str(file))
+            found[name] = new.engine.read(str(file))
         except InputError as error:
             try:
-                found[name] = read_case(old.engine, str(file))
+                found[name] = old.engine.read(str(file))
             except InputError:
                 problems += error.problems
     if problems and named is not None:

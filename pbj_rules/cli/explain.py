@@ -13,7 +13,6 @@ from rich.text import Text
 
 from pbj_rules.case.model import Case
 from pbj_rules.cli.argument_parser import Parser
-from pbj_rules.cli.naming import read_cases
 from pbj_rules.cli.screen import (
     BASIS_STYLE,
     print_checks,
@@ -42,9 +41,9 @@ def arguments(command: Parser) -> None:
 
 def run(options: argparse.Namespace, office: Office) -> int:
     """Evaluates the case and prints its story."""
-    engine = office.engine
-    (case,) = read_cases(engine, [options.file])
-    _Story(engine.ruling(case).regulation, case, office.evaluate(case), screen()).tell()
+    case = office.engine.read(options.file)
+    result = office.evaluate(case)
+    _Story(office.engine.ruling(case).regulation, case, result, screen(), by_visit(result)).tell()
     return 0
 
 
@@ -54,14 +53,10 @@ class _Story:
     case: Case
     result: Result
     console: Console
+    differing: dict[tuple[str, int], list[Perbedaan]]
     told: set[str] = field(factory=set)
     visits: Counter[str] = field(factory=Counter)
     here: list[Perbedaan] = field(factory=list)
-    differing: dict[tuple[str, int], list[Perbedaan]] = field(init=False)
-
-    @differing.default
-    def _differing(self) -> dict[tuple[str, int], list[Perbedaan]]:
-        return by_visit(self.result)
 
     def tell(self) -> None:
         self.opening()

@@ -3,13 +3,12 @@
 from __future__ import annotations
 
 import argparse
-import json
 from typing import Any
 
 from rich.text import Text
 
 from pbj_rules.cli.argument_parser import Parser
-from pbj_rules.cli.screen import plain_table, screen
+from pbj_rules.cli.screen import plain_table, print_json, screen
 from pbj_rules.explanation.cases import basis_in_short
 from pbj_rules.explanation.facts import possible_answers
 from pbj_rules.language.saying import say, say_value
@@ -28,7 +27,7 @@ def run(options: argparse.Namespace, office: Office) -> int:
     """Prints the vocabulary, for people or as JSON (``pbj-fakta/1``)."""
     regulation = office.engine.regulation
     if options.json:
-        print(json.dumps(_as_json(regulation), ensure_ascii=False))
+        print_json(_as_json(regulation))
     else:
         _show(regulation)
     return 0

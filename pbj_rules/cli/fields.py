@@ -3,13 +3,12 @@
 from __future__ import annotations
 
 import argparse
-import json
 
 import attrs
 from rich.text import Text
 
 from pbj_rules.cli.argument_parser import Parser, unknown
-from pbj_rules.cli.screen import plain_table, screen
+from pbj_rules.cli.screen import plain_table, print_json, screen
 from pbj_rules.documents.template_fields import fields_of
 from pbj_rules.fields.names import CASE, HABIT, NUMBERED
 from pbj_rules.office.model import Office
@@ -41,7 +40,7 @@ def run(options: argparse.Namespace, office: Office) -> int:
             "pelengkap": None if extra is None else {"judul": extra.title, "kapan": extra.when},
             "isian": [attrs.asdict(field) for field in fields],
         }
-        print(json.dumps(made, ensure_ascii=False))
+        print_json(made)
         return 0
     console = screen()
     if extra is not None:

@@ -59,7 +59,8 @@ def main(arguments: list[str] | None = None) -> int:
         return refused(_FAILED, [Problem("dihentikan", kode="dihentikan")])
     except OSError as error:
         _silence(sys.stdout)
-        return refused(_FAILED, [Problem(_system_error(error), kode="sistem-menolak")])
+        place = f" `{error.filename}`" if error.filename else ""
+        return refused(_FAILED, [Problem(f"sistem menolak{place}: {reason_of(error)}", kode="sistem-menolak")])
     except Exception as error:  # the last guard: a user gets a sentence, never a traceback
         return refused(_FAILED, refusal_of(error).problems)
 
@@ -113,11 +114,6 @@ def _problems(error: InputError, ending: str) -> str:
     if len(error.problems) > _SHOWN:
         lines.append(f"… dan {len(error.problems) - _SHOWN} kesalahan lagi.")
     return "\n".join([*lines, f"{len(error.problems)} kesalahan{ending}."])
-
-
-def _system_error(error: OSError) -> str:
-    place = f" `{error.filename}`" if error.filename else ""
-    return f"sistem menolak{place}: {reason_of(error)}"
 
 
 def _refused(status: int, problems: Sequence[Problem], said: str = "", *, as_json: bool) -> int:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import argparse
-import json
 from typing import Any
 
 from rich.console import Console
@@ -11,8 +10,7 @@ from rich.text import Text
 
 from pbj_rules.analysis.needs import Missing, Needed, missing
 from pbj_rules.cli.argument_parser import Parser
-from pbj_rules.cli.naming import read_case
-from pbj_rules.cli.screen import print_hanging, print_heading, screen
+from pbj_rules.cli.screen import print_hanging, print_heading, print_json, screen
 from pbj_rules.explanation.facts import possible_answers
 from pbj_rules.office.model import Office
 
@@ -32,11 +30,11 @@ def arguments(command: Parser) -> None:
 def run(options: argparse.Namespace, office: Office) -> int:
     """Prints what is missing; that something is, is an answer, no fault."""
     engine = office.engine
-    found = missing(engine, read_case(engine, options.file))
+    found = missing(engine, engine.read(options.file))
     if options.json:
-        print(json.dumps(_as_json(found), ensure_ascii=False))
+        print_json(_as_json(found))
     else:
-        _Report(found, screen()).show()
+        _show(screen(), found)
     return 0
 
 
@@ -72,53 +70,39 @@ def _needed_json(needed: Needed) -> dict[str, Any]:
     }
 
 
-class _Report:
+def _show(console: Console, found: Missing) -> None:
     """What a person sees."""
-
-    def __init__(self, found: Missing, console: Console) -> None:
-        self.found, self.console = found, console
-
-    def show(self) -> None:
-        result = self.found.result
-        print_heading(self.console, result)
-        needed = self.found.kurang
-        self.part("Ditunggu sekarang", [one for one in needed if one.sekarang])
-        self.part("Pasti ditanyakan kemudian", [one for one in needed if one.pasti and not one.sekarang])
-        self.part("Mungkin ditanyakan, tergantung jawaban sebelumnya", [one for one in needed if not one.pasti])
-        self.part("Boleh dikosongkan", list(self.found.boleh))
-        self.console.print()
-        if needed:
-            now = sum(one.sekarang for one in needed)
-            later = sum(one.pasti and not one.sekarang for one in needed)
-            perhaps = sum(not one.pasti for one in needed)
-            parts = ((now, "sekarang"), (later, "pasti kemudian"), (perhaps, "mungkin kemudian"))
-            words = ", ".join(f"{count} {when}" for count, when in parts if count)
-            self.console.print(Text(f"{len(needed)} fakta masih diperlukan: {words}.", style="bold yellow"))
-        else:
-            self.console.print(Text("Tidak ada fakta yang kurang.", style="bold green"))
-
-    def part(self, title: str, needed: list[Needed]) -> None:
-        if not needed:
-            return
-        self.console.print()
-        self.console.print(Text(title, style="bold"))
-        for one in needed:
-            rows = ", ".join(one.baris)
-            self.line(2, Text.assemble((f"{rows}  ", "bold cyan"), one.fakta.pertanyaan))
-            self.line(6, Text(f"isi `{one.fakta.place}`: {possible_answers(one.fakta)}{_visit(one)}", style="dim"))
-            for note in _notes(one):
-                self.line(6, Text(note, style="dim"))
-
-    def line(self, indent: int, words: Text) -> None:
-        print_hanging(self.console, Text(" " * indent), words, indent + 4)
+    now = [one for one in found.kurang if one.sekarang]
+    later = [one for one in found.kurang if one.pasti and not one.sekarang]
+    perhaps = [one for one in found.kurang if not one.pasti]
+    print_heading(console, found.result)
+    _show_part(console, "Ditunggu sekarang", now)
+    _show_part(console, "Pasti ditanyakan kemudian", later)
+    _show_part(console, "Mungkin ditanyakan, tergantung jawaban sebelumnya", perhaps)
+    _show_part(console, "Boleh dikosongkan", list(found.boleh))
+    console.print()
+    if found.kurang:
+        parts = ((now, "sekarang"), (later, "pasti kemudian"), (perhaps, "mungkin kemudian"))
+        words = ", ".join(f"{len(part)} {when}" for part, when in parts if part)
+        console.print(Text(f"{len(found.kurang)} fakta masih diperlukan: {words}.", style="bold yellow"))
+    else:
+        console.print(Text("Tidak ada fakta yang kurang.", style="bold green"))
 
 
-def _visit(needed: Needed) -> str:
-    return f"; jawaban ke-{needed.kunjungan}" if needed.kunjungan > 1 else ""
+def _show_part(console: Console, title: str, needed: list[Needed]) -> None:
+    if needed:
+        console.print()
+        console.print(Text(title, style="bold"))
+    for one in needed:
+        rows = ", ".join(one.baris)
+        print_hanging(console, Text("  "), Text.assemble((f"{rows}  ", "bold cyan"), one.fakta.pertanyaan), 6)
+        for note in _notes(one):
+            print_hanging(console, Text(" " * 6), Text(note, style="dim"), 10)
 
 
 def _notes(needed: Needed) -> list[str]:
-    notes = []
+    visit = f"; jawaban ke-{needed.kunjungan}" if needed.kunjungan > 1 else ""
+    notes = [f"isi `{needed.fakta.place}`: {possible_answers(needed.fakta)}{visit}"]
     if needed.berulang:
         notes.append("satu jawaban setiap kunjungan: dapat ditanyakan lagi bila alurnya kembali ke baris ini")
     if needed.atau:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import argparse
-import json
 from collections import Counter
 from pathlib import Path
 from typing import Any, Final
@@ -20,7 +19,7 @@ from pbj_rules.audit.proofs.witnesses import Witnesses
 from pbj_rules.case.writer import write_cases
 from pbj_rules.cli.argument_parser import Parser
 from pbj_rules.cli.naming import rules_of
-from pbj_rules.cli.screen import plain_table, screen
+from pbj_rules.cli.screen import plain_table, print_json, screen
 from pbj_rules.engine import Engine
 from pbj_rules.language.saying import say
 from pbj_rules.office.model import Office
@@ -63,7 +62,7 @@ def run(options: argparse.Namespace, _office: Office) -> int:
         if options.out is not None:
             write_cases((("", one["contoh"]) for one in lacking), Path(options.out))
     if options.json:
-        print(json.dumps(report, ensure_ascii=False))
+        print_json(report)
     else:
         show(report, "bold green" if passed else "bold red")
     return 0 if passed else 1

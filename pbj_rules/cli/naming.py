@@ -1,26 +1,37 @@
-"""What a command line names: cases, rules, templates and other Word files, by path or by id."""
+"""What a command line names: cases, rules, templates and other Word files, by path or by id, and the law of a day."""
 
 from __future__ import annotations
 
 import argparse
 import os
 from collections.abc import Sequence
+from datetime import date
 from pathlib import Path
 from typing import Final, Literal, TypeAlias
 
-from attrs import evolve
-
 from pbj_rules.case.model import Case
 from pbj_rules.cli.argument_parser import Parser, UsageError, unknown
-from pbj_rules.cli.chosen_law import add_day_option, chosen_regulation
 from pbj_rules.engine import Engine
 from pbj_rules.errors import InputError, Problem, collect_problems
-from pbj_rules.inputs.shapes import Shape
+from pbj_rules.inputs import node_from_python
+from pbj_rules.inputs.shapes import Day, parse_shape
 from pbj_rules.office.model import RULES, Office
 from pbj_rules.regulation.in_force import IN_FORCE
+from pbj_rules.regulation.model import Regulation
 from pbj_rules.support.resources import HEAD_NAME, LAYER_NAME
 
-__all__ = ["Kind", "add_rules_options", "chosen_rules", "holds_rules", "kind_of", "read_case", "read_cases", "rules_of"]
+__all__ = [
+    "Kind",
+    "add_day_option",
+    "add_rules_options",
+    "chosen_regulation",
+    "chosen_rules",
+    "holds_rules",
+    "kind_of",
+    "law_over",
+    "read_cases",
+    "rules_of",
+]
 
 _RULES: Final = (HEAD_NAME, LAYER_NAME)
 _CASES: Final = (".yaml", ".yml", ".json")
@@ -40,25 +51,16 @@ def kind_of(name: str) -> Kind | None:
     return "kasus" if ending in _CASES else "word" if ending == ".docx" else None
 
 
-def read_cases(engine: Engine, files: Sequence[str], isian: Shape | None = None) -> list[Case]:
-    """The cases of the files. ``isian``: what they may add for papers, where the engine should not say.
-
-    Raises InputError with the problems of every file at once.
-    """
-    reader = engine if isian is None else evolve(engine, isian=isian)
+def read_cases(engine: Engine, files: Sequence[str]) -> list[Case]:
+    """The cases of the files. Raises InputError with the problems of every file at once."""
     cases: list[Case] = []
     problems: list[Problem] = []
     for file in files:
         with collect_problems(problems):
-            cases.append(reader.read(file))
+            cases.append(engine.read(file))
     if problems:
         raise InputError(problems)
     return cases
-
-
-def read_case(engine: Engine, file: str, isian: Shape | None = None) -> Case:
-    """The case of one file."""
-    return read_cases(engine, [file], isian)[0]
 
 
 def add_rules_options(command: Parser) -> None:
@@ -97,3 +99,24 @@ def rules_of(name: str) -> Path:
 def holds_rules(name: str) -> bool:
     """Whether a folder holds a whole regulation or a layer."""
     return any((Path(name) / file).is_file() for file in _RULES)
+
+
+def add_day_option(command: Parser) -> None:
+    """The day that says which national law is in force."""
+    command.add_argument("--tanggal", metavar="HARI", help="hari yang menentukan hukum yang berlaku (bawaan: hari ini)")
+
+
+def law_over(regulation: Regulation, options: argparse.Namespace, office: Office) -> tuple[str, ...]:
+    """The national law over a regulation on the day that is named, or today; nothing where there is none."""
+    day = date.today()
+    if options.tanggal is not None:
+        day = parse_shape(Day(), node_from_python(options.tanggal), None, path="--tanggal")
+    return office.law_over(regulation, day)
+
+
+def chosen_regulation(options: argparse.Namespace, office: Office) -> str:
+    """The id of the regulation that ``--regulasi`` names, where ``berlaku`` is the law in force; else the office's."""
+    own = office.engine.regulation
+    if options.regulasi == IN_FORCE:
+        return next(iter(law_over(own, options, office)), own.id)
+    return options.regulasi or own.id

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import argparse
-import json
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
@@ -17,7 +16,7 @@ from pbj_rules.audit.proofs.prover import Prover
 from pbj_rules.case.writer import write_cases
 from pbj_rules.cli.argument_parser import Parser
 from pbj_rules.cli.naming import add_rules_options, chosen_rules
-from pbj_rules.cli.screen import screen
+from pbj_rules.cli.screen import print_json, screen
 from pbj_rules.engine import Engine
 from pbj_rules.errors import EvaluationError
 from pbj_rules.evaluation.plain import PlainEvaluator
@@ -49,7 +48,7 @@ def run(options: argparse.Namespace, office: Office) -> int:
     if options.out is not None:
         write_cases(_cases(proof), Path(options.out))
     if options.json:
-        print(json.dumps(_as_json(proof), ensure_ascii=False))
+        print_json(_as_json(proof))
     else:
         _Report(proof, Engine(regulation, PlainEvaluator()), screen()).show()
         if options.out is not None:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import argparse
-import json
 import os
 import sys
 from pathlib import Path
@@ -12,10 +11,9 @@ from attrs import evolve
 
 from pbj_rules.audit.rulebook import rule_book
 from pbj_rules.cli.argument_parser import Parser
-from pbj_rules.cli.chosen_law import law_over
-from pbj_rules.cli.naming import add_rules_options, chosen_rules
+from pbj_rules.cli.naming import add_rules_options, chosen_rules, law_over
 from pbj_rules.cli.run import tell_kept
-from pbj_rules.cli.screen import screen
+from pbj_rules.cli.screen import print_json, screen
 from pbj_rules.documents import to_pdf, write_papers
 from pbj_rules.documents.keeping import free_name
 from pbj_rules.documents.rendering import Paper
@@ -66,7 +64,7 @@ def run(options: argparse.Namespace, office: Office) -> int:
             "halaman_lampiran": book.pages,
             "berkas": [paper.name for paper in papers],
         }
-        print(json.dumps(figures, ensure_ascii=False))
+        print_json(figures)
         return 0
     console = screen()
     console.print(f"{len(papers)} berkas di {options.out}:", style="bold")

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import argparse
-import json
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -11,8 +10,7 @@ from rich.console import Console
 from rich.text import Text
 
 from pbj_rules.cli.argument_parser import Parser, UsageError
-from pbj_rules.cli.naming import read_cases
-from pbj_rules.cli.screen import print_hanging, screen
+from pbj_rules.cli.screen import print_hanging, print_json, screen
 from pbj_rules.errors import explain_missing_extra
 from pbj_rules.office.model import Office
 from pbj_rules.schedule import Schedule, Tahap
@@ -40,12 +38,11 @@ def run(options: argparse.Namespace, office: Office) -> int:
     for name in ("xlsx", "ics", "svg"):
         if getattr(options, name) == "":
             raise UsageError(f"--{name} memerlukan nama berkas, mis. jadwal.{name}")
-    (case,) = read_cases(office.engine, [options.file])
-    schedule = office.schedule(case)
+    schedule = office.schedule(office.engine.read(options.file))
     files = list(_files(schedule, office, options))
     write_files(files)
     if options.json:
-        print(json.dumps(schedule.to_dict(), ensure_ascii=False))
+        print_json(schedule.to_dict())
         return 0
     _tell(schedule, screen())
     for path, _ in files:

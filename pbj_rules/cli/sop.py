@@ -9,7 +9,7 @@ from rich.console import Console
 from rich.text import Text
 
 from pbj_rules.cli.argument_parser import Parser, unknown
-from pbj_rules.cli.chosen_law import add_day_option, chosen_regulation
+from pbj_rules.cli.naming import add_day_option, chosen_regulation
 from pbj_rules.cli.screen import paragraph_text, plain_table, screen
 from pbj_rules.explanation.paragraphs import Style
 from pbj_rules.explanation.rules import RuleTeller, how_known, short_title

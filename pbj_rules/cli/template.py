@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import argparse
 import re
-from pathlib import Path
 
 from pbj_rules.cli.argument_parser import Parser, UsageError, unknown
 from pbj_rules.errors import InputError, Problem
@@ -41,14 +40,9 @@ def run(options: argparse.Namespace, office: Office) -> int:
             files[office.folder / "isian" / f"{name}.yaml"] = text.encode()
     else:
         files = {office.folder / BLOCKS / blocks[options.id].name: blocks[options.id].read_bytes()}
-    _refuse_existing([*files])
+    if there := [file for file in files if file.exists()]:
+        raise InputError(Problem("berkas ini sudah ada", str(file), kode="berkas-sudah-ada") for file in there)
     write_files(files.items())
     for file in files:
         print(f"ditulis: {file}")
     return 0
-
-
-def _refuse_existing(files: list[Path]) -> None:
-    there = [Problem("berkas ini sudah ada", str(file), kode="berkas-sudah-ada") for file in files if file.exists()]
-    if there:
-        raise InputError(there)

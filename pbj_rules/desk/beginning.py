@@ -56,7 +56,9 @@ def new_package(
     if problems:
         raise InputError(problems)
     name = nama.strip()
-    told = {"nama": name, "pagu": budget, "perangkat_daerah": _unit(desk, perangkat_daerah), **about}
+    # The profile's spelling of a unit finds its letterhead and its officials; another unit stays as typed.
+    unit = desk.office().defaults.find_unit({"perangkat_daerah": " ".join(perangkat_daerah.split())})
+    told = {"nama": name, "pagu": budget, "perangkat_daerah": unit, **about}
     file: dict[str, Any] = {"sop": sop or next(iter(desk.office().engine.sops)), "tanggal": today}
     if seperti:
         file = like_earlier(desk.package(int(seperti)), name, today)
@@ -68,9 +70,3 @@ def new_package(
             if error.problems[0].kode != "nama-kasus-sudah-dipakai":
                 raise
     raise AssertionError
-
-
-def _unit(desk: Desk, said: str) -> str:
-    """A unit as the profile writes it, which knows its letterhead and its officials; another as it was typed."""
-    plain = " ".join(said.split())
-    return desk.office().defaults.find_unit({"perangkat_daerah": plain})

@@ -5,17 +5,21 @@ from __future__ import annotations
 import re
 from typing import Any
 
+from attrs import frozen
+
 from pbj_rules.desk.package import Package
 from pbj_rules.documents.contradicting import match_printed
 from pbj_rules.fields.declared import BIDDERS, MEMBERS, OFFICIALS, Entry
+from pbj_rules.inputs.places import strip_indexes, value_at
+from pbj_rules.result import Pemeriksaan
 from pbj_rules.values.parse import format_value
 
-__all__ = ["called", "entries_in", "entry_of", "paper_with", "quoted"]
+__all__ = ["Remedy", "called", "entries_in", "entry_of", "paper_with", "quoted", "remedy"]
 
 
 def called(package: Package, place: str) -> str:
     """What a place is called: ``BA hasil pemilihan (BAHP): tanggal``."""
-    part, _, rest = _without_numbers(place).partition(".")
+    part, _, rest = strip_indexes(place).partition(".")
     if part == "fakta" and rest in package.regulation.fakta:
         return package.regulation.fakta[rest].judul
     entry = entry_of(package, place)
@@ -44,14 +48,14 @@ def quoted(package: Package, place: str, value: Any) -> str:
 
 def entry_of(package: Package, place: str) -> Entry | None:
     """What stands at a place, as papers declare it."""
-    record, _, name = _without_numbers(place).rpartition(".")
+    record, _, name = strip_indexes(place).rpartition(".")
     return next((entry for entry in entries_in(package, record) if entry.name == name), None)
 
 
 def entries_in(package: Package, place: str) -> tuple[Entry, ...]:
     """What the record at a place holds, or each row of the list there."""
     fields = package.office.templates.fields
-    part, *names = _without_numbers(place).split(".")
+    part, *names = strip_indexes(place).split(".")
     entries = {"paket": fields.package, "penyedia": BIDDERS}.get(part, fields.case_parts.get(part, ()))
     if names and part in ("isian", "pejabat"):
         kind = names.pop(0)
@@ -61,13 +65,27 @@ def entries_in(package: Package, place: str) -> tuple[Entry, ...]:
     return entries
 
 
-def _without_numbers(place: str) -> str:
-    return re.sub(r"\[[0-9]+\]", "", place)
-
-
 def paper_with(package: Package, place: str) -> str | None:
     """The first paper on which the value of a place can be filled in."""
     templates = package.office.templates
     own = re.match(r"isian\.([a-z0-9-]+)", place)
     made = sorted(package.drafts.items(), key=lambda one: own is None or one[1].production.id != own[1])
     return next((name for name, one in made if match_printed(one.production, one.compiled, templates)(place)), None)
+
+
+@frozen
+class Remedy:
+    """A value that mends a finding, as people type it. ``now``: what stands at its place."""
+
+    place: str
+    right: str
+    now: str
+
+
+def remedy(package: Package, finding: Pemeriksaan) -> tuple[Remedy, ...]:
+    """What to write where; nothing where there is no single way to mend it."""
+    file = package.stored.file
+    return tuple(
+        Remedy(place, quoted(package, place, value), quoted(package, place, value_at(file, place)))
+        for place, value in finding.seharusnya.items()
+    )

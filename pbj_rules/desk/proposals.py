@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping
 from typing import Any, Final
 
 from pbj_rules.desk.sheet import Sheet
-from pbj_rules.inputs.places import values_at_places
+from pbj_rules.inputs.places import strip_indexes, values_at_places
 from pbj_rules.store import StoredCase
 from pbj_rules.values.parse import format_value
 
@@ -24,7 +24,7 @@ def proposals(sheet: Sheet, others: Iterable[StoredCase]) -> dict[str, tuple[str
     blanks = [one for one in sheet.form.values.values() if one.source == "kosong"]
     days = _days(sheet.package.stored.file)
     before = _written_before(sheet.package.stored, others)
-    texts = {one.place: before.get(_plain(one.place), {}) for one in blanks if one.kind in _KINDS}
+    texts = {one.place: before.get(strip_indexes(one.place), {}) for one in blanks if one.kind in _KINDS}
     found = texts | {one.place: days for one in blanks if one.kind == "tanggal"}
     profile = sheet.package.office.profile
     known = {"paket.kelompok_kerja": profile.kelompok_kerja, "paket.perangkat_daerah": profile.perangkat_daerah}
@@ -47,11 +47,6 @@ def _written_before(package: StoredCase, others: Iterable[StoredCase]) -> dict[s
     for other in others:
         if other.id != package.id and unit and other.file.get("paket", {}).get("perangkat_daerah") == unit:
             for place, value in values_at_places(other.file):
-                if isinstance(value, str) and not _OWN.fullmatch(plain := _plain(place)):
+                if isinstance(value, str) and not _OWN.fullmatch(plain := strip_indexes(place)):
                     found.setdefault(plain, {})[value] = None
     return found
-
-
-def _plain(place: str) -> str:
-    """A place without the numbers of its lines."""
-    return re.sub(r"\[[0-9]+\]", "", place)

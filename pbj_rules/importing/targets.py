@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Final
@@ -13,6 +12,7 @@ from pbj_rules.errors import InputError
 from pbj_rules.fields.declared import BIDDERS, Entry, entry_at
 from pbj_rules.importing.bills import assign_roles
 from pbj_rules.importing.exports import BIDDER_HELPERS, PACKAGE_HELPERS
+from pbj_rules.inputs.places import strip_indexes
 from pbj_rules.office.model import Office
 from pbj_rules.tables.layout import Field
 from pbj_rules.tables.vocabulary import choice_spellings
@@ -43,7 +43,7 @@ class Target:
 
 def target_named(office: Office, place: str) -> Target:
     """The target at a place of a case file. Raises InputError where no table can go."""
-    place = _strip_indexes(place)
+    place = strip_indexes(place)
     fields = office.templates.fields
     if place == PACKAGES_PLACE:
         facts = office.engine.regulation.fakta
@@ -79,11 +79,7 @@ def build_target(place: str, title: str, entries: Iterable[Entry], words: Mappin
     ]
     helpers = {PACKAGES_PLACE: PACKAGE_HELPERS, BIDDERS_PLACE: BIDDER_HELPERS}.get(place, ())
     optional = frozenset(name for name, _, entry in leaves if not entry.required)
-    return Target(_strip_indexes(place), title, (*assign_roles(columns), *helpers), optional)
-
-
-def _strip_indexes(place: str) -> str:
-    return re.sub(r"\[[0-9]+\]", "", place)
+    return Target(strip_indexes(place), title, (*assign_roles(columns), *helpers), optional)
 
 
 def _flatten(entries: Iterable[Entry], prefix: str, group: str) -> Iterator[tuple[str, str, Entry]]:

@@ -10,7 +10,7 @@ from typing import Any, Final
 
 from pbj_rules.errors import InputError, Problem
 
-__all__ = ["steps_to", "value_at", "values_at_places", "with_values"]
+__all__ = ["steps_to", "strip_indexes", "value_at", "values_at_places", "with_values"]
 
 _PLACE: Final = re.compile(r"[^.\[\]]+(?:\[[1-9][0-9]{0,3}\])*(?:\.[^.\[\]]+(?:\[[1-9][0-9]{0,3}\])*)*")
 _STEP: Final = re.compile(r"\[?[^.\[\]]+")
@@ -35,6 +35,11 @@ def steps_to(place: str) -> tuple[str | int, ...]:
     if not _PLACE.fullmatch(place):
         return ()
     return tuple(int(step[1:]) - 1 if step[0] == "[" else step for step in _STEP.findall(place))
+
+
+def strip_indexes(place: str) -> str:
+    """Return a place without its row numbers: ``penyedia.npwp`` for ``penyedia[2].npwp``."""
+    return re.sub(r"\[[0-9]+\]", "", place)
 
 
 def value_at(file: Mapping[str, Any], place: str) -> Any:

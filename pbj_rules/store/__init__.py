@@ -5,9 +5,8 @@ SQLAlchemy, so it is imported only where a store is used.
 """
 
 from pbj_rules.store.cases import Change, StoredCase
-from pbj_rules.store.kept import Kept
 from pbj_rules.store.numbers import GivenNumber, Numbering
-from pbj_rules.store.opening import Store
+from pbj_rules.store.opening import Kept, Store
 from pbj_rules.store.people import Person
 from pbj_rules.store.signoffs import SignOff
 

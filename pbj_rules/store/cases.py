@@ -67,7 +67,7 @@ class CaseFiles:
         if taken := [problem for name, row in rows.items() if row in there for problem in _name_taken(name).problems]:
             raise InputError(taken)
         files = [{"kasus": one.id, "revisi": 1, "isi": one.file} for one in begun]
-        values = [{place: (None, new) for place, new in _places(one.file).items()} for one in begun]
+        values = [{place: (None, new) for place, new in values_at_places(one.file)} for one in begun]
         history = [_changed(one, new, who, when) for one, new in zip(begun, values, strict=True)]
         self.connection.execute(insert(FILES), files)
         self.connection.execute(insert(HISTORY), history)
@@ -85,7 +85,8 @@ class CaseFiles:
     ) -> StoredCase:
         """Writes down what a case is from now on, or that a paper left; nothing where all stays as it was."""
         file = case.to_dict()
-        before, after = _places(stored.file, beside=file), _places(file, beside=stored.file)
+        before = dict(values_at_places(stored.file, beside=file))
+        after = dict(values_at_places(file, beside=stored.file))
         values = {place: (old, new) for place, old, new in differing(before, after)}
         if not values and not issued:
             return stored
@@ -157,10 +158,6 @@ def _changed(
     """What the history says of a change."""
     change = {"kasus": now.id, "revisi": now.revision, "oleh": who, "kapan": when.isoformat(), "perubahan": values}
     return change | {"terbit": issued, "membatalkan": undoes}
-
-
-def _places(file: Mapping[str, Any], beside: Mapping[str, Any] | None = None) -> dict[str, Any]:
-    return dict(values_at_places(file, beside=beside)) if file else {}
 
 
 def _name_taken(name: str) -> InputError:

@@ -15,12 +15,14 @@ from sqlalchemy.exc import ArgumentError
 
 from pbj_rules.documents.letters import IssuedPaper
 from pbj_rules.errors import InputError, explain_missing_extra
+from pbj_rules.store.cases import CaseFiles
 from pbj_rules.store.faults import saying
-from pbj_rules.store.kept import Kept
 from pbj_rules.store.numbers import GivenNumber, Numbering
+from pbj_rules.store.people import People
+from pbj_rules.store.signoffs import SignOffs
 from pbj_rules.store.upgrading import is_current, upgrade
 
-__all__ = ["Store"]
+__all__ = ["Kept", "Store"]
 
 _TURN: Final = 0x70626A72  # "pbjr": the advisory lock that a writer holds in PostgreSQL
 
@@ -44,6 +46,29 @@ def _address(given: str | PathLike[str] | URL) -> URL:
         expected = "postgresql://PENGGUNA@HOST/DATABASE, atau nama berkas"
         raise InputError.of("alamat database ini tidak dikenal", named, expected=expected, kode="alamat-tidak-dikenal")
     return url.set(drivername="postgresql+psycopg")
+
+
+@frozen
+class Kept:
+    """What is read together is of one moment; what is written together is kept together, or not at all."""
+
+    connection: Connection
+
+    @property
+    def cases(self) -> CaseFiles:
+        return CaseFiles(self.connection)
+
+    @property
+    def numbers(self) -> Numbering:
+        return Numbering(self.connection)
+
+    @property
+    def people(self) -> People:
+        return People(self.connection)
+
+    @property
+    def signoffs(self) -> SignOffs:
+        return SignOffs(self.connection)
 
 
 @frozen

@@ -15,6 +15,7 @@ from fastapi.responses import RedirectResponse
 from fastapi.security import HTTPBearer
 from fastapi.security.utils import get_authorization_scheme_param
 
+from pbj_rules.desk import Desk, Package
 from pbj_rules.store import Store
 from pbj_rules.store.people import Person as Account
 
@@ -26,9 +27,11 @@ __all__ = [
     "Managing",
     "NotAllowedError",
     "Person",
+    "Requested",
     "Reviewing",
     "UnknownPersonError",
     "WithAccount",
+    "desk_of",
     "entrance_of",
     "key_of",
     "let_in",
@@ -114,6 +117,12 @@ def entrance_of(request: Request) -> Entrance:
     return entrance
 
 
+def desk_of(request: Request) -> Desk:
+    """The desk of the application."""
+    desk: Desk = request.app.state.desk
+    return desk
+
+
 def opened(request: Request) -> Response | None:
     """Lets in whoever brings the key in the address: it moves to a cookie, and the address forgets it at once."""
     if request.method != "GET" or _ADDRESS not in request.query_params:
@@ -176,3 +185,10 @@ WithAccount = Annotated[Account, Depends(_account)]
 Asking = Annotated[Person, _may("mengisi", read=True)]
 Reviewing = Annotated[Person, _may("meninjau")]
 Managing = Annotated[Person, _may("mengelola")]
+
+
+def _load_package(request: Request, _: Asking, number: int) -> Package:
+    return desk_of(request).package(number)
+
+
+Requested = Annotated[Package, Depends(_load_package)]  # the package in the address

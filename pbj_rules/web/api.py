@@ -4,15 +4,16 @@ from __future__ import annotations
 
 from typing import Annotated, Any, Final
 
-from fastapi import APIRouter, Header, Query, Request, Response
+from fastapi import APIRouter, Depends, Header, Query, Request, Response
 from fastapi.responses import JSONResponse
 
 from pbj_rules.desk import Desk, Package, StaleError
 from pbj_rules.desk.copies import copy_of, draft_of, one_paper
-from pbj_rules.inputs.shapes import Anything, Field, MapOf, Record, Text
-from pbj_rules.web.access import Asking
+from pbj_rules.errors import InputError
+from pbj_rules.inputs import read_text
+from pbj_rules.inputs.shapes import Anything, Field, MapOf, Record, Shape, Text, parse_shape
+from pbj_rules.web.access import Asking, desk_of
 from pbj_rules.web.describing import READING, WORD, WRITING, description, gives, takes
-from pbj_rules.web.receiving import sent
 
 __all__ = ["ROUTES"]
 
@@ -26,6 +27,19 @@ Seen = Annotated[str | None, Header(alias="If-Match", description="ETag yang ter
 Draft = Annotated[bool, Query(description="konsepnya, juga bila naskah itu sudah terbit: konsep koreksinya")]
 
 
+def sent(shape: Shape) -> Any:
+    """A dependency: the JSON that a program sends, which must have this shape. Nobody else's is even read."""
+
+    async def received(request: Request, _: Asking) -> Any:
+        try:
+            text = (await request.body()).decode("utf-8-sig")
+        except UnicodeDecodeError:
+            raise InputError.of("kiriman ini bukan UTF-8", expected="JSON", kode="bukan-utf-8") from None
+        return parse_shape(shape, read_text(text, None, is_json=True), None)
+
+    return Depends(received)
+
+
 @ROUTES.get("/sehat", responses=gives({"type": "object"}))
 def healthy() -> dict[str, str]:
     """Whether the server answers; asks for no key."""
@@ -35,19 +49,19 @@ def healthy() -> dict[str, str]:
 @ROUTES.get("/openapi.json", include_in_schema=False)
 def described(request: Request, _: Asking) -> JSONResponse:
     """This API, with the cases of this office."""
-    return JSONResponse(description(request.app, _desk(request).office()))
+    return JSONResponse(description(request.app, desk_of(request).office()))
 
 
 @ROUTES.post("/kasus", status_code=201, responses=gives("paket", 201) | WRITING, openapi_extra=takes("kasus"))
 def begin(request: Request, who: Asking, file: Annotated[dict[str, Any], sent(_VALUES)]) -> JSONResponse:
     """Takes in a case file."""
-    return _state(_desk(request).begin(file, who.name), 201)
+    return _state(desk_of(request).begin(file, who.name), 201)
 
 
 @ROUTES.get("/kasus/{kasus}", responses=gives("paket") | READING)
 def state(request: Request, _: Asking, kasus: int) -> JSONResponse:
     """A case as it stands, with its result, questions and papers."""
-    return _state(_desk(request).package(kasus))
+    return _state(desk_of(request).package(kasus))
 
 
 @ROUTES.patch("/kasus/{kasus}", responses=gives("paket") | WRITING, openapi_extra=takes(_VALUES.schema()))
@@ -59,7 +73,7 @@ def fill(
     seen: Seen = None,
 ) -> JSONResponse:
     """Puts values in their places in the case file; null takes away what stands there."""
-    desk = _desk(request)
+    desk = desk_of(request)
     return _state(desk.fill(kasus, who.name, values, _revision(desk, kasus, seen)))
 
 
@@ -72,7 +86,7 @@ def answer(
     seen: Seen = None,
 ) -> JSONResponse:
     """Answers a question."""
-    desk = _desk(request)
+    desk = desk_of(request)
     return _state(desk.answer(kasus, who.name, given["fakta"], given["nilai"], _revision(desk, kasus, seen)))
 
 
@@ -80,20 +94,15 @@ def answer(
 def paper(request: Request, _: Asking, kasus: int, paper: str, konsep: Draft = False) -> Response:
     """A paper: the draft, or for ever what was issued."""
     copy = draft_of if konsep else copy_of
-    return Response(copy(_desk(request).package(kasus), paper), media_type=WORD)
+    return Response(copy(desk_of(request).package(kasus), paper), media_type=WORD)
 
 
 @ROUTES.post("/kasus/{kasus}/naskah/{paper}/terbit", responses=gives("paket") | WRITING)
 def issue(request: Request, who: Asking, kasus: int, paper: str, seen: Seen = None) -> JSONResponse:
     """Issues a paper."""
-    desk = _desk(request)
+    desk = desk_of(request)
     desk.issue(kasus, who.name, one_paper(desk.package(kasus), paper), _revision(desk, kasus, seen))
     return _state(desk.package(kasus))
-
-
-def _desk(request: Request) -> Desk:
-    desk: Desk = request.app.state.desk
-    return desk
 
 
 def _state(package: Package, status: int = 200) -> JSONResponse:

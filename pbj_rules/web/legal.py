@@ -11,12 +11,12 @@ from pbj_rules.desk.legal import margin_notes, review_of, sign
 from pbj_rules.desk.sheet import Sheet
 from pbj_rules.errors import InputError
 from pbj_rules.web.access import Asking, Reviewing
+from pbj_rules.web.describing import WORD
 from pbj_rules.web.rendering import page
 
 __all__ = ["ROUTES"]
 
 ROUTES: Final = APIRouter(prefix="/paket/{number}", include_in_schema=False)
-_WORD: Final = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
 
 
 @ROUTES.get("/tinjauan")
@@ -46,7 +46,7 @@ def signed(
 @ROUTES.get("/tinjauan/lembar-tinjauan.docx")
 def sheet(request: Request, _: Asking, number: int) -> Response:
     """The same as a Word file, for whoever signs on paper."""
-    return Response(review_of(request.app.state.desk, number).sheet().content, media_type=_WORD)
+    return Response(review_of(request.app.state.desk, number).sheet().content, media_type=WORD)
 
 
 @ROUTES.get("/naskah/{paper}/tinjau")

@@ -15,19 +15,19 @@ from fastapi.responses import RedirectResponse
 
 from pbj_rules.desk import Desk, Package, decided, places, progress
 from pbj_rules.desk.beginning import example, new_package
+from pbj_rules.desk.decided import consequences
 from pbj_rules.desk.legal import signatures
-from pbj_rules.desk.mending import remedy
 from pbj_rules.desk.overview import overview
+from pbj_rules.desk.places import remedy
 from pbj_rules.desk.questioning import Asked, asked_again, asked_now
-from pbj_rules.desk.reconsidering import consequences
 from pbj_rules.desk.screening import screen_package
 from pbj_rules.errors import InputError
 from pbj_rules.explanation.short_names import ShortNames
 from pbj_rules.inputs.places import value_at
 from pbj_rules.language.tree import Kind
 from pbj_rules.values.parse import parse_value
-from pbj_rules.web.access import Asking
-from pbj_rules.web.rendering import page
+from pbj_rules.web.access import Asking, Requested, desk_of
+from pbj_rules.web.rendering import describe_problem, page
 from pbj_rules.web.repair import show_repair
 
 __all__ = ["ROUTES"]
@@ -41,7 +41,7 @@ Text = Annotated[str, Form()]
 @ROUTES.get("/")
 def packages(request: Request, who: Asking, turn: Annotated[str, Query(alias="giliran")] = "") -> Response:
     """Which package needs somebody."""
-    every = overview(_desk(request).office())
+    every = overview(desk_of(request).office())
     mine = [one for one in every if one.role in who.roles]
     turns = Counter(one.turn for one in every if one.turn)
     shown = mine if turn == _MINE else [one for one in every if turn in ("", one.turn)]
@@ -52,7 +52,7 @@ def packages(request: Request, who: Asking, turn: Annotated[str, Query(alias="gi
 @ROUTES.post("/contoh")
 def begin_example(request: Request, who: Asking) -> Response:
     """Takes in a full sample."""
-    return _to(example(_desk(request), who.name))
+    return _to(example(desk_of(request), who.name))
 
 
 @ROUTES.get("/baru")
@@ -77,16 +77,15 @@ def begin(
     given = {"nama": nama, "perangkat_daerah": perangkat_daerah, "jenis": jenis, "pagu": pagu, "sop": sop}
     given["seperti"] = seperti if re.fullmatch("[0-9]{1,9}", seperti) else ""
     try:
-        return _to(new_package(_desk(request), who.name, **given))
+        return _to(new_package(desk_of(request), who.name, **given))
     except InputError as error:
-        wrong = {(one.path or "").rpartition(".")[2]: _said(one) for one in reversed(error.problems)}
+        wrong = {(one.path or "").rpartition(".")[2]: describe_problem(one) for one in reversed(error.problems)}
         return _new(request, given, wrong)
 
 
 @ROUTES.get("/paket/{number}")
-def package(request: Request, _: Asking, number: int) -> Response:
+def package(request: Request, found: Requested) -> Response:
     """Where a package stands, and what to do now."""
-    found = _desk(request).package(number)
     return show_repair(request, found) if found.faults else _package(request, found)
 
 
@@ -95,7 +94,7 @@ def answer(
     request: Request, who: Asking, number: int, fakta: Text, kunjungan: Annotated[int, Form()], nilai: Answers = ()
 ) -> Response:
     """Answers the question that the page showed; one that somebody answered meanwhile is not answered again."""
-    desk = _desk(request)
+    desk = desk_of(request)
     now = desk.package(number)
     asked = asked_now(now)
     if asked is None or (asked.question.fakta, asked.question.kunjungan) != (fakta, kunjungan):
@@ -103,13 +102,12 @@ def answer(
     try:
         return _to(desk.answer(number, who.name, fakta, _read(desk, asked, nilai), now.stored.revision))
     except InputError as error:
-        return _package(request, now, _said(error.problems[0]), 422)
+        return _package(request, now, describe_problem(error.problems[0]), 422)
 
 
 @ROUTES.get("/paket/{number}/ubah/{fact}/{visit}")
-def ask_again(request: Request, _: Asking, number: int, fact: str, visit: int) -> Response:
+def ask_again(request: Request, package: Requested, fact: str, visit: int) -> Response:
     """Asks a question again that was answered."""
-    package = _desk(request).package(number)
     return page(request, "ubah.html", paket=package, tanya=asked_again(package, fact, visit), salah="")
 
 
@@ -118,7 +116,7 @@ def reconsider(
     request: Request, who: Asking, number: int, fact: str, visit: int, nilai: Answers = (), pasti: Text = ""
 ) -> Response:
     """Tells what another answer would change; asked a second time, with what was told in view, changes it."""
-    desk = _desk(request)
+    desk = desk_of(request)
     package = desk.package(number)
     asked = asked_again(package, fact, visit)
     try:
@@ -127,7 +125,7 @@ def reconsider(
             return _to(desk.reconsider(number, who.name, fact, visit, value, package.stored.revision))
         other = package.office.engine.answer(asked.before, fact, value)
     except InputError as error:
-        return page(request, "ubah.html", 422, paket=package, tanya=asked, salah=_said(error.problems[0]))
+        return page(request, "ubah.html", 422, paket=package, tanya=asked, salah=describe_problem(error.problems[0]))
     told = {"akibat": consequences(package, other), "jawaban": package.names.value(value, Kind(asked.question.tipe))}
     return page(request, "akibat.html", paket=package, tanya=asked, nilai=nilai, **told)
 
@@ -135,21 +133,20 @@ def reconsider(
 @ROUTES.post("/paket/{number}/alasan")
 def give_reason(request: Request, who: Asking, number: int, pemeriksaan: Text, alasan: Text = "") -> Response:
     """Keeps why something that contradicts itself is right this time."""
-    return _to(_desk(request).fill(number, who.name, {f"alasan.{pemeriksaan}": alasan.strip() or None}))
+    return _to(desk_of(request).fill(number, who.name, {f"alasan.{pemeriksaan}": alasan.strip() or None}))
 
 
 @ROUTES.post("/paket/{number}/pelengkap")
 def add_paper(request: Request, who: Asking, number: int, naskah: Text) -> Response:
     """Adds a paper that no row makes, and opens it."""
     place = f"isian.{naskah}"  # where somebody else may have begun already
-    changed = _desk(request).fill_by(number, who.name, lambda now: {place: value_at(now.stored.file, place) or {}})
+    changed = desk_of(request).fill_by(number, who.name, lambda now: {place: value_at(now.stored.file, place) or {}})
     return _to(changed, f"/naskah/{naskah}" if naskah in changed.produced else "")
 
 
 @ROUTES.get("/paket/{number}/ke")
-def lead(request: Request, _: Asking, number: int, p: str) -> Response:
+def lead(package: Requested, p: str) -> Response:
     """Leads to wherever the value of a place is filled in."""
-    package = _desk(request).package(number)
     if p == "daftar_hitam":
         return RedirectResponse("/daftar-hitam", 303)
     if p.startswith("fakta."):
@@ -162,9 +159,8 @@ def lead(request: Request, _: Asking, number: int, p: str) -> Response:
 
 
 @ROUTES.get("/paket/{number}/lanjut")
-def go_on(request: Request, _: Asking, number: int, naskah: str) -> Response:
+def go_on(package: Requested, naskah: str) -> Response:
     """Leads from a paper to the next that has not left the office; after the last to the package."""
-    package = _desk(request).package(number)
     papers = [one for of_sop in progress.papers_by_sop(package).values() for one in of_sop]
     later = dropwhile(lambda one: one.id != naskah, papers)
     following = next((one.id for one in later if one.keadaan != "terbit"), None)
@@ -174,21 +170,16 @@ def go_on(request: Request, _: Asking, number: int, naskah: str) -> Response:
 @ROUTES.get("/paket/{number}/riwayat")
 def history(request: Request, _: Asking, number: int) -> Response:
     """Who changed what, and when."""
-    desk = _desk(request)
+    desk = desk_of(request)
     package = desk.package(number)
-    said = {"sebut": _caller(package), "bunyi": partial(places.quoted, package)}
+    said = {"sebut": partial(places.called, package), "bunyi": partial(places.quoted, package)}
     return page(request, "riwayat.html", paket=package, riwayat=desk.history(number), **said)
 
 
 @ROUTES.post("/paket/{number}/riwayat")
 def undo(request: Request, who: Asking, number: int) -> Response:
     """Takes back the latest change of whoever asks."""
-    return _to(_desk(request).undo(number, who.name), "/riwayat")
-
-
-def _desk(request: Request) -> Desk:
-    desk: Desk = request.app.state.desk
-    return desk
+    return _to(desk_of(request).undo(number, who.name), "/riwayat")
 
 
 def _to(package: Package, beneath: str = "") -> Response:
@@ -196,10 +187,10 @@ def _to(package: Package, beneath: str = "") -> Response:
 
 
 def _new(request: Request, given: dict[str, str], wrong: dict[str, str]) -> Response:
-    office = _desk(request).office()
+    office = desk_of(request).office()
     regulation = office.engine.regulation
     names, kind = ShortNames(regulation, office.templates.fields.words), regulation.fakta.get("paket.jenis")
-    files = {str(one.stored.id): one.stored.file for one in _desk(request).packages()}
+    files = {str(one.stored.id): one.stored.file for one in desk_of(request).packages()}
     earlier = {number: file.get("paket", {}).get("nama") or file["kasus"] for number, file in files.items()}
     known: dict[str, Any] = {
         "unit": office.profile.perangkat_daerah,
@@ -222,14 +213,9 @@ def _package(request: Request, package: Package, message: str = "", status: int 
     far["dahulu"] = progress.before(package)
     more: dict[str, Any] = {"luar": progress.from_elsewhere(package), "pelengkap": progress.addable(package)}
     more |= {"perbaikan": partial(remedy, package), "naskah_dengan": partial(places.paper_with, package)}
-    last = _desk(request).history(package.stored.id)[0]
-    return page(
-        request, "paket.html", status, paket=package, terakhir=last, sebut=_caller(package), **told, **far, **more
-    )
-
-
-def _caller(package: Package) -> Any:
-    return lambda place: places.called(package, place)
+    more["sebut"] = partial(places.called, package)
+    last = desk_of(request).history(package.stored.id)[0]
+    return page(request, "paket.html", status, paket=package, terakhir=last, **told, **far, **more)
 
 
 def _read(desk: Desk, asked: Asked, given: Sequence[str]) -> Any:
@@ -239,9 +225,3 @@ def _read(desk: Desk, asked: Asked, given: Sequence[str]) -> Any:
         return list(given)
     kind = "jumlah" if question.tipe == "hari" else question.tipe
     return parse_value(kind, "".join(given[:1]), question.pilihan, desk.now().date(), question.pertanyaan)
-
-
-def _said(problem: Any) -> str:
-    """What is wrong, and what to write."""
-    said = f"{problem.message[:1].upper()}{problem.message[1:]}"
-    return f"{said}. Tulis {problem.expected}." if problem.expected else f"{said}."

@@ -11,23 +11,22 @@ from fastapi import APIRouter, Depends, Form, HTTPException, Request, Response
 from fastapi.responses import JSONResponse, RedirectResponse
 
 from pbj_rules.desk.filling import Filling, OvertakenError
-from pbj_rules.desk.mending import remedy
-from pbj_rules.desk.places import called
+from pbj_rules.desk.places import called, remedy
 from pbj_rules.desk.progress import papers_by_sop
 from pbj_rules.desk.proposals import proposals
 from pbj_rules.desk.sheet import Sheet
 from pbj_rules.documents import to_pdf
 from pbj_rules.documents.forms.form import FormValue
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import value_at
 from pbj_rules.values.parse import format_value
 from pbj_rules.web.access import Asking
-from pbj_rules.web.rendering import page, rendered
+from pbj_rules.web.describing import WORD
+from pbj_rules.web.rendering import describe_problem, page, rendered
 
 __all__ = ["ROUTES"]
 
 ROUTES: Final = APIRouter(prefix="/paket/{number}/naskah/{paper}", include_in_schema=False)
-_WORD: Final = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
 # Seconds that somebody waits for the print view, and what they do where there is none.
 _PATIENCE: Final = 30
 _INSTEAD: Final = "unduh berkas Word naskah ini, lalu lihat cetakannya di sana"
@@ -79,7 +78,7 @@ def proposed(sheet: Shown) -> dict[str, tuple[str, ...]]:
 @ROUTES.get("/konsep.docx")
 def word(sheet: Shown) -> Response:
     """The Word file: the draft, or what left."""
-    return _file(sheet.paper.content, sheet.paper.name, _WORD)
+    return _file(sheet.paper.content, sheet.paper.name, WORD)
 
 
 @ROUTES.get("/cetakan.pdf")
@@ -192,7 +191,7 @@ def _changed(request: Request, change: Callable[[], tuple[Sheet, str]]) -> Respo
     try:
         sheet, news = change()
     except InputError as error:
-        return JSONResponse({"salah": _said(error.problems[0]), "kode": error.problems[0].kode})
+        return JSONResponse({"salah": describe_problem(error.problems[0]), "kode": error.problems[0].kode})
     except OvertakenError as error:
         who, when = error.change.who, error.change.when
         became = f"mengubahnya menjadi “{error.now}”" if error.now else "mengosongkannya"
@@ -200,12 +199,6 @@ def _changed(request: Request, change: Callable[[], tuple[Sheet, str]]) -> Respo
     told = _told(sheet, news, changed=True)
     beside = rendered("_samping.html", saya=request.state.person, **told)
     return JSONResponse({"lembar": sheet.form.html, "isian": told["isian"], "samping": beside})
-
-
-def _said(problem: Problem) -> str:
-    """What is wrong with a value, and what to write instead."""
-    instead = f" Tulis {problem.expected}." if problem.expected else ""
-    return f"{problem.message[:1].upper()}{problem.message[1:]}.{instead}"
 
 
 def _back(request: Request) -> Response:

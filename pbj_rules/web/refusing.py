@@ -101,14 +101,10 @@ def _changed(change: Change, what: str, place: str = "") -> Problem:
     return evolve(_SAID[412], message=f"{change.who} {what} pada {moment(change.when)}", path=place)
 
 
-def _of_framework(request: Request, error: HTTPException) -> Response:
-    return refusal(request, error.status_code)
-
-
 REFUSALS: Final[dict[Any, Any]] = {
     InputError: _of_input,
     RequestValidationError: _of_values,
-    HTTPException: _of_framework,
+    HTTPException: lambda request, error: refusal(request, error.status_code),
     UnknownPackageError: lambda request, _: refusal(request, 404),
     StaleError: _of_stale,
     ClientDisconnect: lambda request, _: refusal(request, 400),

@@ -10,9 +10,10 @@ from fastapi import Request
 from fastapi.responses import HTMLResponse
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 
+from pbj_rules.errors import Problem
 from pbj_rules.values.formatting import FILTERS, rupiah_ringkas, tanggal_panjang
 
-__all__ = ["moment", "page", "rendered"]
+__all__ = ["describe_problem", "moment", "page", "rendered"]
 
 _PAGES: Final = Environment(
     loader=FileSystemLoader(Path(__file__).parent / "pages"),
@@ -26,6 +27,12 @@ _PAGES: Final = Environment(
 def _sentence(text: str) -> str:
     """Words that begin a line."""
     return text[:1].upper() + text[1:]
+
+
+def describe_problem(problem: Problem) -> str:
+    """What is wrong with a value, and what to write instead."""
+    instead = f" Tulis {problem.expected}." if problem.expected else ""
+    return f"{_sentence(problem.message)}.{instead}"
 
 
 def moment(when: datetime) -> str:
