@@ -70,7 +70,7 @@ def _sums_above(line: Line, items: Sequence[Line], stated: Sequence[Money], pric
     amounts = [item.amount for item in reversed(items)]
     # Equal sums happen by chance, so the row must also look different from an item.
     if matches("mungkin_jumlah", line.label) or (items[-1].number and not line.number):
-        rest = line.amount - sum(amounts)
+        rest = Decimal(line.amount - sum(amounts))
         with_tax = any(abs(rest - tax) < _ROUNDING for tax in stated if tax < sum(amounts))
         return with_tax or _count_parts(line.amount, amounts) >= (1 if priced else 2)
     return False
@@ -89,7 +89,7 @@ def _sums_below(line: Line, below: Sequence[Line], priced: bool) -> bool:
 def _count_parts(amount: Money, parts: Iterable[Money]) -> int:
     """How many of the first parts add up to the amount, else 0. Each may have been rounded to a rupiah."""
     sums = enumerate(accumulate(filter(None, parts)), 1)
-    return next((count for count, total in sums if abs(amount - total) <= count), 0)
+    return next((count for count, total in sums if abs(Decimal(amount - total)) <= count), 0)
 
 
 def _report_sum(amounts: Sequence[Money], totals: Sequence[Money], account: Account) -> None:
