@@ -9,7 +9,6 @@ from __future__ import annotations
 from collections import ChainMap
 from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, Sequence
 from datetime import date
-from functools import partial
 from typing import Any, TypeVar
 
 from attrs import asdict, define, field, frozen
@@ -184,13 +183,13 @@ class CaseValues:
             return self._said(paper, number)
         later = {"nomor", *(one.name for one in self.fields.papers[paper].derived)}
         entries = {name: value for name, value in self._entries(paper, number).items() if name not in later}
-        return _LazyPaper(entries, partial(self._compute_value, made))
+        return _LazyPaper(entries, lambda name: self._compute_variables(made, [name]).get(name))
 
-    def _compute_value(self, paper: Production, name: str) -> Any:
+    def _compute_variables(self, paper: Production, only: Collection[str] = ()) -> dict[str, Any]:
         here, self._production = self._production, paper
-        values = self._variables(self._once("kasus", self._everywhere), (), [name])
+        values = self._variables(self._once("kasus", self._everywhere), (), only)
         self._production = here
-        return values.get(name)
+        return values
 
     def _said(self, paper: str, number: int) -> Sparse:
         """The entries of a paper of this case, with those that it computes."""
@@ -199,9 +198,7 @@ class CaseValues:
             return Sparse(self._entries(paper, number))
         key = ("isi", paper, number)
         if key not in self._made:
-            here, self._production = self._production, made
-            values = self._variables(self._once("kasus", self._everywhere), ())
-            self._production = here
+            values = self._compute_variables(made)
             names = [one.name for one in self.fields.entries_of(paper)]
             names += [one.name for one in self.fields.papers[paper].derived]
             self._made[key] = Sparse({name: values[name] for name in names}), []

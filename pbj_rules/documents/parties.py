@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any, Final
 
 from pbj_rules.case.model import Case
@@ -129,45 +129,37 @@ def _sorted(case: Case, filler: Filler, rows: list[dict[str, Any]], definitions:
     return {"peserta_pembuktian": proven, "penawar": offering or rows, "pemenang": winner, "cadangan": reserves}
 
 
-def _contradictions(case: Case) -> list[Problem]:
+def _contradictions(case: Case) -> Iterator[Problem]:
     """Bidders that share a rank, or have one although their bid failed, or failed without a reason."""
     bids = enumerate(one.get("penawaran", {}) for one in case.penyedia)
     ranked = sorted((bid["peringkat"], number) for number, bid in bids if bid.get("peringkat") is not None)
-    problems = []
     for (rank, number), (before, _) in zip(ranked[1:], ranked, strict=False):
         if rank == before:
-            problems.append(
-                Problem(
-                    f"peringkat {rank} dipakai lebih dari satu penyedia",
-                    path=f"{_PATH}[{number + 1}].penawaran.peringkat",
-                    expected="peringkat yang berbeda-beda",
-                    kode="peringkat-ganda",
-                )
+            yield Problem(
+                f"peringkat {rank} dipakai lebih dari satu penyedia",
+                path=f"{_PATH}[{number + 1}].penawaran.peringkat",
+                expected="peringkat yang berbeda-beda",
+                kode="peringkat-ganda",
             )
     for rank, number in ranked:
         if case.penyedia[number]["penawaran"].get("gugur") is not None:
-            problems.append(
-                Problem(
-                    f"penawaran yang gugur tidak berperingkat, di sini {rank}",
-                    path=f"{_PATH}[{number + 1}].penawaran",
-                    expected="`peringkat` atau `gugur`, tidak keduanya",
-                    remedy="hapus salah satunya",
-                    kode="peringkat-ganda",
-                )
+            yield Problem(
+                f"penawaran yang gugur tidak berperingkat, di sini {rank}",
+                path=f"{_PATH}[{number + 1}].penawaran",
+                expected="`peringkat` atau `gugur`, tidak keduanya",
+                remedy="hapus salah satunya",
+                kode="peringkat-ganda",
             )
     for number, one in enumerate(case.penyedia, 1):
         bid = one.get("penawaran", {})
         if bid.get("tahap_gugur") is not None and bid.get("gugur") is None:
-            problems.append(
-                Problem(
-                    "tahap gugur disebut tanpa alasannya",
-                    path=f"{_PATH}[{number}].penawaran",
-                    expected="`gugur` di samping `tahap_gugur`",
-                    remedy="tulis alasannya di `gugur`, atau hapus `tahap_gugur`",
-                    kode="kunci-wajib-tidak-ada",
-                )
+            yield Problem(
+                "tahap gugur disebut tanpa alasannya",
+                path=f"{_PATH}[{number}].penawaran",
+                expected="`gugur` di samping `tahap_gugur`",
+                remedy="tulis alasannya di `gugur`, atau hapus `tahap_gugur`",
+                kode="kunci-wajib-tidak-ada",
             )
-    return problems
 
 
 def _withhold_price(row: dict[str, Any]) -> None:

@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import date
-from functools import cached_property
+from functools import cached_property, partial
 from os import PathLike
 from pathlib import Path
 from typing import Any, Final
@@ -41,12 +41,12 @@ from pbj_rules.inputs.shapes import (
     nearest,
     parse_shape,
 )
+from pbj_rules.ooxml.pictures import SIGNATURES
 from pbj_rules.regulation.calendar import OwnDays
 
 __all__ = ["LegalBasis", "Letterhead", "Profile", "values_at"]
 
 PLACEHOLDERS: Final = ("urut", "kode", "bulan", "bulan_romawi", "tahun")
-PNG_HEADER: Final = b"\x89PNG\r\n\x1a\n\x00\x00\x00\x0dIHDR"
 MAX_LOGO_BYTES: Final = 1_000_000
 # What a profile may leave to the example: never who an office is, nor its people.
 _USUAL: Final = ("halaman", "nomor")
@@ -93,23 +93,17 @@ class _Emblem(Text):
         if name is INVALID:
             return name
         remedy = "perbaiki `logo`, atau hapus bila kop tanpa lambang"
+        refuse = partial(place.note, remedy=remedy, kode="gambar-tidak-sah")
         try:
             data = Path(place.file or "").with_name(name).read_bytes()
         except (OSError, ValueError) as error:
             reason = reason_of(error) if isinstance(error, OSError) else "namanya tidak sah"
-            return place.note(
-                f"`{name}` tidak dapat dibaca: {reason}",
-                "berkas PNG di samping profil",
-                remedy,
-                kode="gambar-tidak-sah",
-            )
+            return refuse(f"`{name}` tidak dapat dibaca: {reason}", "berkas PNG di samping profil")
         # Width and height in dots; zero where the file is cut off.
-        if not data.startswith(PNG_HEADER) or not int.from_bytes(data[16:20]) or not int.from_bytes(data[20:24]):
-            return place.note(f"`{name}` bukan gambar PNG", "berkas PNG", remedy, kode="gambar-tidak-sah")
+        if not data.startswith(SIGNATURES["png"]) or not int.from_bytes(data[16:20]) or not int.from_bytes(data[20:24]):
+            return refuse(f"`{name}` bukan gambar PNG", "berkas PNG")
         if len(data) > MAX_LOGO_BYTES:
-            return place.note(
-                f"`{name}` terlalu besar", f"paling besar {MAX_LOGO_BYTES} bita", remedy, kode="gambar-tidak-sah"
-            )
+            return refuse(f"`{name}` terlalu besar", f"paling besar {MAX_LOGO_BYTES} bita")
         return data
 
 

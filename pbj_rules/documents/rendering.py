@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import nullcontext
 from functools import cache, cached_property, partial
 from html import unescape
@@ -158,7 +158,7 @@ def rendered_papers(
                 problems.append(_fault(file, fault))
                 continue
             if final and not found and not stands:
-                found = _unfilled(production.id, values.blanks, changed)
+                found = list(_unfilled(production.id, values.blanks, changed))
             problems += found
             if not problems:
                 name = f"{order:02}-{production.id}{'-koreksi' if values.corrects(production) else ''}.docx"
@@ -235,28 +235,24 @@ def _fault(file: Path, fault: TemplateFaultError) -> Problem:
     )
 
 
-def _unfilled(paper: str, blanks: Blanks, changed: Mapping[str, bytes]) -> list[Problem]:
+def _unfilled(paper: str, blanks: Blanks, changed: Mapping[str, bytes]) -> Iterator[Problem]:
     """One problem per path, at the first paragraph that prints it."""
     paragraphs = [
         unescape(re.sub("<[^>]+>", "", paragraph))
         for data in changed.values()
         for paragraph in data.decode("utf-8").split("</w:p>")
     ]
-    problems = []
     for path in blanks.paths():
         blank = next(blank for blank in blanks.met if blank.path == path)
         around = next((text for text in paragraphs if blank.text in text), "")
         where = f" pada “{around[:100]}”" if around else ""
-        problems.append(
-            Problem(
-                f"naskah `{paper}` belum lengkap: {blank.reason or blank.title}{where}",
-                path=path,
-                expected="terisi",
-                remedy=f"isi `{path}`" + _whereabouts(path),
-                kode="naskah-belum-lengkap",
-            )
+        yield Problem(
+            f"naskah `{paper}` belum lengkap: {blank.reason or blank.title}{where}",
+            path=path,
+            expected="terisi",
+            remedy=f"isi `{path}`" + _whereabouts(path),
+            kode="naskah-belum-lengkap",
         )
-    return problems
 
 
 def _whereabouts(path: str) -> str:

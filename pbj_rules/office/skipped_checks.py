@@ -19,7 +19,7 @@ from pbj_rules.checks.undecided import CALENDAR, Undecided
 from pbj_rules.documents.contradicting import SkippedCheck
 from pbj_rules.documents.production import Production
 from pbj_rules.documents.profile import Profile
-from pbj_rules.documents.rendering import Rendered, rendered_papers
+from pbj_rules.documents.rendering import rendered_papers
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import value_at
 from pbj_rules.regulation.model import Regulation
@@ -90,25 +90,20 @@ class SkippedChecks:
         for place in missing:
             at = self._locate(place)
             blanks = [place] if at is None else [one for one in self._list_blanks(at) if _overlap(one, place)]
-            if not blanks and self._has_text(place):  # typed, but no number or day
-                blanks = [place]
+            if not blanks and isinstance(value_at({"isian": self.case.isian}, place), str):
+                blanks = [place]  # typed, but no number or day
             if not blanks:
                 return []
             found += blanks
         return found
 
-    def _has_text(self, place: str) -> bool:
-        return isinstance(value_at({"isian": self.case.isian}, place), str)
-
     def _list_blanks(self, at: int) -> tuple[str, ...]:
         if at not in self._blanks:
             name = f"{self.papers[at].id}.{self.papers[at].number}"
-            drafts: tuple[Rendered, ...]
             try:
-                drafts = rendered_papers(self.case, self.result, self.profile, only=[name])
+                self._blanks[at] = rendered_papers(self.case, self.result, self.profile, only=[name])[0].kosong
             except InputError:  # a fault of another paper does not hold this one back
-                drafts = ()
-            self._blanks[at] = tuple(place for draft in drafts for place in draft.kosong)
+                self._blanks[at] = ()
         return self._blanks[at]
 
     @cached_property

@@ -7,8 +7,7 @@ from datetime import date
 from typing import Final
 from xml.sax.saxutils import escape, quoteattr
 
-from pbj_rules.ooxml.ooxml_fixed import font_table, theme
-from pbj_rules.ooxml.packing import pack
+from pbj_rules.ooxml.packing import XML_HEAD, pack
 from pbj_rules.ooxml.properties import file_properties
 from pbj_rules.ooxml.seal import SEAL_PART, SEAL_TYPE, Seal, content_digest, digest_of, file_digest, seal_part
 from pbj_rules.ooxml.shown_words import words_of
@@ -30,7 +29,6 @@ __all__ = [
 EMU_PER_MM: Final = 36_000
 FONT: Final = "Arial"
 _TWIPS_PER_MM: Final = 1440 / 25.4
-_HEAD: Final = '<?xml version="1.0" encoding="UTF-8" standalone="yes"?>\n'
 _OFFICE: Final = "http://schemas.openxmlformats.org/officeDocument/2006/"
 _PACKAGE: Final = "http://schemas.openxmlformats.org/package/2006/"
 _WORD: Final = "application/vnd.openxmlformats-officedocument.wordprocessingml."
@@ -53,6 +51,23 @@ _PARTS: Final = {
 }
 
 Style = tuple[str, str, str]  # id, name and what stands in it
+_COLOURS: Final = {
+    "dk1": "000000",
+    "lt1": "FFFFFF",
+    "dk2": "44546A",
+    "lt2": "E7E6E6",
+    "accent1": "2E6E78",
+    "accent2": "EEBE46",
+    "accent3": "7F7F7F",
+    "accent4": "1E3C5A",
+    "accent5": "5B8A72",
+    "accent6": "A65E2E",
+    "hlink": "0563C1",
+    "folHlink": "954F72",
+}
+_FILL: Final = '<a:solidFill><a:schemeClr val="phClr"/></a:solidFill>'
+_LINE: Final = f'<a:ln w="6350">{_FILL}</a:ln>'
+_EFFECT: Final = "<a:effectStyle><a:effectLst/></a:effectStyle>"
 
 
 def element(name: str, *parts: str | Mapping[str, str | int]) -> str:
@@ -108,11 +123,12 @@ def docx(name: str, body: str, styles: tuple[Style, ...], footer: str, *, title:
     ``body`` ends with its section; ``footer`` is the footer's paragraphs.
     """
     names = {f"xmlns:{prefix}": address for prefix, address in NAMESPACES.items()}
+    mode = {"w:name": "compatibilityMode", "w:uri": "http://schemas.microsoft.com/office/word", "w:val": "15"}
     settings = element(
         "w:settings",
         {"xmlns:w": NAMESPACES["w"]},
         element("w:zoom", {"w:percent": 100}),
-        element("w:compat", _compatible()),
+        element("w:compat", element("w:compatSetting", mode)),
         element("w:themeFontLang", {"w:val": "id-ID"}),
         element("w:decimalSymbol", {"w:val": ","}),
         element("w:listSeparator", {"w:val": ";"}),
@@ -140,7 +156,7 @@ def docx(name: str, body: str, styles: tuple[Style, ...], footer: str, *, title:
         "word/footer1.xml": element("w:ftr", names, footer),
     }
     properties = file_properties(title=title, subject=subject, creator="pbj-rules", day=day)
-    return pack(_sealed(name, {part: (_HEAD + xml).encode() for part, xml in parts.items()} | properties))
+    return pack(_sealed(name, {part: (XML_HEAD + xml).encode() for part, xml in parts.items()} | properties))
 
 
 def _sealed(name: str, parts: Mapping[str, bytes]) -> dict[str, bytes]:
@@ -148,11 +164,6 @@ def _sealed(name: str, parts: Mapping[str, bytes]) -> dict[str, bytes]:
     words = content_digest(words_of(parts[page]) for page in ("word/document.xml", "word/footer1.xml"))
     files = file_digest({part: digest_of(data) for part, data in parts.items()})
     return {**parts, SEAL_PART: seal_part(Seal(name, words, files))}
-
-
-def _compatible() -> str:
-    setting = {"w:name": "compatibilityMode", "w:uri": "http://schemas.microsoft.com/office/word", "w:val": "15"}
-    return element("w:compatSetting", setting)
 
 
 def _content_types() -> str:
@@ -210,4 +221,26 @@ def _styles(styles: tuple[Style, ...]) -> str:
             )
             for name, title, inside in styles
         ),
+    )
+
+
+def theme(font: str) -> str:
+    """A theme of one typeface. It holds no word, but a file is not whole without it."""
+    colours = "".join(f'<a:{name}><a:srgbClr val="{value}"/></a:{name}>' for name, value in _COLOURS.items())
+    face = f'<a:latin typeface="{font}"/><a:ea typeface=""/><a:cs typeface=""/>'
+    return (
+        '<a:theme xmlns:a="http://schemas.openxmlformats.org/drawingml/2006/main" name="Buku"><a:themeElements>'
+        f'<a:clrScheme name="Buku">{colours}</a:clrScheme>'
+        f'<a:fontScheme name="Buku"><a:majorFont>{face}</a:majorFont><a:minorFont>{face}</a:minorFont></a:fontScheme>'
+        f'<a:fmtScheme name="Buku"><a:fillStyleLst>{_FILL * 3}</a:fillStyleLst><a:lnStyleLst>{_LINE * 3}</a:lnStyleLst>'
+        f"<a:effectStyleLst>{_EFFECT * 3}</a:effectStyleLst><a:bgFillStyleLst>{_FILL * 3}</a:bgFillStyleLst>"
+        "</a:fmtScheme></a:themeElements></a:theme>"
+    )
+
+
+def font_table(font: str) -> str:
+    """The table of fonts, of one."""
+    return (
+        '<w:fonts xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main">'
+        f'<w:font w:name="{font}"><w:family w:val="swiss"/><w:pitch w:val="variable"/></w:font></w:fonts>'
     )

@@ -48,7 +48,7 @@ def open_paper(file: str | PathLike[str] | bytes, name: str = "naskah") -> Opene
     shown = name if isinstance(file, bytes) else printable(str(file))
     data = file if isinstance(file, bytes) else _read(Path(file), shown)
     try:
-        parts = unpack(io.BytesIO(data))
+        parts = unpack(data)
     except ValueError as error:
         raise _refused(shown, _what_is_wrong(data, str(error))) from error
     for part, content in parts.items():

@@ -8,10 +8,10 @@ from typing import Any, Final
 from attrs import define
 from lxml import etree
 
-from pbj_rules.ooxml.markup import parse
+from pbj_rules.ooxml.markup import R, parse
 from pbj_rules.ooxml.packing import BODY
 
-__all__ = ["RELATION", "Package"]
+__all__ = ["Package"]
 
 TYPES: Final = "[Content_Types].xml"
 # The part that says how lists are numbered.
@@ -19,7 +19,6 @@ NUMBERING: Final = "word/numbering.xml"
 STYLES: Final = "word/styles.xml"
 _TYPES: Final = "{http://schemas.openxmlformats.org/package/2006/content-types}"
 _RELATIONS: Final = "{http://schemas.openxmlformats.org/package/2006/relationships}"
-RELATION: Final = "http://schemas.openxmlformats.org/officeDocument/2006/relationships/"
 _EMPTY_RELATIONS: Final = (
     b'<Relationships xmlns="http://schemas.openxmlformats.org/package/2006/relationships"></Relationships>'
 )
@@ -64,7 +63,7 @@ class Package:
         root = parse(self.parts.get(name, _EMPTY_RELATIONS))
         taken = {item.get("Id") for item in root}
         identifier = next(f"rId{n}" for n in range(1, 10_000) if f"rId{n}" not in taken)
-        made = etree.SubElement(root, f"{_RELATIONS}Relationship", Id=identifier, Type=RELATION + kind)
+        made = etree.SubElement(root, f"{_RELATIONS}Relationship", Id=identifier, Type=f"{R}/{kind}")
         made.set("Target", posixpath.relpath(target, posixpath.dirname(part) or "."))
         self.parts[name] = write(root)
         return identifier

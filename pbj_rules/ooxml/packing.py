@@ -17,10 +17,11 @@ from typing import IO, TYPE_CHECKING, Final, NamedTuple
 if TYPE_CHECKING:
     from zipfile import ZipFile, ZipInfo
 
-__all__ = ["BODY", "Record", "deflated", "in_order", "joined", "not_plain_xml", "pack", "unpack"]
+__all__ = ["BODY", "XML_HEAD", "Record", "deflated", "in_order", "joined", "not_plain_xml", "pack", "unpack"]
 
 # The part that a reader sees first.
 BODY: Final = "word/document.xml"
+XML_HEAD: Final = '<?xml version="1.0" encoding="UTF-8" standalone="yes"?>\n'
 MAX_TEMPLATE_BYTES: Final = 20_000_000
 MAX_PARTS: Final = 1_000
 # Stored and deflated: Word writes no others, and these two are the ones that can be read in bounded pieces.
@@ -45,13 +46,15 @@ class Record(NamedTuple):
     name: bytes
 
 
-def unpack(file: str | PathLike[str] | IO[bytes], body: str = BODY, kind: str = "Word (.docx)") -> dict[str, bytes]:
-    """Every part by its name. Raises ValueError, with words for people, if it is no file of this kind or a bomb."""
+def unpack(file: str | PathLike[str] | IO[bytes] | bytes) -> dict[str, bytes]:
+    """Every part by its name. Raises ValueError, with words for people, if it is no Word file or a bomb."""
     import zipfile  # needed once a template, and never where it is in the cache
 
     if isinstance(file, str | PathLike):
         with open(file, "rb") as opened:
-            return unpack(opened, body, kind)
+            return unpack(opened)
+    if isinstance(file, bytes):
+        file = io.BytesIO(file)
     if file.seek(0, os.SEEK_END) > MAX_TEMPLATE_BYTES:
         raise ValueError(f"lebih besar dari {MAX_TEMPLATE_BYTES} bita")
     try:
@@ -60,11 +63,11 @@ def unpack(file: str | PathLike[str] | IO[bytes], body: str = BODY, kind: str = 
             why = _too_much(members) or _doubtful(members)
             parts = {} if why else {item.filename: _read(archive, item) for item in members}
     except Exception as error:  # a damaged archive fails in as many ways as there are bytes to change
-        raise ValueError(f"bukan berkas {kind}, atau rusak") from error
+        raise ValueError("bukan berkas Word (.docx), atau rusak") from error
     if why:
         raise ValueError(why)
-    if body not in parts:
-        raise ValueError(f"bukan berkas {kind}: tidak memuat {body}")
+    if BODY not in parts:
+        raise ValueError(f"bukan berkas Word (.docx): tidak memuat {BODY}")
     return parts
 
 

@@ -1,18 +1,19 @@
-"""Whether a picture is what its name says, and no larger than a page can show; whether two are the same."""
+"""Pictures in a Word file: validating and comparing them, and fitting an office's emblem into its room."""
 
 from __future__ import annotations
 
+import re
 import struct
 import zlib
 from typing import Final
 
-__all__ = ["picture_fault", "same_picture"]
+__all__ = ["SIGNATURES", "picture_fault", "room", "same_picture", "with_emblem"]
 
 MAX_PIXELS: Final = 50_000_000
 # Where the signature of a PNG picture ends, and the head that follows it.
 _SIGNATURE: Final = 8
 _HEAD: Final = 33
-_BEGINNINGS: Final = {
+SIGNATURES: Final = {
     "png": (b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR",),
     "jpg": (b"\xff\xd8\xff",),
     "jpeg": (b"\xff\xd8\xff",),
@@ -23,11 +24,14 @@ _BEGINNINGS: Final = {
     "emf": (b"\1\0\0\0",),
     "wmf": (b"\xd7\xcd\xc6\x9a", b"\1\0\t\0"),
 }
+# A noncharacter, which no text of a user's holds.
+_ROOM: Final = "\ufdd8"
+_ANY_ROOM: Final = re.compile(f"{_ROOM}(lebar|tinggi) ([0-9]+)x([0-9]+)")
 
 
 def picture_fault(kind: str, data: bytes) -> str:
     """Why a picture must not be in a template, or nothing. ``kind``: the ending of its name."""
-    if not data.startswith(_BEGINNINGS[kind]):
+    if not data.startswith(SIGNATURES[kind]):
         return f"bukan gambar .{kind}; sisipkan lagi gambarnya sebagai PNG"
     if kind == "png" and len(data) < 24:
         return "gambar .png yang terpotong; sisipkan lagi gambarnya"
@@ -54,3 +58,22 @@ def _unpacked(png: bytes) -> bytes:
         return png[_SIGNATURE:_HEAD] + zlib.decompressobj().decompress(packed, MAX_PIXELS)
     except (struct.error, zlib.error):
         return b""
+
+
+def room(width: str, height: str) -> tuple[str, str]:
+    """What stands for the emblem's width and height where a template gives it this room."""
+    return f"{_ROOM}lebar {width}x{height}", f"{_ROOM}tinggi {width}x{height}"
+
+
+def with_emblem(xml: str, logo: bytes) -> str:
+    """The page with the emblem in its own proportions, as large as the room for it allows."""
+    if _ROOM not in xml:
+        return xml
+    width, height = struct.unpack(">2L", logo[16:24])
+
+    def fitted(found: re.Match[str]) -> str:
+        across, up = int(found[2]), int(found[3])
+        proportion = width / height
+        return str(round(min(across, up * proportion) if found[1] == "lebar" else min(up, across / proportion)))
+
+    return _ANY_ROOM.sub(fitted, xml)

@@ -55,7 +55,7 @@ def report_body(blocks: Iterable[Paragraph | Table], width: float) -> str:
     """What stands in a Word file between margins that are ``width`` millimetres apart; it needs ``report_styles``."""
     blocks = tuple(blocks)
     writer = _Writer(width, frozenset(_anchors(blocks)))
-    return "".join(writer.block(block) for block in blocks)
+    return "".join(writer.table(block) if isinstance(block, Table) else writer.paragraph(block) for block in blocks)
 
 
 def _anchors(blocks: Iterable[Paragraph | Table]) -> Iterator[str]:
@@ -73,13 +73,6 @@ class _Writer:
     width: float
     anchors: frozenset[str]
     bookmarks: int = field(init=False, default=0)
-
-    def block(self, block: Paragraph | Table) -> str:
-        match block:
-            case Paragraph():
-                return self.paragraph(block)
-            case Table():
-                return self.table(block)
 
     def paragraph(self, paragraph: Paragraph, anchor: str = "") -> str:
         name = _NAMES[paragraph.style]

@@ -119,9 +119,8 @@ def _is_plain(element: Element) -> bool:
 
 @define
 class _Field:
-    """A field being read. ``start``: where in the words it began; ``result``: where its result did."""
+    """A field being read. ``result``: where in the words its result began."""
 
-    start: int
     instruction: list[str] = field(factory=list)
     result: int | None = None
 
@@ -149,7 +148,7 @@ class _Walk:
 
     def simple_field(self, element: Element, event: str) -> None:
         if event == "start":
-            self.fields.append(_Field(len(self.out), [_attribute(element, "instr") or ""], len(self.out)))
+            self.fields.append(_Field([_attribute(element, "instr") or ""], len(self.out)))
         else:
             self._close()
 
@@ -161,7 +160,7 @@ class _Walk:
 
     def _field_sign(self, kind: str | None) -> None:
         if kind == "begin" and len(self.fields) < _DEEPEST_FIELD:
-            self.fields.append(_Field(len(self.out)))
+            self.fields.append(_Field())
         elif kind == "separate" and self.fields:
             self.fields[-1].result = len(self.out)
         elif kind == "end" and self.fields:

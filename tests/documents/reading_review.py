@@ -14,7 +14,7 @@ from lxml import etree
 
 from pbj_rules import Case, Engine, Result
 from pbj_rules.documents import Profile, Review, review_papers
-from pbj_rules.documents.review.draft_reading import paper_under_review
+from pbj_rules.documents.review.clean_copy import paper_under_review
 from pbj_rules.ooxml.markup import R
 from pbj_rules.ooxml.opened import open_paper
 from pbj_rules.ooxml.package import Package

@@ -22,8 +22,8 @@ from pbj_rules.documents.templates.composing import dressed_template
 from pbj_rules.documents.templates.look import Look
 from pbj_rules.documents.templates.sandbox import environment
 from pbj_rules.fields.template_folder import SHIPPED, TemplateFolder
-from pbj_rules.ooxml.emblem import with_emblem
 from pbj_rules.ooxml.packing import pack, unpack
+from pbj_rules.ooxml.pictures import with_emblem
 from tests.documents.cases import CASES, TYPICAL, full_case, minimal_case
 from tests.documents.reading_word import W, highlighted, parts_of
 from tests.trials import examples, subset

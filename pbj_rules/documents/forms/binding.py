@@ -22,7 +22,6 @@ from pbj_rules.fields.derived import Each
 from pbj_rules.fields.meanings import Value
 from pbj_rules.fields.names import CASE, COMPUTED, EITHER, NUMBERED, OFFICE
 from pbj_rules.fields.revisions import Revised
-from pbj_rules.fields.typed_papers import TypedPapers
 
 __all__ = ["VALUE", "VALUE_END", "Binder", "Bound", "FormPrintout", "unmarked"]
 
@@ -107,12 +106,7 @@ class Binder:
 
     origins: Origins
     context: Mapping[str, Any]
-    _typed: TypedPapers = field(init=False)
     _records: dict[int, str] = field(init=False)
-
-    @_typed.default
-    def _typed_papers(self) -> TypedPapers:
-        return TypedPapers(self.origins.case, self.origins.fields)
 
     @_records.default
     def _known_records(self) -> dict[int, str]:
@@ -133,9 +127,7 @@ class Binder:
 
     def paper(self, name: str) -> str:
         """Where a case says what a paper reads: of itself, or of the latest of another kind."""
-        production = self.origins.production
-        latest = production.earlier.get(name) or self._typed.count(name) or 1
-        return self._typed.given(name, production.number if name == production.id else latest)[1]
+        return self.origins.find_typed(name)[1]
 
     def bound(self, names: Collection[str], shown: Any, rows: list[Row]) -> Bound | None:
         """What is printed, made of these names; None for what no single value says."""

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import io
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from decimal import Decimal
 from functools import cached_property, lru_cache
@@ -105,7 +104,7 @@ def form_of(case: Case, result: Result, profile: Profile, regulation: Regulation
     pages = made.pages(printouts)
     lacks = made.blanks.paths()
     digest = made.compiled.digest({name: unmarked(data) for name, data in pages.items()})
-    values = _Values(case, origins)
+    values = _Values(origins)
     shown = [(one.place, values.state(one)) for one in printed]
     page = Page(_file_of(made, digest), shown)
     html = page.html({name: swapped(name, data, CODE_MARK, short_code(digest)) for name, data in pages.items()})
@@ -138,7 +137,7 @@ def _file_of(made: Ready, digest: str) -> Package:
 @lru_cache(maxsize=64)
 def _parts(records: tuple[Record, ...]) -> Mapping[str, bytes]:
     """The parts of a template, which papers share."""
-    return unpack(io.BytesIO(joined(records)))
+    return unpack(joined(records))
 
 
 def _lists(places: Iterable[str]) -> Iterator[str]:
@@ -150,13 +149,12 @@ def _lists(places: Iterable[str]) -> Iterator[str]:
 class _Values:
     """Tells what the values of a form are."""
 
-    case: Case
     origins: Origins
     _file: Mapping[str, Any] = field(init=False)
 
     @_file.default
     def _typed(self) -> dict[str, Any]:
-        case = self.case
+        case = self.origins.case
         parts = {"paket": case.paket, "pejabat": case.pejabat, "penyedia": case.penyedia, "isian": case.isian}
         return {**case.bagian, **parts, "tanggal": case.tanggal}
 

@@ -83,15 +83,16 @@ class Page:
         return self._blocks(root[0] if root.tag == w("document") else root)
 
     def _blocks(self, parent: Element) -> str:
-        made = []
+        blocks = self._iter_children(parent, _PARAGRAPH, _TABLE)
+        return "".join(self._table(node) if node.tag == _TABLE else self._paragraph(node) for node in blocks)
+
+    def _iter_children(self, parent: Element, *tags: str) -> Iterator[Element]:
+        """Yield the children with these tags, applying the marks between them on the way."""
         for node in parent:
             if node.tag is etree.PI:
                 self._mark(node)
-            elif node.tag == _PARAGRAPH:
-                made.append(self._paragraph(node))
-            elif node.tag == _TABLE:
-                made.append(self._table(node))
-        return "".join(made)
+            elif node.tag in tags:
+                yield node
 
     def _mark(self, node: Element) -> None:
         """Words of a rule begin or end."""
@@ -138,13 +139,10 @@ class Page:
 
     def _pieces(self, node: Element) -> Iterator[tuple[tuple[_Mark, ...], str]]:
         """The words of a paragraph in pieces, each with all that encloses it."""
-        for child in node:
-            if child.tag is etree.PI:
-                self._mark(child)
-            elif child.tag == _RUN:
-                css = _run_css(_properties(child, "rPr"))
-                for marks, html in self._run(child):
-                    yield marks, f"<span{_style(css)}>{html}</span>" if css and html else html
+        for child in self._iter_children(node, _RUN):
+            css = _run_css(_properties(child, "rPr"))
+            for marks, html in self._run(child):
+                yield marks, f"<span{_style(css)}>{html}</span>" if css and html else html
 
     def _run(self, node: Element) -> Iterator[tuple[tuple[_Mark, ...], str]]:
         for child in node:
@@ -217,12 +215,7 @@ class Page:
         kind = "bergaris" if _said(_properties(node, "tblPr"), "tblStyle") == "TabelBergaris" else "polos"
         if kind == "polos" and len(widths) == 3 and widths[1] < 400:
             kind = "data"  # what it is, a colon, and the value
-        rows = []
-        for child in node:
-            if child.tag is etree.PI:
-                self._mark(child)
-            elif child.tag == _ROW:
-                rows.append(self._row(child, kind))
+        rows = [self._row(child, kind) for child in self._iter_children(node, _ROW)]
         columns = "".join(f'<col style="width:{100 * one / total:.4g}%">' for one in widths)
         role = ' role="presentation"' if kind == "polos" else ""
         return (
@@ -235,18 +228,15 @@ class Page:
         head = "tblHeader" in own
         first = len(self._shown)
         cells: list[str] = []
-        for child in node:
-            if child.tag is etree.PI:
-                self._mark(child)
-            elif child.tag == _CELL:
-                properties = _properties(child, "tcPr")
-                span, align = _said(properties, "gridSpan"), _said(properties, "vAlign")
-                names = "col" if head else "row" if kind == "data" and not cells else ""
-                tag = "th" if names else "td"
-                attributes = f' scope="{names}"' if names else ""
-                attributes += f' colspan="{int(span)}"' if span else ""
-                attributes += ' class="tengah"' if align == "center" else ""
-                cells.append(f"<{tag}{attributes}>{self._blocks(child)}</{tag}>")
+        for child in self._iter_children(node, _CELL):
+            properties = _properties(child, "tcPr")
+            span, align = _said(properties, "gridSpan"), _said(properties, "vAlign")
+            names = "col" if head else "row" if kind == "data" and not cells else ""
+            tag = "th" if names else "td"
+            attributes = f' scope="{names}"' if names else ""
+            attributes += f' colspan="{int(span)}"' if span else ""
+            attributes += ' class="tengah"' if align == "center" else ""
+            cells.append(f"<{tag}{attributes}>{self._blocks(child)}</{tag}>")
         css = [f"height:{_points(own['trHeight'].get(_VALUE))}"] if "trHeight" in own else []
         return f"<tr{_style(css)}{self._row_at(first)}>{''.join(cells)}</tr>"
 

@@ -110,11 +110,7 @@ class BlockFaults:
         text = self.shelf.signs.places[sign].text or ""
         for parameter, given in zip(self.shelf.parameters[instance.call.name], instance.call.given, strict=True):
             spoken = re.search(rf"\b{re.escape(parameter)}\b", text)
-            if (
-                name
-                and spoken
-                and (name == given or f"{name}.".startswith(f"{given}.") or given.startswith(f"{name}."))
-            ):
+            if name and spoken and (f"{name}.".startswith(f"{given}.") or given.startswith(f"{name}.")):
                 return parameter, given
         return "", ""
 

@@ -9,7 +9,7 @@ from typing import Final
 from attrs import frozen
 
 from pbj_rules.documents.templates.blocks import BlockError, call_of
-from pbj_rules.documents.templates.mending import SplitTag, split_tags, typed_text
+from pbj_rules.documents.templates.mending import UNSUPPORTED_TAG, SplitTag, split_tags, typed_text
 from pbj_rules.documents.templates.tags import BrokenTagError, Tag, own_kind, tags_of
 from pbj_rules.ooxml.markup import Element, w
 
@@ -17,7 +17,6 @@ __all__ = ["PageFault", "page_faults", "tagged"]
 
 ADVICE: Final = "sunting di Word, lalu periksa lagi"
 _RETYPE: Final = "ketik ulang tanda itu sekaligus, dalam satu format"
-_UNKNOWN: Final = re.compile(r"\{\{(r|tr|tc)\s")
 _NAMES: Final = {"p": "alinea", "tr": "baris tabel", "tc": "sel tabel"}
 # What a person sees that is no text, by the name that people call it.
 _CONTENT: Final = {
@@ -77,7 +76,7 @@ def _paragraph_faults(paragraph: Element, text: str, taken: set[Element]) -> Ite
             yield PageFault(paragraph, message, "hapus tanda itu, atau tulis teksnya di luar tanda")
             if not own_kind(tag.text):
                 continue
-        if found := _UNKNOWN.match(tag.text):
+        if found := UNSUPPORTED_TAG.match(tag.text):
             message = f"tanda `{{{{{found[1]} … }}}}` tidak dipakai di templat"
             yield PageFault(paragraph, message, "tulis `{{ … }}`", "", True)
         elif tag.text.startswith("{{p "):
@@ -131,17 +130,16 @@ def _own_faults(paragraph: Element, tag: Tag, taken: set[Element]) -> Iterator[P
     taken.add(whole)
     everything = "".join(typed_text(inner) for inner in whole.iter(w("p")))
     lost = " ".join(everything.replace(tag.text, "", 1).split())
+    remedy = f"beri tanda itu {_NAMES[kind]} sendiri"
     if lost:
         yield PageFault(
             paragraph,
             f"teks di samping tanda {written} akan hilang: “{lost[:60]}”",
-            f"beri tanda itu {_NAMES[kind]} sendiri",
+            remedy,
             f"{_NAMES[kind]} yang hanya berisi satu tanda",
         )
     if gone := _content(whole):
-        yield PageFault(
-            paragraph, f"{gone} di samping tanda {written} akan hilang", f"beri tanda itu {_NAMES[kind]} sendiri"
-        )
+        yield PageFault(paragraph, f"{gone} di samping tanda {written} akan hilang", remedy)
 
 
 def _content(element: Element) -> str:

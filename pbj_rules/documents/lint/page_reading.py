@@ -113,7 +113,9 @@ def parsed_source(made: Source, signs: Signs, file: Path, part: str) -> Source:
         try:
             template = parsed("\n".join(made.lines))
         except TemplateSyntaxError as error:
-            made.problems.append(_syntax_problem(error, made, signs, file, part))
+            names = signs_on(made.lines, error.lineno)
+            place = signs.places[names[0]] if names else Place(file, part)
+            made.problems.append(problem_at(place, f"tanda templat salah: {said(error)}"))
             line = made.lines[error.lineno - 1]
             if "{%" in line or not _PRINTED.search(line):
                 break
@@ -130,12 +132,6 @@ def _cut_problem(cut: Cut, made: Source, signs: Signs) -> Problem:
     message = f"`if`/`for` mulai di satu {cut.elements[-1]} dan berakhir di yang lain"
     own = "{%tr … %}" if "baris tabel" in cut.elements else "{%p … %}"
     return problem_at(signs.places[signs_on(made.lines, cut.line)[0]], message, f"pakai `{own}` yang berdiri sendiri")
-
-
-def _syntax_problem(error: TemplateSyntaxError, made: Source, signs: Signs, file: Path, part: str) -> Problem:
-    names = signs_on(made.lines, error.lineno)
-    place = signs.places[names[0]] if names else Place(file, part)
-    return problem_at(place, f"tanda templat salah: {said(error)}")
 
 
 def _sign_of(paragraph: Element) -> str:

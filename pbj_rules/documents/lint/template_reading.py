@@ -79,9 +79,7 @@ class _Reader:
         words = part_words(self.parts)
         shelf = self.faults.shelf
         shown = {BODY, *(name for _, name in Package(self.parts).related(BODY).values())}
-        for name in sorted(filter(PAGES.fullmatch, self.parts)):
-            if name not in shown:
-                continue
+        for name in sorted(filter(PAGES.fullmatch, shown & self.parts.keys())):
             part = words.get(name, name)
             page = read_page(self.parts[name], self.path, part, name, self.signs, shelf.parameters)
             self.made.problems += page.problems

@@ -111,12 +111,9 @@ class Tracer:
 
     def _loop(self, node: nodes.For, scope: Scope) -> None:
         path, kind = self._kind(node.iter, scope)
-        if isinstance(kind, Items):
-            item = kind.item
-        else:
-            item = ANYTHING
-            if kind != ANYTHING:
-                self._note(node, f"`{path}` bukan daftar", "`for` hanya atas daftar", path)
+        item = kind.item if isinstance(kind, Items) else ANYTHING
+        if not isinstance(kind, Items) and kind != ANYTHING:
+            self._note(node, f"`{path}` bukan daftar", "`for` hanya atas daftar", path)
         inner = dict(scope)
         if isinstance(node.target, nodes.Name):
             inner[node.target.name] = (path, item)

@@ -15,7 +15,7 @@ from importlib import metadata
 from pathlib import Path
 from typing import Final
 
-from pbj_rules.errors import InputError, PbjError, Problem, explain_missing_extra, reason_of
+from pbj_rules.errors import InputError, PbjError, explain_missing_extra, reason_of
 
 __all__ = ["compare", "find_comparer"]
 
@@ -46,7 +46,12 @@ def find_comparer() -> Path:
     except EngineNotInstalledError as error:
         raise explain_missing_extra("perbandingan naskah", "python-redlines", "redline") from error
     except OSError as error:
-        raise InputError([_refused(error, home)]) from error
+        raise InputError.of(
+            f"program pembanding tidak dapat disiapkan: {reason_of(error)}",
+            str(error.filename or home),
+            expected="folder yang dapat ditulis",
+            remedy="perbaiki izin dan ruang disk, atau sebut folder lain dengan XDG_CACHE_HOME",
+        ) from error
 
 
 def _unpack(engine: type, home: Path) -> None:
@@ -59,15 +64,6 @@ def _unpack(engine: type, home: Path) -> None:
             made.rename(home)
     if not home.is_dir():
         raise OSError(f"`{home}` tidak dapat dibuat")
-
-
-def _refused(error: OSError, home: Path) -> Problem:
-    return Problem(
-        f"program pembanding tidak dapat disiapkan: {reason_of(error)}",
-        str(error.filename or home),
-        expected="folder yang dapat ditulis",
-        remedy="perbaiki izin dan ruang disk, atau sebut folder lain dengan XDG_CACHE_HOME",
-    )
 
 
 def compare(a: bytes, b: bytes, *, author: str, day: date, limit: float = _LIMIT) -> bytes:
@@ -95,10 +91,7 @@ def compare(a: bytes, b: bytes, *, author: str, day: date, limit: float = _LIMIT
             raise PbjError(f"perbandingan tidak selesai dalam {limit:.0f} detik dan dihentikan") from error
         made = folder / "redline.docx"
         if done.returncode or not made.is_file():
-            raise PbjError(f"program pembanding gagal: {_last_words(done)}")
+            lines = (done.stderr or done.stdout).decode("utf-8", "replace").split("\n")
+            reason = next((line.strip()[:200] for line in lines if line.strip()), f"status {done.returncode}")
+            raise PbjError(f"program pembanding gagal: {reason}")
         return made.read_bytes()
-
-
-def _last_words(done: subprocess.CompletedProcess[bytes]) -> str:
-    lines = (done.stderr or done.stdout).decode("utf-8", "replace").split("\n")
-    return next((line.strip()[:200] for line in lines if line.strip()), f"status {done.returncode}")

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import io
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from datetime import date
@@ -93,7 +92,7 @@ def _difference(pair: Pair, taken: set[str], author: str, day: date) -> Differen
         raise
     except PbjError as error:
         raise InputError.of(f"tidak dapat dibandingkan: {error}", paper.name) from error
-    counts = changes_of(unpack(io.BytesIO(made)))
+    counts = changes_of(unpack(made))
     if not any(counts):
         return Difference(pair, "tampilan", None)
     state: State = "baru" if one is None else "hilang" if other is None else "berubah"

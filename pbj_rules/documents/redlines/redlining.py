@@ -6,7 +6,6 @@ text of the first version, and accepting all of them that of the second.
 
 from __future__ import annotations
 
-import io
 from datetime import date
 from typing import Final
 
@@ -36,7 +35,7 @@ def redline(a: bytes, b: bytes, *, author: str, day: date) -> bytes:
         PbjError: The comparer fails, or its changes do not lead from ``a`` to ``b``.
     """
     before, after = check_version(a, "A"), check_version(b, "B")
-    made = _tidied(unpack(io.BytesIO(compare(a, b, author=author, day=day))))
+    made = _tidied(unpack(compare(a, b, author=author, day=day)))
     made |= {name: after[name] for name in _PROPERTIES if name in made and name in after}
     if rejected_text(made) != rejected_text(before) or accepted_text(made) != accepted_text(after):
         raise PbjError(
@@ -49,7 +48,7 @@ def redline(a: bytes, b: bytes, *, author: str, day: date) -> bytes:
 def check_version(content: bytes, file: str) -> dict[str, bytes]:
     """The parts of a Word file that can be compared. Raises InputError, naming ``file``, for any other."""
     try:
-        parts = unpack(io.BytesIO(content))
+        parts = unpack(content)
         changes = changes_of(parts)
     except ValueError as error:
         raise InputError.of(str(error), file) from error
@@ -67,12 +66,12 @@ def same_pages(a: bytes, b: bytes) -> bool:
 
 
 def _pages(content: bytes) -> dict[str, bytes]:
-    return {name: data for name, data in unpack(io.BytesIO(content)).items() if not name.startswith("docProps/")}
+    return {name: data for name, data in unpack(content).items() if not name.startswith("docProps/")}
 
 
 def blank(content: bytes) -> bytes:
     """The same file without a word in it: what a paper that only one side has is compared with."""
-    parts = unpack(io.BytesIO(content))
+    parts = unpack(content)
     for name in pages_of(parts):
         root = parse(parts[name])
         page = root.find(w("body")) if name == BODY else root

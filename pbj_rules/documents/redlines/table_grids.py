@@ -44,8 +44,7 @@ def _fit(table: Element) -> bool:
     if grid is None or None in edges:
         return False
     places = _merged(edge for row in edges for edge in row or ())
-    for child in list(grid):
-        grid.remove(child)
+    del grid[:]
     for left, right in pairwise((0, *places)):
         etree.SubElement(grid, w("gridCol"), {w("w"): str(right - left)})
     for cells, row in zip(rows, edges, strict=True):

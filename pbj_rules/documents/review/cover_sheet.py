@@ -6,7 +6,6 @@ JSON. So a signed sheet can be held against the rules, templates and facts of an
 
 from __future__ import annotations
 
-import io
 import json
 from collections.abc import Mapping, Sequence
 from pathlib import Path
@@ -89,8 +88,19 @@ def review_sheet(
     changed |= file_properties(
         title="Lembar tinjauan konsep naskah", subject=case.kasus, creator=profile.kantor.nama, day=case.tanggal
     )
-    data = _data(case, result, profile, regulation, reviews) | {
-        "halaman": stated(words_of(changed[BODY]).words, CODE_MARK)
+    data: dict[str, Any] = {
+        "skema": SCHEMA,
+        "kasus": case.kasus,
+        "dasar": basis_of(case, result, profile, regulation, [review.rendered for review in reviews]),
+        "naskah": [
+            {
+                "judul": review.paper.title,
+                "berkas": review.paper.name,
+                "pernyataan": [attrs.asdict(one) for one in review.statements],
+            }
+            for review in reviews
+        ],
+        "halaman": stated(words_of(changed[BODY]).words, CODE_MARK),
     }
     data |= {"segel": seal_of(data), "berkas": Path(file).name, "profil": Path(profile_file).name}
     return ReviewSheet(data, _sealed(template.pack(changed), data))
@@ -112,27 +122,9 @@ def seal_of(data: Mapping[str, Any]) -> str:
     return digest_of_data({name: value for name, value in data.items() if name not in _UNSEALED})
 
 
-def _data(
-    case: Case, result: Result, profile: Profile, regulation: Regulation, reviews: Sequence[Review]
-) -> dict[str, Any]:
-    return {
-        "skema": SCHEMA,
-        "kasus": case.kasus,
-        "dasar": basis_of(case, result, profile, regulation, [review.rendered for review in reviews]),
-        "naskah": [
-            {
-                "judul": review.paper.title,
-                "berkas": review.paper.name,
-                "pernyataan": [attrs.asdict(one) for one in review.statements],
-            }
-            for review in reviews
-        ],
-    }
-
-
 def _sealed(content: bytes, data: Mapping[str, Any]) -> bytes:
     """The Word file with the data in a part of its own, its code and its seal."""
-    package = Package(unpack(io.BytesIO(content)))
+    package = Package(unpack(content))
     text = escape(json.dumps(data, ensure_ascii=False))
     package.parts[_DATA] = f'{_HEAD}<tinjauan xmlns="{DATA_NAMESPACE}">{text}</tinjauan>'.encode()
     package.add(_PROPERTIES, _ITEM.encode(), _ITEM_TYPE)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from functools import cached_property
 from typing import Any, Final
 
 from attrs import evolve, field, frozen
@@ -13,7 +14,7 @@ from pbj_rules.documents.production import Production
 from pbj_rules.documents.profile import Profile, values_at
 from pbj_rules.fields.declared import Fields, PaperFields
 from pbj_rules.fields.derived import Derived
-from pbj_rules.fields.meanings import Meaning, Value, value_at
+from pbj_rules.fields.meanings import Value, value_at
 from pbj_rules.fields.names import CASE, EITHER, HABIT, OFFICE, PROGRAM
 from pbj_rules.fields.revisions import select_revisions
 from pbj_rules.fields.typed_papers import TypedPapers
@@ -45,14 +46,13 @@ class Origins:
     _known: dict[str, Origin | None] = field(factory=dict, init=False)
 
     @property
-    def names(self) -> Mapping[str, Meaning]:
-        """What the names of the paper stand for."""
-        return self.profile.templates.names(self.production.id)
-
-    @property
     def fields(self) -> Fields:
         """What the office's papers read."""
         return self.profile.templates.fields
+
+    @cached_property
+    def _typed(self) -> TypedPapers:
+        return TypedPapers(self.case, self.fields)
 
     @property
     def _paper(self) -> PaperFields:
@@ -67,7 +67,7 @@ class Origins:
 
     def meaning(self, name: str) -> Value | None:
         """What a dotted name stands for; None for one that holds no value."""
-        return value_at(self.names, name)
+        return value_at(self.profile.templates.names(self.production.id), name)
 
     def _usual(self, origin: Origin, key: str) -> Origin:
         """The same, of a value that the office usually writes and this case does not type, or not in each row."""
@@ -75,7 +75,7 @@ class Origins:
         if not place:
             return origin
         part, *names = key.replace("[]", "").split(".")
-        typed = values_at(self._given(names.pop(0)) if part == "isian" else getattr(self.case, part), names)
+        typed = values_at(self.find_typed(names.pop(0))[0] if part == "isian" else getattr(self.case, part), names)
         if any(value is not None for value in typed):
             return evolve(origin, asal=f"{CASE} dan {HABIT}") if None in typed else origin
         return evolve(origin, asal=HABIT, sumber=place)
@@ -124,7 +124,7 @@ class Origins:
         own = paper == self.production.id
         group = "isian naskah ini" if own else paper.replace("_", " ")
         title = rest.replace("_", " ") if rest and found.title.startswith(f"{rest} ") else found.title
-        given = self._given(paper)
+        given, _ = self.find_typed(paper)
         if key == "nomor" and given.get(key) is None and paper in self.fields.papers:
             return Origin(group, title, OFFICE, "nomor.pola")
         if (
@@ -145,20 +145,19 @@ class Origins:
         revision = self.fields.shared[shared].revision if shared in self.fields.shared else None
         if revision is None or name not in revision.targets:
             return []
-        typed = TypedPapers(self.case, self.fields)
-        selected = select_revisions(typed, shared, self.production.id, self.production.number)
-        return [typed.given(revision.paper, number)[1] for number, _ in selected]
+        selected = select_revisions(self._typed, shared, self.production.id, self.production.number)
+        return [self._typed.given(revision.paper, number)[1] for number, _ in selected]
 
     def _follows(self, paper: str) -> Mapping[str, Derived]:
         """What a paper, or what several share, has that follows from other values."""
         of = self.fields.shared.get(paper) or self.fields.papers.get(paper)
         return {one.name: one for one in of.derived} if of is not None else {}
 
-    def _given(self, paper: str) -> Mapping[str, Any]:
-        """What the case says of a paper: of this very one, or of the latest of another kind."""
-        typed = TypedPapers(self.case, self.fields)
-        latest = self.production.earlier.get(paper) or typed.count(paper) or 1
-        return typed.given(paper, self.production.number if paper == self.production.id else latest)[0] or {}
+    def find_typed(self, paper: str) -> tuple[Mapping[str, Any], str]:
+        """What the case says of a paper, and where: of this very one, or of the latest of another kind."""
+        latest = self.production.earlier.get(paper) or self._typed.count(paper) or 1
+        given, place = self._typed.given(paper, self.production.number if paper == self.production.id else latest)
+        return given or {}, place
 
 
 def _is_planned(value: Any) -> bool:

@@ -9,22 +9,18 @@ from typing import Final
 from xml.sax.saxutils import escape
 
 from pbj_rules.documents.templates.printing import printable
-from pbj_rules.ooxml.package import Package
-from pbj_rules.ooxml.packing import BODY
+from pbj_rules.ooxml.markup import R, W
+from pbj_rules.ooxml.package import STYLES, Package
+from pbj_rules.ooxml.packing import BODY, XML_HEAD
 
 __all__ = ["commented", "first_number"]
 
 COMMENTS: Final = "word/comments.xml"
 WATERMARK: Final = "word/header-draf.xml"
-_STYLES_PART: Final = "word/styles.xml"
 _AUTHOR: Final = 'w:author="pbj-rules" w:date="{}T00:00:00Z" w:initials="PBJ"'
 _MAIN: Final = "application/vnd.openxmlformats-officedocument.wordprocessingml"
-_RELATION: Final = "http://schemas.openxmlformats.org/officeDocument/2006/relationships"
-_NAMESPACES: Final = (
-    'xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main" '
-    f'xmlns:r="{_RELATION}" xmlns:v="urn:schemas-microsoft-com:vml" xmlns:o="urn:schemas-microsoft-com:office:office"'
-)
-_HEAD: Final = '<?xml version="1.0" encoding="UTF-8" standalone="yes"?>\n'
+_VML: Final = 'xmlns:v="urn:schemas-microsoft-com:vml" xmlns:o="urn:schemas-microsoft-com:office:office"'
+_NAMESPACES: Final = f'xmlns:w="{W}" xmlns:r="{R}" {_VML}'
 COMMENT_STYLES: Final = (
     b'<w:style w:type="character" w:customStyle="1" w:styleId="PbjAcuanKomentar"><w:name w:val="PBJ Acuan Komentar"/>'
     b'<w:rPr><w:sz w:val="16"/><w:szCs w:val="16"/></w:rPr></w:style>'
@@ -54,11 +50,10 @@ _LINE: Final = (
     '<w:p><w:pPr><w:spacing w:after="0" w:line="20" w:lineRule="exact"/><w:rPr><w:sz w:val="2"/></w:rPr></w:pPr>'
     f"{_RUN}</w:p>"
 )
-_HEADER: Final = f"{_HEAD}<w:hdr {_NAMESPACES}>{_LINE}</w:hdr>".encode()
+_HEADER: Final = f"{XML_HEAD}<w:hdr {_NAMESPACES}>{_LINE}</w:hdr>".encode()
 # The same for a header that the paper has already; its names are declared where it stands.
-_SHAPES: Final = '<w:pict xmlns:v="urn:schemas-microsoft-com:vml" xmlns:o="urn:schemas-microsoft-com:office:office">'
-WATERMARK_RUN: Final = _RUN.replace("<w:pict>", _SHAPES).encode()
-WATERMARK_LINE: Final = _LINE.replace("<w:pict>", _SHAPES).encode()
+WATERMARK_RUN: Final = _RUN.replace("<w:pict>", f"<w:pict {_VML}>").encode()
+WATERMARK_LINE: Final = _LINE.replace("<w:pict>", f"<w:pict {_VML}>").encode()
 _END_OF_HEADER: Final = re.compile(rb"</w:p>(?=\s*</w:hdr>)|(?=</w:hdr>)")
 
 
@@ -69,12 +64,12 @@ def commented(parts: Mapping[str, bytes], comments: Sequence[Sequence[str]], fir
     for name in _headers(package):
         made[name] = _END_OF_HEADER.sub(_with_watermark, made[name], count=1)
     if COMMENTS not in made:
-        package.add(COMMENTS, f"{_HEAD}<w:comments {_NAMESPACES}></w:comments>".encode(), f"{_MAIN}.comments+xml")
+        package.add(COMMENTS, f"{XML_HEAD}<w:comments {_NAMESPACES}></w:comments>".encode(), f"{_MAIN}.comments+xml")
         package.relate(BODY, "comments", COMMENTS)
     made[COMMENTS] = _inserted(made[COMMENTS], b"w:comments", _comments(comments, first, day))
     _give_header(package)
-    if _STYLES_PART in made:
-        made[_STYLES_PART] = _inserted(made[_STYLES_PART], b"w:styles", COMMENT_STYLES)
+    if STYLES in made:
+        made[STYLES] = _inserted(made[STYLES], b"w:styles", COMMENT_STYLES)
     return made
 
 
@@ -109,7 +104,7 @@ def _give_header(package: Package) -> None:
     lacking = [kind for kind in _KINDS_OF_PAGE if not re.search(f'<w:headerReference [^>]*w:type="{kind}"', held)]
     if lacking:
         package.add(WATERMARK, _HEADER, f"{_MAIN}.header+xml")
-        reference = f'<w:headerReference xmlns:r="{_RELATION}" r:id="{package.relate(BODY, "header", WATERMARK)}"'
+        reference = f'<w:headerReference xmlns:r="{R}" r:id="{package.relate(BODY, "header", WATERMARK)}"'
         headers = "".join(f'{reference} w:type="{kind}"/>' for kind in lacking)
         changed = f"{body[: section.start()]}<w:sectPr{section[1]}>{headers}{held}{body[section.end() :]}"
         package.parts[BODY] = changed.encode("utf-8")

@@ -132,16 +132,15 @@ def _edited(xml: str, edits: list[tuple[int, int, int, int, str]]) -> str:
 def _in_order(xml: str, printout: Printout) -> tuple[str, list[Anchor]]:
     """Comments without words taken out, the others numbered as they follow each other."""
     ours = printout.anchors
-    spans = {number: _between(xml, number) for number in ours}
-    words = {number: words_of(span) for number, span in spans.items() if span is not None}
-    xml = unmarked(xml, {number for number in ours if not words.get(number)})
+    words = {number: words_of(_between(xml, number)) for number in ours}
+    xml = unmarked(xml, {number for number in ours if not words[number]})
     order = [number for number, opens in marks(xml) if opens and number in ours]
     xml = renumbered(xml, {number: min(ours) + at for at, number in enumerate(order)})
     return xml, [Anchor(ours[number][0], words[number], ours[number][1]) for number in order]
 
 
-def _between(xml: str, number: int) -> str | None:
+def _between(xml: str, number: int) -> str:
     """What stands between the marks of a comment."""
     _, opened, rest = xml.partition(start(number))
     within, closed, _ = rest.partition(finish(number))
-    return within if opened and closed else None
+    return within if opened and closed else ""

@@ -16,13 +16,12 @@ from attrs import define, field, frozen
 
 from pbj_rules.documents.templates.signposts import SIGN, own_text
 from pbj_rules.inputs.shapes import nearest
-from pbj_rules.ooxml.markup import Element, W, parse, w
+from pbj_rules.ooxml.markup import A, Element, R, W, parse, w
 from pbj_rules.ooxml.package import NUMBERING, STYLES, Package, write
 from pbj_rules.ooxml.packing import BODY, unpack
 
 __all__ = [
     "MAX_CALLS",
-    "Block",
     "BlockError",
     "Blocks",
     "Call",
@@ -45,8 +44,8 @@ _DEEPEST: Final = 4
 _MOST: Final = 5_000_000
 _MOST_LISTS: Final = 50
 MAX_CALLS: Final = 200
-_PICTURE: Final = "{http://schemas.openxmlformats.org/drawingml/2006/main}blip"
-_EMBED: Final = "{http://schemas.openxmlformats.org/officeDocument/2006/relationships}embed"
+_PICTURE: Final = f"{{{A}}}blip"
+_EMBED: Final = f"{{{R}}}embed"
 # What a line says that is in no list; so does one whose list is gone.
 _NO_LIST: Final = "0"
 _NUMBERING_TYPE: Final = "application/vnd.openxmlformats-officedocument.wordprocessingml.numbering+xml"
@@ -61,20 +60,11 @@ class BlockError(ValueError):
 
 
 @frozen
-class Block:
-    """A shared block. ``parameters``: the names under which it speaks of what it is given, in their order."""
-
-    name: str
-    parts: Mapping[str, bytes] = field(repr=False)
-    parameters: tuple[str, ...]
-
-
-@frozen
 class Blocks:
-    """The blocks of a folder. ``parameters``: of each, by its name; ``open``: a block, opened when it is needed."""
+    """The blocks of a folder. ``parameters``: of each, by its name; ``open``: gives the parts of one when needed."""
 
     parameters: Mapping[str, tuple[str, ...]]
-    open: Callable[[str], Block]
+    open: Callable[[str], Mapping[str, bytes]]
 
 
 @frozen
@@ -179,9 +169,9 @@ class _Composer:
             if why := call_fault(call, self.blocks.parameters):
                 raise BlockError(why, text)
             block = self.blocks.open(call.name)
-            self.room.take(call.name, len(block.parts[BODY]), depth, text)
+            self.room.take(call.name, len(block[BODY]), depth, text)
             body = self._body(block)
-            _rename(body, dict(zip(block.parameters, call.given, strict=True)))
+            _rename(body, dict(zip(self.blocks.parameters[call.name], call.given, strict=True)))
             _lead_back(body, paragraph)
             self.fill(body, depth + 1)
             parent = paragraph.getparent()
@@ -189,13 +179,13 @@ class _Composer:
             parent[at : at + 1] = list(body)
         return bool(calls)
 
-    def _body(self, block: Block) -> Element:
+    def _body(self, block: Mapping[str, bytes]) -> Element:
         """The content of a block, its pictures, lists and styles taken over into the template."""
-        root = parse(block.parts[BODY])
+        root = parse(block[BODY])
         body = root.find(w("body"))
         for section in body.findall(w("sectPr")):
             body.remove(section)
-        source = Package(dict(block.parts))
+        source = Package(dict(block))
         self._pictures(source, body)
         self._lists(source, body)
         self._styles(source, body)
@@ -239,17 +229,16 @@ class _Composer:
         known = {style.get(w("styleId")) for style in mine.iter(w("style"))}
         theirs = {style.get(w("styleId")): style for style in parse(source.parts[STYLES]).iter(w("style"))}
         wanted = [node.get(w("val")) for tag in ("pStyle", "rStyle", "tblStyle") for node in body.iter(w(tag))]
-        added = False
+        before = len(mine)
         while wanted:
             name = wanted.pop()
             if name in known or name not in theirs:
                 continue
             known.add(name)
-            added = True
             style = deepcopy(theirs[name])
             mine.append(style)
             wanted += [node.get(w("val")) for tag in ("basedOn", "next", "link") for node in style.iter(w(tag))]
-        if added:
+        if len(mine) > before:
             self.package.parts[STYLES] = write(mine)
 
 

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from functools import cache, lru_cache
 from pathlib import Path
 
-from pbj_rules.documents.templates.blocks import Block, BlockError, Blocks, compose
+from pbj_rules.documents.templates.blocks import BlockError, Blocks, compose
 from pbj_rules.documents.templates.dressing import PAGES, dress
 from pbj_rules.documents.templates.look import Look
 from pbj_rules.documents.templates.mending import mend_tags
@@ -19,7 +19,7 @@ from pbj_rules.ooxml.markup import parse
 from pbj_rules.ooxml.package import write
 from pbj_rules.ooxml.packing import BODY
 
-__all__ = ["dressed_template", "signed_template"]
+__all__ = ["compose_template", "dressed_template"]
 
 
 def dressed_template(path: Path, look: Look, blocks: Sequence[Path]) -> tuple[dict[str, bytes], frozenset[str]]:
@@ -28,16 +28,11 @@ def dressed_template(path: Path, look: Look, blocks: Sequence[Path]) -> tuple[di
     It still lacks the emblem; with it come the pictures that this replaces. ``blocks``: the files of those that it may
     use. Raises TemplateFaultError.
     """
-    return dress(_composed(path, blocks, None), look)
+    return dress(compose_template(path, blocks, None), look)
 
 
-def signed_template(path: Path, blocks: Sequence[Path]) -> tuple[dict[str, bytes], Signs]:
-    """The same with signs in it, to find the place of a fault by; in no office's look."""
-    signs = Signs()
-    return _composed(path, blocks, signs), signs
-
-
-def _composed(path: Path, blocks: Sequence[Path], signs: Signs | None) -> dict[str, bytes]:
+def compose_template(path: Path, blocks: Sequence[Path], signs: Signs | None) -> dict[str, bytes]:
+    """The same in no office's look; with ``signs`` in it, if given, to find the place of a fault by."""
     parts = open_template(path)
     words = part_words(parts)
     pages = sorted(filter(PAGES.fullmatch, parts))
@@ -53,7 +48,7 @@ def _blocks(paths: Sequence[Path], signs: Signs | None) -> Blocks:
     """The blocks of these files. One that is opened and is faulty raises TemplateFaultError with its file's name."""
     files = {name_of(path)[0]: path for path in paths}
 
-    def opened(name: str) -> Block:
+    def opened(name: str) -> Mapping[str, bytes]:
         status = files[name].stat()
         return _opened(files[name], name, status.st_mtime_ns, status.st_size)
 
@@ -62,19 +57,19 @@ def _blocks(paths: Sequence[Path], signs: Signs | None) -> Blocks:
 
 
 @lru_cache(maxsize=256)
-def _opened(file: Path, name: str, *_: int) -> Block:
+def _opened(file: Path, name: str, *_: int) -> Mapping[str, bytes]:
     """A block, opened once a process while its time and size stay the same: sixty templates share a few."""
     return _open(file, name, None)
 
 
-def _open(file: Path, name: str, signs: Signs | None) -> Block:
+def _open(file: Path, name: str, signs: Signs | None) -> Mapping[str, bytes]:
     try:
         parts = open_template(file)
         parts[BODY] = _prepared(parts[BODY], file, "", f"blok/{name}", signs)
     except TemplateFaultError as fault:
         place = ", ".join(filter(None, [f"blok {file.name}", fault.place]))
         raise TemplateFaultError(fault.message, place) from fault
-    return Block(name, parts, name_of(file)[1])
+    return parts
 
 
 def _prepared(data: bytes, file: Path, part: str, prefix: str, signs: Signs | None) -> bytes:

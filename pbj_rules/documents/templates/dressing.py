@@ -8,9 +8,10 @@ from typing import Final
 
 from pbj_rules.documents.templates.look import Look, Page
 from pbj_rules.documents.templates.printing import TemplateFaultError
-from pbj_rules.ooxml.emblem import room
 from pbj_rules.ooxml.markup import QR, WP, A, Element, R, parse, w
+from pbj_rules.ooxml.ooxml import twips
 from pbj_rules.ooxml.package import Package, write
+from pbj_rules.ooxml.pictures import room
 from pbj_rules.ooxml.seal import QR_PICTURE, SEAL_PART, SEAL_TYPE, empty_seal
 
 __all__ = ["PAGES", "dress"]
@@ -18,14 +19,13 @@ __all__ = ["PAGES", "dress"]
 PAGES: Final = re.compile(r"word/(document|header\d*|footer\d*)\.xml")
 TYPE_PARTS: Final = ("word/styles.xml", "word/fontTable.xml")
 _LOGO: Final = "Logo"  # the name by which a template's drawing of the emblem is known
-_TWIPS_PER_MM: Final = 1440 / 25.4
 _SIDES: Final = {"top": "atas", "bottom": "bawah", "left": "kiri", "right": "kanan"}
 
 
 def dress(parts: dict[str, bytes], look: Look) -> tuple[dict[str, bytes], frozenset[str]]:
     """The parts with an office's look, and the pictures among them that its emblem is to replace.
 
-    Without a page they keep their own look. The emblem itself comes last (`emblem.with_emblem`): offices that differ
+    Without a page they keep their own look. The emblem itself comes last (`with_emblem`): offices that differ
     in nothing else then share all the rest.
     """
     package = Package(dict(parts))
@@ -62,10 +62,10 @@ def _apply_page(root: Element, page: Page) -> None:
         if size is None or margins is None:
             continue
         old = _number(size, "w") - _number(margins, "left") - _number(margins, "right")
-        size.set(w("w"), _twips(page.lebar_mm))
-        size.set(w("h"), _twips(page.tinggi_mm))
+        size.set(w("w"), str(twips(page.lebar_mm)))
+        size.set(w("h"), str(twips(page.tinggi_mm)))
         for side, ours in _SIDES.items():
-            margins.set(w(side), _twips(getattr(page.tepi_mm, ours)))
+            margins.set(w(side), str(twips(getattr(page.tepi_mm, ours))))
         new = _number(size, "w") - _number(margins, "left") - _number(margins, "right")
         if new != old:
             for part in content:
@@ -88,10 +88,6 @@ def _number(element: Element, name: str) -> int:
         return round(float(element.get(w(name), "")))
     except (ValueError, OverflowError):
         raise TemplateFaultError("ukuran kertas, tepi atau tabelnya rusak; atur lagi dengan Word", "") from None
-
-
-def _twips(millimetres: int) -> str:
-    return str(round(millimetres * _TWIPS_PER_MM))
 
 
 def _scale_tables(root: Element, ratio: float) -> None:

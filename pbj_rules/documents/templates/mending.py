@@ -15,14 +15,13 @@ from attrs import frozen
 
 from pbj_rules.documents.templates.signposts import own_nodes
 from pbj_rules.documents.templates.tags import BrokenTagError, Tag, tags_of
-from pbj_rules.ooxml.markup import Element, w
+from pbj_rules.ooxml.markup import SPACE, Element, w
 
-__all__ = ["SplitTag", "mend_tags", "split_tags", "typed_text"]
+__all__ = ["UNSUPPORTED_TAG", "SplitTag", "mend_tags", "split_tags", "typed_text"]
 
 # What a person typed, where Word writes it as an element of its own.
 _TYPED: Final = {w("tab"): " ", w("br"): " ", w("cr"): " ", w("noBreakHyphen"): "-", w("softHyphen"): ""}
-_SPACE: Final = "{http://www.w3.org/XML/1998/namespace}space"
-_UNKNOWN: Final = re.compile(r"\{\{(r|tr|tc)\s")
+UNSUPPORTED_TAG: Final = re.compile(r"\{\{(r|tr|tc)\s")
 
 
 @frozen
@@ -54,13 +53,10 @@ def mend_tags(root: Element) -> None:
         text = "".join(piece.text for piece in pieces)
         if not re.search(r"[{}]", text):
             continue
-        try:
-            tags = list(tags_of(text))
-        except BrokenTagError as error:
-            raise BrokenTagError(str(error), error.at, text) from error
+        tags = list(tags_of(text))
         for tag in tags:
-            if found := _UNKNOWN.match(tag.text):
-                raise BrokenTagError(f"`{{{{{found[1]} … }}}}` tidak dipakai; tulis `{{{{ … }}}}`", tag.start, text)
+            if found := UNSUPPORTED_TAG.match(tag.text):
+                raise BrokenTagError(f"`{{{{{found[1]} … }}}}` tidak dipakai; tulis `{{{{ … }}}}`", text)
         starts = [piece.start for piece in pieces]
         for tag in reversed(tags):
             _gather(tag, pieces[_reach(starts, tag)])
@@ -121,6 +117,6 @@ def _gather(tag: Tag, touched: list[_Piece]) -> None:
 def _write(element: Element, text: str) -> None:
     if text:
         element.text = text
-        element.set(_SPACE, "preserve")
+        element.set(SPACE, "preserve")
     else:
         element.getparent().remove(element)

@@ -19,7 +19,7 @@ from pbj_rules.errors import reason_of
 from pbj_rules.ooxml.markup import R, parse, w
 from pbj_rules.ooxml.package import NUMBERING, STYLES, TYPES, Package
 from pbj_rules.ooxml.packing import BODY, unpack
-from pbj_rules.ooxml.pictures import picture_fault
+from pbj_rules.ooxml.pictures import SIGNATURES, picture_fault
 
 __all__ = ["MAX_PART_BYTES", "open_template"]
 
@@ -29,7 +29,6 @@ MAX_PAGE_BYTES: Final = 2_000_000
 MAX_DEPTH: Final = 200
 # Tables in tables.
 MAX_TABLES: Final = 8
-_PICTURES: Final = frozenset({"png", "jpg", "jpeg", "gif", "bmp", "tif", "tiff", "emf", "wmf"})
 _FONTS: Final = frozenset({"odttf", "ttf", "otf", "fntdata"})
 _DECLARED: Final = re.compile(rb"\s*<\?xml[^>]*?encoding\s*=\s*[\"']([^\"']*)")
 _UTF8: Final = frozenset({"utf-8", "utf8", "us-ascii", "ascii"})
@@ -75,7 +74,7 @@ def _part_fault(name: str, data: bytes) -> str:
     kind = name.lower().rpartition(".")[2]
     if name.lower().startswith(("word/embeddings/", "word/activex/")) or kind in ("bin", "vbs", "js", "exe"):
         return "memuat makro atau objek tertanam, yang tidak diizinkan dalam templat"
-    if kind in _PICTURES:
+    if kind in SIGNATURES:
         return picture_fault(kind, data)
     if kind in _FONTS:
         return ""

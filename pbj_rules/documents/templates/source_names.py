@@ -9,9 +9,8 @@ from jinja2 import nodes
 
 __all__ = ["Scope", "alternatives", "dotted", "is_ruled", "list_name", "names_of", "rule_names"]
 
-# A variable of a loop: its name in the generated code, and the dotted name of its list; of lists that are joined,
-# all of them, as `(a|b)`.
-Scope = Mapping[str, tuple[str, str]]
+# The dotted name of the list of each loop variable; of lists that are joined, all of them, as `(a|b)`.
+Scope = Mapping[str, str]
 
 # Under these stand decisions and what they rest on.
 _RULE_NAMES: Final = frozenset({"keputusan", "fakta", "parameter", "hasil"})
@@ -21,13 +20,11 @@ def dotted(node: nodes.Node, scope: Scope) -> str:
     """The dotted name of an expression; empty where it has none."""
     match node:
         case nodes.Name():
-            return scope[node.name][1] if node.name in scope else node.name
+            return scope.get(node.name, node.name)
         case nodes.Getattr():
             before = dotted(node.node, scope)
             return f"{before}.{node.attr}" if before else ""
-        case nodes.Getitem():
-            return dotted(node.node, scope)
-        case nodes.Filter() if node.node is not None:
+        case nodes.Getitem() | nodes.Filter() if node.node is not None:
             return dotted(node.node, scope)
     return ""
 

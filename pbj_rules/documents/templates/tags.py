@@ -27,11 +27,10 @@ _OWN: Final = re.compile(r"\{[{%#](p|tr|tc)\s")
 
 
 class BrokenTagError(ValueError):
-    """Text in which a tag is not one. ``at``: where in it; ``text``: that of its paragraph, where it is known."""
+    """Text in which a tag is not one. ``text``: all of it."""
 
-    def __init__(self, message: str, at: int, text: str = "") -> None:
+    def __init__(self, message: str, text: str) -> None:
         super().__init__(message)
-        self.at = at
         self.text = text
 
 
@@ -61,19 +60,15 @@ def tags_of(text: str) -> Iterator[Tag]:
     while found := _MARK.search(text, at):
         closing = _CLOSING.get(found[0])
         if closing is None:
-            raise BrokenTagError(f"`{found[0]}` tanpa pembukanya", found.start())
+            raise BrokenTagError(f"`{found[0]}` tanpa pembukanya", text)
         end = text.find(closing, found.end()) + 2
         inside = _ELEMENTS.sub("", text[found.start() : end]) if end > 1 else ""
-        if not inside:
-            raise BrokenTagError(f"tanda `{found[0]}` tidak ditutup dengan `{closing}`", found.start())
         if len(inside) > MAX_TAG_LENGTH or _WIDE.search(inside):
-            raise BrokenTagError(
-                f"tanda lebih panjang dari {MAX_TAG_LENGTH} huruf, atau berisi banyak spasi", found.start()
-            )
-        if inside.find(found[0], 2) > 0 and found[0] != "{#":
-            raise BrokenTagError(f"tanda `{found[0]}` tidak ditutup dengan `{closing}`", found.start())
+            raise BrokenTagError(f"tanda lebih panjang dari {MAX_TAG_LENGTH} huruf, atau berisi banyak spasi", text)
+        if not inside or (inside.find(found[0], 2) > 0 and found[0] != "{#"):
+            raise BrokenTagError(f"tanda `{found[0]}` tidak ditutup dengan `{closing}`", text)
         count += 1
         if count > MAX_TAGS:
-            raise BrokenTagError(f"lebih dari {MAX_TAGS} tanda dalam satu bagian", found.start())
+            raise BrokenTagError(f"lebih dari {MAX_TAGS} tanda dalam satu bagian", text)
         yield Tag(inside, found.start(), end)
         at = end

@@ -9,8 +9,8 @@ from os import PathLike
 
 from attrs import frozen
 
+from pbj_rules.documents.review.clean_copy import paper_under_review
 from pbj_rules.documents.review.cover_sheet import SHEET
-from pbj_rules.documents.review.draft_reading import paper_under_review
 from pbj_rules.documents.review.sheet_reading import is_first_version, sheet_data
 from pbj_rules.documents.verification.by_case import CaseReference
 from pbj_rules.documents.verification.by_seal import Finding, Verdict, by_seal, worse
