@@ -408,7 +408,9 @@ class Offices(Mapping[str, Office]):
 
     def __contains__(self, name: object) -> bool:
         # A name comes from an address that anybody may have typed.
-        return isinstance(name, str) and Path(name).name == name and is_office(self._home / name)
+        if not isinstance(name, str) or name in ("", ".."):
+            return False
+        return Path(name).name == name and is_office(self._home / name)
 
     def __iter__(self) -> Iterator[str]:
         return (folder.name for folder in sorted(self._home.iterdir()) if folder.name in self)

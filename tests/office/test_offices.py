@@ -136,3 +136,10 @@ def test_a_time_limit_may_stop_papers_anywhere_and_they_are_made_the_next_time(
     assert len(limits) > 2
     assert made == expected
     assert [given.number for given in offices["misal"].numbers()] == [1]
+
+
+@pytest.mark.parametrize("name", ["", ".."])
+def test_only_subfolders_are_offices(tmp_path, name):
+    for folder in ("naskah", "kantor/naskah"):
+        (tmp_path / folder).mkdir(parents=True)
+    assert name not in Offices(tmp_path / "kantor")
