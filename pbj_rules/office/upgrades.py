@@ -35,7 +35,7 @@ def changed_beneath(folder: Path) -> dict[str, Path]:
     now = {name: hashlib.sha256(file.read_bytes()).hexdigest() for name, file in beneath.items()}
     memory = folder / _REMEMBERED
     then: dict[str, str] = {}
-    with suppress(OSError, ValueError):  # what was never written, or by nobody of ours, tells nothing
+    with suppress(OSError, TypeError, ValueError):  # what was never written, or by nobody of ours, tells nothing
         then = dict(json.loads(memory.read_text(encoding="utf-8")))
     if now != then:
         with suppress(OSError, ValueError):
