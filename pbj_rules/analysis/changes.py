@@ -114,7 +114,8 @@ def steps_at(walks: Walks, guesses: Guesses, walk: Walk, asked: Asked, item: Ite
     """Every change of one thing that a question reads, with whatever answer must change along with it."""
     changes = _of_name(walks, guesses, walk, asked, item.symbol)
     if item.rule is not None:
-        changes = _of_list(walks, guesses, walk, asked, item.rule)
+        needed = walks.regulation.fakta[item.symbol.name].needed_to_derive
+        changes = _of_list(walks, guesses, walk, asked, item.rule, needed)
     for step in changes:
         corrected = _corrections(walks, walk, applied(walk.case, step), asked.row.id)
         yield (*step, *corrected)
@@ -158,7 +159,9 @@ def _words_changed(before: tuple[str, ...], after: tuple[str, ...]) -> int:
     return max(len(set(before) - set(after)), len(set(after) - set(before)))
 
 
-def _of_list(walks: Walks, guesses: Guesses, walk: Walk, asked: Asked, rule: Exists) -> Iterator[Step]:
+def _of_list(
+    walks: Walks, guesses: Guesses, walk: Walk, asked: Asked, rule: Exists, needed: Iterable[Symbol]
+) -> Iterator[Step]:
     name, row = rule.collection, asked.row.id
     known = walk.memory.constants
     given = walk.case.daftar_hitam
@@ -167,7 +170,7 @@ def _of_list(walks: Walks, guesses: Guesses, walk: Walk, asked: Asked, rule: Exi
     def change(at: int, column: str, before: Any, after: Any) -> Change:
         return Change(Source.ELEMENT, name, at, column, before, after, row)
 
-    complete = all(one.name in known for one in _needed(rule, walks, asked))
+    complete = all(one.name in known for one in needed)
     if given is None:
         yield (change(0, "", ABSENT, ()),)
     if complete:
@@ -185,11 +188,6 @@ def _of_list(walks: Walks, guesses: Guesses, walk: Walk, asked: Asked, rule: Exi
             yield (change(number, column, raw.get(column, ABSENT), changed[column]),)
     if len(matching) > 1:
         yield tuple(reversed(matching))
-
-
-def _needed(rule: Exists, walks: Walks, asked: Asked) -> tuple[Symbol, ...]:
-    facts = (walks.regulation.fakta[name.name] for name in asked.decision.fakta)
-    return next(fact.needed_to_derive for fact in facts if fact.turunan == rule)
 
 
 def _corrections(walks: Walks, before: Walk, case: Case, row: str) -> Iterator[Change]:

@@ -85,7 +85,7 @@ class Domains:
         low, high = bounds_of(self.regulation, name)
         marks: set[Money] = {edge for member in group for edge in bounds_of(self.regulation, member)}
         marks |= {self._ordinary(member) for member in group}
-        marks |= {_number(literal) for literal in _constants(group, trees)}
+        marks |= {_number(other) for one, other in compared(trees) if one in group and isinstance(other, Literal)}
         between = _amounts_between if name.type.kind is Kind.RUPIAH else _between
         inner = chain.from_iterable(
             between(one, other, len(group), answering) for one, other in pairwise(sorted(marks))
@@ -163,12 +163,6 @@ def _number(literal: Literal) -> Money:
 
 def _subsets(words: tuple[str, ...]) -> Iterator[tuple[str, ...]]:
     return chain.from_iterable(combinations(words, size) for size in range(len(words) + 1))
-
-
-def _constants(group: frozenset[Symbol], trees: tuple[Condition, ...]) -> Iterator[Literal]:
-    for name, other in compared(trees):
-        if name in group and isinstance(other, Literal):
-            yield other
 
 
 def _compared_groups(names: Iterable[Symbol], trees: tuple[Condition, ...]) -> dict[Symbol, frozenset[Symbol]]:

@@ -6,7 +6,7 @@ itself is a boundary, the regulation's own is none then.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from datetime import date, timedelta
 from itertools import product
 from typing import Any, Final
@@ -14,7 +14,7 @@ from typing import Any, Final
 from attrs import frozen
 
 from pbj_rules.analysis.domains import ABSENT, Domains, compared
-from pbj_rules.analysis.walks import Walks, names_read
+from pbj_rules.analysis.walks import Asked, Walk, Walks, names_read
 from pbj_rules.language.python import compile_condition
 from pbj_rules.language.tree import (
     And,
@@ -66,6 +66,16 @@ class Guesses:
             return (self.day, *self.domains[name])
         return self.domains[name]
 
+    def walk_answers(
+        self, walks: Walks, walk: Walk, asked: Asked, symbols: Collection[Symbol]
+    ) -> Iterator[tuple[tuple[Any, ...], Walk]]:
+        """The walks on, by the values given here to the missing facts."""
+        for values in product(*(self.values(symbol) for symbol in symbols)) if symbols else ():
+            case = walk.case
+            for symbol, value in zip(symbols, values, strict=True):
+                case = case.with_answer(symbol, asked.visit, value)
+            yield values, walks.walk(case)
+
     def distance(self, name: Symbol, before: Any, after: Any) -> int:
         """How far a value is from the one before; where there was none, from the nearest threshold."""
         if name.type.kind in (Kind.FLAG, Kind.TEXT):
@@ -99,10 +109,9 @@ class Guesses:
         numbered = list(enumerate(entries, 1))
         if len(numbered) <= _ENTRIES or not all(name.name in known for name in _outer(rule.condition)):
             return numbered[:_ENTRIES]
-        others = iter([item for item in numbered if not self.matches(rule, known, item[1])][:_ENTRIES])
-        return sorted(
-            (*(item for item in numbered if self.matches(rule, known, item[1])), *others), key=lambda item: item[0]
-        )
+        others = [number for number, entry in numbered if not self.matches(rule, known, entry)]
+        skipped = set(others[_ENTRIES:])
+        return [(number, entry) for number, entry in numbered if number not in skipped]
 
     def entries(
         self, rule: Exists, kinds: Iterable[str], known: Mapping[str, Any], entry: Mapping[str, Any] | None

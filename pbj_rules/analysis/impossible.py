@@ -13,6 +13,7 @@ from pbj_rules.regulation.decisions import Branch
 from pbj_rules.regulation.flow import successors
 from pbj_rules.regulation.known import END
 from pbj_rules.regulation.tables import Row
+from pbj_rules.values.money import Money
 
 __all__ = ["why_impossible"]
 
@@ -20,11 +21,10 @@ __all__ = ["why_impossible"]
 def why_impossible(walks: Walks, wanted: Wanted) -> str:
     """One sentence: the SOP is not walked, the branch cannot hold, a branch before it cannot, or there is no loop."""
     row, case = wanted.row, walks.base
-    sop = row.id.partition("/")[0]
     if row.id not in {one.id for one in walks.rows()}:
         return (
-            f"baris {row.id} tidak dilalui: kasus ini mulai di SOP {case.sop}, yang tidak menjalankan SOP {sop}. "
-            f"Tanyakan pada kasus yang mulai di {sop}"
+            f"baris {row.id} tidak dilalui: kasus ini mulai di SOP {case.sop}, yang tidak menjalankan SOP {row.sop}. "
+            f"Tanyakan pada kasus yang mulai di {row.sop}"
         )
     settings = walks.settings
     dead = list(_dead(walks, settings))
@@ -42,7 +42,7 @@ def why_impossible(walks: Walks, wanted: Wanted) -> str:
     return f"tidak ada fakta yang membawa kasus ini ke nilai itu di baris {row.id}"
 
 
-def _dead(walks: Walks, settings: dict[str, int]) -> Iterator[tuple[Row, Branch]]:
+def _dead(walks: Walks, settings: dict[str, Money]) -> Iterator[tuple[Row, Branch]]:
     """The branches that no values make hold under the settings of the case."""
     possible = Enumeration(walks.regulation)
     for row in walks.rows():

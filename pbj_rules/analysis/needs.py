@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from collections import deque
 from collections.abc import Callable, Collection, Hashable, Iterator, Mapping
-from itertools import product
 from os import PathLike
 from typing import Any, Final, TypeAlias
 
@@ -128,22 +127,12 @@ class _Search:
                 for symbol in open_here:
                     self.askers.setdefault(symbol, {})[before] = asked
                 self.note_read_again(walk, asked)
-                answered = dict(self.answered(guesses, walk, asked, open_here))
+                answered = dict(guesses.walk_answers(self.walks, walk, asked, open_here))
                 self.note_deciding(open_here, {values: on.asked[number].nilai for values, on in answered.items()})
                 waiting.extend((on, number + 1, before) for on in answered.values())
             else:
                 if walk.selesai:
                     self.following.setdefault(before, {})[_END] = None
-
-    def answered(
-        self, guesses: Guesses, walk: Walk, asked: Asked, symbols: Collection[Symbol]
-    ) -> Iterator[tuple[tuple[Any, ...], Walk]]:
-        """The walks on, by the values given here to the missing facts."""
-        for values in product(*(guesses.values(symbol) for symbol in symbols)) if symbols else ():
-            case = walk.case
-            for symbol, value in zip(symbols, values, strict=True):
-                case = case.with_answer(symbol, asked.visit, value)
-            yield values, self.walks.walk(case)
 
     def note_deciding(self, symbols: Collection[Symbol], decided: Mapping[tuple[Any, ...], str | None]) -> None:
         """Notes the facts that alone, whatever the others are, change what is decided."""

@@ -6,7 +6,9 @@ The evaluator walks; nothing here decides anything. Two walks that stand before 
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
+from functools import cached_property
 from typing import Any, Final
 
 from attrs import field, frozen
@@ -69,23 +71,11 @@ class Walks:
     program: Program
     base: Case
     _ahead: dict[tuple[str, str], tuple[str, ...]] = field(factory=dict, init=False, repr=False)
-    _given: dict[str, int] = field(init=False, repr=False)
-    _shared: tuple[str, ...] = field(init=False, repr=False)
-    _named: frozenset[str] = field(init=False, repr=False)
 
     @classmethod
     def of(cls, engine: Engine, case: Case) -> Walks:
         """Those of a case under the law that decides it."""
         return cls(engine.under(engine.ruling(case).regulation.id).program(case.sop), case)
-
-    def __attrs_post_init__(self) -> None:
-        given = {row.id: self._answers_given(row) for row in self.rows() if row.keputusan}
-        object.__setattr__(self, "_given", given)
-        object.__setattr__(self, "_shared", self._asked_twice())
-        steering = [rule for rule in self.program.rules if rule.kind in (RuleKind.DECIDE, RuleKind.CALL)]
-        names = (name for rule in steering for name in rule.names if name.source is Source.DECISION)
-        named = {name.name.removeprefix("keputusan.") for name in names}
-        object.__setattr__(self, "_named", frozenset(named))
 
     @property
     def regulation(self) -> Regulation:
@@ -143,11 +133,25 @@ class Walks:
         caller, status = "", FINISHED
         visits: dict[str, int] = {}
         decided: dict[str, str] = {}
+
+        def describe_rest(row: Row, decision: Decision) -> tuple[Any, ...]:
+            used = {name: min(visit, self._given[name] + (name == row.id)) for name, visit in visits.items()}
+            return (
+                decision.id,
+                row.id,
+                caller,
+                status,
+                tuple((name, visit) for name, visit in sorted(used.items()) if self._given[name]),
+                tuple((name, value) for name, value in sorted(decided.items()) if name in self._named),
+                tuple((name, memory.constants.get(name), case.fakta.get(name)) for name in self.ahead(row, caller)),
+                None if case.daftar_hitam is self.base.daftar_hitam else _frozen(case.daftar_hitam),
+            )
+
         for firing in trace.firings:
             rule = firing.rule
             if rule.branch is not None and rule.decision is not None:
                 visits[rule.row.id] = firing.visit
-                rest = self._rest(case, memory, rule.row, rule.decision, caller, status, visits, decided)
+                rest = describe_rest(rule.row, rule.decision)
                 yield Asked(rule.row, rule.decision, firing.visit, caller, rule.branch.nilai, (), rest)
                 decided[rule.decision.id] = rule.branch.nilai
             if rule.kind is RuleKind.CALL:
@@ -159,47 +163,27 @@ class Walks:
         if decision is not None:
             row = self.regulation.row(trace.stage.partition(":")[2].partition("#")[0])
             visits[row.id] = trace.visit
-            rest = self._rest(case, memory, row, decision, caller, status, visits, decided)
+            rest = describe_rest(row, decision)
             missing = unanswered(self.program, memory, trace)
             yield Asked(row, decision, trace.visit, caller, None, missing, rest)
 
-    def _rest(
-        self,
-        case: Case,
-        memory: Memory,
-        row: Row,
-        decision: Decision,
-        caller: str,
-        status: str,
-        visits: dict[str, int],
-        decided: dict[str, str],
-    ) -> tuple[Any, ...]:
-        used = {name: min(visit, self._given[name] + (name == row.id)) for name, visit in visits.items()}
-        return (
-            decision.id,
-            row.id,
-            caller,
-            status,
-            tuple((name, visit) for name, visit in sorted(used.items()) if self._given[name]),
-            tuple((name, value) for name, value in sorted(decided.items()) if name in self._named),
-            tuple((name, memory.constants.get(name), case.fakta.get(name)) for name in self.ahead(row, caller)),
-            None if case.daftar_hitam is self.base.daftar_hitam else _frozen(case.daftar_hitam),
-        )
+    @cached_property
+    def _given(self) -> dict[str, int]:
+        asked = {row.id: [name.name for one in row.keputusan for name in one.fakta] for row in self.rows()}
+        return {row: max((len(self.base.fakta.get(name, ())) for name in asked[row]), default=0) for row in asked}
 
-    def _answers_given(self, row: Row) -> int:
-        names = [name.name for decision in row.keputusan for name in decision.fakta]
-        return max((len(self.base.fakta.get(name, ())) for name in names), default=0)
-
-    def _asked_twice(self) -> tuple[str, ...]:
+    @cached_property
+    def _shared(self) -> set[str]:
         """Answers that serve more than one decision, so that what was said at one is known at the other."""
-        names = [
-            name.name
-            for row in self.rows()
-            for decision in row.keputusan
-            for name in decision.fakta
-            if name.source is Source.ANSWER
-        ]
-        return tuple(sorted({name for name in names if names.count(name) > 1}))
+        asked = (name for row in self.rows() for decision in row.keputusan for name in decision.fakta)
+        counts = Counter(name.name for name in asked if name.source is Source.ANSWER)
+        return {name for name, count in counts.items() if count > 1}
+
+    @cached_property
+    def _named(self) -> set[str]:
+        steering = [rule for rule in self.program.rules if rule.kind in (RuleKind.DECIDE, RuleKind.CALL)]
+        names = (name for rule in steering for name in rule.names if name.source is Source.DECISION)
+        return {name.name.removeprefix("keputusan.") for name in names}
 
 
 def names_read(regulation: Regulation, decision: Decision) -> tuple[Symbol, ...]:

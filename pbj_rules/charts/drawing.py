@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+
 from attrs import frozen
 
 from pbj_rules.charts.sop_flow import Sign
@@ -19,6 +21,12 @@ class Box:
     top: float
     width: float
     height: float
+
+    @classmethod
+    def around(cls, points: Iterable[Point]) -> Box:
+        """Return the smallest rectangle that holds the points."""
+        xs, ys = zip(*points, strict=True)
+        return cls(min(xs), min(ys), max(xs) - min(xs), max(ys) - min(ys))
 
     @property
     def right(self) -> float:
@@ -77,6 +85,4 @@ class Drawing:
         boxes = [*(shape.box for shape in self.shapes), *(mark.box for mark in self.marks)]
         points = [point for line in self.lines for point in line.points]
         points += [corner for box in boxes for corner in ((box.left, box.top), (box.right, box.bottom))]
-        left, top = (min(point[axis] for point in points) for axis in (0, 1))
-        right, bottom = (max(point[axis] for point in points) for axis in (0, 1))
-        return Box(left, top, right - left, bottom - top)
+        return Box.around(points)

@@ -11,7 +11,7 @@ from attrs import frozen
 from pbj_rules.charts.chart import STRIP, Chart
 from pbj_rules.charts.drawing import Drawing
 from pbj_rules.charts.metrics import LINE_SPACING, MM_PER_POINT, wrapped
-from pbj_rules.charts.printed import Line, PlacedRow, PrintedRow, PrintedTable
+from pbj_rules.charts.printed import Line, PlacedRow, PrintedTable
 from pbj_rules.charts.sop_flow import Edge, Node, Sign, flow_of
 from pbj_rules.ooxml.tables import PAD
 
@@ -114,34 +114,19 @@ def _row_heights(table: PrintedTable, widths: Sequence[float], nodes: dict[str, 
     """The height of each row; cells that several rows share are given the room that they lack by these rows."""
     start = 2 + len(table.lanes)
     heights: list[float] = []
-    quality: list[float] = []
     for row in table.rows:
         if row.row is None:
             heights.append(_BLANK_ROW)
-            quality.append(0.0)
             continue
         margin = _text_height([Line("", aside.text) for aside in row.asides], widths[-1])
         heights.append(max(_LEAST[nodes[row.row.id].sign], _text_height(row.charted, widths[1]), margin))
-        quality.append(
-            max(
-                _text_height(lines, width)
-                for lines, width in zip(row.quality, widths[start : table.columns], strict=False)
-            )
-        )
-    for first, last in _groups(table.rows):
-        missing = quality[first] - sum(heights[first:last])
+    firsts = [number for number, row in enumerate(table.rows) if not number or not row.shared]
+    for first, last in pairwise([*firsts, len(table.rows)]):  # runs of rows whose quality cells are one
+        needed = max(map(_text_height, table.rows[first].quality, widths[start : table.columns]))
+        missing = needed - sum(heights[first:last])
         for number in range(first, last):
             heights[number] += max(0.0, missing) / (last - first)
     return [round(height, 2) for height in heights]
-
-
-def _groups(rows: Sequence[PrintedRow]) -> Iterator[tuple[int, int]]:
-    """Runs of rows whose quality cells are one: mostly of a single row."""
-    first = 0
-    for number in range(1, len(rows) + 1):
-        if number == len(rows) or not rows[number].shared:
-            yield first, number
-            first = number
 
 
 def _pages(heights: Sequence[float], rooms: Sequence[float]) -> list[list[int]]:

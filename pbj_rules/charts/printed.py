@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Final
@@ -42,6 +43,9 @@ class Line:
 
     marker: str
     text: str
+
+    def __str__(self) -> str:
+        return f"{self.marker} {self.text}".strip()
 
 
 @frozen
@@ -212,14 +216,8 @@ def _items(items: Sequence[Item]) -> tuple[Line, ...]:
 
 def _blanks(regulation: Regulation, sop: Sop) -> dict[str, int]:
     """How many blank rows follow a row; the register of anomalies names each of them."""
-    counts: dict[str, int] = {}
-    for anomaly in regulation.anomali.values():
-        for place in anomaly.baris:
-            of, _, label = place.partition("/")
-            if of == sop.id and _BLANK in label:
-                above = label.partition(_BLANK)[0]
-                counts[above] = counts.get(above, 0) + 1
-    return counts
+    places = (place.partition("/") for anomaly in regulation.anomali.values() for place in anomaly.baris)
+    return Counter(label.partition(_BLANK)[0] for of, _, label in places if of == sop.id and _BLANK in label)
 
 
 def _sharing(regulation: Regulation, sop: Sop) -> frozenset[str]:

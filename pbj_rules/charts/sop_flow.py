@@ -76,16 +76,10 @@ def _node(row: Row, rows: Sequence[Row], lanes: dict[str, int], edges: Sequence[
 
 def _lane(row: Row, rows: Sequence[Row], lanes: dict[str, int], edges: Sequence[Edge]) -> int:
     """The column of a row's actor; a start stands where it leads, an end below what came last."""
-    if row.pelaksana is not None and row.pelaksana.peran in lanes:
-        return lanes[row.pelaksana.peran]
+    roles = {one.id: one.pelaksana.peran for one in rows if one.pelaksana is not None}
     next_to = [edge.target for edge in edges if edge.source == row.id]
     next_to += [edge.source for edge in reversed(edges) if edge.target == row.id]
-    neighbours = {other.id: other for other in rows if other.id in next_to and other.pelaksana is not None}
-    for name in next_to:
-        performer = neighbours[name].pelaksana if name in neighbours else None
-        if performer is not None and performer.peran in lanes:
-            return lanes[performer.peran]
-    return 0
+    return next((lanes[roles[name]] for name in (row.id, *next_to) if roles.get(name) in lanes), 0)
 
 
 def _edges(row: Row) -> Iterator[Edge]:

@@ -33,19 +33,18 @@ def sheet_svg(sheet: Sheet, title: str) -> str:
     (page, *_) = sheet.pages
     width, height = sum(sheet.widths), page.rows[-1].bottom
     body = [*_head(sheet), *_rows(sheet, page.rows), *_drawn(page.drawing)]
-    return _document(Box(-_MARGIN, -_MARGIN, width + 2 * _MARGIN, height + 2 * _MARGIN), title, body)
-
-
-def _document(box: Box, title: str, body: Sequence[str]) -> str:
-    return (
+    box = Box(-_MARGIN, -_MARGIN, width + 2 * _MARGIN, height + 2 * _MARGIN)
+    opening = (
         f'<svg xmlns="http://www.w3.org/2000/svg" viewBox="{_n(box.left)} {_n(box.top)} {_n(box.width)} '
         f'{_n(box.height)}" width="{_n(box.width)}mm" height="{_n(box.height)}mm" role="img" '
         f'aria-label={quoteattr(title)} font-family="{FACES}" fill="{_INK}" '
-        f'stroke-width="{_STROKE}"><title>{escape(title)}</title>\n'
-        f'<rect x="{_n(box.left)}" y="{_n(box.top)}" width="{_n(box.width)}" height="{_n(box.height)}" fill="#fff"/>\n'
-        + "\n".join(body)
-        + "\n</svg>\n"
+        f'stroke-width="{_STROKE}"><title>{escape(title)}</title>'
     )
+    return "\n".join((opening, f'<rect {_format_box(box)} fill="#fff"/>', *body, "</svg>\n"))
+
+
+def _format_box(box: Box) -> str:
+    return f'x="{_n(box.left)}" y="{_n(box.top)}" width="{_n(box.width)}" height="{_n(box.height)}"'
 
 
 def _n(number: float) -> str:
@@ -74,18 +73,15 @@ def _lefts(widths: Sequence[float]) -> list[float]:
     return [sum(widths[:number]) for number in range(len(widths) + 1)]
 
 
-def _cell(box: Box, fill: str = "none") -> str:
-    return (
-        f'<rect x="{_n(box.left)}" y="{_n(box.top)}" width="{_n(box.width)}" height="{_n(box.height)}" '
-        f'fill="{fill}" stroke="{_INK}"/>'
-    )
+def _cell(box: Box, fill: str) -> str:
+    return f'<rect {_format_box(box)} fill="{fill}" stroke="{_INK}"/>'
 
 
 def _rows(sheet: Sheet, rows: Sequence[PlacedRow]) -> Iterator[str]:
     lefts, lanes = _lefts(sheet.widths), len(sheet.table.lanes)
     for number, placed in enumerate(rows):
         printed = placed.printed
-        columns: dict[int, Sequence[Line]] = {0: _plain(printed.number), 1: printed.charted}
+        columns: dict[int, Sequence[Line]] = {0: (Line("", printed.number),), 1: printed.charted}
         columns.update(dict.fromkeys(range(2, 2 + lanes), ()))
         bottom = placed.bottom
         if not printed.shared:
@@ -104,10 +100,6 @@ def _rows(sheet: Sheet, rows: Sequence[PlacedRow]) -> Iterator[str]:
             box = Box(lefts[-2], placed.top, sheet.widths[-1], placed.height)
             yield from _text([Line("", aside.text) for aside in printed.asides], box, centred=False)
         yield "</g>"
-
-
-def _plain(text: str) -> tuple[Line, ...]:
-    return (Line("", text),) if text else ()
 
 
 def _text(lines: Sequence[Line], box: Box, *, centred: bool) -> Iterator[str]:
@@ -185,8 +177,7 @@ def _shape(shape: Shape) -> Iterator[str]:
         yield f'<polygon points="{_points((*corners, (box.left, knee)))}" {look}/>'
     else:
         round_ = f' rx="{_n(box.height / 2)}"' if shape.sign is Sign.CAPSULE else ""
-        place = f'x="{_n(box.left)}" y="{_n(box.top)}" width="{_n(box.width)}" height="{_n(box.height)}"'
-        yield f"<rect {place}{round_} {look}/>"
+        yield f"<rect {_format_box(box)}{round_} {look}/>"
     if shape.text:
         yield from _centred((shape.text,), box, MARK_POINTS)
 

@@ -13,9 +13,8 @@ from rich.console import Console
 from rich.table import Table
 from rich.text import Text
 
-from pbj_rules.audit.matrix.captions import summary_of
 from pbj_rules.audit.matrix.collecting import build_matrix
-from pbj_rules.audit.matrix.contents import Matrix, MatrixRow, Orphan
+from pbj_rules.audit.matrix.contents import Matrix, MatrixRow, Orphan, summary_of
 from pbj_rules.audit.matrix.page import matrix_page
 from pbj_rules.audit.matrix.sources import Accepted, Sources, Template
 from pbj_rules.checks.telling import ToldCheck

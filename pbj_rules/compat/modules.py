@@ -18,6 +18,8 @@ MOVED: Final = {
     "asking": "evaluation.question",
     "assurance": "compat.assurance",
     "audit.commands": "cli",
+    "audit.matrix.captions": "audit.matrix.contents",
+    "audit.matrix.refusals": "audit.matrix.collecting",
     "blacklist": "sanctions.blacklist",
     "cache": "support.cache",
     "case_file": "evaluation.case_reader",

@@ -4,14 +4,15 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator
-from itertools import chain, groupby
+from functools import cached_property
+from itertools import groupby
 from typing import Final
 
-from attrs import field, frozen
+from attrs import frozen
 
 from pbj_rules.analysis.conflicts import Conflict, conflicts
 from pbj_rules.explanation.citing import links_in, with_links
-from pbj_rules.explanation.paragraphs import Look, Paragraph, Span, Style, Table, TableRow, anchor_of, plain
+from pbj_rules.explanation.paragraphs import Look, Paragraph, Span, Style, Table, TableRow, anchor_of, join_spans, plain
 from pbj_rules.explanation.rules import article_link, law_anchor, short_title
 from pbj_rules.regulation.citations import Ended, Override, Validity
 from pbj_rules.regulation.laws import Law, same_words
@@ -41,10 +42,9 @@ class Departures:
     regulation: Regulation
     versions: tuple[Regulation, ...] = ()
     laws: tuple[Law, ...] = ()
-    points: tuple[Conflict, ...] = field(init=False)
 
-    @points.default
-    def _points(self) -> tuple[Conflict, ...]:
+    @cached_property
+    def points(self) -> tuple[Conflict, ...]:
         return conflicts(self.regulation, self.versions)
 
     @property
@@ -101,7 +101,7 @@ class Departures:
         point = of.pokok
         name = [Paragraph((Span(f"{number}. {point.pokok}", Look.STRONG),)), plain(point.sifat, Style.NOTE)]
         rows = (Span(f"baris {row.partition('/')[2]}", link=anchor_of("baris", row)) for row in of.baris)
-        name.append(Paragraph(_listed(rows), Style.NOTE))
+        name.append(Paragraph(join_spans(rows), Style.NOTE))
         words = (plain(f"“{point.teks.kutipan}”"),) if point.teks is not None else (plain("Tidak mengaturnya."),)
         effect = [plain("Dijalankan bila hukum ini dipilih." if point.mengubah else "Hanya dicatat.")]
         if of.ditiadakan:
@@ -150,11 +150,7 @@ class Departures:
         """Which points quote an article, each leading to its place."""
         names = ((f"pokok {number}", self.points[number - 1].pokok.id) for number in numbers)
         links = (Span(name, link=anchor_of("pengecualian", point)) for name, point in names)
-        return Paragraph((Span("Dikutip pada "), *_listed(links), Span(".")), Style.NOTE)
-
-
-def _listed(spans: Iterable[Span]) -> tuple[Span, ...]:
-    return tuple(chain.from_iterable((Span(", "), span) for span in spans))[1:]
+        return Paragraph((Span("Dikutip pada "), *join_spans(links), Span(".")), Style.NOTE)
 
 
 def _told(one: Override | Ended) -> Iterator[Paragraph]:

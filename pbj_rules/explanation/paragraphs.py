@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import enum
 import re
+from collections.abc import Iterable
+from itertools import chain
 from typing import Final
 from zlib import crc32
 
 from attrs import frozen
 
-__all__ = ["Look", "Paragraph", "Span", "Style", "Table", "TableRow", "anchor_of", "plain"]
+__all__ = ["Look", "Paragraph", "Span", "Style", "Table", "TableRow", "anchor_of", "join_spans", "plain"]
 
 _LONGEST: Final = 40
 
@@ -91,3 +93,7 @@ def anchor_of(kind: str, name: str) -> str:
     """
     anchor = f"{kind}_{re.sub('[^a-zA-Z0-9]', '_', name)}"
     return anchor if len(anchor) <= _LONGEST else f"{anchor[: _LONGEST - 9]}_{crc32(name.encode()):08x}"
+
+
+def join_spans(spans: Iterable[Span]) -> tuple[Span, ...]:
+    return tuple(chain.from_iterable((Span(", "), span) for span in spans))[1:]

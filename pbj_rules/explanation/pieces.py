@@ -10,14 +10,14 @@ from attrs import field, frozen
 
 from pbj_rules.explanation.cases import basis_in_short
 from pbj_rules.explanation.facts import possible_answers
-from pbj_rules.explanation.rules import RuleTeller
+from pbj_rules.explanation.rules import RuleTeller, format_items
 from pbj_rules.language.python import Writer
 from pbj_rules.language.saying import say_value
 from pbj_rules.language.tree import Condition
 from pbj_rules.regulation.citations import Basis, Citation
 from pbj_rules.regulation.decisions import Branch, Decision
 from pbj_rules.regulation.model import Regulation
-from pbj_rules.regulation.tables import Item, Row, Transition
+from pbj_rules.regulation.tables import Row, Transition
 from pbj_rules.regulation.vocabulary import Anomaly, Fact, Parameter
 
 __all__ = ["Piece", "PieceTeller"]
@@ -115,9 +115,9 @@ class PieceTeller:
         named = tuple(named)
         parts = (
             *self.performer(row),
-            _text("kelengkapan", "Kelengkapan", _listed(row.kelengkapan)),
+            _text("kelengkapan", "Kelengkapan", format_items(row.kelengkapan)),
             _text("waktu", "Waktu", row.waktu),
-            _text("output", "Output", _listed(row.output)),
+            _text("output", "Output", format_items(row.output)),
             _text("keterangan", "Keterangan", row.keterangan),
             *(piece for piece in named if piece.jenis != "anomali"),
             *map(self.decision, row.keputusan),
@@ -208,10 +208,6 @@ class PieceTeller:
 
 def _text(kind: str, title: str, words: str) -> Piece:
     return Piece(kind, "", title, words, words)
-
-
-def _listed(items: Iterable[Item]) -> str:
-    return "; ".join(f"{item.penanda} {item.teks}".strip() for item in items)
 
 
 def _code(tree: Condition | None) -> str:

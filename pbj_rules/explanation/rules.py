@@ -3,22 +3,22 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import Final
 
 from attrs import evolve, frozen
 
-from pbj_rules.explanation.paragraphs import Look, Paragraph, Span, Style, anchor_of, plain
+from pbj_rules.explanation.paragraphs import Look, Paragraph, Span, Style, anchor_of, join_spans, plain
 from pbj_rules.language.saying import say
 from pbj_rules.language.tree import Condition, Source, Term
 from pbj_rules.regulation.citations import Article, Basis, Citation
 from pbj_rules.regulation.decisions import Branch, Decision
 from pbj_rules.regulation.known import END
 from pbj_rules.regulation.model import Regulation
-from pbj_rules.regulation.tables import Call, Performer, Row, RowDocument
+from pbj_rules.regulation.tables import Call, Item, Performer, Row, RowDocument
 from pbj_rules.values.formatting import rangkai
 
-__all__ = ["RuleTeller", "activity_in_short", "article_link", "how_known", "law_anchor", "short_title"]
+__all__ = ["RuleTeller", "activity_in_short", "article_link", "format_items", "how_known", "law_anchor", "short_title"]
 
 _FEW: Final = 3  # words that are too few to know an activity by
 
@@ -149,11 +149,9 @@ class RuleTeller:
             lead = Span("Dibaca:", Look.READ) if read else Span("Catatan:", Look.FAINT)
             yield Paragraph((lead, Span(f" {citation.penjelasan}")), Style.QUOTE)
 
-    def anomalies(self, names: tuple[str, ...]) -> Iterator[Span]:
+    def anomalies(self, names: tuple[str, ...]) -> tuple[Span, ...]:
         """The names of anomalies, each leading to its entry in the register."""
-        for number, name in enumerate(names):
-            yield from [Span(", ")] if number else []
-            yield Span(name, link=anchor_of("anomali", name))
+        return join_spans(Span(name, link=anchor_of("anomali", name)) for name in names)
 
     def place(self, row_id: str) -> Span:
         """The name of a row of the same table, leading to it."""
@@ -187,3 +185,7 @@ def activity_in_short(row: Row) -> str:
 def how_known(performer: Performer) -> str:
     """Whether the text names who does a row, or how sure the inference is."""
     return f"disimpulkan, keyakinan {performer.keyakinan}" if performer.disimpulkan else "tersurat"
+
+
+def format_items(items: Iterable[Item]) -> str:
+    return "; ".join(f"{item.penanda} {item.teks}".strip() for item in items)

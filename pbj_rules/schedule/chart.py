@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import date, timedelta
 from typing import Final
 
-from attrs import field, frozen
+from attrs import frozen
 
 from pbj_rules.charts.canvas import GREY, INK, Canvas, short
 from pbj_rules.regulation.calendar import Calendar
@@ -28,30 +28,20 @@ _MOST_DAYS: Final = 150  # beyond which single days off are too thin to be seen
 
 def schedule_chart(schedule: Schedule, calendar: Calendar) -> bytes:
     """The chart as an SVG document."""
-    return _Chart(schedule, calendar).drawn()
+    stages = shown_stages(schedule)
+    first = min((stage.mulai for stage in stages if stage.mulai is not None), default=schedule.mulai)
+    ends = [stage.selesai for stage in stages if stage.selesai is not None]
+    ends += [limit.selesai for stage in stages for limit in stage.tenggat]
+    return _Chart(schedule, calendar, stages, first, max(ends, default=first)).drawn()
 
 
 @frozen
 class _Chart:
     schedule: Schedule
     calendar: Calendar
-    stages: tuple[Tahap, ...] = field(init=False)
-    first: date = field(init=False)
-    last: date = field(init=False)
-
-    @stages.default
-    def _stages(self) -> tuple[Tahap, ...]:
-        return shown_stages(self.schedule)
-
-    @first.default
-    def _first(self) -> date:
-        return min((stage.mulai for stage in self.stages if stage.mulai is not None), default=self.schedule.mulai)
-
-    @last.default
-    def _last(self) -> date:
-        days = [stage.selesai for stage in self.stages if stage.selesai is not None]
-        days += [limit.selesai for stage in self.stages for limit in stage.tenggat]
-        return max(days, default=self.first)
+    stages: tuple[Tahap, ...]
+    first: date
+    last: date
 
     def x(self, day: date) -> float:
         """Where a day begins."""

@@ -63,7 +63,8 @@ def _scheduled(engine: Engine, calendar: Calendar, case: Case, result: Result | 
 
     def plan_from(start: date) -> _Plan:
         begun = evolve(case, tanggal=start)
-        return _Plan(regulation, calendar, begun, len(done.jalur), bool(done.menunggu), known).laid(result)
+        before = start - _ONE_DAY
+        return _Plan(regulation, calendar, begun, len(done.jalur), bool(done.menunggu), known, before).laid(result)
 
     plan, start = plan_from(case.tanggal), case.tanggal
     moves = case.isian.get("jadwal") is not None
@@ -177,19 +178,15 @@ class _Plan:
     walked: int
     waits: bool
     papers: Mapping[tuple[str, int], list[date]]
+    before: date | None
     stages: list[Tahap] = field(factory=list)
     begins: dict[str, date | None] = field(factory=dict)
     ends: dict[str, date | None] = field(factory=dict)
     visits: Counter[str] = field(factory=Counter)
     running: int | None = None
     own_times: dict[int, Time] = field(factory=dict)
-    before: date | None = field(init=False)
     contracted: date | None = None
     late: int = 0
-
-    @before.default
-    def _day_before(self) -> date:
-        return self.case.tanggal - _ONE_DAY
 
     def laid(self, result: Result) -> _Plan:
         calling = {step.baris for step in result.jejak if step.jenis == "panggil"}

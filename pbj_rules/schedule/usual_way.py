@@ -5,12 +5,11 @@ The tables name the ordinary outcome first; one that ends the procurement is tak
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from functools import lru_cache
-from itertools import product
 
 from pbj_rules.analysis.guesses import Guesses
-from pbj_rules.analysis.walks import Asked, Walk, Walks
+from pbj_rules.analysis.walks import Asked, Walks
 from pbj_rules.case.model import Case
 from pbj_rules.errors import PbjError
 from pbj_rules.evaluation.program import Program
@@ -36,7 +35,8 @@ def carried_on(program: Program, case: Case) -> tuple[Case, tuple[Dianggap, ...]
         here = len(walk.asked) - 1
         if len(assumed) > _MOST or not walk.asked[here].kurang:
             raise PbjError("jalan biasa kasus ini tidak sampai ke akhirnya: lengkapi dulu kasusnya")
-        walk = min(_answered(walks, guesses, walk), key=lambda on: _turn(on.asked[here], assumed))
+        answered = dict(guesses.walk_answers(walks, walk, walk.asked[here], walk.asked[here].kurang))
+        walk = min(answered.values(), key=lambda on: _turn(on.asked[here], assumed))
         asked = walk.asked[here]
         assumed.append(
             Dianggap(
@@ -47,16 +47,6 @@ def carried_on(program: Program, case: Case) -> tuple[Case, tuple[Dianggap, ...]
             )
         )
     return walk.case, tuple(assumed)
-
-
-def _answered(walks: Walks, guesses: Guesses, walk: Walk) -> Iterator[Walk]:
-    """The walks on, by every answer that makes a difference."""
-    asked = walk.asked[-1]
-    for values in product(*(guesses.values(symbol) for symbol in asked.kurang)):
-        case = walk.case
-        for symbol, value in zip(asked.kurang, values, strict=True):
-            case = case.with_answer(symbol, asked.visit, value)
-        yield walks.walk(case)
 
 
 def _turn(asked: Asked, before: Iterable[Dianggap]) -> tuple[bool, bool, int]:

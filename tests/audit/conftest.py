@@ -12,7 +12,8 @@ from tests.perbup_samples import PERBUP_SAMPLES
 
 @pytest.fixture(scope="session")
 def scenarios(engine: Engine) -> Scenarios:
-    return Scenarios.from_files(PERBUP_SAMPLES, engine.regulation)
+    cases = {f"{path.parent.name}/{path.stem}": engine.read(path) for path in PERBUP_SAMPLES}
+    return Scenarios.from_cases(cases, engine.regulation)
 
 
 @pytest.fixture(scope="session")

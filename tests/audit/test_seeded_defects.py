@@ -263,8 +263,9 @@ def test_the_scenarios_find_rules_that_fit_each_other_and_are_wrong(
     assert run(capsys, "prove", "--rules", str(rules), "--json")[0] == 0, "nothing that a proof could find"
     pairs = [
         (before, after)
-        for accepted, result in scenarios.differing(load_regulation(rules))
-        for before, after in zip(accepted.keputusan, result.keputusan if result is not None else (), strict=False)
+        for name, result in scenarios.compare(load_regulation(rules))
+        if not isinstance(result, str)
+        for before, after in zip(scenarios.accepted[name].keputusan, result.keputusan, strict=False)
         if before.id == after.id == decision
     ]
     assert any((found, expected) in ((now.nilai, was.nilai), (now.lanjut, was.lanjut)) for was, now in pairs)

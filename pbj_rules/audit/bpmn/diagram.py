@@ -11,7 +11,7 @@ from typing import Final
 
 from attrs import frozen
 
-from pbj_rules.audit.bpmn.labelling import Label, labelled
+from pbj_rules.audit.bpmn.labelling import labelled
 from pbj_rules.audit.bpmn.measures import EVENT, PAPER, TASK_HEIGHT, paper_label, paper_width, sized, text_box
 from pbj_rules.audit.bpmn.process import Kind, Node, Process
 from pbj_rules.charts.drawing import Box, Point, Polyline, Shape
@@ -43,7 +43,7 @@ class Paper:
     id: str
     node: str
     box: Box
-    label: Label
+    label: Box
     line: tuple[Point, Point]
 
 
@@ -54,10 +54,10 @@ class Diagram:
     pool: Box
     lanes: tuple[Box, ...]
     nodes: Mapping[str, Box]
-    names: Mapping[str, Label]
+    names: Mapping[str, Box]
     papers: tuple[Paper, ...]
     flows: Mapping[str, tuple[Point, ...]]
-    marks: Mapping[str, Label]
+    marks: Mapping[str, Box]
 
 
 @frozen
@@ -71,13 +71,12 @@ class _Placer:
         nodes = self.nodes(along, lanes)
         names = {node.id: label for node in self.process.nodes if (label := _name(node, nodes[node.id])) is not None}
         papers = tuple(paper for node in self.process.nodes for paper in self.papers(node, nodes[node.id]))
-        flows = self.flows(lanes, nodes, names, papers)
-        solid = [*nodes.values(), *(paper.box for paper in papers)]
-        written = [*(label.box for label in names.values()), *(paper.label.box for paper in papers)]
+        obstacles = [*names.values(), *(box for paper in papers for box in (paper.box, paper.label))]
+        flows = self.flows(lanes, nodes, obstacles, papers)
         lines = [*flows.values(), *(paper.line for paper in papers)]
         texts = {flow.id: (flow.name, flows[flow.id]) for flow in self.process.flows if flow.name}
         pool = Box(_LEFT, _TOP, lanes[0].width + _HEAD, sum(lane.height for lane in lanes))
-        marks = labelled(texts, _NARROW, solid, written, lines, lanes)
+        marks = labelled(texts, _NARROW, [*nodes.values(), *obstacles], lines, lanes)
         return Diagram(pool, lanes, nodes, names, papers, flows, marks)
 
     def attached(self, node: Node) -> list[Node]:
@@ -145,19 +144,17 @@ class _Placer:
             middle = left + room // 2
             sign = Box(middle - PAPER[0] // 2, box.bottom + _HANG, *PAPER)
             width, height = paper_label(self.titles[paper.id])
-            label = Label(self.titles[paper.id], Box(middle - width // 2, sign.bottom + 4, width, height))
+            label = Box(middle - width // 2, sign.bottom + 4, width, height)
             yield Paper(paper.id, node.id, sign, label, ((middle, box.bottom), (middle, sign.top)))
             left += room
 
     def flows(
-        self, lanes: Sequence[Box], nodes: Mapping[str, Box], names: Mapping[str, Label], papers: Sequence[Paper]
+        self, lanes: Sequence[Box], nodes: Mapping[str, Box], obstacles: Sequence[Box], papers: Sequence[Paper]
     ) -> dict[str, tuple[Point, ...]]:
         """The way of each flow, found by the router of the Lampiran's charts."""
         kinds = {node.id: _SIGNS.get(node.kind, Sign.CAPSULE) for node in self.process.nodes}
         signs = {name: Shape(kinds[name], _mirrored(box), name) for name, box in nodes.items()}
         columns = [(lane.top / _SCALE, lane.bottom / _SCALE) for lane in lanes]
-        obstacles = [*(label.box for label in names.values())]
-        obstacles += [box for paper in papers for box in (paper.box, paper.label.box)]
         guests = [Shape(Sign.BOX, _mirrored(box), "") for box in obstacles]
         links = [("right", Polyline(tuple(_across(point) for point in paper.line), paper.node)) for paper in papers]
         edges = [Edge(flow.source, flow.target) for flow in self.process.flows]
@@ -174,19 +171,19 @@ def placed(regulation: Regulation, process: Process) -> Diagram:
     return _Placer(process, {document.id: document.judul for document in regulation.dokumen.values()}).place()
 
 
-def _name(node: Node, box: Box) -> Label | None:
+def _name(node: Node, box: Box) -> Box | None:
     """The name that stands beside a sign: before a gateway, beside an event, below the start."""
     if node.kind in (Kind.TASK, Kind.CALL) or not node.name:
         return None
     width, height = text_box(node.name, _NAME)
     x, y = (int(part) for part in box.centre)
     if node.kind is Kind.GATEWAY:
-        return Label(node.name, Box(int(box.left) - _ASIDE - width, y - 6 - height, width, height))
+        return Box(int(box.left) - _ASIDE - width, y - 6 - height, width, height)
     if node.kind is Kind.CAUGHT:
-        return Label(node.name, Box(int(box.right) + 2, y + 2, width, height))
+        return Box(int(box.right) + 2, y + 2, width, height)
     if node.kind is Kind.END:
-        return Label(node.name, Box(int(box.right) + 4, y - height // 2, width, height))
-    return Label(node.name, Box(x - width // 2, int(box.bottom) + 4, width, height))
+        return Box(int(box.right) + 4, y - height // 2, width, height)
+    return Box(x - width // 2, int(box.bottom) + 4, width, height)
 
 
 def _mirrored(box: Box) -> Box:

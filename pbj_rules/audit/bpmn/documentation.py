@@ -8,11 +8,11 @@ from attrs import frozen
 
 from pbj_rules.explanation.cases import reading_of
 from pbj_rules.explanation.paragraphs import Paragraph
-from pbj_rules.explanation.rules import RuleTeller
+from pbj_rules.explanation.rules import RuleTeller, format_items
 from pbj_rules.regulation.citations import Basis
 from pbj_rules.regulation.decisions import Branch
 from pbj_rules.regulation.model import Regulation
-from pbj_rules.regulation.tables import Item, Row, Sop
+from pbj_rules.regulation.tables import Row, Sop
 
 __all__ = ["Telling"]
 
@@ -36,9 +36,9 @@ class Telling:
     def row(self, sop: Sop, row: Row) -> str:
         """A row as printed, then what the rules make of it."""
         printed = {
-            "Kelengkapan": _items(row.kelengkapan),
+            "Kelengkapan": format_items(row.kelengkapan),
             "Waktu": row.waktu,
-            "Output": _items(row.output),
+            "Output": format_items(row.output),
             "Keterangan": row.keterangan,
         }
         lines = [f"{', '.join(filter(None, (f'Baris {row.id}', sop.pasal)))}: “{row.kegiatan}”"]
@@ -60,7 +60,3 @@ class Telling:
         """The lines, then how each anomaly was read."""
         readings = (line for name in dict.fromkeys(read) for line in reading_of(self.regulation.anomali[name]).items())
         return "\n".join([*map(str, lines), *(f"{what}: {words}" for what, words in readings)])
-
-
-def _items(items: Iterable[Item]) -> str:
-    return "; ".join(" ".join(part for part in (item.penanda, item.teks) if part) for item in items)

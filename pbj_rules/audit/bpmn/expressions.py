@@ -7,11 +7,11 @@ as mappings, collections as lists of mappings. Days are ISO texts, which sort as
 from __future__ import annotations
 
 import ast
-from collections.abc import Iterable, Mapping
+from collections.abc import Container
 from datetime import date
 from typing import Any, Final
 
-from attrs import field, frozen
+from attrs import frozen
 
 from pbj_rules.errors import RuleError
 from pbj_rules.language.python import Writer, all_of, any_of, item_of, name_of
@@ -28,7 +28,6 @@ from pbj_rules.language.tree import (
     Symbol,
     Term,
 )
-from pbj_rules.regulation.decisions import Decision
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.vocabulary import Fact
 
@@ -42,11 +41,6 @@ class Expressions(Writer):
     """Writes the conditions of a regulation."""
 
     regulation: Regulation
-    _decisions: Mapping[str, Decision] = field(init=False, repr=False)
-
-    def __attrs_post_init__(self) -> None:
-        found = {f"keputusan.{decision.id}": decision for row in self.regulation.rows() for decision in row.keputusan}
-        object.__setattr__(self, "_decisions", found)
 
     def of(self, tree: Condition) -> str:
         """The condition as an expression. Raises RuleError where a process cannot know what it asks for."""
@@ -71,16 +65,16 @@ class Expressions(Writer):
                 return ast.Call(name_of("any"), [ast.GeneratorExp(self.condition(condition), [loop])], [])
         return super().condition(tree)
 
-    def _decided(self, asked: Symbol, values: Iterable[Any], wanted: bool) -> ast.expr:
+    def _decided(self, asked: Symbol, values: Container[Any], wanted: bool) -> ast.expr:
         """That a decision had, or had not, one of these values: its branches hold still, or never did."""
-        decision = self._decisions[asked.name]
+        decisions = {f"keputusan.{one.id}": one for row in self.regulation.rows() for one in row.keputusan}
+        decision = decisions[asked.name]
         for symbol in decision.fakta:
             if symbol.source is Source.ANSWER and len(self.regulation.fakta[symbol.name].baris) > 1:
                 message = f"`{asked.name}` tidak dapat dibaca kembali dalam BPMN: `{symbol.name}` ditanyakan berulang"
                 remedy = "beri setiap baris faktanya sendiri"
                 raise RuleError.of(message, path=asked.name, remedy=remedy)
-        wanted_values = tuple(values)
-        branches = [self.condition(branch.jika) for branch in decision.cabang if branch.nilai in wanted_values]
+        branches = [self.condition(branch.jika) for branch in decision.cabang if branch.nilai in values]
         held = any_of(branches)
         return held if wanted else _not(held)
 

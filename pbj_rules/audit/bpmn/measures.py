@@ -39,8 +39,8 @@ def sized(node: Node, attached: int, papers: Sequence[str]) -> tuple[int, int]:
     return next(fitting, _TASK_WIDTHS[-1]), TASK_HEIGHT
 
 
-def _fits(text: str, width: int, lines: int) -> bool:
-    return _widest_word(text, _TASK_TYPE) <= width and len(wrapped(text, width * _MM, _TASK_TYPE * _POINTS)) <= lines
+def _fits(text: str, width: int, lines: int, size: int = _TASK_TYPE) -> bool:
+    return _widest_word(text, size) <= width and len(wrapped(text, width * _MM, size * _POINTS)) <= lines
 
 
 def _widest_word(text: str, size: int) -> float:
@@ -51,12 +51,7 @@ def _widest_word(text: str, size: int) -> float:
 
 def paper_width(title: str) -> int:
     """The width of a paper's place, for its title beneath it in a few lines."""
-    least = _widest_word(title, LABEL) + _BETWEEN
-    fitting = (
-        width
-        for width in _PAPER_WIDTHS
-        if width >= least and len(wrapped(title, (width - _BETWEEN) * _MM, LABEL * _POINTS)) <= _PAPER_LINES
-    )
+    fitting = (width for width in _PAPER_WIDTHS if _fits(title, width - _BETWEEN, _PAPER_LINES, LABEL))
     return next(fitting, _PAPER_WIDTHS[-1])
 
 

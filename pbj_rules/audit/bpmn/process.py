@@ -150,7 +150,7 @@ class _Maker:
         if len(row.panggil) == 1 and row.panggil[0].jika is None:
             self.add(row, Node(name, Kind.CALL, _title(row), lane, told, row.id, calls=row.panggil[0].sop))
             self.failures(row, row.panggil[0], name)
-            self.onward(row, 0, status, name)
+            self.onward(row, status, name)
             return name
         asked = tuple(dict.fromkeys(symbol for decision in row.keputusan for symbol in decision.fakta))
         papers = () if row.panggil else row.dokumen  # what calls produce stands in the called SOPs
@@ -158,7 +158,7 @@ class _Maker:
         if row.panggil:
             self.flow(name, self.call(row, 0, status, name))
         else:
-            self.onward(row, 0, status, name)
+            self.onward(row, status, name)
         return name
 
     def end(self, row: Row, status: str, name: str, title: str, told: str) -> str:
@@ -174,10 +174,10 @@ class _Maker:
             return name
         return self.end(row, status, name, "Akhir", _UNPRINTED)
 
-    def onward(self, row: Row, number: int, status: str, source: str) -> None:
-        """Leads on from a row whose activity, and first ``number`` decisions, are done."""
+    def onward(self, row: Row, status: str, source: str) -> None:
+        """Leads on from a row whose activity is done."""
         if row.keputusan:
-            self.flow(source, self.decide(row, number, status))
+            self.flow(source, self.decide(row, 0, status))
         else:
             after = row.status or status
             last = self.close(row, after) if row.lanjut is None else self.arrive(row.lanjut.baris, after)
@@ -229,7 +229,7 @@ class _Maker:
         if following:
             self.flow(name, following)
         else:
-            self.onward(row, 0, status, name)
+            self.onward(row, status, name)
             following = self.flows[-1].target
         if call.jika is None:
             return name

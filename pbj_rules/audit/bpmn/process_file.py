@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from typing import Final
 
 from attrs import frozen
@@ -34,7 +34,7 @@ _NAMES: Final = {
 
 def bpmn_file(regulation: Regulation, process: Process, diagram: Diagram) -> bytes:
     """The file; the same rules give the same bytes."""
-    return _Writer(regulation, process, diagram, Telling(regulation)).write()
+    return _Writer(regulation, process, diagram).write()
 
 
 @frozen
@@ -42,7 +42,6 @@ class _Writer:
     regulation: Regulation
     process: Process
     diagram: Diagram
-    telling: Telling
 
     def write(self) -> bytes:
         sop = self.process.sop.id
@@ -65,7 +64,7 @@ class _Writer:
 
     def body(self, process: etree._Element) -> None:
         sop = self.process.sop
-        _add(process, "bpmn:documentation").text = self.telling.sop(sop)
+        _add(process, "bpmn:documentation").text = Telling(self.regulation).sop(sop)
         self.settings(_add(process, "bpmn:extensionElements"))
         lanes = _add(process, "bpmn:laneSet", id=f"lajur-{sop.id}")
         for number, (title, role) in enumerate(sop.kolom):
@@ -83,7 +82,7 @@ class _Writer:
                 process,
                 "bpmn:dataObjectReference",
                 id=_paper_id(paper.id, paper.node),
-                name=paper.label.text,
+                name=self.regulation.dokumen[paper.id].judul,
                 dataObjectRef=_paper_id(paper.id),
             )
         for flow in self.process.flows:
@@ -158,15 +157,13 @@ class _Writer:
             _shape(plane, _lane_id(number), lane).set("isHorizontal", "true")
         hosted = sorted(self.process.nodes, key=lambda node: bool(node.host))  # what is attached lies above its host
         for node in hosted:
-            name = drawn.names.get(node.id)
-            shape = _shape(plane, node.id, drawn.nodes[node.id], name.box if name is not None else None)
+            shape = _shape(plane, node.id, drawn.nodes[node.id], drawn.names.get(node.id))
             if node.kind is Kind.GATEWAY:
                 shape.set("isMarkerVisible", "true")
         for paper in drawn.papers:
-            _shape(plane, _paper_id(paper.id, paper.node), paper.box, paper.label.box)
+            _shape(plane, _paper_id(paper.id, paper.node), paper.box, paper.label)
         for flow in self.process.flows:
-            mark = drawn.marks.get(flow.id)
-            _edge(plane, flow.id, drawn.flows[flow.id], mark.box if mark is not None else None)
+            _edge(plane, flow.id, drawn.flows[flow.id], drawn.marks.get(flow.id))
         for paper in drawn.papers:
             _edge(plane, _output_id(paper.id, paper.node), paper.line)
 
@@ -212,10 +209,7 @@ def _label(of: etree._Element, box: Box | None) -> None:
 
 
 def _bounds(of: etree._Element, box: Box) -> None:
-    sides: Iterable[tuple[str, float]] = zip(
-        ("x", "y", "width", "height"), (box.left, box.top, box.width, box.height), strict=True
-    )
-    _add(of, "dc:Bounds", **{name: _px(value) for name, value in sides})
+    _add(of, "dc:Bounds", x=_px(box.left), y=_px(box.top), width=_px(box.width), height=_px(box.height))
 
 
 def _px(value: float) -> str:

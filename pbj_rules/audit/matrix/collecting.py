@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Sequence
 from itertools import chain
 
@@ -9,9 +10,8 @@ from pbj_rules.audit.matrix.contents import Matrix, MatrixRow, Orphan
 from pbj_rules.audit.matrix.leavings import leavings_of
 from pbj_rules.audit.matrix.papers import extras_at, paper_orphans
 from pbj_rules.audit.matrix.printed_text import text_orphans
-from pbj_rules.audit.matrix.refusals import refusal_orphans
 from pbj_rules.audit.matrix.scenario_orphans import scenario_orphans
-from pbj_rules.audit.matrix.sources import Sources, unique
+from pbj_rules.audit.matrix.sources import Sources
 from pbj_rules.audit.matrix.unused_names import vocabulary_orphans
 from pbj_rules.checks.telling import ToldCheck
 from pbj_rules.evaluation.program import Rule
@@ -26,18 +26,7 @@ def build_matrix(sources: Sources, checks: Sequence[ToldCheck] = ()) -> Matrix:
 
     ``checks``: those over the papers that the rows make.
     """
-    checked: dict[str, list[str]] = {}
-    for check in checks:
-        for row_id in check.baris:
-            checked.setdefault(row_id, []).append(check.id)
-    visitors: dict[str, list[str]] = {}
-    for name, result in sources.results.items():
-        for row_id in dict.fromkeys(result.jalur):
-            visitors.setdefault(row_id, []).append(name)
-    rows = tuple(
-        _row(sources, row, tuple(visitors.get(row.id, ())), tuple(checked.get(row.id, ())))
-        for row in sources.regulation.rows()
-    )
+    rows = tuple(_row(sources, row, checks) for row in sources.regulation.rows())
     orphans = dict.fromkeys(_orphans(sources))
     left = leavings_of(sources, orphans, _orphans)
     return Matrix(
@@ -59,10 +48,10 @@ def _orphans(sources: Sources) -> Iterator[Orphan]:
     )
 
 
-def _row(sources: Sources, row: Row, visitors: tuple[str, ...], checks: tuple[str, ...]) -> MatrixRow:
+def _row(sources: Sources, row: Row, checks: Sequence[ToldCheck]) -> MatrixRow:
     rules = sources.rules[row.id]
-    read = unique(symbol.name for rule in rules for symbol in rule.names)
-    papers = unique(paper.id for paper in row.dokumen)
+    read = dict.fromkeys(symbol.name for rule in rules for symbol in rule.names)
+    papers = tuple(dict.fromkeys(paper.id for paper in row.dokumen))
     known = {*row.anomali, *sources.regulation.readings(row)}
     return MatrixRow(
         row,
@@ -71,12 +60,12 @@ def _row(sources: Sources, row: Row, visitors: tuple[str, ...], checks: tuple[st
         tuple(rule.id for rule in rules if _is_interpretation(rule)),
         tuple(name for name in read if name in sources.regulation.fakta),
         tuple(name for name in read if name in sources.regulation.parameter),
-        visitors,
+        tuple(name for name, result in sources.results.items() if row.id in result.jalur),
         papers,
         tuple(name for name in papers if name in sources.templates and sources.templates[name].file is not None),
         extras_at(sources, row.id),
         tuple(name for name in sources.regulation.anomali if name in known),
-        checks,
+        tuple(check.id for check in checks if row.id in check.baris),
     )
 
 
@@ -88,3 +77,19 @@ def _is_interpretation(rule: Rule) -> bool:
         return rule.document.citation.dasar is Basis.INTERPRETATION
     onward = rule.row.lanjut
     return rule.id == f"{rule.row.id}:lanjut" and onward is not None and onward.dasar is Basis.INTERPRETATION
+
+
+def refusal_orphans(sources: Sources) -> Iterator[Orphan]:
+    """Every problem of loading, as an orphan at its row."""
+    for problem in sources.refused:
+        row = re.match(r"baris ([a-z0-9-]+/[0-9]+[a-z]?)", problem.path)
+        yield Orphan(
+            "berkas-aturan",
+            problem.path,
+            row[1] if row else None,
+            sources.shown(problem.file or sources.directory),
+            problem.line,
+            problem.message,
+            problem.expected or "aturan yang dapat dimuat",
+            problem.remedy or "perbaiki di berkas ini",
+        )

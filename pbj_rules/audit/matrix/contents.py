@@ -7,10 +7,11 @@ from typing import Any
 
 from attrs import asdict, frozen
 
+from pbj_rules.explanation.rules import RuleTeller, how_known
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.tables import Row
 
-__all__ = ["Matrix", "MatrixRow", "Orphan"]
+__all__ = ["Matrix", "MatrixRow", "Orphan", "actor_of", "summary_of"]
 
 
 @frozen
@@ -28,9 +29,6 @@ class Orphan:
     pesan: str
     seharusnya: str
     perbaikan: str
-
-    def to_dict(self) -> dict[str, Any]:
-        return asdict(self)
 
 
 @frozen(eq=False)
@@ -104,6 +102,26 @@ class Matrix:
     def to_dict(self) -> dict[str, Any]:
         return {
             "baris": [row.to_dict() for row in self.rows],
-            "yatim": [orphan.to_dict() for orphan in self.yatim],
-            **({"peninggalan": [left.to_dict() for left in self.peninggalan]} if self.peninggalan else {}),
+            "yatim": [asdict(orphan) for orphan in self.yatim],
+            **({"peninggalan": [asdict(left) for left in self.peninggalan]} if self.peninggalan else {}),
         }
+
+
+def actor_of(regulation: Regulation, row: MatrixRow) -> str:
+    """Who does the row, and how sure that is."""
+    actor = row.row.pelaksana
+    if actor is None:
+        return ""
+    return f"{RuleTeller(regulation).performers(actor)}; {how_known(actor)}"
+
+
+def summary_of(matrix: Matrix) -> str:
+    """How much there is of everything."""
+    rules = {rule for row in matrix.rows for rule in row.aturan}
+    papers = {name for row in matrix.rows for name in row.dokumen}
+    templates = {name for row in matrix.rows for name in (*row.templat, *row.pelengkap)}
+    inferred = sum(row.row.pelaksana is not None and row.row.pelaksana.disimpulkan for row in matrix.rows)
+    return (
+        f"{len(matrix.rows)} baris, {len(rules)} aturan, {len(matrix.jalur)} skenario, {len(papers)} dokumen "
+        f"({len(templates)} bertemplat), {len(matrix.regulation.anomali)} anomali; pelaku {inferred} baris disimpulkan"
+    )

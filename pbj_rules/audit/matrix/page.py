@@ -8,8 +8,7 @@ from collections.abc import Iterable
 from html import escape
 from typing import Final
 
-from pbj_rules.audit.matrix.captions import actor_of, summary_of
-from pbj_rules.audit.matrix.contents import Matrix, MatrixRow, Orphan
+from pbj_rules.audit.matrix.contents import Matrix, MatrixRow, Orphan, actor_of, summary_of
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.tables import Sop
 

@@ -45,19 +45,16 @@ def _documents(sources: Sources, named: set[str]) -> Iterator[Orphan]:
         if document.id not in named:
             yield sources.at_entry(
                 "dokumen-tanpa-baris",
-                "dokumen.yaml",
                 "dokumen",
                 document.id,
                 f"dokumen “{document.judul}” tidak dihasilkan dan tidak diminta baris mana pun",
                 "sedikitnya satu baris yang menghasilkan atau memintanya",
                 "sebut pada barisnya, atau hapus dari dokumen.yaml",
-                None,
             )
         template = sources.templates.get(document.id)
         if document.templat and (template is None or template.file is None):
             yield sources.at_entry(
                 "dokumen-tanpa-templat",
-                "dokumen.yaml",
                 "dokumen",
                 document.id,
                 f"dokumen “{document.judul}” tidak punya templat Word",

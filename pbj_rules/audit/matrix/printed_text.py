@@ -130,7 +130,6 @@ def _quotations_of_entries(sources: Sources, words: dict[str, str]) -> Iterator[
         if not any(normal_text(citation.kutipan) in there for there in texts):
             yield sources.at_entry(
                 "kutipan-tanpa-baris",
-                f"{part}.yaml",
                 part,
                 name,
                 f"kutipan {part} `{name}` tidak ada dalam {place}: “{citation.kutipan:.80}”",

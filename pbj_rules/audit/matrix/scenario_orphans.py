@@ -80,7 +80,7 @@ def _expectations(sources: Sources, accepted: Accepted) -> Iterator[Orphan]:
         message = f"hasil ini tidak punya skenario `{accepted.name}`"
         yield _expected(sources, accepted, "harapan-tanpa-skenario", accepted.name, None, message)
     rows = {row.id: row for row in sources.regulation.rows()}
-    for row_id in dict.fromkeys(_texts(accepted.value.get("jalur"))):
+    for row_id in dict.fromkeys(_filter_items(accepted.value.get("jalur"), str)):
         if row_id not in rows:
             message = f"hasil ini melalui baris `{row_id}`, yang tidak ada"
             yield _expected(sources, accepted, "harapan-tanpa-baris", row_id, row_id, message)
@@ -90,7 +90,7 @@ def _expectations(sources: Sources, accepted: Accepted) -> Iterator[Orphan]:
         for decision in row.keputusan
         for branch in decision.cabang
     }
-    for found in _records(accepted.value.get("keputusan")):
+    for found in _filter_items(accepted.value.get("keputusan"), dict):
         name = tuple(str(found.get(key)) for key in ("aturan", "id", "nilai"))
         if name not in branches:
             message = f"hasil ini mengharapkan cabang `{name[0]}` ({name[1]} = {name[2]}), yang tidak ada"
@@ -126,9 +126,5 @@ def _without_expectation(sources: Sources, names: set[str]) -> Iterator[Orphan]:
             )
 
 
-def _texts(value: Any) -> list[str]:
-    return [item for item in value if isinstance(item, str)] if isinstance(value, list) else []
-
-
-def _records(value: Any) -> list[dict[str, Any]]:
-    return [item for item in value if isinstance(item, dict)] if isinstance(value, list) else []
+def _filter_items(value: Any, kind: type) -> list[Any]:
+    return [item for item in value if isinstance(item, kind)] if isinstance(value, list) else []

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping
 from contextlib import suppress
+from functools import cached_property
 from pathlib import Path
 from typing import Any
 
-from attrs import evolve, field, frozen
+from attrs import evolve, frozen
 
 from pbj_rules.audit.matrix.contents import Orphan
 from pbj_rules.engine import Engine
@@ -74,11 +75,16 @@ class Sources:
     templates_directory: Path
     templates: Mapping[str, Template]
     accepted: tuple[Accepted, ...] | None
-    rules: Mapping[str, tuple[Rule, ...]] = field(init=False)
-    _nodes: dict[Path, Node | None] = field(factory=dict, init=False, repr=False)
 
-    def __attrs_post_init__(self) -> None:
-        object.__setattr__(self, "rules", _rules_by_row(self.regulation))
+    @cached_property
+    def rules(self) -> dict[str, tuple[Rule, ...]]:
+        """The engine's own rules of each row, as it runs them."""
+        found: dict[str, tuple[Rule, ...]] = {}
+        for sop in self.regulation.sop.values():
+            rules = program_for(self.regulation, sop.id).rules
+            for row in sop.baris.values():
+                found[row.id] = tuple(rule for rule in rules if rule.row is row)
+        return found
 
     @classmethod
     def read(
@@ -98,7 +104,9 @@ class Sources:
         regulation, refused = survey_regulation(*folders)
         beneath = (*(layer.id for layer in layers.layers), *(each.regulasi for each in regulation.keberlakuan))
         known = dict.fromkeys((regulation.id, *beneath), regulation)
-        files = {_name(path, samples): path for path in cases_in(samples) if _law_of(path) in (None, *known)}
+        files = {
+            _name(path, samples): path for path in cases_in(samples) if _read_key(path, "regulasi") in (None, *known)
+        }
         results: dict[str, Result] = {}
         failed: dict[str, Exception] = {}
         if not refused:  # what only an earlier law asks for is read by that law
@@ -125,71 +133,28 @@ class Sources:
             accepted,
         )
 
-    @property
-    def rule_folders(self) -> tuple[Path, ...]:
-        """The folder of the whole regulation and those of the layers on it."""
-        return (self.directory, *self.layers.folders)
-
     def at_row(self, jenis: str, name: str, row: Row, pesan: str, seharusnya: str, perbaikan: str) -> Orphan:
         """An orphan that is mended at a row."""
         return Orphan(jenis, name, row.id, self.shown(row.file), row.line, pesan, seharusnya, perbaikan)
 
     def at_entry(
-        self, jenis: str, file: str, key: str, name: str, pesan: str, seharusnya: str, perbaikan: str, baris: str | None
+        self, jenis: str, key: str, name: str, pesan: str, seharusnya: str, perbaikan: str, baris: str | None = None
     ) -> Orphan:
-        """An orphan that is mended at an entry of a list: ``key`` of the rule file ``file``."""
-        path = self.directory / file
-        return Orphan(jenis, name, baris, self.shown(path), self._line(path, key, name), pesan, seharusnya, perbaikan)
+        """An orphan that is mended at an entry of the list ``key``, in the rule file that holds the list."""
+        path = self.directory / f"{'fakta' if key == 'koleksi' else key}.yaml"
+        return Orphan(jenis, name, baris, self.shown(path), _find_line(path, key, name), pesan, seharusnya, perbaikan)
 
     def shown(self, file: str | Path) -> str:
         """A file by the folder that it was read from: the same words on every machine."""
         path = Path(file)
-        for root in (*self.rule_folders, self.samples, self.templates_directory):
+        for root in (self.directory, *self.layers.folders, self.samples, self.templates_directory):
             if path.is_relative_to(root):
                 return (Path(root.name) / path.relative_to(root)).as_posix()
         return path.as_posix()
 
-    def _line(self, path: Path, key: str, name: str) -> int | None:
-        """The line of the entry with this id."""
-        if path not in self._nodes:
-            try:
-                self._nodes[path] = read_file(path, cached=True)
-            except InputError:
-                self._nodes[path] = None
-        node = self._nodes[path]
-        entries = _child(node, key)
-        for entry in entries.value if entries is not None and isinstance(entries.value, list) else ():
-            named = _child(entry, "id")
-            if named is not None and named.value == name:
-                return named.line
-        return None
-
-
-def _child(node: Node | None, key: str) -> Node | None:
-    found = node.value.get(key) if node is not None and isinstance(node.value, dict) else None
-    return found if isinstance(found, Node) else None
-
-
-def _rules_by_row(regulation: Regulation) -> dict[str, tuple[Rule, ...]]:
-    """The engine's own rules of each row, as it runs them."""
-    found: dict[str, tuple[Rule, ...]] = {}
-    for sop in regulation.sop.values():
-        rules = program_for(regulation, sop.id).rules
-        for row in sop.baris.values():
-            found[row.id] = tuple(rule for rule in rules if rule.row is row)
-    return found
-
 
 def _name(path: Path, folder: Path) -> str:
     return path.relative_to(folder).with_suffix("").as_posix()
-
-
-def _law_of(path: Path) -> Any:
-    """The regulation that a case file names; None where it names none, or cannot be read."""
-    with suppress(InputError):
-        node = read_file(path, cached=True)
-        return node.value["regulasi"].value if isinstance(node.value, dict) and "regulasi" in node.value else None
-    return None
 
 
 def _json(path: Path) -> Any:
@@ -200,6 +165,19 @@ def _json(path: Path) -> Any:
         return None
 
 
-def unique(names: Sequence[str] | Iterator[str]) -> tuple[str, ...]:
-    """The names, once each, in the order of first use."""
-    return tuple(dict.fromkeys(names))
+def _read_key(path: Path, key: str) -> Any:
+    """Return the value of a top-level key; None where the file lacks it, or cannot be read."""
+    with suppress(InputError):
+        node = read_file(path, cached=True)
+        return node.value[key].value if isinstance(node.value, dict) and key in node.value else None
+    return None
+
+
+def _find_line(path: Path, key: str, name: str) -> int | None:
+    """The line of the entry with this id."""
+    entries = _read_key(path, key)
+    for entry in entries if isinstance(entries, list) else ():
+        named: Node | None = entry.value.get("id") if isinstance(entry.value, dict) else None
+        if named is not None and named.value == name:
+            return named.line
+    return None

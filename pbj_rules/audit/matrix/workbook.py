@@ -12,8 +12,7 @@ from openpyxl.worksheet.header_footer import HeaderFooterItem
 from openpyxl.worksheet.properties import PageSetupProperties
 from openpyxl.worksheet.worksheet import Worksheet
 
-from pbj_rules.audit.matrix.captions import actor_of, summary_of
-from pbj_rules.audit.matrix.contents import Matrix
+from pbj_rules.audit.matrix.contents import Matrix, actor_of, summary_of
 from pbj_rules.inputs import UNPRINTABLE
 from pbj_rules.ooxml.workbooks import packed_workbook
 

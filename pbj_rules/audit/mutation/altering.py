@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from datetime import date, timedelta
 from typing import Final
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 from pbj_rules.language.tree import (
     And,
@@ -51,38 +51,25 @@ def alterations(tree: Condition) -> Iterator[Alteration]:
         yield Alteration(kind, tree, after, after)
     match tree:
         case Not(part):
-            yield from _inside(part, Not)
+            yield from (evolve(one, tree=Not(one.tree)) for one in alterations(part))
         case Exists(element, collection, condition):
-            yield from _inside(condition, lambda part: Exists(element, collection, part))
+            yield from (evolve(one, tree=Exists(element, collection, one.tree)) for one in alterations(condition))
         case And(parts) | Or(parts):
             for number, part in enumerate(parts):
-                yield from _inside(part, _rebuilding(type(tree), parts, number))
-
-
-def _inside(part: Condition, rebuilt: Callable[[Condition], Condition]) -> Iterator[Alteration]:
-    for change in alterations(part):
-        yield Alteration(change.kind, change.before, change.after, rebuilt(change.tree))
-
-
-def _rebuilding(
-    make: type[And] | type[Or], parts: tuple[Condition, ...], number: int
-) -> Callable[[Condition], Condition]:
-    return lambda part: make((*parts[:number], part, *parts[number + 1 :]))
+                for one in alterations(part):
+                    yield evolve(one, tree=type(tree)((*parts[:number], one.tree, *parts[number + 1 :])))
 
 
 def _here(tree: Condition) -> Iterator[tuple[str, Condition]]:
     match tree:
         case Compare(left, operator, right):
-            for other in _operators(left.type.kind):
+            for other in Operator if left.type.kind in _ORDERED else (Operator.EQ, Operator.NE):
                 if other is not operator:
                     yield OPERATOR, Compare(left, other, right)
             yield from ((THRESHOLD, Compare(changed, operator, right)) for changed in _changed(left, right))
             yield from ((THRESHOLD, Compare(left, operator, changed)) for changed in _changed(right, left))
-        case OneOf(name, values):
-            yield from ((THRESHOLD, OneOf(name, changed)) for changed in _changed_words(name, values))
-            yield OPERATOR, Not(tree)
-        case Contains(name, values):
-            yield from ((THRESHOLD, Contains(name, changed)) for changed in _changed_words(name, values))
+        case OneOf(name, values) | Contains(name, values):
+            yield from ((THRESHOLD, type(tree)(name, changed)) for changed in _changed_words(name, values))
             yield OPERATOR, Not(tree)
         case IsEmpty() | Present() | Exists():
             yield OPERATOR, Not(tree)
@@ -91,10 +78,6 @@ def _here(tree: Condition) -> Iterator[tuple[str, Condition]]:
         case And(parts) | Or(parts):
             yield OPERATOR, Or(parts) if isinstance(tree, And) else And(parts)
             yield from ((OPERATOR, part) for part in parts)
-
-
-def _operators(kind: Kind) -> tuple[Operator, ...]:
-    return tuple(Operator) if kind in _ORDERED else (Operator.EQ, Operator.NE)
 
 
 def _changed(term: Term, beside: Term) -> Iterator[Term]:

@@ -18,7 +18,7 @@ from pbj_rules.regulation.citations import Basis, Citation
 from pbj_rules.regulation.decisions import STATUSES, Branch, Decision
 from pbj_rules.regulation.flow import flow_problems, successors
 from pbj_rules.regulation.model import Regulation
-from pbj_rules.regulation.tables import Row, RowDocument
+from pbj_rules.regulation.tables import Call, Row, RowDocument
 from pbj_rules.regulation.vocabulary import Fact, Parameter
 
 __all__ = ["DOCUMENT", "Mutant", "mutants"]
@@ -81,7 +81,7 @@ class _RowMutants:
             self.row.status, where, lambda status: evolve(self.row, status=status), successors(self.row)
         )
         for number, call in enumerate(self.row.panggil):
-            yield from self.call(number, call.sop, call.jika)
+            yield from self.call(number, call)
         for number, paper in enumerate(self.row.dokumen):
             yield from self.paper(number, paper)
 
@@ -168,8 +168,8 @@ class _RowMutants:
                     return False
         return bool(following)
 
-    def call(self, number: int, sop: str, condition: Condition | None) -> Iterator[Mutant]:
-        call = self.row.panggil[number]
+    def call(self, number: int, call: Call) -> Iterator[Mutant]:
+        sop = call.sop
         where = f"panggilan {sop} di baris {self.row.id}"
 
         def row(changed: Any) -> Row:
@@ -179,7 +179,7 @@ class _RowMutants:
         yield self.mutant(TARGET, where, "dihapus", evolve(self.row, panggil=dropped))
         other = next(name for name, it in self.regulation.sop.items() if name != sop and not _calls(it.baris.values()))
         yield self.mutant(TARGET, where, f"SOP {sop} → {other}", row(evolve(call, sop=other)))
-        for change in alterations(condition) if condition is not None else ():
+        for change in alterations(call.jika) if call.jika is not None else ():
             yield self.mutant(change.kind, where, _said(change), row(evolve(call, jika=change.tree)))
 
     def paper(self, number: int, paper: RowDocument) -> Iterator[Mutant]:

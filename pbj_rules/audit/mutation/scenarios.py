@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
-from pathlib import Path
+from collections.abc import Iterator, Mapping
+from functools import cached_property
 
-from attrs import evolve, field, frozen
+from attrs import evolve, frozen
 
 from pbj_rules.case.model import Case
 from pbj_rules.engine import Engine
@@ -24,23 +24,16 @@ class Scenarios:
 
     cases: Mapping[str, Case]
     accepted: Mapping[str, Result]
-    visitors: Mapping[str, tuple[str, ...]] = field(init=False, repr=False)
 
-    def __attrs_post_init__(self) -> None:
+    @cached_property
+    def visitors(self) -> dict[str, list[str]]:
         # Few rows first: a scenario of one SOP tells as much as one of the whole process, sooner.
         names = sorted(self.accepted, key=lambda name: (len(self.accepted[name].jalur), name))
         visitors: dict[str, list[str]] = {}
         for name in names:
             for row in dict.fromkeys(self.accepted[name].jalur):
                 visitors.setdefault(row, []).append(name)
-        object.__setattr__(self, "visitors", {row: tuple(found) for row, found in visitors.items()})
-
-    @classmethod
-    def from_files(cls, files: Iterable[Path], regulation: Regulation) -> Scenarios:
-        """Case files, with what the regulation gives for them."""
-        engine = Engine(regulation, PlainEvaluator())
-        cases = {f"{path.parent.name}/{path.stem}": engine.read(path) for path in files}
-        return cls.from_cases(cases, regulation)
+        return visitors
 
     @classmethod
     def from_cases(cls, cases: Mapping[str, Case], regulation: Regulation) -> Scenarios:
@@ -50,12 +43,7 @@ class Scenarios:
 
     def notice(self, regulation: Regulation, row: str | None = None) -> bool:
         """Whether any result differs under these rules; where only a row differs, none but its visitors can tell."""
-        return next(self.differing(regulation, row), None) is not None
-
-    def differing(self, regulation: Regulation, row: str | None = None) -> Iterator[tuple[Result, Result | None]]:
-        """The accepted results that these rules no longer give, with what they give instead (None: a refusal)."""
-        for name, found in self.compare(regulation, row):
-            yield self.accepted[name], None if isinstance(found, str) else found
+        return next(self.compare(regulation, row), None) is not None
 
     def compare(self, regulation: Regulation, row: str | None = None) -> Iterator[tuple[str, Result | str]]:
         """Yield the name of each scenario that turns out otherwise, with its new result or error message."""

@@ -4,7 +4,7 @@ path can end. What is not so comes with a case that shows it."""
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from itertools import chain, combinations
+from itertools import combinations
 
 from pbj_rules.analysis.domains import equals, names_of
 from pbj_rules.analysis.enumerating import Enumeration
@@ -36,20 +36,18 @@ class Prover:
             for number, decision in enumerate(row.keputusan)
             if all(branch.jika is not None for branch in decision.cabang)  # else a problem of loading says so
         ]
-        gaps = tuple(chain.from_iterable(self.gaps(*place) for place in decisions))
-        overlaps = tuple(chain.from_iterable(self.overlaps(*place) for place in decisions))
-        unreachable = (*self.unreached_rows(), *chain.from_iterable(self.dead_branches(*place) for place in decisions))
-        traps = tuple(chain.from_iterable(self.traps(sop) for sop in self.regulation.sop.values()))
-        literal = tuple(chain.from_iterable(self.literal(*place) for place in decisions))
         return Proof(
-            len(decisions),
-            len(list(self.regulation.rows())),
-            gaps,
-            overlaps,
-            unreachable,
-            traps,
-            literal,
-            (*problems, *chain.from_iterable(self.same_wording(*place) for place in decisions)),
+            keputusan=len(decisions),
+            baris=len(list(self.regulation.rows())),
+            celah=tuple(one for place in decisions for one in self.gaps(*place)),
+            tumpang_tindih=tuple(one for place in decisions for one in self.overlaps(*place)),
+            tak_terjangkau=(
+                *self.unreached_rows(),
+                *(one for place in decisions for one in self.dead_branches(*place)),
+            ),
+            buntu=tuple(one for sop in self.regulation.sop.values() for one in self.traps(sop)),
+            harfiah=tuple(one for place in decisions for one in self.literal(*place)),
+            muatan=(*problems, *(one for place in decisions for one in self.same_wording(*place))),
         )
 
     def gaps(self, row: Row, number: int, decision: Decision) -> Iterator[Gap]:
@@ -124,7 +122,8 @@ class Prover:
     def traps(self, sop: Sop) -> Iterator[Trap]:
         """The rows that cannot be left towards the end, found backwards from the end."""
         ends = {row.id for row in sop.baris.values() if not successors(row)}
-        nowhere = {target for row in sop.baris.values() for target in successors(row) if not self.exists(target)}
+        targets = {target for row in sop.baris.values() for target in successors(row)}
+        nowhere = targets - {row.id for row in self.regulation.rows()}
         leading = ends | nowhere | {END}  # a target that does not exist is told by loading, once
         waiting = [row for row in sop.baris.values() if row.id not in leading]
         while found := [row for row in waiting if self.leads_to(row, leading)]:
@@ -149,11 +148,6 @@ class Prover:
         return self.enumeration.always_answerable(
             tree, [name for name in names_of((tree,)) if not self.is_answered(name)]
         )
-
-    def exists(self, row_id: str) -> bool:
-        """Whether there is such a row."""
-        sop, _, label = row_id.partition("/")
-        return label in self.regulation.sop[sop].baris
 
     def is_answered(self, name: Symbol) -> bool:
         """Whether the name has another value at another visit, if a person gives one."""

@@ -6,7 +6,8 @@ by such a way. Where a way crosses a row that calls detail SOPs, these are walke
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator
+from functools import cached_property
 from itertools import product
 from typing import Final, TypeAlias
 
@@ -27,7 +28,7 @@ from pbj_rules.language.tree import (
 )
 from pbj_rules.regulation.decisions import Branch, Decision
 from pbj_rules.regulation.model import Regulation
-from pbj_rules.regulation.tables import Row, Sop
+from pbj_rules.regulation.tables import Call, Row, Sop
 
 __all__ = ["Way", "Ways"]
 
@@ -58,10 +59,16 @@ class Ways:
     strict: bool
     thrifty: bool
     _through: dict[str, tuple[Way, ...]] = field(factory=dict, init=False, repr=False)
-    named: Mapping[str, Symbol] = field(init=False, repr=False)
 
-    def __attrs_post_init__(self) -> None:
-        object.__setattr__(self, "named", _decisions_named(self.regulation))
+    @cached_property
+    def named(self) -> dict[str, Symbol]:
+        """The names of decisions that conditions ask for; the others need not be remembered."""
+        trees = [
+            branch.jika for row in self.regulation.rows() for decision in row.keputusan for branch in decision.cabang
+        ]
+        trees += [call.jika for row in self.regulation.rows() for call in row.panggil if call.jika is not None]
+        used = (symbol for tree in trees if tree is not None for symbol in symbols_of(tree))
+        return {symbol.name: symbol for symbol in used if symbol.source is Source.DECISION}
 
     def to(self, row: Row, position: int = 0) -> Iterator[Way]:
         """The ways to a row (and past its first ``position`` decisions), short ones first.
@@ -102,12 +109,11 @@ class Ways:
                 way = self.taken(last, branches[0]) if len(branches) == 1 else (self.one_taken(last, branches),)
                 yield _label(target), (*before, *way)
         elif row.lanjut is not None:
-            for ways in product(*(tuple(self.called(row, number)) for number in range(len(row.panggil)))):
+            for ways in product(*(tuple(self.called(call)) for call in row.panggil)):
                 yield _label(row.lanjut.baris), tuple(tree for way in ways for tree in way)
 
-    def called(self, row: Row, number: int) -> Iterator[Way]:
+    def called(self, call: Call) -> Iterator[Way]:
         """The ways past a call: not made, or its SOP walked to the end."""
-        call = row.panggil[number]
         asked = () if call.jika is None else (call.jika,)
         if call.jika is not None:
             yield (Not(call.jika),)
@@ -149,14 +155,6 @@ def _exactly(decision: Decision, branch: Branch) -> Way:
     """The branch holds and no other does."""
     others = (other.jika for other in decision.cabang if other is not branch and other.jika is not None)
     return (branch.jika, *(Not(other) for other in others))
-
-
-def _decisions_named(regulation: Regulation) -> dict[str, Symbol]:
-    """The names of decisions that conditions ask for; the others need not be remembered."""
-    trees = [branch.jika for row in regulation.rows() for decision in row.keputusan for branch in decision.cabang]
-    trees += [call.jika for row in regulation.rows() for call in row.panggil if call.jika is not None]
-    used = (symbol for tree in trees if tree is not None for symbol in symbols_of(tree))
-    return {symbol.name: symbol for symbol in used if symbol.source is Source.DECISION}
 
 
 def _remembers(tree: Condition) -> bool:

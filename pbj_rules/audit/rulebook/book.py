@@ -13,7 +13,7 @@ from pbj_rules.checks.telling import ToldCheck
 from pbj_rules.explanation.citing import with_links
 from pbj_rules.explanation.departures import BESIDE, ENDED, Departures, when_in_force
 from pbj_rules.explanation.facts import possible_answers
-from pbj_rules.explanation.paragraphs import Look, Paragraph, Span, Style, Table, TableRow, anchor_of, plain
+from pbj_rules.explanation.paragraphs import Look, Paragraph, Span, Style, Table, TableRow, anchor_of, join_spans, plain
 from pbj_rules.explanation.rules import RuleTeller, short_title
 from pbj_rules.language.saying import say_value
 from pbj_rules.regulation.citations import Basis, Citation
@@ -38,7 +38,7 @@ _CHAPTERS: Final = {
 }
 _HOW: Final = (
     "Setiap baris Lampiran berdiri di kiri, kata demi kata; aturan yang dijalankan program berdiri di kanannya dalam "
-    "kalimat. Kalimat di kanan dibuat dari aturan yang sama yang mengevaluasi kasus, tidak ditulis tersendiri.",
+    "kalimat. Kalimat di kanan dibuat dari aturan yang sama yang mengevaluasi kasus, tidak ditulis tersendiri."
 )
 _QUALITY: Final = ("Kelengkapan", "Waktu", "Output", "Keterangan")
 
@@ -105,8 +105,7 @@ def _front(national: Departures) -> Iterator[Block]:
     )
     for period in national.periods():
         yield plain(f"Hukum nasional di sampingnya: {period}")
-    for sentence in _HOW:
-        yield plain(sentence)
+    yield plain(_HOW)
     yield Paragraph(
         (
             Span("TERSURAT", Look.TEXT),
@@ -172,11 +171,8 @@ def _parameter(parameter: Parameter, teller: RuleTeller) -> TableRow:
 def _places(regulation: Regulation, places: Iterable[str]) -> tuple[Paragraph, ...]:
     """Rows by their full names, each leading to its place; what is no row of a table is only named."""
     known = {row.id for row in regulation.rows()}
-    spans: list[Span] = []
-    for place in places:
-        spans += [Span(", ")] if spans else []
-        spans.append(Span(place, link=anchor_of("baris", place) if place in known else ""))
-    return (Paragraph(tuple(spans), Style.NOTE),)
+    spans = (Span(place, link=anchor_of("baris", place) if place in known else "") for place in places)
+    return (Paragraph(join_spans(spans), Style.NOTE),)
 
 
 def _sop(teller: RuleTeller, national: Departures, table: PrintedTable, pages: Mapping[str, str]) -> Iterator[Block]:
@@ -193,12 +189,12 @@ def _row(teller: RuleTeller, national: Departures, printed: PrintedRow, row: Row
     if Path(row.file).name == LAYER_NAME:
         name += ", yang tidak ada dalam peraturan: ditambahkan menurut hukum nasional"
     activity = [Span(f"{name}. ", Look.STRONG)]
-    activity += [Span(_joined(line.marker, line.text)) for line in printed.activity[:1]]
+    activity += [Span(str(line)) for line in printed.activity[:1]]
     paragraphs = [Paragraph((Span(ENDED, Look.LAW),))] if national.ends(row.id) else []
     paragraphs.append(Paragraph(tuple(activity)))
-    paragraphs += [plain(_joined(line.marker, line.text), Style.BULLET) for line in printed.activity[1:]]
+    paragraphs += [plain(str(line), Style.BULLET) for line in printed.activity[1:]]
     for title, content in zip(_QUALITY, printed.quality, strict=True):
-        text = "; ".join(_joined(line.marker, line.text) for line in content)
+        text = "; ".join(str(line) for line in content)
         if text:
             paragraphs.append(Paragraph((Span(f"{title}: ", Look.FAINT), Span(text)), Style.NOTE))
     if printed.shared:
@@ -207,10 +203,6 @@ def _row(teller: RuleTeller, national: Departures, printed: PrintedRow, row: Row
         )
     rules = (*teller.row(row), *national.beside(row))
     return TableRow((tuple(paragraphs), rules), anchor_of("baris", row.id), bool(_readings_of(row)))
-
-
-def _joined(marker: str, text: str) -> str:
-    return f"{marker} {text}".strip()
 
 
 def _readings_of(row: Row) -> list[_Reading]:
@@ -239,7 +231,7 @@ def _readings(regulation: Regulation, teller: RuleTeller) -> Iterator[Block]:
             (
                 _places(regulation, (reading.row,)),
                 (plain(reading.what),),
-                (Paragraph(tuple(teller.anomalies(reading.citation.anomali))),),
+                (Paragraph(teller.anomalies(reading.citation.anomali)),),
                 (plain(reading.citation.penjelasan),),
             ),
             read=True,

@@ -10,7 +10,7 @@ from attrs import frozen
 
 from pbj_rules.audit.rulebook.legend import ADDS, DIFFERS, ENDS, legend
 from pbj_rules.audit.rulebook.word_drawing import anchored
-from pbj_rules.charts.layout import DEPARTED, ENDED, HEAD_POINTS, MARKER, POINTS, Page, Sheet, laid_out
+from pbj_rules.charts.layout import DEPARTED, ENDED, HEAD_POINTS, MARKER, POINTS, Sheet, laid_out
 from pbj_rules.charts.metrics import LINE_SPACING, MM_PER_POINT, wrapped
 from pbj_rules.charts.printed import Aside, Line, PlacedRow, PrintedRow, printed_table
 from pbj_rules.explanation.departures import Departures
@@ -102,19 +102,16 @@ def _list(national: Departures) -> Iterator[Paragraph | Table]:
 
 
 def _styles() -> tuple[Style, ...]:
+    left, centred = _spacing(POINTS * LINE_SPACING), _spacing(POINTS * LINE_SPACING, centred=True)
     head = _spacing(HEAD_POINTS * LINE_SPACING, centred=True) + _size(HEAD_POINTS, bold=True)
     return (
         *report_styles(_WIDTH),
-        ("Sel", "Sel", _spacing(POINTS * LINE_SPACING) + _size(POINTS)),
-        ("SelTengah", "Sel Tengah", _spacing(POINTS * LINE_SPACING, centred=True) + _size(POINTS)),
-        ("SelDicabut", "Sel Dicabut", _spacing(POINTS * LINE_SPACING) + _size(POINTS, struck=True)),
-        (
-            "SelTengahDicabut",
-            "Sel Tengah Dicabut",
-            _spacing(POINTS * LINE_SPACING, centred=True) + _size(POINTS, struck=True),
-        ),
+        ("Sel", "Sel", left + _size(POINTS)),
+        ("SelTengah", "Sel Tengah", centred + _size(POINTS)),
+        ("SelDicabut", "Sel Dicabut", left + _size(POINTS, struck=True)),
+        ("SelTengahDicabut", "Sel Tengah Dicabut", centred + _size(POINTS, struck=True)),
         ("Kepala", "Kepala Tabel", head),
-        ("Tepi", "Catatan Tepi", _spacing(POINTS * LINE_SPACING) + _size(POINTS)),
+        ("Tepi", "Catatan Tepi", left + _size(POINTS)),
         ("Nomor", "Nomor Kolom", _spacing(HEAD_POINTS * LINE_SPACING, centred=True) + _size(HEAD_POINTS)),
         ("Judul", "Judul SOP", _spacing(_TITLE_LINE / MM_PER_POINT, centred=True) + _size(12, bold=True)),
         ("Sambungan", "Sambungan", _spacing(_AGAIN / MM_PER_POINT) + _size(8, italic=True)),
@@ -162,8 +159,9 @@ def _body(of: Lampiran) -> Iterator[str]:
         for position, page in enumerate(sheet.pages):
             yield from _opening(of, sheet, position, first=number == 0)
             number += 1
-            yield _anchor(sheet, page, number)
-            yield _table(sheet, page)
+            drawn = anchored(page.drawing, (_MARGINS[3], _ANCHOR), number, f"Bagan alur {sheet.table.sop.judul}")
+            yield paragraph("Jangkar", run=drawn)
+            yield grid(sheet.widths, [*_head(sheet), *_rows(sheet, page.rows)])
     yield from legend(number + 1, (_MARGINS[3], _ANCHOR), _TITLE_AFTER, law=bool(of.national.points))
     yield paragraph("Jangkar")
 
@@ -196,15 +194,6 @@ def _titles(title: str) -> list[str]:
     """A title breaks behind "(SOP)", as it is printed."""
     head, mark, rest = title.partition("(SOP) ")
     return [(head + mark).strip(), rest] if mark else [title]
-
-
-def _anchor(sheet: Sheet, page: Page, number: int) -> str:
-    drawn = anchored(page.drawing, (_MARGINS[3], _ANCHOR), number, f"Bagan alur {sheet.table.sop.judul}")
-    return paragraph("Jangkar", run=drawn)
-
-
-def _table(sheet: Sheet, page: Page) -> str:
-    return grid(sheet.widths, [*_head(sheet), *_rows(sheet, page.rows)])
 
 
 def _head(sheet: Sheet) -> Iterator[str]:

@@ -23,7 +23,8 @@ _NOTE: Final = (
 
 _SIGN_WIDTHS: Final = (60.0, 50.0, 196.0)
 _SIGN_HEIGHT: Final = 14.0
-_SIGNS: Final = (
+_Entry = tuple[Sign | None, tuple[float, float], str, str]  # sign (None: an arrow), size, name, meaning
+_SIGNS: Final[tuple[_Entry, ...]] = (
     (Sign.CAPSULE, (16.0, 6.5), "Kapsul", "Mulai dan berakhirnya alur; juga kegiatan pertama dan terakhir."),
     (Sign.BOX, (16.0, 7.0), "Kotak", "Kegiatan yang dilaksanakan pelaku pada kolomnya."),
     (
@@ -35,7 +36,7 @@ _SIGNS: Final = (
     (None, (30.0, 0.0), "Anak panah", "Arah kegiatan berikutnya."),
     (Sign.PENTAGON, (5.4, 5.2), "Segi lima", "Penghubung halaman: huruf yang sama menyambung alur di halaman lain."),
 )
-_OURS: Final = (
+_OURS: Final[tuple[_Entry, ...]] = (
     (Sign.BOX, (12.8, 5.6), "Kotak bergaris putus", "Pihak yang turut serta atau yang mungkin juga melaksanakannya."),
     (None, (30.0, 0.0), "Anak panah bergaris putus", "Alur yang bersandar pada tafsir; lihat register anomali."),
 )

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from itertools import count
 from typing import Final
 from xml.sax.saxutils import escape
 
@@ -41,7 +42,9 @@ def anchored(drawing: Drawing, origin: Point, number: int, title: str) -> str:
     box = drawing.bounds
     at = (origin[0] + box.left, origin[1] + box.top)
     shapes = "".join(_shapes(drawing, box, number * 1_000))
-    group = element("wpg:wgp", element("wpg:cNvGrpSpPr"), element("wpg:grpSpPr", _group_place(box)), shapes)
+    size = {"cx": _emu(box.width), "cy": _emu(box.height)}
+    inner = element("a:chOff", {"x": 0, "y": 0}), element("a:chExt", size)
+    group = element("wpg:wgp", element("wpg:cNvGrpSpPr"), element("wpg:grpSpPr", _place(box, box, *inner)), shapes)
     data = element("a:graphicData", {"uri": NAMESPACES["wpg"]}, group)
     flags: dict[str, str | int] = {
         "distT": 0,
@@ -58,7 +61,7 @@ def anchored(drawing: Drawing, origin: Point, number: int, title: str) -> str:
         element("wp:simplePos", {"x": 0, "y": 0}),
         element("wp:positionH", {"relativeFrom": "page"}, element("wp:posOffset", str(_emu(at[0])))),
         element("wp:positionV", {"relativeFrom": "paragraph"}, element("wp:posOffset", str(_emu(at[1])))),
-        element("wp:extent", {"cx": _emu(box.width), "cy": _emu(box.height)}),
+        element("wp:extent", size),
         element("wp:effectExtent", {"l": 0, "t": 0, "r": 0, "b": 0}),
         element("wp:wrapNone"),
         element("wp:docPr", {"id": number, "name": f"Bagan alur {number}", "descr": title}),
@@ -73,35 +76,23 @@ def _emu(millimetres: float) -> int:
     return round(millimetres * EMU_PER_MM)
 
 
-def _group_place(box: Box) -> str:
-    size = {"cx": _emu(box.width), "cy": _emu(box.height)}
-    return element(
-        "a:xfrm",
-        element("a:off", {"x": 0, "y": 0}),
-        element("a:ext", size),
-        element("a:chOff", {"x": 0, "y": 0}),
-        element("a:chExt", size),
-    )
-
-
 def _shapes(drawing: Drawing, frame: Box, first: int) -> Iterator[str]:
-    number = first
-    for line in drawing.lines:
-        number += 1
-        yield _line(line, frame, number)
-    for shape in drawing.shapes:
-        number += 1
-        yield _shape(shape, frame, number)
-    for mark in drawing.marks:
-        number += 1
-        yield _mark(mark, frame, number)
+    numbers = count(first + 1)
+    yield from (_line(line, frame, next(numbers)) for line in drawing.lines)
+    yield from (_shape(shape, frame, next(numbers)) for shape in drawing.shapes)
+    yield from (_mark(mark, frame, next(numbers)) for mark in drawing.marks)
 
 
-def _place(box: Box, frame: Box) -> str:
+def _wrap_shape(number: int, name: str, kind: str, look: str, body: str) -> str:
+    return element("wps:wsp", element("wps:cNvPr", {"id": number, "name": name}), kind, element("wps:spPr", look), body)
+
+
+def _place(box: Box, frame: Box, *inner: str) -> str:
     return element(
         "a:xfrm",
         element("a:off", {"x": _emu(box.left - frame.left), "y": _emu(box.top - frame.top)}),
         element("a:ext", {"cx": _emu(box.width), "cy": _emu(box.height)}),
+        *inner,
     )
 
 
@@ -117,13 +108,7 @@ def _shape(shape: Shape, frame: Box, number: int) -> str:
     # The point of a pentagon is no place for a letter.
     below = _emu(shape.box.height * 0.15) if shape.sign is Sign.PENTAGON else 0
     text = _text(shape.text, "center", below) if shape.text else element("wps:bodyPr", _INSETS)
-    return element(
-        "wps:wsp",
-        element("wps:cNvPr", {"id": number, "name": f"{_NAMES[shape.sign]} {shape.name}"}),
-        element("wps:cNvSpPr"),
-        element("wps:spPr", look),
-        text,
-    )
+    return _wrap_shape(number, f"{_NAMES[shape.sign]} {shape.name}", element("wps:cNvSpPr"), look, text)
 
 
 def _text(text: str, place: str, below: int = 0) -> str:
@@ -140,14 +125,12 @@ def _text(text: str, place: str, below: int = 0) -> str:
 
 
 def _line(line: Polyline, frame: Box, number: int) -> str:
-    left, top = (min(point[axis] for point in line.points) for axis in (0, 1))
-    right, bottom = (max(point[axis] for point in line.points) for axis in (0, 1))
-    steps = [(_emu(x - left), _emu(y - top)) for x, y in line.points]
+    box = Box.around(line.points)
+    steps = [(_emu(x - box.left), _emu(y - box.top)) for x, y in line.points]
     path = "".join(
         element("a:lnTo" if position else "a:moveTo", element("a:pt", {"x": x, "y": y}))
         for position, (x, y) in enumerate(steps)
     )
-    box = Box(left, top, right - left, bottom - top)
     size: dict[str, str | int] = {"w": _emu(box.width), "h": _emu(box.height), "fill": "none"}
     geometry = element(
         "a:custGeom",
@@ -156,22 +139,12 @@ def _line(line: Polyline, frame: Box, number: int) -> str:
         element("a:pathLst", element("a:path", size, path)),
     )
     look = _place(box, frame) + geometry + element("a:noFill") + _stroke(dashed=line.dashed, arrow=line.arrow)
-    return element(
-        "wps:wsp",
-        element("wps:cNvPr", {"id": number, "name": f"Panah {line.name}" if line.arrow else f"Garis {line.name}"}),
-        element("wps:cNvCnPr"),
-        element("wps:spPr", look),
-        element("wps:bodyPr"),
-    )
+    name = f"Panah {line.name}" if line.arrow else f"Garis {line.name}"
+    return _wrap_shape(number, name, element("wps:cNvCnPr"), look, element("wps:bodyPr"))
 
 
 def _mark(mark: Mark, frame: Box, number: int) -> str:
     geometry = element("a:prstGeom", {"prst": "rect"}, element("a:avLst"))
     look = _place(mark.box, frame) + geometry + element("a:noFill") + element("a:ln", element("a:noFill"))
-    return element(
-        "wps:wsp",
-        element("wps:cNvPr", {"id": number, "name": f"Tanda {mark.text}"}),
-        element("wps:cNvSpPr", {"txBox": 1}),
-        element("wps:spPr", look),
-        _text(mark.text, "right" if mark.right else "left"),
-    )
+    text = _text(mark.text, "right" if mark.right else "left")
+    return _wrap_shape(number, f"Tanda {mark.text}", element("wps:cNvSpPr", {"txBox": 1}), look, text)
