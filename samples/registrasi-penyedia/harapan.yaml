@@ -67,7 +67,7 @@ sanksi-milik-npwp-lain:
     pendaftaran-lpse-lain: belum
 
 daftar-hitam-kosong:
-  peringatan: daftar hitam kosong
+  peringatan: "daftar hitam kosong: tidak ada entri yang dibandingkan"
   status: selesai
   jalur: 1-8 10-11 12b 14-16
   keputusan:
@@ -130,7 +130,7 @@ pemeriksaan-kedua-daftar-hitam-ditunggu:
   peringatan: berkas_sesuai
 
 sudah-terdaftar-di-lpse-lain:
-  peringatan: daftar hitam kosong
+  peringatan: "daftar hitam kosong: tidak ada entri yang dibandingkan"
   status: selesai
   jalur: 1-8 10-12 14-16
   keputusan:
@@ -152,7 +152,7 @@ pemohon-tanpa-npwp-menunggu:
   jalur: 1-8
 
 verifikasi-berkas-ditunggu:
-  peringatan: daftar hitam kosong
+  peringatan: "daftar hitam kosong: tidak ada entri yang dibandingkan"
   status: menunggu
   menunggu: berkas_sesuai
   jalur: 1-8 10
@@ -160,7 +160,7 @@ verifikasi-berkas-ditunggu:
     daftar-hitam: tidak-masuk
 
 pendaftaran-lpse-lain-belum-diperiksa:
-  peringatan: daftar hitam kosong
+  peringatan: "daftar hitam kosong: tidak ada entri yang dibandingkan"
   status: menunggu
   menunggu: terdaftar_lpse_lain
   jalur: 1-8 10-11
