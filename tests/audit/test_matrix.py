@@ -8,6 +8,8 @@ import re
 import shutil
 import sys
 import zipfile
+from contextlib import redirect_stdout
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -19,6 +21,7 @@ from pbj_rules.cli.main import main
 from pbj_rules.support.resources import rules_directory, samples_directory, templates_directory
 from tests.perbup_samples import PERBUP_SAMPLES
 from tests.spoiling import SHIPPED, reword, spoilt
+from tests.trials import subset
 
 PREPARATION = "03-persiapan-pengadaan.yaml"
 PREQUALIFICATION = "05-prakualifikasi.yaml"
@@ -28,6 +31,14 @@ def matrix_of(capsys: pytest.CaptureFixture[str], *options: str | Path, status: 
     assert main(["matrix", "--json", *map(str, options)]) == status
     shown: dict[str, Any] = json.loads(capsys.readouterr().out)
     return shown
+
+
+@cache
+def shared_matrix(*options: str | Path, status: int = 0) -> dict[str, Any]:
+    """Build a matrix once for the tests that only read it."""
+    with redirect_stdout(io.StringIO()) as out:
+        assert main(["matrix", "--json", *map(str, options)]) == status
+    return json.loads(out.getvalue())
 
 
 def found_in(matrix: dict[str, Any]) -> list[tuple[str, str, str | None]]:
@@ -70,16 +81,16 @@ def test_the_matrix_holds_the_160_rows_in_order_and_no_orphan(
         assert row["skenario"]
 
 
-def test_the_path_of_every_sample_is_in_it_and_nothing_else(capsys: pytest.CaptureFixture[str], oracle: Engine) -> None:
+def test_the_path_of_every_sample_is_in_it_and_nothing_else(oracle: Engine) -> None:
     visits = {
         (row_id, f"{path.parent.name}/{path.stem}") for path in PERBUP_SAMPLES for row_id in oracle.evaluate(path).jalur
     }
-    matrix = matrix_of(capsys)
+    matrix = shared_matrix()
     assert {(row["baris"], name) for row in matrix["baris"] for name in row["skenario"]} == visits
 
 
-def test_a_row_names_its_rules_what_they_read_its_papers_and_who_does_it(capsys: pytest.CaptureFixture[str]) -> None:
-    rows = {row["baris"]: row for row in matrix_of(capsys)["baris"]}
+def test_a_row_names_its_rules_what_they_read_its_papers_and_who_does_it() -> None:
+    rows = {row["baris"]: row for row in shared_matrix()["baris"]}
     row = rows["prakualifikasi/7"]
     assert row["keputusan"] == ["kuorum-peserta-perpanjangan"]
     assert {"kuorum-peserta-perpanjangan-gagal", "prakualifikasi/7:lanjut"} < set(row["aturan"])
@@ -97,8 +108,8 @@ def test_a_row_names_its_rules_what_they_read_its_papers_and_who_does_it(capsys:
     assert "AN-34" in rows["tender-seleksi/8"]["anomali"], "the parameter that the row uses is an interpretation"
 
 
-def test_every_actor_of_the_shipped_rules_is_inferred(capsys: pytest.CaptureFixture[str]) -> None:
-    matrix = matrix_of(capsys)
+def test_every_actor_of_the_shipped_rules_is_inferred() -> None:
+    matrix = shared_matrix()
     assert all(row["pelaku_disimpulkan"] == (row["pelaku"] is not None) for row in matrix["baris"])
     assert sum(row["pelaku_disimpulkan"] for row in matrix["baris"]) == 141
 
@@ -179,16 +190,12 @@ RULE_ORPHANS = [
 ]
 
 
-def test_every_sort_of_orphan_of_rules_is_found_and_none_besides(
-    altered: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
-    assert found_in(matrix_of(capsys, "--rules", altered, status=1)) == RULE_ORPHANS
+def test_every_sort_of_orphan_of_rules_is_found_and_none_besides(altered: Path) -> None:
+    assert found_in(shared_matrix("--rules", altered, status=1)) == RULE_ORPHANS
 
 
-def test_an_orphan_says_where_it_is_what_is_expected_and_how_to_mend_it(
-    altered: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
-    orphans = matrix_of(capsys, "--rules", altered, status=1)["yatim"]
+def test_an_orphan_says_where_it_is_what_is_expected_and_how_to_mend_it(altered: Path) -> None:
+    orphans = shared_matrix("--rules", altered, status=1)["yatim"]
     for one in orphans:
         assert list(one) == ["jenis", "id", "baris", "berkas", "baris_berkas", "pesan", "seharusnya", "perbaikan"]
         assert all(one[key] for key in ("jenis", "id", "berkas", "pesan", "seharusnya", "perbaikan"))
@@ -377,17 +384,23 @@ def layers_in(folder: Path, *changes: tuple[str, str]) -> Path:
     return rules
 
 
-@pytest.mark.parametrize("layer", ["perpres-16-2018", "perpres-12-2021", "peraturan-lkpp-3-2026"])
+@pytest.mark.parametrize(
+    "layer", subset(["perpres-16-2018", "perpres-12-2021", "peraturan-lkpp-3-2026"], ["perpres-12-2021"])
+)
 def test_a_shipped_layer_has_no_orphan_by_its_id_or_by_its_folder(
     layer: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    by_id = matrix_of(capsys, "--regulasi", layer)
+    by_id = shared_matrix("--regulasi", layer)
     assert by_id["yatim"] == []
     assert matrix_of(capsys, "--rules", rules_directory() / layer) == by_id
 
 
-def test_the_samples_are_run_by_the_layered_rules(capsys: pytest.CaptureFixture[str]) -> None:
-    rows = {row["baris"]: row for row in matrix_of(capsys, "--regulasi", "perpres-12-2021")["baris"]}
+def test_the_newest_layer_has_no_orphan() -> None:
+    assert shared_matrix("--regulasi", "peraturan-lkpp-3-2026")["yatim"] == []
+
+
+def test_the_samples_are_run_by_the_layered_rules() -> None:
+    rows = {row["baris"]: row for row in shared_matrix("--regulasi", "perpres-12-2021")["baris"]}
     assert "pelaksanaan-kontrak/14" in rows
     assert "pelaksanaan-kontrak/15" not in rows
     through = rows["pelaksanaan-kontrak/14"]["skenario"]
@@ -405,7 +418,7 @@ def test_a_sample_that_names_the_regulation_beneath_is_run_by_the_layer_all_the_
 
 
 def test_what_only_dropped_rows_used_is_told_apart_from_orphans(capsys: pytest.CaptureFixture[str]) -> None:
-    left = matrix_of(capsys, "--regulasi", "perpres-12-2021")["peninggalan"]
+    left = shared_matrix("--regulasi", "perpres-12-2021")["peninggalan"]
     found = {(one["jenis"], one["id"]) for one in left}
     assert ("dokumen-tanpa-baris", "sp-pemeriksaan-administratif") in found
     assert ("fakta-tak-terpakai", "administrasi_sesuai") in found
@@ -445,6 +458,7 @@ def test_what_a_rule_of_a_layer_quotes_stands_in_its_law_or_its_row(
     assert found == [("kutipan-tanpa-baris", "kuorum-penawaran-terpenuhi", "tender-seleksi/8")]
 
 
+@pytest.mark.lama
 def test_a_row_of_the_layer_that_no_sample_shows_is_an_orphan(
     capsys: pytest.CaptureFixture[str], tmp_path: Path
 ) -> None:

@@ -19,6 +19,7 @@ from pbj_rules.language.saying import say
 from pbj_rules.regulation.model import Regulation
 from tests.audit.law_scenarios import scenarios_under
 from tests.spoiling import SHIPPED
+from tests.trials import subset
 
 FEW = 12  # one mutant of so many is enough for every day
 
@@ -49,7 +50,10 @@ def test_the_scenarios_notice_98_of_100_altered_rules_and_every_altered_paper(
 
 
 @pytest.mark.parametrize(("few", "unseen"), [(FEW, 0.05), pytest.param(1, 0.02, marks=pytest.mark.lama)])
-@pytest.mark.parametrize("law", ["perpres-16-2018", "perpres-12-2021", "perpres-46-2025", "peraturan-lkpp-3-2026"])
+@pytest.mark.parametrize(
+    "law",
+    subset(["perpres-16-2018", "perpres-12-2021", "perpres-46-2025", "peraturan-lkpp-3-2026"], ["perpres-46-2025"]),
+)
 def test_the_scenarios_notice_98_of_100_alterations_of_what_a_law_changed(
     engine: Engine, law: str, few: int, unseen: float
 ) -> None:

@@ -72,6 +72,7 @@ def run(capsys: pytest.CaptureFixture[str], *arguments: str) -> tuple[int, Any, 
             "prakualifikasi/99",
             "baris tujuan",
             id="dangling transition",
+            marks=pytest.mark.lama,
         ),
         pytest.param(
             QUORUM,
@@ -151,6 +152,7 @@ def test_a_wording_that_no_longer_differs_from_the_reading_is_told(
             "analisa-pelaku-usaha/5",
             {"jumlah_pelaku_usaha_memenuhi": 1},
             id="threshold one up",
+            marks=pytest.mark.lama,
         ),
         pytest.param(
             ANALYSIS,
@@ -159,6 +161,7 @@ def test_a_wording_that_no_longer_differs_from_the_reading_is_told(
             "analisa-pelaku-usaha/5",
             {"jumlah_pelaku_usaha_memenuhi": 1},
             id="threshold one up on the other side",
+            marks=pytest.mark.lama,
         ),
         pytest.param(
             QUORUM,
@@ -222,6 +225,7 @@ def test_the_prover_finds_conditions_that_do_not_fit_each_other(
             "kurang",
             "terpenuhi",
             id="threshold one off",
+            marks=pytest.mark.lama,
         ),
         pytest.param(
             "parameter.yaml",
@@ -230,6 +234,7 @@ def test_the_prover_finds_conditions_that_do_not_fit_each_other(
             "pokja",
             "pa-kpa",
             id="threshold one rupiah off",
+            marks=pytest.mark.lama,
         ),
         pytest.param(
             QUORUM,
@@ -238,6 +243,7 @@ def test_the_prover_finds_conditions_that_do_not_fit_each_other(
             "kurang",
             "terpenuhi",
             id="swapped branches",
+            marks=pytest.mark.lama,
         ),
         pytest.param(
             QUORUM,

@@ -16,6 +16,7 @@ from pbj_rules.fields.blanks import OPEN, Withheld
 from pbj_rules.inputs.places import value_at, values_at_places
 from pbj_rules.support.resources import cases_in, samples_directory, templates_directory
 from tests.checks.packages import OFFICE, changed, package
+from tests.trials import sizes
 
 # Computed cells that forms show but a case file does not take, and a table of which they show only some columns.
 UNTYPED = re.compile(r"pejabat\.(.*\.sebutan|pokja.*\.instansi)|.*\.(selisih|petugas\.\w+|volume\[.*)")
@@ -106,8 +107,9 @@ def test_bids_are_ranked_by_the_usual_evaluation_method():
     assert office.check(usual) == OFFICE.check(typed)
 
 
-def test_the_shortcut_for_cases_without_entries_changes_no_finding():
-    cases = [OFFICE.engine.read(file) for file in cases_in(samples_directory())]
+@sizes("step", 5, 1)
+def test_the_shortcut_for_cases_without_entries_changes_no_finding(step):
+    cases = [OFFICE.engine.read(file) for file in list(cases_in(samples_directory()))[::step]]
     cases, thorough = [case for case in cases if not case.isian], propose()
     assert [OFFICE.check(case) for case in cases] == [thorough.check(case) for case in cases]
 

@@ -20,10 +20,17 @@ from pbj_rules.fields.template_folder import SHIPPED
 from pbj_rules.store import Store
 from pbj_rules.support.resources import default_profile
 from tests.programs import require
+from tests.trials import subset
 
 Render = Callable[..., tuple[Paper, ...]]
 
 _DATABASES = count(1)
+_KINDS = ("sqlite", "postgresql")
+
+
+def quick_on(kind: str) -> pytest.MarkDecorator:
+    """Run a test on this kind of store by default, and on the other in the trials."""
+    return pytest.mark.parametrize("address", subset(_KINDS, [kind]), indirect=True)
 
 
 def postgresql_program(folder: str, program: str, *arguments: str) -> None:
@@ -52,7 +59,7 @@ def postgresql() -> Iterator[str]:
             postgresql_program(folder, "pg_ctl", "stop", "-m", "immediate", "-s")
 
 
-@pytest.fixture(params=["sqlite", "postgresql"])
+@pytest.fixture(params=_KINDS)
 def address(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[str]:
     """Where a store may be made: there is none yet."""
     if request.param == "sqlite":

@@ -109,6 +109,7 @@ def test_reasons_that_let_a_paper_pass_are_kept_with_it(address: str) -> None:
     assert kept["bapp"] == {}
 
 
+@pytest.mark.lama
 def test_a_killed_process_leaves_number_and_paper_or_neither(address: str, tmp_path: Any) -> None:
     program = RENDER.replace("    write_papers", '    pause("merender")\n    write_papers')
     for place, kept in (("merender", 0), ("sudah menulis", len(MADE["tender"]))):
@@ -118,6 +119,7 @@ def test_a_killed_process_leaves_number_and_paper_or_neither(address: str, tmp_p
         assert len(Store(address).issued()) == len(numbers_in(Store(address))) == kept
 
 
+@pytest.mark.lama
 def test_of_two_processes_that_issue_the_same_papers_one_gives_what_the_other_issued(
     address: str, tmp_path: Any
 ) -> None:

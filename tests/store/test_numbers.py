@@ -19,7 +19,7 @@ from pbj_rules.support.resources import samples_directory
 from tests.documents.cases import MADE, full_case
 from tests.documents.conftest import text_of_paper
 from tests.documents.reading_word import highlighted
-from tests.store.conftest import Render
+from tests.store.conftest import Render, quick_on
 from tests.store.letters import letter, numbers_in, take, unnumbered
 from tests.yaml_files import load_yaml
 
@@ -257,6 +257,7 @@ def test_a_typed_number_that_another_paper_has_is_refused(
     assert store.numbers() == before
 
 
+@quick_on("postgresql")
 @pytest.mark.parametrize(
     "number",
     [

@@ -11,6 +11,7 @@ from sqlalchemy import select
 from pbj_rules.errors import InputError
 from pbj_rules.store import Person, Store
 from pbj_rules.store.tables import KEYS, PEOPLE
+from tests.store.conftest import quick_on
 
 NOW, DAY = datetime(2020, 4, 1, 9, 30, tzinfo=UTC), timedelta(days=1)
 
@@ -21,6 +22,7 @@ def budi(store: Store) -> Person:
         return kept.people.add("Budi", "Budi Contoh", "sandi rahasia", frozenset({"pokja"}))
 
 
+@quick_on("postgresql")
 def test_a_password_lets_in_whoever_it_is_of(store: Store, budi: Person) -> None:
     with store.reading() as kept:
         assert kept.people.with_password("BUDI", "sandi rahasia") == budi
@@ -38,6 +40,7 @@ def test_a_key_lets_in_until_its_day_or_until_it_is_void(store: Store, budi: Per
         assert kept.people.with_key(second, NOW) is None
 
 
+@quick_on("sqlite")
 @pytest.mark.parametrize("change", ["password", "inactive"])
 def test_who_leaves_or_changes_the_password_has_no_key_any_more(change: str, store: Store, budi: Person) -> None:
     with store.writing() as kept:

@@ -19,8 +19,9 @@ from pbj_rules.store import Store
 from tests.documents.cases import MADE
 from tests.documents.conftest import text_of_paper
 from tests.documents.reading_word import whole_text
-from tests.store.conftest import Render
+from tests.store.conftest import Render, quick_on
 from tests.store.letters import letter, numbers_in, take, unnumbered
+from tests.trials import subset
 
 ROOT = Path(__file__).parents[2]
 TENDER = MADE["tender"]
@@ -155,7 +156,7 @@ def test_an_error_gives_back_the_new_numbers_and_leaves_the_earlier(error: BaseE
     assert take(store, letter("d")) == ["3"]
 
 
-@pytest.mark.parametrize("limit", [20_000, 0])
+@pytest.mark.parametrize("limit", subset([20_000, 0], [0]))
 def test_a_full_disk_leaves_no_papers_and_takes_no_number(limit: int, tmp_path: Path) -> None:
     """The higher limit has room for a store, the lower has none for anything."""
     address = str(tmp_path / "berkas.sqlite")
@@ -179,6 +180,7 @@ def test_a_store_that_cannot_grow_refuses_before_anything_is_rendered(tmp_path: 
 # Several processes
 
 
+@quick_on("postgresql")
 def test_of_two_processes_one_waits_and_gets_the_next_number(address: str, tmp_path: Path) -> None:
     first = child(WRITE, address, "a", tmp_path)
     until(first, "belum ditetapkan")
@@ -191,6 +193,7 @@ def test_of_two_processes_one_waits_and_gets_the_next_number(address: str, tmp_p
     assert ((tmp_path / "a").read_text(), (tmp_path / "b").read_text()) == ("1", "2")
 
 
+@pytest.mark.lama
 def test_a_waiting_process_gets_the_number_that_the_other_gives_back(address: str, tmp_path: Path) -> None:
     first = child(WRITE, address, "a", tmp_path)
     until(first, "belum ditetapkan")
@@ -202,6 +205,7 @@ def test_a_waiting_process_gets_the_number_that_the_other_gives_back(address: st
     assert numbers_in(Store(address)) == [("b", "bapp", 1)]
 
 
+@quick_on("sqlite")
 def test_numbers_may_be_read_while_another_process_gives_some(address: str, tmp_path: Path) -> None:
     take(Store(address), letter("a"))
     process = child(WRITE, address, "b", tmp_path)
@@ -210,7 +214,8 @@ def test_numbers_may_be_read_while_another_process_gives_some(address: str, tmp_
     finish(process)
 
 
-@pytest.mark.parametrize("each", [10, pytest.param(100, marks=pytest.mark.lama)])
+@pytest.mark.lama
+@pytest.mark.parametrize("each", [10, 100])
 def test_processes_that_hurry_together_use_every_number_once(each: int, address: str) -> None:
     processes = [child(TAKE_MANY, address, name, each) for name in "abcd"]
     taken = [int(line) for process in processes for line in process.communicate()[0].split()]
@@ -218,7 +223,8 @@ def test_processes_that_hurry_together_use_every_number_once(each: int, address:
     assert len(numbers_in(Store(address))) == 4 * each
 
 
-@pytest.mark.parametrize("place", ["merender", "belum ditetapkan"])
+@quick_on("sqlite")
+@pytest.mark.parametrize("place", subset(["merender", "belum ditetapkan"], ["belum ditetapkan"]))
 def test_a_process_killed_before_its_papers_could_be_written_took_nothing(
     place: str, address: str, tmp_path: Path
 ) -> None:
@@ -228,6 +234,7 @@ def test_a_process_killed_before_its_papers_could_be_written_took_nothing(
     assert take(Store(address), letter("b")) == ["1"]
 
 
+@pytest.mark.lama
 @pytest.mark.parametrize("place", ["belum menulis", "sudah menulis"])
 def test_numbers_of_a_process_killed_at_its_writing_are_those_of_the_same_papers(
     place: str, address: str, tmp_path: Path
@@ -240,6 +247,7 @@ def test_numbers_of_a_process_killed_at_its_writing_are_those_of_the_same_papers
     assert [(file.name, file.read_text()) for file in (tmp_path / "keluaran").iterdir()] == [("a", "1")]
 
 
+@pytest.mark.lama
 def test_papers_left_by_a_killed_process_are_written_again_byte_by_byte(tmp_path: Path) -> None:
     address = tmp_path / "berkas.sqlite"
     killed = child(RENDER, address, "paket-1", tmp_path / "satu")
@@ -258,7 +266,8 @@ def test_papers_left_by_a_killed_process_are_written_again_byte_by_byte(tmp_path
     )
 
 
-@pytest.mark.parametrize("runs", [3, pytest.param(60, marks=pytest.mark.lama)])
+@pytest.mark.lama
+@pytest.mark.parametrize("runs", [3, 60])
 def test_whenever_processes_are_killed_no_number_is_used_twice_or_lost(runs: int, address: str, tmp_path: Path) -> None:
     rng = random.Random(7)
     cases = [f"kasus-{number}" for number in range(runs)]

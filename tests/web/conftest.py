@@ -11,11 +11,18 @@ from starlette.testclient import TestClient
 from pbj_rules import Office
 from pbj_rules.cli.main import main
 from pbj_rules.desk import Desk
+from pbj_rules.store import people
 from pbj_rules.web.app import application
 
 NOW = datetime(2020, 4, 1, 9, 30, tzinfo=UTC)
 KEY = "kunci-untuk-uji"
 ADDRESS = "http://127.0.0.1:8731"
+
+
+@pytest.fixture(autouse=True)
+def cheap_passwords(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Lower the cost of scrypt; tests/store/test_people.py runs the real one."""
+    monkeypatch.setattr(people, "_COST", (16, 8, 1))
 
 
 @pytest.fixture

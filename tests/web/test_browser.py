@@ -84,7 +84,7 @@ def screen(browser: Browser, address: str) -> Iterator[Page]:
     assert [error for error in errors if not REFUSALS.search(error)] == []
 
 
-@pytest.mark.parametrize("path", subset(SCREENS, ["/", "/baru", "/paket/1", "/paket/1/naskah/bahp"]))
+@pytest.mark.parametrize("path", subset(SCREENS, ["/paket/1/naskah/bahp"]))
 def test_everybody_can_use_every_screen_at_any_width(screen: Page, path: str) -> None:
     screen.goto(path)
     for width in (DESK, TABLET, PHONE):
@@ -222,6 +222,7 @@ def test_a_clerk_takes_a_new_package_to_ten_issued_papers_with_the_keyboard_alon
     expect(screen.get_by_role("row", name="Laptop").first).to_contain_text("10 dari")
 
 
+@pytest.mark.lama
 def test_mistakes_are_told_where_they_are_made_and_mended_there(screen: Page) -> None:
     begin_package(screen)
     answer(screen, "Ya")
@@ -250,6 +251,7 @@ No\tNama Peserta\tNPWP
 """
 
 
+@pytest.mark.lama
 def test_bidders_are_pasted_from_excel(screen: Page) -> None:
     begin_package(screen)
     press(screen, screen.get_by_role("link", name="Ambil penyedia dari tabel"))
@@ -260,6 +262,7 @@ def test_bidders_are_pasted_from_excel(screen: Page) -> None:
     expect(screen.get_by_role("status").first).to_contain_text("2 penyedia masuk")
 
 
+@pytest.mark.lama
 def test_a_lawyer_follows_a_sentence_to_its_row_and_signs_until_an_answer_changes(screen: Page) -> None:
     screen.goto("/paket/1/naskah/ba-penetapan-pemenang/tinjau")
     screen.locator(".lembar .aturan").first.click()

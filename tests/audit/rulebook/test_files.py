@@ -55,6 +55,7 @@ def test_validators_find_nothing_wrong(book: RuleBook, name: str, tmp_path: Path
     assert [str(finding) for finding in check(str(path))] == []
 
 
+@pytest.mark.lama
 def test_the_same_rules_give_the_same_bytes(book: RuleBook, shipped: Path, monkeypatch) -> None:
     monkeypatch.setenv("PBJ_CACHE", "")
     again = rule_book(Departures(load_regulation(shipped)), shipped)
