@@ -95,6 +95,7 @@ def test_papers_without_a_difference_are_named_and_not_written(old: str, tmp_pat
     assert not (tmp_path / "beda").exists()
 
 
+@pytest.mark.lama
 def test_json_is_one_object_that_names_every_paper(tmp_path: Path, capsys: Capture) -> None:
     case = full_case("penyedia-daftar-hitam")
     old, new = saved(tmp_path, "a.yaml", full_case("perencanaan")), saved(tmp_path, "b.json", case)
@@ -275,6 +276,7 @@ def test_what_cannot_be_compared_is_refused_with_the_reason(
     assert said in refused([argument.format(**names) for argument in arguments], capsys, tmp_path / "beda")
 
 
+@pytest.mark.lama
 def test_a_redline_is_not_compared_again(old: str, new: str, tmp_path: Path, capsys: Capture) -> None:
     assert main(["diff", old, new, "--out", str(tmp_path / "beda")]) == 0
     capsys.readouterr()

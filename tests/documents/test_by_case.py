@@ -31,6 +31,7 @@ from tests.documents.cases import full_case, minimal_case
 from tests.documents.conftest import bearing_qr
 from tests.documents.reading_word import parts_of, whole_text
 from tests.documents.tampering import BODY, FOOTER, STYLES, edited, with_part, zipped
+from tests.trials import sizes, subset
 
 Made = Callable[..., tuple[tuple[Paper, ...], CaseReference]]
 
@@ -77,8 +78,9 @@ def test_a_paper_of_the_case_is_proven(given: dict[str, Any], made: Made) -> Non
         assert (found.putusan, found.terbukti, found.alasan) == ("asli", True, ())
 
 
-def test_a_paper_of_the_qr_code_is_proven(made: Made, office: Profile) -> None:
-    papers, case = made(full_case("tender"), bearing_qr(office))
+@sizes("name", "auditor", "tender")
+def test_a_paper_of_the_qr_code_is_proven(name, made: Made, office: Profile) -> None:
+    papers, case = made(full_case(name), bearing_qr(office))
     assert all(verify_paper(paper.content, case).terbukti for paper in papers)
 
 
@@ -163,7 +165,7 @@ def store(tmp_path: Path) -> Store:
     return Store(tmp_path / "berkas.sqlite")
 
 
-@pytest.mark.parametrize("name", ["tender", "kontrak", "auditor"])
+@pytest.mark.parametrize("name", subset(["tender", "kontrak", "auditor"], slice(1, 3)))
 def test_numbers_of_a_register_come_from_it_or_are_read_off_the_paper(name: str, made: Made, store: Store) -> None:
     for other in ("lain", "lagi"):
         with store.numbering() as numbers:

@@ -67,7 +67,7 @@ def forms(value: Any) -> list[str]:
     return [value] if isinstance(value, str) and len(value) > 3 else []
 
 
-@EVERY
+@every_case(TYPICAL)
 def test_every_value_that_a_paper_prints_is_stated_with_its_origin(
     name: str, make: Any, engine: Engine, office: Profile
 ) -> None:
@@ -203,11 +203,11 @@ def test_the_sheet_takes_about_a_page_a_paper(count, engine: Engine, office: Pro
 
 
 @pytest.mark.needs("LibreOffice")
-@sizes("step", 5, 1)
-def test_libreoffice_lays_a_draft_out_like_its_paper(step, engine: Engine, office: Profile, tmp_path: Path) -> None:
+@pytest.mark.lama
+def test_libreoffice_lays_a_draft_out_like_its_paper(engine: Engine, office: Profile, tmp_path: Path) -> None:
     """It puts an empty line before a table that a commented file begins with; Word does not."""
     reviews = reviewed(engine, office, full_case("tender"))[2]
-    files = [(tmp_path / paper.name, paper.content) for one in reviews[::step] for paper in (one.paper, one.draft)]
+    files = [(tmp_path / paper.name, paper.content) for one in reviews for paper in (one.paper, one.draft)]
     for file, content in files:
         file.write_bytes(content)
     convert([file for file, _ in files], "pdf", tmp_path)
@@ -240,10 +240,11 @@ print(review_sheet(case, result, office, engine.regulation, reviews, file=sys.ar
 """
 
 
-def test_the_seal_is_the_same_in_every_process_and_place(engine: Engine, office: Profile) -> None:
+@sizes("seeds", ["1"], ["0", "1", "2"])
+def test_the_seal_is_the_same_in_every_process_and_place(seeds, engine: Engine, office: Profile) -> None:
     """Where the case lay and how this process orders its sets decides nothing."""
     seals = {sheet_of(engine, office, full_case("tender")).data["segel"]}
-    for seed in ("0", "1", "2"):
+    for seed in seeds:
         command = [sys.executable, "-c", SEALED, f"lain-{seed}.yaml"]
         done = subprocess.run(
             command, cwd=HOME, env={**os.environ, "PYTHONHASHSEED": seed}, check=True, capture_output=True, text=True

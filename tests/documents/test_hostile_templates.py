@@ -22,6 +22,7 @@ from pbj_rules.documents.templates.printing import TemplateFaultError
 from pbj_rules.ooxml.packing import Record, deflated, joined, pack
 from pbj_rules.support.resources import BLOCKS
 from tests.documents.writing_word import MAIN, document, line, relations, row, run, table, types, word_file, word_parts
+from tests.trials import subset
 
 GOOD = line("{{ kode_verifikasi }}")
 BASE = word_parts(GOOD)
@@ -396,7 +397,13 @@ def outcome(content: bytes, folder: Path) -> tuple[list[str], str]:
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="tanpa batas memori per proses")
-@pytest.mark.parametrize("name", REFUSED)
+@pytest.mark.parametrize(
+    "name",
+    subset(
+        REFUSED,
+        ["a page of a hundred megabytes", "tables in tables", "loops in loops", "a text that grows when it is joined"],
+    ),
+)
 def test_what_could_take_all_time_or_memory_is_refused_within_bounds(name: str, tmp_path: Path) -> None:
     found, fault = outcome(REFUSED[name](), tmp_path)
     assert found

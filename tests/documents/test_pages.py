@@ -38,7 +38,7 @@ def ends(pdf: bytes) -> Iterator[float]:
 
 
 @pytest.mark.needs("LibreOffice")
-@sizes("step", 6, 1)
+@sizes("step", 18, 1)
 def test_no_page_holds_a_few_lines_and_a_signature(step, packages: list[tuple[Paper, ...]]) -> None:
     one_of_each = {paper.id: paper for papers in packages for paper in papers}
     short = {

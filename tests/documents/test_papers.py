@@ -50,9 +50,10 @@ def test_the_rules_rank_fifty_two_papers_and_practice_and_national_law_add_twent
 
 
 def test_every_paper_that_the_rules_rank_is_made_by_a_row_in_some_case(ranked: set[str], render: Render) -> None:
-    made = [paper for name in CASES for paper in render(full_case(name))]
+    drafts = {name: render(full_case(name)) for name in CASES}
+    made = [paper for name in CASES for paper in drafts[name]]
     assert sorted(ranked - {paper.id for paper in made if paper.index is not None}) == []
-    assert {paper.id for name in COVERING for paper in render(full_case(name))} == {paper.id for paper in made}
+    assert {paper.id for name in COVERING for paper in drafts[name]} == {paper.id for paper in made}
 
 
 @pytest.mark.parametrize("name", CASES)
@@ -91,7 +92,7 @@ def test_no_trace_of_the_machinery_is_left_in_a_paper(name: str, make: Any, rend
         assert "Undefined" not in whole_text(made.content)
 
 
-@pytest.mark.parametrize("name", subset(CASES, COVERING))
+@pytest.mark.parametrize("name", subset(CASES, ["tender", "auditor"]))
 def test_the_same_case_gives_the_same_bytes(name: str, render: Render) -> None:
     first, second = render(full_case(name)), render(full_case(name))
     assert [paper.content for paper in first] == [paper.content for paper in second]

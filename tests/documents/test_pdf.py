@@ -100,6 +100,7 @@ def test_a_pdf_reads_as_its_paper_and_every_reader_finds_its_parts(
 
 
 @pytest.mark.needs("LibreOffice")
+@pytest.mark.lama
 def test_the_same_papers_are_the_same_pdf(papers: tuple[Paper, ...], converted: tuple[Paper, ...]) -> None:
     assert to_pdf(papers) == converted
 
@@ -114,6 +115,7 @@ def test_a_pdf_is_dated_by_its_case_and_two_have_different_identities(converted:
 
 
 @pytest.mark.needs("LibreOffice")
+@pytest.mark.lama
 def test_papers_of_the_same_name_are_kept_apart_and_folders_stay(papers: tuple[Paper, ...]) -> None:
     first, second = (Paper(0, "x", f"{case}/01-x.docx", papers[n].content, ()) for n, case in enumerate(("a", "b")))
     made = to_pdf([first, second])
@@ -131,6 +133,7 @@ def test_a_broken_word_file_is_named_and_not_printed_as_text(papers: tuple[Paper
 
 
 @pytest.mark.needs("LibreOffice")
+@pytest.mark.lama
 def test_a_conversion_leaves_nothing_behind(papers: tuple[Paper, ...], own_folder: Path) -> None:
     before = left_behind(own_folder)
     to_pdf(papers[:1])

@@ -74,9 +74,13 @@ def test_the_same_code_written_as_other_bytes_is_the_same_picture(papers: tuple[
     assert not same_picture(one, other)
 
 
+@pytest.fixture(scope="module")
+def code() -> bytes:
+    return qr_picture("bapp", "0" * 64)
+
+
 @given(st.binary(max_size=200))
-def test_what_is_no_picture_is_the_same_as_none(data: bytes) -> None:
-    code = qr_picture("bapp", "0" * 64)
+def test_what_is_no_picture_is_the_same_as_none(code: bytes, data: bytes) -> None:
     assert not same_picture(data, code)
     assert not same_picture(code[:8] + data, code)
     assert not same_picture(code[: -len(data) - 30], code)

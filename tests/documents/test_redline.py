@@ -30,7 +30,7 @@ from tests.documents.reading_word import W, digest, parts_of, whole_text
 from tests.documents.test_hostile_values import HOSTILE
 from tests.documents.test_validity import faults
 from tests.documents.tracked import accept_all, changes_in, reject_all, story
-from tests.trials import sizes, subset
+from tests.trials import subset
 
 DAY = date(2020, 5, 2)
 # Each comparison starts a program, which takes a second: most papers have theirs in the trials.
@@ -111,24 +111,24 @@ def test_other_words_come_and_go(name: str, render: Render, tmp_path: Path) -> N
     assert pairs_lead(render(full_case(name)), render(with_other_words(full_case(name))), tmp_path)
 
 
-@sizes("step", 35, 1)
-def test_blanks_are_filled_in_and_come_back(step: int, render: Render, tmp_path: Path) -> None:
-    """Each kind of paper once, or a few of them; every other one backwards."""
+@pytest.mark.lama
+def test_blanks_are_filled_in_and_come_back(render: Render, tmp_path: Path) -> None:
+    """Each kind of paper once; every other one backwards."""
     kinds: set[str] = set()
     for name in CASES:
         for pair in pair_papers(render(minimal_case(name)), render(full_case(name))):
             if pair.id not in kinds and pair.a is not None and pair.b is not None:
                 a, b = (pair.b, pair.a) if len(kinds) % 2 else (pair.a, pair.b)
-                if len(kinds) % step == 0:
-                    leads(a.content, b.content, tmp_path)
+                leads(a.content, b.content, tmp_path)
                 kinds.add(pair.id)
     assert len(kinds) > 50
 
 
 @pytest.mark.parametrize(
     ("name", "count", "only"),
-    subset([("tender", 6, "pengumuman-pemenang"), *product(["tender", "prakualifikasi"], [1, 60], [None])], slice(1)),
+    [("tender", 6, "pengumuman-pemenang"), *product(["tender", "prakualifikasi"], [1, 60], [None])],
 )
+@pytest.mark.lama
 def test_bidders_come_and_go(only, name: str, count: int, render: Render, tmp_path: Path) -> None:
     few, many = render(full_case(name)), render(with_bidders(full_case(name), count))
     if only:
@@ -139,11 +139,9 @@ def test_bidders_come_and_go(only, name: str, count: int, render: Render, tmp_pa
 
 @pytest.mark.parametrize(
     ("one", "other"),
-    subset(
-        [("analisa", "analisa-tidak-tersedia"), ("tender", "tender-tanpa-perubahan-pa"), ("kontrak", "kontrak-barang")],
-        slice(1),
-    ),
+    [("analisa", "analisa-tidak-tersedia"), ("tender", "tender-tanpa-perubahan-pa"), ("kontrak", "kontrak-barang")],
 )
+@pytest.mark.lama
 def test_another_way_through_the_sop_gives_other_sentences(
     one: str, other: str, render: Render, tmp_path: Path
 ) -> None:
@@ -170,6 +168,7 @@ def test_any_change_of_a_case_comes_and_goes(data: st.DataObject, render: Render
     pairs_lead(a[number : number + 1], b[number : number + 1], tmp_path)
 
 
+@pytest.mark.lama
 def test_hostile_values_are_words_like_others(render: Render, tmp_path: Path) -> None:
     values = [*HOSTILE, "baris satu\nbaris dua\tkolom", "  spasi   ganda  ", "tak\u00a0putus"]
     case = full_case("tender")
@@ -217,7 +216,7 @@ TEMPLATE_CHANGES: dict[str, Callable[[str], str]] = {
 }
 
 
-@pytest.mark.parametrize("change", subset(TEMPLATE_CHANGES, ["a table less", "no emblem", "another size of paper"]))
+@pytest.mark.parametrize("change", subset(TEMPLATE_CHANGES, ["no emblem"]))
 def test_two_versions_of_a_page_differ_in_words_and_form(change: str, tender: dict[str, bytes], tmp_path: Path) -> None:
     other = edited(tender["bapp"], TEMPLATE_CHANGES[change])
     assert changes_in(leads(tender["bapp"], other, tmp_path))
@@ -247,9 +246,9 @@ def test_footers_are_compared_too(tender: dict[str, bytes], tmp_path: Path) -> N
     leads(other, tender["bapp"], tmp_path)
 
 
-@sizes("count", 1, 3)
-def test_a_paper_of_one_side_is_wholly_inserted_or_deleted(count, tender: dict[str, bytes], tmp_path: Path) -> None:
-    for kind in ("bapp", "adendum", "laporan-hasil-pemilihan")[:count]:
+@pytest.mark.lama
+def test_a_paper_of_one_side_is_wholly_inserted_or_deleted(tender: dict[str, bytes], tmp_path: Path) -> None:
+    for kind in ("bapp", "adendum", "laporan-hasil-pemilihan"):
         content = tender[kind]
         nothing = blank(content)
         assert not any(text.strip() for text in whole_text(nothing))
@@ -257,10 +256,10 @@ def test_a_paper_of_one_side_is_wholly_inserted_or_deleted(count, tender: dict[s
         assert whole_text(reject_all(leads(content, nothing, tmp_path))) == whole_text(content)
 
 
-@sizes("count", 1, 3)
-def test_two_quite_different_papers_can_be_compared(count, tender: dict[str, bytes], tmp_path: Path) -> None:
+@pytest.mark.lama
+def test_two_quite_different_papers_can_be_compared(tender: dict[str, bytes], tmp_path: Path) -> None:
     kinds = ("bapp", "pengumuman-pemenang", "laporan-hasil-pemilihan")
-    for a, b in list(zip(kinds, (*kinds[1:], kinds[0]), strict=True))[:count]:
+    for a, b in zip(kinds, (*kinds[1:], kinds[0]), strict=True):
         leads(tender[a], tender[b], tmp_path)
 
 
@@ -315,6 +314,7 @@ def test_author_and_day_are_those_that_were_asked_for(render: Render) -> None:
     assert len(set(numbers)) == len(numbers)
 
 
+@pytest.mark.lama
 def test_the_same_versions_give_the_same_bytes(render: Render, monkeypatch: pytest.MonkeyPatch) -> None:
     a, b = (paper(render(make("kontrak-barang")), "bast").content for make in (minimal_case, full_case))
     first = redline(a, b, author="pbj-rules", day=DAY)

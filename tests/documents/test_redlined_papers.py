@@ -100,6 +100,7 @@ def test_a_paper_that_cannot_be_compared_is_named(bapp: Paper, other: Paper, mon
 
 
 @pytest.mark.needs("LibreOffice", "Poppler")
+@pytest.mark.lama
 def test_libreoffice_shows_both_versions(bapp: Paper, other: Paper, tmp_path: Path) -> None:
     (found,) = differences(pair_papers([bapp], [other]), day=DAY)
     assert found.paper is not None

@@ -26,11 +26,15 @@ from tests.documents.reading_review import reviewed
 
 HOME = Path(__file__).resolve().parents[2]
 CASE = full_case("tender")
+_SHEETS: dict[tuple[int, int], ReviewSheet] = {}
 
 
 def signed(engine: Engine, office: Profile) -> ReviewSheet:
-    case, result, reviews = reviewed(engine, office, CASE)
-    return review_sheet(case, result, office, engine.regulation, reviews)
+    key = id(engine), id(office)  # `reviewed` keeps both alive, so their ids are not reused
+    if key not in _SHEETS:
+        case, result, reviews = reviewed(engine, office, CASE)
+        _SHEETS[key] = review_sheet(case, result, office, engine.regulation, reviews)
+    return _SHEETS[key]
 
 
 def found(sheet: ReviewSheet, engine: Engine, office: Profile, case: Mapping[str, Any] = CASE) -> list[Change]:

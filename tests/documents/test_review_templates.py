@@ -148,7 +148,7 @@ def test_comments_stand_on_the_words_that_a_rule_decided(body: str, words: list[
     assert commented_words(template_of(tmp_path, TITLE + body)) == words
 
 
-@examples(25, 150)
+@examples(10, 150)
 @given(
     value=st.text(
         st.characters(codec="utf-8", exclude_categories=["Cs", "Cc", "Cn"], include_characters="\n\t"), max_size=30

@@ -13,7 +13,7 @@ from openxml_audit import OpenXmlValidator  # type: ignore[import-untyped]  # it
 
 from pbj_rules.fields.template_folder import SHIPPED
 from pbj_rules.ooxml.packing import pack
-from tests.documents.cases import COVERING, every_case
+from tests.documents.cases import TYPICAL, every_case
 from tests.documents.conftest import Render
 from tests.documents.reading_word import parts_of
 from tests.trials import subset
@@ -58,7 +58,7 @@ def _structure(part: bytes) -> bytes:
     return b"".join(dict.fromkeys(re.split(rb"(?=<w:(?:p|tr|tbl)[ >])", wordless)))
 
 
-@every_case(COVERING)
+@every_case(TYPICAL, ["auditor"])
 def test_validators_find_nothing_wrong_with_a_paper(name: str, make: Any, render: Render, tmp_path: Path) -> None:
     for paper in render(make(name)):
         path = tmp_path / paper.name
@@ -66,7 +66,9 @@ def test_validators_find_nothing_wrong_with_a_paper(name: str, make: Any, render
         assert faults(path) == []
 
 
-@pytest.mark.parametrize("sample", ["proses-utama/pengadaan-lengkap-jalan", "pelaksanaan-kontrak/kontrak-diputus"])
+@pytest.mark.parametrize(
+    "sample", subset(["proses-utama/pengadaan-lengkap-jalan", "pelaksanaan-kontrak/kontrak-diputus"], slice(1, 2))
+)
 def test_validators_find_nothing_wrong_with_the_papers_of_works(sample: str, render: Render, tmp_path: Path) -> None:
     for paper in render(load_yaml(Path(f"samples/{sample}.yaml").read_text(encoding="utf-8"))):
         path = tmp_path / paper.name

@@ -15,6 +15,7 @@ from pbj_rules.cli.main import main
 from pbj_rules.errors import InputError
 from pbj_rules.support.files import write_files
 from pbj_rules.support.resources import samples_directory
+from tests.trials import subset
 
 CASE = samples_directory() / "prakualifikasi" / "gagal-hanya-dua-yang-lulus.yaml"
 WHY_NOT = ["why-not", str(CASE), "prakualifikasi/9=terpenuhi"]
@@ -105,13 +106,13 @@ def test_a_stale_file_goes_with_the_writing_and_comes_back_with_its_failure(tmp_
 @pytest.mark.parametrize(
     "command",
     [
-        ["matrix", "--orphans", "--html"],
+        pytest.param(["matrix", "--orphans", "--html"], marks=pytest.mark.lama),
         [*WHY_NOT, "--out"],
         ["export", "--format", "bpmn", "--sop", "laporan-pemilihan", "--out"],
         ["run", str(CASE), "--out"],
         ["samples", "--out"],
         ["schema", "--out"],
-        ["prove", "--out"],
+        pytest.param(["prove", "--out"], marks=pytest.mark.lama),
     ],
     ids=lambda command: command[0],
 )
@@ -156,7 +157,9 @@ sys.exit(main(sys.argv[2:]))
 """
 
 
-@pytest.mark.parametrize(("command", "limit"), [(["prove"], 220), (["schema"], 20_000)], ids=["prove", "schema"])
+@pytest.mark.parametrize(
+    ("command", "limit"), subset([(["prove"], 220), (["schema"], 20_000)], slice(1, 2)), ids=["prove", "schema"]
+)
 def test_a_full_disk_leaves_no_file_and_no_folder(command: list[str], limit: int, tmp_path: Path) -> None:
     arguments = [str(limit), *command, "--out", str(tmp_path / "a" / "b")]
     done = subprocess.run(
