@@ -204,10 +204,12 @@ def everybody(known: CaseValues) -> tuple[Row, ...]:
 def _named_in_papers(known: CaseValues) -> Iterator[Row]:
     """People with a NIP in the tables of papers."""
     for paper, given in known.case.isian.items():
-        for one in given if isinstance(given, list | tuple) else [given] if given else []:
+        several = isinstance(given, list | tuple)
+        for number, one in enumerate(given if several else [given] if given else [], 1):
+            path = f"isian.{paper}[{number}]" if several else f"isian.{paper}"
             for key, listed in one.items():
                 if isinstance(listed, list | tuple) and listed and "nip" in listed[0]:
-                    yield from _rows(listed, f"isian.{paper}.{key}")
+                    yield from _rows(listed, f"{path}.{key}")
 
 
 def bidders(part: str, offered: tuple[str, ...], prices: Prices, known: CaseValues) -> tuple[Row, ...]:
