@@ -6,6 +6,8 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
+from fastapi import FastAPI
+from starlette.routing import BaseRoute
 from starlette.testclient import TestClient
 
 from pbj_rules import Office
@@ -17,6 +19,16 @@ from pbj_rules.web.app import application
 NOW = datetime(2020, 4, 1, 9, 30, tzinfo=UTC)
 KEY = "kunci-untuk-uji"
 ADDRESS = "http://127.0.0.1:8731"
+_ROUTES: list[BaseRoute] = []
+
+
+def create_app(desk: Desk) -> FastAPI:
+    """Create an application with its own state and shared routes, which FastAPI is slow to compile."""
+    app = application(desk, KEY, "Staf Contoh")
+    if not _ROUTES:
+        _ROUTES.extend(app.router.routes)
+    app.router.routes[:] = _ROUTES
+    return app
 
 
 @pytest.fixture(autouse=True)
@@ -35,10 +47,10 @@ def desk(tmp_path: Path) -> Desk:
 @pytest.fixture
 def program(desk: Desk) -> TestClient:
     """A program with the key."""
-    return TestClient(application(desk, KEY, "Staf Contoh"), ADDRESS, headers={"Authorization": f"Bearer {KEY}"})
+    return TestClient(create_app(desk), ADDRESS, headers={"Authorization": f"Bearer {KEY}"})
 
 
 @pytest.fixture
 def browser(desk: Desk) -> TestClient:
     """A browser that has opened nothing yet."""
-    return TestClient(application(desk, KEY, "Staf Contoh"), ADDRESS)
+    return TestClient(create_app(desk), ADDRESS)

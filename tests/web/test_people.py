@@ -11,7 +11,7 @@ from starlette.testclient import TestClient
 
 from pbj_rules.desk import Desk
 from pbj_rules.web.app import application
-from tests.web.conftest import ADDRESS, KEY, NOW
+from tests.web.conftest import ADDRESS, KEY, NOW, create_app
 
 CASE = {"kasus": "prakualifikasi-1", "sop": "prakualifikasi", "tanggal": "2020-04-01"}
 PASSWORD = "sandi yang panjang"
@@ -20,7 +20,7 @@ PASSWORD = "sandi yang panjang"
 @pytest.fixture
 def office(desk: Desk) -> TestClient:
     """The page of an office, where somebody of every kind has an account."""
-    page = TestClient(application(desk, KEY, "Staf Contoh"), ADDRESS)
+    page = TestClient(create_app(desk), ADDRESS)
     for role in ("pokja", "hukum", "auditor", "administrator"):
         account = {"nama": f"{role} Contoh", "masuk": role, "sandi": PASSWORD, "peran": role}
         added = page.post("/orang", data=account, headers={"Authorization": f"Bearer {KEY}"})

@@ -8,8 +8,7 @@ from starlette.testclient import TestClient
 
 from pbj_rules.desk import Desk
 from pbj_rules.desk.beginning import example
-from pbj_rules.web.app import application
-from tests.web.conftest import ADDRESS, KEY
+from tests.web.conftest import ADDRESS, KEY, create_app
 from tests.web.test_people import PASSWORD, log_in
 
 PAGES = (
@@ -34,7 +33,7 @@ PAGES = (
 )
 def test_no_page_offers_what_a_role_may_not_do(desk: Desk, role: str, offered: str) -> None:
     example(desk, "Staf Contoh")
-    page = TestClient(application(desk, KEY, "Staf Contoh"), ADDRESS)
+    page = TestClient(create_app(desk), ADDRESS)
     account = {"nama": "Orang Contoh", "masuk": role, "sandi": PASSWORD, "peran": role}
     page.post("/orang", data=account, headers={"Authorization": f"Bearer {KEY}"})
     assert log_in(page, role) == 303
