@@ -11,6 +11,7 @@ from pbj_rules import Office
 from pbj_rules.desk import Desk, Package, StaleError
 from pbj_rules.errors import InputError
 from pbj_rules.store import Store
+from tests.store.conftest import quick_on
 from tests.store.letters import unnumbered
 
 NOW = datetime(2020, 4, 1, 9, 30, tzinfo=UTC)
@@ -76,6 +77,7 @@ def test_undo_never_takes_back_what_somebody_else_wrote_since(desk: Desk, packag
         desk.undo(package.stored.id, BUDI)
 
 
+@quick_on("sqlite")
 def test_the_history_tells_who_issued_a_paper_once(desk: Desk, address: str) -> None:
     number = desk.begin(unnumbered("tender", "paket-1"), BUDI).stored.id
     left = [desk.issue(number, who, "bapp").content for who in (SITI, BUDI)]
@@ -93,6 +95,7 @@ def test_a_package_goes_out_as_a_file_and_comes_in_again(desk: Desk, package: Pa
     assert again.stored.file == {**package.stored.file, "kasus": "b"}
 
 
+@quick_on("sqlite")
 def test_a_renamed_package_keeps_its_numbers_and_one_that_was_run_before_brings_them(desk: Desk, address: str) -> None:
     Office.open(register=address).render(unnumbered("tender", "paket-1"), only=["bapp"], final=True)
     number = desk.begin(unnumbered("tender", "paket-1"), BUDI).stored.id

@@ -14,7 +14,7 @@ from pbj_rules.ooxml.wording import paragraphs_in
 from pbj_rules.store import Store
 from tests.documents.cases import MADE
 from tests.documents.reading_word import whole_text
-from tests.store.conftest import Render
+from tests.store.conftest import Render, quick_on
 from tests.store.letters import numbers_in, unnumbered
 from tests.store.test_processes import RENDER, child, finish, kill, until
 
@@ -43,6 +43,7 @@ def corrected(number: str = FIRST, **bapp: Any) -> dict[str, Any]:
     return case_with(koreksi={"nomor": number, "sebab": "salah menulis tempat"}, **bapp)
 
 
+@quick_on("sqlite")
 def test_an_issued_paper_stays_as_it_left_when_its_case_changes(store: Store, issue: Any) -> None:
     left = issue(case_with(tempat="Aula Lama"))
     assert left.catatan == ""
@@ -78,12 +79,14 @@ def test_a_correction_is_a_new_paper_that_names_the_old_one(store: Store, issue:
     assert store.contents(both) == (left.content, correction.content)
 
 
+@quick_on("sqlite")
 def test_a_correction_may_be_corrected(issue: Any) -> None:
     for case in (case_with(), corrected(FIRST), corrected(SECOND)):
         last = issue(case)
     assert "027/3/BAPP/PBJ/IV/2020" in whole_text(last.content)
 
 
+@quick_on("sqlite")
 @pytest.mark.parametrize(
     ("wrong", "told"),
     [

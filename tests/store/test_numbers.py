@@ -46,6 +46,7 @@ def test_a_later_paper_cites_the_number_that_an_earlier_one_got(store: Store, fi
     assert "027/1/BA-PENETAPAN/PBJ/IV/2020" in text_of_paper(papers, "laporan-hasil-pemilihan")
 
 
+@quick_on("sqlite")
 def test_rendering_a_case_again_gives_the_same_bytes_and_takes_no_number(
     store: Store, finally_rendered: Render
 ) -> None:
@@ -184,6 +185,7 @@ def test_what_is_learnt_of_a_package_later_stands_for_all_its_papers(store: Stor
     assert {line.letter.package for line in store.numbers()} == {renamed}
 
 
+@quick_on("sqlite")
 @pytest.mark.parametrize(
     ("sample", "applicant", "codes"),
     [
@@ -239,6 +241,7 @@ def typed(name: str, number: str) -> dict[str, Any]:
     return case
 
 
+@quick_on("sqlite")
 @pytest.mark.parametrize(
     "number", ["027/1/BAPP/PBJ/IV/2020", "027 / 001 / bapp / PBJ / IV / 2020", "027/1/BAPP/PBJ/III/2020"]
 )
@@ -307,6 +310,7 @@ def test_a_typed_number_is_given_to_nobody_else(store: Store, finally_rendered: 
         finally_rendered(typed("paket-3", "027/7/BAPP/PBJ/IV/2020"), numbers)
 
 
+@quick_on("sqlite")
 def test_a_typed_number_stays_when_it_is_changed_or_left_out(store: Store, finally_rendered: Render) -> None:
     """The paper has left with it."""
     numbered = [typed("paket-1", f"027/{number}/BAPP/PBJ/IV/2020") for number in (7, 3)]
