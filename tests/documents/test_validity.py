@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -20,6 +19,7 @@ from tests.trials import subset
 from tests.yaml_files import load_yaml
 
 _FOUND: dict[frozenset[tuple[str, bytes]], list[str]] = {}
+_VALID_PARTS = set()
 TEMPLATE_PARTS = {
     "[Content_Types].xml", "_rels/.rels", "docProps/app.xml", "docProps/core.xml", "word/_rels/document.xml.rels",
     "word/document.xml", "word/fontTable.xml", "word/footer1.xml", "word/numbering.xml", "word/settings.xml",
@@ -27,16 +27,16 @@ TEMPLATE_PARTS = {
 }  # fmt: skip
 
 
-@cache
 def _create_validator():
     """Return a validator that checks each distinct part against the schema once: papers share styles and theme."""
-    validator, valid = OpenXmlValidator(), set()
+    # One for each file: it caches by id(package), which Python reuses for a later file.
+    validator = OpenXmlValidator()
     validate_part = validator._schema_validator.validate_part  # private, but setup.cfg pins the version
 
     def validate_new_part(part, context):
         key = (part.uri, part.raw_content)
-        if key not in valid and not validate_part(part, context):
-            valid.add(key)
+        if key not in _VALID_PARTS and not validate_part(part, context):
+            _VALID_PARTS.add(key)
         return context.errors
 
     validator._schema_validator.validate_part = validate_new_part
