@@ -160,10 +160,8 @@ def settled(tree: Condition, settings: Mapping[str, Money]) -> Condition:
             return Compare(term(left), operator, term(right))
         case Not(part):
             return Not(settled(part, settings))
-        case And(parts):
-            return And(tuple(settled(part, settings) for part in parts))
-        case Or(parts):
-            return Or(tuple(settled(part, settings) for part in parts))
+        case And(parts) | Or(parts):
+            return type(tree)(tuple(settled(part, settings) for part in parts))
         case _:
             return tree
 

@@ -20,6 +20,7 @@ from pbj_rules.engine import Engine
 from pbj_rules.errors import PbjError
 from pbj_rules.evaluation.memory import memory_of
 from pbj_rules.language.tree import Source, Symbol
+from pbj_rules.regulation.flow import find_reachable
 from pbj_rules.regulation.in_force import IN_FORCE
 from pbj_rules.regulation.vocabulary import Fact
 from pbj_rules.result import Result
@@ -179,14 +180,7 @@ class _Search:
         return lambda one: (not one.sekarang, min((order[row] - here) % len(order) for row in one.baris))
 
     def reached(self, *places: _Place, without: Collection[_Place] = ()) -> set[_Place]:
-        seen: set[_Place] = set()
-        waiting = [place for place in places if place not in without]
-        while waiting:
-            place = waiting.pop()
-            if place not in seen:
-                seen.add(place)
-                waiting += [on for on in self.following.get(place, ()) if on not in without]
-        return seen
+        return find_reachable(places, lambda place: self.following.get(place, ()), without)
 
     def instead(self, fact: Fact) -> tuple[str, ...]:
         """What the case lacks of all that the fact is derived from."""

@@ -22,7 +22,7 @@ from pbj_rules.evaluation.program import FINISHED, Program, RuleKind
 from pbj_rules.evaluation.trace import Trace
 from pbj_rules.language.tree import Source, Symbol, symbols_of
 from pbj_rules.regulation.decisions import Decision
-from pbj_rules.regulation.flow import successors
+from pbj_rules.regulation.flow import find_reachable, successors
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.tables import Row
 from pbj_rules.values.money import Money
@@ -105,29 +105,24 @@ class Walks:
     def ahead(self, row: Row, caller: str) -> tuple[str, ...]:
         """What the rest of a walk which stands at the row may read, but for answers that serve one decision alone."""
         if (row.id, caller) not in self._ahead:
-            rows = self.reached(row, caller).values()
+            rows = map(self.regulation.row, self.reached(row, caller))
             names = (name for one in rows for item in one.keputusan for name in names_read(self.regulation, item))
             known = {name.name for name in names if name.source in _PERSONAL or name.name in self._shared}
             self._ahead[row.id, caller] = tuple(sorted(known))
         return self._ahead[row.id, caller]
 
-    def reached(self, row: Row, caller: str = "") -> dict[str, Row]:
+    def reached(self, row: Row, caller: str = "") -> set[str]:
         """The rows, by id, that a walk which stands at the row may come to, this one included."""
-        seen: dict[str, Row] = {}
-        waiting = [row]
-        if caller:  # what it called before is over
-            calling = self.regulation.row(caller.partition("#")[0])
-            seen[calling.id] = calling
-            called = [call.sop for call in calling.panggil]
-            waiting += [self.regulation.sop[name].first for name in called[called.index(row.sop) + 1 :]]
-            waiting += [self.regulation.row(name) for name in successors(calling)]
-        while waiting:
-            one = waiting.pop()
-            if one.id not in seen:
-                seen[one.id] = one
-                waiting += [self.regulation.row(name) for name in successors(one)]
-                waiting += [self.regulation.sop[call.sop].first for call in one.panggil]
-        return seen
+        if not caller:
+            return find_reachable([row.id], self._list_following)
+        calling = caller.partition("#")[0]
+        following = self._list_following(calling)
+        ahead = following[following.index(self.regulation.sop[row.sop].first.id) + 1 :]  # what it called before is over
+        return {calling} | find_reachable([row.id, *ahead], self._list_following, (calling,))
+
+    def _list_following(self, row_id: str) -> list[str]:
+        row = self.regulation.row(row_id)
+        return [*(self.regulation.sop[call.sop].first.id for call in row.panggil), *successors(row)]
 
     def _questions(self, case: Case, memory: Memory, trace: Trace) -> Iterator[Asked]:
         caller, status = "", FINISHED

@@ -177,14 +177,15 @@ def _lines(source: Box, out: str, target: Box, into: str, tracks: Iterable[float
             if target.top > source.bottom:
                 yield _tidy([start, end]) if start[0] == end[0] else _tidy([*head, (end[0], head[-1][1]), end])
                 yield _tidy([start, (start[0], tail[0][1]), *tail])
-        elif target.top > source.bottom and _faces(into, start[0], target):
+        elif target.top > source.bottom and _beside(into, start[0], target, _HEAD_ROOM):
             yield _tidy([start, (start[0], end[1]), end])
     else:
         head = [start]
         if into == "top" and target.top > start[1] and _beside(out, end[0], source):
             yield _tidy([start, (end[0], start[1]), end])
     for track in tracks:
-        if (out == "bottom" or _beside(out, track, source)) and (into == "top" or _faces(into, track, target)):
+        leaves = out == "bottom" or _beside(out, track, source)
+        if leaves and (into == "top" or _beside(into, track, target, _HEAD_ROOM)):
             yield _tidy([*head, (track, head[-1][1]), (track, tail[0][1]), *tail])
 
 
@@ -193,13 +194,9 @@ def _port(box: Box, side: str) -> Point:
     return {"top": (x, box.top), "bottom": (x, box.bottom), "left": (box.left, y), "right": (box.right, y)}[side]
 
 
-def _beside(side: str, x: float, box: Box) -> bool:
-    return x < box.left if side == "left" else x > box.right
-
-
-def _faces(side: str, x: float, box: Box) -> bool:
-    """Whether a line that comes from ``x`` enters by this side, with room for its arrowhead."""
-    return x < box.left - _HEAD_ROOM if side == "left" else x > box.right + _HEAD_ROOM
+def _beside(side: str, x: float, box: Box, room: float = 0.0) -> bool:
+    """Whether ``x`` lies on this side of the box, with ``room`` for an arrowhead."""
+    return x < box.left - room if side == "left" else x > box.right + room
 
 
 def _tidy(points: Sequence[Point]) -> tuple[Point, ...]:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import argparse
-import json
 from collections.abc import Iterator
 from pathlib import Path
 from textwrap import fill
@@ -20,7 +19,7 @@ from pbj_rules.audit.matrix.sources import Accepted, Sources, Template
 from pbj_rules.checks.telling import ToldCheck
 from pbj_rules.cli.argument_parser import Parser, UsageError
 from pbj_rules.cli.naming import add_rules_options, chosen_rules
-from pbj_rules.cli.screen import screen
+from pbj_rules.cli.screen import print_json, screen
 from pbj_rules.errors import InputError, RuleError, explain_missing_extra
 from pbj_rules.fields.template_folder import TemplateFolder
 from pbj_rules.office.model import Office
@@ -67,7 +66,7 @@ def run(options: argparse.Namespace, office: Office) -> int:
     files = list(_files(matrix, options))
     write_files(files)
     if options.json:
-        print(json.dumps(matrix.to_dict(), ensure_ascii=False))
+        print_json(matrix.to_dict())
     else:
         _show(matrix, screen(), rows=not options.orphans and not files)
         for path, _ in files:

@@ -10,11 +10,9 @@ from typing import Any, Final
 from rich.text import Text
 
 from pbj_rules.analysis.enumerating import Enumeration
-from pbj_rules.audit.mutation.differences import describe_difference
 from pbj_rules.audit.mutation.effects import effects, unshown
 from pbj_rules.audit.mutation.mutants import mutants
-from pbj_rules.audit.mutation.scenarios import Scenarios
-from pbj_rules.audit.mutation.survivors import explain_survivor, find_survivors
+from pbj_rules.audit.mutation.scenarios import Scenarios, describe_difference, explain_survivor, find_survivors
 from pbj_rules.audit.proofs.witnesses import Witnesses
 from pbj_rules.case.writer import write_cases
 from pbj_rules.cli.argument_parser import Parser

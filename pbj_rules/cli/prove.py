@@ -11,8 +11,7 @@ from rich.console import Console
 from rich.text import Text
 
 from pbj_rules.analysis.enumerating import Enumeration
-from pbj_rules.audit.proofs.findings import Gap, Literal, Overlap, Proof, Trap
-from pbj_rules.audit.proofs.prover import Prover
+from pbj_rules.audit.proofs.prover import Gap, Literal, Overlap, Proof, Prover, Trap
 from pbj_rules.case.writer import write_cases
 from pbj_rules.cli.argument_parser import Parser
 from pbj_rules.cli.naming import add_rules_options, chosen_rules

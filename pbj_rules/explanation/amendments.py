@@ -2,22 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from difflib import SequenceMatcher
 from itertools import groupby
 from typing import Final
 
 from attrs import evolve, frozen
 
 from pbj_rules.explanation.pieces import Piece, PieceTeller
-from pbj_rules.explanation.row_pairs import RowPair, row_pairs
 from pbj_rules.regulation.citations import Article, Basis, Citation, Override
 from pbj_rules.regulation.model import Regulation
-from pbj_rules.regulation.tables import Row
+from pbj_rules.regulation.tables import Row, Sop
 from pbj_rules.values.formatting import rangkai
 
 __all__ = ["Amendment", "Reason", "amendments", "by_reason"]
 
 _FEW: Final = 2  # rows that are named one by one; more of them follow each other
+RowPair = tuple[Row | None, Row | None]
 
 
 @frozen
@@ -233,3 +234,39 @@ def _joined(found: Iterable[Amendment]) -> Iterator[Amendment]:
             said = "\n".join(f"{row.partition('/')[2]}. {text}" for row, text in words)
             one = evolve(one, baris=tuple(rows), dahulu=said)
         yield one
+
+
+def row_pairs(old: Sop | None, new: Sop) -> list[RowPair]:
+    """Each row beside what became of it, in the order of the tables; None where it was not there, or is no longer.
+
+    Numbers do not tell, since a new row moves the others.
+    """
+    before, after = tuple(old.baris.values()) if old is not None else (), tuple(new.baris.values())
+    old_texts, new_texts = ([row.kegiatan for row in rows] for rows in (before, after))
+    pairs: list[RowPair] = []
+    for _, start, end, begin, stop in SequenceMatcher(None, old_texts, new_texts, autojunk=False).get_opcodes():
+        pairs += _same_stretch(before[start:end], after[begin:stop])
+    return list(_with_moved(pairs))
+
+
+def _same_stretch(before: Sequence[Row], after: Sequence[Row]) -> Iterator[RowPair]:
+    """A stretch of both tables: as many rows are the same ones, reworded perhaps; else their labels say which."""
+    if len(before) == len(after):
+        yield from zip(before, after, strict=True)
+        return
+    left = {row.label: row for row in before}
+    found = [(left.pop(row.label, None), row) for row in after]
+    yield from ((row, None) for row in left.values())
+    yield from found
+
+
+def _with_moved(pairs: Sequence[RowPair]) -> Iterator[RowPair]:
+    """The same, with a row that went in one place and came in another as one."""
+    gone = {one.kegiatan: one for one, other in pairs if one is not None and other is None}
+    come = {other.kegiatan for one, other in pairs if one is None and other is not None}
+    for one, other in pairs:
+        if other is None:
+            if one is not None and one.kegiatan not in come:
+                yield one, None
+        else:
+            yield one or gone.get(other.kegiatan), other

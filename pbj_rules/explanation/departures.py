@@ -3,15 +3,14 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from functools import cached_property
 from itertools import groupby
 from typing import Final
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 from pbj_rules.analysis.conflicts import Conflict, conflicts
-from pbj_rules.explanation.citing import links_in, with_links
 from pbj_rules.explanation.paragraphs import Look, Paragraph, Span, Style, Table, TableRow, anchor_of, join_spans, plain
 from pbj_rules.explanation.rules import article_link, law_anchor, short_title
 from pbj_rules.regulation.citations import Ended, Override, Validity
@@ -20,7 +19,7 @@ from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.tables import Row
 from pbj_rules.values.formatting import rangkai, tanggal_panjang
 
-__all__ = ["BESIDE", "ENDED", "Departures", "when_in_force"]
+__all__ = ["BESIDE", "ENDED", "Departures", "when_in_force", "with_links"]
 
 BESIDE, ENDED = "HUKUM NASIONAL", "TIDAK BERLAKU LAGI"
 _DOUBT: Final = re.compile(r"\[\?\]")  # after a word whose letters were hard to read
@@ -180,3 +179,39 @@ def _lines(section: str, quotes: Iterable[str]) -> Iterator[Paragraph]:
         spans = [("".join(map(text.__getitem__, run)), Look.STRONG if is_bold else Look.PLAIN) for is_bold, run in runs]
         yield Paragraph(tuple(Span(*span) for span in spans), Style.QUOTE)
         first += len(line) + 1
+
+
+def with_links(block: Paragraph | Table, laws: Sequence[Law]) -> Paragraph | Table:
+    """The block, in which every article that is named with its law is a link if the text of the law has it."""
+    if not laws:
+        return block
+    names = {law.sebutan: law for law in laws}
+    place = r"Pasal \w+(?: ayat \(\w+\)| angka \w+| huruf \w+)*"
+    article = re.compile(f"({place}) ({'|'.join(map(re.escape, names))})")
+
+    def linked(span: Span) -> Iterator[Span]:
+        end = 0
+        for found in article.finditer(span.text) if not span.link else ():
+            law = names[found[2]]
+            if law.has(found[1]):
+                yield evolve(span, text=span.text[end : found.start()])
+                yield Span(found[0], link=law_anchor(law.id, law.headings(found[1])[0]))
+                end = found.end()
+        yield evolve(span, text=span.text[end:])
+
+    def rewritten(paragraph: Paragraph) -> Paragraph:
+        return evolve(paragraph, spans=tuple(part for span in paragraph.spans for part in linked(span)))
+
+    if isinstance(block, Paragraph):
+        return rewritten(block)
+    rows = (
+        evolve(row, cells=tuple(tuple(rewritten(paragraph) for paragraph in cell) for cell in row.cells))
+        for row in block.rows
+    )
+    return evolve(block, rows=tuple(rows))
+
+
+def links_in(block: Paragraph | Table) -> Iterator[str]:
+    """The anchors that a block leads to."""
+    cells = [cell for row in block.rows for cell in row.cells] if isinstance(block, Table) else [(block,)]
+    return (span.link for cell in cells for paragraph in cell for span in paragraph.spans if span.link)

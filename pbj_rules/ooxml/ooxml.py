@@ -7,6 +7,7 @@ from datetime import date
 from typing import Final
 from xml.sax.saxutils import escape, quoteattr
 
+from pbj_rules.ooxml.markup import WP, A, R, W
 from pbj_rules.ooxml.packing import XML_HEAD, pack
 from pbj_rules.ooxml.properties import file_properties
 from pbj_rules.ooxml.seal import SEAL_PART, SEAL_TYPE, Seal, content_digest, digest_of, file_digest, seal_part
@@ -16,11 +17,13 @@ __all__ = [
     "EMU_PER_MM",
     "FONT",
     "NAMESPACES",
+    "TAB",
     "Style",
     "docx",
     "element",
     "field_run",
     "linked",
+    "run_properties",
     "section",
     "twips",
     "words",
@@ -28,26 +31,25 @@ __all__ = [
 
 EMU_PER_MM: Final = 36_000
 FONT: Final = "Arial"
+TAB: Final = "<w:r><w:tab/></w:r>"
 _TWIPS_PER_MM: Final = 1440 / 25.4
-_OFFICE: Final = "http://schemas.openxmlformats.org/officeDocument/2006/"
 _PACKAGE: Final = "http://schemas.openxmlformats.org/package/2006/"
 _WORD: Final = "application/vnd.openxmlformats-officedocument.wordprocessingml."
 _MICROSOFT: Final = "http://schemas.microsoft.com/office/word/2010/"
 NAMESPACES: Final = {
-    "w": "http://schemas.openxmlformats.org/wordprocessingml/2006/main",
-    "r": f"{_OFFICE}relationships",
-    "a": "http://schemas.openxmlformats.org/drawingml/2006/main",
-    "wp": "http://schemas.openxmlformats.org/drawingml/2006/wordprocessingDrawing",
+    "w": W,
+    "r": R,
+    "a": A,
+    "wp": WP,
     "mc": "http://schemas.openxmlformats.org/markup-compatibility/2006",
     "wpg": f"{_MICROSOFT}wordprocessingGroup",
     "wps": f"{_MICROSOFT}wordprocessingShape",
 }
 _PARTS: Final = {
-    "document": "document.main",
-    "styles": "styles",
-    "settings": "settings",
-    "footer1": "footer",
-    "fontTable": "fontTable",
+    "styles": "styles.xml",
+    "settings": "settings.xml",
+    "footer": "footer1.xml",
+    "fontTable": "fontTable.xml",
 }
 
 Style = tuple[str, str, str]  # id, name and what stands in it
@@ -65,6 +67,7 @@ _COLOURS: Final = {
     "hlink": "0563C1",
     "folHlink": "954F72",
 }
+_FONT: Final = f'<w:font w:name="{FONT}"><w:family w:val="swiss"/><w:pitch w:val="variable"/></w:font>'
 _FILL: Final = '<a:solidFill><a:schemeClr val="phClr"/></a:solidFill>'
 _LINE: Final = f'<a:ln w="6350">{_FILL}</a:ln>'
 _EFFECT: Final = "<a:effectStyle><a:effectLst/></a:effectStyle>"
@@ -91,6 +94,11 @@ def words(text: str, properties: str = "") -> str:
     """A run of text."""
     look = element("w:rPr", properties) if properties else ""
     return element("w:r", look, element("w:t", {"xml:space": "preserve"}, escape(text)))
+
+
+def run_properties(size: int, *looks: str) -> str:
+    """The properties of a run; ``size`` is in half points."""
+    return element("w:rPr", *looks, element("w:sz", {"w:val": size}), element("w:szCs", {"w:val": size}))
 
 
 def linked(run: str, anchor: str) -> str:
@@ -126,7 +134,7 @@ def docx(name: str, body: str, styles: tuple[Style, ...], footer: str, *, title:
     mode = {"w:name": "compatibilityMode", "w:uri": "http://schemas.microsoft.com/office/word", "w:val": "15"}
     settings = element(
         "w:settings",
-        {"xmlns:w": NAMESPACES["w"]},
+        {"xmlns:w": W},
         element("w:zoom", {"w:percent": 100}),
         element("w:compat", element("w:compatSetting", mode)),
         element("w:themeFontLang", {"w:val": "id-ID"}),
@@ -141,17 +149,11 @@ def docx(name: str, body: str, styles: tuple[Style, ...], footer: str, *, title:
             (f"{_PACKAGE}relationships/metadata/core-properties", "docProps/core.xml"),
             ("custom-properties", SEAL_PART),
         ),
-        "word/_rels/document.xml.rels": _relations(
-            ("styles", "styles.xml"),
-            ("settings", "settings.xml"),
-            ("footer", "footer1.xml"),
-            ("fontTable", "fontTable.xml"),
-            ("theme", "theme/theme1.xml"),
-        ),
+        "word/_rels/document.xml.rels": _relations(*_PARTS.items(), ("theme", "theme/theme1.xml")),
         "word/document.xml": element("w:document", names, element("w:body", body)),
         "word/styles.xml": _styles(styles),
         "word/settings.xml": settings,
-        "word/fontTable.xml": font_table(FONT),
+        "word/fontTable.xml": element("w:fonts", {"xmlns:w": W}, _FONT),
         "word/theme/theme1.xml": theme(FONT),
         "word/footer1.xml": element("w:ftr", names, footer),
     }
@@ -167,7 +169,8 @@ def _sealed(name: str, parts: Mapping[str, bytes]) -> dict[str, bytes]:
 
 
 def _content_types() -> str:
-    parts = {f"/word/{name}.xml": f"{_WORD}{kind}+xml" for name, kind in _PARTS.items()}
+    parts = {"/word/document.xml": f"{_WORD}document.main+xml"}
+    parts |= {f"/word/{name}": f"{_WORD}{kind}+xml" for kind, name in _PARTS.items()}
     parts["/word/theme/theme1.xml"] = "application/vnd.openxmlformats-officedocument.theme+xml"
     parts["/docProps/core.xml"] = "application/vnd.openxmlformats-package.core-properties+xml"
     parts["/docProps/app.xml"] = "application/vnd.openxmlformats-officedocument.extended-properties+xml"
@@ -185,10 +188,7 @@ def _content_types() -> str:
 
 def _relations(*targets: tuple[str, str]) -> str:
     listed = (
-        element(
-            "Relationship",
-            {"Id": f"rId{n}", "Type": kind if "://" in kind else f"{_OFFICE}relationships/{kind}", "Target": target},
-        )
+        element("Relationship", {"Id": f"rId{n}", "Type": kind if "://" in kind else f"{R}/{kind}", "Target": target})
         for n, (kind, target) in enumerate(targets, start=1)
     )
     return element("Relationships", {"xmlns": f"{_PACKAGE}relationships"}, *listed)
@@ -200,7 +200,7 @@ def _styles(styles: tuple[Style, ...]) -> str:
     plain = element("w:rPr", fonts, element("w:sz", {"w:val": 20}), element("w:szCs", {"w:val": 20}), language)
     return element(
         "w:styles",
-        {"xmlns:w": NAMESPACES["w"]},
+        {"xmlns:w": W},
         element("w:docDefaults", element("w:rPrDefault", plain), element("w:pPrDefault")),
         element(
             "w:style",
@@ -235,12 +235,4 @@ def theme(font: str) -> str:
         f'<a:fmtScheme name="Buku"><a:fillStyleLst>{_FILL * 3}</a:fillStyleLst><a:lnStyleLst>{_LINE * 3}</a:lnStyleLst>'
         f"<a:effectStyleLst>{_EFFECT * 3}</a:effectStyleLst><a:bgFillStyleLst>{_FILL * 3}</a:bgFillStyleLst>"
         "</a:fmtScheme></a:themeElements></a:theme>"
-    )
-
-
-def font_table(font: str) -> str:
-    """The table of fonts, of one."""
-    return (
-        '<w:fonts xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main">'
-        f'<w:font w:name="{font}"><w:family w:val="swiss"/><w:pitch w:val="variable"/></w:font></w:fonts>'
     )

@@ -9,8 +9,8 @@ from typing import Final
 from attrs import define, field
 
 from pbj_rules.explanation.paragraphs import Look, Paragraph, Span, Style, Table, TableRow
-from pbj_rules.ooxml.ooxml import docx, element, field_run, linked, section, twips, words
-from pbj_rules.ooxml.tables import grid
+from pbj_rules.ooxml.ooxml import TAB, docx, element, field_run, linked, run_properties, section, twips, words
+from pbj_rules.ooxml.tables import grid, paragraph
 
 __all__ = ["report_body", "report_docx", "report_styles"]
 
@@ -42,13 +42,16 @@ _LOOKS: Final = {
     + element("w:shd", {"w:val": "clear", "w:color": "auto", "w:fill": "FFECC2"}),
 }
 _LINK: Final = element("w:color", {"w:val": "1E4F8A"})
+# At the left of a cell that holds an interpretation.
+_READING_BAR: Final = '<w:tcBorders><w:left w:val="single" w:sz="24" w:space="0" w:color="C98A00"/></w:tcBorders>'
 
 
 def report_docx(name: str, blocks: Iterable[Paragraph | Table], *, title: str, subject: str, day: date) -> bytes:
     """The Word file of a paper. ``title`` stands at the foot of its pages, ``day`` in its properties."""
     width = _PAPER[0] - _MARGINS[1] - _MARGINS[3]
     body = report_body(blocks, width) + section(*_PAPER, _MARGINS, _FOOT)
-    return docx(name, body, report_styles(width), _footer(title), title=title, subject=subject, day=day)
+    footer = paragraph("Kaki", run=words(title) + TAB + field_run("PAGE", "1"))
+    return docx(name, body, report_styles(width), footer, title=title, subject=subject, day=day)
 
 
 def report_body(blocks: Iterable[Paragraph | Table], width: float) -> str:
@@ -74,13 +77,11 @@ class _Writer:
     anchors: frozenset[str]
     bookmarks: int = field(init=False, default=0)
 
-    def paragraph(self, paragraph: Paragraph, anchor: str = "") -> str:
-        name = _NAMES[paragraph.style]
-        properties = element("w:pPr", element("w:pStyle", {"w:val": name}))
-        content = "".join(map(self.span, paragraph.spans))
-        if paragraph.style is Style.CONTENTS:
-            content += element("w:r", element("w:tab")) + _page_of(paragraph.spans[0].link)
-        return element("w:p", properties, self.marked(content, anchor or paragraph.anchor))
+    def paragraph(self, block: Paragraph, anchor: str = "") -> str:
+        content = "".join(map(self.span, block.spans))
+        if block.style is Style.CONTENTS:
+            content += TAB + _page_of(block.spans[0].link)
+        return paragraph(_NAMES[block.style], run=self.marked(content, anchor or block.anchor))
 
     def span(self, span: Span) -> str:
         """A run; what leads to nothing in this file is plain text."""
@@ -108,7 +109,7 @@ class _Writer:
                 anchors = [row.anchor if not number else "", *[""] * len(cell)]
                 content = "".join(self.paragraph(p, anchor) for p, anchor in zip(cell, anchors, strict=False))
                 mark = row.read and number == len(row.cells) - 1
-                cells.append(_cell(width, content or element("w:p"), _reading_border() if mark else ""))
+                cells.append(_cell(width, content or element("w:p"), _READING_BAR if mark else ""))
             # Only what is short is kept on one page: a long row would leave half a page blank.
             short = sum(len(span.text) for cell in row.cells for p in cell for span in p.spans) < 900
             yield element("w:tr", element("w:trPr", element("w:cantSplit")) if short else "", *cells)
@@ -132,12 +133,6 @@ def _head(table: Table, widths: list[float]) -> str:
 def _cell(width: float, content: str, properties: str = "") -> str:
     size = element("w:tcW", {"w:w": twips(width), "w:type": "dxa"})
     return element("w:tc", element("w:tcPr", size, properties), content)
-
-
-def _reading_border() -> str:
-    """A bar at the left of a cell that holds an interpretation."""
-    bar = element("w:left", {"w:val": "single", "w:sz": 24, "w:space": 0, "w:color": "C98A00"})
-    return element("w:tcBorders", bar)
 
 
 def report_styles(width: float) -> tuple[tuple[str, str, str], ...]:
@@ -168,7 +163,7 @@ def _style(
     heading: int | None = None,
 ) -> str:
     dots: dict[str, str | int] = {"w:val": "right", "w:leader": "dot" if size > 16 else "none", "w:pos": twips(tab)}
-    paragraph = [
+    layout = [
         element("w:keepNext") if heading is not None else "",
         element("w:pageBreakBefore") if heading == 0 else "",
         element("w:tabs", element("w:tab", dots)) if tab else "",
@@ -176,20 +171,5 @@ def _style(
         element("w:ind", {"w:left": twips(left)}) if left else "",
         element("w:outlineLvl", {"w:val": heading}) if heading is not None else "",
     ]
-    run = [
-        element("w:b") if bold else "",
-        element("w:color", {"w:val": colour}) if colour else "",
-        element("w:sz", {"w:val": size}),
-        element("w:szCs", {"w:val": size}),
-    ]
-    return element("w:pPr", *paragraph) + element("w:rPr", *run)
-
-
-def _footer(title: str) -> str:
-    return element(
-        "w:p",
-        element("w:pPr", element("w:pStyle", {"w:val": "Kaki"})),
-        words(title),
-        element("w:r", element("w:tab")),
-        field_run("PAGE", "1"),
-    )
+    run = run_properties(size, element("w:b") if bold else "", element("w:color", {"w:val": colour}) if colour else "")
+    return element("w:pPr", *layout) + run

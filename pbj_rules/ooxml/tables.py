@@ -15,14 +15,16 @@ _OUTER: Final = ("top", "bottom", "right")
 GREY: Final = "E7E6E6"
 
 
-def paragraph(style: str, text: str = "", *, run: str = "", breaks: bool = False, after: float = 0.0) -> str:
-    """A paragraph of a text or of a run that is XML already; ``breaks``: it opens a page."""
+def paragraph(
+    style: str, text: str = "", *, run: str = "", breaks: bool = False, after: float = 0.0, look: str = ""
+) -> str:
+    """A paragraph of a text or of a run that is XML already; ``breaks``: it opens a page; ``look``: more properties."""
     properties = element("w:pStyle", {"w:val": style})
     if breaks:
         properties += element("w:pageBreakBefore")
     if after:
         properties += element("w:spacing", {"w:after": twips(after)})
-    return element("w:p", element("w:pPr", properties), words(text) if text else run)
+    return element("w:p", element("w:pPr", properties, look), words(text) if text else run)
 
 
 def grid(

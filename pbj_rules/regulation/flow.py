@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Container, Iterable, Iterator
+from typing import TypeVar
 
 from pbj_rules.errors import Problem
 from pbj_rules.language.tree import Condition, Source, symbols_of
@@ -10,7 +11,21 @@ from pbj_rules.regulation.known import END
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.tables import Call, Row, RowDocument, Sop
 
-__all__ = ["flow_problems", "successors"]
+__all__ = ["find_reachable", "flow_problems", "in_loop", "successors"]
+
+_T = TypeVar("_T")
+
+
+def find_reachable(starts: Iterable[_T], following: Callable[[_T], Iterable[_T]], avoid: Container[_T] = ()) -> set[_T]:
+    """Return the nodes of a graph that can be reached from ``starts``, these included."""
+    seen: set[_T] = set()
+    waiting = list(starts)
+    while waiting:
+        node = waiting.pop()
+        if node not in seen and node not in avoid:
+            seen.add(node)
+            waiting.extend(following(node))
+    return seen
 
 
 def successors(row: Row) -> tuple[str, ...]:
@@ -62,14 +77,7 @@ def _reached(
     sop: Sop, start: str, without: str = "", following: Callable[[Row], tuple[str, ...]] = successors
 ) -> set[str]:
     """The ids of the rows that can be reached from ``start``, itself included, on paths that avoid ``without``."""
-    seen: set[str] = set()
-    waiting = [start]
-    while waiting:
-        row_id = waiting.pop()
-        if row_id not in seen and row_id != without:
-            seen.add(row_id)
-            waiting.extend(following(sop.baris[row_id.partition("/")[2]]))
-    return seen
+    return find_reachable([start], lambda row_id: following(sop.baris[row_id.partition("/")[2]]), (without,))
 
 
 def _unreachable(sop: Sop) -> Iterator[Problem]:
@@ -112,7 +120,7 @@ def _loops_without_question(regulation: Regulation, sop: Sop) -> Iterator[Proble
     """Only answers change from visit to visit; a loop that asks for none would turn for ever, or never."""
     silent = {row.id: row for row in sop.baris.values() if not _asks(regulation, row)}
     for row in silent.values():
-        if _in_loop(regulation, row, lambda one: successors(one) if one.id in silent else ()):
+        if in_loop(regulation, row, lambda one: successors(one) if one.id in silent else ()):
             yield _problem(
                 row,
                 f"putaran melalui baris `{row.id}` tidak menanyakan apa pun",
@@ -164,7 +172,7 @@ def _bad_references(regulation: Regulation) -> Iterator[Problem]:
                     if symbol.name in made:
                         continue
                     fault, remedy = "belum diputus ketika kondisi ini dibaca", "sebelumnya"
-                elif _in_loop(regulation, decided):
+                elif in_loop(regulation, decided):
                     fault, remedy = "dapat diputus lebih dari sekali sebelum baris ini", "baris ini sendiri"
                 elif not _always_before(regulation, decided, row):
                     fault, remedy = "belum tentu diputus sebelum baris ini", "yang dilalui setiap jalan ke baris ini"
@@ -181,7 +189,7 @@ def _conditions(row: Row) -> Iterator[tuple[int, Condition]]:
     yield from ((len(row.keputusan), user.jika) for user in users if user.jika is not None)
 
 
-def _in_loop(regulation: Regulation, row: Row, following: Callable[[Row], tuple[str, ...]] = successors) -> bool:
+def in_loop(regulation: Regulation, row: Row, following: Callable[[Row], tuple[str, ...]] = successors) -> bool:
     sop = regulation.sop[row.sop]
     return any(row.id in _reached(sop, start, following=following) for start in following(row))
 
@@ -199,5 +207,5 @@ def _always_before(regulation: Regulation, decided: Row, user: Row) -> bool:
         user.id not in _reached(sop, sop.first.id, without=row.id)
         for row in sop.baris.values()
         for call in row.panggil
-        if call.sop == inner.id and call.jika is None and row is not user and not _in_loop(regulation, row)
+        if call.sop == inner.id and call.jika is None and row is not user and not in_loop(regulation, row)
     )

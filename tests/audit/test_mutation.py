@@ -12,8 +12,7 @@ from pbj_rules.analysis.enumerating import Enumeration
 from pbj_rules.audit.mutation.altering import alterations
 from pbj_rules.audit.mutation.effects import effects, unshown
 from pbj_rules.audit.mutation.mutants import DOCUMENT, Mutant, mutants
-from pbj_rules.audit.mutation.scenarios import Scenarios
-from pbj_rules.audit.mutation.survivors import explain_survivor, find_survivors
+from pbj_rules.audit.mutation.scenarios import Scenarios, explain_survivor, find_survivors
 from pbj_rules.language.parser import Vocabulary, parse_condition
 from pbj_rules.language.saying import say
 from pbj_rules.regulation.model import Regulation

@@ -13,8 +13,7 @@ from attrs import evolve
 
 from pbj_rules import Engine, EvaluationError
 from pbj_rules.analysis.enumerating import Enumeration
-from pbj_rules.audit.proofs.findings import Proof
-from pbj_rules.audit.proofs.prover import Prover
+from pbj_rules.audit.proofs.prover import Proof, Prover
 from pbj_rules.cli.main import main
 from pbj_rules.evaluation.plain import PlainEvaluator
 from pbj_rules.regulation.decisions import Branch, Decision

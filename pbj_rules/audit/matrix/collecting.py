@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain
+from typing import Final
+
+from attrs import evolve
 
 from pbj_rules.audit.matrix.contents import Matrix, MatrixRow, Orphan
-from pbj_rules.audit.matrix.leavings import leavings_of
 from pbj_rules.audit.matrix.papers import extras_at, paper_orphans
 from pbj_rules.audit.matrix.printed_text import text_orphans
 from pbj_rules.audit.matrix.scenario_orphans import scenario_orphans
@@ -16,9 +18,27 @@ from pbj_rules.audit.matrix.unused_names import vocabulary_orphans
 from pbj_rules.checks.telling import ToldCheck
 from pbj_rules.evaluation.program import Rule
 from pbj_rules.regulation.citations import Basis
+from pbj_rules.regulation.layers import Layers
+from pbj_rules.regulation.loading import survey_regulation
 from pbj_rules.regulation.tables import Row
 
 __all__ = ["build_matrix"]
+
+# Orphans that lack a user. That a row lacks a sample, or a copy its first sheet, is a lack of the layered rules too.
+_UNUSED: Final = frozenset(
+    {
+        "baris-tercetak-tanpa-aturan",
+        "kolom-tanpa-pelaku",
+        "peran-tak-terpakai",
+        "fakta-tak-terpakai",
+        "parameter-tak-terpakai",
+        "koleksi-tak-terpakai",
+        "dokumen-tanpa-baris",
+        "templat-tanpa-baris",
+        "templat-tanpa-keputusan",
+        "pelengkap-tanpa-baris",
+    }
+)
 
 
 def build_matrix(sources: Sources, checks: Sequence[ToldCheck] = ()) -> Matrix:
@@ -28,7 +48,7 @@ def build_matrix(sources: Sources, checks: Sequence[ToldCheck] = ()) -> Matrix:
     """
     rows = tuple(_row(sources, row, checks) for row in sources.regulation.rows())
     orphans = dict.fromkeys(_orphans(sources))
-    left = leavings_of(sources, orphans, _orphans)
+    left = _find_leavings(sources, orphans)
     return Matrix(
         sources.regulation,
         rows,
@@ -87,9 +107,40 @@ def refusal_orphans(sources: Sources) -> Iterator[Orphan]:
             "berkas-aturan",
             problem.path,
             row[1] if row else None,
-            sources.shown(problem.file or sources.directory),
+            sources.shown(problem.file or sources.layers.base),
             problem.line,
             problem.message,
             problem.expected or "aturan yang dapat dimuat",
             problem.remedy or "perbaiki di berkas ini",
         )
+
+
+def _find_leavings(sources: Sources, orphans: Iterable[Orphan]) -> tuple[Orphan, ...]:
+    """Those of the orphans that a layer explains: the regulation at the bottom has the thing, and a use for it."""
+    if sources.layers.top is None:
+        return ()
+    regulation, _ = survey_regulation(sources.layers.base)
+    bottom = evolve(sources, regulation=regulation, layers=Layers(sources.layers.base))
+    unused_there = set(map(_key, _orphans(bottom)))
+    return tuple(
+        orphan
+        for orphan in orphans
+        if orphan.jenis in _UNUSED and _key(orphan) not in unused_there and not _is_new(orphan, bottom)
+    )
+
+
+def _key(orphan: Orphan) -> tuple[str, str, str | None]:
+    return orphan.jenis, orphan.id, orphan.baris
+
+
+def _is_new(orphan: Orphan, bottom: Sources) -> bool:
+    """Whether the layer itself brought the thing."""
+    regulation = bottom.regulation
+    declared = {
+        "peran-tak-terpakai": regulation.peran,
+        "fakta-tak-terpakai": regulation.fakta,
+        "parameter-tak-terpakai": regulation.parameter,
+        "koleksi-tak-terpakai": regulation.koleksi,
+        "dokumen-tanpa-baris": regulation.dokumen,
+    }
+    return orphan.jenis in declared and orphan.id not in declared[orphan.jenis]

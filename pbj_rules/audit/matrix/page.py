@@ -83,8 +83,7 @@ _SCRIPT: Final = """
   filter();
 }());
 """
-_WIDTHS: Final = (22, 14, 20, 14, 20, 10)
-_HEADINGS: Final = ("Baris", "Pelaku", "Aturan", "Skenario", "Dokumen dan templat", "Anomali")
+_COLUMNS: Final = {"Baris": 22, "Pelaku": 14, "Aturan": 20, "Skenario": 14, "Dokumen dan templat": 20, "Anomali": 10}
 
 
 def matrix_page(matrix: Matrix) -> bytes:
@@ -127,14 +126,18 @@ def _orphans(orphans: Iterable[Orphan]) -> str:
 
 
 def _section(matrix: Matrix, sop: Sop) -> str:
-    columns = "".join(f'<col style="width:{width}%">' for width in _WIDTHS)
-    heads = "".join(f'<th scope="col">{heading}</th>' for heading in _HEADINGS)
-    rows = [row for row in matrix.rows if row.row.id.partition("/")[0] == sop.id]
-    body = "\n".join(_row(matrix.regulation, row) for row in rows)
+    body = "\n".join(_row(matrix.regulation, row) for row in matrix.rows if row.row.sop == sop.id)
+    title = f'<h2 id="sop-{sop.id}">{escape(sop.judul)}</h2>'
+    table = _format_table(f"Tabel {sop.id}", _COLUMNS, body)
+    return f'<section class="sop" aria-labelledby="sop-{sop.id}">{title}\n{table}</section>'
+
+
+def _format_table(label: str, widths: dict[str, int], body: str) -> str:
+    columns = "".join(f'<col style="width:{width}%">' for width in widths.values())
+    heads = "".join(f'<th scope="col">{heading}</th>' for heading in widths)
     return (
-        f'<section class="sop" aria-labelledby="sop-{sop.id}"><h2 id="sop-{sop.id}">{escape(sop.judul)}</h2>\n'
-        f'<div class="scroll" role="region" aria-label="Tabel {sop.id}" tabindex="0"><table>'
-        f"<colgroup>{columns}</colgroup><thead><tr>{heads}</tr></thead>\n<tbody>\n{body}\n</tbody></table></div></section>"
+        f'<div class="scroll" role="region" aria-label="{label}" tabindex="0"><table>'
+        f"<colgroup>{columns}</colgroup><thead><tr>{heads}</tr></thead>\n<tbody>\n{body}\n</tbody></table></div>"
     )
 
 
@@ -190,14 +193,8 @@ def _anomalies(matrix: Matrix) -> str:
         f"<td>{_list(map(_link, rows_of[one.id])) or escape(', '.join(one.baris))}</td></tr>"
         for one in matrix.regulation.anomali.values()
     )
-    heads = "".join(f'<th scope="col">{name}</th>' for name in ("Anomali", "Catatan", "Bacaan yang dipakai", "Baris"))
-    columns = "".join(f'<col style="width:{width}%">' for width in (8, 36, 36, 20))
-    return (
-        "<section><h2>Register anomali</h2>\n"
-        '<div class="scroll" role="region" aria-label="Register anomali" tabindex="0"><table>'
-        f"<colgroup>{columns}</colgroup><thead><tr>{heads}</tr></thead>\n"
-        f"<tbody>\n{body}\n</tbody></table></div></section>"
-    )
+    widths = {"Anomali": 8, "Catatan": 36, "Bacaan yang dipakai": 36, "Baris": 20}
+    return f"<section><h2>Register anomali</h2>\n{_format_table('Register anomali', widths, body)}</section>"
 
 
 def _list(items: Iterable[str]) -> str:

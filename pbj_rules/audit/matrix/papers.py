@@ -22,13 +22,12 @@ def extras_at(sources: Sources, row_id: str) -> tuple[str, ...]:
 
 def paper_orphans(sources: Sources) -> Iterator[Orphan]:
     """Orphans among documents and templates."""
-    made = {paper.id for row in sources.regulation.rows() for paper in row.dokumen}
-    named = {
-        item.dokumen for row in sources.regulation.rows() for item in (*row.kelengkapan, *row.output) if item.dokumen
-    }
-    yield from _documents(sources, made | named)
+    rows = list(sources.regulation.rows())
+    makers = {paper.id: row.id for row in reversed(rows) for paper in row.dokumen}  # the first row that makes each
+    named = {item.dokumen for row in rows for item in (*row.kelengkapan, *row.output) if item.dokumen}
+    yield from _documents(sources, makers, named | makers.keys())
     for template in sources.templates.values():
-        yield from _template(sources, template, made)
+        yield from _template(sources, template, set(makers))
         yield from _reads(sources, template)
     for row in sources.regulation.rows():
         yield from _items(sources, row)
@@ -36,11 +35,7 @@ def paper_orphans(sources: Sources) -> Iterator[Orphan]:
         yield from _copies(sources, row)
 
 
-def _documents(sources: Sources, named: set[str]) -> Iterator[Orphan]:
-    makers: dict[str, str] = {}
-    for row in sources.regulation.rows():
-        for paper in row.dokumen:
-            makers.setdefault(paper.id, row.id)
+def _documents(sources: Sources, makers: dict[str, str], named: set[str]) -> Iterator[Orphan]:
     for document in sources.regulation.dokumen.values():
         if document.id not in named:
             yield sources.at_entry(

@@ -20,7 +20,7 @@ _CELLS: Final = 4  # a printed row has at least number, activity, performer and 
 
 def text_orphans(sources: Sources) -> Iterator[Orphan]:
     """Printed rows without rules, rules without a printed row, quotations without a row."""
-    file = sources.directory / TEXT_NAME
+    file = sources.layers.base / TEXT_NAME
     if file.is_file():  # a regulation may come without its text; then its rows cannot be compared
         lines = file.read_text(encoding="utf-8").splitlines()
         found = printed_lines(sources.regulation.rows(), lines)
@@ -40,7 +40,7 @@ def _printed_rows(sources: Sources, lines: list[str], held: set[int]) -> Iterato
                 "baris-tercetak-tanpa-aturan",
                 f"{TEXT_NAME}:{number}",
                 None,
-                sources.shown(sources.directory / TEXT_NAME),
+                sources.shown(sources.layers.base / TEXT_NAME),
                 number,
                 f"baris tercetak ini tidak ada dalam aturan: “{printed:.80}”",
                 "satu baris aturan dengan `kegiatan:` itu",

@@ -59,12 +59,11 @@ class Accepted:
 class Sources:
     """Everything that the matrix links.
 
-    ``directory``: the folder of the whole regulation, at the bottom of the ``layers`` where there are any.
+    ``layers``: the folder of the whole regulation, and the layers over it where there are any.
     ``refused``: what loading refuses the rules for; then no scenario is run. ``failed``: the scenarios that these
     rules refuse, with the reason. ``accepted`` None: no expectations were given.
     """
 
-    directory: Path
     layers: Layers
     regulation: Regulation
     refused: tuple[Problem, ...]
@@ -120,17 +119,7 @@ class Sources:
             except (PbjError, ValueError) as error:  # a conclusion that cannot even be made is a ValueError
                 failed[name] = error
         return cls(
-            layers.base,
-            layers,
-            regulation,
-            refused,
-            samples,
-            results,
-            failed,
-            files,
-            templates_directory,
-            templates,
-            accepted,
+            layers, regulation, refused, samples, results, failed, files, templates_directory, templates, accepted
         )
 
     def at_row(self, jenis: str, name: str, row: Row, pesan: str, seharusnya: str, perbaikan: str) -> Orphan:
@@ -141,13 +130,13 @@ class Sources:
         self, jenis: str, key: str, name: str, pesan: str, seharusnya: str, perbaikan: str, baris: str | None = None
     ) -> Orphan:
         """An orphan that is mended at an entry of the list ``key``, in the rule file that holds the list."""
-        path = self.directory / f"{'fakta' if key == 'koleksi' else key}.yaml"
+        path = self.layers.base / f"{'fakta' if key == 'koleksi' else key}.yaml"
         return Orphan(jenis, name, baris, self.shown(path), _find_line(path, key, name), pesan, seharusnya, perbaikan)
 
     def shown(self, file: str | Path) -> str:
         """A file by the folder that it was read from: the same words on every machine."""
         path = Path(file)
-        for root in (self.directory, *self.layers.folders, self.samples, self.templates_directory):
+        for root in (self.layers.base, *self.layers.folders, self.samples, self.templates_directory):
             if path.is_relative_to(root):
                 return (Path(root.name) / path.relative_to(root)).as_posix()
         return path.as_posix()

@@ -8,6 +8,7 @@ from typing import Final
 
 from attrs import evolve, frozen
 
+from pbj_rules.language.saying import say
 from pbj_rules.language.tree import (
     And,
     Compare,
@@ -37,18 +38,17 @@ _ORDERED: Final = frozenset({Kind.COUNT, Kind.RUPIAH, Kind.DAYS, Kind.DAY})
 
 @frozen
 class Alteration:
-    """A condition that differs in one place, where ``before`` stood and ``after`` stands."""
+    """A condition that differs in one place; ``words`` say what stood there, and what stands."""
 
     kind: str
-    before: Condition
-    after: Condition
+    words: str
     tree: Condition
 
 
 def alterations(tree: Condition) -> Iterator[Alteration]:
     """Every condition that differs from this one in one place."""
     for kind, after in _here(tree):
-        yield Alteration(kind, tree, after, after)
+        yield Alteration(kind, f"{say(tree)} → {say(after)}", after)
     match tree:
         case Not(part):
             yield from (evolve(one, tree=Not(one.tree)) for one in alterations(part))

@@ -7,16 +7,17 @@ loop that asks nothing) needs no scenario to be noticed.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
+from functools import partial
 from typing import Any, Final
 
 from attrs import evolve, frozen
 
-from pbj_rules.audit.mutation.altering import THRESHOLD, Alteration, alterations
+from pbj_rules.audit.mutation.altering import THRESHOLD, alterations
 from pbj_rules.language.saying import say
 from pbj_rules.language.tree import AddDays, Condition, Exists, Literal, Term
 from pbj_rules.regulation.citations import Basis, Citation
 from pbj_rules.regulation.decisions import STATUSES, Branch, Decision
-from pbj_rules.regulation.flow import flow_problems, successors
+from pbj_rules.regulation.flow import find_reachable, flow_problems, successors
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.tables import Call, Row, RowDocument
 from pbj_rules.regulation.vocabulary import Fact, Parameter
@@ -68,7 +69,7 @@ class _RowMutants:
 
     def __init__(self, regulation: Regulation, row: Row) -> None:
         self.regulation, self.row = regulation, row
-        self.sop = regulation.sop[row.id.partition("/")[0]]
+        self.sop = regulation.sop[row.sop]
 
     def all(self) -> Iterator[Mutant]:
         for number, decision in enumerate(self.row.keputusan):
@@ -77,9 +78,7 @@ class _RowMutants:
             yield from self.swapped(number, decision)
         yield from self.onward()
         where = f"baris {self.row.id}"
-        yield from self.statuses(
-            self.row.status, where, lambda status: evolve(self.row, status=status), successors(self.row)
-        )
+        yield from self.statuses(self.row.status, where, partial(evolve, self.row), successors(self.row))
         for number, call in enumerate(self.row.panggil):
             yield from self.call(number, call)
         for number, paper in enumerate(self.row.dokumen):
@@ -93,40 +92,33 @@ class _RowMutants:
     def branch(self, number: int, decision: Decision, place: int, branch: Branch) -> Iterator[Mutant]:
         where = f"cabang {branch.aturan}"
 
-        def row(changed: Branch) -> Row:
-            cabang = _replaced(decision.cabang, place, changed)
-            return evolve(self.row, keputusan=_replaced(self.row.keputusan, number, evolve(decision, cabang=cabang)))
+        def row(**parts: Any) -> Row:
+            cabang = _evolve_item(decision.cabang, place, **parts)
+            return evolve(self.row, keputusan=_evolve_item(self.row.keputusan, number, cabang=cabang))
 
         for change in alterations(branch.jika):
-            yield self.mutant(
-                change.kind,
-                where,
-                _said(change),
-                row(evolve(branch, jika=change.tree)),
-                kondisi=(branch.jika, change.tree),
-            )
+            changed = row(jika=change.tree)
+            yield self.mutant(change.kind, where, change.words, changed, kondisi=(branch.jika, change.tree))
         for name, term in branch.hasil.items():
             for altered in _altered_terms(term):
                 results = {**branch.hasil, name: altered}
                 words = f"{name}: {say(term)} → {say(altered)}"
-                yield self.mutant(THRESHOLD, where, words, row(evolve(branch, hasil=results)))
+                yield self.mutant(THRESHOLD, where, words, row(hasil=results))
         for target in self.targets(branch.lanjut):
-            yield self.mutant(TARGET, where, f"lanjut {branch.lanjut} → {target}", row(evolve(branch, lanjut=target)))
+            yield self.mutant(TARGET, where, f"lanjut {branch.lanjut} → {target}", row(lanjut=target))
         for value in dict.fromkeys(other.nilai for other in decision.cabang):
             if value != branch.nilai:
-                yield self.mutant(TARGET, where, f"nilai {branch.nilai} → {value}", row(evolve(branch, nilai=value)))
-        yield from self.statuses(
-            branch.status, where, lambda status: row(evolve(branch, status=status)), (branch.lanjut,)
-        )
+                yield self.mutant(TARGET, where, f"nilai {branch.nilai} → {value}", row(nilai=value))
+        yield from self.statuses(branch.status, where, row, (branch.lanjut,))
         for citation, words in _altered_citations(branch.citation, self.regulation):
-            yield self.mutant(CITATION, where, words, row(evolve(branch, citation=citation)))
+            yield self.mutant(CITATION, where, words, row(citation=citation))
 
     def swapped(self, number: int, decision: Decision) -> Iterator[Mutant]:
         """Two neighbouring branches that have each other's condition."""
         for place, (one, other) in enumerate(zip(decision.cabang, decision.cabang[1:], strict=False)):
-            cabang = _replaced(decision.cabang, place, evolve(one, jika=other.jika))
-            cabang = _replaced(cabang, place + 1, evolve(other, jika=one.jika))
-            row = evolve(self.row, keputusan=_replaced(self.row.keputusan, number, evolve(decision, cabang=cabang)))
+            cabang = _evolve_item(decision.cabang, place, jika=other.jika)
+            cabang = _evolve_item(cabang, place + 1, jika=one.jika)
+            row = evolve(self.row, keputusan=_evolve_item(self.row.keputusan, number, cabang=cabang))
             yield self.mutant(TARGET, f"keputusan {decision.id}", f"{one.aturan} ↔ {other.aturan}", row)
 
     def onward(self) -> Iterator[Mutant]:
@@ -147,60 +139,54 @@ class _RowMutants:
         yield from (ids[near] for near in (at - 1, at + 1) if 0 <= near < len(ids) and ids[near] != self.row.id)
 
     def statuses(
-        self, status: str | None, where: str, changed: Callable[[str | None], Row], following: tuple[str, ...]
+        self, status: str | None, where: str, changed: Callable[..., Row], following: tuple[str, ...]
     ) -> Iterator[Mutant]:
         """Another status; where there is none, one that no row before gives."""
         other = next(word for word in reversed(STATUSES) if word != status)
         hidden = _OVERRULED if status is None and self.overruled(following) else ""
         for instead in (other, None) if status is not None else (other,):
             words = f"status {status or '-'} → {instead or '-'}"
-            yield self.mutant(TARGET, where, words, changed(instead), tak_tampak=hidden)
+            yield self.mutant(TARGET, where, words, changed(status=instead), tak_tampak=hidden)
 
     def overruled(self, following: tuple[str, ...]) -> bool:
         """Whether every way on from these rows comes through one that gives the case another status."""
-        ahead, passed = list(following), set()
-        while ahead:
-            row = self.regulation.row(ahead.pop())
-            if row.status is None and row.id not in passed:
-                passed.add(row.id)
-                ahead += successors(row)
-                if not successors(row):
-                    return False
-        return bool(following)
+        onward = {row.id: successors(row) for row in self.sop.baris.values()}
+        setting = {row.id for row in self.sop.baris.values() if row.status is not None}
+        return bool(following) and all(onward[row] for row in find_reachable(following, onward.__getitem__, setting))
 
     def call(self, number: int, call: Call) -> Iterator[Mutant]:
         sop = call.sop
         where = f"panggilan {sop} di baris {self.row.id}"
 
-        def row(changed: Any) -> Row:
-            return evolve(self.row, panggil=_replaced(self.row.panggil, number, changed))
+        def row(**parts: Any) -> Row:
+            return evolve(self.row, panggil=_evolve_item(self.row.panggil, number, **parts))
 
         dropped = tuple(other for other in self.row.panggil if other is not call)
         yield self.mutant(TARGET, where, "dihapus", evolve(self.row, panggil=dropped))
         other = next(name for name, it in self.regulation.sop.items() if name != sop and not _calls(it.baris.values()))
-        yield self.mutant(TARGET, where, f"SOP {sop} → {other}", row(evolve(call, sop=other)))
+        yield self.mutant(TARGET, where, f"SOP {sop} → {other}", row(sop=other))
         for change in alterations(call.jika) if call.jika is not None else ():
-            yield self.mutant(change.kind, where, _said(change), row(evolve(call, jika=change.tree)))
+            yield self.mutant(change.kind, where, change.words, row(jika=change.tree))
 
     def paper(self, number: int, paper: RowDocument) -> Iterator[Mutant]:
         where = f"dokumen {paper.id} di baris {self.row.id}"
 
-        def row(changed: RowDocument) -> Row:
-            return evolve(self.row, dokumen=_replaced(self.row.dokumen, number, changed))
+        def row(**parts: Any) -> Row:
+            return evolve(self.row, dokumen=_evolve_item(self.row.dokumen, number, **parts))
 
         dropped = tuple(other for other in self.row.dokumen if other is not paper)
         yield self.mutant(DOCUMENT, where, "dihapus", evolve(self.row, dokumen=dropped))
         ids = list(self.regulation.dokumen)
         other = ids[(ids.index(paper.id) + 1) % len(ids)]
-        yield self.mutant(DOCUMENT, where, f"{paper.id} → {other}", row(evolve(paper, id=other)))
+        yield self.mutant(DOCUMENT, where, f"{paper.id} → {other}", row(id=other))
         if paper.salinan_dari is not None:
-            yield self.mutant(DOCUMENT, where, "bukan lagi salinan", row(evolve(paper, salinan_dari=None)))
+            yield self.mutant(DOCUMENT, where, "bukan lagi salinan", row(salinan_dari=None))
         if paper.jika is not None:
-            yield self.mutant(DOCUMENT, where, "tanpa syarat", row(evolve(paper, jika=None)))
+            yield self.mutant(DOCUMENT, where, "tanpa syarat", row(jika=None))
             for change in alterations(paper.jika):
-                yield self.mutant(change.kind, where, _said(change), row(evolve(paper, jika=change.tree)))
+                yield self.mutant(change.kind, where, change.words, row(jika=change.tree))
         for citation, words in _altered_citations(paper.citation, self.regulation):
-            yield self.mutant(CITATION, where, words, row(evolve(paper, citation=citation)))
+            yield self.mutant(CITATION, where, words, row(citation=citation))
 
 
 def _parameter_mutants(regulation: Regulation, parameter: Parameter) -> Iterator[Mutant]:
@@ -223,14 +209,14 @@ def _fact_mutants(regulation: Regulation, fact: Fact) -> Iterator[Mutant]:
     where = f"turunan {fact.id}"
 
     def changed(**parts: Any) -> Regulation:
-        return evolve(regulation, fakta={**regulation.fakta, fact.id: evolve(fact, **parts)})
+        altered = evolve(fact, derivation=evolve(derived, **parts))
+        return evolve(regulation, fakta={**regulation.fakta, fact.id: altered})
 
     for change in alterations(derived.jika):
         if isinstance(change.tree, Exists):
-            yield Mutant(change.kind, where, _said(change), None, changed(derivation=evolve(derived, jika=change.tree)))
+            yield Mutant(change.kind, where, change.words, None, changed(jika=change.tree))
     for citation, words in _altered_citations(derived.citation, regulation):
-        altered = changed(derivation=evolve(derived, citation=citation))
-        yield Mutant(CITATION, where, words, None, altered, tak_tampak=_SHOWN)
+        yield Mutant(CITATION, where, words, None, changed(citation=citation), tak_tampak=_SHOWN)
 
 
 def _altered_citations(citation: Citation, regulation: Regulation) -> Iterator[tuple[Citation, str]]:
@@ -253,12 +239,8 @@ def _altered_terms(term: Term) -> Iterator[Term]:
             yield day
 
 
-def _said(change: Alteration) -> str:
-    return f"{say(change.before)} → {say(change.after)}"
-
-
-def _replaced(items: tuple[Any, ...], number: int, item: Any) -> tuple[Any, ...]:
-    return (*items[:number], item, *items[number + 1 :])
+def _evolve_item(items: tuple[Any, ...], number: int, **parts: Any) -> tuple[Any, ...]:
+    return (*items[:number], evolve(items[number], **parts), *items[number + 1 :])
 
 
 def _calls(rows: Iterable[Row]) -> bool:

@@ -1,21 +1,31 @@
-"""The shipped scenarios as a test of rules: whether any of them notices that rules are others."""
+"""The shipped scenarios as a test of rules: whether any notices that rules are others, where, or why none can."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+import re
+from collections.abc import Iterable, Iterator, Mapping
 from functools import cached_property
+from itertools import zip_longest
+from pathlib import Path
+from typing import Any, Final
 
 from attrs import evolve, frozen
 
+from pbj_rules.analysis.enumerating import Enumeration
+from pbj_rules.audit.mutation.mutants import Mutant
 from pbj_rules.case.model import Case
 from pbj_rules.engine import Engine
 from pbj_rules.errors import PbjError
 from pbj_rules.evaluation.plain import PlainEvaluator
+from pbj_rules.language.tree import Not
 from pbj_rules.regulation.in_force import out_of_force
 from pbj_rules.regulation.model import Regulation
+from pbj_rules.regulation.quotes import quote_problems
 from pbj_rules.result import Result
 
-__all__ = ["Scenarios"]
+__all__ = ["Scenarios", "describe_difference", "explain_survivor", "find_survivors"]
+
+_ROW: Final = re.compile(r"[a-z]+(?:-[a-z]+)*/[0-9]+[a-z]?")
 
 
 @frozen
@@ -65,3 +75,56 @@ def _on_any_day(engine: Engine, case: Case) -> Result:
     result = engine.evaluate(case)
     beside = set(out_of_force(engine.regulation, case.tanggal))
     return evolve(result, peringatan=tuple(warning for warning in result.peringatan if warning not in beside))
+
+
+def find_survivors(scenarios: Scenarios, mutants: Iterable[Mutant], folder: Path) -> list[Mutant]:
+    """Return the mutants that pass loading, the scenarios, and the check of quotations against the folder's text."""
+    unseen = (one for one in mutants if one.loads and not scenarios.notice(one.regulation, one.baris))
+    return [mutant for mutant in unseen if not quote_problems(mutant.regulation, folder)]
+
+
+def explain_survivor(mutant: Mutant, enumeration: Enumeration) -> str:
+    """Return why no scenario can notice a mutant; empty if one could."""
+    if mutant.tak_tampak or mutant.kondisi is None:
+        return mutant.tak_tampak
+    right, altered = mutant.kondisi
+    equivalent = all(enumeration.solve(apart) is None for apart in ((right, Not(altered)), (Not(right), altered)))
+    return "setara: kondisi yang diubah berlaku untuk nilai yang persis sama" if equivalent else ""
+
+
+def describe_difference(accepted: Result, found: Result | str) -> tuple[str, str]:
+    """Return the row and the words of the difference that matters most. ``found`` may be an error message."""
+    if isinstance(found, str):
+        return next(iter(_ROW.findall(found)), ""), found
+    return next(_list_differences(accepted, found), (accepted.jalur[-1], "hasilnya berbeda"))
+
+
+def _list_differences(accepted: Result, found: Result) -> Iterator[tuple[str, str]]:
+    for keys in (("id", "baris", "nilai", "lanjut"), ("hasil", "dasar", "anomali", "kutipan", "fakta", "parameter")):
+        for one, other in zip(accepted.keputusan, found.keputusan, strict=False):
+            yield from ((one.baris, f"keputusan {one.id}: {words}") for words in _compare_keys(one, other, keys))
+    for row, expected, taken in zip_longest(accepted.jalur, accepted.jalur[1:], found.jalur[1:], fillvalue="akhir"):
+        if expected != taken:
+            yield row, f"lanjut ke {taken}, seharusnya {expected}"
+    for paper in accepted.dokumen:
+        if paper not in found.dokumen:
+            made = any((other.id, other.baris) == (paper.id, paper.baris) for other in found.dokumen)
+            yield paper.baris, f"dokumen {paper.id} {'berbeda dasarnya' if made else 'tidak dihasilkan'}"
+    for paper in found.dokumen:
+        if paper not in accepted.dokumen:
+            yield paper.baris, f"dokumen {paper.id} dihasilkan, seharusnya tidak"
+    yield from ((accepted.jalur[-1], words) for words in _compare_keys(accepted, found, ("status", "peringatan")))
+
+
+def _compare_keys(accepted: object, found: object, keys: tuple[str, ...]) -> Iterator[str]:
+    for key in keys:
+        if getattr(accepted, key) != getattr(found, key):
+            yield f"{key} {_format_value(getattr(found, key))}, seharusnya {_format_value(getattr(accepted, key))}"
+
+
+def _format_value(value: Any) -> str:
+    if isinstance(value, Mapping):
+        return ", ".join(f"{name} = {item}" for name, item in value.items()) or "-"
+    if isinstance(value, tuple):
+        return ", ".join(map(str, value)) or "-"
+    return f"{value!s:.80}"

@@ -10,8 +10,7 @@ from attrs import frozen
 
 from pbj_rules.charts.printed import PrintedRow, PrintedTable
 from pbj_rules.checks.telling import ToldCheck
-from pbj_rules.explanation.citing import with_links
-from pbj_rules.explanation.departures import BESIDE, ENDED, Departures, when_in_force
+from pbj_rules.explanation.departures import BESIDE, ENDED, Departures, when_in_force, with_links
 from pbj_rules.explanation.facts import possible_answers
 from pbj_rules.explanation.paragraphs import Look, Paragraph, Span, Style, Table, TableRow, anchor_of, join_spans, plain
 from pbj_rules.explanation.rules import RuleTeller, short_title

@@ -16,7 +16,7 @@ from pbj_rules.charts.printed import Aside, Line, PlacedRow, PrintedRow, printed
 from pbj_rules.explanation.departures import Departures
 from pbj_rules.explanation.paragraphs import Paragraph, Table, anchor_of, plain
 from pbj_rules.explanation.paragraphs import Style as TextStyle
-from pbj_rules.ooxml.ooxml import Style, docx, element, field_run, linked, section, twips, words
+from pbj_rules.ooxml.ooxml import TAB, Style, docx, element, field_run, linked, run_properties, section, twips, words
 from pbj_rules.ooxml.report import report_body, report_styles
 from pbj_rules.ooxml.tables import GREY, cell, grid, paragraph, table_row
 from pbj_rules.regulation.model import Regulation
@@ -42,10 +42,6 @@ class Lampiran:
 
     national: Departures
     sheets: tuple[Sheet, ...]
-
-    @property
-    def regulation(self) -> Regulation:
-        return self.national.regulation
 
     @property
     def pages(self) -> int:
@@ -81,16 +77,9 @@ def _asides(national: Departures, row: str) -> Iterator[Aside]:
 def lampiran_docx(of: Lampiran) -> bytes:
     """The Word file."""
     body = "".join(_body(of)) + report_body(_list(of.national), _WIDTH) + section(*_PAPER, _MARGINS, _FOOT)
-    title = f"Lampiran {of.regulation.judul}"
-    return docx(
-        "lampiran",
-        body,
-        _styles(),
-        _footer(of.regulation),
-        title=title,
-        subject=of.regulation.judul,
-        day=of.regulation.berlaku_sejak,
-    )
+    rules = of.national.regulation
+    title = f"Lampiran {rules.judul}"
+    return docx("lampiran", body, _styles(), _footer(rules), title=title, subject=rules.judul, day=rules.berlaku_sejak)
 
 
 def _list(national: Departures) -> Iterator[Paragraph | Table]:
@@ -128,29 +117,15 @@ def _spacing(points: float, *, centred: bool = False, left: float = 0.0) -> str:
 
 
 def _size(points: float, *, bold: bool = False, italic: bool = False, struck: bool = False) -> str:
-    size = round(points * 2)
-    return element(
-        "w:rPr",
-        element("w:b") if bold else "",
-        element("w:i") if italic else "",
-        element("w:strike") if struck else "",
-        element("w:sz", {"w:val": size}),
-        element("w:szCs", {"w:val": size}),
-    )
+    looks = {"w:b": bold, "w:i": italic, "w:strike": struck}
+    return run_properties(round(points * 2), *(element(name) for name, wanted in looks.items() if wanted))
 
 
 def _footer(regulation: Regulation) -> str:
     tab = element("w:tabs", element("w:tab", {"w:val": "right", "w:pos": twips(_WIDTH)}))
-    return element(
-        "w:p",
-        element("w:pPr", element("w:pStyle", {"w:val": "Kaki"}), tab),
-        words(f"Bagan alur digambar kembali dari aturan {regulation.id}; bukan salinan resmi."),
-        element("w:r", element("w:tab")),
-        words("Halaman "),
-        field_run("PAGE", "1"),
-        words(" dari "),
-        field_run("NUMPAGES", "1"),
-    )
+    note = words(f"Bagan alur digambar kembali dari aturan {regulation.id}; bukan salinan resmi.")
+    page = words("Halaman ") + field_run("PAGE", "1") + words(" dari ") + field_run("NUMPAGES", "1")
+    return paragraph("Kaki", run=note + TAB + page, look=tab)
 
 
 def _body(of: Lampiran) -> Iterator[str]:
@@ -172,7 +147,7 @@ def _opening(of: Lampiran, sheet: Sheet, position: int, *, first: bool) -> Itera
         yield paragraph("Sambungan", f"{title} (lanjutan)", breaks=True)
         return
     if first:
-        lines = _enclosure(of.regulation)
+        lines = _enclosure(of.national.regulation)
         yield from (paragraph("Lampiran", line, after=_ENCLOSURE_AFTER * (line is lines[-1])) for line in lines)
     titles = _titles(title)
     for line in titles:
@@ -260,6 +235,4 @@ def _marked(line: Line, style: str) -> str:
     if not line.marker:
         return paragraph(style, line.text)
     hang = element("w:ind", {"w:left": twips(MARKER), "w:hanging": twips(MARKER)})
-    properties = element("w:pPr", element("w:pStyle", {"w:val": style}), hang)
-    tab = element("w:r", element("w:tab"))
-    return element("w:p", properties, words(line.marker), tab, words(line.text))
+    return paragraph(style, run=words(line.marker) + TAB + words(line.text), look=hang)

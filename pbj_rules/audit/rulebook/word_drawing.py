@@ -10,7 +10,7 @@ from xml.sax.saxutils import escape
 from pbj_rules.charts.drawing import Box, Drawing, Mark, Point, Polyline, Shape
 from pbj_rules.charts.routing import MARK_POINTS
 from pbj_rules.charts.sop_flow import Sign
-from pbj_rules.ooxml.ooxml import EMU_PER_MM, NAMESPACES, element
+from pbj_rules.ooxml.ooxml import EMU_PER_MM, NAMESPACES, element, run_properties
 
 __all__ = ["anchored"]
 
@@ -46,18 +46,10 @@ def anchored(drawing: Drawing, origin: Point, number: int, title: str) -> str:
     inner = element("a:chOff", {"x": 0, "y": 0}), element("a:chExt", size)
     group = element("wpg:wgp", element("wpg:cNvGrpSpPr"), element("wpg:grpSpPr", _place(box, box, *inner)), shapes)
     data = element("a:graphicData", {"uri": NAMESPACES["wpg"]}, group)
-    flags: dict[str, str | int] = {
-        "distT": 0,
-        "distB": 0,
-        "distL": 0,
-        "distR": 0,
-        "simplePos": 0,
-        "relativeHeight": 251_658_240 + number,
-    }
-    flags |= {"behindDoc": 0, "locked": 0, "layoutInCell": 1, "allowOverlap": 1}
     anchor = element(
         "wp:anchor",
-        flags,
+        dict.fromkeys(("distT", "distB", "distL", "distR", "simplePos"), 0),
+        {"relativeHeight": 251_658_240 + number, "behindDoc": 0, "locked": 0, "layoutInCell": 1, "allowOverlap": 1},
         element("wp:simplePos", {"x": 0, "y": 0}),
         element("wp:positionH", {"relativeFrom": "page"}, element("wp:posOffset", str(_emu(at[0])))),
         element("wp:positionV", {"relativeFrom": "paragraph"}, element("wp:posOffset", str(_emu(at[1])))),
@@ -112,12 +104,7 @@ def _shape(shape: Shape, frame: Box, number: int) -> str:
 
 
 def _text(text: str, place: str, below: int = 0) -> str:
-    size = round(MARK_POINTS * 2)
-    run = element(
-        "w:r",
-        element("w:rPr", element("w:sz", {"w:val": size}), element("w:szCs", {"w:val": size})),
-        element("w:t", escape(text)),
-    )
+    run = element("w:r", run_properties(round(MARK_POINTS * 2)), element("w:t", escape(text)))
     paragraph = element("w:p", element("w:pPr", element("w:jc", {"w:val": place})), run)
     return element("wps:txbx", element("w:txbxContent", paragraph)) + element(
         "wps:bodyPr", {"wrap": "none" if place != "center" else "square", **_INSETS, "bIns": below}
