@@ -237,7 +237,8 @@ def _head(sop: Sop, naskah: Sequence[str]) -> Head:
     if len(lines) < 2 or [below or above for above, below in zip(*lines[:2], strict=True)][lanes] != titles:
         lines = list(_standard(sop))
     above, below = lines[:2]
-    return Head((tuple(_upper(above, below)), tuple(_lower(below))), tuple(lines[2]) if len(lines) > 2 else ())
+    lower = (HeadCell(column, 1, 1, text) for column, text in enumerate(below) if text)
+    return Head((tuple(_upper(above, below)), tuple(lower)), tuple(lines[2]) if len(lines) > 2 else ())
 
 
 def _head_lines(sop: Sop, naskah: Sequence[str]) -> list[str]:
@@ -269,7 +270,3 @@ def _upper(above: Sequence[str], below: Sequence[str]) -> Iterator[HeadCell]:
                 width += 1
         yield HeadCell(column, width, 1 if below[column] else 2, above[column])
         column += width
-
-
-def _lower(below: Sequence[str]) -> Iterator[HeadCell]:
-    return (HeadCell(column, 1, 1, text) for column, text in enumerate(below) if text)

@@ -92,7 +92,10 @@ def by_reason(changes: Iterable[Amendment]) -> Iterator[tuple[list[Amendment], l
 
 def amendments(old: Regulation, new: Regulation) -> tuple[Amendment, ...]:
     """Everything that differs, each thing once: a row that came or went as a whole, a number where it is first used."""
-    return tuple(_Comparer.of(old, new).all())
+    rows = {name: row_pairs(old.sop.get(name), sop) for name, sop in new.sop.items()}
+    pairs = (pair for of_sop in rows.values() for pair in of_sop)
+    now = {one.id: other.id for one, other in pairs if one is not None and other is not None}
+    return tuple(_Comparer(rows, PieceTeller(old, now), PieceTeller(new, {}), tuple(_laws(old, new))).all())
 
 
 _At = tuple[str | None, tuple[str, ...]]  # an SOP and rows
@@ -109,13 +112,6 @@ class _Comparer:
     before: PieceTeller
     after: PieceTeller
     laws: tuple[tuple[tuple[str, ...], Reason], ...]
-
-    @classmethod
-    def of(cls, old: Regulation, new: Regulation) -> _Comparer:
-        rows = {name: row_pairs(old.sop.get(name), sop) for name, sop in new.sop.items()}
-        pairs = (pair for of_sop in rows.values() for pair in of_sop)
-        now = {one.id: other.id for one, other in pairs if one is not None and other is not None}
-        return cls(rows, PieceTeller(old, now), PieceTeller(new, {}), tuple(_laws(old, new)))
 
     def all(self) -> Iterator[Amendment]:
         named = self.named()

@@ -65,7 +65,9 @@ class _Writer:
     def body(self, process: etree._Element) -> None:
         sop = self.process.sop
         _add(process, "bpmn:documentation").text = Telling(self.regulation).sop(sop)
-        self.settings(_add(process, "bpmn:extensionElements"))
+        extensions = _add(process, "bpmn:extensionElements")
+        for parameter in self.regulation.parameter.values():  # a process starts with these or with a case's own
+            _add(extensions, "pbj:parameter", nama=parameter.id, nilai=str(parameter.nilai), judul=parameter.judul)
         lanes = _add(process, "bpmn:laneSet", id=f"lajur-{sop.id}")
         for number, (title, role) in enumerate(sop.kolom):
             lane = _add(lanes, "bpmn:lane", id=_lane_id(number), name=title)
@@ -75,23 +77,14 @@ class _Writer:
                     _add(lane, "bpmn:flowNodeRef").text = node.id
         for node in self.process.nodes:
             self.node(process, node)
-        for document in dict.fromkeys(paper.id for paper in self.diagram.papers):
-            _add(process, "bpmn:dataObject", id=_paper_id(document), name=self.regulation.dokumen[document].judul)
+        titles = {paper.id: self.regulation.dokumen[paper.id].judul for paper in self.diagram.papers}
+        for document, title in titles.items():
+            _add(process, "bpmn:dataObject", id=_paper_id(document), name=title)
         for paper in self.diagram.papers:
-            _add(
-                process,
-                "bpmn:dataObjectReference",
-                id=_paper_id(paper.id, paper.node),
-                name=self.regulation.dokumen[paper.id].judul,
-                dataObjectRef=_paper_id(paper.id),
-            )
+            own, shared = _paper_id(paper.id, paper.node), _paper_id(paper.id)
+            _add(process, "bpmn:dataObjectReference", id=own, name=titles[paper.id], dataObjectRef=shared)
         for flow in self.process.flows:
             self.flow(process, flow)
-
-    def settings(self, extensions: etree._Element) -> None:
-        """The numbers that conditions name; a process starts with these or with a case's own."""
-        for parameter in self.regulation.parameter.values():
-            _add(extensions, "pbj:parameter", nama=parameter.id, nilai=str(parameter.nilai), judul=parameter.judul)
 
     def node(self, process: etree._Element, node: Node) -> None:
         element = _add(process, f"bpmn:{node.kind.value}", id=node.id)

@@ -8,7 +8,6 @@ from typing import Any, Final
 
 from pbj_rules.audit.matrix.contents import Orphan
 from pbj_rules.audit.matrix.sources import Accepted, Sources
-from pbj_rules.errors import InputError
 from pbj_rules.evaluation.program import RuleKind
 
 __all__ = ["scenario_orphans"]
@@ -21,27 +20,22 @@ def scenario_orphans(sources: Sources) -> Iterator[Orphan]:
     """Orphans between rules and scenarios; none are looked for where the rules cannot be run."""
     if sources.refused:
         return
-    for name, error in sources.failed.items():
-        yield _scenario(sources, name, error)
+    for name, problem in sources.failed.items():
+        yield Orphan(
+            "skenario-tanpa-baris",
+            name,
+            None,
+            sources.shown(sources.files[name]),
+            problem.line,
+            f"skenario ini tidak dapat dijalankan: {problem.message}",
+            problem.expected or "kasus yang dapat dievaluasi dengan aturan ini",
+            problem.remedy or "perbaiki kasusnya, atau aturannya",
+        )
     yield from _unseen(sources)
     for accepted in sources.accepted or ():
         yield from _expectations(sources, accepted)
     if sources.accepted is not None:
         yield from _without_expectation(sources, {one.name for one in sources.accepted})
-
-
-def _scenario(sources: Sources, name: str, error: Exception) -> Orphan:
-    first = error.problems[0] if isinstance(error, InputError) and error.problems else None
-    return Orphan(
-        "skenario-tanpa-baris",
-        name,
-        None,
-        sources.shown(sources.files[name]),
-        first.line if first is not None else None,
-        f"skenario ini tidak dapat dijalankan: {first.message if first is not None else error}",
-        (first.expected if first is not None else "") or "kasus yang dapat dievaluasi dengan aturan ini",
-        (first.remedy if first is not None else "") or "perbaiki kasusnya, atau aturannya",
-    )
 
 
 def _unseen(sources: Sources) -> Iterator[Orphan]:

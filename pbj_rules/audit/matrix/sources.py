@@ -69,7 +69,7 @@ class Sources:
     refused: tuple[Problem, ...]
     samples: Path
     results: Mapping[str, Result]
-    failed: Mapping[str, Exception]
+    failed: Mapping[str, Problem]
     files: Mapping[str, Path]
     templates_directory: Path
     templates: Mapping[str, Template]
@@ -107,7 +107,7 @@ class Sources:
             _name(path, samples): path for path in cases_in(samples) if _read_key(path, "regulasi") in (None, *known)
         }
         results: dict[str, Result] = {}
-        failed: dict[str, Exception] = {}
+        failed: dict[str, Problem] = {}
         if not refused:  # what only an earlier law asks for is read by that law
             known |= {folder.name: load_regulation(folder, *folders[1:]) for folder in layers.folders[:-1]}
         engine = Engine(regulation, PlainEvaluator(), regulations=known)
@@ -117,7 +117,8 @@ class Sources:
                 asked = {fact: answers for fact, answers in case.fakta.items() if fact in regulation.fakta}
                 results[name] = engine.evaluate(evolve(case, regulasi=regulation.id, fakta=asked))
             except (PbjError, ValueError) as error:  # a conclusion that cannot even be made is a ValueError
-                failed[name] = error
+                problems = error.problems if isinstance(error, InputError) else ()
+                failed[name] = problems[0] if problems else Problem(str(error))
         return cls(
             layers, regulation, refused, samples, results, failed, files, templates_directory, templates, accepted
         )

@@ -216,10 +216,8 @@ class Prover:
         ahead = [branch.jika for branch in branches if branch.lanjut in rows and branch.jika is not None]
         if not ahead:
             return False
-        tree = ahead[0] if len(ahead) == 1 else Or(tuple(ahead))
-        return self.enumeration.always_answerable(
-            tree, [name for name in names_of((tree,)) if not self.is_answered(name)]
-        )
+        given = [name for name in names_of(ahead) if not self.is_answered(name)]
+        return self.enumeration.always_answerable(Or(tuple(ahead)), given)
 
     def is_answered(self, name: Symbol) -> bool:
         """Whether the name has another value at another visit, if a person gives one."""

@@ -13,19 +13,9 @@ from typing import Final, TypeAlias
 
 from attrs import field, frozen
 
+from pbj_rules.analysis.domains import equals
 from pbj_rules.errors import PbjError
-from pbj_rules.language.tree import (
-    And,
-    Compare,
-    Condition,
-    Literal,
-    Not,
-    Operator,
-    Or,
-    Source,
-    Symbol,
-    symbols_of,
-)
+from pbj_rules.language.tree import And, Condition, Not, Or, Source, Symbol, symbols_of
 from pbj_rules.regulation.decisions import Branch, Decision
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.tables import Call, Row, Sop
@@ -130,7 +120,7 @@ class Ways:
 
     def endings(self, path: _Path) -> Iterator[Way]:
         """The ways on which the SOP is over after the last row of a path."""
-        if _ends(path.row):
+        if not path.row.keputusan and path.row.lanjut is None and path.row.status is None:
             yield path.way
         elif path.row.ends:
             onward = self.steps(path.row, finishing=True)
@@ -147,14 +137,9 @@ class Ways:
     def taken(self, decision: Decision, branch: Branch) -> Way:
         """The branch is taken, and known to have been, where a later condition asks for it."""
         value = self.named.get(f"keputusan.{decision.id}")
-        known = () if value is None else (Compare(value, Operator.EQ, Literal(branch.nilai, value.type)),)
-        return (*(_exactly(decision, branch) if self.strict else (branch.jika,)), *known)
-
-
-def _exactly(decision: Decision, branch: Branch) -> Way:
-    """The branch holds and no other does."""
-    others = (other.jika for other in decision.cabang if other is not branch and other.jika is not None)
-    return (branch.jika, *(Not(other) for other in others))
+        known = () if value is None else (equals(value, branch.nilai),)
+        others = (Not(other.jika) for other in decision.cabang if other is not branch and other.jika is not None)
+        return (branch.jika, *(others if self.strict else ()), *known)
 
 
 def _remembers(tree: Condition) -> bool:
@@ -163,7 +148,3 @@ def _remembers(tree: Condition) -> bool:
 
 def _label(row_id: str) -> str:
     return row_id.partition("/")[2]
-
-
-def _ends(row: Row) -> bool:
-    return not row.keputusan and row.lanjut is None and row.status is None
