@@ -8,7 +8,7 @@ from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
 from pbj_rules.case.model import Case, written_value
-from pbj_rules.checks.compiling import Alike, Compiler, Known, Row, Told, alike_in, each_of, elements_of
+from pbj_rules.checks.compiling import Compiler, Known, Row, Told, alike_in, each_of, elements_of
 from pbj_rules.checks.trees import ReadAmount, ReadChecks, ReadFinding
 from pbj_rules.checks.values import CaseValues
 from pbj_rules.language.saying import say_value
@@ -134,7 +134,7 @@ class Checks:
 
     @cached_property
     def _finders(self) -> tuple[_Finder, ...]:
-        return tuple(_Finder.of(read, self._compiler) for read in self._read.findings)
+        return tuple(_Finder(read, self._compiler) for read in self._read.findings)
 
     def _result(self, case: Case, found: _Found) -> Pemeriksaan:
         """The finding as results have it; what rests on nothing that was in force on the case's day only asks."""
@@ -189,25 +189,15 @@ class _Found:
     asks: bool = False
 
 
-@frozen(eq=False)
 class _Finder:
     """A finding, compiled. ``alike``: for each element, what it must have in common with those before it."""
 
-    read: ReadFinding
-    values: tuple[tuple[str, Told], ...]
-    holds: Told
-    compiler: Compiler
-    alike: tuple[Alike | None, ...]
-
-    @classmethod
-    def of(cls, read: ReadFinding, compiler: Compiler) -> _Finder:
-        return cls(
-            read,
-            tuple((name, compiler.expression(term)) for name, term in read.values),
-            compiler.statement(read.condition),
-            compiler,
-            tuple(alike_in(read.elements, at, read.condition) for at in range(len(read.elements))),
-        )
+    def __init__(self, read: ReadFinding, compiler: Compiler) -> None:
+        self.read = read
+        self.compiler = compiler
+        self.values = [(name, compiler.expression(term)) for name, term in read.values]
+        self.holds = compiler.statement(read.condition)
+        self.alike = tuple(alike_in(read.elements, at, read.condition) for at in range(len(read.elements)))
 
     def found_in(self, known: CaseValues) -> Iterator[_Found]:
         """Each thing that is found."""

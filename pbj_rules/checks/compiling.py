@@ -6,12 +6,13 @@ A function takes the names of a case's file with their values, and gives None fo
 from __future__ import annotations
 
 import operator
+import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from datetime import date
+from functools import lru_cache
 from math import prod
 from typing import TYPE_CHECKING, Any, Final, TypeAlias
 
-from pbj_rules.checks.meaning import contains, sameness
 from pbj_rules.language.statements import (
     Count,
     DaysBetween,
@@ -29,6 +30,7 @@ from pbj_rules.language.statements import (
 from pbj_rules.language.tree import And, Compare, Kind, Literal, Not, OneOf, Operator, Or, Present, Symbol
 from pbj_rules.support.records import frozen
 from pbj_rules.values.dates import find_date
+from pbj_rules.values.npwp import canonical_npwp
 from pbj_rules.values.quantities import quantity_amount
 
 if TYPE_CHECKING:
@@ -46,16 +48,9 @@ __all__ = [
     "found_at",
 ]
 
-_SIGNS: Final[Mapping[Operator, Callable[[Any, Any], Any]]] = {
-    Operator.EQ: operator.eq,
-    Operator.NE: operator.ne,
-    Operator.LT: operator.lt,
-    Operator.LE: operator.le,
-    Operator.GT: operator.gt,
-    Operator.GE: operator.ge,
-}
 _TEXTS: Final = frozenset({Kind.TEXT, Kind.PERSON, Kind.IDENTITY, Kind.CHOICE})
-
+_TITLES: Final = re.compile(r"((prof|dr|drs|dra|drg|drh|ir|apt|h|hj|kh) )+")
+_KEPT: Final = 1024
 _WRITTEN_NOWHERE: Final = dict.fromkeys(("id", "judul", "jawaban", "ke", "peran", "dihitung"), "")
 
 
@@ -140,9 +135,7 @@ class Compiler:
             case OneOf(name, values):
                 return self.one_of(name, values)
             case HasWords(text, words):
-                return _known(
-                    [self.expression(part) for part in (text, *words)], lambda has, *them: contains(has, them)
-                )
+                return _known([self.expression(part) for part in (text, *words)], contains)
             case Holiday(day):
                 return _known([self.expression(day)], lambda one: bool(self.calendar().closed(one)))
             case Some(elements, condition):
@@ -160,7 +153,7 @@ class Compiler:
         return found
 
     def compared(self, left: Expression, sign: Operator, right: Expression) -> Told:
-        one, other, test = self.expression(left), self.expression(right), _SIGNS[sign]
+        one, other, test = self.expression(left), self.expression(right), getattr(operator, sign.name.lower())
         if left.type.kind in _TEXTS:
             same = sameness({left.type.kind, right.type.kind})
             return _known([one, other], lambda a, b: test(same(a), same(b)))
@@ -210,6 +203,37 @@ class Compiler:
         calendar = self.calendar()
         known = calendar.knows(first) and calendar.knows(last)
         return max(calendar.between(first, last, working=True), 0) if known else None
+
+
+@lru_cache(_KEPT)
+def _text(written: str) -> str:
+    """A text by its letters and figures alone."""
+    return re.sub(r"[\W_]+", " ", written).strip().casefold()
+
+
+@lru_cache(_KEPT)
+def _person(written: str) -> str:
+    """A name without the titles before and behind it."""
+    return _TITLES.sub("", _text(written.partition(",")[0]))
+
+
+def sameness(kinds: set[Kind]) -> Callable[[str], str]:
+    """What two texts of these kinds have in common where they say the same."""
+    if Kind.PERSON in kinds:
+        return _person
+    return canonical_npwp if Kind.IDENTITY in kinds else _text
+
+
+def contains(text: Any, *words: Any) -> bool:
+    """Whether a text has one of these words in it, or a list of choices one of these choices."""
+    if isinstance(text, str):
+        return any(_spaced(str(word)) in _spaced(text) for word in words)
+    return any(word in text for word in words)
+
+
+@lru_cache(_KEPT)
+def _spaced(written: str) -> str:
+    return " ".join(written.casefold().split())
 
 
 def _value_at(path: str) -> Told:

@@ -69,34 +69,26 @@ def _parts(entries: Iterable[Entry]) -> dict[str, Subject]:
     }
 
 
-def _record(title: str, entries: Iterable[Entry], part: str) -> Name:
-    return Name(Subject(title, parts=_parts(entries)), partial(values.part_of, part))
+def _declare_list(title: str, parts: Mapping[str, Subject], tell: Tell, place: str = "") -> Name:
+    return Name(Subject(title, parts=parts, many=True), tell, place)
 
 
 def _case(regulation: Regulation, fields: Fields) -> Names:
     """The package with the words that the rules have for its kind, other parts of a case, and its day."""
     yield "tanggal", Name(_value("hari kasus", Kind.DAY), attrgetter("case.tanggal"), "tanggal")
-    package = _record("paket", fields.package, "paket")
-    kind = regulation.fakta.get("paket.jenis")
-    if kind is not None:
-        year = _value("tahun anggaran", Kind.TEXT)  # which nobody writes as 2.020
-        parts = {**package.subject.parts, "jenis": Subject(kind.judul, kind.symbol.type), "tahun_anggaran": year}
-        package = Name(Subject("paket", parts=parts), package.tell)
-    yield "paket", package
-    for part, entries in fields.case_parts.items():
-        if part != "paket":
-            yield part, _record(part, entries, part)
-    listed = Subject(
-        "daftar hitam",
-        parts={
-            "nama": _value("nama", Kind.TEXT),
-            "npwp": _value("NPWP", Kind.IDENTITY),
-            "mulai": _value("hari pertama sanksi", Kind.DAY),
-            "selesai": _value("hari terakhir sanksi", Kind.DAY),
-        },
-        many=True,
-    )
-    yield "daftar_hitam", Name(listed, values.blacklist, "daftar_hitam")
+    for part, entries in {**fields.case_parts, "paket": fields.package}.items():
+        parts = _parts(entries)
+        if part == "paket" and (kind := regulation.fakta.get("paket.jenis")) is not None:
+            year = _value("tahun anggaran", Kind.TEXT)  # which nobody writes as 2.020
+            parts |= {"jenis": Subject(kind.judul, kind.symbol.type), "tahun_anggaran": year}
+        yield part, Name(Subject(part, parts=parts), partial(values.part_of, part))
+    listed = {
+        "nama": _value("nama", Kind.TEXT),
+        "npwp": _value("NPWP", Kind.IDENTITY),
+        "mulai": _value("hari pertama sanksi", Kind.DAY),
+        "selesai": _value("hari terakhir sanksi", Kind.DAY),
+    }
+    yield "daftar_hitam", _declare_list("daftar hitam", listed, values.blacklist, "daftar_hitam")
     yield "cek_daftar_hitam", declare_screening(regulation)
 
 
@@ -104,10 +96,8 @@ def _answers(regulation: Regulation, _: Fields) -> Names:
     """Facts: of several answers the latest counts, of lists of choices all that were ever named."""
     for fact in regulation.fakta.values():
         if fact.asal is Source.ANSWER:
-            yield (
-                fact.id,
-                Name(Subject(fact.judul, fact.symbol.type), partial(values.answer, fact.id), f"fakta.{fact.id}"),
-            )
+            subject = Subject(fact.judul, fact.symbol.type)
+            yield fact.id, Name(subject, partial(values.answer, fact.id), fact.place)
 
 
 def _papers(regulation: Regulation, fields: Fields) -> Names:
@@ -129,7 +119,7 @@ def _papers(regulation: Regulation, fields: Fields) -> Names:
             follows = _computed(declared.derived, known_names(fields, name), parts, written)
         parts |= {"ke": _value("nomor urut", Kind.COUNT), "jawaban": _value("keputusannya", Kind.FLAG)}
         made = partial(values.papers, name, title, _answer_of(name, regulation, fields), follows)
-        yield name, Name(Subject(title, parts=parts, many=True), made, f"isian.{name}")
+        yield name, _declare_list(title, parts, made, f"isian.{name}")
 
 
 def _computed(
@@ -191,17 +181,10 @@ def _people(_: Regulation, fields: Fields) -> Names:
     official = {**_parts(OFFICIALS), **_PERSON}
     for role, title in fields.roles.items():
         parts = {**_parts(MEMBERS), **_PERSON} if role == "pokja" else official
-        yield (
-            role,
-            Name(
-                Subject(title, parts=parts, many=role == "pokja"),
-                partial(values.holders, role, title),
-                f"pejabat.{role}",
-            ),
-        )
-    everybody = Subject("pejabat", parts=official, many=True)
-    yield "pejabat", Name(everybody, partial(values.officials, tuple(fields.roles)), "pejabat")
-    yield "orang", Name(everybody, values.everybody)
+        subject = Subject(title, parts=parts, many=role == "pokja")
+        yield role, Name(subject, partial(values.holders, role, title), f"pejabat.{role}")
+    yield "pejabat", _declare_list("pejabat", official, partial(values.officials, tuple(fields.roles)), "pejabat")
+    yield "orang", _declare_list("pejabat", official, values.everybody)
 
 
 def _bidders(_: Regulation, __: Fields, definitions: Definitions) -> Names:
@@ -217,26 +200,16 @@ def _bidders(_: Regulation, __: Fields, definitions: Definitions) -> Names:
     yield "urut_peringkat", Name(every, partial(values.ranked, tuple(offered), definitions.prices), "penyedia")
     told = {"kalimat": _value("kalimat", Kind.TEXT)}
     told |= {name: _value(f"jumlah {name}", Kind.COUNT) for name in ("tertulis", "tercatat")}
-    yield (
-        "penawaran_disebut",
-        Name(Subject("jumlah penawaran", parts=told, many=True), partial(values.told_offers, definitions.offer_counts)),
-    )
-    first = Subject("pemenang", parts=parts)
-    yield (
-        "pemenang",
-        Name(first, partial(values.winner, tuple(offered), definitions.winner, definitions.prices), "penyedia"),
-    )
+    find_counts = partial(values.told_offers, definitions.offer_counts)
+    yield "penawaran_disebut", _declare_list("jumlah penawaran", told, find_counts)
+    find_winner = partial(values.winner, tuple(offered), definitions.winner, definitions.prices)
+    yield "pemenang", Name(Subject("pemenang", parts=parts), find_winner, "penyedia")
 
 
 def _followed(regulation: Regulation, fields: Fields, definitions: Definitions) -> Names:
     """What follows from several fields."""
     papers = (*fields.papers, *fields.cited)
-    yield (
-        "naskah",
-        Name(
-            Subject("naskah", parts=_NUMBERED, many=True), partial(values.numbered, papers, definitions.numbers.month)
-        ),
-    )
+    yield "naskah", _declare_list("naskah", _NUMBERED, partial(values.numbered, papers, definitions.numbers.month))
     cited = {f"{name}_terdahulu": _value(f"{part.title} terdahulu", Kind.DAY) for name, part in _DATED.items()}
     cited |= {name: _value(f"{of} terdahulu", Kind.TEXT) for name, of in _EARLIER.items()}
     order = regulation.naskah_berurutan

@@ -9,7 +9,6 @@ from operator import methodcaller
 from typing import Any, Final, TypeVar
 
 import attrs
-from attrs import field, frozen
 
 from pbj_rules.checks.names import names_of
 from pbj_rules.checks.trees import ReadAmount, ReadChecks, ReadFinding
@@ -47,17 +46,13 @@ def read_checks(regulation: Regulation, fields: Fields, definitions: Definitions
     return ReadChecks(names, quantities, tuple(finding for finding in findings if finding is not None))
 
 
-@frozen
 class _Reader:
     """``subjects``: what the names stand for, those of quantities that were read included."""
 
-    names: dict[str, Name]
-    subjects: dict[str, Subject] = field(init=False)
-    problems: list[Problem] = field(factory=list, init=False)
-
-    @subjects.default
-    def _subjects(self) -> dict[str, Subject]:
-        return {name: one.subject for name, one in self.names.items()}
+    def __init__(self, names: dict[str, Name]) -> None:
+        self.names = names
+        self.subjects = {name: one.subject for name, one in names.items()}
+        self.problems: list[Problem] = []
 
     def order(self, papers: Mapping[str, tuple[str, ...]]) -> None:
         """Notes papers that nobody knows."""
@@ -78,11 +73,7 @@ class _Reader:
         return tuple(one for one in amounts if one is not None)
 
     def amount(self, name: str, formula: Formula, amount: Amount) -> ReadAmount | None:
-        known = dict(self.subjects)
-        elements: tuple[Elements, ...] = ()
-        if amount.setiap and (read := self.read(parse_elements, amount.setiap, known, name, formula)):
-            elements, bound = read
-            known |= bound
+        elements, known = self.bind(amount.setiap, name, formula)
         condition = self.read(parse_statement, amount.bila, known, name, formula) if amount.bila else None
         if isinstance(amount.nilai, str):
             value = self.read(parse_expression, amount.nilai, known, name, formula)
@@ -99,11 +90,7 @@ class _Reader:
         return ReadAmount(elements, condition, value)
 
     def finding(self, check: Check, finding: Finding) -> ReadFinding | None:
-        known = dict(self.subjects)
-        elements: tuple[Elements, ...] = ()
-        if finding.setiap and (read := self.read(parse_elements, finding.setiap, known, check.id, finding)):
-            elements, bound = read
-            known |= bound
+        elements, known = self.bind(finding.setiap, check.id, finding)
         values: dict[str, Expression] = {}
         rests_on: dict[str, tuple[str, ...]] = {}
         for name, words in finding.nilai.items():
@@ -131,6 +118,12 @@ class _Reader:
         return ReadFinding(
             check.id, elements, tuple(values.items()), tree, tuple(told), compared, tuple(right), finding.bertanya
         )
+
+    def bind(self, words: str, owner: str, at: Finding | Formula) -> tuple[tuple[Elements, ...], dict[str, Subject]]:
+        """Parse ``setiap``; return its elements and every name known under it."""
+        read = self.read(parse_elements, words, self.subjects, owner, at) if words else None
+        elements, bound = read or ((), {})
+        return elements, self.subjects | bound
 
     def read(
         self,

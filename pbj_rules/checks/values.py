@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from datetime import date
 from functools import cached_property, partial
 from itertools import chain, pairwise
@@ -192,24 +192,20 @@ def holders(role: str, title: str, known: CaseValues) -> Any:
 
 
 def officials(roles: tuple[str, ...], known: CaseValues) -> tuple[Row, ...]:
-    held = [known[role] for role in roles]
-    return tuple(one for each in held if each for one in (each if isinstance(each, tuple) else (each,)))
+    return tuple(one for role in roles for one in _made_of(known[role]))
 
 
 def everybody(known: CaseValues) -> tuple[Row, ...]:
     """Officials, and people with a NIP in the tables of papers."""
-    return (*known["pejabat"], *_named_in_papers(known))
-
-
-def _named_in_papers(known: CaseValues) -> Iterator[Row]:
-    """People with a NIP in the tables of papers."""
+    people = list(known["pejabat"])
     for paper, given in known.case.isian.items():
         several = isinstance(given, list | tuple)
         for number, one in enumerate(given if several else [given] if given else [], 1):
             path = f"isian.{paper}[{number}]" if several else f"isian.{paper}"
             for key, listed in one.items():
                 if isinstance(listed, list | tuple) and listed and "nip" in listed[0]:
-                    yield from _rows(listed, f"{path}.{key}")
+                    people += _rows(listed, f"{path}.{key}")
+    return tuple(people)
 
 
 def bidders(part: str, offered: tuple[str, ...], prices: Prices, known: CaseValues) -> tuple[Row, ...]:
@@ -247,10 +243,9 @@ def ranked(offered: tuple[str, ...], prices: Prices, known: CaseValues) -> tuple
 
 def told_offers(counts: OfferCounts, known: CaseValues) -> tuple[Row, ...]:
     """Sentences of the selection's reports that say how many offers there were, beside how many the case has."""
-    return tuple(_told_offers(counts, known)) if known["penawar"] else ()
-
-
-def _told_offers(counts: OfferCounts, known: CaseValues) -> Iterator[Row]:
+    if not known["penawar"]:
+        return ()
+    rows: list[Row] = []
     failed = sum(one["gugur"] is not None for one in known["penawar"])
     every = len(known["penawar"])
     counted = {"lulus": every - failed, "gugur": failed, "semua": every}
@@ -259,10 +254,9 @@ def _told_offers(counts: OfferCounts, known: CaseValues) -> Iterator[Row]:
         for row in elements_of(known, (listed,)) if phrases and listed.partition(".")[0] in known.known else ():
             for words, phrase in re.findall(rf"((?:\w+ ){{1,3}})({phrases})(?= dan |[.,;]|$)", row[column] or ""):
                 told = {"kalimat": row[column], "tercatat": counted[counts.phrases[phrase]]}
-                for number in find_numbers(words):
-                    yield Row(
-                        {**told, "tertulis": number}, row.path, dict.fromkeys((*told, "tertulis"), row.place(column))
-                    )
+                places = dict.fromkeys((*told, "tertulis"), row.place(column))
+                rows += (Row({**told, "tertulis": number}, row.path, places) for number in find_numbers(words))
+    return tuple(rows)
 
 
 def numbered(names: tuple[str, ...], patterns: tuple[NumberPattern, ...], known: CaseValues) -> tuple[Row, ...]:
@@ -350,19 +344,14 @@ def list_changed_stages(changes: StageChanges, names: StageNames, known: CaseVal
     """Return every rescheduled stage, oldest first; ``selesai`` is None where its new date cannot be read."""
     paper, key, stage = changes.stage.split(".")
     new = changes.new.rpartition(".")[2]
-    lines = (
-        _build_stage(row, stage, names)
-        for one in (_made_of(known[paper]) if paper in known.known else ())
-        for row in _rows(one[key] or (), f"{one.path}.{key}", judul=one["judul"])
-    )
-    return tuple(
-        Row(
-            {**line, "menjadi": line[new], "selesai": find_last_day(line[new] or "")},
-            line.path,
-            {**line.places, **dict.fromkeys(("menjadi", "selesai"), line.place(new))},
-        )
-        for line in lines
-    )
+    lines = []
+    for one in _made_of(known[paper]) if paper in known.known else ():
+        for row in _rows(one[key] or (), f"{one.path}.{key}", judul=one["judul"]):
+            line = _build_stage(row, stage, names)
+            line.update(menjadi=line[new], selesai=find_last_day(line[new] or ""))
+            line.places = {**line.places, **dict.fromkeys(("menjadi", "selesai"), line.place(new))}
+            lines.append(line)
+    return tuple(lines)
 
 
 def end_of_year(known: CaseValues) -> date | None:

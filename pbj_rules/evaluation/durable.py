@@ -55,6 +55,7 @@ from pbj_rules.evaluation.trace import (
 from pbj_rules.language.normal import Alternative, Test, alternatives
 from pbj_rules.language.python import TermFunction, compile_term
 from pbj_rules.language.tree import (
+    FLIPPED,
     And,
     Compare,
     Contains,
@@ -68,7 +69,6 @@ from pbj_rules.language.tree import (
     Source,
     Symbol,
     Term,
-    flipped,
     symbols_of,
 )
 from pbj_rules.support.records import frozen
@@ -239,13 +239,13 @@ class _Patterns:
 
     def compare(self, left: Term, operator: Operator, right: Term) -> None:
         if isinstance(left, Literal):
-            left, operator, right = right, flipped(operator), left
+            left, operator, right = right, FLIPPED[operator], left
         assert isinstance(left, Symbol)  # the parser admits no comparison of two literals, nor of sums
         alias = self.bind(left)
         if isinstance(right, Symbol):
             other = self.bind(right)
             if list(self.patterns).index(other) > list(self.patterns).index(alias):
-                alias, other, operator = other, alias, flipped(operator)
+                alias, other, operator = other, alias, FLIPPED[operator]
             self.extend(alias, Comparison("nilai", operator.value, Reference(other, "nilai")))
         else:
             assert isinstance(right, Literal)
@@ -267,7 +267,7 @@ class _Patterns:
             assert isinstance(test, Compare)
             left, operator, right = test.left, test.operator, test.right
             if not isinstance(left, Symbol) or left.source is not Source.ELEMENT:
-                left, operator, right = right, flipped(operator), left
+                left, operator, right = right, FLIPPED[operator], left
             assert isinstance(left, Symbol)  # so the parser has it
             assert isinstance(right, Symbol | Literal)
             operand = Reference(self.bind(right), "nilai") if isinstance(right, Symbol) else _coded(right.value)

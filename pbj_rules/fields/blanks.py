@@ -37,9 +37,6 @@ class Blanks:
         """One row of blanks in place of a missing list; the list is what gets noted."""
         return MissingList(self.blank(path, title), row)
 
-    def note(self, blank: Blank) -> None:
-        self.met.append(blank)
-
     def paths(self) -> tuple[str, ...]:
         """The paths met, each once."""
         return tuple(dict.fromkeys(blank.path for blank in self.met))
@@ -55,7 +52,7 @@ class Blank:
         self.reason = reason
 
     def note(self) -> None:
-        self._blanks.note(self)
+        self._blanks.met.append(self)
 
     def named(self, title: str) -> Blank:
         """The same blank under another title."""

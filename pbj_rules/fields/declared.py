@@ -12,10 +12,11 @@ from typing import Any, Final
 
 from attrs import evolve, field
 
+from pbj_rules.case.model import Case
 from pbj_rules.case.parts import AMOUNT, BIDDER, MAX_COUNT, MEMBER, NIP, NPWP, OFFICIAL, PACKAGE, SCORE, Given
 from pbj_rules.evaluation.case_reader import own_parts
 from pbj_rules.fields.derived import DERIVED, Derived, Named, own_name
-from pbj_rules.inputs import Node, shapes
+from pbj_rules.inputs import Node, node_from_python, shapes
 from pbj_rules.inputs.declarations import Made, beside, key
 from pbj_rules.inputs.shapes import Choice, Flag, Lazy, MapOf, Shape, Text, TupleOf
 from pbj_rules.regulation.model import Regulation
@@ -36,9 +37,10 @@ __all__ = [
     "entry_at",
     "key_of",
     "record_shape",
+    "with_entries_read",
 ]  # fmt: skip
 
-MAX_ROWS: Final = 500
+MAX_ROWS: Final = 500  # so that a case cannot ask for an endless table
 KEY: Final = r"[a-z][a-z0-9_]*"
 # Under what wordings stand that are usual for packages of every kind; the others stand under its word for papers.
 EVERY: Final = "semua"
@@ -89,7 +91,7 @@ class Entry:
         if usual and self.is_outcome:
             return _Never(f"{self.title} dinilai pejabat setiap kali, jadi tidak ada yang lazim")
         if self.kind == "daftar":
-            return _Rows(record_shape(self.columns, usual=usual))
+            return shapes.ListOf(record_shape(self.columns, usual=usual), maximum=MAX_ROWS)
         if self.kind == "kelompok":
             return record_shape(self.columns, usual=usual)
         return Choice(self.choices, any_case=True) if self.kind == "pilihan" else _SIMPLE[self.kind]
@@ -112,21 +114,6 @@ class _Never:
 
     def expected(self) -> str:
         return "tidak ada"
-
-
-@frozen
-class _Rows(shapes.ListOf):
-    """A list of bounded length, so that a case cannot ask for an endless table."""
-
-    def read(self, node: Node, place: shapes.Place) -> Any:
-        if isinstance(node.value, list) and len(node.value) > MAX_ROWS:
-            return place.note(
-                "daftar terlalu panjang", f"paling banyak {MAX_ROWS} butir", kode="daftar-terlalu-panjang"
-            )
-        return super().read(node, place)
-
-    def schema(self) -> dict[str, Any]:
-        return {**super().schema(), "maxItems": MAX_ROWS}
 
 
 @frozen(kw_only=True)
@@ -313,6 +300,18 @@ class Fields:
             cited=tuple(dict.fromkeys((*self.cited, *other.cited))),
             papers=papers,
         )
+
+
+def with_entries_read(case: Case, fields: Fields) -> Case:
+    """A case whose entries are what the papers declare; an engine that knows the rules alone takes any.
+
+    Raises InputError.
+    """
+    if not case.isian or case.isian.keys() >= {*fields.papers, *fields.shared}:  # reading gives every key a value
+        return case
+    shape = shapes.Record({"isian": shapes.Field(fields.isian_shape())})
+    read = shapes.parse_shape(shape, node_from_python({"isian": case.isian}), None)
+    return evolve(case, isian=read["isian"])
 
 
 def _once_or_each(one: shapes.Record) -> Shape:

@@ -10,6 +10,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date, timedelta
 from decimal import ROUND_HALF_UP, Context, Decimal
+from functools import partial
 from itertools import chain
 from math import prod
 from typing import Any, Final, TypeAlias
@@ -154,17 +155,12 @@ class Ordered(Way):
         rows = look_up(known, self.rows)
         if isinstance(rows, MissingList):
             return rows
-        values = [look_up(row, self.column) for row in rows]
-        if not all(map(is_known, values)):
-            return [
-                {**row, "peringkat": None} for row in sorted(rows, key=lambda row: is_known(look_up(row, self.column)))
-            ]
-        alike = Counter(values)
-        ordered = sorted(rows, key=lambda row: look_up(row, self.column), reverse=self.highest)
-        return [
-            {**row, "peringkat": rank if alike[look_up(row, self.column)] == 1 else None}
-            for rank, row in enumerate(ordered, 1)
-        ]
+        value_of = partial(look_up, path=self.column)
+        if not all(is_known(value_of(row)) for row in rows):
+            return [{**row, "peringkat": None} for row in sorted(rows, key=lambda row: is_known(value_of(row)))]
+        alike = Counter(map(value_of, rows))
+        ranked = enumerate(sorted(rows, key=value_of, reverse=self.highest), 1)
+        return [{**row, "peringkat": rank if alike[value_of(row)] == 1 else None} for rank, row in ranked]
 
     def meaning(self, names: Mapping[str, Meaning]) -> Meaning:
         of = meaning_at(names, self.rows)

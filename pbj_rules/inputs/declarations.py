@@ -9,9 +9,9 @@ from typing import Any, TypeVar
 import attrs
 
 from pbj_rules.inputs import Node
-from pbj_rules.inputs.shapes import INVALID, Field, Place, Record, Shape
+from pbj_rules.inputs.shapes import INVALID, Field, Listed, Place, Record, Shape
 
-__all__ = ["Made", "beside", "inline", "key"]
+__all__ = ["Made", "beside", "declare_list", "inline", "key"]
 
 T = TypeVar("T", bound=attrs.AttrsInstance)
 
@@ -34,6 +34,11 @@ def inline(of: type, **defaults: Any) -> Any:
 def beside(tell: Callable[[Node, Place], Any]) -> Any:
     """An attribute that no key fills: where the part stands, or what is known there."""
     return attrs.field(metadata={"beside": tell})
+
+
+def declare_list(of: type[attrs.AttrsInstance]) -> Field:
+    """An optional key that lists instances of a class, read to a mapping by their ids."""
+    return Field(Listed(Made(of)), False, default={})
 
 
 @cache

@@ -15,7 +15,7 @@ from pbj_rules.inputs.nodes import (
     MAX_NODES,
     MAX_PROBLEMS,
     Node,
-    path_of_key,
+    format_path,
     too_deep,
     too_many,
     too_many_problems,
@@ -35,7 +35,6 @@ class Open:
     height: int = 0
     key_lines: dict[str, int | None] = field(factory=dict)
     key: str | None = None
-    key_line: int | None = None
 
     @property
     def wants_key(self) -> bool:
@@ -78,16 +77,22 @@ class Builder:
 
     def place(self, node: Node) -> None:
         """A node that is read to its end becomes part of the innermost open collection, or the whole tree."""
-        if self.stack:
-            self._attach(self.stack[-1], node)
-        else:
+        parent = self.stack[-1] if self.stack else None
+        if parent is None:
             self.root = node
+        elif isinstance(parent.node.value, list):
+            parent.node.value.append(node)
+        elif parent.key is None:
+            self._attach_key(parent, node)
+        else:
+            parent.node.value[parent.key] = node
+            parent.key = None
 
     def check_text(self, text: str, line: int | None) -> None:
         """Notes a text about to be placed that no paper can print, by the path that it will have."""
         if UNPRINTABLE.search(text):
             is_key = bool(self.stack) and self.stack[-1].wants_key
-            path = path_of_key(self.path(), text) if is_key else self.path()
+            path = self.path(text if is_key else None)
             self.add(unprintable_text(text, self.name, line, path, is_key=is_key))
 
     def note(self, message: str, line: int | None, *, remedy: str) -> None:
@@ -101,25 +106,10 @@ class Builder:
         if len(self.problems) >= MAX_PROBLEMS:
             raise too_many_problems(self.name)
 
-    def path(self) -> str:
-        """The path of the value that is read now, as shapes write it; of a key: of the mapping around it."""
-        path = ""
-        for opened in self.stack:
-            if isinstance(opened.node.value, list):
-                path += f"[{len(opened.node.value) + 1}]"
-            elif opened.key is not None:
-                path = path_of_key(path, opened.key)
-        return path
-
-    def _attach(self, parent: Open, node: Node) -> None:
-        if isinstance(parent.node.value, list):
-            parent.node.value.append(node)
-        elif parent.key is None:
-            self._attach_key(parent, node)
-        else:
-            parent.node.value[parent.key] = node
-            parent.key_lines[parent.key] = parent.key_line
-            parent.key = None
+    def path(self, key: str | None = None) -> str:
+        """The path of the value that is read now, or of a ``key`` in the open mapping."""
+        keys = (len(one.node.value) + 1 if isinstance(one.node.value, list) else one.key for one in self.stack)
+        return format_path((*keys, key))
 
     def _attach_key(self, parent: Open, node: Node) -> None:
         if not isinstance(node.value, str):
@@ -128,7 +118,7 @@ class Builder:
             node = Node(shown, node.line)
         elif node.value in parent.node.value:
             self.note(f"kunci `{one_line(node.value)}` tertulis dua kali", node.line, remedy="hapus salah satunya")
-        parent.key, parent.key_line = node.value, node.line
+        parent.key, parent.key_lines[node.value] = node.value, node.line
 
 
 def _shown_key(value: Any) -> str:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, Final
 
 from attrs import define
@@ -17,9 +17,9 @@ __all__ = [
     "MAX_PROBLEMS",
     "Node",
     "WrittenNumber",
+    "format_path",
     "merge_nodes",
     "number",
-    "path_of_key",
     "too_deep",
     "too_many",
     "too_many_problems",
@@ -85,9 +85,15 @@ def number(digits: str) -> int | float:
     return int(digits) if len(digits) <= LONGEST_INTEGER else float("inf")
 
 
-def path_of_key(path: str, key: str) -> str:
-    """The path of a key within the collection at ``path``, fit to be printed."""
-    return f"{path}.{one_line(key)}" if path else one_line(key)
+def format_path(keys: Iterable[str | int | None]) -> str:
+    """Join keys and item numbers into a printable path, as shapes write it."""
+    path = ""
+    for key in keys:
+        if isinstance(key, int):
+            path += f"[{key}]"
+        elif key is not None:
+            path += f".{one_line(key)}" if path else one_line(key)
+    return path
 
 
 def unprintable_text(text: str, file: str | None, line: int | None, path: str, *, is_key: bool) -> Problem:

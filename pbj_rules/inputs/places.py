@@ -88,7 +88,8 @@ def _put(file: dict[str, Any], place: str, value: Any) -> Problem | None:
 
 def _entered(holder: Any, key: str | int, step: str | int) -> Any:
     """What stands under a key, made fit to hold the next step; None where a list would get a gap."""
-    inner = _get(holder, key)
+    present = key < len(holder) if isinstance(key, int) else key in holder
+    inner = holder[key] if present else None
     if isinstance(step, int):
         if not isinstance(inner, list):  # one record is a list of one
             inner = [] if inner is None else [inner]
@@ -100,12 +101,6 @@ def _entered(holder: Any, key: str | int, step: str | int) -> Any:
         inner = {}
         _set(holder, key, inner)
     return inner
-
-
-def _get(holder: Any, key: str | int) -> Any:
-    if isinstance(key, int):
-        return holder[key] if key < len(holder) else None
-    return holder.get(key)
 
 
 def _set(holder: Any, key: str | int, value: Any) -> None:

@@ -10,7 +10,7 @@ from typing import Any, Final
 from pbj_rules.errors import Problem
 from pbj_rules.inputs.characters import UNPRINTABLE, one_line
 from pbj_rules.inputs.node_builder import Builder
-from pbj_rules.inputs.nodes import LONGEST_INTEGER, MAX_DEPTH, Node, path_of_key, too_deep, unprintable_text
+from pbj_rules.inputs.nodes import LONGEST_INTEGER, MAX_DEPTH, Node, format_path, too_deep, unprintable_text
 
 __all__ = ["node_from_python"]
 
@@ -46,14 +46,8 @@ class _Reader(Builder):
                 return Node(self._sequence(value))
         return Node(self._scalar(value))
 
-    def path(self) -> str:
-        path = ""
-        for key in self.keys:
-            if isinstance(key, int):
-                path += f"[{key}]"
-            elif key is not None:
-                path = path_of_key(path, key)
-        return path
+    def path(self, key: str | None = None) -> str:
+        return format_path((*self.keys, key))
 
     def _mapping(self, mapping: Mapping[Any, Any]) -> dict[str, Node]:
         self._enter(2 * len(mapping))

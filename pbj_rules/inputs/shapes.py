@@ -430,18 +430,23 @@ class ListOf:
 
     item: Shape
     minimum: int = 0
+    maximum: int = attrs.field(default=0, kw_only=True)  # 0: no limit
 
     def read(self, node: Node, place: Place) -> Any:
         if not isinstance(node.value, list):
             return place.note(f"{shown(node.value)} bukan daftar", self.expected(), kode="bukan-daftar")
         if len(node.value) < self.minimum:
             return place.note("daftar terlalu pendek", self.expected(), kode="daftar-terlalu-pendek")
+        if 0 < self.maximum < len(node.value):
+            expected = f"paling banyak {self.maximum} butir"
+            return place.note("daftar terlalu panjang", expected, kode="daftar-terlalu-panjang")
         children = enumerate(node.value, 1)
         values = [self.item.read(child, place.item(number, child.line, child.file)) for number, child in children]
         return INVALID if INVALID in values else values
 
     def schema(self) -> dict[str, Any]:
-        return {"type": "array", "items": self.item.schema(), **({"minItems": self.minimum} if self.minimum else {})}
+        bounds = {name: bound for name, bound in (("minItems", self.minimum), ("maxItems", self.maximum)) if bound}
+        return {"type": "array", "items": self.item.schema(), **bounds}
 
     def expected(self) -> str:
         return f"daftar{f' paling sedikit {self.minimum}' if self.minimum else ''} {self.item.expected()}"

@@ -78,15 +78,13 @@ class _Composer(Builder):
 
     def _close(self) -> None:
         done = self.stack.pop()
-        self._anchor(done.anchor, done.node, self.nodes - done.nodes_before, done.height + 1)
-        self._place(done.node, done.height + 1)
+        self._place(done.node, done.height + 1, done.anchor, self.nodes - done.nodes_before)
 
     def _add_scalar(self, event: yaml.ScalarEvent, line: int) -> None:
         self._check_tag(event.tag, line)
         node = Node(self._scalar(event, line), line)
         self.count(1, line)
-        self._anchor(event.anchor, node, 1, 0)
-        self._place(node, 0)
+        self._place(node, 0, event.anchor)
 
     def _add_alias(self, anchor: str, line: int) -> None:
         if anchor not in self.anchors:
@@ -98,7 +96,9 @@ class _Composer(Builder):
             raise too_deep(self.name, line)
         self._place(node, height)
 
-    def _place(self, node: Node, height: int) -> None:
+    def _place(self, node: Node, height: int, anchor: str | None = None, size: int = 1) -> None:
+        if anchor is not None:
+            self.anchors[anchor] = (node, size, height)
         if self.stack:
             self.stack[-1].height = max(self.stack[-1].height, height)
         self.place(node)
@@ -112,10 +112,6 @@ class _Composer(Builder):
         text: str = event.value.translate(_BACK) if self.shifted else event.value
         self.check_text(text, line)
         return text
-
-    def _anchor(self, anchor: str | None, node: Node, size: int, height: int) -> None:
-        if anchor is not None:
-            self.anchors[anchor] = (node, size, height)
 
     def _check_tag(self, tag: str | None, line: int) -> None:
         if tag is not None:

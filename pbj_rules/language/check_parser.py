@@ -17,7 +17,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
-from datetime import date
 from decimal import Decimal
 from typing import Final
 
@@ -184,10 +183,7 @@ class _CheckParser(Parser[Statement]):
             case "text":
                 return Literal(token.text[1:-1], Type(Kind.TEXT))
             case "day":
-                try:
-                    return Literal(date.fromisoformat(token.text), Type(Kind.DAY))
-                except ValueError:
-                    raise self.error(f"tanggal {token.text} tidak ada dalam kalender", token) from None
+                return Literal(self.parse_day(token), Type(Kind.DAY))
             case "word" if token.text in ("ya", "tidak"):
                 return Literal(token.text == "ya", Type(Kind.FLAG))
             case "word" if hint is not None and token.text in hint.values:

@@ -11,6 +11,7 @@ from math import prod
 from typing import TypeAlias
 
 from pbj_rules.language.tree import (
+    NEGATED,
     And,
     Compare,
     Condition,
@@ -22,7 +23,6 @@ from pbj_rules.language.tree import (
     Operator,
     Or,
     Present,
-    negated,
 )
 
 __all__ = [
@@ -69,7 +69,7 @@ def _form(tree: Condition, truth: bool) -> tuple[Alternative, ...]:
                 return tuple(tuple(test for choice in combined for test in choice) for combined in product(*forms))
             return tuple(choice for form in forms for choice in form)
         case Compare():
-            return ((tree if truth else Compare(tree.left, negated(tree.operator), tree.right),),)
+            return ((tree if truth else Compare(tree.left, NEGATED[tree.operator], tree.right),),)
         case OneOf(name, values):
             if truth:
                 return tuple((Compare(name, Operator.EQ, value),) for value in values)

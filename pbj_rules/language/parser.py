@@ -22,6 +22,7 @@ from collections.abc import Callable, Iterable, Mapping
 from datetime import date
 from typing import Final, Generic, TypeVar, cast
 
+from pbj_rules.inputs.shapes import LAST_DAY
 from pbj_rules.language.lexer import ConditionError, Token, tokens_of
 from pbj_rules.language.tree import (
     AddDays,
@@ -62,7 +63,6 @@ _ORDERED: Final = frozenset({Kind.COUNT, Kind.RUPIAH, Kind.DAYS, Kind.DAY})
 _NUMBERS: Final = frozenset({Kind.COUNT, Kind.RUPIAH, Kind.DAYS})
 _DEEPEST: Final = 30
 MAX_NUMBER: Final = 10**15  # the largest amount of any case; far within what every evaluator computes exactly
-LAST_DAY: Final = date(2999, 12, 31)
 MAX_DAYS: Final = 10**6  # added to the last day of any case, this is still a day of the calendar
 
 
@@ -123,18 +123,15 @@ class Parser(Generic[Tree]):
         self.depth += 1
         if self.depth > _DEEPEST:
             raise self.error("kondisi bersarang terlalu dalam", expected=f"paling banyak {_DEEPEST} tingkat")
-        try:
-            if self.accept("tidak"):
-                return cast(Tree, Not(self.unit()))
-            if self.accept("("):
-                tree = self.condition()
-                self.expect(")")
-                return tree
-            if self.accept("ada"):
-                return self.existence()
-            return self.comparison()
-        finally:
-            self.depth -= 1
+        if self.accept("tidak"):
+            tree = cast(Tree, Not(self.unit()))
+        elif self.accept("("):
+            tree = self.condition()
+            self.expect(")")
+        else:
+            tree = self.existence() if self.accept("ada") else self.comparison()
+        self.depth -= 1
+        return tree
 
     def advance(self) -> Token:
         token = self.token
@@ -158,6 +155,12 @@ class Parser(Generic[Tree]):
             raise self.error("kondisi tidak dapat dibaca", token, expected=what)
         return token
 
+    def parse_day(self, token: Token) -> date:
+        try:
+            return date.fromisoformat(token.text)
+        except ValueError:
+            raise self.error(f"tanggal {token.text} tidak ada dalam kalender", token) from None
+
     def listed(self, value: Callable[[Type], Literal], of: Type) -> tuple[Literal, ...]:
         """``satu dari […]``"""
         self.expect("satu")
@@ -176,8 +179,7 @@ class Parser(Generic[Tree]):
         return ConditionError(message, (token or self.token).column, expected, remedy)
 
     def unknown(self, what: str, token: Token, names: Iterable[str]) -> ConditionError:
-        known = list(names)
-        close = difflib.get_close_matches(token.text, known, n=1, cutoff=0.5)
+        close = difflib.get_close_matches(token.text, names, n=1, cutoff=0.5)
         remedy = f"mungkin maksudnya `{close[0]}`" if close else f"pakai {what} yang tertulis dalam berkas aturan"
         return self.error(f"{what} `{token.text}` tidak dikenal", token, remedy=remedy)
 
@@ -299,10 +301,7 @@ class _RuleParser(Parser[Condition]):
             kind = hint.kind if hint is not None and hint.kind in _NUMBERS else Kind.COUNT
             return Literal(int(token.text), Type(kind))
         if token.kind == "day":
-            try:
-                day = date.fromisoformat(token.text)
-            except ValueError:
-                raise self.error(f"tanggal {token.text} tidak ada dalam kalender", token) from None
+            day = self.parse_day(token)
             if day > LAST_DAY:
                 raise self.error(f"tanggal {token.text} di luar batas", token, expected=f"paling akhir {LAST_DAY}")
             return Literal(day, Type(Kind.DAY))
@@ -311,7 +310,7 @@ class _RuleParser(Parser[Condition]):
         if token.text in ("ya", "tidak"):
             return Literal(token.text == "ya", Type(Kind.FLAG))
         if hint is not None and hint.kind is Kind.CHOICE and token.text not in self.vocabulary.symbols:
-            return self.choice_of(token, hint)
+            return self.choice(hint, token)
         return self.resolve(token)
 
     def resolve(self, token: Token) -> Symbol:
@@ -325,10 +324,8 @@ class _RuleParser(Parser[Condition]):
             raise self.unknown("nama", token, self.vocabulary.symbols)
         return self.vocabulary.symbols[token.text]
 
-    def choice(self, of: Type) -> Literal:
-        return self.choice_of(self.word("kata pilihan"), of)
-
-    def choice_of(self, token: Token, of: Type) -> Literal:
+    def choice(self, of: Type, token: Token | None = None) -> Literal:
+        token = token or self.word("kata pilihan")
         if token.text not in of.values:
             raise self.unknown("pilihan", token, of.values)
         return Literal(token.text, Type(Kind.CHOICE, of.values))

@@ -15,6 +15,8 @@ from pbj_rules.support.records import frozen
 
 __all__ = [
     "FACT_KINDS",
+    "FLIPPED",
+    "NEGATED",
     "AddDays",
     "And",
     "Compare",
@@ -34,8 +36,6 @@ __all__ = [
     "Symbol",
     "Term",
     "Type",
-    "flipped",
-    "negated",
     "symbols_of",
 ]
 
@@ -140,7 +140,8 @@ class Operator(enum.Enum):
     GE = ">="
 
 
-_NEGATION: Final = {
+# The operator that holds exactly when this one does not.
+NEGATED: Final = {
     Operator.EQ: Operator.NE,
     Operator.NE: Operator.EQ,
     Operator.LT: Operator.GE,
@@ -148,7 +149,8 @@ _NEGATION: Final = {
     Operator.GT: Operator.LE,
     Operator.LE: Operator.GT,
 }
-_MIRROR: Final = {
+# The operator with its sides exchanged.
+FLIPPED: Final = {
     Operator.EQ: Operator.EQ,
     Operator.NE: Operator.NE,
     Operator.LT: Operator.GT,
@@ -156,16 +158,6 @@ _MIRROR: Final = {
     Operator.LE: Operator.GE,
     Operator.GE: Operator.LE,
 }
-
-
-def negated(operator: Operator) -> Operator:
-    """The operator that holds exactly when this one does not."""
-    return _NEGATION[operator]
-
-
-def flipped(operator: Operator) -> Operator:
-    """The operator with its sides exchanged."""
-    return _MIRROR[operator]
 
 
 @frozen

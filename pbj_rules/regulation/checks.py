@@ -14,14 +14,13 @@ from attrs import evolve
 
 from pbj_rules.case.parts import MAX_AMOUNT
 from pbj_rules.inputs import Node
-from pbj_rules.inputs.declarations import Made, beside, inline, key
+from pbj_rules.inputs.declarations import Made, beside, declare_list, inline, key
 from pbj_rules.inputs.shapes import (
     Choice,
     Either,
     Field,
     Flag,
     Integer,
-    Listed,
     MapOf,
     Place,
     Record,
@@ -167,12 +166,12 @@ class Check:
 
 CHECKS: Final = Record(
     {
-        "besaran": Field(Listed(Made(Quantity)), False, default={}),
+        "besaran": declare_list(Quantity),
         "naskah_berurutan": Field(
             MapOf(TupleOf(ID, 1), ID.pattern), False, "naskah, dan yang dirujuk atau dinilainya: tidak lebih muda", {}
         ),
-        "dasar_pemeriksaan": Field(Listed(Made(Ground)), False, default={}),
-        "pemeriksaan": Field(Listed(Made(Check)), False, default={}),
+        "dasar_pemeriksaan": declare_list(Ground),
+        "pemeriksaan": declare_list(Check),
     },
     "Pemeriksaan silang atas berkas satu paket",
 )

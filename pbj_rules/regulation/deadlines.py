@@ -6,21 +6,8 @@ import enum
 from typing import Any, Final
 
 from pbj_rules.inputs import Node
-from pbj_rules.inputs.declarations import Made, inline, key
-from pbj_rules.inputs.shapes import (
-    INVALID,
-    Choice,
-    Field,
-    Flag,
-    Integer,
-    Listed,
-    MapOf,
-    Place,
-    Record,
-    Text,
-    TupleOf,
-    nearest,
-)
+from pbj_rules.inputs.declarations import declare_list, inline, key
+from pbj_rules.inputs.shapes import INVALID, Choice, Field, Flag, Integer, MapOf, Place, Record, Text, TupleOf, nearest
 from pbj_rules.regulation.citations import WORDS, Citation
 from pbj_rules.regulation.known import ID, ROW, Single, note_rows
 from pbj_rules.support.records import frozen
@@ -175,9 +162,9 @@ _MOMENT: Final = _Moment(
 
 DEADLINES: Final = Record(
     {
-        "satuan_waktu": Field(Listed(Made(TimeWord)), False, default={}),
-        "tenggat": Field(Listed(Made(Deadline)), False, default={}),
-        "tahapan": Field(Listed(Made(Stage)), False, default={}),
+        "satuan_waktu": declare_list(TimeWord),
+        "tenggat": declare_list(Deadline),
+        "tahapan": declare_list(Stage),
         "hari_naskah": Field(MapOf(_MOMENT, r"[a-z0-9-]+(\.[a-z0-9_]+)+"), False, default={}),
     },
     "Arti kolom Waktu, tenggat di sampingnya, dan hari yang diberikannya kepada naskah",

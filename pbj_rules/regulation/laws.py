@@ -7,7 +7,8 @@ begin with ``### ``, and a mark ``[?]`` after a word whose letters were hard to 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import pairwise
 from pathlib import Path
 from typing import Final
 
@@ -116,24 +117,14 @@ def _places(tempat: str) -> list[str]:
     return tempat.split(" dan ")
 
 
-def _labelled(lines: Iterable[str], label: str) -> Iterator[list[str]]:
+def _labelled(lines: Sequence[str], label: str) -> Iterator[list[str]]:
     """Every run of lines that a label opens and the next of its sort ends."""
     own = _order(f"{label}. ")
-    found: list[str] | None = None
-    for line in lines:
-        order = _order(line)
-        if order == own:
-            if found is not None:
-                yield found
-            found = [line]
-        elif found is not None:
-            if order is not None and own is not None and order[0] == own[0] and order > own:
-                yield found
-                found = None
-            else:
-                found.append(line)
-    if found is not None:
-        yield found
+    orders = [_order(line) for line in lines]
+    ends = [at for at, one in enumerate(orders) if one == own or (one and own and one[0] == own[0] and one > own)]
+    for start, end in pairwise((*ends, len(lines))):
+        if orders[start] == own:
+            yield list(lines[start:end])
 
 
 def _order(line: str) -> tuple[bool, int, str, int] | None:

@@ -76,17 +76,14 @@ def _quotations(
         if Path(row.file or "").parent in folders:
             yield from ((cell, (), row.file, row.line, f"baris {row.id}") for cell in _cells(row))
         literal = [(branch.kutipan, ()) for one in row.keputusan if one.harfiah for branch in one.harfiah.cabang]
-        for quote, law in (*literal, *(_cited(citation) for citation in row.citations if citation.kutipan)):
+        for quote, law in (*literal, *((one.kutipan, law_of(one)) for one in row.citations if one.kutipan)):
             yield quote, law, row.file, row.line, f"baris {row.id}"
-    for name, parameter in regulation.parameter.items():
-        yield *_cited(parameter.citation), None, None, f"parameter {name}"
-    times = {name: word.citation for name, word in regulation.satuan_waktu.items()}
-    times |= {name: limit.citation for name, limit in regulation.tenggat.items()}
-    for name, citation in times.items():
-        yield *_cited(citation), None, None, f"waktu {name}"
-    for name, fact in regulation.fakta.items():
-        if fact.turunan_citation is not None:
-            yield *_cited(fact.turunan_citation), None, None, f"fakta {name}"
+    cited = {f"parameter {name}": one.citation for name, one in regulation.parameter.items()}
+    cited |= {f"waktu {name}": one.citation for name, one in regulation.satuan_waktu.items()}
+    cited |= {f"waktu {name}": one.citation for name, one in regulation.tenggat.items()}
+    cited |= {f"fakta {name}": one.derivation.citation for name, one in regulation.fakta.items() if one.derivation}
+    for place, citation in cited.items():
+        yield citation.kutipan, law_of(citation), None, None, place
     for name, override in regulation.pengecualian.items():
         if override.teks is not None:
             yield override.teks.kutipan, (), None, None, f"pengecualian {name}, `teks`"
@@ -96,10 +93,6 @@ def _cells(row: Row) -> list[str]:
     """What the table prints for a row."""
     items = [item.teks for item in (*row.kelengkapan, *row.output)]
     return [cell for cell in (row.kegiatan, *items, row.waktu, row.keterangan) if cell]
-
-
-def _cited(citation: Citation) -> tuple[str, tuple[str, ...]]:
-    return citation.kutipan, law_of(citation)
 
 
 def law_of(citation: Citation) -> tuple[str, ...]:

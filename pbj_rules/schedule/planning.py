@@ -15,6 +15,7 @@ from attrs import define, evolve, field, frozen
 from pbj_rules.case.model import Case
 from pbj_rules.engine import Engine
 from pbj_rules.explanation.rules import activity_in_short
+from pbj_rules.inputs.places import value_at
 from pbj_rules.regulation.calendar import Calendar
 from pbj_rules.regulation.deadlines import Count, Deadline, Edge, Limit, TimeWord
 from pbj_rules.regulation.model import Regulation
@@ -116,7 +117,7 @@ def _known_days(case: Case, result: Result, regulation: Regulation) -> Mapping[t
     """The days of each row and visit that the case says: those of its papers, and what else they tell of a row."""
     found: dict[tuple[str, int], list[date]] = {}
     for made, number in papers_of(result):
-        if made.salinan_dari is None and (day := _said(case, made.id, number, "tanggal")) is not None:
+        if made.salinan_dari is None and isinstance(day := value_at(case.isian, f"{made.id}[{number}].tanggal"), date):
             found.setdefault((made.baris, made.kunjungan), []).append(day)
     visits = Counter(result.jalur)
     for name, moment in regulation.hari_naskah.items():
@@ -124,7 +125,7 @@ def _known_days(case: Case, result: Result, regulation: Regulation) -> Mapping[t
         row = next((row for row in moment.names if row in visits), None)
         if row is not None and moment.edge in (Edge.FIRST, Edge.LAST) and not _lasts_a_contract(regulation, row):
             for visit in range(1, visits[row] + 1):
-                if (day := _said(case, paper, visit, key)) is not None:
+                if isinstance(day := value_at(case.isian, f"{paper}[{visit}].{key}"), date):
                     found.setdefault((row, visit), []).append(day)
     return found
 
@@ -133,15 +134,6 @@ def _lasts_a_contract(regulation: Regulation, row: str) -> bool:
     """Whether a row ends with a contract at the latest: the day that the contract names is not when it did."""
     word = Time.of(regulation.row(row), regulation.satuan_waktu).word
     return word is not None and word.hitungan is Count.CONTRACT
-
-
-def _said(case: Case, paper: str, number: int, key: str) -> date | None:
-    """A day that the case says of the paper of a kind with this number."""
-    given = case.isian.get(paper)
-    entries = given if isinstance(given, list | tuple) else [given]
-    entry = entries[number - 1] if number <= len(entries) else None
-    day = entry.get(key) if isinstance(entry, Mapping) else None
-    return day if isinstance(day, date) else None
 
 
 @frozen

@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
+import json
 from datetime import date
 from typing import Any, Final
 
 from attrs import asdict, frozen
-
-from pbj_rules.case.model import written_value
 
 __all__ = ["SCHEMA", "Dianggap", "Schedule", "Tahap", "Tenggat", "UjungLain"]
 
@@ -109,13 +108,5 @@ class Schedule:
 
     def to_dict(self) -> dict[str, Any]:
         """Return the schedule as JSON values; an unknown date is None."""
-        plain: dict[str, Any] = _plain(asdict(self))
+        plain: dict[str, Any] = json.loads(json.dumps(asdict(self), default=date.isoformat))
         return plain
-
-
-def _plain(value: Any) -> Any:
-    if isinstance(value, dict):
-        return {key: _plain(item) for key, item in value.items()}
-    if isinstance(value, list | tuple):
-        return [_plain(item) for item in value]
-    return written_value(value)

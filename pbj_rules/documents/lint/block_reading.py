@@ -70,16 +70,13 @@ class Shelf:
             name = waiting.pop()
             if name not in found:
                 found.add(name)
-                waiting += self._called(name)
+                waiting += [call.name for call in self.pages[name].calls.values()] if name in self.pages else []
         return found
 
     def calling(self, names: Iterable[str]) -> list[str]:
         """These blocks and all that call them."""
         wanted = set(names)
         return [name for name in self.files if self.reach([name]) & wanted]
-
-    def _called(self, name: str) -> list[str]:
-        return [call.name for call in self.pages[name].calls.values()] if name in self.pages else []
 
 
 def read_shelf(files: Mapping[str, Path]) -> Shelf:

@@ -61,8 +61,9 @@ def commented(parts: Mapping[str, bytes], comments: Sequence[Sequence[str]], fir
     """The parts with a watermark on every page and these comments, a paragraph a line; ids count from ``first``."""
     package = Package(dict(parts))
     made = package.parts
-    for name in _headers(package):
-        made[name] = _END_OF_HEADER.sub(_with_watermark, made[name], count=1)
+    for kind, name in package.related(BODY).values():
+        if kind == "header" and name in made:
+            made[name] = _END_OF_HEADER.sub(_with_watermark, made[name], count=1)
     if COMMENTS not in made:
         package.add(COMMENTS, f"{XML_HEAD}<w:comments {_NAMESPACES}></w:comments>".encode(), f"{_MAIN}.comments+xml")
         package.relate(BODY, "comments", COMMENTS)
@@ -77,11 +78,6 @@ def first_number(parts: Mapping[str, bytes]) -> int:
     """The first number that no comment of the paper has: a template may carry some of its editors."""
     taken = map(int, _ANY_NUMBER.findall(parts.get(COMMENTS, b"")))
     return max(taken, default=-1) + 1
-
-
-def _headers(package: Package) -> list[str]:
-    """The headers that the paper shows of its own."""
-    return [name for kind, name in package.related(BODY).values() if kind == "header" and name in package.parts]
 
 
 def _with_watermark(end: re.Match[bytes]) -> bytes:

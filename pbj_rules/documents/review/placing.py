@@ -112,11 +112,7 @@ def _pairs(xml: str, paragraphs: list[_Paragraph], found: list[_Mark]) -> Iterat
 def _title(xml: str, paragraphs: list[_Paragraph]) -> _Paragraph | None:
     """The paragraph that names the paper: its title, else the first line of a letter, else the first words."""
     with_words = [one for one in paragraphs if words_of(xml[one.begin : one.end])]
-    for style in _TITLE_STYLES:
-        for one in with_words:
-            if style in one.properties:
-                return one
-    return None
+    return next((one for style in _TITLE_STYLES for one in with_words if style in one.properties), None)
 
 
 def _edited(xml: str, edits: list[tuple[int, int, int, int, str]]) -> str:

@@ -13,12 +13,11 @@ from pbj_rules.documents.review.placing import TITLE, Anchor
 from pbj_rules.documents.templates.printout import Item, Printed
 from pbj_rules.documents.templates.source_names import alternatives, is_ruled
 from pbj_rules.fields.blanks import MARKED
+from pbj_rules.fields.names import PROGRAM, RULES
 
 __all__ = ["Statement", "statements_of"]
 
-RULES: Final = "aturan"
 CHOSEN: Final = "kalimat yang dipilih aturan"
-_PROGRAM: Final = "program"
 # The code is the paper's own, printed from what the paper says.
 _UNSAID: Final = "kode_verifikasi"
 
@@ -65,7 +64,7 @@ def statements_of(
 def _from_case(names: tuple[str, ...], item: Item | None, text: str, origins: Origins) -> Statement:
     found = [origin for name in names if (origin := origins.of(name)) is not None]
     if not found:
-        return Statement("", ", ".join(name.replace("_", " ") for name in names), text, _PROGRAM, "")
+        return Statement("", ", ".join(name.replace("_", " ") for name in names), text, PROGRAM, "")
     hal, asal, sumber = (
         ", ".join(dict.fromkeys(getattr(origin, part) for origin in found)) for part in ("hal", "asal", "sumber")
     )
