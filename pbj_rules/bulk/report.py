@@ -64,8 +64,7 @@ def report_of(counts: Counts, task: Task) -> Report:
     def wrong(kind: str, place: str) -> str:
         return f"{place}: {_words(kind)}" if place else _words(kind)
 
-    statuses = _within(counts, ("status",), lambda status: _STATUSES.get(status, status))
-    ends = [*statuses, ("tidak terbaca", counts["kesalahan",])]
+    ends = [*_within(counts, ("status",), _ended), ("tidak terbaca", counts["kesalahan",])]
     decided = [one[1] for one in counts if one[0] == "keputusan" and len(one) == 2]
     return Report(
         sum(number for _, number in ends),
@@ -96,6 +95,10 @@ def _within(counts: Counts, of: tuple[str, ...], said: Callable[..., str]) -> It
     for one, number in counts.most_common():
         if one[: len(of)] == of and len(one) > len(of):
             yield said(*one[len(of) :]), number
+
+
+def _ended(status: str) -> str:
+    return _STATUSES.get(status, status)
 
 
 def _words(name: str) -> str:

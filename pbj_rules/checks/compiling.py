@@ -141,16 +141,8 @@ class Compiler:
             case Some(elements, condition):
                 if condition is None:
                     return lambda names: any(True for _ in each_of(names, elements))
-                return self.some(elements, self.statement(condition))
-
-    def some(self, elements: tuple[Elements, ...], holds: Told) -> Told:
-        """Whether one of the elements is so; of a list that nobody has filled in nothing is known."""
-
-        def found(names: Known) -> bool | None:
-            told = [holds(names) for _ in each_of(names, elements)]
-            return True if True in told else None if None in told or not told else False
-
-        return found
+                holds = self.statement(condition)
+                return lambda names: _any([holds(names) for _ in each_of(names, elements)])
 
     def compared(self, left: Expression, sign: Operator, right: Expression) -> Told:
         one, other, test = self.expression(left), self.expression(right), getattr(operator, sign.name.lower())
@@ -293,6 +285,11 @@ def _join(parts: list[Told], *, decisive: bool) -> Told:
         return known
 
     return holds
+
+
+def _any(truths: list[bool | None]) -> bool | None:
+    """Whether one of the elements is so; of a list that nobody has filled in nothing is known."""
+    return True if True in truths else None if None in truths or not truths else False
 
 
 def _sum(numbers: list[Any]) -> Any:

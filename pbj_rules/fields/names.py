@@ -221,7 +221,8 @@ def _entry(entry: Entry, path: str) -> Meaning:
 def _cited(fields: Fields, paper: str) -> Parts:
     """Number and day of another paper; one from elsewhere has the number that its own office gave it."""
     names = _record(fields.common, f"isian.{paper}", numbered=paper in fields.papers)
-    return Parts({name: _titled(value, f"{name} {paper}") for name, value in names.items()})
+    titled = {name: evolve(one, title=f"{name} {paper}") for name, one in names.items() if isinstance(one, Value)}
+    return Parts({**names, **titled})
 
 
 def _people(entries: Iterable[Entry], title: str, path: str) -> Parts:
@@ -235,10 +236,6 @@ def _person(entries: Iterable[Entry], by: str, *more: str) -> Parts:
     """Somebody whom papers know by what they do there. ``by``: what tells who that is."""
     kinds = {**{one.name: one.kind for one in entries}, **dict.fromkeys(more, "teks")}
     return Parts({name: _value(name, kind, EITHER, by) for name, kind in kinds.items()})
-
-
-def _titled(of: Meaning, title: str) -> Meaning:
-    return evolve(of, title=title) if isinstance(of, Value) else of
 
 
 def _shared(fields: Fields, name: str) -> Parts:

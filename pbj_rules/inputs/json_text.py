@@ -26,22 +26,20 @@ _SCALAR: Final = json.JSONDecoder(parse_int=number, parse_float=parse_json_float
 
 def read_json(text: str, name: str | None) -> Node:
     """The tree of a JSON text; raises InputError with every problem found."""
-    return _Reader(name).read(text)
+    reader = _Reader(name)
+    try:
+        json.loads(text, parse_int=number)
+    except json.JSONDecodeError as error:
+        message = f"tulisan JSON tidak dapat dibaca di kolom {error.colno}"
+        remedy = "periksa koma, tanda kutip dan kurung di sekitarnya; JSON tidak mengenal komentar"
+        raise InputError([reader.malformed(message, error.lineno, remedy)]) from None
+    except RecursionError:
+        raise too_deep(name, None) from None
+    return reader.finish(lambda: reader.build(text))
 
 
 class _Reader(Builder):
-    def read(self, text: str) -> Node:
-        try:
-            json.loads(text, parse_int=number)
-        except json.JSONDecodeError as error:
-            message = f"tulisan JSON tidak dapat dibaca di kolom {error.colno}"
-            remedy = "periksa koma, tanda kutip dan kurung di sekitarnya; JSON tidak mengenal komentar"
-            raise InputError([self.malformed(message, error.lineno, remedy)]) from None
-        except RecursionError:
-            raise too_deep(self.name, None) from None
-        return self.finish(lambda: self._build(text))
-
-    def _build(self, text: str) -> None:
+    def build(self, text: str) -> None:
         """The tree of a text that is known to be JSON."""
         line = 1
         for found in _TOKEN.finditer(text):

@@ -60,16 +60,13 @@ class _Giving:
     stage_names: StageNames
     isian: dict[str, Any]
     made: dict[tuple[str, int], int] = field(factory=dict)
-    by_name: dict[str, list[tuple[int, Tahap | Tenggat]]] = field(init=False)
+    by_name: dict[str, list[tuple[int, Tahap | Tenggat]]] = field(factory=dict, init=False)
 
-    @by_name.default
-    def _named(self) -> dict[str, list[tuple[int, Tahap | Tenggat]]]:
-        found: dict[str, list[tuple[int, Tahap | Tenggat]]] = {}
+    def __attrs_post_init__(self) -> None:
         for at, stage in enumerate(self.schedule.tahap):
-            found.setdefault(stage.baris, []).append((at, stage))
+            self.by_name.setdefault(stage.baris, []).append((at, stage))
             for limit in stage.tenggat:
-                found.setdefault(limit.id, []).append((at, limit))
-        return found
+                self.by_name.setdefault(limit.id, []).append((at, limit))
 
     def place(self, made: Dokumen, number: int) -> None:
         """Notes where a paper is made, if this case makes or cites it."""

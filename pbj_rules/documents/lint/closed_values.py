@@ -13,7 +13,7 @@ from attrs import evolve
 from pbj_rules.fields.declared import Fields, key_of
 from pbj_rules.fields.meanings import Items, Meaning, Parts, Value
 from pbj_rules.fields.names import known_names, package_name
-from pbj_rules.language.tree import Kind, Type
+from pbj_rules.language.tree import Kind
 from pbj_rules.regulation.model import Regulation
 
 __all__ = ["checked_names", "closed_values"]
@@ -68,11 +68,6 @@ def _said(regulation: Regulation) -> Iterator[tuple[str, str]]:
             for branch in decision.cabang:
                 yield f"{_DECISIONS}.{key_of(decision.id)}", branch.nilai
     for fact in regulation.fakta.values():
-        for value in fact.symbol.type.values:
-            yield _place(fact.id, fact.symbol.type), value
-
-
-def _place(fact: str, of: Type) -> str:
-    """How a template calls a fact; a list of choices ends in ``[]``."""
-    dotted = fact if fact.startswith("paket.") else f"{_FACTS}.{fact}"
-    return f"{dotted}[]" if of.kind is Kind.CHOICES else dotted
+        name = fact.id if fact.id.startswith("paket.") else f"{_FACTS}.{fact.id}"  # as a template calls it
+        for value in fact.nilai:
+            yield f"{name}[]" if fact.tipe is Kind.CHOICES else name, value

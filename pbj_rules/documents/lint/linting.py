@@ -193,15 +193,12 @@ def _read(
     read = read_parts(path, known, faults)
     # What a template does not say because of a fault is not missing.
     if paper and read.whole and not read.problems:
-        read.problems += [*_without_code(path, read.used), *_unused(path, paper, fields, read.used)]
+        if _CODE not in read.used:
+            message = "kode verifikasi tidak dicetak di halaman"
+            remedy = "beri kaki halaman sebuah alinea `{{p kaki }}`, atau tulis `{{ kode_verifikasi }}` di halaman"
+            read.problems.append(Problem(message, str(path), path="kaki halaman", remedy=remedy))
+        read.problems += _unused(path, paper, fields, read.used)
     return read
-
-
-def _without_code(path: Path, used: set[str]) -> list[Problem]:
-    if _CODE in used:
-        return []
-    remedy = "beri kaki halaman sebuah alinea `{{p kaki }}`, atau tulis `{{ kode_verifikasi }}` di halaman"
-    return [Problem("kode verifikasi tidak dicetak di halaman", str(path), path="kaki halaman", remedy=remedy)]
 
 
 def _unused_block(file: Path) -> Problem:
