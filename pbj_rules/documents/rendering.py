@@ -25,7 +25,7 @@ from pbj_rules.documents.templates.printing import TemplateFaultError
 from pbj_rules.documents.templates.printout import Printout
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.fields.blanks import Blanks
-from pbj_rules.fields.entries import with_entries_read
+from pbj_rules.fields.declared import with_entries_read
 from pbj_rules.ooxml.properties import file_properties
 from pbj_rules.result import Result
 from pbj_rules.support.logs import log

@@ -358,7 +358,7 @@ class Office:
         """Return the case with missing dates filled from its schedule, if it has ``isian.jadwal``."""
         if not case.isian:
             return case
-        from pbj_rules.fields.entries import with_entries_read
+        from pbj_rules.fields.declared import with_entries_read
 
         case = with_entries_read(case, self.templates.fields)
         if case.isian.get("jadwal") is None:
