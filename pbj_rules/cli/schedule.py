@@ -11,9 +11,10 @@ from rich.text import Text
 
 from pbj_rules.cli.argument_parser import Parser, UsageError
 from pbj_rules.cli.screen import print_hanging, print_json, screen
-from pbj_rules.errors import explain_missing_extra
 from pbj_rules.office.model import Office
 from pbj_rules.schedule import Schedule, Tahap
+from pbj_rules.schedule.calendar_file import Revision
+from pbj_rules.schedule.export import export_schedule
 from pbj_rules.schedule.wording import days_said, length_said, limit_said, other_end_cited, shown_stages
 from pbj_rules.support.files import write_files
 from pbj_rules.values.formatting import tanggal_panjang
@@ -51,20 +52,10 @@ def run(options: argparse.Namespace, office: Office) -> int:
 
 
 def _files(schedule: Schedule, office: Office, options: argparse.Namespace) -> Iterator[tuple[Path, bytes]]:
-    if options.xlsx is not None:
-        try:
-            from pbj_rules.schedule.workbook import schedule_workbook  # an extra: only this needs it
-        except ImportError:
-            raise explain_missing_extra("--xlsx", "openpyxl", "xlsx") from None
-        yield Path(options.xlsx), schedule_workbook(schedule)
-    if options.ics is not None:
-        from pbj_rules.schedule.calendar_file import schedule_calendar
-
-        yield Path(options.ics), schedule_calendar(schedule)
-    if options.svg is not None:
-        from pbj_rules.schedule.chart import schedule_chart
-
-        yield Path(options.svg), schedule_chart(schedule, office.calendar)
+    for suffix in ("xlsx", "ics", "svg"):
+        if (path := getattr(options, suffix)) is not None:
+            revision = Revision.from_file(schedule.kasus, options.file)
+            yield Path(path), export_schedule(schedule, suffix, office.calendar, revision)
 
 
 def _tell(schedule: Schedule, console: Console) -> None:

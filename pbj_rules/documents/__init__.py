@@ -10,7 +10,15 @@ if TYPE_CHECKING:
     from pbj_rules.compat.profile import Office
     from pbj_rules.compat.register import RegisterLine, SqliteRegister
     from pbj_rules.documents.bundling import INDEX, bundle, index_page, write_papers
-    from pbj_rules.documents.letters import IssuedPaper, Letter, NumberFunction, NumberSource, Package
+    from pbj_rules.documents.letters import (
+        IssuedPaper,
+        KeepingSource,
+        Letter,
+        NotingSource,
+        NumberFunction,
+        NumberSource,
+        Package,
+    )
     from pbj_rules.documents.lint.linting import check_templates
     from pbj_rules.documents.pdf import find_soffice, to_pdf
     from pbj_rules.documents.profile import Profile
@@ -33,7 +41,9 @@ __all__ = [
     "Change",
     "Difference",
     "IssuedPaper",
+    "KeepingSource",
     "Letter",
+    "NotingSource",
     "NumberFunction",
     "NumberSource",
     "Office",
@@ -75,7 +85,15 @@ _EXPORTS: Final = {
     "compat.profile": ("Office",),
     "compat.register": ("RegisterLine", "SqliteRegister"),
     "documents.bundling": ("INDEX", "bundle", "index_page", "write_papers"),
-    "documents.letters": ("IssuedPaper", "Letter", "NumberFunction", "NumberSource", "Package"),
+    "documents.letters": (
+        "IssuedPaper",
+        "KeepingSource",
+        "Letter",
+        "NotingSource",
+        "NumberFunction",
+        "NumberSource",
+        "Package",
+    ),
     "documents.lint.linting": ("check_templates",),
     "documents.pdf": ("find_soffice", "to_pdf"),
     "documents.profile": ("Profile",),
