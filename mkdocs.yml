@@ -60,6 +60,7 @@ nav:
       - kantor/aturan.md
       - kantor/definisi.md
       - kantor/aturan-sendiri.md
+      - kantor/nginx.md
       - kantor/cadangan.md
       - kantor/pembaruan.md
       - kantor/skala.md

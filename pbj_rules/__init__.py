@@ -17,9 +17,10 @@ if TYPE_CHECKING:
     from pbj_rules.documents.contradicting import SkippedCheck
     from pbj_rules.documents.forms.form import Form, FormNote, FormValue
     from pbj_rules.engine import Engine
-    from pbj_rules.errors import EvaluationError, InputError, PbjError, Problem, RuleError
+    from pbj_rules.errors import EvaluationError, InputError, PbjError, Problem, RuleError, StoreUnavailableError
     from pbj_rules.evaluation.question import Question
     from pbj_rules.inputs.places import with_values
+    from pbj_rules.office.backup import Inventory, back_up, restore
     from pbj_rules.office.model import Office, Offices
     from pbj_rules.office.prepared import PreparedCase
     from pbj_rules.result import (
@@ -46,6 +47,7 @@ __all__ = [
     "FormNote",
     "FormValue",
     "InputError",
+    "Inventory",
     "Jejak",
     "Keputusan",
     "Menunggu",
@@ -63,12 +65,15 @@ __all__ = [
     "RuleError",
     "Schedule",
     "SkippedCheck",
+    "StoreUnavailableError",
     "Sumber",
     "Tahap",
     "Tenggat",
     "UjungLain",
     "Versi",
+    "back_up",
     "missing",
+    "restore",
     "try_cases",
     "why_not",
     "with_values",
@@ -81,6 +86,8 @@ _WHERE: Final = {
     "Question": "evaluation.question",
     "Office": "office.model",
     "Offices": "office.model",
+    **dict.fromkeys(("Inventory", "back_up", "restore"), "office.backup"),
+    "StoreUnavailableError": "errors",
     "Paper": "documents",
     "PreparedCase": "office.prepared",
     "SkippedCheck": "documents.contradicting",

@@ -29,7 +29,13 @@ from pbj_rules.regulation.model import Regulation
 from pbj_rules.result import Perbedaan, Result
 from pbj_rules.sanctions.blacklist import Blacklist
 from pbj_rules.sanctions.vocabulary import load_vocabulary
-from pbj_rules.support.resources import HEAD_NAME, regulation_directories, template_paths, templates_directory
+from pbj_rules.support.resources import (
+    HEAD_NAME,
+    list_files,
+    regulation_directories,
+    template_paths,
+    templates_directory,
+)
 
 __all__ = ["Engine"]
 
@@ -115,7 +121,7 @@ class Engine:
             RuleError: The rule files are invalid.
         """
         shipped = regulation_directories()
-        if own is None or not any(Path(own).glob("*.y*ml")):
+        if own is None or not list_files(Path(own), "*.y*ml"):
             return cls.with_regulations(*shipped, evaluator=evaluator)
         if (Path(own) / HEAD_NAME).is_file():
             return cls.with_regulations(own, *shipped, evaluator=evaluator)

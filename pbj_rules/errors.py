@@ -18,6 +18,7 @@ __all__ = [
     "PbjError",
     "Problem",
     "RuleError",
+    "StoreUnavailableError",
     "collect_problems",
     "explain_missing_extra",
     "reason_of",
@@ -108,6 +109,10 @@ class InputError(PbjError, ValueError):
 
 class RuleError(InputError):
     """The rule files are invalid, so nothing is evaluated."""
+
+
+class StoreUnavailableError(InputError):
+    """The store is unreachable, missing, damaged, full or busy. The input is not at fault: answer with HTTP 503."""
 
 
 class EvaluationError(PbjError, RuntimeError):

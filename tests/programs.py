@@ -43,6 +43,8 @@ PROGRAMS = {
     "Poppler": (lambda: find_command("pdftoppm") and find_command("pdftotext"), "apt install poppler-utils"),
     "Chromium": (lambda: find_command("chromium", "chromium-browser", "google-chrome"), "apt install chromium"),
     "PostgreSQL": (find_postgresql, "apt install postgresql"),
+    "nginx": (lambda: find_command("nginx", "/usr/sbin/nginx"), "apt install nginx-light"),
+    "OpenSSL": (lambda: find_command("openssl"), "apt install openssl"),
     "Git": (lambda: find_command("git"), "apt install git"),
     "durable-rules": (find_durable_rules, "apt install gcc python3-dev, then delete .venv and run dev.py again"),
 }

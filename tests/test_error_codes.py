@@ -4,10 +4,10 @@ import json
 
 import pytest
 
+from pbj_rules import restore
 from pbj_rules.errors import InputError, PbjError, refusal_of
 from pbj_rules.inputs.formats import current_tag
 from pbj_rules.sanctions.storage import load_blacklist
-from pbj_rules.store.copying import Store, restore
 
 
 def catch_code(call, *arguments):
@@ -28,7 +28,7 @@ def test_list_is_not_a_case(engine):
 
 
 def test_missing_backup_is_not_created(tmp_path):
-    assert catch_code(restore, tmp_path / "hilang", Store(tmp_path / "berkas.sqlite")) == "berkas-tidak-ditemukan"
+    assert catch_code(restore, tmp_path / "hilang", tmp_path / "kantor") == "berkas-tidak-ditemukan"
     assert not (tmp_path / "hilang").exists()
 
 

@@ -43,7 +43,7 @@ _COMMANDS: Final = {
         "check": "periksa aturan dan templat, atau berkas yang disebut",
         "blacklist": "impor daftar hitam kantor, atau lihat yang sedang dipakai",
         "register": "daftar nomor yang sudah diberikan register nomor",
-        "backup": "salin semua simpanan kantor ke satu berkas",
+        "backup": "salin seluruh kantor ke satu berkas",
         "restore": "pulihkan salinan itu, atau pindahkan ke database",
         "upgrade": "mutakhirkan folder kantor, aturan atau templat versi lama",
     },

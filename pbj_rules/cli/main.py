@@ -21,6 +21,7 @@ from pbj_rules.cli.argument_parser import UsageError
 from pbj_rules.cli.commands import parse
 from pbj_rules.errors import InputError, Problem, reason_of, refusal_of
 from pbj_rules.office.model import Office
+from pbj_rules.support.credentials import redact
 
 __all__ = ["main"]
 
@@ -48,7 +49,7 @@ def main(arguments: list[str] | None = None) -> int:
         sys.stdout.flush()
         return status
     except UsageError as error:
-        return refused(_BAD_INPUT, [Problem(str(error), kode="pemakaian-salah")])
+        return refused(_BAD_INPUT, [Problem(redact(str(error)), kode="pemakaian-salah")])
     except InputError as error:
         return refused(_BAD_INPUT, error.problems, _problems(error, ending))
     except BrokenPipeError:
@@ -71,6 +72,8 @@ def _office(options: argparse.Namespace) -> Office:
     folder = given.get("kantor")
     if folder is None and "kantor" in given:
         folder = os.environ.get(_VARIABLE) or None
+    if given["command"] == "restore":  # it creates the folder
+        return Office(Path(folder) if folder else None, register=given["register"])
     office = Office.open(folder, profile=given.get("profile"), register=given.get("register"))
     if office.folder is not None and given["command"] not in _READ_ONLY:
         _tell_upgrade(office.folder)
@@ -118,7 +121,7 @@ def _problems(error: InputError, ending: str) -> str:
 
 def _refused(status: int, problems: Sequence[Problem], said: str = "", *, as_json: bool) -> int:
     """Says what is wrong to people, and to programs that asked for JSON; gives the status."""
-    print(said or f"pbj: {problems[0].message}", file=sys.stderr)
+    print(redact(said or f"pbj: {problems[0].message}"), file=sys.stderr)
     if as_json:
         print(json.dumps(InputError(problems).to_dict(), ensure_ascii=False), flush=True)
     return status

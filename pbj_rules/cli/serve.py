@@ -15,7 +15,7 @@ from typing import Final
 
 from pbj_rules.cli.argument_parser import Parser, UsageError
 from pbj_rules.cli.init import write_office
-from pbj_rules.errors import InputError, explain_missing_extra, reason_of
+from pbj_rules.errors import InputError, StoreUnavailableError, explain_missing_extra, reason_of
 from pbj_rules.office.model import Office, Offices, is_office
 
 __all__ = ["arguments", "run"]
@@ -42,8 +42,10 @@ def arguments(command: Parser) -> None:
     command.add_argument("--login-proxy", metavar="KEPALA", default="", help=text)
     text = f"alamat proxy itu; dari alamat lain, KEPALA tidak dipercaya (bawaan: {_HOST})"
     command.add_argument("--proxy", metavar="ALAMAT", default=_HOST, help=text)
+    text = "jalur tempat proxy menyajikan halaman ini, mis. /pbj"
+    command.add_argument("--awalan", "--prefix", metavar="JALUR", default="", help=text)
     command.add_argument("--contoh", action="store_true", help="mulai dengan satu paket contoh, bila belum ada paket")
-    command.add_argument("--database", metavar="ALAMAT", dest="register", help="simpan di database ini, postgresql://…")
+    command.add_argument("--database", metavar="ALAMAT", dest="register", help="postgresql://…; kantor mengingatnya")
 
 
 def run(options: argparse.Namespace, office: Office) -> int:
@@ -52,9 +54,10 @@ def run(options: argparse.Namespace, office: Office) -> int:
 
         from pbj_rules.desk import Desk
         from pbj_rules.desk.beginning import example
-        from pbj_rules.web.app import application
+        from pbj_rules.web.app import application, validate_prefix
     except ModuleNotFoundError as error:
         raise explain_missing_extra("halaman kantor", error.name, "web") from None
+    prefix = validate_prefix(options.awalan)
     folder = (office.folder or _own_office()).absolute()
     offices = Offices(folder.parent, register=options.register)
     desk = Desk(lambda: offices[folder.name], lambda: datetime.now().astimezone())
@@ -63,11 +66,14 @@ def run(options: argparse.Namespace, office: Office) -> int:
         example(desk, _owner())
     key = token_urlsafe(16)
     with _listening(options.alamat, options.port) as door:
-        print(f"http://{_HOST}:{door.getsockname()[1]}/?kunci={key}", flush=True)
+        notes = _adopt_store(folder, desk.office())
+        print(f"http://{_HOST}:{door.getsockname()[1]}{prefix}/?kunci={key}", flush=True)
         print(f"Kantor: {folder}. Ctrl-C menghentikan halaman ini.", file=sys.stderr)
+        for note in notes:
+            print(f"Catatan: {note}", file=sys.stderr)
         login = {"login": options.login_proxy, "proxy": options.proxy}
         settings = Config(
-            application(desk, key, _owner(), names=[name.lower() for name in options.nama], **login),
+            application(desk, key, _owner(), names=[name.lower() for name in options.nama], prefix=prefix, **login),
             proxy_headers=not options.login_proxy,  # which would put the browser's address in place of the proxy's
             log_level="warning",
             server_header=False,
@@ -76,6 +82,19 @@ def run(options: argparse.Namespace, office: Office) -> int:
         with suppress(KeyboardInterrupt):  # which the server raises again once it has ended
             Server(settings).run(sockets=[door])
     return 0
+
+
+def _adopt_store(folder: Path, office: Office) -> list[str]:
+    """Create the store and have the office remember it. A database server may still be starting."""
+    from pbj_rules.office.location import remember_store
+
+    try:
+        office.store.create()
+    except StoreUnavailableError as error:
+        if office.store.is_file:
+            raise
+        return [str(error), *remember_store(folder, office.store, exists=False)]
+    return remember_store(folder, office.store)
 
 
 def _port(text: str) -> int:

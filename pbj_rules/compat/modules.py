@@ -81,7 +81,10 @@ _SPLIT: Final = {
 
 def find_name(package: str, name: str) -> Any:
     """Return what a package offered under this name while it was a module. Raises AttributeError."""
-    if name not in _SPLIT[package]:
+    if package == "pbj_rules.store.copying" and name in ("back_up", "restore"):
+        warn_deprecated(f"{package}.{name}", f"pbj_rules.{name}")
+        return getattr(import_module("pbj_rules.compat.copying"), name)
+    if name not in _SPLIT.get(package, ()):
         raise AttributeError(f"module {package!r} has no attribute {name!r}")
     home = "pbj_rules" if name in import_module("pbj_rules").__all__ else f"{package}.model"
     warn_deprecated(f"{package}.{name}", f"{home}.{name}")

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import datetime
+from os import PathLike
 from typing import Any
 
 from attrs import evolve, frozen
@@ -14,6 +15,7 @@ from pbj_rules.desk.questioning import asked_again
 from pbj_rules.documents.rendering import Paper
 from pbj_rules.errors import InputError, PbjError, Problem
 from pbj_rules.inputs.places import values_at_places, with_values
+from pbj_rules.office.backup import Inventory, back_up
 from pbj_rules.office.model import Office
 from pbj_rules.store import Change, Kept, StoredCase
 
@@ -58,6 +60,10 @@ class Desk:
         """All that changed in a package, the latest first."""
         with self.office().store.reading() as kept:
             return kept.cases.history(number)
+
+    def back_up(self, file: str | PathLike[str]) -> Inventory:
+        """Write a verified backup of the whole office to a new file; see `pbj_rules.back_up`."""
+        return back_up(self.office(), file)
 
     def begin(self, file: Mapping[str, Any], who: str) -> Package:
         """Takes in a case file. Raises InputError with all that is wrong with it."""

@@ -19,7 +19,7 @@ from pbj_rules.inputs import Node, merge_nodes, read_file, shapes
 from pbj_rules.inputs.declarations import Made
 from pbj_rules.inputs.formats import KEY, old_folder, read_versioned
 from pbj_rules.support.cache import get_or_build, make_key
-from pbj_rules.support.resources import FIELDS, OWN_TEMPLATES, template_paths, templates_directory
+from pbj_rules.support.resources import FIELDS, OWN_TEMPLATES, list_files, template_paths, templates_directory
 
 __all__ = ["read_fields"]
 
@@ -37,7 +37,7 @@ def read_fields(folder: Path, own: Path | None = None) -> Fields:
     homes = (folder,) if own is None else (folder, own)
     common = [home / FIELDS for home in homes if home is folder or (home / FIELDS).is_file()]
     papers: dict[str, tuple[Path, ...]] = {}
-    for file in (file for home in homes for file in sorted((home / "isian").glob("*.yaml"))):
+    for file in (file for home in homes for file in list_files(home / "isian", "*.yaml")):
         papers[file.stem] = (*papers.get(file.stem, ()), file)
     own_files = {} if own is None else template_paths(own / OWN_TEMPLATES)
     bare = tuple(file for name, file in own_files.items() if name not in papers)

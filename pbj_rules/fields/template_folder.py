@@ -16,6 +16,7 @@ from pbj_rules.support.resources import (
     FIELDS,
     OWN_TEMPLATES,
     SHEETS,
+    list_files,
     template_paths,
     templates_directory,
 )
@@ -128,7 +129,7 @@ class TemplateFolder:
     def field_files(self) -> tuple[Path, ...]:
         """The files that declare the fields and definitions."""
         homes = (self._declaring, *(() if self.own is None else (self.own,)))
-        fields = (file for home in homes for at in (FIELDS, "isian/*.yaml") for file in sorted(home.glob(at)))
+        fields = (file for home in homes for at in (FIELDS, "isian/*.yaml") for file in list_files(home, at))
         return (*fields, *self._definition_files)
 
     @property
@@ -167,8 +168,7 @@ def _near(place: Path) -> Iterable[Path]:
 
 
 def _blocks_in(folder: Path) -> dict[str, Path]:
-    files = sorted(path for path in folder.glob("*.docx") if not path.name.startswith(("~", ".")))
-    return {name_of(path)[0]: path for path in files}
+    return {name_of(path)[0]: path for path in list_files(folder, "*.docx")}
 
 
 def name_of(block: Path) -> tuple[str, tuple[str, ...]]:

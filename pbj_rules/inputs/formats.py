@@ -24,6 +24,7 @@ VERSIONS: Final = {
     "kasus": 1,
     "profil": 1,
     "segel": 1,
+    "simpanan": 1,
     "templat": 2,
     "tinjauan": 2,
 }

@@ -18,12 +18,15 @@ from typing import TYPE_CHECKING, Any, Final
 from attrs import evolve, field, frozen
 
 from pbj_rules.errors import InputError, RuleError
+from pbj_rules.office.layout import BLACKLIST, PROFILE, RULES, STORE, is_office, list_sources
 from pbj_rules.office.prepared import PreparedCase
 from pbj_rules.support.cache import get_or_build, make_key
+from pbj_rules.support.credentials import redact
 from pbj_rules.support.logs import log
 from pbj_rules.support.resources import (
     HEAD_NAME,
     default_profile,
+    list_files,
     regulation_directories,
     rules_directory,
     templates_directory,
@@ -50,20 +53,7 @@ if TYPE_CHECKING:  # else imported where they are used: most commands need few o
 
 __all__ = ["BLACKLIST", "PROFILE", "RULES", "STORE", "Office", "Offices", "is_office", "stamps_of"]
 
-BLACKLIST: Final = "daftar-hitam.json"
-PROFILE: Final = "profil.yaml"
-RULES: Final = "aturan"
-STORE: Final = "berkas.sqlite"
-_FOLDERS: Final = ("naskah", "blok", "isian", RULES)
-_PARTS: Final = (PROFILE, *_FOLDERS, STORE)
 _PATIENCE: Final = 5.0  # seconds; an office is read in a fraction of one
-
-
-def is_office(folder: Path) -> bool:
-    """Whether a folder holds anything of an office."""
-    if not isdir(folder) or any(folder.glob("*.docx")):  # a folder of templates has blocks and fields, too
-        return False
-    return any((folder / part).exists() for part in _PARTS)
 
 
 # With slots, cached properties take no lock: a fork beside a busy thread would keep it for ever.
@@ -81,7 +71,7 @@ class Office:
 
     folder: Path | None = None
     own_profile: str | None = None
-    register: str | None = None
+    register: str | None = field(default=None, repr=lambda address: redact(repr(address)))
     blacklist: Blacklist | None = None
     _given_profile: Profile | None = field(default=None, kw_only=True, hash=False, repr=False)
     _given_engine: Engine | None = field(default=None, kw_only=True, repr=False)
@@ -95,7 +85,7 @@ class Office:
         Args:
             folder: A folder made by ``pbj init``; None opens the shipped example.
             profile: The path of another profile.
-            register: The path or database URL of another store.
+            register: The path or database URL of another store than the one that the office remembers.
 
         Raises:
             InputError: The folder is missing or is not an office.
@@ -259,14 +249,14 @@ class Office:
     def version(self) -> str:
         """A digest that changes with the program, the rules and templates that it ships, and the office's files."""
         shipped = (file for home in (rules_directory(), templates_directory()) for file in sorted(home.rglob("*.*")))
-        own = _files_of(self.folder) if self.folder is not None else ()
+        own = list_sources(self.folder) if self.folder is not None else ()
         return make_key([self._profile_file, *filter(Path.is_file, shipped), *own])
 
     @property
     def rules(self) -> Path | None:
         """The folder of its own rules, where it has any."""
         folder = self.folder / RULES if self.folder is not None else None
-        return folder if folder is not None and any(folder.glob("*.y*ml")) else None
+        return folder if folder is not None and list_files(folder, "*.y*ml") else None
 
     @property
     def stands_alone(self) -> bool:
@@ -321,11 +311,12 @@ class Office:
     @cached_property
     def store(self) -> Store:
         """The database of cases, numbers and issued papers; temporary for the shipped example."""
+        from pbj_rules.office.location import locate_store
         from pbj_rules.store import Store
 
         if not self.keeps_numbers:
             return Store.passing()
-        return Store(self.register or str(Path(self.folder or "", STORE)))
+        return locate_store(self.folder, self.register)
 
     @property
     def keeps_numbers(self) -> bool:
@@ -334,11 +325,8 @@ class Office:
 
     def numbers(self) -> tuple[GivenNumber, ...]:
         """Return every issued number. Raises InputError if the register is missing."""
-        if self.register is not None and "://" not in self.register and not Path(self.register).is_file():
-            remedy = "periksa nama berkas yang dipakai --register"
-            raise InputError.of(
-                "buku register nomor tidak ditemukan", self.register, remedy=remedy, kode="berkas-tidak-ditemukan"
-            )
+        if self.register is not None and self.store.is_file:
+            return evolve(self.store, must_exist=True).numbers()
         return self.store.numbers()
 
     def numbering(self, *, final: bool) -> AbstractContextManager[Numbering | None]:
@@ -452,18 +440,11 @@ _Stamps = tuple[tuple[str, int, int, int], ...]
 def stamps_of(home: Path) -> _Stamps:
     """What changes with any file that an office is read from."""
     stamps = []
-    for file in _files_of(home):
+    for file in list_sources(home):
         with suppress(FileNotFoundError):  # an editor's own, gone again
             status = file.stat()
             stamps.append((str(file), status.st_mtime_ns, status.st_size, status.st_ino))
     return tuple(stamps)
-
-
-def _files_of(home: Path) -> list[Path]:
-    """The files that an office is read from."""
-    files = [*home.glob("*.*"), *(file for folder in _FOLDERS for file in (home / folder).rglob("*.*"))]
-    suffixes = (".yaml", ".yml", ".png", ".docx")
-    return sorted(file for file in files if file.suffix.lower() in suffixes or file.name == BLACKLIST)
 
 
 @cache

@@ -10,6 +10,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Final
 
+from pbj_rules.office.layout import BASELINE
 from pbj_rules.support.files import write_files
 from pbj_rules.support.resources import (
     BLOCKS,
@@ -22,7 +23,6 @@ from pbj_rules.support.resources import (
 
 __all__ = ["changed_beneath"]
 
-_REMEMBERED: Final = "dasar.json"
 _SOP: Final = re.compile(r"^sop:\s*([a-z0-9-]+)", re.MULTILINE)
 
 
@@ -33,7 +33,7 @@ def changed_beneath(folder: Path) -> dict[str, Path]:
     """
     beneath = dict(_pairs(folder))
     now = {name: hashlib.sha256(file.read_bytes()).hexdigest() for name, file in beneath.items()}
-    memory = folder / _REMEMBERED
+    memory = folder / BASELINE
     then: dict[str, str] = {}
     with suppress(OSError, TypeError, ValueError):  # what was never written, or by nobody of ours, tells nothing
         then = dict(json.loads(memory.read_text(encoding="utf-8")))

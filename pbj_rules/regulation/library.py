@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, TypeVar
 
 from pbj_rules.support.cache import get_or_build, make_key
 from pbj_rules.support.logs import log
-from pbj_rules.support.resources import HEAD_NAME, LAYER_NAME, regulation_directories
+from pbj_rules.support.resources import HEAD_NAME, LAYER_NAME, list_files, regulation_directories
 
 if TYPE_CHECKING:
     from pbj_rules.regulation.loading import Files
@@ -107,5 +107,5 @@ def key_of_rules(what: str, *folders: Path) -> str:
     beside = {
         file.parent for parent in parents for name in (HEAD_NAME, LAYER_NAME) for file in parent.glob(f"*/{name}")
     }
-    files = sorted((file for home in beside.union(folders) for file in home.glob("*.*")), key=str)
+    files = sorted((file for home in beside.union(folders) for file in list_files(home, "*.*")), key=str)
     return make_key([what.encode(), *(str(folder).encode() for folder in folders), *files])

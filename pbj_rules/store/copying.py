@@ -1,60 +1,80 @@
-"""Backup and restore: everything that a store keeps goes into an empty one, from a file or a server to either."""
+"""Copies every table of a store into an empty one, from SQLite or PostgreSQL to either, in bounded memory."""
 
 from __future__ import annotations
 
-import os
-from pathlib import Path
+from collections.abc import Iterable, Iterator, Sequence
+from hashlib import sha256
+from itertools import chain
+from typing import Any, Final
 
-from sqlalchemy import Connection, func, insert, select
+from sqlalchemy import JSON, Connection, LargeBinary, Table, Text, cast, func, insert, select, sql
 
 from pbj_rules.errors import InputError
-from pbj_rules.store.opening import Store
+from pbj_rules.store.faults import saying
 from pbj_rules.store.tables import LAYOUT, TABLES
+from pbj_rules.support.deprecation import forward_old_names
 
-__all__ = ["back_up", "restore"]
+__all__ = ["copy_tables", "count_rows", "sum_rows"]
+__getattr__ = forward_old_names(__name__)
 
-_ROWS = 100  # read and written at once: an issued paper is a row, too
-
-
-def back_up(store: Store, file: Path) -> None:
-    """Writes all of it into a new file, which is a store itself; a killed backup leaves none that looks like one."""
-    if file.exists():
-        raise InputError.of("berkas ini sudah ada", str(file), remedy="sebutkan berkas baru", kode="berkas-sudah-ada")
-    unfinished = file.with_name(f"{file.name}.belum-selesai")
-    unfinished.unlink(missing_ok=True)
-    try:
-        _copy(store, Store(unfinished))
-        os.replace(unfinished, file)
-    finally:
-        unfinished.unlink(missing_ok=True)
+_BATCH: Final = 100  # rows; those that hold a file go one at a time
 
 
-def restore(file: Path, store: Store) -> None:
-    """Takes in all of a backup. Raises InputError for a store that holds anything: nothing is ever overwritten."""
-    if not file.is_file():
-        raise InputError.of("salinan cadangan tidak ditemukan", str(file), kode="berkas-tidak-ditemukan")
-    _copy(Store(file), store)
+def count_rows(connection: Connection) -> dict[str, int]:
+    """Return the number of rows in each table."""
+    return {table.name: connection.scalar(select(func.count()).select_from(table)) or 0 for table in _list_tables()}
 
 
-def _copy(source: Store, target: Store) -> None:
-    with source.reading() as kept, target.writing() as made:
-        tables = [table for table in TABLES.sorted_tables if table is not LAYOUT]
-        if any(made.connection.execute(select(table).limit(1)).first() for table in tables):
-            message, remedy = "simpanan tujuan sudah berisi", "pindahkan dulu, atau sebutkan yang kosong"
-            raise InputError.of(message, remedy=remedy, kode="simpanan-sudah-berisi")
-        for table in tables:
-            rows = kept.connection.execute(select(table), execution_options={"yield_per": _ROWS})
-            for some in rows.mappings().partitions():
-                made.connection.execute(insert(table), [dict(row) for row in some])
-        if not target.is_file:
-            _count_on(made.connection)
+def copy_tables(source: Connection, target: Connection) -> None:
+    """Copy all rows and read them back. Raises InputError if they differ, or if the target holds anything."""
+    if any(count_rows(target).values()):
+        message, remedy = "simpanan tujuan sudah berisi", "pindahkan dulu, atau sebutkan yang kosong"
+        raise InputError.of(message, remedy=remedy, kode="simpanan-sudah-berisi")
+    for table in _list_tables():
+        if sum_rows(_copy_rows(table, source, target)) != sum_rows(chain.from_iterable(_read_batches(table, target))):
+            message, remedy = f"salinan tabel `{table.name}` berbeda dari aslinya", "periksa tujuannya, lalu ulangi"
+            raise InputError.of(message, remedy=remedy, kode="cadangan-rusak")
+        if target.dialect.name == "postgresql":
+            _advance_sequence(table, target)
 
 
-def _count_on(connection: Connection) -> None:
-    """PostgreSQL gives new rows the next number that it gave, not the next after those that are there."""
-    for table in TABLES.sorted_tables:
-        if (column := table.autoincrement_column) is not None:
-            last = connection.scalar(select(func.max(column)))
-            connection.execute(
-                select(func.setval(func.pg_get_serial_sequence(table.name, column.name), last or 1, last is not None))
-            )
+def sum_rows(rows: Iterable[Sequence[Any]]) -> str:
+    """Return a checksum that ignores row order, since databases sort text differently. Backups store it.
+
+    >>> sum_rows([(1, "é"), (None, b"x")])[:16]
+    '160b0f7e01b86bda'
+    """
+    total = 0
+    for row in rows:
+        cells = (sha256(cell if isinstance(cell, bytes) else ascii(cell).encode()).digest() for cell in row)
+        total += int.from_bytes(sha256(b"".join(cells)).digest())
+    return f"{total:x}"
+
+
+def _list_tables() -> list[Table]:
+    return [table for table in TABLES.sorted_tables if table is not LAYOUT]
+
+
+def _read_batches(table: Table, connection: Connection) -> Iterator[Sequence[Sequence[Any]]]:
+    """JSON is read as text: parsing it would turn SQL's NULL into JSON's."""
+    columns = [cast(column, Text) if isinstance(column.type, JSON) else column for column in table.c]
+    size = 1 if any(isinstance(column.type, LargeBinary) for column in table.c) else _BATCH
+    query = select(*columns).order_by(*table.primary_key)  # a row may refer to an earlier one
+    with saying(connection.engine.url), connection.execute(query, execution_options={"yield_per": size}) as rows:
+        yield from rows.partitions(size)
+
+
+def _copy_rows(table: Table, source: Connection, target: Connection) -> Iterator[Sequence[Any]]:
+    columns = (sql.column(one.name, None if isinstance(one.type, JSON) else one.type) for one in table.c)
+    statement = insert(sql.table(table.name, *columns))
+    for batch in _read_batches(table, source):
+        target.execute(statement, [dict(zip(table.c.keys(), row, strict=True)) for row in batch])
+        yield from batch
+
+
+def _advance_sequence(table: Table, connection: Connection) -> None:
+    """PostgreSQL continues from the last id that it gave, not from the highest in the table."""
+    if (column := table.autoincrement_column) is not None:
+        last = connection.scalar(select(func.max(column)))
+        sequence = func.pg_get_serial_sequence(table.name, column.name)
+        connection.execute(select(func.setval(sequence, last or 1, last is not None)))

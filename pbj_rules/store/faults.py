@@ -7,12 +7,14 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 
 from sqlalchemy import URL
-from sqlalchemy.exc import DBAPIError
+from sqlalchemy.exc import DataError, DBAPIError, IntegrityError
 from sqlalchemy.exc import TimeoutError as NoConnectionError
 
-from pbj_rules.errors import InputError
+from pbj_rules.errors import InputError, StoreUnavailableError
+from pbj_rules.store.addresses import describe_address
+from pbj_rules.support.credentials import redact
 
-__all__ = ["newer_store", "not_a_store", "refused", "saying"]
+__all__ = ["missing_store", "newer_store", "not_a_store", "refused", "saying"]
 
 # What the two databases call the same trouble: SQLite by the last byte of its code, PostgreSQL by its SQLSTATE.
 BUSY = (sqlite3.SQLITE_BUSY, "55P03")
@@ -26,6 +28,7 @@ REASONS = {
     "42501": "tidak ada izin",
     "25006": "hanya dapat dibaca",
     "53100": "disk penuh",
+    "22P05": "ada huruf yang tidak muat dalam encoding database ini; pakai UTF8",
     "53300": "terlalu banyak sambungan",
 }
 
@@ -44,10 +47,13 @@ def saying(store: URL) -> Iterator[None]:
             raise not_a_store(store) from error
         if code in BUSY:
             raise busy(store) from error
+        reason = REASONS.get(code) or redact(str(cause).strip().partition("\n")[0])  # later lines quote rows
+        if isinstance(error, DataError | IntegrityError):
+            raise InputError.of(f"simpanan menolak isi ini: {reason}", kode="buku-register-ditolak") from error
         is_file = store.drivername == "sqlite"
         raise refused(
             store,
-            f"buku register nomor tidak dapat dipakai: {REASONS.get(code, str(cause).strip())}",
+            f"buku register nomor tidak dapat dipakai: {reason}",
             "berkas yang dapat ditulis, dalam folder yang ada"
             if is_file
             else "database yang dapat dihubungi dan ditulis",
@@ -69,10 +75,15 @@ def not_a_store(store: URL) -> InputError:
     )
 
 
+def missing_store(store: URL) -> InputError:
+    message, remedy = "buku register nomor tidak ditemukan", "periksa alamatnya, atau pulihkan dengan `pbj restore`"
+    return StoreUnavailableError.of(message, describe_address(store), remedy=remedy, kode="berkas-tidak-ditemukan")
+
+
 def newer_store(store: URL) -> InputError:
     return refused(store, "buku register nomor ini dibuat oleh pbj-rules yang lebih baru", remedy="perbarui pbj-rules")
 
 
 def refused(store: URL, message: str, expected: str = "", remedy: str = "") -> InputError:
-    name = store.database if store.drivername == "sqlite" else store.render_as_string()
-    return InputError.of(message, name, expected=expected, remedy=remedy, kode="buku-register-ditolak")
+    name = describe_address(store)
+    return StoreUnavailableError.of(message, name, expected=expected, remedy=remedy, kode="buku-register-ditolak")

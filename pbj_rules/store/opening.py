@@ -1,51 +1,33 @@
-"""Opens the store: makes it at its first use, brings over that of an earlier version, and has one writer at a time."""
+"""Opens the store: creates it at the first write, migrates an earlier version, and allows one writer at a time."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, nullcontext
 from functools import cache
-from os import PathLike, fspath, getpid
-from os.path import abspath, exists
+from os import getpid, lstat
 from typing import Any, Final
 
 from attrs import field, frozen
-from sqlalchemy import URL, Connection, Engine, NullPool, create_engine, make_url
-from sqlalchemy.exc import ArgumentError
+from sqlalchemy import URL, Connection, Engine, NullPool, create_engine, inspect
 
 from pbj_rules.documents.letters import IssuedPaper
-from pbj_rules.errors import InputError, explain_missing_extra
+from pbj_rules.errors import explain_missing_extra
+from pbj_rules.store.addresses import describe_address, parse_address
 from pbj_rules.store.cases import CaseFiles
-from pbj_rules.store.faults import saying
+from pbj_rules.store.faults import missing_store, saying
 from pbj_rules.store.numbers import GivenNumber, Numbering
 from pbj_rules.store.people import People
 from pbj_rules.store.signoffs import SignOffs
 from pbj_rules.store.upgrading import is_current, upgrade
 
-__all__ = ["Kept", "Store"]
+__all__ = ["CHECKSUMS", "Kept", "Store"]
 
+CHECKSUMS: Final = "cadangan_sidik"  # a table that only backups have
 _TURN: Final = 0x70626A72  # "pbjr": the advisory lock that a writer holds in PostgreSQL
 
 
 _MEMORY: Final = URL.create("sqlite")
-
-
-def _address(given: str | PathLike[str] | URL) -> URL:
-    """A file is named by its whole path: SQLite takes an empty name and `:memory:` for what it soon forgets."""
-    if isinstance(given, URL):
-        return given
-    text = fspath(given)
-    if "://" not in text:
-        return URL.create("sqlite", database=abspath(text))
-    try:
-        url = make_url(text)
-    except (ArgumentError, ValueError):  # the latter of a port that is none
-        url = None
-    if url is None or url.get_backend_name() not in ("postgresql", "postgres"):
-        named = text.partition("://")[0] + "://…"  # there may be a password in the rest
-        expected = "postgresql://PENGGUNA@HOST/DATABASE, atau nama berkas"
-        raise InputError.of("alamat database ini tidak dikenal", named, expected=expected, kode="alamat-tidak-dikenal")
-    return url.set(drivername="postgresql+psycopg")
 
 
 @frozen
@@ -73,13 +55,15 @@ class Kept:
 
 @frozen
 class Store:
-    """A store, made at its first use: a file on a disk of this machine, or a PostgreSQL database by its address.
+    """A store, made at its first write: a file on a disk of this machine, or a PostgreSQL database by its address.
 
-    ``timeout``: how many seconds to wait for another writer.
+    ``timeout``: how many seconds to wait for another writer. ``must_exist``: if it is gone, fail instead of
+    starting an empty one, which would give the same numbers again.
     """
 
-    address: URL = field(converter=_address)
+    address: URL = field(converter=parse_address, repr=describe_address)
     timeout: float = 30.0
+    must_exist: bool = field(default=False, kw_only=True)
 
     @classmethod
     def passing(cls) -> Store:
@@ -90,6 +74,21 @@ class Store:
     def is_file(self) -> bool:
         """Whether it is a file on this machine."""
         return self.address.drivername == "sqlite"
+
+    @property
+    def name(self) -> str:
+        """Its path or address, without credentials."""
+        return describe_address(self.address)
+
+    def exists(self) -> bool:
+        """Whether it was created; changes nothing. Raises StoreUnavailableError if it cannot be used."""
+        with self._connect(migrate=False) as connection:
+            return connection is not None
+
+    def create(self) -> None:
+        """Create or migrate it now instead of at the first write."""
+        with self._opened(to_write=True):
+            pass
 
     @contextmanager
     def numbering(self) -> Iterator[Numbering]:
@@ -122,7 +121,9 @@ class Store:
         """All of it as it is at one moment, for whoever changes nothing."""
         with self._opened() as connection:
             connection.exec_driver_sql(
-                "BEGIN" if self.is_file else "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY"
+                "BEGIN"
+                if connection.dialect.name == "sqlite"
+                else "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY"
             )
             yield Kept(connection)
 
@@ -144,27 +145,50 @@ class Store:
     @contextmanager
     def _read(self) -> Iterator[Numbering | None]:
         """What is kept; None where there is no store yet."""
-        if self.is_file and not exists(str(self.address.database)):
-            yield None
-            return
-        with self._opened() as connection:
-            yield Numbering(connection)
+        with self._connect() as connection:
+            yield Numbering(connection) if connection else None
+
+    @contextmanager
+    def _connect(self, *, to_write: bool = False, migrate: bool = True) -> Iterator[Connection | None]:
+        """Yield a connection, or None to a reader of a store that does not exist yet."""
+        creates = to_write and not self.must_exist
+        if creates or not self._lacks_file():
+            with saying(self.address), _engine(self, getpid(), to_write=to_write).connect() as connection:
+                current = is_current(connection)
+                if current or creates or inspect(connection).get_table_names():
+                    if migrate and not current:
+                        self._take_turn(connection)
+                        upgrade(connection)
+                    connection.commit()
+                    yield connection
+                    return
+        if self.must_exist:
+            raise missing_store(self.address)
+        yield None
 
     @contextmanager
     def _opened(self, *, to_write: bool = False) -> Iterator[Connection]:
-        """A connection to tables that are those of this version."""
-        with saying(self.address), _engine(self, getpid(), to_write=to_write).connect() as connection:
-            if not is_current(connection):
-                self._take_turn(connection)
-                upgrade(connection)
-            connection.commit()
+        """A connection to tables of this version: empty ones in memory, for a reader of a store not yet made."""
+        with (
+            self._connect(to_write=to_write) as own,
+            nullcontext(own) if own else Store.passing()._opened(to_write=True) as connection,
+        ):
             yield connection
+
+    def _lacks_file(self) -> bool:
+        try:
+            if self.is_file:
+                lstat(self.name)
+        except OSError as error:  # any other trouble is an outage, which opening it reports
+            return isinstance(error, FileNotFoundError)
+        return False
 
     def _take_turn(self, connection: Connection) -> None:
         """Begins a transaction that others, who would write too, wait for."""
         if self.is_file:
             connection.exec_driver_sql("PRAGMA synchronous = EXTRA")  # what is kept survives a power cut
             connection.exec_driver_sql("BEGIN IMMEDIATE")
+            connection.exec_driver_sql(f"DROP TABLE IF EXISTS {CHECKSUMS}")  # a backup in use is a plain store
         else:
             connection.exec_driver_sql(f"SET LOCAL lock_timeout = {int(self.timeout * 1000)}")
             connection.exec_driver_sql(f"SELECT pg_advisory_xact_lock({_TURN})")
@@ -183,7 +207,8 @@ def _engine(store: Store, _process: int, *, to_write: bool) -> Engine:
     most: dict[str, Any] = (
         {"pool_size": 1, "max_overflow": 0, "pool_timeout": store.timeout} if to_write else {"max_overflow": -1}
     )
+    server = {"connect_timeout": 10, "client_encoding": "utf8"}  # from SQL_ASCII, psycopg would return bytes
     try:
-        return create_engine(store.address, pool_pre_ping=True, connect_args={"connect_timeout": 10}, **most)
+        return create_engine(store.address, pool_pre_ping=True, connect_args=server, **most)
     except ModuleNotFoundError:
         raise explain_missing_extra("PostgreSQL", "psycopg", "postgresql") from None

@@ -31,6 +31,7 @@ def write_files(
     folder: Path | None = None,
     stale: Iterable[Path] = (),
     when_staged: Callable[[], object] | None = None,
+    mode: int | None = None,
 ) -> None:
     """Writes every file and removes the ``stale`` ones; a failure leaves all as it was.
 
@@ -38,6 +39,7 @@ def write_files(
     is done only if there is room for the files, and before anybody sees one.
     Missing folders are made, and so is ``folder``, even for no files. Files that are there are replaced;
     a link stays, what it leads to is replaced. A device, a pipe or a socket is refused, never replaced.
+    ``mode``: the files' permissions, set before anybody can open them.
     Raises InputError, which names the paths as they were given.
     """
     files = list(files)
@@ -48,6 +50,9 @@ def write_files(
             _make(one, made)
         with ExitStack() as temporary:
             moves = _moves(files, stale, temporary)
+            for move in moves:
+                if mode is not None and move.new is not None:
+                    move.new.chmod(mode)
             if when_staged is not None:
                 when_staged()
             _exchange(moves)

@@ -18,6 +18,7 @@ __all__ = [
     "SHEETS",
     "cases_in",
     "default_profile",
+    "list_files",
     "regulation_directories",
     "rules_directory",
     "samples_directory",
@@ -65,13 +66,19 @@ def templates_directory() -> Path:
     return _directory("doc_templates")
 
 
+def list_files(directory: Path, pattern: str) -> list[Path]:
+    """Return the matching files, sorted, without hidden ones and the lock files that editors leave."""
+    depth = len(directory.parts)
+    return sorted(
+        path
+        for path in directory.glob(pattern)
+        if not any(part.startswith(("~", ".")) for part in path.parts[depth:]) and not path.is_dir()
+    )
+
+
 def template_paths(directory: Path) -> dict[str, Path]:
     """The templates of a folder and its subfolders, by document id."""
-    return {
-        path.stem: path
-        for path in sorted(directory.rglob("*.docx"))
-        if not path.name.startswith(("~", ".")) and path.parent.name not in (BLOCKS, SHEETS)
-    }
+    return {path.stem: path for path in list_files(directory, "**/*.docx") if path.parent.name not in (BLOCKS, SHEETS)}
 
 
 def samples_directory() -> Path:

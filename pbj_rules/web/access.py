@@ -18,6 +18,7 @@ from fastapi.security.utils import get_authorization_scheme_param
 from pbj_rules.desk import Desk, Package
 from pbj_rules.store import Store
 from pbj_rules.store.people import Person as Account
+from pbj_rules.web.prefix import PREFIX
 
 __all__ = [
     "READING",
@@ -87,6 +88,7 @@ class Entrance:
     def person(self, request: Request, key: str) -> Person | None:
         """Whom a request comes from."""
         if self.is_owners(key):
+            self.store.exists()  # raises in an outage, which a form would report as a wrong value
             return Person(self.owner)
         with self.store.reading() as kept:
             if key and (account := kept.people.with_key(key, self.now())):
@@ -152,7 +154,7 @@ def who_asks(request: Request) -> Person | None:
 
 def _cookie(request: Request) -> str:
     """Its name. A browser sends it to every port of a machine: two offices that are open at once need two."""
-    return f"pbj_{request.url.port or ''}"
+    return f"pbj_{request.url.port or ''}{PREFIX.get().replace('/', '_')}"
 
 
 def _person(request: Request, _: Annotated[object, Security(_BEARER)]) -> Person:

@@ -12,8 +12,8 @@ from pbj_rules.desk.copies import copy_of, draft_of, one_paper
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import read_text
 from pbj_rules.inputs.shapes import Anything, Field, MapOf, Record, Shape, Text, parse_shape
-from pbj_rules.web.access import Asking, desk_of
-from pbj_rules.web.describing import READING, WORD, WRITING, description, gives, takes
+from pbj_rules.web.access import Asking, desk_of, entrance_of
+from pbj_rules.web.describing import OUTAGE, READING, WORD, WRITING, description, gives, takes
 
 __all__ = ["ROUTES"]
 
@@ -40,9 +40,10 @@ def sent(shape: Shape) -> Any:
     return Depends(received)
 
 
-@ROUTES.get("/sehat", responses=gives({"type": "object"}))
-def healthy() -> dict[str, str]:
-    """Whether the server answers; asks for no key."""
+@ROUTES.get("/sehat", responses=gives({"type": "object"}) | OUTAGE)
+def healthy(request: Request) -> dict[str, str]:
+    """Whether the server and its store answer; asks for no key."""
+    entrance_of(request).store.exists()
     return {"keadaan": "sehat"}
 
 

@@ -8,11 +8,13 @@ from typing import Final
 
 from fastapi import FastAPI
 from fastapi.staticfiles import StaticFiles
+from starlette.routing import Route
 
 from pbj_rules.desk import Desk
 from pbj_rules.version import VERSION
 from pbj_rules.web import (
     api,
+    backups,
     blacklist,
     importing,
     legal,
@@ -27,27 +29,50 @@ from pbj_rules.web import (
 from pbj_rules.web.access import Entrance
 from pbj_rules.web.guarding import Guard
 from pbj_rules.web.people import Tries
+from pbj_rules.web.prefix import PrefixedApp, parse_prefix
 from pbj_rules.web.refusing import REFUSALS
 
-__all__ = ["application"]
+__all__ = ["application", "validate_prefix"]
 
 HERE: Final = Path(__file__).parent
-PARTS: Final = (api, blacklist, importing, legal, packages, papers, people, regulation, repair, schedules, templates)
+PARTS: Final = (
+    api,
+    backups,
+    blacklist,
+    importing,
+    legal,
+    packages,
+    papers,
+    people,
+    regulation,
+    repair,
+    schedules,
+    templates,
+)
+
+
+def validate_prefix(text: str) -> str:
+    """Return a sub-path in its normal form. Raises InputError."""
+    paths = (route.path for part in PARTS for route in part.ROUTES.routes if isinstance(route, Route))
+    return parse_prefix(text, ("/static", *paths))
 
 
 def application(
-    desk: Desk, key: str, owner: str, *, names: Collection[str] = (), login: str = "", proxy: str = ""
+    desk: Desk, key: str, owner: str, *, names: Collection[str] = (), login: str = "", proxy: str = "", prefix: str = ""
 ) -> FastAPI:
     """The application for the packages of a desk. ``key``: lets whoever started it in, under the name ``owner``.
 
-    ``names``: see `Guard`; ``login``, ``proxy``: see `Entrance`.
+    ``names``: see `Guard`; ``login``, ``proxy``: see `Entrance`; ``prefix``: the sub-path, such as ``/pbj``.
     """
-    app = FastAPI(
+    prefix = validate_prefix(prefix)
+    app = PrefixedApp(
         title="pbj-rules",
         version=VERSION,
+        servers=[{"url": prefix}] if prefix else None,
         openapi_url=None,  # api.py gives it to whoever has a key, with the cases of the office
         exception_handlers=REFUSALS,
     )
+    app.prefix = prefix
     app.add_middleware(Guard, names=names)
     app.state.desk, app.state.tries = desk, Tries()
     app.state.entrance = Entrance(desk.office().store, desk.now, key, owner, login, proxy)

@@ -10,7 +10,7 @@ from fastapi import FastAPI
 from pbj_rules.office.model import Office
 from pbj_rules.schemas import answers
 
-__all__ = ["READING", "WORD", "WRITING", "description", "gives", "takes"]
+__all__ = ["OUTAGE", "READING", "WORD", "WRITING", "description", "gives", "takes"]
 
 WORD: Final = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
 _JSON: Final = "application/json"
@@ -64,7 +64,8 @@ def _refuses(*statuses: int) -> dict[int | str, dict[str, Any]]:
     return {status: gives("kesalahan", status)[status] for status in statuses}
 
 
-READING: Final = _refuses(401, 404, 421, 422)
+OUTAGE: Final = _refuses(503)
+READING: Final = OUTAGE | _refuses(401, 404, 421, 422)
 WRITING: Final = READING | _refuses(403, 409, 412, 413)
 
 

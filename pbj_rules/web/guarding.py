@@ -13,6 +13,7 @@ from fastapi.concurrency import run_in_threadpool
 from starlette.datastructures import MutableHeaders
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
+from pbj_rules.errors import InputError, StoreUnavailableError
 from pbj_rules.web.access import READING, opened, who_asks
 from pbj_rules.web.form_encoding import has_broken_text
 from pbj_rules.web.refusing import refusal
@@ -53,7 +54,7 @@ class Guard:
         if not self._is_ours(request):
             answer: ASGIApp = refusal(request, 421)
         elif request.method not in READING and not _is_from_here(request):
-            answer = refusal(request, 403)
+            answer = refusal(request, 403, _explain_origin(request))
         else:
             answer = opened(request) or self.app
         await answer(scope, _validate_form(request, _limited(request, receive)), _with_headers(send))
@@ -80,6 +81,19 @@ def _is_from_here(request: Request) -> bool:
     return origin is None or origin.partition("://")[2] == request.headers["host"]
 
 
+def _explain_origin(request: Request) -> InputError | None:
+    """A proxy that drops Host looks like another site, and over plain HTTP browsers do not say which it is."""
+    origin = request.headers.get("origin", "")
+    if "://" not in origin or request.headers.get("sec-fetch-site", "same-origin") != "same-origin":
+        return None
+    return InputError.of(
+        f"peramban mengirim ini dari {origin:.100}, tetapi server menerima Host {request.headers['host']}",
+        remedy="bila itu alamat kantor, proxy harus meneruskan header Host beserta portanya "
+        "(nginx: `proxy_set_header Host $http_host;`); bila bukan, ulangi dari halaman kantor",
+        kode="asal-lain",
+    )
+
+
 def _limited(request: Request, receive: Receive) -> Receive:
     """Stops reading a request where it becomes too long; forms are read before anything else asks whose they are."""
     size = 0
@@ -91,8 +105,11 @@ def _limited(request: Request, receive: Receive) -> Receive:
         before, size = size, size + len(message.get("body", b""))
         if size > largest:
             raise HTTPException(413)
-        if before <= _LOGIN < size and await run_in_threadpool(who_asks, request) is None:
-            raise HTTPException(401)
+        try:
+            if before <= _LOGIN < size and await run_in_threadpool(who_asks, request) is None:
+                raise HTTPException(401)
+        except StoreUnavailableError as error:  # FastAPI would call it a broken body
+            raise HTTPException(503) from error
         return message
 
     return received

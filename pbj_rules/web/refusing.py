@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import logging
 from contextlib import suppress
 from typing import Any, Final
 
@@ -14,7 +15,7 @@ from starlette.requests import ClientDisconnect
 
 from pbj_rules.desk import StaleError, UnknownPackageError
 from pbj_rules.desk.places import called
-from pbj_rules.errors import InputError, PbjError, Problem
+from pbj_rules.errors import InputError, PbjError, Problem, StoreUnavailableError
 from pbj_rules.store import Change
 from pbj_rules.values.parse import format_value
 from pbj_rules.web.access import NotAllowedError, UnknownPersonError
@@ -40,8 +41,17 @@ _SAID: Final = {
         expected="paling besar 20 MB, atau 60 MB untuk tabel yang diimpor",
         kode="berkas-terlalu-besar",
     ),
-    421: Problem("nama ini tidak dikenal sebagai alamat halaman kantor", kode="alamat-tidak-dikenal"),
+    421: Problem(
+        "nama ini tidak dikenal sebagai alamat halaman kantor",
+        remedy="sebutkan namanya dengan `pbj serve --nama`; proxy harus meneruskan header Host dari peramban",
+        kode="alamat-tidak-dikenal",
+    ),
     500: Problem("kesalahan dalam program", remedy="laporkan beserta berkas kasusnya", kode="kesalahan-program"),
+    503: Problem(
+        "simpanan kantor sedang tidak dapat dipakai",
+        remedy="coba lagi nanti, atau hubungi administrator; sebabnya tercatat dalam log server",
+        kode="buku-register-ditolak",
+    ),
 }
 _GONE: Final = Problem(
     "paket ini tidak menghasilkan naskah itu", remedy="lihat naskahnya di halaman paket", kode="naskah-tidak-dihasilkan"
@@ -76,6 +86,14 @@ def _of_input(request: Request, error: InputError) -> Response:
     return refusal(request, next((_STATUS[one.kode] for one in error.problems if one.kode in _STATUS), 422), error)
 
 
+def _report_outage(request: Request, error: StoreUnavailableError) -> Response:
+    """Only the log names the store: nobody can be authenticated now."""
+    logging.getLogger("pbj_rules").error("%s", error)
+    answer = refusal(request, 503)
+    answer.headers["Retry-After"] = "30"
+    return answer
+
+
 def _of_values(request: Request, error: RequestValidationError) -> Response:
     """What an address or a form holds that is none of its values."""
     places = [".".join(map(str, one["loc"][1:])) for one in error.errors() if one["loc"][0] != "path"]
@@ -103,6 +121,7 @@ def _changed(change: Change, what: str, place: str = "") -> Problem:
 
 REFUSALS: Final[dict[Any, Any]] = {
     InputError: _of_input,
+    StoreUnavailableError: _report_outage,
     RequestValidationError: _of_values,
     HTTPException: lambda request, error: refusal(request, error.status_code),
     UnknownPackageError: lambda request, _: refusal(request, 404),

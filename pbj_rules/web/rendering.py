@@ -12,6 +12,7 @@ from jinja2 import Environment, FileSystemLoader, StrictUndefined
 
 from pbj_rules.errors import Problem
 from pbj_rules.values.formatting import FILTERS, rupiah_ringkas, tanggal_panjang
+from pbj_rules.web.prefix import prefix_links
 
 __all__ = ["describe_problem", "moment", "page", "rendered"]
 
@@ -52,4 +53,4 @@ def page(request: Request, name: str, status: int = 200, /, **values: Any) -> HT
 
 def rendered(name: str, /, **values: Any) -> str:
     """The HTML of a template that knows only what it is given."""
-    return _PAGES.get_template(name).render(values)
+    return prefix_links(_PAGES.get_template(name).render(values))

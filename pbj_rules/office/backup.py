@@ -1,0 +1,201 @@
+"""Backs up an office, store and files together, and restores it."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Mapping
+from os import PathLike
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import Final
+
+from attrs import evolve, frozen
+
+from pbj_rules.errors import InputError, reason_of
+from pbj_rules.office.layout import BASELINE, FOLDERS, LOCATION, PROFILE, STORE, is_portable, walk_office
+from pbj_rules.office.location import locate_store, remember_store
+from pbj_rules.office.model import Office
+from pbj_rules.store import Store
+from pbj_rules.store.backup_file import open_backup, refuse_backup, write_backup
+from pbj_rules.store.copying import copy_tables, count_rows
+from pbj_rules.store.faults import missing_store
+from pbj_rules.store.tables import FILES, HISTORY, ISSUED, NUMBERS, PEOPLE, SIGNOFFS
+from pbj_rules.support.files import write_files
+from pbj_rules.support.resources import default_profile
+
+__all__ = ["Inventory", "back_up", "restore", "take_inventory"]
+
+_COUNTED: Final = {
+    "paket": FILES,
+    "perubahan": HISTORY,
+    "nomor": NUMBERS,
+    "naskah terbit": ISSUED,
+    "tinjauan": SIGNOFFS,
+    "akun": PEOPLE,
+}
+_CONFLICTS: Final = "dari-cadangan"
+_NAMED: Final = 10  # files in a note
+
+
+@frozen
+class Inventory:
+    """What a backup or restore copied; ``str()`` gives the counts in one line.
+
+    Attributes:
+        store: The store's address, without credentials.
+        counts: The number of packages, issued papers and so on, by Indonesian label.
+        files: The office files, relative to the folder.
+        notes: What was left out or needs attention, in Indonesian.
+    """
+
+    store: str
+    counts: Mapping[str, int]
+    files: tuple[str, ...]
+    notes: tuple[str, ...]
+
+    def __str__(self) -> str:
+        counts = {**self.counts, "berkas kantor": len(self.files)}
+        return ", ".join(f"{count} {label}" for label, count in counts.items())
+
+
+def take_inventory(office: Office) -> Inventory:
+    """Return what a backup would hold now."""
+    files, notes = _select_files(office)
+    return Inventory(office.store.name, _count(office.store), tuple(files), tuple(notes))
+
+
+def back_up(office: Office, file: str | PathLike[str]) -> Inventory:
+    """Write an office's store, profile, templates and rules to one new, verified file. The office may be in use.
+
+    Raises:
+        InputError: The file exists or cannot be written, or the store is missing, unreachable or damaged.
+    """
+    if not office.keeps_numbers:
+        raise InputError.of("sebutkan folder kantor atau databasenya", kode="kantor-tidak-ditemukan")
+    file, store = Path(file), office.store
+    if os.path.lexists(file):
+        raise InputError.of("berkas ini sudah ada", str(file), remedy="sebutkan berkas baru", kode="berkas-sudah-ada")
+    files, notes = _select_files(office)
+    if not store.exists():
+        if office.register is not None or store.must_exist or not store.is_file or os.path.lexists(store.name):
+            raise missing_store(store.address)
+        notes.append("Kantor ini belum mempunyai simpanan. Bila datanya ada di tempat lain, sebutkan --database.")
+    elif office.folder is not None and (own := locate_store(office.folder)).name != store.name:
+        notes.append(f"Ini bukan simpanan yang diingat kantor, {own.name}.")
+    try:
+        with TemporaryDirectory(prefix=".belum-selesai-", dir=file.parent) as staging:
+            draft = Path(staging, "cadangan")
+            write_backup(store, ((name, _read(path)) for name, path in files.items()), draft)
+            counts = _count(Store(draft))
+            draft.replace(file)
+    except OSError as error:
+        reason = reason_of(error) if file.parent.exists() else "foldernya tidak ada"
+        message, remedy = f"cadangan tidak dapat ditulis: {reason}", "pilih tempat lain"
+        raise InputError.of(message, str(file), remedy=remedy, kode="berkas-tidak-dapat-ditulis") from error
+    return Inventory(store.name, counts, tuple(files), tuple(notes))
+
+
+def restore(
+    file: str | PathLike[str], folder: str | PathLike[str] | None = None, database: str | None = None
+) -> Inventory:
+    """Verify a backup of any version and restore it into an empty store. No edited file is overwritten.
+
+    Args:
+        file: The backup, which is only read.
+        folder: The office folder, created if needed. Without it, only the store is restored.
+        database: A PostgreSQL URL or a file for the store, which the office then remembers.
+
+    Raises:
+        InputError: The backup is missing or damaged, or the store is unreachable or not empty.
+    """
+    if folder is None and not database:
+        raise InputError.of("sebutkan folder kantor atau databasenya", kode="kantor-tidak-ditemukan")
+    file, home = Path(file), Path(folder) if folder is not None else None
+    store = evolve(locate_store(home, database), must_exist=False)
+    if store.is_file and Path(store.name).resolve() == file.resolve():
+        message, remedy = "cadangan dan tujuannya berkas yang sama", "sebutkan tujuan lain"
+        raise InputError.of(message, str(file), remedy=remedy, kode="simpanan-sudah-berisi")
+    with open_backup(file) as (backup, files):
+        for name, content in files.items():
+            if not is_portable(name, content):
+                raise refuse_backup(file, f"{name!r} bukan berkas kantor")
+        writes, notes = _plan_files(home, files)
+        if store.is_file:
+            write_files([], folder=home)
+        with backup.reading() as source, store.writing() as target:
+            copy_tables(source.connection, target.connection)
+            write_files(writes, folder=home)  # before the commit, so that a killed restore can be repeated
+        counts = _count(backup)
+    if home is not None:
+        notes += remember_store(home, store)
+    return Inventory(store.name, counts, tuple(files) if home is not None else (), tuple(notes))
+
+
+def _count(store: Store) -> dict[str, int]:
+    with store.reading() as kept:
+        rows = count_rows(kept.connection)
+    return {label: rows[table.name] for label, table in _COUNTED.items()}
+
+
+def _read(file: Path, size: int = -1) -> bytes:
+    try:
+        with file.open("rb") as stream:
+            return stream.read(size)
+    except OSError as error:
+        message = f"berkas kantor tidak terbaca: {reason_of(error)}"
+        raise InputError.of(message, str(file), remedy="periksa izinnya", kode="berkas-tidak-terbaca") from error
+
+
+def _select_files(office: Office) -> tuple[dict[str, Path], list[str]]:
+    """Return the files to back up by name, and notes on the rest. Nothing is parsed: a broken office is saved too."""
+    folder = office.folder
+    if folder is None:
+        return {}, ["Profil, templat, dan aturan tidak ikut: sebutkan juga --kantor FOLDER."]
+    files: dict[str, Path] = {}
+    skipped = [f"{one.name}/" for one in sorted(folder.glob("[!.]*")) if one.is_dir() and one.name not in FOLDERS]
+    for path in walk_office(folder):
+        name = path.relative_to(folder).as_posix()
+        # Closing any handle on an SQLite file would release the locks that this process holds on it.
+        if name.startswith((STORE, LOCATION)) or os.path.realpath(path) == os.path.realpath(office.store.name):
+            continue
+        if is_portable(name, _read(path, 4) if path.is_file() and os.access(path, os.R_OK) else b""):
+            files[name] = path
+        else:
+            skipped.append(name)
+    notes = [f"Tidak ikut, karena tidak dipakai program: {_join(skipped)}."] if skipped else []
+    if office.own_profile is not None:
+        notes.append(f"Profil pengganti tidak ikut: {office.own_profile}.")
+    return files, notes
+
+
+def _plan_files(folder: Path | None, files: Mapping[str, bytes]) -> tuple[list[tuple[Path, bytes]], list[str]]:
+    if folder is None:
+        return [], ["Hanya simpanan yang dipulihkan. Kantor memakainya sesudah `pbj serve --database ALAMAT`."]
+    if not files:
+        return [], ["Cadangan ini tidak memuat profil, templat, dan aturan; salin dari folder kantor yang lama."]
+    writes, edited = [], []
+    for name, content in files.items():
+        path = folder / name
+        present = _read(path) if path.exists() else None
+        if present == content:
+            continue
+        if present is not None and not _is_replaceable(name, present):
+            edited.append(name)
+            path = folder / _CONFLICTS / name
+        if not path.resolve().is_relative_to(folder.resolve()):
+            message, remedy = "tautan ini menuju ke luar folder kantor", "hapus tautannya, atau sebutkan folder baru"
+            raise InputError.of(message, str(path), remedy=remedy, kode="berkas-tidak-dapat-ditulis")
+        writes.append((path, content))
+    note = f"Tidak ditimpa, karena isinya lain: {_join(edited)}. Versi cadangannya ada di {folder / _CONFLICTS}."
+    return writes, [note] if edited else []
+
+
+def _is_replaceable(name: str, content: bytes) -> bool:
+    """Whether a file holds no work of the office: it is generated, or still the example of ``pbj init``."""
+    examples = {PROFILE: default_profile(), "logo.png": default_profile().with_name("logo.png")}
+    return name == BASELINE or (name in examples and examples[name].read_bytes() == content)
+
+
+def _join(names: list[str]) -> str:
+    text = ", ".join(names[:_NAMED]).encode(errors="replace").decode()  # a stray file's name may not be UTF-8
+    return text + (f", dan {len(names) - _NAMED} lagi" if len(names) > _NAMED else "")

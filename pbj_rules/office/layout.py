@@ -1,0 +1,75 @@
+"""Which files in an office folder belong to the office. All others are ignored."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from os.path import isdir, isfile
+from pathlib import Path, PurePosixPath
+from typing import Final
+
+from pbj_rules.support.resources import BLOCKS, DEFINITIONS, FIELDS, OWN_TEMPLATES, list_files
+
+__all__ = [
+    "BASELINE",
+    "BLACKLIST",
+    "FOLDERS",
+    "LOCATION",
+    "PROFILE",
+    "RULES",
+    "STORE",
+    "is_office",
+    "is_portable",
+    "list_sources",
+    "walk_office",
+]
+
+BASELINE: Final = "dasar.json"
+BLACKLIST: Final = "daftar-hitam.json"
+LOCATION: Final = "simpanan.json"
+PROFILE: Final = "profil.yaml"
+RULES: Final = "aturan"
+STORE: Final = "berkas.sqlite"
+FOLDERS: Final = (OWN_TEMPLATES, BLOCKS, "isian", RULES)
+_SETTINGS: Final = (PROFILE, BLACKLIST, DEFINITIONS, FIELDS, "impor.yaml", "wewenang.yaml")
+_SOURCE_TYPES: Final = (".yaml", ".yml", ".png", ".docx")
+# Not hidden, not `..`, and with nothing that Windows reads as a drive or a separator.
+_SAFE_NAME: Final = re.compile(r"(?![.~])[^\\:\x00-\x1f\ud800-\udfff]+(?<![. ])")
+
+
+def is_office(folder: Path) -> bool:
+    """Whether a folder holds anything of an office."""
+    if not isdir(folder):
+        return False
+    if any((folder / part).exists() for part in (PROFILE, STORE, LOCATION, OWN_TEMPLATES, RULES)):
+        return True
+    # A folder of templates has blocks and fields too, with the templates beside them.
+    return any((folder / part).exists() for part in FOLDERS) and not list_files(folder, "*.docx")
+
+
+def walk_office(folder: Path) -> Iterator[Path]:
+    """Yield the visible files at the top of an office and in its own subfolders."""
+    yield from list_files(folder, "*")
+    for name in FOLDERS:
+        yield from list_files(folder / name, "**/*")
+
+
+def list_sources(folder: Path) -> list[Path]:
+    """Return the files that an office is loaded from."""
+    top = (file for file in list_files(folder, "*") if file.name in (*_SETTINGS, LOCATION) or _is_png(file))
+    below = (file for name in FOLDERS for file in list_files(folder / name, "**/*"))
+    return [file for file in (*top, *(one for one in below if one.suffix.lower() in _SOURCE_TYPES)) if isfile(file)]
+
+
+def _is_png(file: Path) -> bool:
+    return file.suffix.lower() == ".png"
+
+
+def is_portable(name: str, head: bytes) -> bool:
+    """Whether a backup may carry the file with this relative name and these first bytes."""
+    first, *rest = parts = name.split("/")
+    if not all(map(_SAFE_NAME.fullmatch, parts)) or parts[-1].lower().startswith((STORE, LOCATION)):
+        return False
+    if rest:
+        return first in FOLDERS and PurePosixPath(name).suffix.lower() in (*_SOURCE_TYPES, ".txt", ".md")
+    return name in (*_SETTINGS, BASELINE) or head.startswith(b"\x89PNG")  # a logo may have any name

@@ -1,0 +1,92 @@
+"""The store that an office remembers, in ``simpanan.json``."""
+
+from __future__ import annotations
+
+import json
+from os.path import abspath, lexists
+from pathlib import Path
+from typing import Final
+
+from attrs import evolve
+
+from pbj_rules.errors import InputError, StoreUnavailableError
+from pbj_rules.inputs.formats import KEY, current_tag, parse_version
+from pbj_rules.office.layout import LOCATION, STORE
+from pbj_rules.store import Store
+from pbj_rules.store.copying import count_rows
+from pbj_rules.store.tables import HISTORY, ISSUED, NUMBERS
+from pbj_rules.support.files import write_files
+
+__all__ = ["locate_store", "remember_store"]
+
+_KIND: Final = "simpanan"
+
+
+def locate_store(folder: Path | None, address: str | None = None) -> Store:
+    """Return the store at ``address``, else the one that the folder remembers, else the folder's own file."""
+    remembered = _read_location(folder) if folder is not None else None
+    if not address:
+        return remembered or Store(Path(folder or "", STORE))
+    store = Store(address)
+    return evolve(store, must_exist=remembered.must_exist) if remembered and remembered.name == store.name else store
+
+
+def remember_store(folder: Path, store: Store, *, exists: bool = True) -> list[str]:
+    """Make a store the office's own, and return what its administrator must be told.
+
+    ``exists``: it was reached, so from now on its absence is an outage and not a new, empty office.
+    """
+    previous = locate_store(folder)
+    store = evolve(store, must_exist=exists or store.must_exist)
+    if store == previous:
+        return []
+    if store.is_file:  # relative where possible, so that the folder can be moved or copied
+        file, home = Path(store.name), abspath(folder)
+        address = str(file.relative_to(home) if file.is_relative_to(home) else file)
+    else:
+        address = store.address.set(drivername="postgresql").render_as_string(hide_password=False)
+    text = json.dumps({KEY: current_tag(_KIND), "alamat": address, "sudah_ada": store.must_exist}, indent=2)
+    is_private = bool(store.address.password or store.address.query.keys() - {"host", "port", "sslmode"})
+    try:
+        write_files([(folder / LOCATION, f"{text}\n".encode())], mode=0o600 if is_private else None)
+    except InputError as error:  # a folder that is deployed read-only
+        warning = f"Kantor tidak dapat mengingat simpanannya; sebutkan alamatnya pada setiap perintah. {error}"
+        return [warning] if previous.name != store.name else []
+    if previous.name == store.name:
+        return []
+    notes = [f"Semua perintah kantor ini kini memakai {store.name} (dicatat dalam {folder / LOCATION})."]
+    return notes + _compare_stores(previous, store)
+
+
+def _compare_stores(previous: Store, store: Store) -> list[str]:
+    try:
+        with previous.reading() as old, store.reading() as new:
+            before, after = count_rows(old.connection), count_rows(new.connection)
+    except StoreUnavailableError:
+        return [f"Isinya tidak dapat dibandingkan dengan simpanan sebelumnya, {previous.name}."]
+    if all(before[table.name] <= after[table.name] for table in (NUMBERS, ISSUED, HISTORY)):
+        return []
+    return [
+        f"Simpanan sebelumnya, {previous.name}, berisi lebih banyak: nomor yang sudah terbit dapat terulang. "
+        "Kembali ke sana dengan `pbj serve --database`, atau pindahkan isinya dengan `pbj backup` dan `pbj restore`."
+    ]
+
+
+def _read_location(folder: Path) -> Store | None:
+    """Parsed here and not by `inputs`, which quotes values in errors and caches them on disk."""
+    file = folder / LOCATION
+    if not lexists(file):
+        return None
+    try:
+        saved = json.loads(file.read_bytes())
+        address = saved["alamat"].strip()
+    except (OSError, ValueError, TypeError, KeyError, AttributeError):
+        raise StoreUnavailableError.of(
+            "alamat simpanan kantor tidak terbaca",
+            str(file),
+            expected='{"alamat": "…"}, yang boleh dibaca pengguna ini',
+            remedy="perbaiki isi atau izinnya; atau hapus, lalu jalankan `pbj serve --database ALAMAT`",
+            kode="berkas-tidak-terbaca",
+        ) from None
+    parse_version(saved.get(KEY), _KIND, str(file))
+    return Store(address if "://" in address else folder / address, must_exist=bool(saved.get("sudah_ada", True)))
