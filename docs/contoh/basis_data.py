@@ -52,7 +52,7 @@ def register(database: sqlite3.Connection, office: str) -> NumberFunction:
         same = "SELECT nomor FROM surat WHERE naskah = ? AND kantor = ? AND kasus = ? AND ke = ? AND koreksi = ?"
         found = database.execute(same, (letter.paper, *paper)).fetchone()
         if not found and new:
-            series = (letter.office, letter.paper, letter.day.year)
+            series = (letter.series or office, letter.paper, letter.day.year)
             last = "SELECT coalesce(max(nomor), 0) FROM surat WHERE kop = ? AND naskah = ? AND tahun = ?"
             found = (database.execute(last, series).fetchone()[0] + 1,)
             database.execute("INSERT INTO surat VALUES (?, ?, ?, ?, ?, ?, ?, ?)", (*series, *found, *paper))

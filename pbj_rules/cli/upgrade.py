@@ -35,6 +35,11 @@ def run(options: argparse.Namespace, _office: Office) -> int:
         print(f"Salinan yang lama: {done.backup}")
     for note in done.notes:
         print(f"Catatan: {note}")
+    if kind == "kantor":
+        from pbj_rules.office.series import report_series
+
+        for warning in report_series(Office.open(options.folder)).list_warnings():  # opening migrates the store
+            print(f"Catatan: {warning}.")
     return 0
 
 

@@ -331,7 +331,9 @@ class CaseValues:
         """A paper of this case as a register knows it; one that has no day has that of the case."""
         office, day = self._office_of(made), day if isinstance(day, date) else self.case.tanggal
         known = "" if isinstance(office, Blank) else office
-        return Letter(made.id, day, known, self.case.kasus, made.number, Package.of(self.case), self.corrects(made))
+        series = "" if known == self.profile.kantor.nama else self.profile.defaults.unit_key(known)
+        about = Package.of(self.case)
+        return Letter(made.id, day, known, self.case.kasus, made.number, about, self.corrects(made), series)
 
     def _office_of(self, made: Production) -> Any:
         """In whose register a paper stands: that of the office whose letterhead it bears."""

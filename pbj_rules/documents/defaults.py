@@ -13,6 +13,7 @@ from attrs import evolve
 
 from pbj_rules.case.model import Case
 from pbj_rules.support.records import frozen
+from pbj_rules.values.names import fold_name
 
 __all__ = ["Defaults"]
 
@@ -21,7 +22,7 @@ __all__ = ["Defaults"]
 class Defaults:
     """``officials``, ``wordings``: by their place in the profile. ``any_kind``: the `lazim` key for every package.
 
-    ``dated_by_case``: the papers that bear the day of their case.
+    ``dated_by_case``: the papers that bear the day of their case. ``units``: by name, folded name and alias.
     """
 
     roles: tuple[str, ...]
@@ -29,15 +30,16 @@ class Defaults:
     wordings: Mapping[str, Mapping[str, Any]]
     any_kind: str
     dated_by_case: tuple[str, ...]
-    units: tuple[str, ...]
+    units: Mapping[str, str]
 
     def find_unit(self, package: Mapping[str, Any]) -> str:
         """Return the package's unit as the profile spells it, else as given. Exports write units in capitals."""
         name: str = package.get("perangkat_daerah") or ""
-        if name in self.units:
-            return name
-        words = name.casefold().split()
-        return next((unit for unit in self.units if unit.casefold().split() == words), name)
+        return self.units.get(name) or self.units.get(fold_name(name), name)
+
+    def unit_key(self, name: str) -> str:
+        """Return a key that is equal for all spellings and aliases of a unit. Renaming changes it: store names."""
+        return fold_name(self.find_unit({"perangkat_daerah": name}))
 
     def find_official(self, role: str, package: Mapping[str, Any]) -> tuple[str, Any]:
         """Return the place and holder of a role: from the package's working group, its unit, or the office."""

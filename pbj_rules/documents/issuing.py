@@ -7,17 +7,20 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
-from typing import Final
+from typing import Any, Final
 
 from attrs import evolve, frozen
 
 from pbj_rules.case.model import Case
-from pbj_rules.documents.letters import IssuedPaper, KeepingSource, Letter, NumberSource, Package
+from pbj_rules.documents.letters import IssuedPaper, KeepingSource, Letter, NumberSource, Package, SeriesSource
+from pbj_rules.documents.numbering import has_running_number
 from pbj_rules.documents.paper import Paper
+from pbj_rules.documents.profile import Profile
+from pbj_rules.errors import InputError, Problem
 from pbj_rules.fields.blanks import OPEN, Blanks
 from pbj_rules.fields.filling import Filler
 
-__all__ = ["Issuing", "Original"]
+__all__ = ["Issuing", "Original", "describe_missing_original"]
 
 # Paragraphs that are told one by one of each paper that its case has left behind.
 _TOLD: Final = 2
@@ -29,15 +32,21 @@ class Issuing:
 
     source: KeepingSource | None
     before: dict[tuple[str, int, str], IssuedPaper]
+    profile: Profile
+    store: SeriesSource | None = None
 
     @classmethod
-    def of(cls, case: Case, source: NumberSource | None) -> Issuing:
+    def of(cls, case: Case, source: NumberSource | None, profile: Profile) -> Issuing:
         """Nothing was issued, and nothing is kept, where whoever gives the numbers keeps no papers."""
         if not isinstance(source, KeepingSource):
-            return cls(None, {})
+            return cls(None, {}, profile)
         if not Filler(Blanks()).printable(case.kasus, "kasus"):  # which refuses the case, so nothing will leave
-            return cls(source, {})
-        return cls(source, {one.letter.place: one for one in source.issued_of(case.kasus, Package.of(case))})
+            return cls(source, {}, profile)
+        store = source if isinstance(source, SeriesSource) else None
+        if store is not None:
+            store.use_profile(profile)
+        before = {one.letter.place: one for one in source.issued_of(case.kasus, Package.of(case))}
+        return cls(source, before, profile, store)
 
     @property
     def numbers(self) -> dict[tuple[str, int, str], str]:
@@ -50,19 +59,65 @@ class Issuing:
         if original is None or letter.corrects or self.source is None:
             return False
         self.before[letter.place] = IssuedPaper(letter, number, original.code, {})
-        self.source.keep_paper(self.before[letter.place], original.content)
+        if self.store is None:
+            self.source.keep_paper(self.before[letter.place], original.content)
+        else:  # it has left the office, whichever other paper bears its number
+            self.store.keep_paper(self.before[letter.place], original.content, may_repeat=True)
         return True
 
-    def issued(self, paper: Paper, letter: Letter, number: str, reasons: Mapping[str, str]) -> Paper:
-        """The paper as it leaves: as it left before, or as it was made now, which is then kept."""
+    def issued(self, paper: Paper, letter: Letter, number: Any, reasons: Mapping[str, str]) -> Paper:
+        """The paper as it leaves: as it left before, or as it was made now, which is then kept.
+
+        ``number``: a string if the case states it, else the filled pattern.
+        """
         assert self.source is not None  # else nothing leaves
         if (standing := self.before.get(letter.place)) is None:
-            printed = "" if OPEN in number else number  # some papers print none
-            self.source.keep_paper(IssuedPaper(letter, printed, paper.kode, reasons), paper.content)
+            printed = "" if OPEN in str(number) else str(number)  # some papers print none
+            issued = IssuedPaper(letter, printed, paper.kode, reasons)
+            if self.store is not None:
+                return self._store_new(self.store, paper, issued, typed=isinstance(number, str))
+            self.source.keep_paper(issued, paper.content)
             return paper
         content = self.source.content_of(standing)
         note = "" if content == paper.content else _left_behind(standing, content, paper)
         return evolve(paper, content=content, kode=standing.code, kosong=(), catatan=note)
+
+    def _store_new(self, store: SeriesSource, paper: Paper, issued: IssuedPaper, *, typed: bool) -> Paper:
+        """Refuse a number that its series has printed, and question one that another series has."""
+        letter = issued.letter
+        if store.lacks_original(letter, typed=typed):
+            # Not stored, so that the original can still be adopted.
+            problem = describe_missing_original(letter.paper)
+            note = f"Berkas ini ({issued.number}) dibuat ulang dan tidak disimpan sebagai naskah terbit"
+            return evolve(paper, catatan=f"{problem.message}. {note}; {problem.remedy}", dibuat_ulang=True)
+        other, same_series = store.find_repeat(letter, issued.number) or (None, False)
+        if other is not None:
+            message = f"nomor “{issued.number}” sudah dipakai `{other.paper}` kasus `{other.case}` ({other.office})"
+            if same_series and (typed or has_running_number(self.profile, letter.paper)):
+                remedy = "tulis nomor lain, atau " + (
+                    "hapus isian ini supaya register memberi nomor berikutnya"
+                    if typed
+                    else "lanjutkan deretnya dari nomor yang belum dipakai (halaman Nomor, `pbj register --lanjut`)"
+                )
+                raise InputError.of(message, path=f"{letter.entry}.nomor", remedy=remedy, kode="nomor-sudah-dipakai")
+            advice = (
+                "Periksa nomor dan polanya"
+                if same_series or other.paper != letter.paper
+                else f"Itu wajar bila {letter.office} unit lain; bila sama, catat aliasnya dan koreksi naskah ini"
+            )
+            paper = evolve(paper, catatan=f"{message}. {advice}")
+        store.keep_paper(issued, paper.content, may_repeat=same_series)
+        return paper
+
+
+def describe_missing_original(paper: str) -> Problem:
+    """Say that an old register numbered a paper which the store lacks, and how to adopt it."""
+    return Problem(
+        f"`{paper}` sudah diberi nomor oleh versi lama, tetapi naskah aslinya belum tersimpan dan isinya dapat berbeda",
+        remedy="daftarkan aslinya dengan `pbj run KASUS --final --out FOLDER-LAMA` pada kantor atau register ini, atau "
+        "nyatakan hilang (halaman Nomor, `pbj register --tanpa-asli NAMA-KASUS`)",
+        kode="naskah-asli-belum-tersimpan",
+    )
 
 
 def _left_behind(paper: IssuedPaper, content: bytes, now: Paper) -> str:
@@ -74,7 +129,7 @@ def _left_behind(paper: IssuedPaper, content: bytes, now: Paper) -> str:
     like, told = likeness(list(paragraphs_in(open_paper(now.content))), written, _TOLD)
     if like == 1:
         return ""
-    entry = f"isian.{paper.letter.paper}" + (f"[{paper.letter.production}]" if paper.letter.production > 1 else "")
+    entry = paper.letter.entry
     return (
         f"`{paper.letter.paper}` nomor {paper.number} sudah terbit dan tetap berlaku, sedangkan kasusnya berubah: "
         f"{'; '.join(told)}. Naskah baru yang mengoreksinya: `{entry}.koreksi: {{nomor: {paper.number}, sebab: …}}`"

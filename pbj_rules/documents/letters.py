@@ -5,13 +5,16 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping
 from contextlib import AbstractContextManager, nullcontext
 from datetime import date
-from typing import Protocol, runtime_checkable
+from typing import TYPE_CHECKING, Protocol, runtime_checkable
 
 from attrs import field, frozen
 
 from pbj_rules.case.model import Case
 from pbj_rules.support.deprecation import accept_old_calls
 from pbj_rules.values.npwp import canonical_npwp
+
+if TYPE_CHECKING:
+    from pbj_rules.documents.profile import Profile
 
 __all__ = [
     "IssuedPaper",
@@ -21,6 +24,7 @@ __all__ = [
     "NumberFunction",
     "NumberSource",
     "Package",
+    "SeriesSource",
     "source_of",
 ]
 
@@ -67,6 +71,7 @@ class Letter:
         production: Its position among the papers of this id in the named ``case``, from 1.
         package: Ignored in comparisons, so that a package can be renamed.
         corrects: The full number of the paper that it corrects.
+        series: A key for ``office`` that ignores spelling and aliases; empty for the office's own papers.
     """
 
     paper: str
@@ -76,6 +81,12 @@ class Letter:
     production: int
     package: Package = field(default=Package(), eq=False)
     corrects: str = ""
+    series: str = field(default="", eq=False, repr=False)
+
+    @property
+    def entry(self) -> str:
+        """The path of the paper's fields in its case file."""
+        return f"isian.{self.paper}" + (f"[{self.production}]" if self.production > 1 else "")
 
     @property
     def place(self) -> tuple[str, int, str]:
@@ -138,6 +149,23 @@ class KeepingSource(NumberSource, Protocol):
 
     def keep_paper(self, paper: IssuedPaper, content: bytes, /) -> None:
         """Keeps a paper that leaves now; with its number, or not at all."""
+
+
+@runtime_checkable
+class SeriesSource(KeepingSource, Protocol):
+    """The office's store, which also knows units by all their names and every number that was printed."""
+
+    def use_profile(self, profile: Profile, /) -> None:
+        """Learn the current names of the office and its units, before any number is given."""
+
+    def lacks_original(self, letter: Letter, /, *, typed: bool) -> bool:
+        """Return whether an earlier version issued this paper without storing it. ``typed``: its number is."""
+
+    def find_repeat(self, letter: Letter, number: str, /) -> tuple[Letter, bool] | None:
+        """Return an issued paper that prints this number, and whether it is of the same series."""
+
+    def keep_paper(self, paper: IssuedPaper, content: bytes, /, *, may_repeat: bool = False) -> None:
+        """Store a paper. Without ``may_repeat`` the database refuses a number that its series has printed."""
 
 
 class NumberFunction(Protocol):

@@ -11,7 +11,7 @@ from pbj_rules.documents.profile import Profile
 from pbj_rules.fields.blanks import Blank, PartlyBlank
 from pbj_rules.values.formatting import bulan_romawi
 
-__all__ = ["paper_number", "running_number"]
+__all__ = ["has_running_number", "paper_number", "running_number"]
 
 # How the pieces of a number look that differ from paper to paper.
 _LOOKS: Final = {"urut": ".+?", "bulan": "[0-9]{2}", "bulan_romawi": "[IVX]+", "tahun": "[0-9]{4}"}
@@ -49,6 +49,11 @@ def running_number(profile: Profile, paper: str, written: str, day: Any) -> tupl
     found = read.groupdict() if read else {}
     year = found.get("tahun") or (str(day.year) if isinstance(day, date) else None)
     return (int(year), found["urut"]) if year and "urut" in found else None
+
+
+def has_running_number(profile: Profile, paper: str) -> bool:
+    """Return whether the pattern of a paper counts at all."""
+    return "{urut}" in _pieces(profile, paper)
 
 
 def _pieces(profile: Profile, paper: str) -> list[str]:

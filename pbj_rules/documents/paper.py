@@ -18,8 +18,9 @@ class Paper:
         kosong: The field paths left blank in a draft.
         salinan: The positions of other entries that are the same sheet.
         kode: The printed verification code.
-        catatan: For a paper issued earlier, how its case has changed since.
+        catatan: For a paper issued earlier, how its case has changed since; for a new one, a doubt about its number.
         tak_terperiksa: For a final paper, the blocking checks that could not run.
+        dibuat_ulang: It bears an old register's number, but is not the original and was not stored.
     """
 
     index: int | None
@@ -32,3 +33,4 @@ class Paper:
     kode: str = ""
     catatan: str = ""
     tak_terperiksa: tuple[SkippedCheck, ...] = field(default=(), eq=False)
+    dibuat_ulang: bool = field(default=False, kw_only=True)

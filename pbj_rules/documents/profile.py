@@ -43,6 +43,7 @@ from pbj_rules.inputs.shapes import (
 )
 from pbj_rules.ooxml.pictures import SIGNATURES
 from pbj_rules.regulation.calendar import OwnDays
+from pbj_rules.values.names import fold_name
 
 __all__ = ["LegalBasis", "Letterhead", "Profile", "values_at"]
 
@@ -130,6 +131,7 @@ class Unit:
     """A unit of the government: its own papers bear its letterhead, its officials sign them."""
 
     nama: str = key(LINE)
+    alias: tuple[str, ...] = key(_LINES, default=())
     kop: Letterhead = key(Made(Letterhead))
     pejabat: Mapping[str, Any] = key(_Known(_officials), default={})
     lazim: Mapping[str, Mapping[str, Any]] = key(_Known(Fields.usual_shape), default={})
@@ -142,6 +144,7 @@ class Numbers:
     pola: str = key(LINE)
     kode: Mapping[str, str | None] = key(_by_paper(lambda _: LINE), default={})
     pola_naskah: Mapping[str, str | None] = key(_by_paper(lambda _: LINE), default={})
+    deret_sendiri: bool | None = key(Flag(), default=None)  # for offices that share one store
 
     def check(self, at: Place) -> None:
         own = [(("pola_naskah", paper), pattern) for paper, pattern in self.pola_naskah.items() if pattern]
@@ -219,6 +222,21 @@ class Profile:
         profile: Profile = parse_shape(Made(cls, "Profil kantor"), node, str(path), templates)
         return profile
 
+    def check(self, at: Place) -> None:
+        """Refuse an alias that names two units."""
+        owners = {fold_name(name): name for name in (self.kantor.nama, *self.perangkat_daerah)}
+        for index, unit in enumerate(self.perangkat_daerah.values()):
+            for alias in unit.alias:
+                if (owner := owners.setdefault(fold_name(alias), unit.nama)) != unit.nama:
+                    at.at("perangkat_daerah", index, "alias").note(
+                        f"“{alias}” sudah menjadi nama {owner}", "nama satu unit saja", kode="nama-unit-sudah-dipakai"
+                    )
+
+    def _index_units(self) -> dict[str, str]:
+        units = self.perangkat_daerah
+        folded = {fold_name(one): name for name, unit in units.items() for one in (name, *unit.alias) if fold_name(one)}
+        return folded | {name: name for name in units}
+
     @property
     def look(self) -> Look:
         """The page setup, logo and QR setting applied to templates."""
@@ -238,9 +256,7 @@ class Profile:
             officials |= {f"perangkat_daerah.{name}.pejabat.{role}": holder for role, holder in unit.pejabat.items()}
             wordings[f"perangkat_daerah.{name}.lazim"] = unit.lazim
         dated = tuple(self.templates.definitions.papers.dated_by_case)
-        return Defaults(
-            tuple(self.templates.fields.roles), officials, wordings, EVERY, dated, tuple(self.perangkat_daerah)
-        )
+        return Defaults(tuple(self.templates.fields.roles), officials, wordings, EVERY, dated, self._index_units())
 
     def official(self, role: str, package: Mapping[str, Any]) -> tuple[str, Any]:
         """Return the profile path and holder of a role: from the package's team, its unit, or the office."""
@@ -266,7 +282,7 @@ class Profile:
         """Return the profile as a mapping with the keys of its file; units are keyed by name."""
         written = asdict(self, filter=lambda item, _: item.name != "templates")
         units = {
-            name: asdict(unit, filter=lambda item, _: item.name != "nama")
+            name: asdict(unit, filter=lambda item, _: item.name not in ("nama", "alias"))
             for name, unit in self.perangkat_daerah.items()
         }
         return written | {"perangkat_daerah": units}

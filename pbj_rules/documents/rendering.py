@@ -135,7 +135,7 @@ def rendered_papers(
     produced = productions(result, profile.templates.fields, frozenset(files), case.isian)
     wanted = chosen(produced, only, case.kasus)
     with numbers.issue() if final and numbers is not None else nullcontext() as issued:
-        issuing = Issuing.of(case, numbers if final else None)
+        issuing = Issuing.of(case, numbers if final else None, profile)
         known = None if numbers is None or issued is None else _numbers(numbers, issued, wanted, issuing)
         values = CaseValues(case, profile, known, produced)
         for order, production in enumerate(produced, 1):
@@ -178,7 +178,7 @@ def _issued(made: Rendered, issuing: Issuing, values: CaseValues, result: Result
         return made
     letter = values.letter(made.production, made.context["tanggal"])
     reasons = reasons_of(result.pemeriksaan or (), made.production, made.compiled, values.profile.templates)
-    paper = issuing.issued(made.paper, letter, str(made.context["nomor"]), reasons)
+    paper = issuing.issued(made.paper, letter, made.context["nomor"], reasons)
     return evolve(made, sealed=lambda: paper)
 
 

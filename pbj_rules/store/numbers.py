@@ -1,13 +1,13 @@
 """Official numbers, and the papers that left with them.
 
-Each series (office, kind of paper, year) runs without gaps, and nothing is given or issued twice.
+Each series (unit, kind of paper, year) runs without gaps, and nothing is given or issued twice.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
 from attrs import frozen
 from sqlalchemy import ColumnElement, Connection, RowMapping, Select, Table, and_, func, insert, select, update
@@ -15,7 +15,12 @@ from sqlalchemy import ColumnElement, Connection, RowMapping, Select, Table, and
 from pbj_rules.documents.letters import IssuedPaper, Letter, Package
 from pbj_rules.errors import InputError
 from pbj_rules.store.faults import not_a_store
-from pbj_rules.store.tables import CASES, ISSUED, NUMBERS
+from pbj_rules.store.series import MISSING_ORIGINAL, describe_printed, find_next, match_series
+from pbj_rules.store.tables import CASES, ISSUED, NUMBERS, PRINTED
+from pbj_rules.store.units import ensure_unit, find_unit, sync_profile
+
+if TYPE_CHECKING:
+    from pbj_rules.documents.profile import Profile
 
 __all__ = ["GivenNumber", "Numbering"]
 
@@ -34,7 +39,7 @@ class GivenNumber:
 
 @frozen
 class Numbering:
-    """The numbers and papers of one transaction, a `KeepingSource`; nobody else gets any until it is over.
+    """The numbers and papers of one transaction, a `SeriesSource`; nobody else gets any until it is over.
 
     A paper is known by case name, paper id, how-manieth of its kind and what it corrects: to render it again gives
     the number it has. So a name belongs to one package or applicant: with another it is refused. Renaming a case
@@ -57,14 +62,14 @@ class Numbering:
 
     def given_before(self, letter: Letter) -> str | None:
         """See `NumberSource`."""
-        series = _series(letter.office, letter.paper, letter.day.year)
+        series = match_series(find_unit(self.connection, letter.office), letter.paper, letter.day.year)
         had = self.given(series, CASES.c.nama == letter.case, _is_of(NUMBERS, letter))
-        return str(had[0].number) if had else None
+        return str(min(had, key=lambda one: one.letter.office != letter.office).number) if had else None
 
     def holder(self, office: str, paper: str, year: int, number: str) -> Letter | None:
         """See `NumberSource`."""
-        urut = _counted(number)
-        given = self.given(_series(office, paper, year), NUMBERS.c.urut == urut) if urut else ()
+        urut, series = _counted(number), match_series(find_unit(self.connection, office), paper, year)
+        given = self.given(series, NUMBERS.c.urut == urut) if urut else ()
         return given[0].letter if given else None
 
     def note(self, letter: Letter, year: int, number: str) -> None:
@@ -83,14 +88,43 @@ class Numbering:
         content: bytes = self.connection.scalars(select(ISSUED.c.isi).join(CASES).where(*same)).one()
         return content
 
-    def keep_paper(self, paper: IssuedPaper, content: bytes) -> None:
-        """See `KeepingSource`."""
+    def use_profile(self, profile: Profile) -> None:
+        """See `SeriesSource`."""
+        sync_profile(self.connection, profile)
+
+    def lacks_original(self, letter: Letter, *, typed: bool) -> bool:
+        """See `SeriesSource`."""
+        own = select(NUMBERS.c.asal).join(CASES).where(CASES.c.nama == letter.case, _is_of(NUMBERS, letter))
+        origin = self.connection.scalar(own.where(MISSING_ORIGINAL))
+        return origin is not None and (origin == "register" or not typed)
+
+    def find_repeat(self, letter: Letter, number: str) -> tuple[Letter, bool] | None:
+        """See `SeriesSource`."""
+        printed = describe_printed(letter.office, letter.paper, letter.day, number)
+        same = select(PRINTED.c.terbit).filter_by(kunci=printed["kunci"], tahun=printed["tahun"])
+        if not (papers := self.issued(ISSUED.c.id.in_(same))):
+            return None
+        series = same.filter_by(unit=find_unit(self.connection, letter.office), naskah=letter.paper)
+        if in_series := self.issued(ISSUED.c.id.in_(series)):
+            return in_series[0].letter, True
+        # Within a case, an annex may bear the number of its contract.
+        return next(((one.letter, False) for one in papers if one.letter.case != letter.case), None)
+
+    def keep_paper(self, paper: IssuedPaper, content: bytes, *, may_repeat: bool = False) -> None:
+        """See `SeriesSource`."""
         letter = paper.letter
         case = self.row_of(letter.case, letter.package)
         values = {"kasus": case, "kantor": letter.office, "naskah": letter.paper, "isi": content}
         values |= {"pembuatan": letter.production, "koreksi": letter.corrects, "tanggal": letter.day}
         values |= {"nomor": paper.number, "kode": paper.code, "alasan": dict(paper.reasons)}
-        self.connection.execute(insert(ISSUED).values(values))
+        row = self.connection.scalars(insert(ISSUED).values(values).returning(ISSUED.c.id)).one()
+        printed = describe_printed(letter.office, letter.paper, letter.day, paper.number)
+        if printed["kunci"]:
+            printed["unit"] = ensure_unit(self.connection, letter.office)
+            if may_repeat:
+                same = (PRINTED.c[name] == printed[name] for name in ("kunci", "tahun", "unit", "naskah"))
+                printed["ganda"] = self.connection.scalar(select(func.count()).where(*same))
+            self.connection.execute(insert(PRINTED), printed | {"terbit": row})
 
     def issued_in(self, case: int) -> tuple[IssuedPaper, ...]:
         """The papers that left from a stored case."""
@@ -134,16 +168,22 @@ class Numbering:
 
     def write(self, letter: Letter, year: int, number: int | None = None) -> int:
         """Writes down the number of a paper: this one, else the one it has, else the next of its series."""
-        series = _series(letter.office, letter.paper, year)
-        case = self.row_of(letter.case, letter.package)
-        same = and_(series, NUMBERS.c.kasus == case, _is_of(NUMBERS, letter))
-        had = self.connection.scalar(select(NUMBERS.c.urut).where(same))
-        last = select(func.max(NUMBERS.c.urut)).where(series)
-        number = number or had or (self.connection.scalar(last) or 0) + 1
+        unit, case = ensure_unit(self.connection, letter.office), self.row_of(letter.case, letter.package)
+        same = and_(match_series(unit, letter.paper, year), NUMBERS.c.kasus == case, _is_of(NUMBERS, letter))
+        # An old register may have numbered one paper under two spellings.
+        best = (NUMBERS.c.urut != (number or 0), NUMBERS.c.kantor != letter.office, NUMBERS.c.kantor)
+        had = self.connection.execute(select(NUMBERS).where(same).order_by(*best)).first()
         if had is not None:
-            self.connection.execute(update(NUMBERS).where(same).values(urut=number, tanggal=letter.day))
+            number = number or int(had.urut)
+            if number != had.urut and had.asal == "register":
+                message = f"`{letter.paper}` ini sudah terbit di versi lama dengan nomor urut {had.urut}"
+                remedy = "hapus nomor yang diketik, atau terbitkan sebagai koreksi"
+                raise InputError.of(message, path=f"{letter.entry}.nomor", remedy=remedy, kode="nomor-sudah-dipakai")
+            changed = {"urut": number, "tanggal": letter.day, "ganda": had.ganda if number == had.urut else 0}
+            self.connection.execute(update(NUMBERS).where(same, NUMBERS.c.kantor == had.kantor).values(changed))
             return number
-        paper = {"kantor": letter.office, "naskah": letter.paper, "tahun": year, "urut": number}
+        number = number or find_next(self.connection, unit, letter.paper, year)
+        paper = {"kantor": letter.office, "unit": unit, "naskah": letter.paper, "tahun": year, "urut": number}
         made_by = {"kasus": case, "pembuatan": letter.production, "koreksi": letter.corrects, "tanggal": letter.day}
         self.connection.execute(insert(NUMBERS).values(**paper, **made_by))
         return number
@@ -165,10 +205,6 @@ class Numbering:
             remedy=f"beri kasus ini nama lain; bila {known.kind}nya memang sama, tulis seperti yang tercatat itu",
             kode="nama-kasus-sudah-dipakai",
         )
-
-
-def _series(office: str, paper: str, year: int) -> ColumnElement[bool]:
-    return and_(NUMBERS.c.kantor == office, NUMBERS.c.naskah == paper, NUMBERS.c.tahun == year)
 
 
 def _is_of(table: Table, letter: Letter) -> ColumnElement[bool]:

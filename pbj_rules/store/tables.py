@@ -28,14 +28,17 @@ __all__ = [
     "LAYOUT",
     "NUMBERS",
     "PEOPLE",
+    "PRINTED",
     "SIGNOFFS",
+    "STARTS",
     "SUMMARIES",
     "TABLES",
+    "UNIT_NAMES",
     "VERSION",
 ]
 
 # Raised when a table is added or changed; `upgrading` then brings a store that exists to the new layout.
-VERSION: Final = 6
+VERSION: Final = 7
 
 TABLES: Final = MetaData()
 LAYOUT: Final = Table("pbj_rules", TABLES, Column("versi", Integer, nullable=False))
@@ -49,6 +52,32 @@ CASES: Final = Table(
     Column("kode", Text),
     Column("sebutan", Text),
 )
+# Every name of the office and its units. `kunci`: the folded name; `utama`: whether it is the current one.
+UNIT_NAMES: Final = Table(
+    "nama_unit",
+    TABLES,
+    Column("kunci", Text, primary_key=True),
+    Column("nama", Text, nullable=False),
+    Column("unit", Integer, nullable=False),
+    Column("utama", Boolean, nullable=False),
+    # Its folded letterhead and its position in the profile, by which a renamed unit is recognised.
+    Column("kop", Text, nullable=False),
+    Column("alamat", Text, nullable=False),
+    Column("urutan", Text, nullable=False),
+)
+# Where series continue. `unit` is a folded name; without it, or without `naskah`, a row holds for all.
+STARTS: Final = Table(
+    "awal_deret",
+    TABLES,
+    Column("id", Integer, primary_key=True),
+    Column("unit", Text),
+    Column("naskah", Text),
+    Column("tahun", Integer, nullable=False),
+    Column("berikut", Integer, nullable=False),
+    Column("oleh", Text, nullable=False),
+    Column("kapan", Text, nullable=False),
+)
+# A series is `unit`, `naskah` and `tahun`. `kantor` is the name as it was written.
 NUMBERS: Final = Table(
     "nomor",
     TABLES,
@@ -60,6 +89,14 @@ NUMBERS: Final = Table(
     Column("pembuatan", Integer, nullable=False),
     Column("koreksi", Text, nullable=False, default=""),
     Column("tanggal", Date, nullable=False),
+    Column("unit", Integer, nullable=False),
+    # Above 0 only for a duplicate that existed before its series were merged.
+    Column("ganda", Integer, nullable=False, server_default="0"),
+    # For a number migrated without a paper: `register` if it was issued, `tak-pasti` if it may only have been typed.
+    Column("asal", Text, nullable=False, server_default=""),
+    # When and by whom that paper was declared lost.
+    Column("tanpa_asli", Text, nullable=False, server_default=""),
+    UniqueConstraint("unit", "naskah", "tahun", "urut", "ganda"),
     UniqueConstraint("kasus", "kantor", "naskah", "tahun", "pembuatan", "koreksi"),
 )
 # Final papers as they left; a row is never changed. `koreksi`: the number of the paper that it corrects, or nothing.
@@ -72,12 +109,25 @@ ISSUED: Final = Table(
     Column("naskah", Text, nullable=False),
     Column("pembuatan", Integer, nullable=False),
     Column("koreksi", Text, nullable=False),
-    Column("nomor", Text, nullable=False),
+    Column("nomor", Text, nullable=False, index=True),
     Column("tanggal", Date, nullable=False),
-    Column("kode", Text, nullable=False),
+    Column("kode", Text, nullable=False, index=True),
     Column("alasan", JSON, nullable=False),
     Column("isi", LargeBinary, nullable=False),
     UniqueConstraint("kasus", "naskah", "pembuatan", "koreksi"),
+)
+# The folded number of each issued paper, so that a typed number outside the pattern cannot repeat either.
+PRINTED: Final = Table(
+    "nomor_tercetak",
+    TABLES,
+    Column("terbit", ForeignKey(ISSUED.c.id), primary_key=True),
+    Column("kantor", Text, nullable=False),
+    Column("unit", Integer, nullable=False),
+    Column("naskah", Text, nullable=False),
+    Column("tahun", Integer, nullable=False),
+    Column("kunci", Text, nullable=False),
+    Column("ganda", Integer, nullable=False, server_default="0"),
+    UniqueConstraint("kunci", "tahun", "unit", "naskah", "ganda"),
 )
 # Cases that are worked on here: each as it is now, and every change that led to it. `revisi` counts these from 1.
 FILES: Final = Table(

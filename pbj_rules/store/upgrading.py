@@ -7,10 +7,10 @@ from typing import Any, Final
 
 from sqlalchemy import Connection, delete, insert, inspect, select
 
-from pbj_rules.documents.letters import Letter, Package
+from pbj_rules.documents.letters import Package
 from pbj_rules.store.faults import newer_store, not_a_store
-from pbj_rules.store.numbers import GivenNumber, Numbering
-from pbj_rules.store.tables import LAYOUT, NUMBERS, TABLES, VERSION
+from pbj_rules.store.numbers import Numbering
+from pbj_rules.store.tables import ISSUED, LAYOUT, NUMBERS, TABLES, VERSION
 
 __all__ = ["is_current", "upgrade"]
 
@@ -27,18 +27,22 @@ def upgrade(connection: Connection) -> None:
     version = _version(connection)
     if version == VERSION:  # another process was first
         return
-    given = _emptied_register(connection) if version in (1, 2) else ()
-    rows = _emptied_numbers(connection) if version == 3 else ()
-    TABLES.create_all(connection)
-    if rows:
-        connection.execute(insert(NUMBERS), rows)
+    try:
+        rows = _take_numbers(connection) if version else []
+        TABLES.create_all(connection)
+        for index in ISSUED.indexes:  # create_all skips a table that exists
+            index.create(connection, checkfirst=True)
+        if version:
+            from pbj_rules.store.series_migration import migrate_series  # loads the Word reader
+
+            migrate_series(connection, [_link_case(connection, row) for row in rows] if version < 3 else rows, version)
+    except ValueError as error:  # a damaged date
+        raise not_a_store(connection.engine.url) from error
     connection.execute(delete(LAYOUT))
     connection.execute(insert(LAYOUT).values(versi=VERSION))
     if connection.dialect.name == "sqlite":
         connection.exec_driver_sql(f"PRAGMA application_id = {APPLICATION}")
         connection.exec_driver_sql(f"PRAGMA user_version = {VERSION}")  # what programs before version 3 look at
-    for one in given:
-        Numbering(connection).write(one.letter, one.year, one.number)
 
 
 def _version(connection: Connection) -> int:
@@ -60,25 +64,15 @@ def _version(connection: Connection) -> int:
     return register if tables else 0
 
 
-def _emptied_numbers(connection: Connection) -> list[dict[str, Any]]:
-    """The rows of version 3, which knew no corrections; their table makes room."""
-    known = [column for column in NUMBERS.c if column is not NUMBERS.c.koreksi]
-    rows = [dict(row) for row in connection.execute(select(*known)).mappings()]
+def _take_numbers(connection: Connection) -> list[dict[str, Any]]:
+    """Return the rows of the old table of numbers and drop it; corrections came with version 4."""
+    old = connection.exec_driver_sql(f"SELECT * FROM {NUMBERS.name} ORDER BY kantor, naskah, tahun, urut").mappings()
+    rows = [{"koreksi": "", **row, "tanggal": date.fromisoformat(str(row["tanggal"]))} for row in old]
     NUMBERS.drop(connection)
     return rows
 
 
-def _emptied_register(connection: Connection) -> tuple[GivenNumber, ...]:
-    """The numbers of a register of version 2, or 1, which knew no packages; its table makes room."""
-    rows = connection.exec_driver_sql(f"SELECT * FROM {NUMBERS.name} ORDER BY kantor, naskah, tahun, urut").mappings()
-    given = []
-    for row in rows:
-        try:
-            day = date.fromisoformat(row["tanggal"])
-        except ValueError as error:
-            raise not_a_store(connection.engine.url) from error
-        about = Package(row.get("kode_rup"), row.get("paket"))
-        letter = Letter(row["naskah"], day, row["kantor"], row["kasus"], row["pembuatan"], about)
-        given.append(GivenNumber(letter, row["tahun"], row["urut"]))
-    NUMBERS.drop(connection)
-    return tuple(given)
+def _link_case(connection: Connection, row: dict[str, Any]) -> dict[str, Any]:
+    """Versions 1 and 2 named the case in every row, and only 2 knew its package."""
+    case = Numbering(connection).row_of(row["kasus"], Package(row.get("kode_rup"), row.get("paket")))
+    return {name: value for name, value in row.items() if name in NUMBERS.c} | {"kasus": case}

@@ -89,11 +89,24 @@ def test_drafts_do_not_replace_old_finals(old):
     assert before.items() < read_tree(old / "terbit").items()
 
 
+def test_old_number_gets_no_new_text_silently(old, capsys):
+    issue("lain", "--only", "sk-pokja")
+    assert "--out FOLDER-LAMA" in capsys.readouterr().err
+    (paper,) = Office.open(register="register.sqlite").render(CASE, only=["sk-pokja"], final=True)
+    assert paper.dibuat_ulang
+    assert "--out FOLDER-LAMA" in paper.catatan
+    assert main(["register", "register.sqlite"]) == 0
+    assert "tanpa naskahnya (kasus paket-lama)" in capsys.readouterr().out
+    issue("terbit", "--only", "sk-pokja")
+    assert list_issued() == {next((old / "terbit").glob("*sk-pokja.docx")).read_bytes()}
+
+
 def test_drafts_are_not_adopted(old):
     assert main(["run", "kasus.yaml", "--out", "baru", "--json"]) == 0
     shutil.copy(next((old / "konsep").glob("*sk-pokja.docx")), "baru")
     drafts = set(read_tree(old / "baru").values())
     edit(old / "kasus.yaml", "  nama: ", "  nama: Revisi ")
+    assert main(["register", "register.sqlite", "--tanpa-asli", "paket-lama"]) == 0
     issue("baru")
     assert len(list_issued() - drafts) == len(drafts)
 

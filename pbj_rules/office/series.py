@@ -1,0 +1,154 @@
+"""An office's units and number series: list, rename, alias and continue them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from datetime import datetime
+from typing import TYPE_CHECKING, Any, Final
+
+from attrs import astuple, evolve, frozen
+
+from pbj_rules.documents.templates.look import LINE
+from pbj_rules.errors import InputError
+from pbj_rules.inputs import Node
+from pbj_rules.inputs.shapes import nearest, parse_shape
+from pbj_rules.store.numbers import LARGEST
+from pbj_rules.store.series import Duplicate, Series, SeriesBook
+from pbj_rules.store.units import Roster, sync_profile, update_roster
+from pbj_rules.values.names import fold_name
+
+if TYPE_CHECKING:
+    from pbj_rules.office.model import Office
+
+__all__ = ["YEARS", "SeriesReport", "Unit", "add_unit_name", "continue_series", "report_series", "waive_originals"]
+
+YEARS: Final = (2000, 2100)
+
+
+@frozen
+class Unit:
+    """The office or a unit, with its other names. ``id`` survives renaming once the store holds the unit."""
+
+    id: int
+    nama: str
+    alias: tuple[str, ...]
+
+
+@frozen
+class SeriesReport:
+    """Units, series, duplicates, and by case name the count of old numbers whose paper the store lacks."""
+
+    unit: tuple[Unit, ...]
+    deret: tuple[Series, ...]
+    ganda: tuple[Duplicate, ...]
+    tanpa_naskah: dict[str, int]
+
+    def to_dict(self) -> dict[str, Any]:
+        """Return the report as JSON values."""
+        return {
+            "unit": [{"id": one.id, "nama": one.nama, "alias": list(one.alias)} for one in self.unit],
+            "deret": [one.to_dict() for one in self.deret],
+            "ganda": [one.to_dict() for one in self.ganda],
+            "tanpa_naskah": dict(self.tanpa_naskah),
+        }
+
+    def list_warnings(self) -> list[str]:
+        """Return what an administrator should act on."""
+        warnings = [f"{one}. Naskahnya tidak diubah; koreksi memberi nomor baru" for one in self.ganda]
+        if self.tanpa_naskah:
+            warnings.append(
+                f"{sum(self.tanpa_naskah.values())} nomor dari versi lama tercatat tanpa naskahnya (kasus "
+                f"{', '.join(self.tanpa_naskah)}). Bila sudah terbit, daftarkan aslinya: "
+                "`pbj run KASUS --final --out FOLDER-LAMA` dengan kantor atau register ini"
+            )
+        return warnings
+
+
+def report_series(office: Office) -> SeriesReport:
+    """Return the state of the series under the office's current profile."""
+    with office.store.reading() as kept:
+        roster = Roster.load(kept.connection)
+        if not office.is_example:
+            roster.apply_profile(office.profile)
+        book = SeriesBook(kept.connection, roster)
+        names = {unit: roster.list_names(unit) for unit in sorted({name.unit for name in roster.names.values()})}
+        units = tuple(Unit(unit, first, tuple(others)) for unit, (first, *others) in names.items())
+        return SeriesReport(units, book.list_series(), book.find_duplicates(), book.count_missing_originals())
+
+
+def continue_series(
+    office: Office, number: int, who: str, when: datetime, year: int | None, unit: str | None, paper: str | None
+) -> None:
+    """Make ``number`` the next one of the matching series. Raises InputError."""
+    year = when.year if year is None else year
+    _check_range("berikut", number, 1, LARGEST)
+    _check_range("tahun", year, *YEARS)
+    if paper is not None and paper not in (papers := office.templates.fields.papers):
+        message, remedy = f"naskah `{paper}` tidak dikenal", nearest(paper, list(papers))
+        raise InputError.of(message, path="naskah", remedy=remedy, kode="nilai-tidak-dikenal")
+    with _edit(office) as book:
+        name = None if unit is None else _find_current_name(book.roster, unit)
+        last = max((one.terakhir for one in book.list_series() if astuple(one)[:3] == (name, paper, year)), default=0)
+        if number <= last:
+            message, expected = f"deret ini sudah sampai nomor {last}", f"paling kecil {last + 1}"
+            raise InputError.of(message, path="berikut", expected=expected, kode="nomor-sudah-dipakai")
+        book.set_start(name, paper, year, number, who, when)
+
+
+def add_unit_name(office: Office, unit: str, name: str, *, rename: bool) -> None:
+    """Give a unit or the office an alias or a new name; a series under that name is merged in. Raises InputError."""
+    from pbj_rules.office.unit_names import write_unit_name
+
+    name = " ".join(parse_shape(LINE, Node(name), None).split())
+    if not fold_name(name):
+        raise InputError.of("nama ini tidak memuat huruf", path="nama", expected="nama perangkat daerah")
+    with _edit(office) as book:
+        roster, profile = book.roster, office.profile
+        current = _find_current_name(roster, unit)
+        own, other = roster.add(current), roster.add(name)
+        listed = {roster.find(one): one for one in (*profile.perangkat_daerah, profile.kantor.nama)}
+        if other != own and other in listed:
+            message = f"“{name}” sudah menjadi nama {listed[other]} dalam profil"
+            remedy = f"bila keduanya sama, jadikan “{current}” aliasnya; profil hanya boleh memuat salah satunya"
+            raise InputError.of(message, path="nama", remedy=remedy, kode="nama-unit-sudah-dipakai")
+        roster.merge(other, own)
+        if rename:
+            roster.set_current(evolve(roster.names[fold_name(current)], kunci=fold_name(name), nama=name, utama=True))
+        update_roster(book.connection, roster)
+        # Last, and under the store's lock. If the commit fails, the next issue reads the same from the profile.
+        if own in listed:
+            write_unit_name(office, roster.list_names(own), name, rename=rename)
+
+
+def waive_originals(office: Office, case: str, who: str, when: datetime) -> None:
+    """Let a case whose old papers are lost issue new text under their numbers. Raises InputError."""
+    with _edit(office) as book:
+        if case not in (cases := book.count_missing_originals()):
+            message, remedy = f"kasus `{case}` tidak mempunyai nomor lama tanpa naskah", nearest(case, list(cases))
+            raise InputError.of(message, path="kasus", remedy=remedy, kode="nilai-tidak-dikenal")
+        book.waive_originals(case, who, when)
+
+
+@contextmanager
+def _edit(office: Office) -> Iterator[SeriesBook]:
+    if not office.keeps_numbers:
+        remedy = "buat kantor dengan `pbj init FOLDER`"
+        raise InputError.of("kantor contoh tidak menyimpan nomor", remedy=remedy, kode="kantor-tidak-ditemukan")
+    with office.store.writing() as kept:
+        # A register that is named without its profile must not take on the example's names.
+        roster = Roster.load(kept.connection) if office.is_example else sync_profile(kept.connection, office.profile)
+        yield SeriesBook(kept.connection, roster)
+
+
+def _find_current_name(roster: Roster, name: str) -> str:
+    unit = roster.find(name)
+    if unit is None:
+        remedy = nearest(name, [one.nama for one in roster.names.values()]) or "tambahkan dulu pada profil"
+        raise InputError.of(f"“{name}” tidak dikenal", path="unit", remedy=remedy, kode="nilai-tidak-dikenal")
+    return roster.list_names(unit)[0]
+
+
+def _check_range(path: str, value: int, least: int, most: int) -> None:
+    if type(value) is not int or not least <= value <= most:
+        raise InputError.of(f"{value} tidak dapat dipakai", path=path, expected=f"bilangan bulat {least} sampai {most}")
