@@ -58,6 +58,7 @@ nav:
       - kantor/penerbitan.md
       - kantor/ubah-templat.md
       - kantor/aturan.md
+      - kantor/aturan-paket.md
       - kantor/definisi.md
       - kantor/aturan-sendiri.md
       - kantor/nginx.md

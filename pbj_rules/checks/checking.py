@@ -104,7 +104,9 @@ class Checks:
     def _read(self) -> ReadChecks:
         """As an earlier run kept them, else read from the rules."""
         files = self.templates.field_files
-        key = make_key([b"pemeriksaan", self.regulation.versi.encode(), *(str(f).encode() for f in files), *files])
+        # Pinned rules borrow today's roles and case fields, which their digest does not cover.
+        rules = " ".join((self.regulation.versi, *self.regulation.peran, *self.regulation.isian_kasus))
+        key = make_key([b"pemeriksaan", rules.encode(), *(str(f).encode() for f in files), *files])
 
         def read() -> ReadChecks:
             from pbj_rules.checks.reading import read_checks

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import argparse
 import os
+import sys
 from collections.abc import Sequence
 from datetime import date
 from pathlib import Path
@@ -16,6 +17,7 @@ from pbj_rules.errors import InputError, Problem, collect_problems
 from pbj_rules.inputs import node_from_python
 from pbj_rules.inputs.shapes import Day, parse_shape
 from pbj_rules.office.model import RULES, Office
+from pbj_rules.office.prepared import PreparedCase
 from pbj_rules.regulation.in_force import IN_FORCE
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.support.resources import HEAD_NAME, LAYER_NAME
@@ -29,6 +31,7 @@ __all__ = [
     "holds_rules",
     "kind_of",
     "law_over",
+    "prepare_stored",
     "read_cases",
     "rules_of",
 ]
@@ -61,6 +64,22 @@ def read_cases(engine: Engine, files: Sequence[str]) -> list[Case]:
     if problems:
         raise InputError(problems)
     return cases
+
+
+def prepare_stored(office: Office, files: Sequence[str]) -> list[PreparedCase]:
+    """Prepare case files; one that names a stored package gets that package's rules. Raises as `read_cases` does."""
+    prepared: list[PreparedCase] = []
+    problems: list[Problem] = []
+    for file in files:
+        with collect_problems(problems):
+            pinned = office.pins.resolve_file(file) if office.keeps_numbers else office
+            if pinned is not office:
+                note = "paket ini tersimpan di kantor dan tetap memakai aturannya yang lama; pindahkan di halaman paket"
+                print(f"Catatan: {file}: {note}.", file=sys.stderr)
+            prepared.append(pinned.prepare(file))
+    if problems:
+        raise InputError(dict.fromkeys(problems))
+    return prepared
 
 
 def add_rules_options(command: Parser) -> None:

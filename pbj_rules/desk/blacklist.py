@@ -48,9 +48,10 @@ def _store_excerpts(office: Office) -> None:
         return
     with office.store.writing() as kept:
         for stored in kept.cases.all():
-            if derived_facts(office.engine.regulation, stored.file.get("sop", "")):
-                with suppress(InputError):  # a package that cannot be read has no decision to keep
-                    case = office.engine.read(Package(stored, office).file)
+            with suppress(InputError):  # a package that cannot be read has no decision to keep
+                pinned = office.pins.resolve(stored.rules, kept.snapshots)
+                if derived_facts(pinned.engine.regulation, stored.file.get("sop", "")):
+                    case = Package(stored, office).typed
                     kept.cases.change(stored, case, "Impor daftar hitam", datetime.now().astimezone())
 
 

@@ -15,7 +15,7 @@ from pbj_rules.regulation.vocabulary import Anomaly
 from pbj_rules.result import Keputusan, Perbedaan
 from pbj_rules.support.differences import differing
 
-__all__ = ["Consequences", "Decided", "consequences", "decisions"]
+__all__ = ["Consequences", "Decided", "compare_packages", "consequences", "decisions"]
 
 
 @frozen
@@ -92,7 +92,11 @@ class Consequences:
 
 def consequences(package: Package, other: Case) -> Consequences:
     """What changes if the case of a package becomes another."""
-    then = Package(evolve(package.stored, file=other.to_dict()), package.office)
+    return compare_packages(package, Package(evolve(package.stored, file=other.to_dict()), package.office))
+
+
+def compare_packages(package: Package, then: Package) -> Consequences:
+    """Return what differs between a package and the same with other values or rules."""
     before, after = (
         {(one.decision.id, one.visit): (one.title, one.outcome) for one in reversed(decisions(each))}
         for each in (package, then)
@@ -102,8 +106,9 @@ def consequences(package: Package, other: Case) -> Consequences:
         for _, was, becomes in differing(before, after)
     )
     gone, standing = [], []
+    produced = {(one.id, one.number): one for one in then.produced.values()}  # a name changes with a second of its kind
     for name, paper in package.produced.items():
-        made_then = then.produced.get(name)
+        made_then = produced.get((paper.id, paper.number))
         left = (paper.id, paper.number) in package.issued
         if made_then is None and not left:
             gone.append(package.called(name))

@@ -3,23 +3,29 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
+from contextlib import suppress
 from datetime import datetime
 from os import PathLike
 from typing import Any
 
-from attrs import evolve, frozen
+from attrs import evolve, field, frozen
 
 from pbj_rules.case.model import Case
+from pbj_rules.desk.impact import Impact, preview_impact
 from pbj_rules.desk.package import Package
 from pbj_rules.desk.questioning import asked_again
 from pbj_rules.documents.rendering import Paper
 from pbj_rules.errors import InputError, PbjError, Problem
+from pbj_rules.inputs import node_from_python
 from pbj_rules.inputs.places import values_at_places, with_values
+from pbj_rules.inputs.shapes import Text, parse_shape
 from pbj_rules.office.backup import Inventory, back_up
 from pbj_rules.office.model import Office
 from pbj_rules.store import Change, Kept, StoredCase
 
 __all__ = ["Desk", "StaleError", "UnknownPackageError"]
+
+_MOVED = "pindah-aturan"
 
 
 class UnknownPackageError(PbjError, LookupError):
@@ -35,13 +41,30 @@ class StaleError(PbjError):
 
 
 @frozen
+class _OfficeSource:
+    """Gives the office after pinning the packages that a release left in its store."""
+
+    get: Callable[[], Office]
+
+    def __call__(self) -> Office:
+        office = self.get()
+        with suppress(InputError):  # tried again next time; whatever needs the store or the rules reports it
+            office.pins.pin_release_packages()
+        return office
+
+
+def _wrap_source(get: Callable[[], Office]) -> Callable[[], Office]:
+    return get if isinstance(get, _OfficeSource) else _OfficeSource(get)
+
+
+@frozen
 class Desk:
     """``office``: gives the office as its files are now; ``now``: the clock, which nothing else here looks at.
 
     ``seen``: the revision that a change was made for; where there is another by now, it is refused with StaleError.
     """
 
-    office: Callable[[], Office]
+    office: Callable[[], Office] = field(converter=_wrap_source)
     now: Callable[[], datetime]
 
     def packages(self) -> tuple[Package, ...]:
@@ -68,9 +91,9 @@ class Desk:
     def begin(self, file: Mapping[str, Any], who: str) -> Package:
         """Takes in a case file. Raises InputError with all that is wrong with it."""
         office = self.office()
-        case = office.engine.read(file)
+        rules, case = office.pins.validate_current(), office.engine.read(file)
         with office.store.writing() as kept:
-            package = Package(kept.cases.begin(case, who, self.now()), office)
+            package = Package(kept.cases.begin(case, who, self.now(), kept.snapshots.save(rules)), office)
             package.prepared.validate()
             return package
 
@@ -113,7 +136,7 @@ class Desk:
             _refuse_changed_again(change, places, history)
             places |= {place: old for place, (old, _) in change.values.items()}
             before = with_values({}, {place: value for place, value in places.items() if value is not None})
-            case = office.engine.read(Package(evolve(stored, file=before), office).file)
+            case = Package(evolve(stored, file=before), office).typed
             return Package(kept.cases.change(stored, case, who, self.now(), undoes=change.revision), office)
 
     def issue(self, number: int, who: str, paper: str, seen: int | None = None) -> Paper:
@@ -124,8 +147,39 @@ class Desk:
             package, left = Package(stored, office), kept.numbers.issued_in(number)
             (made,) = package.prepared.issue([paper], kept.numbers)
             if kept.numbers.issued_in(number) != left:
-                kept.cases.change(stored, office.engine.read(package.file), who, self.now(), issued=paper)
+                kept.cases.change(stored, package.typed, who, self.now(), issued=paper)
             return made
+
+    def preview_rules(self, number: int) -> Impact:
+        """Return what the office's current rules would change in a package. Raises RuleError if they are invalid."""
+        package = self.package(number)
+        package.home.pins.validate_current()
+        return preview_impact(package, package.home)
+
+    def move_rules(
+        self, number: int, who: str, reason: str, seen: int | None = None, *, to: str | None = None
+    ) -> Package:
+        """Move a package to the office's current rules and record it. Values that they do not know are removed.
+
+        Raises:
+            InputError: The reason is empty, or the rules cannot take the package.
+            StaleError: The rules are no longer ``to``, the digest of the preview.
+        """
+        reason = parse_shape(Text(longest=1_000), node_from_python(reason.strip()), None, path="alasan")
+        office = self.office()
+        rules = office.pins.validate_current()
+        with office.store.writing() as kept:
+            stored = _found(kept, number, seen)
+            if to not in (None, rules.digest):
+                raise StaleError
+            if stored.rules != rules.digest:
+                impact = preview_impact(Package(stored, office), office)
+                if impact.obstacles:
+                    raise InputError(impact.obstacles)
+                kept.snapshots.pin(number, rules)
+                moved, case, details = evolve(stored, rules=rules.digest), impact.after.typed, impact.summarize()
+                stored = kept.cases.change(moved, case, who, self.now(), act=_MOVED, reason=reason, details=details)
+            return Package(stored, office)
 
     def _change(self, number: int, who: str, seen: int | None, change: Callable[[Package], Case]) -> Package:
         """Changes the package as it stands when this writer has the turn."""
@@ -153,9 +207,11 @@ def _found(kept: Kept, number: int, seen: int | None = None) -> StoredCase:
 
 
 def _to_undo(history: Sequence[Change], who: str) -> Change:
-    """How a package began, and a paper that left, are not taken back."""
+    """How a package began, a paper that left, and all before a move to other rules are not taken back."""
     undone = {change.undoes for change in history}
     for change in history[:-1]:
+        if change.act == _MOVED:
+            break
         if change.who == who and change.values and change.undoes is None and change.revision not in undone:
             return change
     raise InputError.of("belum ada yang dapat diurungkan", kode="tidak-ada-yang-diurungkan")

@@ -15,6 +15,7 @@ from pbj_rules.importing.incoming import Record
 from pbj_rules.importing.matching import Arrival, Row, identify_bidder, identify_package, match_rows
 from pbj_rules.importing.targets import BIDDERS_PLACE
 from pbj_rules.inputs.places import value_at
+from pbj_rules.office.model import Office
 from pbj_rules.store import StoredCase
 
 __all__ = ["Arrival", "Importing"]
@@ -30,6 +31,10 @@ class Importing:
     desk: Desk
     place: str
     package: int | None = None
+
+    def office(self) -> Office:
+        """Return the office under the rules that its rows must fit."""
+        return self.desk.office() if self.package is None else self.desk.package(self.package).office
 
     def beginning(self) -> Mapping[str, Any]:
         """The file that its rows are for; a package from a table begins today, at the first SOP."""
@@ -65,6 +70,7 @@ class Importing:
     def _begin(self, records: Sequence[Record], who: str, known_too: bool) -> None:
         """Reads new cases before it keeps others from writing; where packages changed meanwhile, it looks again."""
         office = self.desk.office()
+        rules = office.pins.validate_current()
         while True:
             with office.store.reading() as kept:
                 there = _there(kept.cases.all())
@@ -75,9 +81,10 @@ class Importing:
                 if _there(stored) != there:
                     continue
                 for start in range(0, len(new), _BATCH):
-                    kept.cases.begin_all(new[start : start + _BATCH], who, self.desk.now())
+                    kept.cases.begin_all(new[start : start + _BATCH], who, self.desk.now(), kept.snapshots.save(rules))
                 for at, package in arrival.changed.items() if known_too else ():
-                    case = office.engine.read({**stored[at].file, "paket": package})
+                    engine = office.pins.resolve(stored[at].rules, kept.snapshots).engine
+                    case = engine.read({**stored[at].file, "paket": package})
                     kept.cases.change(stored[at], case, who, self.desk.now())
                 return
 

@@ -16,7 +16,7 @@ from pbj_rules.documents import IssuedPaper
 from pbj_rules.documents.production import Production
 from pbj_rules.documents.rendering import Rendered
 from pbj_rules.engine import Engine
-from pbj_rules.errors import Problem
+from pbj_rules.errors import InputError, Problem
 from pbj_rules.evaluation.blacklist_excerpt import protect_answer
 from pbj_rules.evaluation.question import Question
 from pbj_rules.explanation.short_names import ShortNames
@@ -57,14 +57,29 @@ class PaperState:
 
 @frozen
 class Package:
-    """A stored case, read under the rules of its office as they are now.
+    """A stored case, read under the rules that it is pinned to.
 
-    ``read``: what its file says, for whoever has just read it.
+    ``home``: its office with today's rules. ``read``: what its file says, for whoever has just read it.
     """
 
     stored: StoredCase
-    office: Office
+    home: Office = field(alias="office")
     _read: Case | None = field(default=None, eq=False, repr=False)
+
+    @cached_property
+    def office(self) -> Office:
+        """Its office under its own rules. Raises InputError if their stored copy is damaged."""
+        return self.home.pins.resolve(self.stored.rules)
+
+    @property
+    def has_newer_rules(self) -> bool:
+        """Whether the office's rules for this package differ from its own in more than comments and layout."""
+        if self.office is self.home or self.home.rule_problems:
+            return False
+        try:
+            return self.home.engine.ruling(self.typed).regulation.versi != self.regulation.versi
+        except InputError:  # there is nothing that it could move to
+            return False
 
     @property
     def file(self) -> Mapping[str, Any]:
@@ -75,8 +90,17 @@ class Package:
     @cached_property
     def prepared(self) -> PreparedCase:
         """Its case, ready for papers. Raises InputError where the rules no longer take its file."""
-        case = self._read or self.office.engine.read(self.file)
-        return self.office.prepare(case, _result_of(self.office.engine, case.ruled))
+        return self.office.prepare(self.typed, self.evaluated)
+
+    @cached_property
+    def typed(self) -> Case:
+        """Its case as it was entered. Raises as `prepared` does."""
+        return self._read or self.office.engine.read(self.file)
+
+    @cached_property
+    def evaluated(self) -> Result:
+        """Its result without the checks."""
+        return _result_of(self.office.engine, self.typed.ruled)
 
     @cached_property
     def faults(self) -> tuple[Problem, ...]:
@@ -136,7 +160,7 @@ class Package:
     @cached_property
     def left(self) -> tuple[IssuedPaper, ...]:
         """The papers that left, in that order."""
-        with self.office.store.reading() as kept:
+        with self.home.store.reading() as kept:
             return kept.numbers.issued_in(self.stored.id)
 
     @property
@@ -197,6 +221,7 @@ class Package:
             "pertanyaan": [question.to_dict() for question in self.questions],
             "naskah": [self._describe_paper(one) for one in self.papers],
             "revisi": self.stored.revision,
+            "aturan": {"sidik": self.stored.rules, "ada_yang_baru": self.has_newer_rules},
         }
 
 

@@ -400,7 +400,7 @@ class CaseValues:
     def _known(self, of: str, names: tuple[str, ...], values: Mapping[str, Any]) -> dict[str, Any]:
         found: dict[str, Any] = {}
         for name in names:
-            value = values.get(name)
+            value = values.get(name, self.fields.substitutes.get((of, name)))
             if value is None:
                 value = self.blanks.blank(f"{of}.{name}", name.replace("_", " "))
             elif isinstance(value, tuple | list):

@@ -227,6 +227,8 @@ class Fields:
     papers: Mapping[str, PaperFields] = field(factory=dict)
     # What cases hold besides the usual, by part: of the package, or of something that only this regulation knows.
     case_parts: Mapping[str, tuple[Entry, ...]] = field(factory=dict)
+    # What papers print for the names that a package's older rules lack, by kind and name: ("parameter", "x").
+    substitutes: Mapping[tuple[str, str], Any] = field(factory=dict)
     # The papers that a template may cite by number and day, by their variables.
     citable: Mapping[str, str] = field(init=False)
 

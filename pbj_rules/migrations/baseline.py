@@ -1,6 +1,7 @@
 """What an earlier release shipped, to tell a user's edits from plain copies.
 
 ``<release>.zip`` holds its YAML files whole and the SHA-256 of the others; tests/releases/fixtures.py writes it.
+Under ``peraturan/`` are all rule files of a release whose stored packages have no copy of their own.
 """
 
 from __future__ import annotations

@@ -17,7 +17,7 @@ from typing import TYPE_CHECKING, Any, Final
 
 from attrs import evolve, field, frozen
 
-from pbj_rules.errors import InputError, RuleError
+from pbj_rules.errors import InputError, Problem, RuleError
 from pbj_rules.office.layout import BLACKLIST, PROFILE, RULES, STORE, is_office, list_sources
 from pbj_rules.office.prepared import PreparedCase
 from pbj_rules.support.cache import get_or_build, make_key
@@ -43,9 +43,11 @@ if TYPE_CHECKING:  # else imported where they are used: most commands need few o
     from pbj_rules.engine import Engine
     from pbj_rules.explanation.departures import Departures
     from pbj_rules.fields.template_folder import TemplateFolder
+    from pbj_rules.office.pins import Pins
     from pbj_rules.regulation.calendar import Calendar
     from pbj_rules.regulation.library import Library
     from pbj_rules.regulation.model import Regulation
+    from pbj_rules.regulation.snapshot import RuleSnapshot
     from pbj_rules.result import Pemeriksaan, Result
     from pbj_rules.sanctions.blacklist import Blacklist
     from pbj_rules.schedule import Schedule
@@ -123,7 +125,7 @@ class Office:
             return self._given_profile.templates
         if self.folder is None:
             return SHIPPED
-        rules = self._asked.regulation if self.rules is not None else None
+        rules = self._asked.regulation if self.own_rule_files else None
         return TemplateFolder(templates_directory(), self.folder, rules)
 
     @cached_property
@@ -174,7 +176,7 @@ class Office:
         """The engine before it knows any paper."""
         from pbj_rules.engine import Engine
 
-        return _shipped_engine() if self.rules is None else Engine.of(self.library)
+        return Engine.of(self.library) if self.own_rule_files else _shipped_engine()
 
     def with_papers(self, engine: Engine) -> Engine:
         """Return a copy of ``engine`` with this office's templates, fields and blacklist."""
@@ -283,6 +285,35 @@ class Office:
         over = () if self.stands_alone else (self.rules,)
         return Library((folder for folder, *_ in self.regulations), over, beside=shipped_regulations())
 
+    @cached_property
+    def own_rule_files(self) -> Mapping[str, bytes]:
+        """The content of its own rule files when the engine was loaded."""
+        if (folder := self.rules) is None:
+            return {}
+        from pbj_rules.regulation.snapshot import read_rule_files
+
+        return read_rule_files(folder)
+
+    @cached_property
+    def snapshot(self) -> RuleSnapshot:
+        """All its rule files, as new packages are pinned to them. Raises RuleError for invalid rules."""
+        from pbj_rules.regulation.snapshot import RuleSnapshot, read_shipped_rules
+
+        _ = self._asked  # load now, so that engine and snapshot come from the same files
+        return RuleSnapshot.of(read_shipped_rules(), self.own_rule_files)
+
+    @cached_property
+    def pins(self) -> Pins:
+        """The earlier rules that its stored packages keep."""
+        from pbj_rules.office.pins import Pins
+
+        return Pins(self)
+
+    @property
+    def rule_problems(self) -> tuple[Problem, ...]:
+        """Why it runs on stored rules in place of its files; empty unless `Offices` recovered it."""
+        return ()
+
     def law_over(self, regulation: Regulation, day: date) -> tuple[str, ...]:
         """Return the id of the national law over a regulation on a date, or an empty tuple."""
         from pbj_rules.regulation.library import in_force
@@ -381,10 +412,12 @@ class Offices(Mapping[str, Office]):
     Args:
         folder: The parent folder.
         register: A shared store, in place of one per office.
+        recover: While rule files are invalid, return the office under its latest stored rules, so that a `Desk` can
+            go on with its packages.
     """
 
-    def __init__(self, folder: str | PathLike[str], *, register: str | None = None) -> None:
-        self._home, self._register = Path(folder), register
+    def __init__(self, folder: str | PathLike[str], *, register: str | None = None, recover: bool = False) -> None:
+        self._home, self._register, self._recover = Path(folder), register, recover
         self._opened: dict[str, tuple[_Stamps, Office]] = {}
         self._turns: dict[str, Lock] = {}
 
@@ -417,7 +450,12 @@ class Offices(Mapping[str, Office]):
                 if office is not None and stamps == now:
                     return office
                 office = Office.open(self._home / name, register=self._register)
-                _read_whole(office)
+                try:
+                    _read_whole(office)
+                except InputError as error:
+                    if not self._recover:
+                        raise
+                    office = office.pins.recover(error)
                 self._opened[name] = now, office  # and look again: a file may have changed meanwhile
         finally:
             if taken:
@@ -428,7 +466,7 @@ class Offices(Mapping[str, Office]):
 
 def _read_whole(office: Office) -> None:
     """Reads now what an office would else read later, when its files may be others."""
-    _ = office.profile
+    _ = office.profile, office.snapshot
     for regulation in () if office.stands_alone else office.engine.regulations:
         with suppress(RuleError):  # a case that chooses it is told
             _ = office.engine.regulations[regulation]

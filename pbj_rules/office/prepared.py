@@ -134,7 +134,7 @@ class PreparedCase:
         """Return final papers numbered by a register that is already open; without one the case states the numbers."""
         from pbj_rules.documents.rendering import rendered_papers
 
-        now = self._refresh()
+        now = self._apply_pin(numbers)._refresh()
         made = rendered_papers(
             now.case, now.result, now.profile, only=only, final=True, numbers=numbers, originals=originals
         )
@@ -194,6 +194,13 @@ class PreparedCase:
     @cached_property
     def _current(self) -> Result:
         return self.office.engine.evaluate(self.typed, perbedaan=True)
+
+    def _apply_pin(self, numbers: NumberSource | None) -> PreparedCase:
+        """A stored package is issued under its own rules, whichever route brings its file."""
+        if not hasattr(numbers, "connection"):  # no store, so spare its imports
+            return self
+        office = self.office.pins.resolve_issuing(self.typed.kasus, numbers)
+        return self if office is self.office else office.prepare(self.typed.to_dict())
 
     def _refresh(self) -> PreparedCase:
         """Drop a result that the caller kept from before a change, or from another case.

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime
 from typing import Any, Final
 
-from attrs import frozen
+from attrs import evolve, field, frozen
 from sqlalchemy import Connection, delete, func, insert, select, update
 
 from pbj_rules.case.model import Case
@@ -14,7 +14,7 @@ from pbj_rules.documents.letters import Package
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import values_at_places
 from pbj_rules.store.numbers import Numbering
-from pbj_rules.store.tables import CASES, FILES, HISTORY, ISSUED, SUMMARIES
+from pbj_rules.store.tables import ACTS, CASES, FILES, HISTORY, ISSUED, PINS, SUMMARIES
 from pbj_rules.support.differences import differing
 
 __all__ = ["CaseFiles", "Change", "StoredCase"]
@@ -22,11 +22,15 @@ __all__ = ["CaseFiles", "Change", "StoredCase"]
 
 @frozen
 class StoredCase:
-    """A case as it stands. ``revision``: how often it was changed, its beginning included."""
+    """A case as it stands. ``revision``: how often it was changed, its beginning included.
+
+    ``rules``: the digest of the snapshot that it is pinned to; empty for a package of a release until it is pinned.
+    """
 
     id: int
     file: Mapping[str, Any]
     revision: int
+    rules: str = ""
 
 
 @frozen
@@ -34,6 +38,7 @@ class Change:
     """What somebody changed: by place, what stood there and what stands there since; None is nothing.
 
     ``issued``: the paper that left with it, as `--only` names it; ``undoes``: the revision that it took back.
+    ``act``: the id of a recorded act, with its ``details``, of which ``ringkasan`` is a sentence for people.
     """
 
     revision: int
@@ -42,6 +47,10 @@ class Change:
     values: Mapping[str, tuple[Any, Any]]
     issued: str = ""
     undoes: int | None = None
+    act: str = ""
+    reason: str = ""
+    acting_for: str = ""
+    details: Mapping[str, Any] = field(factory=dict)
 
 
 _BEYOND: Final = 2**31  # the first id that no column holds; anybody may type one into an address
@@ -53,16 +62,16 @@ class CaseFiles:
 
     connection: Connection
 
-    def begin(self, case: Case, who: str, when: datetime) -> StoredCase:
+    def begin(self, case: Case, who: str, when: datetime, rules: str = "") -> StoredCase:
         """Takes a case in, with the papers that it issued before. Raises InputError for a name that another has."""
-        return self.begin_all([case], who, when)[0]
+        return self.begin_all([case], who, when, rules)[0]
 
-    def begin_all(self, cases: Sequence[Case], who: str, when: datetime) -> tuple[StoredCase, ...]:
+    def begin_all(self, cases: Sequence[Case], who: str, when: datetime, rules: str = "") -> tuple[StoredCase, ...]:
         """The same for many at once, whose names differ."""
         if not cases:
             return ()
         rows = Numbering(self.connection).rows_of({case.kasus: Package.of(case) for case in cases})
-        begun = tuple(StoredCase(rows[case.kasus], case.to_dict(), 1) for case in cases)
+        begun = tuple(StoredCase(rows[case.kasus], case.to_dict(), 1, rules) for case in cases)
         there = set(self.connection.scalars(select(FILES.c.kasus).where(FILES.c.kasus.in_(rows.values()))))
         if taken := [problem for name, row in rows.items() if row in there for problem in _name_taken(name).problems]:
             raise InputError(taken)
@@ -71,6 +80,8 @@ class CaseFiles:
         history = [_changed(one, new, who, when) for one, new in zip(begun, values, strict=True)]
         self.connection.execute(insert(FILES), files)
         self.connection.execute(insert(HISTORY), history)
+        if rules:
+            self.connection.execute(insert(PINS), [{"kasus": one.id, "aturan": rules} for one in begun])
         return begun
 
     def change(
@@ -82,20 +93,49 @@ class CaseFiles:
         *,
         issued: str = "",
         undoes: int | None = None,
+        act: str = "",
+        reason: str = "",
+        acting_for: str = "",
+        details: Mapping[str, Any] | None = None,
     ) -> StoredCase:
         """Writes down what a case is from now on, or that a paper left; nothing where all stays as it was."""
         file = case.to_dict()
         before = dict(values_at_places(stored.file, beside=file))
         after = dict(values_at_places(file, beside=stored.file))
         values = {place: (old, new) for place, old, new in differing(before, after)}
-        if not values and not issued:
+        if not values and not issued and not act:
             return stored
         if not all(place.startswith("isian.") for place in values):  # no paper says what a case is called
             self._name(stored.id, case)
-        now = StoredCase(stored.id, file, stored.revision + 1)
+        now = evolve(stored, file=file, revision=stored.revision + 1)
         self.connection.execute(insert(HISTORY), _changed(now, values, who, when, issued, undoes))
+        self._write_act(now, act, reason, acting_for, details)
         self.connection.execute(update(FILES).where(FILES.c.kasus == now.id).values(revisi=now.revision, isi=file))
         return now
+
+    def record(
+        self,
+        stored: StoredCase,
+        who: str,
+        when: datetime,
+        act: str,
+        reason: str = "",
+        acting_for: str = "",
+        details: Mapping[str, Any] | None = None,
+    ) -> StoredCase:
+        """Record an act that changes no value, as a revision of its own."""
+        now = evolve(stored, revision=stored.revision + 1)
+        self.connection.execute(insert(HISTORY), _changed(now, {}, who, when))
+        self._write_act(now, act, reason, acting_for, details)
+        self.connection.execute(update(FILES).where(FILES.c.kasus == now.id).values(revisi=now.revision))
+        return now
+
+    def _write_act(
+        self, now: StoredCase, act: str, reason: str, acting_for: str, details: Mapping[str, Any] | None
+    ) -> None:
+        row = {"jenis": act, "alasan": reason, "atas_nama": acting_for, "rincian": dict(details or {})}
+        if any(row.values()):
+            self.connection.execute(insert(ACTS), {"kasus": now.id, "revisi": now.revision, **row})
 
     def case(self, case: int) -> StoredCase | None:
         """A case by its id."""
@@ -126,6 +166,8 @@ class CaseFiles:
         """All that changed in a case, the latest first."""
         of = HISTORY.c
         wanted = select(HISTORY).where(of.kasus == case).order_by(of.revisi.desc())
+        rows = self.connection.execute(select(ACTS).where(ACTS.c.kasus == case))
+        acts = {row.revisi: (row.jenis, row.alasan, row.atas_nama, row.rincian) for row in rows}
         return tuple(
             Change(
                 row.revisi,
@@ -134,13 +176,15 @@ class CaseFiles:
                 {place: (old, new) for place, (old, new) in row.perubahan.items()},
                 row.terbit,
                 row.membatalkan,
+                *acts.get(row.revisi, ("", "", "", {})),
             )
             for row in self.connection.execute(wanted)
         )
 
     def _cases(self, *conditions: Any) -> Iterator[StoredCase]:
-        rows = self.connection.execute(select(FILES).where(*conditions).order_by(FILES.c.kasus.desc()))
-        return (StoredCase(row.kasus, row.isi, row.revisi) for row in rows)
+        pinned = select(FILES, PINS.c.aturan).outerjoin(PINS, PINS.c.kasus == FILES.c.kasus)
+        rows = self.connection.execute(pinned.where(*conditions).order_by(FILES.c.kasus.desc()))
+        return (StoredCase(row.kasus, row.isi, row.revisi, row.aturan or "") for row in rows)
 
     def _name(self, row: int, case: Case) -> None:
         """A case may be renamed, and what it is about put right: its numbers and papers stay its own."""

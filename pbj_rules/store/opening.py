@@ -19,6 +19,7 @@ from pbj_rules.store.faults import missing_store, saying
 from pbj_rules.store.numbers import GivenNumber, Numbering
 from pbj_rules.store.people import People
 from pbj_rules.store.signoffs import SignOffs
+from pbj_rules.store.snapshots import Snapshots
 from pbj_rules.store.upgrading import is_current, upgrade
 
 __all__ = ["CHECKSUMS", "Kept", "Store"]
@@ -51,6 +52,10 @@ class Kept:
     @property
     def signoffs(self) -> SignOffs:
         return SignOffs(self.connection)
+
+    @property
+    def snapshots(self) -> Snapshots:
+        return Snapshots(self.connection)
 
 
 @frozen

@@ -20,6 +20,7 @@ from sqlalchemy import (
 )
 
 __all__ = [
+    "ACTS",
     "CASES",
     "FILES",
     "HISTORY",
@@ -28,8 +29,11 @@ __all__ = [
     "LAYOUT",
     "NUMBERS",
     "PEOPLE",
+    "PINS",
     "PRINTED",
+    "RULE_FILES",
     "SIGNOFFS",
+    "SNAPSHOTS",
     "STARTS",
     "SUMMARIES",
     "TABLES",
@@ -157,6 +161,35 @@ SUMMARIES: Final = Table(
     Column("kasus", ForeignKey(CASES.c.id), primary_key=True),
     Column("dasar", Text, nullable=False),
     Column("isi", JSON, nullable=False),
+)
+# What a revision of the history was beyond its values: the act, its reason, and for whom it was done.
+ACTS: Final = Table(
+    "tindakan",
+    TABLES,
+    Column("kasus", ForeignKey(CASES.c.id), primary_key=True),
+    Column("revisi", Integer, primary_key=True, autoincrement=False),
+    Column("jenis", Text, nullable=False),
+    Column("alasan", Text, nullable=False),
+    Column("atas_nama", Text, nullable=False),
+    Column("rincian", JSON, nullable=False),
+)
+# Rule files, compressed with zlib, by their SHA-256; snapshots, which list them by name; and each package's snapshot.
+RULE_FILES: Final = Table(
+    "berkas_aturan", TABLES, Column("sidik", Text, primary_key=True), Column("isi", LargeBinary, nullable=False)
+)
+SNAPSHOTS: Final = Table(
+    "aturan",
+    TABLES,
+    Column("id", Integer, primary_key=True),
+    Column("sidik", Text, nullable=False, unique=True),
+    Column("skema", Text, nullable=False),
+    Column("berkas", JSON, nullable=False),
+)
+PINS: Final = Table(
+    "aturan_kasus",
+    TABLES,
+    Column("kasus", ForeignKey(CASES.c.id), primary_key=True),
+    Column("aturan", ForeignKey(SNAPSHOTS.c.sidik), nullable=False),
 )
 # Legal reviews that were signed. `dasar`: what each rested on; where that is no longer so, it has lapsed.
 SIGNOFFS: Final = Table(

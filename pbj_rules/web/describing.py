@@ -44,6 +44,7 @@ _PACKAGE: Final = _object(
         "pertanyaan": _named("pertanyaan"),
         "naskah": {"type": "array", "items": _object(_PAPER, tak_terperiksa=_SKIPPED)},
         "revisi": {"type": "integer"},
+        "aturan": _object({"sidik": _TEXT, "ada_yang_baru": {"type": "boolean"}}),
     }
 )
 

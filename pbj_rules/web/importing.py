@@ -129,7 +129,7 @@ def _case_file(request: Request, who: str, desk: Desk, name: str, content: bytes
 
 
 def _choosing(request: Request, into: Importing, error: InputError | None = None, came: int = 0) -> Response:
-    target = target_named(into.desk.office(), into.place)
+    target = target_named(into.office(), into.place)
     wrong = error.problems if error is not None else ()
     limits = f"{angka(row_limit(target))} baris dan {_MEGABYTES} MB"
     suffixes = [suffix for suffix in SUFFIXES if suffix != ".parquet" or find_spec("pyarrow")]
@@ -138,7 +138,7 @@ def _choosing(request: Request, into: Importing, error: InputError | None = None
 
 
 def _brought(request: Request, who: str, into: Importing, sent: Sent) -> Response:
-    office, file, account = into.desk.office(), into.beginning(), Account()
+    office, file, account = into.office(), into.beginning(), Account()
     target = target_named(office, into.place)
     headings = Headings(office.folder, target)
     try:

@@ -48,6 +48,7 @@ def page(request: Request, name: str, status: int = 200, /, **values: Any) -> HT
     """A page. Every one knows the office, its own address and who reads it."""
     office = request.app.state.desk.office()
     known = {"kantor": office.profile.kantor.nama, "alamat": request.url.path, "saya": request.state.person}
+    known["aturan_rusak"] = office.rule_problems
     return HTMLResponse(rendered(name, **known, **values), status)
 
 

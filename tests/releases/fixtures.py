@@ -25,10 +25,14 @@ def write_baseline(release, checkout):
     templates = checkout / "doc_templates"
     files = {f"templat/{file.relative_to(templates).as_posix()}": file for file in sorted(templates.rglob("*.*"))}
     files["aturan/pemeriksaan.yaml"] = checkout / "rules" / PERBUP / "pemeriksaan.yaml"
+    if release == "0be4d61":  # it stored packages without their rules
+        rules = (file for file in sorted(checkout.glob("rules/*/*")) if file.suffix in (".yaml", ".txt"))
+        files |= {f"peraturan/{file.parent.name}/{file.name}": file for file in rules}
     with ZipFile(HERE.parents[1] / "pbj_rules" / "migrations" / f"{release}.zip", "w") as archive:
         for name, file in files.items():
             if file.is_file() and "/profil/" not in name:
-                content = file.read_bytes() if file.suffix == ".yaml" else sha256(file.read_bytes()).hexdigest()
+                is_whole = file.suffix == ".yaml" or name.startswith("peraturan/")
+                content = file.read_bytes() if is_whole else sha256(file.read_bytes()).hexdigest()
                 archive.writestr(ZipInfo(name), content, ZIP_DEFLATED)
 
 

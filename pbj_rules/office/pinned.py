@@ -1,0 +1,231 @@
+"""An office under the rules of a snapshot, with today's templates, profile and store.
+
+Decisions, questions and checks come from the snapshot alone. Templates and profile may use names that it lacks, or
+lack names that it uses; this module bridges the two.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
+from functools import cached_property
+from typing import TYPE_CHECKING, Any
+
+import attrs
+from attrs import evolve, field, frozen
+
+from pbj_rules.case.model import Case
+from pbj_rules.checks.checking import Checks
+from pbj_rules.checks.trees import ReadChecks
+from pbj_rules.checks.values import CaseValues
+from pbj_rules.documents.profile import Profile
+from pbj_rules.engine import Engine
+from pbj_rules.errors import InputError, Problem, RuleError
+from pbj_rules.fields.blanks import Withheld
+from pbj_rules.fields.declared import Fields
+from pbj_rules.fields.template_folder import TemplateFolder
+from pbj_rules.office.model import Office
+from pbj_rules.regulation.library import Library, shipped_regulations
+from pbj_rules.regulation.model import Regulation
+from pbj_rules.regulation.snapshot import RuleSnapshot, SnapshotLibrary
+from pbj_rules.result import Pemeriksaan
+from pbj_rules.support.resources import default_profile, templates_directory
+
+if TYPE_CHECKING:
+    from pbj_rules.sanctions.blacklist import Blacklist
+    from pbj_rules.store import Store
+
+__all__ = ["PinnedOffice"]
+
+
+@frozen
+class PinnedOffice(Office):
+    """The office ``home`` under the rules ``pinned``. ``problems``: set where it stands in for broken rule files."""
+
+    home: Office = field(kw_only=True, repr=False)
+    pinned: RuleSnapshot = field(kw_only=True)
+    problems: tuple[Problem, ...] = field(kw_only=True, default=())
+
+    @classmethod
+    def of(cls, home: Office, snapshot: RuleSnapshot, problems: tuple[Problem, ...] = ()) -> PinnedOffice:
+        """Return ``home`` under any snapshot, stored or only proposed."""
+        given = {item.alias: getattr(home, item.name) for item in attrs.fields(Office) if item.init}
+        return cls(**(given | {"given_engine": None}), home=home, pinned=snapshot, problems=problems)
+
+    @property
+    def snapshot(self) -> RuleSnapshot:
+        return self.pinned
+
+    @property
+    def rule_problems(self) -> tuple[Problem, ...]:
+        return self.problems
+
+    @property
+    def store(self) -> Store:
+        return self.home.store
+
+    @property
+    def current_blacklist(self) -> Blacklist | None:
+        return self.home.current_blacklist
+
+    @cached_property
+    def library(self) -> Library:
+        return _WidenedLibrary(self.pinned, self._today)
+
+    @cached_property
+    def _asked(self) -> Engine:
+        return Engine.of(self.library)
+
+    @cached_property
+    def _today(self) -> Mapping[str, Regulation]:
+        """The regulations that templates and profile are written for."""
+        try:
+            return self.home._asked.regulations
+        except InputError:
+            return shipped_regulations()
+
+    @cached_property
+    def templates(self) -> TemplateFolder:
+        try:
+            base = self.home.templates
+        except InputError:
+            base = TemplateFolder(templates_directory(), self.folder)
+        rules = self._asked.regulation
+        is_extended = self.pinned.has_own or base.rules is not None or rules.isian_kasus
+        fields = base.fields.under(rules) if is_extended else base.fields
+        adapted = _adapt_fields(fields, self.library, self._today)
+        return _PinnedTemplates(base.place, base.own, rules, base.shipped, adapted=adapted)
+
+    @cached_property
+    def profile(self) -> Profile:
+        try:
+            return evolve(self.home.profile, templates=self.templates)
+        except InputError:  # it may name a role that only the pinned rules have
+            return Profile.from_file(self._profile_file, self.templates, default_profile())
+
+    def checks(self, regulation: Regulation) -> Checks:
+        if regulation.id not in self._checks:
+            self._checks[regulation.id] = _PinnedChecks(regulation, self.templates, lambda: self.calendar)
+        return self._checks[regulation.id]
+
+
+@frozen
+class _PinnedTemplates(TemplateFolder):
+    adapted: Fields = field(kw_only=True, repr=False)
+
+    @property
+    def fields(self) -> Fields:
+        return self.adapted
+
+
+class _WidenedLibrary(SnapshotLibrary):
+    """Adds today's roles and case fields: they decide nothing, but staff must be able to fill what templates print."""
+
+    def __init__(self, snapshot: RuleSnapshot, today: Mapping[str, Regulation]) -> None:
+        super().__init__(snapshot)
+        self._today = next(iter(today.values()))
+        self._widened: dict[str, Regulation] = {}
+
+    def __getitem__(self, name: str) -> Regulation:
+        if name not in self._widened:
+            own, today = super().__getitem__(name), self._today
+            roles, fields = {**today.peran, **own.peran}, {**today.isian_kasus, **own.isian_kasus}
+            self._widened.setdefault(name, evolve(own, peran=roles, isian_kasus=fields))
+        return self._widened[name]
+
+
+class _Unasked(Withheld):
+    """A value that the pinned rules never ask for: false and empty in tags, and no blank that would block issuing."""
+
+    __slots__ = ()
+
+    def __bool__(self) -> bool:
+        return False
+
+    def __iter__(self) -> Iterator[str]:
+        return iter(())
+
+
+def _adapt_fields(fields: Fields, pinned: Mapping[str, Regulation], today: Mapping[str, Regulation]) -> Fields:
+    """Let papers do without the decisions and facts that the pinned rules lack; new parameters have today's value."""
+    missing = {
+        (kind, name)
+        for paper in fields.papers.values()
+        for kind, names in (
+            ("keputusan", paper.decisions),
+            ("fakta", paper.facts),
+            ("parameter", paper.parameters),
+            ("hasil", paper.outcomes),
+        )
+        for name in names
+    }
+    for regulation in _load_valid(pinned):
+        missing -= set(_list_names(regulation))
+        if not missing:
+            return fields
+    substitutes: dict[tuple[str, str], Any] = dict.fromkeys(missing, _Unasked("–"))
+    for name in (name for kind, name in missing if kind == "parameter"):
+        if owner := next((one for one in _load_valid(today) if name in one.parameter), None):
+            substitutes["parameter", name] = owner.parameter[name].nilai
+    papers = dict(fields.papers)
+    for name, paper in papers.items():
+        if new := tuple(one for one in paper.decisions if ("keputusan", one) in missing):
+            required = tuple(one for one in paper.decisions if one not in new)
+            papers[name] = evolve(paper, decisions=required, possible=(*paper.possible, *new))
+    return evolve(fields, papers=papers, substitutes=substitutes)
+
+
+def _load_valid(regulations: Mapping[str, Regulation]) -> Iterator[Regulation]:
+    for name in regulations:
+        with suppress(RuleError):  # an office's overlay need not fit every national layer
+            yield regulations[name]
+
+
+def _list_names(regulation: Regulation) -> Iterator[tuple[str, str]]:
+    yield from (("fakta", name) for name in regulation.fakta)
+    yield from (("parameter", name) for name in regulation.parameter)
+    for decision in (decision for row in regulation.rows() for decision in row.keputusan):
+        yield "keputusan", decision.id
+        yield from (("hasil", name) for branch in decision.cabang for name in branch.hasil)
+
+
+class _PinnedChecks(Checks):
+    """Nobody can edit a pinned check, so one that reads a field which templates have dropped is reported, not fatal."""
+
+    _unreadable: tuple[str, ...] = ()
+
+    @cached_property
+    def _read(self) -> ReadChecks:
+        rules, fields = self.regulation, self.templates.fields
+        with suppress(RuleError):
+            return super()._read
+        from pbj_rules.checks.reading import read_checks
+
+        papers = {*fields.papers, *fields.shared, *fields.cited}
+        order = {
+            paper: tuple(one for one in earlier if one in papers)
+            for paper, earlier in rules.naskah_berurutan.items()
+            if paper in papers
+        }
+        rules = evolve(rules, naskah_berurutan=order)
+        while True:
+            try:
+                read = read_checks(rules, fields, self.templates.definitions)
+            except RuleError as error:
+                broken = {problem.path for problem in error.problems}
+                if not broken & {*rules.pemeriksaan, *rules.besaran}:
+                    raise
+                checks = {name: one for name, one in rules.pemeriksaan.items() if name not in broken}
+                quantities = {name: one for name, one in rules.besaran.items() if name not in broken}
+                rules = evolve(rules, pemeriksaan=checks, besaran=quantities)
+            else:
+                self._unreadable = tuple(one for one in self.regulation.pemeriksaan if one not in rules.pemeriksaan)
+                return read
+
+    def failed(self, case: Case, known: CaseValues | None = None) -> tuple[Pemeriksaan, ...]:
+        found = super().failed(case, known)
+        message = "Pemeriksaan {} tidak dapat dijalankan: isian yang dibacanya tidak ada lagi dalam templat."
+        return found + tuple(
+            Pemeriksaan(name, "periksa", message.format(name), (), (), case.alasan.get(name))
+            for name in self._unreadable
+        )

@@ -1,0 +1,123 @@
+"""Finds the rules that a stored package is pinned to, and pins the packages of releases that kept none."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from functools import lru_cache
+from os import PathLike
+from typing import Final
+
+from pbj_rules.errors import InputError, RuleError
+from pbj_rules.inputs import read_file
+from pbj_rules.inputs.shapes import Text, read_shape
+from pbj_rules.office.model import Office
+from pbj_rules.regulation.snapshot import RuleSnapshot, SnapshotLibrary
+from pbj_rules.store import Numbering
+from pbj_rules.store.snapshots import Snapshots
+from pbj_rules.support.resources import rules_directory
+
+__all__ = ["MAX_ENGINES", "Pins"]
+
+MAX_ENGINES: Final = 16  # per office, beside its current one
+
+
+class Pins:
+    """The pinned rules of one `Office` instance, with a cache of the most recently used engines."""
+
+    def __init__(self, home: Office) -> None:
+        self._home = home
+        self._all_pinned = home.folder is None  # without the folder, the office's own rules are unknown
+        self._slot = lru_cache(MAX_ENGINES)(_create_slot)
+
+    def resolve(self, digest: str, snapshots: Snapshots | None = None) -> Office:
+        """Return the office under a stored snapshot: itself for its current rules. Raises InputError.
+
+        A long write passes its own ``snapshots``, because SQLite may lock a second connection out.
+        """
+        with suppress(RuleError):  # today's files need not be readable
+            if digest == self._home.snapshot.digest:
+                return self._home
+        slot = self._slot(digest)
+        if not slot:
+            from pbj_rules.office.pinned import PinnedOffice
+
+            slot.append(PinnedOffice.of(self._home, self._load(digest, snapshots)))
+        return slot[0]
+
+    def resolve_file(self, file: str | PathLike[str]) -> Office:
+        """Return the office under the rules of the package that a case file names; itself if none is stored."""
+        node = read_file(file)
+        if not isinstance(node.value, dict) or "kasus" not in node.value:
+            return self._home
+        name, problems = read_shape(Text(), node.value["kasus"], None)
+        self.pin_release_packages()
+        with self._home.store.reading() as kept:
+            digest = None if problems else kept.snapshots.find_pin(name)
+        return self._home if digest is None else self.resolve(digest)
+
+    def resolve_issuing(self, name: str, numbers: object) -> Office:
+        """The same by case name, within the transaction that issues its papers."""
+        if not isinstance(numbers, Numbering):
+            return self._home
+        snapshots = Snapshots(numbers.connection)
+        digest = snapshots.find_pin(name)
+        return self._home if digest is None else self.resolve(digest, snapshots)
+
+    def validate_current(self) -> RuleSnapshot:
+        """Return the snapshot for new and moved packages. Raises RuleError: nothing is pinned to invalid rules."""
+        home = self._home
+        if home.rule_problems:
+            raise RuleError(home.rule_problems)
+        if home.engine.regulation.pemeriksaan:
+            home.checks(home.engine.regulation).prepare()
+        return home.snapshot
+
+    def pin_release_packages(self) -> None:
+        """Pin every package that has no pin yet. Looks once per instance; call it outside a write."""
+        if self._all_pinned:
+            return
+        with self._home.store.reading() as kept:
+            needed = kept.snapshots.has_unpinned()
+        if needed:
+            snapshot = self._build_release_snapshot()
+            with self._home.store.writing() as kept:
+                kept.snapshots.pin_unpinned(snapshot)
+        self._all_pinned = True
+
+    def recover(self, error: InputError) -> Office:
+        """Return a stand-in on the latest stored rules that the profile fits, or raise ``error`` if there are none."""
+        from pbj_rules.office.pinned import PinnedOffice
+
+        with self._home.store.reading() as kept:
+            digests = kept.snapshots.list_digests(MAX_ENGINES)
+        for digest in digests:
+            with suppress(InputError):
+                office = PinnedOffice.of(self._home, self._load(digest), tuple(error.problems))
+                _ = office.profile, office.engine
+                return office
+        raise error
+
+    def _load(self, digest: str, snapshots: Snapshots | None = None) -> RuleSnapshot:
+        if not digest:
+            return self._build_release_snapshot()
+        if snapshots is not None:
+            return snapshots.load(digest)
+        with self._home.store.reading() as kept:
+            return kept.snapshots.load(digest)
+
+    def _build_release_snapshot(self) -> RuleSnapshot:
+        """Return the rules of the only release that stored packages without a pin, under the office's own files."""
+        from pbj_rules.migrations.baseline import SECOND, Baseline
+
+        shipped = Baseline.load(SECOND, "peraturan", rules_directory()).files
+        snapshot = RuleSnapshot.of(shipped, self._home.own_rule_files, "pbj-aturan/2")
+        try:
+            next(iter(SnapshotLibrary(snapshot).values()))
+        except RuleError:  # the office's files already build on newer shipped rules
+            return self.validate_current()
+        return snapshot
+
+
+def _create_slot(_digest: str) -> list[Office]:
+    """Return a cache entry for the caller to fill, so that the connection stays out of the cache key."""
+    return []
