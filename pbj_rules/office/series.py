@@ -28,11 +28,15 @@ YEARS: Final = (2000, 2100)
 
 @frozen
 class Unit:
-    """The office or a unit, with its other names. ``id`` survives renaming once the store holds the unit."""
+    """The office or a unit, with its other names. ``id`` survives renaming once the store holds the unit.
+
+    ``dugaan``: the aliases that were inferred from an edit of the profile, which does not list them.
+    """
 
     id: int
     nama: str
     alias: tuple[str, ...]
+    dugaan: tuple[str, ...]
 
 
 @frozen
@@ -47,7 +51,10 @@ class SeriesReport:
     def to_dict(self) -> dict[str, Any]:
         """Return the report as JSON values."""
         return {
-            "unit": [{"id": one.id, "nama": one.nama, "alias": list(one.alias)} for one in self.unit],
+            "unit": [
+                {"id": one.id, "nama": one.nama, "alias": list(one.alias), "dugaan": list(one.dugaan)}
+                for one in self.unit
+            ],
             "deret": [one.to_dict() for one in self.deret],
             "ganda": [one.to_dict() for one in self.ganda],
             "tanpa_naskah": dict(self.tanpa_naskah),
@@ -55,7 +62,13 @@ class SeriesReport:
 
     def list_warnings(self) -> list[str]:
         """Return what an administrator should act on."""
-        warnings = [f"{one}. Naskahnya tidak diubah; koreksi memberi nomor baru" for one in self.ganda]
+        warnings = [str(one) for one in self.ganda]
+        warnings += [
+            f"“{name}” dianggap nama lama {unit.nama}, dan deretnya dilanjutkan. Catat sebagai `alias` supaya "
+            "paketnya tetap mendapat kop dan pejabat unit itu; bila unit lain, cantumkan keduanya dalam profil"
+            for unit in self.unit
+            for name in unit.dugaan
+        ]
         if self.tanpa_naskah:
             warnings.append(
                 f"{sum(self.tanpa_naskah.values())} nomor dari versi lama tercatat tanpa naskahnya (kasus "
@@ -73,8 +86,15 @@ def report_series(office: Office) -> SeriesReport:
             roster.apply_profile(office.profile)
         book = SeriesBook(kept.connection, roster)
         names = {unit: roster.list_names(unit) for unit in sorted({name.unit for name in roster.names.values()})}
-        units = tuple(Unit(unit, first, tuple(others)) for unit, (first, *others) in names.items())
+        units = tuple(_describe_unit(office, unit, *own) for unit, own in names.items())
         return SeriesReport(units, book.list_series(), book.find_duplicates(), book.count_missing_originals())
+
+
+def _describe_unit(office: Office, unit: int, name: str, *aliases: str) -> Unit:
+    if office.is_example or name not in office.profile.perangkat_daerah:
+        return Unit(unit, name, aliases, ())
+    key = office.defaults.unit_key
+    return Unit(unit, name, aliases, tuple(alias for alias in aliases if key(alias) != key(name)))
 
 
 def continue_series(

@@ -38,17 +38,22 @@ class Series:
 
 @frozen
 class Duplicate:
-    """Papers of one series that share a number: ``nomor`` and ``kasus`` hold one entry for each."""
+    """Papers of one series that share a number: ``nomor`` and ``kasus`` hold one entry for each.
+
+    ``dikoreksi``: corrections have replaced all of them but one.
+    """
 
     unit: str
     naskah: str
     tahun: int
     nomor: tuple[str, ...]
     kasus: tuple[str, ...]
+    dikoreksi: bool
 
     def __str__(self) -> str:
         papers = "; ".join(f"{number} (kasus {case})" for number, case in zip(self.nomor, self.kasus, strict=True))
-        return f"nomor ganda pada {self.naskah} {self.tahun}, {self.unit}: {papers}"
+        advice = "Sudah dikoreksi" if self.dikoreksi else "Naskahnya tidak diubah; koreksi memberinya nomor baru"
+        return f"nomor ganda pada {self.naskah} {self.tahun}, {self.unit}: {papers}. {advice}"
 
     def to_dict(self) -> dict[str, Any]:
         """Return the duplicate as JSON values."""
@@ -94,8 +99,8 @@ class SeriesBook:
                 papers = frozenset((row.nama, paper, row.pembuatan, row.koreksi) for row in rows)
                 if len(papers) > 1 and not (table is PRINTED and any(papers <= known for known in found)):
                     numbers = tuple(row.nomor or f"nomor urut {row.kunci}" for row in rows)
-                    name = self.roster.list_names(unit)[0]
-                    found[papers] = Duplicate(name, paper, year, numbers, tuple(row.nama for row in rows))
+                    name, corrected = self.roster.list_names(unit)[0], sum(not row.diganti for row in rows) < 2
+                    found[papers] = Duplicate(name, paper, year, numbers, tuple(row.nama for row in rows), corrected)
         return tuple(found.values())
 
     def _read_candidates(self, table: Table) -> Sequence[Row[Any]]:
@@ -106,9 +111,12 @@ class SeriesBook:
         same = (other.c[name] == of[name] for name in ("unit", "naskah", "tahun", key))
         paper = NUMBERS if table is NUMBERS else ISSUED
         joined = NUMBERS.outerjoin(ISSUED, _SAME_PAPER) if table is NUMBERS else PRINTED.join(ISSUED)
+        later = ISSUED.alias()
+        own = (later.c[name] == ISSUED.c[name] for name in ("kasus", "naskah", "pembuatan"))
+        replaced = exists().where(*own, later.c.id > ISSUED.c.id).label("diganti")
         statement = (
             select(of.kantor, of.naskah, of.tahun, of[key].label("kunci"))
-            .add_columns(CASES.c.nama, paper.c.pembuatan, paper.c.koreksi, ISSUED.c.nomor)
+            .add_columns(CASES.c.nama, paper.c.pembuatan, paper.c.koreksi, ISSUED.c.nomor, replaced)
             .select_from(joined.join(CASES, CASES.c.id == paper.c.kasus))
             .where(exists().where(*same, other.c.ganda > 0) | of.unit.in_(regrouped))
         )

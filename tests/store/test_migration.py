@@ -12,7 +12,7 @@ from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from pbj_rules.office.series import report_series
 from tests.releases.fixtures import unpack
-from tests.store.test_series import HEALTH, NAME, REQUEST, edit_profile, take_next
+from tests.store.test_series import HEALTH, NAME, REQUEST, edit_profile, make_case, take_next
 from tests.trials import sizes
 
 SPLIT = "stores/split-series.tar.xz"
@@ -89,6 +89,11 @@ def test_commands_report_duplicates_and_give_both_papers(tmp_path, capsys):
         assert "1 Tahun 2020 (kasus a); 1 Tahun 2020 (kasus b)" in capsys.readouterr().out
     assert main(["register", "--kantor", str(folder), "--ambil", "1 Tahun 2020", "--out", str(tmp_path / "o")]) == 0
     assert len({file.read_bytes() for file in (tmp_path / "o").iterdir()}) == 2
+    case, office = make_case("b"), Office.open(folder)
+    case["isian"]["sk-pokja"]["koreksi"] = {"nomor": "1 Tahun 2020", "sebab": "nomor ganda"}
+    office.render(case, only=["sk-pokja"], final=True)
+    assert office.store.issued()[-1].number == "3 Tahun 2020"
+    assert [one.dikoreksi for one in report_series(office).ganda] == [False, True]
 
 
 def test_unit_renamed_before_the_upgrade_continues(tmp_path):

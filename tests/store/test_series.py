@@ -104,6 +104,7 @@ def test_series_follow_names_edited_in_the_profile(edits, folder):
     assert take_next(office, HEALTH, office.profile.kantor.nama) == [1, 1]
     edit_profile(folder, *edits, (office.profile.kantor.nama, "UKPBJ"))
     assert take_next(Office.open(folder), "Dinas Baru", HEALTH, "UKPBJ", "Dinas Lain") == [2, 3, 2, 1]
+    assert "“Dinas Kesehatan” dianggap nama lama Dinas Baru" in report_series(Office.open(folder)).list_warnings()[0]
 
 
 def test_profile_separates_what_was_taken_for_a_rename(folder):
