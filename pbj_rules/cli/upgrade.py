@@ -38,7 +38,9 @@ def run(options: argparse.Namespace, _office: Office) -> int:
     if kind == "kantor":
         from pbj_rules.office.series import report_series
 
-        for warning in report_series(Office.open(options.folder)).list_warnings():  # opening migrates the store
+        office = Office.open(options.folder)
+        office.pins.pin_release_packages()  # opening migrates the store
+        for warning in report_series(office).list_warnings():
             print(f"Catatan: {warning}.")
     return 0
 

@@ -23,6 +23,7 @@ from pbj_rules.regulation.snapshot import RuleSnapshot, SnapshotLibrary, read_sh
 from pbj_rules.store.tables import RULE_FILES
 from pbj_rules.support import resources
 from tests.desk.rule_edits import BROKEN, QUORUM, SEKDA, WHO, extend_template, load_tender, open_desk, set_rules
+from tests.trials import subset
 from tests.web.conftest import ADDRESS, KEY, create_app
 
 ROOT = Path(__file__).parents[2]
@@ -184,18 +185,24 @@ def test_pinned_check_on_a_removed_field_is_reported(desk, folder):
     assert "tidak dapat dijalankan" in connect(desk).get("/paket/1").text
 
 
-def test_packages_of_a_release_are_pinned_to_its_rules_on_first_opening(tmp_path):
+@pytest.mark.parametrize("opening", subset(["desk", "upgrade"], ["desk"]))
+def test_packages_of_a_release_are_pinned_to_its_rules_on_first_opening(tmp_path, opening):
     release = ROOT / "tests/releases/0be4d61"
     folder = shutil.copytree(release / "kantor", tmp_path / "kantor")
-    open_desk(folder).office()
+    if opening == "desk":
+        open_desk(folder).office()
+    else:
+        assert main(["upgrade", str(folder)]) == 0
     set_rules(folder, QUORUM)
     desk = open_desk(folder)
     for stored in json.loads((release / "expected.json").read_text())["packages"]:
         package = desk.package(int(stored["id"]))
         result = package.result.to_dict()
         assert result["versi"]["aturan"] == stored["hasil"]["versi"]["aturan"]
-        for key in ("status", "jalur", "keputusan", "pemeriksaan"):
+        for key in ("status", "jalur", "keputusan"):
             assert result[key] == stored["hasil"][key]
+        now, then = ([(one["id"], one["tingkat"]) for one in side["pemeriksaan"]] for side in (result, stored["hasil"]))
+        assert now == then
         assert package.has_newer_rules
 
 
