@@ -75,6 +75,7 @@ nav:
       - hukum/uji-aturan.md
   - Integration:
       - integration/guide.md
+      - integration/packages.md
       - integration/applications.md
       - integration/http.md
       - integration/data-engineers.md

@@ -12,12 +12,25 @@ if TYPE_CHECKING:
     from pbj_rules.analysis.expectations import try_cases
     from pbj_rules.analysis.nearest import why_not
     from pbj_rules.analysis.needs import missing
-    from pbj_rules.case.model import Case
+    from pbj_rules.case.model import Case, PlannedDay
+    from pbj_rules.desk.decided import Consequences
+    from pbj_rules.desk.desk import Desk, StaleError, UnknownPackageError
+    from pbj_rules.desk.legal import LegalReview
+    from pbj_rules.desk.listing import PackageList
+    from pbj_rules.desk.package import Package, PaperState
     from pbj_rules.documents import Paper
     from pbj_rules.documents.contradicting import SkippedCheck
     from pbj_rules.documents.forms.form import Form, FormNote, FormValue
     from pbj_rules.engine import Engine
-    from pbj_rules.errors import EvaluationError, InputError, PbjError, Problem, RuleError, StoreUnavailableError
+    from pbj_rules.errors import (
+        DuplicatePackageError,
+        EvaluationError,
+        InputError,
+        PbjError,
+        Problem,
+        RuleError,
+        StoreUnavailableError,
+    )
     from pbj_rules.evaluation.question import Question
     from pbj_rules.inputs.places import with_values
     from pbj_rules.office.backup import Inventory, back_up, restore
@@ -36,11 +49,17 @@ if TYPE_CHECKING:
         Versi,
     )
     from pbj_rules.schedule import Dianggap, Schedule, Tahap, Tenggat, UjungLain
+    from pbj_rules.store.cases import Change
+    from pbj_rules.store.summaries import Summary
 
 __all__ = [
     "Case",
+    "Change",
+    "Consequences",
+    "Desk",
     "Dianggap",
     "Dokumen",
+    "DuplicatePackageError",
     "Engine",
     "EvaluationError",
     "Form",
@@ -50,14 +69,19 @@ __all__ = [
     "Inventory",
     "Jejak",
     "Keputusan",
+    "LegalReview",
     "Menunggu",
     "NaskahTambahan",
     "Office",
     "Offices",
+    "Package",
+    "PackageList",
     "Paper",
+    "PaperState",
     "PbjError",
     "Pemeriksaan",
     "Perbedaan",
+    "PlannedDay",
     "PreparedCase",
     "Problem",
     "Question",
@@ -65,11 +89,14 @@ __all__ = [
     "RuleError",
     "Schedule",
     "SkippedCheck",
+    "StaleError",
     "StoreUnavailableError",
     "Sumber",
+    "Summary",
     "Tahap",
     "Tenggat",
     "UjungLain",
+    "UnknownPackageError",
     "Versi",
     "back_up",
     "missing",
@@ -82,6 +109,18 @@ __all__ = [
 # Imported when asked for: a program that only renders a paper from the cache must not wait for the engine.
 _WHERE: Final = {
     "Case": "case.model",
+    "Desk": "desk.desk",
+    "StaleError": "desk.desk",
+    "UnknownPackageError": "desk.desk",
+    "Package": "desk.package",
+    "PaperState": "desk.package",
+    "PackageList": "desk.listing",
+    "Summary": "store.summaries",
+    "Change": "store.cases",
+    "LegalReview": "desk.legal",
+    "Consequences": "desk.decided",
+    "DuplicatePackageError": "errors",
+    "PlannedDay": "case.model",
     "Engine": "engine",
     "Question": "evaluation.question",
     "Office": "office.model",

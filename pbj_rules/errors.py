@@ -13,6 +13,7 @@ __all__ = [
     "KEYS",
     "SCHEMA",
     "UNSORTED",
+    "DuplicatePackageError",
     "EvaluationError",
     "InputError",
     "PbjError",
@@ -113,6 +114,21 @@ class RuleError(InputError):
 
 class StoreUnavailableError(InputError):
     """The store is unreachable, missing, damaged, full or busy. The input is not at fault: answer with HTTP 503."""
+
+
+class DuplicatePackageError(InputError):
+    """A stored package already has this case name. ``id`` is that package's."""
+
+    def __init__(self, problems: Iterable[Problem], package: int) -> None:
+        super().__init__(problems)
+        self.id = package
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return type(self), (self.problems, self.id)
+
+    def to_dict(self) -> dict[str, Any]:
+        """Return the error as JSON values, with ``id``."""
+        return super().to_dict() | {"id": str(self.id)}
 
 
 class EvaluationError(PbjError, RuntimeError):

@@ -5,7 +5,6 @@ from __future__ import annotations
 import argparse
 import sys
 from contextlib import suppress
-from datetime import datetime
 from errno import EADDRINUSE
 from getpass import getuser
 from pathlib import Path
@@ -16,7 +15,7 @@ from typing import Final
 from pbj_rules.cli.argument_parser import Parser, UsageError
 from pbj_rules.cli.init import write_office
 from pbj_rules.errors import InputError, StoreUnavailableError, explain_missing_extra, reason_of
-from pbj_rules.office.model import Office, Offices, is_office
+from pbj_rules.office.model import Office, is_office
 
 __all__ = ["arguments", "run"]
 
@@ -54,15 +53,15 @@ def run(options: argparse.Namespace, office: Office) -> int:
 
         from pbj_rules.desk import Desk
         from pbj_rules.desk.beginning import example
+        from pbj_rules.desk.summaries import evaluate_in_background
         from pbj_rules.web.app import application, validate_prefix
     except ModuleNotFoundError as error:
         raise explain_missing_extra("halaman kantor", error.name, "web") from None
     prefix = validate_prefix(options.awalan)
     folder = (office.folder or _own_office()).absolute()
-    offices = Offices(folder.parent, register=options.register)
-    desk = Desk(lambda: offices[folder.name], lambda: datetime.now().astimezone())
+    desk = Desk.open(folder, database=options.register)
     _check_entrance(options, desk.office())  # an office that is refused is refused here, not to whoever opens the page
-    if options.contoh and not desk.packages():
+    if options.contoh and not desk.search(limit=1).kasus:
         example(desk, _owner())
     key = token_urlsafe(16)
     with _listening(options.alamat, options.port) as door:
@@ -79,7 +78,8 @@ def run(options: argparse.Namespace, office: Office) -> int:
             server_header=False,
             timeout_graceful_shutdown=_PATIENCE,
         )
-        with suppress(KeyboardInterrupt):  # which the server raises again once it has ended
+        # The server raises the interrupt again once it has ended.
+        with suppress(KeyboardInterrupt), evaluate_in_background(desk.office):
             Server(settings).run(sockets=[door])
     return 0
 

@@ -10,7 +10,7 @@ from attrs import evolve
 from pbj_rules.desk.copying import like_earlier
 from pbj_rules.desk.desk import Desk
 from pbj_rules.desk.package import Package
-from pbj_rules.errors import InputError, Problem, collect_problems
+from pbj_rules.errors import DuplicatePackageError, InputError, Problem, collect_problems
 from pbj_rules.support.resources import samples_directory
 from pbj_rules.values.parse import parse_value
 
@@ -26,10 +26,8 @@ def example(desk: Desk, who: str) -> Package:
     answered = dict(islice(case.fakta.items(), _ANSWERED))
     try:
         return desk.begin(evolve(case, fakta=answered).to_dict(), who)
-    except InputError:
-        if there := [one for one in desk.packages() if one.stored.file["kasus"] == case.kasus]:
-            return there[0]
-        raise
+    except DuplicatePackageError as error:
+        return desk.package(error.id)
 
 
 def new_package(

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator
+from typing import Any
 
 from attrs import evolve, frozen
 
@@ -88,6 +89,15 @@ class Consequences:
     gone: tuple[str, ...]
     standing: tuple[str, ...]
     next: str
+
+    def to_dict(self) -> dict[str, Any]:
+        """Return the consequences as JSON values."""
+        return {
+            "keputusan": [{"judul": title, "kini": now, "menjadi": then} for title, now, then in self.decisions],
+            "naskah_gugur": list(self.gone),
+            "naskah_tetap_terbit": list(self.standing),
+            "pertanyaan": self.next or None,
+        }
 
 
 def consequences(package: Package, other: Case) -> Consequences:

@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator
 from datetime import date
 from functools import cached_property
-from typing import Final
+from typing import Any, Final
 
 from attrs import evolve, frozen
 
@@ -116,6 +116,34 @@ class LegalReview:
     def sheet(self) -> ReviewSheet:
         """All of it as a Word file, to be signed on paper."""
         return self.package.prepared.reference.sheet()
+
+    def to_dict(self) -> dict[str, Any]:
+        """Return the review as JSON values."""
+        result = self.package.result.to_dict()
+        changed = self.differences() if self.has_changed else ()
+        state = "belum-ditinjau" if not self.signed else "disetujui" if self.signed[0].agreed else "dikembalikan"
+        return {
+            "segel": self.seal,
+            "keadaan": state,
+            "berubah": self.has_changed,
+            "perubahan": [{"judul": one.title, "dahulu": one.then, "kini": one.now} for one in changed],
+            "tanda_tangan": [
+                {"oleh": one.who, "kapan": one.when.isoformat(), "setuju": one.agreed, "catatan": one.note}
+                for one in self.signed
+            ],
+            "tafsir": [
+                {
+                    "anomali": anomaly.id,
+                    "catatan": anomaly.catatan,
+                    "bacaan": anomaly.bacaan,
+                    "alternatif": anomaly.alternatif,
+                    "keputusan": [one.decision.id for one in decided],
+                }
+                for anomaly, decided in self.readings
+            ],
+            "perbedaan": result.get("perbedaan", []),
+            "pemeriksaan": result.get("pemeriksaan", []),
+        }
 
 
 def signatures(package: Package) -> tuple[SignOff, ...]:

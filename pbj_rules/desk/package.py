@@ -82,6 +82,16 @@ class Package:
             return False
 
     @property
+    def id(self) -> int:
+        """Its id in the store."""
+        return self.stored.id
+
+    @property
+    def revision(self) -> int:
+        """The number of its latest change, counted from 1."""
+        return self.stored.revision
+
+    @property
     def file(self) -> Mapping[str, Any]:
         """Its stored file for the engine to read: an answer given before the office had a blacklist stands."""
         engine = self.office.engine

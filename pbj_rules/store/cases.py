@@ -7,14 +7,15 @@ from datetime import datetime
 from typing import Any, Final
 
 from attrs import evolve, field, frozen
-from sqlalchemy import Connection, delete, func, insert, select, update
+from sqlalchemy import Connection, insert, select, update
 
 from pbj_rules.case.model import Case
 from pbj_rules.documents.letters import Package
-from pbj_rules.errors import InputError
+from pbj_rules.errors import DuplicatePackageError, InputError, Problem
 from pbj_rules.inputs.places import values_at_places
+from pbj_rules.store.listing import Listing
 from pbj_rules.store.numbers import Numbering
-from pbj_rules.store.tables import ACTS, CASES, FILES, HISTORY, ISSUED, PINS, SUMMARIES
+from pbj_rules.store.tables import ACTS, CASES, FILES, HISTORY, PINS
 from pbj_rules.support.differences import differing
 
 __all__ = ["CaseFiles", "Change", "StoredCase"]
@@ -52,6 +53,21 @@ class Change:
     acting_for: str = ""
     details: Mapping[str, Any] = field(factory=dict)
 
+    def to_dict(self) -> dict[str, Any]:
+        """Return the change as JSON values."""
+        return {
+            "revisi": self.revision,
+            "oleh": self.who,
+            "kapan": self.when.isoformat(),
+            "perubahan": [{"tempat": place, "dahulu": old, "kini": new} for place, (old, new) in self.values.items()],
+            "terbit": self.issued or None,
+            "membatalkan": self.undoes,
+            "tindakan": self.act or None,
+            "alasan": self.reason or None,
+            "atas_nama": self.acting_for or None,
+            "rincian": dict(self.details),
+        }
+
 
 _BEYOND: Final = 2**31  # the first id that no column holds; anybody may type one into an address
 
@@ -70,11 +86,9 @@ class CaseFiles:
         """The same for many at once, whose names differ."""
         if not cases:
             return ()
+        self._refuse_duplicates([case.kasus for case in cases])
         rows = Numbering(self.connection).rows_of({case.kasus: Package.of(case) for case in cases})
         begun = tuple(StoredCase(rows[case.kasus], case.to_dict(), 1, rules) for case in cases)
-        there = set(self.connection.scalars(select(FILES.c.kasus).where(FILES.c.kasus.in_(rows.values()))))
-        if taken := [problem for name, row in rows.items() if row in there for problem in _name_taken(name).problems]:
-            raise InputError(taken)
         files = [{"kasus": one.id, "revisi": 1, "isi": one.file} for one in begun]
         values = [{place: (None, new) for place, new in values_at_places(one.file)} for one in begun]
         history = [_changed(one, new, who, when) for one, new in zip(begun, values, strict=True)]
@@ -82,6 +96,7 @@ class CaseFiles:
         self.connection.execute(insert(HISTORY), history)
         if rules:
             self.connection.execute(insert(PINS), [{"kasus": one.id, "aturan": rules} for one in begun])
+        Listing(self.connection).add({one.id: one.file for one in begun})
         return begun
 
     def change(
@@ -107,6 +122,9 @@ class CaseFiles:
             return stored
         if not all(place.startswith("isian.") for place in values):  # no paper says what a case is called
             self._name(stored.id, case)
+            Listing(self.connection).change(stored.id, file)
+        else:
+            Listing(self.connection).mark_stale(stored.id)
         now = evolve(stored, file=file, revision=stored.revision + 1)
         self.connection.execute(insert(HISTORY), _changed(now, values, who, when, issued, undoes))
         self._write_act(now, act, reason, acting_for, details)
@@ -145,23 +163,6 @@ class CaseFiles:
         """Every case, the latest first."""
         return tuple(self._cases())
 
-    def versions(self) -> dict[int, tuple[int, int]]:
-        """Of every case, the latest first, what changes whenever it or its issued papers do."""
-        papers = func.count(ISSUED.c.id)
-        each = select(FILES.c.kasus, FILES.c.revisi, papers).outerjoin(ISSUED, ISSUED.c.kasus == FILES.c.kasus)
-        rows = self.connection.execute(each.group_by(FILES.c.kasus, FILES.c.revisi).order_by(FILES.c.kasus.desc()))
-        return {case: (revision, issued) for case, revision, issued in rows}
-
-    def summaries(self) -> dict[int, tuple[str, Mapping[str, Any]]]:
-        """What was kept of cases for whoever lists them: what it was made of, and itself."""
-        return {row.kasus: (row.dasar, row.isi) for row in self.connection.execute(select(SUMMARIES))}
-
-    def keep_summaries(self, made: Mapping[int, tuple[str, Mapping[str, Any]]]) -> None:
-        """Keeps these in place of those that the cases had."""
-        self.connection.execute(delete(SUMMARIES).where(SUMMARIES.c.kasus.in_(made)))
-        rows = [{"kasus": case, "dasar": made_of, "isi": told} for case, (made_of, told) in made.items()]
-        self.connection.execute(insert(SUMMARIES), rows)
-
     def history(self, case: int) -> tuple[Change, ...]:
         """All that changed in a case, the latest first."""
         of = HISTORY.c
@@ -186,11 +187,17 @@ class CaseFiles:
         rows = self.connection.execute(pinned.where(*conditions).order_by(FILES.c.kasus.desc()))
         return (StoredCase(row.kasus, row.isi, row.revisi, row.aturan or "") for row in rows)
 
+    def _refuse_duplicates(self, names: Sequence[str]) -> None:
+        query = select(CASES.c.id, CASES.c.nama).join(FILES).where(CASES.c.nama.in_(names))
+        if taken := self.connection.execute(query).all():
+            raise DuplicatePackageError((_name_taken(row.nama) for row in taken), taken[0].id)
+
     def _name(self, row: int, case: Case) -> None:
         """A case may be renamed, and what it is about put right: its numbers and papers stay its own."""
         taken = select(CASES.c.id).where(CASES.c.nama == case.kasus, CASES.c.id != row)
         if self.connection.scalar(taken) is not None:
-            raise _name_taken(case.kasus)
+            self._refuse_duplicates([case.kasus])
+            raise InputError([_name_taken(case.kasus)])  # a case that only has numbers here
         about = Package.of(case)
         values = {"nama": case.kasus, "perihal": about.kind, "kode": about.code, "sebutan": about.name}
         self.connection.execute(update(CASES).where(CASES.c.id == row).values(values))
@@ -204,6 +211,5 @@ def _changed(
     return change | {"terbit": issued, "membatalkan": undoes}
 
 
-def _name_taken(name: str) -> InputError:
-    remedy, kode = "beri nama lain", "nama-kasus-sudah-dipakai"
-    return InputError.of(f"sudah ada kasus `{name}`", path="kasus", remedy=remedy, kode=kode)
+def _name_taken(name: str) -> Problem:
+    return Problem(f"sudah ada kasus `{name}`", path="kasus", remedy="beri nama lain", kode="nama-kasus-sudah-dipakai")

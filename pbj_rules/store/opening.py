@@ -16,6 +16,7 @@ from pbj_rules.errors import explain_missing_extra
 from pbj_rules.store.addresses import describe_address, parse_address
 from pbj_rules.store.cases import CaseFiles
 from pbj_rules.store.faults import missing_store, saying
+from pbj_rules.store.listing import Listing
 from pbj_rules.store.numbers import GivenNumber, Numbering
 from pbj_rules.store.people import People
 from pbj_rules.store.signoffs import SignOffs
@@ -44,6 +45,10 @@ class Kept:
     @property
     def numbers(self) -> Numbering:
         return Numbering(self.connection)
+
+    @property
+    def listing(self) -> Listing:
+        return Listing(self.connection)
 
     @property
     def people(self) -> People:

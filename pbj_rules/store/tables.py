@@ -35,7 +35,6 @@ __all__ = [
     "SIGNOFFS",
     "SNAPSHOTS",
     "STARTS",
-    "SUMMARIES",
     "TABLES",
     "UNIT_NAMES",
     "VERSION",
@@ -153,14 +152,6 @@ HISTORY: Final = Table(
     # The paper that was issued, and the revision that was taken back, where the change was that.
     Column("terbit", Text, nullable=False),
     Column("membatalkan", Integer),
-)
-# What a list of all cases tells of each, so that it is found once. `dasar`: what it was made of.
-SUMMARIES: Final = Table(
-    "ringkasan",
-    TABLES,
-    Column("kasus", ForeignKey(CASES.c.id), primary_key=True),
-    Column("dasar", Text, nullable=False),
-    Column("isi", JSON, nullable=False),
 )
 # What a revision of the history was beyond its values: the act, its reason, and for whom it was done.
 ACTS: Final = Table(

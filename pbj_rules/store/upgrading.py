@@ -9,6 +9,7 @@ from sqlalchemy import Connection, delete, insert, inspect, select
 
 from pbj_rules.documents.letters import Package
 from pbj_rules.store.faults import newer_store, not_a_store
+from pbj_rules.store.listing import Listing
 from pbj_rules.store.numbers import Numbering
 from pbj_rules.store.tables import ISSUED, LAYOUT, NUMBERS, TABLES, VERSION
 
@@ -36,6 +37,8 @@ def upgrade(connection: Connection) -> None:
             from pbj_rules.store.series_migration import migrate_series  # loads the Word reader
 
             migrate_series(connection, [_link_case(connection, row) for row in rows] if version < 3 else rows, version)
+            connection.exec_driver_sql("DROP TABLE IF EXISTS ringkasan")  # the cache that the list replaces
+            Listing(connection).add_missing()
     except ValueError as error:  # a damaged date
         raise not_a_store(connection.engine.url) from error
     connection.execute(delete(LAYOUT))

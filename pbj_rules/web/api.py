@@ -8,14 +8,14 @@ from fastapi import APIRouter, Depends, Header, Query, Request, Response
 from fastapi.responses import JSONResponse
 
 from pbj_rules.desk import Desk, Package, StaleError
-from pbj_rules.desk.copies import copy_of, draft_of, one_paper
+from pbj_rules.desk.copies import one_paper
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import read_text
 from pbj_rules.inputs.shapes import Anything, Field, MapOf, Record, Shape, Text, parse_shape
 from pbj_rules.web.access import Asking, desk_of, entrance_of
 from pbj_rules.web.describing import OUTAGE, READING, WORD, WRITING, description, gives, takes
 
-__all__ = ["ROUTES"]
+__all__ = ["ROUTES", "Draft", "Seen", "parse_body", "parse_revision", "respond_with", "sent"]
 
 ROUTES: Final = APIRouter(prefix="/api")
 _VALUES: Final = MapOf(Anything())
@@ -27,15 +27,20 @@ Seen = Annotated[str | None, Header(alias="If-Match", description="ETag yang ter
 Draft = Annotated[bool, Query(description="konsepnya, juga bila naskah itu sudah terbit: konsep koreksinya")]
 
 
+async def parse_body(request: Request, shape: Shape) -> Any:
+    """Return a request's JSON body. Raises InputError unless it has this shape."""
+    try:
+        text = (await request.body()).decode("utf-8-sig")
+    except UnicodeDecodeError:
+        raise InputError.of("kiriman ini bukan UTF-8", expected="JSON", kode="bukan-utf-8") from None
+    return parse_shape(shape, read_text(text, None, is_json=True), None)
+
+
 def sent(shape: Shape) -> Any:
     """A dependency: the JSON that a program sends, which must have this shape. Nobody else's is even read."""
 
     async def received(request: Request, _: Asking) -> Any:
-        try:
-            text = (await request.body()).decode("utf-8-sig")
-        except UnicodeDecodeError:
-            raise InputError.of("kiriman ini bukan UTF-8", expected="JSON", kode="bukan-utf-8") from None
-        return parse_shape(shape, read_text(text, None, is_json=True), None)
+        return await parse_body(request, shape)
 
     return Depends(received)
 
@@ -55,14 +60,14 @@ def described(request: Request, _: Asking) -> JSONResponse:
 
 @ROUTES.post("/kasus", status_code=201, responses=gives("paket", 201) | WRITING, openapi_extra=takes("kasus"))
 def begin(request: Request, who: Asking, file: Annotated[dict[str, Any], sent(_VALUES)]) -> JSONResponse:
-    """Takes in a case file."""
-    return _state(desk_of(request).begin(file, who.name), 201)
+    """Store a case file. If its name is taken, the 409 response has the `id` of that package."""
+    return respond_with(desk_of(request).begin(file, who.name), 201)
 
 
 @ROUTES.get("/kasus/{kasus}", responses=gives("paket") | READING)
 def state(request: Request, _: Asking, kasus: int) -> JSONResponse:
     """A case as it stands, with its result, questions and papers."""
-    return _state(desk_of(request).package(kasus))
+    return respond_with(desk_of(request).package(kasus))
 
 
 @ROUTES.patch("/kasus/{kasus}", responses=gives("paket") | WRITING, openapi_extra=takes(_VALUES.schema()))
@@ -75,7 +80,7 @@ def fill(
 ) -> JSONResponse:
     """Puts values in their places in the case file; null takes away what stands there."""
     desk = desk_of(request)
-    return _state(desk.fill(kasus, who.name, values, _revision(desk, kasus, seen)))
+    return respond_with(desk.fill(kasus, who.name, values, parse_revision(desk, kasus, seen)))
 
 
 @ROUTES.post("/kasus/{kasus}/jawaban", responses=gives("paket") | WRITING, openapi_extra=takes(_ANSWER.schema()))
@@ -88,29 +93,30 @@ def answer(
 ) -> JSONResponse:
     """Answers a question."""
     desk = desk_of(request)
-    return _state(desk.answer(kasus, who.name, given["fakta"], given["nilai"], _revision(desk, kasus, seen)))
+    return respond_with(desk.answer(kasus, who.name, given["fakta"], given["nilai"], parse_revision(desk, kasus, seen)))
 
 
 @ROUTES.get("/kasus/{kasus}/naskah/{paper}.docx", responses=_PAPER | READING, response_class=Response)
 def paper(request: Request, _: Asking, kasus: int, paper: str, konsep: Draft = False) -> Response:
     """A paper: the draft, or for ever what was issued."""
-    copy = draft_of if konsep else copy_of
-    return Response(copy(desk_of(request).package(kasus), paper), media_type=WORD)
+    return Response(desk_of(request).download(kasus, paper, draft=konsep), media_type=WORD)
 
 
 @ROUTES.post("/kasus/{kasus}/naskah/{paper}/terbit", responses=gives("paket") | WRITING)
 def issue(request: Request, who: Asking, kasus: int, paper: str, seen: Seen = None) -> JSONResponse:
-    """Issues a paper."""
+    """Issue a paper. `peringatan` lists warnings, such as a number that another unit has printed too."""
     desk = desk_of(request)
-    desk.issue(kasus, who.name, one_paper(desk.package(kasus), paper), _revision(desk, kasus, seen))
-    return _state(desk.package(kasus))
+    issued = desk.issue(kasus, who.name, one_paper(desk.package(kasus), paper), parse_revision(desk, kasus, seen))
+    return respond_with(desk.package(kasus), warning=issued.catatan)
 
 
-def _state(package: Package, status: int = 200) -> JSONResponse:
-    return JSONResponse(package.to_dict(), status, {"ETag": f'"{package.stored.revision}"'})
+def respond_with(package: Package, status: int = 200, warning: str = "") -> JSONResponse:
+    """Return a package's state, with its revision as the ETag."""
+    extra = {"peringatan": [warning]} if warning else {}
+    return JSONResponse(package.to_dict() | extra, status, {"ETag": f'"{package.stored.revision}"'})
 
 
-def _revision(desk: Desk, case: int, seen: str | None) -> int | None:
+def parse_revision(desk: Desk, case: int, seen: str | None) -> int | None:
     """The latest revision that ``If-Match`` names, be it one of several or weakened on the way.
 
     Raises StaleError where it names none that the case ever had.

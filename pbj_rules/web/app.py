@@ -14,8 +14,10 @@ from pbj_rules.desk import Desk
 from pbj_rules.version import VERSION
 from pbj_rules.web import (
     api,
+    api_records,
     backups,
     blacklist,
+    home,
     importing,
     legal,
     packages,
@@ -38,6 +40,8 @@ __all__ = ["application", "validate_prefix"]
 HERE: Final = Path(__file__).parent
 PARTS: Final = (
     api,
+    api_records,
+    home,
     backups,
     blacklist,
     importing,

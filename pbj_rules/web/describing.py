@@ -75,6 +75,6 @@ def description(app: FastAPI, office: Office) -> dict[str, Any]:
     described = app.openapi()
     schemas = {name.removesuffix(".schema.json"): schema for name, schema in answers().items()}
     schemas |= {"kasus": office.engine.schema(), "paket": _PACKAGE}
-    used = ("kasus", "hasil", "pertanyaan", "kesalahan", "paket")
+    used = ("kasus", "hasil", "pertanyaan", "kesalahan", "jadwal", "paket")
     components = {**described["components"], "schemas": {name: schemas[name] for name in used}}
     return {**described, "components": components}

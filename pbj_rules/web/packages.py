@@ -1,23 +1,20 @@
-"""The pages of packages: all of them, a new one, and one with its question, decisions and papers."""
+"""The pages of packages: a new one, and one with its question, decisions and papers."""
 
 from __future__ import annotations
 
 import re
-from collections import Counter
 from collections.abc import Sequence
 from functools import partial
 from itertools import dropwhile
 from typing import Annotated, Any, Final
 from urllib.parse import quote
 
-from fastapi import APIRouter, Form, Query, Request, Response
+from fastapi import APIRouter, Form, Request, Response
 from fastapi.responses import RedirectResponse
 
 from pbj_rules.desk import Desk, Package, decided, places, progress
 from pbj_rules.desk.beginning import example, new_package
-from pbj_rules.desk.decided import consequences
 from pbj_rules.desk.legal import signatures
-from pbj_rules.desk.overview import overview
 from pbj_rules.desk.places import remedy
 from pbj_rules.desk.questioning import Asked, asked_again, asked_now
 from pbj_rules.desk.screening import screen_package
@@ -33,20 +30,8 @@ from pbj_rules.web.repair import show_repair
 __all__ = ["ROUTES"]
 
 ROUTES: Final = APIRouter(include_in_schema=False)
-_MINE: Final = "saya"
 Answers = Annotated[tuple[str, ...], Form()]
 Text = Annotated[str, Form()]
-
-
-@ROUTES.get("/")
-def packages(request: Request, who: Asking, turn: Annotated[str, Query(alias="giliran")] = "") -> Response:
-    """Which package needs somebody."""
-    every = overview(desk_of(request).office())
-    mine = [one for one in every if one.role in who.roles]
-    turns = Counter(one.turn for one in every if one.turn)
-    shown = mine if turn == _MINE else [one for one in every if turn in ("", one.turn)]
-    values = {"giliran": turns, "dipilih": turn, "milik": len(mine) if who.roles else None}
-    return page(request, "daftar.html", semua=len(every), paket=shown, **values)
 
 
 @ROUTES.post("/contoh")
@@ -123,10 +108,10 @@ def reconsider(
         value = _read(desk, asked, nilai)
         if pasti == str(package.stored.revision):
             return _to(desk.reconsider(number, who.name, fact, visit, value, package.stored.revision))
-        other = package.office.engine.answer(asked.before, fact, value)
+        effects = desk.preview_answer(number, fact, visit, value)
     except InputError as error:
         return page(request, "ubah.html", 422, paket=package, tanya=asked, salah=describe_problem(error.problems[0]))
-    told = {"akibat": consequences(package, other), "jawaban": package.names.value(value, Kind(asked.question.tipe))}
+    told = {"akibat": effects, "jawaban": package.names.value(value, Kind(asked.question.tipe))}
     return page(request, "akibat.html", paket=package, tanya=asked, nilai=nilai, **told)
 
 

@@ -12,7 +12,7 @@ from pbj_rules.desk import StaleError, places
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.shapes import Field, Record, Text
 from pbj_rules.web.access import Asking, desk_of
-from pbj_rules.web.api import Seen, _revision, _state, sent
+from pbj_rules.web.api import Seen, parse_revision, respond_with, sent
 from pbj_rules.web.describing import READING, WRITING, gives, takes
 from pbj_rules.web.rendering import describe_problem, page
 
@@ -51,7 +51,9 @@ def move_rules(
 ) -> JSONResponse:
     """Moves a case to the office's current rules and records why."""
     desk = desk_of(request)
-    return _state(desk.move_rules(kasus, who.name, given["alasan"], _revision(desk, kasus, seen), to=given["ke"]))
+    return respond_with(
+        desk.move_rules(kasus, who.name, given["alasan"], parse_revision(desk, kasus, seen), to=given["ke"])
+    )
 
 
 @ROUTES.get("/paket/{number}/aturan", include_in_schema=False)

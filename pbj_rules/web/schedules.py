@@ -6,16 +6,18 @@ from typing import Final
 
 from fastapi import APIRouter, Request, Response
 
-from pbj_rules.schedule.calendar_file import schedule_calendar
-from pbj_rules.schedule.chart import schedule_chart
 from pbj_rules.schedule.wording import days_said, limit_said, other_end_said, shown_stages
-from pbj_rules.web.access import Requested
+from pbj_rules.web.access import Asking, Requested, desk_of
 from pbj_rules.web.rendering import page
 
-__all__ = ["ROUTES"]
+__all__ = ["MEDIA_TYPES", "ROUTES"]
 
 ROUTES: Final = APIRouter(prefix="/paket/{number}", include_in_schema=False)
-_EXCEL: Final = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
+MEDIA_TYPES: Final = {
+    "ics": "text/calendar",
+    "svg": "image/svg+xml",
+    "xlsx": "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+}
 
 
 @ROUTES.get("/jadwal")
@@ -27,21 +29,18 @@ def schedule(request: Request, package: Requested) -> Response:
 
 
 @ROUTES.get("/jadwal.svg")
-def chart(package: Requested) -> Response:
+def chart(request: Request, _: Asking, number: int) -> Response:
     """The same as a chart."""
-    planned = package.office.schedule(package.case)
-    return Response(schedule_chart(planned, package.office.calendar), media_type="image/svg+xml")
+    return Response(desk_of(request).export_schedule(number, "svg"), media_type=MEDIA_TYPES["svg"])
 
 
 @ROUTES.get("/jadwal.ics")
-def calendar(package: Requested) -> Response:
+def calendar(request: Request, _: Asking, number: int) -> Response:
     """The same for calendars."""
-    return Response(schedule_calendar(package.office.schedule(package.case)), media_type="text/calendar")
+    return Response(desk_of(request).export_schedule(number, "ics"), media_type=MEDIA_TYPES["ics"])
 
 
 @ROUTES.get("/jadwal.xlsx")
-def workbook(package: Requested) -> Response:
+def workbook(request: Request, _: Asking, number: int) -> Response:
     """The same for Excel."""
-    from pbj_rules.schedule.workbook import schedule_workbook  # an extra: only this needs it
-
-    return Response(schedule_workbook(package.office.schedule(package.case)), media_type=_EXCEL)
+    return Response(desk_of(request).export_schedule(number, "xlsx"), media_type=MEDIA_TYPES["xlsx"])

@@ -48,7 +48,7 @@ def aimed(described: dict[str, Any]) -> dict[str, Any]:
         for operation in path.values():
             for parameter in operation.get("parameters", ()):
                 parameter["schema"] = PARAMETERS.get(parameter["name"], parameter["schema"])
-            if "requestBody" in operation:
+            if "requestBody" in operation and address in BODIES:
                 operation["requestBody"]["content"]["application/json"]["schema"] = BODIES[address]
     return narrowed
 
@@ -71,7 +71,10 @@ def test_no_request_breaks_the_server(desk: Desk, key: str, requests: int) -> No
     for operation in operations:
 
         @settings(
-            max_examples=requests // len(operations), deadline=None, database=None, suppress_health_check=[*HealthCheck]
+            max_examples=max(1, requests // len(operations)),
+            deadline=None,
+            database=None,
+            suppress_health_check=[*HealthCheck],
         )
         @given(operation.as_strategy())
         def ask(case: schemathesis.Case) -> None:

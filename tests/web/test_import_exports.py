@@ -125,9 +125,8 @@ def test_a_damaged_form_is_refused(program):
 
 @pytest.mark.parametrize("count", [3, pytest.param(50_000, marks=pytest.mark.lama)])
 def test_a_long_export_is_taken(program, desk, count, monkeypatch):
-    monkeypatch.setattr("pbj_rules.desk.overview._MANY", 2)
-    monkeypatch.setattr("pbj_rules.desk.overview._AT_ONCE", 1)
+    monkeypatch.setattr("pbj_rules.desk.listing._EVALUATED", 1)
     rows = "".join(f"{code},Meja Contoh,1000000.5,{'x' * 500}\n" for code in range(1, count + 1))
     take(program, "/impor", f"kd_rup,nama_paket,pagu,spesifikasi_pekerjaan\n{rows}".encode())
     assert len(desk.packages()) == count
-    assert program.get("/").text.count("Buka untuk melihat langkahnya") == count - 1
+    assert program.get("/").text.count("Buka untuk melihat langkahnya") == min(count, 50) - 1

@@ -7,9 +7,7 @@ import re
 import pytest
 from starlette.testclient import TestClient
 
-from pbj_rules import Office
 from pbj_rules.desk import Desk
-from pbj_rules.desk.overview import overview
 from pbj_rules.support.resources import cases_in, samples_directory
 
 QUALIFYING = {
@@ -84,15 +82,18 @@ def test_packages_that_wait_come_first_and_are_found_by_whose_turn_it_is(
     assert "lulus pembuktian kualifikasi" in words(program.get("/").text)
 
 
-def test_the_list_tells_what_the_rules_of_the_office_say_now(desk: Desk) -> None:
+def test_the_list_follows_a_package_to_new_rules(desk: Desk) -> None:
     desk.begin({**QUALIFYING, "fakta": {"jumlah_peserta": 2}}, "Staf Contoh")
-    (before,) = overview(desk.office())
+    (before,) = desk.search().kasus
     home = desk.office().folder
     assert home is not None
     (home / "aturan" / "parameter.yaml").write_text("parameter: [{id: kuorum_peserta, nilai: 1}]\n")
-    (now,) = overview(Office.open(home))
-    assert "lulus" not in before.next
-    assert "lulus" in now.next
+    edited = Desk.open(home)
+    assert edited.search().kasus == (before,)
+    edited.move_rules(before.id, "Staf Contoh", "kuorum baru")
+    (now,) = edited.search().kasus
+    assert "lulus" not in before.pertanyaan
+    assert "lulus" in now.pertanyaan
 
 
 def test_a_question_says_what_follows_from_each_answer_and_then_shows_the_last(

@@ -1,0 +1,50 @@
+"""Word search in the package list, with the same results on SQLite and PostgreSQL."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+from typing import Final
+from unicodedata import category, normalize
+
+from sqlalchemy import ColumnElement, Connection, false, func, select
+
+from pbj_rules.store.listing_tables import LISTING, WORDS
+
+__all__ = ["join_words", "match_text"]
+
+_WORD: Final = re.compile(r"\d{1,40}|[^\W\d_]{1,40}")
+_SEPARATOR_IN_NUMBER: Final = re.compile(r"(?<=\d)[.-](?=\d)")
+_COMMON: Final = 500  # packages with a word
+_LAST_CHARACTER: Final = "\U0010ffff"
+
+
+def join_words(texts: Iterable[str | None]) -> str:
+    """Return the searchable form of some texts. A number such as an NPWP is also found without its dots."""
+    forms = (form for text in texts if text for form in (text, _SEPARATOR_IN_NUMBER.sub("", text)))
+    return "".join(dict.fromkeys(map(_fold, forms)))
+
+
+def match_text(connection: Connection, text: str) -> list[ColumnElement[bool]]:
+    """Return the conditions under which each term of ``text`` begins a word of a package.
+
+    The rarest word selects the candidates by index. If all are common, reading from the newest row soon fills a page.
+    """
+    terms = [term for term in dict.fromkeys(map(_fold, text.split())) if term]
+    if not terms:
+        return [false()] if text.strip() else []
+    conditions: list[ColumnElement[bool]] = [LISTING.c.teks.contains(term) for term in terms]
+    fewest, rarest = _COMMON, None
+    for word in dict.fromkeys("".join(terms).split()):
+        cases = select(WORDS.c.kasus).where(WORDS.c.kata >= word, WORDS.c.kata < word + _LAST_CHARACTER)
+        count = connection.scalars(select(func.count()).select_from(cases.limit(fewest).subquery())).one()
+        if count < fewest:
+            fewest, rarest = count, cases
+    return conditions if rarest is None else [*conditions, LISTING.c.kasus.in_(rarest)]
+
+
+def _fold(text: str) -> str:
+    """Drop case, accents and punctuation, which includes the wildcards of LIKE."""
+    if not text.isascii():
+        text = "".join(sign for sign in normalize("NFKD", text) if category(sign) not in ("Mn", "Cf"))
+    return "".join(f" {word}" for word in _WORD.findall(text.casefold()))

@@ -1,0 +1,68 @@
+"""JSON Schemas of the API's list, history, register and review responses."""
+
+from __future__ import annotations
+
+from typing import Any, Final
+
+__all__ = ["CONSEQUENCES", "HISTORY", "PACKAGE_LIST", "REGISTER", "REVIEW"]
+
+_TEXT: Final = {"type": "string"}
+_OPTIONAL_TEXT: Final = {"type": ["string", "null"]}
+_INTEGER: Final = {"type": "integer"}
+_FLAG: Final = {"type": "boolean"}
+_TEXTS: Final = {"type": "array", "items": _TEXT}
+_AMOUNT: Final = {"type": ["integer", "string", "null"], "description": "rupiah; teks bila memuat sen"}
+
+
+def _describe_object(*texts: str, **others: Any) -> dict[str, Any]:
+    properties = dict.fromkeys(texts, _TEXT) | others
+    return {"type": "object", "properties": properties, "required": [*properties]}
+
+
+def _describe_list(*texts: str, **others: Any) -> dict[str, Any]:
+    return {"type": "array", "items": _describe_object(*texts, **others)}
+
+
+PACKAGE_LIST: Final = _describe_object(
+    kasus=_describe_list(
+        *("id", "kasus", "nama", "perihal"),
+        **dict.fromkeys(("revisi", "tahun"), _INTEGER),
+        **dict.fromkeys(("pagu", "hps"), _AMOUNT),
+        **dict.fromkeys(("kode", "perangkat_daerah", "metode", "status", "pertanyaan"), _OPTIONAL_TEXT),
+        **dict.fromkeys(("peran", "giliran", "tenggat", "masalah"), _OPTIONAL_TEXT),
+    ),
+    berikut=_OPTIONAL_TEXT,
+    belum_dinilai=_FLAG,
+)
+HISTORY: Final = _describe_object(
+    riwayat=_describe_list(
+        "oleh",
+        "kapan",
+        revisi=_INTEGER,
+        perubahan=_describe_list("tempat", dahulu={}, kini={}),
+        membatalkan={"type": ["integer", "null"]},
+        rincian={"type": "object"},
+        **dict.fromkeys(("terbit", "tindakan", "alasan", "atas_nama"), _OPTIONAL_TEXT),
+    )
+)
+CONSEQUENCES: Final = _describe_object(
+    keputusan=_describe_list("judul", kini=_OPTIONAL_TEXT, menjadi=_OPTIONAL_TEXT),
+    naskah_gugur=_TEXTS,
+    naskah_tetap_terbit=_TEXTS,
+    pertanyaan=_OPTIONAL_TEXT,
+)
+REGISTER: Final = _describe_object(
+    skema={"const": "pbj-register/1"},
+    nomor=_describe_list("kantor", "naskah", "tanggal", "kasus", ke=_INTEGER, tahun=_INTEGER, nomor=_INTEGER),
+    terbit=_describe_list("kantor", "naskah", "tanggal", "kasus", "nomor", "kode", mengoreksi=_OPTIONAL_TEXT),
+)
+REVIEW: Final = _describe_object(
+    "segel",
+    keadaan={"enum": ["belum-ditinjau", "disetujui", "dikembalikan"]},
+    berubah=_FLAG,
+    perubahan=_describe_list("judul", "dahulu", "kini"),
+    tanda_tangan=_describe_list("oleh", "kapan", "catatan", setuju=_FLAG),
+    tafsir=_describe_list("anomali", "catatan", "bacaan", "alternatif", keputusan=_TEXTS),
+    perbedaan={"type": "array", "description": "seperti dalam pbj-hasil/1"},
+    pemeriksaan={"type": "array", "description": "seperti dalam pbj-hasil/1"},
+)
