@@ -112,13 +112,13 @@ class Impact:
 
     def summarize(self) -> dict[str, Any]:
         """Return what the history keeps of a move: both digests and the decisions that changed."""
-        changes = ["akibatnya tidak dapat dibandingkan"]
+        changes, effect = [], "; akibatnya tidak dapat dibandingkan"
         if self.is_comparable:
             status = ("Status", self.before.evaluated.status, self.after.evaluated.status)
-            rows = (status, *self.consequences.decisions)
-            changes = [f"{title}: {old or '–'} → {new or '–'}" for title, old, new in rows if old != new]
-        summary = f"Dipindahkan ke aturan terbaru ({'; '.join(changes) or 'keputusannya tetap'})"
-        return {"dari": self.before.stored.rules, "ke": self.digest, "ringkasan": summary}
+            changes = [[title, old, new] for title, old, new in (status, *self.consequences.decisions) if old != new]
+            effect = "" if changes else "; keputusannya tetap"
+        summary = f"Dipindahkan ke aturan terbaru{effect}"
+        return {"dari": self.before.stored.rules, "ke": self.digest, "ringkasan": summary, "akibat": changes}
 
     def _describe(self) -> dict[str, Any]:
         plain = self.comparison.to_dict()
