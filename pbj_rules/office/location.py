@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from os.path import abspath, lexists
 from pathlib import Path
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from attrs import evolve
 
@@ -17,7 +17,10 @@ from pbj_rules.store.copying import count_rows
 from pbj_rules.store.tables import HISTORY, ISSUED, NUMBERS
 from pbj_rules.support.files import write_files
 
-__all__ = ["locate_store", "remember_store"]
+if TYPE_CHECKING:
+    from pbj_rules.office.model import Office
+
+__all__ = ["follow_store", "locate_store", "remember_store"]
 
 _KIND: Final = "simpanan"
 
@@ -29,6 +32,13 @@ def locate_store(folder: Path | None, address: str | None = None) -> Store:
         return remembered or Store(Path(folder or "", STORE))
     store = Store(address)
     return evolve(store, must_exist=remembered.must_exist) if remembered and remembered.name == store.name else store
+
+
+def follow_store(office: Office) -> Store:
+    """Return an open office's store as of now: it may have moved while a server ran."""
+    known = office.store  # cached now, for when the whole folder goes missing
+    moved = _read_location(office.folder) if office.folder is not None and not office.register else None
+    return moved or known
 
 
 def remember_store(folder: Path, store: Store, *, exists: bool = True) -> list[str]:

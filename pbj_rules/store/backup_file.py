@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 import sqlite3
+import zlib
 from collections.abc import Iterable, Iterator
 from contextlib import closing, contextmanager
 from hashlib import sha256
+from io import BytesIO
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Final
+from zipfile import BadZipFile, ZipFile
 
 from sqlalchemy.exc import DBAPIError
 
@@ -16,7 +19,7 @@ from pbj_rules.errors import InputError
 from pbj_rules.store.copying import copy_tables, sum_rows
 from pbj_rules.store.faults import saying
 from pbj_rules.store.opening import CHECKSUMS, Store
-from pbj_rules.store.tables import VERSION
+from pbj_rules.store.tables import ISSUED, VERSION
 
 __all__ = ["open_backup", "refuse_backup", "write_backup"]
 
@@ -128,4 +131,16 @@ def _find_damage(database: sqlite3.Connection) -> str:
         for name, digest in database.execute(f"SELECT tabel, sidik FROM {CHECKSUMS}"):
             if actual.get(name) != digest:
                 return f"isi tabel `{name}` berubah"
+    elif ISSUED.name in tables:  # an earlier backup has no checksums, but Word files carry their own
+        for number, content in database.execute(f"SELECT nomor, CAST(isi AS BLOB) FROM {ISSUED.name}"):
+            if not _is_intact(content):
+                return f"naskah terbit {number} rusak"
     return ""
+
+
+def _is_intact(content: bytes) -> bool:
+    try:
+        with ZipFile(BytesIO(content)) as archive:
+            return archive.testzip() is None
+    except (BadZipFile, zlib.error, EOFError, RuntimeError, ValueError):
+        return False

@@ -71,7 +71,7 @@ def not_a_store(store: URL) -> InputError:
         store,
         "ini bukan buku register nomor, atau rusak",
         "berkas atau database buatan pbj-rules",
-        "pilih yang lain, atau pulihkan dari salinan cadangan",
+        "pilih yang lain, atau pindahkan yang rusak lalu pulihkan dari salinan cadangan",
     )
 
 

@@ -74,12 +74,16 @@ class Entrance:
     ``login``: the header in which a proxy at the address ``proxy``, and nobody else, says who has logged in there.
     """
 
-    store: Store
+    find_store: Callable[[], Store]
     now: Callable[[], datetime]
     key: str
     owner: str
     login: str = ""
     proxy: str = ""
+
+    @property
+    def store(self) -> Store:
+        return self.find_store()
 
     def is_owners(self, key: str) -> bool:
         """Whether this is the key that opens the page for whoever started it."""

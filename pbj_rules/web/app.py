@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection
+from functools import partial
 from pathlib import Path
 from typing import Final
 
@@ -11,6 +12,7 @@ from fastapi.staticfiles import StaticFiles
 from starlette.routing import Route
 
 from pbj_rules.desk import Desk
+from pbj_rules.office.location import follow_store
 from pbj_rules.version import VERSION
 from pbj_rules.web import (
     api,
@@ -81,7 +83,7 @@ def application(
     app.prefix = prefix
     app.add_middleware(Guard, names=names)
     app.state.desk, app.state.tries = desk, Tries()
-    app.state.entrance = Entrance(desk.office().store, desk.now, key, owner, login, proxy)
+    app.state.entrance = Entrance(partial(follow_store, desk.office()), desk.now, key, owner, login, proxy)
     for part in PARTS:
         app.include_router(part.ROUTES)
     app.mount("/static", StaticFiles(directory=HERE / "static"), name="static")

@@ -1,5 +1,6 @@
 """A backup holds the whole office, and neither it nor a restore reports a false success."""
 
+import json
 import shutil
 import sqlite3
 import tracemalloc
@@ -166,6 +167,20 @@ def test_earlier_backup_restores_and_stays_unchanged(old, address):
     before, after = Store("lama"), Office.open("baru").store
     assert sorted(numbers_in(after)) == sorted(numbers_in(before)) == sorted(numbers_in(Store("b"))) != []
     assert after.contents(after.issued()) == before.contents(before.issued())
+
+
+def test_earlier_backup_with_a_damaged_paper_is_refused():
+    shutil.copy(Path(__file__).parents[1] / "releases/0be4d61/kantor/berkas.sqlite", "b")
+    execute("UPDATE terbit SET isi = substr(isi, 1, 3000) WHERE id = 1")
+    with pytest.raises(InputError, match=r"naskah terbit .* rusak"):
+        restore("b", "baru")
+
+
+def test_run_remembers_a_database_but_not_another_file(address):
+    write("kasus.json", json.dumps(unnumbered("tender", "paket-1"), default=str).encode())
+    arguments = ["kasus.json", "--final", "--only", "bapp", "--out", "o", "--kantor", "k", "--register", address]
+    assert main(["run", *arguments]) == 0
+    assert (Office.open("k").store.name == Store(address).name) == ("://" in address)
 
 
 def test_released_functions_still_work():

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 from starlette.testclient import TestClient
 
-from pbj_rules import Office, restore
+from pbj_rules import Office, Offices, restore
 from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from pbj_rules.desk import Desk
@@ -38,9 +38,9 @@ def test_server_answers_503_and_recovers(address, tmp_path, request, caplog):
     store = Store(address + ("&password=rahasia" if "://" in address else ""))
     take(store, letter())
     write_office(tmp_path / "k")
-    remember_store(tmp_path / "k", store)
-    office = Office.open(tmp_path / "k")
-    client = TestClient(create_app(Desk(lambda: office, lambda: NOW)), ADDRESS)
+    offices = Offices(tmp_path)
+    client = TestClient(create_app(Desk(lambda: offices["k"], lambda: NOW)), ADDRESS)
+    remember_store(tmp_path / "k", store)  # a running server follows the move
     with interrupt(store, request):
         for key in ("", KEY):
             client.headers["Authorization"] = f"Bearer {key}"

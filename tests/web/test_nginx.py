@@ -32,7 +32,7 @@ def start(command, folder):
 @contextmanager
 def start_nginx(site, folder):
     """Yield a browser's client. Only the port and the certificate's folder differ from the manual."""
-    request = "req -x509 -newkey ed25519 -nodes -keyout kunci.pem -out sertifikat.pem -subj /CN=uji"
+    request = "req -x509 -newkey rsa:2048 -nodes -keyout kunci.pem -out sertifikat.pem -subj /CN=uji"
     names = ["-addext", "subjectAltName=IP:127.0.0.1"]
     subprocess.run([require("OpenSSL"), *request.split(), *names], cwd=folder, check=True, capture_output=True)
     with socket.create_server(("127.0.0.1", 0)) as free:
