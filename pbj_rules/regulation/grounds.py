@@ -16,7 +16,7 @@ from pbj_rules.regulation.layers import read_layer
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.support.resources import LAYER_NAME, rules_directory
 
-__all__ = ["ground_problems", "source_of"]
+__all__ = ["ground_problems", "read_national_laws", "source_of"]
 
 
 def source_of(passage: Passage, regulation: Regulation) -> Source | None:
@@ -26,19 +26,21 @@ def source_of(passage: Passage, regulation: Regulation) -> Source | None:
         cells = "" if row is None else " ".join(f"{row.kegiatan} {row.waktu} {row.keterangan}".split())
         title = f"{regulation.judul}, baris {passage.tempat}"
         return Source(title, passage.kutipan) if passage.kutipan in cells else None
-    having = [(day, law) for day, law in _laws(rules_directory()) if law.has(passage.tempat)]
+    having = [(day, law) for day, law in read_national_laws(rules_directory()) if law.has(passage.tempat)]
     alike = [(day, law) for day, law in having if law.pedoman is having[0][1].pedoman]
     held = [law.holds(passage.tempat, passage.kutipan) for _, law in alike]
     if True not in held:
         return None
     first = held.index(True)
-    (day, law), after = alike[first], held[first:]
-    end = alike[first + after.index(False)][0] if False in after else None
+    day, law = alike[first]
+    # An amendment that reprints an article with other capitals does not repeal it.
+    ends = (since for since, one in alike[first:] if not one.holds(passage.tempat, passage.kutipan, ignore_case=True))
+    end = next(ends, None)
     return Source(f"{passage.tempat} {law.sebutan}", passage.kutipan, day, end)
 
 
 @cache
-def _laws(home: Path) -> tuple[tuple[date, Law], ...]:
+def read_national_laws(home: Path) -> tuple[tuple[date, Law], ...]:
     """The texts of national law, the oldest first, each with its first day."""
     layers = [read_layer(file.parent) for file in home.glob(f"*/{LAYER_NAME}")]
     return tuple(

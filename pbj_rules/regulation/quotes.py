@@ -14,6 +14,7 @@ from pbj_rules.regulation.files import TEXT_NAME
 from pbj_rules.regulation.grounds import ground_problems
 from pbj_rules.regulation.laws import text_in
 from pbj_rules.regulation.layers import base_of
+from pbj_rules.regulation.missing_texts import find_missing_texts
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.tables import Row
 
@@ -21,7 +22,7 @@ __all__ = ["law_of", "normal_text", "printed_lines", "quote_problems"]
 
 
 def quote_problems(regulation: Regulation, directory: Path, *over: Path) -> list[Problem]:
-    """Every quotation that the text it is taken from does not hold.
+    """Every quotation that the text it is taken from does not hold, or whose amended text is missing.
 
     ``directory``: the folder that the regulation was loaded from, and ``over`` what was laid over it. Whoever writes
     tables without a text has them for one. What a layer quotes of its law was compared when it was read.
@@ -43,7 +44,7 @@ def quote_problems(regulation: Regulation, directory: Path, *over: Path) -> list
         for quote, law, file, line, place in _quotations(regulation, folders)
         if not any(normal_text(quote) in there for there in (text, *law))
     ]
-    return [*unfounded, *ground_problems(regulation)]
+    return [*unfounded, *ground_problems(regulation), *find_missing_texts(regulation, directory)]
 
 
 def normal_text(text: str) -> str:
