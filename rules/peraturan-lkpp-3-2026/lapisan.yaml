@@ -198,12 +198,18 @@ pengecualian:
                   cabang:
                     - aturan: pelaku-usaha-lokal-ya
                       nilai: lokal
-                      jika: paket.jenis = konstruksi dan paket.pagu <= pagu_lokal_provinsi
+                      jika: paket.jenis = konstruksi dan paket.pagu <= pagu_lokal_kabupaten dan paket.pagu <= pagu_lokal_provinsi
                       lanjut: "7b"
+                    - aturan: pelaku-usaha-lokal-provinsi
+                      nilai: lokal
+                      jika: paket.jenis = konstruksi dan paket.pagu > pagu_lokal_kabupaten dan paket.pagu <= pagu_lokal_provinsi
+                      lanjut: "7b"
+                      kutipan: sampai dengan Rp7.500.000.000,00 (tujuh miliar lima ratus juta rupiah)
                     - aturan: pelaku-usaha-lokal-tidak
                       nilai: tidak-dibatasi
                       jika: paket.jenis != konstruksi atau paket.pagu > pagu_lokal_provinsi
                       lanjut: "8"
+                      kutipan: sampai dengan Rp7.500.000.000,00 (tujuh miliar lima ratus juta rupiah)
             - label: "7b"
               kegiatan: Menentukan domisili Penyedia yang dapat mengikuti pemilihan
               pelaksana: *penyusun-dokumen
@@ -825,6 +831,7 @@ pengecualian:
                     - aturan: penetap-pemenang-pa-kpa
                       lanjut: "11a"
                       kutipan: Pokja Pemilihan mengusulkan penetapan pemenang pemilihan kepada PA melalui UKPBJ
+                    - {aturan: penetap-pemenang-pa-konsultansi, lanjut: "11a"}
             - label: "11a"
               kegiatan: Mengusulkan pemenang melalui UKPBJ kepada PA, yang menetapkan atau menolaknya
               pelaksana: {peran: pokja, juga: [pa], keyakinan: tinggi, alasan: Diusulkan Pokja Pemilihan; PA menjawab.}

@@ -60,11 +60,10 @@ pengecualian:
 
   - id: batas-pengadaan-langsung
     menurut:
-      - tempat: Pasal 38 ayat (3)
-        kutipan: >-
-          Pengadaan Langsung sebagaimana dimaksud pada ayat (1) huruf b dilaksanakan untuk: a. Barang/Jasa Lainnya yang
-          bernilai paling banyak Rp200.000.000,00 (dua ratus juta rupiah); dan b. Pekerjaan Konstruksi yang bernilai
-          paling banyak Rp400.000.000,00 (empat ratus juta rupiah).
+      - tempat: Pasal 38 ayat (3) huruf a
+        kutipan: Barang/Jasa Lainnya yang bernilai paling banyak Rp200.000.000,00 (dua ratus juta rupiah)
+      - tempat: Pasal 38 ayat (3) huruf b
+        kutipan: Pekerjaan Konstruksi yang bernilai paling banyak Rp400.000.000,00 (empat ratus juta rupiah)
       - tempat: Pasal 41 ayat (3)
         kutipan: >-
           Pengadaan Langsung sebagaimana dimaksud pada ayat (1) huruf b dilaksanakan untuk Jasa Konsultansi yang
@@ -286,10 +285,12 @@ pengecualian:
 
   - id: pagu-tepat-ambang
     menurut:
-      - tempat: Pasal 13 ayat (1) huruf c
+      - tempat: Pasal 13 ayat (1) huruf c angka 1
         kutipan: >-
           Tender/Penunjukan Langsung untuk paket Pengadaan Barang/Pekerjaan Konstruksi/Jasa Lainnya dengan
-          nilai pagu anggaran paling banyak Rp100.000.000.000,00 (seratus miliar rupiah); dan 2.
+          nilai pagu anggaran paling banyak Rp100.000.000.000,00 (seratus miliar rupiah)
+      - tempat: Pasal 13 ayat (1) huruf c angka 2
+        kutipan: >-
           Seleksi/Penunjukan Langsung untuk paket Pengadaan Jasa Konsultansi dengan nilai pagu anggaran paling
           banyak Rp10.000.000.000,00 (sepuluh miliar rupiah).
 

@@ -91,7 +91,7 @@ def test_the_words_for_the_pa_name_the_threshold_of_consultancy(engine: Engine) 
     facts = {"perubahan_dokumen": [], "jumlah_penawaran": 3, "sebab_gagal": "tidak-ada"}
     result = decide(engine, NATIONAL, "tender-seleksi", facts, paket={"jenis": "konsultansi", "pagu": 10**10 + 1})
     decision = next(each for each in result.keputusan if each.id == "penetap-pemenang")
-    assert "konsultasi di atas 10 M" in decision.kutipan
+    assert "di atas Rp10.000.000.000,00" in decision.kutipan
     assert decision.sumber is not None
     assert "Pasal 9" in decision.sumber.pasal
 
