@@ -11,6 +11,7 @@ from benchmarks.blacklist import blacklist
 from benchmarks.bulk import batch
 from benchmarks.evaluation import asking, evaluation, mapping
 from benchmarks.growth import growth
+from benchmarks.listing import listing
 from benchmarks.measuring import ROUNDS, Measurement
 from benchmarks.page import page
 from benchmarks.papers import papers
@@ -22,7 +23,7 @@ from benchmarks.starting import start
 
 def main() -> None:
     parts: dict[str, Callable[[], Iterator[Measurement]]] = {
-        part.__name__: part for part in (evaluation, mapping, asking, papers, start, page, growth, blacklist)
+        part.__name__: part for part in (evaluation, mapping, asking, papers, start, page, listing, growth, blacklist)
     }
     parser = argparse.ArgumentParser(prog="dev.py benchmark", description=__doc__)
     parser.add_argument("parts", nargs="*", metavar="PART", help=f"{', '.join(parts)} or batch (default: all)")

@@ -23,9 +23,9 @@ MAX_PAGE_SIZE: Final = 1000
 LONGEST_SEARCH: Final = 500
 CURSOR: Final = "([bs])([0-9]{1,9})"  # whether the last row was open (berjalan) or ended (selesai), and its id
 _STATUSES: Final = ("menunggu", "selesai", *STATUSES, UNREADABLE)
-# Per request. Counting a package's papers costs about one view of it, evaluating it about a tenth.
+# Per request. Counting a package's papers costs about one view of it, evaluating it a fraction.
 _COUNTED: Final = 2
-_EVALUATED: Final = 8
+_EVALUATED: Final = 5
 
 
 @frozen
@@ -65,10 +65,12 @@ def list_packages(
     limit, today = min(limit, MAX_PAGE_SIZE), str(count_on or "")
     with office.store.reading() as kept:
         entries = _find(kept.listing, wanted, limit + 1, after, open_first)
-        stale = [one.summary.id for one in entries if one.is_stale] + kept.listing.list_stale(_EVALUATED)
+        stale = [one.summary.id for one in entries if one.is_stale]
+        if wanted.status or wanted.roles or wanted.giliran or wanted.due_by:  # a stale row may belong on this page
+            stale += kept.listing.list_stale(_EVALUATED)
+        is_pending = bool(kept.listing.list_stale(1, only_unevaluated=True))
     ages = {one.summary.id: _get_counts(one).get("tanggal", "") for one in entries[:limit]}
     counted = sorted((case for case, day in ages.items() if day < today), key=ages.__getitem__)[:_COUNTED]
-    is_pending = False
     if cases := list(dict.fromkeys((*counted, *stale)))[:_EVALUATED]:
         refresh_summaries(office, cases, counted, today)
         with office.store.reading() as kept:

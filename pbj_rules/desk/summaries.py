@@ -22,7 +22,7 @@ from pbj_rules.store import Kept
 __all__ = ["UNREADABLE", "evaluate_in_background", "refresh_summaries", "save_summary"]
 
 UNREADABLE: Final = "tidak-terbaca"
-_NOT_WAITING: Final = dict.fromkeys(("pertanyaan", "peran", "giliran", "tenggat", "masalah"))
+_NOT_WAITING: Final = dict.fromkeys(("posisi", "pertanyaan", "peran", "giliran", "tenggat", "masalah"))
 _LOCK_TIMEOUT: Final = 0.2  # seconds
 _BATCH: Final = 5
 _IDLE: Final = 5.0  # seconds
@@ -30,7 +30,13 @@ _REST: Final = 9  # times as long as the work took, which leaves nine tenths of 
 
 
 def save_summary(kept: Kept, package: Package) -> Package:
-    """Save a package's status, turn and due date in the transaction that changed it, and return the package."""
+    """Save a package's status, turn and due date in the transaction that changed it, and return the package.
+
+    While the walk stays where it is, only the due date can move. That is left to the next list, to keep typing fast.
+    """
+    with suppress(PbjError):  # saved below as a fault
+        if kept.listing.get_position(package.id) == _format_position(package):
+            return package
     kept.listing.save(package.stored.id, package.stored.revision, _summarize(package))
     return package
 
@@ -84,14 +90,27 @@ def _evaluate_batch(get_office: Callable[[], Office]) -> bool:
     return bool(cases)
 
 
+def _format_position(package: Package) -> str:
+    result = package.evaluated
+    return " ".join([result.status, str(len(result.jalur)), *(f"{one.baris}:{one.fakta}" for one in result.menunggu)])
+
+
 def _summarize(package: Package) -> dict[str, Any]:
+    """Only walks the case: running its checks and dating its papers would cost several times as much."""
     try:
-        row = package.waiting
-        columns = {**_NOT_WAITING, "status": package.result.status, "berjalan": row is not None}
-        if row is None:
+        result = package.evaluated
+        questions = package.office.engine.questions(package.typed) if result.menunggu else ()
+        columns = {
+            **_NOT_WAITING,
+            "status": result.status,
+            "posisi": _format_position(package),
+            "berjalan": bool(questions),
+        }
+        if not questions:
             return columns
+        row = package.regulation.row(questions[0].baris)
         return columns | {
-            "pertanyaan": package.questions[0].pertanyaan,
+            "pertanyaan": questions[0].pertanyaan,
             "peran": row.pelaksana.peran if row.pelaksana is not None else None,
             "giliran": package.names.doer(row) or None,
             "tenggat": _find_due_date(package, row.id),
@@ -109,7 +128,7 @@ def _summarize_fault(problem: Problem) -> dict[str, Any]:
 def _find_due_date(package: Package, row: str) -> date | None:
     """The scheduled end of the waiting row, or its legal deadline if that is earlier."""
     with suppress(PbjError):  # a package works without a schedule
-        for stage in package.office.schedule(package.case).tahap:
+        for stage in package.office.schedule(package.typed).tahap:
             if (stage.baris, stage.keadaan) == (row, "berjalan"):
                 deadlines = (limit.selesai for limit in stage.tenggat if limit.batas == Limit.MOST)
                 return min(filter(None, (stage.selesai, *deadlines)), default=None)

@@ -80,6 +80,11 @@ class Listing:
         """Ask for a case to be evaluated again."""
         self.connection.execute(update(LISTING).where(LISTING.c.kasus == case, ~LISTING.c.usang), {"usang": True})
 
+    def get_position(self, case: int) -> str | None:
+        """Return where a case's walk had stopped when its row was last saved."""
+        position: str | None = self.connection.scalar(select(LISTING.c.posisi).where(LISTING.c.kasus == case))
+        return position
+
     def save(self, case: int, revision: int, columns: Mapping[str, Any]) -> None:
         """Save the evaluated columns of a revision, unless the case has changed since."""
         current = select(FILES.c.kasus).where(FILES.c.kasus == case, FILES.c.revisi == revision).scalar_subquery()

@@ -32,6 +32,7 @@ LISTING: Final = Table(
     # From the rules. `status` is NULL until the first evaluation; `usang` asks for another.
     Column("status", Text),
     Column("berjalan", Boolean, nullable=False, default=True),
+    Column("posisi", Text),  # where the walk stopped
     Column("pertanyaan", Text),
     Column("peran", Text),
     Column("giliran", Text),

@@ -86,6 +86,8 @@ def test_an_answer_updates_the_row_in_its_transaction(desk):
     row = read_row()
     assert (row.status, row.peran, row.tenggat) == ("menunggu", "pokja", desk.schedule(1)["prakualifikasi/9"].selesai)
     assert (find(desk, tenggat=row.tenggat, peran="pokja"), find(desk, tenggat=date(2020, 4, 1))) == ([1], [])
+    desk.fill(1, "Staf", {"tanggal": "2020-01-06"})
+    assert find(desk, tenggat=date(2020, 4, 1)) == [1]
     desk.answer(1, "Staf", "jumlah_lulus", 1)
     with desk.office().store.writing() as kept:
         kept.listing.save(1, row.revisi, {"status": "menunggu"})  # a slow refresh of the earlier revision
@@ -101,7 +103,7 @@ def test_old_packages_are_listed_at_once_and_evaluated_gradually(desk, monkeypat
             kept.connection.execute(delete(table))
         kept.listing.add_missing()
     page = desk.search("lama")
-    assert ([one.status for one in page.kasus], page.belum_dinilai) == (["menunggu"] * 8 + [None] * 4, True)
+    assert ([one.status for one in page.kasus], page.belum_dinilai) == (["menunggu"] * 5 + [None] * 7, True)
     monkeypatch.setattr(summaries, "_IDLE", 0.01)
     with summaries.evaluate_in_background(desk.office):
         for _ in range(600):
