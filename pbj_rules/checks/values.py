@@ -10,6 +10,7 @@ from itertools import chain, pairwise
 from typing import TYPE_CHECKING, Any, Final
 
 from pbj_rules.case.model import Case
+from pbj_rules.case.terms import PLACE
 from pbj_rules.checks.compiling import Row, elements_of
 from pbj_rules.fields.bids import choose_price, find_winner, rank_bidders
 from pbj_rules.fields.number_patterns import NumberPattern, parse_letter_number
@@ -187,8 +188,8 @@ def holders(role: str, title: str, known: CaseValues) -> Any:
     """The official of a role, or the members of a team."""
     given = known.case.pejabat.get(role)
     if isinstance(given, tuple | list):
-        return _rows(given, f"pejabat.{role}", peran=title)
-    return Row({**given, "peran": title}, f"pejabat.{role}") if given else None
+        return tuple(Row(one, one[PLACE] or one.path) for one in _rows(given, f"pejabat.{role}", peran=title))
+    return Row({**given, "peran": title}, given.get(PLACE, f"pejabat.{role}")) if given else None
 
 
 def officials(roles: tuple[str, ...], known: CaseValues) -> tuple[Row, ...]:

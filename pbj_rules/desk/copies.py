@@ -24,7 +24,7 @@ def one_paper(package: Package, name: str) -> str:
 def copy_of(package: Package, name: str) -> bytes:
     """The paper as it left, whatever its case says since; else as it would be printed now. Raises InputError."""
     left = [one for one in package.left if one.letter.place[:2] == paper_named(name)]
-    return package.office.store.contents(left[-1:])[0] if left else draft_of(package, name)
+    return package.home.store.contents(left[-1:])[0] if left else draft_of(package, name)
 
 
 def draft_of(package: Package, name: str) -> bytes:

@@ -16,18 +16,22 @@ from pbj_rules.case.model import Case
 from pbj_rules.desk.copies import copy_of, draft_of, paper_named
 from pbj_rules.desk.decided import Consequences, consequences
 from pbj_rules.desk.impact import Impact, preview_impact
+from pbj_rules.desk.issued import IssuedCopy, load_copies
 from pbj_rules.desk.listing import PAGE_SIZE, PackageList, list_packages, list_unit_names
+from pbj_rules.desk.officials import plan_handover
 from pbj_rules.desk.package import Package
 from pbj_rules.desk.questioning import asked_again
 from pbj_rules.desk.summaries import save_summary
 from pbj_rules.documents.pdf import to_pdf
 from pbj_rules.documents.rendering import Paper
+from pbj_rules.documents.verification.verifying import Verification
 from pbj_rules.errors import InputError, PbjError, Problem
 from pbj_rules.inputs import node_from_python
 from pbj_rules.inputs.places import values_at_places, with_values
 from pbj_rules.inputs.shapes import Text, parse_shape
 from pbj_rules.office.backup import Inventory, back_up
 from pbj_rules.office.model import Office, Offices
+from pbj_rules.office.verification import Verifier
 from pbj_rules.schedule import Schedule
 from pbj_rules.schedule.calendar_file import Revision
 from pbj_rules.schedule.export import export_schedule
@@ -298,6 +302,31 @@ class Desk:
 
         sign(self, number, who, agreed=agreed, note=note.strip(), seen=seal)
         return self.review(number)
+
+    def list_issued(self, number: int) -> tuple[IssuedCopy, ...]:
+        """Return every issued paper with its file, superseded ones too, even if the package is broken."""
+        package = self.package(number)
+        return load_copies(self.office().store, package.left, package.left)
+
+    def verify(self, file: str | PathLike[str] | bytes, name: str = "naskah") -> Verification:
+        """Compare a Word file, called ``name`` if it is bytes, with what was issued. Raises InputError."""
+        return self._create_verifier().verify_file(file, name=name)
+
+    def verify_code(self, code: str) -> tuple[Verification, ...]:
+        """Return each paper issued with a verification code, or one verdict that there is none. Raises InputError."""
+        return self._create_verifier().verify_code(code)
+
+    def _create_verifier(self) -> Verifier:
+        return Verifier(self.office().store)
+
+    def replace_official(
+        self, number: int, who: str, role: str, person: Mapping[str, Any], since: date, member: int | None = None
+    ) -> Package:
+        """Hand a post to ``person`` from a date on; earlier papers keep the predecessor. Raises InputError.
+
+        ``member`` is the position, from 1, of the Pokja member who leaves.
+        """
+        return self.fill_by(number, who, lambda now: plan_handover(now, role, person, since, member))
 
     def _change(self, number: int, who: str, seen: int | None, change: Callable[[Package], Case]) -> Package:
         """Changes the package as it stands when this writer has the turn."""

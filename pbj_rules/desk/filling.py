@@ -9,6 +9,7 @@ from typing import Any, Final
 from attrs import evolve, frozen
 
 from pbj_rules.desk.desk import Desk, StaleError
+from pbj_rules.desk.officials import copy_terms
 from pbj_rules.desk.package import Package
 from pbj_rules.desk.pasting import parse_clipboard
 from pbj_rules.desk.places import entries_in, entry_of
@@ -153,14 +154,14 @@ class Filling:
         for place in filter(steps_to, places):  # others are refused: a billionth row would need all before it
             for row in re.finditer(r"\[([0-9]+)\]", place):
                 of, before = place[: row.start()], int(row[1]) - 1
-                if of not in found and value_at(package.stored.file, of) is None:
+                if of not in found and (value_at(package.stored.file, of) is None or copy_terms(package, of)):
                     rows = self._rows(package, of)
                     found[of] = [*rows, *({} for _ in range(before - len(rows)))]
         return {of: rows for of, rows in found.items() if rows}
 
     def _rows(self, package: Package, of: str) -> list[Any]:
         """The rows of a table as the package types them, else as the paper shows them."""
-        typed_rows = value_at(package.stored.file, of)
+        typed_rows = copy_terms(package, of) or value_at(package.stored.file, of)
         if typed_rows is not None:
             return list(typed_rows) if isinstance(typed_rows, list) else [typed_rows]
         rows: list[Any] = []

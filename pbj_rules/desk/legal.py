@@ -76,7 +76,7 @@ class LegalReview:
         """Its papers, by whether rules choose words of them."""
         found: dict[bool, list[PaperState]] = {True: [], False: []}
         declared = self.package.office.templates.fields.papers
-        for paper in self.package.papers:
+        for paper in (one for one in self.package.papers if one.id in self.package.produced):
             of = declared[paper.id.partition(".")[0]]
             found[bool(of.decisions or of.possible or of.facts or of.parameters or of.outcomes)].append(paper)
         return found

@@ -11,6 +11,7 @@ from typing import Any, Final
 from attrs import field, frozen
 
 from pbj_rules.case.model import Case
+from pbj_rules.desk.issued import IssuedCopy, load_copies
 from pbj_rules.desk.repair import describe_fault
 from pbj_rules.documents import IssuedPaper
 from pbj_rules.documents.production import Production
@@ -39,6 +40,7 @@ class PaperState:
 
     ``sebutan``: what people call it. ``baris``: the row that makes it, empty for a paper that none does.
     ``menunggu``: those of its blanks that are days and numbers of other papers, and fill themselves with these.
+    ``nomor``, ``kode``: the number and verification code of an issued paper.
     """
 
     id: str
@@ -48,6 +50,8 @@ class PaperState:
     sebutan: str
     baris: str
     menunggu: frozenset[str]
+    nomor: str = ""
+    kode: str = ""
 
     @property
     def own_blanks(self) -> tuple[str, ...]:
@@ -185,7 +189,8 @@ class Package:
         for one in self.left:
             paper, number, corrects = one.letter.place
             place = self.place_of(paper, number)
-            if corrects == (value_at(self.stored.file, f"{place}.koreksi.nomor") or ""):
+            # Removing `koreksi` from the file does not withdraw a correction that was issued.
+            if place in found or corrects == (value_at(self.stored.file, f"{place}.koreksi.nomor") or ""):
                 found[place] = one
         return found
 
@@ -196,8 +201,12 @@ class Package:
 
     @cached_property
     def papers(self) -> tuple[PaperState, ...]:
-        """How far each paper is."""
-        return tuple(self._paper(name, one) for name, one in self.drafts.items())
+        """How far each paper is. Issued ones that the package no longer makes come last, even if it is broken."""
+        drafts = {} if self.faults else self.drafts
+        made = {(one.production.id, one.production.number) for one in drafts.values()}
+        dropped = {one.letter.place[:2]: one for one in self.left if one.letter.place[:2] not in made}
+        copies = load_copies(self.home.store, list(dropped.values()), self.left)
+        return (*(self._paper(name, one) for name, one in drafts.items()), *map(_describe_copy, copies))
 
     def _paper(self, name: str, draft: Rendered) -> PaperState:
         of = draft.production
@@ -205,7 +214,11 @@ class Package:
         blanks = tuple(place for place in draft.kosong if place not in own)
         others = frozenset(place for place in blanks if self._is_of_another(place, of.id))
         row = self.result.dokumen[of.index].baris if of.index is not None else ""
-        state = "terbit" if self.place_of(of.id, of.number) in self.standing else "konsep" if blanks else "siap"
+        if issued := self.standing.get(self.place_of(of.id, of.number)):
+            return PaperState(
+                name, of.title, "terbit", (), self.called(name), row, frozenset(), issued.number, issued.code
+            )
+        state = "konsep" if blanks else "siap"
         return PaperState(name, of.title, state, blanks, self.called(name), row, others)
 
     def called(self, paper: str) -> str:
@@ -218,12 +231,21 @@ class Package:
         return of is not None and of[1] != paper and of[1] in {one.id for one in self.produced.values()}
 
     def _describe_paper(self, paper: PaperState) -> dict[str, Any]:
-        described = {"id": paper.id, "judul": paper.judul, "keadaan": paper.keadaan, "kosong": list(paper.kosong)}
-        skipped = self.prepared.find_skipped(self.drafts[paper.id]) if paper.keadaan != "konsep" else ()
+        described: dict[str, Any] = {
+            "id": paper.id,
+            "judul": paper.judul,
+            "keadaan": paper.keadaan,
+            "kosong": list(paper.kosong),
+        }
+        if paper.keadaan == "terbit":
+            described |= {"nomor": paper.nomor, "kode": paper.kode}
+        draft = self.drafts.get(paper.id)
+        skipped = self.prepared.find_skipped(draft) if draft is not None and paper.keadaan != "konsep" else ()
         return {**described, "tak_terperiksa": [one.to_dict() for one in skipped]} if skipped else described
 
     def to_dict(self) -> dict[str, Any]:
         """Its state as the HTTP API gives it."""
+        _ = self.drafts  # a broken template is refused, not shown as a package without drafts
         return {
             "id": str(self.stored.id),
             "kasus": dict(self.stored.file),
@@ -239,6 +261,11 @@ class Package:
 def _result_of(engine: Engine, case: Case) -> Result:
     """Remembered, as people fill in many values between two answers."""
     return engine.evaluate(case, perbedaan=True)
+
+
+def _describe_copy(copy: IssuedCopy) -> PaperState:
+    paper = copy.paper
+    return PaperState(copy.name, paper.title, "terbit", (), paper.title, "", frozenset(), paper.nomor, paper.kode)
 
 
 def _named(made: Iterable[Production]) -> dict[str, Production]:

@@ -53,7 +53,8 @@ def papers_by_sop(package: Package) -> Mapping[str, list[PaperState]]:
     """Its papers under the names of the SOPs that make them; last those that no row makes, under no name."""
     found: dict[str, list[PaperState]] = {}
     for one in sorted(package.papers, key=lambda paper: not paper.baris):
-        found.setdefault(package.names.sop(one.baris.partition("/")[0]) if one.baris else "", []).append(one)
+        group = package.names.sop(one.baris.partition("/")[0]) if one.baris else ""
+        found.setdefault(group if one.id in package.produced else "Terbit sebelum paket berubah", []).append(one)
     return found
 
 

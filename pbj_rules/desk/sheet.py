@@ -7,13 +7,16 @@ from functools import cached_property
 from typing import Final
 
 from attrs import evolve, frozen
+from markupsafe import Markup
 
 from pbj_rules.desk.copies import paper_named
+from pbj_rules.desk.issued import IssuedCopy, load_copies
 from pbj_rules.desk.package import Package
 from pbj_rules.desk.places import entry_of
 from pbj_rules.documents import IssuedPaper, Paper
 from pbj_rules.documents.contradicting import SkippedCheck
 from pbj_rules.documents.forms.form import Form, FormValue
+from pbj_rules.documents.forms.stored_page import render_stored
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import value_at, with_values
 from pbj_rules.result import Dokumen, Pemeriksaan
@@ -38,17 +41,40 @@ class Sheet:
     @cached_property
     def numbers(self) -> dict[str, str]:
         """The numbers that issued papers of the package bear, by their places."""
-        file = self.package.stored.file
+        file, declared = self.package.stored.file, self.package.office.templates.fields.papers
         return {
             f"{place}.nomor": one.number
             for place, one in self.package.standing.items()
-            if one.number and (not place.endswith("]") or value_at(file, place) is not None)
+            # A number must not bring back a supplementary paper that was removed, or one of a deleted kind.
+            if one.number and (kind := declared.get(one.letter.paper)) is not None
+            if value_at(file, place) is not None or (kind.extra is None and not place.endswith("]"))
         }
 
     @cached_property
     def issued(self) -> IssuedPaper | None:
         """The paper as it left; None while it is a draft."""
-        return self.package.standing.get(self.place)
+        left = [one for one in self.package.left if one.letter.place[:2] == paper_named(self.name)]
+        return left[-1] if left and (self.place in self.package.standing or not self.has_form) else None
+
+    @cached_property
+    def has_form(self) -> bool:
+        """Whether the package can still make this paper."""
+        try:
+            _ = self.form
+        except Exception:  # whatever is wrong with the package, its issued papers stay in reach
+            return False
+        return True
+
+    @cached_property
+    def copy(self) -> IssuedCopy | None:
+        """The stored file of `issued`."""
+        package = self.package
+        return None if self.issued is None else load_copies(package.home.store, [self.issued], package.left)[0]
+
+    @property
+    def html(self) -> Markup:
+        """The sheet as it was issued, else its form."""
+        return self.form.html if self.copy is None else render_stored(self.copy.paper.content)
 
     @cached_property
     def shown(self) -> Package:
@@ -121,19 +147,19 @@ class Sheet:
     @cached_property
     def paper(self) -> Paper:
         """Its Word file: as it left, or as it would be printed now."""
-        package = self.shown
-        (made,) = package.prepared.render(only=[self.name])
-        if self.issued is None:
-            return made
-        (content,) = package.office.store.contents([self.issued])
-        return evolve(made, content=content)
+        if self.copy is not None:
+            return self.copy.paper
+        (made,) = self.shown.prepared.render(only=[self.name])
+        return made
 
     @cached_property
     def was_left_behind(self) -> bool:
         """Whether the package now says something else than the paper that left."""
-        package = self.package
+        if not self.has_form:
+            return True
+        paper, number = paper_named(self.name)
         try:
-            (made,) = package.prepared.render(only=[self.name], final=True)
+            (made,) = self.package.prepared.render(only=[f"{paper}.{number}"], final=True)
         except InputError:  # it could not leave now
             return True
         return bool(made.catatan)

@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 from contextlib import suppress
-from html import unescape
 from pathlib import Path
 from zipfile import BadZipFile, ZipFile
 
@@ -13,9 +11,17 @@ from pbj_rules.documents.issuing import Original
 from pbj_rules.documents.templates.signatures import with_company
 from pbj_rules.documents.verification.verifying import verify_paper
 from pbj_rules.errors import InputError
-from pbj_rules.ooxml.opened import open_paper
+from pbj_rules.ooxml.opened import OpenedPaper, open_paper
+from pbj_rules.ooxml.properties import read_property
 
-__all__ = ["find_originals", "read_original"]
+__all__ = ["find_originals", "is_first_release", "read_original"]
+
+
+def is_first_release(opened: OpenedPaper) -> bool:
+    """Return whether a file looks like a final paper of the first release."""
+    body = opened.parts.get(opened.body, b"").decode(errors="replace")
+    # Its seal names no release, but every later one keeps the lines above a signature on the signature's page.
+    return with_company(body) != body and '<w:highlight w:val="yellow"/>' not in body
 
 
 def read_original(name: str, content: bytes) -> Original | None:
@@ -24,15 +30,13 @@ def read_original(name: str, content: bytes) -> Original | None:
         opened = open_paper(content)
     except InputError:
         return None
-    body = opened.parts.get(opened.body, b"").decode(errors="replace")
-    # Its seal names no release, but every later one keeps the lines above a signature on the signature's page.
-    if with_company(body) == body or '<w:highlight w:val="yellow"/>' in body:
+    if not is_first_release(opened):
         return None
     verdict = verify_paper(content)
-    subject = re.search(rb"<dc:subject>([^<]*)<", opened.parts.get("docProps/core.xml", b""))
-    if verdict.putusan != "asli" or verdict.alasan or subject is None:
+    subject = read_property(opened.parts, "subject")
+    if verdict.putusan != "asli" or verdict.alasan or not subject:
         return None
-    return Original(name, content, verdict.naskah, unescape(subject[1].decode()), verdict.kode, opened.pages[0].words)
+    return Original(name, content, verdict.naskah, subject, verdict.kode, opened.pages[0].words)
 
 
 def find_originals(*places: Path) -> tuple[Original, ...]:

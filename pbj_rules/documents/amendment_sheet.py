@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from datetime import date
 from itertools import groupby
 from typing import Any, Final
 
 from attrs import asdict
 
+from pbj_rules.case.terms import Post
 from pbj_rules.documents.effects import Effects, Version
 from pbj_rules.documents.parties import head_of
 from pbj_rules.documents.profile import Profile
@@ -33,8 +35,12 @@ def amendment_sheet(old: Version, new: Version, found: Sequence[Amendment], show
     template = compile_template(profile.templates.sheets[SHEET], profile.look._replace(qr=False))
     head = head_of(profile)
     title = profile.templates.fields.roles[head]
+    # The sheet has no date, so it names the holder whose term is open.
+    holders = Post.parse(head, profile.pejabat.get(head)).find_holders(date.max)
     context = {
-        "pejabat": Filler(Blanks()).record(OFFICIALS, profile.pejabat[head], f"pejabat.{head}", of=title),
+        "pejabat": Filler(Blanks()).record(
+            OFFICIALS, holders[0].person if holders else None, f"pejabat.{head}", of=title
+        ),
         "kop": asdict(profile.kop),
         "kantor": asdict(profile.kantor),
         "kode_verifikasi": VerificationCode(),

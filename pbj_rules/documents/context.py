@@ -117,6 +117,13 @@ class CaseValues:
     def _declared(self) -> PaperFields:
         return self.fields.papers[self._production.id]
 
+    def _find_officials(self, day: date | Blank) -> dict[str, Any]:
+        """Return the officials on a paper's date; nothing if they are the same on every date."""
+        if not self._once("masa jabatan", lambda _: self.profile.defaults.find_dated_posts(self.case)):
+            return {}
+        key = ("pejabat", day.path if isinstance(day, Blank) else day)
+        return self._once(key, lambda filler: officials(self.case, self.profile, filler, day))
+
     def _everywhere(self, filler: Filler) -> dict[str, Any]:
         """What every paper of the case is given."""
         filler.printable(self.case.kasus, "kasus")
@@ -127,7 +134,7 @@ class CaseValues:
         parts = {part: entries for part, entries in self.fields.case_parts.items() if part != "paket"}
         return {
             **{part: filler.record(entries, self.case.part(part), part) for part, entries in parts.items()},
-            **officials(self.case, self.profile, filler),
+            **officials(self.case, self.profile, filler, self.case.tanggal),
             **{package_name(key): value for key, value in package.items()},
             **bidders(bids.case, filler, self._usual("penyedia"), self.profile.templates.definitions),
             "penilaian": bids.terms,
@@ -148,6 +155,7 @@ class CaseValues:
         read_earlier = self._read_source if self.fields.is_amending(paper) else self._said
         own = self._entries(paper, self._production.number)
         day = own["tanggal"] if isinstance(own["tanggal"], date) else self.case.tanggal
+        everywhere = {**everywhere, **self._find_officials(own["tanggal"])}
         made = {
             **everywhere,
             "penetap": appointed(self.case, self.profile, everywhere, declared.stated(self._decisions)),
@@ -379,7 +387,8 @@ class CaseValues:
         def filled(filler: Filler) -> dict[str, Any]:
             entries = self._filled(filler, name, self._typed.given_to_several(name), f"isian.{name}")
             before = Before(self._typed, holder, 1, lambda *one: Sparse(self._entries(*one)))
-            known = ChainMap(entries, {"sebelumnya": before}, self._once("kasus", self._everywhere))
+            people = self._find_officials(entries["tanggal"])
+            known = ChainMap(entries, {"sebelumnya": before}, people, self._once("kasus", self._everywhere))
             self._follow(shared.derived, entries, known, name)
             return entries
 

@@ -16,7 +16,7 @@ from pbj_rules.fields.meanings import value_at
 from pbj_rules.fields.template_folder import TemplateFolder
 from pbj_rules.result import Pemeriksaan
 
-__all__ = ["SkippedCheck", "kept_back", "match_printed", "reasons_of", "touching"]
+__all__ = ["Signers", "SkippedCheck", "kept_back", "match_printed", "reasons_of", "touching"]
 
 
 @frozen
@@ -36,12 +36,25 @@ class SkippedCheck:
         return {"id": self.id, "kurang": list(self.kurang), "pesan": self.pesan}
 
 
+@frozen
+class Signers:
+    """Whom a paper names, as paths in its case.
+
+    ``absent``: officials who are out of office on its date. ``stand_ins``: pairs of a role and who fills it.
+    """
+
+    absent: tuple[str, ...] = ()
+    stand_ins: tuple[tuple[str, str], ...] = ()
+
+
 def kept_back(
-    failed: Iterable[Pemeriksaan], papers: Iterable[tuple[Production, CompiledTemplate]], templates: TemplateFolder
+    failed: Iterable[Pemeriksaan],
+    papers: Iterable[tuple[Production, CompiledTemplate, Signers]],
+    templates: TemplateFolder,
 ) -> Iterator[Problem]:
     """A problem for each check that says `salah`, touches one of the papers and has no reason in the case."""
     unanswered = [one for one in failed if one.tingkat == "salah" and one.alasan is None]
-    printed = [(paper, match_printed(paper, template, templates)) for paper, template in papers if unanswered]
+    printed = [(paper, match_printed(paper, template, templates, by)) for paper, template, by in papers if unanswered]
     for one in unanswered:
         if touched := dict.fromkeys(paper.id for paper, prints in printed if any(map(prints, one.tempat))):
             yield Problem(
@@ -53,28 +66,40 @@ def kept_back(
 
 
 def reasons_of(
-    failed: Iterable[Pemeriksaan], paper: Production, template: CompiledTemplate, templates: TemplateFolder
+    failed: Iterable[Pemeriksaan],
+    paper: Production,
+    template: CompiledTemplate,
+    templates: TemplateFolder,
+    signers: Signers,
 ) -> dict[str, str]:
     """Why a paper may leave although checks that touch it failed, by their ids."""
     answered = [one for one in failed if one.alasan is not None]
-    return {one.id: one.alasan or "" for one in touching(answered, paper, template, templates)}
+    return {one.id: one.alasan or "" for one in touching(answered, paper, template, templates, signers)}
 
 
 def touching(
-    failed: Sequence[Pemeriksaan], paper: Production, template: CompiledTemplate, templates: TemplateFolder
+    failed: Sequence[Pemeriksaan],
+    paper: Production,
+    template: CompiledTemplate,
+    templates: TemplateFolder,
+    signers: Signers,
 ) -> tuple[Pemeriksaan, ...]:
     """The failed checks that are about something which a paper says."""
-    prints = match_printed(paper, template, templates) if failed else None
+    prints = match_printed(paper, template, templates, signers) if failed else None
     return tuple(one for one in failed if prints and any(map(prints, one.tempat)))
 
 
-def match_printed(paper: Production, template: CompiledTemplate, templates: TemplateFolder) -> Callable[[str], bool]:
+def match_printed(
+    paper: Production, template: CompiledTemplate, templates: TemplateFolder, signers: Signers | None = None
+) -> Callable[[str], bool]:
     """Return a test of whether a paper prints, or decides by, the value at a place of the case or a part of it."""
     names = templates.names(paper.id)
     read = {name for part in template.parts for site in part.sites for name in site}
     found = (value_at(names, name) for name in read)
     printed = {_plain(value.key.removeprefix("disusun dari ")) for value in found if value is not None}
-    return cache(partial(_is_printed, paper=paper, printed=printed))
+    signers = signers or Signers()
+    printed |= {key.replace(role, source) for role, source in signers.stand_ins for key in printed}
+    return cache(partial(_is_printed, paper=paper, printed=printed, absent=signers.absent))
 
 
 def _plain(place: str) -> str:
@@ -82,9 +107,9 @@ def _plain(place: str) -> str:
     return re.sub(r"\[[0-9]*\]", "", place).replace(" ", ".")
 
 
-def _is_printed(place: str, paper: Production, printed: set[str]) -> bool:
+def _is_printed(place: str, paper: Production, printed: set[str], absent: tuple[str, ...]) -> bool:
     another = re.match(rf"isian\.{re.escape(paper.id)}\[([0-9]+)\]", place)
-    if another and int(another[1]) != paper.number:
+    if place.startswith(absent) or (another and int(another[1]) != paper.number):
         return False
     plain = _plain(place)
     return any(f"{plain}.".startswith(f"{key}.") or key.startswith(f"{plain}.") for key in printed)

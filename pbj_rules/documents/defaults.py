@@ -12,6 +12,7 @@ from typing import Any
 from attrs import evolve
 
 from pbj_rules.case.model import Case
+from pbj_rules.case.terms import Post, has_terms
 from pbj_rules.support.records import frozen
 from pbj_rules.values.names import fold_name
 
@@ -53,9 +54,19 @@ class Defaults:
     def resolve_official(self, case: Case, role: str) -> Any:
         """Return the case's holder of a role, else the office's; details without a name complete the office's."""
         typed, proposed = case.pejabat.get(role), self.find_official(role, case.paket)[1]
-        if isinstance(typed, Mapping) and isinstance(proposed, Mapping) and "nama" not in typed:
+        if not isinstance(typed, Mapping) or "nama" in typed or not proposed:
+            return typed or proposed
+        if isinstance(proposed, Mapping):
             return {**proposed, **typed}
-        return typed or proposed
+        # The details are one person's: a successor does not inherit them.
+        terms = Post.parse(role, proposed).terms
+        first = min((one for one in terms if one.last >= case.tanggal), key=lambda one: one.first, default=None)
+        return tuple({**one.person, **typed} if one is first else one.person for one in terms)
+
+    def find_dated_posts(self, case: Case) -> dict[str, Post]:
+        """Return the posts whose holder depends on the date, by role."""
+        holders = ((role, self.resolve_official(case, role)) for role in self.roles)
+        return {role: Post.parse(role, given) for role, given in holders if has_terms(role, given)}
 
     def list_wordings(self, units: Iterable[str], kinds: Iterable[str]) -> dict[str, Any]:
         """Return the `lazim` sections by place, the most specific first: unit, office, shipped."""

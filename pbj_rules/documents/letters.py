@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import AbstractContextManager, nullcontext
 from datetime import date
 from typing import TYPE_CHECKING, Protocol, runtime_checkable
@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Protocol, runtime_checkable
 from attrs import field, frozen
 
 from pbj_rules.case.model import Case
+from pbj_rules.case.terms import list_people
 from pbj_rules.support.deprecation import accept_old_calls
 from pbj_rules.values.npwp import canonical_npwp
 
@@ -25,6 +26,7 @@ __all__ = [
     "NumberSource",
     "Package",
     "SeriesSource",
+    "find_successor",
     "source_of",
 ]
 
@@ -43,7 +45,7 @@ class Package:
         """Return the case's package, else its applicant: the first bidder or the auditor."""
         if case.paket:
             return cls(case.paket.get("kode_rup"), case.paket.get("nama"))
-        applicant = next(iter(case.penyedia), None) or case.pejabat.get("auditor")
+        applicant = next(iter(case.penyedia or list_people(case.pejabat.get("auditor"))), None)
         if not applicant:
             return cls()
         npwp = applicant.get("npwp")
@@ -107,6 +109,12 @@ class IssuedPaper:
     number: str
     code: str
     reasons: Mapping[str, str]
+
+
+def find_successor(paper: IssuedPaper, issued: Sequence[IssuedPaper]) -> IssuedPaper | None:
+    """Return the latest correction of a paper. ``issued``: all papers of its case, in order."""
+    latest = [one for one in issued if one.letter.place[:2] == paper.letter.place[:2]][-1]
+    return None if latest.letter.place == paper.letter.place else latest
 
 
 @runtime_checkable

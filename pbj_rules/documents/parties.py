@@ -3,9 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
+from datetime import date
 from typing import Any, Final
 
 from pbj_rules.case.model import Case
+from pbj_rules.case.terms import TEAM, Post, has_terms
+from pbj_rules.documents.contradicting import Signers
 from pbj_rules.documents.profile import Profile
 from pbj_rules.errors import Problem
 from pbj_rules.fields.bids import choose_price, find_winner, rank_bidders
@@ -13,26 +16,61 @@ from pbj_rules.fields.blanks import Blank, MissingList, Withheld
 from pbj_rules.fields.declared import BIDDERS, MEMBERS, OFFICIALS
 from pbj_rules.fields.definitions import Definitions, Prices, Roles
 from pbj_rules.fields.filling import Filler
+from pbj_rules.values.formatting import tanggal_panjang
 
-__all__ = ["appointed", "bidders", "head_of", "holder_of", "officials"]
+__all__ = ["appointed", "bidders", "describe_vacancy", "find_signers", "head_of", "holder_of", "officials"]
 
 _PATH: Final = "penyedia"
-TEAM: Final = "pokja"
 
 
-def officials(case: Case, profile: Profile, filler: Filler) -> dict[str, Any]:
-    """Every role by its key; the case's officials stand before the office's."""
+def officials(case: Case, profile: Profile, filler: Filler, day: date | Blank) -> dict[str, Any]:
+    """Who holds each role on the date of a paper; the case's officials stand before the office's."""
     roles, defined = profile.templates.fields.roles, profile.templates.definitions.roles
     given = {role: profile.defaults.resolve_official(case, role) for role in roles}
     found: dict[str, Any] = {}
     for role, title in roles.items():
-        if role == TEAM:
+        source = role if role == TEAM else _source(case, given, role, defined)
+        if has_terms(source, given[source]):
+            found[role] = _fill_post(Post.parse(source, given[source]), day, case.tanggal, filler, title)
+        elif role == TEAM:
             found[role] = _team(given[role], filler, title)
-            continue
-        source = _source(case, given, role, defined)
-        found[role] = filler.record(OFFICIALS, given[source], f"pejabat.{source}", of=title)
+        else:
+            found[role] = filler.record(OFFICIALS, given[source], f"pejabat.{source}", of=title)
     found["ketua_pokja"] = _chair(found[TEAM], defined.chair)
     return found
+
+
+def _fill_post(post: Post, written: date | Blank, start: date, filler: Filler, title: str) -> Any:
+    """Return the holder or team on a paper's date, else blanks that say why there is none."""
+    day, entries = post.choose_day(written, start), MEMBERS if post.role == TEAM else OFFICIALS
+    if rows := [filler.record(entries, one.person, one.place, of=title) for one in post.find_holders(day)]:
+        return rows if post.role == TEAM else rows[0]
+    if day is None:
+        assert isinstance(written, Blank)
+        blank = written.named(f"tanggal naskah, untuk menentukan {title}")
+    else:
+        path = f"pejabat.{post.role}"
+        blank = filler.blanks.blank(path, title, reason=filler.printable(describe_vacancy(post, day, title), path))
+    row = {entry.name: blank for entry in entries}
+    return MissingList(blank, row) if post.role == TEAM else row
+
+
+def describe_vacancy(post: Post, day: date, title: str) -> str:
+    """Say why a post has no certain holder on a date."""
+    if overlapping := post.list_overlapping(day):
+        names = " dan ".join(one.person.get("nama") or one.place for one in overlapping)
+        return f"masa jabatan {title} tumpang tindih pada {tanggal_panjang(day)}: {names}"
+    return f"tidak ada {title} yang menjabat pada {tanggal_panjang(day)}"
+
+
+def find_signers(case: Case, profile: Profile, day: object) -> Signers:
+    """Return whom a paper of this date names, for matching it with failed checks."""
+    terms = (one for post in profile.defaults.find_dated_posts(case).values() for one in post.terms)
+    stand_ins = profile.templates.definitions.roles.stand_ins
+    return Signers(
+        tuple(one.place for one in terms if isinstance(day, date) and not one.first <= day <= one.last),
+        tuple((f"pejabat.{role}.", f"pejabat.{holder_of(case, profile, role, ())}.") for role in stand_ins),
+    )
 
 
 def head_of(profile: Profile) -> str:

@@ -16,6 +16,7 @@ from typing import Any, Final
 
 from attrs import asdict, evolve, frozen
 
+from pbj_rules.case.terms import member_shape, post_shape
 from pbj_rules.documents.defaults import Defaults
 from pbj_rules.documents.templates.look import LINE, Look, Page
 from pbj_rules.errors import reason_of
@@ -52,7 +53,7 @@ MAX_LOGO_BYTES: Final = 1_000_000
 # What a profile may leave to the example: never who an office is, nor its people.
 _USUAL: Final = ("halaman", "nomor")
 _LINES: Final = TupleOf(LINE)
-_TEAM: Final = ListOf(record_shape(MEMBERS))
+_TEAM: Final = ListOf(member_shape(record_shape(MEMBERS)))
 
 
 @frozen
@@ -81,8 +82,8 @@ def _keys(names: Iterable[str], item: Shape, default: Any = None) -> Record:
 
 
 def _officials(fields: Fields) -> Record:
-    """``pokja`` is a list of members; any other role is a person. Roles are the regulation's."""
-    people = _keys(fields.roles, record_shape(OFFICIALS))
+    """``pokja`` is a list of members; any other role is a person, or several in turn. Roles are the regulation's."""
+    people = _keys(fields.roles, post_shape(record_shape(OFFICIALS)))
     return Record({**people.fields, "pokja": Field(_TEAM, False)})
 
 

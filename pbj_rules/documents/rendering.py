@@ -14,17 +14,18 @@ from attrs import evolve, frozen
 
 from pbj_rules.case.model import Case
 from pbj_rules.documents.context import CaseValues, Numbers
-from pbj_rules.documents.contradicting import kept_back, reasons_of
+from pbj_rules.documents.contradicting import Signers, kept_back, reasons_of
 from pbj_rules.documents.issuing import Issuing, Original
 from pbj_rules.documents.letters import Letter, NotingSource, NumberSource
 from pbj_rules.documents.paper import Paper
+from pbj_rules.documents.parties import find_signers
 from pbj_rules.documents.production import Production, chosen, productions
 from pbj_rules.documents.profile import Profile
 from pbj_rules.documents.templates.compiled import CompiledTemplate, Stamp, compile_template, stamps_of
 from pbj_rules.documents.templates.printing import TemplateFaultError
 from pbj_rules.documents.templates.printout import Printout
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.fields.blanks import Blanks
+from pbj_rules.fields.blanks import OPEN, Blanks
 from pbj_rules.fields.declared import with_entries_read
 from pbj_rules.ooxml.properties import file_properties
 from pbj_rules.result import Result
@@ -130,7 +131,7 @@ def rendered_papers(
     files, look = profile.templates.files, profile.look
     blocks: dict[Path, tuple[Stamp, ...]] = {}  # of each folder of templates, as they are now
     made: list[Rendered] = []
-    read: list[tuple[Production, CompiledTemplate]] = []
+    read: list[tuple[Production, CompiledTemplate, Signers]] = []
     problems: list[Problem] = []
     produced = productions(result, profile.templates.fields, frozenset(files), case.isian)
     wanted = chosen(produced, only, case.kasus)
@@ -151,8 +152,8 @@ def rendered_papers(
                 if originals and not stands and not found:
                     number = str(context["nomor"]) if "nomor" in template.variables else ""
                     stands = issuing.adopt(originals, values.letter(production, context["tanggal"]), number)
-                if not stands:
-                    read.append((production, template))
+                if final and not stands:
+                    read.append((production, template, find_signers(case, profile, context["tanggal"])))
                 changed = {} if found else template.render(context)
             except TemplateFaultError as fault:
                 problems.append(_fault(file, fault))
@@ -163,7 +164,8 @@ def rendered_papers(
             if not problems:
                 name = f"{order:02}-{production.id}{'-koreksi' if values.corrects(production) else ''}.docx"
                 kosong = values.blanks.paths()
-                sealed = partial(_paper, name, production, template, values, changed, kosong)
+                printed = str(context["nomor"]) if final else ""
+                sealed = partial(_paper, name, production, template, values, changed, kosong, printed)
                 made.append(Rendered(production, template, context, kosong, sealed))
         if final:
             problems += kept_back(result.pemeriksaan or (), read, profile.templates)
@@ -177,7 +179,8 @@ def _issued(made: Rendered, issuing: Issuing, values: CaseValues, result: Result
     if issuing.source is None:
         return made
     letter = values.letter(made.production, made.context["tanggal"])
-    reasons = reasons_of(result.pemeriksaan or (), made.production, made.compiled, values.profile.templates)
+    signers = find_signers(values.case, values.profile, made.context["tanggal"])
+    reasons = reasons_of(result.pemeriksaan or (), made.production, made.compiled, values.profile.templates, signers)
     paper = issuing.issued(made.paper, letter, made.context["nomor"], reasons)
     return evolve(made, sealed=lambda: paper)
 
@@ -204,6 +207,7 @@ def _paper(
     values: CaseValues,
     changed: dict[str, bytes],
     kosong: tuple[str, ...],
+    number: str,
 ) -> Paper:
     """The Word file of a paper, sealed, from the parts that its values changed."""
     case, profile = values.case, values.profile
@@ -222,6 +226,7 @@ def _paper(
         salinan=production.copies,
         title=production.title,
         kode=code,
+        nomor="" if OPEN in number else number,
     )
 
 

@@ -10,6 +10,7 @@ from attrs import evolve, field
 
 from pbj_rules.case.model import Case
 from pbj_rules.case.parts import BIDDER, LINE, MEMBER, OFFICIAL, PACKAGE, Given, largest, shape_of
+from pbj_rules.case.terms import member_shape, post_shape
 from pbj_rules.evaluation.blacklist_excerpt import attach_excerpt
 from pbj_rules.evaluation.memory import memory_of
 from pbj_rules.inputs import Node
@@ -204,8 +205,8 @@ def own_parts(regulation: Regulation) -> dict[str, dict[str, Field]]:
 
 
 def _officials(regulation: Regulation) -> Shape:
-    """One official a role; a joint role such as PA/KPA also by its parts; the Pokja is a list of members."""
+    """The holders of each role; a joint role such as PA/KPA also by its parts; the Pokja is a list of members."""
     keys = [role.replace("-", "_") for role in regulation.peran]
     parts = [part for role in ("pa-kpa",) if role in regulation.peran for part in role.split("-")]
-    people = {key: Field(OFFICIAL, False) for key in (*keys, *parts)}
-    return Given({**people, "pokja": Field(TupleOf(MEMBER), False, "anggota Pokja Pemilihan")}, "Pejabat")
+    people = dict.fromkeys((*keys, *parts), Field(post_shape(OFFICIAL), False))
+    return Given({**people, "pokja": Field(TupleOf(member_shape(MEMBER)), False, "anggota Pokja Pemilihan")}, "Pejabat")

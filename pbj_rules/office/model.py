@@ -40,6 +40,8 @@ if TYPE_CHECKING:  # else imported where they are used: most commands need few o
     from pbj_rules.documents.letters import NumberFunction, NumberSource
     from pbj_rules.documents.paper import Paper
     from pbj_rules.documents.profile import Profile
+    from pbj_rules.documents.verification.by_case import CaseReference
+    from pbj_rules.documents.verification.verifying import Verification
     from pbj_rules.engine import Engine
     from pbj_rules.explanation.departures import Departures
     from pbj_rules.fields.template_folder import TemplateFolder
@@ -397,6 +399,19 @@ class Office:
         """Return the Word papers of a case. See `prepare` and `PreparedCase.render` for arguments and errors."""
         case = self.engine.read(case)
         return self.prepare(case, result or self.engine.evaluate(case)).render(only, final, numbers)
+
+    def verify(self, file: str | PathLike[str] | bytes, reference: CaseReference | None = None) -> Verification:
+        """Compare a Word file with what the office issued. Raises InputError for an unreadable or unsafe file.
+
+        A file that was never issued is compared with ``reference``. The shipped example keeps no record to ask.
+        """
+        if not self.keeps_numbers:
+            from pbj_rules.documents.verification.verifying import verify_paper
+
+            return verify_paper(file, reference)
+        from pbj_rules.office.verification import Verifier
+
+        return Verifier(self.store).verify_file(file, reference)
 
     def form(self, case: Case | Mapping[str, Any] | str | PathLike[str], result: Result | None, paper: str) -> Form:
         """Return a paper as an HTML form. See `prepare` and `PreparedCase.form` for arguments and errors."""

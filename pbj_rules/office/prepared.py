@@ -69,8 +69,26 @@ class PreparedCase:
         if not self.regulation.pemeriksaan:
             return (), None
         checks = self.office.checks(self.regulation)
-        known = checks.collect_values(self._printed, self._create_lookup())
-        return checks.failed(self._printed, known), known
+        lookup, known = self._create_lookup(), None
+        found: list[Pemeriksaan] = []
+        for case in self._staffed:
+            known = checks.collect_values(case, lookup)
+            found += [one for one in checks.failed(case, known) if one not in found]
+        return tuple(found), known
+
+    @cached_property
+    def _staffed(self) -> tuple[Case, ...]:
+        """`_printed` once for each set of officials that its papers name."""
+        from pbj_rules.case.terms import has_terms, list_rosters
+
+        case = self._printed
+        if not any(has_terms(role, given) for role, given in case.pejabat.items()):
+            return (case,)
+        from pbj_rules.fields.typed_papers import TypedPapers
+
+        typed = TypedPapers(case, self.office.templates.fields)
+        days = [day for one in self.productions if (day := typed.get_date(one.id, one.number))]
+        return tuple(evolve(case, pejabat=one) for one in list_rosters(case.pejabat, days or [case.tanggal]))
 
     @cached_property
     def result(self) -> Result:
@@ -163,10 +181,8 @@ class PreparedCase:
         return self.reference.reviews
 
     def verify(self, file: str | PathLike[str] | bytes) -> Verification:
-        """Compare a Word file with what the case makes now, and its number with the office's register."""
-        from pbj_rules.documents.verification.verifying import verify_paper
-
-        return verify_paper(file, self.read_register())
+        """Compare a Word file with what the office issued, else with what the case makes now."""
+        return self.office.verify(file, self.read_register())
 
     @cached_property
     def reference(self) -> CaseReference:
@@ -188,7 +204,10 @@ class PreparedCase:
     def _collect_skipped(self, wanted: Callable[[str], bool] | None) -> SkippedChecks:
         from pbj_rules.office.skipped_checks import SkippedChecks
 
-        undecided = self.office.checks(self.regulation).find_undecided(self._printed, copy(self._checked[1]), wanted)
+        checks, (*earlier, latest) = self.office.checks(self.regulation), self._staffed
+        undecided = checks.find_undecided(latest, copy(self._checked[1]), wanted)
+        for case in earlier:
+            undecided += checks.find_undecided(case, checks.collect_values(case, self._create_lookup()), wanted)
         return SkippedChecks(undecided, self.case, self._evaluated, self.profile, self.regulation, self.productions)
 
     @cached_property

@@ -5,6 +5,8 @@ from __future__ import annotations
 import io
 import struct
 import zipfile
+from collections.abc import Iterator
+from contextlib import contextmanager
 from os import PathLike
 from pathlib import Path
 from typing import Final, NamedTuple
@@ -18,7 +20,7 @@ from pbj_rules.ooxml.packing import not_plain_xml, unpack
 from pbj_rules.ooxml.page_text import PageText
 from pbj_rules.ooxml.shown_words import words_of
 
-__all__ = ["OpenedPaper", "open_paper"]
+__all__ = ["OpenedPaper", "open_paper", "refuse_broken_xml"]
 
 MAX_FILE_BYTES: Final = 20_000_000
 _END: Final = 22
@@ -54,14 +56,21 @@ def open_paper(file: str | PathLike[str] | bytes, name: str = "naskah") -> Opene
     for part, content in parts.items():
         if part.endswith((".xml", ".rels")) and (why := not_plain_xml(content)):
             raise _refused(shown, f"bagian `{printable(part)}` {why}")
-    try:
+    with refuse_broken_xml(shown):
         body = _body_of(parts)
         pages = tuple(words_of(parts[page]) for page in Package(parts).pages(body)) if body else ()
-    except etree.XMLSyntaxError as error:
-        raise _refused(shown, "memuat XML yang rusak") from error
     with zipfile.ZipFile(io.BytesIO(data)) as archive:
         members = archive.infolist()
     return OpenedPaper(shown, parts, body, pages, _has_more(data, members))
+
+
+@contextmanager
+def refuse_broken_xml(name: str) -> Iterator[None]:
+    """Raise InputError if a part of the named file cannot be parsed."""
+    try:
+        yield
+    except etree.XMLSyntaxError as error:
+        raise _refused(name, "memuat XML yang rusak") from error
 
 
 def _read(path: Path, name: str) -> bytes:

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import re
+from collections.abc import Mapping
 from datetime import date
-from html import escape
+from html import escape, unescape
 from typing import Final
 
-__all__ = ["file_properties"]
+__all__ = ["file_properties", "read_property"]
 
 _HEAD: Final = '<?xml version="1.0" encoding="UTF-8" standalone="yes"?>\n'
 _CORE: Final = (
@@ -24,6 +26,12 @@ _APPLICATION: Final = (
     '<Properties xmlns="http://schemas.openxmlformats.org/officeDocument/2006/extended-properties">'
     "<Application>pbj-rules</Application></Properties>"
 )
+
+
+def read_property(parts: Mapping[str, bytes], name: str) -> str:
+    """Return the ``title`` or ``subject`` of a file; empty if it has none."""
+    found = re.search(rf"<dc:{name}>([^<\x00]*)<", parts.get("docProps/core.xml", b"").decode(errors="replace"))
+    return unescape(found[1]) if found else ""
 
 
 def file_properties(*, title: str, subject: str, creator: str, day: date) -> dict[str, bytes]:

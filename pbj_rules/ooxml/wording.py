@@ -23,22 +23,28 @@ def paragraphs_in(paper: OpenedPaper) -> Iterator[str]:
         yield from paragraphs_of(page.words)
 
 
-def likeness(true: Sequence[str], found: Sequence[str], most: int = TOLD) -> tuple[float, tuple[str, ...]]:
-    """How many paragraphs of a file read as the case has them, and those that do not; ``most``: so many one by one."""
+def likeness(
+    true: Sequence[str], found: Sequence[str], most: int = TOLD, source: str = ""
+) -> tuple[float, tuple[str, ...]]:
+    """How many paragraphs of a file read as the case has them, and those that do not; ``most``: so many one by one.
+
+    ``source``: what to call the true text, where it is not the case's.
+    """
+    whole = source or "hasil kasus"
     if max(len(true), len(found)) > _MOST_PARAGRAPHS:
-        return 0, ("tulisannya bukan hasil kasus",)
+        return 0, (f"tulisannya bukan {whole}",)
     matcher = SequenceMatcher(None, true, found, autojunk=False)
     told = []
     for kind, a, b, c, d in matcher.get_opcodes():
         if kind != "equal":
-            told += list(_told(true[a:b], found[c:d]))
+            told += list(_told(true[a:b], found[c:d], source or "kasus"))
     if not told:
-        told = ["kata-katanya sama dengan hasil kasus, susunannya tidak: alinea kosong, batas sel, atau bidang"]
+        told = [f"kata-katanya sama dengan {whole}, susunannya tidak: alinea kosong, batas sel, atau bidang"]
     more = [f"dan {len(told) - most} alinea lain"] if len(told) > most else []
     return matcher.ratio(), (*told[:most], *more)
 
 
-def _told(true: Sequence[str], found: Sequence[str]) -> Iterator[str]:
+def _told(true: Sequence[str], found: Sequence[str], source: str) -> Iterator[str]:
     for number in range(max(len(true), len(found))):
         if number >= len(true):
             yield f"ditambahkan: “{_short(found[number])}”"
@@ -47,7 +53,7 @@ def _told(true: Sequence[str], found: Sequence[str]) -> Iterator[str]:
         else:
             pairs = enumerate(zip(true[number], found[number], strict=False))
             same = next((at for at, (ours, theirs) in pairs if ours != theirs), 0)
-            yield f"tertulis “{_short(found[number], same)}”, menurut kasus “{_short(true[number], same)}”"
+            yield f"tertulis “{_short(found[number], same)}”, menurut {source} “{_short(true[number], same)}”"
 
 
 def _short(text: str, same: int = 0) -> str:

@@ -30,6 +30,7 @@ __all__ = [
     "Person",
     "Requested",
     "Reviewing",
+    "SignedIn",
     "UnknownPersonError",
     "WithAccount",
     "desk_of",
@@ -186,6 +187,7 @@ def _account(who: Annotated[Person, Depends(_person)]) -> Account:
     return who.account
 
 
+SignedIn = Annotated[Person, Depends(_person)]  # for a POST that changes nothing
 WithAccount = Annotated[Account, Depends(_account)]
 # Whoever is let in may read; what changes a package needs a role that does.
 Asking = Annotated[Person, _may("mengisi", read=True)]

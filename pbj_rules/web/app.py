@@ -21,7 +21,9 @@ from pbj_rules.web import (
     blacklist,
     home,
     importing,
+    issued,
     legal,
+    officials,
     packages,
     papers,
     people,
@@ -30,6 +32,7 @@ from pbj_rules.web import (
     repair,
     schedules,
     templates,
+    verification,
 )
 from pbj_rules.web.access import Entrance
 from pbj_rules.web.guarding import Guard
@@ -56,6 +59,9 @@ PARTS: Final = (
     repair,
     schedules,
     templates,
+    issued,
+    officials,
+    verification,
 )
 
 

@@ -42,7 +42,7 @@ _PACKAGE: Final = _object(
         "kasus": _named("kasus"),
         "hasil": _named("hasil"),
         "pertanyaan": _named("pertanyaan"),
-        "naskah": {"type": "array", "items": _object(_PAPER, tak_terperiksa=_SKIPPED)},
+        "naskah": {"type": "array", "items": _object(_PAPER, nomor=_TEXT, kode=_TEXT, tak_terperiksa=_SKIPPED)},
         "revisi": {"type": "integer"},
         "aturan": _object({"sidik": _TEXT, "ada_yang_baru": {"type": "boolean"}}),
     }

@@ -12,6 +12,7 @@ from pbj_rules.desk.sheet import Sheet
 from pbj_rules.errors import InputError
 from pbj_rules.web.access import Asking, Reviewing
 from pbj_rules.web.describing import WORD
+from pbj_rules.web.issued import show_copy
 from pbj_rules.web.rendering import page
 
 __all__ = ["ROUTES"]
@@ -53,4 +54,6 @@ def sheet(request: Request, _: Asking, number: int) -> Response:
 def margin(request: Request, _: Asking, number: int, paper: str) -> Response:
     """A paper with notes in its margin."""
     sheet = Sheet(request.app.state.desk.package(number), paper)
+    if sheet.copy is not None and sheet.was_left_behind:  # today's notes would explain other words
+        return show_copy(request, number, sheet.copy, outdated=True)
     return page(request, "tinjau.html", lembar=sheet, catatan=margin_notes(sheet))

@@ -134,6 +134,9 @@ def lead(package: Requested, p: str) -> Response:
     """Leads to wherever the value of a place is filled in."""
     if p == "daftar_hitam":
         return RedirectResponse("/daftar-hitam", 303)
+    post = re.fullmatch(r"pejabat\.(\w+)(?:\[.*)?", p)
+    if post and post[1] in package.office.profile.defaults.find_dated_posts(package.case):
+        return _to(package, f"/pejabat?peran={post[1]}")
     if p.startswith("fakta."):
         fact, _bracket, visit = p.removeprefix("fakta.").rstrip("]").partition("[")
         return _to(package, f"/ubah/{quote(fact)}/{quote(visit) or 1}")

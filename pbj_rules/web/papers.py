@@ -22,6 +22,7 @@ from pbj_rules.inputs.places import value_at
 from pbj_rules.values.parse import format_value
 from pbj_rules.web.access import Asking
 from pbj_rules.web.describing import WORD
+from pbj_rules.web.issued import show_copy
 from pbj_rules.web.rendering import describe_problem, page, rendered
 
 __all__ = ["ROUTES"]
@@ -144,6 +145,8 @@ def _paired(names: Sequence[str], values: Sequence[str]) -> dict[str, str]:
 
 
 def _page(request: Request, sheet: Sheet, status: int = 200, refused: InputError | None = None) -> Response:
+    if sheet.copy is not None and not (sheet.has_form and sheet.name in sheet.package.produced):
+        return show_copy(request, sheet.package.stored.id, sheet.copy, outdated=not sheet.has_form)
     return page(request, "naskah.html", status, **_told(sheet, refused=refused))
 
 
@@ -198,7 +201,7 @@ def _changed(request: Request, change: Callable[[], tuple[Sheet, str]]) -> Respo
         return JSONResponse({"salah": f"{who} {became} pukul {when:%H.%M}.", "kini": error.now})
     told = _told(sheet, news, changed=True)
     beside = rendered("_samping.html", saya=request.state.person, **told)
-    return JSONResponse({"lembar": sheet.form.html, "isian": told["isian"], "samping": beside})
+    return JSONResponse({"lembar": sheet.html, "isian": told["isian"], "samping": beside})
 
 
 def _back(request: Request) -> Response:

@@ -41,6 +41,7 @@ def show_repair(
         masalah=refused or package.faults,
         isian=values,
         bagian=[place for place in named if place not in values],
+        terbit=desk.list_issued(package.stored.id),
         berubah=len(history) > 1,
     )
 

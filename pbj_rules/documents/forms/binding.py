@@ -113,7 +113,10 @@ class Binder:
         """The place of every row that papers read, by the record itself."""
         found: dict[int, str] = {}
         for name, place in _LISTS.items():
-            _collect(self.context[name], place, found)
+            if (holders := self.origins.find_holders(name)) is None:
+                _collect(self.context[name], place, found)
+            else:
+                found |= {id(row): one.place for row, one in zip(_rows_in(self.context[name]), holders, strict=False)}
         own = self.origins.production.id
         for entry in self.origins.fields.entries_of(own):
             _collect(self.context[entry.name], f"{self.paper(own)}.{entry.name}", found)
@@ -185,7 +188,10 @@ class Binder:
         if "[]" in meaning.key:
             return ""
         if meaning.origin == EITHER:
-            return f"pejabat.{self.origins.role(head)}.{rest}"
+            role = self.origins.role(head)
+            if (holders := self.origins.find_holders(role)) is None:
+                return f"pejabat.{role}.{rest}"
+            return f"{holders[0].place}.{rest}" if holders else ""
         if meaning.key.startswith("isian."):
             _, paper, key = meaning.key.split(".", 2)
             return f"{f'isian.{paper}' if paper in self.origins.fields.shared else self.paper(paper)}.{key}"

@@ -14,6 +14,7 @@ from pbj_rules.case.model import Case, PlannedDay, written_value
 from pbj_rules.documents.contradicting import touching
 from pbj_rules.documents.forms.binding import Binder, Bound, FormPrintout, unmarked
 from pbj_rules.documents.forms.page import Page
+from pbj_rules.documents.parties import find_signers
 from pbj_rules.documents.profile import Profile
 from pbj_rules.documents.rendering import Ready, ready_paper
 from pbj_rules.documents.review.origins import SCHEDULE, Origins
@@ -98,7 +99,8 @@ class Form:
 def form_of(case: Case, result: Result, profile: Profile, regulation: Regulation, paper: str) -> Form:
     """The form of a paper, as `render_papers` has its name. Raises InputError as that does."""
     made = ready_paper(case, result, profile, paper)
-    origins = Origins(case, profile, made.production)
+    origins = Origins(case, profile, made.production, made.context["tanggal"])
+    signers = find_signers(case, profile, origins.day)
     binder, printed = Binder(origins, made.context), list[Bound]()
     printouts = {part.name: FormPrintout(part.sites, binder, printed) for part in made.compiled.parts}
     pages = made.pages(printouts)
@@ -121,7 +123,7 @@ def form_of(case: Case, result: Result, profile: Profile, regulation: Regulation
         tuple(one for one in optional if one.kind != "daftar"),
         lacks,
         tuple(dict.fromkeys([*_lists(found), *(one.place for one in optional if one.kind == "daftar")])),
-        touching(result.pemeriksaan or (), made.production, made.compiled, profile.templates),
+        touching(result.pemeriksaan or (), made.production, made.compiled, profile.templates, signers),
         lambda: tuple(_notes(noted, result, profile, regulation, made)),
         made,
     )

@@ -9,6 +9,7 @@ from typing import Any, Final
 from attrs import evolve, field, frozen
 
 from pbj_rules.case.model import Case, PlannedDay
+from pbj_rules.case.terms import TEAM, Post, Term
 from pbj_rules.documents.parties import holder_of
 from pbj_rules.documents.production import Production
 from pbj_rules.documents.profile import Profile, values_at
@@ -38,11 +39,12 @@ class Origin:
 
 @frozen
 class Origins:
-    """Finds the origins of one paper's values."""
+    """Finds the origins of one paper's values. ``day``: its date, or the blank for it."""
 
     case: Case
     profile: Profile
     production: Production
+    day: object = None
     _known: dict[str, Origin | None] = field(factory=dict, init=False)
 
     @property
@@ -110,12 +112,24 @@ class Origins:
             role = self.profile.pengesah.get(self.production.id) or self.profile.templates.definitions.roles.head
         return holder_of(self.case, self.profile, role, self._paper.stated(self.production.conclusions.decisions))
 
+    @cached_property
+    def dated_posts(self) -> Mapping[str, Post]:
+        """The posts whose holder depends on the date, by role."""
+        return self.profile.defaults.find_dated_posts(self.case)
+
+    def find_holders(self, role: str) -> tuple[Term, ...] | None:
+        """Return who holds a role on this paper's date; None for a role without terms."""
+        post = self.dated_posts.get(role)
+        return None if post is None else post.find_holders(post.choose_day(self.day, self.case.tanggal))
+
     def _official(self, head: str, rest: str) -> Origin:
         role = self.role(head)
         mine, (place, theirs) = self.case.pejabat.get(role), self.profile.official(role, self.case.paket)
         given = isinstance(mine, list | tuple) or (isinstance(mine, Mapping) and rest.partition(".")[0] in mine)
         title = self.fields.roles.get(head, head.replace("_", " "))
         path = (f"pejabat.{role}" if given else place) + ("[]" if isinstance(mine or theirs, list | tuple) else "")
+        if role != TEAM and (holders := self.find_holders(role)):
+            path = path.replace("[]", holders[0].place.removeprefix(f"pejabat.{role}"))
         return Origin(title, rest.replace("_", " "), CASE if given else OFFICE, f"{path}.{rest}")
 
     def _entry(self, found: Value, rest: str) -> Origin:

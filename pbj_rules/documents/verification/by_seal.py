@@ -33,11 +33,11 @@ from pbj_rules.ooxml.seal import (
 )
 from pbj_rules.ooxml.shown_words import hides_text, marks_of
 
-__all__ = ["Finding", "Verdict", "by_seal", "worse"]
+__all__ = ["CODE", "Finding", "Verdict", "by_seal", "worse"]
 
 Verdict = Literal["asli", "tulisan-sama", "berubah", "bukan-naskah"]
 _RANK: Final[Sequence[Verdict]] = ("asli", "tulisan-sama", "berubah", "bukan-naskah")
-_CODE: Final = re.compile(r"[0-9a-f]{4}(?:-[0-9a-f]{4}){3}")
+CODE: Final = re.compile(r"[0-9a-f]{4}(?:-[0-9a-f]{4}){3}")
 # What stands in a file where only our own code may stand while digests are taken.
 _FOREIGN: Final = "\ufffd"
 _LINKED: Final = re.compile(
@@ -104,7 +104,7 @@ def _other_words(paper: OpenedPaper, seal: Seal) -> Iterator[str]:
     if not paper.body:
         yield "tidak jelas bagian mana yang ditampilkan pengolah kata"
         return
-    printed = sorted({code for page in paper.pages for code in _CODE.findall(page.words)})
+    printed = sorted({code for page in paper.pages for code in CODE.findall(page.words)})
     other = next((code for code in printed if _digest_without(code, paper) == seal.content), None)
     theirs = next((code for code in printed if short_code(_digest_without(code, paper)) == code), None)
     if other is not None:

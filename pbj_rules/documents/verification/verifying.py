@@ -6,18 +6,22 @@ A paper, a review draft and a signed review sheet are judged by the same two que
 from __future__ import annotations
 
 from os import PathLike
+from typing import Any, Final, Literal
 
-from attrs import frozen
+from attrs import asdict, frozen
 
 from pbj_rules.documents.review.clean_copy import paper_under_review
 from pbj_rules.documents.review.cover_sheet import SHEET
 from pbj_rules.documents.review.sheet_reading import is_first_version, sheet_data
 from pbj_rules.documents.verification.by_case import CaseReference
 from pbj_rules.documents.verification.by_seal import Finding, Verdict, by_seal, worse
-from pbj_rules.ooxml.opened import OpenedPaper, open_paper
+from pbj_rules.ooxml.opened import OpenedPaper, open_paper, refuse_broken_xml
 from pbj_rules.ooxml.seal import SEAL_PART, Seal, read_seal, short_code
 
-__all__ = ["Verification", "verify_paper"]
+__all__ = ["RecordStatus", "Verification", "verify_opened", "verify_paper"]
+
+RecordStatus = Literal["", "terbit", "tulisan-sama", "diubah", "diganti", "tidak-pernah-terbit", "tidak-tersimpan"]
+_RECORD_KEYS: Final = ("catatan_kantor", "nomor", "tanggal", "kasus", "pengganti")
 
 
 @frozen
@@ -26,8 +30,11 @@ class Verification:
 
     Attributes:
         putusan: ``asli``, ``tulisan-sama``, ``berubah`` or ``bukan-naskah``.
-        terbukti: Whether rendering the case again gives this file; None without a case.
+        terbukti: Whether the office issued this file, or its case renders it; None if neither was compared.
         alasan: Why it is not ``asli``, or what could not be compared.
+        catatan_kantor: What the office's record says; empty if it was not asked.
+        nomor: The number of the issued paper that was found; ``kode``, ``tanggal`` and ``kasus`` are then its own.
+        pengganti: The number of the correction that supersedes it.
     """
 
     berkas: str
@@ -36,6 +43,21 @@ class Verification:
     kode: str = ""
     terbukti: bool | None = None
     alasan: tuple[str, ...] = ()
+    catatan_kantor: RecordStatus = ""
+    nomor: str = ""
+    tanggal: str = ""
+    kasus: str = ""
+    pengganti: str = ""
+
+    @property
+    def is_valid(self) -> bool:
+        """Whether it is genuine and not superseded."""
+        return self.putusan == "asli" and not self.pengganti
+
+    def to_dict(self) -> dict[str, Any]:
+        """Return it as ``pbj-verifikasi/1``, with the keys of the office's record only if it was asked."""
+        values = asdict(self, filter=lambda key, _: bool(self.catatan_kantor) or key.name not in _RECORD_KEYS)
+        return {"skema": "pbj-verifikasi/1", **values, "alasan": list(self.alasan)}
 
 
 def verify_paper(
@@ -49,6 +71,12 @@ def verify_paper(
         name: The name to report when ``file`` is bytes.
     """
     opened = open_paper(file, name)
+    with refuse_broken_xml(opened.name):
+        return verify_opened(opened, reference)
+
+
+def verify_opened(opened: OpenedPaper, reference: CaseReference | None = None) -> Verification:
+    """Return `verify_paper` of a file that is already open."""
     seal = read_seal(opened.parts.get(SEAL_PART, b""))
     if seal is None and is_first_version(opened):
         return _verify_old_sheet(opened, reference)

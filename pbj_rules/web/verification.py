@@ -1,0 +1,96 @@
+"""Verifies an uploaded file or a typed code, on the page and for programs."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import date
+from typing import Annotated, Final, get_args
+
+from fastapi import APIRouter, Depends, Request, Response, UploadFile
+from fastapi.responses import JSONResponse
+
+from pbj_rules.documents.verification.by_seal import Verdict
+from pbj_rules.documents.verification.verifying import RecordStatus, Verification
+from pbj_rules.errors import InputError, Problem
+from pbj_rules.store.lookup import find_package
+from pbj_rules.web.access import SignedIn, desk_of
+from pbj_rules.web.describing import READING, WORD, WRITING, gives
+from pbj_rules.web.rendering import page
+
+__all__ = ["ROUTES"]
+
+ROUTES: Final = APIRouter()
+_MAX_FILES: Final = 100
+_BAD_INPUT: Final = ("berkas-word-rusak", "format-lebih-baru", "kode-verifikasi-salah")
+_TEXTS: Final = ("skema", "berkas", "naskah", "kode", "nomor", "tanggal", "kasus", "pengganti")
+_VERDICT: Final = {
+    "type": "object",
+    "properties": {
+        **{name: {"type": "string"} for name in _TEXTS},
+        "putusan": {"enum": list(get_args(Verdict))},
+        "catatan_kantor": {"enum": list(get_args(RecordStatus))},
+        "terbukti": {"type": ["boolean", "null"]},
+        "alasan": {"type": "array", "items": {"type": "string"}},
+    },
+}
+_VERDICTS: Final = {"type": "object", "properties": {"verifikasi": {"type": "array", "items": _VERDICT}}}
+_BINARY: Final = {"schema": {"type": "string", "format": "binary"}}
+_UPLOAD: Final = {"requestBody": {"required": True, "content": {WORD: _BINARY, "application/octet-stream": _BINARY}}}
+
+
+async def _read_body(request: Request, _: SignedIn) -> bytes:
+    if request.headers.get("content-type", "").startswith("multipart/"):  # its envelope would count as a change
+        remedy = "kirim isi berkasnya saja, dengan `Content-Type: application/octet-stream`"
+        raise InputError.of("kiriman ini formulir, bukan berkas Word", remedy=remedy, kode="berkas-word-rusak")
+    return await request.body()
+
+
+@ROUTES.post("/api/verifikasi", responses=gives(_VERDICT) | WRITING, openapi_extra=_UPLOAD)
+def verify_file(request: Request, content: Annotated[bytes, Depends(_read_body)]) -> JSONResponse:
+    """Compares the Word file in the body with what the office issued."""
+    return JSONResponse(desk_of(request).verify(content).to_dict())
+
+
+@ROUTES.get("/api/verifikasi/{kode}", responses=gives(_VERDICTS) | READING)
+def verify_code(request: Request, _: SignedIn, kode: str) -> JSONResponse:
+    """The papers that were issued with a verification code."""
+    return JSONResponse({"verifikasi": [one.to_dict() for one in desk_of(request).verify_code(kode)]})
+
+
+@ROUTES.get("/verifikasi", include_in_schema=False)
+def show_form(request: Request, _: SignedIn, kode: str = "") -> Response:
+    """The forms, and the verdict on a typed code."""
+    try:
+        return _render(request, desk_of(request).verify_code(kode) if kode else (), (), kode)
+    except InputError as error:
+        return _render(request, (), _list_problems(error), kode)
+
+
+@ROUTES.post("/verifikasi", include_in_schema=False)
+def upload_files(request: Request, _: SignedIn, berkas: list[UploadFile]) -> Response:
+    """The verdict on each file; an unreadable one does not stop the others."""
+    if len(berkas) > _MAX_FILES:
+        raise InputError.of(f"paling banyak {_MAX_FILES} berkas sekali periksa", kode="daftar-terlalu-panjang")
+    found: list[Verification] = []
+    problems: list[Problem] = []
+    for one in berkas:
+        try:
+            found.append(desk_of(request).verify(one.file.read(), one.filename or "naskah"))
+        except InputError as error:
+            problems += _list_problems(error)
+    return _render(request, found, problems)
+
+
+def _list_problems(error: InputError) -> Sequence[Problem]:
+    """Return the faults of what was sent; raise those of the store or the office."""
+    if any(one.kode not in _BAD_INPUT for one in error.problems):
+        raise error
+    return error.problems
+
+
+def _render(request: Request, found: Sequence[Verification], problems: Sequence[Problem], code: str = "") -> Response:
+    with desk_of(request).office().store.reading() as kept:
+        packages = {one.kasus: find_package(kept.connection, one.kasus) for one in found if one.kasus}
+    status = 422 if problems and not found else 200
+    shown = {"hasil": found, "salah": problems, "kode": code, "paket": packages, "hari": date.fromisoformat}
+    return page(request, "verifikasi.html", status, **shown)
