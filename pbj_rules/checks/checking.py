@@ -141,7 +141,7 @@ class Checks:
     def _result(self, case: Case, found: _Found) -> Pemeriksaan:
         """The finding as results have it; what rests on nothing that was in force on the case's day only asks."""
         check, words = self.regulation.pemeriksaan[found.check], found.told
-        cited = [source for ground in check.dasar for source in self._sources[ground]]
+        cited = [source for ground in check.dasar for source in _select_sources(self._sources[ground], case)]
         own = [self.regulation.dasar_pemeriksaan[ground].isi for ground in check.dasar]
         said = [Bunyi(words, "") for words in own if words]
         valid = bool(said) or not cited or any(source.in_force(case.tanggal) for source in cited)
@@ -171,6 +171,11 @@ def _compile_quantity(amounts: tuple[ReadAmount, ...], compiler: Compiler) -> To
         return None
 
     return evaluate
+
+
+def _select_sources(sources: tuple[Source, ...], case: Case) -> tuple[Source, ...]:
+    """Keep the wordings of a ground that are in force on the case's date; all of them where none is."""
+    return tuple(source for source in sources if source.in_force(case.tanggal)) or sources
 
 
 def _not_in_force(source: Source, case: Case) -> str:

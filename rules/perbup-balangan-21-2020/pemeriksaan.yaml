@@ -120,6 +120,7 @@ dasar_pemeriksaan:
         kutipan: >-
           beberapa badan usaha yang mengikuti Tender/Seleksi yang sama, dikendalikan baik langsung maupun tidak langsung oleh pihak yang
           sama
+      - {tempat: Pasal 7 ayat (2) huruf f, kutipan: yang mengikuti Tender/Seleksi yang sama yang memenuhi kriteria Pemilik Manfaat}
   - id: pasal-11-2
     menurut:
       - tempat: Pasal 11 ayat (2) huruf b
@@ -151,9 +152,11 @@ dasar_pemeriksaan:
       - tempat: Pasal 27 ayat (9)
         kutipan: >-
           membebani lebih dari 1 (satu) Tahun Anggaran dilakukan setelah mendapatkan persetujuan pejabat yang berwenang
+      - tempat: Pasal 27 ayat (12)
+        kutipan: membebani lebih dari 1 (satu) tahun anggaran dilakukan setelah mendapatkan persetujuan pejabat yang berwenang
   - id: pasal-30-2
     menurut:
-      - {tempat: Pasal 30 ayat (2), kutipan: hanya untuk pengadaan Pekerjaan Konstruksi}
+      - {tempat: Pasal 30 ayat (2), kutipan: untuk pengadaan Pekerjaan Konstruksi}
   - id: pasal-30-5
     menurut:
       - tempat: Pasal 30 ayat (5)
@@ -162,10 +165,11 @@ dasar_pemeriksaan:
           Pemeliharaan.
   - id: pasal-31-1
     menurut:
-      - {tempat: Pasal 31 ayat (1), kutipan: "diberlakukan untuk nilai total HPS paling sedikit di atas Rp10.000.000.000,00 (sepuluh miliar rupiah)"}
+      - {tempat: Pasal 31 ayat (1), kutipan: "HPS paling sedikit di atas Rp10.000.000.000,00 (sepuluh miliar rupiah)"}
   - id: pasal-32-1
     menurut:
       - {tempat: Pasal 32 ayat (1), kutipan: "besarnya 1% (satu persen) dari nilai total HPS"}
+      - {tempat: Pasal 32 ayat (1), kutipan: "besarnya 1% (satu persen) dari nilai HPS"}
   - id: pasal-33-1
     menurut:
       - tempat: Pasal 33 ayat (1)
@@ -178,6 +182,8 @@ dasar_pemeriksaan:
       - tempat: Pasal 33 ayat (3)
         kutipan: >-
           di bawah 80% (delapan puluh persen) dari nilai HPS, Jaminan Pelaksanaan sebesar 5% (lima persen) dari nilai total HPS
+      - tempat: Pasal 33 ayat (3)
+        kutipan: di bawah 80% (delapan puluh persen) dari nilai HPS, Jaminan Pelaksanaan sebesar 5% (lima persen) dari nilai HPS
   - id: pasal-33-5
     menurut:
       - {tempat: Pasal 33 ayat (5), kutipan: Jaminan Pelaksanaan berlaku sampai dengan serah terima pekerjaan}
@@ -195,6 +201,8 @@ dasar_pemeriksaan:
       - tempat: Pasal 41 ayat (1)
         kutipan: >-
           Metode pemilihan Penyedia Jasa Konsultansi terdiri atas: a. Seleksi; b. Pengadaan Langsung; dan c. Penunjukan Langsung.
+      - tempat: Pasal 41 ayat (1)
+        kutipan: "Jasa Konsultansi terdiri atas: a. E-purchasing; b. Pengadaan Langsung; c. Penunjukan Langsung; dan d. Seleksi."
   - id: pasal-41-3
     menurut:
       - {tempat: Pasal 41 ayat (3), kutipan: "sampai dengan paling banyak Rp100.000.000,00 (seratus juta rupiah)"}

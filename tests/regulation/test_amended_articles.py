@@ -122,3 +122,12 @@ def test_branch_cites_its_own_clause(engine, layer, rule, clause):
     decisions = (decision for row in engine.regulations[layer].rows() for decision in row.keputusan)
     (citation,) = (branch.citation for one in decisions for branch in one.cabang if branch.aturan == rule)
     assert citation.sumber.article(citation.kutipan).tempat == clause
+
+
+def test_no_check_basis_lapses_by_mere_rewording(engine):
+    """A check whose basis has lapsed no longer holds back a final paper."""
+    regulation = engine.regulation
+    for name in ("7-2a", "7-2e", "7-2f", "27-9", "30-2", "31-1", "32-1", "33-1", "33-3", "39", "41", "44-5", "54-2"):
+        sources = [source_of(passage, regulation) for passage in regulation.dasar_pemeriksaan[f"pasal-{name}"].menurut]
+        for year in (2020, 2022, 2026):
+            assert any(source.in_force(date(year, 6, 1)) for source in sources), (name, year)
