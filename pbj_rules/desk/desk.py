@@ -22,6 +22,7 @@ from pbj_rules.desk.officials import plan_handover
 from pbj_rules.desk.package import Package
 from pbj_rules.desk.questioning import asked_again
 from pbj_rules.desk.summaries import save_summary
+from pbj_rules.documents.issuing import describe_missing_original
 from pbj_rules.documents.pdf import to_pdf
 from pbj_rules.documents.rendering import Paper
 from pbj_rules.documents.verification.verifying import Verification
@@ -31,6 +32,7 @@ from pbj_rules.inputs.places import values_at_places, with_values
 from pbj_rules.inputs.shapes import Text, parse_shape
 from pbj_rules.office.backup import Inventory, back_up
 from pbj_rules.office.model import Office, Offices
+from pbj_rules.office.series import SeriesReport, add_unit_name, continue_series, report_series, waive_originals
 from pbj_rules.office.verification import Verifier
 from pbj_rules.schedule import Schedule
 from pbj_rules.schedule.calendar_file import Revision
@@ -214,6 +216,8 @@ class Desk:
             stored = _found(kept, number, seen)
             package, left = Package(stored, office), kept.numbers.issued_in(number)
             (made,) = package.prepared.issue(["{}.{}".format(*paper_named(paper))], kept.numbers)
+            if made.dibuat_ulang:
+                raise InputError([describe_missing_original(made.id)])
             if kept.numbers.issued_in(number) != left:
                 kept.cases.change(stored, package.typed, who, self.now(), issued=paper)
             return made
@@ -327,6 +331,28 @@ class Desk:
         ``member`` is the position, from 1, of the Pokja member who leaves.
         """
         return self.fill_by(number, who, lambda now: plan_handover(now, role, person, since, member))
+
+    def series(self) -> SeriesReport:
+        """Return the units, their number series, duplicate numbers, and old numbers without a stored paper."""
+        return report_series(self.office())
+
+    def continue_series(
+        self, next_number: int, who: str, *, year: int | None = None, unit: str | None = None, paper: str | None = None
+    ) -> None:
+        """Set the next running number: by default for this year, every unit and every paper. No series goes back."""
+        continue_series(self.office(), next_number, who, self.now(), year, unit, paper)
+
+    def rename_unit(self, name: str, new_name: str) -> None:
+        """Rename a unit or the office, also in the profile. Its series continue and the old name stays an alias."""
+        add_unit_name(self.office(), name, new_name, rename=True)
+
+    def alias_unit(self, name: str, alias: str) -> None:
+        """Give a unit another name, and merge the series of that name into its own."""
+        add_unit_name(self.office(), name, alias, rename=False)
+
+    def waive_originals(self, case_name: str, who: str) -> None:
+        """Declare a case's papers from an old register lost, so that new text may be issued under their numbers."""
+        waive_originals(self.office(), case_name, who, self.now())
 
     def _change(self, number: int, who: str, seen: int | None, change: Callable[[Package], Case]) -> Package:
         """Changes the package as it stands when this writer has the turn."""

@@ -13,7 +13,7 @@ from pbj_rules.desk.copies import paper_named
 from pbj_rules.desk.issued import IssuedCopy, load_copies
 from pbj_rules.desk.package import Package
 from pbj_rules.desk.places import entry_of
-from pbj_rules.documents import IssuedPaper, Paper
+from pbj_rules.documents import IssuedPaper, Letter, Paper
 from pbj_rules.documents.contradicting import SkippedCheck
 from pbj_rules.documents.forms.form import Form, FormValue
 from pbj_rules.documents.forms.stored_page import render_stored
@@ -75,6 +75,14 @@ class Sheet:
     def html(self) -> Markup:
         """The sheet as it was issued, else its form."""
         return self.form.html if self.copy is None else render_stored(self.copy.paper.content)
+
+    @cached_property
+    def repeat(self) -> tuple[Letter, bool] | None:
+        """Another paper that prints the number of this issued one, and whether it is of the same series."""
+        if self.issued is None:
+            return None
+        with self.package.office.store.reading() as kept:
+            return kept.numbers.find_repeat(self.issued.letter, self.issued.number)
 
     @cached_property
     def shown(self) -> Package:

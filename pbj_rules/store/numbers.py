@@ -102,10 +102,11 @@ class Numbering:
         """See `SeriesSource`."""
         printed = describe_printed(letter.office, letter.paper, letter.day, number)
         same = select(PRINTED.c.terbit).filter_by(kunci=printed["kunci"], tahun=printed["tahun"])
-        if not (papers := self.issued(ISSUED.c.id.in_(same))):
+        other = ~and_(CASES.c.nama == letter.case, _is_of(ISSUED, letter))
+        if not (papers := self.issued(ISSUED.c.id.in_(same), other)):
             return None
         series = same.filter_by(unit=find_unit(self.connection, letter.office), naskah=letter.paper)
-        if in_series := self.issued(ISSUED.c.id.in_(series)):
+        if in_series := self.issued(ISSUED.c.id.in_(series), other):
             return in_series[0].letter, True
         # Within a case, an annex may bear the number of its contract.
         return next(((one.letter, False) for one in papers if one.letter.case != letter.case), None)

@@ -31,6 +31,7 @@ from pbj_rules.web import (
     regulation,
     repair,
     schedules,
+    series,
     templates,
     verification,
 )
@@ -58,6 +59,7 @@ PARTS: Final = (
     regulation,
     repair,
     schedules,
+    series,
     templates,
     issued,
     officials,
