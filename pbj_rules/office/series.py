@@ -121,8 +121,8 @@ def add_unit_name(office: Office, unit: str, name: str, *, rename: bool) -> None
     from pbj_rules.office.unit_names import write_unit_name
 
     name = " ".join(parse_shape(LINE, Node(name), None).split())
-    if not fold_name(name):
-        raise InputError.of("nama ini tidak memuat huruf", path="nama", expected="nama perangkat daerah")
+    if not fold_name(name) or not name.isprintable():
+        raise InputError.of("nama ini kosong atau tidak dapat dicetak", path="nama", expected="nama perangkat daerah")
     with _edit(office) as book:
         roster, profile = book.roster, office.profile
         current = _find_current_name(roster, unit)
