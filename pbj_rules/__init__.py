@@ -10,6 +10,7 @@ from pbj_rules.support.deprecation import MovedModuleFinder
 
 if TYPE_CHECKING:
     from pbj_rules.analysis.expectations import try_cases
+    from pbj_rules.analysis.methods import MethodOption, list_methods
     from pbj_rules.analysis.nearest import why_not
     from pbj_rules.analysis.needs import missing
     from pbj_rules.case.model import Case, PlannedDay
@@ -71,6 +72,7 @@ __all__ = [
     "Keputusan",
     "LegalReview",
     "Menunggu",
+    "MethodOption",
     "NaskahTambahan",
     "Office",
     "Offices",
@@ -99,6 +101,7 @@ __all__ = [
     "UnknownPackageError",
     "Versi",
     "back_up",
+    "list_methods",
     "missing",
     "restore",
     "try_cases",
@@ -131,6 +134,7 @@ _WHERE: Final = {
     "PreparedCase": "office.prepared",
     "SkippedCheck": "documents.contradicting",
     **dict.fromkeys(("Form", "FormNote", "FormValue"), "documents.forms.form"),
+    **dict.fromkeys(("MethodOption", "list_methods"), "analysis.methods"),
     "missing": "analysis.needs",
     "try_cases": "analysis.expectations",
     "why_not": "analysis.nearest",

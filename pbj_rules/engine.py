@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Iterable, Mapping
+from contextlib import suppress
+from datetime import date
 from functools import cache
 from os import PathLike, environ, fspath
 from pathlib import Path
@@ -12,12 +14,13 @@ from typing import Any, Literal, cast
 from attrs import define, evolve, field
 
 from pbj_rules.case.model import Case
-from pbj_rules.errors import InputError
+from pbj_rules.errors import InputError, RuleError
 from pbj_rules.evaluation.assembling import assemble, awaited, passed_over
 from pbj_rules.evaluation.case_reader import CaseFile
 from pbj_rules.evaluation.memory import Memory, memory_of
 from pbj_rules.evaluation.program import Program, program_for
 from pbj_rules.evaluation.question import Question
+from pbj_rules.evaluation.routing import route_case
 from pbj_rules.evaluation.trace import Evaluator, Trace, waiting
 from pbj_rules.inputs import Node, node_from_python, printable, read_file
 from pbj_rules.inputs.formats import allow_version, strip_version
@@ -186,7 +189,11 @@ class Engine:
         """Return the JSON Schema of a case file, including the fields of its papers."""
         from pbj_rules.regulation.files import file_schema  # with the shapes of all rule files
 
-        return allow_version(file_schema(self._case_file(self.regulation)), "kasus")
+        schema, laws = file_schema(self._case_file(self.regulation)), in_force(self.regulations, date.max)
+        if self.regulation.id in laws[-1:]:
+            with suppress(RuleError):  # an office's overlay need not fit every layer
+                schema["properties"]["sop"]["enum"] = list({**self.regulation.sop, **self.regulations[laws[0]].sop})
+        return allow_version(schema, "kasus")
 
     def with_papers(self, templates: frozenset[str], isian: Shape, blacklist: Blacklist | None = None) -> Engine:
         """Return a copy with an office's template ids, ``isian`` shape and blacklist."""
@@ -262,12 +269,19 @@ class Engine:
     def ruling(self, case: Case) -> Ruling:
         """Return the regulation that decides a case, with its warnings. Raises InputError for an unknown one."""
         if case.regulasi == IN_FORCE:
-            return law_in_force(case, self.regulations, self.regulation)
-        regulation = self.under(case.regulasi).regulation
-        return Ruling(regulation, tuple(out_of_force(regulation, case.tanggal)))
+            ruling = law_in_force(case, self.regulations, self.regulation)
+        else:
+            regulation = self.under(case.regulasi).regulation
+            ruling = Ruling(regulation, tuple(out_of_force(regulation, case.tanggal)))
+        return route_case(case, ruling, self.regulations)
+
+    def choose_program(self, case: Case, ruling: Ruling | None = None) -> Program:
+        """Return the compiled rules that a case is walked by."""
+        ruling = ruling or self.ruling(case)
+        return self.under(ruling.regulation.id).program(ruling.sop or case.sop)
 
     def _walked(self, case: Case, ruling: Ruling) -> tuple[Program, Memory, Trace]:
-        program = self.under(ruling.regulation.id).program(case.sop)
+        program = self.choose_program(case, ruling)
         memory = memory_of(case, ruling.regulation)
         if ruling.menunggu is not None:
             return program, memory, waiting(program, ruling.menunggu.symbol)
@@ -290,7 +304,8 @@ class Engine:
                 f"{type(case).__name__} bukan kasus", expected="Case, mapping, atau nama berkas", kode="bukan-kasus"
             )
         node = strip_version(node, "kasus", file)
-        read, problems = read_shape(self._case_file(self._chosen_in(node)), node, file)
+        chosen = self._chosen_in(node)
+        read, problems = read_shape(self._case_file(self._find_referred(node, chosen) or chosen), node, file)
         if problems:
             raise InputError(sorted(problems, key=lambda problem: problem.line or 0))
         return cast(Case, read)
@@ -304,10 +319,20 @@ class Engine:
             named = next(iter(in_force(self.regulations, day)), None) if not wrong else None
         return self.regulations[named] if isinstance(named, str) and named in self.regulations else self.regulation
 
+    def _find_referred(self, node: Node, chosen: Regulation) -> Regulation | None:
+        """The national law whose names a case file may use because its own regulation has no SOP for it."""
+        if not isinstance(node.value, dict) or not self._case_file(chosen).is_referred(node.value):
+            return None
+        day, wrong = read_shape(Day(), node.value.get("tanggal", Node(None)), None)
+        laws = in_force(self.regulations, date.max if wrong else day)
+        return self.regulations[laws[0]] if chosen.id in laws[-1:] else None
+
     def _case_file(self, regulation: Regulation) -> CaseFile:
         """The shape of case files under a regulation, made once."""
         if regulation.id not in self._case_files:
-            self._case_files[regulation.id] = CaseFile.under(regulation, self.isian, self.regulations, self.blacklist)
+            self._case_files[regulation.id] = CaseFile.under(
+                regulation, self.isian, self.regulations, self.blacklist, self.regulation.id
+            )
         return self._case_files[regulation.id]
 
     def program(self, sop: str) -> Program:

@@ -75,7 +75,7 @@ class Walks:
     @classmethod
     def of(cls, engine: Engine, case: Case) -> Walks:
         """Those of a case under the law that decides it."""
-        return cls(engine.under(engine.ruling(case).regulation.id).program(case.sop), case)
+        return cls(engine.choose_program(case), case)
 
     @property
     def regulation(self) -> Regulation:
@@ -115,14 +115,13 @@ class Walks:
         """The rows, by id, that a walk which stands at the row may come to, this one included."""
         if not caller:
             return find_reachable([row.id], self._list_following)
-        calling = caller.partition("#")[0]
-        following = self._list_following(calling)
-        ahead = following[following.index(self.regulation.sop[row.sop].first.id) + 1 :]  # what it called before is over
+        calling, _, number = caller.partition("#")
+        ahead = self._list_following(calling)[int(number) + 1 :]  # what it called before is over
         return {calling} | find_reachable([row.id, *ahead], self._list_following, (calling,))
 
     def _list_following(self, row_id: str) -> list[str]:
         row = self.regulation.row(row_id)
-        return [*(self.regulation.sop[call.sop].first.id for call in row.panggil), *successors(row)]
+        return [*(self.regulation.get_entry(call).id for call in row.panggil), *successors(row)]
 
     def _questions(self, case: Case, memory: Memory, trace: Trace) -> Iterator[Asked]:
         caller, status = "", FINISHED

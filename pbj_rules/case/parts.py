@@ -12,9 +12,11 @@ from pbj_rules.support.records import frozen
 
 __all__ = [
     "AMOUNT",
+    "BID",
     "BIDDER",
     "BLACKLISTED",
     "COLLECTIONS",
+    "LATER_FIELDS",
     "LINE",
     "MAX_AMOUNT",
     "MAX_COUNT",
@@ -23,6 +25,7 @@ __all__ = [
     "NPWP",
     "OFFICIAL",
     "PACKAGE",
+    "PACKAGE_CHOICES",
     "SCORE",
     "Given",
     "kinds_of",
@@ -68,6 +71,7 @@ PACKAGE: Final = Given(
         "kode_tender": Field(_NUMBER, False, "kode tender"),
         "nama": _line("nama paket"),
         "jenis": _line("jenis pengadaan"),  # one of the regulation's own words, where it has any
+        "metode": _line("metode pengadaan"),  # likewise
         "pagu": Field(AMOUNT, False, "pagu anggaran"),
         "hps": Field(AMOUNT, False, "HPS"),
         "perangkat_daerah": _line("perangkat daerah"),
@@ -78,9 +82,16 @@ PACKAGE: Final = Given(
         "kode_rekening": Field(Text(), False, "kode rekening"),
         "lokasi": _line("lokasi"),
         "kelompok_kerja": _line("nama Pokja Pemilihan"),
+        "bentuk_kontrak": _line("bentuk kontrak yang dipilih"),
+        "konsultansi_konstruksi": Field(Flag(), False, "jasa konsultansi konstruksi"),
+        "tahun_jamak": Field(Flag(), False, "kontrak tahun jamak"),
     },
     title="Paket",
 )
+# The fields whose values a regulation lists, in the fact of the same name.
+PACKAGE_CHOICES: Final = ("jenis", "metode", "bentuk_kontrak")
+# Added after offices could declare fields of their own, so an office may already have these.
+LATER_FIELDS: Final = ("metode", "bentuk_kontrak", "konsultansi_konstruksi", "tahun_jamak")
 
 _PERSON: Final = {"nama": _line("nama"), "nip": Field(NIP, False, "NIP"), "pangkat": _line("pangkat")}
 OFFICIAL: Final = Given(
@@ -106,7 +117,7 @@ _PROOF: Final = Given(
         "alasan": _line("alasan"),
     }
 )
-_BID: Final = Given(
+BID: Final = Given(
     {
         "nomor": _line("nomor penawaran"),
         "tanggal": Field(Day(), False, "tanggal penawaran"),
@@ -131,7 +142,7 @@ BIDDER: Final = Given(
         "wakil": Field(_REPRESENTATIVE, False, "wakil penyedia"),
         "kualifikasi": Field(_QUALIFICATION, False, "hasil kualifikasi"),
         "pembuktian": Field(_PROOF, False, "hasil pembuktian"),
-        "penawaran": Field(_BID, False, "penawaran"),
+        "penawaran": Field(BID, False, "penawaran"),
     },
     title="Penyedia",
 )
@@ -175,7 +186,7 @@ def kinds_of_case(source: Source) -> dict[str, frozenset[Kind]]:
             return {"tanggal": frozenset({Kind.DAY})}
         case Source.PACKAGE:
             fields = {f"paket.{key}": kinds_of(item.shape) for key, item in PACKAGE.fields.items()}
-            return {**fields, "paket.jenis": frozenset({Kind.CHOICE})}
+            return fields | {f"paket.{key}": frozenset({Kind.CHOICE}) for key in PACKAGE_CHOICES}
         case Source.APPLICANT:
             fields = {f"pemohon.{key}": kinds_of(item.shape) for key, item in BIDDER.fields.items()}
             return {name: kinds for name, kinds in fields.items() if kinds}

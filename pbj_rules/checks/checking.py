@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping
 from decimal import Decimal
-from functools import cached_property
+from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any
 
 from pbj_rules.case.model import Case, written_value
 from pbj_rules.checks.compiling import Compiler, Known, Row, Told, alike_in, each_of, elements_of
+from pbj_rules.checks.parameters import find_parameter
 from pbj_rules.checks.trees import ReadAmount, ReadChecks, ReadFinding
 from pbj_rules.checks.values import CaseValues
 from pbj_rules.language.saying import say_value
@@ -36,7 +37,14 @@ __all__ = ["Checks"]
 class Checks:
     """The checks of a regulation over cases with these papers; read and compiled when they are first asked for."""
 
-    def __init__(self, regulation: Regulation, templates: TemplateFolder, calendar: Callable[[], Calendar]) -> None:
+    def __init__(
+        self,
+        regulation: Regulation,
+        templates: TemplateFolder,
+        calendar: Callable[[], Calendar],
+        laws: Mapping[str, Regulation] | None = None,
+    ) -> None:
+        self._laws = laws or {}
         self.regulation = regulation
         self.templates = templates
         self._compiler = Compiler(calendar)
@@ -87,7 +95,8 @@ class Checks:
 
     def collect_values(self, case: Case, printed: PrintedName | None = None) -> CaseValues:
         """Return the values that checks read; pass them as ``known`` to compute them once."""
-        known = CaseValues(self._scored(case), self._read.names, lambda: self.templates.fields, printed)
+        find = partial(find_parameter, self.regulation, self._laws, case)
+        known = CaseValues(self._scored(case), self._read.names, lambda: self.templates.fields, printed, find)
         for name, value in self._quantities.items():
             known[name] = value(known)
         return known

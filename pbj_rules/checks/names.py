@@ -8,10 +8,11 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import partial
 from itertools import chain
-from operator import attrgetter
+from operator import attrgetter, methodcaller
 from typing import Any, Final, TypeAlias
 
 from pbj_rules.checks import values
+from pbj_rules.checks.parameters import list_parameters
 from pbj_rules.checks.sanctions import declare_screening
 from pbj_rules.checks.values import Name
 from pbj_rules.fields.declared import BIDDERS, MEMBERS, OFFICIALS, Entry, Fields
@@ -50,7 +51,7 @@ Tell: TypeAlias = "Callable[[values.CaseValues], Any]"
 def names_of(regulation: Regulation, fields: Fields, definitions: Definitions) -> dict[str, Name]:
     """Every name that checks may use under a regulation, for papers with these fields."""
     fields = fields.under(regulation)
-    declared = (part(regulation, fields) for part in (_case, _answers, _papers, _people))
+    declared = (part(regulation, fields) for part in (_name_parameters, _case, _answers, _papers, _people))
     defined = (part(regulation, fields, definitions) for part in (_bidders, _followed, _name_stages))
     return dict(chain(*declared, *defined))
 
@@ -73,6 +74,11 @@ def _declare_list(title: str, parts: Mapping[str, Subject], tell: Tell, place: s
     return Name(Subject(title, parts=parts, many=True), tell, place)
 
 
+def _name_parameters(regulation: Regulation, _: Fields) -> Names:
+    for name, parameter in list_parameters(regulation).items():
+        yield name, Name(Subject(parameter.judul, parameter.type), methodcaller("find_parameter", name))
+
+
 def _case(regulation: Regulation, fields: Fields) -> Names:
     """The package with the words that the rules have for its kind, other parts of a case, and its day."""
     yield "tanggal", Name(_value("hari kasus", Kind.DAY), attrgetter("case.tanggal"), "tanggal")
@@ -81,6 +87,15 @@ def _case(regulation: Regulation, fields: Fields) -> Names:
         if part == "paket" and (kind := regulation.fakta.get("paket.jenis")) is not None:
             year = _value("tahun anggaran", Kind.TEXT)  # which nobody writes as 2.020
             parts |= {"jenis": Subject(kind.judul, kind.symbol.type), "tahun_anggaran": year}
+        for fact in (regulation.fakta.get(f"{part}.{name}") for name in tuple(parts)):
+            if fact is not None and fact.disebut_dalam:
+                name, subject = fact.id.partition(".")[2], Subject(fact.judul, fact.symbol.type)
+                parts[name] = subject
+                find = partial(values.find_mentioned, fact.disebut_dalam, fact.mentions)
+                yield (
+                    f"{name}_disebut",
+                    Name(Subject(f"{fact.judul} yang disebut", subject.type), find, fact.disebut_dalam),
+                )
         yield part, Name(Subject(part, parts=parts), partial(values.part_of, part))
     listed = {
         "nama": _value("nama", Kind.TEXT),

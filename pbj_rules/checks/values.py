@@ -9,16 +9,17 @@ from functools import cached_property, partial
 from itertools import chain, pairwise
 from typing import TYPE_CHECKING, Any, Final
 
+from pbj_rules.case.bids import choose_price, find_winner, rank_bidders
 from pbj_rules.case.model import Case
 from pbj_rules.case.terms import PLACE
 from pbj_rules.checks.compiling import Row, elements_of
-from pbj_rules.fields.bids import choose_price, find_winner, rank_bidders
 from pbj_rules.fields.number_patterns import NumberPattern, parse_letter_number
 from pbj_rules.language.statements import Subject
 from pbj_rules.support.records import frozen
 from pbj_rules.values.formatting import bulan_romawi, hari
 from pbj_rules.values.number_words import find_numbers
 from pbj_rules.values.periods import find_last_day
+from pbj_rules.values.spellings import find_mention
 
 if TYPE_CHECKING:  # else imported where a value is computed, which few cases need
     from pbj_rules.fields.computed import ComputedPapers, PrintedName, Said
@@ -39,9 +40,15 @@ class CaseValues(dict[str, Any]):
     """
 
     def __init__(
-        self, case: Case, known: Mapping[str, Found], fields: Callable[[], Fields], printed: PrintedName | None = None
+        self,
+        case: Case,
+        known: Mapping[str, Found],
+        fields: Callable[[], Fields],
+        printed: PrintedName | None = None,
+        find_parameter: Callable[[str], Any] = lambda _: None,
     ) -> None:
         super().__init__()
+        self.find_parameter = find_parameter
         self.case = case
         self.known = known
         self._fields = fields
@@ -87,6 +94,13 @@ class Found:
 def part_of(part: str, known: CaseValues) -> Row:
     """The package, or another part of a case."""
     return Row(known.case.part(part), part)
+
+
+def find_mentioned(place: str, spellings: tuple[tuple[str, str], ...], known: CaseValues) -> str | None:
+    """Return the choice that a free-text field names."""
+    part, _, name = place.partition(".")
+    text = known.case.part(part).get(name)
+    return find_mention(text, spellings) if isinstance(text, str) else None
 
 
 def blacklist(known: CaseValues) -> tuple[Row, ...]:
@@ -232,7 +246,7 @@ def _build_bidder(case: Case, index: int, position: int, offered: tuple[str, ...
 
 
 def winner(offered: tuple[str, ...], rule: Winner, prices: Prices, known: CaseValues) -> Row | None:
-    index = find_winner(known.case.penyedia, rule)
+    index = find_winner(known.case.penyedia, sole_bidder=rule.sole_bidder)
     return None if index is None else _build_bidder(known.case, index, 1, offered, prices)
 
 

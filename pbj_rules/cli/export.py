@@ -6,7 +6,7 @@ import argparse
 
 from pbj_rules.audit.bpmn import bpmn_files
 from pbj_rules.cli.argument_parser import Parser, unknown
-from pbj_rules.cli.naming import add_rules_options, chosen_rules
+from pbj_rules.cli.naming import add_rules_options, chosen_rules, find_national
 from pbj_rules.cli.screen import screen
 from pbj_rules.documents import write_papers
 from pbj_rules.office.model import Office
@@ -29,6 +29,8 @@ def arguments(command: Parser) -> None:
 def run(options: argparse.Namespace, office: Office) -> int:
     """Writes every file, or none."""
     regulation = load_regulation(*chosen_rules(options, office))
+    if options.rules is None and options.sop not in (None, *regulation.sop):
+        regulation = find_national(regulation, options, office)
     if options.sop is not None and options.sop not in regulation.sop:
         raise unknown("SOP", options.sop, regulation.sop)
     files = bpmn_files(regulation, regulation.sop if options.sop is None else [options.sop])

@@ -8,6 +8,7 @@ from typing import Any
 from rich.text import Text
 
 from pbj_rules.cli.argument_parser import Parser
+from pbj_rules.cli.naming import add_day_option, chosen_regulation
 from pbj_rules.cli.screen import plain_table, print_json, screen
 from pbj_rules.explanation.cases import basis_in_short
 from pbj_rules.explanation.facts import possible_answers
@@ -21,11 +22,13 @@ __all__ = ["arguments", "run"]
 
 def arguments(command: Parser) -> None:
     command.add_argument("--json", action="store_true", help="sebagai JSON")
+    command.add_argument("--regulasi", metavar="ID", help="menurut peraturan ini, mis. perpres-12-2021, atau `berlaku`")
+    add_day_option(command)
 
 
 def run(options: argparse.Namespace, office: Office) -> int:
     """Prints the vocabulary, for people or as JSON (``pbj-fakta/1``)."""
-    regulation = office.engine.regulation
+    regulation = office.engine.under(chosen_regulation(options, office)).regulation
     if options.json:
         print_json(_as_json(regulation))
     else:

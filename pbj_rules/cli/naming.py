@@ -6,6 +6,7 @@ import argparse
 import os
 import sys
 from collections.abc import Sequence
+from contextlib import suppress
 from datetime import date
 from pathlib import Path
 from typing import Final, Literal, TypeAlias
@@ -13,7 +14,7 @@ from typing import Final, Literal, TypeAlias
 from pbj_rules.case.model import Case
 from pbj_rules.cli.argument_parser import Parser, UsageError, unknown
 from pbj_rules.engine import Engine
-from pbj_rules.errors import InputError, Problem, collect_problems
+from pbj_rules.errors import InputError, Problem, RuleError, collect_problems
 from pbj_rules.inputs import node_from_python
 from pbj_rules.inputs.shapes import Day, parse_shape
 from pbj_rules.office.model import RULES, Office
@@ -28,6 +29,7 @@ __all__ = [
     "add_rules_options",
     "chosen_regulation",
     "chosen_rules",
+    "find_national",
     "holds_rules",
     "kind_of",
     "law_over",
@@ -131,6 +133,14 @@ def law_over(regulation: Regulation, options: argparse.Namespace, office: Office
     if options.tanggal is not None:
         day = parse_shape(Day(), node_from_python(options.tanggal), None, path="--tanggal")
     return office.law_over(regulation, day)
+
+
+def find_national(regulation: Regulation, options: argparse.Namespace, office: Office) -> Regulation:
+    """Return the national law over a regulation on the named day, else the regulation itself."""
+    with suppress(RuleError):  # an office's overlay need not fit every layer
+        for name in law_over(regulation, options, office):
+            return office.engine.regulations[name]
+    return regulation
 
 
 def chosen_regulation(options: argparse.Namespace, office: Office) -> str:

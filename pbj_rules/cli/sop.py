@@ -9,7 +9,7 @@ from rich.console import Console
 from rich.text import Text
 
 from pbj_rules.cli.argument_parser import Parser, unknown
-from pbj_rules.cli.naming import add_day_option, chosen_regulation
+from pbj_rules.cli.naming import add_day_option, chosen_regulation, find_national
 from pbj_rules.cli.screen import paragraph_text, plain_table, screen
 from pbj_rules.explanation.paragraphs import Style
 from pbj_rules.explanation.rules import RuleTeller, how_known, short_title
@@ -36,7 +36,11 @@ def run(options: argparse.Namespace, office: Office) -> int:
     console = screen()
     if options.id is None:
         _list(console, regulation)
+        if more := [name for name in find_national(regulation, options, office).sop if name not in regulation.sop]:
+            console.print(Text(f"Dari hukum nasional: {', '.join(more)}", style="dim"))
         return 0
+    if options.id not in regulation.sop:
+        regulation = find_national(regulation, options, office)
     if options.id not in regulation.sop:
         raise unknown("SOP", options.id, regulation.sop)
     if options.source:

@@ -30,7 +30,8 @@ class Before:
 
 def stages(package: Package) -> tuple[Stage, ...]:
     """The stages of a SOP that runs others; one that runs none is a single stage, of which nobody need be told."""
-    rows = [row for row in package.regulation.sop[package.case.sop].baris.values() if row.jenis == "kegiatan"]
+    start = package.regulation.row(package.result.jalur[0]).sop
+    rows = [row for row in package.regulation.sop[start].baris.values() if row.jenis == "kegiatan"]
     if not any(row.panggil for row in rows):
         return ()
     passed = [row.id for row in rows if row.id in package.result.jalur]

@@ -6,12 +6,12 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import date
 from typing import Any, Final
 
+from pbj_rules.case.bids import choose_price, find_winner, rank_bidders
 from pbj_rules.case.model import Case
 from pbj_rules.case.terms import TEAM, Post, has_terms
 from pbj_rules.documents.contradicting import Signers
 from pbj_rules.documents.profile import Profile
 from pbj_rules.errors import Problem
-from pbj_rules.fields.bids import choose_price, find_winner, rank_bidders
 from pbj_rules.fields.blanks import Blank, MissingList, Withheld
 from pbj_rules.fields.declared import BIDDERS, MEMBERS, OFFICIALS
 from pbj_rules.fields.definitions import Definitions, Prices, Roles
@@ -158,7 +158,7 @@ def _sorted(case: Case, filler: Filler, rows: list[dict[str, Any]], definitions:
     proven = [row for one, row in given if one.get("kualifikasi", {}).get("lulus") is not False]
     offering = [row for one, row in given if one.get("penawaran")]
     filler.problems += _contradictions(case)
-    if (index := find_winner(case.penyedia, definitions.winner)) is not None:
+    if (index := find_winner(case.penyedia, sole_bidder=definitions.winner.sole_bidder)) is not None:
         winner = rows[index]
     else:
         path = f"{_PATH}.penawaran.peringkat"

@@ -88,13 +88,16 @@ def passed_over(program: Program, memory: Memory, trace: Trace) -> tuple[Questio
 def unanswered(program: Program, memory: Memory, trace: Trace) -> tuple[Symbol, ...]:
     """The facts for which the decision that the walk stopped at has no answer."""
     decision = program.decision_at.get(trace.stage)
-    return trace.awaited or tuple(
-        symbol
-        for symbol in (decision.fakta if decision is not None else ())
+    if trace.awaited or decision is None:
+        return trace.awaited
+    missing = dict.fromkeys(
+        program.regulation.get_asked(symbol.name).symbol
+        for symbol in decision.fakta
         if symbol.wajib
         and not _answers(symbol, memory.value(symbol, trace.visit))
         and not memory.decides(program.regulation.fakta[symbol.name])
     )
+    return tuple(one for one in missing if one.name not in decision.tanya_bila_perlu) or tuple(missing)
 
 
 def _answers(symbol: Symbol, value: Any) -> bool:

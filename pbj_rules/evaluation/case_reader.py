@@ -2,15 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
+from contextlib import suppress
 from datetime import date
 from typing import Any, Final, cast
 
 from attrs import evolve, field
 
 from pbj_rules.case.model import Case
-from pbj_rules.case.parts import BIDDER, LINE, MEMBER, OFFICIAL, PACKAGE, Given, largest, shape_of
+from pbj_rules.case.parts import BIDDER, LINE, MEMBER, OFFICIAL, PACKAGE, PACKAGE_CHOICES, Given, largest, shape_of
 from pbj_rules.case.terms import member_shape, post_shape
+from pbj_rules.errors import RuleError
 from pbj_rules.evaluation.blacklist_excerpt import attach_excerpt
 from pbj_rules.evaluation.memory import memory_of
 from pbj_rules.inputs import Node
@@ -25,6 +27,7 @@ from pbj_rules.inputs.shapes import (
     Record,
     Shape,
     TupleOf,
+    read_shape,
 )
 from pbj_rules.language.tree import Kind, Source
 from pbj_rules.regulation.in_force import IN_FORCE
@@ -57,26 +60,33 @@ class CaseFile(Record):
         isian: Shape,
         regulations: Mapping[str, Regulation],
         blacklist: Blacklist | None = None,
+        default: str = "",
     ) -> CaseFile:
-        """``isian``: the shape of what papers add; ``regulations``: those that a case may choose, by id."""
-        reasons = dict.fromkeys(regulation.pemeriksaan, Field(LINE, False))
+        """``isian``: the shape of what papers add; ``regulations``: those that a case may choose, by id.
+
+        ``default``: the regulation of a case that names none, if another.
+        """
+
+        def widen(declare: Callable[[Regulation], dict[str, Field]], **more: str) -> Shape:
+            return _Widened(
+                declare(regulation), regulation=regulation, regulations=regulations, declare=declare, **more
+            )
+
         told: dict[str, Shape] = {
             "sop": Choice(tuple(regulation.sop), what="SOP", unknown="sop-tidak-dikenal"),
             "regulasi": Choice((*regulations, IN_FORCE), unknown="peraturan-tidak-dikenal"),
             "parameter": _settings(regulation),
             "paket": _package(regulation),
-            "pejabat": _officials(regulation),
-            "fakta": _Answered(
-                _answers(regulation), unknown="fakta-tidak-dikenal", regulation=regulation, regulations=regulations
-            ),
+            "pejabat": widen(_officials, title="Pejabat"),
+            "fakta": widen(_answers, unknown="fakta-tidak-dikenal"),
             "isian": isian,
-            "alasan": Given(reasons, unknown="pemeriksaan-tidak-dikenal"),
+            "alasan": widen(_declare_reasons, unknown="pemeriksaan-tidak-dikenal"),
         }
         declared = Made(Case).record.fields
         keys = {name: evolve(item, shape=told.get(name, item.shape)) for name, item in declared.items()}
         own = {name: fields for name, fields in own_parts(regulation).items() if name not in keys}
         keys |= {name: Field(Given(fields), False) for name, fields in own.items()}
-        keys["regulasi"] = evolve(keys["regulasi"], default=regulation.id)
+        keys["regulasi"] = evolve(keys["regulasi"], default=default or regulation.id)
         return cls(keys, "Berkas kasus", regulation=regulation, own=tuple(own), blacklist=blacklist)
 
     def read(self, node: Node, place: Place) -> Any:
@@ -92,10 +102,22 @@ class CaseFile(Record):
             self._check_answers(case, node.value["fakta"], place.key("fakta", None))
         return case
 
+    def is_referred(self, parts: Mapping[str, Node]) -> bool:
+        """Return whether an unread case needs national law: for its SOP, or by a referral."""
+        sop = parts["sop"].value if "sop" in parts else None
+        for referral in (one for one in self.regulation.rujukan.values() if one.cadangan and sop in one.sop):
+            part, _, name = referral.fakta.partition(".")
+            fields = parts[part].value if part in parts else None
+            if isinstance(fields, dict) and name in fields:
+                value = read_shape(self.answer(self.regulation.fakta[referral.fakta]), fields[name], None)[0]
+                if value in referral.nilai:
+                    return True
+        return isinstance(sop, str) and sop not in self.regulation.sop
+
     def answer(self, fact: Fact) -> Shape:
         """One answer to a fact, wherever in the file it stands."""
         if fact.asal is Source.ANSWER:
-            return shape_of(fact.tipe, fact.nilai, fact.satuan)
+            return fact.shape
         part, _, name = fact.id.partition(".")
         holder = BIDDER if fact.asal is Source.APPLICANT else self.fields[part].shape
         return cast(Record, holder).fields[name].shape
@@ -146,9 +168,10 @@ class _Answers:
 
 
 @frozen
-class _Answered(Given):
-    """The answers of a case under a regulation; those that only national law over it asks for are taken, too."""
+class _Widened(Given):
+    """A part of a case under a regulation; the keys that only national law over it has are taken, too."""
 
+    declare: Callable[[Regulation], dict[str, Field]] = field(kw_only=True)
     regulation: Regulation = field(kw_only=True)
     regulations: Mapping[str, Regulation] = field(kw_only=True)
 
@@ -164,7 +187,8 @@ class _Answered(Given):
         others = laws if self.regulation.id in laws else ()
         fields = dict(self.fields)
         for other in others:
-            fields = _answers(self.regulations[other]) | fields
+            with suppress(RuleError):  # an office's overlay need not fit every layer
+                fields = self.declare(self.regulations[other]) | fields
         return evolve(self, fields=fields)
 
 
@@ -174,7 +198,11 @@ def _answers(regulation: Regulation) -> dict[str, Field]:
 
 
 def _answers_to(fact: Fact) -> Shape:
-    return _Answers(shape_of(fact.tipe, fact.nilai, fact.satuan), fact.tipe is Kind.CHOICES, not fact.wajib)
+    return _Answers(fact.shape, fact.tipe is Kind.CHOICES, not fact.wajib)
+
+
+def _declare_reasons(regulation: Regulation) -> dict[str, Field]:
+    return dict.fromkeys(regulation.pemeriksaan, Field(LINE, False))
 
 
 def _settings(regulation: Regulation) -> Shape:
@@ -188,11 +216,13 @@ def _settings(regulation: Regulation) -> Shape:
 
 
 def _package(regulation: Regulation) -> Shape:
-    fields = {**PACKAGE.fields, **own_parts(regulation).get("paket", {})}
-    fact = regulation.fakta.get("paket.jenis")
-    if fact is not None:
-        fields["jenis"] = evolve(fields["jenis"], shape=shape_of(Kind.CHOICE, fact.nilai))
-    return evolve(PACKAGE, fields=fields)
+    fields = dict(PACKAGE.fields)
+    for name in PACKAGE_CHOICES:
+        if (fact := regulation.fakta.get(f"paket.{name}")) is not None:
+            fields[name] = evolve(fields[name], shape=fact.shape)
+    if "paket.metode" not in regulation.fakta:  # rules that know no methods would silently walk the wrong one
+        del fields["metode"]
+    return evolve(PACKAGE, fields=fields | own_parts(regulation).get("paket", {}))
 
 
 def own_parts(regulation: Regulation) -> dict[str, dict[str, Field]]:
@@ -204,9 +234,9 @@ def own_parts(regulation: Regulation) -> dict[str, dict[str, Field]]:
     return parts
 
 
-def _officials(regulation: Regulation) -> Shape:
+def _officials(regulation: Regulation) -> dict[str, Field]:
     """The holders of each role; a joint role such as PA/KPA also by its parts; the Pokja is a list of members."""
     keys = [role.replace("-", "_") for role in regulation.peran]
     parts = [part for role in ("pa-kpa",) if role in regulation.peran for part in role.split("-")]
     people = dict.fromkeys((*keys, *parts), Field(post_shape(OFFICIAL), False))
-    return Given({**people, "pokja": Field(TupleOf(member_shape(MEMBER)), False, "anggota Pokja Pemilihan")}, "Pejabat")
+    return {**people, "pokja": Field(TupleOf(member_shape(MEMBER)), False, "anggota Pokja Pemilihan")}

@@ -6,7 +6,7 @@ Fact types (``t``) in a session:
 di:… tahap:… …     the token at a stage (see ``program``)
 jawab:NAME         an answer: its visit ``ke`` and ``nilai``, or for a list of words ``banyak``
 isi:NAME           one word of a list answer
-tetap:SOP:NAME     a constant: property of the package, parameter, day, applicant; told to each SOP that reads it,
+tetap:ROW:NAME     a constant: property of the package, parameter, day, applicant; told to each row that reads it,
                    for the core bears only so many rules that look at one type
 daftar:NAME        the case gives this collection;  unsur:NAME: one element of it
 turunan:NAME       a fact derived at a visit;  putus:ID: a decision made at a visit
@@ -210,7 +210,7 @@ class _Patterns:
             name = symbol.name.removeprefix("keputusan.")
             own = any(decision.id == name for decision in self.rule.row.keputusan)
             return f"putus:{name}", (_SAME_STEP,) if own else ()
-        kind = f"tetap:{self.rule.row.sop}:{symbol.name}"
+        kind = f"tetap:{self.rule.row.id}:{symbol.name}"
         self.constants[kind] = symbol
         return kind, ()
 

@@ -9,6 +9,7 @@ from typing import Any
 from attrs import evolve
 
 from pbj_rules.case.model import Case
+from pbj_rules.evaluation.fallbacks import fill_fallbacks
 from pbj_rules.language.python import compile_condition
 from pbj_rules.language.tree import Source, Symbol
 from pbj_rules.regulation.model import Regulation
@@ -67,6 +68,7 @@ def memory_of(case: Case, regulation: Regulation) -> Memory:
     applicant = [("pemohon", case.penyedia[0])] if case.penyedia else []
     for part, fields in (("paket", case.paket), *case.bagian.items(), *applicant):
         constants |= {f"{part}.{key}": value for key, value in fields.items() if value is not None}
+    fill_fallbacks(constants, case, regulation)
     if "pemohon.npwp" in constants:
         constants["pemohon.npwp"] = canonical_npwp(constants["pemohon.npwp"])
     if (entries := entries_for_rules(case)) is None:

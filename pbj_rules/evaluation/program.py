@@ -209,7 +209,7 @@ def _decision_rules(
             at,
             row,
             branch.jika,
-            _with_settings(needs, branch),
+            _with_settings(tuple(one for one in needs if one.name not in decision.tanya_bila_perlu), branch),
             following,
             status=branch.status,
             decision=decision,
@@ -234,7 +234,7 @@ def _call_rules(
         at,
         row,
         call.jika,
-        target=Stage("di", called.first.id),
+        target=Stage("di", regulation.get_entry(call).id),
         caller=name,
         call=call,
     )

@@ -51,6 +51,9 @@ class RuleTeller:
 
     def rules(self, row: Row) -> Iterator[Paragraph]:
         """What is decided at a row, what it runs and makes, and where it leads."""
+        if row.menurut is not None:
+            yield Paragraph((Span("Dasar: "), *self.basis(row.menurut)))
+            yield from self.grounds(row.menurut)
         for decision in row.keputusan:
             yield from self.decision(decision)
         yield from map(self.call, row.panggil)
@@ -101,7 +104,8 @@ class RuleTeller:
     def call(self, call: Call) -> Paragraph:
         when = f" jika {self.said(call.jika)}" if call.jika is not None else ""
         name = Span(short_title(self.regulation.sop[call.sop].judul), link=anchor_of("sop", call.sop))
-        return Paragraph((Span("Menjalankan "), name, Span(f"{when}.")))
+        entry = f" mulai baris {call.mulai}" if call.mulai else ""
+        return Paragraph((Span("Menjalankan "), name, Span(f"{entry}{when}.")))
 
     def document(self, document: RowDocument) -> Iterator[Paragraph]:
         yield Paragraph((*self.paper(document), Span(". "), *self.basis(document.citation)))

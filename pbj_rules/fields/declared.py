@@ -13,7 +13,19 @@ from typing import Any, Final
 from attrs import evolve, field
 
 from pbj_rules.case.model import Case
-from pbj_rules.case.parts import AMOUNT, BIDDER, MAX_COUNT, MEMBER, NIP, NPWP, OFFICIAL, PACKAGE, SCORE, Given
+from pbj_rules.case.parts import (
+    AMOUNT,
+    BIDDER,
+    LATER_FIELDS,
+    MAX_COUNT,
+    MEMBER,
+    NIP,
+    NPWP,
+    OFFICIAL,
+    PACKAGE,
+    SCORE,
+    Given,
+)
 from pbj_rules.evaluation.case_reader import own_parts
 from pbj_rules.fields.derived import DERIVED, Derived, Named, own_name
 from pbj_rules.inputs import Node, node_from_python, shapes
@@ -348,8 +360,8 @@ def entry_at(entries: tuple[Entry, ...], name: str) -> Entry | None:
     return found
 
 
-# Many bidders rightly have none of these, so that a paper that prints them leaves no blank.
-_WITHOUT_BLANK: Final = ("alasan", "harga_terkoreksi", "harga_negosiasi", "gugur")
+# Many bidders and packages rightly have none of these, so that a paper that prints them leaves no blank.
+_WITHOUT_BLANK: Final = ("alasan", "harga_terkoreksi", "harga_negosiasi", "gugur", *LATER_FIELDS)
 
 
 def _entries_in(part: shapes.Record) -> tuple[Entry, ...]:

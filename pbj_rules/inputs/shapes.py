@@ -29,6 +29,7 @@ from pbj_rules.values.formatting import MONTHS
 from pbj_rules.values.money import parse_money
 from pbj_rules.values.numbers import format_number, parse_count, parse_number
 from pbj_rules.values.parse import parse_choice, parse_flag, parse_text
+from pbj_rules.values.spellings import match_spelling
 
 __all__ = [
     "INVALID",
@@ -405,12 +406,15 @@ class Choice:
     what: str = ""
     unknown: str = "pilihan-tidak-dikenal"  # the `kode` of another word
     any_case: bool = False  # `Jasa Lainnya` is `jasa-lainnya`: for values that staff type, not for ids
+    spellings: tuple[tuple[str, str], ...] = ()  # other spellings, each with its value
 
     def read(self, node: Node, place: Place) -> Any:
         if node.value not in self.values or not isinstance(node.value, str):
             if self.any_case and (isinstance(node.value, str) or _is_number(node.value)):
                 with suppress(ParseError):
                     return self.give(parse_choice(_raw(node), self.values))
+                if meant := match_spelling(str(node.value), self.spellings):
+                    return self.give(meant)
             remedy = nearest(node.value, self.values) if isinstance(node.value, str) else ""
             return place.note(
                 f"{self.what} {shown(node.value)} tidak dikenal".strip(), self.expected(), remedy, self.unknown

@@ -236,7 +236,9 @@ class Office:
         if regulation.id not in self._checks:
             from pbj_rules.checks.checking import Checks
 
-            self._checks[regulation.id] = Checks(regulation, self.templates, lambda: self.calendar)
+            self._checks[regulation.id] = Checks(
+                regulation, self.templates, lambda: self.calendar, self.engine.regulations
+            )
         return self._checks[regulation.id]
 
     @cached_property

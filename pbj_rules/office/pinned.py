@@ -105,7 +105,7 @@ class PinnedOffice(Office):
 
     def checks(self, regulation: Regulation) -> Checks:
         if regulation.id not in self._checks:
-            self._checks[regulation.id] = _PinnedChecks(regulation, self.templates, lambda: self.calendar)
+            self._checks[regulation.id] = _PinnedChecks(regulation, self.templates, lambda: self.calendar, self.library)
         return self._checks[regulation.id]
 
 

@@ -129,7 +129,8 @@ class SkippedChecks:
     def _from_earlier_sops(self) -> frozenset[str]:
         """The regular papers of the SOPs before the one at which the case starts."""
         sops, declared = list(self.regulation.sop), self.profile.templates.fields.papers
-        earlier = sops[: sops.index(self.case.sop)]
+        is_whole = self.regulation.sop[self.case.sop].prosedur is not None
+        earlier = [] if is_whole else sops[: sops.index(self.case.sop)]
         last_sop = {one.id: row.id.partition("/")[0] for row in self.regulation.rows() for one in row.dokumen}
         made = (paper for paper, sop in last_sop.items() if sop in earlier)
         return frozenset(paper for paper in made if paper in declared and declared[paper].extra is None)

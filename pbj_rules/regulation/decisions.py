@@ -83,12 +83,16 @@ class LiteralWording:
 class Decision:
     """A decision of a row; exactly one of its branches holds once its facts are known.
 
-    ``fakta``: those that its branches read, in the order in which they name them; it waits for them all.
+    ``fakta``: those that its branches read, in the order in which they name them; it waits for them all, but for
+    those in ``tanya_bila_perlu``, which only the branches that name them need.
     """
 
     id: str = key(Single("keputusan"))
     judul: str = key(WORDS)
     cabang: tuple[Branch, ...] = key(TupleOf(Made(Branch), 1))
+    tanya_bila_perlu: tuple[str, ...] = key(
+        TupleOf(Named("fakta", NAME)), "fakta yang baru ditanyakan bila tanpa itu tidak ada cabang yang berlaku", ()
+    )
     fakta: tuple[Symbol, ...] = field(init=False)
     harfiah: LiteralWording | None = key(
         Made(

@@ -198,7 +198,10 @@ def _always_before(regulation: Regulation, decided: Row, user: Row) -> bool:
     """Whether every walk that comes to ``user`` has passed ``decided``, in its own SOP or in one called on the way."""
     sop = regulation.sop[user.sop]
     if decided.sop == sop.id:
-        return user.id not in _reached(sop, sop.first.id, without=decided.id)
+        entries = {
+            regulation.get_entry(call).id for row in regulation.rows() for call in row.panggil if call.sop == sop.id
+        }
+        return all(user.id not in _reached(sop, entry, without=decided.id) for entry in {sop.first.id, *entries})
     inner = regulation.sop[decided.sop]
     unbroken = _reached(inner, inner.first.id, decided.id, _successors_without_status)
     if not _ends(inner).isdisjoint(unbroken):
@@ -207,5 +210,9 @@ def _always_before(regulation: Regulation, decided: Row, user: Row) -> bool:
         user.id not in _reached(sop, sop.first.id, without=row.id)
         for row in sop.baris.values()
         for call in row.panggil
-        if call.sop == inner.id and call.jika is None and row is not user and not in_loop(regulation, row)
+        if call.sop == inner.id
+        and call.jika is None
+        and not call.mulai
+        and row is not user
+        and not in_loop(regulation, row)
     )

@@ -23,12 +23,14 @@ IN_FORCE: Final = "berlaku"
 class Ruling:
     """The regulation that decides a case, and what there is to warn of in that.
 
-    ``menunggu``: the date that the case has to give first, for older law may decide it.
+    ``menunggu``: the date that the case has to give first, for older law may decide it. ``sop``: where the walk
+    starts, if the case was referred to national law.
     """
 
     regulation: Regulation
     peringatan: tuple[str, ...]
     menunggu: Fact | None = None
+    sop: str = ""
 
 
 def law_in_force(case: Case, regulations: Mapping[str, Regulation], default: Regulation) -> Ruling:

@@ -17,15 +17,15 @@ from pbj_rules.inputs.declarations import Made, inline, key
 from pbj_rules.inputs.formats import old_folder, read_versioned
 from pbj_rules.inputs.shapes import Day, Flag, ListOf, Place, Record, Shape, TupleOf, nearest, read_shape
 from pbj_rules.regulation.citations import WORDS, Basis, Ended, Override, Passage, Validity
-from pbj_rules.regulation.differences import RULES, Differences, fields_of
+from pbj_rules.regulation.differences import RULES, Differences, entries_in, fields_of
 from pbj_rules.regulation.files import TEXT_NAME, unread_files
 from pbj_rules.regulation.known import ID
 from pbj_rules.regulation.laws import Law, read_law
 from pbj_rules.regulation.overlaying import CITED, Overlay
-from pbj_rules.regulation.points import Points, Standing
+from pbj_rules.regulation.points import CHANGES, Points, Standing
 from pbj_rules.support.resources import LAYER_NAME
 
-__all__ = ["LAYER_FILE", "Layer", "Layers", "base_of", "read_layer", "read_layers", "succession"]
+__all__ = ["LAYER_FILE", "Layer", "Layers", "base_of", "list_layer_entries", "read_layer", "read_layers", "succession"]
 
 
 @frozen(kw_only=True)
@@ -45,7 +45,19 @@ class Point:
 
 
 @frozen(kw_only=True)
-class Layer:
+class Topic:
+    """Any other rule file in the folder of a layer: more of its points, read after it in the order of names."""
+
+    dicabut: tuple[Ended, ...] = key(TupleOf(Made(Ended)), "pokok lapisan di bawahnya yang berakhir", ())
+    pengecualian: tuple[Node, ...] = key(
+        TupleOf(Differences(Made(Point).record.fields)),
+        "pokok yang diatur berbeda; dari yang ada di bawahnya hanya bedanya",
+        (),
+    )
+
+
+@frozen(kw_only=True)
+class Layer(Topic):
     """The file of a layer, which stands in a folder of the layer's name.
 
     ``pengecualian``: the points as they are written: one that a layer beneath has holds only what differs.
@@ -57,15 +69,10 @@ class Layer:
     dasar: str = key(ID, "folder peraturan, atau lapisan, yang dilapisi")
     pedoman: bool = key(Flag(), "ya bila ini pedoman pelaksanaan dari Perpres di bawahnya", False)
     berlaku: Start = key(Made(Start))
-    dicabut: tuple[Ended, ...] = key(TupleOf(Made(Ended)), "pokok lapisan di bawahnya yang berakhir", ())
-    pengecualian: tuple[Node, ...] = key(
-        TupleOf(Differences(Made(Point).record.fields)),
-        "pokok yang diatur berbeda; dari yang ada di bawahnya hanya bedanya",
-        (),
-    )
 
 
 LAYER_FILE: Final = Made(Layer, "Satu lapisan di atas peraturan lain")
+TOPIC_FILE: Final = Made(Topic, "Pokok-pokok lain suatu lapisan")
 
 
 @frozen
@@ -143,6 +150,8 @@ def read_layers(directory: Path) -> Layers:
         points.add(
             read_law(text, layer.id, layer.sebutan, layer.pedoman), place, layer.dicabut, len(layer.pengecualian)
         )
+        for topic, at in _read_topics(text.parent):
+            points.extend(at, topic.dicabut, len(topic.pengecualian))
         points.article(layer.berlaku.menurut, place.at("berlaku", "menurut"), number)
     standing = points.standing()
     if points.problems:
@@ -190,10 +199,35 @@ def succession(folders: Mapping[str, Path]) -> Iterator[tuple[str, str]]:
         yield (layers[name].berlaku.sejak if name in layers else date.min).isoformat(), name
 
 
+def list_layer_entries(base: Path) -> set[tuple[str, str]]:
+    """Return the sort and name of each SOP, parameter or other entry that the layers beside a regulation write."""
+    found: set[tuple[str, str]] = set()
+    sorts = entries_in(RULES)
+    for path in _named(base).parent.glob(f"*/{LAYER_NAME}"):
+        with suppress(RuleError):  # a broken layer stops only who chooses it
+            points = [
+                point.value for file, _ in (_read(path), *_read_topics(path.parent)) for point in file.pengecualian
+            ]
+            changes = [point[CHANGES].value for point in points if CHANGES in point]
+            for name, listed in (item for change in changes if isinstance(change, dict) for item in change.items()):
+                if name in sorts and isinstance(listed.value, list):
+                    found |= {(sorts[name].sort, sorts[name].name(entry) or "") for entry in listed.value}
+    return found
+
+
+def _read_topics(folder: Path) -> Iterator[tuple[Topic, Place]]:
+    for path in sorted(one for one in folder.glob("*.yaml") if one.name != LAYER_NAME):
+        status = path.stat()
+        node, topic, problems = _shaped(path, status.st_mtime_ns, status.st_size)
+        if problems:
+            raise RuleError(problems)
+        yield topic, Place(str(path), [], line=node.line, node=node)
+
+
 def _read(path: Path) -> tuple[Layer, Place]:
     status = path.stat()
     node, layer, problems = _shaped(path, status.st_mtime_ns, status.st_size)
-    problems = [*problems, *unread_files(path.parent, (LAYER_NAME,))]
+    problems = [*problems, *unread_files(path.parent, [one.name for one in path.parent.glob("*.yaml")])]
     if problems:
         raise RuleError(problems)
     place = Place(str(path), [], line=node.line, node=node)
@@ -203,7 +237,7 @@ def _read(path: Path) -> tuple[Layer, Place]:
     return layer, place
 
 
-@lru_cache(maxsize=32)
+@lru_cache(maxsize=128)
 def _shaped(path: Path, *_: int) -> tuple[Node, Any, list[Problem]]:
     """A file, read once while its time and size stay the same: each layer looks at those beneath and over it."""
     try:
@@ -212,7 +246,7 @@ def _shaped(path: Path, *_: int) -> tuple[Node, Any, list[Problem]]:
         raise RuleError(error.problems) from error
     if isinstance(node.value, dict) and "naskah" in node.value and "sebutan" not in node.value:
         raise RuleError([old_folder(path.parent, "aturan")])
-    return node, *read_shape(LAYER_FILE, node, str(path))
+    return node, *read_shape(LAYER_FILE if path.name == LAYER_NAME else TOPIC_FILE, node, str(path))
 
 
 def _validity(layer: Layer, home: Path) -> Validity:

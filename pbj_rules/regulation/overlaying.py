@@ -7,7 +7,7 @@ comes from.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Container, Iterable, Mapping
 from typing import Any, Final
 
 from attrs import evolve
@@ -32,7 +32,8 @@ class Overlay:
     """The rule files of a regulation while what differs is laid over them; what cannot be is noted.
 
     ``parts``: the files of the vocabulary, by name; ``tables``: those of the SOPs. ``gone``: where each name that
-    is no longer there was taken out.
+    is no longer there was taken out. ``list_foreign`` gives the entries that other layers have, by sort and name;
+    a change to one of those is ``deferred`` to them rather than refused.
     """
 
     def __init__(self, parts: Mapping[str, Node], tables: Iterable[Node], problems: list[Problem]) -> None:
@@ -41,6 +42,8 @@ class Overlay:
         self.problems = problems
         self.gone: dict[str, str] = {}
         self.changed: set[tuple[str, str]] = set()
+        self.list_foreign: Callable[[], Container[tuple[str, str]]] = tuple
+        self.deferred: list[Node] = []
 
     def lay_files(self, parts: Mapping[str, Node], tables: Iterable[Node]) -> None:
         """Lays the files of a folder over these: each over the one of its name, a table over that of its SOP."""
@@ -141,7 +144,9 @@ class Overlay:
         """Whether an entry that is not beneath can be a new one; else it changes something that does not exist."""
         given = at.written.value
         missing = [f"`{key}`" for key, item in entries.fields.items() if item.required and key not in given]
-        if missing or GONE in given:
+        if (missing or GONE in given) and (entries.sort, name) in self.list_foreign():
+            self.deferred.append(at.written)
+        elif missing or GONE in given:
             expected = f"nama yang ada di sana, atau butir baru yang lengkap: kurang {', '.join(missing)}"
             remedy = nearest(name.rpartition("/")[2], filter(None, names)) or _UPGRADED
             message = f"{entries.sort} `{name}` tidak ada dalam aturan yang diubah"

@@ -7,6 +7,7 @@ its layer says so: under the same id what differs, or that the point has ended.
 from __future__ import annotations
 
 from collections.abc import Iterable
+from os.path import dirname
 from typing import Final
 
 from attrs import evolve, field, frozen
@@ -60,6 +61,10 @@ class Points:
         self.laws.append(law)
         self.places.append(place)
         self.changes.append({})
+        self.extend(place, ended, count)
+
+    def extend(self, place: Place, ended: Iterable[Ended], count: int) -> None:
+        """Take in one file of the latest layer."""
         for number, each in enumerate(ended):
             self.end(each, place.at("dicabut", number))
         for number in range(count):
@@ -79,7 +84,7 @@ class Points:
         entry, writer = at.written, len(self.laws) - 1
         name = str(entry.value["id"].value) if "id" in entry.value else ""
         under = self.written.get(name)
-        if under is not None and under.place.file == at.file:
+        if under is not None and dirname(under.place.file or "") == dirname(at.file or ""):
             message = f"pengecualian `{name}` tertulis dua kali"
             self.refuse(at.at("id"), message, "", "pakai id lain, atau gabungkan keduanya")
         if under is None and (meant := self.misspelt(name, entry)):

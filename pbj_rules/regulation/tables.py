@@ -15,6 +15,7 @@ from pbj_rules.language.tree import Condition, Source, Symbol, Term, symbols_of
 from pbj_rules.regulation.citations import WORDS, Basis, Citation
 from pbj_rules.regulation.decisions import STATUSES, Decision
 from pbj_rules.regulation.known import CONDITION, END, LABEL, ROW, SHORT, TARGET, Named, Single, note_rows
+from pbj_rules.regulation.referrals import Procedure
 from pbj_rules.support.records import frozen
 
 PERAN: Final = Named("peran")
@@ -40,6 +41,11 @@ class Call:
 
     sop: str = key(Named("SOP"))
     jika: Condition | None = key(CONDITION, "", None)
+    mulai: str = key(LABEL, "label baris tempat SOP itu dimasuki, bila bukan yang pertama", "")
+
+    def check(self, at: Place) -> None:
+        if self.sop and self.mulai:
+            note_rows((f"{self.sop}/{self.mulai}",), at.at("mulai"))
 
 
 @frozen(kw_only=True)
@@ -111,6 +117,7 @@ class Row:
     jenis: str = key(Choice(("mulai", "selesai")), "bila baris ini membuka atau menutup alur", "kegiatan")
     kegiatan: str = key(WORDS, "kolom Uraian Kegiatan, verbatim")
     singkat: str = key(WORDS, SHORT, "")
+    menurut: Citation | None = key(Made(Citation), "dasar kegiatan yang tidak tercetak dalam tabel", None)
     pelaksana: Performer | None = key(Made(Performer), "pelaksana, dan apakah ia disimpulkan", None)
     kelengkapan: tuple[Item, ...] = key(TupleOf(Made(Item)), "kolom Kelengkapan", ())
     waktu: str = key(WORDS, "kolom Waktu", "")
@@ -134,7 +141,12 @@ class Row:
             at.at("lanjut").note("baris keputusan berlanjut menurut cabangnya", "", "hapus `lanjut:`")
         if self.keputusan and self.panggil:
             at.at("panggil").note("baris keputusan tidak memanggil SOP lain", "", "pisahkan barisnya")
-        asked = [symbol for decision in self.keputusan for symbol in decision.fakta]
+        asked = [
+            symbol
+            for decision in self.keputusan
+            for symbol in decision.fakta
+            if symbol.name not in decision.tanya_bila_perlu
+        ]
         for number, call in enumerate(self.panggil):
             _check_beside(call.jika, [], at.at("panggil", number, "jika"))
         for number, paper in enumerate(self.dokumen):
@@ -153,7 +165,9 @@ class Row:
             if item.dokumen is not None:
                 named.setdefault(item.dokumen, item.teks)
         if not at.has("dokumen"):
-            yield from (RowDocument(id=name, citation=Citation(kutipan=words)) for name, words in named.items())
+            yield from (
+                RowDocument(id=name, citation=self.menurut or Citation(kutipan=words)) for name, words in named.items()
+            )
         for number, paper in enumerate(self.dokumen):
             if not paper.citation.kutipan and paper.id not in named:
                 message = f"dokumen `{paper.id}` tidak dinamai kolom Output dan tanpa kutipan"
@@ -172,7 +186,7 @@ class Row:
         """What the rules of the row rest on."""
         found = [branch.citation for decision in self.keputusan for branch in decision.cabang]
         found += [paper.citation for paper in self.dokumen]
-        return (*found, self.lanjut) if self.lanjut is not None else tuple(found)
+        return (*found, *(one for one in (self.menurut, self.lanjut) if one is not None))
 
     @property
     def names(self) -> tuple[Symbol, ...]:
@@ -188,6 +202,7 @@ def _check_beside(tree: Condition | None, asked: Iterable[Symbol], at: Place) ->
     """The condition of a call or a paper: on what is known at every visit of its row."""
     for symbol in symbols_of(tree) if tree is not None else ():
         always = symbol.source in (Source.PARAMETER, Source.CASE, Source.DECISION)
+        always = always or at.known.names["fakta"][symbol.name].bawaan is not None
         if not always and (symbol not in asked or not symbol.wajib):
             wanted = "`keputusan.…`, parameter, tanggal, atau fakta wajib keputusan baris ini sendiri"
             at.note(f"fakta `{symbol.name}` belum tentu diketahui di baris ini", wanted)
@@ -215,6 +230,7 @@ class Sop:
     judul: str = key(WORDS)
     singkat: str = key(WORDS, SHORT, "")
     pasal: str = key(WORDS, "pasal yang menetapkannya, bila ada", "")
+    prosedur: Procedure | None = key(Made(Procedure), "kasus rujukan yang dijalankan dengan SOP ini", None)
     kolom_keterangan: bool = key(Flag(), "tanpa ini: bila suatu baris mengisinya", False)
     lanes: tuple[Lane, ...] = key(TupleOf(Made(Lane), 1), "kolom pelaksana", name="kolom")
     baris: Mapping[str, Row] = key(Listed(Made(Row, named=_row_name), 1, "label"))

@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Final
+from typing import Any, Final
 
 from attrs import evolve, field
 
 from pbj_rules.case.model import Case
-from pbj_rules.case.parts import COLLECTIONS, PACKAGE, kinds_of, kinds_of_case, largest
+from pbj_rules.case.parts import BID, COLLECTIONS, LATER_FIELDS, PACKAGE, kinds_of, kinds_of_case, largest, shape_of
 from pbj_rules.inputs.declarations import Made, inline, key
-from pbj_rules.inputs.shapes import Choice, Flag, Integer, Place, Text, TupleOf, nearest
+from pbj_rules.inputs.shapes import Anything, Choice, Flag, Integer, MapOf, Place, Shape, Text, TupleOf, nearest
 from pbj_rules.language.tree import FACT_KINDS, Condition, Exists, Kind, Source, Symbol, Type, symbols_of
 from pbj_rules.regulation.citations import ANOMALY, WORDS, Basis, Citation
 from pbj_rules.regulation.known import ID, JOIN, NAME, ROW, SHORT, Single, note_reserved, note_rows
@@ -20,6 +20,7 @@ from pbj_rules.values.number_words import find_numbers
 
 AMOUNT: Final = Integer(-(10**15), 10**15)
 FIELD_NAME: Final = Text(pattern=r"[a-z][a-z0-9_]*\.[a-z][a-z0-9_]*", meaning="nama `bagian.isian`, huruf kecil")
+_SOURCE: Final = Text(pattern=r"(isian\.[a-z0-9-]+|[a-z][a-z0-9_]*)\.[a-z][a-z0-9_]*", meaning="tempat dalam kasus")
 NUMBERS: Final = Choice(("jumlah", "rupiah", "hari"), Kind)
 
 
@@ -87,7 +88,7 @@ class CaseField:
 
     def check(self, at: Place) -> None:
         part, _, name = self.id.partition(".")
-        if part in CASE_PARTS and (part != "paket" or name in PACKAGE.fields):
+        if part in CASE_PARTS and (part != "paket" or name in PACKAGE.fields.keys() - LATER_FIELDS):
             wanted = "isian baru `paket`, atau bagian baru"
             at.at("id").note(f"`{self.id}` tidak dapat ditambahkan", wanted, "pakai nama lain")
 
@@ -110,6 +111,10 @@ class Fact:
     )
     pertanyaan: str = key(WORDS, "pertanyaan kepada staf")
     derivation: Derivation | None = key(Made(Derivation), "", None, name="turunan")
+    dari: tuple[str, ...] = key(TupleOf(_SOURCE, 1), "nilainya yang pertama terisi; yang terakhir ditanyakan", ())
+    bawaan: Any = key(Anything(), "nilai isian kasus yang tidak diisi", None)
+    ejaan: Mapping[str, tuple[str, ...]] = key(MapOf(TupleOf(WORDS, 1), ID.pattern), "sebutan setiap nilai", {})
+    disebut_dalam: str = key(FIELD_NAME, "isian teks bebas yang dapat memuat `ejaan` itu", "")
     baris: tuple[str, ...] = field(default=())
     asal: Source = field(init=False)
     symbol: Symbol = field(init=False)
@@ -133,6 +138,19 @@ class Fact:
         return self.derivation.citation if self.derivation is not None else None
 
     @property
+    def mentions(self) -> tuple[tuple[str, str], ...]:
+        """Each spelling with its value."""
+        return tuple((spelling, value) for value, spellings in self.ejaan.items() for spelling in spellings)
+
+    @property
+    def shape(self) -> Shape:
+        """How a case writes one value of it."""
+        if self.ejaan and self.tipe is Kind.CHOICE:
+            spellings = tuple(pair for pair in self.mentions if pair[1] in self.nilai)
+            return Choice(self.nilai, any_case=True, spellings=spellings)
+        return shape_of(self.tipe, self.nilai, self.satuan)
+
+    @property
     def maksimum(self) -> int:
         return largest(self.tipe)
 
@@ -149,7 +167,7 @@ class Fact:
         used = symbols_of(self.turunan) if self.turunan is not None else ()
         return tuple(symbol for symbol in used if symbol.source is not Source.ELEMENT)
 
-    def check(self, at: Place) -> None:
+    def check(self, at: Place) -> Fact:
         if self.id in at.known.names["parameter"]:
             at.at("id").note(f"`{self.id}` sudah menjadi parameter", "", "pakai nama lain")
         note_reserved(self.id, at.at("id"))
@@ -158,9 +176,28 @@ class Fact:
             at.note(f"fakta `{self.id}` tanpa daftar nilai", "", "tambahkan `nilai:`")
         if self.nilai and not has_words:
             at.at("nilai").note(f"jenis `{self.tipe.value}` tidak memakai daftar nilai", "", "hapus `nilai:`")
-        self.check_source(at)
+        if self.dari:
+            self.check_fallbacks(at.at("dari"))
+        else:
+            self.check_source(at)
         if self.derivation is not None:
             self.check_derivation(self.derivation.jika, at.at("turunan"))
+        if (self.dari or self.bawaan is not None) and self.asal is Source.ANSWER:
+            at.note("jawaban tidak memakai `dari` atau `bawaan`", "nama bertitik, mis. `paket.nilai`")
+        if self.bawaan is None:
+            return self
+        return evolve(self, bawaan=self.shape.read(at.at("bawaan").written, at.at("bawaan")))
+
+    def check_fallbacks(self, at: Place) -> None:
+        """Each source is a plain fact, a field of the winning bid or a paper's entry; the last can be asked for."""
+        facts = at.known.names["fakta"].values()
+        asked = [one.id for one in facts if one.tipe is self.tipe and not one.dari and "." in one.id]
+        known = [*asked, *(f"pemenang.{name}" for name, one in BID.fields.items() if self.tipe in kinds_of(one.shape))]
+        for source in self.dari:
+            if source not in known and source.count(".") == 1:
+                at.note(f"`{source}` bukan isian berjenis `{self.tipe.value}`", "", nearest(source, known))
+        if self.bawaan is None and self.dari[-1] not in asked:
+            at.note(f"`{self.dari[-1]}` tidak dapat ditanyakan", "fakta isian kasus paling akhir, atau `bawaan:`")
 
     def check_source(self, at: Place) -> None:
         """A fact that does not come from an answer is a key that cases have, of a kind that the key can hold."""
@@ -170,7 +207,8 @@ class Fact:
             return
         known = kinds_of_case(self.asal)
         if self.asal is Source.PACKAGE:
-            known = {name: frozenset({one.tipe}) for name, one in at.known.names["isian_kasus"].items()} | known
+            for name, one in at.known.names["isian_kasus"].items():
+                known[name] = known.get(name, frozenset()) | {one.tipe}
         if self.id not in known:
             wanted = "salah satu dari " + ", ".join(known)
             at.at("id").note(

@@ -14,6 +14,7 @@ from attrs import define, evolve, field, frozen
 
 from pbj_rules.case.model import Case
 from pbj_rules.engine import Engine
+from pbj_rules.evaluation.fallbacks import trim_case
 from pbj_rules.explanation.rules import activity_in_short
 from pbj_rules.inputs.places import value_at
 from pbj_rules.regulation.calendar import Calendar
@@ -57,8 +58,7 @@ def _scheduled(engine: Engine, calendar: Calendar, case: Case, result: Result | 
     done = result
     assumed: tuple[Dianggap, ...] = ()
     if done.menunggu:
-        program = engine.under(regulation.id).program(case.sop)
-        whole, assumed = carried_on(program, case.ruled)
+        whole, assumed = carried_on(engine.choose_program(case), trim_case(case, regulation))
         result = engine.evaluate(whole)
     known = _known_days(case, done, regulation)
 

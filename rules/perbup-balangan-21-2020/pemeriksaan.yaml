@@ -20,13 +20,21 @@ besaran: # nilai yang berubah menurut hari atau paketnya; yang pertama syaratnya
     nilai:
       - {bila: hps.tanggal < 2022-04-01, nilai: 10}
       - {bila: hps.tanggal >= 2022-04-01, nilai: 11}
+  # Ambangnya parameter hukum nasional yang berlaku pada hari kasus.
   - id: batas_pengadaan_langsung
-    judul: batas pengadaan langsung dan SPK
+    judul: batas pengadaan langsung
     tipe: rupiah
     nilai:
-      - {bila: paket.jenis = konsultansi, nilai: 100000000}
-      - {bila: paket.jenis = konstruksi dan tanggal >= 2025-04-30, nilai: 400000000}
-      - {bila: ada paket.jenis, nilai: 200000000}
+      - {bila: paket.jenis = konsultansi, nilai: batas_langsung_konsultansi}
+      - {bila: paket.jenis = konstruksi, nilai: batas_langsung_konstruksi}
+      - {bila: ada paket.jenis, nilai: batas_langsung_barang}
+  - id: batas_spk
+    judul: batas SPK
+    tipe: rupiah
+    nilai:
+      - {bila: paket.jenis = konsultansi, nilai: batas_spk_konsultansi}
+      - {bila: paket.jenis = konstruksi, nilai: batas_spk_konstruksi}
+      - {bila: ada paket.jenis, nilai: batas_spk_barang}
 
 naskah_berurutan: # naskah, dan yang dirujuk atau dinilainya: tidak boleh lebih muda daripada naskah itu
   adendum: [bapp, dok-pemilihan, keputusan-ppk-perubahan, sk-pokja]
@@ -96,6 +104,7 @@ naskah_berurutan: # naskah, dan yang dirujuk atau dinilainya: tidak boleh lebih 
 dasar_pemeriksaan:
   - {id: hitungan, isi: "Jumlah, perkalian dan selisihnya harus cocok"}
   - {id: naskah, isi: Naskah itu sendiri menyatakan keduanya}
+  - {id: satu-metode, isi: Metode yang disebut naskah harus sama dengan yang dijalankan}
   - {id: terbaca, isi: Tahap dan tanggal yang tidak terbaca tidak dapat diperiksa}
   - {id: urutan, isi: Naskah yang merujuk atau menilai naskah lain tidak dapat lebih tua daripadanya}
   - id: pasal-7-2a
@@ -612,11 +621,11 @@ pemeriksaan:
     tingkat: salah
     dasar: [pasal-33-1]
     temuan:
-      - bila: pemenang.harga_akhir > Rp200.000.000 dan paket.jenis != konsultansi dan ada sppbj dan tidak ada sppbj.jaminan_nilai dan tidak paket.metode_pemilihan memuat "purchasing" dan pemenang.harga < 80% dari paket.hps
-        pesan: "Nilai kontrak {pemenang.harga_akhir} di atas Rp200.000.000, tetapi SPPBJ tidak meminta jaminan pelaksanaan: 5% HPS (penawaran di bawah 80% HPS), yaitu {5% dari paket.hps}."
+      - bila: pemenang.harga_akhir > batas_jaminan_pelaksanaan dan paket.jenis != konsultansi dan ada sppbj dan tidak ada sppbj.jaminan_nilai dan tidak paket.metode_pemilihan memuat "purchasing" dan pemenang.harga < 80% dari paket.hps
+        pesan: "Nilai kontrak {pemenang.harga_akhir} di atas {batas_jaminan_pelaksanaan}, tetapi SPPBJ tidak meminta jaminan pelaksanaan: 5% HPS (penawaran di bawah 80% HPS), yaitu {5% dari paket.hps}."
         seharusnya: {sppbj.jaminan_nilai: 5% dari paket.hps}
-      - bila: pemenang.harga_akhir > Rp200.000.000 dan paket.jenis != konsultansi dan ada sppbj dan tidak ada sppbj.jaminan_nilai dan tidak paket.metode_pemilihan memuat "purchasing" dan pemenang.harga >= 80% dari paket.hps
-        pesan: "Nilai kontrak {pemenang.harga_akhir} di atas Rp200.000.000, tetapi SPPBJ tidak meminta jaminan pelaksanaan: 5% nilai kontrak, yaitu {5% dari pemenang.harga_akhir}."
+      - bila: pemenang.harga_akhir > batas_jaminan_pelaksanaan dan paket.jenis != konsultansi dan ada sppbj dan tidak ada sppbj.jaminan_nilai dan tidak paket.metode_pemilihan memuat "purchasing" dan pemenang.harga >= 80% dari paket.hps
+        pesan: "Nilai kontrak {pemenang.harga_akhir} di atas {batas_jaminan_pelaksanaan}, tetapi SPPBJ tidak meminta jaminan pelaksanaan: 5% nilai kontrak, yaitu {5% dari pemenang.harga_akhir}."
         seharusnya: {sppbj.jaminan_nilai: 5% dari pemenang.harga_akhir}
   - id: jaminan-pada-konsultansi
     tingkat: salah
@@ -633,8 +642,8 @@ pemeriksaan:
     tingkat: salah
     dasar: [pasal-30-2, pasal-31-1]
     setiap: p dalam penawar
-    bila: p.gugur memuat "jaminan penawaran" dan (paket.jenis != konstruksi atau paket.hps <= Rp10.000.000.000)
-    pesan: "{p.nama} digugurkan karena \"{p.gugur}\", padahal jaminan penawaran hanya untuk pekerjaan konstruksi dengan HPS di atas Rp10 miliar (paket ini: {paket.jenis})."
+    bila: p.gugur memuat "jaminan penawaran" dan (paket.jenis != konstruksi atau paket.hps <= batas_jaminan_penawaran)
+    pesan: "{p.nama} digugurkan karena \"{p.gugur}\", padahal jaminan penawaran hanya untuk pekerjaan konstruksi dengan HPS di atas {batas_jaminan_penawaran} (paket ini: {paket.jenis})."
   - id: sanggah-banding-bukan-konstruksi
     tingkat: salah
     dasar: [pasal-50-2]
@@ -1211,13 +1220,26 @@ pemeriksaan:
   - id: pengadaan-langsung-di-atas-batas
     tingkat: salah
     dasar: [pasal-38-3, pasal-41-3]
-    bila: paket.metode_pemilihan memuat "pengadaan langsung" dan paket.hps > batas_pengadaan_langsung
+    bila: (paket.metode = pengadaan-langsung atau metode_disebut = pengadaan-langsung) dan paket.hps > batas_pengadaan_langsung
     pesan: "Pengadaan langsung untuk nilai {paket.hps}, padahal paling banyak {batas_pengadaan_langsung}."
   - id: metode-bukan-untuk-jenis-ini
     tingkat: salah
     dasar: [pasal-41]
-    bila: paket.metode_pemilihan memuat "seleksi" dan paket.jenis != konsultansi atau paket.metode_pemilihan memuat "tender" dan paket.jenis = konsultansi
-    pesan: "Metode \"{paket.metode_pemilihan}\" bukan untuk {paket.jenis}: seleksi untuk jasa konsultansi, tender untuk yang lain."
+    temuan:
+      - bila: tidak ada paket.metode dan (metode_disebut = seleksi dan paket.jenis != konsultansi atau metode_disebut salah satu dari [tender, tender-cepat] dan paket.jenis = konsultansi)
+        pesan: "Metode \"{paket.metode_pemilihan}\" bukan untuk {paket.jenis}: seleksi untuk jasa konsultansi, tender untuk yang lain."
+      - bila: paket.metode = seleksi dan paket.jenis != konsultansi atau paket.metode salah satu dari [tender, tender-cepat] dan paket.jenis = konsultansi
+        pesan: "Metode {paket.metode} bukan untuk {paket.jenis}: seleksi untuk jasa konsultansi, tender untuk yang lain."
+  - id: metode-lain-dari-yang-dijalani
+    tingkat: salah
+    dasar: [satu-metode]
+    temuan:
+      - bila: paket.metode != metode_disebut
+        pesan: "Paket ini dijalankan sebagai {paket.metode}, tetapi metode pemilihannya tertulis \"{paket.metode_pemilihan}\". Ubah paket.metode menjadi {metode_disebut}, atau perbaiki tulisan itu."
+      - bila: tidak ada paket.metode dan metode_disebut != tender dan metode_disebut != seleksi
+        bertanya: true
+        pesan: "Metode pemilihan tertulis \"{paket.metode_pemilihan}\", tetapi paket ini dijalankan sebagai tender/seleksi. Isi paket.metode dengan {metode_disebut} dan mulai dari SOP proses-utama."
+        seharusnya: {paket.metode: metode_disebut}
   - id: metode-evaluasi-bukan-untuk-jenis-ini
     tingkat: salah
     dasar: [pasal-39, pasal-42]
@@ -1424,8 +1446,8 @@ pemeriksaan:
   - id: spk-di-atas-batas
     tingkat: salah
     dasar: [pasal-28-4]
-    bila: ada spk dan kontrak.nilai > batas_pengadaan_langsung
-    pesan: "Nilai kontrak {kontrak.nilai} memerlukan surat perjanjian; surat perintah kerja paling banyak untuk {batas_pengadaan_langsung}."
+    bila: ada spk dan kontrak.nilai > batas_spk
+    pesan: "Nilai kontrak {kontrak.nilai} memerlukan surat perjanjian; surat perintah kerja paling banyak untuk {batas_spk}."
   - id: termin-bukan-seratus-persen
     tingkat: salah
     dasar: [hitungan]

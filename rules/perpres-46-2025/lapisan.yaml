@@ -86,18 +86,18 @@ pengecualian:
                 - id: pengadaan-langsung
                   cabang:
                     - aturan: pengadaan-langsung-cukup
-                      jika: paket.jenis salah satu dari [barang, jasa-lainnya] dan paket.hps <= 200000000
+                      jika: paket.jenis salah satu dari [barang, jasa-lainnya] dan paket.hps <= batas_langsung_barang
                     - aturan: pengadaan-langsung-cukup-konstruksi
                       nilai: pengadaan-langsung
-                      jika: paket.jenis = konstruksi dan paket.hps <= 400000000
+                      jika: paket.jenis = konstruksi dan paket.hps <= batas_langsung_konstruksi
                       lanjut: "10"
                       kutipan: Pekerjaan Konstruksi yang bernilai paling banyak Rp400.000.000,00
                       status: kembali
                     - aturan: pengadaan-langsung-melampaui
-                      jika: paket.jenis salah satu dari [barang, jasa-lainnya] dan paket.hps > 200000000
+                      jika: paket.jenis salah satu dari [barang, jasa-lainnya] dan paket.hps > batas_langsung_barang
                     - aturan: pengadaan-langsung-melampaui-konstruksi
                       nilai: tender-seleksi
-                      jika: paket.jenis = konstruksi dan paket.hps > 400000000
+                      jika: paket.jenis = konstruksi dan paket.hps > batas_langsung_konstruksi
                       lanjut: "2"
                       kutipan: Pekerjaan Konstruksi yang bernilai paling banyak Rp400.000.000,00
 

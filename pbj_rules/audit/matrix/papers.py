@@ -8,6 +8,8 @@ from typing import Final
 
 from pbj_rules.audit.matrix.contents import Orphan
 from pbj_rules.audit.matrix.sources import Sources, Template
+from pbj_rules.regulation.library import shipped_regulations
+from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.tables import Row
 
 __all__ = ["extras_at", "paper_orphans"]
@@ -67,9 +69,8 @@ def _template(sources: Sources, template: Template, made: set[str]) -> Iterator[
                 "naskah pelengkap ini dinyatakan, tetapi templat Wordnya tidak ada",
                 f"berkas {template.id}.docx", "buat templatnya, atau hapus pernyataannya",
             )  # fmt: skip
-        known = {row.id for row in sources.regulation.rows()}
         for row_id in dict.fromkeys(_ROW.findall(template.extra.when)):
-            if row_id not in known:
+            if not _is_known(sources, "baris", row_id):
                 yield _at_template(
                     sources, template, "pelengkap-tanpa-baris", row_id,
                     f"naskah pelengkap ini dibuat di baris {row_id}, yang tidak ada",
@@ -78,13 +79,13 @@ def _template(sources: Sources, template: Template, made: set[str]) -> Iterator[
         return
     if template.file is None:
         return  # a paper of the regulation: that it lacks a template is said of the document
-    if template.id not in sources.regulation.dokumen:
+    if not _is_known(sources, "dokumen", template.id):
         yield _at_template(
             sources, template, "templat-tanpa-dokumen", None,
             f"templat `{template.id}` bukan dokumen peraturan dan tidak dinyatakan pelengkap",
             "id dokumen dari dokumen.yaml", "ganti nama berkasnya, atau nyatakan `pelengkap:` dalam isiannya",
         )  # fmt: skip
-    elif template.id not in made:
+    elif template.id in sources.regulation.dokumen and template.id not in made:
         yield _at_template(
             sources, template, "templat-tanpa-baris", None,
             f"templat `{template.id}` tidak dihasilkan baris mana pun",
@@ -93,22 +94,35 @@ def _template(sources: Sources, template: Template, made: set[str]) -> Iterator[
 
 
 def _reads(sources: Sources, template: Template) -> Iterator[Orphan]:
-    regulation, paper = sources.regulation, template.paper
+    paper = template.paper
     if paper is None:
         return
-    decisions = {decision.id for row in regulation.rows() for decision in row.keputusan}
-    for kind, names, known in (
-        ("keputusan", (*paper.decisions, *paper.possible), decisions),
-        ("fakta", paper.facts, set(regulation.fakta)),
-        ("parameter", paper.parameters, set(regulation.parameter)),
+    for kind, names in (
+        ("keputusan", (*paper.decisions, *paper.possible)),
+        ("fakta", paper.facts),
+        ("parameter", paper.parameters),
     ):
         for name in names:
-            if name not in known:
+            if not _is_known(sources, kind, name):
                 yield _at_template(
                     sources, template, f"templat-tanpa-{kind}", None,
                     f"templat `{template.id}` membaca {kind} `{name}`, yang tidak ada dalam aturan",
                     f"{kind} yang ada", "perbaiki isian templatnya, atau aturannya",
                 )  # fmt: skip
+
+
+def _is_known(sources: Sources, kind: str, name: str) -> bool:
+    """Templates serve every law, so they may name what only another national layer adds."""
+    if _has_name(sources.regulation, kind, name):
+        return True
+    base, *laws = shipped_regulations().values()
+    return not _has_name(base, kind, name) and any(_has_name(law, kind, name) for law in laws)
+
+
+def _has_name(regulation: Regulation, kind: str, name: str) -> bool:
+    if kind == "keputusan":
+        return any(decision.id == name for row in regulation.rows() for decision in row.keputusan)
+    return regulation.find_row(name) is not None if kind == "baris" else name in getattr(regulation, kind)
 
 
 def _at_template(

@@ -18,7 +18,10 @@ from pbj_rules.evaluation.plain import PlainEvaluator
 from pbj_rules.evaluation.program import Rule, program_for
 from pbj_rules.fields.declared import Extra, PaperFields
 from pbj_rules.inputs import Node, read_file
+from pbj_rules.inputs.shapes import Day, read_shape
+from pbj_rules.regulation.in_force import IN_FORCE
 from pbj_rules.regulation.layers import Layers, read_layers
+from pbj_rules.regulation.library import in_force, shipped_regulations
 from pbj_rules.regulation.loading import load_regulation, survey_regulation
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.tables import Row
@@ -103,17 +106,17 @@ class Sources:
         regulation, refused = survey_regulation(*folders)
         beneath = (*(layer.id for layer in layers.layers), *(each.regulasi for each in regulation.keberlakuan))
         known = dict.fromkeys((regulation.id, *beneath), regulation)
-        files = {
-            _name(path, samples): path for path in cases_in(samples) if _read_key(path, "regulasi") in (None, *known)
-        }
+        laws = {path: _find_law(path) for path in cases_in(samples)}
+        files = {_name(path, samples): path for path, law in laws.items() if law in (None, *known)}
         results: dict[str, Result] = {}
         failed: dict[str, Problem] = {}
         if not refused:  # what only an earlier law asks for is read by that law
             known |= {folder.name: load_regulation(folder, *folders[1:]) for folder in layers.folders[:-1]}
         engine = Engine(regulation, PlainEvaluator(), regulations=known)
+        readers = {name: engine.under(name) for name in known}
         for name, path in files.items() if not refused else ():
             try:
-                case = engine.read(path)
+                case = readers.get(laws[path], engine).read(path)
                 asked = {fact: answers for fact, answers in case.fakta.items() if fact in regulation.fakta}
                 results[name] = engine.evaluate(evolve(case, regulasi=regulation.id, fakta=asked))
             except (PbjError, ValueError) as error:  # a conclusion that cannot even be made is a ValueError
@@ -161,6 +164,15 @@ def _read_key(path: Path, key: str) -> Any:
         node = read_file(path, cached=True)
         return node.value[key].value if isinstance(node.value, dict) and key in node.value else None
     return None
+
+
+def _find_law(path: Path) -> Any:
+    """Return the regulation that a scenario names, or the law on its date where it asks for that."""
+    named = _read_key(path, "regulasi")
+    if named != IN_FORCE:
+        return named
+    day, wrong = read_shape(Day(), Node(_read_key(path, "tanggal")), None)
+    return named if wrong else in_force(shipped_regulations(), day)[0]
 
 
 def _find_line(path: Path, key: str, name: str) -> int | None:

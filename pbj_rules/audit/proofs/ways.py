@@ -73,9 +73,9 @@ class Ways:
                 raise PbjError(f"terlalu banyak jalan ke baris {row.id} untuk diperiksa semuanya: pecah SOP-nya")
             yield (*path.way, *before)
 
-    def paths(self, sop: Sop, finishing: bool = False) -> Iterator[_Path]:
+    def paths(self, sop: Sop, finishing: bool = False, entry: Row | None = None) -> Iterator[_Path]:
         """Every path from the SOP's first row, short ones first; a finishing one gives the case no status."""
-        waiting = [_Path(sop.first, frozenset(), ())]
+        waiting = [_Path(entry or sop.first, frozenset(), ())]
         while waiting:
             path, *waiting = waiting
             yield path
@@ -107,16 +107,17 @@ class Ways:
         asked = () if call.jika is None else (call.jika,)
         if call.jika is not None:
             yield (Not(call.jika),)
-        for way in self.through(self.regulation.sop[call.sop]):
+        for way in self.through(self.regulation.get_entry(call)):
             yield (*asked, *way)
 
-    def through(self, sop: Sop) -> tuple[Way, ...]:
+    def through(self, entry: Row) -> tuple[Way, ...]:
         """The ways through a called SOP to its end, found once."""
-        if sop.id not in self._through:
-            ways = [way for path in self.paths(sop, finishing=True) for way in self.endings(path) if self.possible(way)]
+        if entry.id not in self._through:
+            paths = self.paths(self.regulation.sop[entry.sop], True, entry)
+            ways = [way for path in paths for way in self.endings(path) if self.possible(way)]
             told_apart = {tuple(tree for tree in way if _remembers(tree)): way for way in reversed(ways)}
-            self._through[sop.id] = tuple(reversed(told_apart.values())) if self.thrifty else tuple(ways)
-        return self._through[sop.id]
+            self._through[entry.id] = tuple(reversed(told_apart.values())) if self.thrifty else tuple(ways)
+        return self._through[entry.id]
 
     def endings(self, path: _Path) -> Iterator[Way]:
         """The ways on which the SOP is over after the last row of a path."""

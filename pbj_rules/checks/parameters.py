@@ -1,0 +1,38 @@
+"""The parameters that checks read: the regulation's own, and those of the national law on the case's date."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
+from datetime import date
+
+from pbj_rules.case.model import Case
+from pbj_rules.errors import RuleError
+from pbj_rules.regulation.library import in_force, shipped_regulations
+from pbj_rules.regulation.model import Regulation
+from pbj_rules.regulation.vocabulary import Parameter
+from pbj_rules.values.money import Money
+
+__all__ = ["find_parameter", "list_parameters"]
+
+
+def list_parameters(regulation: Regulation) -> dict[str, Parameter]:
+    """Return every parameter that the checks of a regulation may name."""
+    shipped = shipped_regulations()
+    return {**shipped[in_force(shipped, date.max)[0]].parameter, **regulation.parameter}
+
+
+def find_parameter(regulation: Regulation, laws: Mapping[str, Regulation], case: Case, name: str) -> Money | None:
+    """Return the value of a parameter for a case; None where no law had it yet."""
+    if name in case.parameter:
+        return case.parameter[name]
+    owners = _list_owners(regulation, laws, case.tanggal)
+    return next((owner.parameter[name].nilai for owner in owners if name in owner.parameter), None)
+
+
+def _list_owners(regulation: Regulation, laws: Mapping[str, Regulation], day: date) -> Iterator[Regulation]:
+    yield regulation
+    for library in (laws, shipped_regulations()):  # a folder may be loaded without the layers over it
+        for name in in_force(library, day)[:1]:
+            with suppress(RuleError):  # an office's overlay need not fit every layer
+                yield library[name]

@@ -1,0 +1,87 @@
+"""Chooses the law and the SOP that a case is walked under."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from attrs import evolve
+
+from pbj_rules.case.model import Case
+from pbj_rules.errors import EvaluationError, InputError
+from pbj_rules.evaluation.memory import memory_of
+from pbj_rules.language.python import compile_condition
+from pbj_rules.language.tree import symbols_of
+from pbj_rules.regulation.in_force import Ruling, law_in_force
+from pbj_rules.regulation.library import in_force
+from pbj_rules.regulation.model import Regulation
+from pbj_rules.regulation.referrals import Referral
+
+__all__ = ["route_case"]
+
+
+def route_case(case: Case, ruling: Ruling, regulations: Mapping[str, Regulation]) -> Ruling:
+    """Return ``ruling``, or that of national law where its regulation has no SOP for the case.
+
+    Raises InputError where no loaded law has one.
+    """
+    own = ruling.regulation
+    referral, start = _find_referral(case, case.sop, own), own.sop.get(case.sop)
+    if referral is None and start is not None and start.prosedur is None:
+        return ruling
+    if referral is not None and not referral.cadangan:
+        return evolve(ruling, peringatan=(*ruling.peringatan, _format_warning(case, referral)))
+    is_beneath = own.id in in_force(regulations, case.tanggal)[-1:]
+    if is_beneath:
+        ruling = law_in_force(case, regulations, own)
+    law = ruling.regulation
+    sop = _choose_sop(case, law, referral)
+    why = _format_warning(case, referral) if referral else f"SOP `{case.sop}` tidak ada dalam `{own.id}`"
+    if sop not in law.sop:
+        message = f"{why}, dan hukum nasional yang mengaturnya pada {case.tanggal.isoformat()} tidak dimuat"
+        raise InputError.of(message, path="sop", remedy="periksa `tanggal` dan `regulasi`", kode="sop-tidak-dikenal")
+    if referral is None and sop != case.sop:
+        why = f"SOP `{case.sop}` bukan untuk paket ini"
+    elif referral is None and not is_beneath:
+        return ruling
+    dated = f" yang berlaku pada {case.tanggal.isoformat()}" if is_beneath else ""
+    warning = f"{why}; yang dijalankan SOP `{sop}` menurut hukum nasional{dated}, `{law.nama}`"
+    return Ruling(law, (*ruling.peringatan, warning), ruling.menunggu if sop == case.sop else None, sop)
+
+
+def _choose_sop(case: Case, law: Regulation, referral: Referral | None) -> str:
+    if referral is None:
+        procedure = law.sop[case.sop].prosedur if case.sop in law.sop else None
+        if procedure is None:
+            return case.sop
+        # A case that names a procedure is routed like any other, so that it cannot walk the wrong one.
+        referral = law.rujukan[procedure.rujukan]
+        if _get_value(case, referral) not in (None, *referral.nilai):
+            return referral.sop[0]
+    values = memory_of(case, law).constants
+    hooks = {sop.id: sop.prosedur for sop in law.sop.values() if sop.prosedur is not None}
+    matching = [
+        name
+        for name, hook in hooks.items()
+        if hook.rujukan == referral.id
+        and all(symbol.name in values for symbol in symbols_of(hook.jika))
+        and compile_condition(hook.jika)(values, {})
+    ]
+    if len(matching) > 1:
+        raise EvaluationError(f"SOP {' dan '.join(matching)} sama-sama berlaku: pisahkan `jika` dalam `prosedur`-nya")
+    return matching[0] if matching else referral.cadangan
+
+
+def _find_referral(case: Case, sop: str, regulation: Regulation) -> Referral | None:
+    for referral in regulation.rujukan.values():
+        if sop in referral.sop and _get_value(case, referral) in referral.nilai:
+            return referral
+    return None
+
+
+def _get_value(case: Case, referral: Referral) -> object:
+    part, _, name = referral.fakta.partition(".")
+    return case.part(part).get(name)
+
+
+def _format_warning(case: Case, referral: Referral) -> str:
+    return referral.pesan.replace("{nilai}", str(_get_value(case, referral)))

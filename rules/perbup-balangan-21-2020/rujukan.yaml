@@ -1,0 +1,19 @@
+# yaml-language-server: $schema=../skema/rujukan.schema.json
+# Perbup hanya mengatur tender dan seleksi. Paket dengan metode lain dijalankan dengan SOP hukum nasional yang
+# `prosedur`-nya cocok, atau dengan `cadangan`. Rujukan pertama yang cocok berlaku.
+
+rujukan:
+  - id: metode-nasional
+    sop: [proses-utama, persiapan-pemilihan, prakualifikasi, tender-seleksi]
+    fakta: paket.metode
+    nilai: [tender-cepat, pengadaan-langsung, penunjukan-langsung, e-purchasing, swakelola, lainnya]
+    pesan: Perbup tidak mengatur prosedur metode `{nilai}`
+    cadangan: metode-tanpa-prosedur
+
+  - id: tahap-di-luar-tender
+    sop: [persiapan-pengadaan, pelaksanaan-kontrak]
+    fakta: paket.metode
+    nilai: [tender-cepat, pengadaan-langsung, penunjukan-langsung, e-purchasing, swakelola, lainnya]
+    pesan: >-
+      SOP ini ditulis untuk tender/seleksi, sehingga langkah dan naskahnya belum tentu berlaku bagi metode `{nilai}`;
+      tulis `sop: proses-utama` untuk menjalankan prosedur metode itu
