@@ -59,7 +59,11 @@ def new_package(
     told = {"nama": name, "pagu": budget, "perangkat_daerah": unit, **about}
     file: dict[str, Any] = {"sop": sop or next(iter(desk.office().engine.sops)), "tanggal": today}
     if seperti:
-        file = like_earlier(desk.package(int(seperti)), name, today)
+        with desk.open_access(who, "mengisi") as access:
+            reader = desk.as_account(access.account.login) if access.account else desk
+        file = like_earlier(reader.package(int(seperti)), name, today)
+        if access.separated:  # assigning is an act of its own
+            file["paket"].pop("kelompok_kerja", None)
     file["paket"] = file.get("paket", {}) | {key: value for key, value in told.items() if value not in ("", None)}
     for number in count(1):  # two packages may be called the same
         try:

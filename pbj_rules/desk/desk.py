@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
-from contextlib import suppress
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from contextlib import contextmanager, suppress
 from datetime import date, datetime
 from os import PathLike
 from os.path import abspath
@@ -13,6 +13,8 @@ from typing import TYPE_CHECKING, Any, Final
 from attrs import evolve, field, frozen
 
 from pbj_rules.case.model import Case
+from pbj_rules.desk.access import GROUP, Access, Reasons
+from pbj_rules.desk.accounts import Accounts, parse_group
 from pbj_rules.desk.copies import copy_of, draft_of, paper_named
 from pbj_rules.desk.decided import Consequences, consequences
 from pbj_rules.desk.impact import Impact, preview_impact
@@ -21,6 +23,7 @@ from pbj_rules.desk.listing import PAGE_SIZE, PackageList, list_packages, list_u
 from pbj_rules.desk.officials import plan_handover
 from pbj_rules.desk.package import Package
 from pbj_rules.desk.questioning import asked_again
+from pbj_rules.desk.redaction import hide_reasons
 from pbj_rules.desk.summaries import save_summary
 from pbj_rules.documents.issuing import describe_missing_original
 from pbj_rules.documents.pdf import to_pdf
@@ -38,7 +41,9 @@ from pbj_rules.schedule import Schedule
 from pbj_rules.schedule.calendar_file import Revision
 from pbj_rules.schedule.export import export_schedule
 from pbj_rules.store import Change, Kept, StoredCase
+from pbj_rules.store.access import Membership
 from pbj_rules.store.listing import Filter
+from pbj_rules.store.lookup import Match
 from pbj_rules.store.register_json import format_register
 from pbj_rules.store.summaries import format_method
 
@@ -87,10 +92,13 @@ class Desk:
 
     In every method, ``number`` is a package's id (else UnknownPackageError) and ``who`` is the name for the history.
     ``seen`` is the revision that the caller read; if the package has changed since, StaleError is raised.
+    An act that the caller may not do raises NotAllowedError; see `as_account`.
     """
 
     office: Callable[[], Office] = field(converter=_wrap_source)
     now: Callable[[], datetime]
+    login: str | None = field(default=None, kw_only=True)  # empty for the holder of the server's own key
+    reasons: Reasons = field(factory=Reasons, kw_only=True)
 
     @classmethod
     def open(cls, folder: str | PathLike[str], *, database: str | None = None) -> Desk:
@@ -104,6 +112,52 @@ class Desk:
         home = Path(abspath(folder))
         offices = Offices(home.parent, register=database, recover=True)
         return cls(lambda: offices[home.name], lambda: datetime.now().astimezone())
+
+    def as_account(self, login: str) -> Desk:
+        """Return a desk that sees and does only what this account may, and records its name whatever ``who`` says."""
+        if not login:
+            raise InputError.of("nama untuk masuk belum ditulis", kode="akun-tidak-dikenal")
+        return evolve(self, login=login)
+
+    def acting_for(self, actors: str | Iterable[str], reason: str) -> Desk:
+        """Return a desk that may do the duties of these actors. The history records it, with the reason."""
+        named = (actors,) if isinstance(actors, str) else tuple(actors)
+        return evolve(self, reasons=evolve(self.reasons, actors=named, acting=reason))
+
+    def despite_return(self, reason: str) -> Desk:
+        """Return a desk that may issue papers of a package that the legal team returned, recording the reason."""
+        return evolve(self, reasons=evolve(self.reasons, returned=reason))
+
+    @property
+    def accounts(self) -> Accounts:
+        """The accounts and the switch for the separation of duties."""
+        return Accounts(self)
+
+    @contextmanager
+    def open_access(self, who: str = "", right: str = "", *, write: bool = False) -> Iterator[Access]:
+        """Open a transaction for the caller. Raises NotAllowedError if they lack ``right``."""
+        office = self.office()
+        with office.store.writing() if write else office.store.reading() as kept:
+            access = Access.load(office, kept, self.login, who, self.reasons)
+            if right:
+                access.require(right)
+            yield access
+
+    def assign_group(self, number: int, who: str, group: str | None) -> str | None:
+        """Assign a package to a working group, or to none. Return the group as the profile spells it."""
+        with self.open_access(who, "menugaskan", write=True) as access:
+            stored = _load_case(access.kept, number)
+            name = parse_group(access.office, group) if group else None
+            package = Package(evolve(stored, file=with_values(stored.file, {GROUP: name})), access.office)
+            with access.redact_errors(package):
+                access.kept.cases.change(stored, package.typed, access.who, self.now())
+            return name
+
+    def list_unassigned(self, limit: int = 20) -> dict[int, str]:
+        """Return the titles, by id, of the newest open packages without a working group."""
+        with self.open_access(right="menugaskan") as access:
+            wanted = Filter(perihal="paket", berjalan=True, scope=Membership(groups=("",)))
+            return {one.summary.id: one.summary.nama for one in access.kept.listing.find(wanted, limit)}
 
     def search(
         self,
@@ -134,37 +188,41 @@ class Desk:
             roles=[peran] if peran else None,
             due_by=tenggat,
         )
-        return list_packages(self.office(), wanted, limit, after)
+        with self.open_access() as access:
+            wanted = access.narrow(wanted)
+        return list_packages(access.office, wanted, limit, after)
 
     def packages(self) -> tuple[Package, ...]:
         """Load every package, the newest first. Prefer `search`, whose cost does not grow with the store."""
-        office = self.office()
-        with office.store.reading() as kept:
-            return tuple(Package(stored, office) for stored in kept.cases.all())
+        with self.open_access() as access:
+            visible = (stored for stored in access.kept.cases.all() if access.sees(stored.file))
+            return tuple(access.view(Package(stored, access.office)) for stored in visible)
 
     def package(self, number: int) -> Package:
         """Load a package by id."""
-        office = self.office()
-        with office.store.reading() as kept:
-            return Package(_found(kept, number), office)
+        with self.open_access() as access:
+            return access.view(Package(_found(access, number), access.office))
 
     def history(self, number: int) -> tuple[Change, ...]:
         """Return a package's changes, the latest first."""
-        with self.office().store.reading() as kept:
-            return kept.cases.history(_found(kept, number).id)
+        with self.open_access() as access:
+            return _read_history(access, _found(access, number))
 
     def back_up(self, file: str | PathLike[str]) -> Inventory:
         """Write a verified backup of the whole office to a new file; see `pbj_rules.back_up`."""
-        return back_up(self.office(), file)
+        return back_up(self._require_manager().office, file)
 
     def begin(self, file: Case | Mapping[str, Any] | str | PathLike[str], who: str) -> Package:
         """Store a case, mapping or case file. Raises InputError; DuplicatePackageError if its name is taken."""
         office = self.office()
         rules, case = office.pins.validate_current(), office.engine.read(file)
-        with office.store.writing() as kept:
-            package = Package(kept.cases.begin(case, who, self.now(), kept.snapshots.save(rules)), office)
+        with self.open_access(who, "mengisi", write=True) as access:
+            kept = access.kept
+            package = Package(kept.cases.begin(case, access.who, self.now(), kept.snapshots.save(rules)), office)
             package.prepared.validate()
-            return save_summary(kept, package)
+            given = file if isinstance(file, Mapping) else package.stored.file
+            kept.cases.annotate(package.stored, **access.authorize_creation(package, given))
+            return access.view(save_summary(kept, package))
 
     def fill(self, number: int, who: str, values: Mapping[str, Any], seen: int | None = None) -> Package:
         """Set values by their path in the case file; None removes one. Raises InputError."""
@@ -175,51 +233,48 @@ class Desk:
     ) -> Package:
         """The same with values that follow from the package, which nobody else changes meanwhile."""
 
-        def filled(package: Package) -> Case:
-            return package.office.engine.read(with_values(package.file, values(package)))
-
-        return self._change(number, who, seen, filled)
+        with self._edit(number, who, seen) as (access, package):
+            given = values(access.view(package))
+            access.refuse_secrets(package.stored, given)
+            return self._save(access, package, package.office.engine.read(with_values(package.file, given)))
 
     def answer(self, number: int, who: str, fact: str, value: Any, seen: int | None = None) -> Package:
         """Answer a question that the package waits for. Raises InputError."""
-        return self._change(number, who, seen, lambda now: now.office.engine.answer(now.file, fact, value))
+        with self._edit(number, who, seen) as (access, package):
+            return self._save(access, package, package.office.engine.answer(package.file, fact, value))
 
     def reconsider(self, number: int, who: str, fact: str, visit: int, value: Any, seen: int | None = None) -> Package:
         """Change the answer of a visit, counted from 1, and drop those of later visits. Raises InputError."""
 
-        def changed(package: Package) -> Case:
-            return package.office.engine.answer(asked_again(package, fact, visit).before, fact, value)
-
-        return self._change(number, who, seen, changed)
+        with self._edit(number, who, seen) as (access, package):
+            case = package.office.engine.answer(asked_again(package, fact, visit).before, fact, value)
+            return self._save(access, package, case)
 
     def undo(self, number: int, who: str, seen: int | None = None) -> Package:
         """Undo the latest change by ``who`` that still stands. The undo is recorded as a new change.
 
         Raises InputError where there is none, or where it was changed again since.
         """
-        office = self.office()
-        with office.store.writing() as kept:
-            stored, history = _found(kept, number, seen), kept.cases.history(number)
-            change = _to_undo(history, who)
+        with self._edit(number, who, seen) as (access, package):
+            stored, history = package.stored, access.kept.cases.history(number)
+            change = _to_undo(history, access.who)
             places = dict(values_at_places(stored.file))
             _refuse_changed_again(change, places, history)
             places |= {place: old for place, (old, _) in change.values.items()}
             before = with_values({}, {place: value for place, value in places.items() if value is not None})
-            case = Package(evolve(stored, file=before), office).typed
-            undone = kept.cases.change(stored, case, who, self.now(), undoes=change.revision)
-            return save_summary(kept, Package(undone, office))
+            case = Package(evolve(stored, file=before), access.office).typed
+            return self._save(access, package, case, undoes=change.revision)
 
     def issue(self, number: int, who: str, paper: str, seen: int | None = None) -> Paper:
         """Number and store a final paper. One issued before is returned unchanged. Raises InputError."""
-        office = self.office()
-        with office.store.writing() as kept:
-            stored = _found(kept, number, seen)
-            package, left = Package(stored, office), kept.numbers.issued_in(number)
+        with self._edit(number, who, seen) as (access, package):
+            kept, note = access.kept, access.authorize_issue(package, paper)
+            left = kept.numbers.issued_in(number)
             (made,) = package.prepared.issue(["{}.{}".format(*paper_named(paper))], kept.numbers)
             if made.dibuat_ulang:
                 raise InputError([describe_missing_original(made.id)])
             if kept.numbers.issued_in(number) != left:
-                kept.cases.change(stored, package.typed, who, self.now(), issued=paper)
+                kept.cases.change(package.stored, package.typed, access.who, self.now(), issued=paper, **note)
             return made
 
     def preview_rules(self, number: int) -> Impact:
@@ -238,20 +293,21 @@ class Desk:
             StaleError: The rules are no longer ``to``, the digest of the preview.
         """
         reason = parse_shape(Text(longest=1_000), node_from_python(reason.strip()), None, path="alasan")
-        office = self.office()
-        rules = office.pins.validate_current()
-        with office.store.writing() as kept:
-            stored = _found(kept, number, seen)
+        with self._edit(number, who, seen) as (access, package):
+            office, kept, stored = access.office, access.kept, package.stored
+            rules = office.pins.validate_current()
             if to not in (None, rules.digest):
                 raise StaleError
             if stored.rules != rules.digest:
-                impact = preview_impact(Package(stored, office), office)
+                note = access.authorize_act(package, "memindahkan paket ke aturan baru")
+                note["reason"] = " · ".join(filter(None, (reason, note.get("reason"))))
+                impact = preview_impact(package, office)
                 if impact.obstacles:
                     raise InputError(impact.obstacles)
                 kept.snapshots.pin(number, rules)
                 moved, case, details = evolve(stored, rules=rules.digest), impact.after.typed, impact.summarize()
-                stored = kept.cases.change(moved, case, who, self.now(), act=_MOVED, reason=reason, details=details)
-            return save_summary(kept, Package(stored, office))
+                stored = kept.cases.change(moved, case, access.who, self.now(), act=_MOVED, details=details, **note)
+            return access.view(save_summary(kept, Package(stored, office)))
 
     def copy(self, number: int, who: str, name: str) -> Package:
         """Create a package today with the officials and preparation papers of another. Raises InputError."""
@@ -270,16 +326,21 @@ class Desk:
 
         ``draft`` gives the draft even of an issued paper, to preview a correction. ``pdf`` needs LibreOffice.
         """
-        content = (draft_of if draft else copy_of)(self.package(number), paper)
+        package = self.package(number)
+        package.require_paper(paper)
+        content = (draft_of if draft else copy_of)(package, paper)
         if not pdf:
             return content
         return to_pdf([Paper(None, paper, f"{paper}.docx", content, ())], limit=_PDF_SECONDS)[0].content
 
     def register(self, year: int | None = None) -> dict[str, Any]:
         """Return the office's numbers and issued papers as JSON values (``pbj-register/1``), of one year or all."""
-        with self.office().store.reading() as kept:
-            numbers = (one for one in kept.numbers.given() if year in (None, one.year))
-            issued = (one for one in kept.numbers.issued() if year in (None, one.letter.day.year))
+        with self.open_access() as access:
+            book, sees = access.kept.numbers, access.match_visible()
+            numbers = [one for one in book.given() if year in (None, one.year) and sees(one.letter.case)]
+            issued = [one for one in book.issued() if year in (None, one.letter.day.year) and sees(one.letter.case)]
+            if not access.reads_all_secrets:
+                issued = list(map(hide_reasons, issued))
             return format_register(numbers, issued)
 
     def schedule(self, number: int) -> Schedule:
@@ -310,7 +371,8 @@ class Desk:
     def list_issued(self, number: int) -> tuple[IssuedCopy, ...]:
         """Return every issued paper with its file, superseded ones too, even if the package is broken."""
         package = self.package(number)
-        return load_copies(self.office().store, package.left, package.left)
+        readable = [one for one in package.left if not package.withholds("{}.{}".format(*one.letter.place))]
+        return load_copies(self.office().store, readable, package.left)
 
     def verify(self, file: str | PathLike[str] | bytes, name: str = "naskah") -> Verification:
         """Compare a Word file, called ``name`` if it is bytes, with what was issued. Raises InputError."""
@@ -321,7 +383,15 @@ class Desk:
         return self._create_verifier().verify_code(code)
 
     def _create_verifier(self) -> Verifier:
-        return Verifier(self.office().store)
+        with self.open_access() as access:
+            return Verifier(access.office.store, self._may_read) if access.is_limited else Verifier(access.office.store)
+
+    def _may_read(self, match: Match) -> bool:
+        try:
+            return not self.package(match.case).withholds("{}.{}".format(*match.paper.letter.place))
+        except UnknownPackageError:  # another unit's, or issued from a case file
+            with self.open_access() as access:
+                return access.scope is None and access.reads_all_secrets
 
     def replace_official(
         self, number: int, who: str, role: str, person: Mapping[str, Any], since: date, member: int | None = None
@@ -334,51 +404,78 @@ class Desk:
 
     def series(self) -> SeriesReport:
         """Return the units, their number series, duplicate numbers, and old numbers without a stored paper."""
-        return report_series(self.office())
+        report = report_series(self.office())
+        with self.open_access() as access:
+            if "mengelola" in access.rights:
+                return report
+            sees = access.match_visible()
+        missing = {case: count for case, count in report.tanpa_naskah.items() if sees(case)}
+        return evolve(
+            report, ganda=tuple(one for one in report.ganda if all(map(sees, one.kasus))), tanpa_naskah=missing
+        )
 
     def continue_series(
         self, next_number: int, who: str, *, year: int | None = None, unit: str | None = None, paper: str | None = None
     ) -> None:
         """Set the next running number: by default for this year, every unit and every paper. No series goes back."""
-        continue_series(self.office(), next_number, who, self.now(), year, unit, paper)
+        access = self._require_manager(who)
+        continue_series(access.office, next_number, access.who, self.now(), year, unit, paper)
 
     def rename_unit(self, name: str, new_name: str) -> None:
         """Rename a unit or the office, also in the profile. Its series continue and the old name stays an alias."""
-        add_unit_name(self.office(), name, new_name, rename=True)
+        add_unit_name(self._require_manager().office, name, new_name, rename=True)
 
     def alias_unit(self, name: str, alias: str) -> None:
         """Give a unit another name, and merge the series of that name into its own."""
-        add_unit_name(self.office(), name, alias, rename=False)
+        add_unit_name(self._require_manager().office, name, alias, rename=False)
 
     def waive_originals(self, case_name: str, who: str) -> None:
         """Declare a case's papers from an old register lost, so that new text may be issued under their numbers."""
-        waive_originals(self.office(), case_name, who, self.now())
+        access = self._require_manager(who)
+        waive_originals(access.office, case_name, access.who, self.now())
 
-    def _change(self, number: int, who: str, seen: int | None, change: Callable[[Package], Case]) -> Package:
-        """Changes the package as it stands when this writer has the turn."""
-        office = self.office()
-        with office.store.writing() as kept:
-            stored = _found(kept, number, seen)
-            before = Package(stored, office)
-            case = change(before)
-            after = Package(kept.cases.change(stored, case, who, self.now()), office, case)
-            try:
-                after.prepared.validate()
-            except Exception:
-                if not before.faults:  # which rolls the change back; a broken package is repaired step by step
-                    raise
-            # Typing in a paper must stay fast and cannot move the turn; the next list updates the due date.
-            is_typing = {**stored.file, "isian": None} == {**after.stored.file, "isian": None}
-            return after if is_typing else save_summary(kept, after)
+    def _require_manager(self, who: str = "") -> Access:
+        with self.open_access(who, "mengelola") as access:
+            return access
+
+    @contextmanager
+    def _edit(self, number: int, who: str, seen: int | None) -> Iterator[tuple[Access, Package]]:
+        """Take the write lock and yield the whole package. An error rolls everything back."""
+        with self.open_access(who, "mengisi", write=True) as access:
+            package = Package(_found(access, number, seen), access.office)
+            with access.redact_errors(package):
+                yield access, package
+
+    def _save(self, access: Access, before: Package, case: Case, undoes: int | None = None) -> Package:
+        kept, stored = access.kept, before.stored
+        after = Package(kept.cases.change(stored, case, access.who, self.now(), undoes=undoes), access.office, case)
+        try:
+            after.prepared.validate()
+        except Exception:
+            if undoes is None and not before.faults:  # a broken package is repaired step by step
+                raise
+        kept.cases.annotate(after.stored, **access.authorize_change(before, after))
+        # Typing in a paper must stay fast and cannot move the turn; the next list updates the due date.
+        is_typing = {**stored.file, "isian": None} == {**after.stored.file, "isian": None}
+        return access.view(after if is_typing else save_summary(kept, after))
 
 
-def _found(kept: Kept, number: int, seen: int | None = None) -> StoredCase:
+def _load_case(kept: Kept, number: int, sees: Callable[[Mapping[str, Any]], bool] = bool) -> StoredCase:
     stored = kept.cases.case(number)
-    if stored is None:
+    if stored is None or not sees(stored.file):
         raise UnknownPackageError(f"tidak ada paket dengan id {number}")
-    if seen is not None and seen != stored.revision:
-        raise StaleError(change for change in kept.cases.history(number) if change.revision > seen)
     return stored
+
+
+def _found(access: Access, number: int, seen: int | None = None) -> StoredCase:
+    stored = _load_case(access.kept, number, access.sees)
+    if seen is not None and seen != stored.revision:
+        raise StaleError(change for change in _read_history(access, stored) if change.revision > seen)
+    return stored
+
+
+def _read_history(access: Access, stored: StoredCase) -> tuple[Change, ...]:
+    return access.find_redaction(stored).redact_history(access.kept.cases.history(stored.id))
 
 
 def _to_undo(history: Sequence[Change], who: str) -> Change:

@@ -122,6 +122,7 @@ class Filling:
         """Changes the package as it stands."""
 
         def given(package: Package) -> dict[str, Any]:
+            package.require_paper(self.paper)
             return {**self._taken_over(package, found := values(package)), **found}
 
         return Sheet(self.desk.fill_by(self.package, self.who, given), self.paper)

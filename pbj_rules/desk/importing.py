@@ -10,6 +10,7 @@ from attrs import frozen
 
 from pbj_rules.case.model import Case
 from pbj_rules.desk.desk import Desk
+from pbj_rules.desk.package import Package
 from pbj_rules.errors import InputError
 from pbj_rules.importing.incoming import Record
 from pbj_rules.importing.matching import Arrival, Row, identify_bidder, identify_package, match_rows
@@ -45,7 +46,8 @@ class Importing:
     def arrival(self, records: Sequence[Record]) -> Arrival:
         """What the table would bring."""
         if self.package is None:
-            there = _there(one.stored for one in self.desk.packages())
+            with self.desk.open_access(right="mengisi") as access:  # another unit's package must not come twice either
+                there = _there(access.kept.cases.all())
             return match_rows(records, [package for _, package in there], identify_package)
         if self.place == BIDDERS_PLACE:
             return match_rows(records, self.beginning().get(self.place, ()), identify_bidder)
@@ -76,16 +78,20 @@ class Importing:
                 there = _there(kept.cases.all())
             arrival = match_rows(records, [package for _, package in there], identify_package)
             new = self._read(arrival.new, {name for name, _ in there})
-            with office.store.writing() as kept:
+            with self.desk.open_access(who, "mengisi", write=True) as access:
+                kept, now = access.kept, self.desk.now()
                 stored = kept.cases.all()
                 if _there(stored) != there:
                     continue
                 for start in range(0, len(new), _BATCH):
-                    kept.cases.begin_all(new[start : start + _BATCH], who, self.desk.now(), kept.snapshots.save(rules))
+                    batch = new[start : start + _BATCH]
+                    for begun in kept.cases.begin_all(batch, access.who, now, kept.snapshots.save(rules)):
+                        kept.cases.annotate(begun, **access.authorize_creation(Package(begun, office), ["paket"]))
                 for at, package in arrival.changed.items() if known_too else ():
                     engine = office.pins.resolve(stored[at].rules, kept.snapshots).engine
                     case = engine.read({**stored[at].file, "paket": package})
-                    kept.cases.change(stored[at], case, who, self.desk.now())
+                    after = Package(kept.cases.change(stored[at], case, access.who, now), office, case)
+                    kept.cases.annotate(after.stored, **access.authorize_change(Package(stored[at], office), after))
                 return
 
     def _read(self, packages: Iterable[Row], taken: set[str]) -> list[Case]:

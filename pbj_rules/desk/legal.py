@@ -15,6 +15,8 @@ from pbj_rules.desk.decided import Decided, decisions
 from pbj_rules.desk.desk import Desk, StaleError
 from pbj_rules.desk.package import Package, PaperState
 from pbj_rules.desk.places import called
+from pbj_rules.desk.redaction import HIDDEN
+from pbj_rules.desk.refusals import NotAllowedError
 from pbj_rules.desk.sheet import Sheet
 from pbj_rules.documents import ReviewSheet
 from pbj_rules.documents.review.basis import Basis, basis_of, changes, digest_of_data
@@ -149,12 +151,15 @@ class LegalReview:
 def signatures(package: Package) -> tuple[SignOff, ...]:
     """The signed reviews of a package, the latest first."""
     with package.office.store.reading() as kept:
-        return kept.signoffs.of(package.stored.id)
+        signed = kept.signoffs.of(package.stored.id)
+    return tuple(evolve(one, note=HIDDEN, basis={}) for one in signed) if package.withheld else signed
 
 
 def review_of(desk: Desk, number: int) -> LegalReview:
     """The review of a package. Raises UnknownPackageError."""
     package = desk.package(number)
+    if package.withheld:
+        raise NotAllowedError.of(f"tinjauan memuat yang dirahasiakan bagi Anda: {', '.join(package.withheld)}")
     return LegalReview(package, signatures(package))
 
 
@@ -167,11 +172,12 @@ def sign(desk: Desk, number: int, who: str, *, agreed: bool, note: str, seen: st
         remedy = "tulis apa yang perlu diperbaiki"
         raise InputError.of("paket dikembalikan tanpa catatan", path="catatan", remedy=remedy)
     review = review_of(desk, number)
-    with review.package.office.store.writing() as kept:
-        now = kept.cases.case(number)
+    with desk.open_access(who, write=True) as access:
+        access.require("meninjau", review.package.stored.file)
+        now = access.kept.cases.case(number)
         if now is None or now.revision != review.package.stored.revision or review.seal != seen:
             raise StaleError
-        kept.signoffs.add(number, SignOff(who, desk.now(), agreed, note, review.basis))
+        access.kept.signoffs.add(number, SignOff(access.who, desk.now(), agreed, note, review.basis))
 
 
 def margin_notes(sheet: Sheet) -> tuple[MarginNote, ...]:

@@ -12,6 +12,7 @@ from attrs import field, frozen
 
 from pbj_rules.case.model import Case
 from pbj_rules.desk.issued import IssuedCopy, load_copies
+from pbj_rules.desk.refusals import NotAllowedError
 from pbj_rules.desk.repair import describe_fault
 from pbj_rules.documents import IssuedPaper
 from pbj_rules.documents.production import Production
@@ -194,6 +195,20 @@ class Package:
                 found[place] = one
         return found
 
+    @property
+    def withheld(self) -> tuple[str, ...]:
+        """The names of the secrets that were removed for this reader."""
+        return ()
+
+    def withholds(self, paper: str, *, issuing: bool = False) -> bool:  # noqa: ARG002 - see RedactedPackage
+        """Return whether a paper is secret for this reader."""
+        return False
+
+    def require_paper(self, paper: str, *, issuing: bool = False) -> None:
+        """Raise NotAllowedError if a paper is secret for this reader."""
+        if self.withholds(paper, issuing=issuing):
+            raise NotAllowedError.of(f"naskah ini memuat yang dirahasiakan bagi Anda: {', '.join(self.withheld)}")
+
     def place_of(self, paper: str, number: int) -> str:
         """Where its file says what is typed of a paper alone."""
         several = number > 1 or isinstance(value_at(self.stored.file, f"isian.{paper}"), list)
@@ -253,6 +268,7 @@ class Package:
             "pertanyaan": [question.to_dict() for question in self.questions],
             "naskah": [self._describe_paper(one) for one in self.papers],
             "revisi": self.stored.revision,
+            **({"dirahasiakan": list(self.withheld)} if self.withheld else {}),
             "aturan": {"sidik": self.stored.rules, "ada_yang_baru": self.has_newer_rules},
         }
 

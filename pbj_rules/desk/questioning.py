@@ -53,7 +53,7 @@ def asked_again(package: Package, fact: str, visit: int) -> Asked:
     of = package.regulation.fakta.get(fact)
     if of is not None and of.asal in (Source.ANSWER, Source.PACKAGE):
         given = package.case.fakta.get(fact, ()) if of.asal is Source.ANSWER else (_of_package(package, fact),) * visit
-        before = package.case.before_answer(of.symbol, visit)
+        before = package.typed.before_answer(of.symbol, visit)
         for question in package.office.engine.questions(before, optional=True):
             if question.fakta == fact and 0 < visit <= len(given):
                 now = package.names.value(given[visit - 1], of.tipe)

@@ -33,6 +33,9 @@ class Sheet:
     package: Package
     name: str
 
+    def __attrs_post_init__(self) -> None:
+        self.package.require_paper(self.name)
+
     @cached_property
     def place(self) -> str:
         """Where the case's file says what is typed of this paper alone."""
@@ -165,6 +168,8 @@ class Sheet:
         """Whether the package now says something else than the paper that left."""
         if not self.has_form:
             return True
+        if self.package.withheld:  # it would differ by the secrets alone
+            return False
         paper, number = paper_named(self.name)
         try:
             (made,) = self.package.prepared.render(only=[f"{paper}.{number}"], final=True)

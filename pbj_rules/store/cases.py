@@ -148,6 +148,10 @@ class CaseFiles:
         self.connection.execute(update(FILES).where(FILES.c.kasus == now.id).values(revisi=now.revision))
         return now
 
+    def annotate(self, stored: StoredCase, reason: str = "", acting_for: str = "") -> None:
+        """Add a reason, and whom its author acted for, to the revision just written."""
+        self._write_act(stored, "", reason, acting_for, None)
+
     def _write_act(
         self, now: StoredCase, act: str, reason: str, acting_for: str, details: Mapping[str, Any] | None
     ) -> None:

@@ -9,6 +9,7 @@ from typing import Any, Final
 from attrs import frozen
 from sqlalchemy import ColumnElement, Connection, delete, func, insert, select, update
 
+from pbj_rules.store.access import Membership
 from pbj_rules.store.listing_tables import LISTING, WORDS
 from pbj_rules.store.search import match_text
 from pbj_rules.store.summaries import Summary, extract_columns, load_summary, make_key
@@ -33,6 +34,8 @@ class Filter:
     roles: Collection[str] | None = None
     units: Collection[str] | None = None
     due_by: date | None = None
+    scope: Membership | None = None  # in any of these units or groups
+    hides_problems: bool = False  # their messages quote values
 
 
 @frozen
@@ -98,8 +101,15 @@ class Listing:
         if before is not None:
             query = query.where(LISTING.c.kasus < before)
         rows = self.connection.execute(query.order_by(LISTING.c.kasus.desc()).limit(limit)).mappings()
+        masked = {"masalah": "ada nilai yang perlu diperbaiki"} if wanted.hides_problems else {}
         return [
-            Entry(load_summary(row), row["berjalan"], row["usang"], row["jumlah_terbit"], row["hitungan"])
+            Entry(
+                load_summary({**row, **masked} if row["masalah"] else row),
+                row["berjalan"],
+                row["usang"],
+                row["jumlah_terbit"],
+                row["hitungan"],
+            )
             for row in rows
         ]
 
@@ -107,6 +117,15 @@ class Listing:
         """Count matching rows, up to ``limit``."""
         rows = select(LISTING.c.kasus).where(*self._match(wanted)).limit(limit).subquery()
         return self.connection.scalars(select(func.count()).select_from(rows)).one()
+
+    def list_names(self, wanted: Filter) -> set[str]:
+        """Return the case names of the matching rows."""
+        return set(self.connection.scalars(select(LISTING.c.nama).where(*self._match(wanted))))
+
+    def list_units(self) -> list[str]:
+        """Return one spelling of each unit that has a package."""
+        names = select(func.min(LISTING.c.perangkat_daerah)).where(LISTING.c.unit != "").group_by(LISTING.c.unit)
+        return sorted(self.connection.scalars(names))
 
     def list_turns(self) -> list[str]:
         """Return the names of all whose turn it is, with one index lookup each; DISTINCT would read every row."""
@@ -130,6 +149,9 @@ class Listing:
             conditions.append(LISTING.c.peran.in_(wanted.roles))
         if wanted.units is not None:
             conditions.append(LISTING.c.unit.in_({make_key(unit) for unit in wanted.units}))
+        if wanted.scope is not None:
+            units, groups = (set(map(make_key, names)) for names in (wanted.scope.units, wanted.scope.groups))
+            conditions.append(LISTING.c.unit.in_(units) | LISTING.c.kelompok.in_(groups))
         if wanted.due_by is not None:
             conditions.append(LISTING.c.tenggat <= wanted.due_by)
         return conditions

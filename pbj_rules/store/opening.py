@@ -13,6 +13,7 @@ from sqlalchemy import URL, Connection, Engine, NullPool, create_engine, inspect
 
 from pbj_rules.documents.letters import IssuedPaper
 from pbj_rules.errors import explain_missing_extra
+from pbj_rules.store.access import AccessRecords
 from pbj_rules.store.addresses import describe_address, parse_address
 from pbj_rules.store.cases import CaseFiles
 from pbj_rules.store.faults import missing_store, saying
@@ -49,6 +50,10 @@ class Kept:
     @property
     def listing(self) -> Listing:
         return Listing(self.connection)
+
+    @property
+    def access(self) -> AccessRecords:
+        return AccessRecords(self.connection)
 
     @property
     def people(self) -> People:

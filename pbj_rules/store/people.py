@@ -58,6 +58,10 @@ class People:
         """Everybody, by name."""
         return tuple(self._people())
 
+    def find(self, *, login: str = "", name: str = "") -> Person | None:
+        """Return the account with a login, or else with a name."""
+        return next(self._people(PEOPLE.c.masuk == login.casefold() if login else PEOPLE.c.nama == name), None)
+
     def with_password(self, login: str, password: str) -> Person | None:
         """Whoever this is, if they may come in. It takes as long for a name that nobody has."""
         is_them = PEOPLE.c.masuk == login.casefold()

@@ -2,31 +2,30 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from datetime import datetime
 from hmac import compare_digest
-from pathlib import Path
 from typing import Annotated, Any, Final
 
-import yaml
-from attrs import frozen
+from attrs import evolve, frozen
 from fastapi import Depends, HTTPException, Request, Response, Security
 from fastapi.responses import RedirectResponse
 from fastapi.security import HTTPBearer
 from fastapi.security.utils import get_authorization_scheme_param
 
 from pbj_rules.desk import Desk, Package
+from pbj_rules.desk.refusals import NotAllowedError
 from pbj_rules.store import Store
 from pbj_rules.store.people import Person as Account
 from pbj_rules.web.prefix import PREFIX
+from pbj_rules.web.reasons import read_reasons
 
 __all__ = [
     "READING",
-    "ROLES",
     "Asking",
+    "Assigning",
     "Entrance",
     "Managing",
-    "NotAllowedError",
     "Person",
     "Requested",
     "Reviewing",
@@ -42,8 +41,6 @@ __all__ = [
 ]
 
 READING: Final = ("GET", "HEAD", "OPTIONS")
-# By role: what people call it, what it may do beside reading, and whose turns in the regulation are its own.
-ROLES: Final[Mapping[str, Mapping[str, Any]]] = yaml.safe_load(Path(__file__).with_name("peran.yaml").read_bytes())
 _ADDRESS: Final = "kunci"  # what the key is called in the address that `pbj serve` prints
 _BEARER: Final = HTTPBearer(scheme_name="kunci", auto_error=False)
 
@@ -57,15 +54,11 @@ class Person:
 
     name: str
     roles: frozenset[str] = frozenset()
-    may: frozenset[str] = frozenset({"mengisi", "meninjau", "mengelola"})
+    may: frozenset[str] = frozenset()
     account: Account | None = None
-
-    @classmethod
-    def of(cls, account: Account, *, logged_in: bool) -> Person:
-        """Somebody with an account, by the table of roles."""
-        held = [ROLES[role] for role in account.roles if role in ROLES]
-        turns, may = (frozenset(one for role in held for one in role[what]) for what in ("giliran", "boleh"))
-        return cls(account.name, turns, may, account if logged_in else None)
+    login: str = ""
+    separated: bool = False
+    is_prompted: bool = False  # to decide about the separation of duties
 
 
 @frozen
@@ -97,10 +90,10 @@ class Entrance:
             return Person(self.owner)
         with self.store.reading() as kept:
             if key and (account := kept.people.with_key(key, self.now())):
-                return Person.of(account, logged_in=True)
+                return Person(account.name, account=account, login=account.login)
             named = self._named(request)
             accounts = (one for one in kept.people.all() if one.active and one.login == named)
-            return next((Person.of(one, logged_in=False) for one in accounts), None)
+            return next((Person(one.name, login=one.login) for one in accounts), None)
 
     def _named(self, request: Request) -> str:
         """Whom the proxy names. A header that came twice is not its own."""
@@ -114,10 +107,6 @@ class UnknownPersonError(Exception):
     """Nobody who may come in."""
 
 
-class NotAllowedError(Exception):
-    """Somebody who was let in, but whose roles do not do this."""
-
-
 def entrance_of(request: Request) -> Entrance:
     """That of the application."""
     entrance: Entrance = request.app.state.entrance
@@ -125,8 +114,8 @@ def entrance_of(request: Request) -> Entrance:
 
 
 def desk_of(request: Request) -> Desk:
-    """The desk of the application."""
-    desk: Desk = request.app.state.desk
+    """The desk, limited to the caller. Only a route that declares who may call it has one."""
+    desk: Desk = request.state.desk
     return desk
 
 
@@ -162,21 +151,32 @@ def _cookie(request: Request) -> str:
     return f"pbj_{request.url.port or ''}{PREFIX.get().replace('/', '_')}"
 
 
-def _person(request: Request, _: Annotated[object, Security(_BEARER)]) -> Person:
+def _identify(request: Request, _: Annotated[object, Security(_BEARER)]) -> Person:
     who = who_asks(request)
     if who is None:
         raise UnknownPersonError
+    request.state.desk = evolve(request.app.state.desk, login=who.login)
+    with desk_of(request).open_access() as access:
+        actors = frozenset(actor for role in access.roles.values() for actor in role.pelaku)
+        is_asked = request.method in READING and "mengelola" in access.rights
+        is_prompted = is_asked and not access.kept.access.list_switches() and bool(access.kept.people.all())
+    who = evolve(who, roles=actors, may=access.rights, separated=access.separated, is_prompted=is_prompted)
     request.state.person = who
+    return who
+
+
+async def _person(request: Request, who: Annotated[Person, Depends(_identify)]) -> Person:
+    request.state.desk = evolve(desk_of(request), reasons=await read_reasons(request))
     return who
 
 
 def _may(what: str, *, read: bool = False) -> Any:
     """A dependency: somebody whose roles do this; ``read``: or who only wants to read."""
 
-    def allowed(request: Request, who: Annotated[Person, Depends(_person)]) -> Person:
+    async def allowed(request: Request, who: Annotated[Person, Depends(_person)]) -> Person:
         if what in who.may or (read and request.method in READING):
             return who
-        raise NotAllowedError
+        raise NotAllowedError.of()
 
     return Depends(allowed)
 
@@ -192,6 +192,7 @@ WithAccount = Annotated[Account, Depends(_account)]
 # Whoever is let in may read; what changes a package needs a role that does.
 Asking = Annotated[Person, _may("mengisi", read=True)]
 Reviewing = Annotated[Person, _may("meninjau")]
+Assigning = Annotated[Person, _may("menugaskan")]
 Managing = Annotated[Person, _may("mengelola")]
 
 

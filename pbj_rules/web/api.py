@@ -12,7 +12,7 @@ from pbj_rules.desk.copies import one_paper
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import read_text
 from pbj_rules.inputs.shapes import Anything, Field, MapOf, Record, Shape, Text, parse_shape
-from pbj_rules.web.access import Asking, desk_of, entrance_of
+from pbj_rules.web.access import Asking, SignedIn, desk_of, entrance_of
 from pbj_rules.web.describing import OUTAGE, READING, WORD, WRITING, description, gives, takes
 
 __all__ = ["ROUTES", "Draft", "Seen", "parse_body", "parse_revision", "respond_with", "sent"]
@@ -39,7 +39,7 @@ async def parse_body(request: Request, shape: Shape) -> Any:
 def sent(shape: Shape) -> Any:
     """A dependency: the JSON that a program sends, which must have this shape. Nobody else's is even read."""
 
-    async def received(request: Request, _: Asking) -> Any:
+    async def received(request: Request, _: SignedIn) -> Any:
         return await parse_body(request, shape)
 
     return Depends(received)

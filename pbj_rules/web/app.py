@@ -15,7 +15,9 @@ from pbj_rules.desk import Desk
 from pbj_rules.office.location import follow_store
 from pbj_rules.version import VERSION
 from pbj_rules.web import (
+    accounts,
     api,
+    api_accounts,
     api_records,
     backups,
     blacklist,
@@ -45,7 +47,9 @@ __all__ = ["application", "validate_prefix"]
 
 HERE: Final = Path(__file__).parent
 PARTS: Final = (
+    accounts,
     api,
+    api_accounts,
     api_records,
     home,
     backups,

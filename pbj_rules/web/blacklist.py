@@ -15,7 +15,7 @@ from pbj_rules.sanctions.notices import list_warnings
 from pbj_rules.tables.cells import Limits
 from pbj_rules.tables.sources import open_source
 from pbj_rules.values.parse import parse_value
-from pbj_rules.web.access import Asking, Managing
+from pbj_rules.web.access import Asking, Managing, desk_of
 from pbj_rules.web.rendering import page
 
 __all__ = ["ROUTES"]
@@ -28,13 +28,13 @@ Text = Annotated[str, Form()]
 @ROUTES.get("/daftar-hitam")
 def show_list(request: Request, _: Asking) -> Response:
     """The list in use, and the form for a newer one."""
-    return _render(request, request.app.state.desk.office().current_blacklist)
+    return _render(request, desk_of(request).office().current_blacklist)
 
 
 @ROUTES.post("/daftar-hitam")
 def upload_list(request: Request, _: Managing, berkas: UploadFile, tanggal: Text = "") -> Response:
     """Imports a list and shows the account; a refused one leaves the old list in use."""
-    desk = request.app.state.desk
+    desk = desk_of(request)
     office, today = desk.office(), desk.now().date()
     try:
         day = parse_value("tanggal", tanggal, today=today)
@@ -48,19 +48,19 @@ def upload_list(request: Request, _: Managing, berkas: UploadFile, tanggal: Text
 @ROUTES.post("/paket/{number}/daftar-hitam")
 def settle_doubt(request: Request, who: Asking, number: int, kode: Text, nilai: Text = "") -> Response:
     """Stores whether an entry is about a bidder; without a value, withdraws the answer."""
-    request.app.state.desk.fill(number, who.name, {f"jawaban_daftar_hitam.{kode}": nilai or None})
+    desk_of(request).fill(number, who.name, {f"jawaban_daftar_hitam.{kode}": nilai or None})
     return RedirectResponse(f"/paket/{number}", 303)
 
 
 @ROUTES.post("/paket/{number}/daftar-hitam/ulang")
 def screen_again(request: Request, who: Asking, number: int) -> Response:
     """Decides the applicant anew, by the current list."""
-    request.app.state.desk.fill_by(number, who.name, reset_screening)
+    desk_of(request).fill_by(number, who.name, reset_screening)
     return RedirectResponse(f"/paket/{number}", 303)
 
 
 def _render(request: Request, blacklist: Blacklist | None, status: int = 200, **values: Any) -> Response:
-    desk = request.app.state.desk
+    desk = desk_of(request)
     shown = {
         "ringkasan": summarize_blacklist(blacklist) if blacklist else (),
         "peringatan": [*list_warnings(blacklist.source, desk.now().date())] if blacklist else (),

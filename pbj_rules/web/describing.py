@@ -9,6 +9,7 @@ from fastapi import FastAPI
 
 from pbj_rules.office.model import Office
 from pbj_rules.schemas import answers
+from pbj_rules.web.reasons import PARAMETERS
 
 __all__ = ["OUTAGE", "READING", "WORD", "WRITING", "description", "gives", "takes"]
 
@@ -45,7 +46,8 @@ _PACKAGE: Final = _object(
         "naskah": {"type": "array", "items": _object(_PAPER, nomor=_TEXT, kode=_TEXT, tak_terperiksa=_SKIPPED)},
         "revisi": {"type": "integer"},
         "aturan": _object({"sidik": _TEXT, "ada_yang_baru": {"type": "boolean"}}),
-    }
+    },
+    dirahasiakan={"type": "array", "items": _TEXT},
 )
 
 
@@ -66,8 +68,8 @@ def _refuses(*statuses: int) -> dict[int | str, dict[str, Any]]:
 
 
 OUTAGE: Final = _refuses(503)
-READING: Final = OUTAGE | _refuses(401, 404, 421, 422)
-WRITING: Final = READING | _refuses(403, 409, 412, 413)
+READING: Final = OUTAGE | _refuses(401, 403, 404, 421, 422)
+WRITING: Final = READING | _refuses(409, 412, 413)
 
 
 def description(app: FastAPI, office: Office) -> dict[str, Any]:
@@ -77,4 +79,16 @@ def description(app: FastAPI, office: Office) -> dict[str, Any]:
     schemas |= {"kasus": office.engine.schema(), "paket": _PACKAGE}
     used = ("kasus", "hasil", "pertanyaan", "kesalahan", "jadwal", "paket")
     components = {**described["components"], "schemas": {name: schemas[name] for name in used}}
-    return {**described, "components": components}
+    paths = {
+        path: {
+            method: _add_reasons(call) if method != "get" and "/kasus" in path else call
+            for method, call in calls.items()
+        }
+        for path, calls in described["paths"].items()
+    }
+    return {**described, "paths": paths, "components": components}
+
+
+def _add_reasons(call: dict[str, Any]) -> dict[str, Any]:
+    reasons = ({"name": name, "in": "query", "description": text, "schema": _TEXT} for name, text in PARAMETERS.items())
+    return {**call, "parameters": [*call.get("parameters", ()), *reasons]}

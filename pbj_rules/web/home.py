@@ -23,7 +23,8 @@ _MOST_COUNTED: Final = 999  # an exact count would read the whole store
 def show_packages(request: Request, who: Asking, cari: str = "", giliran: str = "", sesudah: str = "") -> Response:
     """List the packages; without a search, those that wait for someone come first."""
     desk, text = desk_of(request), cari.strip()
-    office, every = desk.office(), Filter(text=text)
+    with desk.open_access() as access:
+        office, every = access.office, access.narrow(Filter(text=text))
     mine = evolve(every, roles=who.roles)
     wanted = mine if giliran == _MINE else evolve(every, giliran=giliran or None)
     listed = list_packages(office, wanted, after=sesudah, open_first=not (text or giliran), count_on=desk.now().date())

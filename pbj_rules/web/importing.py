@@ -30,7 +30,7 @@ from pbj_rules.tables.reader import Table
 from pbj_rules.tables.sources import SUFFIXES
 from pbj_rules.values.formatting import angka
 from pbj_rules.values.parse import format_value
-from pbj_rules.web.access import Asking
+from pbj_rules.web.access import Asking, desk_of
 from pbj_rules.web.rendering import page
 from pbj_rules.web.uploads import MAX_TABLE_BYTES, MAX_TABLE_REQUEST, pack_upload, unpack_upload
 
@@ -66,11 +66,11 @@ async def _sent(request: Request, _: Asking) -> Sent:
 
 
 def _packages(request: Request, _: Asking) -> Importing:
-    return Importing(request.app.state.desk, PACKAGES_PLACE)
+    return Importing(desk_of(request), PACKAGES_PLACE)
 
 
 def _of_package(request: Request, _: Asking, number: int, ke: str = BIDDERS_PLACE) -> Importing:
-    return Importing(request.app.state.desk, ke, number)
+    return Importing(desk_of(request), ke, number)
 
 
 Packages = Annotated[Importing, Depends(_packages)]
@@ -81,7 +81,7 @@ Form = Annotated[Sent, Depends(_sent)]
 @ROUTES.get("/paket/{number}/berkas")
 def file_of(request: Request, _: Asking, number: int) -> Response:
     """The package as an ordinary case file."""
-    file = request.app.state.desk.package(number).stored.file
+    file = desk_of(request).package(number).stored.file
     name = {"Content-Disposition": f'attachment; filename="paket-{number}.yaml"'}
     return Response(case_text(file), media_type="application/yaml", headers=name)
 
@@ -115,7 +115,7 @@ def bring_to_package(request: Request, who: Asking, into: OfPackage, sent: Form)
 @ROUTES.post("/paket/{number}/impor/urung")
 def undo(request: Request, who: Asking, number: int) -> Response:
     """Takes back what came, which was one change."""
-    Filling(request.app.state.desk, number, "", who.name).undo()
+    Filling(desk_of(request), number, "", who.name).undo()
     return RedirectResponse(f"/paket/{number}", 303)
 
 

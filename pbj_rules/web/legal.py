@@ -10,7 +10,7 @@ from fastapi.responses import RedirectResponse
 from pbj_rules.desk.legal import margin_notes, review_of, sign
 from pbj_rules.desk.sheet import Sheet
 from pbj_rules.errors import InputError
-from pbj_rules.web.access import Asking, Reviewing
+from pbj_rules.web.access import Asking, Reviewing, desk_of
 from pbj_rules.web.describing import WORD
 from pbj_rules.web.issued import show_copy
 from pbj_rules.web.rendering import page
@@ -23,7 +23,7 @@ ROUTES: Final = APIRouter(prefix="/paket/{number}", include_in_schema=False)
 @ROUTES.get("/tinjauan")
 def review(request: Request, _: Asking, number: int) -> Response:
     """What a lawyer agrees with, or returns."""
-    return page(request, "tinjauan.html", tinjauan=review_of(request.app.state.desk, number), salah=())
+    return page(request, "tinjauan.html", tinjauan=review_of(desk_of(request), number), salah=())
 
 
 @ROUTES.post("/tinjauan")
@@ -36,7 +36,7 @@ def signed(
     catatan: Annotated[str, Form()] = "",
 ) -> Response:
     """Signs it, or says at its field what is missing."""
-    desk = request.app.state.desk
+    desk = desk_of(request)
     try:
         sign(desk, number, who.name, agreed=putusan == "setuju", note=catatan.strip(), seen=segel)
     except InputError as error:
@@ -47,13 +47,13 @@ def signed(
 @ROUTES.get("/tinjauan/lembar-tinjauan.docx")
 def sheet(request: Request, _: Asking, number: int) -> Response:
     """The same as a Word file, for whoever signs on paper."""
-    return Response(review_of(request.app.state.desk, number).sheet().content, media_type=WORD)
+    return Response(review_of(desk_of(request), number).sheet().content, media_type=WORD)
 
 
 @ROUTES.get("/naskah/{paper}/tinjau")
 def margin(request: Request, _: Asking, number: int, paper: str) -> Response:
     """A paper with notes in its margin."""
-    sheet = Sheet(request.app.state.desk.package(number), paper)
+    sheet = Sheet(desk_of(request).package(number), paper)
     if sheet.copy is not None and sheet.was_left_behind:  # today's notes would explain other words
         return show_copy(request, number, sheet.copy, outdated=True)
     return page(request, "tinjau.html", lembar=sheet, catatan=margin_notes(sheet))

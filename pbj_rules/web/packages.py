@@ -17,6 +17,7 @@ from pbj_rules.desk.beginning import example, new_package
 from pbj_rules.desk.legal import signatures
 from pbj_rules.desk.places import remedy
 from pbj_rules.desk.questioning import Asked, asked_again, asked_now
+from pbj_rules.desk.redaction import HIDDEN
 from pbj_rules.desk.screening import screen_package
 from pbj_rules.errors import InputError
 from pbj_rules.explanation.short_names import ShortNames
@@ -161,7 +162,7 @@ def history(request: Request, _: Asking, number: int) -> Response:
     desk = desk_of(request)
     package = desk.package(number)
     said = {"sebut": partial(places.called, package), "bunyi": partial(places.quoted, package)}
-    return page(request, "riwayat.html", paket=package, riwayat=desk.history(number), **said)
+    return page(request, "riwayat.html", paket=package, riwayat=desk.history(number), rahasia=HIDDEN, **said)
 
 
 @ROUTES.post("/paket/{number}/riwayat")

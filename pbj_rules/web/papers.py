@@ -20,7 +20,7 @@ from pbj_rules.documents.forms.form import FormValue
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import value_at
 from pbj_rules.values.parse import format_value
-from pbj_rules.web.access import Asking
+from pbj_rules.web.access import Asking, desk_of
 from pbj_rules.web.describing import WORD
 from pbj_rules.web.issued import show_copy
 from pbj_rules.web.rendering import describe_problem, page, rendered
@@ -42,11 +42,11 @@ _SOURCES: Final = {
 
 
 def _sheet(request: Request, _: Asking, number: int, paper: str) -> Sheet:
-    return Sheet(request.app.state.desk.package(number), paper)
+    return Sheet(desk_of(request).package(number), paper)
 
 
 async def _filling(request: Request, who: Asking, number: int, paper: str) -> Filling:
-    return Filling(request.app.state.desk, number, paper, who.name)
+    return Filling(desk_of(request), number, paper, who.name)
 
 
 Shown = Annotated[Sheet, Depends(_sheet)]
@@ -70,10 +70,11 @@ def others(request: Request, sheet: Shown) -> Response:
 
 
 @ROUTES.get("/usul")
-def proposed(sheet: Shown) -> dict[str, tuple[str, ...]]:
+def proposed(request: Request, sheet: Shown) -> dict[str, tuple[str, ...]]:
     """What may be meant at each blank."""
-    with sheet.package.office.store.reading() as kept:
-        return proposals(sheet, kept.cases.all())
+    with desk_of(request).open_access() as access:
+        visible = (one for one in access.kept.cases.all() if access.sees(one.file))
+        return proposals(sheet, (access.find_redaction(one).redact_case(one) for one in visible))
 
 
 @ROUTES.get("/konsep.docx")

@@ -1,41 +1,28 @@
-"""How people come in and go, their own passwords, and the page on which an administrator says who may come in."""
+"""Logging in and out, and changing one's own password."""
 
 from __future__ import annotations
 
 import re
 from collections import deque
-from collections.abc import Mapping
 from datetime import datetime, timedelta
-from typing import Annotated, Any, Final
+from typing import Annotated, Final
 
-from attrs import evolve, field, frozen
-from fastapi import APIRouter, Form, HTTPException, Request, Response
+from attrs import field, frozen
+from fastapi import APIRouter, Form, Request, Response
 from fastapi.responses import HTMLResponse, RedirectResponse
 
-from pbj_rules.errors import InputError, Problem
-from pbj_rules.store import Kept
+from pbj_rules.desk.accounts import find_account, validate_account
+from pbj_rules.errors import InputError
 from pbj_rules.store import Person as Account
-from pbj_rules.web.access import READING, ROLES, Managing, WithAccount, entrance_of, key_of, let_in
+from pbj_rules.web.access import READING, WithAccount, entrance_of, key_of, let_in
 from pbj_rules.web.rendering import page, rendered
 
-__all__ = ["ROUTES", "Tries", "ask_who"]
+__all__ = ["ROUTES", "Text", "Tries", "ask_who"]
 
 ROUTES: Final = APIRouter(include_in_schema=False)
 _SESSION: Final = timedelta(hours=12)
-_PROGRAM: Final = timedelta(days=365)
-_SHORTEST: Final = 10  # signs of a password
 _WITHIN: Final = re.compile(r"/(?![/\\]).*")
 Text = Annotated[str, Form(max_length=200, pattern=r"^[^\x00-\x1f\x7f]*$")]
-Roles = Annotated[list[str], Form(default_factory=list)]
-
-
-@frozen
-class Refused:
-    """A form that was not taken: whose account it was for, 0 for a new one; what it said, and what is wrong with it."""
-
-    account: int
-    given: Mapping[str, Any]
-    error: InputError
 
 
 @frozen
@@ -123,81 +110,9 @@ def change_own_password(request: Request, account: WithAccount, lama: Text = "",
     """Changes it for whoever knows the one before. Their other sessions end, this one goes on."""
     try:
         _account_of(request, account.login, lama, "sandi yang sekarang tidak cocok")
-        _check(account.name, account.login, baru, [])
+        validate_account(account.name, account.login, baru)
     except InputError as error:
         return page(request, "sandi.html", 422, salah=error.problems)
     with entrance_of(request).store.writing() as kept:
-        kept.people.change(_account(kept, account.id), baru)
+        kept.people.change(find_account(kept, account.id), baru)
     return _with_session(request, account, "/")
-
-
-@ROUTES.get("/orang")
-def people(request: Request, _: Managing) -> Response:
-    """Who may come in."""
-    return _people(request)
-
-
-@ROUTES.post("/orang")
-def add(request: Request, _: Managing, peran: Roles, nama: Text = "", masuk: Text = "", sandi: Text = "") -> Response:
-    """Gives somebody an account."""
-    try:
-        _check(nama, masuk, sandi, peran)
-        with entrance_of(request).store.writing() as kept:
-            kept.people.add(masuk.strip(), nama.strip(), sandi, frozenset(peran))
-    except InputError as error:
-        return _people(request, Refused(0, {"nama": nama, "masuk": masuk, "peran": peran}, error))
-    return RedirectResponse("/orang", 303)
-
-
-@ROUTES.post("/orang/{number}")
-def change(
-    request: Request, _: Managing, number: int, peran: Roles, sandi: Text = "", aktif: Annotated[bool, Form()] = False
-) -> Response:
-    """Changes what somebody may do, or their password."""
-    try:
-        with entrance_of(request).store.writing() as kept:
-            person = _account(kept, number)
-            _check(person.name, person.login, sandi or " " * _SHORTEST, peran)
-            kept.people.change(evolve(person, roles=frozenset(peran), active=aktif), sandi or None)
-    except InputError as error:
-        return _people(request, Refused(number, {"peran": peran, "aktif": aktif}, error))
-    return RedirectResponse("/orang", 303)
-
-
-@ROUTES.post("/orang/{number}/kunci")
-def give_key(request: Request, _: Managing, number: int) -> Response:
-    """Gives a program a key, with which it does what this person may; it is shown once."""
-    entrance = entrance_of(request)
-    with entrance.store.writing() as kept:
-        person = _account(kept, number)
-        if not person.active:
-            raise HTTPException(404)
-        key = kept.people.give_key(person, entrance.now(), _PROGRAM)
-    return _people(request, key=f"{person.name}: {key}")
-
-
-def _account(kept: Kept, number: int) -> Account:
-    """An account as it is now, whatever a page or a session knew of it."""
-    account = next((one for one in kept.people.all() if one.id == number), None)
-    if account is None:
-        raise HTTPException(404)
-    return account
-
-
-def _people(request: Request, refused: Refused | None = None, key: str = "") -> Response:
-    with entrance_of(request).store.reading() as kept:
-        everybody = kept.people.all()
-    told = {"orang": everybody, "peran": ROLES, "kunci": key, "ditolak": refused}
-    return page(request, "orang.html", 422 if refused else 200, **told)
-
-
-def _check(name: str, login: str, password: str, roles: list[str]) -> None:
-    """Raises InputError with all that an account cannot have."""
-    wrong = [
-        (not name.strip(), "namanya belum ditulis"),
-        (not login.strip(), "nama untuk masuk belum ditulis"),
-        (len(password) < _SHORTEST, f"sandi paling pendek {_SHORTEST} karakter"),
-        (not set(roles) <= ROLES.keys(), "peran ini tidak ada"),
-    ]
-    if problems := [Problem(message) for is_wrong, message in wrong if is_wrong]:
-        raise InputError(problems)

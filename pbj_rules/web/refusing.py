@@ -8,6 +8,7 @@ from typing import Any, Final
 
 from attrs import evolve
 from fastapi import Request
+from fastapi.concurrency import run_in_threadpool
 from fastapi.exceptions import RequestValidationError
 from fastapi.responses import HTMLResponse, JSONResponse, Response
 from starlette.exceptions import HTTPException
@@ -15,12 +16,14 @@ from starlette.requests import ClientDisconnect
 
 from pbj_rules.desk import StaleError, UnknownPackageError
 from pbj_rules.desk.places import called
+from pbj_rules.desk.refusals import NotAllowedError, ReasonRequiredError
 from pbj_rules.errors import InputError, PbjError, Problem, StoreUnavailableError
 from pbj_rules.store import Change
 from pbj_rules.values.parse import format_value
-from pbj_rules.web.access import NotAllowedError, UnknownPersonError
+from pbj_rules.web.access import UnknownPersonError, desk_of
 from pbj_rules.web.people import ask_who
-from pbj_rules.web.rendering import moment, rendered
+from pbj_rules.web.reasons import ask_reason
+from pbj_rules.web.rendering import describe_problem, moment, rendered
 
 __all__ = ["REFUSALS", "refusal"]
 
@@ -56,9 +59,13 @@ _SAID: Final = {
 _GONE: Final = Problem(
     "paket ini tidak menghasilkan naskah itu", remedy="lihat naskahnya di halaman paket", kode="naskah-tidak-dihasilkan"
 )
-_NOT_ALLOWED: Final = Problem("peran Anda tidak melakukan ini", kode="tidak-berwenang")
 # What programs answer differently: an answer to a question that nobody asked is no wrong value.
-_STATUS: Final = {"fakta-tidak-ditanyakan": 409, "nama-kasus-sudah-dipakai": 409, _GONE.kode: 404}
+_STATUS: Final = {
+    "fakta-tidak-ditanyakan": 409,
+    "nama-kasus-sudah-dipakai": 409,
+    "akun-tidak-dikenal": 404,
+    _GONE.kode: 404,
+}
 
 
 def refusal(request: Request, status: int, error: InputError | None = None) -> Response:
@@ -75,9 +82,9 @@ def _for_people(request: Request, problem: Problem) -> Problem:
     """A problem as the pages of a package speak of it: they know no places, and no names of papers."""
     if problem.kode == _GONE.kode:
         return _GONE
-    if problem.path:
+    if problem.path and hasattr(request.state, "person"):
         with suppress(PbjError, ValueError):  # where no package is asked for, or the rules no longer take it
-            package = request.app.state.desk.package(int(request.path_params.get("number", "")))
+            package = desk_of(request).package(int(request.path_params.get("number", "")))
             return evolve(problem, path=called(package, problem.path))
     return problem
 
@@ -92,6 +99,18 @@ def _report_outage(request: Request, error: StoreUnavailableError) -> Response:
     answer = refusal(request, 503)
     answer.headers["Retry-After"] = "30"
     return answer
+
+
+async def _refuse_act(request: Request, error: NotAllowedError) -> Response:
+    """Where a reason would do, a page asks for it; the editor's script asks by itself."""
+    needs = error if isinstance(error, ReasonRequiredError) else None
+    if not request.url.path.startswith("/api/"):
+        if "application/json" in request.headers.get("accept", ""):
+            message = " ".join(describe_problem(evolve(one, expected="")) for one in error.problems)
+            return JSONResponse({"salah": message, "atas_nama": needs.actors if needs else None}, 403)
+        if needs is not None:
+            return await run_in_threadpool(ask_reason, request, needs, await request.form())
+    return refusal(request, 403, InputError(error.problems))
 
 
 def _of_values(request: Request, error: RequestValidationError) -> Response:
@@ -128,7 +147,7 @@ REFUSALS: Final[dict[Any, Any]] = {
     StaleError: _of_stale,
     ClientDisconnect: lambda request, _: refusal(request, 400),
     UnicodeEncodeError: lambda request, _: refusal(request, 400),  # half a character, which only a broken form brings
-    NotAllowedError: lambda request, _: refusal(request, 403, InputError([_NOT_ALLOWED])),
+    NotAllowedError: _refuse_act,
     UnknownPersonError: lambda request, _: refusal(request, 401),
     Exception: lambda request, _: refusal(request, 500),
 }

@@ -16,7 +16,7 @@ from pbj_rules.office.model import Office
 from pbj_rules.regulation.in_force import IN_FORCE
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.tables import Sop
-from pbj_rules.web.access import Asking
+from pbj_rules.web.access import Asking, desk_of
 from pbj_rules.web.rendering import page
 
 __all__ = ["ROUTES"]
@@ -27,9 +27,9 @@ _WIDTH: Final = 304.0  # millimetres of a chart: the Lampiran's own
 
 def _read(request: Request, _: Asking, hukum: str = "") -> dict[str, Any]:
     """The regulation that is read, with what national law of today says otherwise or, under it, has said."""
-    office: Office = request.app.state.desk.office()
+    office: Office = desk_of(request).office()
     own = office.engine.regulation
-    laws = office.law_over(own, request.app.state.desk.now().date())
+    laws = office.law_over(own, desk_of(request).now().date())
     under = hukum == IN_FORCE and bool(laws)
     regulation = office.engine.regulations[laws[0]] if under else own
     names = ShortNames(regulation, office.templates.fields.words)

@@ -12,7 +12,7 @@ from pbj_rules.desk import Desk, Package
 from pbj_rules.desk.repair import list_suspects, parse_corrections
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.inputs.places import value_at
-from pbj_rules.web.access import Asking
+from pbj_rules.web.access import Asking, desk_of
 from pbj_rules.web.rendering import page
 
 __all__ = ["ROUTES", "show_repair"]
@@ -28,7 +28,7 @@ def show_repair(
 
     ``refused``, ``typed``: of an attempt that did not mend it.
     """
-    desk: Desk = request.app.state.desk
+    desk: Desk = desk_of(request)
     file, history = package.stored.file, desk.history(package.stored.id)
     named = list(dict.fromkeys(one.path for one in (*package.faults, *refused) if one.path and not one.file))
     values = list_suspects(file, named or list(history[0].values)) | dict(typed or {})
@@ -53,7 +53,7 @@ def repair(
     """Store the corrections together: a file is only taken when all of it can be read."""
     if len(tempat) != len(nilai):
         raise HTTPException(400)
-    desk: Desk = request.app.state.desk
+    desk: Desk = desk_of(request)
     texts = dict(zip(tempat, nilai, strict=True))
     try:
         desk.fill_by(number, who.name, lambda now: parse_corrections(now.stored.file, texts, hapus))

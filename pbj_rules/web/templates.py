@@ -11,7 +11,7 @@ from markupsafe import Markup, escape
 
 from pbj_rules.desk.templates import Template, put_back, take_in, templates_of
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.web.access import Asking, Managing
+from pbj_rules.web.access import Asking, Managing, desk_of
 from pbj_rules.web.rendering import page
 
 __all__ = ["ROUTES"]
@@ -23,7 +23,7 @@ _NAMED: Final = re.compile(r"`([^`]+)`")
 @ROUTES.get("")
 def templates(request: Request, _: Asking) -> Response:
     """All of them, the office's own marked."""
-    return page(request, "templat.html", templat=templates_of(request.app.state.desk.office()).values())
+    return page(request, "templat.html", templat=templates_of(desk_of(request).office()).values())
 
 
 @ROUTES.get("/{name}.docx")
@@ -44,7 +44,7 @@ def upload(request: Request, _: Managing, name: str, berkas: Annotated[bytes, Fi
     """Takes in a template, or shows where it is wrong."""
     template = _found(request, name)
     try:
-        take_in(request.app.state.desk.office(), template, berkas)
+        take_in(desk_of(request).office(), template, berkas)
     except InputError as error:
         return page(request, "satu_templat.html", 422, templat=template, salah=[*map(_in_place, error.problems)])
     return RedirectResponse(f"/templat/{name}", 303)
@@ -58,7 +58,7 @@ def restore(request: Request, _: Managing, name: str) -> Response:
 
 
 def _found(request: Request, name: str) -> Template:
-    template = templates_of(request.app.state.desk.office()).get(name)
+    template = templates_of(desk_of(request).office()).get(name)
     if template is None:
         raise HTTPException(404)
     return template

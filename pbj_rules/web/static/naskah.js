@@ -32,12 +32,27 @@ function berikut(tempat, mundur = false) {
   return semua.slice(dari + 1).find(cocok) || semua.find(cocok);
 }
 
+// Another actor's value needs a reason, which is asked once for each actor while this page is open.
+const alasanWakil = {};
+async function minta(jalan, isi, wakil) {
+  const body = new URLSearchParams([...new URLSearchParams(isi), ...Object.entries(wakil ?? {})]);
+  const jawab = await fetch(`${alamat}/${jalan}${wakil ? "?beralasan=1" : ""}`, { method: "POST", body, headers: { Accept: "application/json" }, keepalive: true });
+  if (!jawab.headers.get("content-type")?.includes("json")) return { salah: "Tidak tersimpan. Muat ulang halaman ini." };
+  const kata = await jawab.json();
+  if (!kata.atas_nama || wakil) return kata;
+  const pelaku = Object.keys(kata.atas_nama).join();
+  const alasan = alasanWakil[pelaku] ?? prompt(`${kata.salah} Mengapa Anda bertindak atas namanya? Alasan ini tercatat dalam riwayat.`);
+  if (!alasan) return kata;
+  const hasil = await minta(jalan, isi, { atas_nama: pelaku, alasan_wakil: alasan });
+  if (!hasil.salah) alasanWakil[pelaku] = alasan;
+  return hasil;
+}
+
 async function kirim(jalan, isi) {
   antrean = [];
   let kata;
   try {
-    const jawab = await fetch(`${alamat}/${jalan}`, { method: "POST", body: new URLSearchParams(isi), headers: { Accept: "application/json" }, keepalive: true });
-    kata = jawab.ok ? await jawab.json() : { salah: "Tidak tersimpan. Muat ulang halaman ini." };
+    kata = await minta(jalan, isi);
   } catch {
     kata = { salah: "Tidak tersambung, jadi belum tersimpan. Coba lagi." };
   }

@@ -1,0 +1,106 @@
+# Siapa boleh apa di kantor. Selain `boleh`, semuanya baru berlaku setelah pemisahan tugas dinyalakan.
+# Kantor menambah atau menggantinya dengan wewenang.yaml di samping profil.yaml: docs/kantor/pemisahan-tugas.md.
+
+peran:
+  pokja: {nama: Pokja Pemilihan, boleh: [mengisi], lingkup: kelompok, pelaku: [pokja, kelompok-kerja]}
+  ppk: {nama: PPK, boleh: [mengisi], lingkup: unit, pelaku: [ppk, pejabat-penandatangan-kontrak]}
+  pa-kpa: {nama: PA/KPA, boleh: [mengisi], lingkup: unit, pelaku: [pa-kpa, pa, kpa]}
+  pjphp-pphp: {nama: PjPHP/PPHP, boleh: [mengisi], lingkup: unit, pelaku: [pjphp-pphp]}
+  ukpbj:
+    nama: UKPBJ
+    boleh: [mengisi, menugaskan]
+    lingkup: kantor
+    pelaku: [kepala-ukpbj, kepala-bagian-pbj, jf-ppbj, tim-kelembagaan-ukpbj, admin-pbj, verifikator-lpse, admin-ppe-lpse,
+             kasubbag-lpse, kasubbag-pembinaan, pemilik-risiko, koordinator-risiko, komite-risiko]
+  hukum: {nama: Bagian Hukum, boleh: [meninjau], lingkup: kantor}
+  auditor: {nama: Auditor, lingkup: kantor}
+  administrator: {nama: Administrator, boleh: [mengelola, menugaskan]}
+
+# Pelaku yang mengubah suatu tempat dalam berkas kasus; tempat yang paling rinci menentukan, [] berarti siapa saja.
+# Fakta yang tidak disebut milik pelaksana barisnya; isian naskah milik penerbit naskahnya.
+tempat:
+  kasus: []
+  alasan: []
+  sop: [kepala-ukpbj]
+  regulasi: [kepala-ukpbj]
+  parameter: [kepala-ukpbj]
+  tanggal: [ppk, pa-kpa, kepala-ukpbj]
+  paket: [ppk, pa-kpa]
+  paket.hps: [ppk]
+  paket.kode_tender: [ppk, pokja]
+  paket.metode_pemilihan: [ppk, pokja]
+  paket.kelompok_kerja: [kepala-ukpbj]
+  pejabat: [ppk, pa-kpa, kepala-ukpbj]
+  pejabat.pokja: [pokja, kepala-ukpbj]
+  penyedia: [pokja, ppk, verifikator-lpse]
+  penyedia.kualifikasi: [pokja]
+  penyedia.pembuktian: [pokja]
+  penyedia.penawaran: [pokja]
+  daftar_hitam: [pokja, verifikator-lpse]
+  sumber_daftar_hitam: [pokja, verifikator-lpse]
+  jawaban_daftar_hitam: [pokja, verifikator-lpse]
+  isian.jadwal: [pokja]
+  # Pelaksana baris ini mengajukan; yang menjawab pihak lain.
+  fakta.sanggah_diterima: [pokja]
+  fakta.sanggah_banding: [kpa]
+  fakta.jawaban_pa: [pa]
+  fakta.penunjukan_langsung_disetujui: [pa-kpa]
+
+# Bagian yang boleh disiapkan siapa pun yang membuat paket.
+bebas_saat_dibuat: [sop, regulasi, tanggal, pejabat, isian]
+
+# Pelaku untuk yang tidak mempunyai pelaksana, dan untuk memindahkan paket ke aturan baru.
+lainnya: [kepala-ukpbj]
+
+# Penerbit naskah pelengkap, dan naskah yang penanda tangannya bukan pelaksana barisnya.
+naskah:
+  bahp: [pokja]
+  laporan-hasil-pemilihan: [pokja] # PPK menerimanya
+  laporan-prakualifikasi-gagal: [pokja]
+  ba-pembukaan-penawaran: [pokja]
+  ba-tender-gagal: [pokja]
+  jawaban-sanggah: [pokja]
+  pengumuman-hasil-teknis: [pokja]
+  jawaban-sanggah-banding: [pa-kpa]
+  daftar-hadir: []
+  pakta-integritas: [pokja, ppk]
+  surat-jaminan: [pokja, ppk]
+  penilaian-kinerja-penyedia: [ppk]
+  adendum-kontrak: [pejabat-penandatangan-kontrak]
+  ba-keadaan-kahar: [pejabat-penandatangan-kontrak]
+  ba-pembayaran: [pejabat-penandatangan-kontrak]
+  ba-pemeriksaan-bersama: [pejabat-penandatangan-kontrak]
+  ba-pemeriksaan-termin: [pejabat-penandatangan-kontrak]
+  ba-persiapan-pelaksanaan: [pejabat-penandatangan-kontrak]
+  ba-rapat-persiapan-kontrak: [pejabat-penandatangan-kontrak]
+  ba-uang-muka: [pejabat-penandatangan-kontrak]
+  bast-akhir: [pejabat-penandatangan-kontrak]
+  bast-pertama: [pejabat-penandatangan-kontrak]
+  kontrak: [pejabat-penandatangan-kontrak]
+  pemutusan-kontrak: [pejabat-penandatangan-kontrak]
+  perhitungan-denda: [pejabat-penandatangan-kontrak]
+  spk: [pejabat-penandatangan-kontrak]
+  surat-peringatan: [pejabat-penandatangan-kontrak]
+
+# Naskah yang penerbitnya adalah nilai suatu keputusan.
+naskah_menurut_keputusan:
+  ba-penetapan-pemenang: penetap-pemenang
+
+# Naskah lain yang bunyinya bergantung pada nilai rahasia ikut dirahasiakan, kecuali yang berikut.
+naskah_terbuka: [pengumuman-pemenang, kontrak, spk, spp, bast]
+
+rahasia:
+  rincian-hps: # Pasal 26 Perpres 16/2018 sebagaimana diubah: "Rincian HPS bersifat rahasia."
+    nama: rincian HPS
+    peran: [ppk, pa-kpa, pokja, hukum, auditor]
+    naskah: [hps]
+  penawaran:
+    nama: penawaran
+    peran: [ppk, pa-kpa, pokja, hukum, auditor]
+    tempat: [penyedia.penawaran]
+    naskah: [bahp, ba-penetapan-pemenang]
+    terbuka_setelah: [pengumuman-pemenang, sppbj, kontrak] # pengumuman memuat harga dan hasil evaluasinya
+  evaluasi:
+    nama: catatan evaluasi dan negosiasi
+    peran: [ppk, pa-kpa, pokja, hukum, auditor]
+    naskah: [ba-pembukaan-penawaran, ba-evaluasi, ba-klarifikasi-negosiasi]
