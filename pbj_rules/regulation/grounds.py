@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from datetime import date
-from functools import cache
+from functools import lru_cache
 from pathlib import Path
 
 from pbj_rules.errors import Problem
@@ -19,14 +19,14 @@ from pbj_rules.support.resources import LAYER_NAME, rules_directory
 __all__ = ["ground_problems", "read_national_laws", "source_of"]
 
 
-def source_of(passage: Passage, regulation: Regulation) -> Source | None:
-    """Where words of a row or of a law stand; None where nothing has them there."""
+def source_of(passage: Passage, regulation: Regulation, home: Path | None = None) -> Source | None:
+    """Where words of a row or of a law stand; None where nothing has them there. ``home``: other law texts."""
     if passage.tempat.partition("/")[2]:
         row = regulation.find_row(passage.tempat)
         cells = "" if row is None else " ".join(f"{row.kegiatan} {row.waktu} {row.keterangan}".split())
         title = f"{regulation.judul}, baris {passage.tempat}"
         return Source(title, passage.kutipan) if passage.kutipan in cells else None
-    having = [(day, law) for day, law in read_national_laws(rules_directory()) if law.has(passage.tempat)]
+    having = [(day, law) for day, law in read_national_laws(home or rules_directory()) if law.has(passage.tempat)]
     alike = [(day, law) for day, law in having if law.pedoman is having[0][1].pedoman]
     held = [law.holds(passage.tempat, passage.kutipan) for _, law in alike]
     if True not in held:
@@ -39,7 +39,7 @@ def source_of(passage: Passage, regulation: Regulation) -> Source | None:
     return Source(f"{passage.tempat} {law.sebutan}", passage.kutipan, day, end)
 
 
-@cache
+@lru_cache(4)
 def read_national_laws(home: Path) -> tuple[tuple[date, Law], ...]:
     """The texts of national law, the oldest first, each with its first day."""
     layers = [read_layer(file.parent) for file in home.glob(f"*/{LAYER_NAME}")]

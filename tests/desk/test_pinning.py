@@ -14,6 +14,7 @@ from starlette.testclient import TestClient
 from pbj_rules import InputError, Office
 from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
+from pbj_rules.cli.verify import reference_of
 from pbj_rules.desk import StaleError
 from pbj_rules.desk.impact import preview_impact
 from pbj_rules.office import model, pins
@@ -99,6 +100,7 @@ def test_command_and_library_issue_a_stored_case_under_its_rules(desk, folder, t
     out, err = capsys.readouterr()
     assert (json.loads(out)["status"], "aturannya yang lama" in err) == ("selesai", True)
     assert len(office.render(case, final=True)) == 36
+    assert reference_of(str(tmp_path / "kasus.json"), office).result.status == "selesai"
 
 
 @pytest.mark.parametrize("files", [{}, BROKEN], ids=["removed", "broken"])
