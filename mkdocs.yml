@@ -55,6 +55,7 @@ nav:
   - Kantor:
       - kantor/profil.md
       - kantor/server-dan-akun.md
+      - kantor/pemisahan-tugas.md
       - kantor/penerbitan.md
       - kantor/ubah-templat.md
       - kantor/aturan.md
@@ -78,6 +79,7 @@ nav:
       - integration/packages.md
       - integration/applications.md
       - integration/http.md
+      - integration/permissions.md
       - integration/data-engineers.md
       - integration/bpmn.md
   - Reference:

@@ -19,6 +19,7 @@ if TYPE_CHECKING:
     from pbj_rules.desk.legal import LegalReview
     from pbj_rules.desk.listing import PackageList
     from pbj_rules.desk.package import Package, PaperState
+    from pbj_rules.desk.refusals import NotAllowedError, ReasonRequiredError
     from pbj_rules.documents import Paper
     from pbj_rules.documents.contradicting import SkippedCheck
     from pbj_rules.documents.forms.form import Form, FormNote, FormValue
@@ -74,6 +75,7 @@ __all__ = [
     "Menunggu",
     "MethodOption",
     "NaskahTambahan",
+    "NotAllowedError",
     "Office",
     "Offices",
     "Package",
@@ -87,6 +89,7 @@ __all__ = [
     "PreparedCase",
     "Problem",
     "Question",
+    "ReasonRequiredError",
     "Result",
     "RuleError",
     "Schedule",
@@ -113,6 +116,7 @@ __all__ = [
 _WHERE: Final = {
     "Case": "case.model",
     "Desk": "desk.desk",
+    **dict.fromkeys(("NotAllowedError", "ReasonRequiredError"), "desk.refusals"),
     "StaleError": "desk.desk",
     "UnknownPackageError": "desk.desk",
     "Package": "desk.package",
