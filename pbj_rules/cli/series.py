@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import argparse
+import sys
 from datetime import datetime
 from typing import Final
 
@@ -10,10 +11,11 @@ from rich.text import Text
 
 from pbj_rules.cli.argument_parser import Parser, UsageError
 from pbj_rules.cli.screen import plain_table, screen
+from pbj_rules.errors import InputError
 from pbj_rules.office.model import Office
-from pbj_rules.office.series import SeriesReport, add_unit_name, continue_series, waive_originals
+from pbj_rules.office.series import SeriesReport, add_unit_name, continue_series, report_series, waive_originals
 
-__all__ = ["add_options", "apply_options", "show_series"]
+__all__ = ["add_options", "apply_options", "read_report", "show_series"]
 
 _WHO: Final = "pbj register"
 
@@ -48,6 +50,16 @@ def apply_options(options: argparse.Namespace, office: Office) -> bool:
     elif options.tanpa_asli is not None:
         waive_originals(office, options.tanpa_asli, _WHO, now)
     return bool(asked) and options.ambil is None
+
+
+def read_report(office: Office) -> SeriesReport:
+    """Return the state of the series; a broken profile must not hide the register."""
+    try:
+        return report_series(office)
+    except InputError as error:
+        report = report_series(office, use_profile=False)
+        print(f"Catatan: nama unit tidak dicocokkan dengan profil: {error.problems[0]}", file=sys.stderr)
+        return report
 
 
 def show_series(report: SeriesReport) -> None:

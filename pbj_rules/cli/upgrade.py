@@ -36,13 +36,19 @@ def run(options: argparse.Namespace, _office: Office) -> int:
     for note in done.notes:
         print(f"Catatan: {note}")
     if kind == "kantor":
-        from pbj_rules.office.series import report_series
-
-        office = Office.open(options.folder)
-        office.pins.pin_release_packages()  # opening migrates the store
-        for warning in report_series(office).list_warnings():
-            print(f"Catatan: {warning}.")
+        _report_numbers(Office.open(options.folder))
     return 0
+
+
+def _report_numbers(office: Office) -> None:
+    """Open the store, which migrates it, and print its duplicates. The folder is done even if that fails."""
+    from pbj_rules.cli.series import read_report
+
+    try:
+        for warning in read_report(office).list_warnings():
+            print(f"Catatan: {warning}.")
+    except InputError as error:
+        print(f"Catatan: nomor ganda belum diperiksa: {error.problems[0]}")
 
 
 def _detect_kind(name: str) -> Kind:

@@ -19,6 +19,7 @@ from pbj_rules.store.units import Roster, sync_profile, update_roster
 from pbj_rules.values.names import fold_name
 
 if TYPE_CHECKING:
+    from pbj_rules.documents.profile import Profile
     from pbj_rules.office.model import Office
 
 __all__ = ["YEARS", "SeriesReport", "Unit", "add_unit_name", "continue_series", "report_series", "waive_originals"]
@@ -78,22 +79,23 @@ class SeriesReport:
         return warnings
 
 
-def report_series(office: Office) -> SeriesReport:
-    """Return the state of the series under the office's current profile."""
+def report_series(office: Office, *, use_profile: bool = True) -> SeriesReport:
+    """Return the state of the series under the office's current profile, or as last stored."""
+    profile = office.profile if use_profile and not office.is_example else None
     with office.store.reading() as kept:
         roster = Roster.load(kept.connection)
-        if not office.is_example:
-            roster.apply_profile(office.profile)
+        if profile is not None:
+            roster.apply_profile(profile)
         book = SeriesBook(kept.connection, roster)
         names = {unit: roster.list_names(unit) for unit in sorted({name.unit for name in roster.names.values()})}
-        units = tuple(_describe_unit(office, unit, *own) for unit, own in names.items())
+        units = tuple(_describe_unit(profile, unit, *own) for unit, own in names.items())
         return SeriesReport(units, book.list_series(), book.find_duplicates(), book.count_missing_originals())
 
 
-def _describe_unit(office: Office, unit: int, name: str, *aliases: str) -> Unit:
-    if office.is_example or name not in office.profile.perangkat_daerah:
+def _describe_unit(profile: Profile | None, unit: int, name: str, *aliases: str) -> Unit:
+    if profile is None or name not in profile.perangkat_daerah:
         return Unit(unit, name, aliases, ())
-    key = office.defaults.unit_key
+    key = profile.defaults.unit_key
     return Unit(unit, name, aliases, tuple(alias for alias in aliases if key(alias) != key(name)))
 
 

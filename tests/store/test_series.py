@@ -165,3 +165,6 @@ def test_register_fits_its_columns_and_sets_series(folder, capsys):
     assert {one["berikut"] for one in json.loads(capsys.readouterr().out)["deret"]} == {147}
     assert main(["register", "--kantor", str(folder), "--unit", HEALTH, "--ganti-nama", "Dinkes"]) == 0
     assert "Dinkes (nama lain: Dinas Kesehatan)" in capsys.readouterr().out
+    edit_profile(folder, ("tempat: Paringin", "tmpat: Paringin"))
+    assert main(["register", "--kantor", str(folder)]) == 0
+    assert "tidak dicocokkan dengan profil" in capsys.readouterr().err

@@ -16,7 +16,7 @@ def test_series_are_continued_and_units_named(program, desk):
     refused = program.post("/nomor/lanjut", data=series | {"berikut": "148"})
     assert refused.status_code == 422
     assert "sudah sampai nomor 148" in refused.text
-    assert "<td>200</td>" in program.post("/nomor/lanjut", data=series | {"berikut": "200"}).text
+    assert "berikutnya <b>200</b>" in program.post("/nomor/lanjut", data=series | {"berikut": "200"}).text
     assert "&lt;DKK&gt;" in program.post("/nomor/alias", data={"unit": HEALTH, "nama": "<DKK>"}).text
     for name in ("", "-", "a\x00", "x" * 5000):
         assert program.post("/nomor/nama", data={"unit": HEALTH, "nama": name}).status_code == 422
