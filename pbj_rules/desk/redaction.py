@@ -98,6 +98,9 @@ class RedactedPackage(Package):
         """The issued papers, in order."""
         return tuple(map(hide_reasons, self._whole.left))
 
+    def _describe_paper(self, paper: PaperState) -> dict[str, Any]:
+        return self._whole._describe_paper(paper)  # checks run on the whole case; this names only places
+
     def withholds(self, paper: str, *, issuing: bool = False) -> bool:
         """Return whether a paper is secret. An issued one was made from the whole case, so its words decide."""
         wanted = paper_named(paper)

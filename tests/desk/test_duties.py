@@ -130,6 +130,12 @@ def test_secrets_stay_out_of_state_findings_history_and_errors(desk):
     assert SECRETS.search(repr(desk.package(TENDER).stored))
 
 
+def test_a_hidden_value_is_no_finding_and_no_blank(desk):
+    whole, seen = desk.package(TENDER), desk.as_account("ukpbj").package(TENDER)
+    assert [one.id for one in seen.result.pemeriksaan] == [one.id for one in whole.result.pemeriksaan]
+    assert seen.to_dict()["naskah"] == whole.to_dict()["naskah"]
+
+
 def test_an_issued_paper_that_prints_a_secret_is_withheld(desk):
     (desk.office().folder / "wewenang.yaml").write_text(
         "rahasia: {rincian-hps: {naskah: [], tempat: [isian.hps.rincian]}}"
