@@ -25,10 +25,12 @@ from pbj_rules.fields.blanks import Withheld
 from pbj_rules.fields.declared import Fields
 from pbj_rules.fields.template_folder import TemplateFolder
 from pbj_rules.office.model import Office
+from pbj_rules.regulation.checks import Source
 from pbj_rules.regulation.library import Library, shipped_regulations
 from pbj_rules.regulation.model import Regulation
-from pbj_rules.regulation.snapshot import RuleSnapshot, SnapshotLibrary
+from pbj_rules.regulation.snapshot import SHIPPED_FOLDER, RuleSnapshot, SnapshotLibrary
 from pbj_rules.result import Pemeriksaan
+from pbj_rules.support.cache import get_or_build, make_key
 from pbj_rules.support.resources import default_profile, templates_directory
 
 if TYPE_CHECKING:
@@ -105,7 +107,7 @@ class PinnedOffice(Office):
 
     def checks(self, regulation: Regulation) -> Checks:
         if regulation.id not in self._checks:
-            self._checks[regulation.id] = _PinnedChecks(regulation, self.templates, lambda: self.calendar, self.library)
+            self._checks[regulation.id] = _PinnedChecks(regulation, self)
         return self._checks[regulation.id]
 
 
@@ -192,7 +194,26 @@ def _list_names(regulation: Regulation) -> Iterator[tuple[str, str]]:
 class _PinnedChecks(Checks):
     """Nobody can edit a pinned check, so one that reads a field which templates have dropped is reported, not fatal."""
 
-    _unreadable: tuple[str, ...] = ()
+    def __init__(self, regulation: Regulation, office: Office) -> None:
+        super().__init__(regulation, office.templates, lambda: office.calendar, office.library)
+        self._snapshot = office.snapshot
+        self._unreadable: tuple[str, ...] = ()
+
+    @cached_property
+    def _sources(self) -> Mapping[str, tuple[Source, ...]]:
+        """From the pinned texts of the laws, because whether a ground is in force decides a check's level."""
+
+        def find() -> dict[str, tuple[Source, ...]]:
+            from pbj_rules.regulation.grounds import source_of
+
+            with self._snapshot.unpack() as home:
+                rules, laws = self.regulation, home / SHIPPED_FOLDER
+                return {
+                    name: tuple(filter(None, (source_of(passage, rules, laws) for passage in ground.menurut)))
+                    for name, ground in rules.dasar_pemeriksaan.items()
+                }
+
+        return get_or_build(make_key([f"dasar {self._snapshot.digest} {self.regulation.id}".encode()]), find)
 
     @cached_property
     def _read(self) -> ReadChecks:

@@ -19,9 +19,9 @@ from pbj_rules.regulation.library import Library
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.support.resources import DEFAULT_REGULATION, HEAD_NAME, regulation_directories
 
-__all__ = ["RuleSnapshot", "SnapshotLibrary", "read_rule_files", "read_shipped_rules"]
+__all__ = ["SHIPPED_FOLDER", "RuleSnapshot", "SnapshotLibrary", "read_rule_files", "read_shipped_rules"]
 
-_SHIPPED: Final = "bawaan"
+SHIPPED_FOLDER: Final = "bawaan"
 _OWN: Final = "aturan"
 
 
@@ -37,7 +37,7 @@ class RuleSnapshot:
         cls, shipped: Mapping[str, bytes], own: Mapping[str, bytes], skema: str = current_tag("aturan")
     ) -> RuleSnapshot:
         """Combine the shipped files, named ``<regulation>/<file>``, with an office's own."""
-        parts = {_SHIPPED: shipped, _OWN: own}
+        parts = {SHIPPED_FOLDER: shipped, _OWN: own}
         return cls({f"{part}/{name}": data for part, files in parts.items() for name, data in files.items()}, skema)
 
     @cached_property

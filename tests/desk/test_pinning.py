@@ -203,7 +203,10 @@ def test_packages_of_a_release_are_pinned_to_its_rules_on_first_opening(tmp_path
         assert result["versi"]["aturan"] == stored["hasil"]["versi"]["aturan"]
         for key in ("status", "jalur", "keputusan"):
             assert result[key] == stored["hasil"][key]
-        now, then = ([(one["id"], one["tingkat"]) for one in side["pemeriksaan"]] for side in (result, stored["hasil"]))
+        now, then = (
+            [(one["id"], one["tingkat"], one["dasar"]) for one in side["pemeriksaan"]]
+            for side in (result, stored["hasil"])
+        )
         assert now == then
         assert package.has_newer_rules
 
