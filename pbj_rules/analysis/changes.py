@@ -11,7 +11,9 @@ from pbj_rules.analysis.domains import ABSENT
 from pbj_rules.analysis.guesses import Guesses
 from pbj_rules.analysis.walks import Asked, Walk, Walks, names_read
 from pbj_rules.case.model import Case
+from pbj_rules.evaluation.fallbacks import find_place, trim_case
 from pbj_rules.language.tree import Exists, Kind, Source, Symbol
+from pbj_rules.regulation.model import Regulation
 
 __all__ = ["APPLICANT", "Change", "Item", "Step", "applied", "case_file", "items_at", "steps_at"]
 
@@ -71,8 +73,10 @@ def applied(case: Case, changes: Iterable[Change]) -> Case:
     return case
 
 
-def case_file(case: Case) -> dict[str, Any]:
+def case_file(case: Case, regulation: Regulation | None = None) -> dict[str, Any]:
     """The case as a file of its own, with all that rules may read, without what only papers need."""
+    if regulation is not None and any(fact.dari for fact in regulation.fakta.values()):
+        return trim_case(case, regulation).to_dict()
     return evolve(case, pejabat={}, penyedia=case.penyedia[:1], isian={}).to_dict()
 
 
@@ -83,6 +87,11 @@ def _changed(case: Case, change: Change) -> Case:
             answers[max(change.at, 1) - 1 : max(change.at, 1)] = [] if change.menjadi is ABSENT else [change.menjadi]
             facts = {**case.fakta, change.fakta: tuple(answers)}
             return evolve(case, fakta={name: given for name, given in facts.items() if given})
+        case Source.PACKAGE if change.fakta.startswith("isian."):
+            _, paper, entry = change.fakta.split(".")
+            given = case.isian.get(paper)
+            entries = {**(given if isinstance(given, Mapping) else {}), entry: change.menjadi}
+            return evolve(case, isian={**case.isian, paper: entries})
         case Source.PACKAGE:
             return case.with_field(change.fakta, change.menjadi)
         case Source.APPLICANT:
@@ -125,7 +134,9 @@ def _of_name(walks: Walks, guesses: Guesses, walk: Walk, asked: Asked, name: Sym
     if name.source is Source.ANSWER:
         yield from _of_answer(walks, guesses, walk, asked, name)
         return
-    before = _said(walk.case, name)
+    before, place = _said(walk.case, name), name.name
+    if (own := walks.regulation.fakta.get(place)) is not None and own.dari:
+        before, place = walk.memory.constants.get(place), find_place(own, walk.memory.constants, walk.case)
     facts = [walks.regulation.fakta[one.name] for one in asked.decision.fakta]
     rules = [fact.turunan for fact in facts if fact.turunan is not None and name in fact.needed_to_derive]
     values = list(guesses.values(name))
@@ -136,7 +147,7 @@ def _of_name(walks: Walks, guesses: Guesses, walk: Walk, asked: Asked, name: Sym
     for value in dict.fromkeys(values):
         if value != before:
             distance = guesses.distance(name, before, value)
-            yield (Change(name.source, name.name, 0, "", before, value, asked.row.id, 1, distance),)
+            yield (Change(name.source, place, 0, "", before, value, asked.row.id, 1, distance),)
 
 
 def _of_answer(walks: Walks, guesses: Guesses, walk: Walk, asked: Asked, name: Symbol) -> Iterator[Step]:

@@ -10,9 +10,9 @@ from itertools import product
 from math import prod
 from typing import Any, Final
 
-from pbj_rules.analysis.domains import ABSENT, Assignment, Domains, names_of
+from pbj_rules.analysis.domains import Assignment, Domains, names_of
+from pbj_rules.analysis.search import Search, build_formula, join_formulas, substitute
 from pbj_rules.errors import PbjError
-from pbj_rules.language.python import Predicate, compile_condition
 from pbj_rules.language.tree import And, Condition, Source, Symbol
 from pbj_rules.regulation.model import Regulation
 
@@ -49,45 +49,25 @@ class Enumeration:
         domain = self.domains.of((tree,), answering=True)
         fixed = {name: values for name, values in domain.items() if name in given}
         free = {name: values for name, values in domain.items() if name not in given}
-        _bound(domain.values())
-        predicate = compile_condition(tree)
-        return all(
-            any(predicate(_by_name({**one, **other}), {}) for other in _assignments(free))
-            for one in _assignments(fixed)
-        )
+        _bound(free.values())
+        failing = build_formula(tree, truth=False)
+        failures = []
+        for answers in _assignments(free):
+            failure = failing
+            for name, value in answers.items():
+                failure = substitute(failure, name.name, value)
+            failures.append(failure)
+        return Search(fixed).solve(join_formulas(dict.fromkeys(failures))) is None
 
     def _first(self, trees: tuple[Condition, ...]) -> Assignment | None:
-        """The first assignment in the order of the domains, built up condition by condition."""
-        domain = self.domains.of(trees)
+        """The first assignment in the order of the domains."""
+        domain, formula = self.domains.of(trees), build_formula(And(trees))
         usual = {name: values[:1] if name.source is Source.PARAMETER else values for name, values in domain.items()}
-        steps: list[tuple[Predicate, tuple[Symbol, ...]]] = []
-        seen: set[Symbol] = set()
-        waiting = list(trees)
-        while waiting:  # what adds no name is asked at once: it can only rule out what was tried
-            tree = next((tree for tree in waiting if seen.issuperset(names_of((tree,)))), waiting[0])
-            waiting.remove(tree)
-            new = tuple(name for name in names_of((tree,)) if name not in seen)
-            seen.update(new)
-            steps.append((compile_condition(tree), new))
         # Under the regulation's own settings, if that can be: a case need not set what it need not.
-        return _extend(steps, usual, {}) or _extend(steps, domain, {})
-
-
-def _extend(
-    steps: list[tuple[Predicate, tuple[Symbol, ...]]],
-    domain: dict[Symbol, tuple[Any, ...]],
-    so_far: dict[Symbol, Any],
-) -> Assignment | None:
-    if not steps:
-        return so_far
-    (predicate, new), *later = steps
-    values = {name: domain[name] for name in new}
-    _bound(values.values())
-    for more in _assignments(values):
-        extended = {**so_far, **more}
-        if predicate(_by_name(extended), {}) and (found := _extend(later, domain, extended)) is not None:
-            return found
-    return None
+        for tried in (usual,) if usual == domain else (usual, domain):
+            if (found := Search(tried).solve(formula)) is not None:
+                return {name: found.get(name, values[0]) for name, values in domain.items()}
+        return None
 
 
 def _assignments(domain: dict[Symbol, tuple[Any, ...]]) -> Iterator[dict[Symbol, Any]]:
@@ -98,10 +78,6 @@ def _assignments(domain: dict[Symbol, tuple[Any, ...]]) -> Iterator[dict[Symbol,
 def _bound(domains: Collection[tuple[Any, ...]]) -> None:
     if prod(len(values) for values in domains) > _MOST:
         raise PbjError("satu kondisi membandingkan terlalu banyak nama untuk dicacah: pecah kondisinya")
-
-
-def _by_name(assignment: Assignment) -> dict[str, Any]:
-    return {name.name: value for name, value in assignment.items() if value is not ABSENT}
 
 
 def _conjuncts(trees: Iterable[Condition]) -> Iterator[Condition]:

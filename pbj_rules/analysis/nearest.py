@@ -89,13 +89,15 @@ def why_not(engine: Engine, case: Case | Mapping[str, Any] | str | PathLike[str]
     if now is not None and now.nilai == wanted.nilai:
         return WhyNot(wanted, result, now, True, (), "")
     walks = Walks.of(engine, case)
-    ways = tuple(_evaluated(engine, case, wanted, changes) for changes in _Search(walks, wanted).smallest())
+    ways = tuple(_evaluated(engine, case, wanted, changes) for changes in _Search(walks, wanted, engine).smallest())
     return WhyNot(wanted, result, now, False, ways, "" if ways else why_impossible(walks, wanted))
 
 
 def _evaluated(engine: Engine, case: Case, wanted: Wanted, changes: Step) -> Way:
     changed = applied(case, changes)
-    result = engine.evaluate(case_file(changed))  # as a file of its own: what it says is checked too
+    result = engine.evaluate(
+        case_file(changed, engine.ruling(changed).regulation)
+    )  # as a file of its own: what it says is checked too
     made = wanted.made_in(result)
     if made is None or made.nilai != wanted.nilai:
         raise PbjError("kesalahan dalam program: perubahan yang ditemukan tidak memberi nilainya. Laporkan kasusnya.")
@@ -116,6 +118,7 @@ class _Search:
 
     walks: Walks
     wanted: Wanted
+    engine: Engine
     cost: dict[_Place, int] = field(factory=dict)
     arrivals: dict[_Place, list[_Arrival]] = field(factory=dict)
 
@@ -153,7 +156,11 @@ class _Search:
 
     def walked(self, case: Case) -> Walk | None:
         try:
-            return self.walks.walk(case)
+            walk = self.walks.walk(case)
+            # A change may route the case to another procedure, which must then give the value too.
+            if self.wanted.met_by(walk) and (other := self.engine.choose_program(case)) is not self.walks.program:
+                return walk if self.wanted.met_by(Walks(other, case).walk(case)) else None
+            return walk
         except EvaluationError:
             return None  # values for which the rules have no answer, or two: none that a case could have
 

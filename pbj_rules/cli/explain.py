@@ -85,7 +85,7 @@ class _Story:
         self.closing()
 
     def opening(self) -> None:
-        sop = self.regulation.sop[self.result.sop]
+        sop = self.regulation.sop[self.regulation.row(self.result.jalur[0]).sop]
         print_heading(self.console, self.result)
         self.console.print(Text(", ".join(filter(None, (short_title(sop.judul), sop.pasal)))))
         package = self.case.paket
@@ -109,6 +109,9 @@ class _Story:
             sure = f" (pelaksana {how_known(row.pelaksana)})" if row.pelaksana.ragu else ""
             time = f" · {row.waktu}" if row.waktu else ""
             self.say("", f"oleh {self.regulation.peran[row.pelaksana.peran].nama}{sure}{time}", "dim")
+        if row.menurut is not None and row.menurut.sumber is not None:
+            article = row.menurut.sumber.article(row.menurut.kutipan)
+            self.say("", f"menurut {article.pasal} ({basis_in_short(row.menurut)})", "dim")
         self.visits[row_id] += 1
         self.here.extend(self.differing.pop((row_id, self.visits[row_id]), ()))
         self.differences(one for one in self.here if one.nilai is None and one.baris == row_id)

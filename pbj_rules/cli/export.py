@@ -39,7 +39,8 @@ def run(options: argparse.Namespace, office: Office) -> int:
     console.print(f"{len(files)} berkas BPMN di {options.out}:", style="bold")
     for file in files:
         console.print(f"  {file.name}", markup=False)
-    called = {call.sop for file in files for row in regulation.sop[file.id].baris.values() for call in row.panggil}
+    rows = (row for row in regulation.rows() if options.sop in (None, row.sop))
+    called = {call.sop for row in rows for call in row.panggil if not call.mulai}
     if missing := sorted(called - {file.id for file in files}):
         console.print(f"Untuk dijalankan perlu juga SOP yang dipanggilnya: {', '.join(missing)}.")
     return 0

@@ -55,7 +55,7 @@ def _show_one(console: Console, regulation: Regulation, result: Result, folder: 
 
 
 def _print_way(console: Console, regulation: Regulation, result: Result) -> None:
-    sop = short_title(regulation.sop[result.sop].judul)
+    sop = short_title(regulation.sop[regulation.row(result.jalur[0]).sop].judul)
     console.print(Text(f"{sop}: {len(result.jalur)} baris dilalui"), style="dim")
     if regulation.pengecualian:
         console.print(Text(f"Menurut {regulation.id}: {regulation.judul}"), style="magenta")

@@ -15,7 +15,7 @@ from pbj_rules.inputs.shapes import parse_shape
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.vocabulary import Fact
 
-__all__ = ["fill_fallbacks", "trim_case"]
+__all__ = ["fill_fallbacks", "find_place", "trim_case"]
 
 
 @lru_cache
@@ -30,6 +30,16 @@ def fill_fallbacks(constants: dict[str, Any], case: Case, regulation: Regulation
         value = next((one for one in given if one is not None), fact.bawaan)
         if value is not None:
             constants[fact.id] = value
+
+
+def find_place(fact: Fact, constants: Mapping[str, Any], case: Case) -> str:
+    """Return the field or entry to edit so that a fact gets another value."""
+    place = fact.id
+    for source in fact.dari:
+        place = place if source.startswith("pemenang.") else source
+        if _read_source(source, fact, constants, case) is not None:
+            break
+    return place
 
 
 def trim_case(case: Case, regulation: Regulation) -> Case:

@@ -11,7 +11,7 @@ import enum
 from collections.abc import Mapping
 from typing import Final
 
-from attrs import define, field, frozen
+from attrs import define, evolve, field, frozen
 
 from pbj_rules.audit.bpmn.documentation import Telling
 from pbj_rules.audit.bpmn.expressions import Expressions
@@ -24,7 +24,7 @@ from pbj_rules.regulation.known import END
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.tables import Call, Row, RowDocument, Sop
 
-__all__ = ["Flow", "Kind", "Node", "Process", "process_of"]
+__all__ = ["Flow", "Kind", "Node", "Process", "name_process", "process_of"]
 
 _UNPRINTED: Final = "Tidak tercetak dalam tabel; BPMN mensyaratkannya."
 _MEETING: Final = "Jalan bertemu kembali sebelum keputusan berikut pada baris yang sama."
@@ -89,9 +89,17 @@ class Process:
         return tuple(dict.fromkeys(node.status for node in self.nodes if node.kind is Kind.END and node.status))
 
 
-def process_of(regulation: Regulation, sop: Sop) -> Process:
-    """The process of an SOP. Raises RuleError where BPMN cannot say what its rules say."""
-    return _Maker(regulation, sop, Expressions(regulation), Telling(regulation)).make()
+def process_of(regulation: Regulation, sop: Sop, call: Call | None = None) -> Process:
+    """The process of an SOP, as ``call`` enters it. Raises RuleError where BPMN cannot say what its rules say."""
+    maker = _Maker(regulation, sop, Expressions(regulation), Telling(regulation))
+    if call is None:
+        return maker.make(sop.first)
+    return evolve(maker.make(regulation.get_entry(call)), sop=evolve(sop, id=name_process(call)))
+
+
+def name_process(call: Call) -> str:
+    """BPMN enters a process only at its start, so each other entry row gets a process of its own."""
+    return f"{call.sop}-mulai-{call.mulai}" if call.mulai else call.sop
 
 
 @define
@@ -111,8 +119,7 @@ class _Maker:
         self.lanes = {node.row: node.lane for node in nodes}
         self.entered = frozenset(edge.target for edge in edges)
 
-    def make(self) -> Process:
-        first = self.sop.first
+    def make(self, first: Row) -> Process:
         if self.opens(first):
             self.arrive(first.id, FINISHED)
         else:
@@ -148,7 +155,7 @@ class _Maker:
             return self.end(row, row.status or status, name, row.kegiatan, told)
         kind = Kind.START if self.opens(row) else Kind.TASK
         if len(row.panggil) == 1 and row.panggil[0].jika is None:
-            self.add(row, Node(name, Kind.CALL, _title(row), lane, told, row.id, calls=row.panggil[0].sop))
+            self.add(row, Node(name, Kind.CALL, _title(row), lane, told, row.id, calls=name_process(row.panggil[0])))
             self.failures(row, row.panggil[0], name)
             self.onward(row, status, name)
             return name
@@ -218,12 +225,12 @@ class _Maker:
     def call(self, row: Row, number: int, status: str, row_node: str) -> str:
         """The node of a row's call, behind a gateway where it is not always made, with what follows it."""
         call = row.panggil[number]
-        name, lane = f"{row_node}-panggil-{call.sop}", self.lanes[row.id]
+        name, lane = f"{row_node}-panggil-{name_process(call)}", self.lanes[row.id]
         title, told = short_title(self.regulation.sop[call.sop].judul), str(self.telling.rules.call(call))
         asking = f"{name}-perlu"
         if call.jika is not None:
             self.add(row, Node(asking, Kind.GATEWAY, f"Jalankan {title}?", lane, told))
-        self.add(row, Node(name, Kind.CALL, title, lane, told, calls=call.sop))
+        self.add(row, Node(name, Kind.CALL, title, lane, told, calls=name_process(call)))
         self.failures(row, call, name)
         following = self.call(row, number + 1, status, row_node) if number + 1 < len(row.panggil) else ""
         if following:
@@ -240,7 +247,7 @@ class _Maker:
 
     def failures(self, row: Row, call: Call, host: str) -> None:
         """The events that catch how the called SOP may fail, each leading to the end of this one."""
-        for status in process_of(self.regulation, self.regulation.sop[call.sop]).statuses:
+        for status in process_of(self.regulation, self.regulation.sop[call.sop], call).statuses:
             name = f"{host}-{status}"
             told = f"SOP yang dijalankan berstatus {status}; alur ini berakhir dengan status yang sama."
             self.add(row, Node(name, Kind.CAUGHT, status, self.lanes[row.id], told, status=status, host=host))

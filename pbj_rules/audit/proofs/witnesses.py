@@ -47,6 +47,9 @@ class Witnesses:
 
     def values(self, row: Row, number: int, question: tuple[Condition, ...]) -> Assignment | None:
         """Values that bring a case to a decision of the row and answer the question; None if there are none."""
+        procedure = self.regulation.sop[row.sop].prosedur
+        if procedure is not None and procedure.jika is not None:
+            question = (*question, procedure.jika)
         for ways in self.ways:
             for way in ways.to(row, number):
                 assignment = self.enumeration.solve((*question, *way))
@@ -63,12 +66,15 @@ def case_of(regulation: Regulation, sop: str, name: str, assignment: Assignment)
     parts: dict[str, dict[str, Any]] = {"parameter": {}, "paket": {}, "pemohon": {}}
     answers: dict[str, Any] = {}
     for symbol, value in assignment.items():
-        part, _, key = symbol.name.rpartition(".")
+        sources = regulation.fakta[symbol.name].dari if symbol.name in regulation.fakta else ()
+        part, _, key = (*sources, symbol.name)[0].rpartition(".")
         match symbol.source:
             case _ if value is ABSENT:
                 pass
             case Source.ANSWER:
                 answers[symbol.name] = written_value(value)
+            case Source.PACKAGE if part.startswith("isian."):
+                parts.setdefault("isian", {}).setdefault(part.partition(".")[2], {})[key] = written_value(value)
             case Source.PACKAGE | Source.APPLICANT:
                 parts.setdefault(part, {})[key] = written_value(value)
             case Source.CASE:
