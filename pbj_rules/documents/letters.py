@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import AbstractContextManager, nullcontext
 from datetime import date
-from typing import TYPE_CHECKING, Protocol, runtime_checkable
+from typing import TYPE_CHECKING, Any, Protocol, runtime_checkable
 
 from attrs import field, frozen
 
@@ -26,9 +26,15 @@ __all__ = [
     "NumberSource",
     "Package",
     "SeriesSource",
+    "find_applicant",
     "find_successor",
     "source_of",
 ]
+
+
+def find_applicant(bidders: Sequence[Mapping[str, Any]], officials: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Return who applies for registration; empty if the case does not say."""
+    return next(iter(bidders), None) or officials.get("auditor") or {}
 
 
 @frozen

@@ -14,6 +14,8 @@ from attrs import asdict, frozen
 from sqlalchemy import RowMapping
 
 from pbj_rules.case.model import written_value
+from pbj_rules.documents.letters import find_applicant
+from pbj_rules.inputs.places import value_at
 from pbj_rules.store.search import join_words
 from pbj_rules.values.names import fold_name
 from pbj_rules.values.text import normalize_text
@@ -81,7 +83,7 @@ def extract_columns(file: Mapping[str, Any]) -> dict[str, Any]:
     name, code, unit = package.get("nama"), package.get("kode_rup"), package.get("perangkat_daerah")
     applicant: Mapping[str, Any] = {}
     if kind == "pendaftaran":
-        applicant = next(iter(file.get("penyedia") or ()), None) or (file.get("pejabat") or {}).get("auditor") or {}
+        applicant = find_applicant(file.get("penyedia") or (), file.get("pejabat") or {})
         code = code or applicant.get("npwp") or applicant.get("nip")
     return {
         "nama": file["kasus"],
@@ -93,8 +95,8 @@ def extract_columns(file: Mapping[str, Any]) -> dict[str, Any]:
         "unit": make_key(unit),
         "kelompok": make_key(package.get("kelompok_kerja")),
         "metode": format_method(package.get("metode") or package.get("metode_pemilihan")),
-        "pagu_sen": _to_sen(package.get("pagu")),
-        "hps_sen": _to_sen(package.get("hps")),
+        "pagu_sen": _to_sen(value_at(file, "paket.pagu")),
+        "hps_sen": _to_sen(value_at(file, "paket.hps")),
         "teks": join_words((file["kasus"], name, applicant.get("nama"), code, package.get("kode_tender"), unit)),
     }
 

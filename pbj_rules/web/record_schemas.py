@@ -27,7 +27,8 @@ PACKAGE_LIST: Final = _describe_object(
     kasus=_describe_list(
         *("id", "kasus", "nama", "perihal"),
         **dict.fromkeys(("revisi", "tahun"), _INTEGER),
-        **dict.fromkeys(("pagu", "hps"), _AMOUNT),
+        pagu=_AMOUNT,
+        hps=_AMOUNT,
         **dict.fromkeys(("kode", "perangkat_daerah", "metode", "status", "pertanyaan"), _OPTIONAL_TEXT),
         **dict.fromkeys(("peran", "giliran", "tenggat", "masalah"), _OPTIONAL_TEXT),
     ),
