@@ -16,6 +16,8 @@ if TYPE_CHECKING:
     from pbj_rules.case.model import Case, PlannedDay
     from pbj_rules.desk.decided import Consequences
     from pbj_rules.desk.desk import Desk, StaleError, UnknownPackageError
+    from pbj_rules.desk.impact import Impact
+    from pbj_rules.desk.issued import IssuedCopy
     from pbj_rules.desk.legal import LegalReview
     from pbj_rules.desk.listing import PackageList
     from pbj_rules.desk.package import Package, PaperState
@@ -67,8 +69,10 @@ __all__ = [
     "Form",
     "FormNote",
     "FormValue",
+    "Impact",
     "InputError",
     "Inventory",
+    "IssuedCopy",
     "Jejak",
     "Keputusan",
     "LegalReview",
@@ -128,6 +132,8 @@ _WHERE: Final = {
     "Consequences": "desk.decided",
     "DuplicatePackageError": "errors",
     "PlannedDay": "case.model",
+    "IssuedCopy": "desk.issued",
+    "Impact": "desk.impact",
     "Engine": "engine",
     "Question": "evaluation.question",
     "Office": "office.model",

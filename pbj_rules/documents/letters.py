@@ -34,7 +34,7 @@ __all__ = [
 
 def find_applicant(bidders: Sequence[Mapping[str, Any]], officials: Mapping[str, Any]) -> Mapping[str, Any]:
     """Return who applies for registration; empty if the case does not say."""
-    return next(iter(bidders), None) or officials.get("auditor") or {}
+    return next(iter(bidders or list_people(officials.get("auditor"))), {})
 
 
 @frozen
@@ -51,7 +51,7 @@ class Package:
         """Return the case's package, else its applicant: the first bidder or the auditor."""
         if case.paket:
             return cls(case.paket.get("kode_rup"), case.paket.get("nama"))
-        applicant = next(iter(case.penyedia or list_people(case.pejabat.get("auditor"))), None)
+        applicant = find_applicant(case.penyedia, case.pejabat)
         if not applicant:
             return cls()
         npwp = applicant.get("npwp")

@@ -12,6 +12,7 @@ from pbj_rules import Case, Desk, InputError, Office
 from pbj_rules.desk import summaries
 from pbj_rules.store.listing import Filter
 from pbj_rules.store.listing_tables import LISTING, WORDS
+from pbj_rules.store.summaries import extract_columns
 from tests.store.conftest import quick_on
 
 NOW = datetime(2020, 4, 1, tzinfo=UTC)
@@ -150,3 +151,8 @@ def test_bad_arguments_are_refused(desk):
         with pytest.raises(InputError):
             desk.search(**{name: value})
     assert find(desk, limit=10**30) == []
+
+
+def test_an_auditor_is_listed_by_name_with_or_without_terms():
+    for auditor in ({"nama": "Siti"}, [{"nama": "Siti"}, {"nama": "Budi"}]):
+        assert extract_columns(CASE | {"sop": "registrasi-auditor", "pejabat": {"auditor": auditor}})["judul"] == "Siti"
