@@ -44,6 +44,7 @@ nav:
       - CHANGELOG.md
   - Staf:
       - staf/mulai.md
+      - staf/metode.md
       - staf/impor.md
       - staf/dari-ekspor.md
       - staf/nilai.md

@@ -188,7 +188,12 @@ def _values(case: Mapping[str, Any], decision: Decision | None) -> str:
     given.update(answers)
     shown = {name: value for name, value in given.items() if asked is None or name in asked}
     shown.update(settings)
-    for name in asked or ():
+    # A fact with `dari` is written under the name of its source.
+    if derived := {name for name in asked or () if name.startswith("paket.") and name not in given}:
+        shown |= {name: value for name, value in given.items() if name.startswith("paket.")}
+        papers = parts.get("isian", {}).items()
+        shown |= {f"isian.{paper}.{key}": value for paper, entries in papers for key, value in entries.items()}
+    for name in (asked or set()) - derived:
         if name == "tanggal":
             shown[name] = case["tanggal"]
         elif name not in shown:

@@ -60,6 +60,7 @@ def _told(package: Package) -> Iterator[Decided]:
             title, outcome = facts[0].judul, names.answer(branch.jika, facts[0].id, one.parameter)
         read = [(teller.title(name), names.value(value, teller.kind(name))) for name, value in one.fakta.items()]
         read += [(teller.title(name), teller.value(name, value)) for name, value in one.parameter.items()]
+        typed = (fact for fact in facts if not fact.dari)
         yield Decided(
             one,
             visit,
@@ -68,7 +69,7 @@ def _told(package: Package) -> Iterator[Decided]:
             tuple(read),
             teller.decision(one).get("penjelasan", ""),
             tuple(regulation.anomali[name] for name in one.anomali),
-            tuple((fact.id, visit) for fact in facts if fact.asal is Source.PACKAGE or fact.id in package.case.fakta),
+            tuple((fact.id, visit) for fact in typed if fact.asal is Source.PACKAGE or fact.id in package.case.fakta),
             tuple(
                 law
                 for law in package.result.perbedaan or ()

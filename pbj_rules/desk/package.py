@@ -20,6 +20,7 @@ from pbj_rules.documents.rendering import Rendered
 from pbj_rules.engine import Engine
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.evaluation.blacklist_excerpt import protect_answer
+from pbj_rules.evaluation.fallbacks import trim_case
 from pbj_rules.evaluation.question import Question
 from pbj_rules.explanation.short_names import ShortNames
 from pbj_rules.inputs.places import value_at
@@ -115,7 +116,8 @@ class Package:
     @cached_property
     def evaluated(self) -> Result:
         """Its result without the checks."""
-        return _result_of(self.office.engine, self.typed.ruled)
+        engine = self.office.engine
+        return _result_of(engine, trim_case(self.typed, engine.ruling(self.typed).regulation))
 
     @cached_property
     def faults(self) -> tuple[Problem, ...]:

@@ -30,7 +30,8 @@ def _read(request: Request, _: Asking, hukum: str = "") -> dict[str, Any]:
     office: Office = desk_of(request).office()
     own = office.engine.regulation
     laws = office.law_over(own, desk_of(request).now().date())
-    under = hukum == IN_FORCE and bool(laws)
+    is_national = request.path_params.get("name") not in (None, *own.sop)
+    under = (hukum == IN_FORCE or is_national) and bool(laws)
     regulation = office.engine.regulations[laws[0]] if under else own
     names = ShortNames(regulation, office.templates.fields.words)
     return {"hukum": IN_FORCE if under else "", "nasional": office.departures(regulation, laws), "names": names}

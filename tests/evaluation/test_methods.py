@@ -2,7 +2,7 @@
 
 import pytest
 
-from pbj_rules import Engine, EvaluationError, InputError, Office, RuleError, list_methods
+from pbj_rules import Engine, EvaluationError, InputError, Office, RuleError, list_methods, why_not
 from pbj_rules.evaluation.fallbacks import trim_case
 
 OFFICE = Office.open()
@@ -186,3 +186,12 @@ def test_procedure_joins_another_sop_at_a_row(tmp_path):
 def test_unknown_entry_row_is_refused(tmp_path):
     with pytest.raises(RuleError, match="pelaksanaan-kontrak/99"):
         _ = open_office(tmp_path, salah=OWN.format(name="salah", least=0, row=99)).engine
+
+
+@pytest.mark.parametrize(
+    ("more", "place"),
+    [({}, "paket.hps"), ({"penyedia": [{"nama": "CV Uji", "penawaran": {"harga": 55 * JUTA}}]}, "isian.kontrak.nilai")],
+)
+def test_why_not_changes_the_value_that_counts(more, place):
+    (way,) = why_not(OFFICE.engine, plan(DIRECT, pagu=90 * JUTA, hps=60 * JUTA) | more, f"{FORM}=kuitansi").ways
+    assert [(one.place, one.menjadi) for one in way.perubahan] == [(place, 50 * JUTA)]
