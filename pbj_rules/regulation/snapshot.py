@@ -17,7 +17,7 @@ from pbj_rules.errors import RuleError, reason_of
 from pbj_rules.inputs.formats import current_tag, parse_version
 from pbj_rules.regulation.library import Library
 from pbj_rules.regulation.model import Regulation
-from pbj_rules.support.resources import DEFAULT_REGULATION, HEAD_NAME, regulation_directories
+from pbj_rules.support.resources import DEFAULT_REGULATION, HEAD_NAME, list_files, regulation_directories
 
 __all__ = ["SHIPPED_FOLDER", "RuleSnapshot", "SnapshotLibrary", "read_rule_files", "read_shipped_rules"]
 
@@ -73,7 +73,11 @@ class RuleSnapshot:
 def read_rule_files(folder: Path) -> dict[str, bytes]:
     """Return the rule files and the law's text in a folder, with Unix line ends. Raises RuleError."""
     try:
-        files = (one for one in folder.iterdir() if one.suffix.lower() in (".yaml", ".yml") or one.name == "naskah.txt")
+        files = (
+            one
+            for one in list_files(folder, "*")
+            if one.suffix.lower() in (".yaml", ".yml") or one.name == "naskah.txt"
+        )
         return {file.name: file.read_bytes().replace(b"\r\n", b"\n") for file in files if file.is_file()}
     except OSError as error:
         message = f"berkas aturan tidak dapat dibaca: {reason_of(error)}"

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 from sqlalchemy import JSON, Column, Integer, LargeBinary, Table, select
 
-from pbj_rules import InputError, Office, back_up, restore
+from pbj_rules import Desk, InputError, Office, back_up, restore
 from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from pbj_rules.office.location import remember_store
@@ -217,13 +217,17 @@ def test_sql_ascii_database(postgresql):
     assert numbers_in(Office.open("baru").store) == numbers_in(Store("b"))
 
 
+def pin_rules(name):
+    return Desk.open("k").begin({"kasus": name, "sop": "prakualifikasi", "tanggal": "2020-04-01"}, "Staf").stored.rules
+
+
 def test_stray_files_are_harmless():
     write("k/aturan/parameter.yaml", b"parameter: [{id: kuorum_penawaran, nilai: 2}]")
-    version = Office.open("k").version
+    version, rules = Office.open("k").version, pin_rules("sebelum")
     hidden = ("aturan/._parameter.yaml", "isian/._bapp.yaml", "blok/~$kop.docx", "naskah/.sampah/bapp.docx")
     for name in ("surat.docx", "kasus.yaml", "lama.docx/a", "aturan/Thumbs.db", "aturan/parameter.yaml.bak", *hidden):
         write(f"k/{name}", b"\0\xff")
-    assert Office.open("k").version == version
+    assert (Office.open("k").version, pin_rules("sesudah")) == (version, rules)
     for name in ("naskah/Surat Bupati (1).docx", "blok/kop - Copy.docx"):
         write(f"k/{name}", b"\0\xff")
     assert Office.open("k").render(unnumbered("tender", "paket-1"), only=["bapp"])
