@@ -45,9 +45,10 @@ class Duties:
             number = next((step + 1 for step in steps_to(place)[2:3] if isinstance(step, int)), 1)
             return self.find_issuers(f"{name}.{number}")
         if part == "fakta":
-            # A case may also answer what only national law asks.
+            # Procedures share facts, so visited rows come first. A case may also answer what only national law asks.
+            visited = map(self.package.regulation.row, self.package.evaluated.jalur)
             rows = (row for rules in self._list_regulations() for row in rules.rows())
-            return self._find_askers(rows, name) or self.policy.lainnya
+            return self._find_askers(chain(visited, rows), name) or self.policy.lainnya
         return self._find_askers(self.package.regulation.rows(), f"{part}.{name}")
 
     def find_issuers(self, paper: str) -> tuple[str, ...]:
