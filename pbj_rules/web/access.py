@@ -86,7 +86,6 @@ class Entrance:
     def person(self, request: Request, key: str) -> Person | None:
         """Whom a request comes from."""
         if self.is_owners(key):
-            self.store.exists()  # raises in an outage, which a form would report as a wrong value
             return Person(self.owner)
         with self.store.reading() as kept:
             if key and (account := kept.people.with_key(key, self.now())):
