@@ -36,19 +36,20 @@ def run(options: argparse.Namespace, _office: Office) -> int:
     for note in done.notes:
         print(f"Catatan: {note}")
     if kind == "kantor":
-        _report_numbers(Office.open(options.folder))
+        _upgrade_store(Office.open(options.folder))
     return 0
 
 
-def _report_numbers(office: Office) -> None:
-    """Open the store, which migrates it, and print its duplicates. The folder is done even if that fails."""
+def _upgrade_store(office: Office) -> None:
+    """Migrate the store, pin its packages and print its duplicates. The folder is done even if that fails."""
     from pbj_rules.cli.series import read_report
 
     try:
+        office.pins.pin_release_packages()
         for warning in read_report(office).list_warnings():
             print(f"Catatan: {warning}.")
     except InputError as error:
-        print(f"Catatan: nomor ganda belum diperiksa: {error.problems[0]}")
+        print(f"Catatan: basis data belum dimutakhirkan atau diperiksa; ulangi perintah ini: {error.problems[0]}")
 
 
 def _detect_kind(name: str) -> Kind:

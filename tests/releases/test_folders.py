@@ -1,6 +1,8 @@
 """`pbj upgrade` migrates the rule, template and office folders of both releases."""
 
 import shutil
+import sqlite3
+from contextlib import closing
 from pathlib import Path
 
 import pytest
@@ -21,6 +23,14 @@ def edit(file, old, new):
     text = file.read_text(encoding="utf-8")
     assert old in text
     file.write_text(text.replace(old, new, 1), encoding="utf-8")
+
+
+def read_records(office):
+    """Return the rows that migrating an office's store must not change."""
+    with closing(sqlite3.connect(office / "berkas.sqlite")) as store:
+        tables = ("kasus", "terbit", "berkas", "riwayat", "tinjauan", "orang", "kunci")
+        numbers = sorted(store.execute("SELECT kantor, naskah, tahun, urut, kasus, tanggal FROM nomor"))
+        return numbers, [store.execute(f"SELECT * FROM {table}").fetchall() for table in tables]
 
 
 def read_tree(folder):
@@ -182,7 +192,7 @@ def test_office_keeps_its_store_and_reports_conflicts(second, capsys):
     assert "Anda dipertahankan" in capsys.readouterr().out
     assert "[hps.volume], desimal: 3" in (office / "isian.yaml").read_text(encoding="utf-8")
     assert (office / "naskah" / "spmk.docx").read_bytes() == (templates_directory() / "spmk.docx").read_bytes()
-    assert (office / "berkas.sqlite").read_bytes() == (HERE / "0be4d61" / "kantor" / "berkas.sqlite").read_bytes()
+    assert read_records(office) == read_records(HERE / "0be4d61" / "kantor")
     assert Office.open(office).templates.fields.is_amending("adendum-kontrak")
 
 
