@@ -24,7 +24,6 @@ from pbj_rules.regulation.snapshot import RuleSnapshot, SnapshotLibrary, read_sh
 from pbj_rules.store.tables import RULE_FILES
 from pbj_rules.support import resources
 from tests.desk.rule_edits import BROKEN, QUORUM, SEKDA, WHO, extend_template, load_tender, open_desk, set_rules
-from tests.trials import subset
 from tests.web.conftest import ADDRESS, KEY, create_app
 
 ROOT = Path(__file__).parents[2]
@@ -187,7 +186,7 @@ def test_pinned_check_on_a_removed_field_is_reported(desk, folder):
     assert "tidak dapat dijalankan" in connect(desk).get("/paket/1").text
 
 
-@pytest.mark.parametrize("opening", subset(["desk", "upgrade"], ["desk"]))
+@pytest.mark.parametrize("opening", ["desk", "upgrade"])
 def test_packages_of_a_release_are_pinned_to_its_rules_on_first_opening(tmp_path, opening):
     release = ROOT / "tests/releases/0be4d61"
     folder = shutil.copytree(release / "kantor", tmp_path / "kantor")
