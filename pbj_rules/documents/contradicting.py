@@ -38,9 +38,9 @@ class SkippedCheck:
 
 @frozen
 class Signers:
-    """Whom a paper names, as paths in its case.
+    """Whom a paper names.
 
-    ``absent``: officials who are out of office on its date. ``stand_ins``: pairs of a role and who fills it.
+    ``absent``: the paths of officials out of office on its date. ``stand_ins``: a template's name and its role.
     """
 
     absent: tuple[str, ...] = ()
@@ -98,7 +98,8 @@ def match_printed(
     found = (value_at(names, name) for name in read)
     printed = {_plain(value.key.removeprefix("disusun dari ")) for value in found if value is not None}
     signers = signers or Signers()
-    printed |= {key.replace(role, source) for role, source in signers.stand_ins for key in printed}
+    for alias, role in signers.stand_ins:
+        printed |= {f"pejabat.{role}{name.removeprefix(alias)}" for name in read if name.startswith(f"{alias}.")}
     return cache(partial(_is_printed, paper=paper, printed=printed, absent=signers.absent))
 
 

@@ -10,6 +10,7 @@ from pbj_rules.case.bids import choose_price, find_winner, rank_bidders
 from pbj_rules.case.model import Case
 from pbj_rules.case.terms import TEAM, Post, has_terms
 from pbj_rules.documents.contradicting import Signers
+from pbj_rules.documents.production import Production
 from pbj_rules.documents.profile import Profile
 from pbj_rules.errors import Problem
 from pbj_rules.fields.blanks import Blank, MissingList, Withheld
@@ -63,13 +64,16 @@ def describe_vacancy(post: Post, day: date, title: str) -> str:
     return f"tidak ada {title} yang menjabat pada {tanggal_panjang(day)}"
 
 
-def find_signers(case: Case, profile: Profile, day: object) -> Signers:
+def find_signers(case: Case, profile: Profile, paper: Production, day: object) -> Signers:
     """Return whom a paper of this date names, for matching it with failed checks."""
     terms = (one for post in profile.defaults.find_dated_posts(case).values() for one in post.terms)
-    stand_ins = profile.templates.definitions.roles.stand_ins
+    defined = profile.templates.definitions.roles
+    decided = profile.templates.fields.papers[paper.id].stated(paper.conclusions.decisions)
+    roles = {role: role for role in (*defined.stand_ins, "penetap")}
+    roles["pengesah"] = profile.pengesah.get(paper.id) or defined.head
     return Signers(
         tuple(one.place for one in terms if isinstance(day, date) and not one.first <= day <= one.last),
-        tuple((f"pejabat.{role}.", f"pejabat.{holder_of(case, profile, role, ())}.") for role in stand_ins),
+        tuple((name, holder_of(case, profile, role, decided)) for name, role in roles.items()),
     )
 
 

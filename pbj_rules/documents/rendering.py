@@ -153,7 +153,7 @@ def rendered_papers(
                     number = str(context["nomor"]) if "nomor" in template.variables else ""
                     stands = issuing.adopt(originals, values.letter(production, context["tanggal"]), number)
                 if final and not stands:
-                    read.append((production, template, find_signers(case, profile, context["tanggal"])))
+                    read.append((production, template, find_signers(case, profile, production, context["tanggal"])))
                 changed = {} if found else template.render(context)
             except TemplateFaultError as fault:
                 problems.append(_fault(file, fault))
@@ -179,7 +179,7 @@ def _issued(made: Rendered, issuing: Issuing, values: CaseValues, result: Result
     if issuing.source is None:
         return made
     letter = values.letter(made.production, made.context["tanggal"])
-    signers = find_signers(values.case, values.profile, made.context["tanggal"])
+    signers = find_signers(values.case, values.profile, made.production, made.context["tanggal"])
     reasons = reasons_of(result.pemeriksaan or (), made.production, made.compiled, values.profile.templates, signers)
     paper = issuing.issued(made.paper, letter, made.context["nomor"], reasons)
     return evolve(made, sealed=lambda: paper)

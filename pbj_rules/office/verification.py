@@ -32,7 +32,7 @@ _MIN_LIKENESS: Final = 0.5  # with a smaller share of equal paragraphs, a file o
 _BLANK: Final = b'<w:highlight w:val="yellow"/>'
 _HIDDEN: Final = "letak perubahannya hanya ditunjukkan kepada yang boleh membaca naskah ini"
 _NOT_KEPT: Final = (
-    "register memuat nomor untuk naskah ini, tetapi versi lama tidak menyimpan berkasnya: "
+    "register memuat nomor untuk kasus ini, tetapi versi lama tidak menyimpan berkasnya: "
     "tulisannya tidak dapat dibandingkan dengan yang terbit"
 )
 
@@ -86,7 +86,7 @@ class Verifier:
         with self.store.reading() as kept:
             lookup = Lookup(kept.numbers, read_property(opened.parts, "subject"))
             best = None if in_review else _find_original(lookup, opened, sealed, is_draft=is_draft)
-            has_number = best is None and lookup.has_number(sealed.naskah)
+            incomplete = best is None and bool(sealed.naskah) and lookup.lacks_papers()
         if best is not None:
             found = self._describe(opened.name, best)
             if reference is None or reference.case.kasus == best.match.paper.letter.case:
@@ -94,7 +94,7 @@ class Verifier:
             reason = f"naskah ini bukan milik kasus `{reference.case.kasus}`"
             return _add_reason(evolve(found, putusan="berubah", terbukti=False), reason)
         found = verify_opened(opened, reference) if reference else sealed
-        if has_number and not is_draft and is_first_release(opened):
+        if incomplete and not is_draft and is_first_release(opened):
             return _add_reason(evolve(found, catatan_kantor="tidak-tersimpan"), _NOT_KEPT)
         if reference is None:  # anyone can compute a seal
             found = evolve(found, putusan="berubah" if found.putusan == "berubah" else "bukan-naskah", terbukti=False)

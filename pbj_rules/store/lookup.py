@@ -10,7 +10,7 @@ from sqlalchemy import ColumnElement, Connection, select
 
 from pbj_rules.documents.letters import IssuedPaper, find_successor
 from pbj_rules.store.numbers import Numbering
-from pbj_rules.store.tables import CASES, FILES, ISSUED, NUMBERS
+from pbj_rules.store.tables import CASES, FILES, ISSUED
 
 __all__ = ["Lookup", "Match", "find_package"]
 
@@ -46,9 +46,10 @@ class Lookup:
         """Return the case's papers of a kind."""
         return self._find(CASES.c.nama == self.case, ISSUED.c.naskah == kind)
 
-    def has_number(self, kind: str) -> bool:
-        """Return whether the register gave the case a number for a kind of paper."""
-        return bool(self.numbers.given(CASES.c.nama == self.case, NUMBERS.c.naskah == kind))
+    def lacks_papers(self) -> bool:
+        """Return whether the register numbered papers of the case without keeping them."""
+        kept = {one.letter.place for one in self.numbers.issued(CASES.c.nama == self.case)}
+        return any(one.letter.place not in kept for one in self.numbers.given(CASES.c.nama == self.case))
 
     def _find(self, *conditions: ColumnElement[bool]) -> list[Match]:
         query = select(ISSUED.c.id, ISSUED.c.kasus).join(CASES).where(*conditions)

@@ -104,3 +104,8 @@ def test_the_profile_has_terms_and_typed_details_stay_with_the_first_holder(tmp_
     prepared = prepare({"pejabat.ppk.nip": "1" * 18}, Office.open(tmp_path))
     assert prepared.form("hps").values["pejabat.ppk[1].nip"].value == "1" * 18
     assert prepared.form("sppbj").values["pejabat.ppk[2].nip"].value == NEW["nip"]
+
+
+def test_a_conflict_of_whoever_appoints_the_winner_touches_their_paper():
+    prepared = prepare({"paket.pagu": 200 * 10**9, "pejabat.pokja": TEAM[:3], "pejabat.pa": {**NEW, **TEAM[1]}})
+    assert "ppk-anggota-pokja" in {one.id for one in prepared.form("ba-penetapan-pemenang").findings}

@@ -74,6 +74,13 @@ def test_final_papers_are_adopted(old):
     assert list_issued() == set(before.values())
 
 
+def test_an_old_final_is_not_called_unissued_before_it_is_adopted(old):
+    office, files = Office.open(register="register.sqlite"), sorted((old / "terbit").glob("*.docx"))
+    assert {(one.putusan, one.catatan_kantor) for one in map(office.verify, files)} == {("asli", "tidak-tersimpan")}
+    issue("terbit")
+    assert {office.verify(file).catatan_kantor for file in files} == {"terbit"}
+
+
 def test_final_papers_in_a_zip_are_adopted(old):
     shutil.make_archive("zip/paket-lama", "zip", "terbit")
     issue("zip", "--zip")

@@ -108,7 +108,7 @@ def test_an_issued_paper_stays_as_it_left(program: TestClient) -> None:
     assert [paper["keadaan"] for paper in papers if paper["id"] == ready] == ["terbit"]
     issued = program.get(f"{address}/naskah/{ready}.docx").content
     left = program.patch(address, json={"fakta": None}).json()["naskah"]
-    assert ready not in {paper["id"] for paper in left}
+    assert [paper["keadaan"] for paper in left if paper["id"] == ready] == ["terbit"]
     assert program.get(f"{address}/naskah/{ready}.docx").content == issued
     assert program.get(f"{address}/naskah/{ready}.docx?konsep=true").status_code == 404
     assert program.post(f"{address}/naskah/{ready}/terbit").status_code == 404

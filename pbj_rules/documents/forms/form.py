@@ -100,7 +100,7 @@ def form_of(case: Case, result: Result, profile: Profile, regulation: Regulation
     """The form of a paper, as `render_papers` has its name. Raises InputError as that does."""
     made = ready_paper(case, result, profile, paper)
     origins = Origins(case, profile, made.production, made.context["tanggal"])
-    signers = find_signers(case, profile, origins.day)
+    signers = find_signers(case, profile, made.production, origins.day)
     binder, printed = Binder(origins, made.context), list[Bound]()
     printouts = {part.name: FormPrintout(part.sites, binder, printed) for part in made.compiled.parts}
     pages = made.pages(printouts)
