@@ -1220,25 +1220,25 @@ pemeriksaan:
   - id: pengadaan-langsung-di-atas-batas
     tingkat: salah
     dasar: [pasal-38-3, pasal-41-3]
-    bila: (paket.metode = pengadaan-langsung atau metode_disebut = pengadaan-langsung) dan paket.hps > batas_pengadaan_langsung
+    bila: (ada paket.metode dan paket.metode = pengadaan-langsung atau ada metode_disebut dan metode_disebut = pengadaan-langsung) dan paket.hps > batas_pengadaan_langsung
     pesan: "Pengadaan langsung untuk nilai {paket.hps}, padahal paling banyak {batas_pengadaan_langsung}."
   - id: metode-bukan-untuk-jenis-ini
     tingkat: salah
     dasar: [pasal-41]
     temuan:
-      - bila: tidak ada paket.metode dan (metode_disebut = seleksi dan paket.jenis != konsultansi atau metode_disebut salah satu dari [tender, tender-cepat] dan paket.jenis = konsultansi)
+      - bila: tidak ada paket.metode dan ada metode_disebut dan (metode_disebut = seleksi dan paket.jenis != konsultansi atau metode_disebut salah satu dari [tender, tender-cepat] dan paket.jenis = konsultansi)
         pesan: "Metode \"{paket.metode_pemilihan}\" bukan untuk {paket.jenis}: seleksi untuk jasa konsultansi, tender untuk yang lain."
-      - bila: paket.metode = seleksi dan paket.jenis != konsultansi atau paket.metode salah satu dari [tender, tender-cepat] dan paket.jenis = konsultansi
+      - bila: ada paket.metode dan (paket.metode = seleksi dan paket.jenis != konsultansi atau paket.metode salah satu dari [tender, tender-cepat] dan paket.jenis = konsultansi)
         pesan: "Metode {paket.metode} bukan untuk {paket.jenis}: seleksi untuk jasa konsultansi, tender untuk yang lain."
   - id: metode-lain-dari-yang-dijalani
     tingkat: salah
     dasar: [satu-metode]
     temuan:
-      - bila: paket.metode != metode_disebut
+      - bila: ada paket.metode dan ada metode_disebut dan paket.metode != metode_disebut
         pesan: "Paket ini dijalankan sebagai {paket.metode}, tetapi metode pemilihannya tertulis \"{paket.metode_pemilihan}\". Ubah paket.metode menjadi {metode_disebut}, atau perbaiki tulisan itu."
       - bila: tidak ada paket.metode dan metode_disebut != tender dan metode_disebut != seleksi
         bertanya: true
-        pesan: "Metode pemilihan tertulis \"{paket.metode_pemilihan}\", tetapi paket ini dijalankan sebagai tender/seleksi. Isi paket.metode dengan {metode_disebut} dan mulai dari SOP proses-utama."
+        pesan: "Metode pemilihan tertulis \"{paket.metode_pemilihan}\", tetapi paket ini dijalankan sebagai tender/seleksi. Isi paket.metode dengan {metode_disebut}, agar prosedur dan naskahnya mengikuti metode itu."
         seharusnya: {paket.metode: metode_disebut}
   - id: metode-evaluasi-bukan-untuk-jenis-ini
     tingkat: salah

@@ -4,14 +4,14 @@
 
 rujukan:
   - id: metode-nasional
-    sop: [proses-utama, persiapan-pemilihan, prakualifikasi, tender-seleksi]
+    sop: [proses-utama, persiapan-pengadaan, persiapan-pemilihan, prakualifikasi, tender-seleksi]
     fakta: paket.metode
     nilai: [tender-cepat, pengadaan-langsung, penunjukan-langsung, e-purchasing, swakelola, lainnya]
     pesan: Perbup tidak mengatur prosedur metode `{nilai}`
     cadangan: metode-tanpa-prosedur
 
   - id: tahap-di-luar-tender
-    sop: [persiapan-pengadaan, pelaksanaan-kontrak]
+    sop: [pelaksanaan-kontrak]
     fakta: paket.metode
     nilai: [tender-cepat, pengadaan-langsung, penunjukan-langsung, e-purchasing, swakelola, lainnya]
     pesan: >-

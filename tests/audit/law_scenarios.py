@@ -44,8 +44,9 @@ def scenarios_under(law: str, engine: Engine) -> Scenarios:
     cases = {}
     for path in cases_in(samples_directory()):
         case = engine.read(path)
-        if case.regulasi in older:
-            answers = case.fakta if case.regulasi == law else {**NOTHING_BESIDES, **case.fakta}
+        named = engine.ruling(case).regulation.id
+        if named in older:
+            answers = case.fakta if named == law else {**NOTHING_BESIDES, **case.fakta}
             asked = {name: one for name, one in answers.items() if name in regulation.fakta}
             cases[f"{path.parent.name}/{path.stem}"] = evolve(case, regulasi=law, fakta=asked)
     return Scenarios.from_cases(cases, regulation)

@@ -276,9 +276,12 @@ def place(regulation: Regulation, row: Row, number: int) -> tuple[Row, int, Deci
     ),
 )
 def test_the_shipped_layers_leave_nothing_open(layer: str, size: tuple[int, int]) -> None:
+    """``size``: the decisions and rows in the SOPs of the Perbup; the national SOPs come on top."""
     _, proof = proved(rules_directory() / layer)
     assert proof.tuntas
-    assert (proof.keputusan, proof.baris) == size
+    engine = Engine.default()
+    national = [row for row in engine.regulations[layer].rows() if row.sop not in engine.regulation.sop]
+    assert (proof.keputusan - sum(len(row.keputusan) for row in national), proof.baris - len(national)) == size
 
 
 def test_what_a_layer_settles_is_no_longer_open_in_the_wording(

@@ -362,7 +362,7 @@
   salah: {kasus: konsultansi, ubah: {paket.metode_pemilihan: 'Tender, prakualifikasi, kualitas dan biaya'}}
   boleh: {kasus: konsultansi, ubah: {paket.metode_pemilihan: Penunjukan Langsung}, karena: penunjukan langsung berlaku bagi semua jenis}
 - pemeriksaan: metode-lain-dari-yang-dijalani
-  salah: {kasus: konsultansi, ubah: {paket.metode: seleksi, paket.metode_pemilihan: Penunjukan Langsung}}
+  salah: {kasus: konsultansi, ubah: {paket.metode_pemilihan: Penunjukan Langsung}}
   boleh: {kasus: konsultansi, ubah: {paket.metode: seleksi}, karena: keduanya menyebut seleksi}
 - pemeriksaan: metode-evaluasi-bukan-untuk-jenis-ini
   salah: {kasus: konsultansi, ubah: {isian.penetapan-metode.metode_evaluasi: Harga terendah}}

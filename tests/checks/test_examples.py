@@ -66,7 +66,9 @@ def test_every_check_has_an_example() -> None:
 
 def test_no_sample_is_wrong() -> None:
     cases = [OFFICE.engine.read(file) for file in cases_in(samples_directory())]
-    assert [(case.kasus, one.pesan) for case in cases for one in OFFICE.check(case) if one.tingkat == "salah"] == []
+    wrong = {(case.kasus, one.id) for case in cases for one in OFFICE.check(case) if one.tingkat == "salah"}
+    unfit = ("rencana-seleksi-barang-500-juta", "rencana-tender-konsultansi-500-juta")  # they show just that
+    assert wrong == {(name, "metode-bukan-untuk-jenis-ini") for name in unfit}
 
 
 # Without them another price of the same bid counts, what is left to pay, or the day that the SPPBJ then computes.

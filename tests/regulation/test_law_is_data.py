@@ -15,6 +15,7 @@ FORMAT_KEYS = {"penyedia", "peserta", "pokja", "kelompok-kerja"}
 # By file name, so that moving a module does not change this list.
 EXCEPTIONS = {
     ("parts.py", "hps"): "the amount `paket.hps`, not the paper",
+    ("parts.py", "bentuk-kontrak"): "the field `paket.bentuk_kontrak`, not the decision",
     ("bundling.py", "hps"): "the amount `paket.hps`, not the paper",
     ("case_reader.py", "pa-kpa"): "the case format accepts `pa` and `kpa` for this role",
     ("letters.py", "auditor"): "identifies a case in stored registers, so it must not be configurable",
