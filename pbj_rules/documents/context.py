@@ -16,7 +16,7 @@ from attrs import asdict, define, field, frozen
 from pbj_rules.case.model import Case
 from pbj_rules.documents.letters import Letter, Package
 from pbj_rules.documents.numbering import paper_number, running_number
-from pbj_rules.documents.parties import appointed, bidders, officials
+from pbj_rules.documents.parties import appointed, bidders, blank_bidder, officials
 from pbj_rules.documents.production import Production
 from pbj_rules.documents.profile import Letterhead, Profile
 from pbj_rules.errors import Problem
@@ -174,6 +174,8 @@ class CaseValues:
         wanted = {*read, *(name.partition(".")[0] for one in derived for name in one.looks_at)}
         if "berkas_terdahulu" in wanted or self.numbers is not None:  # which take note of all that came before
             made["berkas_terdahulu"] = self._enclosures()
+        if "peserta_ini" in wanted:
+            made["peserta_ini"] = self._find_bidder(everywhere["peserta"], self._production.number)
         shared = [name for name in self.fields.shared if name in read and name not in made]
         for name in sorted(wanted - made.keys()):
             if name in self.fields.shared:
@@ -183,6 +185,13 @@ class CaseValues:
         self._follow(derived, made, made, paper, self._production.number)
         made |= {name: self._shared(name, printed=True) for name in shared}
         return made
+
+    def _find_bidder(self, rows: Sequence[dict[str, Any]], number: int) -> dict[str, Any]:
+        """Return the n-th firm for the n-th paper of a kind, so that a later firm changes no earlier paper."""
+        if number <= len(self.case.penyedia):
+            return rows[number - 1]
+        prices = self.profile.templates.definitions.prices
+        return self._once(("peserta", number), lambda filler: blank_bidder(filler, prices, number))
 
     def _read_source(self, paper: str, number: int) -> Mapping[str, Any]:
         """A paper as an amending one reads it. Its other values may depend on that amendment, so they wait."""
@@ -401,10 +410,18 @@ class CaseValues:
         stood, declared = self._production.conclusions, self._declared
         return {
             "keputusan": {key_of(one): stood.decisions.get(one) for one in (*declared.decisions, *declared.possible)},
+            "pasal": {key_of(one): self._cite_article(one) for one in (*declared.decisions, *declared.possible)},
             "fakta": self._known("fakta", declared.facts, stood.facts),
             "parameter": self._known("parameter", declared.parameters, stood.parameters),
             "hasil": self._known("hasil", declared.outcomes, stood.outcomes),
         }
+
+    def _cite_article(self, name: str) -> str | None:
+        """Return the article of national law behind a decision, else its row."""
+        decision = self._production.conclusions.standing.get(name)
+        if decision is None:
+            return None
+        return decision.sumber.pasal if decision.sumber is not None else decision.baris
 
     def _known(self, of: str, names: tuple[str, ...], values: Mapping[str, Any]) -> dict[str, Any]:
         found: dict[str, Any] = {}

@@ -19,7 +19,16 @@ from pbj_rules.fields.definitions import Definitions, Prices, Roles
 from pbj_rules.fields.filling import Filler
 from pbj_rules.values.formatting import tanggal_panjang
 
-__all__ = ["appointed", "bidders", "describe_vacancy", "find_signers", "head_of", "holder_of", "officials"]
+__all__ = [
+    "appointed",
+    "bidders",
+    "blank_bidder",
+    "describe_vacancy",
+    "find_signers",
+    "head_of",
+    "holder_of",
+    "officials",
+]
 
 _PATH: Final = "penyedia"
 
@@ -139,7 +148,7 @@ def bidders(case: Case, filler: Filler, usual: Mapping[str, Any], definitions: D
     if not case.penyedia:
         missing = filler.missing_rows(BIDDERS, _PATH, "peserta")
         applicant = _conclude(definitions.prices, missing.row)
-        winner = _conclude(definitions.prices, filler.record(BIDDERS, None, f"{_PATH}[1]"))
+        winner = blank_bidder(filler, definitions.prices, 1)
         every = dict.fromkeys(("peserta", "peserta_pembuktian", "penawar"), missing)
         return {**every, "pemenang": winner, "pemohon": applicant, "cadangan": []}
     rows = [
@@ -154,6 +163,11 @@ def bidders(case: Case, filler: Filler, usual: Mapping[str, Any], definitions: D
             _withhold_price(row)
     # The applicant of a registration is the first of the bidders.
     return {"peserta": rows, "pemohon": rows[0], **_sorted(case, filler, rows, definitions)}
+
+
+def blank_bidder(filler: Filler, prices: Prices, number: int) -> dict[str, Any]:
+    """Return the blanks of a firm that the case does not list yet."""
+    return _conclude(prices, filler.record(BIDDERS, None, f"{_PATH}[{number}]"))
 
 
 def _sorted(case: Case, filler: Filler, rows: list[dict[str, Any]], definitions: Definitions) -> dict[str, Any]:

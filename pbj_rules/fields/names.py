@@ -84,6 +84,8 @@ def given_to(fields: Fields, declared: PaperFields) -> dict[str, Meaning]:
                 **_ruled("keputusan", declared.possible, "teks", required=False).names,
             }
         ),
+        "pasal": _ruled("keputusan", (*declared.decisions, *declared.possible), "teks"),
+        "peserta_ini": _of_case(fields)["pemohon"],
         "fakta": _ruled("fakta", declared.facts),
         "parameter": _ruled("parameter", declared.parameters),
         "hasil": _ruled("hasil", declared.outcomes),
