@@ -17,8 +17,6 @@ isian:
   retensi: {judul: retensi yang ditahan, tipe: rupiah}
   retensi_dibayarkan: {judul: retensi yang dibayarkan kembali, tipe: rupiah}
   denda: {judul: denda keterlambatan, tipe: rupiah}
-  ppn: {judul: PPN yang dipungut, tipe: rupiah}
-  pph: {judul: PPh yang dipungut, tipe: rupiah}
   diterima: {judul: jumlah yang diterima penyedia, tipe: rupiah}
   lampiran:
     judul: lampiran yang ada
@@ -34,6 +32,8 @@ turunan:
   pemeriksaan_tanggal: {ambil: {dari: sebelumnya.ba_pemeriksaan_termin, kolom: tanggal}}
   bast_nomor: {ambil: {dari: sebelumnya.bast, kolom: nomor}}
   bast_tanggal: {ambil: {dari: sebelumnya.bast, kolom: tanggal}}
+  bast_akhir_nomor: {ambil: {dari: sebelumnya.bast_akhir, kolom: nomor}}
+  bast_akhir_tanggal: {ambil: {dari: sebelumnya.bast_akhir, kolom: tanggal}}
   # Tanpa pemeriksaan, kemajuan hanya diketahui dari serah terima atas kontrak yang dibayar sekaligus.
   banyak_bast: {banyak: {dari: sebelumnya.bast}}
   kemajuan_serah_terima: {menurut: {nilai: banyak_bast, sejak: {"1": 100}}}
@@ -63,9 +63,9 @@ turunan:
   retensi_dilepas: {jumlah: {dari: sebelumnya.ba_pembayaran, kolom: retensi_dibayarkan}}
   retensi_dibayarkan: {hitung: {tambah: [retensi_ditahan], kurang: [retensi_dilepas], kali: [tinggal_retensi]}}
   jumlah_pembayaran: {hitung: {tambah: [bruto, retensi_dibayarkan], kurang: [potongan_uang_muka, retensi]}}
-  ppn: {hitung: {tambah: [jumlah_pembayaran], kali: [kontrak.ppn], bagi: [kontrak.nilai]}}
-  dasar_pajak: {judul: dasar pengenaan pajak, hitung: {tambah: [jumlah_pembayaran], kurang: [ppn]}}
-  pph: {hitung: {tambah: [dasar_pajak], kali: [kontrak.pph_persen], bagi: [100]}}
+  tanggal_penyerahan: {pakai: {yang_ada: [bast_tanggal, tanggal]}}
+  ppn_menurut_kontrak: {pakai: {yang_ada: [1]}}
+  pajak: {sertakan: pajak}
   denda_seluruhnya: {jumlah: {dari: sebelumnya.perhitungan_denda, kolom: jumlah}}
   denda_dipotong: {jumlah: {dari: sebelumnya.ba_pembayaran, kolom: denda}}
   denda: {hitung: {tambah: [denda_seluruhnya], kurang: [denda_dipotong]}}

@@ -7,6 +7,10 @@ pelengkap:
 kop: perangkat-daerah
 isian:
   permohonan: {judul: nomor dan tanggal surat permohonan uang muka, tipe: teks}
+  # Ditanyakan bila kontrak.jaminan tidak memuat jaminan uang muka.
+  jaminan_nomor: {judul: nomor jaminan uang muka, tipe: teks}
+  jaminan_penerbit: {judul: penerbit jaminan uang muka, tipe: teks}
+  jaminan_nilai: {judul: nilai jaminan uang muka, tipe: rupiah}
   rencana:
     judul: rencana penggunaan uang muka
     tipe: daftar
@@ -14,15 +18,14 @@ isian:
       uraian: {judul: penggunaan, tipe: paragraf}
       jumlah: {judul: jumlah penggunaan, tipe: rupiah}
   nilai: {judul: nilai uang muka, tipe: rupiah}
-  ppn: {judul: PPN yang dipungut, tipe: rupiah}
-  pph: {judul: PPh yang dipungut, tipe: rupiah}
   diterima: {judul: jumlah yang diterima penyedia, tipe: rupiah}
   pengembalian: {judul: cara pengembalian uang muka, tipe: paragraf, wajib: false}
 turunan:
   nilai: {pakai: {yang_ada: [kontrak.uang_muka]}}
-  ppn: {hitung: {tambah: [nilai], kali: [kontrak.ppn], bagi: [kontrak.nilai]}}
-  dasar_pajak: {judul: dasar pengenaan pajak, hitung: {tambah: [nilai], kurang: [ppn]}}
-  pph: {hitung: {tambah: [dasar_pajak], kali: [kontrak.pph_persen], bagi: [100]}}
+  jumlah_pembayaran: {pakai: {yang_ada: [nilai]}}
+  tanggal_penyerahan: {pakai: {yang_ada: [tanggal]}}
+  ppn_menurut_kontrak: {pakai: {yang_ada: [1]}}
+  pajak: {sertakan: pajak}
   diterima: {hitung: {tambah: [nilai], kurang: [ppn, pph]}}
   jumlah_rencana: {jumlah: {dari: rencana, kolom: jumlah}}
   jaminan_uang_muka: {saring: {dari: kontrak.jaminan, kolom: jenis, sama: [uang muka]}}

@@ -361,7 +361,9 @@ def entry_at(entries: tuple[Entry, ...], name: str) -> Entry | None:
 
 
 # Many bidders and packages rightly have none of these, so that a paper that prints them leaves no blank.
-_WITHOUT_BLANK: Final = ("alasan", "harga_terkoreksi", "harga_negosiasi", "gugur", *LATER_FIELDS)
+_WITHOUT_BLANK: Final = {"alasan", "harga_terkoreksi", "harga_negosiasi", "gugur", *LATER_FIELDS} - {
+    "konsultansi_konstruksi"  # decides a tax, so it is asked
+}
 
 
 def _entries_in(part: shapes.Record) -> tuple[Entry, ...]:

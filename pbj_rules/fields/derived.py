@@ -13,6 +13,7 @@ from typing import Any
 from attrs import evolve
 
 from pbj_rules.fields.blanks import Blank, MissingList
+from pbj_rules.fields.decision_table import DecisionTable
 from pbj_rules.fields.meanings import Items, Meaning, Parts, columns_of, meaning_at
 from pbj_rules.fields.ways import NAME, WAYS, Picked, Values, Way, is_known, list_rows, look_up
 from pbj_rules.inputs import Node, shapes
@@ -142,7 +143,7 @@ class Named(shapes.MapOf):
         return values if values is shapes.INVALID else tuple(values.values())
 
 
-_WAYS = {**WAYS, "setiap": Made(Each)}
+_WAYS = {**WAYS, "tabel": Made(DecisionTable), "setiap": Made(Each)}
 # By what rows are picked: exactly one of these is written.
 _PICKS = {"ada": "present", "kosong": "absent", "sama": "equal", "selain": "other", "seperti": "alike"}
 

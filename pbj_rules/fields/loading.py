@@ -6,7 +6,7 @@ found right is kept between runs.
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from functools import lru_cache
 from pathlib import Path
 from typing import Any, Final, TypeVar
@@ -15,6 +15,7 @@ from attrs import evolve
 
 from pbj_rules.errors import InputError, Problem, collect_problems
 from pbj_rules.fields.declared import Fields, PaperFields
+from pbj_rules.fields.includes import expand_includes
 from pbj_rules.inputs import Node, merge_nodes, read_file, shapes
 from pbj_rules.inputs.declarations import Made
 from pbj_rules.inputs.formats import KEY, old_folder, read_versioned
@@ -24,6 +25,7 @@ from pbj_rules.support.resources import FIELDS, OWN_TEMPLATES, list_files, templ
 __all__ = ["read_fields"]
 
 _Declared = TypeVar("_Declared", Fields, PaperFields)
+_PARTS: Final = "isian/bagian"
 # Keys that only the first release wrote.
 _OBSOLETE: Final = {Fields: {"kasus"}, PaperFields: {"dari", "bersama"}}
 
@@ -41,18 +43,25 @@ def read_fields(folder: Path, own: Path | None = None) -> Fields:
         papers[file.stem] = (*papers.get(file.stem, ()), file)
     own_files = {} if own is None else template_paths(own / OWN_TEMPLATES)
     bare = tuple(file for name, file in own_files.items() if name not in papers)
-    files = [*common, *(file for layers in papers.values() for file in layers)]
+    # An office's paper may include a part that its older template folder lacks.
+    base = folder if (folder / _PARTS).is_dir() else templates_directory()
+    parts = tuple(file for home in (base, *homes[1:]) for file in list_files(home / _PARTS, "*.yaml"))
+    files = [*common, *parts, *(file for layers in papers.values() for file in layers)]
     key = make_key([b"isian", *files, *(str(file).encode() for file in bare)])  # empty if one cannot be read
     kept = _kept if key else _kept.__wrapped__
-    return kept(key, tuple(common), tuple(papers.items()), bare)
+    return kept(key, tuple(common), tuple(papers.items()), bare, parts)
 
 
 @lru_cache(maxsize=32)
 def _kept(
-    key: str, common: tuple[Path, ...], papers: tuple[tuple[str, tuple[Path, ...]], ...], bare: tuple[Path, ...]
+    key: str,
+    common: tuple[Path, ...],
+    papers: tuple[tuple[str, tuple[Path, ...]], ...],
+    bare: tuple[Path, ...],
+    parts: tuple[Path, ...],
 ) -> Fields:
     """The fields of files, as the cache has them under ``key``, else read; ``bare``: templates without any."""
-    fields = get_or_build(key, lambda: _made(common, papers, bare))
+    fields = get_or_build(key, lambda: _made(common, papers, bare, parts))
     folder = common[0].parent
     if folder != templates_directory() and KEY not in read_file(common[0], cached=True).value:
         import logging  # commands start without it
@@ -62,13 +71,19 @@ def _kept(
     return fields
 
 
-def _made(common: tuple[Path, ...], papers: tuple[tuple[str, tuple[Path, ...]], ...], bare: tuple[Path, ...]) -> Fields:
+def _made(
+    common: tuple[Path, ...],
+    papers: tuple[tuple[str, tuple[Path, ...]], ...],
+    bare: tuple[Path, ...],
+    parts: tuple[Path, ...],
+) -> Fields:
     # A program that finds the fields in the cache needs none of what checks them.
     from pbj_rules.fields.checks import unknown_names
 
     problems: list[Problem] = []
-    declared = _read(Fields, common, problems)
-    made = {name: _read(PaperFields, files, problems) for name, files in papers}
+    included = _read_parts(parts)
+    declared = _read(Fields, common, included, problems)
+    made = {name: _read(PaperFields, files, included, problems) for name, files in papers}
     if problems:
         raise InputError([one for one in problems if one.kode.startswith("format-")][:1] or problems)
     made |= {file.stem: PaperFields(id=file.stem, file=str(file)) for file in bare}
@@ -78,7 +93,21 @@ def _made(common: tuple[Path, ...], papers: tuple[tuple[str, tuple[Path, ...]], 
     return fields
 
 
-def _read(of: type[_Declared], files: Iterable[Path], problems: list[Problem]) -> _Declared:
+def _read_parts(files: Iterable[Path]) -> dict[str, Node]:
+    """Return the parts that field files may include, an office's merged over the shipped ones. Raises InputError."""
+    parts: dict[str, Node] = {}
+    problems: list[Problem] = []
+    for file in files:
+        node = read_versioned(file, "templat").in_file(str(file))
+        parts[file.stem] = merge_nodes(parts[file.stem], node, str(file), problems) if file.stem in parts else node
+    for part in parts.values():  # here, so that a fault is reported once and not for every paper
+        problems += shapes.read_shape(Made(PaperFields), expand_includes(part, parts, part.file), part.file)[1]
+    if problems:
+        raise InputError(problems)
+    return parts
+
+
+def _read(of: type[_Declared], files: Iterable[Path], parts: Mapping[str, Node], problems: list[Problem]) -> _Declared:
     """What files declare, each laid over the one before; their faults are noted."""
     node: Node | None = None
     value: Any = shapes.INVALID
@@ -87,6 +116,7 @@ def _read(of: type[_Declared], files: Iterable[Path], problems: list[Problem]) -
             upper = read_versioned(file, "templat").in_file(str(file))
             if isinstance(upper.value, dict) and upper.value.keys() & _OBSOLETE[of]:
                 raise InputError([old_folder(file.parent if of is Fields else file.parent.parent, "templat")])
+            upper = expand_includes(upper, parts, str(file))
             node = upper if node is None else merge_nodes(node, upper, str(file), problems)
         assert node is not None  # there is at least one
         value, found = shapes.read_shape(Made(of), node, str(file))

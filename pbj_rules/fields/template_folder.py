@@ -129,7 +129,8 @@ class TemplateFolder:
     def field_files(self) -> tuple[Path, ...]:
         """The files that declare the fields and definitions."""
         homes = (self._declaring, *(() if self.own is None else (self.own,)))
-        fields = (file for home in homes for at in (FIELDS, "isian/*.yaml") for file in list_files(home, at))
+        patterns = (FIELDS, "isian/*.yaml", "isian/bagian/*.yaml")
+        fields = (file for home in homes for at in patterns for file in list_files(home, at))
         return (*fields, *self._definition_files)
 
     @property

@@ -26,7 +26,21 @@ from pbj_rules.support.records import frozen
 from pbj_rules.values.formatting import angka, tanggal_panjang
 from pbj_rules.values.quantities import quantity_amount, quantity_unit
 
-__all__ = ["NAME", "NUMBERS", "WAYS", "Picked", "Sparse", "Use", "Values", "Way", "is_known", "list_rows", "look_up"]
+__all__ = [
+    "NAME",
+    "NUMBERS",
+    "NUMBER_OR_TEXT",
+    "WAYS",
+    "Picked",
+    "Sparse",
+    "Use",
+    "Values",
+    "Way",
+    "Worded",
+    "is_known",
+    "list_rows",
+    "look_up",
+]
 
 Values: TypeAlias = Mapping[str, Any]
 Term: TypeAlias = str | int
@@ -86,7 +100,7 @@ _TERMS: Final = TupleOf(_TERM)
 _VALUES: Final = TupleOf(
     shapes.Either(lambda node: Flag() if isinstance(node.value, bool) else Text(), (Flag(), Text())), 1
 )
-_TOLD: Final = shapes.Either(
+NUMBER_OR_TEXT: Final = shapes.Either(
     lambda node: Text() if isinstance(node.value, str) and not shapes.Number.is_one(node.value) else shapes.Number(),
     (shapes.Number(), Text()),
 )
@@ -300,9 +314,9 @@ class Looked(Way):
     """
 
     name: str = key(NAME, name="nilai", looks_at="nilai")
-    exact: Mapping[str, Any] = key(MapOf(_TOLD), default={}, name="isi")
-    since: Mapping[str, Any] = key(MapOf(_TOLD, _START), default={}, name="sejak")
-    rest: Any = key(_TOLD, default=None, name="lain")
+    exact: Mapping[str, Any] = key(MapOf(NUMBER_OR_TEXT), default={}, name="isi")
+    since: Mapping[str, Any] = key(MapOf(NUMBER_OR_TEXT, _START), default={}, name="sejak")
+    rest: Any = key(NUMBER_OR_TEXT, default=None, name="lain")
 
     def value(self, known: Values) -> Any:
         value = look_up(known, self.name)

@@ -1,0 +1,51 @@
+"""Expands ``{sertakan: name}`` among derived values to the entries and derived values of ``isian/bagian/name.yaml``."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from pbj_rules.errors import InputError, Problem
+from pbj_rules.inputs import Node
+from pbj_rules.inputs.shapes import nearest
+
+__all__ = ["expand_includes"]
+
+
+def expand_includes(node: Node, parts: Mapping[str, Node], file: str | None) -> Node:
+    """Return a field file with its parts written out; its own names win. Raises InputError for an unknown part."""
+    if not isinstance(node.value, dict):
+        return node
+    sections = dict(node.value)
+    if shared := _list_children(node, "bersama"):
+        expanded = {name: expand_includes(one, parts, file) for name, one in shared.items()}
+        sections["bersama"] = _with_value(sections["bersama"], expanded)
+    own, entries, derived = _list_children(node, "turunan"), dict[str, Node](), dict[str, Node]()
+    for name, one in own.items():
+        if not isinstance(one.value, dict) or one.value.keys() != {"sertakan"}:
+            derived[name] = one
+            continue
+        wanted = str(one.value["sertakan"].plain())
+        if wanted not in parts:
+            message = f"bagian `{wanted}` tidak ada dalam isian/bagian/, atau menyertakan dirinya sendiri"
+            raise InputError([Problem(message, file, one.line, f"turunan.{name}", remedy=nearest(wanted, parts))])
+        others = {key: part for key, part in parts.items() if key != wanted}
+        part = expand_includes(parts[wanted], others, parts[wanted].file)
+        entries |= _list_children(part, "isian")
+        derived |= {key: own.get(key, value) for key, value in _list_children(part, "turunan").items()}
+    if own:
+        sections["turunan"] = _with_value(sections["turunan"], derived)
+    if entries and isinstance((typed := sections.get("isian", Node({}))).value, dict):
+        sections["isian"] = _with_value(typed, typed.value | entries | typed.value)
+    return _with_value(node, sections)
+
+
+def _list_children(node: Node, key: str) -> dict[str, Node]:
+    section = node.value.get(key) if isinstance(node.value, dict) else None
+    if section is None or not isinstance(section.value, dict):
+        return {}
+    return {name: child.in_file(section.file or node.file) for name, child in section.value.items()}
+
+
+def _with_value(node: Node, value: dict[str, Node]) -> Node:
+    lines = {name: node.key_lines.get(name, child.line) for name, child in value.items()}
+    return Node(value, node.line, lines, node.file)
