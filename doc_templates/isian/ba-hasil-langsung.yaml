@@ -1,0 +1,19 @@
+# Isian naskah ba-hasil-langsung: lihat ../isian.yaml untuk arti kuncinya.
+# Satu berita acara untuk setiap pelaku usaha yang diundang, menurut urutannya dalam `penyedia`.
+
+mungkin: [pelaksana-pemilihan, kewajiban-hps, penunjukan-penetap]
+fakta: [hasil_penawaran]
+kop_menurut: {pelaksana-pemilihan: {pejabat-pengadaan: perangkat-daerah}}
+isian:
+  tempat: {judul: tempat pembuatan berita acara, tipe: teks}
+  perpajakan:
+    judul: hasil klarifikasi kepatuhan perpajakan
+    tipe: pilihan
+    pilihan: [patuh, tidak patuh, tidak dapat diklarifikasi, tidak diklarifikasi]
+    dinilai: true
+  sebab_gagal: {judul: uraian sebab gagal, tipe: paragraf, dinilai: true}
+  keterangan: {judul: keterangan lain, tipe: paragraf, wajib: false}
+turunan:
+  cara: {judul: metode, menurut: {nilai: metode, isi: {penunjukan-langsung: Penunjukan Langsung}, lain: Pengadaan Langsung}}
+  tempat: {pakai: {yang_ada: [sebelumnya.undangan_langsung.tempat]}}
+  sebab_gagal: {pakai: {yang_ada: [peserta_ini.penawaran.gugur]}}

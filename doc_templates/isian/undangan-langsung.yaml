@@ -1,0 +1,23 @@
+# Isian naskah undangan-langsung: lihat ../isian.yaml untuk arti kuncinya.
+# Undangan kedua ditujukan kepada penyedia kedua dalam kasus, dan seterusnya.
+
+mungkin: [pelaksana-pemilihan, kewajiban-hps, penunjukan-kriteria, penunjukan-kualifikasi]
+kop_menurut: {pelaksana-pemilihan: {pejabat-pengadaan: perangkat-daerah}}
+isian:
+  uraian: {judul: uraian pekerjaan, tipe: paragraf}
+  tempat: {judul: alamat penyampaian penawaran, tipe: teks}
+  batas_kualifikasi: {judul: batas penyampaian data kualifikasi, tipe: tanggal}
+  tanggal_penjelasan: {judul: tanggal pemberian penjelasan, tipe: tanggal}
+  batas_penawaran: {judul: batas penyampaian penawaran, tipe: tanggal}
+  tanggal_negosiasi: {judul: tanggal evaluasi dan negosiasi, tipe: tanggal}
+  lampiran_lain:
+    judul: lampiran lain
+    tipe: daftar
+    wajib: false
+    kolom:
+      dokumen: {judul: dokumen, tipe: teks}
+turunan:
+  cara: {judul: metode, menurut: {nilai: metode, isi: {penunjukan-langsung: Penunjukan Langsung}, lain: Pengadaan Langsung}}
+  uraian: {pakai: {yang_ada: [sebelumnya.undangan_langsung.uraian]}}
+  tempat: {pakai: {yang_ada: [sebelumnya.undangan_langsung.tempat]}}
+  tanggal_negosiasi: {pakai: {yang_ada: [batas_penawaran]}}
