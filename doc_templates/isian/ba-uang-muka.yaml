@@ -28,4 +28,14 @@ turunan:
   pajak: {sertakan: pajak}
   diterima: {hitung: {tambah: [nilai], kurang: [ppn, pph]}}
   jumlah_rencana: {jumlah: {dari: rencana, kolom: jumlah}}
-  jaminan_uang_muka: {saring: {dari: kontrak.jaminan, kolom: jenis, sama: [uang muka]}}
+  jaminan_kontrak: {saring: {dari: kontrak.jaminan, kolom: jenis, sama: [uang muka]}}
+  jaminan_disebut: {baris: {isi: [jaminan_kontrak, {nomor: "{jaminan_nomor}", penerbit: "{jaminan_penerbit}", nilai: "{jaminan_nilai}"}]}}
+  jaminan_uang_muka: {saring: {dari: jaminan_disebut, kolom: nilai, ada: true}}
+  sebut_skala: # ditanyakan hanya bila menentukan batas uang muka
+    tabel:
+      baris:
+        - {bila: {pemenang.skala: {ada: ya}}, maka: 1}
+        - {bila: {hari_akun: {sejak: 2025-04-30}}, maka: 1}
+        - {bila: {kontrak.uang_muka_persen: {ada: tidak}}, maka: 0}
+        - {bila: {kontrak.uang_muka_persen: {sampai: 20}}, maka: 0}
+        - maka: 1

@@ -9,5 +9,5 @@ isian:
   batas_tanda_tangan: {judul: batas penandatanganan kontrak, tipe: tanggal}
 turunan:
   jaminan_hari: {hitung: {tambah: [kontrak.masa_hari, 14]}} # sampai 14 hari sesudah pekerjaan selesai
-  # 14 hari kalender: selalu di dalam 14 hari kerja (Lampiran I 6.3.2 Peraturan LKPP 3/2026).
-  batas_tanda_tangan: {tanggal: {sesudah: tanggal, hari: 14}}
+  # 14 hari kerja (Lampiran I 6.3.2 Peraturan LKPP 3/2026). Hari libur hanya diperhitungkan jadwal, jadi usulan ini tidak mengikat.
+  batas_tanda_tangan: {tanggal: {sesudah: tanggal, hari: 14, tanpa_akhir_pekan: true}}

@@ -93,10 +93,10 @@ class Checks:
             for found in GapFinder(finder.read, known, self._compiler, _place).find(finder.decide, wanted)
         )
 
-    def collect_values(self, case: Case, printed: PrintedName | None = None) -> CaseValues:
+    def collect_values(self, case: Case, printed: PrintedName | None = None, typed: Case | None = None) -> CaseValues:
         """Return the values that checks read; pass them as ``known`` to compute them once."""
         find = partial(find_parameter, self.regulation, self._laws, case)
-        known = CaseValues(self._scored(case), self._read.names, lambda: self.templates.fields, printed, find)
+        known = CaseValues(self._scored(case), self._read.names, lambda: self.templates.fields, printed, find, typed)
         for name, value in self._quantities.items():
             known[name] = value(known)
         return known
@@ -258,7 +258,7 @@ class _Finder:
 
 def _place(known: CaseValues, path: str) -> str:
     """Where in the case's file a name has its value; empty for what stands nowhere."""
-    first, _, rest = path.partition(".")
+    first, _, rest = path.replace(".diketik.", ".").partition(".")
     found = known[first]
     if isinstance(found, tuple) and rest:
         found = found[-1] if found else None
@@ -286,4 +286,4 @@ def _spoken(value: Any, kind: Kind) -> str:
         number = value * 100 if kind is Kind.SHARE else value
         written = f"{number:.2f}".rstrip("0").rstrip(".").replace(".", ",")
         return f"{written}%" if kind is Kind.SHARE else written
-    return say_value(value, kind)
+    return str(value) if kind is Kind.TEXT and isinstance(value, int) else say_value(value, kind)  # a year

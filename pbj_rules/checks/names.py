@@ -145,6 +145,7 @@ def _computed(
     ``written``: where the entries of other papers stand.
     """
     places = {**written, **{name: name for name in parts}}
+    parts["diketik"] = Subject("yang diketik", parts=dict(parts))
     found: dict[str, Subject] = {}
     for one in derived:
         names[one.name] = names[one.name] if one.name in names else one.meaning(names)

@@ -10,7 +10,7 @@ from itertools import chain, pairwise
 from typing import TYPE_CHECKING, Any, Final
 
 from pbj_rules.case.bids import choose_price, find_winner, rank_bidders
-from pbj_rules.case.model import Case
+from pbj_rules.case.model import Case, PlannedDay
 from pbj_rules.case.terms import PLACE
 from pbj_rules.checks.compiling import Row, elements_of
 from pbj_rules.fields.number_patterns import NumberPattern, parse_letter_number
@@ -37,6 +37,7 @@ class CaseValues(dict[str, Any]):
     """The values of a case by the names that checks use, each found when it is first asked for.
 
     ``known``: how each name is found. ``fields``: gives what papers declare, where one computes a value.
+    ``typed``: the case before proposed values were written in.
     """
 
     def __init__(
@@ -46,8 +47,10 @@ class CaseValues(dict[str, Any]):
         fields: Callable[[], Fields],
         printed: PrintedName | None = None,
         find_parameter: Callable[[str], Any] = lambda _: None,
+        typed: Case | None = None,
     ) -> None:
         super().__init__()
+        self._typed = typed or case
         self.find_parameter = find_parameter
         self.case = case
         self.known = known
@@ -60,6 +63,13 @@ class CaseValues(dict[str, Any]):
         from pbj_rules.fields.computed import ComputedPapers
 
         return ComputedPapers(self.case, self._fields(), printed=self._printed)
+
+    def find_typed(self, paper: str, number: int = 1) -> dict[str, Any]:
+        """Return what a person typed in a paper, without scheduled dates."""
+        given = self._typed.isian.get(paper) or ()
+        copies = [given] if isinstance(given, Mapping) else given
+        entries = (copies[number - 1] if number <= len(copies) else None) or {}
+        return {name: value for name, value in entries.items() if not isinstance(value, PlannedDay)}
 
     def said(self, paper: str, number: int) -> Said:
         return self.computed.said(paper, number)
@@ -173,6 +183,8 @@ def papers(name: str, title: str, fact: str, follows: Mapping[str, str], known: 
         stated = answers[number - 1] if number <= len(answers) else None
         values = {**one, "id": name, "judul": title, "ke": number, "jawaban": stated}
         path = f"isian.{name}" if alone else f"isian.{name}[{number}]"
+        if follows:
+            values["diketik"] = known.find_typed(name, number)
         said = partial(known.said, name, number)
         made.append(Paper(values, path, follows, said) if follows else Row(values, path))
     return tuple(made)
@@ -189,7 +201,7 @@ def shared(
     if holder is not None:
         title = holder["judul"]
         follows = {**follows, **{key: holder.place(key) for key in ("nomor", "tanggal") if holder[key] is not None}}
-    values = {**given, "id": name, "judul": title}
+    values = {**given, "id": name, "judul": title, "diketik": known.find_typed(name)}
     return Paper(values, f"isian.{name}", follows, lambda: known.computed.shared(name))
 
 

@@ -237,6 +237,7 @@ class Fields:
     words: Mapping[str, str] = key(MapOf(Text()), name="sebutan")
     cited: tuple[str, ...] = key(_IDS, name="disebut")
     papers: Mapping[str, PaperFields] = field(factory=dict)
+    part_files: tuple[Path, ...] = ()  # what field files may include
     # What cases hold besides the usual, by part: of the package, or of something that only this regulation knows.
     case_parts: Mapping[str, tuple[Entry, ...]] = field(factory=dict)
     # What papers print for the names that a package's older rules lack, by kind and name: ("parameter", "x").

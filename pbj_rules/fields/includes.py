@@ -8,7 +8,7 @@ from pbj_rules.errors import InputError, Problem
 from pbj_rules.inputs import Node
 from pbj_rules.inputs.shapes import nearest
 
-__all__ = ["expand_includes"]
+__all__ = ["drop_replaced", "expand_includes"]
 
 
 def expand_includes(node: Node, parts: Mapping[str, Node], file: str | None) -> Node:
@@ -37,6 +37,26 @@ def expand_includes(node: Node, parts: Mapping[str, Node], file: str | None) -> 
     if entries and isinstance((typed := sections.get("isian", Node({}))).value, dict):
         sections["isian"] = _with_value(typed, typed.value | entries | typed.value)
     return _with_value(node, sections)
+
+
+def drop_replaced(lower: Node, upper: Node) -> Node:
+    """Drop the operations that an overlay replaces by another, so that it outlives a change of the shipped formula."""
+    if not isinstance(lower.value, dict):
+        return lower
+    sections = dict(lower.value)
+    for key, update in (("bersama", drop_replaced), ("turunan", _drop_operation)):
+        if (own := _list_children(lower, key)) and (over := _list_children(upper, key)):
+            own |= {name: update(own[name], over[name]) for name in own.keys() & over.keys()}
+            sections[key] = _with_value(sections[key], own)
+    return _with_value(lower, sections)
+
+
+def _drop_operation(lower: Node, upper: Node) -> Node:
+    if not isinstance(lower.value, dict) or not isinstance(upper.value, dict):
+        return lower
+    if "hapus" in upper.value or upper.value.keys() <= {"judul"}:
+        return lower
+    return _with_value(lower, {key: one for key, one in lower.value.items() if key in ("judul", *upper.value)})
 
 
 def _list_children(node: Node, key: str) -> dict[str, Node]:

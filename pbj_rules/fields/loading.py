@@ -15,7 +15,7 @@ from attrs import evolve
 
 from pbj_rules.errors import InputError, Problem, collect_problems
 from pbj_rules.fields.declared import Fields, PaperFields
-from pbj_rules.fields.includes import expand_includes
+from pbj_rules.fields.includes import drop_replaced, expand_includes
 from pbj_rules.inputs import Node, merge_nodes, read_file, shapes
 from pbj_rules.inputs.declarations import Made
 from pbj_rules.inputs.formats import KEY, old_folder, read_versioned
@@ -87,7 +87,7 @@ def _made(
     if problems:
         raise InputError([one for one in problems if one.kode.startswith("format-")][:1] or problems)
     made |= {file.stem: PaperFields(id=file.stem, file=str(file)) for file in bare}
-    fields = evolve(declared, papers=made)
+    fields = evolve(declared, papers=made, part_files=parts)
     if problems := unknown_names(fields):
         raise InputError(problems)
     return fields
@@ -99,7 +99,9 @@ def _read_parts(files: Iterable[Path]) -> dict[str, Node]:
     problems: list[Problem] = []
     for file in files:
         node = read_versioned(file, "templat").in_file(str(file))
-        parts[file.stem] = merge_nodes(parts[file.stem], node, str(file), problems) if file.stem in parts else node
+        if file.stem in parts:
+            node = merge_nodes(drop_replaced(parts[file.stem], node), node, str(file), problems)
+        parts[file.stem] = node
     for part in parts.values():  # here, so that a fault is reported once and not for every paper
         problems += shapes.read_shape(Made(PaperFields), expand_includes(part, parts, part.file), part.file)[1]
     if problems:
@@ -117,7 +119,7 @@ def _read(of: type[_Declared], files: Iterable[Path], parts: Mapping[str, Node],
             if isinstance(upper.value, dict) and upper.value.keys() & _OBSOLETE[of]:
                 raise InputError([old_folder(file.parent if of is Fields else file.parent.parent, "templat")])
             upper = expand_includes(upper, parts, str(file))
-            node = upper if node is None else merge_nodes(node, upper, str(file), problems)
+            node = upper if node is None else merge_nodes(drop_replaced(node, upper), upper, str(file), problems)
         assert node is not None  # there is at least one
         value, found = shapes.read_shape(Made(of), node, str(file))
         problems += found

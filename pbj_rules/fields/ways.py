@@ -420,17 +420,21 @@ class Days(Way):
 
 @frozen(kw_only=True)
 class Later(Way):
-    """The day so many days after another."""
+    """The day so many days after another; with ``weekdays``, Saturdays and Sundays do not count."""
 
     first: str = key(NAME, name="sesudah", looks_at="tanggal")
     days: Term = key(_TERM, name="hari", looks_at="bilangan")
+    weekdays: bool = key(Flag(), default=False, name="tanpa_akhir_pekan")
     gives = Value("tanggal")
 
     def value(self, known: Values) -> Any:
         day, days = look_up(known, self.first), look_up(known, self.days)
         if not isinstance(day, date) or isinstance(days, Blank):
             return days if isinstance(day, date) else day
-        return day + timedelta(int(days or 0))
+        if not self.weekdays or not days:
+            return day + timedelta(int(days or 0))
+        weeks, weekday = divmod(min(day.weekday(), 4) + int(days), 5)
+        return day + timedelta(weeks=weeks, days=weekday - day.weekday())
 
 
 class Sparse(dict[str, Any]):

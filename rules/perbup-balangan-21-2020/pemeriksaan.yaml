@@ -35,6 +35,44 @@ besaran: # nilai yang berubah menurut hari atau paketnya; yang pertama syaratnya
       - {bila: paket.jenis = konsultansi, nilai: batas_spk_konsultansi}
       - {bila: paket.jenis = konstruksi, nilai: batas_spk_konstruksi}
       - {bila: ada paket.jenis, nilai: batas_spk_barang}
+  # Uang muka: Pasal 29 ayat (2), diubah Perpres 46/2025. Usaha kecil di sini mencakup usaha mikro dan koperasi.
+  - id: uang_muka_diberikan
+    judul: uang muka
+    tipe: rupiah
+    tempat: isian.kontrak.uang_muka_persen
+    nilai:
+      - {bila: ada kontrak.uang_muka_persen, nilai: kontrak.uang_muka}
+      - {nilai: ba-uang-muka.nilai}
+  - id: uang_muka_non_kecil
+    judul: uang muka tertinggi bagi usaha non-kecil
+    tipe: persen
+    nilai:
+      - {nilai: 20}
+  - id: uang_muka_tertinggi # selama skala usaha belum diisi: yang paling longgar
+    judul: uang muka tertinggi
+    tipe: persen
+    nilai:
+      - {bila: paket.tahun_jamak = ya, nilai: 15}
+      - {bila: paket.jenis = konsultansi atau pemenang.skala = "non-kecil", nilai: uang_muka_non_kecil}
+      - {bila: tanggal < 2025-04-30, nilai: 30}
+      - {bila: kontrak.nilai > Rp15.000.000.000, nilai: uang_muka_non_kecil}
+      - {bila: kontrak.nilai > Rp2.500.000.000, nilai: 30}
+      - {nilai: 100}
+  - id: uang_muka_ditolak # di antara yang tertinggi dan ini hanya ditanyakan: PP 7/2021 belum dicocokkan dengan sumbernya
+    judul: batas uang muka yang pasti
+    tipe: persen
+    nilai:
+      - bila: tanggal >= 2021-02-02 dan uang_muka_tertinggi > uang_muka_non_kecil dan kontrak.nilai <= Rp2.500.000.000
+        nilai: 100
+      - {nilai: uang_muka_tertinggi}
+  - id: uang_muka_terendah
+    judul: uang muka terendah bagi usaha kecil
+    tipe: persen
+    nilai:
+      - {bila: tanggal < 2025-04-30 atau kontrak.nilai < Rp50.000.000, nilai: 0}
+      - {bila: kontrak.nilai <= Rp200.000.000, nilai: 50}
+      - {bila: kontrak.nilai <= Rp2.500.000.000, nilai: 30}
+      - {nilai: 0}
 
 naskah_berurutan: # naskah, dan yang dirujuk atau dinilainya: tidak boleh lebih muda daripada naskah itu
   adendum: [bapp, dok-pemilihan, keputusan-ppk-perubahan, sk-pokja]
@@ -185,6 +223,10 @@ dasar_pemeriksaan:
         kutipan: >-
           diberlakukan untuk Kontrak Pengadaan Barang/Pekerjaan Konstruksi/Jasa Lainnya dengan nilai paling sedikit di atas Rp200.000.000,00
           (dua ratus juta rupiah)
+  - id: pasal-33-2
+    menurut:
+      - {tempat: Pasal 33 ayat (2), kutipan: melalui E-purchasing}
+      - {tempat: Pasal 33 ayat (2), kutipan: aset Penyedia dikuasai oleh pengguna; atau b. dihapus.}
   - id: pasal-33-3
     menurut:
       - {tempat: Pasal 33 ayat (3), kutipan: "Jaminan Pelaksanaan sebesar 5% (lima persen) dari nilai kontrak"}
@@ -199,6 +241,7 @@ dasar_pemeriksaan:
   - id: pasal-38-3
     menurut:
       - {tempat: Pasal 38 ayat (3), kutipan: "bernilai paling banyak Rp200.000.000,00 (dua ratus juta rupiah)"}
+      - {tempat: Pasal 38 ayat (3), kutipan: "Pekerjaan Konstruksi yang bernilai paling banyak Rp400.000.000,00"}
   - id: pasal-39
     menurut:
       - {tempat: Pasal 39 ayat (1), kutipan: a. Sistem Nilai; b. Penilaian Biaya Selama Umur Ekonomis; atau c. Harga Terendah.}
@@ -400,12 +443,25 @@ dasar_pemeriksaan:
           digunakan untuk Pengadaan Jasa Konsultansi dengan nilai paling banyak Rp100.000.000,00 (seratus juta rupiah), Pengadaan
           Barang/Jasa Lainnya dengan nilai paling sedikit di atas Rp50.000.000,00 (lima puluh juta rupiah) sampai dengan nilai paling
           banyak Rp200.000.000,00 (dua ratus juta rupiah)
+      - {tempat: Pasal 28 ayat (4), kutipan: "Pekerjaan Konstruksi dengan nilai paling banyak Rp400.000.000,00"}
   - id: pasal-29-2
     menurut:
       - {tempat: Pasal 29 ayat (2), kutipan: paling tinggi 30% (tiga puluh persen) dari nilai kontrak untuk usaha kecil}
       - tempat: Pasal 29 ayat (2)
         kutipan: >-
           paling tinggi 20% (dua puluh persen) dari nilai kontrak untuk usaha non-kecil dan Penyedia Jasa Konsultansi
+      - {tempat: Pasal 29 ayat (2), kutipan: "paling tinggi 30% (tiga puluh persen) dari nilai Kontrak untuk Usaha Mikro, Usaha Kecil, dan koperasi"}
+      - tempat: Pasal 29 ayat (2)
+        kutipan: paling tinggi 20% (dua puluh persen) dari nilai Kontrak untuk non-Usaha Mikro dan Usaha Kecil dan Penyedia Jasa Konsultansi
+      - {tempat: Pasal 29 ayat (2), kutipan: paling tinggi 15% (lima belas persen) dari nilai kontrak untuk Kontrak Tahun Jamak}
+  - id: pasal-29-2-terendah
+    menurut:
+      - {tempat: Pasal 29 ayat (2), kutipan: "paling sedikit 50% (lima puluh persen) dari nilai Kontrak untuk Usaha Mikro, Usaha Kecil, dan koperasi"}
+      - {tempat: Pasal 29 ayat (2), kutipan: "paling sedikit 30% (tiga puluh persen) dari nilai Kontrak untuk Usaha Mikro, Usaha Kecil, dan koperasi"}
+  - id: pedoman-2-3-6-d
+    menurut:
+      - {tempat: Lampiran I 2.3.6 huruf d, kutipan: "masa pemeliharaan, diterbitkan oleh: a) Bank umum; atau b) Lembaga khusus"}
+      - {tempat: Lampiran II 2.3.6 huruf d, kutipan: "jaminan pemeliharaan pekerjaan konstruksi, diterbitkan oleh: a) Bank Umum; atau b) Lembaga khusus"}
   - id: pasal-34-1
     menurut:
       - {tempat: Pasal 34 ayat (1), kutipan: diserahkan Penyedia kepada PPK senilai uang muka}
@@ -423,6 +479,7 @@ dasar_pemeriksaan:
       - tempat: Pasal 54 ayat (2)
         kutipan: >-
           penambahan nilai kontrak akhir tidak melebihi 10% (sepuluh persen) dari harga yang tercantum dalam Kontrak awal
+      - {tempat: Pasal 54 ayat (3), kutipan: "disebabkan adanya keadaan darurat, maka ketentuan penambahan nilai Kontrak akhir dapat melebihi"}
   - id: pedoman-6-3-1-e
     menurut:
       - {tempat: Lampiran I 6.3.1 huruf e, kutipan: PPK/pejabat penandatangan Kontrak sebelum penandatanganan Kontrak melakukan}
@@ -490,6 +547,7 @@ dasar_pemeriksaan:
     menurut:
       - {tempat: tender-seleksi/5, kutipan: Jika PPK menolak perubahan tersebut maka dokumen pemilihan sebelumnya tetap berlaku}
   - {id: ppn, isi: "UU PPN Pasal 7: 10%, sejak 1 April 2022 11% (UU 7/2021)"}
+  - {id: pajak, isi: Jenis dan tarif pajak ditentukan oleh keadaan paket dan penyedianya}
   - {id: kinerja-penyedia, isi: "Peraturan LKPP 4/2021 tentang pembinaan pelaku usaha: kategori kinerja penyedia"}
   - {id: rangkap, isi: "Pedoman LKPP sejak 9/2018: PPK tidak merangkap Pokja Pemilihan untuk paket yang sama"}
 
@@ -619,12 +677,12 @@ pemeriksaan:
     pesan: "Jaminan pelaksanaan {sppbj.jaminan_nilai} dalam SPPBJ lebih dari yang diatur: 5% nilai kontrak, atau 5% HPS {paket.hps} bila penawarannya di bawah 80% HPS."
   - id: jaminan-pelaksanaan-tidak-diminta
     tingkat: salah
-    dasar: [pasal-33-1]
+    dasar: [pasal-33-1, pasal-33-2]
     temuan:
-      - bila: pemenang.harga_akhir > batas_jaminan_pelaksanaan dan paket.jenis != konsultansi dan ada sppbj dan tidak ada sppbj.jaminan_nilai dan tidak paket.metode_pemilihan memuat "purchasing" dan pemenang.harga < 80% dari paket.hps
+      - bila: pemenang.harga_akhir > batas_jaminan_pelaksanaan dan paket.jenis != konsultansi dan ada sppbj dan tidak ada sppbj.jaminan_nilai dan (tanggal >= 2025-04-30 atau ada paket.metode dan paket.metode != e-purchasing atau metode_disebut != e-purchasing atau ada paket.metode_pemilihan dan tidak ada metode_disebut) dan pemenang.harga < 80% dari paket.hps
         pesan: "Nilai kontrak {pemenang.harga_akhir} di atas {batas_jaminan_pelaksanaan}, tetapi SPPBJ tidak meminta jaminan pelaksanaan: 5% HPS (penawaran di bawah 80% HPS), yaitu {5% dari paket.hps}."
         seharusnya: {sppbj.jaminan_nilai: 5% dari paket.hps}
-      - bila: pemenang.harga_akhir > batas_jaminan_pelaksanaan dan paket.jenis != konsultansi dan ada sppbj dan tidak ada sppbj.jaminan_nilai dan tidak paket.metode_pemilihan memuat "purchasing" dan pemenang.harga >= 80% dari paket.hps
+      - bila: pemenang.harga_akhir > batas_jaminan_pelaksanaan dan paket.jenis != konsultansi dan ada sppbj dan tidak ada sppbj.jaminan_nilai dan (tanggal >= 2025-04-30 atau ada paket.metode dan paket.metode != e-purchasing atau metode_disebut != e-purchasing atau ada paket.metode_pemilihan dan tidak ada metode_disebut) dan pemenang.harga >= 80% dari paket.hps
         pesan: "Nilai kontrak {pemenang.harga_akhir} di atas {batas_jaminan_pelaksanaan}, tetapi SPPBJ tidak meminta jaminan pelaksanaan: 5% nilai kontrak, yaitu {5% dari pemenang.harga_akhir}."
         seharusnya: {sppbj.jaminan_nilai: 5% dari pemenang.harga_akhir}
   - id: jaminan-pada-konsultansi
@@ -986,7 +1044,7 @@ pemeriksaan:
   - id: kontrak-lewat-batas-tanda-tangan
     tingkat: salah
     dasar: [naskah]
-    bila: kontrak.tanggal > sppbj.batas_tanda_tangan
+    bila: ada sppbj.diketik.batas_tanda_tangan dan kontrak.tanggal > sppbj.batas_tanda_tangan
     pesan: "Kontrak ditandatangani {kontrak.tanggal}, melewati batas {sppbj.batas_tanda_tangan} yang ditulis dalam SPPBJ."
   - id: kontrak-lebih-dari-empat-belas-hari-kerja
     tingkat: periksa
@@ -1017,8 +1075,16 @@ pemeriksaan:
   - id: kontrak-melewati-tahun-anggaran
     tingkat: salah
     dasar: [pasal-27-9]
-    bila: kontrak.selesai > akhir_tahun_anggaran
-    pesan: "Kontrak selesai {kontrak.selesai}, melewati Tahun Anggaran {paket.tahun_anggaran}; itu memerlukan persetujuan kontrak tahun jamak."
+    temuan:
+      - bila: >-
+          kontrak.selesai > akhir_tahun_anggaran dan (tidak ada paket.tahun_jamak atau paket.tahun_jamak = tidak)
+          dan (ada kontrak.diketik.selesai atau ada kontrak.diketik.mulai atau ada kontrak.diketik.tanggal atau ada anggaran_tersedia)
+        pesan: "Kontrak selesai {kontrak.selesai}, melewati Tahun Anggaran {paket.tahun_anggaran}; itu memerlukan persetujuan kontrak tahun jamak."
+      - bertanya: true # sebelum tahap kontrak, tanggalnya baru perkiraan jadwal
+        bila: >-
+          kontrak.selesai > akhir_tahun_anggaran dan (tidak ada paket.tahun_jamak atau paket.tahun_jamak = tidak)
+          dan tidak (ada kontrak.diketik.selesai atau ada kontrak.diketik.mulai atau ada kontrak.diketik.tanggal atau ada anggaran_tersedia)
+        pesan: "Menurut jadwal, kontrak diperkirakan selesai {kontrak.selesai}, melewati Tahun Anggaran {paket.tahun_anggaran}. Percepat jadwalnya, atau siapkan persetujuan kontrak tahun jamak."
   - id: terlambat-tanpa-denda
     tingkat: periksa
     dasar: [pasal-79-4]
@@ -1485,10 +1551,76 @@ pemeriksaan:
     tingkat: salah
     dasar: [pasal-29-2]
     temuan:
-      - bila: kontrak.uang_muka_persen > 30 dan paket.jenis != konsultansi
-        pesan: "Uang muka {kontrak.uang_muka_persen}% dalam kontrak; paling tinggi 30%."
-      - bila: kontrak.uang_muka_persen > 20 dan paket.jenis = konsultansi
-        pesan: "Uang muka {kontrak.uang_muka_persen}% dalam kontrak jasa konsultansi; paling tinggi 20%."
+      - bila: ada kontrak.uang_muka_persen dan kontrak.uang_muka_persen > uang_muka_ditolak kali 100
+        pesan: "Uang muka {kontrak.uang_muka_persen}% dalam kontrak; untuk jenis, nilai, masa, dan penyedia kontrak ini paling tinggi {uang_muka_tertinggi}."
+      - setiap: u dalam ba-uang-muka
+        bila: ada u.diketik.nilai dan u.nilai > uang_muka_ditolak kali kontrak.nilai + 1
+        pesan: "Uang muka yang dibayarkan {u.nilai}; paling tinggi {uang_muka_ditolak} dari nilai kontrak."
+      - bertanya: true
+        bila: uang_muka_diberikan > uang_muka_tertinggi kali kontrak.nilai + 1 dan uang_muka_diberikan <= uang_muka_ditolak kali kontrak.nilai
+        pesan: "Uang muka {uang_muka_diberikan} melebihi {uang_muka_tertinggi} dari nilai kontrak. Bagi usaha kecil PP 7/2021 mungkin membolehkannya (asumsi); pastikan skala usaha dan dasarnya."
+  - id: uang-muka-di-bawah-batas
+    tingkat: salah
+    dasar: [pasal-29-2-terendah, pasal-29-2]
+    temuan:
+      - bila: >-
+          ada uang_muka_diberikan dan uang_muka_diberikan > 0 dan uang_muka_diberikan + 1 < uang_muka_terendah kali kontrak.nilai
+          dan uang_muka_tertinggi > uang_muka_terendah
+          dan (ada pemenang.skala atau uang_muka_diberikan > uang_muka_non_kecil kali kontrak.nilai + 1)
+        pesan: "Uang muka {uang_muka_diberikan}; pada nilai kontrak ini usaha mikro, usaha kecil, dan koperasi mendapat paling sedikit {uang_muka_terendah}, usaha lain paling tinggi {uang_muka_non_kecil}."
+      - bertanya: true
+        bila: uang_muka_diberikan > 0 dan pemenang.skala != "non-kecil" dan uang_muka_tertinggi < uang_muka_terendah
+        pesan: "Dua ketentuan bertemu pada uang muka {uang_muka_diberikan}: usaha kecil paling sedikit {uang_muka_terendah}, tetapi konsultansi atau kontrak tahun jamak ini paling tinggi {uang_muka_tertinggi}. Pastikan mana yang dipakai."
+  - id: uang-muka-tanpa-skala-usaha
+    tingkat: periksa
+    dasar: [pasal-29-2]
+    nilai: {non_kecil: uang_muka_non_kecil kali kontrak.nilai + 1, terendah: uang_muka_terendah kali kontrak.nilai}
+    temuan:
+      - bila: >-
+          tidak ada pemenang.skala dan uang_muka_diberikan > non_kecil dan uang_muka_diberikan + 1 >= terendah
+          dan uang_muka_diberikan <= uang_muka_tertinggi kali kontrak.nilai + 1
+        pesan: "Uang muka {uang_muka_diberikan} sah bagi usaha mikro, usaha kecil, atau koperasi, tetapi tidak bagi usaha lain. Isi skala usaha penyedia (`skala`)."
+      - bila: >-
+          tidak ada pemenang.skala dan uang_muka_diberikan > 0 dan uang_muka_diberikan <= non_kecil
+          dan uang_muka_diberikan + 1 < terendah dan uang_muka_tertinggi > uang_muka_terendah
+        pesan: "Uang muka {uang_muka_diberikan} sah bagi usaha non-kecil; usaha kecil mendapat paling sedikit {uang_muka_terendah}. Isi skala usaha penyedia (`skala`)."
+  - id: uang-muka-tanpa-jaminan
+    tingkat: salah
+    dasar: [pasal-34-1]
+    setiap: u dalam ba-uang-muka
+    temuan:
+      - bila: u.nilai > 0 dan tidak ada u.jaminan_uang_muka
+        pesan: "Uang muka {u.nilai} dibayarkan tanpa jaminan uang muka. Catat jaminan senilai itu dalam kontrak atau berita acaranya."
+      - nilai: {dijamin: jumlah j.nilai untuk setiap j dalam u.jaminan_uang_muka}
+        bila: ada u.jaminan_uang_muka dan dijamin + 1 < u.nilai
+        pesan: "Uang muka yang dibayarkan {u.nilai}, tetapi jaminannya hanya {dijamin}."
+      - setiap: u dalam ba-uang-muka, j dalam kontrak.jaminan
+        bila: j.jenis = "uang muka" dan u.tanggal < j.mulai
+        pesan: "Uang muka dibayarkan {u.tanggal}, sebelum jaminannya berlaku {j.mulai}."
+  - id: penerbit-jaminan-bukan-bank
+    tingkat: periksa
+    dasar: [pedoman-2-3-6-d]
+    pesan: "Jaminan uang muka atau pemeliharaan diterbitkan {j.penerbit}. Pedoman LKPP hanya menerima bank umum atau lembaga pembiayaan ekspor, meskipun Pasal 30 ayat (6) Perpres juga menyebut perusahaan asuransi dan penjaminan."
+    temuan:
+      - setiap: j dalam kontrak.jaminan
+        bila: >-
+          tanggal >= 2026-09-22 dan j.jenis salah satu dari ["uang muka", "pemeliharaan"]
+          dan (j.penerbit memuat salah satu dari ["asuransi", "insurance", "perkreditan", "perekonomian rakyat"]
+          atau tidak j.penerbit memuat salah satu dari ["bank", "BPD", "BRI", "BNI", "BTN", "BSI", "BCA", "LPEI", "pembiayaan ekspor"])
+      - setiap: u dalam ba-uang-muka, j dalam u.jaminan_uang_muka # yang diketik pada berita acaranya
+        bila: >-
+          tanggal >= 2026-09-22 dan tidak ada j.jenis dan u.nilai > 0
+          dan (j.penerbit memuat salah satu dari ["asuransi", "insurance", "perkreditan", "perekonomian rakyat"]
+          atau tidak j.penerbit memuat salah satu dari ["bank", "BPD", "BRI", "BNI", "BTN", "BSI", "BCA", "LPEI", "pembiayaan ekspor"])
+  - id: pajak-belum-dapat-dihitung
+    tingkat: periksa
+    dasar: [pajak]
+    setiap: p dalam [ba-pembayaran, ba-uang-muka]
+    temuan:
+      - bila: ada p.ppn dan tidak ada p.pph dan paket.jenis = konsultansi dan tidak ada paket.konsultansi_konstruksi
+        pesan: "PPh belum dihitung: apakah ini jasa konsultansi konstruksi, yang PPh-nya final? Isi paket.konsultansi_konstruksi."
+      - bila: ada p.ppn dan tidak ada p.pph dan (paket.jenis = konstruksi atau paket.konsultansi_konstruksi = ya)
+        pesan: "PPh final belum dihitung: isi tanggal pembayaran, `sertifikat_konstruksi` penyedia, dan untuk pekerjaan konstruksi `skala` usahanya."
   - id: rencana-uang-muka-tidak-sejumlah
     tingkat: salah
     dasar: [hitungan]
@@ -1522,6 +1654,12 @@ pemeriksaan:
     setiap: a dalam adendum-kontrak
     bila: a.nilai_baru > kontrak.nilai + 10% dari kontrak.nilai
     pesan: "Adendum kontrak ke-{a.ke} menjadikan nilainya {a.nilai_baru}, lebih dari 110% kontrak awal {kontrak.nilai}."
+  - id: adendum-di-atas-pagu
+    tingkat: salah
+    dasar: [pasal-52-2]
+    setiap: a dalam adendum-kontrak
+    bila: a.nilai_baru > paket.pagu
+    pesan: "Adendum kontrak ke-{a.ke} menjadikan nilainya {a.nilai_baru}, melebihi pagu anggaran {paket.pagu}. Bila anggarannya sudah ditambah, tulis dasarnya sebagai alasan."
   - id: adendum-setelah-kontrak-berakhir
     tingkat: salah
     dasar: [pedoman-6-14-masa]

@@ -579,3 +579,21 @@
   pokok: terlambat-setelah-adendum
   salah: {kasus: jalan, ubah: {isian.ba-pemeriksaan-hasil.permohonan_tanggal: 2020-10-19}}
   boleh: {kasus: jalan, ubah: {isian.ba-pemeriksaan-hasil.permohonan_tanggal: 2020-10-17}, karena: hari terakhir menurut adendum}
+- pemeriksaan: uang-muka-di-bawah-batas
+  salah: {kasus: kontrak-sampai-pembayaran, ubah: {tanggal: 2025-04-30, 'penyedia[1].skala': kecil}}
+  boleh: {kasus: kontrak-sampai-pembayaran, ubah: {tanggal: 2025-04-29, 'penyedia[1].skala': kecil}, karena: belum ada batas terendah}
+- pemeriksaan: uang-muka-tanpa-skala-usaha
+  salah: {kasus: kontrak-sampai-pembayaran, ubah: {isian.kontrak.uang_muka_persen: 25}}
+  boleh: {kasus: kontrak-sampai-pembayaran, karena: 20% sah bagi setiap usaha}
+- pemeriksaan: uang-muka-tanpa-jaminan
+  salah: {kasus: kontrak-sampai-pembayaran, hapus: ['isian.kontrak.jaminan[2]']}
+  boleh: {kasus: kontrak-sampai-pembayaran, hapus: ['isian.kontrak.jaminan[2]', isian.ba-uang-muka], karena: uang mukanya belum diminta}
+- pemeriksaan: penerbit-jaminan-bukan-bank
+  salah: {kasus: kontrak-sampai-pembayaran, ubah: {tanggal: 2026-12-01}}
+  boleh: {kasus: kontrak-sampai-pembayaran, ubah: {tanggal: 2026-12-01, 'isian.kontrak.jaminan[2].penerbit': BPD Contoh}, karena: bank umum}
+- pemeriksaan: pajak-belum-dapat-dihitung
+  salah: {kasus: jalan, hapus: [isian.kontrak.pph_persen]}
+  boleh: {kasus: jalan, karena: tarifnya diketik}
+- pemeriksaan: adendum-di-atas-pagu
+  salah: {kasus: jalan, ubah: {paket.pagu: 2795099999}}
+  boleh: {kasus: jalan, ubah: {paket.pagu: 2795100000}, karena: tepat sebesar pagu}
