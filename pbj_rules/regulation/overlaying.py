@@ -107,6 +107,8 @@ class Overlay:
         for key, child in given.items():
             if key in inner and key in under.value:
                 record.value[key] = self.listed(under.value[key], at.at(key), inner[key], name)
+            elif key == "hari_naskah" and key in under.value:  # each procedure dates its own papers
+                record.value[key] = self.record(under.value[key], at.at(key), {}, key)
             else:
                 self.once(name, key, at.at(key))
                 record.value[key] = child.in_file(at.file)
