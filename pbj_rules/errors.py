@@ -24,6 +24,7 @@ __all__ = [
     "explain_missing_extra",
     "reason_of",
     "refusal_of",
+    "reraise_outage",
 ]
 
 SCHEMA: Final = "pbj-kesalahan/1"
@@ -143,6 +144,12 @@ def refusal_of(error: Exception) -> InputError:
         return InputError.of(str(error), kode="aturan-tidak-menjawab")
     said = f"kesalahan dalam program ({type(error).__name__}: {error}). Laporkan beserta berkas kasusnya."
     return InputError.of(said, kode="kesalahan-program")
+
+
+def reraise_outage(error: Exception) -> None:
+    """Raise a caught store failure again, so that it is not shown as a fault of a form or a package."""
+    if isinstance(error, StoreUnavailableError):
+        raise error
 
 
 def explain_missing_extra(feature: str, library: str | None, extra: str) -> InputError:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import argparse
+import sys
 
 from pbj_rules.cli.argument_parser import Parser, UsageError
 from pbj_rules.office.model import Office
@@ -27,7 +28,11 @@ def run(options: argparse.Namespace, office: Office) -> int:
     from pbj_rules.office.backup import back_up
 
     inventory = back_up(office, options.file)
-    print(f"ditulis: {options.file}\nDari: {inventory.store}\nDiperiksa, utuh: {inventory}.")
+    if any(inventory.counts.values()):
+        print(f"ditulis: {options.file}\nDari: {inventory.store}\nDiperiksa, utuh: {inventory}.")
+    else:
+        print(f"ditulis: {options.file}\nTANPA DATA: {inventory}.")
+        print(f"Peringatan: cadangan ini tanpa data, karena {inventory.store} kosong atau tidak ada.", file=sys.stderr)
     for note in inventory.notes:
         print(f"Catatan: {note}")
     return 0

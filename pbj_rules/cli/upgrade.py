@@ -28,7 +28,9 @@ def arguments(command: Parser) -> None:
 def run(options: argparse.Namespace, _office: Office) -> int:
     kind = _detect_kind(options.folder)
     done = upgrade_folder(Path(options.folder), kind, partial(_validate, kind))
-    if done.backup is None:
+    if done.backup is None and kind == "kantor":
+        print(f"Profil, templat, dan aturan kantor {options.folder} sudah mutakhir.")
+    elif done.backup is None:
         print(f"Folder {kind} {options.folder} sudah mutakhir; tidak ada yang diubah.")
     else:
         print(f"Folder {kind} {options.folder} dimutakhirkan: {len(done.files)} berkas ditulis.")
@@ -45,7 +47,10 @@ def _upgrade_store(office: Office) -> None:
     from pbj_rules.cli.series import read_report
 
     try:
+        is_old = office.store.needs_migration()
         office.pins.pin_release_packages()
+        if is_old:
+            print(f"Simpanan {office.store.name} dimutakhirkan; pbj-rules versi lama tidak dapat membukanya lagi.")
         for warning in read_report(office).list_warnings():
             print(f"Catatan: {warning}.")
     except InputError as error:

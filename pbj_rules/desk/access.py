@@ -16,7 +16,7 @@ from pbj_rules.desk.places import called
 from pbj_rules.desk.policy import RIGHTS, Policy, Role, load_policy
 from pbj_rules.desk.redaction import RedactedPackage, Redaction
 from pbj_rules.desk.refusals import NotAllowedError, ReasonRequiredError
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError, Problem, reraise_outage
 from pbj_rules.inputs import UNPRINTABLE
 from pbj_rules.inputs.places import value_at, values_at_places
 from pbj_rules.office.model import Office
@@ -168,6 +168,7 @@ class Access:
         try:
             yield
         except InputError as error:
+            reraise_outage(error)
             if not isinstance(view := self.view(package), RedactedPackage):
                 raise
             raise InputError(dict.fromkeys(map(view.redact_problem, error.problems))) from None

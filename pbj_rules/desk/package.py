@@ -8,17 +8,18 @@ from collections.abc import Iterable, Mapping
 from functools import cached_property, lru_cache
 from typing import Any, Final
 
-from attrs import field, frozen
+from attrs import asdict, field, frozen
 
 from pbj_rules.case.model import Case
 from pbj_rules.desk.issued import IssuedCopy, load_copies
 from pbj_rules.desk.refusals import NotAllowedError
 from pbj_rules.desk.repair import describe_fault
+from pbj_rules.desk.repeats import Repeat, predict_repeats
 from pbj_rules.documents import IssuedPaper
 from pbj_rules.documents.production import Production
 from pbj_rules.documents.rendering import Rendered
 from pbj_rules.engine import Engine
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError, Problem, reraise_outage
 from pbj_rules.evaluation.blacklist_excerpt import protect_answer
 from pbj_rules.evaluation.fallbacks import trim_case
 from pbj_rules.evaluation.question import Question
@@ -125,6 +126,7 @@ class Package:
         try:
             _ = self.result, self.questions, self.drafts
         except Exception as error:  # whatever one package does, the others must stay in reach
+            reraise_outage(error)
             return describe_fault(error)
         return ()
 
@@ -247,6 +249,12 @@ class Package:
         of = re.match(r"isian\.([a-z0-9-]+)(?:\[\d+\])?\.(?:nomor|tanggal)$", place)
         return of is not None and of[1] != paper and of[1] in {one.id for one in self.produced.values()}
 
+    @cached_property
+    def _repeats(self) -> Mapping[str, Repeat]:
+        # The numbers of cited papers stay blanks in a draft even after those were issued.
+        ready = (one.id for one in self.papers if one.keadaan != "terbit" and not one.own_blanks)
+        return predict_repeats(self.prepared, {name: self.drafts[name] for name in ready})
+
     def _describe_paper(self, paper: PaperState) -> dict[str, Any]:
         described: dict[str, Any] = {
             "id": paper.id,
@@ -256,6 +264,8 @@ class Package:
         }
         if paper.keadaan == "terbit":
             described |= {"nomor": paper.nomor, "kode": paper.kode}
+        elif repeat := self._repeats.get(paper.id):
+            described["nomor_ganda"] = asdict(repeat)
         draft = self.drafts.get(paper.id)
         skipped = self.prepared.find_skipped(draft) if draft is not None and paper.keadaan != "konsep" else ()
         return {**described, "tak_terperiksa": [one.to_dict() for one in skipped]} if skipped else described

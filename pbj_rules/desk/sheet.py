@@ -13,11 +13,12 @@ from pbj_rules.desk.copies import paper_named
 from pbj_rules.desk.issued import IssuedCopy, load_copies
 from pbj_rules.desk.package import Package
 from pbj_rules.desk.places import entry_of
-from pbj_rules.documents import IssuedPaper, Letter, Paper
+from pbj_rules.desk.repeats import Repeat, predict_repeats
+from pbj_rules.documents import IssuedPaper, Paper
 from pbj_rules.documents.contradicting import SkippedCheck
 from pbj_rules.documents.forms.form import Form, FormValue
 from pbj_rules.documents.forms.stored_page import render_stored
-from pbj_rules.errors import InputError
+from pbj_rules.errors import InputError, reraise_outage
 from pbj_rules.inputs.places import value_at, with_values
 from pbj_rules.result import Dokumen, Pemeriksaan
 
@@ -80,12 +81,14 @@ class Sheet:
         return self.form.html if self.copy is None else render_stored(self.copy.paper.content)
 
     @cached_property
-    def repeat(self) -> tuple[Letter, bool] | None:
-        """Another paper that prints the number of this issued one, and whether it is of the same series."""
+    def repeat(self) -> Repeat | None:
+        """Another paper with the number that this one has or, once complete, would get."""
         if self.issued is None:
-            return None
+            if self.blanks or self.elsewhere or self.form.draft is None:
+                return None
+            return predict_repeats(self.shown.prepared, {self.name: self.form.draft}).get(self.name)
         with self.package.office.store.reading() as kept:
-            return kept.numbers.find_repeat(self.issued.letter, self.issued.number)
+            return Repeat.find(kept.numbers, self.issued.letter, self.issued.number)
 
     @cached_property
     def shown(self) -> Package:
@@ -173,6 +176,7 @@ class Sheet:
         paper, number = paper_named(self.name)
         try:
             (made,) = self.package.prepared.render(only=[f"{paper}.{number}"], final=True)
-        except InputError:  # it could not leave now
+        except InputError as error:  # it could not leave now
+            reraise_outage(error)
             return True
         return bool(made.catatan)

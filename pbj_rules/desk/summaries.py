@@ -14,7 +14,7 @@ from attrs import evolve
 
 from pbj_rules.desk.package import Package
 from pbj_rules.desk.repair import describe_fault
-from pbj_rules.errors import InputError, PbjError, Problem, StoreUnavailableError
+from pbj_rules.errors import InputError, PbjError, Problem, StoreUnavailableError, reraise_outage
 from pbj_rules.office.model import Office
 from pbj_rules.regulation.deadlines import Limit
 from pbj_rules.store import Kept
@@ -118,6 +118,7 @@ def _summarize(package: Package) -> dict[str, Any]:
     except StoreUnavailableError:
         raise
     except Exception as error:  # one broken package must not break the list
+        reraise_outage(error)
         return _summarize_fault(describe_fault(error)[0])
 
 

@@ -51,7 +51,7 @@ class PinnedOffice(Office):
     @classmethod
     def of(cls, home: Office, snapshot: RuleSnapshot, problems: tuple[Problem, ...] = ()) -> PinnedOffice:
         """Return ``home`` under any snapshot, stored or only proposed."""
-        given = {item.alias: getattr(home, item.name) for item in attrs.fields(Office) if item.init}
+        given = {item.alias or item.name: getattr(home, item.name) for item in attrs.fields(Office) if item.init}
         return cls(**(given | {"given_engine": None}), home=home, pinned=snapshot, problems=problems)
 
     @property
@@ -65,6 +65,10 @@ class PinnedOffice(Office):
     @property
     def store(self) -> Store:
         return self.home.store
+
+    @property
+    def former_names(self) -> Mapping[str, str]:
+        return {} if self.problems else self.home.former_names  # its profile may need the broken rules
 
     @property
     def current_blacklist(self) -> Blacklist | None:

@@ -22,7 +22,16 @@ if TYPE_CHECKING:
     from pbj_rules.documents.profile import Profile
     from pbj_rules.office.model import Office
 
-__all__ = ["YEARS", "SeriesReport", "Unit", "add_unit_name", "continue_series", "report_series", "waive_originals"]
+__all__ = [
+    "YEARS",
+    "SeriesReport",
+    "Unit",
+    "add_unit_name",
+    "continue_series",
+    "find_former_names",
+    "report_series",
+    "waive_originals",
+]
 
 YEARS: Final = (2000, 2100)
 
@@ -66,14 +75,15 @@ class SeriesReport:
         warnings = [str(one) for one in self.ganda]
         warnings += [
             f"“{name}” dianggap nama lama {unit.nama}, dan deretnya dilanjutkan. Catat sebagai `alias` supaya "
-            "paketnya tetap mendapat kop dan pejabat unit itu; bila unit lain, cantumkan keduanya dalam profil"
+            "kop, pejabat, dan akunnya pasti ikut; bila unit lain, cantumkan keduanya dalam profil"
             for unit in self.unit
             for name in unit.dugaan
         ]
         if self.tanpa_naskah:
             warnings.append(
                 f"{sum(self.tanpa_naskah.values())} nomor dari versi lama tercatat tanpa naskahnya (kasus "
-                f"{', '.join(self.tanpa_naskah)}). Bila sudah terbit, daftarkan aslinya: "
+                f"{', '.join(self.tanpa_naskah)}). Abaikan yang hanya diketik dan belum terbit. "
+                "Bila sudah terbit, daftarkan aslinya: "
                 "`pbj run KASUS --final --out FOLDER-LAMA` dengan kantor atau register ini"
             )
         return warnings
@@ -90,6 +100,14 @@ def report_series(office: Office, *, use_profile: bool = True) -> SeriesReport:
         names = {unit: roster.list_names(unit) for unit in sorted({name.unit for name in roster.names.values()})}
         units = tuple(_describe_unit(profile, unit, *own) for unit, own in names.items())
         return SeriesReport(units, book.list_series(), book.find_duplicates(), book.count_missing_originals())
+
+
+def find_former_names(office: Office) -> dict[str, str]:
+    """Return the current name, by folded former name, of the units that were renamed by editing the profile."""
+    with office.store.reading() as kept:
+        roster = Roster.load(kept.connection)
+    roster.apply_profile(office.profile)
+    return roster.map_former_names()
 
 
 def _describe_unit(profile: Profile | None, unit: int, name: str, *aliases: str) -> Unit:

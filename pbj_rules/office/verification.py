@@ -97,8 +97,10 @@ class Verifier:
         if incomplete and not is_draft and is_first_release(opened):
             return _add_reason(evolve(found, catatan_kantor="tidak-tersimpan"), _NOT_KEPT)
         if reference is None:  # anyone can compute a seal
-            found = evolve(found, putusan="berubah" if found.putusan == "berubah" else "bukan-naskah", terbukti=False)
-        reason = "ini konsep, bukan naskah terbit" if is_draft else "naskah ini tidak ada dalam catatan kantor"
+            unproven: Verdict = "konsep" if is_draft else "bukan-naskah"
+            is_sealed = found.putusan in ("asli", "tulisan-sama")
+            found = evolve(found, putusan=unproven if is_sealed else found.putusan, terbukti=False)
+        reason = "ini konsep yang belum terbit" if is_draft and sealed.naskah else "tidak ada dalam catatan kantor"
         return _add_reason(evolve(found, catatan_kantor="tidak-pernah-terbit"), reason)
 
     def _describe(self, name: str, found: _Comparison) -> Verification:

@@ -100,6 +100,11 @@ class Store:
         with self._connect(migrate=False) as connection:
             return connection is not None
 
+    def needs_migration(self) -> bool:
+        """Whether an earlier version wrote it; changes nothing."""
+        with self._connect(migrate=False) as connection:
+            return connection is not None and not is_current(connection)
+
     def create(self) -> None:
         """Create or migrate it now instead of at the first write."""
         with self._opened(to_write=True):

@@ -13,9 +13,10 @@ from sqlalchemy import Connection, select
 
 from pbj_rules.errors import InputError
 from pbj_rules.fields.template_folder import SHIPPED
+from pbj_rules.inputs.places import value_at
 from pbj_rules.ooxml.opened import open_paper
 from pbj_rules.store.series import describe_printed
-from pbj_rules.store.tables import ISSUED, NUMBERS, PRINTED
+from pbj_rules.store.tables import FILES, ISSUED, NUMBERS, PRINTED
 from pbj_rules.store.units import OFFICE, Roster, UnitName, insert_numbers
 from pbj_rules.values.names import fold_name
 
@@ -32,15 +33,32 @@ def migrate_series(connection: Connection, numbers: list[dict[str, Any]], versio
     roster = _collect_units(connection, numbers, papers)
     roster.save(connection)
     issued = {tuple(paper[name] for name in _PLACE) for paper in papers}
+    cited = _find_cited(connection, numbers) if version >= 4 else set()
+    complete = issued | cited
     origin = "register" if version < 4 else "tak-pasti"
     for row in numbers:
-        row["asal"] = "" if tuple(row[name] for name in _PLACE) in issued else origin
+        row["asal"] = "" if tuple(row[name] for name in _PLACE) in complete else origin
     insert_numbers(connection, NUMBERS, numbers, roster)
     printed = [
         describe_printed(paper["kantor"], paper["naskah"], paper["tanggal"], paper["nomor"]) | {"terbit": paper["id"]}
         for paper in papers
     ]
     insert_numbers(connection, PRINTED, [row for row in printed if row["kunci"]], roster)
+
+
+def _find_cited(connection: Connection, numbers: list[dict[str, Any]]) -> set[tuple[Any, ...]]:
+    """Return the papers whose number a stored package states. Citing them reserved it, so no original is missing."""
+    by_case, found = defaultdict(list), set()
+    for row in numbers:
+        by_case[row["kasus"]].append(row)
+    for case, file in connection.execute(select(FILES.c.kasus, FILES.c.isi)):
+        for row in by_case[case]:
+            place = f"isian.{row['naskah']}"
+            if row["pembuatan"] > 1 or isinstance(value_at(file, place), list):
+                place += f"[{row['pembuatan']}]"
+            if value_at(file, f"{place}.nomor"):
+                found.add(tuple(row[name] for name in _PLACE))
+    return found
 
 
 def _collect_units(connection: Connection, numbers: list[dict[str, Any]], papers: list[dict[str, Any]]) -> Roster:

@@ -11,7 +11,6 @@ from typing import Any, Final
 
 import yaml
 from attrs import asdict, frozen
-from sqlalchemy import RowMapping
 
 from pbj_rules.case.model import written_value
 from pbj_rules.documents.letters import find_applicant
@@ -63,7 +62,7 @@ class Summary:
         return {key: written_value(value) for key, value in asdict(self).items()} | {"id": str(self.id)}
 
 
-def load_summary(row: RowMapping) -> Summary:
+def load_summary(row: Mapping[Any, Any]) -> Summary:
     """Return the summary in a row of the list."""
     copied = ("revisi", "kode", "perihal", "tahun", "perangkat_daerah", "metode")
     evaluated = ("status", "pertanyaan", "peran", "giliran", "tenggat", "masalah")

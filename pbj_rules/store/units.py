@@ -42,7 +42,7 @@ class UnitName:
     urutan: str = ""
 
 
-# How a unit that was renamed in the profile is recognised, the best evidence first.
+# How a unit that was renamed in the profile is recognised, the best evidence first. The last is only a guess.
 _EVIDENCE: Final[tuple[Callable[[UnitName, UnitName], bool], ...]] = (
     lambda old, new: new.kop in (old.kop, old.kunci),
     lambda old, new: bool(new.alamat) and new.alamat in old.alamat,
@@ -83,6 +83,15 @@ class Roster:
         own = (name for name in self.names.values() if name.unit == unit)
         return [name.nama for name in sorted(own, key=lambda name: not name.utama)]
 
+    def map_former_names(self) -> dict[str, str]:
+        """Return the current name by folded former name, where the letterhead or address confirms the rename."""
+        listed = {name.unit: name for name in self.names.values() if name.urutan}
+        return {
+            old.kunci: new.nama
+            for old in self.names.values()
+            if not old.utama and (new := listed.get(old.unit)) and any(same(old, new) for same in _EVIDENCE[:-1])
+        }
+
     def merge(self, unit: int, into: int) -> None:
         """Make all names of a unit aliases of another."""
         if unit != into:
@@ -92,7 +101,7 @@ class Roster:
     def set_current(self, name: UnitName) -> None:
         """Make this the current name of its unit."""
         former = [one for one in self.names.values() if one.unit == name.unit and one.utama]
-        self.names |= {one.kunci: UnitName(one.kunci, one.nama, one.unit, utama=False) for one in former}
+        self.names |= {one.kunci: evolve(one, utama=False, urutan="") for one in former}
         self.names[name.kunci] = name
 
     def apply_profile(self, profile: Profile) -> None:

@@ -10,7 +10,7 @@ from fastapi import APIRouter, Form, Request, Response
 from fastapi.responses import RedirectResponse
 
 from pbj_rules.desk.policy import load_policy
-from pbj_rules.errors import InputError
+from pbj_rules.errors import InputError, reraise_outage
 from pbj_rules.web.access import Assigning, Managing, desk_of
 from pbj_rules.web.people import Text
 from pbj_rules.web.rendering import page
@@ -52,6 +52,7 @@ def add_account(
     try:
         desk_of(request).accounts.add(masuk, nama, sandi, peran, unit, kelompok)
     except InputError as error:
+        reraise_outage(error)
         given = {"nama": nama, "masuk": masuk, "roles": peran, "units": unit, "groups": kelompok}
         return _render(request, Refused(0, given, error))
     return RedirectResponse("/orang", 303)
@@ -73,6 +74,7 @@ def change_account(
     try:
         desk_of(request).accounts.change(number, password=sandi or None, **given)
     except InputError as error:
+        reraise_outage(error)
         if error.problems[0].kode == "akun-tidak-dikenal":
             raise
         return _render(request, Refused(number, given, error))

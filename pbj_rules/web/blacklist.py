@@ -9,7 +9,7 @@ from fastapi.responses import RedirectResponse
 
 from pbj_rules.desk.blacklist import import_blacklist, summarize_blacklist
 from pbj_rules.desk.screening import reset_screening
-from pbj_rules.errors import InputError
+from pbj_rules.errors import InputError, reraise_outage
 from pbj_rules.sanctions.blacklist import Blacklist
 from pbj_rules.sanctions.notices import list_warnings
 from pbj_rules.tables.cells import Limits
@@ -41,6 +41,7 @@ def upload_list(request: Request, _: Managing, berkas: UploadFile, tanggal: Text
         source = open_source(berkas.file.read(), name=berkas.filename or "", limits=_LIMITS)
         blacklist, account = import_blacklist(office, source, day, today)
     except InputError as error:
+        reraise_outage(error)
         return _render(request, office.current_blacklist, 422, salah=error.problems, tanggal=tanggal)
     return _render(request, blacklist, laporan=account.lines())
 

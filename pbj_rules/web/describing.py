@@ -37,13 +37,17 @@ _SKIPPED: Final = {
     "type": "array",
     "items": _object({"id": _TEXT, "kurang": {"type": "array", "items": _TEXT}, "pesan": _TEXT}),
 }
+_REPEAT: Final = _object({"nomor": _TEXT, "unit": _TEXT, "sederet": {"type": "boolean"}})
 _PACKAGE: Final = _object(
     {
         "id": _TEXT,
         "kasus": _named("kasus"),
         "hasil": _named("hasil"),
         "pertanyaan": _named("pertanyaan"),
-        "naskah": {"type": "array", "items": _object(_PAPER, nomor=_TEXT, kode=_TEXT, tak_terperiksa=_SKIPPED)},
+        "naskah": {
+            "type": "array",
+            "items": _object(_PAPER, nomor=_TEXT, kode=_TEXT, tak_terperiksa=_SKIPPED, nomor_ganda=_REPEAT),
+        },
         "revisi": {"type": "integer"},
         "aturan": _object({"sidik": _TEXT, "ada_yang_baru": {"type": "boolean"}}),
     },

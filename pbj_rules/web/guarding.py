@@ -118,12 +118,14 @@ def _limited(request: Request, receive: Receive) -> Receive:
 def _validate_form(request: Request, receive: Receive) -> Receive:
     """Refuse a form with broken text before its last chunk reaches the route."""
     chunks: list[bytes] = []
+    state = request.state  # shared with the route
 
     async def received() -> Message:
         message = await receive()
         chunks.append(message.get("body", b""))
         is_last = message["type"] == "http.request" and not message.get("more_body")
-        if is_last and has_broken_text(request.headers.get("content-type", ""), b"".join(chunks)):
+        is_raw = getattr(state, "is_raw_body", False)
+        if is_last and not is_raw and has_broken_text(request.headers.get("content-type", ""), b"".join(chunks)):
             raise HTTPException(400)
         return message
 

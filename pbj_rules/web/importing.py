@@ -17,7 +17,7 @@ from pbj_rules.case.writer import case_text
 from pbj_rules.desk import Desk
 from pbj_rules.desk.filling import Filling
 from pbj_rules.desk.importing import Importing
-from pbj_rules.errors import InputError
+from pbj_rules.errors import InputError, reraise_outage
 from pbj_rules.importing.exports import TENDER
 from pbj_rules.importing.headings import Headings, choose_places, list_places
 from pbj_rules.importing.incoming import Fault, Record, load_source, read_rows, row_limit, validate_rows
@@ -124,6 +124,7 @@ def _case_file(request: Request, who: str, desk: Desk, name: str, content: bytes
         file = read_text(content.decode("utf-8-sig", "replace"), name, is_json=name.lower().endswith(".json")).plain()
         begun = desk.begin(file if isinstance(file, dict) else {}, who)
     except InputError as error:
+        reraise_outage(error)
         return _choosing(request, Importing(desk, PACKAGES_PLACE), error)
     return RedirectResponse(f"/paket/{begun.stored.id}", 303)
 
@@ -165,6 +166,7 @@ def _brought(request: Request, who: str, into: Importing, sent: Sent) -> Respons
         try:
             into.take(brought.records, who, known_too=sent.take == "semua")
         except InputError as error:  # valid rows may still clash with the package, as a second winner does
+            reraise_outage(error)
             problems += error.problems
         else:
             headings.remember(proposed[0], places)

@@ -9,7 +9,7 @@ from fastapi.responses import RedirectResponse
 
 from pbj_rules.desk.legal import margin_notes, review_of, sign
 from pbj_rules.desk.sheet import Sheet
-from pbj_rules.errors import InputError
+from pbj_rules.errors import InputError, reraise_outage
 from pbj_rules.web.access import Asking, Reviewing, desk_of
 from pbj_rules.web.describing import WORD
 from pbj_rules.web.issued import show_copy
@@ -40,6 +40,7 @@ def signed(
     try:
         sign(desk, number, who.name, agreed=putusan == "setuju", note=catatan.strip(), seen=segel)
     except InputError as error:
+        reraise_outage(error)
         return page(request, "tinjauan.html", 422, tinjauan=review_of(desk, number), salah=error.problems)
     return RedirectResponse(f"/paket/{number}/tinjauan", 303)
 

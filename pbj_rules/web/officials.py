@@ -13,7 +13,7 @@ from pbj_rules.case.terms import TEAM
 from pbj_rules.desk.officials import find_post, plan_term
 from pbj_rules.desk.places import entries_in
 from pbj_rules.documents.parties import describe_vacancy
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError, Problem, reraise_outage
 from pbj_rules.inputs.shapes import Anything, Day, Field, Integer, MapOf, Record, Text
 from pbj_rules.values.parse import parse_value
 from pbj_rules.web.access import Asking, desk_of
@@ -71,6 +71,7 @@ def hand_over(
             raise InputError.of("hari pertama menjabat belum diisi", kode="kunci-wajib-tidak-ada")
         desk_of(request).replace_official(number, who.name, peran, person, since, anggota or None)
     except InputError as error:
+        reraise_outage(error)
         return _render(request, number, peran, error.problems, {**person, "mulai": mulai, "anggota": anggota})
     return RedirectResponse(f"/paket/{number}/pejabat?peran={peran}", 303)
 
@@ -84,6 +85,7 @@ def set_term(
         first, last = _parse_day(request, mulai), _parse_day(request, selesai)
         desk_of(request).fill_by(number, who.name, lambda now: plan_term(now, peran, ke, first, last))
     except InputError as error:
+        reraise_outage(error)
         return _render(request, number, peran, error.problems)
     return RedirectResponse(f"/paket/{number}/pejabat?peran={peran}", 303)
 

@@ -19,7 +19,7 @@ from pbj_rules.desk.places import remedy
 from pbj_rules.desk.questioning import Asked, asked_again, asked_now
 from pbj_rules.desk.redaction import HIDDEN
 from pbj_rules.desk.screening import screen_package
-from pbj_rules.errors import InputError
+from pbj_rules.errors import InputError, reraise_outage
 from pbj_rules.explanation.short_names import ShortNames
 from pbj_rules.inputs.places import value_at
 from pbj_rules.language.tree import Kind
@@ -65,6 +65,7 @@ def begin(
     try:
         return _to(new_package(desk_of(request), who.name, **given))
     except InputError as error:
+        reraise_outage(error)
         wrong = {(one.path or "").rpartition(".")[2]: describe_problem(one) for one in reversed(error.problems)}
         return _new(request, given, wrong)
 
@@ -88,6 +89,7 @@ def answer(
     try:
         return _to(desk.answer(number, who.name, fakta, _read(desk, asked, nilai), now.stored.revision))
     except InputError as error:
+        reraise_outage(error)
         return _package(request, now, describe_problem(error.problems[0]), 422)
 
 
@@ -111,6 +113,7 @@ def reconsider(
             return _to(desk.reconsider(number, who.name, fact, visit, value, package.stored.revision))
         effects = desk.preview_answer(number, fact, visit, value)
     except InputError as error:
+        reraise_outage(error)
         return page(request, "ubah.html", 422, paket=package, tanya=asked, salah=describe_problem(error.problems[0]))
     told = {"akibat": effects, "jawaban": package.names.value(value, Kind(asked.question.tipe))}
     return page(request, "akibat.html", paket=package, tanya=asked, nilai=nilai, **told)
@@ -136,13 +139,13 @@ def lead(package: Requested, p: str) -> Response:
     if p == "daftar_hitam":
         return RedirectResponse("/daftar-hitam", 303)
     post = re.fullmatch(r"pejabat\.(\w+)(?:\[.*)?", p)
-    if post and post[1] in package.office.profile.defaults.find_dated_posts(package.case):
+    if post and post[1] in package.prepared.profile.defaults.find_dated_posts(package.case):
         return _to(package, f"/pejabat?peran={post[1]}")
     if p.startswith("fakta."):
         fact, _bracket, visit = p.removeprefix("fakta.").rstrip("]").partition("[")
         return _to(package, f"/ubah/{quote(fact)}/{quote(visit) or 1}")
     if (paper := places.paper_with(package, p)) is not None:
-        return _to(package, f"/naskah/{paper}#{quote(p)}")
+        return _to(package, "" if package.withholds(paper) else f"/naskah/{paper}#{quote(p)}")
     entry = places.entry_of(package, p)  # a table that none of its papers prints yet can be pasted all the same
     return _to(package, f"/impor?ke={quote(p)}" if entry is not None and entry.kind == "daftar" else "")
 
@@ -152,7 +155,7 @@ def go_on(package: Requested, naskah: str) -> Response:
     """Leads from a paper to the next that has not left the office; after the last to the package."""
     papers = [one for of_sop in progress.papers_by_sop(package).values() for one in of_sop]
     later = dropwhile(lambda one: one.id != naskah, papers)
-    following = next((one.id for one in later if one.keadaan != "terbit"), None)
+    following = next((one.id for one in later if one.keadaan != "terbit" and not package.withholds(one.id)), None)
     return _to(package, f"/naskah/{following}" if following is not None else "")
 
 

@@ -17,7 +17,7 @@ from pbj_rules.desk.proposals import proposals
 from pbj_rules.desk.sheet import Sheet
 from pbj_rules.documents import to_pdf
 from pbj_rules.documents.forms.form import FormValue
-from pbj_rules.errors import InputError
+from pbj_rules.errors import InputError, reraise_outage
 from pbj_rules.inputs.places import value_at
 from pbj_rules.values.parse import format_value
 from pbj_rules.web.access import Asking, desk_of
@@ -134,6 +134,7 @@ def issue(request: Request, by: By, pemeriksaan: SomeTexts = (), alasan: SomeTex
     try:
         by.issue(_paired(pemeriksaan, alasan))
     except InputError as error:
+        reraise_outage(error)
         return _page(request, Sheet(by.desk.package(by.package), by.paper), 422, error)
     return _back(request)
 
@@ -195,6 +196,7 @@ def _changed(request: Request, change: Callable[[], tuple[Sheet, str]]) -> Respo
     try:
         sheet, news = change()
     except InputError as error:
+        reraise_outage(error)
         return JSONResponse({"salah": describe_problem(error.problems[0]), "kode": error.problems[0].kode})
     except OvertakenError as error:
         who, when = error.change.who, error.change.when

@@ -12,7 +12,7 @@ from fastapi import APIRouter, Form, Request, Response
 from fastapi.responses import HTMLResponse, RedirectResponse
 
 from pbj_rules.desk.accounts import find_account, validate_account
-from pbj_rules.errors import InputError
+from pbj_rules.errors import InputError, reraise_outage
 from pbj_rules.store import Person as Account
 from pbj_rules.web.access import READING, WithAccount, entrance_of, key_of, let_in
 from pbj_rules.web.rendering import page, rendered
@@ -65,6 +65,7 @@ def log_in(request: Request, nama: Text = "", sandi: Text = "", ke: Annotated[st
     try:
         account = _account_of(request, nama.strip().casefold(), sandi, "nama atau sandi tidak cocok")
     except InputError as error:
+        reraise_outage(error)
         return ask_who(request, error, ke)
     return _with_session(request, account, ke if _WITHIN.fullmatch(ke) else "/")
 
@@ -112,6 +113,7 @@ def change_own_password(request: Request, account: WithAccount, lama: Text = "",
         _account_of(request, account.login, lama, "sandi yang sekarang tidak cocok")
         validate_account(account.name, account.login, baru)
     except InputError as error:
+        reraise_outage(error)
         return page(request, "sandi.html", 422, salah=error.problems)
     with entrance_of(request).store.writing() as kept:
         kept.people.change(find_account(kept, account.id), baru)

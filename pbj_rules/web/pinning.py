@@ -9,7 +9,7 @@ from fastapi import APIRouter, Form, Request, Response
 from fastapi.responses import JSONResponse, RedirectResponse
 
 from pbj_rules.desk import StaleError, places
-from pbj_rules.errors import InputError
+from pbj_rules.errors import InputError, reraise_outage
 from pbj_rules.inputs.shapes import Field, Record, Text
 from pbj_rules.web.access import Asking, desk_of
 from pbj_rules.web.api import Seen, parse_revision, respond_with, sent
@@ -77,6 +77,7 @@ def confirm_move(
     except StaleError:
         return _render(request, number, 412, "Paket atau aturannya baru saja berubah. Periksa lagi akibatnya.", alasan)
     except InputError as error:
+        reraise_outage(error)
         return _render(request, number, 422, describe_problem(error.problems[0]), alasan)
     return RedirectResponse(f"/paket/{number}", 303)
 

@@ -10,7 +10,7 @@ from fastapi.responses import RedirectResponse
 
 from pbj_rules.desk import Desk, Package
 from pbj_rules.desk.repair import list_suspects, parse_corrections
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError, Problem, reraise_outage
 from pbj_rules.inputs.places import value_at
 from pbj_rules.web.access import Asking, desk_of
 from pbj_rules.web.rendering import page
@@ -58,5 +58,6 @@ def repair(
     try:
         desk.fill_by(number, who.name, lambda now: parse_corrections(now.stored.file, texts, hapus))
     except InputError as error:
+        reraise_outage(error)
         return show_repair(request, desk.package(number), error.problems, texts)
     return RedirectResponse(f"/paket/{number}", 303)

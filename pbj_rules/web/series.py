@@ -8,7 +8,7 @@ from typing import Annotated, Any, Final
 from fastapi import APIRouter, Form, Request, Response
 from fastapi.responses import JSONResponse, RedirectResponse
 
-from pbj_rules.errors import InputError
+from pbj_rules.errors import InputError, reraise_outage
 from pbj_rules.explanation.short_names import ShortNames
 from pbj_rules.inputs import Node
 from pbj_rules.inputs.shapes import Field, Integer, Record, Text, parse_shape
@@ -124,7 +124,8 @@ def _continue(request: Request, who: str, given: dict[str, Any]) -> None:
 def _submit(request: Request, change: Callable[[], None], typed: dict[str, str]) -> Response:
     try:
         change()
-    except InputError as error:  # an outage is raised again when the page reads the store
+    except InputError as error:
+        reraise_outage(error)
         return _render(request, 422, salah=error.problems, diketik=typed)
     return RedirectResponse("/nomor", 303)
 

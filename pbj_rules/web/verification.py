@@ -39,15 +39,20 @@ _UPLOAD: Final = {"requestBody": {"required": True, "content": {WORD: _BINARY, "
 
 
 async def _read_body(request: Request, _: SignedIn) -> bytes:
-    if request.headers.get("content-type", "").startswith("multipart/"):  # its envelope would count as a change
-        remedy = "kirim isi berkasnya saja, dengan `Content-Type: application/octet-stream`"
-        raise InputError.of("kiriman ini formulir, bukan berkas Word", remedy=remedy, kode="berkas-word-rusak")
-    return await request.body()
+    if not request.headers.get("content-type", "").lower().startswith("multipart/"):
+        request.state.is_raw_body = True  # curl labels any body a form
+        return await request.body()
+    async with request.form() as form:
+        files = [value for _name, value in form.multi_items() if not isinstance(value, str)]
+        if len(files) != 1:
+            message = f"kiriman ini memuat {len(files)} berkas"
+            raise InputError.of(message, expected="tepat satu berkas Word", kode="berkas-word-rusak")
+        return await files[0].read()
 
 
 @ROUTES.post("/api/verifikasi", responses=gives(_VERDICT) | WRITING, openapi_extra=_UPLOAD)
 def verify_file(request: Request, content: Annotated[bytes, Depends(_read_body)]) -> JSONResponse:
-    """Compares the Word file in the body with what the office issued."""
+    """Compares the Word file in the body, raw or as the one file of a form, with what the office issued."""
     return JSONResponse(desk_of(request).verify(content).to_dict())
 
 

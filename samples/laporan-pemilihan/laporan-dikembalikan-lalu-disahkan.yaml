@@ -61,13 +61,13 @@ isian:
         - uraian: Pembuktian kualifikasi seleksi ditunda karena wakil peserta tidak dapat hadir
           tindak_lanjut: Pembuktian dijadwalkan ulang melalui media daring
       salinan: *salinan
-    - nomor: &nomor 027/52/LAP-PEMILIHAN/PBJ/IV/2020
+    - nomor: 027/52/LAP-PEMILIHAN/PBJ/IV/2020
       tanggal: 2020-04-16
       periode: *periode
       daftar_paket: *paket
       masalah: *masalah
       salinan: *salinan
-    - nomor: *nomor
+    - nomor: 027/53/LAP-PEMILIHAN/PBJ/IV/2020
       tanggal: 2020-04-16
       periode: *periode
       daftar_paket: *paket

@@ -35,7 +35,7 @@ from pbj_rules.ooxml.shown_words import hides_text, marks_of
 
 __all__ = ["CODE", "Finding", "Verdict", "by_seal", "worse"]
 
-Verdict = Literal["asli", "tulisan-sama", "berubah", "bukan-naskah"]
+Verdict = Literal["asli", "tulisan-sama", "berubah", "bukan-naskah", "konsep"]
 _RANK: Final[Sequence[Verdict]] = ("asli", "tulisan-sama", "berubah", "bukan-naskah")
 CODE: Final = re.compile(r"[0-9a-f]{4}(?:-[0-9a-f]{4}){3}")
 # What stands in a file where only our own code may stand while digests are taken.

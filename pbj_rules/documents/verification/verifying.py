@@ -29,7 +29,7 @@ class Verification:
     """The verdict on a file. ``naskah`` and ``kode`` are the document id and code in its seal.
 
     Attributes:
-        putusan: ``asli``, ``tulisan-sama``, ``berubah`` or ``bukan-naskah``.
+        putusan: ``asli``, ``tulisan-sama``, ``berubah`` or ``bukan-naskah``; an office calls a draft ``konsep``.
         terbukti: Whether the office issued this file, or its case renders it; None if neither was compared.
         alasan: Why it is not ``asli``, or what could not be compared.
         catatan_kantor: What the office's record says; empty if it was not asked.

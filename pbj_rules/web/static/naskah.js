@@ -37,6 +37,7 @@ const alasanWakil = {};
 async function minta(jalan, isi, wakil) {
   const body = new URLSearchParams([...new URLSearchParams(isi), ...Object.entries(wakil ?? {})]);
   const jawab = await fetch(`${alamat}/${jalan}${wakil ? "?beralasan=1" : ""}`, { method: "POST", body, headers: { Accept: "application/json" }, keepalive: true });
+  if (jawab.status === 503) return { salah: "Simpanan kantor sedang tidak dapat dipakai, jadi belum tersimpan. Coba lagi." };
   if (!jawab.headers.get("content-type")?.includes("json")) return { salah: "Tidak tersimpan. Muat ulang halaman ini." };
   const kata = await jawab.json();
   if (!kata.atas_nama || wakil) return kata;

@@ -1,0 +1,61 @@
+"""Finds, before issuing, the papers whose number another paper already prints. Nothing is reserved."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from datetime import date
+
+from attrs import frozen
+
+from pbj_rules.documents.context import CaseValues
+from pbj_rules.documents.letters import Letter
+from pbj_rules.documents.numbering import paper_number
+from pbj_rules.documents.profile import Profile
+from pbj_rules.documents.rendering import Ready, Rendered
+from pbj_rules.fields.blanks import Blanks
+from pbj_rules.office.prepared import PreparedCase
+from pbj_rules.store import Numbering
+from pbj_rules.store.series import find_next
+from pbj_rules.store.units import Roster
+
+__all__ = ["Repeat", "predict_repeats"]
+
+
+@frozen
+class Repeat:
+    """A number, the unit whose paper also prints it, and whether that paper is of the same series."""
+
+    nomor: str
+    unit: str
+    sederet: bool
+
+    @classmethod
+    def find(cls, numbers: Numbering, letter: Letter, number: str) -> Repeat | None:
+        """Return the repeat of a paper's number, if there is one."""
+        found = numbers.find_repeat(letter, number)
+        return None if found is None else cls(number, found[0].office, found[1])
+
+
+def predict_repeats(prepared: PreparedCase, drafts: Mapping[str, Rendered | Ready]) -> dict[str, Repeat]:
+    """Return, by the names of complete drafts, the repeat that each would be if it were issued next."""
+    if not drafts:
+        return {}
+    profile, found = prepared.profile, {}
+    values = CaseValues(prepared.case, profile, None, prepared.productions)
+    with prepared.office.store.reading() as kept:
+        roster = Roster.load(kept.connection)
+        roster.apply_profile(profile)
+        for name, draft in drafts.items():
+            letter, number = values.letter(draft.production, draft.context["tanggal"]), draft.context["nomor"]
+            if not isinstance(number, str):
+                number = _predict_number(kept.numbers, profile, letter, roster.add(letter.office))
+            if repeat := Repeat.find(kept.numbers, letter, number):
+                found[name] = repeat
+    return found
+
+
+def _predict_number(numbers: Numbering, profile: Profile, letter: Letter, unit: int) -> str:
+    def find_running(day: date) -> str:
+        return numbers.given_before(letter) or str(find_next(numbers.connection, unit, letter.paper, day.year))
+
+    return str(paper_number(profile, letter.paper, Blanks().blank("nomor", "nomor"), letter.day, find_running))
