@@ -19,6 +19,7 @@ pejabat:
     pa_kpa: Pengguna Anggaran/Kuasa Pengguna Anggaran
   penetap_bawaan: pa_kpa # selama tidak seorang pun disebut
   pengesah: kepala_ukpbj # kecuali profil menyebut orang lain untuk naskah itu
+  pemilih: pelaksana-pemilihan # keputusan yang dibaca templat sebagai `pemilih`; kosong pada tender dan seleksi
   ketua: [ketua] # awal kedudukan ketua Pokja; tanpa itu anggota pertama
 
 naskah:

@@ -1,5 +1,6 @@
 # Yang lazim ditulis dalam naskah, di kantor mana pun: dipakai bila kasus tidak mengetiknya, lalu dibaca ulang.
-# `semua` untuk setiap paket, yang lain menurut `paket.jenis`. Kantor menulis yang berbeda dalam `lazim` pada profil.yaml.
+# `semua` untuk setiap paket, yang lain menurut `paket.jenis` atau, didahulukan, `paket.metode`.
+# Kantor menulis yang berbeda dalam `lazim` pada profil.yaml.
 # Di sini tidak ada nama orang, tempat, atau nomor, dan tidak ada hasil reviu atau pemeriksaan: itu dinilai pejabat setiap kali.
 
 semua:
@@ -153,3 +154,33 @@ konsultansi:
       - {tahap: Pemilihan penyedia, dokumen: Laporan hasil pemilihan beserta lampirannya}
       - {tahap: Pelaksanaan kontrak, dokumen: "SPPBJ, kontrak, SPMK, dan laporan penyedia"}
       - {tahap: Serah terima, dokumen: Berita acara pemeriksaan hasil pekerjaan dan BAST}
+
+pengadaan-langsung:
+  paket: {metode_pemilihan: Pengadaan Langsung}
+  ba-evaluasi: {kertas_kerja: kertas kerja evaluasi penawaran}
+  keputusan-reviu-hasil: &reviu-hasil
+    butir_reviu:
+      - {uraian: Kesesuaian proses pemilihan dengan prosedurnya}
+      - {uraian: Kemampuan calon penyedia untuk melaksanakan kontrak}
+
+penunjukan-langsung:
+  paket: {metode_pemilihan: Penunjukan Langsung}
+  sk-pokja:
+    tugas:
+      - {uraian: melaksanakan reviu dokumen persiapan pengadaan}
+      - {uraian: melaksanakan penunjukan langsung sampai dengan pelaporan hasilnya}
+  keputusan-reviu-hasil: *reviu-hasil
+
+tender-cepat:
+  paket: {metode_pemilihan: Tender Cepat}
+  sk-pokja:
+    tugas:
+      - {uraian: melaksanakan reviu dokumen persiapan pengadaan}
+      - {uraian: melaksanakan tender cepat sampai dengan pelaporan hasilnya}
+  keputusan-reviu-hasil: *reviu-hasil
+
+e-purchasing:
+  paket: {metode_pemilihan: E-purchasing}
+
+swakelola:
+  paket: {metode_pemilihan: Swakelola}

@@ -3,6 +3,7 @@
 
 peran:
   pokja: {nama: Pokja Pemilihan, boleh: [mengisi], lingkup: kelompok, pelaku: [pokja, kelompok-kerja]}
+  pejabat-pengadaan: {nama: Pejabat Pengadaan, boleh: [mengisi], lingkup: unit, pelaku: [pejabat-pengadaan]}
   ppk: {nama: PPK, boleh: [mengisi], lingkup: unit, pelaku: [ppk, pejabat-penandatangan-kontrak]}
   pa-kpa: {nama: PA/KPA, boleh: [mengisi], lingkup: unit, pelaku: [pa-kpa, pa, kpa]}
   pjphp-pphp: {nama: PjPHP/PPHP, boleh: [mengisi], lingkup: unit, pelaku: [pjphp-pphp]}
@@ -46,6 +47,10 @@ tempat:
   fakta.jawaban_pa: [pa]
   fakta.penunjukan_langsung_disetujui: [pa-kpa]
 
+# Pelaku di bawah `tempat` yang digantikan nilai suatu keputusan, bila paket itu sudah mengambilnya.
+pelaku_menurut_keputusan:
+  pokja: pelaksana-pemilihan
+
 # Bagian yang boleh disiapkan siapa pun yang membuat paket.
 bebas_saat_dibuat: [sop, regulasi, tanggal, pejabat, isian]
 
@@ -63,7 +68,7 @@ naskah:
   pengumuman-hasil-teknis: [pokja]
   jawaban-sanggah-banding: [pa-kpa]
   daftar-hadir: []
-  pakta-integritas: [pokja, ppk]
+  pakta-integritas: [pokja, pejabat-pengadaan, ppk]
   surat-jaminan: [pokja, ppk]
   penilaian-kinerja-penyedia: [ppk]
   adendum-kontrak: [pejabat-penandatangan-kontrak]
@@ -85,6 +90,12 @@ naskah:
 # Naskah yang penerbitnya adalah nilai suatu keputusan.
 naskah_menurut_keputusan:
   ba-penetapan-pemenang: penetap-pemenang
+  ba-reviu-dpp: pelaksana-pemilihan
+  bapp: pelaksana-pemilihan
+  ba-pembukaan-penawaran: pelaksana-pemilihan
+  ba-evaluasi: pelaksana-pemilihan
+  ba-pembuktian: pelaksana-pemilihan
+  ba-klarifikasi-negosiasi: pelaksana-pemilihan
 
 # Naskah lain yang bunyinya bergantung pada nilai rahasia ikut dirahasiakan, kecuali yang berikut.
 naskah_terbuka: [pengumuman-pemenang, kontrak, spk, spp, bast]
@@ -92,15 +103,15 @@ naskah_terbuka: [pengumuman-pemenang, kontrak, spk, spp, bast]
 rahasia:
   rincian-hps: # Pasal 26 Perpres 16/2018 sebagaimana diubah: "Rincian HPS bersifat rahasia."
     nama: rincian HPS
-    peran: [ppk, pa-kpa, pokja, hukum, auditor]
+    peran: [ppk, pa-kpa, pokja, pejabat-pengadaan, hukum, auditor]
     naskah: [hps]
   penawaran:
     nama: penawaran
-    peran: [ppk, pa-kpa, pokja, hukum, auditor]
+    peran: [ppk, pa-kpa, pokja, pejabat-pengadaan, hukum, auditor]
     tempat: [penyedia.penawaran]
     naskah: [bahp, ba-penetapan-pemenang]
     terbuka_setelah: [pengumuman-pemenang, sppbj, kontrak] # pengumuman memuat harga dan hasil evaluasinya
   evaluasi:
     nama: catatan evaluasi dan negosiasi
-    peran: [ppk, pa-kpa, pokja, hukum, auditor]
+    peran: [ppk, pa-kpa, pokja, pejabat-pengadaan, hukum, auditor]
     naskah: [ba-pembukaan-penawaran, ba-evaluasi, ba-klarifikasi-negosiasi]

@@ -4,6 +4,7 @@ keputusan: [kuorum-penawaran]
 mungkin: [kuorum-penawaran-perpanjangan]
 fakta: [jumlah_penawaran, jumlah_penawaran_perpanjangan]
 parameter: [kuorum_penawaran]
+tanpa_keputusan_bila: [pelaksana-pemilihan]
 isian:
   tempat: {judul: tempat evaluasi, tipe: teks}
   tanggal_pembukaan: {judul: tanggal pembukaan penawaran, tipe: tanggal}

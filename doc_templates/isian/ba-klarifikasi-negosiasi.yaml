@@ -25,3 +25,16 @@ isian:
     wajib: false
     kolom:
       uraian: {judul: isi kesepakatan, tipe: paragraf}
+turunan: # di luar tender, harga yang tidak dirinci dinegosiasikan sebagai satu butir
+  harga_semula: {pakai: {yang_ada: [pemenang.penawaran.harga_terkoreksi, pemenang.penawaran.harga]}}
+  seluruh_paket:
+    baris: {isi: [{uraian: "{nama_paket}", semula: "{harga_semula}", menjadi: "{pemenang.penawaran.harga_negosiasi}", oleh: "{pemilih}"}]}
+  satu_butir: {saring: {dari: seluruh_paket, kolom: oleh, ada: true}}
+  rincian_negosiasi:
+    setiap:
+      dari: rincian_negosiasi
+      dengan: {butir: satu_butir}
+      turunan:
+        uraian: {pakai: {yang_ada: [butir.uraian]}}
+        semula: {pakai: {yang_ada: [butir.semula]}}
+        menjadi: {pakai: {yang_ada: [butir.menjadi]}}

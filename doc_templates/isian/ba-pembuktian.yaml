@@ -3,5 +3,6 @@
 keputusan: [kuorum-lulus]
 fakta: [jumlah_lulus]
 parameter: [kuorum_lulus]
+tanpa_keputusan_bila: [pelaksana-pemilihan]
 isian:
   tempat: {judul: tempat pembuktian, tipe: teks}

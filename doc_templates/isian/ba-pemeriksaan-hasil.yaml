@@ -1,6 +1,7 @@
 # Isian naskah ba-pemeriksaan-hasil: lihat ../isian.yaml untuk arti kuncinya.
 
 keputusan: [pemeriksaan-hasil]
+keputusan_setara: {pemeriksaan-hasil: kontrak-pemeriksaan}
 kop: perangkat-daerah
 isian:
   tempat: {judul: tempat pemeriksaan, tipe: teks}

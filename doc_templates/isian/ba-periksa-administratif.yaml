@@ -1,6 +1,7 @@
 # Isian naskah ba-periksa-administratif: lihat ../isian.yaml untuk arti kuncinya.
 
 keputusan: [pemeriksaan-administratif]
+keputusan_setara: {pemeriksaan-administratif: kontrak-administrasi}
 kop: perangkat-daerah
 isian:
   tempat: {judul: tempat pemeriksaan, tipe: teks}

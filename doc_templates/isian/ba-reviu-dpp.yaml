@@ -1,6 +1,7 @@
 # Isian naskah ba-reviu-dpp: lihat ../isian.yaml untuk arti kuncinya.
 
 keputusan: [reviu-dokumen-persiapan]
+tanpa_keputusan_bila: [pelaksana-pemilihan]
 isian:
   tempat: {judul: tempat reviu, tipe: teks}
   butir_reviu:

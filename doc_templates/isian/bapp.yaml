@@ -2,6 +2,7 @@
 
 keputusan: [adendum]
 fakta: [perubahan_dokumen]
+tanpa_keputusan_bila: [pelaksana-pemilihan]
 isian:
   tempat: {judul: tempat pemberian penjelasan, tipe: teks}
   waktu: {judul: waktu pemberian penjelasan, tipe: teks}

@@ -1,6 +1,7 @@
 # Isian naskah hasil-periksa-administratif: lihat ../isian.yaml untuk arti kuncinya.
 
 keputusan: [pemeriksaan-administratif]
+keputusan_setara: {pemeriksaan-administratif: kontrak-administrasi}
 kop: perangkat-daerah
 isian:
   perbaikan: {judul: nomor dan tanggal surat perbaikan administrasi, tipe: teks, wajib: false}

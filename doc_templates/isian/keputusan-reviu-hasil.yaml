@@ -1,6 +1,7 @@
 # Isian naskah keputusan-reviu-hasil: lihat ../isian.yaml untuk arti kuncinya.
 
 keputusan: [reviu-hasil-pemilihan]
+keputusan_setara: {reviu-hasil-pemilihan: kontrak-reviu}
 kop: perangkat-daerah
 isian:
   sifat: {judul: sifat surat, tipe: teks, wajib: false}

@@ -4,6 +4,7 @@ pelengkap:
   judul: Surat perjanjian dengan syarat umum dan syarat khususnya
   kapan: pada pelaksanaan-kontrak/9
   disebut: true
+  menetapkan: {kontrak.bentuk: surat perjanjian}
 kop: perangkat-daerah
 isian:
   urutan_dokumen: # bila tidak diisi: urutan baku

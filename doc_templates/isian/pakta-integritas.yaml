@@ -2,7 +2,7 @@
 
 pelengkap: {judul: Pakta integritas, kapan: "sebelum pihaknya bertugas atau menyampaikan penawaran; satu isian untuk setiap pihak"}
 isian:
-  pihak: {judul: pihak yang menyatakan, tipe: pilihan, pilihan: [Pokja Pemilihan, Pejabat Pembuat Komitmen, Peserta]}
+  pihak: {judul: pihak yang menyatakan, tipe: pilihan, pilihan: [Pokja Pemilihan, Pejabat Pengadaan, Pejabat Pembuat Komitmen, Peserta]}
   pernyataan_lain:
     judul: pernyataan lain
     tipe: daftar
@@ -10,4 +10,10 @@ isian:
     kolom:
       uraian: {judul: pernyataan, tipe: paragraf}
 turunan:
-  pihak: {menurut: {nilai: naskah_ke, isi: {"1": Pokja Pemilihan, "2": Pejabat Pembuat Komitmen}, lain: Peserta}}
+  pihak_pertama:
+    menurut:
+      nilai: pemilih
+      isi: {pejabat-pengadaan: Pejabat Pengadaan, ppk: Pejabat Pembuat Komitmen, penyelenggara-swakelola: Pejabat Pembuat Komitmen}
+      lain: Pokja Pemilihan
+  pihak_berikut: {menurut: {nilai: naskah_ke, sejak: {"2": Pejabat Pembuat Komitmen, "3": Peserta}}}
+  pihak: {pakai: {yang_ada: [pihak_berikut, pihak_pertama]}}

@@ -6,6 +6,7 @@ pelengkap:
   kapan: "pada pelaksanaan-kontrak/9, bila nilainya cukup dengan surat perintah kerja"
   dasar: Pasal 28 Peraturan Presiden Nomor 16 Tahun 2018
   menggantikan: [kontrak]
+  menetapkan: {kontrak.bentuk: surat perintah kerja}
 kop: perangkat-daerah
 isian:
   undangan: {judul: nomor dan tanggal undangan pengadaan langsung, tipe: teks}
@@ -13,3 +14,7 @@ isian:
   cacat_mutu_bulan: {judul: tanggung jawab cacat mutu dalam bulan, tipe: jumlah}
 turunan:
   cacat_mutu_bulan: {hitung: {tambah: [6]}}
+  undangan: {kalimat: {bunyi: "{sebelumnya.undangan_langsung.nomor} tanggal {sebelumnya.undangan_langsung.tanggal}"}}
+  hasil_langsung: {kalimat: {bunyi: "{sebelumnya.ba_hasil_langsung.nomor} tanggal {sebelumnya.ba_hasil_langsung.tanggal}"}}
+  hasil_pemilihan: {kalimat: {bunyi: "{sebelumnya.bahp.nomor} tanggal {sebelumnya.bahp.tanggal}"}}
+  bahpl: {pakai: {yang_ada: [hasil_langsung, hasil_pemilihan]}}

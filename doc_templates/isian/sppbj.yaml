@@ -1,13 +1,23 @@
 # Isian naskah sppbj: lihat ../isian.yaml untuk arti kuncinya.
 
 kop: perangkat-daerah
+mungkin: [kewajiban-jaminan-pelaksanaan]
 isian:
   sifat: {judul: sifat surat, tipe: teks, wajib: false}
   lampiran: {judul: lampiran surat, tipe: teks, wajib: false}
-  jaminan_nilai: {judul: nilai jaminan pelaksanaan, tipe: rupiah, wajib: false} # diminta hanya bila diketik
+  jaminan_nilai: {judul: nilai jaminan pelaksanaan, tipe: rupiah, wajib: false} # pada tender diminta hanya bila diketik
   jaminan_hari: {judul: masa jaminan dalam hari kalender, tipe: jumlah}
   batas_tanda_tangan: {judul: batas penandatanganan kontrak, tipe: tanggal}
 turunan:
   jaminan_hari: {hitung: {tambah: [kontrak.masa_hari, 14]}} # sampai 14 hari sesudah pekerjaan selesai
   # 14 hari kerja (Lampiran I 6.3.2 Peraturan LKPP 3/2026). Hari libur hanya diperhitungkan jadwal, jadi usulan ini tidak mengikat.
   batas_tanda_tangan: {tanggal: {sesudah: tanggal, hari: 14, tanpa_akhir_pekan: true}}
+  # 5% nilai kontrak, atau 5% HPS bila penawarannya di bawah 80% HPS (Pasal 33 ayat (3) Perpres 16/2018).
+  harga_ditawarkan: {pakai: {yang_ada: [pemenang.penawaran.harga_terkoreksi, pemenang.penawaran.harga]}}
+  persen_hps: {hitung: {tambah: [harga_ditawarkan], kali: [100], bagi: [hps], desimal: 12}}
+  dasar_ke: {menurut: {nilai: persen_hps, sejak: {"0": 1, "80": 2}}}
+  dasar_jaminan: {baris: {isi: [{nilai: "{hps}"}, {nilai: "{pemenang.harga}"}]}}
+  besar_jaminan: {setiap: {dari: dasar_jaminan, turunan: {jaminan: {hitung: {tambah: [nilai], kali: [5], bagi: [100]}}}}}
+  diwajibkan: {menurut: {nilai: keputusan.kewajiban_jaminan_pelaksanaan, isi: {wajib: 1}, lain: 0}}
+  jaminan_ke: {hitung: {tambah: [dasar_ke], kali: [diwajibkan]}}
+  jaminan_nilai: {ambil: {dari: besar_jaminan, kolom: jaminan, ke: jaminan_ke}}

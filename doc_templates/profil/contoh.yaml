@@ -40,6 +40,13 @@ perangkat_daerah: # menurut `paket.perangkat_daerah`: kop naskah PPK, pejabatnya
         sk: Keputusan Pengguna Anggaran Nomor 800/10/Dinkes/2020 tanggal 13 Januari 2020
         alamat: Jalan Contoh Nomor 2, Paringin
         instansi: Dinas Kesehatan
+      pejabat_pengadaan:
+        nama: Nama Pejabat Pengadaan Contoh
+        nip: "000000000000000104"
+        pangkat: Penata Muda Tingkat I (III/b)
+        jabatan: Pejabat Pengadaan Dinas Kesehatan
+        sk: Keputusan Pengguna Anggaran Nomor 800/12/Dinkes/2020 tanggal 13 Januari 2020
+        alamat: Jalan Contoh Nomor 2, Paringin
       pjphp_pphp:
         nama: Nama PjPHP Dinas Kesehatan Contoh
         nip: "000000000000000103"
@@ -90,6 +97,18 @@ perangkat_daerah: # menurut `paket.perangkat_daerah`: kop naskah PPK, pejabatnya
             - {uraian: izin usaha jasa konsultansi bidang perencanaan arsitektur}
             - {uraian: pengalaman pekerjaan sejenis dalam sepuluh tahun terakhir}
             - {uraian: kemampuan dan ketersediaan tenaga ahli}
+      pengadaan-langsung:
+        ba-reviu-dpp: {tempat: Kantor Dinas Kesehatan}
+        ba-pembukaan-penawaran: {tempat: Kantor Dinas Kesehatan}
+        ba-evaluasi: {tempat: Kantor Dinas Kesehatan}
+        ba-pembuktian: {tempat: Kantor Dinas Kesehatan}
+        ba-klarifikasi-negosiasi: {tempat: Kantor Dinas Kesehatan}
+      penunjukan-langsung:
+        ba-reviu-dpp: {tempat: Kantor Dinas Kesehatan}
+        ba-pembukaan-penawaran: {tempat: Kantor Dinas Kesehatan}
+        ba-evaluasi: {tempat: Kantor Dinas Kesehatan}
+        ba-pembuktian: {tempat: Kantor Dinas Kesehatan}
+        ba-klarifikasi-negosiasi: {tempat: Kantor Dinas Kesehatan}
   - nama: Dinas Pendidikan
     kop:
       induk: [PEMERINTAH KABUPATEN BALANGAN]

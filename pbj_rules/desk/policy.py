@@ -54,6 +54,7 @@ class Policy:
     lainnya: tuple[str, ...] = key(_NAMES)
     naskah: Mapping[str, tuple[str, ...]] = key(MapOf(_NAMES))
     naskah_menurut_keputusan: Mapping[str, str] = key(MapOf(Text()))
+    pelaku_menurut_keputusan: Mapping[str, str] = key(MapOf(Text()))
     naskah_terbuka: tuple[str, ...] = key(_NAMES)
     rahasia: Mapping[str, Secret] = key(MapOf(Made(Secret)))
 

@@ -14,6 +14,7 @@ from typing import Any, TypeVar
 from attrs import asdict, define, field, frozen
 
 from pbj_rules.case.model import Case
+from pbj_rules.case.terms import TEAM
 from pbj_rules.documents.letters import Letter, Package
 from pbj_rules.documents.numbering import paper_number, running_number
 from pbj_rules.documents.parties import appointed, bidders, blank_bidder, officials
@@ -156,6 +157,8 @@ class CaseValues:
         own = self._entries(paper, self._production.number)
         day = own["tanggal"] if isinstance(own["tanggal"], date) else self.case.tanggal
         everywhere = {**everywhere, **self._find_officials(own["tanggal"])}
+        conductor = self._decisions.get(self.profile.templates.definitions.roles.conductor)
+        copies, fits = self.profile.tembusan.get(paper) or (), self.profile.defaults.fits_method
         made = {
             **everywhere,
             "penetap": appointed(self.case, self.profile, everywhere, declared.stated(self._decisions)),
@@ -164,7 +167,8 @@ class CaseValues:
             "judul": self._production.title,
             "kop": self._letterhead(everywhere),
             "dasar_hukum": list(self.profile.basis_on(day, paper)),
-            "tembusan": list(self.profile.tembusan.get(paper) or ()),
+            "pemilih": conductor,
+            "tembusan": [one for one in copies if conductor == TEAM or fits(one, self.case.paket)],
             "pengesah": everywhere[self.profile.pengesah.get(paper) or self.profile.templates.definitions.roles.head],
             "pelengkap": declared.extra is not None and not declared.extra.named,
             "dasar_pelengkap": declared.extra.ground if declared.extra is not None else "",

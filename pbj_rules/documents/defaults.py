@@ -5,6 +5,7 @@ Plain data with light imports, so that a command can check a case from the cache
 
 from __future__ import annotations
 
+import re
 from collections import ChainMap
 from collections.abc import Iterable, Mapping
 from typing import Any
@@ -24,6 +25,7 @@ class Defaults:
     """``officials``, ``wordings``: by their place in the profile. ``any_kind``: the `lazim` key for every package.
 
     ``dated_by_case``: the papers that bear the day of their case. ``units``: by name, folded name and alias.
+    ``foreign_words``: by method, the words that mark a wording as written for another.
     """
 
     roles: tuple[str, ...]
@@ -32,6 +34,7 @@ class Defaults:
     any_kind: str
     dated_by_case: tuple[str, ...]
     units: Mapping[str, str]
+    foreign_words: Mapping[str, tuple[str, ...]]
 
     def find_unit(self, package: Mapping[str, Any]) -> str:
         """Return the package's unit as the profile spells it, else as given. Exports write units in capitals."""
@@ -79,10 +82,28 @@ class Defaults:
             if kind in self.wordings.get(place, ())
         }
 
+    def find_wordings(self, package: Mapping[str, Any]) -> dict[str, Any]:
+        """Return the `lazim` sections of a package; those of its method precede all others."""
+        method = package.get("metode") or ""
+        sections = self.list_wordings([self.find_unit(package)], [method, package.get("jenis", "")])
+        return {place: one for place, one in sections.items() if place.endswith(f".{method}")} | sections
+
+    def fits_method(self, wording: Any, package: Mapping[str, Any]) -> bool:
+        """Return whether a text or table names nothing that the package's method lacks."""
+        words = self.foreign_words.get(package.get("metode") or "")
+        if words and isinstance(wording, Mapping | list | tuple):
+            parts = wording.values() if isinstance(wording, Mapping) else wording
+            return all(self.fits_method(one, package) for one in parts)
+        return not words or not re.search(rf"(?i)\b({'|'.join(map(re.escape, words))})", str(wording))
+
     def find_usual(self, part: str, package: Mapping[str, Any]) -> Mapping[str, Any]:
         """Return the `lazim` of a paper, of `paket` or of `penyedia` for this package."""
-        sections = self.list_wordings([self.find_unit(package)], [package.get("jenis", "")])
-        return ChainMap(*(section[part] for section in sections.values() if part in section))
+        method = package.get("metode")
+        found = {place: section[part] for place, section in self.find_wordings(package).items() if part in section}
+        for place, entries in found.items():
+            if method in self.foreign_words and not place.endswith(f".{method}"):
+                found[place] = {name: one for name, one in entries.items() if self.fits_method(one, package)}
+        return ChainMap(*found.values())
 
     def complete_case(self, case: Case) -> Case:
         """Return the case with the proposed officials and package fields written in."""

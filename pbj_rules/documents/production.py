@@ -90,8 +90,12 @@ def _produced(
         if entry.salinan_dari is not None and _source_is_in(result, entry.salinan_dari):
             continue
         conclusions = walk.conclusions(walk.position(entry.baris, entry.kunjungan))
+        for name, other in fields.papers[entry.id].equivalents.items():
+            if other in conclusions.standing:
+                conclusions.standing[name] = conclusions.standing[other]
+                conclusions.decisions[name] = conclusions.decisions[other]
         # A paper that states a decision cannot be written where this case has not taken it.
-        if any(name not in conclusions.decisions for name in fields.papers[entry.id].decisions):
+        if not fields.papers[entry.id].is_decided(conclusions.decisions):
             continue
         earlier = dict(counts)
         counts[entry.id] = counts.get(entry.id, 0) + 1
@@ -182,7 +186,7 @@ def _extras(
     for paper in fields.papers.values():
         if paper.extra is None or paper.id not in asked or paper.id in fields.shared:
             continue  # what several papers share asks for none
-        if any(name not in conclusions.decisions for name in paper.decisions):
+        if not paper.is_decided(conclusions.decisions):
             continue
         for number in range(earlier.get(paper.id, 0) + 1, asked[paper.id] + 1):
             production = Production(None, paper.id, paper.extra.title, number, dict(earlier), (), before, conclusions)

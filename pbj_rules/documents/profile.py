@@ -257,7 +257,8 @@ class Profile:
             officials |= {f"perangkat_daerah.{name}.pejabat.{role}": holder for role, holder in unit.pejabat.items()}
             wordings[f"perangkat_daerah.{name}.lazim"] = unit.lazim
         dated = tuple(self.templates.definitions.papers.dated_by_case)
-        return Defaults(tuple(self.templates.fields.roles), officials, wordings, EVERY, dated, self._index_units())
+        roles, methods = tuple(self.templates.fields.roles), dict(self.templates.fields.methods)
+        return Defaults(roles, officials, wordings, EVERY, dated, self._index_units(), methods)
 
     def official(self, role: str, package: Mapping[str, Any]) -> tuple[str, Any]:
         """Return the profile path and holder of a role: from the package's team, its unit, or the office."""
@@ -277,7 +278,7 @@ class Profile:
         """The usual wordings by where they stand: the unit's, the office's, any office's; each for the kind first."""
         if package is None:
             return self.defaults.list_wordings(self.perangkat_daerah, self.templates.fields.words)
-        return self.defaults.list_wordings([self.defaults.find_unit(package)], [package.get("jenis", "")])
+        return self.defaults.find_wordings(package)
 
     def as_written(self) -> dict[str, Any]:
         """Return the profile as a mapping with the keys of its file; units are keyed by name."""

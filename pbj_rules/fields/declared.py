@@ -134,6 +134,7 @@ class Extra:
 
     ``title``: its name. ``when``: when an office makes it, in words. ``ground``: what it rests on, where that is a law.
     ``instead``: papers of rows that it takes the place of. ``named``: whether a row names it all the same.
+    ``settles``: the shared entries that it gives a value when a national procedure makes it.
     """
 
     title: str = key(Text(), name="judul")
@@ -141,6 +142,7 @@ class Extra:
     ground: str = key(Text(), default="", name="dasar")
     instead: tuple[str, ...] = key(_IDS, default=(), name="menggantikan")
     named: bool = key(Flag(), default=False, name="disebut")
+    settles: Mapping[str, str] = key(MapOf(Text(), rf"{KEY}\.{KEY}"), default={}, name="menetapkan")
 
 
 @frozen(kw_only=True)
@@ -156,9 +158,15 @@ class PaperFields:
     extra: Extra | None = key(Made(Extra), default=None, name="pelengkap")
     decisions: tuple[str, ...] = key(_IDS, default=(), name="keputusan")
     possible: tuple[str, ...] = key(_IDS, default=(), name="mungkin")
+    equivalents: Mapping[str, str] = key(MapOf(Text()), default={}, name="keputusan_setara")
+    waived_by: tuple[str, ...] = key(_IDS, default=(), name="tanpa_keputusan_bila")
     facts: tuple[str, ...] = key(_IDS, default=(), name="fakta")
     parameters: tuple[str, ...] = key(_IDS, default=(), name="parameter")
     outcomes: tuple[str, ...] = key(_IDS, default=(), name="hasil")
+
+    def is_decided(self, decisions: Mapping[str, str]) -> bool:
+        """Return whether the decisions that the paper states were taken, or its procedure has none of them."""
+        return all(name in decisions for name in self.decisions) or any(name in decisions for name in self.waived_by)
 
     def stated(self, decisions: Mapping[str, str]) -> tuple[str, ...]:
         """The values of the decisions that the paper states, as far as they were taken."""
@@ -235,6 +243,8 @@ class Fields:
     scoring: Scoring | None = key(Made(Scoring), default=None, name="penilaian")
     roles: Mapping[str, str] = key(MapOf(Text(), KEY), name="peran")
     words: Mapping[str, str] = key(MapOf(Text()), name="sebutan")
+    # The methods with a national procedure, and the words that are foreign to each.
+    methods: Mapping[str, tuple[str, ...]] = key(MapOf(_IDS), default={}, name="metode")
     cited: tuple[str, ...] = key(_IDS, name="disebut")
     papers: Mapping[str, PaperFields] = field(factory=dict)
     part_files: tuple[Path, ...] = ()  # what field files may include
@@ -297,7 +307,7 @@ class Fields:
         keys = {"paket": self.package, "penyedia": BIDDERS}
         keys |= {name: self.entries_of(name) for name in (*self.papers, *self.shared)}
         said = Given({name: shapes.Field(record_shape(entries, usual=True), False) for name, entries in keys.items()})
-        return Given(dict.fromkeys((EVERY, *self.words), shapes.Field(said, False)))
+        return Given(dict.fromkeys((EVERY, *self.words, *self.methods), shapes.Field(said, False)))
 
     def beside(self, other: Fields) -> Fields:
         """These, and what only another version knows: a case that is read for both may give that too."""

@@ -90,6 +90,7 @@ class Roles:
     appointers: Mapping[str, str] = key(MapOf(Text(), _KEY), name="penetap")
     default_appointer: str = key(_ROLE, name="penetap_bawaan")
     head: str = key(_ROLE, name="pengesah")
+    conductor: str = key(ID, name="pemilih")
     chair: tuple[str, ...] = key(_PHRASES, name="ketua")
 
     def check(self, at: Place) -> None:

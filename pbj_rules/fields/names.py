@@ -93,6 +93,7 @@ def given_to(fields: Fields, declared: PaperFields) -> dict[str, Meaning]:
         "kode_verifikasi": _value("kode_verifikasi", "teks", PROGRAM, "dihitung dari isi naskah"),
         "pelengkap": _value("pelengkap", "ya-tidak", PROGRAM, "apakah naskah ini pelengkap"),
         "dasar_pelengkap": _value("dasar_pelengkap", "teks", PROGRAM, "dasar naskah pelengkap ini", required=False),
+        "pemilih": _value("pemilih", "teks", PROGRAM, "pelaksana pemilihan di luar tender/seleksi", required=False),
         "naskah_ke": _value("naskah_ke", "jumlah", PROGRAM, "naskah keberapa dari jenisnya"),
         "kop": Parts(
             {

@@ -378,12 +378,21 @@ class Office:
         return schedule_of(self.engine, self.calendar, self.engine.read(case))
 
     def planned(self, case: Case, result: Result | None = None) -> Case:
-        """Return the case with missing dates filled from its schedule, if it has ``isian.jadwal``."""
-        if not case.isian:
+        """Return the case with missing dates filled from its schedule, if it has ``isian.jadwal``.
+
+        A national procedure also gets the supplementary papers of its rows.
+        """
+        method = case.paket.get("metode")
+        produced = [one.id for one in (result or self.engine.evaluate(case)).dokumen] if method else []
+        if not case.isian and not produced:
             return case
         from pbj_rules.fields.declared import with_entries_read
 
         case = with_entries_read(case, self.templates.fields)
+        if produced and method in self.templates.fields.methods:
+            from pbj_rules.fields.required_papers import add_required_papers
+
+            case = add_required_papers(case, self.templates.fields, produced)
         if case.isian.get("jadwal") is None:
             return case
         from pbj_rules.schedule.in_papers import with_planned_days

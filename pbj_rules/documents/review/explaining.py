@@ -60,8 +60,8 @@ class Explainer:
     def decisions(self, names: Iterable[str]) -> Iterator[Keputusan]:
         """The decisions that stood when the paper was made and that these names speak of."""
         wanted = set(names)
-        for decision in self.production.conclusions.standing.values():
-            if wanted & _names(decision):
+        for name, decision in self.production.conclusions.standing.items():
+            if wanted & (_names(decision) if name == decision.id else {f"keputusan.{key_of(name)}"}):
                 yield decision
 
     def _undecided(self, names: tuple[str, ...]) -> Iterator[str]:
