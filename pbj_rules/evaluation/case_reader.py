@@ -105,7 +105,7 @@ class CaseFile(Record):
     def is_referred(self, parts: Mapping[str, Node]) -> bool:
         """Return whether an unread case needs national law: for its SOP, or by a referral."""
         sop = parts["sop"].value if "sop" in parts else None
-        for referral in (one for one in self.regulation.rujukan.values() if one.cadangan and sop in one.sop):
+        for referral in (one for one in self.regulation.rujukan.values() if sop in one.sop):
             part, _, name = referral.fakta.partition(".")
             fields = parts[part].value if part in parts else None
             if isinstance(fields, dict) and name in fields:

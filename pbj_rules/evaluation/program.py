@@ -227,9 +227,10 @@ def _call_rules(
     regulation: Regulation, sop: Sop, row: Row, call: Call, at: Stage, following: Stage, number: int
 ) -> Iterator[Rule]:
     called = regulation.sop[call.sop]
+    entered = f"{call.sop}/{call.mulai}" if call.mulai else call.sop
     name = f"{row.id}#{number}"
     yield Rule(
-        f"{row.id}:panggil:{called.id}",
+        f"{row.id}:panggil:{entered}",
         RuleKind.CALL,
         at,
         row,
@@ -239,9 +240,9 @@ def _call_rules(
         call=call,
     )
     if call.jika is not None:
-        yield Rule(f"{row.id}:lewati:{called.id}", RuleKind.SKIP, at, row, Not(call.jika), target=following, call=call)
+        yield Rule(f"{row.id}:lewati:{entered}", RuleKind.SKIP, at, row, Not(call.jika), target=following, call=call)
     over = Stage("akhir", called.id)
-    yield Rule(f"{row.id}:kembali:{called.id}", RuleKind.RETURN, over, row, target=following, caller=name, call=call)
+    yield Rule(f"{row.id}:kembali:{entered}", RuleKind.RETURN, over, row, target=following, caller=name, call=call)
     closing = sop.closing
     beyond = Stage("di", closing.id) if closing is not None else Stage("akhir", sop.id)
-    yield Rule(f"{row.id}:putus:{called.id}", RuleKind.ABORT, over, row, target=beyond, caller=name, call=call)
+    yield Rule(f"{row.id}:putus:{entered}", RuleKind.ABORT, over, row, target=beyond, caller=name, call=call)

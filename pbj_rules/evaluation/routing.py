@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from attrs import evolve
-
 from pbj_rules.case.model import Case
 from pbj_rules.errors import EvaluationError, InputError
 from pbj_rules.evaluation.memory import memory_of
@@ -25,11 +23,9 @@ def route_case(case: Case, ruling: Ruling, regulations: Mapping[str, Regulation]
     Raises InputError where no loaded law has one.
     """
     own = ruling.regulation
-    referral, start = _find_referral(case, case.sop, own), own.sop.get(case.sop)
+    referral, start = _find_referral(case, own), own.sop.get(case.sop)
     if referral is None and start is not None and start.prosedur is None:
         return ruling
-    if referral is not None and not referral.cadangan:
-        return evolve(ruling, peringatan=(*ruling.peringatan, _format_warning(case, referral)))
     is_beneath = own.id in in_force(regulations, case.tanggal)[-1:]
     if is_beneath:
         ruling = law_in_force(case, regulations, own)
@@ -49,31 +45,34 @@ def route_case(case: Case, ruling: Ruling, regulations: Mapping[str, Regulation]
 
 
 def _choose_sop(case: Case, law: Regulation, referral: Referral | None) -> str:
+    stage = case.sop
     if referral is None:
         procedure = law.sop[case.sop].prosedur if case.sop in law.sop else None
         if procedure is None:
             return case.sop
         # A case that names a procedure is routed like any other, so that it cannot walk the wrong one.
-        referral = law.rujukan[procedure.rujukan]
+        referral, stage = law.rujukan[procedure.rujukan], procedure.tahap
         if _get_value(case, referral) not in (None, *referral.nilai):
-            return referral.sop[0]
+            return stage or referral.sop[0]
     values = memory_of(case, law).constants
     hooks = {sop.id: sop.prosedur for sop in law.sop.values() if sop.prosedur is not None}
     matching = [
         name
         for name, hook in hooks.items()
         if hook.rujukan == referral.id
+        and hook.tahap in ("", stage)
         and all(symbol.name in values for symbol in symbols_of(hook.jika))
         and compile_condition(hook.jika)(values, {})
     ]
+    matching = [name for name in matching if hooks[name].tahap] or matching
     if len(matching) > 1:
         raise EvaluationError(f"SOP {' dan '.join(matching)} sama-sama berlaku: pisahkan `jika` dalam `prosedur`-nya")
     return matching[0] if matching else referral.cadangan
 
 
-def _find_referral(case: Case, sop: str, regulation: Regulation) -> Referral | None:
+def _find_referral(case: Case, regulation: Regulation) -> Referral | None:
     for referral in regulation.rujukan.values():
-        if sop in referral.sop and _get_value(case, referral) in referral.nilai:
+        if case.sop in referral.sop and _get_value(case, referral) in referral.nilai:
             return referral
     return None
 

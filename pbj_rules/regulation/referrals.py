@@ -14,17 +14,14 @@ __all__ = ["Procedure", "Referral"]
 
 @frozen(kw_only=True)
 class Referral:
-    """Applies to a case that starts at one of ``sop`` and whose field ``fakta`` is one of ``nilai``.
-
-    With ``cadangan`` the case goes to national law; without, it keeps its walk and only gets the warning.
-    """
+    """Hands to national law a case that starts at one of ``sop`` and whose field ``fakta`` is one of ``nilai``."""
 
     id: str = key(Single("rujukan"))
     sop: tuple[str, ...] = key(TupleOf(ID, 1), "SOP yang tidak ditulis untuk kasus ini, yang utama lebih dulu")
     fakta: str = key(Named("fakta", NAME), "isian kasus berjenis pilihan")
     nilai: tuple[str, ...] = key(TupleOf(ID, 1), "nilainya pada kasus yang dirujuk")
     pesan: str = key(WORDS, "peringatan dalam hasil; {nilai} diisi nilai isian itu")
-    cadangan: str = key(ID, "SOP hukum nasional bila tidak ada `prosedur` yang cocok; tanpa ini hanya peringatan", "")
+    cadangan: str = key(ID, "SOP hukum nasional bila tidak ada `prosedur` yang cocok")
 
     def check(self, at: Place) -> None:
         names = at.known.names
@@ -44,6 +41,7 @@ class Procedure:
     """Which of the referred cases an SOP takes."""
 
     rujukan: str = key(Named("rujukan"), "id dalam rujukan.yaml")
+    tahap: str = key(ID, "hanya kasus yang mulai di SOP ini; didahulukan dari prosedur tanpa `tahap`", "")
     jika: Condition = key(CONDITION, "kondisi atas isian kasus, tanggal, dan parameter")
 
     def check(self, at: Place) -> None:

@@ -1,19 +1,11 @@
 # yaml-language-server: $schema=../skema/rujukan.schema.json
 # Perbup hanya mengatur tender dan seleksi. Paket dengan metode lain dijalankan dengan SOP hukum nasional yang
-# `prosedur`-nya cocok, atau dengan `cadangan`. Rujukan pertama yang cocok berlaku.
+# `prosedur`-nya cocok, atau dengan `cadangan`.
 
 rujukan:
   - id: metode-nasional
-    sop: [proses-utama, persiapan-pengadaan, persiapan-pemilihan, prakualifikasi, tender-seleksi]
+    sop: [proses-utama, persiapan-pengadaan, persiapan-pemilihan, prakualifikasi, tender-seleksi, pelaksanaan-kontrak]
     fakta: paket.metode
     nilai: [tender-cepat, pengadaan-langsung, penunjukan-langsung, e-purchasing, swakelola, lainnya]
     pesan: Perbup tidak mengatur prosedur metode `{nilai}`
     cadangan: metode-tanpa-prosedur
-
-  - id: tahap-di-luar-tender
-    sop: [pelaksanaan-kontrak]
-    fakta: paket.metode
-    nilai: [tender-cepat, pengadaan-langsung, penunjukan-langsung, e-purchasing, swakelola, lainnya]
-    pesan: >-
-      SOP ini ditulis untuk tender/seleksi, sehingga langkah dan naskahnya belum tentu berlaku bagi metode `{nilai}`;
-      tulis `sop: proses-utama` untuk menjalankan prosedur metode itu

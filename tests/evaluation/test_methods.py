@@ -113,7 +113,9 @@ def test_tender_keeps_the_walk_of_the_perbup():
     assert OFFICE.evaluate(plan("tender", sop="proses-utama")) == OFFICE.evaluate(plan(None, sop="proses-utama"))
 
 
-@pytest.mark.parametrize("sop", ["proses-utama", "persiapan-pemilihan", "prakualifikasi", "tender-seleksi"])
+@pytest.mark.parametrize(
+    "sop", ["proses-utama", "persiapan-pengadaan", "persiapan-pemilihan", "prakualifikasi", "tender-seleksi"]
+)
 def test_other_methods_never_walk_a_tender(sop):
     result = OFFICE.evaluate(plan(DIRECT, sop=sop) | {"fakta": {"jumlah_penawaran": 1}})
     assert (result.sop, result.regulasi, result.keputusan[0].id) == (sop, "perpres-46-2025", FIT)
@@ -121,8 +123,20 @@ def test_other_methods_never_walk_a_tender(sop):
     assert decide(plan("Dikecualikan", sop=sop)) == {FIT: "tidak-dicakup"}
 
 
-def test_contract_stage_warns_of_another_method():
-    assert "proses-utama" in OFFICE.evaluate(plan(CATALOGUE, sop="pelaksanaan-kontrak")).peringatan[0]
+@pytest.mark.parametrize(
+    ("method", "millions", "papers"),
+    [
+        (CATALOGUE, 900, {"surat-pesanan"}),
+        (DIRECT, 90, {"sppbj", "spk"}),
+        (APPOINTED, 900, {"sppbj", "kontrak"}),
+        (DIRECT, 2, set()),
+        ("swakelola", 90, set()),
+    ],
+)
+def test_contract_stage_follows_the_method(method, millions, papers):
+    case = plan(method, pagu=millions * JUTA, day="2026-12-01", sop="pelaksanaan-kontrak")
+    result = OFFICE.engine.evaluate(case | {"fakta": {"hasil_disetujui": True, "anggaran_tersedia": True}})
+    assert {one.id for one in result.dokumen} & {"hps", "sppbj", "spk", "kontrak", "surat-pesanan"} == papers
 
 
 def test_date_before_national_law_is_refused():
