@@ -73,6 +73,7 @@ paket: # SIRUP, SPSE, INAPROC
   TA: tahun_anggaran
   status_delete_rup: _dihapus
   tipe_swakelola: _swakelola
+  Cara Pengadaan: _cara
   status_nontender_pct_ket: _status
   status_nontender: _status
 

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from datetime import date
-from typing import Any
+from typing import Any, Final
 
-from attrs import evolve, frozen
+from attrs import asdict, evolve, frozen
 
 from pbj_rules.case.model import Case
 from pbj_rules.engine import Engine
@@ -14,7 +14,9 @@ from pbj_rules.errors import InputError, Problem
 from pbj_rules.regulation.referrals import Referral
 from pbj_rules.result import Keputusan
 
-__all__ = ["MethodOption", "list_methods"]
+__all__ = ["MethodOption", "find_referral", "judge_method", "judge_methods", "list_methods"]
+
+_NOT_JUDGED: Final = "tidak-dicakup"
 
 
 @frozen
@@ -39,6 +41,16 @@ class MethodOption:
     dicakup: bool
     keputusan: tuple[Keputusan, ...]
 
+    @property
+    def dilarang(self) -> bool:
+        """Whether the law rules it out, as opposed to allowing it or not being checked."""
+        return not self.boleh and self.keputusan[0].nilai != _NOT_JUDGED
+
+    def to_dict(self) -> dict[str, Any]:
+        """Return it as JSON values, with the outcome of each decision by its id."""
+        outcomes = {one.id: one.nilai for one in self.keputusan}
+        return asdict(self, recurse=False) | {"dilarang": self.dilarang, "keputusan": outcomes}
+
 
 def list_methods(engine: Engine, tanggal: date | str, paket: Mapping[str, Any]) -> tuple[MethodOption, ...]:
     """Return every method, judged by the law in force; nothing under rules that know no methods.
@@ -51,15 +63,29 @@ def list_methods(engine: Engine, tanggal: date | str, paket: Mapping[str, Any]) 
     Raises:
         InputError: A value is invalid or missing.
     """
-    referral = next((one for one in engine.regulation.rujukan.values() if one.cadangan), None)
+    referral = find_referral(engine)
     if referral is None:
         return ()
     case = engine.read({"kasus": referral.id, "sop": referral.cadangan, "tanggal": tanggal, "paket": paket})
-    return tuple(_judge_method(engine, case, referral, one) for one in engine.regulation.fakta[referral.fakta].nilai)
+    return judge_methods(engine, case)
 
 
-def _judge_method(engine: Engine, case: Case, referral: Referral, method: str) -> MethodOption:
-    case = case.with_field(referral.fakta, method)
+def find_referral(engine: Engine) -> Referral | None:
+    """Return the referral that routes by method; None under rules that know no methods."""
+    return next((one for one in engine.regulation.rujukan.values() if one.cadangan), None)
+
+
+def judge_methods(engine: Engine, case: Case) -> tuple[MethodOption, ...]:
+    """Like `list_methods`, with the law and the parameters of a case."""
+    referral = find_referral(engine)
+    if referral is None:
+        return ()
+    return tuple(judge_method(engine, case, referral, one) for one in engine.regulation.fakta[referral.fakta].nilai)
+
+
+def judge_method(engine: Engine, case: Case, referral: Referral, method: str) -> MethodOption:
+    """Judge one method for a case. Raises InputError if its kind or value is missing."""
+    case = evolve(case, sop=referral.cadangan).with_field(referral.fakta, method)
     result, law = engine.evaluate(case), engine.ruling(case).regulation
     if not result.keputusan:
         missing = (law.fakta[one.fakta] for one in result.menunggu)

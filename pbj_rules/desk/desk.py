@@ -20,6 +20,7 @@ from pbj_rules.desk.decided import Consequences, consequences
 from pbj_rules.desk.impact import Impact, preview_impact
 from pbj_rules.desk.issued import IssuedCopy, load_copies
 from pbj_rules.desk.listing import PAGE_SIZE, PackageList, list_packages, list_unit_names
+from pbj_rules.desk.methods import Methods
 from pbj_rules.desk.officials import plan_handover
 from pbj_rules.desk.package import Package
 from pbj_rules.desk.questioning import asked_again
@@ -132,6 +133,11 @@ class Desk:
     def accounts(self) -> Accounts:
         """The accounts and the switch for the separation of duties."""
         return Accounts(self)
+
+    @property
+    def methods(self) -> Methods:
+        """The lawful procurement methods of a package, and the choice among them."""
+        return Methods(self)
 
     @contextmanager
     def open_access(self, who: str = "", right: str = "", *, write: bool = False) -> Iterator[Access]:

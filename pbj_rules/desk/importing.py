@@ -12,6 +12,7 @@ from pbj_rules.case.model import Case
 from pbj_rules.desk.desk import Desk
 from pbj_rules.desk.package import Package
 from pbj_rules.errors import InputError
+from pbj_rules.importing.exports import list_method_spellings
 from pbj_rules.importing.incoming import Record
 from pbj_rules.importing.matching import Arrival, Row, identify_bidder, identify_package, match_rows
 from pbj_rules.importing.targets import BIDDERS_PLACE
@@ -89,7 +90,10 @@ class Importing:
                         kept.cases.annotate(begun, **access.authorize_creation(Package(begun, office), ["paket"]))
                 for at, package in arrival.changed.items() if known_too else ():
                     engine = office.pins.resolve(stored[at].rules, kept.snapshots).engine
-                    case = engine.read({**stored[at].file, "paket": package})
+                    values = dict(package)
+                    if not list_method_spellings(engine.regulation) and "metode" not in there[at][1]:
+                        values.pop("metode", None)  # the rules that it is pinned to would refuse the whole import
+                    case = engine.read({**stored[at].file, "paket": values})
                     after = Package(kept.cases.change(stored[at], case, access.who, now), office, case)
                     kept.cases.annotate(after.stored, **access.authorize_change(Package(stored[at], office), after))
                 return

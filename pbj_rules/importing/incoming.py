@@ -89,7 +89,7 @@ def read_rows(target: Target, tables: Sequence[Table], account: Account, tender:
     for table, row in read:
         values, reason = row.values, ""
         if target.place == PACKAGES_PLACE:
-            values, reason = adjust_package(values)
+            values, reason = adjust_package(values, methods=target.methods)
         elif target.place == BIDDERS_PLACE:
             values, reason = adjust_bidder(values), _check_tender(row, tender, len(tenders))
         if reason or not (values or row.problems):
@@ -100,6 +100,8 @@ def read_rows(target: Target, tables: Sequence[Table], account: Account, tender:
         faults = tuple(Fault(row.line, _heading(table, one.path), one, row.sheet) for one in row.problems)
         value = written_value(with_values({}, values))
         records.append(Record(row.line, value, row.sheet, faults, is_cancelled(row.values)))
+    if target.methods and (unknown := _list_unknown_methods(records)):
+        account.note(f"Metode yang tidak dikenal: {', '.join(unknown)[:300]}. Pilih metodenya di halaman tiap paket.")
     if cancelled := sum(record.cancelled for record in records):
         account.note(f"{cancelled} baris berstatus gagal atau batal; masing-masing menjadi paket sendiri.")
     return records
@@ -120,6 +122,10 @@ def validate_rows(office: Office, file: Mapping[str, Any], target: Target, recor
         else:
             valid.append(record)
     return Incoming(tuple(valid), tuple(faults))
+
+
+def _list_unknown_methods(records: Sequence[Record]) -> list[str]:
+    return sorted({one.value.get("metode_pemilihan", "") for one in records if "metode" not in one.value} - {""})
 
 
 def _read_table(target: Target, table: Table, account: Account) -> Iterator[reader.Record]:

@@ -11,7 +11,7 @@ from attrs import evolve, frozen
 from pbj_rules.errors import InputError
 from pbj_rules.fields.declared import BIDDERS, Entry, entry_at
 from pbj_rules.importing.bills import assign_roles
-from pbj_rules.importing.exports import BIDDER_HELPERS, PACKAGE_HELPERS
+from pbj_rules.importing.exports import BIDDER_HELPERS, PACKAGE_HELPERS, Spellings, list_method_spellings
 from pbj_rules.inputs.places import strip_indexes
 from pbj_rules.office.model import Office
 from pbj_rules.tables.layout import Field
@@ -31,6 +31,7 @@ class Target:
     title: str
     columns: tuple[Field, ...]
     optional: frozenset[str] = frozenset()
+    methods: Spellings = ()
 
     @property
     def is_bill(self) -> bool:
@@ -53,7 +54,8 @@ def target_named(office: Office, place: str) -> Target:
             else one
             for one in fields.package
         ]
-        return build_target(place, "Paket", entries, fields.words)
+        target = build_target(place, "Paket", entries, fields.words)
+        return evolve(target, methods=list_method_spellings(office.engine.regulation))
     if place == BIDDERS_PLACE:
         return build_target(place, "Penyedia", BIDDERS, fields.words)
     _, _, name = place.partition("isian.")

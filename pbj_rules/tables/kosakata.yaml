@@ -23,6 +23,9 @@ pilihan:
     - Jasa Konsultansi Perorangan Konstruksi
     - Jasa Konsultansi Perorangan Non Konstruksi
 
+# Metode yang tersirat bila kolom pembantu ini terisi.
+metode_tersirat: {_swakelola: Swakelola}
+
 # Pola (regex) bagi seluruh isi sel, dalam huruf kecil, tanpa tanda baca dan tanpa yang di antara kurung.
 pola:
   nomor_urut: ["no", nomor, (no|nomor) urut]

@@ -14,7 +14,16 @@ from pbj_rules.inputs.shapes import MapOf, Text, parse_shape
 from pbj_rules.support.resources import templates_directory
 from pbj_rules.tables.layout import normalize_heading
 
-__all__ = ["ALIAS_FILE", "UNUSED", "choice_spellings", "is_blank", "load_aliases", "matches", "read_alias_file"]
+__all__ = [
+    "ALIAS_FILE",
+    "UNUSED",
+    "choice_spellings",
+    "get_implied_methods",
+    "is_blank",
+    "load_aliases",
+    "matches",
+    "read_alias_file",
+]
 
 ALIAS_FILE: Final = "impor.yaml"
 UNUSED: Final = "-"
@@ -50,6 +59,11 @@ def choice_spellings(choices: Iterable[str], words: Mapping[str, str] | None = N
         for choice in own.values()
         for spelling in (*_vocabulary()["pilihan"].get(choice, ()), (words or {}).get(choice, choice))
     } | own
+
+
+def get_implied_methods() -> Mapping[str, str]:
+    """The method that a filled helper column implies, by the column's place."""
+    return dict(_vocabulary()["metode_tersirat"])
 
 
 def is_blank(cell: object) -> bool:

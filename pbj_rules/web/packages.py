@@ -15,6 +15,7 @@ from fastapi.responses import RedirectResponse
 from pbj_rules.desk import Desk, Package, decided, places, progress
 from pbj_rules.desk.beginning import example, new_package
 from pbj_rules.desk.legal import signatures
+from pbj_rules.desk.methods import describe_method
 from pbj_rules.desk.places import remedy
 from pbj_rules.desk.questioning import Asked, asked_again, asked_now
 from pbj_rules.desk.redaction import HIDDEN
@@ -58,12 +59,13 @@ def begin(
     pagu: Text = "",
     sop: Text = "",
     seperti: Text = "",
+    metode: Text = "",
 ) -> Response:
     """Begins a package; where something is wrong, what was typed stays."""
     given = {"nama": nama, "perangkat_daerah": perangkat_daerah, "jenis": jenis, "pagu": pagu, "sop": sop}
     given["seperti"] = seperti if re.fullmatch("[0-9]{1,9}", seperti) else ""
     try:
-        return _to(new_package(desk_of(request), who.name, **given))
+        return _to(new_package(desk_of(request), who.name, metode=metode, **given))
     except InputError as error:
         reraise_outage(error)
         wrong = {(one.path or "").rpartition(".")[2]: describe_problem(one) for one in reversed(error.problems)}
@@ -138,6 +140,8 @@ def lead(package: Requested, p: str) -> Response:
     """Leads to wherever the value of a place is filled in."""
     if p == "daftar_hitam":
         return RedirectResponse("/daftar-hitam", 303)
+    if p == "paket.metode":
+        return _to(package, "/metode")
     post = re.fullmatch(r"pejabat\.(\w+)(?:\[.*)?", p)
     if post and post[1] in package.prepared.profile.defaults.find_dated_posts(package.case):
         return _to(package, f"/pejabat?peran={post[1]}")
@@ -197,6 +201,7 @@ def _package(request: Request, package: Package, message: str = "", status: int 
     decisions = decided.decisions(package)
     told: dict[str, Any] = {"tanya": asked_now(package), "pesan": message, "keputusan": decisions}
     told["tinjauan"] = next(iter(signatures(package)), None)
+    told["metode"] = describe_method(package)
     told["hitam"] = screen_package(package)
     told["lalu"] = next((one for one in decisions if one.answered), None)
     known = [law for one in decisions for law in one.otherwise]
