@@ -72,7 +72,7 @@ class PreparedCase:
         lookup, known = self._create_lookup(), None
         found: list[Pemeriksaan] = []
         for case in self._staffed:
-            known = checks.collect_values(case, lookup)
+            known = checks.collect_values(case, lookup, self.case)
             found += [one for one in checks.failed(case, known) if one not in found]
         return tuple(found), known
 
@@ -207,7 +207,9 @@ class PreparedCase:
         checks, (*earlier, latest) = self.office.checks(self.regulation), self._staffed
         undecided = checks.find_undecided(latest, copy(self._checked[1]), wanted)
         for case in earlier:
-            undecided += checks.find_undecided(case, checks.collect_values(case, self._create_lookup()), wanted)
+            undecided += checks.find_undecided(
+                case, checks.collect_values(case, self._create_lookup(), self.case), wanted
+            )
         return SkippedChecks(undecided, self.case, self._evaluated, self.profile, self.regulation, self.productions)
 
     @cached_property
