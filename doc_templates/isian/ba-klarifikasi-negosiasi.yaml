@@ -2,6 +2,7 @@
 # Ada tidaknya negosiasi dibaca dari `penawaran.harga_negosiasi` peringkat pertama; rinciannya hanya dicetak bila ada,
 # dan alasannya hanya bila tidak ada. `klarifikasi: []` berarti tidak ada yang perlu diklarifikasi.
 
+kop_menurut: {pelaksana-pemilihan: {pejabat-pengadaan: perangkat-daerah}}
 isian:
   tempat: {judul: tempat klarifikasi, tipe: teks}
   klarifikasi:

@@ -4,6 +4,7 @@ pelengkap: {judul: Berita acara pembukaan penawaran, kapan: "pada tender-seleksi
 mungkin: [kuorum-penawaran, kuorum-penawaran-perpanjangan]
 fakta: [jumlah_penawaran, jumlah_penawaran_perpanjangan]
 parameter: [kuorum_penawaran]
+kop_menurut: {pelaksana-pemilihan: {pejabat-pengadaan: perangkat-daerah}}
 isian:
   tempat: {judul: tempat pembukaan, tipe: teks}
   waktu: {judul: waktu pembukaan, tipe: teks}

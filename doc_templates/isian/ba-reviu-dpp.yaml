@@ -2,6 +2,7 @@
 
 keputusan: [reviu-dokumen-persiapan]
 tanpa_keputusan_bila: [pelaksana-pemilihan]
+kop_menurut: {pelaksana-pemilihan: {pejabat-pengadaan: perangkat-daerah}}
 isian:
   tempat: {judul: tempat reviu, tipe: teks}
   butir_reviu:

@@ -2,7 +2,7 @@
 # Dibuat dua kali: baris 8 menetapkan spesifikasi teknis/KAK, HPS, dan rancangan kontrak; baris 9 menetapkan bundelnya.
 
 kop: perangkat-daerah
-mungkin: [persetujuan-spek-rab]
+mungkin: [persetujuan-spek-rab, kewajiban-hps]
 isian:
   isi_bundel:
     judul: isi bundel
@@ -18,12 +18,14 @@ turunan:
     baris:
       isi:
         - {dokumen: "{spesifikasi}", tanggal: "{sebelumnya.hps.tanggal}", bagian: "{naskah_ke}.1"}
-        - {dokumen: Harga Perkiraan Sendiri, nomor: "{sebelumnya.hps.nomor}", tanggal: "{sebelumnya.hps.tanggal}", bagian: "{naskah_ke}.2"}
+        - {dokumen: Harga Perkiraan Sendiri, nomor: "{sebelumnya.hps.nomor}", tanggal: "{sebelumnya.hps.tanggal}", bagian: "{naskah_ke}.2",
+           kewajiban: "{keputusan.kewajiban_hps}"}
         - {dokumen: Rancangan kontrak, tanggal: "{sebelumnya.hps.tanggal}", bagian: "{naskah_ke}.3"}
+  diperlukan: {saring: {dari: ditetapkan, kolom: kewajiban, selain: [tidak-wajib]}}
   isi_bundel:
     setiap:
       dari: isi_bundel
-      dengan: {lalu: sebelumnya.dok_persiapan_pengadaan.isi_bundel, baku: ditetapkan}
+      dengan: {lalu: sebelumnya.dok_persiapan_pengadaan.isi_bundel, baku: diperlukan}
       turunan:
         dokumen: {pakai: {yang_ada: [lalu.dokumen, baku.dokumen]}}
         nomor: {pakai: {yang_ada: [lalu.nomor, baku.nomor]}}

@@ -1,6 +1,7 @@
 # Isian naskah pakta-integritas: lihat ../isian.yaml untuk arti kuncinya. Dibuat bila `isian` kasus memuat id ini.
 
 pelengkap: {judul: Pakta integritas, kapan: "sebelum pihaknya bertugas atau menyampaikan penawaran; satu isian untuk setiap pihak"}
+kop_menurut: {pelaksana-pemilihan: {pejabat-pengadaan: perangkat-daerah}}
 isian:
   pihak: {judul: pihak yang menyatakan, tipe: pilihan, pilihan: [Pokja Pemilihan, Pejabat Pengadaan, Pejabat Pembuat Komitmen, Peserta]}
   pernyataan_lain:

@@ -89,5 +89,6 @@ def _read_paper(connection: Connection, paper: int) -> tuple[str, str]:
 
 
 def _are_office_papers(kinds: Collection[str]) -> bool:
-    known = (paper for paper in SHIPPED.fields.papers.values() if paper.id in kinds and not paper.letterhead_by)
+    newer = {SHIPPED.definitions.roles.conductor}  # no package of an older store took this decision
+    known = (one for one in SHIPPED.fields.papers.values() if one.id in kinds and one.letterhead_by.keys() <= newer)
     return {paper.letterhead for paper in known} == {"kantor"}

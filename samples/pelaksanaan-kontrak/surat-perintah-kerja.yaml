@@ -2,6 +2,7 @@
 # kepada PA. Nomor dan tanggal SPK adalah nomor dan tanggal kontrak dalam naskah sesudahnya.
 kasus: surat-perintah-kerja
 sop: pelaksanaan-kontrak
+regulasi: berlaku
 tanggal: 2020-07-13
 
 paket:
@@ -12,12 +13,11 @@ paket:
   pagu: 150000000
   hps: 149600000
   perangkat_daerah: Dinas Kesehatan
-  metode_pemilihan: Pengadaan langsung
+  metode: pengadaan-langsung
   sumber_dana: APBD Kabupaten Balangan Tahun Anggaran 2020
   tahun_anggaran: 2020
   kode_rekening: 1.02.1.02.01.02.28.5.2.3
   lokasi: Gudang Dinas Kesehatan, Jalan Contoh Nomor 2, Paringin
-  kelompok_kerja: Kelompok Kerja Pemilihan 1
 
 pejabat:
   pa:
@@ -33,10 +33,6 @@ pejabat:
     jabatan: Pejabat Pembuat Komitmen Dinas Kesehatan
     sk: Keputusan Pengguna Anggaran Nomor 800/10/Dinkes/2020 tanggal 13 Januari 2020
     alamat: Jalan Contoh Nomor 2, Paringin
-  pokja:
-    - {nama: Nama Ketua Pokja Satu, nip: "000000000000000121", pangkat: Penata (III/c), jabatan: Ketua, sertifikat: CONTOH-0000121}
-    - {nama: Nama Anggota Pokja Satu, nip: "000000000000000122", pangkat: Penata Muda (III/a), jabatan: Anggota, sertifikat: CONTOH-0000122}
-    - {nama: Nama Anggota Pokja Dua, nip: "000000000000000123", pangkat: Penata Muda (III/a), jabatan: Anggota, sertifikat: CONTOH-0000123}
 
 penyedia:
   - nama: CV Contoh Dua Satu
@@ -54,21 +50,8 @@ fakta:
   administrasi_sesuai: ya
 
 isian:
-  sk-pokja: {nomor: 24 Tahun 2020, tanggal: 2020-03-16}
-  ba-penetapan-pemenang: {nomor: 027/71/BA-PENETAPAN/PBJ/VII/2020, tanggal: 2020-07-08}
-  laporan-hasil-pemilihan:
-    nomor: 027/73/LHP/PBJ/VII/2020
-    tanggal: 2020-07-10
-    kronologi:
-      - {tahapan: Undangan dan pemasukan penawaran, tanggal: 2020-07-03}
-      - {tahapan: Klarifikasi dan negosiasi, tanggal: 2020-07-07}
-    sanggah: []
-  tembusan-hasil: {nomor: 027/74/HASIL/PBJ/VII/2020, tanggal: 2020-07-13}
-  keputusan-reviu-hasil:
-    nomor: 600/181/PPK-Dinkes/VII/2020
-    tanggal: 2020-07-14
-    butir_reviu:
-      - {uraian: Kewajaran harga hasil negosiasi terhadap HPS, sesuai: ya}
+  undangan-langsung: {nomor: 027/66/UND/PBJ/VII/2020, tanggal: 2020-07-01}
+  ba-hasil-langsung: {nomor: 027/70/BAHPL/PBJ/VII/2020, tanggal: 2020-07-10}
   sppbj: {nomor: 600/183/PPK-Dinkes/VII/2020, tanggal: 2020-07-15, jaminan_hari: 30, batas_tanda_tangan: 2020-07-22}
 
   kontrak:
@@ -84,8 +67,6 @@ isian:
   spk:
     nomor: 600/185/SPK/PPK-Dinkes/VII/2020
     tanggal: 2020-07-16
-    undangan: 027/66/UND/PBJ/VII/2020 tanggal 1 Juli 2020
-    bahpl: 027/70/BAHPL/PBJ/VII/2020 tanggal 7 Juli 2020
   spp: {nomor: 600/186/PPK-Dinkes/VII/2020, tanggal: 2020-07-17}
   ba-pemeriksaan-hasil:
     nomor: 600/209/PPK-Dinkes/VIII/2020
