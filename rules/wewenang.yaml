@@ -85,6 +85,7 @@ naskah:
   pemutusan-kontrak: [pejabat-penandatangan-kontrak]
   perhitungan-denda: [pejabat-penandatangan-kontrak]
   spk: [pejabat-penandatangan-kontrak]
+  surat-pesanan: [pejabat-penandatangan-kontrak]
   surat-peringatan: [pejabat-penandatangan-kontrak]
 
 # Naskah yang penerbitnya adalah nilai suatu keputusan.
@@ -98,7 +99,7 @@ naskah_menurut_keputusan:
   ba-klarifikasi-negosiasi: pelaksana-pemilihan
 
 # Naskah lain yang bunyinya bergantung pada nilai rahasia ikut dirahasiakan, kecuali yang berikut.
-naskah_terbuka: [pengumuman-pemenang, kontrak, spk, spp, bast]
+naskah_terbuka: [pengumuman-pemenang, kontrak, spk, spp, bast, nota-pesanan, bast-pembelian, kuitansi, surat-pesanan]
 
 rahasia:
   rincian-hps: # Pasal 26 Perpres 16/2018 sebagaimana diubah: "Rincian HPS bersifat rahasia."

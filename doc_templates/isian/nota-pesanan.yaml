@@ -1,0 +1,33 @@
+# Isian naskah nota-pesanan: lihat ../isian.yaml untuk arti kuncinya.
+
+kop: perangkat-daerah
+mungkin: [bentuk-kontrak]
+isian:
+  rincian:
+    judul: rincian pesanan
+    tipe: daftar
+    kolom:
+      uraian: {judul: uraian dan spesifikasi, tipe: paragraf}
+      volume: {judul: volume dan satuan, tipe: ukuran}
+      harga_satuan: {judul: harga satuan termasuk pajak, tipe: rupiah}
+  nilai: {judul: nilai pesanan, tipe: rupiah}
+  alamat_penyedia: {judul: alamat penyedia, tipe: teks, wajib: false}
+  tempat: {judul: tempat penyerahan, tipe: teks, wajib: false}
+  batas_penyerahan: {judul: batas penyerahan, tipe: tanggal, wajib: false}
+turunan:
+  rincian: # harga dalam HPS rahasia dan belum termasuk PPN, jadi tidak diambil
+    setiap:
+      dari: rincian
+      dengan: {perkiraan: sebelumnya.hps.rincian}
+      turunan:
+        uraian: {pakai: {yang_ada: [perkiraan.uraian]}}
+        volume: {pakai: {yang_ada: [perkiraan.volume]}}
+        jumlah: {judul: jumlah harga, hitung: {tambah: [harga_satuan], kali: [volume]}}
+  jumlah_rincian: {judul: jumlah rincian, jumlah: {dari: rincian, kolom: jumlah}}
+  nilai: {pakai: {yang_ada: [jumlah_rincian]}}
+  # Alamat dan lokasi dicetak bila diketahui, tetapi tidak ditanyakan.
+  letak: {baris: {isi: [{alamat: "{pemenang.alamat}", lokasi: "{lokasi}"}]}}
+  beralamat: {saring: {dari: letak, kolom: alamat, ada: true}}
+  berlokasi: {saring: {dari: letak, kolom: lokasi, ada: true}}
+  alamat_penyedia: {ambil: {dari: beralamat, kolom: alamat}}
+  tempat: {ambil: {dari: berlokasi, kolom: lokasi}}

@@ -1,0 +1,33 @@
+# Isian naskah surat-pesanan: lihat ../isian.yaml untuk arti kuncinya.
+# Nilai, masa, dan rincian pesanan diisi dalam isian.kontrak, karena dibaca juga oleh naskah sesudahnya.
+
+pelengkap:
+  judul: Surat pesanan
+  kapan: sebagai kontrak E-purchasing
+  dasar: Pasal 28 ayat (6) Peraturan Presiden Nomor 16 Tahun 2018
+  menggantikan: [kontrak]
+  menetapkan: {kontrak.bentuk: surat pesanan}
+kop: perangkat-daerah
+mungkin: [pelaksana-pemilihan, kewajiban-jaminan-pelaksanaan, katalog-penetap]
+isian:
+  nomor_katalog: {judul: nomor pesanan dalam katalog elektronik, tipe: teks}
+  cara_pembelian: {judul: cara pembelian, tipe: pilihan, pilihan: [pembelian langsung, negosiasi, mini kompetisi]}
+  penetapan_pa: {judul: nomor dan tanggal penetapan penyedia oleh PA, tipe: teks}
+  produk:
+    judul: asal produk
+    tipe: daftar
+    kolom:
+      uraian: {judul: barang atau jasa, tipe: teks}
+      asal: {judul: asal produk, tipe: pilihan, pilihan: [dalam negeri, impor]}
+      tkdn: {judul: TKDN dalam persen, tipe: bilangan, wajib: false}
+      alasan_impor: {judul: alasan memakai produk impor, tipe: paragraf}
+  ongkos_kirim: {judul: biaya pengiriman dalam nilai pesanan, tipe: rupiah, wajib: false}
+  jaminan_nomor: {judul: nomor jaminan pelaksanaan, tipe: teks}
+  jaminan_penerbit: {judul: penerbit jaminan pelaksanaan, tipe: teks}
+  jaminan_nilai: {judul: nilai jaminan pelaksanaan, tipe: rupiah}
+turunan:
+  produk: {setiap: {dari: produk, dengan: {butir: kontrak.barang}, turunan: {uraian: {pakai: {yang_ada: [butir.uraian]}}}}}
+  jaminan_diterima: {saring: {dari: kontrak.jaminan, kolom: jenis, sama: [pelaksanaan]}}
+  jaminan_nomor: {ambil: {dari: jaminan_diterima, kolom: nomor}}
+  jaminan_penerbit: {ambil: {dari: jaminan_diterima, kolom: penerbit}}
+  jaminan_nilai: {ambil: {dari: jaminan_diterima, kolom: nilai}}

@@ -1,0 +1,158 @@
+# Pengadaan langsung dengan bukti pembelian atau kuitansi: pesan, terima, bayar.
+
+pengecualian:
+  - id: prosedur-pembelian-langsung
+    pokok: Prosedur pengadaan langsung dengan bukti pembelian atau kuitansi
+    sifat: melengkapi
+    menurut:
+      - {tempat: Pasal 50 ayat (7) huruf a, kutipan: pembelian/pembayaran langsung kepada Penyedia}
+      - {tempat: Pasal 50 ayat (5), kutipan: Pelaksanaan E-purchasing wajib dilakukan}
+      - {tempat: Pasal 11 ayat (1), kutipan: menetapkan spesifikasi teknis}
+      - {tempat: Pasal 26 ayat (7), kutipan: Penyusunan HPS dikecualikan untuk}
+      - {tempat: Pasal 12 huruf a, kutipan: melaksanakan persiapan dan pelaksanaan Pengadaan Langsung}
+      - {tempat: Pasal 57 ayat (3), kutipan: PPK dan Penyedia menandatangani Berita Acara Serah Terima}
+    isi: Barang dan jasa lainnya sampai batas kuitansi dibeli dan dibayar langsung, tanpa permintaan penawaran.
+    ubah:
+      peran:
+        - {id: pptk, nama: Pejabat Pelaksana Teknis Kegiatan}
+        - {id: bendahara, nama: Bendahara Pengeluaran}
+      dokumen:
+        - {id: survei-harga, judul: Catatan survei harga, jenis: daftar, templat: true}
+        - {id: nota-pesanan, judul: Nota pesanan, jenis: surat, templat: true}
+        - {id: bast-pembelian, judul: Berita acara serah terima pembelian, jenis: berita acara, templat: true}
+        - {id: kuitansi, judul: Kuitansi, jenis: surat, templat: true}
+      sop:
+        - sop: pembelian-langsung
+          judul: Pengadaan Langsung dengan Bukti Pembelian atau Kuitansi
+          singkat: Pembelian langsung
+          prosedur:
+            rujukan: metode-nasional
+            jika: >-
+              paket.metode = pengadaan-langsung dan paket.jenis salah satu dari [barang, jasa-lainnya]
+              dan paket.nilai <= batas_kuitansi
+              dan paket.bentuk_kontrak != spk dan paket.bentuk_kontrak != surat-perjanjian
+          kolom:
+            - {judul: PPK, peran: ppk}
+            - {judul: Pejabat Pengadaan, peran: pejabat-pengadaan}
+          baris:
+            - {label: "1", jenis: mulai, kegiatan: Mulai}
+            - label: "2"
+              kegiatan: Menentukan metode untuk paket yang diumumkan dalam RUP
+              singkat: Metode
+              pelaksana: {peran: ppk}
+              panggil: [{sop: penentuan-metode}]
+            - label: "3"
+              kegiatan: Memeriksa apakah E-purchasing wajib dilakukan
+              menurut: {kutipan: Pelaksanaan E-purchasing wajib dilakukan}
+              pelaksana: {peran: ppk}
+              keputusan:
+                - id: pembelian-katalog
+                  judul: Kewajiban E-purchasing
+                  cabang:
+                    - aturan: pembelian-katalog-tidak-wajib
+                      nilai: tidak-wajib
+                      jika: kebutuhan_strategis = tidak
+                      lanjut: "4"
+                      kutipan: Pelaksanaan E-purchasing wajib dilakukan
+                    - aturan: pembelian-katalog-wajib
+                      nilai: wajib
+                      jika: kebutuhan_strategis = ya
+                      lanjut: "8"
+                      status: kembali
+                      kutipan: Pelaksanaan E-purchasing wajib dilakukan
+                      penjelasan: Ubah metode paket menjadi e-purchasing.
+            - label: "4"
+              kegiatan: Menetapkan spesifikasi, dan HPS bila diwajibkan
+              singkat: Persiapan
+              menurut: {kutipan: menetapkan spesifikasi teknis}
+              pelaksana: {peran: ppk}
+              waktu: 1 jam
+              output: [{teks: HPS, dokumen: hps}]
+              dokumen: [{id: hps, jika: keputusan.kewajiban-hps = wajib, kutipan: Penyusunan HPS dikecualikan untuk}]
+            - label: "5"
+              kegiatan: Memesan barang/jasa kepada Penyedia
+              singkat: Pesanan
+              menurut:
+                kutipan: melaksanakan persiapan dan pelaksanaan Pengadaan Langsung
+                dasar: tafsir
+                anomali: [AN-120]
+                penjelasan: Pesanan dicatat dalam nota pesanan, yang juga memuat spesifikasinya.
+              pelaksana: {peran: pejabat-pengadaan}
+              waktu: 1 jam
+              output: [{teks: Nota pesanan, dokumen: nota-pesanan}]
+            - label: "6"
+              kegiatan: Memeriksa dan menerima barang/jasa
+              singkat: Serah terima
+              menurut: {kutipan: PPK dan Penyedia menandatangani Berita Acara Serah Terima}
+              pelaksana: {peran: ppk}
+              waktu: 1 hari
+              output: [{teks: Berita acara serah terima, dokumen: bast-pembelian}]
+            - label: "7"
+              kegiatan: Menerima bukti pembelian atau kuitansi, lalu membayar
+              singkat: Pembayaran
+              menurut:
+                kutipan: pembelian/pembayaran langsung kepada Penyedia
+                dasar: tafsir
+                anomali: [AN-120]
+                penjelasan: Kuitansi mencatat pembayaran dan pajaknya; bukti pembelian dari Penyedia dilampirkan.
+              pelaksana: {peran: ppk}
+              waktu: 1 jam
+              output: [{teks: Kuitansi, dokumen: kuitansi}]
+            - {label: "8", jenis: selesai, kegiatan: Selesai}
+      anomali:
+        - id: AN-120
+          jenis: kasus-tak-terdefinisi
+          baris: [pembelian-langsung/5, pembelian-langsung/7]
+          catatan: Perpres menyebut pembelian/pembayaran langsung tanpa merinci langkah dan naskahnya.
+          bacaan: >-
+            Pejabat Pengadaan memesan dengan nota pesanan; PPK menerima lalu membayar. Kuitansi dibuat juga bila
+            bukti pembelian sudah cukup sebagai kontrak, untuk mencatat persetujuan bayar dan pajaknya.
+            Lama setiap langkah hanya perkiraan untuk jadwal.
+          alternatif: Pesanan boleh lisan, dan bukti pembelian dari Penyedia menjadi satu-satunya bukti pembayaran.
+      dasar_pemeriksaan:
+        - id: pasal-28-3
+          menurut:
+            - {tempat: Pasal 28 ayat (3), kutipan: "Barang/Jasa Lainnya dengan nilai paling banyak Rp50.000.000,00"}
+      pemeriksaan:
+        - id: pesanan-salah-jumlah
+          tingkat: salah
+          dasar: [hitungan]
+          bila: selisih nota-pesanan.nilai dan nota-pesanan.jumlah_rincian > 1
+          pesan: "Rincian pesanan berjumlah {nota-pesanan.jumlah_rincian}, tetapi nilainya tertulis {nota-pesanan.nilai}."
+          seharusnya: {nota-pesanan.nilai: nota-pesanan.jumlah_rincian}
+        - id: pesanan-melebihi-anggaran
+          tingkat: salah
+          dasar: [pasal-52-2]
+          temuan:
+            - bila: nota-pesanan.nilai > paket.pagu
+              pesan: "Nilai pesanan {nota-pesanan.nilai} melebihi pagu anggaran {paket.pagu}. Kurangi pesanannya."
+            - bila: nota-pesanan.nilai > paket.hps dan nota-pesanan.nilai <= paket.pagu
+              bertanya: true
+              pesan: "Nilai pesanan {nota-pesanan.nilai} melebihi HPS {paket.hps}. Apakah harganya wajar?"
+        - id: pesanan-di-atas-batas-kuitansi
+          tingkat: salah
+          dasar: [pasal-28-3]
+          bila: nota-pesanan.nilai > batas_kuitansi
+          pesan: "Nilai pesanan {nota-pesanan.nilai} melebihi batas kuitansi {batas_kuitansi}. Perbaiki HPS, atau pilih SPK sebagai bentuk kontrak."
+        - id: kuitansi-bukan-nilai-pesanan
+          tingkat: salah
+          dasar: [hitungan]
+          temuan:
+            - bila: kuitansi.jumlah_pembayaran > nota-pesanan.nilai
+              pesan: "Kuitansi {kuitansi.jumlah_pembayaran} melebihi nilai pesanan {nota-pesanan.nilai}."
+              seharusnya: {kuitansi.jumlah_pembayaran: nota-pesanan.nilai}
+            - bila: kuitansi.jumlah_pembayaran <= nota-pesanan.nilai dan kuitansi.jumlah_pembayaran > bast-pembelian.nilai
+              pesan: "Kuitansi {kuitansi.jumlah_pembayaran} melebihi nilai pesanan yang tercatat diterima, {bast-pembelian.nilai}. Cocokkan uraian dan volume serah terima dengan nota pesanan, atau kurangi pembayarannya."
+            - bila: kuitansi.jumlah_pembayaran < bast-pembelian.nilai
+              bertanya: true
+              pesan: "Kuitansi {kuitansi.jumlah_pembayaran} kurang dari nilai yang diterima, {bast-pembelian.nilai}. Apakah ada potongan harga?"
+        - id: pembelian-tidak-berurutan
+          tingkat: salah
+          dasar: [naskah]
+          temuan:
+            - bila: nota-pesanan.tanggal < hps.tanggal
+              pesan: "Nota pesanan bertanggal {nota-pesanan.tanggal}, sebelum HPS ditetapkan {hps.tanggal}."
+            - bila: bast-pembelian.tanggal < nota-pesanan.tanggal
+              pesan: "Serah terima bertanggal {bast-pembelian.tanggal}, sebelum nota pesanan {nota-pesanan.tanggal}."
+            - bila: kuitansi.tanggal < bast-pembelian.tanggal
+              pesan: "Kuitansi bertanggal {kuitansi.tanggal}, sebelum serah terima {bast-pembelian.tanggal}."
