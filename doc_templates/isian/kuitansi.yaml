@@ -14,3 +14,7 @@ turunan:
   pajak: {sertakan: pajak}
   diterima: {judul: jumlah yang diterima penyedia, hitung: {tambah: [jumlah_pembayaran], kurang: [ppn, pph]}}
   wakil: {pakai: {yang_ada: [sebelumnya.bast_pembelian.wakil]}}
+  # Pejabat keuangan yang tidak disebut profil atau kasus menulis namanya dengan tangan.
+  keuangan: {baris: {isi: [{pptk: "{pptk.nama}", bendahara: "{bendahara.nama}"}]}}
+  pptk_disebut: {saring: {dari: keuangan, kolom: pptk, ada: true}}
+  bendahara_disebut: {saring: {dari: keuangan, kolom: bendahara, ada: true}}

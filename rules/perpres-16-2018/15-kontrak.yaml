@@ -25,7 +25,7 @@ pengecualian:
           pertanyaan: Setelah dibahas bersama atau diputuskan PA/KPA, apakah hasil pemilihan diterima?
       dokumen:
         - {id: spk, judul: Surat Perintah Kerja (SPK), jenis: kontrak, templat: true}
-        - {id: surat-pesanan, judul: Surat pesanan, jenis: kontrak}
+        - {id: surat-pesanan, judul: Surat pesanan, jenis: kontrak, templat: true}
         - {id: bast-pertama, judul: Berita acara serah terima pertama pekerjaan, jenis: berita acara, templat: true}
         - {id: ba-pembayaran, judul: Berita acara pembayaran dan kuitansi, jenis: berita acara, templat: true}
       sop:
