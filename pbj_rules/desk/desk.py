@@ -80,6 +80,7 @@ class _OfficeSource:
         office = self.get()
         with suppress(InputError):  # tried again next time; whatever needs the store or the rules reports it
             office.pins.pin_release_packages()
+            _ = office.former_names  # read now: during a long write, SQLite locks a second connection out
         return office
 
 
@@ -226,6 +227,8 @@ class Desk:
             kept = access.kept
             package = Package(kept.cases.begin(case, access.who, self.now(), kept.snapshots.save(rules)), office)
             package.prepared.validate()
+            if not office.is_example:
+                kept.numbers.use_profile(office.profile)  # so that a rename before the first issue is noticed
             given = file if isinstance(file, Mapping) else package.stored.file
             kept.cases.annotate(package.stored, **access.authorize_creation(package, given))
             return access.view(save_summary(kept, package))

@@ -88,7 +88,7 @@ class LegalReview:
         """What a signature would rest on now."""
         package = self.package
         drafts = tuple(package.drafts.values())
-        return basis_of(package.case, package.result, package.office.profile, package.regulation, drafts)
+        return basis_of(package.case, package.result, package.prepared.profile, package.regulation, drafts)
 
     @property
     def seal(self) -> str:

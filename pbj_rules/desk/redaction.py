@@ -110,8 +110,10 @@ class RedactedPackage(Package):
             return False
         if self.faults or self._whole.faults:
             return True
-        whole = _digest_draft(self._whole, wanted)
-        return whole != _digest_draft(self, wanted) or (whole is None and wanted in self.issued)
+        whole, own = _find_draft(self._whole, wanted), _find_draft(self, wanted)
+        if whole is None or own is None:
+            return whole is not own or wanted in self.issued
+        return whole != own and content_digest(open_paper(whole).pages) != content_digest(open_paper(own).pages)
 
     def redact_problem(self, problem: Problem) -> Problem:
         """Return a problem of the whole case without the secret values that it may quote."""
@@ -129,6 +131,6 @@ def hide_reasons(paper: IssuedPaper) -> IssuedPaper:
     return evolve(paper, reasons=dict.fromkeys(paper.reasons, HIDDEN))
 
 
-def _digest_draft(package: Package, paper: tuple[str, int]) -> str | None:
+def _find_draft(package: Package, paper: tuple[str, int]) -> bytes | None:
     drafts = (one.paper for one in package.drafts.values() if (one.production.id, one.production.number) == paper)
-    return next((content_digest(open_paper(one.content, one.name).pages) for one in drafts), None)
+    return next((one.content for one in drafts), None)

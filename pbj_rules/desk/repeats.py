@@ -15,7 +15,8 @@ from pbj_rules.documents.rendering import Ready, Rendered
 from pbj_rules.fields.blanks import Blanks
 from pbj_rules.office.prepared import PreparedCase
 from pbj_rules.store import Numbering
-from pbj_rules.store.series import find_next
+from pbj_rules.store.series import find_next, has_printed, select_printed
+from pbj_rules.store.tables import CASES
 from pbj_rules.store.units import Roster
 
 __all__ = ["Repeat", "predict_repeats"]
@@ -40,22 +41,28 @@ def predict_repeats(prepared: PreparedCase, drafts: Mapping[str, Rendered | Read
     """Return, by the names of complete drafts, the repeat that each would be if it were issued next."""
     if not drafts:
         return {}
-    profile, found = prepared.profile, {}
+    profile, planned = prepared.profile, {}
     values = CaseValues(prepared.case, profile, None, prepared.productions)
     with prepared.office.store.reading() as kept:
+        if not has_printed(kept.connection):
+            return {}
         roster = Roster.load(kept.connection)
         roster.apply_profile(profile)
+        numbered = {one.letter.place for one in kept.numbers.given(CASES.c.nama == prepared.case.kasus)}
         for name, draft in drafts.items():
             letter, number = values.letter(draft.production, draft.context["tanggal"]), draft.context["nomor"]
             if not isinstance(number, str):
-                number = _predict_number(kept.numbers, profile, letter, roster.add(letter.office))
-            if repeat := Repeat.find(kept.numbers, letter, number):
-                found[name] = repeat
-    return found
+                unit = roster.add(letter.office)
+                number = _predict_number(kept.numbers, profile, letter, unit, is_numbered=letter.place in numbered)
+            planned[name] = letter, number
+        taken = select_printed(kept.connection, [number for _, number in planned.values()])
+        found = {name: Repeat.find(kept.numbers, *one) for name, one in planned.items() if one[1] in taken}
+    return {name: repeat for name, repeat in found.items() if repeat}
 
 
-def _predict_number(numbers: Numbering, profile: Profile, letter: Letter, unit: int) -> str:
+def _predict_number(numbers: Numbering, profile: Profile, letter: Letter, unit: int, *, is_numbered: bool) -> str:
     def find_running(day: date) -> str:
-        return numbers.given_before(letter) or str(find_next(numbers.connection, unit, letter.paper, day.year))
+        had = numbers.given_before(letter) if is_numbered else None
+        return had or str(find_next(numbers.connection, unit, letter.paper, day.year))
 
     return str(paper_number(profile, letter.paper, Blanks().blank("nomor", "nomor"), letter.day, find_running))

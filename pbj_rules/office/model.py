@@ -147,6 +147,13 @@ class Office:
         files = (self._profile_file, templates_directory() / WORDINGS, *self.templates.field_files)
         return get_or_build(make_key([b"lazim", *files]), lambda: self.profile.defaults)
 
+    @cached_property
+    def former_names(self) -> Mapping[str, str]:
+        """The current names of units that were renamed in the profile, by the folded name that the store knows."""
+        from pbj_rules.office.series import find_former_names
+
+        return find_former_names(self)
+
     @property
     def _profile_file(self) -> Path:
         if self.own_profile is not None:

@@ -44,10 +44,18 @@ class PreparedCase:
     typed: Case
     _evaluated: Result = field(repr=False)
 
-    @property
+    @cached_property
     def profile(self) -> Profile:
-        """The office's profile."""
-        return self.office.profile
+        """The office's profile, in which the case's unit is also found under a former name."""
+        from pbj_rules.values.names import fold_name
+
+        profile = self.office.profile
+        units, name = profile.perangkat_daerah, profile.defaults.find_unit(self.typed.paket)
+        if self.office.folder is None or not name or name in units:
+            return profile
+        if (unit := units.get(self.office.former_names.get(fold_name(name), ""))) is None:
+            return profile
+        return evolve(profile, perangkat_daerah={**units, unit.nama: evolve(unit, alias=(*unit.alias, name))})
 
     @cached_property
     def regulation(self) -> Regulation:
@@ -259,7 +267,8 @@ class PreparedCase:
         if not self._is_bare:
             from pbj_rules.documents.proposed import fill_proposed_entries
 
-            return defaults.complete_case(fill_proposed_entries(case, self.profile, self.productions, reached))
+            filled = fill_proposed_entries(case, self.profile, self.productions, reached)
+            return self.profile.defaults.complete_case(filled)
         # A case that only asks for decisions gives the shipped papers nothing to compute with. Taking the wordings as
         # they stand spares start-up and batches the profile and a context for every paper.
         compared = self.office.checks(self.regulation).compared_entries

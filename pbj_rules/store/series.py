@@ -14,7 +14,17 @@ from pbj_rules.store.tables import CASES, ISSUED, NUMBERS, PRINTED, STARTS, UNIT
 from pbj_rules.store.units import Roster
 from pbj_rules.values.names import fold_name, fold_number
 
-__all__ = ["MISSING_ORIGINAL", "Duplicate", "Series", "SeriesBook", "describe_printed", "find_next", "match_series"]
+__all__ = [
+    "MISSING_ORIGINAL",
+    "Duplicate",
+    "Series",
+    "SeriesBook",
+    "describe_printed",
+    "find_next",
+    "has_printed",
+    "match_series",
+    "select_printed",
+]
 
 _SAME_PAPER: Final = and_(*(ISSUED.c[name] == NUMBERS.c[name] for name in ("kasus", "naskah", "pembuatan", "koreksi")))
 # The numbers of an old register whose paper was neither adopted nor declared lost.
@@ -151,6 +161,18 @@ def _choose_next(last: int, starts: Iterable[Row[Any]], paper: str | None) -> in
     own = [one for one in starts if one.naskah in (None, paper)]
     start = max(own, key=lambda one: (one.naskah is not None, one.unit is not None, one.id), default=None)
     return max(last + 1, int(start.berikut) if start else 1)
+
+
+def has_printed(connection: Connection) -> bool:
+    """Return whether any paper was issued with a number."""
+    return connection.scalar(select(PRINTED.c.terbit).limit(1)) is not None
+
+
+def select_printed(connection: Connection, numbers: Iterable[str]) -> set[str]:
+    """Return those of these numbers that an issued paper prints, in any series or year."""
+    keys = {number: fold_number(number) for number in numbers}
+    taken = set(connection.scalars(select(PRINTED.c.kunci).where(PRINTED.c.kunci.in_(set(keys.values())))))
+    return {number for number, key in keys.items() if key in taken}
 
 
 def describe_printed(office: str, paper: str, day: date, number: str) -> dict[str, Any]:
