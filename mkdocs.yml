@@ -70,6 +70,7 @@ nav:
   - Hukum:
       - hukum/tinjauan.md
       - hukum/pemeriksaan.md
+      - hukum/uang.md
       - hukum/keaslian.md
       - hukum/buku-aturan.md
       - hukum/versi.md

@@ -191,6 +191,9 @@ dasar_pemeriksaan:
       - tempat: Pasal 26 ayat (5) huruf b
         kutipan: >-
           dasar untuk menetapkan batas tertinggi penawaran yang sah dalam Pengadaan Barang/Pekerjaan Konstruksi/Jasa Lainnya
+  - id: pasal-26-7-pagu
+    menurut:
+      - {tempat: Pasal 26 ayat (7), kutipan: "Pagu Anggaran paling banyak Rp10.000.000,00"}
   - id: pasal-26-8
     menurut:
       - {tempat: Pasal 26 ayat (8), kutipan: Penetapan HPS paling lama 28 (dua puluh delapan) hari kerja sebelum batas akhir}
@@ -1306,6 +1309,16 @@ pemeriksaan:
         bertanya: true
         pesan: "Metode pemilihan tertulis \"{paket.metode_pemilihan}\", tetapi paket ini dijalankan sebagai tender/seleksi. Isi paket.metode dengan {metode_disebut}, agar prosedur dan naskahnya mengikuti metode itu."
         seharusnya: {paket.metode: metode_disebut}
+  - id: metode-belum-dipilih
+    tingkat: periksa
+    dasar: [pasal-38-3, pasal-41-3, pasal-26-7-pagu]
+    temuan:
+      - bila: tidak ada paket.metode dan tidak ada paket.metode_pemilihan dan tidak ada jumlah_penawaran dan paket.pagu <= batas_tanpa_hps
+        pesan: "Paket berpagu {paket.pagu} dapat diadakan langsung, tanpa HPS dan tanpa tender. Isi paket.metode, misalnya dengan pengadaan-langsung, dan mulai dari SOP proses-utama."
+      - bila: >-
+          tidak ada paket.metode dan tidak ada paket.metode_pemilihan dan tidak ada jumlah_penawaran
+          dan paket.pagu > batas_tanpa_hps dan (paket.pagu <= batas_pengadaan_langsung atau paket.hps <= batas_pengadaan_langsung)
+        pesan: "Paket sampai {batas_pengadaan_langsung} dapat diadakan langsung oleh Pejabat Pengadaan. Isi paket.metode, misalnya dengan pengadaan-langsung, dan mulai dari SOP proses-utama."
   - id: metode-evaluasi-bukan-untuk-jenis-ini
     tingkat: salah
     dasar: [pasal-39, pasal-42]

@@ -597,3 +597,6 @@
 - pemeriksaan: adendum-di-atas-pagu
   salah: {kasus: jalan, ubah: {paket.pagu: 2795099999}}
   boleh: {kasus: jalan, ubah: {paket.pagu: 2795100000}, karena: tepat sebesar pagu}
+- pemeriksaan: metode-belum-dipilih
+  salah: {kasus: surat-perintah-kerja, ubah: {paket: {jenis: barang, pagu: 200000000}}}
+  boleh: {kasus: surat-perintah-kerja, ubah: {paket: {jenis: barang, pagu: 200000001}}, karena: di atas batas pengadaan langsung}
