@@ -96,6 +96,7 @@ def _case(regulation: Regulation, fields: Fields) -> Names:
                     f"{name}_disebut",
                     Name(Subject(f"{fact.judul} yang disebut", subject.type), find, fact.disebut_dalam),
                 )
+        parts["diketik"] = Subject("yang diketik", parts=dict(parts))
         yield part, Name(Subject(part, parts=parts), partial(values.part_of, part))
     listed = {
         "nama": _value("nama", Kind.TEXT),

@@ -50,7 +50,7 @@ class CaseValues(dict[str, Any]):
         typed: Case | None = None,
     ) -> None:
         super().__init__()
-        self._typed = typed or case
+        self.typed = typed or case
         self.find_parameter = find_parameter
         self.case = case
         self.known = known
@@ -66,7 +66,7 @@ class CaseValues(dict[str, Any]):
 
     def find_typed(self, paper: str, number: int = 1) -> dict[str, Any]:
         """Return what a person typed in a paper, without scheduled dates."""
-        given = self._typed.isian.get(paper) or ()
+        given = self.typed.isian.get(paper) or ()
         copies = [given] if isinstance(given, Mapping) else given
         entries = (copies[number - 1] if number <= len(copies) else None) or {}
         return {name: value for name, value in entries.items() if not isinstance(value, PlannedDay)}
@@ -103,7 +103,8 @@ class Found:
 
 def part_of(part: str, known: CaseValues) -> Row:
     """The package, or another part of a case."""
-    return Row(known.case.part(part), part)
+    given = known.case.part(part)
+    return Row({**given, "diketik": known.typed.part(part)} if given else {}, part)
 
 
 def find_mentioned(place: str, spellings: tuple[tuple[str, str], ...], known: CaseValues) -> str | None:

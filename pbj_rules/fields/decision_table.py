@@ -107,15 +107,20 @@ class TableRow:
         return blanks[0] if blanks else True
 
 
+@frozen
+class _Rows(TupleOf):
+    def read(self, node: Node, place: shapes.Place) -> Any:
+        rows = super().read(node, place)
+        if rows is not shapes.INVALID and any(row.cells.keys() != rows[0].cells.keys() for row in rows):
+            return place.note("kolom `maka` tidak sama pada setiap baris", remedy="samakan dengan baris pertama")
+        return rows
+
+
 @frozen(kw_only=True)
 class DecisionTable(Way):
     """Gives one value, or a record where the rows have columns; nothing where no row holds."""
 
-    lines: tuple[TableRow, ...] = key(TupleOf(Made(TableRow), 1), name="baris")
-
-    def check(self, at: shapes.Place) -> None:
-        if any(row.cells.keys() != self.lines[0].cells.keys() for row in self.lines):
-            at.note("kolom `maka` tidak sama pada setiap baris", remedy="samakan kolomnya dengan baris pertama")
+    lines: tuple[TableRow, ...] = key(_Rows(Made(TableRow), 1), name="baris")
 
     def uses(self) -> Iterator[Use]:
         for row in self.lines:

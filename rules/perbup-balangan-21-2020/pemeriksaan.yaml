@@ -1313,10 +1313,10 @@ pemeriksaan:
     tingkat: periksa
     dasar: [pasal-38-3, pasal-41-3, pasal-26-7-pagu]
     temuan:
-      - bila: tidak ada paket.metode dan tidak ada paket.metode_pemilihan dan tidak ada jumlah_penawaran dan paket.pagu <= batas_tanpa_hps
+      - bila: tidak ada paket.metode dan tidak ada paket.diketik.metode_pemilihan dan tidak ada jumlah_penawaran dan paket.pagu <= batas_tanpa_hps
         pesan: "Paket berpagu {paket.pagu} dapat diadakan langsung, tanpa HPS dan tanpa tender. Isi paket.metode, misalnya dengan pengadaan-langsung, dan mulai dari SOP proses-utama."
       - bila: >-
-          tidak ada paket.metode dan tidak ada paket.metode_pemilihan dan tidak ada jumlah_penawaran
+          tidak ada paket.metode dan tidak ada paket.diketik.metode_pemilihan dan tidak ada jumlah_penawaran
           dan paket.pagu > batas_tanpa_hps dan (paket.pagu <= batas_pengadaan_langsung atau paket.hps <= batas_pengadaan_langsung)
         pesan: "Paket sampai {batas_pengadaan_langsung} dapat diadakan langsung oleh Pejabat Pengadaan. Isi paket.metode, misalnya dengan pengadaan-langsung, dan mulai dari SOP proses-utama."
   - id: metode-evaluasi-bukan-untuk-jenis-ini
