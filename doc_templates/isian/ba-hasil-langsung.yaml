@@ -15,5 +15,6 @@ isian:
   keterangan: {judul: keterangan lain, tipe: paragraf, wajib: false}
 turunan:
   cara: {judul: metode, menurut: {nilai: metode, isi: {penunjukan-langsung: Penunjukan Langsung}, lain: Pengadaan Langsung}}
-  tempat: {pakai: {yang_ada: [sebelumnya.undangan_langsung.tempat]}}
+  tempat: {ambil: {dari: sebelumnya.undangan_langsung, kolom: tempat, ke: naskah_ke}}
+  diundang: {judul: pelaku usaha yang diundang, pakai: {yang_ada: [peserta_ini.nama]}}
   sebab_gagal: {pakai: {yang_ada: [peserta_ini.penawaran.gugur]}}

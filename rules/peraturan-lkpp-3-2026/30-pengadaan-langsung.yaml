@@ -8,7 +8,9 @@ pengecualian:
       - {tempat: Lampiran I 5.3.3 huruf b dan Lampiran II 5.3.3, kutipan: Pejabat Pengadaan mengundang 1 (satu)}
       - {tempat: Lampiran I 2.3.14, kutipan: kepada UKPBJ atau Pejabat Pengadaan sesuai dengan kewenangannya}
       - tempat: Lampiran I 5.3.2
-        kutipan: membandingkan harga dan kualitas paling sedikit dari 2 (dua) sumber informasi yang berbeda
+        kutipan: >-
+          Dalam hal informasi tersedia, Pejabat Pengadaan membandingkan harga dan kualitas paling sedikit dari 2 (dua)
+          sumber informasi yang berbeda
       - tempat: Lampiran I 5.3.3 huruf b dan Lampiran II 5.3.3
         kutipan: sesuai jadwal yang telah ditentukan dalam undangan
       - tempat: Lampiran I 5.3.3 huruf b dan Lampiran II 5.3.3
@@ -27,10 +29,23 @@ pengecualian:
             - {label: "5", menurut: {kutipan: kepada UKPBJ atau Pejabat Pengadaan sesuai dengan kewenangannya}}
             - label: "8"
               menurut:
-                kutipan: membandingkan harga dan kualitas paling sedikit dari 2 (dua) sumber informasi yang berbeda
+                kutipan: >-
+                  Dalam hal informasi tersedia, Pejabat Pengadaan membandingkan harga dan kualitas paling sedikit dari
+                  2 (dua) sumber informasi yang berbeda
               kegiatan: >-
                 Membandingkan harga dari dua sumber bila tersedia, dan memilih pelaku usaha berkinerja minimal cukup
                 (kecuali usaha baru) dari kabupaten/kota setempat; bila tidak ada, dari provinsi, lalu nasional
+              keputusan:
+                - id: spk-survei
+                  cabang:
+                    - aturan: spk-survei-dilakukan
+                      kutipan: >-
+                        Dalam hal informasi tersedia, Pejabat Pengadaan membandingkan harga dan kualitas paling
+                        sedikit dari 2 (dua) sumber informasi yang berbeda
+                    - aturan: spk-survei-tidak-dilakukan
+                      kutipan: >-
+                        Dalam hal informasi tersedia, Pejabat Pengadaan membandingkan harga dan kualitas paling
+                        sedikit dari 2 (dua) sumber informasi yang berbeda
             - {label: "9", menurut: {kutipan: Pejabat Pengadaan mengundang 1 (satu)}}
             - {label: "10", menurut: {kutipan: sesuai jadwal yang telah ditentukan dalam undangan}}
             - label: "11"

@@ -8,6 +8,7 @@ pengecualian:
       - tempat: Pasal 50 ayat (7) huruf b
         kutipan: permintaan penawaran yang disertai dengan klarifikasi serta negosiasi teknis dan harga
       - {tempat: Pasal 12 huruf a, kutipan: melaksanakan persiapan dan pelaksanaan Pengadaan Langsung}
+      - {tempat: Pasal 41 ayat (1), kutipan: Metode pemilihan Penyedia Jasa Konsultansi terdiri atas}
       - {tempat: Pasal 50 ayat (5), kutipan: Pelaksanaan E-purchasing wajib dilakukan}
       - {tempat: Pasal 25, kutipan: Persiapan Pengadaan Barang/Jasa melalui Penyedia oleh PPK}
       - {tempat: Pasal 50 ayat (8), kutipan: setelah RUP diumumkan}
@@ -16,6 +17,10 @@ pengecualian:
     ubah:
       fakta:
         - {id: dokumen_lengkap, pertanyaan: "Menurut hasil reviu, apakah dokumen persiapan pengadaan telah lengkap?"}
+        - id: informasi_harga_tersedia
+          judul: Informasi harga tersedia
+          tipe: ya-tidak
+          pertanyaan: Apakah tersedia informasi harga untuk dibandingkan?
         - id: hasil_penawaran
           judul: Hasil evaluasi dan negosiasi
           tipe: pilihan
@@ -62,9 +67,15 @@ pengecualian:
                   cabang:
                     - aturan: spk-katalog-tidak-wajib
                       nilai: tidak-wajib
-                      jika: paket.jenis = konsultansi atau kebutuhan_strategis = tidak
+                      jika: paket.jenis != konsultansi dan kebutuhan_strategis = tidak
                       lanjut: "4"
                       kutipan: Pelaksanaan E-purchasing wajib dilakukan
+                    - aturan: spk-katalog-konsultansi
+                      nilai: tidak-wajib
+                      jika: paket.jenis = konsultansi
+                      lanjut: "4"
+                      kutipan: Metode pemilihan Penyedia Jasa Konsultansi terdiri atas
+                      penjelasan: E-purchasing tidak termasuk metode untuk jasa konsultansi.
                     - aturan: spk-katalog-wajib
                       nilai: wajib
                       jika: paket.jenis != konsultansi dan kebutuhan_strategis = ya
@@ -157,7 +168,35 @@ pengecualian:
                 dasar: tafsir
                 anomali: [AN-130]
                 penjelasan: Perpres tidak merinci langkah ini.
+              output: [{teks: Survei harga, dokumen: survei-harga}]
+              dokumen:
+                - id: survei-harga
+                  jika: keputusan.spk-survei = dilakukan
+                  kutipan: melaksanakan persiapan dan pelaksanaan Pengadaan Langsung
+                  dasar: tafsir
+                  anomali: [AN-130]
+                  penjelasan: Perpres tidak merinci langkah ini.
               waktu: 1 hari
+              keputusan:
+                - id: spk-survei
+                  judul: Perbandingan harga
+                  cabang:
+                    - aturan: spk-survei-dilakukan
+                      nilai: dilakukan
+                      jika: informasi_harga_tersedia = ya
+                      lanjut: "9"
+                      kutipan: melaksanakan persiapan dan pelaksanaan Pengadaan Langsung
+                      dasar: tafsir
+                      anomali: [AN-130]
+                      penjelasan: Perpres tidak merinci langkah ini.
+                    - aturan: spk-survei-tidak-dilakukan
+                      nilai: tidak-dilakukan
+                      jika: informasi_harga_tersedia = tidak
+                      lanjut: "9"
+                      kutipan: melaksanakan persiapan dan pelaksanaan Pengadaan Langsung
+                      dasar: tafsir
+                      anomali: [AN-130]
+                      penjelasan: Perpres tidak merinci langkah ini.
             - label: "9"
               kegiatan: Mengundang satu pelaku usaha
               singkat: Undangan
@@ -290,7 +329,7 @@ pengecualian:
               singkat: Kontrak
               pelaksana: {peran: ppk}
               menurut: {kutipan: Pelaksanaan Kontrak terdiri atas}
-              panggil: [{sop: pelaksanaan-kontrak, mulai: "9"}]
+              panggil: [{sop: kontrak-nasional}]
             - {label: "16", jenis: selesai, kegiatan: Selesai}
       anomali:
         - id: AN-130
@@ -311,3 +350,44 @@ pengecualian:
             Urutan langkah dalam Peraturan LKPP 3/2026 dipakai untuk semua masa. Pelaku usaha yang tidak menawar,
             tidak memenuhi syarat, atau tidak sepakat diganti. Lama setiap langkah hanya perkiraan untuk jadwal.
           alternatif: Kantor mengikuti langkah dan naskah dalam pedoman yang berlaku pada waktu itu.
+      pemeriksaan:
+        - id: cukup-pengadaan-langsung
+          tingkat: periksa
+          dasar: [pasal-38-3, pasal-41-3]
+          bila: tidak ada paket.metode dan tidak ada metode_disebut dan paket.hps <= batas_pengadaan_langsung
+          pesan: >-
+            HPS {paket.hps} dalam batas pengadaan langsung. Bila e-purchasing tidak wajib, isi paket.metode dengan
+            pengadaan-langsung agar prosedur dan naskahnya berjalan.
+        - id: hasil-langsung-tidak-cocok
+          tingkat: salah
+          dasar: [naskah]
+          temuan:
+            - bila: ba-hasil-langsung.diundang != pemenang.nama dan hasil_penawaran = disepakati
+              pesan: >-
+                Harga disepakati dengan {ba-hasil-langsung.diundang}, tetapi peringkat pertama {pemenang.nama}.
+                Urutkan penyedia menurut undangannya, dan beri peringkat 1 kepada yang disepakati.
+            - bila: hasil_penawaran = disepakati dan ada ba-hasil-langsung.diundang dan tidak ada pemenang
+              pesan: >-
+                Harga disepakati dengan {ba-hasil-langsung.diundang}, tetapi belum ada penyedia terpilih. Beri
+                penawarannya peringkat 1, tanpa alasan gugur.
+            - bila: ba-hasil-langsung.perpajakan = "tidak patuh"
+              bertanya: true
+              pesan: "Hasil klarifikasi perpajakan: tidak patuh. Apakah pelaku usaha ini tetap memenuhi syarat?"
+        - id: urutan-pemilihan-langsung
+          tingkat: salah
+          dasar: [naskah]
+          temuan:
+            - setiap: u dalam undangan-langsung
+              bila: u.batas_penawaran < u.tanggal
+              pesan: Batas penawaran {u.batas_penawaran} mendahului undangannya {u.tanggal}.
+            - setiap: u dalam undangan-langsung
+              bila: u.tanggal_negosiasi < u.batas_penawaran
+              pesan: Jadwal negosiasi {u.tanggal_negosiasi} mendahului batas penawaran {u.batas_penawaran}.
+            - bila: ba-evaluasi.tanggal < undangan-langsung.tanggal
+              pesan: Evaluasi {ba-evaluasi.tanggal} mendahului undangan {undangan-langsung.tanggal}.
+            - bila: ba-hasil-langsung.tanggal < ba-klarifikasi-negosiasi.tanggal
+              pesan: >-
+                Berita acara hasil {ba-hasil-langsung.tanggal} mendahului negosiasi
+                {ba-klarifikasi-negosiasi.tanggal}.
+            - bila: sppbj.tanggal < ba-hasil-langsung.tanggal
+              pesan: SPPBJ {sppbj.tanggal} mendahului berita acara hasil {ba-hasil-langsung.tanggal}.

@@ -10,6 +10,7 @@ pengecualian:
       - {tempat: Pasal 51 ayat (10), kutipan: dengan persetujuan PA/KPA melakukan Penunjukan Langsung}
       - {tempat: Pasal 9 ayat (1) huruf n angka 1, kutipan: "paling sedikit di atas Rp100.000.000.000,00"}
       - {tempat: Pasal 9 ayat (1) huruf n angka 2, kutipan: "paling sedikit di atas Rp10.000.000.000,00"}
+      - {tempat: Pasal 41 ayat (1), kutipan: Metode pemilihan Penyedia Jasa Konsultansi terdiri atas}
       - {tempat: Pasal 50 ayat (5), kutipan: Pelaksanaan E-purchasing wajib dilakukan}
       - {tempat: Pasal 25, kutipan: Persiapan Pengadaan Barang/Jasa melalui Penyedia oleh PPK}
       - {tempat: Pasal 50 ayat (8), kutipan: setelah RUP diumumkan}
@@ -58,9 +59,15 @@ pengecualian:
                   cabang:
                     - aturan: penunjukan-katalog-tidak-wajib
                       nilai: tidak-wajib
-                      jika: paket.jenis = konsultansi atau kebutuhan_strategis = tidak
+                      jika: paket.jenis != konsultansi dan kebutuhan_strategis = tidak
                       lanjut: "4"
                       kutipan: Pelaksanaan E-purchasing wajib dilakukan
+                    - aturan: penunjukan-katalog-konsultansi
+                      nilai: tidak-wajib
+                      jika: paket.jenis = konsultansi
+                      lanjut: "4"
+                      kutipan: Metode pemilihan Penyedia Jasa Konsultansi terdiri atas
+                      penjelasan: E-purchasing tidak termasuk metode untuk jasa konsultansi.
                     - aturan: penunjukan-katalog-wajib
                       nilai: wajib
                       jika: paket.jenis != konsultansi dan kebutuhan_strategis = ya
@@ -375,7 +382,7 @@ pengecualian:
               singkat: Kontrak
               pelaksana: {peran: ppk}
               menurut: {kutipan: Pelaksanaan Kontrak terdiri atas}
-              panggil: [{sop: pelaksanaan-kontrak, mulai: "9"}]
+              panggil: [{sop: kontrak-nasional}]
             - {label: "23", jenis: selesai, kegiatan: Selesai}
       anomali:
         - id: AN-150
@@ -404,6 +411,27 @@ pengecualian:
           alternatif: >-
             Kantor mengikuti pedoman pada waktu itu. Setelah tender/seleksi ulang gagal, Pokja melaksanakannya berapa
             pun nilainya; setelah pemutusan kontrak, PPK sendiri menunjuk pemenang cadangan.
+      hari_naskah:
+        undangan-langsung.batas_penawaran: akhir pengadaan-langsung/10, penunjukan-langsung/15
+        undangan-langsung.tanggal_penjelasan: akhir penunjukan-langsung/14
+      dasar_pemeriksaan:
+        - id: penunjukan-satu-undangan
+          menurut: [{tempat: Pasal 50 ayat (6), kutipan: mengundang 1 (satu) Pelaku Usaha yang dipilih}]
+      pemeriksaan:
+        - id: lanjut-ke-penunjukan-langsung
+          tingkat: periksa
+          dasar: [penunjukan-satu-undangan]
+          temuan:
+            - bila: >-
+                (tidak ada paket.metode atau paket.metode != penunjukan-langsung) dan tender_ulang = ya dan
+                penunjukan_langsung_disetujui = ya
+              pesan: Lanjutkan sebagai paket baru dengan metode penunjukan-langsung dan kriteria pemilihan-ulang-gagal.
+            - bila: >-
+                (tidak ada paket.metode atau paket.metode != penunjukan-langsung) dan prakualifikasi_ulang = ya dan
+                jumlah_lulus = 1
+              pesan: >-
+                Lanjutkan sebagai paket baru dengan metode penunjukan-langsung dan kriteria
+                prakualifikasi-ulang-satu-lulus.
 
   - id: kriteria-penunjukan
     pokok: Keadaan tertentu untuk penunjukan langsung

@@ -21,6 +21,7 @@ pengecualian:
                 - id: penunjukan-katalog
                   hapus: [tanya_bila_perlu]
                   cabang:
+                    - {aturan: penunjukan-katalog-konsultansi, hapus: semua}
                     - {aturan: penunjukan-katalog-tidak-wajib, jika: katalog_elektronik = tidak-tersedia}
                     - aturan: penunjukan-katalog-wajib
                       jika: katalog_elektronik = tersedia
@@ -30,6 +31,11 @@ pengecualian:
                       jika: katalog_elektronik = tersedia-tetapi-dikecualikan
                       lanjut: "4"
                       kutipan: dilakukan berdasarkan penilaian PPK
+              output: [{teks: Penilaian katalog, dokumen: penilaian-katalog}]
+              dokumen:
+                - id: penilaian-katalog
+                  jika: keputusan.penunjukan-katalog = dikecualikan
+                  kutipan: dilakukan berdasarkan penilaian PPK
 
   - id: kriteria-penunjukan
     menurut:

@@ -1,0 +1,7 @@
+# Pasal 38 ayat (5) huruf f: kriterianya terpenuhi.
+kasus: penunjukan-benih-pupuk
+sop: penunjukan-langsung
+regulasi: berlaku
+tanggal: 2026-10-01
+paket: {metode: penunjukan-langsung, jenis: barang, pagu: 90000000}
+fakta: {katalog_elektronik: tidak-tersedia, kriteria_penunjukan: benih-pupuk}

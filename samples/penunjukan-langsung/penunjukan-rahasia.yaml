@@ -1,0 +1,7 @@
+# Pasal 38 ayat (5) huruf c: kriterianya terpenuhi.
+kasus: penunjukan-rahasia
+sop: penunjukan-langsung
+regulasi: berlaku
+tanggal: 2026-10-01
+paket: {metode: penunjukan-langsung, jenis: barang, pagu: 90000000}
+fakta: {katalog_elektronik: tidak-tersedia, kriteria_penunjukan: rahasia}
