@@ -4,7 +4,8 @@
 peran:
   pokja: {nama: Pokja Pemilihan, boleh: [mengisi], lingkup: kelompok, pelaku: [pokja, kelompok-kerja]}
   pejabat-pengadaan: {nama: Pejabat Pengadaan, boleh: [mengisi], lingkup: unit, pelaku: [pejabat-pengadaan]}
-  ppk: {nama: PPK, boleh: [mengisi], lingkup: unit, pelaku: [ppk, pejabat-penandatangan-kontrak]}
+  # PPK juga mencatat laporan tim swakelola, yang dapat berasal dari luar kantor.
+  ppk: {nama: PPK, boleh: [mengisi], lingkup: unit, pelaku: [ppk, pejabat-penandatangan-kontrak, tim-persiapan, tim-pelaksana, tim-pengawas]}
   pa-kpa: {nama: PA/KPA, boleh: [mengisi], lingkup: unit, pelaku: [pa-kpa, pa, kpa]}
   pjphp-pphp: {nama: PjPHP/PPHP, boleh: [mengisi], lingkup: unit, pelaku: [pjphp-pphp]}
   ukpbj:
@@ -40,6 +41,8 @@ tempat:
   daftar_hitam: [pokja, verifikator-lpse]
   sumber_daftar_hitam: [pokja, verifikator-lpse]
   jawaban_daftar_hitam: [pokja, verifikator-lpse]
+  isian.penyelenggara: [ppk, pa-kpa]
+  fakta.tipe_swakelola: [ppk, pa-kpa]
   isian.jadwal: [pokja]
   # Pelaksana baris ini mengajukan; yang menjawab pihak lain.
   fakta.sanggah_diterima: [pokja]

@@ -1,6 +1,8 @@
 # Isian naskah ba-penetapan-pemenang: lihat ../isian.yaml untuk arti kuncinya.
 
 keputusan: [penetap-pemenang]
+mungkin: [cepat-penawaran]
+keputusan_setara: {penetap-pemenang: cepat-penetap}
 kop_menurut: {penetap-pemenang: {pa-kpa: perangkat-daerah, pa: perangkat-daerah}}
 parameter: [ambang_pa_umum, ambang_pa_konsultansi]
 isian:

@@ -1,7 +1,7 @@
 # Isian naskah ba-tender-gagal: lihat ../isian.yaml untuk arti kuncinya. Dibuat bila `isian` kasus memuat id ini.
 
 pelengkap: {judul: Berita acara tender/seleksi gagal, kapan: "setelah tender-seleksi/9 huruf b, atau bila tender/seleksi gagal karena sebab lain"}
-mungkin: [kuorum-penawaran-perpanjangan]
+mungkin: [kuorum-penawaran-perpanjangan, cepat-penawaran, cepat-perpanjangan]
 fakta: [jumlah_penawaran, jumlah_penawaran_perpanjangan]
 parameter: [kuorum_penawaran]
 isian:

@@ -1,7 +1,9 @@
 # Isian naskah bahp: lihat ../isian.yaml untuk arti kuncinya.
 
 keputusan: [kuorum-penawaran, penetap-pemenang]
-mungkin: [kuorum-penawaran-perpanjangan]
+mungkin: [kuorum-penawaran-perpanjangan, cepat-penawaran]
+tanpa_keputusan_bila: [cepat-penawaran]
+keputusan_setara: {penetap-pemenang: cepat-penetap}
 fakta: [jumlah_penawaran, jumlah_penawaran_perpanjangan]
 parameter: [ambang_pa_umum, ambang_pa_konsultansi]
 isian:
@@ -13,6 +15,7 @@ isian:
       tahapan: {judul: tahapan, tipe: teks}
       tanggal: {judul: tanggal, tipe: tanggal}
       hasil: {judul: hasil tahapan, tipe: paragraf}
+  kewajaran_harga: {judul: hasil pemeriksaan kewajaran harga dalam tender cepat, tipe: paragraf, wajib: false, dinilai: true}
   hal_khusus: # [] bila tidak ada
     judul: hal khusus
     tipe: daftar
@@ -28,6 +31,7 @@ turunan:
         - pengumuman-prakualifikasi
         - pengumuman-kualifikasi
         - pengumuman-tender
+        - undangan-tender-cepat
         - bapp
         - adendum
         - ba-evaluasi

@@ -211,6 +211,8 @@ class _Plan:
         time = Time.of(row, self.regulation.satuan_waktu)
         limits = [limit for limit in self.regulation.tenggat.values() if limit.baris == row.id]
         since = self.since(limits)
+        if _lasts_a_contract(self.regulation, row.id):
+            self.contracted = self.find_stated_end(row) or self.contracted
         told = self.papers.get((row.id, self.visits[row.id]), [])
         first, last = self.told(since, time, told) if told else self.span(since, time)
         others = () if told else tuple(self.other_ends(since, last, time))
@@ -267,6 +269,16 @@ class _Plan:
         while latest < last and self.calendar.closed(latest):  # an office does not wait for a day on which it is closed
             latest -= _ONE_DAY
         return min(first, latest), latest
+
+    def find_stated_end(self, row: Row) -> date | None:
+        """Return the first day that a paper states as the end of this visit to a row."""
+        for name, moment in self.regulation.hari_naskah.items():
+            if moment.edge is Edge.LAST and row.id in moment.names:
+                paper, _, key = name.partition(".")
+                number = self.visits[row.id] if isinstance(self.case.isian.get(paper), list | tuple) else 1
+                if isinstance(day := value_at(self.case.isian, f"{paper}[{number}].{key}"), date):
+                    return day
+        return None
 
     def span(self, since: date | None, time: Time) -> tuple[date | None, date | None]:
         """The first and the last day of a time after a day."""

@@ -1,0 +1,24 @@
+# Isian naskah kontrak-swakelola: lihat ../isian.yaml untuk arti kuncinya.
+
+kop: perangkat-daerah
+keputusan: [swakelola-tipe]
+mungkin: [swakelola-kesepakatan, swakelola-bahan]
+isian:
+  kesepakatan: {judul: nomor dan tanggal kesepakatan kerja sama, tipe: teks}
+  nilai: {judul: nilai kontrak swakelola, tipe: rupiah}
+  mulai: {judul: tanggal mulai, tipe: tanggal}
+  selesai: {judul: tanggal selesai, tipe: tanggal}
+  termin: # tanpa ini dibayar sekaligus
+    judul: tahapan pembayaran
+    tipe: daftar
+    wajib: false
+    kolom:
+      tahapan: {judul: syarat pembayaran, tipe: paragraf}
+      persen: {judul: persen nilai kontrak, tipe: bilangan}
+  ketentuan_lain: {judul: ketentuan lain, tipe: paragraf, wajib: false}
+turunan:
+  keluaran: {judul: keluaran pekerjaan, pakai: {yang_ada: [sebelumnya.kak_swakelola.keluaran]}}
+  nilai: {pakai: {yang_ada: [sebelumnya.kak_swakelola.jumlah_rab]}}
+  mulai: {pakai: {yang_ada: [sebelumnya.kak_swakelola.mulai]}}
+  selesai: {pakai: {yang_ada: [sebelumnya.kak_swakelola.selesai]}}
+  termin: {setiap: {dari: termin, turunan: {jumlah: {judul: jumlah tahap, hitung: {tambah: [nilai], kali: [persen], bagi: [100]}}}}}

@@ -1,0 +1,24 @@
+# Isian naskah laporan-swakelola: lihat ../isian.yaml untuk arti kuncinya.
+
+kop: perangkat-daerah
+keputusan: [swakelola-tipe, swakelola-kemajuan]
+isian:
+  mulai: {judul: awal periode, tipe: tanggal}
+  selesai: {judul: akhir periode, tipe: tanggal}
+  kemajuan: {judul: kemajuan seluruh pekerjaan dalam persen, tipe: bilangan, dinilai: true}
+  uraian: {judul: pekerjaan dalam periode ini, tipe: paragraf}
+  belanja: # hanya periode ini; [] bila tidak ada
+    judul: belanja periode ini
+    tipe: daftar
+    kolom:
+      uraian: {judul: uraian belanja, tipe: paragraf}
+      bukti: {judul: bukti belanja, tipe: teks}
+      jumlah: {judul: jumlah belanja, tipe: rupiah}
+  belanja_periode: {judul: jumlah belanja periode ini, tipe: rupiah}
+  temuan: {judul: hasil pengawasan, tipe: paragraf, dinilai: true}
+turunan:
+  anggaran: {judul: anggaran swakelola, pakai: {yang_ada: [sebelumnya.kontrak_swakelola.nilai, sebelumnya.kak_swakelola.jumlah_rab]}}
+  belanja_periode: {jumlah: {dari: belanja, kolom: jumlah}}
+  belanja_lalu: {judul: belanja periode sebelumnya, jumlah: {dari: sebelumnya.laporan_swakelola, kolom: belanja_periode}}
+  belanja_seluruhnya: {judul: belanja seluruhnya, hitung: {tambah: [belanja_lalu, belanja_periode]}}
+  sisa: {judul: sisa anggaran, hitung: {tambah: [anggaran], kurang: [belanja_seluruhnya]}}

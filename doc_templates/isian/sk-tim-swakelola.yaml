@@ -1,0 +1,6 @@
+# Isian naskah sk-tim-swakelola: lihat ../isian.yaml untuk arti kuncinya.
+
+kop: perangkat-daerah
+keputusan: [swakelola-tipe]
+isian:
+  sk_pelaksana: {judul: nomor dan tanggal keputusan penetapan Tim Pelaksana, tipe: teks} # tipe II dan III

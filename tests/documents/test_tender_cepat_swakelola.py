@@ -1,0 +1,121 @@
+"""Tender cepat and swakelola: their decisions, sums, checks and papers."""
+
+import re
+import shutil
+from datetime import date
+
+import pytest
+
+from pbj_rules import Office
+from pbj_rules.fields.template_folder import SHIPPED
+from tests.checks.packages import OFFICE, changed
+from tests.documents.reading_word import every_text
+from tests.documents.test_validity import faults
+
+CEPAT = "tender-cepat-lengkap"
+OWN, AGENCY, ORMAS, GROUP = (f"swakelola-tipe-{kind}-lengkap" for kind in ("i", "ii", "iii", "iv"))
+
+
+def read_last(case, paper):
+    return every_text(OFFICE.prepare(case).render([paper])[-1].content).replace("\xa0", " ")
+
+
+def make_case(day, bids, **facts):
+    answers = {"kebutuhan_strategis": False} if day < "2025-04-30" else {"katalog_elektronik": "tidak-tersedia"}
+    answers |= dict.fromkeys(("pelaku_usaha_terkualifikasi", "spesifikasi_rinci", "spek_rab_disetujui"), True)
+    answers |= {"perlu_pendampingan": False, "jumlah_penawaran": bids, "jumlah_penawaran_perpanjangan": bids}
+    package = {"nama": "Genset", "metode": "tender-cepat", "jenis": "barang", "pagu": 900_000_000}
+    return {"kasus": "uji", "sop": "tender-seleksi", "tanggal": day, "paket": package, "fakta": answers | facts}
+
+
+@pytest.mark.parametrize("name", [CEPAT, OWN, AGENCY, ORMAS, GROUP])
+def test_complete_sample_issues_without_foreign_words(name, tmp_path):
+    shutil.copytree(SHIPPED / "profil", tmp_path, dirs_exist_ok=True)
+    (tmp_path / "contoh.yaml").rename(tmp_path / "profil.yaml")
+    prepared = Office.open(tmp_path).prepare(changed(name, {}).to_dict())
+    assert prepared.findings == ()
+    foreign = "kuorum|sanggah|evaluasi teknis|prakualifikasi" + (
+        "" if name == CEPAT else "|pokja|kelompok kerja|tender"
+    )
+    for paper in prepared.render(final=True):
+        assert not re.findall(foreign, every_text(paper.content).lower()), paper.name
+        if name == GROUP or "cepat" in paper.name:
+            (tmp_path / paper.name).write_bytes(paper.content)
+            assert faults(tmp_path / paper.name) == []
+
+
+@pytest.mark.parametrize(
+    ("day", "enough"), [("2021-02-01", 1), ("2021-02-02", 2), ("2022-07-04", 2), ("2025-04-30", 2), ("2026-09-21", 2)]
+)
+def test_bids_needed(day, enough):
+    assert OFFICE.prepare(make_case(day, enough - 1)).result.status == "gagal"
+    assert OFFICE.prepare(make_case(day, enough)).result.menunggu[0].fakta == "sebab_gagal_tender_cepat"
+
+
+@pytest.mark.parametrize(("extended", "words"), [(True, "Setelah perpanjangan"), (False, "tidak diperpanjang")])
+def test_failure_is_recorded(extended, words):
+    text = read_last(make_case("2026-09-22", 1, penawaran_diperpanjang=extended), "ba-tender-gagal")
+    assert "TENDER CEPAT GAGAL" in text
+    assert words in text
+
+
+def test_one_bid_is_reported_when_only_free_text_names_the_method():
+    case = make_case("2022-07-04", 1) | {"regulasi": "berlaku"}
+    del case["paket"]["metode"]
+    case["paket"]["metode_pemilihan"] = "Tender Cepat"
+    assert "tender-cepat-seharusnya-gagal" in [one.id for one in OFFICE.prepare(case).findings]
+
+
+@pytest.mark.parametrize(("budget", "by_pa"), [(10**11, False), (10**11 + 1, True)])
+def test_winner_and_appointer(budget, by_pa):
+    text = read_last(changed(CEPAT, {"paket.pagu": budget}), "ba-penetapan-pemenang")
+    assert "PT Contoh Enam" in text
+    assert ("Nama PA Contoh" in text) == by_pa
+
+
+def test_swakelola_selects_no_supplier():
+    result = OFFICE.prepare(changed(GROUP, {"sop": "persiapan-pemilihan"})).result
+    assert {row.partition("/")[0] for row in result.jalur} == {"swakelola", "penentuan-metode"}
+
+
+@pytest.mark.parametrize(
+    ("name", "change", "words"),
+    [
+        (OWN, {}, r"Jumlah Diterima\W+Rp36.400.000"),
+        (ORMAS, {}, r"Pembayaran Ini\W+Rp35.000.000"),
+        (GROUP, {}, r"Sisa Dana\W+Rp1.500.000"),
+        (GROUP, {"isian.pembayaran-swakelola[3].biaya_diakui": 140_000_000}, "Tidak ada kekurangan"),
+    ],
+)
+def test_settlement(name, change, words):
+    assert re.search(words, read_last(changed(name, change), "pembayaran-swakelola"))
+
+
+def test_schedule_follows_the_planned_end():
+    case = changed(OWN, {}, isian={"jadwal": {}, "kak-swakelola": {"selesai": date(2026, 11, 26)}})
+    assert "(01-12-2026)" in read_last(case, "bast-swakelola")
+
+
+@pytest.mark.parametrize(
+    ("name", "place", "value", "check"),
+    [
+        (OWN, "isian.kak-swakelola.tenaga_ahli[2]", {"uraian": "ahli"}, "tenaga-ahli-melampaui"),
+        (AGENCY, "isian.kak-swakelola.tenaga_ahli", [{"uraian": "ahli"}], "tenaga-ahli-melampaui"),
+        (OWN, "paket.pagu", 37_999_999, "biaya-melampaui"),
+        (OWN, "isian.laporan-swakelola[1].belanja[2].jumlah", 18_000_001, "biaya-melampaui"),
+        (OWN, "isian.pembayaran-swakelola[1].pajak", 37_400_001, "biaya-melampaui"),
+        (OWN, "isian.kak-swakelola.jumlah_rab", 39_000_000, "jumlah-tidak-cocok"),
+        (OWN, "isian.laporan-swakelola[1].kemajuan", 99, "persen-tidak-cocok"),
+        (OWN, "isian.bast-swakelola.tanggal", "2026-11-02", "tanggal-tidak-urut"),
+        (OWN, "isian.penyelenggara.tim_pengawas[1].nama", "Nama Pelaksana Dua", "mengawasi-diri-sendiri"),
+        (GROUP, "isian.pembayaran-swakelola[2].jumlah", 56_000_001, "biaya-melampaui"),
+        (GROUP, "isian.kontrak-swakelola.termin[1].persen", 50, "persen-tidak-cocok"),
+        (CEPAT, "penyedia[1].penawaran.tahap_gugur", "teknis", "bukan-harga-terendah"),
+        (CEPAT, "penyedia[2].pembuktian.sesuai", False, "tidak-lulus-verifikasi"),
+        (CEPAT, "penyedia[2].penawaran.tanggal", "2026-10-23", "tanggal-tidak-urut"),
+        (CEPAT, "isian.undangan-tender-cepat.batas_akhir", "2026-10-24", "waktu-tidak-sesuai"),
+    ],
+)
+def test_mistake_is_found(name, place, value, check):
+    case = changed(name, {place: value})
+    assert f"{case.sop}-{check}" in [one.id for one in OFFICE.prepare(case).findings]
