@@ -47,14 +47,23 @@ kontrak-sampai-pembayaran:
     pemeriksaan-administratif: sesuai
 
 surat-perintah-kerja:
+  peringatan: pengadaan-langsung
   status: selesai
-  jalur: 1-3 6-7 9-16 19-20
+  jalur: tahap-kontrak/1-2 penentuan-metode/1-8 tahap-kontrak/3 kontrak-nasional/1-2 4-12 13-15 tahap-kontrak/4
   keputusan:
-    reviu-hasil-pemilihan: disetujui
-    ketersediaan-anggaran: tersedia
-    surat-perintah: spp
-    pemeriksaan-hasil: sesuai
-    pemeriksaan-administratif: sesuai
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pejabat-pengadaan
+    bentuk-kontrak: spk
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib
+    kontrak-reviu: disetujui
+    kontrak-anggaran: tersedia
+    kontrak-bentuk: spk
+    kontrak-perintah: spp
+    kontrak-pemeriksaan: sesuai
+    kontrak-serah-terima: sekaligus
+    kontrak-administrasi: sesuai
 
 jasa-lainnya-dimulai-dengan-spmk:
   status: selesai
