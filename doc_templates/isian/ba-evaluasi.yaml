@@ -17,6 +17,3 @@ turunan:
   tanggal_hasil_teknis: {judul: tanggal pengumuman hasil teknis, ambil: {dari: sebelumnya.pengumuman_hasil_teknis, kolom: tanggal}}
   penawar_gugur: {judul: penawaran yang gugur, saring: {dari: penawar, kolom: penawaran.gugur, ada: true}}
   penawar_belum_lulus: {judul: penawaran yang belum lulus, saring: {dari: penawar, kolom: hasil, selain: [Lulus]}}
-  # Di luar tender naskah ini dibuat setelah penawarannya dinyatakan memenuhi, jadi calon tunggal tidak perlu peringkat.
-  banyak_peserta: {banyak: {dari: peserta}}
-  tunggal: {judul: tunggalnya calon penyedia, menurut: {nilai: banyak_peserta, isi: {"1": 1}, lain: 0}}

@@ -77,8 +77,8 @@ besaran: # nilai yang berubah menurut hari atau paketnya; yang pertama syaratnya
 naskah_berurutan: # naskah, dan yang dirujuk atau dinilainya: tidak boleh lebih muda daripada naskah itu
   adendum: [bapp, dok-pemilihan, keputusan-ppk-perubahan, sk-pokja]
   ba-evaluasi-kualifikasi: [sk-pokja]
-  ba-evaluasi: [dok-pemilihan, sk-pokja]
-  ba-klarifikasi-negosiasi: [ba-evaluasi, dok-pemilihan, sk-pokja]
+  ba-evaluasi: [dok-pemilihan, undangan-langsung, sk-pokja]
+  ba-klarifikasi-negosiasi: [ba-evaluasi, undangan-langsung, dok-pemilihan, sk-pokja]
   ba-pembahasan-perselisihan: [keputusan-reviu-hasil, laporan-hasil-pemilihan, sk-pokja]
   ba-pembukaan-penawaran: [sk-pokja]
   ba-pembuktian: [ba-evaluasi-kualifikasi, sk-pokja]
@@ -100,7 +100,7 @@ naskah_berurutan: # naskah, dan yang dirujuk atau dinilainya: tidak boleh lebih 
   jadwal-pemilihan: [dok-persiapan-pengadaan, penetapan-metode, sk-pokja]
   jawaban-sanggah: [pengumuman-pemenang]
   keputusan-pa: [ba-pembahasan-perselisihan, keputusan-reviu-hasil, laporan-hasil-pemilihan]
-  keputusan-reviu-hasil: [laporan-hasil-pemilihan]
+  keputusan-reviu-hasil: [laporan-hasil-pemilihan, ba-hasil-langsung, bahp]
   laporan-hasil-pemilihan: [ba-penetapan-pemenang, sk-pokja]
   laporan-konsolidasi-risiko: [register-risiko]
   laporan-pelaksanaan-pemilihan: [surat-permintaan-data]
@@ -111,7 +111,7 @@ naskah_berurutan: # naskah, dan yang dirujuk atau dinilainya: tidak boleh lebih 
   pengumuman-tender: [pengumuman-kualifikasi, dok-pemilihan]
   penilaian-kinerja-penyedia: [bast, kontrak]
   permohonan-pemilihan: [dok-persiapan-pengadaan]
-  sppbj: [laporan-hasil-pemilihan, keputusan-reviu-hasil]
+  sppbj: [laporan-hasil-pemilihan, ba-hasil-langsung, bahp, keputusan-reviu-hasil]
   surat-info-akun: [permohonan-akun-auditor, surat-tugas-audit]
   surat-tugas-jf: [surat-permohonan-asistensi]
   surat-tugas-pendampingan: [permintaan-pendampingan]
@@ -1185,14 +1185,19 @@ pemeriksaan:
     tingkat: salah
     dasar: [pasal-13]
     nilai: {anggota: banyaknya a dalam pokja}
-    bila: anggota salah satu dari [1, 2, 4, 6, 8, 10]
+    bila: anggota salah satu dari [1, 2, 4, 6, 8, 10] dan (tidak ada paket.metode atau paket.metode salah satu dari [tender, seleksi, tender-cepat] atau ada sk-pokja)
     pesan: "Pokja Pemilihan beranggota {anggota} orang; paling sedikit 3 dan harus gasal."
   - id: ppk-anggota-pokja
     tingkat: salah
     dasar: [pasal-7-1e, rangkap]
     setiap: p dalam [ppk, pejabat_penandatangan_kontrak, pa, kpa, pa_kpa], a dalam pokja
-    bila: p.nip = a.nip
+    bila: p.nip = a.nip dan (tidak ada paket.metode atau paket.metode salah satu dari [tender, seleksi, tender-cepat] atau ada sk-pokja)
     pesan: "{a.nama} (NIP {a.nip}) menjadi {p.peran} dan anggota Pokja Pemilihan pada paket yang sama."
+  - id: ppk-merangkap-pejabat-pengadaan
+    tingkat: periksa
+    dasar: [rangkap]
+    bila: paket.metode salah satu dari [pengadaan-langsung, penunjukan-langsung, e-purchasing] dan ppk.nip = pejabat_pengadaan.nip
+    pesan: "{ppk.nama} (NIP {ppk.nip}) disebut sebagai PPK dan Pejabat Pengadaan. Apakah ia menjalankan keduanya pada paket ini?"
   - id: pemeriksa-hasil-merangkap
     tingkat: salah
     dasar: [pasal-7-1e, rangkap]

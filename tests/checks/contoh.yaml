@@ -315,6 +315,9 @@
 - pemeriksaan: pokja-tidak-gasal
   salah: {kasus: barang, hapus: ['pejabat.pokja[3]']}
   boleh: {kasus: barang, ubah: {'pejabat.pokja[4]': {nama: A, nip: '000000000000000124'}, 'pejabat.pokja[5]': {nama: B, nip: '000000000000000125'}}, karena: lima orang untuk paket yang kompleks}
+- pemeriksaan: ppk-merangkap-pejabat-pengadaan
+  salah: {kasus: surat-perintah-kerja, ubah: {pejabat.pejabat_pengadaan: {nama: Nama PPK Contoh, nip: '000000000000000102'}}}
+  boleh: {kasus: surat-perintah-kerja, karena: dua orang yang berbeda}
 - pemeriksaan: ppk-anggota-pokja
   salah: {kasus: barang, ubah: {'pejabat.pokja[2].nama': Nama PPK Contoh, 'pejabat.pokja[2].nip': '000000000000000102'}}
   boleh: {kasus: barang, karena: PPK juga pejabat penandatangan kontrak; itu memang orang yang sama}
