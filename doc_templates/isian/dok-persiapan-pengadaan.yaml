@@ -14,13 +14,17 @@ isian:
       keterangan: {judul: keterangan, tipe: paragraf, wajib: false}
 turunan:
   spesifikasi: {menurut: {nilai: jenis_paket, isi: {konsultansi: Kerangka Acuan Kerja}, lain: Spesifikasi teknis}}
+  # Di luar tender, spesifikasi dan rancangan kontrak tidak perlu nomor sendiri; tanpa HPS keduanya bertanggal lembar ini.
+  tanpa_nomor: {menurut: {nilai: pemilih, isi: {pejabat-pengadaan: "-", ppk: "-", pokja: "-"}}}
+  lembar: {baris: {isi: [{hari: "{tanggal}", oleh: "{pemilih}"}]}}
+  lembar_metode: {saring: {dari: lembar, kolom: oleh, ada: true}}
   ditetapkan:
     baris:
       isi:
-        - {dokumen: "{spesifikasi}", tanggal: "{sebelumnya.hps.tanggal}", bagian: "{naskah_ke}.1"}
+        - {dokumen: "{spesifikasi}", nomor: "{tanpa_nomor}", tanggal: "{sebelumnya.hps.tanggal}", bagian: "{naskah_ke}.1"}
         - {dokumen: Harga Perkiraan Sendiri, nomor: "{sebelumnya.hps.nomor}", tanggal: "{sebelumnya.hps.tanggal}", bagian: "{naskah_ke}.2",
            kewajiban: "{keputusan.kewajiban_hps}"}
-        - {dokumen: Rancangan kontrak, tanggal: "{sebelumnya.hps.tanggal}", bagian: "{naskah_ke}.3"}
+        - {dokumen: Rancangan kontrak, nomor: "{tanpa_nomor}", tanggal: "{sebelumnya.hps.tanggal}", bagian: "{naskah_ke}.3"}
   diperlukan: {saring: {dari: ditetapkan, kolom: kewajiban, selain: [tidak-wajib]}}
   isi_bundel:
     setiap:
@@ -29,5 +33,5 @@ turunan:
       turunan:
         dokumen: {pakai: {yang_ada: [lalu.dokumen, baku.dokumen]}}
         nomor: {pakai: {yang_ada: [lalu.nomor, baku.nomor]}}
-        tanggal: {pakai: {yang_ada: [lalu.tanggal, baku.tanggal]}}
+        tanggal: {pakai: {yang_ada: [lalu.tanggal, baku.tanggal, lembar_metode.hari]}}
         keterangan: {menurut: {nilai: baku.bagian, isi: {"2.1": Bagian I, "2.2": Bagian II, "2.3": Bagian III}}} # hanya dalam bundelnya
