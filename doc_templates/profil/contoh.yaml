@@ -293,6 +293,12 @@ nomor: # {urut} selalu tempat kosong sampai nomor diambil dari buku register; {k
     pakta-integritas: PAKTA
     daftar-hadir: DAFTAR-HADIR
   pola_naskah:
+    penilaian-katalog: "027/{urut}/KATALOG/{tahun}"
+    survei-harga: "027/{urut}/SURVEI/{tahun}"
+    nota-pesanan: "027/{urut}/NP/{tahun}"
+    bast-pembelian: "027/{urut}/BAST-PEMBELIAN/{tahun}"
+    kuitansi: "027/{urut}/KUITANSI/{tahun}"
+    surat-pesanan: "027/{urut}/SP/{tahun}"
     laporan-reviu-spek-rab: "027/{urut}/LAP-REVIU/{tahun}"
     hps: "027/{urut}/HPS/{tahun}"
     dok-persiapan-pengadaan: "027/{urut}/DPP/{tahun}"

@@ -92,6 +92,10 @@ naskah_berurutan: # naskah, dan yang dirujuk atau dinilainya: tidak boleh lebih 
   bahp: [ba-evaluasi, ba-klarifikasi-negosiasi, dok-pemilihan, sk-pokja]
   bapp: [sk-pokja]
   bast: [ba-pemeriksaan-hasil, kontrak]
+  bast-pembelian: [nota-pesanan]
+  kuitansi: [bast-pembelian, nota-pesanan]
+  nota-pesanan: [hps, penilaian-katalog]
+  surat-pesanan: [hps, penilaian-katalog, survei-harga, kontrak]
   checklist-berkas-auditor: [permohonan-akun-auditor, surat-tugas-audit]
   checklist-penyedia: [hasil-daftar-hitam]
   dok-persiapan-pengadaan: [hps, persetujuan-spek-rab]
@@ -559,7 +563,7 @@ pemeriksaan:
   - id: hps-melebihi-pagu
     tingkat: salah
     dasar: [pedoman-2-2-4, pasal-52-2]
-    bila: paket.hps > paket.pagu
+    bila: paket.hps > paket.pagu dan (ada paket.hps atau ada hps atau tidak ada paket.metode) # tidak semua metode memerlukan HPS
     pesan: "HPS {paket.hps} melebihi pagu anggaran {paket.pagu} (keduanya pada data paket)."
   - id: rab-melebihi-pagu
     tingkat: periksa

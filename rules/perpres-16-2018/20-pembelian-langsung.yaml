@@ -146,13 +146,9 @@ pengecualian:
             - bila: kuitansi.jumlah_pembayaran < bast-pembelian.nilai
               bertanya: true
               pesan: "Kuitansi {kuitansi.jumlah_pembayaran} kurang dari nilai yang diterima, {bast-pembelian.nilai}. Apakah ada potongan harga?"
-        - id: pembelian-tidak-berurutan
+        - id: pesanan-kepada-daftar-hitam
           tingkat: salah
-          dasar: [naskah]
-          temuan:
-            - bila: nota-pesanan.tanggal < hps.tanggal
-              pesan: "Nota pesanan bertanggal {nota-pesanan.tanggal}, sebelum HPS ditetapkan {hps.tanggal}."
-            - bila: bast-pembelian.tanggal < nota-pesanan.tanggal
-              pesan: "Serah terima bertanggal {bast-pembelian.tanggal}, sebelum nota pesanan {nota-pesanan.tanggal}."
-            - bila: kuitansi.tanggal < bast-pembelian.tanggal
-              pesan: "Kuitansi bertanggal {kuitansi.tanggal}, sebelum serah terima {bast-pembelian.tanggal}."
+          dasar: [daftar-hitam]
+          setiap: h dalam cek_daftar_hitam, n dalam nota-pesanan
+          bila: h.kedudukan = "pemenang" dan h.tercantum = ya dan n.tanggal antara h.mulai dan h.selesai
+          pesan: "{h.nama} dalam daftar hitam ({h.entri}), masih berlaku pada tanggal nota pesanan, {n.tanggal}."

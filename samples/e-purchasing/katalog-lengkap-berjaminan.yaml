@@ -19,6 +19,7 @@ penyedia:
     npwp: 00.222.333.4-735.000
     alamat: Jalan Contoh Nomor 41, Banjarmasin
     pkp: ya
+    penawaran: {harga: 333000000} # yang disepakati dalam katalog
     wakil: {nama: Nama Direktur Contoh, jabatan: Direktur}
 fakta: {katalog_elektronik: tersedia, katalog_disepakati: ya, anggaran_tersedia: ya, hasil_sesuai: ya}
 isian:
@@ -40,7 +41,6 @@ isian:
     cara_pembelian: negosiasi
     produk: [{asal: dalam negeri, tkdn: "42,5"}]
   kontrak:
-    nilai: 333000000
     mulai: 2026-10-12
     masa_hari: 30
     barang: [{spesifikasi: "Memori 16 GB, SSD 512 GB", harga_satuan: 11100000}]

@@ -18,6 +18,7 @@ penyedia:
     npwp: 00.222.333.4-735.000
     alamat: Jalan Contoh Nomor 41, Banjarmasin
     pkp: ya
+    penawaran: {harga: 33300000} # yang disepakati dalam katalog
     wakil: {nama: Nama Direktur Contoh, jabatan: Direktur}
 fakta: {katalog_elektronik: tersedia, katalog_disepakati: ya, anggaran_tersedia: ya, hasil_sesuai: ya}
 isian:
@@ -40,7 +41,6 @@ isian:
     cara_pembelian: negosiasi
     produk: [{asal: dalam negeri, tkdn: "42,5"}]
   kontrak:
-    nilai: 33300000
     mulai: 2026-10-12
     masa_hari: 30
     barang: [{uraian: Laptop 14 inci, kuantitas: 3, satuan: unit, spesifikasi: "Memori 16 GB, SSD 512 GB", harga_satuan: 11100000}]
