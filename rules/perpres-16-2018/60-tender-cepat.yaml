@@ -413,6 +413,14 @@ pengecualian:
             - bila: >-
                 paket.metode = tender-cepat dan ada bahp.tanggal dan ada pemenang dan tidak ada pemenang.pembuktian.sesuai
               pesan: Hasil verifikasi {pemenang.nama} belum diisi pada data pembuktiannya.
+        - id: tender-cepat-kewajaran
+          tingkat: periksa
+          dasar: [pedoman-4-2-7-wajar]
+          bila: >-
+            paket.metode = tender-cepat dan pemenang.harga < 80% dari paket.hps dan tidak ada bahp.kewajaran_harga
+          pesan: >-
+            Penawaran {pemenang.nama} {pemenang.harga} di bawah 80% HPS. Tulis hasil pemeriksaan kewajaran harganya
+            dalam berita acara hasil pemilihan.
         - id: tender-cepat-tanggal-tidak-urut
           tingkat: salah
           dasar: [urutan]

@@ -7,7 +7,7 @@ from datetime import date
 import pytest
 
 from pbj_rules import Office
-from pbj_rules.fields.template_folder import SHIPPED
+from pbj_rules.support.resources import samples_directory
 from tests.checks.packages import OFFICE, changed
 from tests.documents.reading_word import every_text
 from tests.documents.test_validity import faults
@@ -30,7 +30,7 @@ def make_case(day, bids, **facts):
 
 @pytest.mark.parametrize("name", [CEPAT, OWN, AGENCY, ORMAS, GROUP])
 def test_complete_sample_issues_without_foreign_words(name, tmp_path):
-    shutil.copytree(SHIPPED / "profil", tmp_path, dirs_exist_ok=True)
+    shutil.copytree(samples_directory().parent / "doc_templates" / "profil", tmp_path, dirs_exist_ok=True)
     (tmp_path / "contoh.yaml").rename(tmp_path / "profil.yaml")
     prepared = Office.open(tmp_path).prepare(changed(name, {}).to_dict())
     assert prepared.findings == ()
@@ -73,6 +73,22 @@ def test_winner_and_appointer(budget, by_pa):
     assert ("Nama PA Contoh" in text) == by_pa
 
 
+def test_reserve_needs_no_verification():
+    bid = {"nomor": "7/P", "tanggal": "2026-10-22", "harga": 520_000_000}
+    reserve = {"nama": "PT Tujuh", "npwp": "00.777.888.9-735.000", "penawaran": bid}
+    case = changed(CEPAT, {"penyedia[3]": reserve, "fakta.jumlah_penawaran": 3})
+    assert "PT Tujuh" not in read_last(case, "ba-pembuktian")
+    assert "Pemenang Cadangan" in read_last(case, "pengumuman-pemenang")
+
+
+@pytest.mark.parametrize(
+    ("price", "note", "asked"), [(444_000_000, None, False), (443_999_999, None, True), (443_999_999, "Wajar.", False)]
+)
+def test_low_price_is_examined(price, note, asked):
+    case = changed(CEPAT, {"penyedia[2].penawaran.harga": price, "isian.bahp.kewajaran_harga": note})
+    assert [one.id for one in OFFICE.prepare(case).findings if "wajar" in one.id] == ["tender-cepat-kewajaran"] * asked
+
+
 def test_swakelola_selects_no_supplier():
     result = OFFICE.prepare(changed(GROUP, {"sop": "persiapan-pemilihan"})).result
     assert {row.partition("/")[0] for row in result.jalur} == {"swakelola", "penentuan-metode"}
@@ -93,7 +109,7 @@ def test_settlement(name, change, words):
 
 def test_schedule_follows_the_planned_end():
     case = changed(OWN, {}, isian={"jadwal": {}, "kak-swakelola": {"selesai": date(2026, 11, 26)}})
-    assert "(01-12-2026)" in read_last(case, "bast-swakelola")
+    assert "(01/12/2026)" in read_last(case, "bast-swakelola")
 
 
 @pytest.mark.parametrize(
