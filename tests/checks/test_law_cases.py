@@ -34,7 +34,9 @@ def test_finding(mode, number, check, level, words):
     findings = OFFICE.check(load_case(number, mode))
     (found,) = (one for one in findings if one.id == check)
     assert (found.tingkat, words in found.pesan) == (level, True)
-    assert {one.id for one in findings if one.tingkat == "salah"} <= {check}
+    # By default that case fails the quorum anyway.
+    others = {"tender-cepat-seharusnya-gagal"} if mode and number == 9 else set()
+    assert {one.id for one in findings if one.tingkat == "salah"} - {check} == others
 
 
 @pytest.mark.parametrize(
@@ -95,3 +97,15 @@ def test_only_a_typed_signing_deadline_binds(mode):
     assert list_findings(late, "kontrak-") == {("kontrak-lebih-dari-empat-belas-hari-kerja", "periksa")}
     typed = load_case(32, mode | {"isian.sppbj.batas_tanda_tangan": "2026-12-15"})
     assert list_findings(typed) == {("kontrak-lewat-batas-tanda-tangan", "salah")}
+
+
+def test_direct_appointment_asks_for_its_ground(mode):
+    result = OFFICE.prepare(load_case(3, mode | {"paket.metode": "penunjukan-langsung"})).result
+    assert [one["fakta"] for one in result.to_dict()["menunggu"]] == ["kriteria_penunjukan"]
+
+
+def test_quick_tender_fails_with_one_bid(mode):
+    case = load_case(9, mode | {"paket.metode": "tender-cepat"})
+    case["fakta"] |= dict.fromkeys(("pelaku_usaha_terkualifikasi", "spesifikasi_rinci", "spek_rab_disetujui"), True)
+    case["fakta"] |= {"kebutuhan_strategis": False, "perlu_pendampingan": False}
+    assert OFFICE.prepare(case).result.to_dict()["status"] == "gagal"
