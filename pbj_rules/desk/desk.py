@@ -23,6 +23,7 @@ from pbj_rules.desk.listing import PAGE_SIZE, PackageList, list_packages, list_u
 from pbj_rules.desk.methods import Methods
 from pbj_rules.desk.officials import plan_handover
 from pbj_rules.desk.package import Package
+from pbj_rules.desk.planned_days import fix_planned_days
 from pbj_rules.desk.questioning import asked_again
 from pbj_rules.desk.redaction import hide_reasons
 from pbj_rules.desk.summaries import save_summary
@@ -283,7 +284,8 @@ class Desk:
             if made.dibuat_ulang:
                 raise InputError([describe_missing_original(made.id)])
             if kept.numbers.issued_in(number) != left:
-                kept.cases.change(package.stored, package.typed, access.who, self.now(), issued=paper, **note)
+                dated = fix_planned_days(package, *paper_named(paper))
+                kept.cases.change(package.stored, dated, access.who, self.now(), issued=paper, **note)
             return made
 
     def preview_rules(self, number: int) -> Impact:

@@ -157,8 +157,11 @@ def bidders(case: Case, filler: Filler, usual: Mapping[str, Any], definitions: D
             zip(filler.rows(BIDDERS, case.penyedia, _PATH), case.penyedia, strict=True), 1
         )
     ]
-    for one, row in zip(case.penyedia, rows, strict=True):
+    for number, (one, row) in enumerate(zip(case.penyedia, rows, strict=True), 1):
         bid = one.get("penawaran", {})
+        if bid.get("harga_negosiasi") is None:  # optional in a tender, so only papers that need it show a blank
+            path = f"{_PATH}[{number}].penawaran.harga_negosiasi"
+            row["harga_disepakati"] = filler.blanks.blank(path, "harga negosiasi")
         if bid.get("harga_tertutup") and "peringkat" not in bid:
             _withhold_price(row)
     # The applicant of a registration is the first of the bidders.
@@ -230,7 +233,7 @@ def _conclude(prices: Prices, row: dict[str, Any]) -> dict[str, Any]:
     if isinstance(row["pembuktian"]["wakil"], Blank):
         row["pembuktian"]["wakil"] = row["wakil"]["nama"]
     bid, row["harga_tertutup"] = row["penawaran"], False
-    row["harga"] = bid[choose_price(bid, prices.final)]
+    row["harga"] = row["harga_disepakati"] = bid[choose_price(bid, prices.final)]
     if bid["gugur"] is not None:
         row["hasil"] = "Gugur"
     elif isinstance(bid["peringkat"], Blank):

@@ -1,0 +1,17 @@
+"""Keeps the dates that an issued paper took from the schedule."""
+
+from __future__ import annotations
+
+from pbj_rules.case.model import Case, PlannedDay
+from pbj_rules.desk.package import Package
+from pbj_rules.inputs.places import value_at, with_values
+
+__all__ = ["fix_planned_days"]
+
+
+def fix_planned_days(package: Package, paper: str, number: int) -> Case:
+    """Return the case with a paper's scheduled dates written in, so that a later date cannot move them."""
+    entries = value_at(package.prepared.case.isian, f"{paper}[{number}]") or {}
+    place = package.place_of(paper, number)
+    days = {f"{place}.{key}": day.isoformat() for key, day in entries.items() if isinstance(day, PlannedDay)}
+    return package.office.engine.read(with_values(package.file, days)) if days else package.typed
