@@ -15,6 +15,7 @@ from benchmarks.listing import listing
 from benchmarks.measuring import ROUNDS, Measurement
 from benchmarks.page import page
 from benchmarks.papers import papers
+from benchmarks.plan import plan
 from benchmarks.report import format_result, write_report
 from benchmarks.results import Result, describe_machine, load_results, measure, save_results
 from benchmarks.scale import write_scale
@@ -23,7 +24,8 @@ from benchmarks.starting import start
 
 def main() -> None:
     parts: dict[str, Callable[[], Iterator[Measurement]]] = {
-        part.__name__: part for part in (evaluation, mapping, asking, papers, start, page, listing, growth, blacklist)
+        part.__name__: part
+        for part in (evaluation, mapping, asking, papers, start, page, listing, growth, blacklist, plan)
     }
     parser = argparse.ArgumentParser(prog="dev.py benchmark", description=__doc__)
     parser.add_argument("parts", nargs="*", metavar="PART", help=f"{', '.join(parts)} or batch (default: all)")

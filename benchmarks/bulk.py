@@ -91,9 +91,9 @@ def written(folder: Path, different: Sequence[Mapping[str, Any]], size: int) -> 
     return file
 
 
-def run(given: Path, processes: int, *options: str) -> Used:
+def run(given: Path, processes: int, *options: str, out: str = "hasil.jsonl") -> Used:
     size = int(given.stem)
-    results = given.with_name("hasil.jsonl")
+    results = given.with_name(out)
     command: list[str | Path] = ["batch", given, "--out", results, "--proses", f"{processes}", *options]
     program = [sys.executable, "-c", BATCH, *command]
     told = subprocess.run(program, env=INSTALLED, stdout=subprocess.PIPE, text=True, check=True).stdout

@@ -13,7 +13,7 @@ from pbj_rules.bulk.case_headings import CODES, FIRM_NAME, find_case_tables
 from pbj_rules.bulk.columns import LIMITS, WHOLE_CASE, build_case
 from pbj_rules.bulk.refusing import SHEET_SUFFIX
 from pbj_rules.errors import SCHEMA
-from pbj_rules.importing.exports import adjust_package
+from pbj_rules.importing.exports import Spellings, adjust_package, list_method_spellings
 from pbj_rules.office.model import Office
 from pbj_rules.tables.account import Account
 from pbj_rules.tables.cells import Row
@@ -22,9 +22,9 @@ from pbj_rules.tables.headings import Header
 from pbj_rules.tables.reader import Table
 from pbj_rules.tables.sources import open_source
 
-__all__ = ["CaseTable"]
+__all__ = ["REFUSAL", "CaseTable"]
 
-_REFUSAL: Final = json.dumps({"skema": SCHEMA}).removesuffix("}").encode()
+REFUSAL: Final = json.dumps({"skema": SCHEMA}).removesuffix("}").encode()
 _NAME_LENGTH: Final = 80
 
 SheetRow = tuple[str, Row]
@@ -38,6 +38,7 @@ class CaseTable:
     headers: Mapping[str, Header]
     converters: Mapping[str, Converter]
     account: Account
+    methods: Spellings = ()
 
     @classmethod
     def open(cls, path: Path, office: Office, supplied: Collection[str] = ()) -> CaseTable:
@@ -49,7 +50,10 @@ class CaseTable:
             for note in table.converter.notes:
                 account.note(note)
         headers = {table.sheet.name: table.header for table in tables}
-        return cls(path, headers, {table.sheet.name: table.converter for table in tables}, account)
+        # Under its own name the column is the free text of a case file, which does not choose the procedure.
+        is_own = any(one.lower() == "paket.metode_pemilihan" for table in tables for one in table.headings)
+        methods = () if is_own else list_method_spellings(office.engine.regulation)
+        return cls(path, headers, {table.sheet.name: table.converter for table in tables}, account, methods)
 
     def files(self) -> Iterable[Path]:
         return (self.path,)
@@ -62,9 +66,16 @@ class CaseTable:
         return None if is_workbook else sum(1 for _ in self._read_rows(Account()))
 
     def file(self, content: SheetRow) -> Mapping[str, Any]:
+        record = self.convert(content)
+        return self.build_file(evolve(record, values=adjust_package(record.values, "paket.", self.methods)[0]))
+
+    def convert(self, content: SheetRow) -> Record:
         sheet, row = content
-        record = self.converters[sheet].convert(row)
-        case = build_case(evolve(record, values=adjust_package(record.values, "paket.")[0]))
+        return self.converters[sheet].convert(row)
+
+    def build_file(self, record: Record) -> Mapping[str, Any]:
+        """The case file of a row without helper columns. Raises InputError."""
+        case = build_case(record)
         if "kasus" not in case and WHOLE_CASE.place not in record.values:
             case["kasus"] = _name_case(record)
         return case
@@ -72,7 +83,7 @@ class CaseTable:
     def record_outcome(self, content: SheetRow, line: bytes) -> None:
         """Count a row as taken or refused by its output line, which an earlier run may have written."""
         sheet, row = content
-        if line.startswith(_REFUSAL):
+        if line.startswith(REFUSAL):
             first = json.loads(line)["kesalahan"][0]
             message = first["pesan"].removesuffix(SHEET_SUFFIX.format(sheet))
             self.account.refuse(row.line, ": ".join(filter(None, (first["tempat"], message))), sheet)

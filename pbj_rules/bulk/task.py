@@ -7,9 +7,10 @@ from collections.abc import Iterable, Mapping
 from pathlib import Path
 from typing import Any
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 from pbj_rules.bulk.case_table import CaseTable
+from pbj_rules.bulk.plan_rows import PlanJudge, PlanRow
 from pbj_rules.bulk.refusing import refused
 from pbj_rules.bulk.sources import Piece, Source
 from pbj_rules.bulk.summary import Counts, counted
@@ -18,7 +19,7 @@ from pbj_rules.office.model import Office, stamps_of
 from pbj_rules.regulation.library import key_of_rules
 from pbj_rules.support.cache import make_key
 
-__all__ = ["Task", "lines", "take"]
+__all__ = ["Task", "judge_rows", "lines", "take"]
 
 
 @frozen
@@ -49,8 +50,31 @@ class Task:
         except (OSError, MemoryError):  # no fault of the case
             raise
         except Exception as error:  # a defect that one case brings to light stops none of the others
-            file = content if isinstance(content, Path) else self.source.path
-            return refused(error, str(file), number, content[0] if isinstance(self.source, CaseTable) else "")
+            return self._format_refusal(error, number, content)
+
+    def judge_row(self, judge: PlanJudge, number: int | None, content: Any, with_line: bool) -> tuple[str, PlanRow]:
+        """The line and the verdict of a row of a plan. Without ``with_line``, only a refusal has a line."""
+        reading = None
+        file: Mapping[str, Any] | Path
+        try:
+            if isinstance(self.source, CaseTable):
+                reading = judge.prepare(self.source.convert(content))
+                file = self.source.build_file(reading.record)
+            else:
+                file = self.source.file(content)
+            case = self.office.engine.read(self._apply_defaults(file))
+            result = self.office.evaluate(case, perbedaan=self.perbedaan, pemeriksaan=self.pemeriksaan)
+            if with_line and reading and reading.notes:
+                result = evolve(result, peringatan=(*result.peringatan, *reading.notes))
+            return result.to_json() if with_line else "", judge.judge(case, result, number, reading)
+        except (OSError, MemoryError):
+            raise
+        except Exception as error:  # as in `line`
+            return self._format_refusal(error, number, content), judge.refuse(error, number, reading)
+
+    def _format_refusal(self, error: Exception, number: int | None, content: Any) -> str:
+        file = content if isinstance(content, Path) else self.source.path
+        return refused(error, str(file), number, content[0] if isinstance(self.source, CaseTable) else "")
 
     def _apply_defaults(self, case: Mapping[str, Any] | Path) -> Mapping[str, Any] | Path:
         """A file that lacks nothing stays a path, so that its errors keep their line numbers."""
@@ -62,13 +86,14 @@ class Task:
 
 
 _mine: Task
+_judge: PlanJudge
 
 
 def take(task: Task) -> None:
     """Makes a task that of this process, which is a worker from now on."""
-    global _mine  # sent with every piece of work, it would be made ready as often
+    global _mine, _judge  # sent with every piece of work, it would be made ready as often
     _mine = task
-    _ = task.office.engine
+    _judge = PlanJudge(task.office.engine)
     gc.freeze()
     gc.set_threshold(100_000)  # cases leave little garbage that counting references does not find
 
@@ -77,3 +102,9 @@ def lines(pieces: Iterable[Piece]) -> tuple[list[bytes], Counts]:
     """The lines of these cases of the task, and what they say together."""
     written = [f"{_mine.line(*piece)}\n".encode() for piece in pieces]
     return written, counted(written)
+
+
+def judge_rows(pieces: Iterable[Piece], with_lines: bool) -> tuple[list[bytes], list[PlanRow]]:
+    """The lines and the verdicts of these rows of a plan."""
+    judged = [_mine.judge_row(_judge, *piece, with_lines) for piece in pieces]
+    return [f"{line}\n".encode() for line, _ in judged], [row for _, row in judged]

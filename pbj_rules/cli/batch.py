@@ -6,6 +6,9 @@ import argparse
 import sys
 from collections import Counter
 from collections.abc import Iterable, Iterator
+from contextlib import ExitStack, closing
+from functools import partial
+from importlib.util import find_spec
 from itertools import islice, tee
 from pathlib import Path
 from typing import Final
@@ -15,17 +18,20 @@ from rich.console import Console
 from rich.progress import MofNCompleteColumn, Progress
 from rich.table import Table
 
-from pbj_rules.bulk.case_table import CaseTable
+from pbj_rules.bulk.case_table import REFUSAL, CaseTable
 from pbj_rules.bulk.chart import report_chart
+from pbj_rules.bulk.plan_ledger import PlanLedger
+from pbj_rules.bulk.plan_rules import load_plan_rules
 from pbj_rules.bulk.report import Report, report_of, share
 from pbj_rules.bulk.sources import Piece, open_cases
 from pbj_rules.bulk.summary import Counts, counted_part, parts_of
-from pbj_rules.bulk.task import Task, lines, take
+from pbj_rules.bulk.task import Task, judge_rows, lines, take
 from pbj_rules.bulk.unfinished import Unfinished, left_beside
 from pbj_rules.bulk.working import Workers, cores
 from pbj_rules.cli.argument_parser import Parser, UsageError
+from pbj_rules.cli.plan_summary import print_plan
 from pbj_rules.cli.screen import plain_table, screen
-from pbj_rules.errors import InputError
+from pbj_rules.errors import InputError, explain_missing_extra
 from pbj_rules.inputs import printable
 from pbj_rules.office.model import Office
 from pbj_rules.support.files import target_of, write_files
@@ -43,12 +49,15 @@ def arguments(command: Parser) -> None:
         "Mengevaluasi kasus sebanyak apa pun, dari folder berkas kasus atau dari .jsonl, .csv, .xlsx atau .parquet.\n"
         "Berkas hasilnya berisi satu baris JSON setiap kasus, menurut urutannya; kasus yang salah disebut di barisnya\n"
         "dan tidak menghentikan yang lain. Perintah yang terhenti dilanjutkan dengan menjalankannya lagi.\n"
-        "Ekspor SIRUP dan SPSE dibaca apa adanya: sebutkan --sop dan --tanggal."
+        "Ekspor SIRUP dan SPSE dibaca apa adanya: sebutkan --sop dan --tanggal.\n"
+        "Dengan --sop penentuan-metode, rencana setahun diperiksa per perangkat daerah dan ditulis sebagai buku kerja."
     )
     command.add_argument(
         "input", metavar="MASUKAN", help="folder berkas kasus, atau berkas .jsonl, .csv, .xlsx, .parquet"
     )
-    command.add_argument("--out", metavar="BERKAS", required=True, help="berkas hasil, .jsonl; gambarnya di sampingnya")
+    command.add_argument(
+        "--out", metavar="BERKAS", required=True, help="berkas hasil, .jsonl; untuk rencana juga .xlsx"
+    )
     command.add_argument("--sop", metavar="ID", help="SOP bagi kasus yang tidak menyebutnya, mis. tender-seleksi")
     command.add_argument("--tanggal", metavar="HARI", help="tanggal mulai bagi kasus yang tidak menyebutnya")
     command.add_argument("--regulasi", metavar="ID", help="peraturan bagi kasus yang tidak menyebutnya, mis. `berlaku`")
@@ -61,15 +70,19 @@ def arguments(command: Parser) -> None:
 def run(options: argparse.Namespace, office: Office) -> int:
     """Returns 0 if any case could be read, else 2. Refused cases have their lines too."""
     target = target_of(Path(options.out))
-    if target.suffix.lower() != ".jsonl":
-        raise UsageError("hasilnya satu baris JSON setiap kasus: sebutkan berkas .jsonl setelah --out")
+    defaults, plan_sop = _parse_defaults(options, office), load_plan_rules().sop
+    book = _name_workbook(options) if defaults.get("sop") == plan_sop else None
+    if target.suffix.lower() not in ((".jsonl", ".xlsx") if book else (".jsonl",)):
+        raise UsageError(f"sebutkan berkas .jsonl setelah --out; dengan --sop {plan_sop} boleh juga .xlsx")
     for given in filter(None, (options.input, options.daftar_hitam)):
-        if target == Path(given).resolve():
+        if Path(given).resolve() in (target, book and book.resolve()):
             raise UsageError(f"hasilnya akan mengganti {given}: pilih nama lain setelah --out")
     if options.proses < 1:
         raise UsageError("--proses memerlukan bilangan mulai 1")
-    task = _task(options, office)
+    task = _task(options, office, defaults)
     target.parent.mkdir(parents=True, exist_ok=True)
+    if book:
+        return _check_plan(task, options, target, book)
     with Unfinished.opened(target, task.key) as file, Workers.called(options.proses, take, task) as workers:
         try:
             counts = _write_lines(task, file, workers)
@@ -95,12 +108,74 @@ def run(options: argparse.Namespace, office: Office) -> int:
     return 0
 
 
+def _name_workbook(options: argparse.Namespace) -> Path:
+    """Beside `rup.jsonl` it is not `rup.xlsx`, which is likely the user's export."""
+    out = Path(options.out)
+    if out.suffix.lower() != ".xlsx":
+        return out.parent / f"{out.stem}-rencana.xlsx"
+    if options.perbedaan or options.pemeriksaan:
+        raise UsageError("--perbedaan dan --pemeriksaan hanya ditulis ke .jsonl: sebutkan berkas .jsonl setelah --out")
+    if not find_spec("openpyxl"):
+        raise explain_missing_extra("buku kerja", "openpyxl", "xlsx")
+    return out
+
+
+def _check_plan(task: Task, options: argparse.Namespace, target: Path, book: Path) -> int:
+    """Judge a year's plan, and write its workbook, and its lines if they are asked for."""
+    day = f" menurut hukum pada {task.defaults['tanggal']}" if "tanggal" in task.defaults else ""
+    title = f"Rencana {printable(task.source.path.name)}{day}"
+    with ExitStack() as stack:
+        ledger = stack.enter_context(closing(PlanLedger()))
+        file = None if book == Path(options.out) else stack.enter_context(Unfinished.opened(target, task.key))
+        with Workers.called(options.proses, take, task) as workers:
+            is_any_read = _fill_ledger(task, ledger, file, workers)
+        _show_account(task)
+        if not ledger.verdicts:
+            raise _nothing_read(task, "periksa apakah masukannya berisi paket")
+        print_plan(ledger, title)
+        if file:
+            file.finish(target)
+            print(f"ditulis: {options.out}")
+        if find_spec("openpyxl"):
+            from pbj_rules.bulk.plan_workbook import build_plan_workbook
+
+            account = task.source.account.lines() if isinstance(task.source, CaseTable) else ()
+            write_files([(book, build_plan_workbook(ledger, title, account))])
+            print(f"ditulis: {book}")
+        else:
+            print(explain_missing_extra("buku kerja", "openpyxl", "xlsx"), file=sys.stderr)
+    if not is_any_read:
+        raise _nothing_read(task, f"lihat sebabnya dalam {options.out}")
+    return 0
+
+
+def _fill_ledger(task: Task, ledger: PlanLedger, file: Unfinished | None, workers: Workers) -> bool:
+    """Return whether any row could be read. The sums need every row, so a continued run judges all again."""
+    sent, answered = tee(task.source.pieces())
+    is_any_read = False
+    with _create_progress() as progress:
+        bar = progress.add_task("Memeriksa", total=None if progress.disable else task.source.count())
+        for written, rows in workers.ordered(partial(judge_rows, with_lines=file is not None), _batches(sent)):
+            if file:
+                file.add(written[file.lines - ledger.verdicts.total() :])
+            ledger.add(rows)
+            _record_outcomes(task, written, answered)
+            is_any_read = is_any_read or not all(line.startswith(REFUSAL) for line in written)
+            progress.advance(bar, len(rows))
+    return is_any_read
+
+
+def _create_progress() -> Progress:
+    columns = (*Progress.get_default_columns(), MofNCompleteColumn())
+    return Progress(*columns, console=Console(stderr=True), disable=not sys.stderr.isatty())
+
+
 def _nothing_read(task: Task, remedy: str) -> InputError:
     message = "tidak ada satu kasus pun yang dapat dibaca"
     return InputError.of(message, str(task.source.path), remedy=remedy, kode="bukan-kasus")
 
 
-def _task(options: argparse.Namespace, office: Office) -> Task:
+def _task(options: argparse.Namespace, office: Office, defaults: dict[str, str]) -> Task:
     """What the options ask. Raises InputError."""
     if options.daftar_hitam is not None:
         from pbj_rules.bulk.listed import read_blacklist
@@ -108,7 +183,6 @@ def _task(options: argparse.Namespace, office: Office) -> Task:
         blacklist, read = read_blacklist(Path(options.daftar_hitam), office_folder=office.folder)
         print("Daftar hitam:", *read.lines(), sep="\n  ", file=sys.stderr)
         office = evolve(office, blacklist=blacklist)
-    defaults = _parse_defaults(options, office)
     source = open_cases(Path(options.input), office, defaults)
     return Task(office, source, options.perbedaan, options.pemeriksaan, defaults)
 
@@ -133,8 +207,7 @@ def _write_lines(task: Task, file: Unfinished, workers: Workers) -> Counts:
         _record_outcomes(task, islice(earlier, file.lines), pieces)
     sent, answered = tee(pieces)
     seen = sys.stderr.isatty()
-    columns = (*Progress.get_default_columns(), MofNCompleteColumn())
-    with Progress(*columns, console=Console(stderr=True), disable=not seen) as progress:
+    with _create_progress() as progress:
         bar = progress.add_task("Mengevaluasi", total=task.source.count() if seen else None, completed=file.lines)
         for written, said in workers.ordered(lines, _batches(sent)):
             file.add(written)

@@ -74,6 +74,7 @@ pengecualian:
               keputusan:
                 - id: kesesuaian-metode
                   judul: Kesesuaian metode
+                  tanya_bila_perlu: [paket.jenis, paket.nilai] # rencana swakelola tidak menyebut jenis
                   cabang:
                     - aturan: metode-katalog
                       nilai: sesuai
@@ -339,6 +340,7 @@ pengecualian:
               keputusan:
                 - id: pelaksana-pemilihan
                   judul: Pelaksana pemilihan
+                  tanya_bila_perlu: [paket.jenis]
                   cabang:
                     - aturan: pelaksana-langsung
                       nilai: pejabat-pengadaan
@@ -513,7 +515,7 @@ pengecualian:
               keputusan:
                 - id: bentuk-kontrak
                   judul: Bentuk kontrak
-                  tanya_bila_perlu: [tipe_swakelola]
+                  tanya_bila_perlu: [tipe_swakelola, paket.jenis]
                   cabang:
                     - aturan: bentuk-bukti-pembelian
                       nilai: bukti-pembelian

@@ -85,6 +85,7 @@ def test_a_tender_export_is_read_unedited(read, write, batch):
         "hps": Decimal("1399812345.61"),
         "jenis": "konstruksi",
         "metode_pemilihan": "Tender",
+        "metode": "tender",
     }
     assert [one["jenis"] for one in packages[1:]] == ["barang", "konsultansi", "jasa-lainnya", "jasa-lainnya"]
     lines, shown = batch(write(TENDERS), *OPTIONS)
@@ -95,7 +96,7 @@ def test_a_tender_export_is_read_unedited(read, write, batch):
 
 def test_a_rup_export_leaves_out_deleted_packages(read, write, batch):
     table = "kd_rup,nama_paket,tipe_swakelola,status_delete_rup\n601,Rapat,1,false\n602,Lama,1,true\n"
-    package = {"kode_rup": "601", "nama": "Rapat", "metode_pemilihan": "Swakelola"}
+    package = {"kode_rup": "601", "nama": "Rapat", "metode_pemilihan": "Swakelola", "metode": "swakelola"}
     assert read(table) == [{"kasus": "601", "paket": package}]
     assert "Baris 3 dilewati: sudah dihapus dari RUP" in batch(write(table), *OPTIONS)[1]
 
