@@ -42,10 +42,9 @@ def plan() -> Iterator[Measurement]:
         folder = Path(home)
         ordinary = written(folder, list(islice(cases(), 2000)), ROWS)
         text, book, small = (write_plan(folder / name) for name in (f"{ROWS}.csv", f"{ROWS}.xlsx", "2000.csv"))
-        check_plan(small)  # fills the rule cache
+        check_plan(write_plan(folder / "1.csv"))  # fills the rule cache
         turns = {
             "CSV to workbook": lambda: check_plan(text).busy,
-            "Excel to workbook": lambda: check_plan(book).busy,
             "Excel to JSON Lines and workbook": lambda: check_plan(book, "hasil.jsonl").busy,
         }
         yield Measurement(

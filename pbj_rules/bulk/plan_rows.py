@@ -13,6 +13,7 @@ from typing import Final, NamedTuple
 from attrs import Factory, evolve, frozen
 
 from pbj_rules.bulk.plan_rules import PlanRules, load_plan_rules
+from pbj_rules.bulk.walk_cache import WalkCache
 from pbj_rules.case.model import Case
 from pbj_rules.engine import Engine
 from pbj_rules.errors import refusal_of
@@ -85,6 +86,10 @@ class PlanJudge:
     rules: PlanRules = Factory(load_plan_rules)
     _branches: dict[tuple[str, str], tuple[str, list[str]]] = Factory(dict)
 
+    @cached_property
+    def walks(self) -> WalkCache:
+        return WalkCache(self.engine)
+
     def prepare(self, record: Record) -> Reading:
         """Leave out a kind that is not one kind and an amount of 0, so that the rules ask for them."""
         values = adjust_package(record.values, "paket.", self._methods)[0]
@@ -118,7 +123,8 @@ class PlanJudge:
             reading = Reading(Record("", line or 0, values, (), {}))
         decision = self._find_decision(result)
         if decision is None and reading.kinds:
-            each = [self._find_decision(self.engine.evaluate(case.with_field(_KIND, one))) for one in reading.kinds]
+            walks = (self.walks.evaluate(case.with_field(_KIND, one))[0] for one in reading.kinds)
+            each = [self._find_decision(walk.result) for walk in walks]
             if len({one and one.nilai for one in each}) > 1:
                 return _build_row(reading, Verdict.UNDECIDED, "Hasilnya bergantung pada jenis yang dipakai.")
             decision = each[0]

@@ -63,10 +63,14 @@ class Task:
             else:
                 file = self.source.file(content)
             case = self.office.engine.read(self._apply_defaults(file))
-            result = self.office.evaluate(case, perbedaan=self.perbedaan, pemeriksaan=self.pemeriksaan)
-            if with_line and reading and reading.notes:
-                result = evolve(result, peringatan=(*result.peringatan, *reading.notes))
-            return result.to_json() if with_line else "", judge.judge(case, result, number, reading)
+            notes = reading.notes if reading else ()
+            if self.perbedaan or self.pemeriksaan:
+                result = self.office.evaluate(case, perbedaan=self.perbedaan, pemeriksaan=self.pemeriksaan)
+                line = evolve(result, peringatan=(*result.peringatan, *notes)).to_json()
+            else:
+                walk, values = judge.walks.evaluate(case, notes)
+                result, line = walk.result, walk.format_line(values) if with_line else ""
+            return line, judge.judge(case, result, number, reading)
         except (OSError, MemoryError):
             raise
         except Exception as error:  # as in `line`

@@ -1,12 +1,15 @@
 """`pbj batch --sop penentuan-metode`: a year's plan."""
 
 import json
+from decimal import Decimal
+from random import Random
 
 import pytest
 from openpyxl import load_workbook
 
 from pbj_rules.bulk.plan_ledger import PlanLedger
 from pbj_rules.bulk.plan_rules import load_plan_rules
+from pbj_rules.bulk.walk_cache import WalkCache
 from pbj_rules.cli.main import main
 from pbj_rules.office.model import Office
 from pbj_rules.regulation.grounds import read_national_laws
@@ -116,6 +119,24 @@ def test_stopped_run_is_continued_with_whole_sums(check, tmp_path, monkeypatch):
     assert list(tmp_path.glob("*.sebagian"))
     assert len(codes(check(None, "a.jsonl")["Pertanyaan pemecahan"])) == 150
     assert len((tmp_path / "a.jsonl").read_bytes().splitlines()) == 150
+
+
+@pytest.mark.parametrize("cases", [300, pytest.param(10_000, marks=pytest.mark.lama)])
+def test_cached_walks_give_the_bytes_of_the_engine(shipped, cases):
+    engine, random, hits = shipped.engine, Random(1), 0
+    cache = WalkCache(engine)
+    for number in range(cases):
+        if number % 10 == 0:
+            choices = {key: random.choice(engine.regulation.fakta[f"paket.{key}"].nilai) for key in ("jenis", "metode")}
+            limits = {key: random.choice([10, 50, 100, 200, 400, 10_000]) * 10**6 for key in ("pagu", "hps")}
+            head = {"sop": "penentuan-metode", "tanggal": random.choice(["2025-02-03", "2026-02-03"])}
+        amounts = {key: limit + random.choice([-7, 0, Decimal("0.50"), 1]) for key, limit in limits.items()}
+        package = {key: value for key, value in (choices | amounts).items() if random.random() < 0.92}
+        case = engine.read({"kasus": f'"paket.pagu": {number} é\\', "paket": package, **head})
+        walk, values = cache.evaluate(case)
+        assert walk.format_line(values) == engine.evaluate(case).to_json()
+        hits += walk.result.kasus != case.kasus
+    assert hits > cases / 4
 
 
 def test_quotation_is_in_every_text_of_its_article():
