@@ -72,7 +72,7 @@ def list_methods(engine: Engine, tanggal: date | str, paket: Mapping[str, Any]) 
 
 def find_referral(engine: Engine) -> Referral | None:
     """Return the referral that routes by method; None under rules that know no methods."""
-    return next((one for one in engine.regulation.rujukan.values() if one.cadangan), None)
+    return next(iter(engine.regulation.rujukan.values()), None)
 
 
 def judge_methods(engine: Engine, case: Case) -> tuple[MethodOption, ...]:

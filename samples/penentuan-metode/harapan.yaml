@@ -239,3 +239,31 @@ rencana-lainnya-jasa-lainnya-60-juta:
   jalur: 1-2 8
   keputusan:
     kesesuaian-metode: tidak-dicakup
+
+rencana-e-purchasing-konsultansi-sebelum-2025:
+  status: kembali
+  jalur: 1-2 8
+  keputusan:
+    kesesuaian-metode: tidak-sesuai
+
+rencana-e-purchasing-barang-sebelum-2025:
+  status: selesai
+  jalur: 1-8
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: ppk
+    bentuk-kontrak: surat-pesanan
+    kewajiban-hps: tidak-wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib
+
+rencana-pengadaan-langsung-konstruksi-200-juta:
+  status: selesai
+  jalur: 1-8
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pejabat-pengadaan
+    bentuk-kontrak: spk
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib

@@ -107,13 +107,24 @@ class Sources:
         beneath = (*(layer.id for layer in layers.layers), *(each.regulasi for each in regulation.keberlakuan))
         known = dict.fromkeys((regulation.id, *beneath), regulation)
         laws = {path: _find_law(path) for path in cases_in(samples)}
-        files = {_name(path, samples): path for path, law in laws.items() if law in (None, *known)}
+        # A scenario that asks for the law in force serves every layer, whatever its date.
+        later = {
+            path
+            for path in laws
+            if layers.layers
+            and _read_key(path, "regulasi") == IN_FORCE
+            and _read_key(path, "sop") in (*regulation.sop,)
+        }
+        files = {_name(path, samples): path for path, law in laws.items() if law in (None, *known) or path in later}
         results: dict[str, Result] = {}
         failed: dict[str, Problem] = {}
         if not refused:  # what only an earlier law asks for is read by that law
             known |= {folder.name: load_regulation(folder, *folders[1:]) for folder in layers.folders[:-1]}
         engine = Engine(regulation, PlainEvaluator(), regulations=known)
         readers = {name: engine.under(name) for name in known}
+        shipped = shipped_regulations()
+        for law in {laws[path] for path in later} - {IN_FORCE, *known}:
+            readers[law] = Engine(shipped[law], PlainEvaluator(), regulations={law: shipped[law]})
         for name, path in files.items() if not refused else ():
             try:
                 case = readers.get(laws[path], engine).read(path)
