@@ -39,8 +39,9 @@ def scenario_orphans(sources: Sources) -> Iterator[Orphan]:
 
 
 def _unseen(sources: Sources) -> Iterator[Orphan]:
-    visited = {row_id for result in sources.results.values() for row_id in result.jalur}
-    fired = {step.aturan for result in sources.results.values() for step in result.jejak}
+    results = (*sources.results.values(), *sources.elsewhere)
+    visited = {row_id for result in results for row_id in result.jalur}
+    fired = {step.aturan for result in results for step in result.jejak}
     for row in sources.regulation.rows():
         if row.id not in visited:
             yield sources.at_row(

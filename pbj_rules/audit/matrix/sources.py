@@ -64,7 +64,8 @@ class Sources:
 
     ``layers``: the folder of the whole regulation, and the layers over it where there are any.
     ``refused``: what loading refuses the rules for; then no scenario is run. ``failed``: the scenarios that these
-    rules refuse, with the reason. ``accepted`` None: no expectations were given.
+    rules refuse, with the reason. ``accepted`` None: no expectations were given. ``elsewhere``: the results, under the
+    later law of their date, of scenarios that wait here for a fact which that law no longer asks.
     """
 
     layers: Layers
@@ -77,6 +78,7 @@ class Sources:
     templates_directory: Path
     templates: Mapping[str, Template]
     accepted: tuple[Accepted, ...] | None
+    elsewhere: tuple[Result, ...] = ()
 
     @cached_property
     def rules(self) -> dict[str, tuple[Rule, ...]]:
@@ -117,6 +119,7 @@ class Sources:
         }
         files = {_name(path, samples): path for path, law in laws.items() if law in (None, *known) or path in later}
         results: dict[str, Result] = {}
+        elsewhere: list[Result] = []
         failed: dict[str, Problem] = {}
         if not refused:  # what only an earlier law asks for is read by that law
             known |= {folder.name: load_regulation(folder, *folders[1:]) for folder in layers.folders[:-1]}
@@ -130,11 +133,23 @@ class Sources:
                 case = readers.get(laws[path], engine).read(path)
                 asked = {fact: answers for fact, answers in case.fakta.items() if fact in regulation.fakta}
                 results[name] = engine.evaluate(evolve(case, regulasi=regulation.id, fakta=asked))
+                if path in later and laws[path] not in known and results[name].menunggu:
+                    elsewhere.append(readers[laws[path]].evaluate(case))
             except (PbjError, ValueError) as error:  # a conclusion that cannot even be made is a ValueError
                 problems = error.problems if isinstance(error, InputError) else ()
                 failed[name] = problems[0] if problems else Problem(str(error))
         return cls(
-            layers, regulation, refused, samples, results, failed, files, templates_directory, templates, accepted
+            layers,
+            regulation,
+            refused,
+            samples,
+            results,
+            failed,
+            files,
+            templates_directory,
+            templates,
+            accepted,
+            tuple(elsewhere),
         )
 
     def at_row(self, jenis: str, name: str, row: Row, pesan: str, seharusnya: str, perbaikan: str) -> Orphan:
