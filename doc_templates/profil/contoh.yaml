@@ -264,6 +264,7 @@ nomor: # {urut} selalu tempat kosong sampai nomor diambil dari buku register; {k
     pengumuman-prakualifikasi: PENG-PRAKUAL
     pengumuman-kualifikasi: PENG-KUAL
     pengumuman-tender: PENG-TENDER
+    undangan-tender-cepat: UND-CEPAT
     usulan-perubahan: USUL-PERUBAHAN
     ba-evaluasi: BA-EVALUASI
     ba-klarifikasi-negosiasi: BA-KLARIFIKASI
@@ -304,6 +305,12 @@ nomor: # {urut} selalu tempat kosong sampai nomor diambil dari buku register; {k
     dok-persiapan-pengadaan: "027/{urut}/DPP/{tahun}"
     permohonan-pemilihan: "027/{urut}/MOHON-PEMILIHAN/{tahun}"
     sk-pokja: "{urut} Tahun {tahun}"
+    sk-tim-swakelola: "027/{urut}/SK-SWA/{tahun}"
+    kak-swakelola: "027/{urut}/KAK-SWA/{tahun}"
+    kontrak-swakelola: "027/{urut}/KTR-SWA/{tahun}"
+    laporan-swakelola: "027/{urut}/LAP-SWA/{tahun}"
+    bast-swakelola: "027/{urut}/BAST-SWA/{tahun}"
+    pembayaran-swakelola: "027/{urut}/BAP-SWA/{tahun}"
     sppbj: "027/{urut}/SPPBJ/{tahun}" # naskah PPK: dari buku register perangkat daerah
     spmk: "027/{urut}/SPMK/{tahun}"
     spp: "027/{urut}/SPP/{tahun}"

@@ -724,6 +724,7 @@ pemeriksaan:
     dasar: [pedoman-4-2-7-wajar]
     bila: >-
       pemenang.harga < 80% dari paket.hps dan paket.jenis != konsultansi
+      dan (tidak ada paket.metode atau paket.metode != tender-cepat)
       dan tidak ada k dalam ba-klarifikasi-negosiasi.klarifikasi dengan (k.hal memuat "wajar" atau k.penjelasan memuat "wajar")
     pesan: "Penawaran {pemenang.nama} {pemenang.harga} di bawah 80% HPS {paket.hps}. Berita acara klarifikasi belum menyebut kewajaran harganya."
 
