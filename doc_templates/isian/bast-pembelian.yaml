@@ -20,7 +20,8 @@ turunan:
         uraian: {pakai: {yang_ada: [pesanan.uraian]}}
         volume: {pakai: {yang_ada: [pesanan.volume]}}
         harga_satuan: {judul: harga satuan dalam nota pesanan, pakai: {yang_ada: [pesanan.harga_satuan]}}
-        jumlah: {judul: jumlah harga, hitung: {tambah: [harga_satuan], kali: [volume]}}
+        hasil_kali: {hitung: {tambah: [harga_satuan], kali: [volume]}}
+        jumlah: {judul: jumlah harga, pakai: {yang_ada: [hasil_kali, pesanan.jumlah]}} # volume boleh tanpa angka: `LS`
   nilai: {judul: nilai yang diserahterimakan, jumlah: {dari: rincian, kolom: jumlah}}
   # Siapa yang mengantar sering belum diketahui: ia menulis namanya dengan tangan.
   penyerah: {baris: {isi: [{nama: "{pemenang.wakil.nama}"}]}}

@@ -9,7 +9,7 @@ isian:
   wakil: {judul: nama penanda tangan dari penyedia, tipe: teks, wajib: false}
 turunan:
   jumlah_pembayaran: {pakai: {yang_ada: [sebelumnya.nota_pesanan.nilai, kontrak.nilai]}}
-  tanggal_penyerahan: {pakai: {yang_ada: [sebelumnya.bast_pembelian.tanggal, tanggal]}}
+  tanggal_penyerahan: {pakai: {yang_ada: [sebelumnya.bast_pembelian.tanggal, tanggal, hari_akun]}}
   ppn_menurut_kontrak: {pakai: {yang_ada: [0]}}
   pajak: {sertakan: pajak}
   diterima: {judul: jumlah yang diterima penyedia, hitung: {tambah: [jumlah_pembayaran], kurang: [ppn, pph]}}

@@ -10,6 +10,7 @@ isian:
       uraian: {judul: uraian dan spesifikasi, tipe: paragraf}
       volume: {judul: volume dan satuan, tipe: ukuran}
       harga_satuan: {judul: harga satuan termasuk pajak, tipe: rupiah}
+      jumlah: {judul: jumlah harga, tipe: rupiah}
   nilai: {judul: nilai pesanan, tipe: rupiah}
   alamat_penyedia: {judul: alamat penyedia, tipe: teks, wajib: false}
   tempat: {judul: tempat penyerahan, tipe: teks, wajib: false}
@@ -22,7 +23,7 @@ turunan:
       turunan:
         uraian: {pakai: {yang_ada: [perkiraan.uraian]}}
         volume: {pakai: {yang_ada: [perkiraan.volume]}}
-        jumlah: {judul: jumlah harga, hitung: {tambah: [harga_satuan], kali: [volume]}}
+        jumlah: {hitung: {tambah: [harga_satuan], kali: [volume]}}
   jumlah_rincian: {judul: jumlah rincian, jumlah: {dari: rincian, kolom: jumlah}}
   nilai: {pakai: {yang_ada: [jumlah_rincian]}}
   # Alamat dan lokasi dicetak bila diketahui, tetapi tidak ditanyakan.

@@ -34,6 +34,8 @@ pengecualian:
           kolom:
             - {judul: PPK, peran: ppk}
             - {judul: Pejabat Pengadaan, peran: pejabat-pengadaan}
+            - {judul: PPTK, peran: pptk}
+            - {judul: Bendahara, peran: bendahara}
           baris:
             - {label: "1", jenis: mulai, kegiatan: Mulai}
             - label: "2"
@@ -95,7 +97,7 @@ pengecualian:
                 dasar: tafsir
                 anomali: [AN-120]
                 penjelasan: Kuitansi mencatat pembayaran dan pajaknya; bukti pembelian dari Penyedia dilampirkan.
-              pelaksana: {peran: ppk}
+              pelaksana: {peran: ppk, juga: [pptk, bendahara]}
               waktu: 1 jam
               output: [{teks: Kuitansi, dokumen: kuitansi}]
             - {label: "8", jenis: selesai, kegiatan: Selesai}
@@ -107,7 +109,7 @@ pengecualian:
           bacaan: >-
             Pejabat Pengadaan memesan dengan nota pesanan; PPK menerima lalu membayar. Kuitansi dibuat juga bila
             bukti pembelian sudah cukup sebagai kontrak, untuk mencatat persetujuan bayar dan pajaknya.
-            Lama setiap langkah hanya perkiraan untuk jadwal.
+            PPTK dan bendahara ikut menandatanganinya. Lama setiap langkah hanya perkiraan untuk jadwal.
           alternatif: Pesanan boleh lisan, dan bukti pembelian dari Penyedia menjadi satu-satunya bukti pembayaran.
       dasar_pemeriksaan:
         - id: pasal-28-3
@@ -120,6 +122,14 @@ pengecualian:
           bila: selisih nota-pesanan.nilai dan nota-pesanan.jumlah_rincian > 1
           pesan: "Rincian pesanan berjumlah {nota-pesanan.jumlah_rincian}, tetapi nilainya tertulis {nota-pesanan.nilai}."
           seharusnya: {nota-pesanan.nilai: nota-pesanan.jumlah_rincian}
+        - id: pesanan-salah-kali
+          tingkat: salah
+          dasar: [hitungan]
+          setiap: b dalam nota-pesanan.rincian
+          nilai: {hasil: b.volume kali b.harga_satuan}
+          bila: selisih hasil dan b.jumlah > 1
+          pesan: "Nota pesanan baris {b.ke}: {b.volume} x {b.harga_satuan} = {hasil}, tetapi tertulis {b.jumlah}."
+          seharusnya: {b.jumlah: hasil}
         - id: pesanan-melebihi-anggaran
           tingkat: salah
           dasar: [pasal-52-2]
@@ -141,9 +151,9 @@ pengecualian:
             - bila: kuitansi.jumlah_pembayaran > nota-pesanan.nilai
               pesan: "Kuitansi {kuitansi.jumlah_pembayaran} melebihi nilai pesanan {nota-pesanan.nilai}."
               seharusnya: {kuitansi.jumlah_pembayaran: nota-pesanan.nilai}
-            - bila: kuitansi.jumlah_pembayaran <= nota-pesanan.nilai dan kuitansi.jumlah_pembayaran > bast-pembelian.nilai
+            - bila: kuitansi.jumlah_pembayaran <= nota-pesanan.nilai dan kuitansi.jumlah_pembayaran > bast-pembelian.nilai + 1
               pesan: "Kuitansi {kuitansi.jumlah_pembayaran} melebihi nilai pesanan yang tercatat diterima, {bast-pembelian.nilai}. Cocokkan uraian dan volume serah terima dengan nota pesanan, atau kurangi pembayarannya."
-            - bila: kuitansi.jumlah_pembayaran < bast-pembelian.nilai
+            - bila: kuitansi.jumlah_pembayaran + 1 < bast-pembelian.nilai
               bertanya: true
               pesan: "Kuitansi {kuitansi.jumlah_pembayaran} kurang dari nilai yang diterima, {bast-pembelian.nilai}. Apakah ada potongan harga?"
         - id: pesanan-kepada-daftar-hitam

@@ -163,14 +163,6 @@ pengecualian:
             lama setiap langkah hanya perkiraan untuk jadwal.
           alternatif: Catatan dalam aplikasi katalog sudah cukup, atau peraturan katalog menuntut langkah lain.
       pemeriksaan:
-        - id: jaminan-pesanan-kurang
-          tingkat: salah
-          dasar: [pasal-33-3]
-          temuan:
-            - bila: surat-pesanan.jaminan_nilai + 1 < 5% dari kontrak.nilai dan (tidak ada paket.hps atau kontrak.nilai >= 80% dari paket.hps)
-              pesan: "Jaminan pelaksanaan {surat-pesanan.jaminan_nilai} kurang dari 5% nilai pesanan, yaitu {5% dari kontrak.nilai}."
-            - bila: surat-pesanan.jaminan_nilai + 1 < 5% dari paket.hps dan kontrak.nilai < 80% dari paket.hps
-              pesan: "Jaminan pelaksanaan {surat-pesanan.jaminan_nilai} kurang dari 5% HPS (harga di bawah 80% HPS), yaitu {5% dari paket.hps}."
         - id: surat-pesanan-melebihi-anggaran
           tingkat: salah
           dasar: [pasal-52-2]

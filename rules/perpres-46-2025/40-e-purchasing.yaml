@@ -34,3 +34,32 @@ pengecualian:
                       status: kembali
                       kutipan: dilakukan berdasarkan penilaian PPK
                       penjelasan: Pilih metode lain.
+
+  - id: e-purchasing-berjaminan
+    pokok: Jaminan pelaksanaan atas surat pesanan
+    sifat: melengkapi
+    menurut:
+      - {tempat: Pasal I angka 19, kutipan: huruf b Pasal 33 dihapus}
+    isi: E-purchasing tidak lagi dikecualikan dari jaminan pelaksanaan.
+    ubah:
+      besaran:
+        - id: dasar_jaminan_pesanan
+          judul: dasar jaminan pelaksanaan
+          tipe: rupiah
+          nilai:
+            - {bila: ada paket.hps dan kontrak.nilai < 80% dari paket.hps, nilai: paket.hps}
+            - {bila: ada kontrak.nilai, nilai: kontrak.nilai}
+      pemeriksaan:
+        - id: pesanan-tanpa-jaminan
+          tingkat: salah
+          dasar: [pasal-33-1, pasal-33-3]
+          bila: >-
+            ada surat-pesanan dan tidak ada surat-pesanan.jaminan_nilai dan kontrak.nilai > batas_jaminan_pelaksanaan
+            dan (paket.jenis salah satu dari [barang, konstruksi]
+            atau (paket.jenis = jasa-lainnya dan aset_dikuasai_pengguna = tidak))
+          pesan: "Pesanan {kontrak.nilai} memerlukan jaminan pelaksanaan {5% dari dasar_jaminan_pesanan}. Catat jaminannya dalam surat pesanan."
+        - id: jaminan-pesanan-kurang
+          tingkat: salah
+          dasar: [pasal-33-3]
+          bila: ada surat-pesanan.jaminan_nilai dan surat-pesanan.jaminan_nilai + 1 < 5% dari dasar_jaminan_pesanan
+          pesan: "Jaminan pelaksanaan {surat-pesanan.jaminan_nilai} kurang dari 5% nilai pesanan (5% HPS bila harganya di bawah 80% HPS), yaitu {5% dari dasar_jaminan_pesanan}."

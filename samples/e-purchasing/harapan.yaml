@@ -38,6 +38,6 @@ katalog-dikecualikan:
 
 katalog-ditetapkan-pa:
   status: menunggu
-  jalur: 1-2 penentuan-metode/1-8 e-purchasing/3-5 7-11 kontrak-nasional/5
+  jalur: 1-2 penentuan-metode/1-8 e-purchasing/3-5 7-8 5 7-11 kontrak-nasional/5
   keputusan: {katalog-penetap: pa}
   dokumen: {hps: 1}

@@ -74,6 +74,15 @@ def test_complete_samples_are_final_without_findings_or_tender_wording(name):
         assert {place for one in prepared.find_skipped(paper) for place in one.kurang} <= {"daftar_hitam"}
 
 
+def test_a_volume_without_a_number_asks_for_its_amount():
+    row = {"uraian": "Alat tulis", "volume": "selusin", "harga_satuan": 10_000}
+    case = load_sample(SHOP, {"isian.nota-pesanan.rincian": [row]})
+    assert "[jumlah harga" in render_text(case, "nota-pesanan")
+    row["jumlah"] = 120_000
+    assert not OFFICE.prepare(case).findings
+    assert "Diterima bersih:Rp120.000,00" in render_text(case, "kuitansi")
+
+
 def test_taxes_and_stamp_follow_the_amount():
     small, large = (render_text(load_sample(name), "kuitansi") for name in (SHOP, RECEIPT))
     assert "Diterima bersih:Rp1.665.000,00" in small
@@ -85,7 +94,9 @@ def test_taxes_and_stamp_follow_the_amount():
 
 @pytest.mark.parametrize(("day", "needed"), [("2025-04-29", False), ("2025-04-30", True)])
 def test_a_large_order_needs_a_guarantee_since_2025(day, needed):
-    text = render_text(make_case(day, "e-purchasing", 900_000_000), "surat-pesanan")
+    case = make_case(day, "e-purchasing", 900_000_000) | {"isian": {"kontrak": {"nilai": 900_000_000}}}
+    assert any("Rp45.000.000" in one.pesan for one in OFFICE.prepare(case).findings) == needed
+    text = render_text(case, "surat-pesanan")
     assert ("jaminan pelaksanaan" in text) == needed
     assert "oleh Pejabat Pembuat Komitmen" in text
 
@@ -118,6 +129,7 @@ BLACKLIST = [
         (RECEIPT, "isian.hps.tanggal", "2026-10-07", "mendahului"),
         (RECEIPT, "isian.nota-pesanan.rincian", [{"harga_satuan": 2_400_000}], "melebihi HPS"),
         (RECEIPT, "isian.nota-pesanan.rincian", [{"harga_satuan": 5_000_001}], "batas kuitansi"),
+        (RECEIPT, "isian.nota-pesanan.rincian", [{"harga_satuan": 2_000, "jumlah": 2_000}], "= Rp20.000"),
         (RECEIPT, "daftar_hitam", BLACKLIST, "masih berlaku pada"),
         (LARGE_ORDER, "daftar_hitam", BLACKLIST, "masih berlaku pada"),
         (LARGE_ORDER, "isian.surat-pesanan.jaminan_nilai", 16_000_000, "yaitu Rp16.650.000"),
