@@ -1,5 +1,7 @@
 """Procurement methods: thresholds under each law, routing, and the rule language that they need."""
 
+from itertools import product
+
 import pytest
 
 from pbj_rules import Engine, EvaluationError, InputError, Office, RuleError, list_methods, why_not
@@ -110,7 +112,8 @@ def test_spellings():
 
 
 def test_tender_keeps_the_walk_of_the_perbup():
-    assert OFFICE.evaluate(plan("tender", sop="proses-utama")) == OFFICE.evaluate(plan(None, sop="proses-utama"))
+    named, unnamed = (OFFICE.evaluate(plan(one, pagu=900 * JUTA, sop="proses-utama")) for one in ("tender", None))
+    assert named == unnamed
 
 
 @pytest.mark.parametrize(
@@ -209,3 +212,11 @@ def test_unknown_entry_row_is_refused(tmp_path):
 def test_why_not_changes_the_value_that_counts(more, place):
     (way,) = why_not(OFFICE.engine, plan(DIRECT, pagu=90 * JUTA, hps=60 * JUTA) | more, f"{FORM}=kuitansi").ways
     assert [(one.place, one.menjadi) for one in way.perubahan] == [(place, 50 * JUTA)]
+
+
+@pytest.mark.parametrize("day", LAWS)
+def test_every_lawful_method_has_exactly_one_procedure(day):
+    kinds, forms = f"{GOODS} konstruksi konsultansi".split(), ("paling-sederhana", "spk", "surat-perjanjian")
+    for kind, pagu, form in product(kinds, (50 * JUTA, 50 * JUTA + 1), forms):
+        options = list_methods(OFFICE.engine, day, {"jenis": kind, "pagu": pagu, "bentuk_kontrak": form})
+        assert [one.metode for one in options if one.boleh and not one.dicakup] == []
