@@ -70,6 +70,7 @@ naskah:
   jawaban-sanggah: [pokja]
   pengumuman-hasil-teknis: [pokja]
   jawaban-sanggah-banding: [pa-kpa]
+  sk-pejabat-pengadaan: [pa]
   daftar-hadir: []
   pakta-integritas: [pokja, pejabat-pengadaan, ppk]
   surat-jaminan: [pokja, ppk]
@@ -95,6 +96,9 @@ naskah:
 naskah_menurut_keputusan:
   ba-penetapan-pemenang: penetap-pemenang
   ba-reviu-dpp: pelaksana-pemilihan
+  undangan-langsung: pelaksana-pemilihan
+  ba-hasil-langsung: pelaksana-pemilihan
+  pengumuman-penunjukan: pelaksana-pemilihan
   bapp: pelaksana-pemilihan
   ba-pembukaan-penawaran: pelaksana-pemilihan
   ba-evaluasi: pelaksana-pemilihan
@@ -102,7 +106,7 @@ naskah_menurut_keputusan:
   ba-klarifikasi-negosiasi: pelaksana-pemilihan
 
 # Naskah lain yang bunyinya bergantung pada nilai rahasia ikut dirahasiakan, kecuali yang berikut.
-naskah_terbuka: [pengumuman-pemenang, kontrak, spk, spp, bast, nota-pesanan, bast-pembelian, kuitansi, surat-pesanan]
+naskah_terbuka: [pengumuman-pemenang, pengumuman-penunjukan, kontrak, spk, spp, bast, nota-pesanan, bast-pembelian, kuitansi, surat-pesanan]
 
 rahasia:
   rincian-hps: # Pasal 26 Perpres 16/2018 sebagaimana diubah: "Rincian HPS bersifat rahasia."
@@ -113,7 +117,7 @@ rahasia:
     nama: penawaran
     peran: [ppk, pa-kpa, pokja, pejabat-pengadaan, hukum, auditor]
     tempat: [penyedia.penawaran]
-    naskah: [bahp, ba-penetapan-pemenang]
+    naskah: [bahp, ba-penetapan-pemenang, ba-hasil-langsung]
     terbuka_setelah: [pengumuman-pemenang, sppbj, kontrak] # pengumuman memuat harga dan hasil evaluasinya
   evaluasi:
     nama: catatan evaluasi dan negosiasi

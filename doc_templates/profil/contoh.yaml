@@ -296,6 +296,11 @@ nomor: # {urut} selalu tempat kosong sampai nomor diambil dari buku register; {k
   pola_naskah:
     penilaian-katalog: "027/{urut}/KATALOG/{tahun}"
     survei-harga: "027/{urut}/SURVEI/{tahun}"
+    sk-pejabat-pengadaan: "027/{urut}/SK-PP/{tahun}"
+    justifikasi-penunjukan: "027/{urut}/JUSTIFIKASI/{tahun}"
+    undangan-langsung: "027/{urut}/UND/{tahun}"
+    ba-hasil-langsung: "027/{urut}/BAHPL/{tahun}"
+    pengumuman-penunjukan: "027/{urut}/PENG-PENUNJUKAN/{tahun}"
     nota-pesanan: "027/{urut}/NP/{tahun}"
     bast-pembelian: "027/{urut}/BAST-PEMBELIAN/{tahun}"
     kuitansi: "027/{urut}/KUITANSI/{tahun}"

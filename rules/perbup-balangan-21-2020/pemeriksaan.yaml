@@ -640,7 +640,7 @@ pemeriksaan:
     temuan:
       - bila: ada pemenang.harga_negosiasi dan ada ba-klarifikasi-negosiasi.alasan_tanpa_negosiasi
         pesan: "Data {pemenang.nama} memuat harga hasil negosiasi {pemenang.harga_negosiasi}, tetapi berita acaranya memuat alasan tidak ada negosiasi."
-      - bila: ada pemenang dan tidak ada pemenang.harga_negosiasi dan ada ba-klarifikasi-negosiasi.rincian_negosiasi
+      - bila: ada pemenang dan tidak ada pemenang.harga_negosiasi dan ada b dalam ba-klarifikasi-negosiasi.rincian_negosiasi dengan (ada b.menjadi)
         pesan: "Berita acara merinci negosiasi, tetapi data {pemenang.nama} tidak memuat harga hasil negosiasi."
   - id: nilai-kontrak-bukan-hasil-pemilihan
     tingkat: salah

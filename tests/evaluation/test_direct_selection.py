@@ -9,6 +9,7 @@ import pytest
 
 from pbj_rules import Office
 from pbj_rules.support.resources import samples_directory
+from tests.documents.test_validity import faults
 from tests.yaml_files import load_yaml
 
 OFFICE = Office.open()
@@ -136,6 +137,18 @@ def test_complete_samples_issue_without_tender_wording(name, tmp_path):
 def test_the_justification_prints_its_letter():
     (paper,) = OFFICE.prepare(load_sample(PATENT)).render(["justifikasi-penunjukan"])
     assert "Pasal 38 ayat (5) huruf h Perpres 46/2025" in read_text(paper)
+
+
+def test_an_appointment_after_a_failed_tender_is_approved_and_made_by_the_pa(tmp_path):
+    case = load_sample(PATENT)
+    case["paket"]["pagu"] = 10**11 + 1
+    case["fakta"] |= {"kriteria_penunjukan": "pemilihan-ulang-gagal", "penunjukan_langsung_disetujui": True}
+    case["isian"]["sk-pejabat-pengadaan"] = {}
+    wanted = ["justifikasi-penunjukan", "undangan-langsung", "ba-hasil-langsung", "pengumuman-penunjukan"]
+    for paper in OFFICE.prepare(case).render([*wanted, "sk-pejabat-pengadaan"]):
+        assert ("Nama PA Contoh" in read_text(paper)) == (paper.id not in wanted[1::2])
+        (tmp_path / paper.name).write_bytes(paper.content)
+        assert faults(tmp_path / paper.name) == []
 
 
 def test_a_second_firm_leaves_the_first_round_unchanged():
