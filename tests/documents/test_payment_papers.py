@@ -111,6 +111,7 @@ def test_a_paper_that_national_law_adds_says_so(paper: PaperFields, instalments:
     assert paper.extra is not None
     packages = (sample(f"pengadaan-lengkap-{kind}", "proses-utama") for kind in ("jalan", "konsultansi"))
     cases = (instalments, sample("surat-perintah-kerja"), sample("kontrak-diputus"), *packages)
-    case = next(one for one in cases if paper.id in one["isian"])
+    asking = {**instalments, "isian": {paper.id: {}}}
+    case = next(one for one in (*cases, asking) if paper.id in one["isian"])
     made = next(one for one in render(case) if one.id == paper.id)
     assert f"Dasar: {paper.extra.ground}." in every_text(made.content)
