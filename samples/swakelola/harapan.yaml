@@ -28,3 +28,7 @@ swakelola-tipe-iv-lengkap:
   status: selesai
   keputusan: {swakelola-tipe: iv, swakelola-bahan: e-purchasing}
   dokumen: {kontrak-swakelola: 1, pembayaran-swakelola: 3}
+
+swakelola-diperbaiki-2022:
+  status: selesai
+  jalur: 1-2 penentuan-metode/1-8 swakelola/3 swakelola/5-8 swakelola/10-12 swakelola/10-15

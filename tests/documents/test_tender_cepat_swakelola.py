@@ -41,7 +41,9 @@ def test_complete_sample_issues_without_foreign_words(name, tmp_path):
         assert not re.findall(foreign, every_text(paper.content).lower()), paper.name
         if name == GROUP or "cepat" in paper.name:
             (tmp_path / paper.name).write_bytes(paper.content)
-            assert faults(tmp_path / paper.name) == []
+            # A community group's decree has its own letterhead, which leaves the office's logo unused.
+            notes = ["[INFO ] REL003"] if "sk-tim" in paper.name else []
+            assert [fault.partition("  ")[0] for fault in faults(tmp_path / paper.name)] == notes
 
 
 @pytest.mark.parametrize(
@@ -85,7 +87,9 @@ def test_reserve_needs_no_verification():
     ("price", "note", "asked"), [(444_000_000, None, False), (443_999_999, None, True), (443_999_999, "Wajar.", False)]
 )
 def test_low_price_is_examined(price, note, asked):
-    case = changed(CEPAT, {"penyedia[2].penawaran.harga": price, "isian.bahp.kewajaran_harga": note})
+    case = changed(
+        CEPAT, {"penyedia[2].penawaran.harga": price} | ({"isian.bahp.kewajaran_harga": note} if note else {})
+    )
     assert [one.id for one in OFFICE.prepare(case).findings if "wajar" in one.id] == ["tender-cepat-kewajaran"] * asked
 
 

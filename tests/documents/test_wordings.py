@@ -22,6 +22,12 @@ from tests.perbup_samples import PERBUP_SAMPLES
 # paper, decision: by value the case, the how-manieth paper of its kind there, and its words
 Wordings = dict[str | None, tuple[str, int, str]]
 WORDINGS: dict[tuple[str, str], Wordings] = {
+    # What tender cepat says instead is in test_tender_cepat_swakelola.py.
+    ("bahp", "cepat-penawaran"): {None: ("tender", 1, "Berita Acara Hasil Evaluasi Penawaran")},
+    ("ba-penetapan-pemenang", "cepat-penawaran"): {None: ("tender", 1, "Berita Acara Hasil Evaluasi Penawaran")},
+    ("pengumuman-pemenang", "cepat-penawaran"): {None: ("tender", 1, "Masa Sanggah")},
+    ("ba-tender-gagal", "cepat-penawaran"): {None: ("tender-gagal", 1, "TENDER/SELEKSI GAGAL")},
+    ("ba-tender-gagal", "cepat-perpanjangan"): {None: ("tender-gagal", 1, "tetap kurang dari")},
     ("adendum", "persetujuan-adendum"): {
         "disetujui": ("tender", 1, "Persetujuan Pejabat Pembuat Komitmen atas usulan perubahan yang menyangkut"),
         None: ("tender-sanggah-adendum-lain", 1, "tidak memerlukan persetujuan Pejabat Pembuat Komitmen"),
