@@ -111,6 +111,11 @@ def test_settlement(name, change, words):
     assert re.search(words, read_last(changed(name, change), "pembayaran-swakelola"))
 
 
+def test_undated_instalment_is_not_the_settlement():
+    papers = OFFICE.prepare(changed(ORMAS, {}, isian={})).render(["pembayaran-swakelola"])
+    assert ["PERHITUNGAN AKHIR" in every_text(paper.content) for paper in papers] == [False, True]
+
+
 def test_schedule_follows_the_planned_end():
     case = changed(OWN, {}, isian={"jadwal": {}, "kak-swakelola": {"selesai": date(2026, 11, 26)}})
     assert "(01/12/2026)" in read_last(case, "bast-swakelola")
@@ -129,6 +134,7 @@ def test_schedule_follows_the_planned_end():
         (OWN, "isian.bast-swakelola.tanggal", "2026-11-02", "tanggal-tidak-urut"),
         (OWN, "isian.penyelenggara.tim_pengawas[1].nama", "Nama Pelaksana Dua", "mengawasi-diri-sendiri"),
         (GROUP, "isian.pembayaran-swakelola[2].jumlah", 56_000_001, "biaya-melampaui"),
+        (ORMAS, "isian.pembayaran-swakelola[2].tanggal", "2025-11-28", "tanggal-tidak-urut"),
         (GROUP, "isian.kontrak-swakelola.termin[1].persen", 50, "persen-tidak-cocok"),
         (CEPAT, "penyedia[1].penawaran.tahap_gugur", "teknis", "bukan-harga-terendah"),
         (CEPAT, "penyedia[2].pembuktian.sesuai", False, "tidak-lulus-verifikasi"),
