@@ -26,3 +26,8 @@ spk-tiga-kali-gagal:
     spk-katalog: dikecualikan
     spk-reviu: [tidak-lengkap, lengkap]
     spk-hasil: [tidak-menawar, tidak-memenuhi-syarat, tidak-sepakat]
+
+spk-konstruksi-2022:
+  status: menunggu
+  menunggu: hasil_disetujui
+  keputusan: {spk-pembuktian: perlu}
