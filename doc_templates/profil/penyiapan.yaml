@@ -1,0 +1,42 @@
+# Cara kantor baru disiapkan dari contoh.yaml: mana yang rekaan, dan apa yang diusulkan sebagai gantinya.
+
+# Nilai dalam contoh.yaml yang memuat salah satu kata ini tidak dipakai kantor sungguhan.
+rekaan: [Contoh, CONTOH, .example, "0000000000", Nama Ketua, Nama Anggota, Januari 2020]
+khas_paket: [puskesmas, medis, kendaraan, pemegang merek, rumah sakit, arsitektur, keluaran perencanaan, Gambar rinci, "0 WITA"]
+khas_daerah: [Balangan, BALANGAN, Paringin] # kecuali di daerah itu sendiri
+
+daerah: Kabupaten Balangan
+bagian: Bagian Pengadaan Barang dan Jasa
+induk: Sekretariat Daerah
+kepala_daerah: {Kabupaten: Bupati, Kota: Wali Kota, Provinsi: Gubernur}
+zona_waktu: {tempat: lazim.semua.jadwal-pemilihan.zona_waktu, pilihan: [WIB, WITA, WIT]}
+
+beda_hukum: >-
+  Perbup 21/2020 disusun sebelum Perpres diubah pada 2021 dan 2025: dengannya program ini menggagalkan tender yang
+  penawarannya kurang dari tiga dan masih meminta pemeriksaan PjPHP, sedangkan menurut hukum yang berlaku satu penawaran
+  cukup dan PjPHP sudah ditiadakan.
+
+jabatan_unit: # peran di perangkat daerah; yang lain di kantor
+  pa: Pengguna Anggaran
+  ppk: Pejabat Pembuat Komitmen
+  pejabat_pengadaan: Pejabat Pengadaan
+  pptk: Pejabat Pelaksana Teknis Kegiatan
+  bendahara: Bendahara Pengeluaran
+  kpa: Kuasa Pengguna Anggaran
+  pa_kpa: Pengguna Anggaran/Kuasa Pengguna Anggaran
+  pejabat_penandatangan_kontrak: Pejabat Penandatangan Kontrak
+  pjphp_pphp: Pejabat Pemeriksa Hasil Pekerjaan
+peran_utama: [kepala_bagian_pbj, pa, ppk, pejabat_pengadaan, pptk, bendahara] # ditawarkan lebih dahulu
+
+lazim: # di samping `lazim` contoh yang bukan rekaan
+  barang: &syarat
+    pengumuman-tender:
+      syarat_peserta:
+        - {uraian: memiliki izin usaha yang sesuai dengan bidang pekerjaan}
+        - {uraian: tidak masuk dalam daftar hitam}
+  konstruksi: *syarat
+  jasa-lainnya: *syarat
+
+di_kantor_unit: # naskah yang `tempat`-nya kantor perangkat daerah
+  semua: [ba-rapat-persiapan-kontrak, ba-pemeriksaan-hasil, ba-periksa-administratif, bast]
+  pengadaan-langsung: [ba-reviu-dpp, ba-pembukaan-penawaran, ba-evaluasi, ba-pembuktian, ba-klarifikasi-negosiasi]
