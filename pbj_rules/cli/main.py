@@ -74,6 +74,8 @@ def _office(options: argparse.Namespace) -> Office:
         folder = os.environ.get(_VARIABLE) or None
     if given["command"] == "restore":  # it creates the folder
         return Office(Path(folder) if folder else None, register=given["register"])
+    if given["command"] == "serve" and folder and not os.path.isfile(folder) and not any(Path(folder).glob("[!.]*")):
+        return Office(Path(folder))  # a new office, which is set up on the page
     office = Office.open(folder, profile=given.get("profile"), register=given.get("register"))
     if office.folder is not None and given["command"] not in _READ_ONLY:
         _tell_upgrade(office.folder)

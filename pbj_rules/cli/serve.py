@@ -29,6 +29,7 @@ def arguments(command: Parser) -> None:
     command.description = (
         "Membuka halaman kantor di peramban: paket, pertanyaan berikutnya, dan naskah yang diisi di tempatnya.\n"
         "Alamat yang dicetak memuat kunci Anda. Tanpa --alamat, hanya komputer ini yang dapat membukanya.\n"
+        "Dengan --kantor FOLDER yang baru atau kosong, halaman itu menyiapkan kantor Anda sendiri.\n"
         f"Ctrl-C menghentikannya. Tanpa --kantor, paket disimpan di folder {_HOME} milik Anda, dengan profil contoh."
     )
     text = f"porta; 0 memilih yang bebas (bawaan: {_PORT}, atau yang bebas bila sedang dipakai)"
@@ -54,11 +55,14 @@ def run(options: argparse.Namespace, office: Office) -> int:
         from pbj_rules.desk import Desk
         from pbj_rules.desk.beginning import example
         from pbj_rules.desk.summaries import evaluate_in_background
+        from pbj_rules.office.setup import create_blank_office
         from pbj_rules.web.app import application, validate_prefix
     except ModuleNotFoundError as error:
         raise explain_missing_extra("halaman kantor", error.name, "web") from None
     prefix = validate_prefix(options.awalan)
     folder = (office.folder or _own_office()).absolute()
+    if not is_office(folder):
+        (write_office if options.contoh else create_blank_office)(folder)
     desk = Desk.open(folder, database=options.register)
     _check_entrance(options, desk.office())  # an office that is refused is refused here, not to whoever opens the page
     if options.contoh and not desk.search(limit=1).kasus:
@@ -66,6 +70,8 @@ def run(options: argparse.Namespace, office: Office) -> int:
     key = token_urlsafe(16)
     with _listening(options.alamat, options.port) as door:
         notes = _adopt_store(folder, desk.office())
+        if desk.office().profile.belum_disiapkan:
+            notes.append("kantor ini baru dan masih kosong; buka alamat di atas untuk menyiapkannya.")
         print(f"http://{_HOST}:{door.getsockname()[1]}{prefix}/?kunci={key}", flush=True)
         print(f"Kantor: {folder}. Ctrl-C menghentikan halaman ini.", file=sys.stderr)
         for note in notes:

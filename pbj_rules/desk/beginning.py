@@ -62,6 +62,8 @@ def new_package(
         with desk.open_access(who, "mengisi") as access:
             reader = desk.as_account(access.account.login) if access.account else desk
         file = like_earlier(reader.package(int(seperti)), name, today)
+        if law := access.office.profile.regulasi:
+            file["regulasi"] = law
         if access.separated:  # assigning is an act of its own
             file["paket"].pop("kelompok_kerja", None)
     file["paket"] = file.get("paket", {}) | {key: value for key, value in told.items() if value not in ("", None)}

@@ -19,6 +19,7 @@ from pbj_rules.desk.copies import copy_of, draft_of, paper_named
 from pbj_rules.desk.decided import Consequences, consequences
 from pbj_rules.desk.impact import Impact, preview_impact
 from pbj_rules.desk.issued import IssuedCopy, load_copies
+from pbj_rules.desk.laws import Laws
 from pbj_rules.desk.listing import PAGE_SIZE, PackageList, list_packages, list_unit_names
 from pbj_rules.desk.methods import Methods
 from pbj_rules.desk.officials import plan_handover
@@ -51,6 +52,7 @@ from pbj_rules.store.summaries import format_method
 
 if TYPE_CHECKING:
     from pbj_rules.desk.legal import LegalReview
+    from pbj_rules.desk.settings import Settings
 
 __all__ = ["Desk", "StaleError", "UnknownPackageError"]
 
@@ -141,6 +143,18 @@ class Desk:
         """The lawful procurement methods of a package, and the choice among them."""
         return Methods(self)
 
+    @property
+    def laws(self) -> Laws:
+        """The law that a package follows, and changing it."""
+        return Laws(self)
+
+    @property
+    def settings(self) -> Settings:
+        """The office's set-up and profile."""
+        from pbj_rules.desk.settings import Settings
+
+        return Settings(self)
+
     @contextmanager
     def open_access(self, who: str = "", right: str = "", *, write: bool = False) -> Iterator[Access]:
         """Open a transaction for the caller. Raises NotAllowedError if they lack ``right``."""
@@ -223,6 +237,9 @@ class Desk:
     def begin(self, file: Case | Mapping[str, Any] | str | PathLike[str], who: str) -> Package:
         """Store a case, mapping or case file. Raises InputError; DuplicatePackageError if its name is taken."""
         office = self.office()
+        office.profile.require_set_up()
+        if office.profile.regulasi and isinstance(file, Mapping) and not file.get("regulasi"):
+            file = {**file, "regulasi": office.profile.regulasi}
         rules, case = office.pins.validate_current(), office.engine.read(file)
         with self.open_access(who, "mengisi", write=True) as access:
             kept = access.kept

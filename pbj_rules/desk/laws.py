@@ -61,7 +61,7 @@ def name_law(office: Office, law: str) -> str:
     if law == IN_FORCE:
         return "Hukum yang berlaku pada tanggal paket"
     known = office.engine.regulations
-    short = office.templates.definitions.SHORT.get(law)
+    short = office.templates.definitions.short_titles.get(law)
     return f"{short} apa adanya" if short else known[law].judul if law in known else law
 
 

@@ -267,6 +267,9 @@ class Package:
         elif repeat := self._repeats.get(paper.id):
             described["nomor_ganda"] = asdict(repeat)
         draft = self.drafts.get(paper.id)
+        is_due = paper.keadaan != "terbit" and not paper.own_blanks
+        if draft is not None and is_due and (examples := self.prepared.find_examples(draft)):
+            described["nilai_contoh"] = list(examples)
         skipped = self.prepared.find_skipped(draft) if draft is not None and paper.keadaan != "konsep" else ()
         return {**described, "tak_terperiksa": [one.to_dict() for one in skipped]} if skipped else described
 

@@ -166,9 +166,13 @@ def _find_mistakes(office: Office, profile: Profile) -> list[Problem]:
     if profile.regulasi not in (None, *(laws := (IN_FORCE, *office.engine.regulations))):
         expected = f"salah satu dari {', '.join(laws)}"
         found.append(Problem("peraturan tidak dikenal", path="regulasi", expected=expected, kode="nilai-tidak-dikenal"))
-    if profile.logo and (fault := picture_fault("png", profile.logo) or (b"IEND" not in profile.logo and "gambar terpotong")):
+    if profile.logo and (
+        fault := picture_fault("png", profile.logo) or (b"IEND" not in profile.logo and "gambar terpotong")
+    ):
         found.append(Problem(fault, path="logo", kode="gambar-tidak-sah"))
-    patterns = {"pola": profile.nomor.pola} | {f"pola_naskah.{key}": one for key, one in profile.nomor.pola_naskah.items()}
+    patterns = {"pola": profile.nomor.pola} | {
+        f"pola_naskah.{key}": one for key, one in profile.nomor.pola_naskah.items()
+    }
     for place, pattern in patterns.items():
         if pattern and ("{urut}" not in pattern or re.search("[{}]", re.sub(r"\{\w+\}", "", pattern))):
             expected = "pola dengan {urut} di tempat nomor urutnya, mis. 000.3/{urut}/{kode}/{tahun}"

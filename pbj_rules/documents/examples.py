@@ -57,7 +57,9 @@ class Examples:
         example = load_setup_data(default_profile().name)
         is_local = load_setup_data()["daerah"].upper() in " ".join((*profile.kop.induk, profile.kop.nama)).upper()
         known = set(list_example_values("rekaan", "khas_paket", *(() if is_local else ("khas_daerah",))))
-        places = {at: one for at, one in values_at_places(profile.as_written()) if isinstance(one, str) and one in known}
+        places = {
+            at: one for at, one in values_at_places(profile.as_written()) if isinstance(one, str) and one in known
+        }
         has_logo = profile.logo == default_profile().with_name(example["logo"]).read_bytes()
         is_demo = profile.kantor.nama == example["kantor"]["nama"] and "kop.alamat[1]" in places
         return cls(places | ({"logo": LOGO} if has_logo else {}), profile.logo if has_logo else None, is_demo)

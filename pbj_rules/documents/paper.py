@@ -20,6 +20,7 @@ class Paper:
         kode: The printed verification code.
         catatan: For a paper issued earlier, how its case has changed since; for a new one, a doubt about its number.
         tak_terperiksa: For a final paper, the blocking checks that could not run.
+        nilai_contoh: For a final paper, the shipped example's fictitious values that it prints.
         nomor: The official number of a final paper.
         dibuat_ulang: It bears an old register's number, but is not the original and was not stored.
     """
@@ -36,3 +37,4 @@ class Paper:
     tak_terperiksa: tuple[SkippedCheck, ...] = field(default=(), eq=False)
     nomor: str = field(default="", eq=False)
     dibuat_ulang: bool = field(default=False, kw_only=True)
+    nilai_contoh: tuple[str, ...] = field(default=(), eq=False, kw_only=True)

@@ -12,14 +12,14 @@ from datetime import date
 from functools import cached_property, partial
 from os import PathLike
 from pathlib import Path
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
 from attrs import asdict, evolve, frozen
 
 from pbj_rules.case.terms import member_shape, post_shape
 from pbj_rules.documents.defaults import Defaults
 from pbj_rules.documents.templates.look import LINE, Look, Page
-from pbj_rules.errors import reason_of
+from pbj_rules.errors import InputError, reason_of
 from pbj_rules.fields.declared import EVERY, MEMBERS, OFFICIALS, Fields, record_shape
 from pbj_rules.fields.template_folder import TemplateFolder
 from pbj_rules.inputs import Node, read_file
@@ -46,12 +46,16 @@ from pbj_rules.ooxml.pictures import SIGNATURES
 from pbj_rules.regulation.calendar import OwnDays
 from pbj_rules.values.names import fold_name
 
+if TYPE_CHECKING:
+    from pbj_rules.documents.examples import Examples
+
 __all__ = ["LegalBasis", "Letterhead", "Profile", "values_at"]
 
 PLACEHOLDERS: Final = ("urut", "kode", "bulan", "bulan_romawi", "tahun")
 MAX_LOGO_BYTES: Final = 1_000_000
 # What a profile may leave to the example: never who an office is, nor its people.
 _USUAL: Final = ("halaman", "nomor")
+_UNPRINTED: Final = ("templates", "regulasi", "belum_disiapkan")  # so no sign-off depends on them
 _LINES: Final = TupleOf(LINE)
 _TEAM: Final = ListOf(member_shape(record_shape(MEMBERS)))
 
@@ -202,6 +206,8 @@ class Profile:
     verifikasi: Verification = key(Made(Verification), default=Verification())
     kalender: OwnDays | None = key(Made(OwnDays), default=None)
     pengesah: Mapping[str, str | None] = key(_by_paper(lambda fields: Choice(tuple(fields.roles))), default={})
+    regulasi: str | None = key(LINE, default=None)  # of new stored packages
+    belum_disiapkan: bool = key(Flag(), default=False)
     templates: TemplateFolder = beside(lambda _, place: place.known)
 
     @classmethod
@@ -232,6 +238,19 @@ class Profile:
                     at.at("perangkat_daerah", index, "alias").note(
                         f"“{alias}” sudah menjadi nama {owner}", "nama satu unit saja", kode="nama-unit-sudah-dipakai"
                     )
+
+    def require_set_up(self) -> None:
+        """Raise InputError while this is the placeholder of a new folder."""
+        if self.belum_disiapkan:
+            remedy = "isi penyiapannya di halaman `pbj serve`"
+            raise InputError.of("kantor ini belum disiapkan", remedy=remedy, kode="kantor-tidak-ditemukan")
+
+    @cached_property
+    def examples(self) -> Examples:
+        """What it still has of the shipped example."""
+        from pbj_rules.documents.examples import Examples
+
+        return Examples.find(self)
 
     def _index_units(self) -> dict[str, str]:
         units = self.perangkat_daerah
@@ -282,7 +301,7 @@ class Profile:
 
     def as_written(self) -> dict[str, Any]:
         """Return the profile as a mapping with the keys of its file; units are keyed by name."""
-        written = asdict(self, filter=lambda item, _: item.name != "templates")
+        written = asdict(self, filter=lambda item, _: item.name not in _UNPRINTED)
         units = {
             name: asdict(unit, filter=lambda item, _: item.name not in ("nama", "alias"))
             for name, unit in self.perangkat_daerah.items()

@@ -10,7 +10,7 @@ from html import unescape
 from pathlib import Path
 from typing import Any
 
-from attrs import evolve, frozen
+from attrs import evolve, field, frozen
 
 from pbj_rules.case.model import Case
 from pbj_rules.documents.context import CaseValues, Numbers
@@ -43,6 +43,7 @@ class Rendered:
     context: Mapping[str, Any]
     kosong: tuple[str, ...]
     _sealed: Callable[[], Paper]
+    parts: Mapping[str, bytes] = field(factory=dict, eq=False, repr=False)  # the rendered XML, by name
 
     @cached_property
     def paper(self) -> Paper:
@@ -166,7 +167,7 @@ def rendered_papers(
                 kosong = values.blanks.paths()
                 printed = str(context["nomor"]) if final else ""
                 sealed = partial(_paper, name, production, template, values, changed, kosong, printed)
-                made.append(Rendered(production, template, context, kosong, sealed))
+                made.append(Rendered(production, template, context, kosong, sealed, dict(changed)))
         if final:
             problems += kept_back(result.pemeriksaan or (), read, profile.templates)
         if problems:

@@ -160,12 +160,30 @@ class PreparedCase:
         """Return final papers numbered by a register that is already open; without one the case states the numbers."""
         from pbj_rules.documents.rendering import rendered_papers
 
+        self.profile.require_set_up()
         now = self._apply_pin(numbers)._refresh()
         made = rendered_papers(
             now.case, now.result, now.profile, only=only, final=True, numbers=numbers, originals=originals
         )
         log("final papers made: %s", ", ".join(one.production.id for one in made))
-        return tuple(evolve(one.paper, tak_terperiksa=now.find_skipped(one)) for one in made)
+        search = self.profile.examples.search_file
+        return tuple(
+            evolve(one.paper, tak_terperiksa=now.find_skipped(one), nilai_contoh=search(one.paper.content))
+            for one in made
+        )
+
+    def find_examples(self, paper: str | Rendered) -> tuple[str, ...]:
+        """Return the shipped example's fictitious values that a paper would print. Ask before issuing it."""
+        from pbj_rules.documents.rendering import rendered_papers
+
+        drafts = (
+            rendered_papers(self.case, self._evaluated, self.profile, only=[paper])
+            if isinstance(paper, str)
+            else (paper,)
+        )
+        return self.profile.examples.search_markup(
+            " ".join(xml.decode() for one in drafts for xml in one.parts.values())
+        )
 
     def find_skipped(self, paper: str | Rendered | Ready) -> tuple[SkippedCheck, ...]:
         """Return the blocking checks on a paper that cannot run, as issuing it now would report them."""

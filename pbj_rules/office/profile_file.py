@@ -69,7 +69,7 @@ def _to_plain(node: Any) -> Any:
 def _update(node: Any, wanted: Any) -> Any:
     if _to_plain(node) == wanted:
         return node
-    if not wanted or not isinstance(node, dict | list):
+    if not wanted or not node or not isinstance(node, dict | list):
         return wanted
     shared: Any = node
     if shared.anchor.value:  # other places refer to it and must keep their values

@@ -17,7 +17,15 @@ from pbj_rules.support.files import write_files
 from pbj_rules.support.resources import default_profile
 from pbj_rules.values.names import fold_name
 
-__all__ = ["apply_setup", "create_blank_office", "find_unit", "locate_post", "put_official", "put_unit", "remove_examples"]
+__all__ = [
+    "apply_setup",
+    "create_blank_office",
+    "find_unit",
+    "locate_post",
+    "put_official",
+    "put_unit",
+    "remove_examples",
+]
 
 _BLANK: Final = """\
 # Kantor ini belum disiapkan. Buka halamannya dengan `pbj serve`; berkas ini akan diganti.
@@ -55,7 +63,7 @@ def remove_examples(profile: dict[str, Any], district: str = "") -> None:
     data, example = load_setup_data(), load_setup_data(default_profile().name)
     district = district or _parse_district((profile["kop"].get("induk") or [profile["kop"]["nama"]])[0])
     units = profile.get("perangkat_daerah") or ()
-    profile["perangkat_daerah"] = [unit for unit in units if unit not in example["perangkat_daerah"]]
+    profile["perangkat_daerah"] = [unit for unit in units if unit not in example["perangkat_daerah"]] or None
     unwanted = set(list_example_values("rekaan", "khas_paket"))
     if profile["kantor"]["laman_spse"] in unwanted or unwanted & set(profile["kop"].get("alamat") or ()):
         raise InputError.of("alamat atau laman SPSE kantor masih contoh", remedy="isi dulu nama dan kop kantor")
@@ -152,5 +160,8 @@ def _prune(value: Any, unwanted: Collection[str]) -> Any:
         kept = {key: new for key, one in value.items() if (new := _prune(one, unwanted)) is not None}
         return kept if kept and str(value.get("nama")) not in unwanted else None
     if isinstance(value, list):
-        return [new for one in value if (new := _prune(one, unwanted)) is not None] or None
+        rows = [new for one in value if (new := _prune(one, unwanted)) is not None]
+        # The rest of an example's table would hide the complete, neutral one that is shipped.
+        is_remnant = len(rows) < len(value) and repr(value) in repr(load_setup_data(default_profile().name))
+        return rows if rows and not is_remnant else None
     return None if value in unwanted else value

@@ -11,9 +11,9 @@ from fastapi.responses import JSONResponse
 from pbj_rules.desk.settings import SETUP
 from pbj_rules.documents.profile import MAX_LOGO_BYTES
 from pbj_rules.errors import InputError
-from pbj_rules.inputs.shapes import Field, Record, Text
+from pbj_rules.inputs.shapes import Anything, Field, MapOf, Record, Text
 from pbj_rules.web.access import Managing, desk_of
-from pbj_rules.web.api import _VALUES, sent
+from pbj_rules.web.api import sent
 from pbj_rules.web.describing import READING, WRITING, gives, takes
 
 __all__ = ["ROUTES"]
@@ -32,7 +32,7 @@ def read_profile(request: Request, _: Managing) -> JSONResponse:
 
 @ROUTES.patch("/api/kantor", responses=_STATE | WRITING, openapi_extra=takes({"type": "object"}))
 def change_profile(
-    request: Request, who: Managing, patch: Annotated[dict[str, Any], sent(_VALUES)], revisi: str = ""
+    request: Request, who: Managing, patch: Annotated[dict[str, Any], sent(MapOf(Anything()))], revisi: str = ""
 ) -> JSONResponse:
     """Change the profile by a JSON merge patch, unless it has changed since `revisi`."""
     desk_of(request).settings.change(patch, revisi or None)

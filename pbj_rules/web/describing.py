@@ -46,7 +46,14 @@ _PACKAGE: Final = _object(
         "pertanyaan": _named("pertanyaan"),
         "naskah": {
             "type": "array",
-            "items": _object(_PAPER, nomor=_TEXT, kode=_TEXT, tak_terperiksa=_SKIPPED, nomor_ganda=_REPEAT),
+            "items": _object(
+                _PAPER,
+                nomor=_TEXT,
+                kode=_TEXT,
+                tak_terperiksa=_SKIPPED,
+                nomor_ganda=_REPEAT,
+                nilai_contoh={"type": "array", "items": _TEXT},
+            ),
         },
         "revisi": {"type": "integer"},
         "aturan": _object({"sidik": _TEXT, "ada_yang_baru": {"type": "boolean"}}),

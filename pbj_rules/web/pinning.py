@@ -16,7 +16,7 @@ from pbj_rules.web.api import Seen, parse_revision, respond_with, sent
 from pbj_rules.web.describing import READING, WRITING, gives, takes
 from pbj_rules.web.rendering import describe_problem, page
 
-__all__ = ["ROUTES"]
+__all__ = ["IMPACT", "ROUTES"]
 
 ROUTES: Final = APIRouter()
 _MOVE: Final = Record(
@@ -35,10 +35,10 @@ _PARTS: Final = {
         "required": ["status", "keputusan", "jalur", "pertanyaan", "naskah", "pemeriksaan"],
     },
 }
-_IMPACT: Final = {"type": "object", "properties": _PARTS, "required": [*_PARTS]}
+IMPACT: Final = {"type": "object", "properties": _PARTS, "required": [*_PARTS]}
 
 
-@ROUTES.get("/api/kasus/{kasus}/aturan", responses=gives(_IMPACT) | READING)
+@ROUTES.get("/api/kasus/{kasus}/aturan", responses=gives(IMPACT) | READING)
 def preview_rules(request: Request, _: Asking, kasus: int) -> JSONResponse:
     """What the office's current rules would change in a case."""
     impact = desk_of(request).preview_rules(kasus)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 from pathlib import Path
 from typing import Any, Final
+from zlib import crc32
 
 from fastapi import Request
 from fastapi.responses import HTMLResponse
@@ -16,6 +17,7 @@ from pbj_rules.web.prefix import prefix_links
 
 __all__ = ["describe_problem", "moment", "page", "rendered"]
 
+_SETUP: Final = "/kantor/mulai"
 _PAGES: Final = Environment(
     loader=FileSystemLoader(Path(__file__).parent / "pages"),
     autoescape=True,
@@ -48,7 +50,11 @@ def page(request: Request, name: str, status: int = 200, /, **values: Any) -> HT
     """A page. Every one knows the office, its own address and who reads it."""
     office = request.app.state.desk.office()
     known = {"kantor": office.profile.kantor.nama, "alamat": request.url.path, "saya": request.state.person}
+    profile = office.profile
+    if profile.belum_disiapkan and status == 200 and request.url.path not in (_SETUP, "/bantuan"):
+        return HTMLResponse("", 303, {"Location": _SETUP})
     known["aturan_rusak"] = office.rule_problems
+    known |= {"profil": profile, "lambang": profile.logo and f"/kantor/lambang.png?v={crc32(profile.logo)}"}
     return HTMLResponse(rendered(name, **known, **values), status)
 
 

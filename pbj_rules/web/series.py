@@ -12,6 +12,7 @@ from pbj_rules.errors import InputError, reraise_outage
 from pbj_rules.explanation.short_names import ShortNames
 from pbj_rules.inputs import Node
 from pbj_rules.inputs.shapes import Field, Integer, Record, Text, parse_shape
+from pbj_rules.office.model import Office
 from pbj_rules.office.series import YEARS
 from pbj_rules.store.numbers import LARGEST
 from pbj_rules.web.access import Asking, Managing, desk_of
@@ -19,7 +20,7 @@ from pbj_rules.web.api import sent
 from pbj_rules.web.describing import READING, WRITING, gives, takes
 from pbj_rules.web.rendering import page
 
-__all__ = ["ROUTES"]
+__all__ = ["ROUTES", "name_papers"]
 
 ROUTES: Final = APIRouter()
 Typed = Annotated[str, Form()]
@@ -130,13 +131,17 @@ def _submit(request: Request, change: Callable[[], None], typed: dict[str, str])
     return RedirectResponse("/nomor", 303)
 
 
-def _render(request: Request, status: int = 200, **values: Any) -> Response:
-    desk = desk_of(request)
-    office = desk.office()
+def name_papers(office: Office) -> dict[str, str]:
+    """Return the short name of every paper, by id."""
     names = ShortNames(office.engine.regulation, office.templates.fields.words)
-    titles = {
+    return {
         paper.id: names.paper(paper.id, paper.extra.title if paper.extra else paper.id)
         for paper in office.templates.fields.papers.values()
     }
+
+
+def _render(request: Request, status: int = 200, **values: Any) -> Response:
+    desk = desk_of(request)
+    titles = name_papers(desk.office())
     shown = {"buku": desk.series(), "sebutan": titles, "tahun": desk.now().year, "salah": (), "diketik": {}}
     return page(request, "nomor.html", status, **shown | values)

@@ -44,7 +44,11 @@ class _Form(dict[str, str]):
         return " ".join(self[key].split())
 
     def read_letterhead(self) -> dict[str, Any]:
-        return {"induk": self.list_lines("kop.induk"), "nama": self["kop.nama"], "alamat": self.list_lines("kop.alamat")}
+        return {
+            "induk": self.list_lines("kop.induk"),
+            "nama": self["kop.nama"],
+            "alamat": self.list_lines("kop.alamat"),
+        }
 
 
 async def _read_form(request: Request, _: Managing) -> _Form:
@@ -163,8 +167,14 @@ def show_official(
     else:
         owner = find_unit(state["profil"], unit) if unit else state["profil"]
         title = load_setup_data()["jabatan_unit"].get(peran) or office.templates.fields.roles[peran]
-        person = {"jabatan": title, "alamat": value_at(owner, "kop.alamat[1]"), "instansi": unit or office.profile.kantor.nama}
-    return _render(request, "kantor_pejabat", _fill_form(state, person), peran=peran, unit=unit, kelompok=kelompok, ke=ke)
+        person = {
+            "jabatan": title,
+            "alamat": value_at(owner, "kop.alamat[1]"),
+            "instansi": unit or office.profile.kantor.nama,
+        }
+    return _render(
+        request, "kantor_pejabat", _fill_form(state, person), peran=peran, unit=unit, kelompok=kelompok, ke=ke
+    )
 
 
 @ROUTES.post("/kantor/pejabat")
@@ -196,8 +206,6 @@ def submit_patterns(request: Request, form: Sent) -> Response:
 
     def change(profile: dict[str, Any]) -> None:
         codes, own = ({one: form[f"nomor.{part}.{one}"] or None for one in papers} for part in ("kode", "pola_naskah"))
-        if form["seragam"]:
-            codes = {one: code or (one.upper() if own[one] else None) for one, code in codes.items()}
         numbers = {"pola": form.require("nomor.pola"), "kode": codes, "pola_naskah": None if form["seragam"] else own}
         apply_patch(profile, {"nomor": numbers})
 

@@ -33,7 +33,9 @@ def test_an_empty_folder_becomes_another_district(browser, tmp_path):  # noqa: F
         expect(page.locator(".kop img")).to_be_visible()
         inspect(page, tmp_path / "0")
         set_up_office(page)
-        page.request.post("/baru", form={"nama": "Laptop", "perangkat_daerah": UNIT, "jenis": "barang", "pagu": "850 juta"})
+        page.request.post(
+            "/baru", form={"nama": "Laptop", "perangkat_daerah": UNIT, "jenis": "barang", "pagu": "850 juta"}
+        )
         for number, screen in enumerate((*SCREENS, "/paket/1/hukum"), 1):
             assert page.goto(screen).ok
             inspect(page, tmp_path / str(number))
