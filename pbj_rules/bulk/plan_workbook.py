@@ -19,6 +19,8 @@ __all__ = ["build_plan_workbook"]
 
 Cells = Sequence[str | float | None]
 
+_LINE_HEIGHT: Final = 15
+_MAX_LINES: Final = 12
 # Column widths by heading.
 _PACKAGE: Final = {"Perangkat daerah": 30, "Baris": 10, "Kode": 13, "Nama paket": 46, "Pagu": 17, "HPS": 17}
 _FINDING: Final = {"Jenis": 20, "Metode": 20, "Batas": 15, "Sebab": 46, "Pasal": 32, "Catatan": 30}
@@ -30,7 +32,7 @@ def build_plan_workbook(ledger: PlanLedger, title: str, account: Iterable[str]) 
     """``account``: what the reader says of the input."""
     book = Workbook(write_only=True)
     book.properties.creator = "pbj-rules"
-    _write_sheet(book, "Ringkasan", {"Hal": 24, "Keterangan": 110, "Jumlah": 12}, _summarize(ledger, title, account))
+    _write_sheet(book, "Ringkasan", {"Hal": 40, "Keterangan": 110, "Jumlah": 12}, _summarize(ledger, title, account))
     units = ((one.name, sum(one.counts), one.budget, *one.counts, one.groups) for one in ledger.list_units())
     _write_sheet(book, "Per perangkat daerah", _UNIT | {"Pertanyaan pemecahan": 14}, units)
     _write_findings(book, Verdict.MISFIT.label, ledger.list_rows(Verdict.MISFIT))
@@ -85,6 +87,7 @@ def _write_sheet(book: Workbook, title: str, columns: Mapping[str, int], rows: I
         head.font, head.fill = Font("Calibri", 11, bold=True, color="FFFFFF"), PatternFill("solid", fgColor="1E3C5A")
         head.alignment = cell.alignment = Alignment(vertical="top", wrap_text=True)
         cell.number_format = "#,##0_)"
+    sheet.row_dimensions[1].height = 2 * _LINE_HEIGHT
     sheet.append(heads)
     count = 1
     for row in rows:
@@ -92,6 +95,10 @@ def _write_sheet(book: Workbook, title: str, columns: Mapping[str, int], rows: I
             cell.value = ILLEGAL_CHARACTERS_RE.sub(" ", value) if isinstance(value, str) else value
             if isinstance(value, str):
                 cell.data_type = "s"  # never a formula, whatever it begins with
-        sheet.append([None if value in (None, "") else cell for cell, value in zip(cells, row, strict=False)])
         count += 1
+        # LibreOffice does not fit these rows to their wrapped text; a fifth more allows for word breaks.
+        lines = max(1.2 * len(str(value)) / width for value, width in zip(row, columns.values(), strict=False))
+        sheet.row_dimensions[count].height = _LINE_HEIGHT * min(1 + int(lines), _MAX_LINES)
+        sheet.append([None if value in (None, "") else cell for cell, value in zip(cells, row, strict=False)])
+        del sheet.row_dimensions[count]  # written by now
     sheet.auto_filter.ref = f"A1:{get_column_letter(len(columns))}{count}"

@@ -25,7 +25,8 @@ STAFF = KNOWN - {"hukum", "auditor", "administrator", "tanpa-peran"}
 READERS = KNOWN - {"ppk-lain", "pokja-lain", "administrator", "tanpa-peran"}  # of the package
 EDITORS = READERS & STAFF
 CREATORS = EDITORS - {"pokja"}  # of a package that has no working group yet
-SECRET_READERS = {"pemilik", "ppk", "pa-kpa", "pokja", "hukum", "auditor"}  # {paper} and {kode} are the issued HPS
+# {paper} and {kode} are the issued HPS.
+SECRET_READERS = {"pemilik", "ppk", "pa-kpa", "pokja", "pejabat-pengadaan", "hukum", "auditor"}
 SECRET_EDITORS = SECRET_READERS & STAFF
 
 ANSWER = {"fakta": "perlu_pendampingan", "nilai": "tidak"}
@@ -116,7 +117,7 @@ MATRIX = [
     ("POST /api/kasus", CREATORS, CASE),
     ("POST /api/kasus/{kasus}/salinan", CREATORS, {"nama": "Salinan"}),
     ("GET /paket/{number}", READERS),
-    ("GET /api/metode", KNOWN),
+    ("GET /api/metode", KNOWN, {"jenis": "barang", "pagu": "45 juta"}),
     ("GET /paket/{number}/metode", READERS),
     ("GET /api/kasus/{kasus}/metode", READERS),
     ("POST /paket/{number}/metode", EDITORS, {"metode": "tender"}),
