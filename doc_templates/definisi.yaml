@@ -26,6 +26,11 @@ naskah:
   bertanggal_kasus: [surat-info-akun] # tanggalnya hari kasus, bila tidak diketik
   sesudah_penawaran: [kontrak] # naskah sejak tanggalnya tidak disalin ke paket baru, bila penawaran tidak bertanggal
 
+diketahui: # yang tidak ditanyakan dua kali di halaman
+  jumlah: {paket.hps: hps.jumlah_seluruhnya} # mengikuti jumlah naskah itu, sampai diketik sendiri
+  jawaban: {tanggal_pengumuman: [pengumuman-prakualifikasi.tanggal, pengumuman-tender.tanggal]} # diusulkan pada pertanyaannya
+  satu_lembar: [dok-persiapan-pengadaan] # dalam paket baru
+
 singkatan: # nama pendek peraturan; tanpa ini dipakai judulnya
   perbup-balangan-21-2020: Perbup 21/2020
 

@@ -155,6 +155,14 @@ konsultansi:
       - {tahap: Pelaksanaan kontrak, dokumen: "SPPBJ, kontrak, SPMK, dan laporan penyedia"}
       - {tahap: Serah terima, dokumen: Berita acara pemeriksaan hasil pekerjaan dan BAST}
 
+tender:
+  paket: {metode_pemilihan: Tender}
+  bapp: {tempat: aplikasi SPSE}
+
+seleksi:
+  paket: {metode_pemilihan: Seleksi}
+  bapp: {tempat: aplikasi SPSE}
+
 pengadaan-langsung:
   paket: {metode_pemilihan: Pengadaan Langsung}
   ba-evaluasi: {kertas_kerja: kertas kerja evaluasi penawaran}

@@ -17,3 +17,4 @@ turunan:
   tanggal_hasil_teknis: {judul: tanggal pengumuman hasil teknis, ambil: {dari: sebelumnya.pengumuman_hasil_teknis, kolom: tanggal}}
   penawar_gugur: {judul: penawaran yang gugur, saring: {dari: penawar, kolom: penawaran.gugur, ada: true}}
   penawar_belum_lulus: {judul: penawaran yang belum lulus, saring: {dari: penawar, kolom: hasil, selain: [Lulus]}}
+  tempat: {cadangan: true, pakai: {yang_ada: [sebelumnya.ba_reviu_dpp.tempat]}}

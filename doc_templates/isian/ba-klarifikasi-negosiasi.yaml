@@ -39,3 +39,4 @@ turunan: # di luar tender, harga yang tidak dirinci dinegosiasikan sebagai satu 
         uraian: {pakai: {yang_ada: [butir.uraian]}}
         semula: {pakai: {yang_ada: [butir.semula]}}
         menjadi: {pakai: {yang_ada: [butir.menjadi]}}
+  tempat: {cadangan: true, pakai: {yang_ada: [sebelumnya.ba_reviu_dpp.tempat]}}

@@ -39,3 +39,4 @@ turunan:
         kuantitas_kini: {ambil: {dari: senama, kolom: kuantitas, ke: butir_ke}}
         volume_kini: {kalimat: {bunyi: "{kuantitas_kini} {senama.satuan}"}}
         volume_kontrak: {pakai: {yang_ada: [volume_kini, lalu.volume_kontrak, volume_butir]}}
+  tempat: {cadangan: true, pakai: {yang_ada: [lokasi]}}

@@ -9,3 +9,4 @@ isian:
   tempat: {judul: tempat penetapan, tipe: teks}
 turunan: # negosiasi jasa konsultansi dilakukan setelah masa sanggah (Pasal 50 ayat (3) Perpres 16/2018), menurut Perbup sebelumnya
   negosiasi_terdahulu: {judul: negosiasi sebelum naskah ini, banyak: {dari: sebelumnya.ba_klarifikasi_negosiasi}}
+  tempat: {cadangan: true, pakai: {yang_ada: [sebelumnya.ba_reviu_dpp.tempat]}}

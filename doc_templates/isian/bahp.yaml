@@ -54,3 +54,4 @@ turunan:
   lulus_teknis: {judul: jumlah lulus teknis, banyak: {dari: sampai_harga}}
   lulus_harga: {judul: jumlah lulus harga, banyak: {dari: sampai_kualifikasi}}
   lulus_kualifikasi: {judul: jumlah lulus kualifikasi, banyak: {dari: sampai_akhir}}
+  tempat: {cadangan: true, pakai: {yang_ada: [sebelumnya.ba_reviu_dpp.tempat]}}

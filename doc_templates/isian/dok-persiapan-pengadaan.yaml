@@ -1,9 +1,11 @@
 # Isian naskah dok-persiapan-pengadaan: lihat ../isian.yaml untuk arti kuncinya.
 # Dibuat dua kali: baris 8 menetapkan spesifikasi teknis/KAK, HPS, dan rancangan kontrak; baris 9 menetapkan bundelnya.
+# Dengan `satu_lembar: ya`, satu lembar menetapkan keduanya.
 
 kop: perangkat-daerah
 mungkin: [persetujuan-spek-rab, kewajiban-hps]
 isian:
+  satu_lembar: {judul: satu lembar untuk kedua penetapan, tipe: ya-tidak, wajib: false}
   isi_bundel:
     judul: isi bundel
     tipe: daftar
@@ -14,8 +16,8 @@ isian:
       keterangan: {judul: keterangan, tipe: paragraf, wajib: false}
 turunan:
   spesifikasi: {menurut: {nilai: jenis_paket, isi: {konsultansi: Kerangka Acuan Kerja}, lain: Spesifikasi teknis}}
-  # Di luar tender, spesifikasi dan rancangan kontrak tidak perlu nomor sendiri; tanpa HPS keduanya bertanggal lembar ini.
-  tanpa_nomor: {menurut: {nilai: pemilih, isi: {pejabat-pengadaan: "-", ppk: "-", pokja: "-"}}}
+  # Di luar tender dan pada satu lembar, spesifikasi dan rancangan kontrak tidak perlu nomor sendiri; tanpa HPS keduanya bertanggal lembar ini.
+  tanpa_nomor: {tabel: {baris: [{bila: {pemilih: [pejabat-pengadaan, ppk, pokja]}, maka: "-"}, {bila: {satu_lembar: ya}, maka: "-"}]}}
   lembar: {baris: {isi: [{hari: "{tanggal}", oleh: "{pemilih}"}]}}
   lembar_metode: {saring: {dari: lembar, kolom: oleh, ada: true}}
   ditetapkan:

@@ -9,8 +9,10 @@ from attrs import evolve
 
 from pbj_rules.desk.copying import like_earlier
 from pbj_rules.desk.desk import Desk
+from pbj_rules.desk.known_values import list_presets
 from pbj_rules.desk.package import Package
 from pbj_rules.errors import DuplicatePackageError, InputError, Problem, collect_problems
+from pbj_rules.inputs.places import with_values
 from pbj_rules.support.resources import samples_directory
 from pbj_rules.values.parse import parse_value
 
@@ -67,6 +69,8 @@ def new_package(
         if access.separated:  # assigning is an act of its own
             file["paket"].pop("kelompok_kerja", None)
     file["paket"] = file.get("paket", {}) | {key: value for key, value in told.items() if value not in ("", None)}
+    if file["sop"] == next(iter(desk.office().engine.sops)):
+        file = with_values(file, list_presets(desk.office(), file))
     for number in count(1):  # two packages may be called the same
         try:
             return desk.begin(file | {"kasus": f"{name} ({number})" if number > 1 else name}, who)

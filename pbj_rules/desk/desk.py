@@ -19,6 +19,7 @@ from pbj_rules.desk.copies import copy_of, draft_of, paper_named
 from pbj_rules.desk.decided import Consequences, consequences
 from pbj_rules.desk.impact import Impact, preview_impact
 from pbj_rules.desk.issued import IssuedCopy, load_copies
+from pbj_rules.desk.known_values import carry_values
 from pbj_rules.desk.laws import Laws
 from pbj_rules.desk.listing import PAGE_SIZE, PackageList, list_packages, list_unit_names
 from pbj_rules.desk.methods import Methods
@@ -27,6 +28,7 @@ from pbj_rules.desk.package import Package
 from pbj_rules.desk.planned_days import fix_planned_days
 from pbj_rules.desk.questioning import asked_again
 from pbj_rules.desk.redaction import hide_reasons
+from pbj_rules.desk.rescheduling import Stages
 from pbj_rules.desk.summaries import save_summary
 from pbj_rules.documents.issuing import describe_missing_original
 from pbj_rules.documents.pdf import to_pdf
@@ -142,6 +144,11 @@ class Desk:
     def methods(self) -> Methods:
         """The lawful procurement methods of a package, and the choice among them."""
         return Methods(self)
+
+    @property
+    def stages(self) -> Stages:
+        """Changes to the dates of a package's schedule."""
+        return Stages(self)
 
     @property
     def laws(self) -> Laws:
@@ -263,7 +270,8 @@ class Desk:
         with self._edit(number, who, seen) as (access, package):
             given = values(access.view(package))
             access.refuse_secrets(package.stored, given)
-            return self._save(access, package, package.office.engine.read(with_values(package.file, given)))
+            case = carry_values(package, with_values(package.file, given), lambda: access.kept.cases.history(number))
+            return self._save(access, package, case)
 
     def answer(self, number: int, who: str, fact: str, value: Any, seen: int | None = None) -> Package:
         """Answer a question that the package waits for. Raises InputError."""
@@ -374,14 +382,14 @@ class Desk:
     def schedule(self, number: int) -> Schedule:
         """Return the dates of a package's rows and its legal deadlines."""
         package = self.package(number)
-        return package.office.schedule(package.case)
+        return package.office.schedule(package.typed)
 
     def export_schedule(self, number: int, suffix: str) -> bytes:
         """Return the schedule as an ``ics``, ``xlsx`` or ``svg`` file. Calendar events carry the revision."""
         package, history = self.package(number), self.history(number)
         _, first_name = history[-1].values["kasus"]  # so that events keep their ids when the case is renamed
         revision = Revision(first_name, package.revision, history[0].when)
-        return export_schedule(package.office.schedule(package.case), suffix, package.office.calendar, revision)
+        return export_schedule(package.office.schedule(package.typed), suffix, package.office.calendar, revision)
 
     def review(self, number: int) -> LegalReview:
         """Return a package's legal review."""

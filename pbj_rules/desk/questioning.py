@@ -9,6 +9,7 @@ from typing import Any
 from attrs import evolve, frozen
 
 from pbj_rules.case.model import Case
+from pbj_rules.desk.known_values import find_source_paper, propose_answer
 from pbj_rules.desk.package import Package
 from pbj_rules.errors import InputError
 from pbj_rules.evaluation.question import Question
@@ -41,6 +42,9 @@ class Asked:
     options: tuple[Option, ...]
     ranges: tuple[Option, ...]
     now: str = ""
+    proposed: str = ""  # what a paper already states
+    source: str = ""  # the paper whose total would answer it
+    package: int = 0
 
 
 def asked_now(package: Package) -> Asked | None:
@@ -74,7 +78,8 @@ def _asked(package: Package, before: Case, question: Question) -> Asked:
         return Asked(question, before, row, tuple(_with_what_follows(package, before, question, values)), ())
     options = tuple(Option(value, package.names.value(value)) for value in values)
     ranges = _by_choice(package, before, question) if options else _ranges(package, question, row)
-    return Asked(question, before, row, options, tuple(ranges))
+    proposed, source = propose_answer(package, question), find_source_paper(package, question)
+    return Asked(question, before, row, options, tuple(ranges), proposed=proposed, source=source, package=package.id)
 
 
 def _by_choice(package: Package, before: Case, question: Question) -> Iterator[Option]:

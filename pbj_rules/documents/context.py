@@ -256,7 +256,9 @@ class CaseValues:
         now = [
             entry
             for entry in entries
-            if not (one := derived.get(entry.name)) or not one.gives(entry.name, [each.name for each in entry.columns])
+            if not (one := derived.get(entry.name))
+            or one.is_fallback
+            or not one.gives(entry.name, [each.name for each in entry.columns])
         ]
         return filler.completed(now, filler.record(entries, given, path), given, self._usual(paper), path)
 

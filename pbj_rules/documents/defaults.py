@@ -86,6 +86,9 @@ class Defaults:
         """Return the `lazim` sections of a package; those of its method precede all others."""
         method = package.get("metode") or ""
         sections = self.list_wordings([self.find_unit(package)], [method, package.get("jenis", "")])
+        if method not in self.foreign_words:  # the office wrote its wordings for this very method
+            first = {place: one for place, one in sections.items() if place.endswith(f"lazim.{method}")}
+            return first | sections
         return {place: one for place, one in sections.items() if place.endswith(f".{method}")} | sections
 
     def fits_method(self, wording: Any, package: Mapping[str, Any]) -> bool:

@@ -13,6 +13,7 @@ from attrs import define, field, frozen
 
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.fields.declared import Fields
+from pbj_rules.fields.single_sheet import is_single_sheet
 from pbj_rules.inputs.shapes import nearest
 from pbj_rules.result import Keputusan, Result
 
@@ -68,12 +69,13 @@ def productions(
     # A case that was read has every key of the shape; those that it did not write are None.
     typed = {paper: value for paper, value in (isian or {}).items() if value is not None and paper in templates}
     counts = {paper: len(value) if isinstance(value, list) else 1 for paper, value in typed.items()}
-    return _produced(result, fields, templates, frozenset(counts.items()))
+    single = frozenset(paper for paper, value in typed.items() if is_single_sheet(value))
+    return _produced(result, fields, templates, frozenset(counts.items()), single)
 
 
 @lru_cache(_KEPT)
 def _produced(
-    result: Result, fields: Fields, templates: frozenset[str], typed: frozenset[tuple[str, int]]
+    result: Result, fields: Fields, templates: frozenset[str], typed: frozenset[tuple[str, int]], single: frozenset[str]
 ) -> tuple[Production, ...]:
     """Remembered, as what a paper says makes no other. ``typed``: how many papers of each kind the case types."""
     asked = dict(typed)
@@ -84,7 +86,7 @@ def _produced(
     for index, entry in enumerate(result.dokumen):
         if entry.id not in templates or entry.id not in fields.papers:
             continue
-        most = _most(entry.id, fields, asked)
+        most = min(_most(entry.id, fields, asked), 1 if entry.id in single else inf)
         if counts.get(entry.id, 0) >= most:
             continue
         if entry.salinan_dari is not None and _source_is_in(result, entry.salinan_dari):

@@ -142,6 +142,15 @@ class Stages:
 
 
 @frozen(kw_only=True)
+class Known:
+    """What a stored package is not asked for twice."""
+
+    totals: Mapping[str, str] = key(MapOf(Text()), default={}, name="jumlah")
+    answers: Mapping[str, tuple[str, ...]] = key(MapOf(_PHRASES), default={}, name="jawaban")
+    single_sheets: tuple[str, ...] = key(TupleOf(_PAPER), default=(), name="satu_lembar")
+
+
+@frozen(kw_only=True)
 class Definitions:
     """All definitions; the shipped file, ``base``, documents each key."""
 
@@ -154,6 +163,7 @@ class Definitions:
     numbers: LetterNumbers = key(Made(LetterNumbers), name="nomor")
     offer_counts: OfferCounts = key(Made(OfferCounts), name="penawaran_disebut")
     stages: Stages = key(Made(Stages), name="jadwal")
+    known: Known = key(Made(Known), default=Known(), name="diketahui")
     quantities: Mapping[str, Formula] = key(MapOf(Made(Formula), _KEY), name="besaran")
 
     def build_stage_names(self, regulation: Regulation) -> StageNames:

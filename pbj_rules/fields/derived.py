@@ -25,12 +25,16 @@ __all__ = ["DERIVED", "Derived", "Each", "Named", "own_name", "read_through", "s
 
 @frozen
 class Derived:
-    """One derived value; ``how`` is the way in which it follows, ``way`` what declarations call that."""
+    """One derived value; ``how`` is the way in which it follows, ``way`` what declarations call that.
+
+    ``is_fallback``: it yields to a usual wording, and leaves its own blank while its source is missing.
+    """
 
     name: str
     title: str
     way: str
     how: Way
+    is_fallback: bool = False
 
     @cached_property
     def looks_at(self) -> tuple[str, ...]:
@@ -54,7 +58,7 @@ class Derived:
             return given
         value = self.how.value(known)
         if isinstance(value, Blank) and isinstance(given, Blank):
-            return value.named(given.title)
+            return given if self.is_fallback else value.named(given.title)
         return given if value is None else value
 
     @property
@@ -163,7 +167,7 @@ class _Declared(shapes.Record):
             if _only(picks, picks, place.key(way, node.key_lines.get(way))) is shapes.INVALID:
                 return shapes.INVALID
         name = own_name(node, place)
-        return Derived(name, item["judul"] or name.replace("_", " "), way, how)
+        return Derived(name, item["judul"] or name.replace("_", " "), way, how, bool(item["cadangan"]))
 
 
 def _only(choices: Iterable[str], item: Mapping[str, Any], place: shapes.Place) -> Any:
@@ -177,7 +181,7 @@ def _only(choices: Iterable[str], item: Mapping[str, Any], place: shapes.Place) 
 
 
 # The derived values of a paper, in their order: one may look at those before it.
-_KEYS: Mapping[str, shapes.Shape] = {"judul": shapes.Text(), **_WAYS}
+_KEYS: Mapping[str, shapes.Shape] = {"judul": shapes.Text(), "cadangan": shapes.Flag(), **_WAYS}
 DERIVED: Named = Named(_Declared({name: shapes.Field(shape, False) for name, shape in _KEYS.items()}))
 
 

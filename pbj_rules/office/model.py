@@ -382,7 +382,9 @@ class Office:
         """
         from pbj_rules.schedule import schedule_of
 
-        return schedule_of(self.engine, self.calendar, self.engine.read(case))
+        read = self.engine.read(case)
+        definitions = self.templates.definitions if read.isian else None
+        return schedule_of(self.engine, self.calendar, read, definitions=definitions)
 
     def planned(self, case: Case, result: Result | None = None) -> Case:
         """Return the case with missing dates filled from its schedule, if it has ``isian.jadwal``.

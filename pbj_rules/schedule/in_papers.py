@@ -11,6 +11,7 @@ from attrs import define, evolve, field
 
 from pbj_rules.case.model import Case, PlannedDay
 from pbj_rules.engine import Engine
+from pbj_rules.fields.single_sheet import is_single_sheet
 from pbj_rules.regulation.calendar import Calendar
 from pbj_rules.regulation.deadlines import Count, Edge, Moment, Stage
 from pbj_rules.regulation.model import Regulation
@@ -31,7 +32,8 @@ def with_planned_days(
 ) -> Case:
     """The case with the days of its schedule in its ``isian``; what is typed there stays."""
     result = result or engine.evaluate(case)
-    regulation, schedule = engine.ruling(case).regulation, schedule_of(engine, calendar, case, result)
+    regulation = engine.ruling(case).regulation
+    schedule = schedule_of(engine, calendar, case, result, templates.definitions)
     asked = {**case.isian, "jadwal": None}  # what is given once is not asked for again
     stage_names = templates.definitions.build_stage_names(regulation)
     giving = _Giving(schedule, regulation, calendar, templates.fields, stage_names, deepcopy(asked))
@@ -74,6 +76,8 @@ class _Giving:
         typed = len(written) if isinstance(written, list) else int(written is not None)
         # Of a paper that only a case asks for there are as many as it types, however often rows name it.
         asked = declared is None or declared.extra is None or number <= typed
+        if number > 1 and is_single_sheet(written):
+            return
         if made.id in self.isian and asked and self.fields.standing_for(made.id, self.isian) == made.id:
             self.made[made.id, number], _ = self.by_name[made.baris][made.kunjungan - 1]
             self.entry(made.id, number)

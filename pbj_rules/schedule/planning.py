@@ -8,7 +8,7 @@ from collections.abc import Container, Iterable, Iterator, Mapping
 from datetime import date, timedelta
 from functools import lru_cache
 from itertools import takewhile
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
 from attrs import define, evolve, field, frozen
 
@@ -22,8 +22,12 @@ from pbj_rules.regulation.deadlines import Count, Deadline, Edge, Limit, TimeWor
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.tables import Row
 from pbj_rules.result import Dokumen, Result
+from pbj_rules.schedule.spans import Span, StatedDay, list_stated_days, merge_spans
 from pbj_rules.schedule.stages import Dianggap, Schedule, Tahap, Tenggat, UjungLain
 from pbj_rules.schedule.usual_way import carried_on
+
+if TYPE_CHECKING:
+    from pbj_rules.fields.definitions import Definitions
 
 __all__ = ["Time", "papers_of", "schedule_of"]
 
@@ -31,24 +35,29 @@ _ONE_DAY: Final = timedelta(days=1)
 _KEPT: Final = 200  # schedules
 
 
-def schedule_of(engine: Engine, calendar: Calendar, case: Case, result: Result | None = None) -> Schedule:
+def schedule_of(
+    engine: Engine, calendar: Calendar, case: Case, result: Result | None = None, definitions: Definitions | None = None
+) -> Schedule:
     """The schedule of a case under the law that decides it; one that waits is carried on along the usual way.
 
-    ``result``: what the engine said of it, if it was asked before.
+    ``result``: what the engine said of it, if it was asked before. With ``definitions``, typed stages count too.
     """
     days = {paper: _days_in(given) for paper, given in case.isian.items() if given is not None}
-    return _scheduled(engine, calendar, evolve(case.ruled, isian=days), result)
+    stated = list_stated_days(case, engine.ruling(case).regulation, definitions) if definitions is not None else ()
+    return _scheduled(engine, calendar, evolve(case.ruled, isian=days), result, stated)
 
 
 def _days_in(given: Any) -> Any:
-    """What papers say of days, the number of a contract's among it; their texts and tables tell a schedule nothing."""
+    """What papers say of days, the number of a contract's among it, without their texts and tables."""
     if isinstance(given, Mapping):
         return {key: value for key, value in given.items() if isinstance(value, date | int)}
     return [_days_in(one) for one in given] if isinstance(given, list | tuple) else None
 
 
 @lru_cache(_KEPT)
-def _scheduled(engine: Engine, calendar: Calendar, case: Case, result: Result | None) -> Schedule:
+def _scheduled(
+    engine: Engine, calendar: Calendar, case: Case, result: Result | None, stated: tuple[StatedDay, ...]
+) -> Schedule:
     """Remembered, as people type many texts in papers for each day."""
     ruling = engine.ruling(case)
     regulation = ruling.regulation
@@ -61,11 +70,13 @@ def _scheduled(engine: Engine, calendar: Calendar, case: Case, result: Result | 
         whole, assumed = carried_on(engine.choose_program(case), trim_case(case, regulation))
         result = engine.evaluate(whole)
     known = _known_days(case, done, regulation)
+    tables, changes = (merge_spans(one for one in stated if one.is_change is kind) for kind in (False, True))
 
     def plan_from(start: date) -> _Plan:
         begun = evolve(case, tanggal=start)
         before = start - _ONE_DAY
-        return _Plan(regulation, calendar, begun, len(done.jalur), bool(done.menunggu), known, before).laid(result)
+        plan = _Plan(regulation, calendar, begun, len(done.jalur), bool(done.menunggu), known, before, tables, changes)
+        return plan.laid(result)
 
     plan, start = plan_from(case.tanggal), case.tanggal
     moves = case.isian.get("jadwal") is not None
@@ -81,7 +92,7 @@ def _scheduled(engine: Engine, calendar: Calendar, case: Case, result: Result | 
         selesai=plan.before,
         tahap=stages,
         dianggap=assumed,
-        peringatan=tuple(_warnings(calendar, stages)),
+        peringatan=tuple(_warnings(calendar, stages)) + tuple(plan.warnings),
     )
 
 
@@ -162,6 +173,7 @@ class _Plan:
     ``ends``: the first and the last day of each row and limit. ``running``: the position of the row whose SOP is being
     run; ``own_times``: what the column Waktu gives each such row. ``contracted``: the last day of the contract.
     ``late``: how many working days too late the rows before the first known day end for the day before it.
+    ``tables``, ``changes``: the stated spans of stages. ``slipped``: whether a stage ended later than its table says.
     """
 
     regulation: Regulation
@@ -171,6 +183,10 @@ class _Plan:
     waits: bool
     papers: Mapping[tuple[str, int], list[date]]
     before: date | None
+    tables: Mapping[tuple[str, int], Span]
+    changes: Mapping[tuple[str, int], Span]
+    slipped: bool = False
+    warnings: list[str] = field(factory=list)
     stages: list[Tahap] = field(factory=list)
     begins: dict[str, date | None] = field(factory=dict)
     ends: dict[str, date | None] = field(factory=dict)
@@ -202,8 +218,45 @@ class _Plan:
         last = max((day for day in days if day is not None), default=None)
         if last is None:
             return 0
-        known = min(self.papers[self.stages[told].baris, self.stages[told].kunjungan])
-        return self.calendar.between(known, last, working=True) + 1
+        stage = self.stages[told]
+        key = stage.baris, stage.kunjungan
+        start = self.changes.get(key, Span()).first or self.tables.get(key, Span()).first
+        known = start or min(self.papers.get(key, ()), default=None)
+        late = self.calendar.between(known or stage.selesai or last, last, working=True) + 1
+        return late if known else max(late, 0)  # a later end lengthens its stage, and moves nothing before it
+
+    def find_span(self, key: tuple[str, int], since: date | None) -> Span:
+        """Return the stated dates of a stage, without those of a table that an earlier delay has overtaken."""
+        table, change = self.tables.get(key, Span()), self.changes.get(key, Span())
+        if self.slipped and since is not None and (table.first or table.last or since) < since:
+            table = Span()
+        if change.first is not None and table.last is not None and table.last < change.first:
+            table = Span()
+        return Span(change.first or table.first, change.last or table.last)
+
+    def note_delay(self, key: tuple[str, int], last: date | None) -> None:
+        self.slipped |= last is not None and last > (self.tables.get(key, Span()).last or last)
+
+    def lay_row(
+        self, since: date | None, time: Time, told: list[date], stated: Span
+    ) -> tuple[date | None, date | None]:
+        """Return a row's dates: as its papers record them, else as stated, else by its time."""
+        if stated.first is not None:
+            since = stated.first - _ONE_DAY
+        first, last = self.told(since, time, told) if told else self.span(since, time)
+        if stated == Span():
+            return first, last
+        if told and time.word is not None and time.word.sejak_naskah:
+            return first, stated.last if stated.last is not None and stated.last >= min(told) else last
+        if told:
+            end = max(told)
+            # A paper bears the last working day of a stage that ends on a day off.
+            if stated.last is not None and end < stated.last < self.calendar.open_from(end + _ONE_DAY):
+                end = stated.last
+            return min(stated.first or first or end, *told), end
+        is_one_day = first == last
+        end = stated.last or max(day for day in (stated.first, None if is_one_day else last) if day is not None)
+        return min(stated.first or (None if is_one_day else first) or end, end), end
 
     def add(self, row: Row, calling: Container[str]) -> None:
         """Lays a row at its next visit. One that runs a SOP takes as long as that does."""
@@ -213,12 +266,21 @@ class _Plan:
         since = self.since(limits)
         if _lasts_a_contract(self.regulation, row.id):
             self.contracted = self.find_stated_end(row) or self.contracted
-        told = self.papers.get((row.id, self.visits[row.id]), [])
-        first, last = self.told(since, time, told) if told else self.span(since, time)
+        key = row.id, self.visits[row.id]
+        papers, stated = self.papers.get(key, []), self.find_span(key, since)
+        first, last = self.lay_row(since, time, papers, stated)
+        told = bool(papers) or stated != Span()
         others = () if told else tuple(self.other_ends(since, last, time))
-        found = [one for limit in limits if (one := self.limited(limit)) is not None]
+        found = [one for limit in limits if (one := self.limited(limit, stated.first)) is not None]
         if first is not None and last is not None and not told:
             first, last = self.bounded(first, last, limits, found)
+        least = max((one for one in found if one.batas == Limit.LEAST), key=lambda one: one.selesai, default=None)
+        if least is not None and last is not None and last < least.selesai:
+            if stated.last is not None:
+                self.warnings.append(f"baris {row.id} lebih singkat daripada batasnya: {least.judul}")
+            elif told and not papers:
+                last = least.selesai
+        self.note_delay(key, last)
         if row.jenis != "mulai" and row.id not in calling:
             self.before = last if told or last is None or self.before is None else max(self.before, last)
         if row.id not in calling and time.word is not None and time.word.hitungan is Count.CONTRACT:
@@ -236,7 +298,7 @@ class _Plan:
                 pelaksana=self.regulation.peran[row.pelaksana.peran].nama if row.pelaksana is not None else "",
                 waktu=row.waktu,
                 keadaan="rencana" if number >= self.walked else "terjadi",
-                tercatat=bool(told),
+                tercatat=told,
                 mulai=first,
                 selesai=last,
                 ujung_lain=others,
@@ -321,15 +383,24 @@ class _Plan:
                 said = f"dihitung dalam {word.lain.replace('-', ' ')}"
                 yield UjungLain(selesai=other, sebab=said, anomali=word.citation.anomali)
 
-    def limited(self, limit: Deadline) -> Tenggat | None:
-        """The days of a limit; none where what it is counted from is not known."""
+    def limited(self, limit: Deadline, start: date | None = None) -> Tenggat | None:
+        """The days of a limit; none where what it is counted from is not known. ``start``: stated for its row."""
         known = [day for name in limit.sejak if (day := self.ends.get(name)) is not None]
         since = max(known, default=None) if limit.sejak else self.before
         if since is None or limit.batas is Limit.BESIDE:
             return None
+        key = limit.id, self.visits[limit.baris]
+        stated = self.find_span(key, since + _ONE_DAY)
+        if first := stated.first or (start if limit.batas is Limit.LEAST and not limit.sejak else None):
+            since = first - _ONE_DAY
         last = self.calendar.after(since, limit.lama, working=limit.hitungan is Count.WORKING)
         if limit.hari_kerja:
             last = self.calendar.open_from(last)
+        if stated.last is not None:
+            warning = f"{limit.judul} lebih singkat daripada {limit.lama} hari, atau berakhir pada hari libur"
+            if stated.last < last and warning not in self.warnings:
+                self.warnings.append(warning)
+            since, last = min(since, stated.last - _ONE_DAY), stated.last
         self.begins[limit.id], self.ends[limit.id] = since + _ONE_DAY, last
         cited = limit.citation
         return Tenggat(

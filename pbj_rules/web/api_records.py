@@ -9,7 +9,7 @@ from fastapi import APIRouter, Depends, Query, Request, Response
 from fastapi.responses import JSONResponse
 
 from pbj_rules.desk.listing import MAX_PAGE_SIZE, PAGE_SIZE
-from pbj_rules.inputs.shapes import Anything, Field, Flag, Integer, Record, Text
+from pbj_rules.inputs.shapes import Anything, Day, Field, Flag, Integer, Record, Text
 from pbj_rules.web.access import Asking, Reviewing, desk_of
 from pbj_rules.web.api import Draft, Seen, parse_body, parse_revision, respond_with, sent
 from pbj_rules.web.describing import READING, WORD, WRITING, gives, takes
@@ -25,6 +25,14 @@ _NEW_ANSWER: Final = Record(
         "fakta": Field(Text(), True, "yang sudah dijawab"),
         "nilai": Field(Anything(), True, "jawaban barunya"),
         "kunjungan": Field(Integer(1, 1_000_000), False, "jawaban yang keberapa; bawaan: 1"),
+    }
+)
+_MOVE: Final = Record(
+    {
+        "baris": Field(Text(), True, "baris, atau id masa tunggu"),
+        "kunjungan": Field(Integer(1, 1_000_000), False, "bawaan: 1"),
+        "mulai": Field(Day(), False, "tanggal mulai"),
+        "selesai": Field(Day(), False, "tanggal selesai"),
     }
 )
 _COPY: Final = Record({"nama": Field(Text(), True, "nama paket baru")})
@@ -133,6 +141,15 @@ def read_register(request: Request, _: Asking, tahun: Year = None) -> JSONRespon
 def read_schedule(request: Request, _: Asking, kasus: int) -> JSONResponse:
     """Return the dates of each row and the legal deadlines."""
     return JSONResponse(desk_of(request).schedule(kasus).to_dict())
+
+
+@ROUTES.post("/kasus/{kasus}/jadwal", responses=gives("paket") | WRITING, openapi_extra=takes(_MOVE.schema()))
+def move_stage(
+    request: Request, who: Asking, kasus: int, given: Annotated[dict[str, Any], sent(_MOVE)], seen: Seen = None
+) -> JSONResponse:
+    """Set the start or end of a stage; with neither, propose them again."""
+    desk, stated = desk_of(request), {key: value for key, value in given.items() if value is not None}
+    return respond_with(desk.stages.move(kasus, who.name, **stated, seen=parse_revision(desk, kasus, seen)))
 
 
 @ROUTES.get("/kasus/{kasus}/jadwal.ics", **_describe_file(MEDIA_TYPES["ics"]))

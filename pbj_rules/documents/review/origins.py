@@ -150,6 +150,8 @@ class Origins:
         follows = self._follows(paper).get(name := key.partition(".")[0].removesuffix("[]"))
         if amending := self._list_revisions(paper, name):
             return Origin(group, title, PROGRAM, f"{found.key} sesudah {', '.join(amending)}")
+        if follows is not None and follows.is_fallback and name in self.profile.usual(paper, self.case.paket):
+            follows = None
         if follows is not None and given.get(name) is None:
             return Origin(group, title, PROGRAM, follows.source)
         return Origin(group, title, SCHEDULE if _is_planned(given.get(key.partition(".")[0])) else CASE, found.key)
