@@ -65,4 +65,6 @@ def _predict_number(numbers: Numbering, profile: Profile, letter: Letter, unit: 
         had = numbers.given_before(letter) if is_numbered else None
         return had or str(find_next(numbers.connection, unit, letter.paper, day.year))
 
-    return str(paper_number(profile, letter.paper, Blanks().blank("nomor", "nomor"), letter.day, find_running))
+    return str(
+        paper_number(profile, letter.paper, Blanks().blank("nomor", "nomor"), letter.day, find_running, letter.office)
+    )

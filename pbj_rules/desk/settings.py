@@ -22,7 +22,8 @@ from pbj_rules.inputs.shapes import Choice, Field, Flag, Integer, Record, TupleO
 from pbj_rules.office.layout import PROFILE
 from pbj_rules.office.model import Office
 from pbj_rules.office.profile_file import apply_patch, parse_profile, rewrite_profile
-from pbj_rules.office.setup import apply_setup, remove_examples
+from pbj_rules.office.series import YEARS
+from pbj_rules.office.setup import apply_setup, follow_district, remove_examples
 from pbj_rules.ooxml.pictures import picture_fault
 from pbj_rules.regulation.in_force import IN_FORCE
 from pbj_rules.store.numbers import LARGEST
@@ -43,7 +44,8 @@ SETUP: Final = Record(
         "tempat": Field(LINE, True, "tempat naskah ditandatangani"),
         "laman_spse": Field(LINE, True, "laman SPSE"),
         "zona_waktu": Field(Choice(tuple(load_setup_data()["zona_waktu"]["pilihan"])), False, "zona waktu"),
-        "berikut": Field(Integer(1, LARGEST), False, "nomor urut berikutnya tahun ini"),
+        "berikut": Field(Integer(1, LARGEST), False, "nomor urut berikutnya"),
+        "tahun": Field(Integer(*YEARS), False, "tahun nomor itu; bawaan: tahun ini"),
         "regulasi": Field(LINE, False, "hukum paket baru; bawaan: berlaku"),
         "pemisahan": Field(Flag(), False, "nyalakan pemisahan tugas"),
     }
@@ -86,7 +88,7 @@ class Settings:
         own_logo = b"" if office.profile.examples.logo else office.profile.logo or b""
         self._write(change, seen, logo or own_logo, base)
         if given["berikut"]:
-            desk.continue_series(given["berikut"], who)
+            desk.continue_series(given["berikut"], who, year=given["tahun"])
         if given["pemisahan"]:
             desk.accounts.separate_duties(who)
 
@@ -116,6 +118,8 @@ class Settings:
             values = parse_profile(base or content)
             name = values.get("logo") or _LOGO
             change(values)
+            if not base:
+                follow_district(values, office.profile.kop.induk)
             if logo is None and not file.exists():
                 logo = office.profile.logo
             if logo is not None:
@@ -170,13 +174,13 @@ def _find_mistakes(office: Office, profile: Profile) -> list[Problem]:
         fault := picture_fault("png", profile.logo) or (b"IEND" not in profile.logo and "gambar terpotong")
     ):
         found.append(Problem(fault, path="logo", kode="gambar-tidak-sah"))
-    patterns = {"pola": profile.nomor.pola} | {
-        f"pola_naskah.{key}": one for key, one in profile.nomor.pola_naskah.items()
-    }
+    patterns = {f"nomor.pola_naskah.{key}": one for key, one in profile.nomor.pola_naskah.items()}
+    patterns |= {f"perangkat_daerah.{key}.pola_nomor": one.pola_nomor for key, one in profile.perangkat_daerah.items()}
+    patterns["nomor.pola"] = profile.nomor.pola
     for place, pattern in patterns.items():
         if pattern and ("{urut}" not in pattern or re.search("[{}]", re.sub(r"\{\w+\}", "", pattern))):
             expected = "pola dengan {urut} di tempat nomor urutnya, mis. 000.3/{urut}/{kode}/{tahun}"
-            found.append(Problem(f"“{pattern}” bukan pola nomor", path=f"nomor.{place}", expected=expected))
+            found.append(Problem(f"“{pattern}” bukan pola nomor", path=place, expected=expected))
     for place, given in profile.defaults.officials.items():
         post = Post.parse(TEAM if place.startswith("kelompok_kerja.") else place.rpartition(".")[2], given)
         if day := next((one.first for one in post.terms if post.list_overlapping(one.first)), None):

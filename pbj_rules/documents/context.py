@@ -281,16 +281,17 @@ class CaseValues:
     def _number(self, paper: str, made: Production | None, entries: Mapping[str, Any], filler: Filler) -> Any:
         """The number of a paper: as the case states it, else by the office's pattern."""
         stated, day, running = entries["nomor"], entries["tanggal"], None
+        unit = office if made is not None and isinstance(office := self._office_of(made), str) else ""
         # Only papers of this very case get a running number; one with something that cannot be printed is refused.
         if made is None or self.numbers is None or self._problems or filler.problems:
-            return paper_number(self.profile, paper, stated, day)
+            return paper_number(self.profile, paper, stated, day, unit=unit)
         if issued := self.numbers.issued.get((made.id, made.number, self.corrects(made))):
             return issued if isinstance(stated, Blank) else stated
         if isinstance(stated, Blank):
             running = self._running(self.numbers, made, stated, filler)
         else:
             self._check_stated(self.numbers, made, stated, day, filler)
-        number = paper_number(self.profile, paper, stated, day, running)
+        number = paper_number(self.profile, paper, stated, day, running, unit)
         if corrected := self.corrects(made):
             self._check_correction(self.numbers, made, corrected, str(number), filler)
         return number
@@ -329,8 +330,8 @@ class CaseValues:
 
     def _check_stated(self, numbers: Numbers, made: Production, stated: str, day: Any, filler: Filler) -> None:
         """Notes a number of this case's own: as a problem where another paper has it, else to whoever gives numbers."""
-        office, read = self._office_of(made), running_number(self.profile, made.id, stated, day)
-        if isinstance(office, Blank) or read is None:
+        office = self._office_of(made)
+        if isinstance(office, Blank) or not (read := running_number(self.profile, made.id, stated, day, office)):
             return
         own = self.letter(made, day)
         holder = numbers.holder(office, made.id, *read)

@@ -93,7 +93,7 @@ class Issuing:
         other, same_series = store.find_repeat(letter, issued.number) or (None, False)
         if other is not None:
             message = f"nomor “{issued.number}” sudah dipakai `{other.paper}` kasus `{other.case}` ({other.office})"
-            if same_series and (typed or has_running_number(self.profile, letter.paper)):
+            if same_series and (typed or has_running_number(self.profile, letter.paper, letter.office)):
                 remedy = "tulis nomor lain, atau " + (
                     "hapus isian ini supaya register memberi nomor berikutnya"
                     if typed

@@ -18,9 +18,9 @@ _LOOKS: Final = {"urut": ".+?", "bulan": "[0-9]{2}", "bulan_romawi": "[IVX]+", "
 
 
 def paper_number(
-    profile: Profile, paper: str, given: Any, day: Any, running: Callable[[date], Any] | None = None
+    profile: Profile, paper: str, given: Any, day: Any, running: Callable[[date], Any] | None = None, unit: str = ""
 ) -> Any:
-    """``given`` where the case says the number, else the pattern of the office's register.
+    """``given`` where the case says the number, else the pattern of the register of ``unit`` or the office.
 
     ``running`` gives the running number of a paper of that day; without it there is a blank in its place.
     """
@@ -28,18 +28,18 @@ def paper_number(
         return given
     pieces = [
         _piece(text[1:-1], profile, paper, given, day, running) if text.startswith("{") else text
-        for text in _pieces(profile, paper)
+        for text in _pieces(profile, paper, unit)
     ]
     return PartlyBlank(tuple(pieces))
 
 
-def running_number(profile: Profile, paper: str, written: str, day: Any) -> tuple[int, str] | None:
+def running_number(profile: Profile, paper: str, written: str, day: Any, unit: str = "") -> tuple[int, str] | None:
     """Year and running number in a whole number that somebody wrote, read by the office's pattern.
 
     None where it is not of that pattern, or where neither it nor ``day`` tells the year of its series.
     """
     look = ""
-    for text in _pieces(profile, paper):
+    for text in _pieces(profile, paper, unit):
         name = text[1:-1] if text.startswith("{") else ""
         if name not in _LOOKS:
             look += re.escape("".join((_code(profile, paper) if name else text).split()))
@@ -51,14 +51,15 @@ def running_number(profile: Profile, paper: str, written: str, day: Any) -> tupl
     return (int(year), found["urut"]) if year and "urut" in found else None
 
 
-def has_running_number(profile: Profile, paper: str) -> bool:
+def has_running_number(profile: Profile, paper: str, unit: str = "") -> bool:
     """Return whether the pattern of a paper counts at all."""
-    return "{urut}" in _pieces(profile, paper)
+    return "{urut}" in _pieces(profile, paper, unit)
 
 
-def _pieces(profile: Profile, paper: str) -> list[str]:
+def _pieces(profile: Profile, paper: str, unit: str) -> list[str]:
     """The pattern of a paper's numbers, cut into placeholders and what stands between them."""
-    pattern = profile.nomor.pola_naskah.get(paper) or profile.nomor.pola
+    owner = profile.perangkat_daerah.get(profile.defaults.find_unit({"perangkat_daerah": unit}))
+    pattern = (owner.pola_nomor if owner else None) or profile.nomor.pola_naskah.get(paper) or profile.nomor.pola
     return [text for text in re.split(r"(\{[^{}]*\})", pattern) if text]
 
 

@@ -140,6 +140,10 @@ class Unit:
     kop: Letterhead = key(Made(Letterhead))
     pejabat: Mapping[str, Any] = key(_Known(_officials), default={})
     lazim: Mapping[str, Mapping[str, Any]] = key(_Known(Fields.usual_shape), default={})
+    pola_nomor: str | None = key(LINE, default=None)  # for every paper that bears its letterhead
+
+    def check(self, at: Place) -> None:
+        _check_pattern(self.pola_nomor or "", at, "pola_nomor")
 
 
 @frozen(kw_only=True)
@@ -154,12 +158,16 @@ class Numbers:
     def check(self, at: Place) -> None:
         own = [(("pola_naskah", paper), pattern) for paper, pattern in self.pola_naskah.items() if pattern]
         for path, pattern in ((("pola",), self.pola), *own):
-            for name in re.findall(r"\{([^{}]*)\}", pattern):
-                if name not in PLACEHOLDERS:
-                    expected = "salah satu dari " + ", ".join(f"{{{known}}}" for known in PLACEHOLDERS)
-                    at.at(*path).note(
-                        f"`{{{name}}}` tidak dikenal", expected, nearest(name, PLACEHOLDERS), kode="isian-tidak-dikenal"
-                    )
+            _check_pattern(pattern, at, *path)
+
+
+def _check_pattern(pattern: str, at: Place, *path: str) -> None:
+    for name in re.findall(r"\{([^{}]*)\}", pattern):
+        if name not in PLACEHOLDERS:
+            expected = "salah satu dari " + ", ".join(f"{{{known}}}" for known in PLACEHOLDERS)
+            at.at(*path).note(
+                f"`{{{name}}}` tidak dikenal", expected, nearest(name, PLACEHOLDERS), kode="isian-tidak-dikenal"
+            )
 
 
 @frozen(kw_only=True)
@@ -303,7 +311,7 @@ class Profile:
         """Return the profile as a mapping with the keys of its file; units are keyed by name."""
         written = asdict(self, filter=lambda item, _: item.name not in _UNPRINTED)
         units = {
-            name: asdict(unit, filter=lambda item, _: item.name not in ("nama", "alias"))
+            name: asdict(unit, filter=lambda item, value: value is not None and item.name not in ("nama", "alias"))
             for name, unit in self.perangkat_daerah.items()
         }
         return written | {"perangkat_daerah": units}

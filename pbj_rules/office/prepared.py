@@ -152,7 +152,14 @@ class PreparedCase:
         if not final:
             return render_papers(self.case, self._evaluated, self.profile, only=only)
         with self.office.numbering(final=True) if numbers is None else nullcontext(source_of(numbers)) as source:
-            return self.issue(only, source)
+            papers = self.issue(only, source)
+            if named := ", ".join(one.id for one in papers if one.nilai_contoh):
+                import logging
+
+                logging.getLogger("pbj_rules").warning(
+                    "Naskah jadi memuat nilai contoh (Paper.nilai_contoh): %s", named
+                )
+            return papers
 
     def issue(
         self, only: Iterable[str] | None, numbers: NumberSource | None, originals: Sequence[Original] = ()

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from copy import deepcopy
 from difflib import SequenceMatcher
+from functools import lru_cache
 from pathlib import Path
 from typing import Any, Final
 
@@ -21,6 +22,11 @@ _LARGEST_NUMBER: Final = 10**15  # beyond it, digits are a NIP
 
 def parse_profile(content: bytes) -> dict[str, Any]:
     """Return the values of a profile; dates are ISO text. Raises InputError."""
+    return deepcopy(_parse_cached(content))
+
+
+@lru_cache(maxsize=4)  # ruamel is slow, and every form reads what the last one wrote
+def _parse_cached(content: bytes) -> dict[str, Any]:
     try:
         values: dict[str, Any] = _to_plain(parse_yaml(content))
     except (YAMLError, ValueError):

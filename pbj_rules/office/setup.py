@@ -10,7 +10,7 @@ from typing import Any, Final
 from pbj_rules.case.terms import TEAM, list_people
 from pbj_rules.documents.examples import list_example_values, load_setup_data
 from pbj_rules.errors import InputError
-from pbj_rules.inputs.places import with_values
+from pbj_rules.inputs.places import value_at, with_values
 from pbj_rules.office.layout import PROFILE
 from pbj_rules.office.profile_file import apply_patch
 from pbj_rules.support.files import write_files
@@ -18,16 +18,18 @@ from pbj_rules.support.resources import default_profile
 from pbj_rules.values.names import fold_name
 
 __all__ = [
+    "BLANK_PROFILE",
     "apply_setup",
     "create_blank_office",
     "find_unit",
+    "follow_district",
     "locate_post",
     "put_official",
     "put_unit",
     "remove_examples",
 ]
 
-_BLANK: Final = """\
+BLANK_PROFILE: Final = """\
 # Kantor ini belum disiapkan. Buka halamannya dengan `pbj serve`; berkas ini akan diganti.
 belum_disiapkan: ya
 kantor: {nama: Kantor baru, tempat: "-", laman_spse: "-"}
@@ -37,7 +39,7 @@ kop: {nama: "-"}
 
 def create_blank_office(folder: Path) -> None:
     """Write an office that can do nothing but be set up."""
-    write_files([(folder / PROFILE, _BLANK.encode())])
+    write_files([(folder / PROFILE, BLANK_PROFILE.encode())])
 
 
 def apply_setup(profile: dict[str, Any], given: Mapping[str, Any]) -> None:
@@ -63,7 +65,8 @@ def remove_examples(profile: dict[str, Any], district: str = "") -> None:
     data, example = load_setup_data(), load_setup_data(default_profile().name)
     district = district or _parse_district((profile["kop"].get("induk") or [profile["kop"]["nama"]])[0])
     units = profile.get("perangkat_daerah") or ()
-    profile["perangkat_daerah"] = [unit for unit in units if unit not in example["perangkat_daerah"]] or None
+    untouched = [_strip_parents(unit) for unit in example["perangkat_daerah"]]
+    profile["perangkat_daerah"] = [unit for unit in units if _strip_parents(unit) not in untouched] or None
     unwanted = set(list_example_values("rekaan", "khas_paket"))
     if profile["kantor"]["laman_spse"] in unwanted or unwanted & set(profile["kop"].get("alamat") or ()):
         raise InputError.of("alamat atau laman SPSE kantor masih contoh", remedy="isi dulu nama dan kop kantor")
@@ -77,6 +80,24 @@ def remove_examples(profile: dict[str, Any], district: str = "") -> None:
     cleaned = _map_texts(_prune(profile, unwanted), lambda text: renamed.get(text, text))
     profile.clear()
     profile |= cleaned
+
+
+def follow_district(profile: dict[str, Any], before: Sequence[str]) -> None:
+    """Carry a corrected first line of the letterhead over to the units' letterheads and the recipients of copies."""
+    line = value_at(profile, "kop.induk[1]")
+    if not (before and isinstance(line, str)) or line in before or not line.lower().startswith("pemerintah "):
+        return
+    old, new = _parse_district(before[0]), _parse_district(line)
+
+    def rename(text: str) -> str:
+        if text.casefold() == _name_head(old).casefold():
+            return _name_head(new)
+        return re.sub(rf"(?i)\b{re.escape(old)}$", lambda found: new.upper() if found[0].isupper() else new, text)
+
+    if "tembusan" in profile:
+        profile["tembusan"] = _map_texts(profile["tembusan"], rename)
+    if units := profile.get("perangkat_daerah"):
+        profile["perangkat_daerah"] = _map_texts(units, lambda text: line if text == before[0] else text)
 
 
 def find_unit(profile: Mapping[str, Any], name: str) -> dict[str, Any]:
@@ -131,6 +152,10 @@ def put_official(
         posts.pop(key, None)
     else:
         posts[key] = people if role == TEAM or len(people) > 1 or isinstance(posts.get(key), list) else people[0]
+
+
+def _strip_parents(unit: Mapping[str, Any]) -> dict[str, Any]:
+    return with_values(unit, {"kop.induk": None})
 
 
 def _parse_district(text: str) -> str:

@@ -101,7 +101,9 @@ def show_setup(request: Request, _: Managing) -> Response:
     profile = desk.office().profile
     if not (profile.belum_disiapkan or profile.examples.is_demo):
         return RedirectResponse("/kantor", 303)
-    form = _Form(bagian=load_setup_data()["bagian"], regulasi=next(iter(desk.laws.list_choices())))
+    form = _Form(
+        tahun=str(desk.now().year), bagian=load_setup_data()["bagian"], regulasi=next(iter(desk.laws.list_choices()))
+    )
     return _render(request, "kantor_mulai", form)
 
 
@@ -145,6 +147,7 @@ def submit_unit(request: Request, form: Sent, unit: str = "") -> Response:
             profile["perangkat_daerah"].remove(entry)
         else:
             put_unit(profile, unit, form.require("nama"), form.read_letterhead())
+            apply_patch(find_unit(profile, form["nama"]), {"pola_nomor": form["pola_nomor"] or None})
 
     return _edit(request, "kantor_unit", form, change, unit=unit)
 
