@@ -168,7 +168,8 @@ class Filling:
         rows: list[Any] = []
         for place, one in Sheet(package, self.paper).form.values.items():
             found = re.fullmatch(rf"{re.escape(of)}\[([0-9]+)\]\.(.+)", place)
-            if found and one.value != "" and not _PAPERS.fullmatch(of):
+            # Scheduled dates go on following the schedule.
+            if found and one.value != "" and one.source != "jadwal" and not _PAPERS.fullmatch(of):
                 rows += ({} for _ in range(int(found[1]) - len(rows)))
                 rows[int(found[1]) - 1] = with_values(rows[int(found[1]) - 1], {found[2]: one.value})
         return rows

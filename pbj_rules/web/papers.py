@@ -13,6 +13,7 @@ from fastapi.responses import JSONResponse, RedirectResponse
 from pbj_rules.desk.filling import Filling, OvertakenError
 from pbj_rules.desk.places import called, remedy
 from pbj_rules.desk.progress import papers_by_sop
+from pbj_rules.desk.prompts import find_far_date, group_open_ticks
 from pbj_rules.desk.proposals import proposals
 from pbj_rules.desk.sheet import Sheet
 from pbj_rules.documents import to_pdf
@@ -149,10 +150,12 @@ def _paired(names: Sequence[str], values: Sequence[str]) -> dict[str, str]:
 def _page(request: Request, sheet: Sheet, status: int = 200, refused: InputError | None = None) -> Response:
     if sheet.copy is not None and not (sheet.has_form and sheet.name in sheet.package.produced):
         return show_copy(request, sheet.package.stored.id, sheet.copy, outdated=not sheet.has_form)
-    return page(request, "naskah.html", status, **_told(sheet, refused=refused))
+    return page(request, "naskah.html", status, **_told(request, sheet, refused=refused))
 
 
-def _told(sheet: Sheet, news: str = "", refused: InputError | None = None, *, changed: bool = False) -> dict[str, Any]:
+def _told(
+    request: Request, sheet: Sheet, news: str = "", refused: InputError | None = None, *, changed: bool = False
+) -> dict[str, Any]:
     """What the templates of a paper are given. ``isian``: what can be filled in, which issued papers have no more."""
     form, package = sheet.form, f"/paket/{sheet.package.stored.id}"
     open_values = () if sheet.issued else (*form.values.values(), *sheet.unseen, *form.optional)
@@ -164,6 +167,8 @@ def _told(sheet: Sheet, news: str = "", refused: InputError | None = None, *, ch
         "salah": refused.problems if refused else (),
         "sebut": partial(called, sheet.package),
         "perbaikan": partial(remedy, sheet.package),
+        "tanggal_jauh": find_far_date(sheet, desk_of(request).now().date()),
+        "sekolom": group_open_ticks(sheet),
         "kabar": news,
         "baru": changed,
     }
@@ -202,7 +207,7 @@ def _changed(request: Request, change: Callable[[], tuple[Sheet, str]]) -> Respo
         who, when = error.change.who, error.change.when
         became = f"mengubahnya menjadi “{error.now}”" if error.now else "mengosongkannya"
         return JSONResponse({"salah": f"{who} {became} pukul {when:%H.%M}.", "kini": error.now})
-    told = _told(sheet, news, changed=True)
+    told = _told(request, sheet, news, changed=True)
     beside = rendered("_samping.html", saya=request.state.person, **told)
     return JSONResponse({"lembar": sheet.html, "isian": told["isian"], "samping": beside})
 

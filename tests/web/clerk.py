@@ -77,6 +77,8 @@ class Clerk:
         button = self.page.locator("form.tindakan [data-terbit]")
         assert button.count(), f"{self.page.url}: {self.page.locator('#samping').inner_text()}"
         name = self.page.url.rpartition("/")[2]
+        for box in self.page.locator("[data-tanggal-jauh]").all():  # a test does months of work in a minute
+            box.check()
         self.follow(button)
         expect(self.page.locator("#samping")).to_contain_text("Langkah berikut")
         self.issued.append(name)

@@ -6,6 +6,7 @@ import pytest
 
 from pbj_rules import InputError
 from pbj_rules.desk.beginning import new_package
+from pbj_rules.desk.filling import Filling
 from pbj_rules.inputs.places import value_at
 
 BIDS, OPENING = "tender-seleksi/7", "tender-seleksi/8"
@@ -37,6 +38,22 @@ def test_an_edit_moves_every_table_and_later_stages_and_can_be_dropped(desk, pro
     assert (desk.schedule(1)[BIDS].mulai, desk.schedule(1)[OPENING].mulai) == (before[BIDS].mulai, date(2020, 6, 18))
     desk.stages.move(1, "A", BIDS)
     assert desk.schedule(1) == before
+
+
+def test_the_latest_date_wins_whether_typed_in_a_table_or_on_the_schedule(desk):
+    desk.stages.move(1, "A", BIDS, selesai=date(2020, 6, 17))
+    Filling(desk, 1, "jadwal-pemilihan", "A").type({CLOSING: "22/6/2020"}, {})
+    assert list_closing_days(desk) == ["2020-06-22"] * 3
+    assert value_at(desk.package(1).case.isian, f"{TABLES[0]}[4].mulai") == date(2020, 6, 23)
+    desk.stages.move(1, "A", BIDS, selesai=date(2020, 6, 18))
+    assert list_closing_days(desk) == ["2020-06-18"] * 3
+
+
+@pytest.mark.parametrize(("day", "asks"), [("2020-04-15", False), ("2020-04-16", True)])
+def test_the_page_asks_before_issuing_far_ahead(desk, program, day, asks):
+    review = {"tanggal": day, "nilai_rab": 1, "kesimpulan": "Baik", "butir_reviu": [{"uraian": "RAB", "sesuai": True}]}
+    desk.fill(1, "A", {"isian.laporan-reviu-spek-rab": review})
+    assert ("Tetap terbitkan sekarang?" in program.get("/paket/1/naskah/laporan-reviu-spek-rab").text) == asks
 
 
 def test_an_issued_table_stays_while_a_delay_moves_the_rest(desk):

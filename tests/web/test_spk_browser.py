@@ -38,8 +38,6 @@ def test_a_procurement_by_spk_reaches_payment_with_at_most_45_typed_values(brows
         clerk = Clerk(page, VALUES, ANSWERS)
         clerk.begin(PACKAGE)
         clerk.choose_method("pengadaan-langsung")
-        clerk.follow(page.get_by_role("link", name="Jadwal", exact=True))
-        clerk.follow(page.get_by_role("button", name="Pakai untuk tanggal naskah"))
         clerk.work()
         assert {"survei-harga", "undangan-langsung", "ba-hasil-langsung", "spk", "bast"} <= set(clerk.issued)
         assert clerk.issued[-1] == "ba-pembayaran"
