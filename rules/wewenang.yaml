@@ -60,6 +60,12 @@ bebas_saat_dibuat: [sop, regulasi, tanggal, pejabat, isian]
 # Pelaku untuk yang tidak mempunyai pelaksana, dan untuk memindahkan paket ke aturan baru.
 lainnya: [kepala-ukpbj]
 
+# Pelaku yang memulai putaran baru, dan yang menutup paket atau membukanya kembali.
+tindakan:
+  putaran: [pokja, pejabat-pengadaan, kepala-ukpbj]
+  dibatalkan: [pa-kpa]
+  diarsipkan: [ppk, pa-kpa, kepala-ukpbj]
+
 # Penerbit naskah pelengkap, dan naskah yang penanda tangannya bukan pelaksana barisnya.
 naskah:
   bahp: [pokja]

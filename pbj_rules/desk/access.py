@@ -26,7 +26,7 @@ from pbj_rules.store.access import Membership
 from pbj_rules.store.listing import Filter
 from pbj_rules.values.names import fold_name
 
-__all__ = ["GROUP", "LONGEST_REASON", "UNIT", "Access", "Note", "Reasons"]
+__all__ = ["GROUP", "LONGEST_REASON", "UNIT", "Access", "Note", "Reasons", "add_reason", "require_reason"]
 
 LONGEST_REASON: Final = 1000
 UNIT: Final = "paket.perangkat_daerah"
@@ -58,6 +58,18 @@ class Note(TypedDict, total=False):
 
     acting_for: str
     reason: str
+
+
+def require_reason(text: str) -> str:
+    """Return a reason on one line. Raises InputError if it is empty or too long."""
+    if not (reason := _parse_reason(text)):
+        raise InputError.of("alasan belum ditulis", path="alasan", kode="teks-kosong")
+    return reason
+
+
+def add_reason(note: Note, reason: str) -> Note:
+    """Return a note with the reason for the act itself before that for doing another's duty."""
+    return {**note, "reason": " · ".join(filter(None, (reason, note.get("reason"))))}
 
 
 @frozen
@@ -222,10 +234,14 @@ class Access:
         latest = self.kept.signoffs.of(package.stored.id)[:1]
         return self._authorize(package, duty, [one.who for one in latest if not one.agreed])
 
-    def authorize_act(self, package: Package, act: str) -> Note:
-        """Check an act that is no row's, described by ``act``. Raises NotAllowedError."""
+    def authorize_act(self, package: Package, act: str, kind: str = "") -> Note:
+        """Check an act that is no row's, named ``act``, with the policy key ``kind``. Raises NotAllowedError."""
         self.require("mengisi", package.stored.file)
-        return self._authorize(package, {self.policy.lainnya: act}) if self.separated else {}
+        return (
+            self._authorize(package, {self.policy.tindakan.get(kind, self.policy.lainnya): act})
+            if self.separated
+            else {}
+        )
 
     def _find_roles(self, file: Mapping[str, Any]) -> dict[str, Role]:
         """A role counts only in its own packages: a PPK of one unit may be in the working group for another."""

@@ -13,8 +13,9 @@ from typing import TYPE_CHECKING, Any, Final
 from attrs import evolve, field, frozen
 
 from pbj_rules.case.model import Case
-from pbj_rules.desk.access import GROUP, Access, Reasons
+from pbj_rules.desk.access import GROUP, Access, Reasons, add_reason
 from pbj_rules.desk.accounts import Accounts, parse_group
+from pbj_rules.desk.closing import Closing
 from pbj_rules.desk.copies import copy_of, draft_of, paper_named
 from pbj_rules.desk.decided import Consequences, consequences
 from pbj_rules.desk.impact import Impact, preview_impact
@@ -29,6 +30,7 @@ from pbj_rules.desk.planned_days import fix_planned_days
 from pbj_rules.desk.questioning import asked_again
 from pbj_rules.desk.redaction import hide_reasons
 from pbj_rules.desk.rescheduling import Stages
+from pbj_rules.desk.rounds import ROUND_ACTS, Rounds, apply_follow_ups, filter_readable
 from pbj_rules.desk.summaries import save_summary
 from pbj_rules.documents.issuing import describe_missing_original
 from pbj_rules.documents.pdf import to_pdf
@@ -144,6 +146,16 @@ class Desk:
     def methods(self) -> Methods:
         """The lawful procurement methods of a package, and the choice among them."""
         return Methods(self)
+
+    @property
+    def rounds(self) -> Rounds:
+        """The next steps of a package that has ended, and its rounds."""
+        return Rounds(self)
+
+    @property
+    def closing(self) -> Closing:
+        """Cancelling, archiving and reopening."""
+        return Closing(self)
 
     @property
     def stages(self) -> Stages:
@@ -335,8 +347,7 @@ class Desk:
             if to not in (None, rules.digest):
                 raise StaleError
             if stored.rules != rules.digest:
-                note = access.authorize_act(package, "memindahkan paket ke aturan baru")
-                note["reason"] = " · ".join(filter(None, (reason, note.get("reason"))))
+                note = add_reason(access.authorize_act(package, "memindahkan paket ke aturan baru"), reason)
                 impact = preview_impact(package, office)
                 if impact.obstacles:
                     raise InputError(impact.obstacles)
@@ -405,10 +416,13 @@ class Desk:
         return self.review(number)
 
     def list_issued(self, number: int) -> tuple[IssuedCopy, ...]:
-        """Return every issued paper with its file, superseded ones too, even if the package is broken."""
+        """Return the issued papers of all rounds, superseded ones too, even if the package is broken."""
         package = self.package(number)
-        readable = [one for one in package.left if not package.withholds("{}.{}".format(*one.letter.place))]
-        return load_copies(self.office().store, readable, package.left)
+        with package.home.store.reading() as kept:
+            issued = kept.numbers.issued_in(number, all_rounds=True)
+        if package.withheld:
+            issued = tuple(map(hide_reasons, issued))
+        return load_copies(package.home.store, list(filter_readable(self, package, issued)), issued)
 
     def verify(self, file: str | PathLike[str] | bytes, name: str = "naskah") -> Verification:
         """Compare a Word file, called ``name`` if it is bytes, with what was issued. Raises InputError."""
@@ -424,7 +438,7 @@ class Desk:
 
     def _may_read(self, match: Match) -> bool:
         try:
-            return not self.package(match.case).withholds("{}.{}".format(*match.paper.letter.place))
+            return any(filter_readable(self, self.package(match.case), [match.paper]))
         except UnknownPackageError:  # another unit's, or issued from a case file
             with self.open_access() as access:
                 return access.scope is None and access.reads_all_secrets
@@ -475,22 +489,32 @@ class Desk:
             return access
 
     @contextmanager
-    def _edit(self, number: int, who: str, seen: int | None) -> Iterator[tuple[Access, Package]]:
+    def _edit(
+        self, number: int, who: str, seen: int | None, *, even_closed: bool = False
+    ) -> Iterator[tuple[Access, Package]]:
         """Take the write lock and yield the whole package. An error rolls everything back."""
         with self.open_access(who, "mengisi", write=True) as access:
             package = Package(_found(access, number, seen), access.office)
+            if package.stored.closed and not even_closed:
+                message = f"paket ini sudah {package.stored.closed}"
+                raise InputError.of(message, remedy="buka kembali paketnya dahulu", kode="paket-ditutup")
             with access.redact_errors(package):
                 yield access, package
 
     def _save(self, access: Access, before: Package, case: Case, undoes: int | None = None) -> Package:
         kept, stored = access.kept, before.stored
+        entered, case = case, case if undoes else apply_follow_ups(access, before, case)
         after = Package(kept.cases.change(stored, case, access.who, self.now(), undoes=undoes), access.office, case)
         try:
             after.prepared.validate()
         except Exception:
             if undoes is None and not before.faults:  # a broken package is repaired step by step
                 raise
-        kept.cases.annotate(after.stored, **access.authorize_change(before, after))
+        # What follows from an answer is nobody's act.
+        own = (
+            after if case is entered else Package(evolve(after.stored, file=entered.to_dict()), access.office, entered)
+        )
+        kept.cases.annotate(after.stored, **access.authorize_change(before, own))
         # Typing in a paper must stay fast and cannot move the turn; the next list updates the due date.
         is_typing = {**stored.file, "isian": None} == {**after.stored.file, "isian": None}
         return access.view(after if is_typing else save_summary(kept, after))
@@ -515,10 +539,10 @@ def _read_history(access: Access, stored: StoredCase) -> tuple[Change, ...]:
 
 
 def _to_undo(history: Sequence[Change], who: str) -> Change:
-    """How a package began, a paper that left, and all before a move to other rules are not taken back."""
+    """How a package began, a paper that left, and all before a new round or other rules are not taken back."""
     undone = {change.undoes for change in history}
     for change in history[:-1]:
-        if change.act == _MOVED:
+        if change.act in (_MOVED, *ROUND_ACTS):
             break
         if change.who == who and change.values and change.undoes is None and change.revision not in undone:
             return change

@@ -89,6 +89,8 @@ class Importing:
                     for begun in kept.cases.begin_all(batch, access.who, now, kept.snapshots.save(rules)):
                         kept.cases.annotate(begun, **access.authorize_creation(Package(begun, office), ["paket"]))
                 for at, package in arrival.changed.items() if known_too else ():
+                    if stored[at].closed:
+                        continue
                     engine = office.pins.resolve(stored[at].rules, kept.snapshots).engine
                     values = dict(package)
                     if not list_method_spellings(engine.regulation) and "metode" not in there[at][1]:

@@ -25,12 +25,14 @@ class IssuedCopy:
         name: Its name in the package: ``sppbj``, or ``sppbj.2`` for the second.
         paper: The stored file, with ``nomor`` and ``kode``.
         superseded_by: The latest correction of it, if one was issued.
+        ended_round: The ended round that it belongs to; 0 while it is in force.
     """
 
     name: str
     paper: Paper
     day: date
     superseded_by: IssuedPaper | None
+    ended_round: int = 0
 
     def to_dict(self) -> dict[str, Any]:
         """Return it as plain JSON values, without the file."""
@@ -42,6 +44,7 @@ class IssuedCopy:
             "kode": paper.kode,
             "tanggal": self.day.isoformat(),
             "pengganti": (successor.number or successor.code) if successor else "",
+            **({"putaran": self.ended_round} if self.ended_round else {}),
         }
 
 
@@ -53,7 +56,8 @@ def load_copies(store: Store, wanted: Sequence[IssuedPaper], issued: Sequence[Is
         several = any(other.letter.paper == kind and other.letter.production > 1 for other in issued)
         name = f"{kind}.{position}" if several else kind
         title = read_property(unpack(content), "title") or kind
-        file = f"{name}{'-koreksi' if corrects else ''}.docx"
+        ended = one.letter.ended_round
+        file = f"{name}{f'-putaran-{ended}' if ended else ''}{'-koreksi' if corrects else ''}.docx"
         paper = Paper(None, kind, file, content, (), title=title, kode=one.code, nomor=one.number)
-        copies.append(IssuedCopy(name, paper, one.letter.day, find_successor(one, issued)))
+        copies.append(IssuedCopy(name, paper, one.letter.day, find_successor(one, issued), ended))
     return tuple(copies)

@@ -283,6 +283,7 @@ class Package:
             "pertanyaan": [question.to_dict() for question in self.questions],
             "naskah": [self._describe_paper(one) for one in self.papers],
             "revisi": self.stored.revision,
+            **({"ditutup": self.stored.closed} if self.stored.closed else {}),
             **({"dirahasiakan": list(self.withheld)} if self.withheld else {}),
             "aturan": {"sidik": self.stored.rules, "ada_yang_baru": self.has_newer_rules},
         }

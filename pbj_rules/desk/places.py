@@ -40,6 +40,8 @@ def called(package: Package, place: str) -> str:
 
 def quoted(package: Package, place: str, value: Any) -> str:
     """The value of a place in words: an answer as the rules are told, anything else as people type it."""
+    if value == {} or (value == [] and not place.startswith("fakta.")):
+        return "belum diisi"
     if place.startswith("fakta.") or place == "paket.jenis":
         return package.names.value(value)
     entry = entry_of(package, place)

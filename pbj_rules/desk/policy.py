@@ -52,6 +52,7 @@ class Policy:
     tempat: Mapping[str, tuple[str, ...]] = key(MapOf(_NAMES))
     bebas_saat_dibuat: tuple[str, ...] = key(_NAMES)
     lainnya: tuple[str, ...] = key(_NAMES)
+    tindakan: Mapping[str, tuple[str, ...]] = key(MapOf(_NAMES))
     naskah: Mapping[str, tuple[str, ...]] = key(MapOf(_NAMES))
     naskah_menurut_keputusan: Mapping[str, str] = key(MapOf(Text()))
     pelaku_menurut_keputusan: Mapping[str, str] = key(MapOf(Text()))

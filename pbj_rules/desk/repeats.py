@@ -48,7 +48,11 @@ def predict_repeats(prepared: PreparedCase, drafts: Mapping[str, Rendered | Read
             return {}
         roster = Roster.load(kept.connection)
         roster.apply_profile(profile)
-        numbered = {one.letter.place for one in kept.numbers.given(CASES.c.nama == prepared.case.kasus)}
+        numbered = {
+            one.letter.place
+            for one in kept.numbers.given(CASES.c.nama == prepared.case.kasus)
+            if not one.letter.ended_round
+        }
         for name, draft in drafts.items():
             letter, number = values.letter(draft.production, draft.context["tanggal"]), draft.context["nomor"]
             if not isinstance(number, str):

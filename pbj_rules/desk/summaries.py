@@ -92,11 +92,15 @@ def _evaluate_batch(get_office: Callable[[], Office]) -> bool:
 
 def _format_position(package: Package) -> str:
     result = package.evaluated
+    if package.stored.closed:
+        return f"{package.stored.closed} {result.status}"
     return " ".join([result.status, str(len(result.jalur)), *(f"{one.baris}:{one.fakta}" for one in result.menunggu)])
 
 
 def _summarize(package: Package) -> dict[str, Any]:
     """Only walks the case: running its checks and dating its papers would cost several times as much."""
+    if package.stored.closed:
+        return _summarize_closed(package)
     try:
         result = package.evaluated
         questions = package.office.engine.questions(package.typed) if result.menunggu else ()
@@ -122,6 +126,13 @@ def _summarize(package: Package) -> dict[str, Any]:
         return _summarize_fault(describe_fault(error)[0])
 
 
+def _summarize_closed(package: Package) -> dict[str, Any]:
+    columns = {**_NOT_WAITING, "status": package.stored.closed, "berjalan": False}
+    with suppress(PbjError):  # a broken package can be closed too
+        columns["posisi"] = _format_position(package)
+    return columns
+
+
 def _summarize_fault(problem: Problem) -> dict[str, Any]:
     return {**_NOT_WAITING, "status": UNREADABLE, "berjalan": True, "masalah": problem.message}
 
@@ -138,6 +149,8 @@ def _find_due_date(package: Package, row: str) -> date | None:
 
 def _count_papers(package: Package, today: str) -> dict[str, Any]:
     stamp = {"dasar": [package.stored.revision, len(package.left)], "tanggal": today}
+    if package.stored.closed:
+        return {**_summarize_closed(package), "hitungan": stamp}
     if package.faults:
         return {**_summarize_fault(package.faults[0]), "hitungan": stamp}
     papers = package.papers

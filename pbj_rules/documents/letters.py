@@ -80,6 +80,7 @@ class Letter:
         package: Ignored in comparisons, so that a package can be renamed.
         corrects: The full number of the paper that it corrects.
         series: A key for ``office`` that ignores spelling and aliases; empty for the office's own papers.
+        ended_round: The ended round of its package that it belongs to; 0 while it is in force.
     """
 
     paper: str
@@ -90,6 +91,7 @@ class Letter:
     package: Package = field(default=Package(), eq=False)
     corrects: str = ""
     series: str = field(default="", eq=False, repr=False)
+    ended_round: int = field(default=0, kw_only=True, repr=False)
 
     @property
     def entry(self) -> str:
@@ -104,7 +106,7 @@ class Letter:
     def is_of_same_paper(self, other: Letter) -> bool:
         """Return whether both letters are the same paper of the same case."""
         same_case = self.case == other.case and not self.package.differs_from(other.package)
-        return same_case and self.place == other.place
+        return same_case and self.place == other.place and self.ended_round == other.ended_round
 
 
 @frozen
@@ -119,7 +121,8 @@ class IssuedPaper:
 
 def find_successor(paper: IssuedPaper, issued: Sequence[IssuedPaper]) -> IssuedPaper | None:
     """Return the latest correction of a paper. ``issued``: all papers of its case, in order."""
-    latest = [one for one in issued if one.letter.place[:2] == paper.letter.place[:2]][-1]
+    same_round = (one for one in issued if one.letter.ended_round == paper.letter.ended_round)
+    latest = [one for one in same_round if one.letter.place[:2] == paper.letter.place[:2]][-1]
     return None if latest.letter.place == paper.letter.place else latest
 
 

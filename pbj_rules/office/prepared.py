@@ -228,7 +228,8 @@ class PreparedCase:
         """Return `reference` with the numbers that the office has given until now."""
         if not self.office.keeps_numbers:
             return self.reference
-        return evolve(self.reference, register={one.letter: str(one.number) for one in self.office.numbers()})
+        current = (one for one in self.office.numbers() if not one.letter.ended_round)
+        return evolve(self.reference, register={one.letter: str(one.number) for one in current})
 
     @cached_property
     def _skipped(self) -> SkippedChecks:

@@ -7,7 +7,7 @@ from datetime import datetime
 from typing import Any, Final
 
 from attrs import evolve, field, frozen
-from sqlalchemy import Connection, insert, select, update
+from sqlalchemy import Connection, delete, insert, select, update
 
 from pbj_rules.case.model import Case
 from pbj_rules.documents.letters import Package
@@ -15,7 +15,7 @@ from pbj_rules.errors import DuplicatePackageError, InputError, Problem
 from pbj_rules.inputs.places import values_at_places
 from pbj_rules.store.listing import Listing
 from pbj_rules.store.numbers import Numbering
-from pbj_rules.store.tables import ACTS, CASES, FILES, HISTORY, PINS
+from pbj_rules.store.tables import ACTS, CASES, CLOSED, FILES, HISTORY, PINS
 from pbj_rules.support.differences import differing
 
 __all__ = ["CaseFiles", "Change", "StoredCase"]
@@ -26,12 +26,14 @@ class StoredCase:
     """A case as it stands. ``revision``: how often it was changed, its beginning included.
 
     ``rules``: the digest of the snapshot that it is pinned to; empty for a package of a release until it is pinned.
+    ``closed``: ``dibatalkan`` or ``diarsipkan``; empty while it is open.
     """
 
     id: int
     file: Mapping[str, Any]
     revision: int
     rules: str = ""
+    closed: str = ""
 
 
 @frozen
@@ -148,6 +150,13 @@ class CaseFiles:
         self.connection.execute(update(FILES).where(FILES.c.kasus == now.id).values(revisi=now.revision))
         return now
 
+    def set_closed(self, stored: StoredCase, state: str) -> StoredCase:
+        """Close a case, or reopen it with an empty state."""
+        self.connection.execute(delete(CLOSED).where(CLOSED.c.kasus == stored.id))
+        if state:
+            self.connection.execute(insert(CLOSED), {"kasus": stored.id, "keadaan": state})
+        return evolve(stored, closed=state)
+
     def annotate(self, stored: StoredCase, reason: str = "", acting_for: str = "") -> None:
         """Add a reason, and whom its author acted for, to the revision just written."""
         self._write_act(stored, "", reason, acting_for, None)
@@ -188,8 +197,9 @@ class CaseFiles:
 
     def _cases(self, *conditions: Any) -> Iterator[StoredCase]:
         pinned = select(FILES, PINS.c.aturan).outerjoin(PINS, PINS.c.kasus == FILES.c.kasus)
+        pinned = pinned.add_columns(CLOSED.c.keadaan).outerjoin(CLOSED, CLOSED.c.kasus == FILES.c.kasus)
         rows = self.connection.execute(pinned.where(*conditions).order_by(FILES.c.kasus.desc()))
-        return (StoredCase(row.kasus, row.isi, row.revisi, row.aturan or "") for row in rows)
+        return (StoredCase(row.kasus, row.isi, row.revisi, row.aturan or "", row.keadaan or "") for row in rows)
 
     def _refuse_duplicates(self, names: Sequence[str]) -> None:
         query = select(CASES.c.id, CASES.c.nama).join(FILES).where(CASES.c.nama.in_(names))

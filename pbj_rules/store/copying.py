@@ -14,7 +14,7 @@ from pbj_rules.store.faults import saying
 from pbj_rules.store.tables import LAYOUT, TABLES
 from pbj_rules.support.deprecation import forward_old_names
 
-__all__ = ["copy_tables", "count_rows", "sum_rows"]
+__all__ = ["advance_sequence", "copy_tables", "count_rows", "sum_rows"]
 __getattr__ = forward_old_names(__name__)
 
 _BATCH: Final = 100  # rows; those that hold a file go one at a time
@@ -35,7 +35,7 @@ def copy_tables(source: Connection, target: Connection) -> None:
             message, remedy = f"salinan tabel `{table.name}` berbeda dari aslinya", "periksa tujuannya, lalu ulangi"
             raise InputError.of(message, remedy=remedy, kode="cadangan-rusak")
         if target.dialect.name == "postgresql":
-            _advance_sequence(table, target)
+            advance_sequence(table, target)
 
 
 def sum_rows(rows: Iterable[Sequence[Any]]) -> str:
@@ -72,7 +72,7 @@ def _copy_rows(table: Table, source: Connection, target: Connection) -> Iterator
         yield from batch
 
 
-def _advance_sequence(table: Table, connection: Connection) -> None:
+def advance_sequence(table: Table, connection: Connection) -> None:
     """PostgreSQL continues from the last id that it gave, not from the highest in the table."""
     if (column := table.autoincrement_column) is not None:
         last = connection.scalar(select(func.max(column)))

@@ -57,7 +57,7 @@ class Lookup:
         found = []
         for row, case in self.numbers.connection.execute(query).all():
             (paper,) = self.numbers.issued(ISSUED.c.id == row)
-            successor = find_successor(paper, self.numbers.issued_in(case))
+            successor = find_successor(paper, self.numbers.issued_in(case, all_rounds=True))
             found.append(Match(case, paper, self.numbers.content_of(paper), successor))
         return found
 

@@ -80,7 +80,7 @@ class Numbering:
     def issued_of(self, case: str, package: Package) -> tuple[IssuedPaper, ...]:
         """See `KeepingSource`."""
         self._known(case, package)
-        return self.issued(CASES.c.nama == case)
+        return self.issued(CASES.c.nama == case, ISSUED.c.putaran == 0)
 
     def content_of(self, paper: IssuedPaper) -> bytes:
         """See `KeepingSource`."""
@@ -127,9 +127,9 @@ class Numbering:
                 printed["ganda"] = self.connection.scalar(select(func.count()).where(*same))
             self.connection.execute(insert(PRINTED), printed | {"terbit": row})
 
-    def issued_in(self, case: int) -> tuple[IssuedPaper, ...]:
-        """The papers that left from a stored case."""
-        return self.issued(CASES.c.id == case)
+    def issued_in(self, case: int, *, all_rounds: bool = False) -> tuple[IssuedPaper, ...]:
+        """The papers that left from a stored case; by default without those of ended rounds."""
+        return self.issued(CASES.c.id == case, *([] if all_rounds else [ISSUED.c.putaran == 0]))
 
     def issued(self, *conditions: ColumnElement[bool]) -> tuple[IssuedPaper, ...]:
         """The papers that left of which all this holds, in the order in which they did."""
@@ -211,13 +211,16 @@ class Numbering:
 def _is_of(table: Table, letter: Letter) -> ColumnElement[bool]:
     """Whether a row of a case is that of a paper, whatever its day and letterhead."""
     paper, production, corrects = letter.place
-    return and_(table.c.naskah == paper, table.c.pembuatan == production, table.c.koreksi == corrects)
+    same_round = table.c.putaran == letter.ended_round
+    return and_(same_round, table.c.naskah == paper, table.c.pembuatan == production, table.c.koreksi == corrects)
 
 
 def _letter(row: RowMapping, table: Table) -> Letter:
     of = table.c
     paper, day, office, case = row[of.naskah], row[of.tanggal], row[of.kantor], row[CASES.c.nama]
-    return Letter(paper, day, office, case, row[of.pembuatan], _about(row), row[of.koreksi])
+    return Letter(
+        paper, day, office, case, row[of.pembuatan], _about(row), row[of.koreksi], ended_round=row[of.putaran]
+    )
 
 
 def _joined(known: Package, now: Package) -> Package:

@@ -52,4 +52,5 @@ def _format_letter(letter: Letter) -> dict[str, object]:
         "kasus": letter.case,
         **case,
         "ke": letter.production,
+        **({"putaran": letter.ended_round} if letter.ended_round else {}),
     }

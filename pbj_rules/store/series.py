@@ -26,7 +26,9 @@ __all__ = [
     "select_printed",
 ]
 
-_SAME_PAPER: Final = and_(*(ISSUED.c[name] == NUMBERS.c[name] for name in ("kasus", "naskah", "pembuatan", "koreksi")))
+_SAME_PAPER: Final = and_(
+    *(ISSUED.c[name] == NUMBERS.c[name] for name in ("kasus", "naskah", "pembuatan", "koreksi", "putaran"))
+)
 # The numbers of an old register whose paper was neither adopted nor declared lost.
 MISSING_ORIGINAL: Final = and_(NUMBERS.c.asal != "", NUMBERS.c.tanpa_asli == "", ~exists().where(_SAME_PAPER))
 
@@ -106,7 +108,7 @@ class SeriesBook:
             for row in self._read_candidates(table):
                 groups[self.roster.add(row.kantor), row.naskah, row.tahun, row.kunci].append(row)
             for (unit, paper, year, _), rows in groups.items():
-                papers = frozenset((row.nama, paper, row.pembuatan, row.koreksi) for row in rows)
+                papers = frozenset((row.nama, paper, row.pembuatan, row.koreksi, row.putaran) for row in rows)
                 if len(papers) > 1 and not (table is PRINTED and any(papers <= known for known in found)):
                     numbers = tuple(row.nomor or f"nomor urut {row.kunci}" for row in rows)
                     name, corrected = self.roster.list_names(unit)[0], sum(not row.diganti for row in rows) < 2
@@ -122,11 +124,11 @@ class SeriesBook:
         paper = NUMBERS if table is NUMBERS else ISSUED
         joined = NUMBERS.outerjoin(ISSUED, _SAME_PAPER) if table is NUMBERS else PRINTED.join(ISSUED)
         later = ISSUED.alias()
-        own = (later.c[name] == ISSUED.c[name] for name in ("kasus", "naskah", "pembuatan"))
+        own = (later.c[name] == ISSUED.c[name] for name in ("kasus", "naskah", "pembuatan", "putaran"))
         replaced = exists().where(*own, later.c.id > ISSUED.c.id).label("diganti")
         statement = (
             select(of.kantor, of.naskah, of.tahun, of[key].label("kunci"))
-            .add_columns(CASES.c.nama, paper.c.pembuatan, paper.c.koreksi, ISSUED.c.nomor, replaced)
+            .add_columns(CASES.c.nama, paper.c.pembuatan, paper.c.koreksi, paper.c.putaran, ISSUED.c.nomor, replaced)
             .select_from(joined.join(CASES, CASES.c.id == paper.c.kasus))
             .where(exists().where(*same, other.c.ganda > 0) | of.unit.in_(regrouped))
         )

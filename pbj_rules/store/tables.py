@@ -22,6 +22,7 @@ from sqlalchemy import (
 __all__ = [
     "ACTS",
     "CASES",
+    "CLOSED",
     "FILES",
     "HISTORY",
     "ISSUED",
@@ -31,6 +32,7 @@ __all__ = [
     "PEOPLE",
     "PINS",
     "PRINTED",
+    "ROUNDS",
     "RULE_FILES",
     "SIGNOFFS",
     "SNAPSHOTS",
@@ -99,10 +101,12 @@ NUMBERS: Final = Table(
     Column("asal", Text, nullable=False, server_default=""),
     # When and by whom that paper was declared lost.
     Column("tanpa_asli", Text, nullable=False, server_default=""),
+    # The ended round that it belongs to; 0 while it is in force.
+    Column("putaran", Integer, nullable=False, server_default="0"),
     UniqueConstraint("unit", "naskah", "tahun", "urut", "ganda"),
-    UniqueConstraint("kasus", "kantor", "naskah", "tahun", "pembuatan", "koreksi"),
+    UniqueConstraint("kasus", "kantor", "naskah", "tahun", "pembuatan", "koreksi", "putaran"),
 )
-# Final papers as they left; a row is never changed. `koreksi`: the number of the paper that it corrects, or nothing.
+# Final papers as they left; only `putaran` ever changes. `koreksi`: the number of the paper that it corrects.
 ISSUED: Final = Table(
     "terbit",
     TABLES,
@@ -117,7 +121,8 @@ ISSUED: Final = Table(
     Column("kode", Text, nullable=False, index=True),
     Column("alasan", JSON, nullable=False),
     Column("isi", LargeBinary, nullable=False),
-    UniqueConstraint("kasus", "naskah", "pembuatan", "koreksi"),
+    Column("putaran", Integer, nullable=False, server_default="0"),
+    UniqueConstraint("kasus", "naskah", "pembuatan", "koreksi", "putaran"),
 )
 # The folded number of each issued paper, so that a typed number outside the pattern cannot repeat either.
 PRINTED: Final = Table(
@@ -163,6 +168,23 @@ ACTS: Final = Table(
     Column("alasan", Text, nullable=False),
     Column("atas_nama", Text, nullable=False),
     Column("rincian", JSON, nullable=False),
+)
+# The ended rounds of a package, each with its last case file and the digest of its rules.
+ROUNDS: Final = Table(
+    "putaran",
+    TABLES,
+    Column("kasus", ForeignKey(CASES.c.id), primary_key=True),
+    Column("nomor", Integer, primary_key=True, autoincrement=False),
+    Column("ringkasan", JSON, nullable=False),
+    Column("isi", JSON, nullable=False),
+    Column("aturan", Text, nullable=False),
+)
+# Cancelled and archived packages. The history says who closed them and why.
+CLOSED: Final = Table(
+    "ditutup",
+    TABLES,
+    Column("kasus", ForeignKey(CASES.c.id), primary_key=True),
+    Column("keadaan", Text, nullable=False),
 )
 # Rule files, compressed with zlib, by their SHA-256; snapshots, which list them by name; and each package's snapshot.
 RULE_FILES: Final = Table(

@@ -8,6 +8,7 @@ from typing import Any, Final
 from sqlalchemy import Connection, delete, insert, inspect, select
 
 from pbj_rules.documents.letters import Package
+from pbj_rules.store.copying import advance_sequence
 from pbj_rules.store.faults import newer_store, not_a_store
 from pbj_rules.store.listing import Listing
 from pbj_rules.store.numbers import Numbering
@@ -30,9 +31,9 @@ def upgrade(connection: Connection) -> None:
         return
     try:
         rows = _take_numbers(connection) if version else []
+        if connection.dialect.has_table(connection, ISSUED.name):
+            _rebuild_issued(connection)
         TABLES.create_all(connection)
-        for index in ISSUED.indexes:  # create_all skips a table that exists
-            index.create(connection, checkfirst=True)
         if version:
             from pbj_rules.store.series_migration import migrate_series  # loads the Word reader
 
@@ -73,6 +74,18 @@ def _take_numbers(connection: Connection) -> list[dict[str, Any]]:
     rows = [{"koreksi": "", **row, "tanggal": date.fromisoformat(str(row["tanggal"]))} for row in old]
     NUMBERS.drop(connection)
     return rows
+
+
+def _rebuild_issued(connection: Connection) -> None:
+    """Version 7 adds the round to a paper's unique key, and SQLite cannot alter a constraint."""
+    columns = ", ".join(column.name for column in ISSUED.c if column is not ISSUED.c.putaran)
+    connection.exec_driver_sql(f"CREATE TABLE terbit_lama AS SELECT {columns} FROM {ISSUED.name}")
+    ISSUED.drop(connection)
+    ISSUED.create(connection)
+    connection.exec_driver_sql(f"INSERT INTO {ISSUED.name} ({columns}) SELECT {columns} FROM terbit_lama")
+    connection.exec_driver_sql("DROP TABLE terbit_lama")
+    if connection.dialect.name == "postgresql":
+        advance_sequence(ISSUED, connection)
 
 
 def _link_case(connection: Connection, row: dict[str, Any]) -> dict[str, Any]:

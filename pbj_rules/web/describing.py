@@ -59,6 +59,7 @@ _PACKAGE: Final = _object(
         "aturan": _object({"sidik": _TEXT, "ada_yang_baru": {"type": "boolean"}}),
     },
     dirahasiakan={"type": "array", "items": _TEXT},
+    ditutup=_TEXT,
 )
 
 

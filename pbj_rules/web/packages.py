@@ -28,6 +28,7 @@ from pbj_rules.values.parse import parse_value
 from pbj_rules.web.access import Asking, Requested, desk_of
 from pbj_rules.web.rendering import describe_problem, page
 from pbj_rules.web.repair import show_repair
+from pbj_rules.web.rounds import describe_ending
 
 __all__ = ["ROUTES"]
 
@@ -201,6 +202,7 @@ def _package(request: Request, package: Package, message: str = "", status: int 
     decisions = decided.decisions(package)
     told: dict[str, Any] = {"tanya": asked_now(package), "pesan": message, "keputusan": decisions}
     told["tinjauan"] = next(iter(signatures(package)), None)
+    told |= describe_ending(desk_of(request), package)
     told["metode"] = describe_method(package)
     told["hitam"] = screen_package(package)
     told["lalu"] = next((one for one in decisions if one.answered), None)

@@ -1,0 +1,137 @@
+# Langkah yang ditawarkan ketika alur sebuah paket berakhir. Berkas ini tidak mengubah keputusan apa pun.
+# Tanda di bawah `bila` adalah `keputusan=nilai`, baris yang dilalui, atau status; satu tanda yang cocok sudah cukup.
+
+# Yang pertama cocok dipakai.
+akhir:
+  - {bila: [selesai], judul: Semua langkah telah dilalui, langkah: [arsipkan]}
+  - bila: [pelaksanaan-kontrak/8, kontrak-anggaran=tidak-tersedia, tindak-lanjut-gagal=dibatalkan, tindak-lanjut-gagal=tidak-ada]
+    judul: Pengadaan tidak dapat dilanjutkan
+    langkah: [batalkan]
+  - bila: [penunjukan-langsung=disetujui, prakualifikasi-ulang=penunjukan-langsung]
+    judul: Pemilihan dilanjutkan dengan penunjukan langsung
+    langkah: [penunjukan-langsung, batalkan]
+  - bila: [keputusan-pa=evaluasi-ulang, tindak-lanjut-gagal=evaluasi-ulang, tindak-lanjut-penolakan-pa=evaluasi-ulang]
+    judul: Penawaran harus dievaluasi ulang
+    langkah: [evaluasi-ulang, batalkan]
+  - bila: [keputusan-pa=penawaran-ulang, dasar-penawaran-ulang=ada, tindak-lanjut-gagal=penawaran-ulang, penawaran-ulang=penawaran-ulang,
+           tindak-lanjut-dokumen-salah=penawaran-ulang, tindak-lanjut-penolakan-pa=penawaran-ulang]
+    judul: Peserta harus menyampaikan penawaran ulang
+    langkah: [penawaran-ulang, batalkan]
+  - {bila: [keputusan-pa=tender-ulang], judul: PA/KPA menolak hasil pemilihan, langkah: [tender-ulang, batalkan]}
+  - bila: [hasil-sanggah=diterima, sanggah-banding=diterima, sanggah-banding=dianggap-diterima]
+    judul: Sanggah diterima, pemilihan harus diulang
+    langkah: [evaluasi-ulang, penawaran-ulang, tender-ulang, batalkan]
+  - bila: [kuorum-penawaran-perpanjangan=gagal, tindak-lanjut-gagal=tender-ulang, tindak-lanjut-gagal=dipilih-pokja,
+           tindak-lanjut-gagal=menurut-kualifikasi, jawaban-pa=ditolak, negosiasi-biaya=tidak-tercapai]
+    judul: Tender/seleksi gagal
+    langkah: [tender-ulang, batalkan]
+  - bila: [sanggah-kualifikasi=diterima]
+    judul: Sanggah kualifikasi diterima
+    langkah: [evaluasi-kualifikasi-ulang, prakualifikasi-ulang, batalkan]
+  - {bila: [tindak-lanjut-prakualifikasi=evaluasi-ulang], judul: Prakualifikasi gagal, langkah: [evaluasi-kualifikasi-ulang, batalkan]}
+  - {bila: [tindak-lanjut-prakualifikasi=penyampaian-ulang], judul: Prakualifikasi gagal, langkah: [kualifikasi-ulang, batalkan]}
+  - {bila: [prakualifikasi/10], judul: Prakualifikasi gagal, langkah: [prakualifikasi-ulang, batalkan]}
+  - bila: [cepat-penawaran=gagal, cepat-perpanjangan=gagal, cepat-verifikasi=gagal, cepat-verifikasi=gagal-oleh-pa-kpa]
+    judul: Tender cepat gagal
+    langkah: [pemilihan-ulang, batalkan]
+  - {bila: [penunjukan-calon-lain=tidak-ada], judul: Penunjukan langsung gagal, langkah: [pemilihan-ulang, batalkan]}
+  - {bila: [kontrak-perselisihan=diulang], judul: Hasil pemilihan ditolak, langkah: [evaluasi-ulang, pemilihan-ulang, batalkan]}
+  - bila: [e-purchasing=wajib, pembelian-katalog=wajib, spk-katalog=wajib, penunjukan-katalog=wajib, cepat-katalog=wajib]
+    judul: Paket ini wajib dibeli melalui e-purchasing
+    langkah: [ganti-metode, batalkan]
+  - {bila: [pengadaan-langsung=pengadaan-langsung], judul: Paket ini termasuk pengadaan langsung, langkah: [ganti-metode, batalkan]}
+  - bila: [kesesuaian-metode=tidak-sesuai, katalog-ketersediaan=dikecualikan, katalog-ketersediaan=tidak-tersedia,
+           penunjukan-kriteria=tidak-terpenuhi, penunjukan-persetujuan=tidak-disetujui, penunjukan-berulang=tidak-boleh,
+           cepat-syarat=tidak-terpenuhi, swakelola-kesepakatan=tanpa-kesepakatan]
+    judul: Syarat metode ini tidak terpenuhi
+    langkah: [ganti-metode, batalkan]
+  - bila: [kesesuaian-metode=tidak-dicakup, cakupan-prosedur=tidak-dicakup]
+    judul: Metode ini dikerjakan di luar aplikasi
+    langkah: [ganti-metode, arsipkan]
+  - {bila: [registrasi-penyedia/9], judul: Pendaftaran ditolak, langkah: [arsipkan]}
+  # Untuk SOP dan cabang tambahan kantor.
+  - {bila: [gagal], judul: Proses gagal, langkah: [ulangi, batalkan]}
+  - {bila: [kembali], judul: Proses harus diulang, langkah: [ulangi, batalkan]}
+  - {bila: [dibatalkan], judul: Proses dihentikan, langkah: [batalkan]}
+  - {bila: [ditolak], judul: Permohonan ditolak, langkah: [ulangi, arsipkan]}
+
+# Naskah yang ditambahkan begitu suatu jawaban memunculkan tandanya.
+naskah:
+  - {id: jawaban-sanggah, bila: [hasil-sanggah=diterima], isi: {benar: true}}
+  - {id: jawaban-sanggah, bila: [hasil-sanggah=ditolak], isi: {benar: false}}
+  - {id: jawaban-sanggah-banding, bila: [sanggah-banding=diterima, sanggah-banding=ditolak]}
+  - id: ba-tender-gagal
+    bila: [kuorum-penawaran-perpanjangan=gagal, tender-seleksi/10b, jawaban-pa=ditolak, negosiasi-biaya=tidak-tercapai,
+           keputusan-pa=tender-ulang, hasil-sanggah=diterima, sanggah-banding=diterima, sanggah-banding=dianggap-diterima,
+           cepat-penawaran=gagal, cepat-perpanjangan=gagal, cepat-verifikasi=gagal, cepat-verifikasi=gagal-oleh-pa-kpa]
+
+# Berlaku pada setiap putaran baru: yang tetap, dan naskah yang isiannya dibawa selain nomor dan tanggal.
+tetap: [isian.sk-pejabat-pengadaan, isian.pakta-integritas, isian.penyelenggara, isian.kontrak.lingkup, isian.kontrak.masa_hari,
+        isian.kontrak.jenis, isian.kontrak.denda]
+disalin: [jadwal-pemilihan, pengumuman-prakualifikasi, pengumuman-tender, undangan-tender-cepat]
+
+# Arti kuncinya: `Step` dalam pbj_rules/desk/endings.py.
+langkah:
+  arsipkan: {jenis: diarsipkan, judul: Arsipkan, keterangan: Keluar dari daftar kerja dan tetap dapat dibaca.}
+  batalkan: {jenis: dibatalkan, judul: Batalkan paket, keterangan: Pengadaan tidak diteruskan. Naskah dan riwayatnya tetap tersimpan.}
+  ganti-metode: {jenis: metode, judul: Ganti metode, keterangan: Data paket dan isian naskahnya tetap dipakai.}
+  ulangi: {judul: Ulangi dari awal, keterangan: Data paket tetap; semua pertanyaan diajukan lagi.}
+  tender-ulang:
+    judul: Tender/seleksi ulang
+    keterangan: Rencana, HPS, dan Pokja tetap. Jadwal, pengumuman, dan pesertanya baru.
+    dari: [persiapan-pemilihan/7]
+    hapus: [penyedia, jawaban_daftar_hitam, paket.kode_tender]
+    hari: {jadwal-pemilihan.tanggal: 1, jadwal.pengumuman: 2}
+    jawab: {tender_ulang: true}
+  prakualifikasi-ulang:
+    judul: Prakualifikasi ulang
+    keterangan: Rencana, HPS, dan Pokja tetap. Jadwal, pengumuman, dan pesertanya baru.
+    dari: [persiapan-pemilihan/7]
+    hapus: [penyedia, jawaban_daftar_hitam, paket.kode_tender]
+    hari: {jadwal-pemilihan.tanggal: 1, jadwal.pengumuman: 2}
+    jawab: {prakualifikasi_ulang: true}
+  pemilihan-ulang:
+    judul: Pemilihan ulang
+    keterangan: Rencana dan HPS tetap. Undangan dan pesertanya baru; metodenya dapat diganti sesudah ini.
+    dari: [tender-cepat/9, pengadaan-langsung/9, penunjukan-langsung/13]
+    hapus: [penyedia, jawaban_daftar_hitam, paket.kode_tender]
+    hari: {undangan-tender-cepat.tanggal: 1, undangan-langsung.tanggal: 1}
+  penunjukan-langsung:
+    judul: Penunjukan langsung
+    keterangan: Rencana dan HPS tetap. Metodenya berganti, dan calon penyedianya diisi lagi.
+    dari: [persiapan-pemilihan/2]
+    tetap: [fakta.penunjukan_langsung_disetujui]
+    hapus: [penyedia, jawaban_daftar_hitam, paket.kode_tender, paket.metode_pemilihan]
+    isi: {sop: proses-utama, paket.metode: penunjukan-langsung}
+    hari: {permohonan-pemilihan.tanggal: 1}
+  penawaran-ulang:
+    judul: Penawaran ulang
+    keterangan: Pengumuman dan peserta tetap. Penawarannya baru.
+    dari: [tender-seleksi/7]
+    tetap: [fakta.tanggal_pengumuman, isian.jadwal.pengumuman, isian.jadwal.penjelasan]
+    hapus: [penyedia.penawaran]
+    hari: {jadwal.pemasukan_penawaran: 3}
+  evaluasi-ulang:
+    judul: Evaluasi ulang
+    keterangan: Peserta dan harga penawarannya tetap. Hasil evaluasinya diisi lagi.
+    dari: [tender-seleksi/10, tender-cepat/13, pengadaan-langsung/13, penunjukan-langsung/19]
+    tetap: [fakta.tanggal_pengumuman, isian.ba-pembukaan-penawaran, isian.jadwal.pengumuman, isian.jadwal.penjelasan,
+            isian.jadwal.pemasukan_penawaran, isian.jadwal.pembukaan]
+    hapus: [penyedia.penawaran.harga_terkoreksi, penyedia.penawaran.harga_negosiasi, penyedia.penawaran.nilai_teknis,
+            penyedia.penawaran.nilai_harga, penyedia.penawaran.nilai_akhir, penyedia.penawaran.peringkat,
+            penyedia.penawaran.gugur, penyedia.penawaran.tahap_gugur]
+    hari: {ba-evaluasi.tanggal: 1}
+  kualifikasi-ulang:
+    judul: Penyampaian ulang dokumen kualifikasi
+    keterangan: Pengumuman dan peserta tetap. Dokumen kualifikasinya baru.
+    dari: [prakualifikasi/5]
+    tetap: [fakta.tanggal_pengumuman, isian.jadwal.pengumuman]
+    hapus: [penyedia.kualifikasi, penyedia.pembuktian]
+    hari: {ba-evaluasi-kualifikasi.tanggal: 4}
+  evaluasi-kualifikasi-ulang:
+    judul: Evaluasi kualifikasi ulang
+    keterangan: Peserta tetap. Hasil kualifikasinya diisi lagi.
+    dari: [prakualifikasi/8, prakualifikasi/9b]
+    tetap: [fakta.tanggal_pengumuman, isian.jadwal.pengumuman]
+    hapus: [penyedia.kualifikasi, penyedia.pembuktian]
+    hari: {ba-evaluasi-kualifikasi.tanggal: 1}
