@@ -57,6 +57,14 @@ class Rounds:
         with self.desk.package(number).home.store.reading() as kept:
             return RoundBook(kept.connection, number).list()
 
+    def load_package(self, number: int, ended: int) -> Package:
+        """Return the case and result with which one of `list` ended. Its papers are in `Desk.list_issued`."""
+        current = self.desk.package(number).stored
+        with self.desk.open_access() as access:
+            file, rules = RoundBook(access.kept.connection, number).load_file(ended)
+            earlier = Package(evolve(current, file=file, rules=rules), access.office)
+            return access.find_redaction(current).redact_package(earlier)
+
     def preview(self, number: int, step: str) -> RoundPreview:
         """Return what `start` would do to the papers, and store nothing."""
         package = self.desk.package(number)
@@ -146,10 +154,7 @@ def filter_readable(desk: Desk, package: Package, papers: Iterable[IssuedPaper])
     for paper in papers:
         number = paper.letter.ended_round if package.withheld else 0
         if number not in views:
-            with desk.open_access() as access:
-                file, rules = RoundBook(access.kept.connection, package.id).load_file(number)
-                earlier = Package(evolve(package.stored, file=file, rules=rules), package.home)
-                views[number] = access.find_redaction(package.stored).redact_package(earlier)
+            views[number] = desk.rounds.load_package(package.id, number)
         compare = number > 0 and paper.letter.paper not in load_policy(package.home).naskah_terbuka
         name = "{}.{}".format(*paper.letter.place)
         is_dropped = compare and (
