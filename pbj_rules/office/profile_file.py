@@ -69,7 +69,9 @@ def _to_plain(node: Any) -> Any:
         return [_to_plain(value) for value in node]
     if isinstance(node, int) and ((width := getattr(node, "_width", 0) or 0) or node > _LARGEST_NUMBER):
         return str(node).zfill(width)
-    return node if node is None or isinstance(node, int | float) else str(node)
+    if node is None or isinstance(node, bool):
+        return node
+    return int(node) if isinstance(node, int) else float(node) if isinstance(node, float) else str(node)
 
 
 def _update(node: Any, wanted: Any) -> Any:
