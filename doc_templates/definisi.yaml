@@ -25,6 +25,10 @@ pejabat:
 naskah:
   bertanggal_kasus: [surat-info-akun] # tanggalnya hari kasus, bila tidak diketik
   sesudah_penawaran: [kontrak] # naskah sejak tanggalnya tidak disalin ke paket baru, bila penawaran tidak bertanggal
+  dalam_alur: # naskah pelengkap: dokumen yang, begitu tercapai, menambahkan konsepnya pada paket tersimpan
+    kontrak: kontrak
+    ba-pembayaran: bast
+  sekali: [bast-akhir, penyerahan-ke-pa, penilaian-kinerja-penyedia] # naskah pelengkap yang tidak ditawarkan lagi
 
 diketahui: # yang tidak ditanyakan dua kali di halaman
   jumlah: {paket.hps: hps.jumlah_seluruhnya} # mengikuti jumlah naskah itu, sampai diketik sendiri

@@ -18,6 +18,7 @@ from pbj_rules.desk.accounts import Accounts, parse_group
 from pbj_rules.desk.closing import Closing
 from pbj_rules.desk.copies import copy_of, draft_of, paper_named
 from pbj_rules.desk.decided import Consequences, consequences
+from pbj_rules.desk.drafts import Drafts
 from pbj_rules.desk.impact import Impact, preview_impact
 from pbj_rules.desk.issued import IssuedCopy, load_copies
 from pbj_rules.desk.known_values import carry_values
@@ -31,6 +32,7 @@ from pbj_rules.desk.questioning import asked_again
 from pbj_rules.desk.redaction import hide_reasons
 from pbj_rules.desk.rescheduling import Stages
 from pbj_rules.desk.rounds import ROUND_ACTS, Rounds, apply_follow_ups, filter_readable
+from pbj_rules.desk.route import add_route_papers
 from pbj_rules.desk.summaries import save_summary
 from pbj_rules.documents.issuing import describe_missing_original
 from pbj_rules.documents.pdf import to_pdf
@@ -163,6 +165,11 @@ class Desk:
         return Stages(self)
 
     @property
+    def drafts(self) -> Drafts:
+        """Adding supplementary papers and removing their drafts."""
+        return Drafts(self)
+
+    @property
     def laws(self) -> Laws:
         """The law that a package follows, and changing it."""
         return Laws(self)
@@ -262,11 +269,12 @@ class Desk:
         rules, case = office.pins.validate_current(), office.engine.read(file)
         with self.open_access(who, "mengisi", write=True) as access:
             kept = access.kept
-            package = Package(kept.cases.begin(case, access.who, self.now(), kept.snapshots.save(rules)), office)
+            routed = add_route_papers(office, case)
+            package = Package(kept.cases.begin(routed, access.who, self.now(), kept.snapshots.save(rules)), office)
             package.prepared.validate()
             if not office.is_example:
                 kept.numbers.use_profile(office.profile)  # so that a rename before the first issue is noticed
-            given = file if isinstance(file, Mapping) else package.stored.file
+            given = file if isinstance(file, Mapping) else case.to_dict()
             kept.cases.annotate(package.stored, **access.authorize_creation(package, given))
             return access.view(save_summary(kept, package))
 
@@ -504,6 +512,7 @@ class Desk:
     def _save(self, access: Access, before: Package, case: Case, undoes: int | None = None) -> Package:
         kept, stored = access.kept, before.stored
         entered, case = case, case if undoes else apply_follow_ups(access, before, case)
+        case = case if undoes else add_route_papers(before.office, case, before)
         after = Package(kept.cases.change(stored, case, access.who, self.now(), undoes=undoes), access.office, case)
         try:
             after.prepared.validate()

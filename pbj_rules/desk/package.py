@@ -32,7 +32,7 @@ from pbj_rules.regulation.tables import Row
 from pbj_rules.result import Result
 from pbj_rules.store import StoredCase
 
-__all__ = ["Package", "PaperState"]
+__all__ = ["Package", "PaperState", "evaluate_case"]
 
 _KEPT: Final = 200  # results
 
@@ -117,8 +117,7 @@ class Package:
     @cached_property
     def evaluated(self) -> Result:
         """Its result without the checks."""
-        engine = self.office.engine
-        return _result_of(engine, trim_case(self.typed, engine.ruling(self.typed).regulation))
+        return evaluate_case(self.office.engine, self.typed)
 
     @cached_property
     def faults(self) -> tuple[Problem, ...]:
@@ -287,6 +286,11 @@ class Package:
             **({"dirahasiakan": list(self.withheld)} if self.withheld else {}),
             "aturan": {"sidik": self.stored.rules, "ada_yang_baru": self.has_newer_rules},
         }
+
+
+def evaluate_case(engine: Engine, case: Case) -> Result:
+    """Return a case's result without the checks, from the cache if only its papers changed."""
+    return _result_of(engine, trim_case(case, engine.ruling(case).regulation))
 
 
 @lru_cache(_KEPT)

@@ -7,9 +7,8 @@ from collections.abc import Mapping
 from attrs import frozen
 
 from pbj_rules.desk.package import Package, PaperState
-from pbj_rules.fields.declared import PaperFields
 
-__all__ = ["Before", "Stage", "addable", "before", "from_elsewhere", "papers_by_sop", "stages"]
+__all__ = ["Before", "Stage", "before", "from_elsewhere", "papers_by_sop", "stages"]
 
 
 @frozen
@@ -63,9 +62,3 @@ def from_elsewhere(package: Package) -> tuple[str, ...]:
     """The papers that the rows name and others make."""
     entries = [one for one in package.result.dokumen if not one.templat and one.salinan_dari is None]
     return tuple(dict.fromkeys(package.names.paper(one.id) for one in entries))
-
-
-def addable(package: Package) -> tuple[PaperFields, ...]:
-    """The papers that no row makes and the package has not asked for yet."""
-    papers = package.office.templates.fields.papers.values()
-    return tuple(one for one in papers if one.extra is not None and package.case.isian.get(one.id) is None)

@@ -12,7 +12,7 @@ from markupsafe import Markup
 from pbj_rules.desk.copies import paper_named
 from pbj_rules.desk.issued import IssuedCopy, load_copies
 from pbj_rules.desk.package import Package
-from pbj_rules.desk.places import entry_of
+from pbj_rules.desk.places import entries_in, entry_of
 from pbj_rules.desk.repeats import Repeat, predict_repeats
 from pbj_rules.documents import IssuedPaper, Paper
 from pbj_rules.documents.contradicting import SkippedCheck
@@ -127,6 +127,28 @@ class Sheet:
             for place, entry in declared
             if entry is not None and not entry.columns and place.startswith((f"{self.place}.", "paket."))
         )
+
+    @property
+    def is_supplementary(self) -> bool:
+        """Whether no row makes it."""
+        return self.form.draft is not None and self.form.draft.production.index is None
+
+    @property
+    def empty_tables(self) -> dict[str, str]:
+        """The titles, by place, of its tables that have no row to type in."""
+        draft, found = self.form.draft, {}
+        if draft is None:
+            return {}
+        fields = self.package.office.templates.fields
+        records = {self.place: draft.context}
+        for name in fields.shared.keys() & draft.context.keys():
+            if fields.standing_for(name, self.shown.case.isian) == self.form.id:
+                records[f"isian.{name}"] = draft.context[name]
+        for place, values in records.items():
+            for entry in entries_in(self.package, place):
+                if entry.kind == "daftar" and type(rows := values[entry.name]) is list:
+                    found[f"{place}.{entry.name}"] = "" if rows else entry.title
+        return {place: title for place, title in found.items() if title}
 
     @property
     def elsewhere(self) -> tuple[str, ...]:

@@ -105,6 +105,8 @@ class Roles:
 class Papers:
     dated_by_case: tuple[str, ...] = key(TupleOf(_PAPER), name="bertanggal_kasus")
     after_bids: tuple[str, ...] = key(TupleOf(_PAPER), name="sesudah_penawaran")
+    on_route: Mapping[str, str] = key(MapOf(_PAPER, ID.pattern), default={}, name="dalam_alur")
+    single: tuple[str, ...] = key(TupleOf(_PAPER), default=(), name="sekali")
 
 
 @frozen(kw_only=True)

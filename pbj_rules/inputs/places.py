@@ -78,6 +78,10 @@ def _put(file: dict[str, Any], place: str, value: Any) -> Problem | None:
     holder: Any = {"": file}
     key: str | int = ""
     for step in steps:
+        rows = holder.get(key) if isinstance(holder, dict) else None
+        if isinstance(step, str) and isinstance(rows, list) and len(rows) > 1:
+            message, expected = f"`{key}` ada {len(rows)}", f"yang dimaksud, mis. `{key}[1].{step}`"
+            return Problem(message, path=place, expected=expected, kode="kunci-tidak-dikenal")
         holder, key = _entered(holder, key, step), step
         if holder is None:
             expected = "butir yang ada, atau yang berikutnya"

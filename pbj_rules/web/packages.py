@@ -14,6 +14,7 @@ from fastapi.responses import RedirectResponse
 
 from pbj_rules.desk import Desk, Package, decided, places, progress
 from pbj_rules.desk.beginning import example, new_package
+from pbj_rules.desk.drafts import list_addable
 from pbj_rules.desk.legal import signatures
 from pbj_rules.desk.methods import describe_method
 from pbj_rules.desk.places import remedy
@@ -22,7 +23,6 @@ from pbj_rules.desk.redaction import HIDDEN
 from pbj_rules.desk.screening import screen_package
 from pbj_rules.errors import InputError, reraise_outage
 from pbj_rules.explanation.short_names import ShortNames
-from pbj_rules.inputs.places import value_at
 from pbj_rules.language.tree import Kind
 from pbj_rules.values.parse import parse_value
 from pbj_rules.web.access import Asking, Requested, desk_of
@@ -128,14 +128,6 @@ def give_reason(request: Request, who: Asking, number: int, pemeriksaan: Text, a
     return _to(desk_of(request).fill(number, who.name, {f"alasan.{pemeriksaan}": alasan.strip() or None}))
 
 
-@ROUTES.post("/paket/{number}/pelengkap")
-def add_paper(request: Request, who: Asking, number: int, naskah: Text) -> Response:
-    """Adds a paper that no row makes, and opens it."""
-    place = f"isian.{naskah}"  # where somebody else may have begun already
-    changed = desk_of(request).fill_by(number, who.name, lambda now: {place: value_at(now.stored.file, place) or {}})
-    return _to(changed, f"/naskah/{naskah}" if naskah in changed.produced else "")
-
-
 @ROUTES.get("/paket/{number}/ke")
 def lead(package: Requested, p: str) -> Response:
     """Leads to wherever the value of a place is filled in."""
@@ -210,7 +202,7 @@ def _package(request: Request, package: Package, message: str = "", status: int 
     told["hukum_lain"] = [law for law in package.result.perbedaan or () if law not in known]
     far: dict[str, Any] = {"tahap": progress.stages(package), "kelompok": progress.papers_by_sop(package)}
     far["dahulu"] = progress.before(package)
-    more: dict[str, Any] = {"luar": progress.from_elsewhere(package), "pelengkap": progress.addable(package)}
+    more: dict[str, Any] = {"luar": progress.from_elsewhere(package), "pelengkap": list_addable(package)}
     more |= {"perbaikan": partial(remedy, package), "naskah_dengan": partial(places.paper_with, package)}
     more["sebut"] = partial(places.called, package)
     last = desk_of(request).history(package.stored.id)[0]

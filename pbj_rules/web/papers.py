@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from functools import partial
 from typing import Annotated, Any, Final, Literal
 
@@ -10,6 +11,7 @@ from attrs import evolve
 from fastapi import APIRouter, Depends, Form, HTTPException, Request, Response
 from fastapi.responses import JSONResponse, RedirectResponse
 
+from pbj_rules.desk.drafts import explain_kept, find_addable, find_name
 from pbj_rules.desk.filling import Filling, OvertakenError
 from pbj_rules.desk.places import called, remedy
 from pbj_rules.desk.progress import papers_by_sop
@@ -43,7 +45,10 @@ _SOURCES: Final = {
 
 
 def _sheet(request: Request, _: Asking, number: int, paper: str) -> Sheet:
-    return Sheet(desk_of(request).package(number), paper)
+    package = desk_of(request).package(number)
+    with suppress(InputError):  # the issued papers of a broken package stay in reach
+        paper = find_name(package, paper) or paper
+    return Sheet(package, paper)
 
 
 async def _filling(request: Request, who: Asking, number: int, paper: str) -> Filling:
@@ -169,6 +174,8 @@ def _told(
         "perbaikan": partial(remedy, sheet.package),
         "tanggal_jauh": find_far_date(sheet, desk_of(request).now().date()),
         "sekolom": group_open_ticks(sheet),
+        "berikutnya": find_addable(sheet.shown, form.id),
+        "dapat_dihapus": sheet.is_supplementary and not explain_kept(sheet.package, sheet.name),
         "kabar": news,
         "baru": changed,
     }

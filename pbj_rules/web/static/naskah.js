@@ -205,6 +205,15 @@ async function ubahBaris(b, apa) {
   else if (apa === "tambah") buka(dapatDiisi().find((e) => kosong(e) && e.dataset.p.startsWith(baris.replace(/\d+\]$/, (n) => `${parseInt(n) + 1}].`))));
 }
 
+// A table that the sheet does not print is filled in on the list of all fields.
+async function mulaiTabel(tempat) {
+  const hasil = await kirim("baris", { baris: `${tempat}[1]`, buat: "tambah" });
+  const sel = dapatDiisi().find((e) => e.dataset.p.startsWith(`${tempat}[`));
+  if (hasil.salah) kabar.textContent = hasil.salah;
+  else if (sel) buka(sel);
+  else location.assign(`${alamat}/semua#${tempat}`);
+}
+
 // A row that cannot be empty begins with what its columns say.
 function barisBaru(b) {
   const awalan = `${b.dataset.baris}.`;
@@ -271,6 +280,7 @@ async function jelaskan(nomor) {
 document.addEventListener("click", (k) => {
   if (k.target.closest(".sunting")) return;
   if (k.target.closest("[data-urung]")) return urungkan();
+  if (k.target.dataset.mulai) return mulaiTabel(k.target.dataset.mulai);
   const ke = k.target.closest("[data-ke]"), satu = k.target.closest("[data-p]");
   const e = k.target.closest("[data-berikut]") ? dapatDiisi().find(kosong) : ke ? dapatDiisi().find((x) => x.dataset.p === ke.dataset.ke) : satu;
   const aturan = e ? null : k.target.closest("#lembar .aturan");
