@@ -8,7 +8,7 @@ from typing import Any
 from rich.text import Text
 
 from pbj_rules.cli.argument_parser import Parser
-from pbj_rules.cli.naming import add_day_option, chosen_regulation
+from pbj_rules.cli.naming import add_day_option, chosen_regulation, find_national
 from pbj_rules.cli.screen import plain_table, print_json, screen
 from pbj_rules.explanation.cases import basis_in_short
 from pbj_rules.explanation.facts import possible_answers
@@ -33,6 +33,8 @@ def run(options: argparse.Namespace, office: Office) -> int:
         print_json(_as_json(regulation))
     else:
         _show(regulation)
+        if find_national(regulation, options, office).fakta.keys() - regulation.fakta.keys():
+            screen().print(Text("\nFakta dan ambang metode lain: pbj facts --regulasi berlaku", style="dim"))
     return 0
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import argparse
+import sys
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
@@ -14,15 +15,16 @@ from pbj_rules.analysis.enumerating import Enumeration
 from pbj_rules.audit.proofs.prover import Gap, Literal, Overlap, Proof, Prover, Trap
 from pbj_rules.case.writer import write_cases
 from pbj_rules.cli.argument_parser import Parser
-from pbj_rules.cli.naming import add_rules_options, chosen_rules
+from pbj_rules.cli.naming import add_rules_options, chosen_rules, law_over
 from pbj_rules.cli.screen import print_json, screen
 from pbj_rules.engine import Engine
-from pbj_rules.errors import EvaluationError
+from pbj_rules.errors import EvaluationError, RuleError
 from pbj_rules.evaluation.plain import PlainEvaluator
 from pbj_rules.language.saying import say_value
 from pbj_rules.office.model import Office
 from pbj_rules.regulation.decisions import Decision
 from pbj_rules.regulation.loading import survey_regulation
+from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.tables import Row
 
 __all__ = ["arguments", "run"]
@@ -32,7 +34,8 @@ def arguments(command: Parser) -> None:
     command.description = (
         "Membuktikan dengan mencoba setiap nilai yang dapat membuat perbedaan: untuk setiap keputusan\n"
         "tepat satu cabang berlaku, setiap baris terjangkau, setiap jalan berakhir. Setiap temuan disertai\n"
-        "kasusnya. Celah menurut bunyi teks apa adanya dilaporkan terpisah."
+        "kasusnya. Celah menurut bunyi teks apa adanya dilaporkan terpisah.\n"
+        "Tanpa --rules dan --regulasi, prosedur nasional yang berlaku pada --tanggal ikut dibuktikan."
     )
     command.epilog = "Status keluar: 0 tuntas, 1 ada temuan, 2 folder aturan tidak dapat dibaca."
     add_rules_options(command)
@@ -44,15 +47,33 @@ def run(options: argparse.Namespace, office: Office) -> int:
     """Proves the rules of a folder. Returns 1 where something was found."""
     regulation, problems = survey_regulation(*chosen_rules(options, office))
     proof = Prover(regulation, Enumeration(regulation)).prove(problems)
+    laws = dict.fromkeys(regulation.sop, regulation)
+    if not problems and (national := _load_national(regulation, options, office)) is not None:
+        proof = proof.join(Prover(national, Enumeration(national)).prove((), skip=regulation.sop))
+        laws = dict.fromkeys(national.sop, national) | laws
     if options.out is not None:
         write_cases(_cases(proof), Path(options.out))
     if options.json:
         print_json(_as_json(proof))
     else:
-        _Report(proof, Engine(regulation, PlainEvaluator()), screen()).show()
+        if added := [name for name in laws if name not in regulation.sop]:
+            screen().print(Text(f"Termasuk prosedur nasional menurut {laws[added[0]].id}: {', '.join(added)}."))
+        _Report(proof, laws, screen()).show()
         if options.out is not None:
             print(f"{len(_cases(proof))} kasus ditulis ke {options.out}")
     return 0 if proof.tuntas else 1
+
+
+def _load_national(regulation: Regulation, options: argparse.Namespace, office: Office) -> Regulation | None:
+    """Return the law that the office's cases are referred to, unless the command names the rules to prove."""
+    if options.rules is not None or options.regulasi is not None:
+        return None
+    try:
+        return next((office.engine.regulations[name] for name in law_over(regulation, options, office)), None)
+    except RuleError:  # an office's overlay need not fit every layer
+        why = "aturannya tidak dapat dimuat; sebabnya ditunjukkan `pbj prove --regulasi berlaku`"
+        print(f"Catatan: prosedur nasional belum dibuktikan, karena {why}.", file=sys.stderr)
+        return None
 
 
 def _as_json(proof: Proof) -> dict[str, Any]:
@@ -104,8 +125,8 @@ def _cases(proof: Proof) -> list[tuple[str, Mapping[str, Any]]]:
 class _Report:
     """What a person sees."""
 
-    def __init__(self, proof: Proof, engine: Engine, console: Console) -> None:
-        self.proof, self.engine, self.console = proof, engine, console
+    def __init__(self, proof: Proof, laws: Mapping[str, Regulation], console: Console) -> None:
+        self.proof, self.laws, self.console = proof, laws, console
 
     def show(self) -> None:
         proof = self.proof
@@ -140,7 +161,7 @@ class _Report:
         if self.proof.muatan:
             return  # rules that loading refuses are not run
         try:
-            self.engine.evaluate(case)
+            Engine(self.laws[case["sop"]], PlainEvaluator()).evaluate(case)
         except EvaluationError as error:
             self.console.print(Text(f"  bila dijalankan: {error}"))
 

@@ -324,3 +324,12 @@ def test_rules_that_cannot_be_chosen_are_refused(
 ) -> None:
     assert main(["prove", *options]) == 2
     assert said in capsys.readouterr().err
+
+
+def test_plain_prove_covers_the_national_procedures(capsys) -> None:
+    assert main(["prove", "--tanggal", "2025-06-02"]) == 0
+    shown = " ".join(capsys.readouterr().out.split())
+    laws = Engine.default().regulations
+    sops = {**laws["perpres-46-2025"].sop, **laws[SHIPPED.name].sop}
+    assert "menurut perpres-46-2025: penentuan-metode" in shown
+    assert f"keputusan, {sum(len(sop.baris) for sop in sops.values())} baris." in shown

@@ -3,11 +3,12 @@ path can end. What is not so comes with a case that shows it."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping
 from itertools import combinations
+from operator import add
 from typing import Any
 
-from attrs import frozen
+from attrs import astuple, frozen
 
 from pbj_rules.analysis.domains import equals, names_of
 from pbj_rules.analysis.enumerating import Enumeration
@@ -92,6 +93,10 @@ class Proof:
         """Whether the reading that the rules take leaves nothing open; what the bare wording leaves open is apart."""
         return not (self.celah or self.tumpang_tindih or self.tak_terjangkau or self.buntu or self.muatan)
 
+    def join(self, other: Proof) -> Proof:
+        """Return the counts and findings of both."""
+        return Proof(*map(add, astuple(self, recurse=False), astuple(other, recurse=False)))
+
 
 class Prover:
     """Asks every question of a regulation, of one decision at a time or of all."""
@@ -100,24 +105,25 @@ class Prover:
         self.regulation, self.enumeration = regulation, enumeration
         self.witnesses = Witnesses(regulation, enumeration)
 
-    def prove(self, problems: Iterable[Problem]) -> Proof:
-        """The whole proof for a regulation that was surveyed with ``problems``."""
+    def prove(self, problems: Iterable[Problem], skip: Container[str] = ()) -> Proof:
+        """The proof for a regulation that was surveyed with ``problems``, of all its SOPs but those in ``skip``."""
+        rows = [row for row in self.regulation.rows() if row.sop not in skip]
         decisions = [
             (row, number, decision)
-            for row in self.regulation.rows()
+            for row in rows
             for number, decision in enumerate(row.keputusan)
             if all(branch.jika is not None for branch in decision.cabang)  # else a problem of loading says so
         ]
         return Proof(
             keputusan=len(decisions),
-            baris=len(list(self.regulation.rows())),
+            baris=len(rows),
             celah=tuple(one for place in decisions for one in self.gaps(*place)),
             tumpang_tindih=tuple(one for place in decisions for one in self.overlaps(*place)),
             tak_terjangkau=(
-                *self.unreached_rows(),
+                *self.unreached_rows(skip),
                 *(one for place in decisions for one in self.dead_branches(*place)),
             ),
-            buntu=tuple(one for sop in self.regulation.sop.values() for one in self.traps(sop)),
+            buntu=tuple(one for sop in self.regulation.sop.values() if sop.id not in skip for one in self.traps(sop)),
             harfiah=tuple(one for place in decisions for one in self.literal(*place)),
             muatan=(*problems, *(one for place in decisions for one in self.same_wording(*place))),
         )
@@ -185,9 +191,9 @@ class Prover:
         again = Not(And(tuple(equals(name, first[name]) for name in names)))
         return self.enumeration.solve((*question, *settings, again)) is None
 
-    def unreached_rows(self) -> Iterator[Unreachable]:
+    def unreached_rows(self, skip: Container[str] = ()) -> Iterator[Unreachable]:
         """The rows that no case comes to."""
-        for row in self.regulation.rows():
+        for row in (one for one in self.regulation.rows() if one.sop not in skip):
             if self.witnesses.values(row, 0, ()) is None:
                 yield Unreachable(row, None)
 
