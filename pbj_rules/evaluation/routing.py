@@ -12,7 +12,7 @@ from pbj_rules.language.tree import symbols_of
 from pbj_rules.regulation.in_force import Ruling, law_in_force
 from pbj_rules.regulation.library import in_force
 from pbj_rules.regulation.model import Regulation
-from pbj_rules.regulation.referrals import Referral
+from pbj_rules.regulation.referrals import Procedure, Referral
 
 __all__ = ["route_case"]
 
@@ -24,7 +24,7 @@ def route_case(case: Case, ruling: Ruling, regulations: Mapping[str, Regulation]
     """
     own = ruling.regulation
     referral, start = _find_referral(case, own), own.sop.get(case.sop)
-    if referral is None and start is not None and start.prosedur is None:
+    if referral is None and start is not None and _find_procedure(case, own) is None:
         return ruling
     is_beneath = own.id in in_force(regulations, case.tanggal)[-1:]
     if is_beneath:
@@ -36,7 +36,7 @@ def route_case(case: Case, ruling: Ruling, regulations: Mapping[str, Regulation]
         message = f"{why}, dan hukum nasional yang mengaturnya pada {case.tanggal.isoformat()} tidak dimuat"
         raise InputError.of(message, path="sop", remedy="periksa `tanggal` dan `regulasi`", kode="sop-tidak-dikenal")
     if referral is None and sop != case.sop:
-        why = f"SOP `{case.sop}` bukan untuk paket ini"
+        why = f"SOP `{case.sop}` {'bukan untuk paket ini' if law.sop[case.sop].prosedur else 'tidak berdiri sendiri'}"
     elif referral is None and not is_beneath:
         return ruling
     dated = f" yang berlaku pada {case.tanggal.isoformat()}" if is_beneath else ""
@@ -47,7 +47,7 @@ def route_case(case: Case, ruling: Ruling, regulations: Mapping[str, Regulation]
 def _choose_sop(case: Case, law: Regulation, referral: Referral | None) -> str:
     stage = case.sop
     if referral is None:
-        procedure = law.sop[case.sop].prosedur if case.sop in law.sop else None
+        procedure = _find_procedure(case, law)
         if procedure is None:
             return case.sop
         # A case that names a procedure is routed like any other, so that it cannot walk the wrong one.
@@ -68,6 +68,16 @@ def _choose_sop(case: Case, law: Regulation, referral: Referral | None) -> str:
     if len(matching) > 1:
         raise EvaluationError(f"SOP {' dan '.join(matching)} sama-sama berlaku: pisahkan `jika` dalam `prosedur`-nya")
     return matching[0] if matching else referral.cadangan
+
+
+def _find_procedure(case: Case, law: Regulation) -> Procedure | None:
+    """Return the procedure that a case starts at; a part stands for its whole once the case can be referred."""
+    for sop in law.sop.values():
+        if (hook := sop.prosedur) is None:
+            continue
+        if sop.id == case.sop or (case.sop in hook.bagian and _get_value(case, law.rujukan[hook.rujukan])):
+            return hook
+    return None
 
 
 def _find_referral(case: Case, regulation: Regulation) -> Referral | None:

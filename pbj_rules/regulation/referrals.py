@@ -42,6 +42,7 @@ class Procedure:
 
     rujukan: str = key(Named("rujukan"), "id dalam rujukan.yaml")
     tahap: str = key(ID, "hanya kasus yang mulai di SOP ini; didahulukan dari prosedur tanpa `tahap`", "")
+    bagian: tuple[str, ...] = key(TupleOf(ID, 1), "SOP yang dipanggilnya; kasus yang mulai di sana mulai di sini", ())
     jika: Condition = key(CONDITION, "kondisi atas isian kasus, tanggal, dan parameter")
 
     def check(self, at: Place) -> None:

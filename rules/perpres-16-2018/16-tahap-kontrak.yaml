@@ -16,6 +16,7 @@ pengecualian:
           prosedur:
             rujukan: metode-nasional
             tahap: pelaksanaan-kontrak
+            bagian: [kontrak-nasional]
             jika: >-
               paket.metode salah satu dari [e-purchasing, penunjukan-langsung, tender-cepat]
               atau paket.metode = pengadaan-langsung dan (paket.jenis salah satu dari [konstruksi, konsultansi]

@@ -220,3 +220,15 @@ def test_every_lawful_method_has_exactly_one_procedure(day):
     for kind, pagu, form in product(kinds, (50 * JUTA, 50 * JUTA + 1), forms):
         options = list_methods(OFFICE.engine, day, {"jenis": kind, "pagu": pagu, "bentuk_kontrak": form})
         assert [one.metode for one in options if one.boleh and not one.dicakup] == []
+
+
+@pytest.mark.parametrize("law", [{}, {"regulasi": "berlaku"}])
+@pytest.mark.parametrize(
+    ("method", "millions"), [(DIRECT, 5), (DIRECT, 150), (DIRECT, 900), (CATALOGUE, 300), ("tender", 900)]
+)
+def test_starting_at_the_national_contract_decides_the_method_first(method, millions, law):
+    part, whole = (
+        OFFICE.engine.evaluate(plan(method, pagu=millions * JUTA, sop=sop) | law)
+        for sop in ("kontrak-nasional", "tahap-kontrak")
+    )
+    assert (part.status, part.jalur, part.keputusan) == (whole.status, whole.jalur, whole.keputusan)
