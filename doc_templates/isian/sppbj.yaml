@@ -12,12 +12,13 @@ turunan:
   jaminan_hari: {hitung: {tambah: [kontrak.masa_hari, 14]}} # sampai 14 hari sesudah pekerjaan selesai
   # 14 hari kerja (Lampiran I 6.3.2 Peraturan LKPP 3/2026). Hari libur hanya diperhitungkan jadwal, jadi usulan ini tidak mengikat.
   batas_tanda_tangan: {tanggal: {sesudah: tanggal, hari: 14, tanpa_akhir_pekan: true}}
-  # 5% nilai kontrak, atau 5% HPS bila penawarannya di bawah 80% HPS (Pasal 33 ayat (3) Perpres 16/2018).
+  aturan: {sertakan: jaminan}
   harga_ditawarkan: {pakai: {yang_ada: [pemenang.penawaran.harga_terkoreksi, pemenang.penawaran.harga]}}
   persen_hps: {hitung: {tambah: [harga_ditawarkan], kali: [100], bagi: [hps], desimal: 12}}
-  dasar_ke: {menurut: {nilai: persen_hps, sejak: {"0": 1, "80": 2}}}
+  persen_ambang: {hitung: {tambah: [persen_hps], kali: [100], bagi: [aturan_jaminan.ambang], desimal: 12}}
+  dasar_ke: {menurut: {nilai: persen_ambang, sejak: {"0": 1, "100": 2}}}
   dasar_jaminan: {baris: {isi: [{nilai: "{hps}"}, {nilai: "{pemenang.harga}"}]}}
-  besar_jaminan: {setiap: {dari: dasar_jaminan, turunan: {jaminan: {hitung: {tambah: [nilai], kali: [5], bagi: [100]}}}}}
+  besar_jaminan: {setiap: {dari: dasar_jaminan, turunan: {jaminan: {hitung: {tambah: [nilai], kali: [aturan_jaminan.persen], bagi: [100]}}}}}
   diwajibkan: {menurut: {nilai: keputusan.kewajiban_jaminan_pelaksanaan, isi: {wajib: 1}, lain: 0}}
   jaminan_ke: {hitung: {tambah: [dasar_ke], kali: [diwajibkan]}}
   jaminan_nilai: {ambil: {dari: besar_jaminan, kolom: jaminan, ke: jaminan_ke}}

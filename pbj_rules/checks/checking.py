@@ -120,7 +120,8 @@ class Checks:
         def read() -> ReadChecks:
             from pbj_rules.checks.reading import read_checks
 
-            return read_checks(self.regulation, self.templates.fields, self.templates.definitions)
+            current = self.templates.beneath.fields if self.templates.is_outdated else None
+            return read_checks(self.regulation, self.templates.fields, self.templates.definitions, current)
 
         return get_or_build(key, read)
 

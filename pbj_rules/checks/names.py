@@ -229,7 +229,12 @@ def _followed(regulation: Regulation, fields: Fields, definitions: Definitions) 
     yield "naskah", _declare_list("naskah", _NUMBERED, partial(values.numbered, papers, definitions.numbers.month))
     cited = {f"{name}_terdahulu": _value(f"{part.title} terdahulu", Kind.DAY) for name, part in _DATED.items()}
     cited |= {name: _value(f"{of} terdahulu", Kind.TEXT) for name, of in _EARLIER.items()}
-    order = regulation.naskah_berurutan
+    declared = {*papers, *fields.shared}  # an older template folder lacks some
+    order = {
+        paper: tuple(one for one in earlier if one in declared)
+        for paper, earlier in regulation.naskah_berurutan.items()
+        if paper in declared
+    }
     pairs = Subject("naskah dan yang dirujuknya", parts={**_DATED, **cited}, many=True)
     yield "berurutan", Name(pairs, partial(values.in_order, order))
     yield "menurut_nomor", Name(pairs, partial(values.by_number, definitions.numbers.order))

@@ -11,11 +11,14 @@ from typing import Any, Final, TypeVar
 import attrs
 
 from pbj_rules.checks.names import names_of
+from pbj_rules.checks.rate_tables import expand_rate_tables
 from pbj_rules.checks.trees import ReadAmount, ReadChecks, ReadFinding
 from pbj_rules.checks.values import Name
 from pbj_rules.errors import Problem, RuleError
 from pbj_rules.fields.declared import Fields
 from pbj_rules.fields.definitions import Definitions
+from pbj_rules.fields.derived import Derived
+from pbj_rules.fields.loading import read_part_values
 from pbj_rules.inputs.shapes import nearest
 from pbj_rules.language.check_parser import parse_elements, parse_expression, parse_statement
 from pbj_rules.language.lexer import ConditionError
@@ -30,9 +33,29 @@ _VALUE: Final = re.compile(r"\{([^{}]+)\}")
 Tree = TypeVar("Tree")
 
 
-def read_checks(regulation: Regulation, fields: Fields, definitions: Definitions) -> ReadChecks:
-    """The checks of a regulation over papers with these fields. Raises RuleError with everything that is wrong."""
-    reader = _Reader(names_of(regulation, fields, definitions))
+def read_checks(
+    regulation: Regulation, fields: Fields, definitions: Definitions, current: Fields | None = None
+) -> ReadChecks:
+    """The checks of a regulation over papers with these fields. Raises RuleError with everything that is wrong.
+
+    ``current``: today's fields, where ``fields`` are an earlier release's. A finding that needs today's is left out,
+    because no case of the older folder can hold what it compares.
+    """
+    checks, problems = _parse_checks(regulation, fields, definitions)
+    if problems and current is not None:
+        faulty = set(map(_identify, _parse_checks(regulation, current, definitions)[1]))
+        problems = [one for one in problems if _identify(one) in faulty]
+    if problems:
+        raise RuleError(problems)
+    return checks
+
+
+def _identify(problem: Problem) -> tuple[object, ...]:
+    return problem.file, problem.path, problem.line or problem.message
+
+
+def _parse_checks(regulation: Regulation, fields: Fields, definitions: Definitions) -> tuple[ReadChecks, list[Problem]]:
+    reader = _Reader(names_of(regulation, fields, definitions), read_part_values(fields))
     reader.order(regulation.naskah_berurutan)
     quantities = {
         name: read
@@ -40,17 +63,16 @@ def read_checks(regulation: Regulation, fields: Fields, definitions: Definitions
         if (read := reader.quantity(name, formula, optional=formula.file == definitions.base)) is not None
     }
     findings = [reader.finding(check, finding) for check in regulation.pemeriksaan.values() for finding in check.temuan]
-    if reader.problems:
-        raise RuleError(reader.problems)
     names = {name: one.found for name, one in reader.names.items()}
-    return ReadChecks(names, quantities, tuple(finding for finding in findings if finding is not None))
+    return ReadChecks(names, quantities, tuple(finding for finding in findings if finding is not None)), reader.problems
 
 
 class _Reader:
     """``subjects``: what the names stand for, those of quantities that were read included."""
 
-    def __init__(self, names: dict[str, Name]) -> None:
+    def __init__(self, names: dict[str, Name], tables: Mapping[str, Derived]) -> None:
         self.names = names
+        self.tables = tables
         self.subjects = {name: one.subject for name, one in names.items()}
         self.problems: list[Problem] = []
 
@@ -64,7 +86,9 @@ class _Reader:
     def quantity(self, name: str, formula: Formula, *, optional: bool) -> tuple[ReadAmount, ...] | None:
         """Parse a quantity and declare its name. An ``optional`` one is dropped where the papers lack its fields."""
         before = len(self.problems)
-        amounts = [self.amount(name, formula, one) for one in formula.nilai]
+        amounts = [
+            self.amount(name, formula, one) for one in expand_rate_tables(name, formula, self.tables, self.problems)
+        ]
         if optional and self.problems[before:]:
             del self.problems[before:]
             return None
@@ -73,6 +97,7 @@ class _Reader:
         return tuple(one for one in amounts if one is not None)
 
     def amount(self, name: str, formula: Formula, amount: Amount) -> ReadAmount | None:
+        before = len(self.problems)
         elements, known = self.bind(amount.setiap, name, formula)
         condition = self.read(parse_statement, amount.bila, known, name, formula) if amount.bila else None
         if isinstance(amount.nilai, str):
@@ -81,7 +106,7 @@ class _Reader:
             value = Literal(Decimal(amount.nilai) / 100, Type(Kind.SHARE))
         else:
             value = Literal(amount.nilai, Type(Kind.RUPIAH))
-        if value is None:
+        if value is None or self.problems[before:]:
             return None
         if value.type.kind is not formula.tipe:
             message = f"`{amount.nilai}` berjenis `{value.type.kind.value}`"
@@ -90,6 +115,7 @@ class _Reader:
         return ReadAmount(elements, condition, value)
 
     def finding(self, check: Check, finding: Finding) -> ReadFinding | None:
+        before = len(self.problems)
         elements, known = self.bind(finding.setiap, check.id, finding)
         values: dict[str, Expression] = {}
         rests_on: dict[str, tuple[str, ...]] = {}
@@ -110,7 +136,7 @@ class _Reader:
             if isinstance(place := self.read(parse_expression, name, known, check.id, finding), Symbol)
             and (value := self.read(parse_expression, words, known, check.id, finding)) is not None
         ]
-        if tree is None:
+        if tree is None or self.problems[before:]:
             return None
         deciding, said = _named(tree, rests_on), _named(tuple(told), rests_on)
         both = tuple(name for name in deciding if name in said)

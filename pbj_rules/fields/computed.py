@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import ChainMap
 from collections.abc import Callable, Iterable, Mapping
 from functools import partial
 from typing import Any
@@ -35,6 +36,7 @@ class Said(dict[str, Any]):
         super().__init__()
         self._entries = {entry.name: entry for entry in entries}
         self._derived = {one.name: one for one in derived}
+        self._order = {name: at for at, name in enumerate(self._derived)}
         self._filler = Filler(Blanks())
         self._given = given
         self._around = around
@@ -49,12 +51,21 @@ class Said(dict[str, Any]):
             value = None if follows is not None else self._around(name)
         self[name] = value  # what it follows from may look at what was typed
         if follows is not None:
-            self[name] = value = follows.unless(value, self)
+            self[name] = value = follows.unless(value, self._select_inputs(follows))
         return value
+
+    def _select_inputs(self, follows: Derived) -> Mapping[str, Any]:
+        """As in printing, an entry whose formula comes later in the file is read as typed."""
+        typed = {
+            name: self._filler.value(self._entries[name], self._given.get(name), name)
+            for name in follows.looks_at
+            if name in self._entries and self._order.get(name, 0) > self._order[follows.name]
+        }
+        return ChainMap(typed, self) if typed else self
 
     def computed(self, name: str) -> Any:
         """What follows from the other values, whatever somebody typed here."""
-        return self._derived[name].how.value(self)
+        return self._derived[name].how.value(self._select_inputs(self._derived[name]))
 
 
 @define

@@ -20,7 +20,7 @@ from pbj_rules.inputs import Node, shapes
 from pbj_rules.inputs.declarations import Made, key
 from pbj_rules.support.records import frozen
 
-__all__ = ["DERIVED", "Derived", "Each", "Named", "own_name", "read_through", "select_needed"]
+__all__ = ["DERIVED", "PICKS", "Derived", "Each", "Named", "own_name", "read_through", "select_needed"]
 
 
 @frozen
@@ -149,7 +149,7 @@ class Named(shapes.MapOf):
 
 _WAYS = {**WAYS, "tabel": Made(DecisionTable), "setiap": Made(Each)}
 # By what rows are picked: exactly one of these is written.
-_PICKS = {"ada": "present", "kosong": "absent", "sama": "equal", "selain": "other", "seperti": "alike"}
+PICKS = {"ada": "present", "kosong": "absent", "sama": "equal", "selain": "other", "seperti": "alike"}
 
 
 @frozen
@@ -163,7 +163,7 @@ class _Declared(shapes.Record):
             return way
         how = item[way]
         if isinstance(how, Picked):
-            picks = {said: getattr(how, name) for said, name in _PICKS.items()}
+            picks = {said: getattr(how, name) for said, name in PICKS.items()}
             if _only(picks, picks, place.key(way, node.key_lines.get(way))) is shapes.INVALID:
                 return shapes.INVALID
         name = own_name(node, place)

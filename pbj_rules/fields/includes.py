@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from pbj_rules.errors import InputError, Problem
+from pbj_rules.fields.derived import PICKS
 from pbj_rules.inputs import Node
 from pbj_rules.inputs.shapes import nearest
 
@@ -56,7 +57,11 @@ def _drop_operation(lower: Node, upper: Node) -> Node:
         return lower
     if "hapus" in upper.value or upper.value.keys() <= {"judul"}:
         return lower
-    return _with_value(lower, {key: one for key, one in lower.value.items() if key in ("judul", *upper.value)})
+    kept = {key: one for key, one in lower.value.items() if key in ("judul", *upper.value)}
+    if "saring" in kept and (tests := PICKS.keys() & _list_children(upper, "saring")):  # a filter has one test
+        rest = {key: one for key, one in _list_children(lower, "saring").items() if key not in PICKS.keys() - tests}
+        kept["saring"] = _with_value(kept["saring"], rest)
+    return _with_value(lower, kept)
 
 
 def _list_children(node: Node, key: str) -> dict[str, Node]:

@@ -15,6 +15,7 @@ from attrs import evolve
 
 from pbj_rules.errors import InputError, Problem, collect_problems
 from pbj_rules.fields.declared import Fields, PaperFields
+from pbj_rules.fields.derived import Derived
 from pbj_rules.fields.includes import drop_replaced, expand_includes
 from pbj_rules.inputs import Node, merge_nodes, read_file, shapes
 from pbj_rules.inputs.declarations import Made
@@ -22,7 +23,7 @@ from pbj_rules.inputs.formats import KEY, old_folder, read_versioned
 from pbj_rules.support.cache import get_or_build, make_key
 from pbj_rules.support.resources import FIELDS, OWN_TEMPLATES, list_files, template_paths, templates_directory
 
-__all__ = ["read_fields"]
+__all__ = ["is_outdated", "read_fields", "read_part_values"]
 
 _Declared = TypeVar("_Declared", Fields, PaperFields)
 _PARTS: Final = "isian/bagian"
@@ -52,6 +53,18 @@ def read_fields(folder: Path, own: Path | None = None) -> Fields:
     return kept(key, tuple(common), tuple(papers.items()), bare, parts)
 
 
+def is_outdated(folder: Path) -> bool:
+    """Return whether a template folder comes from an earlier release and was not upgraded."""
+    return folder != templates_directory() and KEY not in read_file(folder / FIELDS, cached=True).value
+
+
+def read_part_values(fields: Fields) -> dict[str, Derived]:
+    """Return the derived values of ``isian/bagian/`` by name, whether or not a paper includes them."""
+    parts = _read_parts(fields.part_files)
+    expanded = (expand_includes(part, parts, part.file) for part in parts.values())
+    return {one.name: one for part in expanded for one in shapes.parse_shape(Made(PaperFields), part, None).derived}
+
+
 @lru_cache(maxsize=32)
 def _kept(
     key: str,
@@ -63,7 +76,7 @@ def _kept(
     """The fields of files, as the cache has them under ``key``, else read; ``bare``: templates without any."""
     fields = get_or_build(key, lambda: _made(common, papers, bare, parts))
     folder = common[0].parent
-    if folder != templates_directory() and KEY not in read_file(common[0], cached=True).value:
+    if is_outdated(folder):
         import logging  # commands start without it
 
         # It still loads, but lacks corrections such as printing a contract as its addenda changed it.

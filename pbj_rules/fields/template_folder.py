@@ -110,6 +110,13 @@ class TemplateFolder:
         return {}
 
     @property
+    def is_outdated(self) -> bool:
+        """Whether the fields come from an earlier release and still need ``pbj upgrade``."""
+        from pbj_rules.fields.loading import is_outdated
+
+        return is_outdated(self._declaring)
+
+    @property
     def _declaring(self) -> Path:
         """The folder whose files declare the fields."""
         return next((folder for folder in _near(self.place) if (folder / FIELDS).is_file()), self.shipped)
@@ -131,7 +138,9 @@ class TemplateFolder:
         homes = (self._declaring, *(() if self.own is None else (self.own,)))
         patterns = (FIELDS, "isian/*.yaml", "isian/bagian/*.yaml")
         fields = (file for home in homes for at in patterns for file in list_files(home, at))
-        return (*fields, *self._definition_files)
+        # A folder without parts uses the shipped ones.
+        parts = () if self._declaring == templates_directory() else list_files(templates_directory(), patterns[-1])
+        return (*fields, *parts, *self._definition_files)
 
     @property
     def sheets(self) -> dict[str, Path]:

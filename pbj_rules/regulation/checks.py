@@ -92,6 +92,7 @@ class Amount:
     setiap: str = key(_SAID, "daftar yang ditelusuri; unsur terakhir yang memenuhi syarat berlaku", "")
     bila: str = key(_SAID, "tanpa ini selalu berlaku", "")
     nilai: int | str = key(Either(_choose_value_shape, (_FIXED, _EXPRESSION)))
+    pada: str = key(Text(pattern=_CASE_PLACE), "`nilai` adalah kolom tabel isian/bagian/, dibaca pada tanggal ini", "")
 
 
 @frozen(kw_only=True)

@@ -14,12 +14,22 @@
 # Arti `pemenang`, `harga_akhir`, `batas_penawaran`, jumlah HPS, dan nama tahap ada dalam doc_templates/definisi.yaml.
 
 besaran: # nilai yang berubah menurut hari atau paketnya; yang pertama syaratnya benar berlaku
-  - id: tarif_ppn # sejak 2025 12% x 11/12 = 11%, kecuali barang mewah
+  # `pada`: dibaca dari tabel yang juga dipakai naskah, dalam doc_templates/isian/bagian/.
+  - id: tarif_ppn
     judul: tarif PPN
     tipe: persen
     nilai:
-      - {bila: hps.tanggal < 2022-04-01, nilai: 10}
-      - {bila: hps.tanggal >= 2022-04-01, nilai: 11}
+      - {nilai: aturan_ppn.persen, pada: hps.tanggal}
+  - id: persen_jaminan
+    judul: besar jaminan pelaksanaan
+    tipe: persen
+    nilai:
+      - {nilai: aturan_jaminan.persen, pada: tanggal}
+  - id: ambang_jaminan
+    judul: ambang penawaran rendah
+    tipe: persen
+    nilai:
+      - {nilai: aturan_jaminan.ambang, pada: tanggal}
   # Ambangnya parameter hukum nasional yang berlaku pada hari kasus.
   - id: batas_pengadaan_langsung
     judul: batas pengadaan langsung
@@ -671,27 +681,27 @@ pemeriksaan:
     tingkat: salah
     dasar: [pasal-33-3]
     temuan:
-      - bila: paket.jenis != konsultansi dan pemenang.harga < 80% dari paket.hps dan sppbj.jaminan_nilai + 1 < 5% dari paket.hps
-        pesan: "Jaminan pelaksanaan {sppbj.jaminan_nilai} dalam SPPBJ kurang dari 5% HPS (penawaran di bawah 80% HPS), yaitu {5% dari paket.hps}."
-        seharusnya: {sppbj.jaminan_nilai: 5% dari paket.hps}
-      - bila: paket.jenis != konsultansi dan pemenang.harga >= 80% dari paket.hps dan sppbj.jaminan_nilai + 1 < 5% dari pemenang.harga_akhir
-        pesan: "Jaminan pelaksanaan {sppbj.jaminan_nilai} dalam SPPBJ kurang dari 5% nilai kontrak, yaitu {5% dari pemenang.harga_akhir}."
-        seharusnya: {sppbj.jaminan_nilai: 5% dari pemenang.harga_akhir}
+      - bila: paket.jenis != konsultansi dan pemenang.harga < ambang_jaminan kali paket.hps dan sppbj.jaminan_nilai + 1 < persen_jaminan kali paket.hps
+        pesan: "Jaminan pelaksanaan {sppbj.jaminan_nilai} dalam SPPBJ kurang dari {persen_jaminan} HPS (penawaran di bawah {ambang_jaminan} HPS), yaitu {persen_jaminan kali paket.hps}."
+        seharusnya: {sppbj.jaminan_nilai: persen_jaminan kali paket.hps}
+      - bila: paket.jenis != konsultansi dan pemenang.harga >= ambang_jaminan kali paket.hps dan sppbj.jaminan_nilai + 1 < persen_jaminan kali pemenang.harga_akhir
+        pesan: "Jaminan pelaksanaan {sppbj.jaminan_nilai} dalam SPPBJ kurang dari {persen_jaminan} nilai kontrak, yaitu {persen_jaminan kali pemenang.harga_akhir}."
+        seharusnya: {sppbj.jaminan_nilai: persen_jaminan kali pemenang.harga_akhir}
   - id: jaminan-pelaksanaan-lebih
     tingkat: periksa
     dasar: [pasal-33-3]
-    bila: paket.jenis != konsultansi dan sppbj.jaminan_nilai > 6% dari paket.hps
-    pesan: "Jaminan pelaksanaan {sppbj.jaminan_nilai} dalam SPPBJ lebih dari yang diatur: 5% nilai kontrak, atau 5% HPS {paket.hps} bila penawarannya di bawah 80% HPS."
+    bila: paket.jenis != konsultansi dan sppbj.jaminan_nilai > persen_jaminan kali paket.hps + 1% dari paket.hps
+    pesan: "Jaminan pelaksanaan {sppbj.jaminan_nilai} dalam SPPBJ lebih dari yang diatur: {persen_jaminan} nilai kontrak, atau {persen_jaminan} HPS {paket.hps} bila penawarannya di bawah {ambang_jaminan} HPS."
   - id: jaminan-pelaksanaan-tidak-diminta
     tingkat: salah
     dasar: [pasal-33-1, pasal-33-2]
     temuan:
-      - bila: pemenang.harga_akhir > batas_jaminan_pelaksanaan dan paket.jenis != konsultansi dan ada sppbj dan tidak ada sppbj.jaminan_nilai dan (tanggal >= 2025-04-30 atau ada paket.metode dan paket.metode != e-purchasing atau metode_disebut != e-purchasing atau ada paket.metode_pemilihan dan tidak ada metode_disebut) dan pemenang.harga < 80% dari paket.hps
-        pesan: "Nilai kontrak {pemenang.harga_akhir} di atas {batas_jaminan_pelaksanaan}, tetapi SPPBJ tidak meminta jaminan pelaksanaan: 5% HPS (penawaran di bawah 80% HPS), yaitu {5% dari paket.hps}."
-        seharusnya: {sppbj.jaminan_nilai: 5% dari paket.hps}
-      - bila: pemenang.harga_akhir > batas_jaminan_pelaksanaan dan paket.jenis != konsultansi dan ada sppbj dan tidak ada sppbj.jaminan_nilai dan (tanggal >= 2025-04-30 atau ada paket.metode dan paket.metode != e-purchasing atau metode_disebut != e-purchasing atau ada paket.metode_pemilihan dan tidak ada metode_disebut) dan pemenang.harga >= 80% dari paket.hps
-        pesan: "Nilai kontrak {pemenang.harga_akhir} di atas {batas_jaminan_pelaksanaan}, tetapi SPPBJ tidak meminta jaminan pelaksanaan: 5% nilai kontrak, yaitu {5% dari pemenang.harga_akhir}."
-        seharusnya: {sppbj.jaminan_nilai: 5% dari pemenang.harga_akhir}
+      - bila: pemenang.harga_akhir > batas_jaminan_pelaksanaan dan paket.jenis != konsultansi dan ada sppbj dan tidak ada sppbj.jaminan_nilai dan (tanggal >= 2025-04-30 atau ada paket.metode dan paket.metode != e-purchasing atau metode_disebut != e-purchasing atau ada paket.metode_pemilihan dan tidak ada metode_disebut) dan pemenang.harga < ambang_jaminan kali paket.hps
+        pesan: "Nilai kontrak {pemenang.harga_akhir} di atas {batas_jaminan_pelaksanaan}, tetapi SPPBJ tidak meminta jaminan pelaksanaan: {persen_jaminan} HPS (penawaran di bawah {ambang_jaminan} HPS), yaitu {persen_jaminan kali paket.hps}."
+        seharusnya: {sppbj.jaminan_nilai: persen_jaminan kali paket.hps}
+      - bila: pemenang.harga_akhir > batas_jaminan_pelaksanaan dan paket.jenis != konsultansi dan ada sppbj dan tidak ada sppbj.jaminan_nilai dan (tanggal >= 2025-04-30 atau ada paket.metode dan paket.metode != e-purchasing atau metode_disebut != e-purchasing atau ada paket.metode_pemilihan dan tidak ada metode_disebut) dan pemenang.harga >= ambang_jaminan kali paket.hps
+        pesan: "Nilai kontrak {pemenang.harga_akhir} di atas {batas_jaminan_pelaksanaan}, tetapi SPPBJ tidak meminta jaminan pelaksanaan: {persen_jaminan} nilai kontrak, yaitu {persen_jaminan kali pemenang.harga_akhir}."
+        seharusnya: {sppbj.jaminan_nilai: persen_jaminan kali pemenang.harga_akhir}
   - id: jaminan-pada-konsultansi
     tingkat: salah
     dasar: [pasal-30-5]

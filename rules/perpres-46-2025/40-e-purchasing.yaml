@@ -47,7 +47,7 @@ pengecualian:
           judul: dasar jaminan pelaksanaan
           tipe: rupiah
           nilai:
-            - {bila: ada paket.hps dan kontrak.nilai < 80% dari paket.hps, nilai: paket.hps}
+            - {bila: ada paket.hps dan kontrak.nilai < ambang_jaminan kali paket.hps, nilai: paket.hps}
             - {bila: ada kontrak.nilai, nilai: kontrak.nilai}
       pemeriksaan:
         - id: pesanan-tanpa-jaminan
@@ -57,9 +57,9 @@ pengecualian:
             ada surat-pesanan dan tidak ada surat-pesanan.jaminan_nilai dan kontrak.nilai > batas_jaminan_pelaksanaan
             dan (paket.jenis salah satu dari [barang, konstruksi]
             atau (paket.jenis = jasa-lainnya dan aset_dikuasai_pengguna = tidak))
-          pesan: "Pesanan {kontrak.nilai} memerlukan jaminan pelaksanaan {5% dari dasar_jaminan_pesanan}. Catat jaminannya dalam surat pesanan."
+          pesan: "Pesanan {kontrak.nilai} memerlukan jaminan pelaksanaan {persen_jaminan kali dasar_jaminan_pesanan}. Catat jaminannya dalam surat pesanan."
         - id: jaminan-pesanan-kurang
           tingkat: salah
           dasar: [pasal-33-3]
-          bila: ada surat-pesanan.jaminan_nilai dan surat-pesanan.jaminan_nilai + 1 < 5% dari dasar_jaminan_pesanan
-          pesan: "Jaminan pelaksanaan {surat-pesanan.jaminan_nilai} kurang dari 5% nilai pesanan (5% HPS bila harganya di bawah 80% HPS), yaitu {5% dari dasar_jaminan_pesanan}."
+          bila: ada surat-pesanan.jaminan_nilai dan surat-pesanan.jaminan_nilai + 1 < persen_jaminan kali dasar_jaminan_pesanan
+          pesan: "Jaminan pelaksanaan {surat-pesanan.jaminan_nilai} kurang dari {persen_jaminan} nilai pesanan ({persen_jaminan} HPS bila harganya di bawah {ambang_jaminan} HPS), yaitu {persen_jaminan kali dasar_jaminan_pesanan}."

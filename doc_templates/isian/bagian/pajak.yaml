@@ -158,7 +158,7 @@ turunan:
   pph_persen:
     tabel:
       baris:
-        - {bila: {kontrak.pph_persen: {ada: ya}, pemungut_pajak: bendahara}, maka: "{kontrak.pph_persen}"}
+        - {bila: {kontrak.pph_diketik: {ada: ya}, pemungut_pajak: bendahara}, maka: "{kontrak.pph_diketik}"}
         - maka: "{tarif_pph.persen}"
   pph_hitungan: {judul: PPh menurut tarifnya, hitung: {tambah: [dasar_pajak], kali: [pph_persen], bagi: [100]}}
   pph: {pakai: {yang_ada: [pph_hitungan]}}

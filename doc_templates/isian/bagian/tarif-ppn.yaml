@@ -1,4 +1,4 @@
-# Tarif umum PPN pada `hari_tarif`, untuk kontrak dan setiap pembayaran.
+# Tarif umum PPN pada `hari_tarif`, untuk kontrak, setiap pembayaran, dan pemeriksaan HPS.
 
 turunan:
   aturan_ppn:

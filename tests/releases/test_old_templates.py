@@ -1,0 +1,64 @@
+"""Templates copied from 0be4d61 keep working without `pbj upgrade`."""
+
+import shutil
+
+import pytest
+from attrs import evolve
+
+from pbj_rules import Office, RuleError
+from pbj_rules.documents import TemplateFolder
+from pbj_rules.support.resources import samples_directory
+from tests.documents.reading_word import whole_text
+from tests.releases.fixtures import HERE, unpack
+from tests.yaml_files import load_yaml
+
+
+@pytest.fixture(scope="module")
+def old(tmp_path_factory):
+    return unpack("0be4d61/files.tar.xz", tmp_path_factory.mktemp("lama")) / "doc_templates"
+
+
+@pytest.fixture
+def home(tmp_path):
+    return shutil.copytree(HERE / "0be4d61" / "kantor", tmp_path / "kantor")
+
+
+def use_templates(office, folder):
+    return office.using(profile=evolve(office.profile, templates=TemplateFolder(folder)))
+
+
+def load_sample(name):
+    return load_yaml(next(samples_directory().glob(f"*/{name}.yaml")).read_text(encoding="utf-8"))
+
+
+@pytest.mark.parametrize("law", [{}, {"regulasi": "berlaku", "tanggal": "2026-12-01"}])
+def test_old_folder_keeps_its_checks(old, law):
+    case = load_sample("pengadaan-lengkap-jalan") | law
+    case["isian"]["hps"]["ppn"] = 900_000_000
+    case["isian"]["sppbj"]["jaminan_nilai"] = 1000
+    found = {one.id for one in use_templates(Office.open(), old).prepare(case).findings}
+    assert found >= {"hps-ppn-lebih", "jaminan-pelaksanaan-kurang"}
+
+
+def test_old_folder_does_not_hide_a_misspelt_check(old, home):
+    (home / "aturan").mkdir(exist_ok=True)
+    check = "{id: milik-kami, tingkat: salah, dasar: [hitungan], bila: ada bahp.nomer, pesan: Salah.}"
+    (home / "aturan" / "pemeriksaan.yaml").write_text(f"pemeriksaan: [{check}]")
+    with pytest.raises(RuleError) as refused:
+        _ = use_templates(Office.open(home), old).prepare(HERE / "kasus.yaml").findings
+    assert [one.path for one in refused.value.problems] == ["milik-kami"]
+
+
+@pytest.mark.parametrize("copied", [["isian/ba-pembayaran.yaml"], ["isian.yaml", "isian/*.yaml", "blok/*"]])
+def test_office_copies_still_derive_the_income_tax(old, home, copied):
+    for file in (file for pattern in copied for file in old.glob(pattern)):
+        (home / file.relative_to(old)).parent.mkdir(exist_ok=True)
+        shutil.copy(file, home / file.relative_to(old))
+    shutil.copy(old / "ba-pembayaran.docx", home / "naskah")
+    case = load_sample("surat-perintah-kerja") | {"regulasi": "berlaku"}
+    case["isian"]["kontrak"]["nilai"] = 110_000_000
+    office = Office.open(home)
+    (paper,) = office.render(case, only=["ba-pembayaran"])
+    assert "Rp1.500.000,00" in whole_text(paper.content)
+    assert not [blank for blank in paper.kosong if "pph" in blank]
+    assert "pajak-belum-dapat-dihitung" not in {one.id for one in office.prepare(case).findings}
