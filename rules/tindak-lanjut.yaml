@@ -65,7 +65,8 @@ naskah:
            keputusan-pa=tender-ulang, hasil-sanggah=diterima, sanggah-banding=diterima, sanggah-banding=dianggap-diterima,
            cepat-penawaran=gagal, cepat-perpanjangan=gagal, cepat-verifikasi=gagal, cepat-verifikasi=gagal-oleh-pa-kpa]
 
-# Berlaku pada setiap putaran baru: yang tetap, dan naskah yang isiannya dibawa selain nomor dan tanggal.
+# Berlaku pada setiap putaran baru: yang dikosongkan, yang tetap, dan naskah yang isiannya dibawa selain nomor dan tanggal.
+hapus: [isian.bahp, isian.ba-penetapan-pemenang, isian.pengumuman-pemenang] # juga bila hanya dirujuk
 tetap: [isian.sk-pejabat-pengadaan, isian.pakta-integritas, isian.penyelenggara, isian.kontrak.lingkup, isian.kontrak.masa_hari,
         isian.kontrak.jenis, isian.kontrak.denda]
 disalin: [jadwal-pemilihan, pengumuman-prakualifikasi, pengumuman-tender, undangan-tender-cepat]
@@ -80,28 +81,28 @@ langkah:
     judul: Tender/seleksi ulang
     keterangan: Rencana, HPS, dan Pokja tetap. Jadwal, pengumuman, dan pesertanya baru.
     dari: [persiapan-pemilihan/7]
-    hapus: [penyedia, jawaban_daftar_hitam, paket.kode_tender]
+    hapus: [penyedia, jawaban_daftar_hitam, paket.kode_tender, isian.dok-pemilihan]
     hari: {jadwal-pemilihan.tanggal: 1, jadwal.pengumuman: 2}
     jawab: {tender_ulang: true}
   prakualifikasi-ulang:
     judul: Prakualifikasi ulang
     keterangan: Rencana, HPS, dan Pokja tetap. Jadwal, pengumuman, dan pesertanya baru.
     dari: [persiapan-pemilihan/7]
-    hapus: [penyedia, jawaban_daftar_hitam, paket.kode_tender]
+    hapus: [penyedia, jawaban_daftar_hitam, paket.kode_tender, isian.dok-pemilihan]
     hari: {jadwal-pemilihan.tanggal: 1, jadwal.pengumuman: 2}
     jawab: {prakualifikasi_ulang: true}
   pemilihan-ulang:
     judul: Pemilihan ulang
     keterangan: Rencana dan HPS tetap. Undangan dan pesertanya baru; metodenya dapat diganti sesudah ini.
     dari: [tender-cepat/9, pengadaan-langsung/9, penunjukan-langsung/13]
-    hapus: [penyedia, jawaban_daftar_hitam, paket.kode_tender]
+    hapus: [penyedia, jawaban_daftar_hitam, paket.kode_tender, isian.dok-pemilihan]
     hari: {undangan-tender-cepat.tanggal: 1, undangan-langsung.tanggal: 1}
   penunjukan-langsung:
     judul: Penunjukan langsung
     keterangan: Rencana dan HPS tetap. Metodenya berganti, dan calon penyedianya diisi lagi.
     dari: [persiapan-pemilihan/2]
     tetap: [fakta.penunjukan_langsung_disetujui]
-    hapus: [penyedia, jawaban_daftar_hitam, paket.kode_tender, paket.metode_pemilihan]
+    hapus: [penyedia, jawaban_daftar_hitam, paket.kode_tender, isian.dok-pemilihan, paket.metode_pemilihan]
     isi: {sop: proses-utama, paket.metode: penunjukan-langsung}
     hari: {permohonan-pemilihan.tanggal: 1}
   penawaran-ulang:

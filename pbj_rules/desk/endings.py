@@ -73,6 +73,7 @@ class Endings:
     akhir: tuple[Ending, ...] = key(TupleOf(Made(Ending)))
     naskah: tuple[_DuePaper, ...] = key(TupleOf(Made(_DuePaper)))
     tetap: tuple[str, ...] = key(_NAMES)
+    hapus: tuple[str, ...] = key(_NAMES)
     disalin: tuple[str, ...] = key(_NAMES)
     langkah: Mapping[str, Step] = key(MapOf(Made(Step)))
 

@@ -1,4 +1,4 @@
-"""A question as people are asked it: every answer with the regulation's own words for what follows from it."""
+"""A question as people are asked it: every answer with what follows from it."""
 
 from __future__ import annotations
 
@@ -88,7 +88,9 @@ def _by_choice(package: Package, before: Case, question: Question) -> Iterator[O
     for chosen in ([], *([value] for value in question.pilihan)):
         decided = _decided(package, before, question, chosen)
         if decided is not None:
-            said.setdefault(decided.kutipan, []).append(package.names.value(chosen))
+            said.setdefault(
+                _quote(package, question, decided.kutipan) or _onward(package, question, decided.lanjut), []
+            ).append(package.names.value(chosen))
     for quoted, choices in said.items():
         yield Option(None, " atau ".join(choices), quoted)
 
@@ -98,7 +100,12 @@ def _ranges(package: Package, question: Question, row: Row) -> Iterable[Option]:
     numbers = {name: one.nilai for name, one in package.regulation.parameter.items()} | dict(package.case.parameter)
     decision = next((one for one in row.keputusan if [fact.name for fact in one.fakta] == [question.fakta]), None)
     return [
-        Option(None, package.names.answer(branch.jika, question.fakta, numbers), branch.citation.kutipan)
+        Option(
+            None,
+            package.names.answer(branch.jika, question.fakta, numbers),
+            _quote(package, question, branch.citation.kutipan)
+            or f"{package.names.value(branch.nilai).capitalize()}. {_onward(package, question, branch.lanjut)}",
+        )
         for branch in (decision.cabang if decision is not None else ())
     ]
 
@@ -106,8 +113,8 @@ def _ranges(package: Package, question: Question, row: Row) -> Iterable[Option]:
 def _with_what_follows(package: Package, before: Case, question: Question, values: Sequence[Any]) -> list[Option]:
     """Each answer with the words that it alone has: those quoted for it, else where it leads."""
     decided = [_decided(package, before, question, value) for value in values]
-    quoted = ["" if one is None else one.kutipan for one in decided]
-    onward = ["" if one is None else _onward(package, question, one) for one in decided]
+    quoted = ["" if one is None else _quote(package, question, one.kutipan) for one in decided]
+    onward = ["" if one is None else _onward(package, question, one.lanjut) for one in decided]
     made = []
     for value, *ways in zip(values, quoted, onward, strict=True):
         own = (words for words, all_ in zip(ways, (quoted, onward), strict=True) if Counter(all_)[words] == 1)
@@ -123,9 +130,18 @@ def _decided(package: Package, before: Case, question: Question, answer: Any) ->
     return there[question.kunjungan - 1] if len(there) >= question.kunjungan else None
 
 
-def _onward(package: Package, question: Question, decision: Keputusan) -> str:
+def _quote(package: Package, question: Question, words: str) -> str:
+    """Return a quotation that can serve as a hint, else an empty text.
+
+    An article states a condition. The cells of a printed SOP table are fragments with slips, left to "Mengapa?".
+    """
+    printed = package.office.engine.regulation.sop.get(question.baris.partition("/")[0])
+    return "" if printed is not None and question.baris.partition("/")[2] in printed.baris else words
+
+
+def _onward(package: Package, question: Question, target: str) -> str:
     """Where a decision leads: to whom, and what is done there."""
-    row = package.regulation.row(decision.lanjut) if "/" in decision.lanjut else None
+    row = package.regulation.row(target) if "/" in target else None
     if row is None or row.jenis == "selesai":
         return "Alur berakhir di sini"
     rows = list(package.regulation.sop[row.sop].baris)

@@ -13,6 +13,7 @@ from pbj_rules.case.model import Case, written_value
 from pbj_rules.desk.endings import Step, load_endings
 from pbj_rules.desk.package import Package
 from pbj_rules.inputs.places import value_at, values_at_places, with_values
+from pbj_rules.schedule.spans import EDITS
 
 __all__ = ["Restart", "plan_restart"]
 
@@ -39,10 +40,11 @@ def plan_restart(package: Package, step: Step, today: date) -> Restart:
     file["isian"] = written_value(_keep_entries(package, kept))
     values = {place: value for place in fixed if (value := value_at(old, place)) is not None}
     if value_at(old, "isian.jadwal") is not None:
-        file["isian"]["jadwal"] = {}
+        edits = [one for one in value_at(old, EDITS) or () if (one.get("kunjungan") or 1) <= visits[one.get("baris")]]
+        values = {"isian.jadwal": {}, EDITS: edits or None, **values}
         values |= _propose_dates(package, step, today)
     file = with_values(file, {**values, **step.isi})
-    for place in step.hapus:
+    for place in (*load_endings().hapus, *step.hapus):
         _remove(file, place.split("."))
     prepared = package.office.prepare(file)
     # A reason given for the old bids must not excuse the new ones.

@@ -3,11 +3,15 @@
 from pathlib import Path
 
 import pytest
+from attrs import evolve
 
 from pbj_rules import InputError, Office
 from pbj_rules.desk import Package
 from pbj_rules.desk.endings import ROUND, find_ending, load_endings
+from pbj_rules.desk.questioning import asked_now
+from pbj_rules.desk.refusals import ReasonRequiredError
 from pbj_rules.desk.restart import plan_restart
+from pbj_rules.inputs.places import value_at
 from pbj_rules.regulation.decisions import STATUSES
 from pbj_rules.store import StoredCase
 from pbj_rules.store.listing import Filter
@@ -138,3 +142,44 @@ def test_a_closed_package_is_read_only_until_reopened(desk, program, state):
     assert "menunggu" in program.get("/api/kasus").text
     assert [one.act for one in desk.history(number)] == ["dibuka", state, ""]
     assert desk.answer(number, WHO, "jumlah_peserta", 3).questions[0].fakta == "jumlah_lulus"
+
+
+def test_hints_say_where_an_answer_leads(desk):
+    desk.begin({"kasus": "a", "sop": "tender-seleksi", "tanggal": "2020-04-01"}, WHO)
+    for fact, answer in [("perubahan_dokumen", []), ("jumlah_penawaran", 1), ("jumlah_penawaran_perpanjangan", 1)]:
+        hints = " ".join(one.follows for one in asked_now(desk.package(1)).ranges)
+        assert "Lanjut ke" in hints
+        assert "memyampaikan" not in hints
+        desk.answer(1, WHO, fact, answer)
+    assert "Gagal. Alur berakhir di sini" in hints
+
+
+@pytest.mark.parametrize(
+    ("step", "place"),
+    [("tender-ulang", "pengumuman-tender"), ("penawaran-ulang", "ba-evaluasi"), ("evaluasi-ulang", "bahp")],
+)
+def test_a_new_round_is_scheduled_after_the_old_one(desk, step, place):
+    file = desk.office().engine.read(SAMPLES / "proses-utama/pengadaan-lengkap-barang.yaml").to_dict()
+    file["isian"].setdefault("jadwal", {})
+    file["fakta"] |= {"ada_sanggah": True, "sanggah_diterima": True}
+    later = evolve(desk, now=lambda: NOW.replace(month=10))
+    later.rounds.start(desk.begin(file, WHO).id, WHO, step)
+    package = desk.fill(1, WHO, {"fakta.jumlah_penawaran": 3})
+    assert value_at(package.case.isian, f"{place}[1].tanggal") > later.now().date()
+
+
+def test_rounds_and_closing_respect_duties_and_secrets(desk):
+    file = desk.office().engine.read(SAMPLES / "proses-utama/pengadaan-lengkap-barang.yaml").to_dict()
+    file["fakta"] |= {"ada_sanggah": True, "sanggah_diterima": True}
+    desk.begin(file, WHO)
+    for paper in ("pengumuman-tender", "ba-evaluasi"):
+        desk.issue(1, WHO, paper)
+    desk.accounts.add("kepala", "Kepala", "sandi-untuk-uji-saja", ["ukpbj", "administrator"])
+    desk.accounts.separate_duties(WHO)
+    head = desk.as_account("kepala")
+    head.rounds.start(1, WHO, "tender-ulang")
+    assert [one.name for one in head.list_issued(1)] == ["pengumuman-tender"]
+    assert "penawaran" not in head.rounds.load_package(1, 1).typed.penyedia[0]
+    with pytest.raises(ReasonRequiredError):
+        head.closing.cancel(1, WHO, "Dana dialihkan")
+    assert head.acting_for("pa-kpa", "Surat PA").closing.cancel(1, WHO, "Dana dialihkan").stored.closed
