@@ -81,6 +81,7 @@ langkah:
     judul: Tender/seleksi ulang
     keterangan: Rencana, HPS, dan Pokja tetap. Jadwal, pengumuman, dan pesertanya baru.
     dari: [persiapan-pemilihan/7]
+    tetap: [fakta.penyedia_terdekat]
     hapus: [penyedia, jawaban_daftar_hitam, paket.kode_tender, isian.dok-pemilihan]
     hari: {jadwal-pemilihan.tanggal: 1, jadwal.pengumuman: 2}
     jawab: {tender_ulang: true}
@@ -88,6 +89,7 @@ langkah:
     judul: Prakualifikasi ulang
     keterangan: Rencana, HPS, dan Pokja tetap. Jadwal, pengumuman, dan pesertanya baru.
     dari: [persiapan-pemilihan/7]
+    tetap: [fakta.penyedia_terdekat]
     hapus: [penyedia, jawaban_daftar_hitam, paket.kode_tender, isian.dok-pemilihan]
     hari: {jadwal-pemilihan.tanggal: 1, jadwal.pengumuman: 2}
     jawab: {prakualifikasi_ulang: true}
