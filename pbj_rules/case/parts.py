@@ -134,7 +134,7 @@ BID: Final = Given(
 )
 BIDDER: Final = Given(
     {
-        "nama": Field(LINE, title="nama penyedia"),
+        "nama": _line("nama penyedia"),
         "npwp": Field(NPWP, False, "NPWP"),
         "nib": Field(_NUMBER, False, "NIB"),
         "alamat": _line("alamat penyedia"),

@@ -37,7 +37,7 @@ def like_earlier(package: Package, kasus: str, start: date) -> dict[str, Any]:
         passed = office.calendar.between(case.tanggal, day, working=True)
         return office.calendar.after(start, passed, working=True)
 
-    bidders = tuple(bidder["nama"] for bidder in case.penyedia)
+    bidders = tuple(bidder["nama"] for bidder in case.penyedia if "nama" in bidder)
     copying, fields = _Copying(moved, start.year - case.tanggal.year, bidders), office.templates.fields
     until = _first_bid(case, office.templates.definitions.papers.after_bids)
     isian = {}

@@ -9,6 +9,7 @@ from typing import Any, Final
 from attrs import evolve, frozen
 
 from pbj_rules.desk.desk import Desk, StaleError
+from pbj_rules.desk.field_list import FieldList
 from pbj_rules.desk.officials import copy_terms
 from pbj_rules.desk.package import Package
 from pbj_rules.desk.pasting import parse_clipboard
@@ -39,12 +40,13 @@ class OvertakenError(StaleError):
 
 @frozen
 class Filling:
-    """Somebody who fills in a paper of a package."""
+    """Somebody who fills in a paper of a package. ``plain``: on the list of all fields, not on the sheet."""
 
     desk: Desk
     package: int
     paper: str
     who: str
+    plain: bool = False
 
     def type(self, texts: Mapping[str, str], seen: Mapping[str, str]) -> Sheet:
         """Takes what was typed at these places. ``seen``: what stood there when the page was shown.
@@ -57,6 +59,25 @@ class Filling:
             return self._read(package, texts)
 
         return self._fill(values)
+
+    def save(self, texts: Mapping[str, str], seen: Mapping[str, str], add: str, remove: str, revision: str) -> None:
+        """Store texts as `type` does, then append or remove a row. Removing needs the revision that was shown."""
+
+        def values(package: Package) -> dict[str, Any]:
+            self._check(package, {place: text for place, text in seen.items() if place in texts})
+            found = self._read(package, texts)
+            if row := add or remove:
+                of, number = _row(row)
+                table = FieldList(package, self.paper).by_place.get(of)
+                if table is None or table.entry.kind != "daftar":
+                    raise _unknown(row)
+                if number > len(table.parts) + bool(add) or (remove and revision != str(package.revision)):
+                    raise StaleError
+                if not add or number > len(table.parts):
+                    found[row] = {} if add else None
+            return found
+
+        self._fill(values)
 
     def change_rows(self, row: str, change: str, first: Mapping[str, str]) -> Sheet:
         """Adds a row below another (`tambah`), takes one away (`hapus`), or says that there are none (`kosongkan`).
@@ -89,7 +110,9 @@ class Filling:
             if cursor.startswith("_") or all(column.place != cursor for column in target.columns):
                 raise _unknown(cell)
             tender = str(value_at(package.stored.file, "paket.kode_tender") or "")
-            pasted = parse_clipboard(text, Headings(package.office.folder, target), cursor, tender)
+            printed = Sheet(package, self.paper).form.values if self.paper in package.produced else ()
+            shown = [place.removeprefix(f"{row}].") for place in printed if place.startswith(f"{row}].")]
+            pasted = parse_clipboard(text, Headings(package.office.folder, target), cursor, tender, shown)
             told[:] = [pasted.message]
             rows = enumerate(pasted.rows, number)
             return {f"{of}[{at}].{column}": value for at, cells in rows for column, value in cells.items()}
@@ -155,7 +178,9 @@ class Filling:
         for place in filter(steps_to, places):  # others are refused: a billionth row would need all before it
             for row in re.finditer(r"\[([0-9]+)\]", place):
                 of, before = place[: row.start()], int(row[1]) - 1
-                if of not in found and (value_at(package.stored.file, of) is None or copy_terms(package, of)):
+                # A third paper may be filled in before the second.
+                needed = f"{of}[{before}]" if before and _PAPERS.fullmatch(of) else of
+                if of not in found and (value_at(package.stored.file, needed) is None or copy_terms(package, of)):
                     rows = self._rows(package, of)
                     found[of] = [*rows, *({} for _ in range(before - len(rows)))]
         return {of: rows for of, rows in found.items() if rows}
@@ -165,6 +190,9 @@ class Filling:
         typed_rows = copy_terms(package, of) or value_at(package.stored.file, of)
         if typed_rows is not None:
             return list(typed_rows) if isinstance(typed_rows, list) else [typed_rows]
+        if self.plain:
+            table = FieldList(package, self.paper).by_place.get(of)
+            return table.collect_proposed() if table is not None and table.entry.kind == "daftar" else []
         rows: list[Any] = []
         for place, one in Sheet(package, self.paper).form.values.items():
             found = re.fullmatch(rf"{re.escape(of)}\[([0-9]+)\]\.(.+)", place)

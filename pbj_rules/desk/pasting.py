@@ -40,14 +40,15 @@ class Pasted:
     message: str
 
 
-def parse_clipboard(text: str, headings: Headings, cursor: str, tender: str = "") -> Pasted:
+def parse_clipboard(text: str, headings: Headings, cursor: str, tender: str = "", shown: Sequence[str] = ()) -> Pasted:
     """Headings decide the columns if they were copied too; else cells fill the columns from ``cursor`` on.
 
+    ``shown``: the columns that the paper prints, in its order.
     Raises InputError for a table that is too large or has no data row.
     """
     account, target = Account(), headings.target
     source = load_source(text, separator="\t")
-    table = _find_headed_table(source, headings) or _lay_out(source.sheets[0], target, cursor)
+    table = _find_headed_table(source, headings) or _lay_out(source.sheets[0], target, cursor, shown)
     records = read_rows(target, [table], account, tender)
     if records and not table.header.rows and cursor != target.columns[0].place:
         # These cells complete existing rows, so an empty line must keep its place.
@@ -82,7 +83,7 @@ def _find_headed_table(source: Source, headings: Headings) -> Table | None:
     return None
 
 
-def _lay_out(sheet: Sheet, target: Target, cursor: str) -> Table:
+def _lay_out(sheet: Sheet, target: Target, cursor: str, shown: Sequence[str]) -> Table:
     """A paper may hide its optional columns, so the cells go to the order of columns that fits them best."""
     columns = [column for column in target.columns if column.role or not column.place.startswith("_")]
     columns = columns[[column.place for column in columns].index(cursor) :]
@@ -90,7 +91,9 @@ def _lay_out(sheet: Sheet, target: Target, cursor: str) -> Table:
     width = max((len(row.cells) for row in sheet.rows()), default=0)
     lead = [None] if width > 1 and _has_running_numbers(sample, columns[0]) else []
     headers = []
-    for order in _column_orders(columns, target):
+    visible = [column for place in shown for column in columns if column.place == place]
+    is_visible = visible[:1] == columns[:1] and width - len(lead) <= len(visible) and not target.is_bill
+    for order in (*([visible] if is_visible else []), *_column_orders(columns, target)):  # the first wins a tie
         fields = (*lead, *order, *[None] * width)[:width]
         titles = [one.title if one else f"kolom ke-{at + 1}" if at else "" for at, one in enumerate(fields)]
         headers.append(Header((), tuple(titles), fields))

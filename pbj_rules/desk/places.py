@@ -9,7 +9,8 @@ from attrs import frozen
 
 from pbj_rules.desk.package import Package
 from pbj_rules.documents.contradicting import match_printed
-from pbj_rules.fields.declared import BIDDERS, MEMBERS, OFFICIALS, Entry
+from pbj_rules.fields.declared import Entry
+from pbj_rules.fields.places import find_entry, list_entries
 from pbj_rules.inputs.places import strip_indexes, value_at
 from pbj_rules.result import Pemeriksaan
 from pbj_rules.values.parse import format_value
@@ -50,21 +51,12 @@ def quoted(package: Package, place: str, value: Any) -> str:
 
 def entry_of(package: Package, place: str) -> Entry | None:
     """What stands at a place, as papers declare it."""
-    record, _, name = strip_indexes(place).rpartition(".")
-    return next((entry for entry in entries_in(package, record) if entry.name == name), None)
+    return find_entry(package.office.templates.fields, place)
 
 
 def entries_in(package: Package, place: str) -> tuple[Entry, ...]:
     """What the record at a place holds, or each row of the list there."""
-    fields = package.office.templates.fields
-    part, *names = strip_indexes(place).split(".")
-    entries = {"paket": fields.package, "penyedia": BIDDERS}.get(part, fields.case_parts.get(part, ()))
-    if names and part in ("isian", "pejabat"):
-        kind = names.pop(0)
-        entries = fields.entries_of(kind) if part == "isian" else MEMBERS if kind == "pokja" else OFFICIALS
-    for name in names:
-        entries = next((entry.columns for entry in entries if entry.name == name), ())
-    return entries
+    return list_entries(package.office.templates.fields, place)
 
 
 def paper_with(package: Package, place: str) -> str | None:

@@ -128,6 +128,14 @@ class Sheet:
             if entry is not None and not entry.columns and place.startswith((f"{self.place}.", "paket."))
         )
 
+    def lists_field(self, place: str) -> bool:
+        """Return whether a place is among its own or shared entries, or those of one firm or official."""
+        if post := re.match(r"pejabat\.(\w+)", place):
+            return post[1] not in self.shown.prepared.profile.defaults.find_dated_posts(self.shown.case)
+        read = self.form.draft.context if self.form.draft is not None else ()
+        shared = (f"isian.{name}." for name in self.package.office.templates.fields.shared if name in read)
+        return place.startswith((f"{self.place}.", "penyedia[", *shared))
+
     @property
     def is_supplementary(self) -> bool:
         """Whether no row makes it."""

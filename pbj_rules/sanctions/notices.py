@@ -47,13 +47,14 @@ def applicant_warnings(case: Case, answers: tuple[bool, ...]) -> Iterator[str]:
         yield from list_warnings({"jumlah": 0}, case.tanggal)
     if "npwp" in firm and not identify(firm).whole:
         yield f"`penyedia[1].npwp` ({firm['npwp']}) bukan NPWP utuh 15 atau 16 angka: periksa dulu penulisannya"
+    name = firm.get("nama", "Pemohon")
     if not matches and True in answers:
-        yield f"{firm['nama']} dijawab masuk daftar hitam, padahal tidak ada entrinya yang berlaku: jawaban itu dipakai"
+        yield f"{name} dijawab masuk daftar hitam, padahal tidak ada entrinya yang berlaku: jawaban itu dipakai"
     if all(match.doubt for match in matches):
         step = f"Petugas menjawab {'ya' if answers[-1] else 'tidak'}" if answers else "Pastikan di portal, lalu jawab"
         for match in matches:
             entry = f"Entri `daftar_hitam[{match.number}]`: {match.description}"
-            yield f"{firm['nama']} mungkin masuk daftar hitam ({match.doubt}). {entry}. {step}"
+            yield f"{name} mungkin masuk daftar hitam ({match.doubt}). {entry}. {step}"
 
 
 def _stale_days(source: Mapping[str, Any], day: date) -> int:

@@ -138,9 +138,9 @@ def test_a_row_is_added_taken_away_and_taken_back(clerk: Clerk) -> None:
     assert "listrik padam" in clerk.sees()
 
 
-def test_a_bidder_is_added_with_a_name(clerk: Clerk) -> None:
-    refused = clerk.does("baris", baris="penyedia[4]", buat="tambah")
-    assert refused.json()["kode"] == "kunci-wajib-tidak-ada"
+def test_a_bidder_is_added_with_or_without_a_name(clerk: Clerk) -> None:
+    assert "salah" not in clerk.does("baris", baris="penyedia[4]", buat="tambah").json()
+    clerk.does("urung")
     added = clerk.does(
         "baris",
         baris="penyedia[4]",

@@ -21,6 +21,7 @@ from pbj_rules.fields.blanks import Blank, MissingList, PartlyBlank
 from pbj_rules.fields.derived import Each
 from pbj_rules.fields.meanings import Value
 from pbj_rules.fields.names import CASE, COMPUTED, EITHER, NUMBERED, OFFICE
+from pbj_rules.fields.places import find_entry
 from pbj_rules.fields.revisions import Revised
 
 __all__ = ["VALUE", "VALUE_END", "Binder", "Bound", "FormPrintout", "unmarked"]
@@ -147,7 +148,14 @@ class Binder:
         best = next((one for one in found if one.value is not None), found[0] if found else None)
         pieces = shown.pieces if isinstance(shown, PartlyBlank) else (shown,)
         blank = next((piece for piece in pieces if isinstance(piece, Blank)), None)
-        return best if best is None or blank is None else self._missing(best, blank)
+        return best and self._lock_undeclared(best if blank is None else self._missing(best, blank))
+
+    def _lock_undeclared(self, one: Bound) -> Bound:
+        """A value that is only ever computed, or stands for a whole table, is no cell: a case file would refuse it."""
+        if not one.place.startswith(("isian.", "penyedia", "pejabat.")):
+            return one
+        entry = find_entry(self.origins.fields, one.place)
+        return evolve(one, place="") if entry is None or entry.columns else one
 
     def _redirect(self, one: Bound) -> Bound:
         """Bind an amended value to the paper that amended it: typing over it must not change the original."""

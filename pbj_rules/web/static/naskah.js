@@ -14,6 +14,7 @@ const buat = (nama, sifat = {}, ...isi) => { const e = Object.assign(document.cr
 const tombol = (teks, onclick, className = "") => buat("button", { type: "button", onclick, className }, teks);
 const besar = (teks) => teks.charAt(0).toUpperCase() + teks.slice(1);
 const dapatDiisi = () => [...document.querySelectorAll("#lembar .isi[data-p], #samping .isi[data-p]")].filter((e) => e.dataset.p in isian);
+const alamatDaftar = (tempat) => `${alamat}/semua?p=${encodeURIComponent(tempat)}#${encodeURIComponent(tempat)}`;
 const kosong = (e) => e.classList.contains("kosong");
 const barisDari = (tempat) => tempat.match(/\[(\d+)\]\.[^[\]]*$/)?.[1];
 
@@ -200,7 +201,6 @@ function buka(e) {
 async function ubahBaris(b, apa) {
   const baris = b.dataset.baris;
   const hasil = await kirim("baris", { baris, buat: apa });
-  if (hasil.kode === "kunci-wajib-tidak-ada") return barisBaru(b);
   if (hasil.salah) kabar.textContent = hasil.salah;
   else if (apa === "tambah") buka(dapatDiisi().find((e) => kosong(e) && e.dataset.p.startsWith(baris.replace(/\d+\]$/, (n) => `${parseInt(n) + 1}].`))));
 }
@@ -211,26 +211,7 @@ async function mulaiTabel(tempat) {
   const sel = dapatDiisi().find((e) => e.dataset.p.startsWith(`${tempat}[`));
   if (hasil.salah) kabar.textContent = hasil.salah;
   else if (sel) buka(sel);
-  else location.assign(`${alamat}/semua#${tempat}`);
-}
-
-// A row that cannot be empty begins with what its columns say.
-function barisBaru(b) {
-  const awalan = `${b.dataset.baris}.`;
-  const kolom = [...new Set([...b.querySelectorAll(".isi[data-p]")].map((e) => e.dataset.p))].filter((p) => p.startsWith(awalan) && p in isian);
-  const salah = buat("span", { className: "salah", role: "alert" });
-  const isi = kolom.map((p) => [buat("label", {}, besar(isian[p].judul), masukan({ ...isian[p], isi: "" })), p.slice(awalan.length)]);
-  const formulir = buat("form", { className: "label baris-baru" }, ...isi.map(([x]) => x), salah, buat("button", { className: "utama kecil" }, "Tambah baris"));
-  const kotak = buat("span", { className: "sunting" }, formulir);
-  formulir.addEventListener("submit", async (k) => {
-    k.preventDefault();
-    const nilai = isi.flatMap(([x, nama]) => [["kolom", nama], ["nilai", x.lastElementChild.value]]);
-    const hasil = await kirim("baris", [["baris", b.dataset.baris], ["buat", "tambah"], ...nilai]);
-    if (hasil.salah) salah.textContent = hasil.salah;
-  });
-  formulir.addEventListener("keydown", (k) => { if (k.key === "Escape") kotak.remove(); });
-  (b.querySelector("td, p") ?? b).append(kotak);
-  formulir.querySelector("input, textarea, select").focus();
+  else location.assign(alamatDaftar(tempat));
 }
 
 // Values can be reached and say what they are; rows of tables get their tools in the margin, where nothing is printed.
@@ -302,7 +283,9 @@ siapkan();
 // A finding of the package leads to the value that it is about, or to the table's first.
 if (location.hash.length > 1) {
   const tempat = decodeURIComponent(location.hash.slice(1));
-  buka(dapatDiisi().find((e) => e.dataset.p === tempat || e.dataset.p.startsWith(`${tempat}[`)));
+  const sel = dapatDiisi().find((e) => e.dataset.p === tempat || e.dataset.p.startsWith(`${tempat}[`));
+  if (sel) buka(sel);
+  else if (!document.getElementById(tempat) && tempat !== "terbitkan" && !lembar.classList.contains("terkunci")) location.replace(alamatDaftar(tempat));
 }
 // What takes longer comes after the sheet.
 fetch(`${alamat}/usul`).then((r) => (r.ok ? r.json() : {})).then((x) => { usul = x; }).catch(() => {});
