@@ -1,7 +1,7 @@
 # Cara kantor baru disiapkan dari contoh.yaml: mana yang rekaan, dan apa yang diusulkan sebagai gantinya.
 
 # Nilai dalam contoh.yaml yang memuat salah satu kata ini tidak dipakai kantor sungguhan.
-rekaan: [Contoh, CONTOH, .example, "0000000000", Nama Ketua, Nama Anggota, Januari 2020]
+rekaan: [Contoh, CONTOH, .example, "00000000", Nama Ketua, Nama Anggota, Januari 2020]
 khas_paket: [puskesmas, medis, kendaraan, pemegang merek, rumah sakit, arsitektur, keluaran perencanaan, Gambar rinci, "0 WITA"]
 khas_daerah: [Balangan, BALANGAN, Paringin] # kecuali di daerah itu sendiri
 

@@ -18,6 +18,7 @@ from pbj_rules.documents.profile import Profile
 from pbj_rules.documents.templates.look import LINE
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.inputs import node_from_python
+from pbj_rules.inputs.files import clean_pasted, text_in
 from pbj_rules.inputs.shapes import Choice, Field, Flag, Integer, Record, TupleOf, parse_shape
 from pbj_rules.office.layout import PROFILE
 from pbj_rules.office.model import Office
@@ -141,7 +142,7 @@ def _locate(office: Office) -> Path:
 
 def _read(office: Office) -> bytes:
     file = _locate(office)
-    return (file if file.exists() else default_profile()).read_bytes()
+    return clean_pasted(text_in((file if file.exists() else default_profile()).read_bytes(), file.name)).encode()
 
 
 def _digest(content: bytes) -> str:

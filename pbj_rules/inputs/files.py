@@ -15,7 +15,7 @@ from pbj_rules.inputs.json_text import read_json
 from pbj_rules.inputs.nodes import MAX_BYTES, MAX_PROBLEMS, Node, too_many_problems
 from pbj_rules.inputs.yaml_text import read_yaml
 
-__all__ = ["read_file", "read_text", "text_in"]
+__all__ = ["clean_pasted", "read_file", "read_text", "text_in"]
 
 # What JSON admits nowhere, not even in quotes. Other signs are JSON's to read, and are told with their field.
 _NO_JSON: Final = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f]")
@@ -57,12 +57,12 @@ def read_text(text: str, name: str | None, *, is_json: bool = False) -> Node:
     try:
         return read(text, name)
     except InputError:
-        if (cleaned := _clean_pasted(text)) == text:
+        if (cleaned := clean_pasted(text)) == text:
             raise
     return read(cleaned, name)
 
 
-def _clean_pasted(text: str) -> str:
+def clean_pasted(text: str) -> str:
     """Remove what copying from a chat or a web page adds: a code fence and no-break spaces. Line numbers stay."""
     if text.lstrip().startswith("```"):
         text = re.sub(r"(?m)^```[a-z]*(?=\r?$)", "", text)
