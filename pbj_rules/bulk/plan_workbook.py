@@ -3,24 +3,19 @@
 from __future__ import annotations
 
 import io
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 
 from openpyxl import Workbook
-from openpyxl.cell.cell import ILLEGAL_CHARACTERS_RE, WriteOnlyCell
-from openpyxl.styles import Alignment, Font, PatternFill
-from openpyxl.utils import get_column_letter
-from openpyxl.worksheet.properties import PageSetupProperties
 
 from pbj_rules.bulk.plan_ledger import PlanLedger
 from pbj_rules.bulk.plan_rows import PlanRow, Verdict
+from pbj_rules.ooxml.sheets import write_sheet
 
 __all__ = ["build_plan_workbook"]
 
 Cells = Sequence[str | float | None]
 
-_LINE_HEIGHT: Final = 15
-_MAX_LINES: Final = 12
 # Column widths by heading.
 _PACKAGE: Final = {"Perangkat daerah": 30, "Baris": 10, "Kode": 13, "Nama paket": 46, "Pagu": 17, "HPS": 17}
 _FINDING: Final = {"Jenis": 20, "Metode": 20, "Batas": 15, "Sebab": 46, "Pasal": 32, "Catatan": 30}
@@ -32,11 +27,11 @@ def build_plan_workbook(ledger: PlanLedger, title: str, account: Iterable[str]) 
     """``account``: what the reader says of the input."""
     book = Workbook(write_only=True)
     book.properties.creator = "pbj-rules"
-    _write_sheet(book, "Ringkasan", {"Hal": 40, "Keterangan": 110, "Jumlah": 12}, _summarize(ledger, title, account))
+    write_sheet(book, "Ringkasan", {"Hal": 40, "Keterangan": 110, "Jumlah": 12}, _summarize(ledger, title, account))
     units = ((one.name, sum(one.counts), one.budget, *one.counts, one.groups) for one in ledger.list_units())
-    _write_sheet(book, "Per perangkat daerah", _UNIT | {"Pertanyaan pemecahan": 14}, units)
+    write_sheet(book, "Per perangkat daerah", _UNIT | {"Pertanyaan pemecahan": 14}, units)
     _write_findings(book, Verdict.MISFIT.label, ledger.list_rows(Verdict.MISFIT))
-    _write_sheet(book, "Pertanyaan pemecahan", _PACKAGE | _GROUP, _list_questions(ledger))
+    write_sheet(book, "Pertanyaan pemecahan", _PACKAGE | _GROUP, _list_questions(ledger))
     for verdict in (Verdict.UNDECIDED, Verdict.NOT_COVERED):
         _write_findings(book, verdict.label, ledger.list_rows(verdict))
     _write_findings(book, "Sesuai dengan catatan", ledger.list_noted())
@@ -72,33 +67,4 @@ def _write_findings(book: Workbook, title: str, rows: Iterable[PlanRow]) -> None
     cells = (
         (*_identify(one), one.kind, one.printed_method, one.ceiling, one.reason, one.article, one.notes) for one in rows
     )
-    _write_sheet(book, title, _PACKAGE | _FINDING, cells)
-
-
-def _write_sheet(book: Workbook, title: str, columns: Mapping[str, int], rows: Iterable[Cells]) -> None:
-    sheet = book.create_sheet(title)
-    sheet.freeze_panes, sheet.print_title_rows = "A2", "1:1"
-    sheet.page_setup.orientation, sheet.page_setup.paperSize, sheet.page_setup.fitToHeight = "landscape", 9, 0
-    sheet.sheet_properties.pageSetUpPr = PageSetupProperties(fitToPage=True)
-    # Styling a cell is slow, so every row reuses the same ones.
-    heads, cells = [WriteOnlyCell(sheet, heading) for heading in columns], [WriteOnlyCell(sheet) for _ in columns]
-    for number, (head, cell, width) in enumerate(zip(heads, cells, columns.values(), strict=True), 1):
-        sheet.column_dimensions[get_column_letter(number)].width = width
-        head.font, head.fill = Font("Calibri", 11, bold=True, color="FFFFFF"), PatternFill("solid", fgColor="1E3C5A")
-        head.alignment = cell.alignment = Alignment(vertical="top", wrap_text=True)
-        cell.number_format = "#,##0_)"
-    sheet.row_dimensions[1].height = 2 * _LINE_HEIGHT
-    sheet.append(heads)
-    count = 1
-    for row in rows:
-        for cell, value in zip(cells, row, strict=False):
-            cell.value = ILLEGAL_CHARACTERS_RE.sub(" ", value) if isinstance(value, str) else value
-            if isinstance(value, str):
-                cell.data_type = "s"  # never a formula, whatever it begins with
-        count += 1
-        # LibreOffice does not fit these rows to their wrapped text; a fifth more allows for word breaks.
-        lines = max(1.2 * len(str(value)) / width for value, width in zip(row, columns.values(), strict=False))
-        sheet.row_dimensions[count].height = _LINE_HEIGHT * min(1 + int(lines), _MAX_LINES)
-        sheet.append([None if value in (None, "") else cell for cell, value in zip(cells, row, strict=False)])
-        del sheet.row_dimensions[count]  # written by now
-    sheet.auto_filter.ref = f"A1:{get_column_letter(len(columns))}{count}"
+    write_sheet(book, title, _PACKAGE | _FINDING, cells)
