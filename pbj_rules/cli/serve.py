@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import argparse
+import gc
 import sys
 from contextlib import suppress
 from errno import EADDRINUSE
 from getpass import getuser
 from pathlib import Path
 from secrets import token_urlsafe
-from socket import create_server, socket
+from socket import IPPROTO_TCP, TCP_NODELAY, create_server, socket
 from typing import Final
 
 from pbj_rules.cli.argument_parser import Parser, UsageError
@@ -69,6 +70,8 @@ def run(options: argparse.Namespace, office: Office) -> int:
         example(desk, _owner())
     key = token_urlsafe(16)
     with _listening(options.alamat, options.port) as door:
+        # asyncio leaves Nagle's algorithm on for this socket, so each body would wait 40 ms for the headers' ACK.
+        door.setsockopt(IPPROTO_TCP, TCP_NODELAY, 1)
         notes = _adopt_store(folder, desk.office())
         if desk.office().profile.belum_disiapkan:
             notes.append("kantor ini baru dan masih kosong; buka alamat di atas untuk menyiapkannya.")
@@ -84,6 +87,9 @@ def run(options: argparse.Namespace, office: Office) -> int:
             server_header=False,
             timeout_graceful_shutdown=_PATIENCE,
         )
+        # Many short collections instead of the command line's rare ones, which would pause everybody for 100 ms.
+        gc.freeze()
+        gc.set_threshold(10_000, 2, 50)
         # The server raises the interrupt again once it has ended.
         with suppress(KeyboardInterrupt), evaluate_in_background(desk.office):
             Server(settings).run(sockets=[door])
