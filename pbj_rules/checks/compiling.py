@@ -13,6 +13,8 @@ from functools import lru_cache
 from math import prod
 from typing import TYPE_CHECKING, Any, Final, TypeAlias
 
+from attrs import field
+
 from pbj_rules.language.statements import (
     Count,
     DaysBetween,
@@ -50,6 +52,7 @@ __all__ = [
 
 _TEXTS: Final = frozenset({Kind.TEXT, Kind.PERSON, Kind.IDENTITY, Kind.CHOICE})
 _TITLES: Final = re.compile(r"((prof|dr|drs|dra|drg|drh|ir|apt|h|hj|kh) )+")
+_STATEMENTS: Final = (And, Or, Not, Compare, OneOf, Present, Some, HasWords, Holiday)
 _KEPT: Final = 1024
 _WRITTEN_NOWHERE: Final = dict.fromkeys(("id", "judul", "jawaban", "ke", "peran", "dihitung"), "")
 
@@ -118,6 +121,15 @@ class Compiler:
     """``calendar``: gives the days on which offices work, which few checks need."""
 
     calendar: Callable[[], Calendar]
+    # By id, as hashing a tree costs as much as compiling it. Holding the tree keeps its id from being reused.
+    _compiled: dict[int, tuple[object, Told]] = field(factory=dict, init=False, eq=False)
+
+    def compile_once(self, tree: Any) -> Told:
+        """Return the cached function of a statement or an expression."""
+        if id(tree) not in self._compiled:
+            compiled = self.statement(tree) if isinstance(tree, _STATEMENTS) else self.expression(tree)
+            self._compiled[id(tree)] = tree, compiled
+        return self._compiled[id(tree)][1]
 
     def statement(self, tree: Statement) -> Told:
         """Whether something is so: True, False, or None."""

@@ -11,14 +11,13 @@ from attrs import define, frozen
 from pbj_rules.checks.compiling import Compiler, Row, each_of, elements_of, found_at
 from pbj_rules.checks.trees import ReadFinding
 from pbj_rules.checks.values import CaseValues
-from pbj_rules.language.statements import Count, DaysBetween, Elements, HasWords, Holiday, Some, Total
-from pbj_rules.language.tree import And, Compare, Kind, Not, OneOf, Or, Present, Symbol
+from pbj_rules.language.statements import Count, DaysBetween, Elements, Some, Total
+from pbj_rules.language.tree import Kind, Or, Symbol
 
 __all__ = ["CALENDAR", "GapFinder", "Undecided"]
 
 # What a count of working days lacks in a year whose holidays are not known.
 CALENDAR = "profil.kalender"
-_STATEMENTS = (And, Or, Not, Compare, OneOf, Present, Some, HasWords, Holiday)
 
 
 @frozen
@@ -71,12 +70,14 @@ class GapFinder:
             rows = [_AbsentRow({}, absent[0])]
         for row in rows:
             self.known[first.name] = row
-            yield from ((*absent, *others) for others in self._bind(elements[1:]))
+            if len(elements) == 1:
+                yield absent
+            else:
+                yield from ((*absent, *others) for others in self._bind(elements[1:]))
 
     def _trace(self, tree: Any) -> Iterator[str]:
         """Yield the places that leave a tree without a value; an empty one for what no file gives."""
-        compile_tree: Any = self.compiler.statement if isinstance(tree, _STATEMENTS) else self.compiler.expression
-        if compile_tree(tree)(self.known) is not None:
+        if self.compiler.compile_once(tree)(self.known) is not None:
             return
         if isinstance(tree, Symbol):
             term = dict(self.finding.values).get(tree.name)

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections import ChainMap
 from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, Sequence
+from copy import copy
 from datetime import date
 from typing import Any, TypeVar
 
@@ -81,10 +82,19 @@ class CaseValues:
     _production: Production = field(init=False)
     _problems: list[Problem] = field(init=False)
     _made: dict[Hashable, tuple[Any, list[Problem]]] = field(factory=dict, init=False)
+    _inputs: dict[Hashable, tuple[Any, list[Problem]]] = field(factory=dict, init=False)
+    _wordings: dict[str, Mapping[str, Any]] = field(factory=dict, init=False)
 
     @_typed.default
     def _typed_papers(self) -> TypedPapers:
         return TypedPapers(self.case, self.fields, {one.id: one.number for one in self.papers})
+
+    def fork(self) -> CaseValues:
+        """Return values for another pass over the drafts. It shares the blanks and what no order of papers affects."""
+        assert self.numbers is None
+        other = copy(self)
+        other._made = {}
+        return other
 
     def of(
         self, production: Production, read: Collection[str], only: Collection[str] = ()
@@ -96,16 +106,19 @@ class CaseValues:
         """
         self.blanks.met.clear()
         self._production, self._problems = production, []
-        everywhere = self._once("kasus", self._everywhere)
-        return self._variables(everywhere, read, only), self._problems
+        return self._variables(self._get_common(), read, only), self._problems
 
-    def _once(self, key: Hashable, make: Callable[[Filler], Made]) -> Made:
+    def _get_common(self) -> dict[str, Any]:
+        return self._once("kasus", self._everywhere, is_input=True)
+
+    def _once(self, key: Hashable, make: Callable[[Filler], Made], *, is_input: bool = False) -> Made:
         """What ``make`` gives, made for the first paper that reads it; every one that does has its problems."""
-        if key not in self._made:
+        cache = self._inputs if is_input else self._made
+        if key not in cache:
             filler = Filler(self.blanks)
-            self._made[key] = make(filler), filler.problems
+            cache[key] = make(filler), filler.problems
         made: Made
-        made, problems = self._made[key]
+        made, problems = cache[key]
         self._problems += problems
         return made
 
@@ -208,7 +221,7 @@ class CaseValues:
 
     def _compute_variables(self, paper: Production, only: Collection[str] = ()) -> dict[str, Any]:
         here, self._production = self._production, paper
-        values = self._variables(self._once("kasus", self._everywhere), (), only)
+        values = self._variables(self._get_common(), (), only)
         self._production = here
         return values
 
@@ -233,7 +246,7 @@ class CaseValues:
     def _entries(self, paper: str, number: int) -> dict[str, Any]:
         """Staff's entries of the ``number``-th paper of its kind; once the case has made it, with its number."""
         so_far = (*self._production.before, self._production)
-        made = next((one for one in so_far if (one.id, one.number) == (paper, number)), None)
+        made = next((one for one in so_far if one.id == paper and one.number == number), None)
 
         def filled(filler: Filler) -> dict[str, Any]:
             given, path = self._typed.given(paper, number)
@@ -247,7 +260,7 @@ class CaseValues:
                 entries["nomor"] = self._number(paper, made, entries, filler)
             return entries
 
-        return self._once((paper, number, made is not None), filled)
+        return self._once((paper, number, made is not None), filled, is_input=True)
 
     def _filled(self, filler: Filler, paper: str, given: Mapping[str, Any] | None, path: str) -> dict[str, Any]:
         """What the case says of a paper, else what is usual; but what may follow from other values waits for them."""
@@ -276,7 +289,9 @@ class CaseValues:
 
     def _usual(self, part: str) -> Mapping[str, Any]:
         """What the office usually writes in a paper, or another part of such a case."""
-        return self.profile.usual(part, self.case.paket)
+        if part not in self._wordings:
+            self._wordings[part] = dict(self.profile.usual(part, self.case.paket))
+        return self._wordings[part]
 
     def _number(self, paper: str, made: Production | None, entries: Mapping[str, Any], filler: Filler) -> Any:
         """The number of a paper: as the case states it, else by the office's pattern."""
@@ -389,7 +404,7 @@ class CaseValues:
         if revision is None:
             return signed
         before = Before(self._typed, self._typed.holder(name), 1, lambda *one: Sparse(self._entries(*one)))
-        known = ChainMap(signed, {"sebelumnya": before}, self._made["kasus"][0])
+        known = ChainMap(signed, {"sebelumnya": before}, self._inputs["kasus"][0])
         reviser = self._once(
             ("diubah", name), lambda _: Reviser(self._typed, name, revision, known, self._said, self.blanks)
         )
@@ -404,7 +419,7 @@ class CaseValues:
             entries = self._filled(filler, name, self._typed.given_to_several(name), f"isian.{name}")
             before = Before(self._typed, holder, 1, lambda *one: Sparse(self._entries(*one)))
             people = self._find_officials(entries["tanggal"])
-            known = ChainMap(entries, {"sebelumnya": before}, people, self._once("kasus", self._everywhere))
+            known = ChainMap(entries, {"sebelumnya": before}, people, self._get_common())
             self._follow(shared.derived, entries, known, name)
             return entries
 

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from functools import cache, partial
+from functools import cache, lru_cache, partial
+from itertools import accumulate
 from typing import Any
 
 from attrs import frozen
@@ -100,7 +101,8 @@ def match_printed(
     signers = signers or Signers()
     for alias, role in signers.stand_ins:
         printed |= {f"pejabat.{role}{name.removeprefix(alias)}" for name in read if name.startswith(f"{alias}.")}
-    return cache(partial(_is_printed, paper=paper, printed=printed, absent=signers.absent))
+    parents = {parent for key in printed for parent in _list_prefixes(key)}
+    return cache(partial(_is_printed, paper=paper, printed=printed, parents=parents, absent=signers.absent))
 
 
 def _plain(place: str) -> str:
@@ -108,9 +110,15 @@ def _plain(place: str) -> str:
     return re.sub(r"\[[0-9]*\]", "", place).replace(" ", ".")
 
 
-def _is_printed(place: str, paper: Production, printed: set[str], absent: tuple[str, ...]) -> bool:
-    another = re.match(rf"isian\.{re.escape(paper.id)}\[([0-9]+)\]", place)
-    if place.startswith(absent) or (another and int(another[1]) != paper.number):
+@lru_cache(maxsize=4096)
+def _list_prefixes(place: str) -> tuple[str, ...]:
+    """Return ``a``, ``a.b`` and ``a.b.c`` for ``a.b[2].c``."""
+    return tuple(accumulate(_plain(place).split("."), "{}.{}".format))
+
+
+def _is_printed(place: str, paper: Production, printed: set[str], parents: set[str], absent: tuple[str, ...]) -> bool:
+    prefixes = _list_prefixes(place)
+    if prefixes[-1] not in parents and printed.isdisjoint(prefixes):
         return False
-    plain = _plain(place)
-    return any(f"{plain}.".startswith(f"{key}.") or key.startswith(f"{plain}.") for key in printed)
+    another = re.match(rf"isian\.{re.escape(paper.id)}\[([0-9]+)\]", place)
+    return not place.startswith(absent) and (another is None or int(another[1]) == paper.number)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from functools import cache
 from typing import Any
 
@@ -37,8 +37,9 @@ def fill_proposed_entries(case: Case, profile: Profile, papers: Sequence[Product
         own, entries = copies[paper.number - 1], fields.entries_of(paper.id)
         usual, derived = profile.usual(paper.id, case.paket), fields.papers[paper.id].derived
         # A context costs more than all checks of a paper.
-        if own is None or own.get("tanggal") is None or _has_gap(entries, own, usual, derived):
-            context, _ = values.of(paper, (), only=[entry.name for entry in entries])
+        gaps = list(_find_gaps(entries, own or {}, usual, derived))
+        if own is None or own.get("tanggal") is None or gaps:
+            context, _ = values.of(paper, (), only=["tanggal", *gaps])
             copies[paper.number - 1] = _merge_record(entries, own, context)
             isian[paper.id] = copies if several or paper.number > 1 else copies[0]
     for name in fields.shared:
@@ -63,24 +64,24 @@ def create_lookup(case: Case, profile: Profile, papers: Sequence[Production]) ->
     return look_up
 
 
-def _has_gap(
+def _find_gaps(
     entries: Sequence[Entry], typed: Mapping[str, Any], usual: Mapping[str, Any], derived: Sequence[Derived]
-) -> bool:
-    """Return whether an entry, or a cell of it, is left open that may be proposed."""
+) -> Iterator[str]:
+    """Yield the entries that are left open, wholly or in a cell, and may be proposed."""
     computed = {one.name: one for one in derived}
     for entry in entries:
         if entry.name not in usual and entry.name not in computed:
             continue
         value = typed.get(entry.name)
         if value is None or value == [] or entry.kind == "kelompok":
-            return True
+            yield entry.name
+            continue
         columns = [column.name for column in entry.columns]
         open_to = columns[:1] if entry.name in usual else []  # a usual row only completes one without a name
         if entry.name in computed:
             open_to += [name for name in columns if computed[entry.name].gives(entry.name, [name])]
         if any(row.get(name) is None for name in open_to for row in value):
-            return True
-    return False
+            yield entry.name
 
 
 def _merge_record(

@@ -258,6 +258,8 @@ class Fields:
     # The papers that a case may ask for in place of another, by that one.
     stand_ins: Mapping[str, tuple[str, ...]] = field(init=False)
 
+    _entries: dict[str, tuple[Entry, ...]] = field(factory=dict, init=False)
+
     @citable.default
     def _citable(self) -> Mapping[str, str]:
         return {key_of(paper): paper for paper in (*self.papers, *self.cited)}
@@ -283,8 +285,12 @@ class Fields:
 
     def entries_of(self, paper: str) -> tuple[Entry, ...]:
         """The entries of ``isian.<paper>``: number and date of every paper, or what several share, then its own."""
-        before = _both(self.shared[paper].entries if paper in self.shared else (), self.common)
-        return before + (self.papers[paper].entries if paper in self.papers else ())
+        if paper not in self._entries:
+            if paper not in self.shared and paper not in self.papers:
+                return self.common
+            before = _both(self.shared[paper].entries if paper in self.shared else (), self.common)
+            self._entries[paper] = before + (self.papers[paper].entries if paper in self.papers else ())
+        return self._entries[paper]
 
     def is_amending(self, paper: str) -> bool:
         """Return whether papers of this kind amend shared entries."""

@@ -30,6 +30,10 @@ _HEADINGS: Final = {"Judul": "h2", "Bagian": "h3"}
 _ALIGNED: Final = {"both": "justify", "end": "right", "start": "left"}
 _NUMBERS: Final = {"lowerLetter": "abcdefghijklmnopqrstuvwxyz", "upperLetter": "ABCDEFGHIJKLMNOPQRSTUVWXYZ"}
 _MARKS: Final = re.compile(f"({VALUE.format('[0-9]+')}|{VALUE_END})")
+_VALUE_NUMBERS: Final = re.compile(VALUE.format("([0-9]+)"))
+# List numbers, pictures and page numbers depend on the rest of the file.
+_NOT_CACHED: Final = ("numPr", "drawing ", "drawing>", "fldChar")
+_LONGEST_CACHED: Final = 16_000  # characters of XML
 _POINTS_PER_EMU: Final = 1 / 12700
 _FIXED: Final = (
     f".{SCOPE} :is(p,h2,h3){{margin:0;font:inherit}}.{SCOPE} table{{border-collapse:collapse;table-layout:fixed}}"
@@ -57,9 +61,9 @@ class Page:
     """
 
     package: Package
-    printed: Sequence[tuple[str, str]]
+    printed: Sequence[tuple[str, str]] | Mapping[int, tuple[str, str]]
     notes: dict[int, int] = field(factory=dict)
-    _open: list[_Mark] = field(factory=list, init=False)
+    _open: list[_Mark] = field(factory=list)
     _counted: Counter[tuple[str, str]] = field(factory=Counter, init=False)
     _shown: list[str] = field(factory=list, init=False)
     _before: str = field(default="", init=False)
@@ -78,13 +82,42 @@ class Page:
 
     def _part(self, name: str, data: bytes) -> str:
         self._pictures = {identifier: target for identifier, (_, target) in self.package.related(name).items()}
-        root = etree.fromstring(data, etree.XMLParser(resolve_entities=False, no_network=True, remove_comments=True))
+        root = _parse(data)
         self._numbering_pages = frozenset(root.iterfind(_NUMBERING_PAGES))
         return self._blocks(root[0] if root.tag == w("document") else root)
 
     def _blocks(self, parent: Element) -> str:
         blocks = self._iter_children(parent, _PARAGRAPH, _TABLE)
-        return "".join(self._table(node) if node.tag == _TABLE else self._paragraph(node) for node in blocks)
+        paragraph = self._paragraph if parent.tag == _CELL else self._render_cached
+        return "".join(self._table(node) if node.tag == _TABLE else paragraph(node) for node in blocks)
+
+    def _render_cached(self, node: Element, kind: str = "") -> str:
+        """Render a paragraph, or a row of a table of this kind. An edit leaves nearly all of them as they were."""
+        xml = etree.tostring(node, encoding="unicode", with_tail=False)
+        if len(xml) > _LONGEST_CACHED or any(tag in xml for tag in _NOT_CACHED):
+            return self._render(node, kind)
+        numbers = [*map(int, _VALUE_NUMBERS.findall(xml)), *(number for of, number in self._open if of == "isi")]
+        printed = tuple((number, self.printed[number]) for number in numbers)
+        html, after = self._render_alone(xml, kind, printed, tuple(self.notes.items()), tuple(self._open))
+        self.notes, self._open = dict(after.notes), list(after._open)
+        self._shown += after._shown
+        return html
+
+    @staticmethod
+    @lru_cache(maxsize=2048)
+    def _render_alone(
+        xml: str,
+        kind: str,
+        printed: tuple[tuple[int, tuple[str, str]], ...],
+        notes: tuple[tuple[int, int], ...],
+        marks: tuple[_Mark, ...],
+    ) -> tuple[str, Page]:
+        """Return the HTML and the state after it, from a page that knows nothing but these arguments."""
+        page = Page(Package({}), dict(printed), dict(notes), list(marks))
+        return page._render(_parse(f"<block>{xml}</block>".encode())[0], kind), page
+
+    def _render(self, node: Element, kind: str) -> str:
+        return self._row(node, kind) if node.tag == _ROW else self._paragraph(node)
 
     def _iter_children(self, parent: Element, *tags: str) -> Iterator[Element]:
         """Yield the children with these tags, applying the marks between them on the way."""
@@ -215,7 +248,7 @@ class Page:
         kind = "bergaris" if _said(_properties(node, "tblPr"), "tblStyle") == "TabelBergaris" else "polos"
         if kind == "polos" and len(widths) == 3 and widths[1] < 400:
             kind = "data"  # what it is, a colon, and the value
-        rows = [self._row(child, kind) for child in self._iter_children(node, _ROW)]
+        rows = [self._render_cached(child, kind) for child in self._iter_children(node, _ROW)]
         columns = "".join(f'<col style="width:{100 * one / total:.4g}%">' for one in widths)
         role = ' role="presentation"' if kind == "polos" else ""
         return (
@@ -239,6 +272,10 @@ class Page:
             cells.append(f"<{tag}{attributes}>{self._blocks(child)}</{tag}>")
         css = [f"height:{_points(own['trHeight'].get(_VALUE))}"] if "trHeight" in own else []
         return f"<tr{_style(css)}{self._row_at(first)}>{''.join(cells)}</tr>"
+
+
+def _parse(xml: bytes) -> Element:
+    return etree.fromstring(xml, etree.XMLParser(resolve_entities=False, no_network=True, remove_comments=True))
 
 
 @lru_cache(maxsize=64)
