@@ -5,6 +5,7 @@ from __future__ import annotations
 import argparse
 import re
 from collections.abc import Iterable
+from functools import partial
 from typing import Final, NoReturn
 
 __all__ = ["Parser", "UsageError", "unknown"]
@@ -45,14 +46,26 @@ class _Formatter(argparse.RawDescriptionHelpFormatter):
         super().add_usage(usage, actions, groups, "Pemakaian: " if prefix is None else prefix)
 
 
+# argparse makes a formatter for every argument, and would import shutil to measure the terminal.
+_UNSIZED: Final = partial(_Formatter, width=78)
+
+
 class Parser(argparse.ArgumentParser):
     """A parser that speaks Indonesian, knows no abbreviations and raises instead of exiting."""
 
     def __init__(self, **settings: object) -> None:
-        super().__init__(**{"add_help": False, "allow_abbrev": False, "formatter_class": _Formatter, **settings})  # type: ignore[arg-type]  # argparse's own keywords, passed on
+        super().__init__(**{"add_help": False, "allow_abbrev": False, "formatter_class": _UNSIZED, **settings})  # type: ignore[arg-type]  # argparse's own keywords, passed on
         self._positionals.title = "Argumen"
         self._optionals.title = "Opsi"
         self.add_argument("-h", "--help", action="help", help="tampilkan bantuan ini")
+
+    def format_usage(self) -> str:
+        self.formatter_class = _Formatter
+        return super().format_usage()
+
+    def format_help(self) -> str:
+        self.formatter_class = _Formatter
+        return super().format_help()
 
     def error(self, message: str) -> NoReturn:
         if chosen := re.fullmatch(r"argument (.*): invalid choice: '?(.*?)'? \(choose from (.*)\)", message):

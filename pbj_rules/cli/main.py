@@ -34,7 +34,7 @@ _SHOWN: Final = 100  # problems; a file that is wrong everywhere need not fill t
 
 def main(arguments: list[str] | None = None) -> int:
     """Runs ``pbj``. Returns 0 for an evaluated case, 2 for a bad input or usage, 1 for anything else."""
-    gc.set_threshold(100_000)  # what starting makes stays: to look for garbage among it takes a tenth of the time,
+    gc.set_threshold(250_000)  # what starting makes stays: to look for garbage among it takes a tenth of the time,
     atexit.register(gc.freeze)  # and at the end, when all of it goes anyway, a quarter
     _prepare_streams()
     if threading.current_thread() is threading.main_thread():

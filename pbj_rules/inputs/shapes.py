@@ -6,7 +6,6 @@ nearest valid name where a name is misspelt.
 
 from __future__ import annotations
 
-import difflib
 import math
 import re
 from collections.abc import Callable, Iterable, Mapping
@@ -190,6 +189,8 @@ def parse_shape(shape: Shape, node: Node, file: str | None, known: Any = None, p
 
 def nearest(name: str, names: Iterable[str]) -> str:
     """The remedy that names the most similar valid name, or an empty string; capitals make no name another."""
+    import difflib  # valid input never needs it
+
     small: dict[str, str] = {}
     for valid in names:
         small.setdefault(valid.casefold(), valid)

@@ -19,7 +19,10 @@ def match_spelling(text: str, spellings: Iterable[tuple[str, str]]) -> str | Non
 def find_mention(text: str, spellings: Iterable[tuple[str, str]]) -> str | None:
     """Return the choice that a text names first; of two that start at the same word, the longer."""
     words = " ".join(_split_words(text))
-    found = ((re.search(rf"\b{' ?'.join(_split_words(one))}\b", words), choice) for one, choice in spellings)
+    letters = words.replace(" ", "")
+    # Compiling a pattern for every spelling would slow start-up.
+    possible = ((one, choice) for one, choice in spellings if "".join(_split_words(one)) in letters)
+    found = ((re.search(rf"\b{' ?'.join(_split_words(one))}\b", words), choice) for one, choice in possible)
     ranked = [(match.start(), -match.end(), choice) for match, choice in found if match and match[0]]
     return min(ranked)[2] if ranked else None
 
