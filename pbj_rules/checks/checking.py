@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping
+from datetime import date
 from decimal import Decimal
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any
@@ -48,6 +49,7 @@ class Checks:
         self.regulation = regulation
         self.templates = templates
         self._compiler = Compiler(calendar)
+        self._blocking: dict[date, set[str]] = {}
 
     def prepare(self) -> None:
         """Reads them now. Raises RuleError with everything that is wrong with them."""
@@ -84,14 +86,21 @@ class Checks:
         if not self.regulation.pemeriksaan:
             return ()
         known = self.collect_values(case) if known is None else known
-        blank = (self._result(case, _Found(name, "", (), {})) for name in {one.check for one in self._read.findings})
-        blocking = {one.id for one in blank if one.tingkat == "salah"}
+        blocking = self._list_blocking(case)
         return tuple(
             found
             for finder in self._finders
             if not finder.read.asks and finder.read.check in blocking
             for found in GapFinder(finder.read, known, self._compiler, _place).find(finder.decide, wanted)
         )
+
+    def _list_blocking(self, case: Case) -> set[str]:
+        """Return the ids of the checks that block on the case's date."""
+        if case.tanggal not in self._blocking:
+            names = {one.check for one in self._read.findings}
+            blank = (self._result(case, _Found(name, "", (), {})) for name in names)
+            self._blocking[case.tanggal] = {one.id for one in blank if one.tingkat == "salah"}
+        return self._blocking[case.tanggal]
 
     def collect_values(self, case: Case, printed: PrintedName | None = None, typed: Case | None = None) -> CaseValues:
         """Return the values that checks read; pass them as ``known`` to compute them once."""
@@ -212,8 +221,7 @@ class _Finder:
     def __init__(self, read: ReadFinding, compiler: Compiler) -> None:
         self.read = read
         self.compiler = compiler
-        self.values = [(name, compiler.expression(term)) for name, term in read.values]
-        self.holds = compiler.statement(read.condition)
+        self._compiled: tuple[list[tuple[str, Told]], Told] | None = None
         self.alike = tuple(alike_in(read.elements, at, read.condition) for at in range(len(read.elements)))
 
     def found_in(self, known: CaseValues) -> Iterator[_Found]:
@@ -240,9 +248,13 @@ class _Finder:
 
     def decide(self, known: CaseValues) -> bool | None:
         """Return whether the check fails; None where it lacks a value."""
-        for name, value in self.values:
+        if self._compiled is None:  # most checks are about papers that a short case does not have
+            values = [(name, self.compiler.expression(term)) for name, term in self.read.values]
+            self._compiled = values, self.compiler.statement(self.read.condition)
+        values, holds = self._compiled
+        for name, value in values:
             known[name] = value(known)
-        fails: bool | None = self.holds(known)
+        fails: bool | None = holds(known)
         return fails
 
     def finding(self, known: CaseValues) -> _Found:

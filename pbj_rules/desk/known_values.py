@@ -8,6 +8,7 @@ from typing import Any
 
 from pbj_rules.case.model import Case, written_value
 from pbj_rules.desk.package import Package
+from pbj_rules.documents.context import CaseValues
 from pbj_rules.documents.proposed import create_lookup
 from pbj_rules.evaluation.question import Question
 from pbj_rules.inputs.places import value_at, with_values
@@ -47,7 +48,8 @@ def carry_values(before: Package, file: dict[str, Any], history: Callable[[], Se
             continue
         prepared = office.prepare(case)
         if prepared.productions:
-            total = create_lookup(prepared.case, prepared.profile, prepared.productions)(paper, 1, name)
+            look_up = create_lookup(CaseValues(prepared.case, prepared.profile, papers=prepared.productions))
+            total = look_up(paper, 1, name)
             if isinstance(total, int | Decimal) and total > 0:
                 values[place] = written_value(round_money(Decimal(total)))
     return office.engine.read(with_values(file, values)) if values else case

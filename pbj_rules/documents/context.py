@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from collections import ChainMap
 from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, Sequence
-from copy import copy
 from datetime import date
 from typing import Any, TypeVar
 
@@ -92,8 +91,8 @@ class CaseValues:
     def fork(self) -> CaseValues:
         """Return values for another pass over the drafts. It shares the blanks and what no order of papers affects."""
         assert self.numbers is None
-        other = copy(self)
-        other._made = {}
+        other = CaseValues(self.case, self.profile, None, self.papers)
+        other.blanks, other._inputs, other._wordings = self.blanks, self._inputs, self._wordings
         return other
 
     def of(

@@ -10,8 +10,6 @@ from attrs import evolve
 
 from pbj_rules.case.model import Case
 from pbj_rules.documents.context import CaseValues
-from pbj_rules.documents.production import Production
-from pbj_rules.documents.profile import Profile
 from pbj_rules.fields.blanks import Blank, MissingList, PartlyBlank
 from pbj_rules.fields.computed import PrintedName
 from pbj_rules.fields.declared import Entry
@@ -20,12 +18,12 @@ from pbj_rules.fields.derived import Derived
 __all__ = ["create_lookup", "fill_proposed_entries"]
 
 
-def fill_proposed_entries(case: Case, profile: Profile, papers: Sequence[Production], reached: Collection[str]) -> Case:
+def fill_proposed_entries(values: CaseValues, reached: Collection[str]) -> Case:
     """Return the case with the usual and computed entries of its papers, taken from the values that templates get.
 
     ``reached``: the documents of the rows walked. Their shared entries are printed on other papers, too.
     """
-    fields, values = profile.templates.fields, CaseValues(case, profile, None, papers)
+    case, profile, papers, fields = values.case, values.profile, values.papers, values.fields
     # What is typed for a paper that another one replaces is printed nowhere.
     replaced = (one for one in fields.stand_ins if fields.standing_for(one, case.isian) != one)
     isian = {**case.isian, **{one: None for one in replaced if one not in fields.shared}}
@@ -52,9 +50,9 @@ def fill_proposed_entries(case: Case, profile: Profile, papers: Sequence[Product
     return evolve(case, isian=isian, penyedia=tuple(_merge_bidder(one, usual) for one in case.penyedia))
 
 
-def create_lookup(case: Case, profile: Profile, papers: Sequence[Production]) -> PrintedName:
+def create_lookup(values: CaseValues) -> PrintedName:
     """Return a function that reads one name of a paper's context. A paper that is only typed counts as made last."""
-    values, made = CaseValues(case, profile, None, papers), {(one.id, one.number): one for one in papers}
+    papers, made = values.papers, {(one.id, one.number): one for one in values.papers}
 
     @cache
     def look_up(paper: str, number: int, name: str) -> Any:

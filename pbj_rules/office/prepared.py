@@ -17,6 +17,7 @@ from pbj_rules.support.logs import log
 if TYPE_CHECKING:  # imported where they are used: a command that only evaluates needs none of them
     from pbj_rules.case.model import Case
     from pbj_rules.checks.values import CaseValues as CheckedValues
+    from pbj_rules.documents.context import CaseValues
     from pbj_rules.documents.contradicting import SkippedCheck
     from pbj_rules.documents.forms.form import Form
     from pbj_rules.documents.issuing import Original
@@ -123,10 +124,8 @@ class PreparedCase:
 
     def validate(self) -> None:
         """Raise InputError for what would stop every paper, such as two bidders of one rank. Nothing is rendered."""
-        from pbj_rules.documents.context import CaseValues
-
         _ = self.result
-        values = CaseValues(self.case, self.profile, None, self.productions)
+        values = self._values.fork()
         if self.productions and (problems := values.of(self.productions[0], ())[1]):
             raise InputError(dict.fromkeys(problems))
 
@@ -274,7 +273,14 @@ class PreparedCase:
             return None
         from pbj_rules.documents.proposed import create_lookup
 
-        return create_lookup(self.case, self.profile, self.productions)
+        return create_lookup(self._values.fork())
+
+    @cached_property
+    def _values(self) -> CaseValues:
+        """Forked by proposals, checks and validation. Rendering has its own, as it counts the blanks that it meets."""
+        from pbj_rules.documents.context import CaseValues
+
+        return CaseValues(self.case, self.profile, None, self.productions)
 
     @property
     def _is_bare(self) -> bool:
@@ -293,7 +299,7 @@ class PreparedCase:
         if not self._is_bare:
             from pbj_rules.documents.proposed import fill_proposed_entries
 
-            filled = fill_proposed_entries(case, self.profile, self.productions, reached)
+            filled = fill_proposed_entries(self._values.fork(), reached)
             return self.profile.defaults.complete_case(filled)
         # A case that only asks for decisions gives the shipped papers nothing to compute with. Taking the wordings as
         # they stand spares start-up and batches the profile and a context for every paper.
