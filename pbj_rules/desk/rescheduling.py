@@ -12,7 +12,7 @@ from pbj_rules.desk.package import Package
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import value_at, with_values
 from pbj_rules.inputs.shapes import nearest
-from pbj_rules.schedule.planning import papers_of
+from pbj_rules.schedule.planning import find_dating_row, papers_of
 from pbj_rules.schedule.spans import EDGES, EDITS, list_stated_days
 from pbj_rules.schedule.stages import Schedule, Tahap, Tenggat
 from pbj_rules.values.formatting import tanggal_panjang
@@ -93,7 +93,10 @@ def _list_places(package: Package, name: str, visit: int, days: dict[str, date])
         if (one.name, one.visit) == (name, visit) and one.edge in edges and not one.is_change:
             yield f"{one.record}.{one.key}"
     for paper, number in papers_of(package.evaluated):
-        if (paper.baris, paper.kunjungan) == (name, visit) and paper.salinan_dari is None:
+        if (
+            find_dating_row(paper, regulation, (name, *package.evaluated.jalur)) == (name, visit)
+            and paper.salinan_dari is None
+        ):
             yield f"{package.place_of(paper.id, number)}.tanggal"
     for target, moment in regulation.hari_naskah.items():
         if name in moment.names and EDGES.get(moment.edge) in edges:

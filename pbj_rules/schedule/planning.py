@@ -29,7 +29,7 @@ from pbj_rules.schedule.usual_way import carried_on
 if TYPE_CHECKING:
     from pbj_rules.fields.definitions import Definitions
 
-__all__ = ["Time", "papers_of", "schedule_of"]
+__all__ = ["Time", "find_dating_row", "papers_of", "schedule_of"]
 
 _ONE_DAY: Final = timedelta(days=1)
 _KEPT: Final = 200  # schedules
@@ -69,7 +69,7 @@ def _scheduled(
     if done.menunggu:
         whole, assumed = carried_on(engine.choose_program(case), trim_case(case, regulation))
         result = engine.evaluate(whole)
-    known = _known_days(case, done, regulation)
+    known = _known_days(case, done, regulation, result.jalur if case.isian.get("jadwal") is not None else ())
     tables, changes = (merge_spans(one for one in stated if one.is_change is kind) for kind in (False, True))
 
     def plan_from(start: date) -> _Plan:
@@ -124,12 +124,20 @@ def papers_of(result: Result) -> Iterator[tuple[Dokumen, int]]:
             yield paper, made[paper.id]
 
 
-def _known_days(case: Case, result: Result, regulation: Regulation) -> Mapping[tuple[str, int], list[date]]:
+def find_dating_row(paper: Dokumen, regulation: Regulation, rows: Container[str]) -> tuple[str, int]:
+    """Return the row and visit whose date a paper bears: its own, unless the rules name another of ``rows``."""
+    moment = regulation.hari_naskah.get(f"{paper.id}.tanggal")
+    return next((row for row in (moment.names if moment else ()) if row in rows), paper.baris), paper.kunjungan
+
+
+def _known_days(
+    case: Case, result: Result, regulation: Regulation, planned: Container[str]
+) -> Mapping[tuple[str, int], list[date]]:
     """The days of each row and visit that the case says: those of its papers, and what else they tell of a row."""
     found: dict[tuple[str, int], list[date]] = {}
     for made, number in papers_of(result):
         if made.salinan_dari is None and isinstance(day := value_at(case.isian, f"{made.id}[{number}].tanggal"), date):
-            found.setdefault((made.baris, made.kunjungan), []).append(day)
+            found.setdefault(find_dating_row(made, regulation, planned), []).append(day)
     visits = Counter(result.jalur)
     for name, moment in regulation.hari_naskah.items():
         paper, _, key = name.partition(".")

@@ -10,6 +10,7 @@ from fastapi.responses import JSONResponse, RedirectResponse
 
 from pbj_rules.analysis.methods import MethodOption
 from pbj_rules.desk import Package
+from pbj_rules.desk.known_values import list_presets
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import with_values
 from pbj_rules.inputs.shapes import Field, Record, Text
@@ -44,7 +45,7 @@ def submit_method(request: Request, who: Asking, package: Requested, metode: Typ
     """Set the method. For a package with work in it, show the consequences first."""
     methods, case = desk_of(request).methods, package.typed
     try:
-        if (case.fakta or case.isian or package.left) and pasti != str(package.revision):
+        if (case.fakta or _has_typed_papers(package) or package.left) and pasti != str(package.revision):
             return _render(request, package, dipilih=metode, akibat=methods.preview(package.id, metode))
         methods.choose(package.id, who.name, metode, package.revision)
     except InputError as error:
@@ -84,6 +85,12 @@ def choose_method(
     """Set the method. One that the law rules out is refused."""
     desk = desk_of(request)
     return respond_with(desk.methods.choose(kasus, who.name, given["metode"], parse_revision(desk, kasus, seen)))
+
+
+def _has_typed_papers(package: Package) -> bool:
+    """Return whether its papers hold more than a new package starts with."""
+    typed = package.stored.file.get("isian")
+    return bool(typed) and typed != with_values({}, list_presets(package.office, {})).get("isian")
 
 
 def _parse_basis(kind: str, **amounts: str) -> dict[str, Any]:

@@ -81,6 +81,12 @@ def test_a_table_with_spse_names_and_an_addendum_feed_back(desk):
     assert desk.schedule(1)[BIDS].selesai == date(2020, 6, 19)
 
 
+def test_keeping_a_proposed_date_moves_no_later_stage(desk, tender):
+    before = desk.schedule(1)[BIDS]
+    desk.fill(1, "A", {"isian.hps.tanggal": str(tender.case.isian["hps"]["tanggal"])})
+    assert desk.schedule(1)[BIDS] == before
+
+
 def test_a_shortened_objection_period_is_flagged(desk):
     desk.stages.move(1, "A", "masa-sanggah", selesai=desk.schedule(1).limit("masa-sanggah").mulai)
     assert "Masa sanggah lebih singkat" in desk.schedule(1).peringatan[0]
