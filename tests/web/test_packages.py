@@ -39,7 +39,7 @@ def test_an_office_without_packages_opens_the_sample_with_one_key(program: TestC
     opened = words(program.post("/contoh").text)
     assert "Giliran Pokja Pemilihan" in opened
     assert "apakah ada peserta yang menyampaikan sanggah" in opened
-    assert "Ya Jika ada sanggah maka dilanjutkan proses sanggah" in opened
+    assert "Ya Lanjut ke" in opened
     assert words(program.post("/contoh").text) == opened  # clicked twice
 
 
@@ -110,8 +110,9 @@ def test_a_question_says_what_follows_from_each_answer_and_then_shows_the_last(
 def test_several_choices_say_once_what_follows(program: TestClient, desk: Desk) -> None:
     waiting = {"kasus": "tender", "sop": "tender-seleksi", "tanggal": "2020-04-01"}
     asked = words(program.get(f"/paket/{desk.begin(waiting, 'Staf Contoh').stored.id}").text)
-    assert "Tidak ada Jika tidak mengunduh dok pemilihan" in asked
-    assert asked.count("dengan persetujuan PPK") == 1
+    assert "Tidak ada Lanjut ke" in asked
+    assert "Jika tidak mengunduh dok pemilihan" not in asked
+    assert asked.count("Lanjut ke PPK: Menerima usulan perubahan") == 1
 
 
 def test_a_question_that_a_colleague_answered_is_not_answered_twice(program: TestClient, qualifying: str) -> None:
