@@ -45,6 +45,7 @@ nav:
   - Staf:
       - staf/mulai.md
       - staf/metode.md
+      - staf/lampiran.md
       - staf/impor.md
       - staf/dari-ekspor.md
       - staf/nilai.md

@@ -128,4 +128,5 @@ rahasia:
   evaluasi:
     nama: catatan evaluasi dan negosiasi
     peran: [ppk, pa-kpa, pokja, pejabat-pengadaan, hukum, auditor]
-    naskah: [ba-pembukaan-penawaran, ba-evaluasi, ba-klarifikasi-negosiasi]
+    # Juga lampirannya. Dokumen peserta memuat lebih dari yang diumumkan, jadi tidak ikut terbuka.
+    naskah: [ba-pembukaan-penawaran, ba-evaluasi, ba-klarifikasi-negosiasi, dok-penawaran, isian-kualifikasi, daftar-calon-pemenang]

@@ -15,6 +15,7 @@ from attrs import evolve, field, frozen
 from pbj_rules.case.model import Case
 from pbj_rules.desk.access import GROUP, Access, Reasons, add_reason
 from pbj_rules.desk.accounts import Accounts, parse_group
+from pbj_rules.desk.attachments import Attachments
 from pbj_rules.desk.closing import Closing
 from pbj_rules.desk.copies import copy_of, draft_of, paper_named
 from pbj_rules.desk.decided import Consequences, consequences
@@ -25,6 +26,7 @@ from pbj_rules.desk.known_values import carry_values
 from pbj_rules.desk.laws import Laws
 from pbj_rules.desk.listing import PAGE_SIZE, PackageList, list_packages, list_unit_names
 from pbj_rules.desk.methods import Methods
+from pbj_rules.desk.numbers import Numbers
 from pbj_rules.desk.officials import plan_handover
 from pbj_rules.desk.package import Package
 from pbj_rules.desk.planned_days import fix_planned_days
@@ -143,6 +145,16 @@ class Desk:
     def accounts(self) -> Accounts:
         """The accounts and the switch for the separation of duties."""
         return Accounts(self)
+
+    @property
+    def attachments(self) -> Attachments:
+        """A package's attached files, and its ZIP for the auditor."""
+        return Attachments(self)
+
+    @property
+    def numbers(self) -> Numbers:
+        """Search and export of the issued numbers."""
+        return Numbers(self)
 
     @property
     def methods(self) -> Methods:

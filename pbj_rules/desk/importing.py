@@ -2,28 +2,24 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
-from itertools import chain, count
-from typing import Any, Final
+from collections.abc import Mapping, Sequence
+from typing import Any
 
 from attrs import frozen
 
-from pbj_rules.case.model import Case
 from pbj_rules.desk.desk import Desk
-from pbj_rules.desk.package import Package
+from pbj_rules.desk.import_batches import BatchWriter
 from pbj_rules.errors import InputError
-from pbj_rules.importing.exports import list_method_spellings
-from pbj_rules.importing.incoming import Record
-from pbj_rules.importing.matching import Arrival, Row, identify_bidder, identify_package, match_rows
-from pbj_rules.importing.targets import BIDDERS_PLACE
+from pbj_rules.importing.headings import Headings
+from pbj_rules.importing.incoming import Fault, Record, load_source, read_rows, validate_rows
+from pbj_rules.importing.matching import Arrival, identify_bidder, identify_package, match_rows
+from pbj_rules.importing.targets import BIDDERS_PLACE, PACKAGES_PLACE, target_named
 from pbj_rules.inputs.places import value_at
 from pbj_rules.office.model import Office
-from pbj_rules.store import StoredCase
+from pbj_rules.support.jobs import Report, ignore_progress
+from pbj_rules.tables.account import Account
 
-__all__ = ["Arrival", "Importing"]
-
-_LONGEST_NAME: Final = 190
-_BATCH: Final = 5_000  # cases per statement: databases limit the number of parameters
+__all__ = ["Arrival", "Importing", "import_packages", "settle_account"]
 
 
 @frozen
@@ -42,14 +38,16 @@ class Importing:
         """The file that its rows are for; a package from a table begins today, at the first SOP."""
         if self.package is not None:
             return self.desk.package(self.package).stored.file
-        return {"kasus": "baru", "sop": next(iter(self.desk.office().engine.sops)), "tanggal": self.desk.now().date()}
+        office = self.desk.office()
+        law = {"regulasi": office.profile.regulasi} if office.profile.regulasi else {}
+        return {"kasus": "baru", "sop": next(iter(office.engine.sops)), "tanggal": self.desk.now().date(), **law}
 
     def arrival(self, records: Sequence[Record]) -> Arrival:
         """What the table would bring."""
         if self.package is None:
             with self.desk.open_access(right="mengisi") as access:  # another unit's package must not come twice either
-                there = _there(access.kept.cases.all())
-            return match_rows(records, [package for _, package in there], identify_package)
+                there = [one.file.get("paket", {}) for one in access.kept.cases.all()]
+            return match_rows(records, there, identify_package)
         if self.place == BIDDERS_PLACE:
             return match_rows(records, self.beginning().get(self.place, ()), identify_bidder)
         paper, _, table = self.place.rpartition(".")
@@ -60,63 +58,48 @@ class Importing:
         replaced = len(value_at(self.beginning(), self.place) or ())
         return Arrival(tuple(record.value for record in records), {}, 0, (), replaced)
 
-    def take(self, records: Sequence[Record], who: str, *, known_too: bool) -> None:
-        """Takes in what is new, all of it or nothing. ``known_too``: what is there takes over what the table says."""
+    def take(self, records: Sequence[Record], who: str, *, known_too: bool, report: Report = ignore_progress) -> None:
+        """Store what is new. With ``known_too``, also update what is already there."""
         if self.package is None:
-            self._begin(records, who, known_too)
+            BatchWriter(self.desk, who, self.beginning(), report).store(records, known_too=known_too)
             return
         now, arrival = self.desk.package(self.package).stored, self.arrival(records)
         there = now.file.get(self.place, ()) if self.place == BIDDERS_PLACE else ()  # a paper's table is a new one
         joined = [arrival.changed.get(at, one) if known_too else one for at, one in enumerate(there)]
         self.desk.fill(self.package, who, {self.place: [*joined, *arrival.new]}, now.revision)
 
-    def _begin(self, records: Sequence[Record], who: str, known_too: bool) -> None:
-        """Reads new cases before it keeps others from writing; where packages changed meanwhile, it looks again."""
-        office = self.desk.office()
-        rules = office.pins.validate_current()
-        while True:
-            with office.store.reading() as kept:
-                there = _there(kept.cases.all())
-            arrival = match_rows(records, [package for _, package in there], identify_package)
-            new = self._read(arrival.new, {name for name, _ in there})
-            with self.desk.open_access(who, "mengisi", write=True) as access:
-                kept, now = access.kept, self.desk.now()
-                stored = kept.cases.all()
-                if _there(stored) != there:
-                    continue
-                for start in range(0, len(new), _BATCH):
-                    batch = new[start : start + _BATCH]
-                    for begun in kept.cases.begin_all(batch, access.who, now, kept.snapshots.save(rules)):
-                        kept.cases.annotate(begun, **access.authorize_creation(Package(begun, office), ["paket"]))
-                for at, package in arrival.changed.items() if known_too else ():
-                    if stored[at].closed:
-                        continue
-                    engine = office.pins.resolve(stored[at].rules, kept.snapshots).engine
-                    values = dict(package)
-                    if not list_method_spellings(engine.regulation) and "metode" not in there[at][1]:
-                        values.pop("metode", None)  # the rules that it is pinned to would refuse the whole import
-                    case = engine.read({**stored[at].file, "paket": values})
-                    after = Package(kept.cases.change(stored[at], case, access.who, now), office, case)
-                    kept.cases.annotate(after.stored, **access.authorize_change(Package(stored[at], office), after))
-                return
 
-    def _read(self, packages: Iterable[Row], taken: set[str]) -> list[Case]:
-        """The cases of new packages, each with a name of its own."""
-        read, beginning, cases = self.desk.office().engine.read, self.beginning(), []
-        names: dict[str, Iterator[str]] = {}
-        for package in packages:
-            title = str(package["nama"])[:_LONGEST_NAME].strip()
-            name = next(one for one in names.setdefault(title, _case_names(title)) if one not in taken)
-            taken.add(name)
-            cases.append(read({**beginning, "kasus": name, "paket": package}))
-        return cases
+def import_packages(desk: Desk, content: bytes, who: str, take: str, report: Report) -> dict[str, Any]:
+    """Import a table by its recognised columns, and return counts and refused rows as JSON values.
+
+    ``take``: ``baru``, ``semua`` to update known packages too, or ``tidak`` to store nothing. Raises InputError.
+    """
+    report("Membaca tabel", 0, 0)
+    into, office, account = Importing(desk, PACKAGES_PLACE), desk.office(), Account()
+    office.profile.require_set_up()
+    target = target_named(office, PACKAGES_PLACE)
+    records = read_rows(target, Headings(office.folder, target).find_tables(load_source(content), account), account, "")
+    valid = validate_rows(office, into.beginning(), target, records, report)
+    arrival = into.arrival(valid.records)
+    faults = (*valid.faults, *arrival.faults)
+    settle_account(account, records, faults)
+    if take != "tidak":
+        into.take(valid.records, who, known_too=take == "semua", report=report)
+    refused = [
+        {"lembar": one.sheet, "baris": one.row, "kolom": one.heading, "pesan": str(one.problem)} for one in faults
+    ]
+    counts = {"baru": len(arrival.new), "berbeda": len(arrival.changed), "sama": arrival.same}
+    return {**counts, "ditolak": refused, "laporan": list(account.lines())}
 
 
-def _there(stored: Iterable[StoredCase]) -> list[tuple[str, Row]]:
-    """The packages of an office, each with the name of its case."""
-    return [(one.file["kasus"], one.file.get("paket", {})) for one in stored]
-
-
-def _case_names(name: str) -> Iterator[str]:
-    """Names for the cases of packages that share a name."""
-    return chain([name], (f"{name} ({number})" for number in count(2)))
+def settle_account(account: Account, records: Sequence[Record], faults: Sequence[Fault]) -> None:
+    """Count each row as taken or refused."""
+    refused = {(fault.sheet, fault.row): fault for fault in faults}
+    for record in records:
+        if (fault := refused.get((record.sheet, record.row))) is None:
+            account.take(record.sheet)
+        elif fault.problem.kode == "baris-ganda":
+            account.refuse(record.row, "sama dengan baris lain", record.sheet)
+        else:
+            reason = f"isi kolom {fault.heading} tidak dapat dipakai" if fault.heading else fault.problem.message
+            account.refuse(record.row, reason, record.sheet)

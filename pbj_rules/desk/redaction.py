@@ -17,9 +17,10 @@ from pbj_rules.ooxml.opened import open_paper
 from pbj_rules.ooxml.seal import content_digest
 from pbj_rules.store import Change, StoredCase
 
-__all__ = ["HIDDEN", "RedactedPackage", "Redaction", "hide_reasons"]
+__all__ = ["HIDDEN", "PUBLIC_SUMMARY", "RedactedPackage", "Redaction", "hide_reasons"]
 
 HIDDEN: Final = "(dirahasiakan)"
+PUBLIC_SUMMARY: Final = "ringkasan_umum"  # in the details of an act: all that a limited reader learns of it
 _CITED: Final = ("nomor", "tanggal", "koreksi")  # other papers cite a secret one by these
 
 
@@ -57,6 +58,9 @@ class Redaction:
         return tuple(map(self._redact_change, history) if self.secrets else history)
 
     def _redact_change(self, change: Change) -> Change:
+        if PUBLIC_SUMMARY in change.details:
+            details = {"ringkasan": change.details[PUBLIC_SUMMARY]}
+            change = evolve(change, details=details, reason=change.reason and HIDDEN)
         hidden = {place: (None, HIDDEN) for place in change.values if self.hides(place) or self._may_quote(place)}
         if change.reason and (hidden or self.names_paper(paper_named(change.issued)[0])):
             change = evolve(change, reason=HIDDEN)

@@ -24,7 +24,7 @@ from pbj_rules.store.rounds import Round, RoundBook
 if TYPE_CHECKING:
     from pbj_rules.desk.desk import Desk
 
-__all__ = ["ROUND_ACTS", "RoundPreview", "Rounds", "apply_follow_ups", "filter_readable"]
+__all__ = ["ROUND_ACTS", "RoundPreview", "Rounds", "apply_follow_ups", "describe_decisions", "filter_readable"]
 
 _STARTED: Final = "putaran-baru"
 _WITHDRAWN: Final = "putaran-ditarik"
@@ -86,7 +86,7 @@ class Rounds:
                 oleh=access.who,
                 kapan=now.isoformat(),
                 revisi=stored.revision,
-                keputusan=[*_describe_decisions(package)],
+                keputusan=[*describe_decisions(package)],
                 tidak_terbit=[one.sebutan for one in _sort_papers(package, chosen, restart).drafts],
             )
             book.end(ended, stored.file, stored.rules, restart.kept)
@@ -180,7 +180,8 @@ def _sort_papers(package: Package, step: Step, restart: Restart) -> RoundPreview
     return RoundPreview(step, kept, issued, tuple(one for one in package.papers if one not in (*kept, *issued)))
 
 
-def _describe_decisions(package: Package) -> Iterator[dict[str, str]]:
+def describe_decisions(package: Package) -> Iterator[dict[str, str]]:
+    """Yield the decisions in order, each in words and with the passage that it cites."""
     for one in reversed(decisions(package)):
         cited = {name: getattr(one.decision, name) for name in ("id", "nilai", "baris", "kutipan", "dasar")}
         facts = "; ".join(f"{title}: {value}" for title, value in one.why)

@@ -27,7 +27,7 @@ from pbj_rules.support.deprecation import accept_old_calls
 from pbj_rules.support.files import write_files
 from pbj_rules.values.formatting import tanggal_panjang
 
-__all__ = ["INDEX", "bundle", "index_page", "write_papers"]
+__all__ = ["INDEX", "bundle", "index_page", "load_page", "write_papers"]
 
 INDEX: Final = "indeks.html"
 _KINDS_OF_FILE: Final = {".docx": "Word", ".pdf": "PDF"}
@@ -53,7 +53,7 @@ def index_page(
 ) -> bytes:
     """Return a self-contained HTML index of a case, with links to the Word and PDF ``papers`` beside it."""
     sop, teller = regulation.sop[result.sop], CaseTeller(regulation)
-    page = _index(templates.shipped)
+    page = load_page(templates.shipped, INDEX)
     text = page.render(
         kasus=case.kasus,
         status=result.status,
@@ -121,8 +121,9 @@ def bundle(files: Mapping[str, bytes]) -> bytes:
     return pack(files)
 
 
-@lru_cache(maxsize=1)
-def _index(folder: Path) -> Template:
+@lru_cache(maxsize=2)
+def load_page(folder: Path, name: str) -> Template:
+    """Return the template of a self-contained HTML page."""
     environment = Environment(
         loader=FileSystemLoader(folder),
         autoescape=True,
@@ -130,7 +131,7 @@ def _index(folder: Path) -> Template:
         trim_blocks=True,
         lstrip_blocks=True,
     )
-    return environment.get_template(INDEX)
+    return environment.get_template(name)
 
 
 def _package(case: Case) -> list[tuple[str, str]]:

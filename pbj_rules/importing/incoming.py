@@ -17,6 +17,7 @@ from pbj_rules.importing.exports import TENDER, adjust_bidder, adjust_package, i
 from pbj_rules.importing.targets import BIDDERS_PLACE, PACKAGES_PLACE, Target
 from pbj_rules.inputs.places import with_values
 from pbj_rules.office.model import Office
+from pbj_rules.support.jobs import Report, ignore_progress
 from pbj_rules.tables import reader
 from pbj_rules.tables.account import Account
 from pbj_rules.tables.cells import Limits, Sheet
@@ -107,14 +108,17 @@ def read_rows(target: Target, tables: Sequence[Table], account: Account, tender:
     return records
 
 
-def validate_rows(office: Office, file: Mapping[str, Any], target: Target, records: Sequence[Record]) -> Incoming:
+def validate_rows(
+    office: Office, file: Mapping[str, Any], target: Target, records: Sequence[Record], report: Report = ignore_progress
+) -> Incoming:
     """Separate the rows that a case beginning like ``file`` accepts from the others."""
     head = {part: file[part] for part in _HEAD if part in file}
     slot = target.place if target.place == PACKAGES_PLACE else f"{target.place}[1]"
     titles = {f"{slot}.{column.place}": column.title for column in target.columns}
     valid: list[Record] = []
     faults: list[Fault] = []
-    for record in records:
+    for done, record in enumerate(records):
+        report("Memeriksa baris", done, len(records))
         if record.faults:
             faults += record.faults
         elif problems := _validate(office, head, slot, record.value):

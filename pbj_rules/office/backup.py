@@ -16,6 +16,7 @@ from pbj_rules.office.layout import BASELINE, FOLDERS, LOCATION, PROFILE, STORE,
 from pbj_rules.office.location import locate_store, remember_store
 from pbj_rules.office.model import Office
 from pbj_rules.store import Store
+from pbj_rules.store.attachments import ATTACHMENTS
 from pbj_rules.store.backup_file import open_backup, refuse_backup, write_backup
 from pbj_rules.store.copying import copy_tables, count_rows
 from pbj_rules.store.faults import missing_store
@@ -32,6 +33,7 @@ _COUNTED: Final = {
     "naskah terbit": ISSUED,
     "tinjauan": SIGNOFFS,
     "akun": PEOPLE,
+    "lampiran": ATTACHMENTS,
 }
 _CONFLICTS: Final = "dari-cadangan"
 _NAMED: Final = 10  # files in a note

@@ -7,7 +7,7 @@ from datetime import datetime
 from typing import Any, Final
 
 from attrs import evolve, field, frozen
-from sqlalchemy import Connection, delete, insert, select, update
+from sqlalchemy import Connection, delete, func, insert, select, update
 
 from pbj_rules.case.model import Case
 from pbj_rules.documents.letters import Package
@@ -175,6 +175,10 @@ class CaseFiles:
     def all(self) -> tuple[StoredCase, ...]:
         """Every case, the latest first."""
         return tuple(self._cases())
+
+    def count(self) -> int:
+        """Return the number of cases."""
+        return self.connection.scalar(select(func.count()).select_from(FILES)) or 0
 
     def history(self, case: int) -> tuple[Change, ...]:
         """All that changed in a case, the latest first."""

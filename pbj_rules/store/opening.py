@@ -15,6 +15,7 @@ from pbj_rules.documents.letters import IssuedPaper
 from pbj_rules.errors import explain_missing_extra
 from pbj_rules.store.access import AccessRecords
 from pbj_rules.store.addresses import describe_address, parse_address
+from pbj_rules.store.attachments import AttachmentRecords
 from pbj_rules.store.cases import CaseFiles
 from pbj_rules.store.faults import missing_store, saying
 from pbj_rules.store.listing import Listing
@@ -54,6 +55,10 @@ class Kept:
     @property
     def access(self) -> AccessRecords:
         return AccessRecords(self.connection)
+
+    @property
+    def attachments(self) -> AttachmentRecords:
+        return AttachmentRecords(self.connection)
 
     @property
     def people(self) -> People:

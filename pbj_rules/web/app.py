@@ -13,13 +13,16 @@ from starlette.routing import Route
 
 from pbj_rules.desk import Desk
 from pbj_rules.office.location import follow_store
+from pbj_rules.support.jobs import Jobs
 from pbj_rules.version import VERSION
 from pbj_rules.web import (
     accounts,
     api,
     api_accounts,
+    api_import,
     api_records,
     api_settings,
+    attachments,
     backups,
     blacklist,
     drafts,
@@ -27,6 +30,7 @@ from pbj_rules.web import (
     home,
     importing,
     issued,
+    jobs,
     laws,
     legal,
     methods,
@@ -60,6 +64,9 @@ PARTS: Final = (
     api_records,
     api_settings,
     home,
+    api_import,
+    attachments,
+    jobs,
     backups,
     blacklist,
     drafts,
@@ -108,7 +115,7 @@ def application(
     )
     app.prefix = prefix
     app.add_middleware(Guard, names=names)
-    app.state.desk, app.state.tries = desk, Tries()
+    app.state.desk, app.state.tries, app.state.jobs = desk, Tries(), Jobs()
     app.state.entrance = Entrance(partial(follow_store, desk.office()), desk.now, key, owner, login, proxy)
     for part in PARTS:
         app.include_router(part.ROUTES)

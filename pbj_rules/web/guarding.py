@@ -97,7 +97,7 @@ def _explain_origin(request: Request) -> InputError | None:
 def _limited(request: Request, receive: Receive) -> Receive:
     """Stops reading a request where it becomes too long; forms are read before anything else asks whose they are."""
     size = 0
-    largest = MAX_TABLE_REQUEST if request.scope["path"].endswith("/impor") else _LARGEST
+    largest = MAX_TABLE_REQUEST if request.scope["path"].endswith(("/impor", "/lampiran")) else _LARGEST
 
     async def received() -> Message:
         nonlocal size

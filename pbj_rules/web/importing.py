@@ -11,19 +11,21 @@ from urllib.parse import quote
 from attrs import frozen
 from fastapi import APIRouter, Depends, Request, Response
 from fastapi.responses import RedirectResponse
-from starlette.datastructures import UploadFile
+from starlette.datastructures import FormData, UploadFile
 
 from pbj_rules.case.writer import case_text
 from pbj_rules.desk import Desk
 from pbj_rules.desk.filling import Filling
-from pbj_rules.desk.importing import Importing
+from pbj_rules.desk.importing import Importing, settle_account
+from pbj_rules.desk.refusals import ReasonRequiredError
 from pbj_rules.errors import InputError, reraise_outage
 from pbj_rules.importing.exports import TENDER
 from pbj_rules.importing.headings import Headings, choose_places, list_places
-from pbj_rules.importing.incoming import Fault, Record, load_source, read_rows, row_limit, validate_rows
+from pbj_rules.importing.incoming import Record, load_source, read_rows, row_limit, validate_rows
 from pbj_rules.importing.targets import BIDDERS_PLACE, PACKAGES_PLACE, Target, target_named
 from pbj_rules.inputs import read_text
 from pbj_rules.inputs.places import value_at
+from pbj_rules.support.jobs import Report
 from pbj_rules.tables.account import Account
 from pbj_rules.tables.cells import cell_text
 from pbj_rules.tables.reader import Table
@@ -31,10 +33,12 @@ from pbj_rules.tables.sources import SUFFIXES
 from pbj_rules.values.formatting import angka
 from pbj_rules.values.parse import format_value
 from pbj_rules.web.access import Asking, desk_of
+from pbj_rules.web.jobs import run_page
+from pbj_rules.web.reasons import ask_reason
 from pbj_rules.web.rendering import page
 from pbj_rules.web.uploads import MAX_TABLE_BYTES, MAX_TABLE_REQUEST, pack_upload, unpack_upload
 
-__all__ = ["ROUTES"]
+__all__ = ["ROUTES", "check_size"]
 
 ROUTES: Final = APIRouter(include_in_schema=False)
 _EXAMPLES: Final = 3
@@ -52,6 +56,7 @@ class Sent:
     seen: str
     take: str
     tender: str
+    form: FormData
 
 
 async def _sent(request: Request, _: Asking) -> Sent:
@@ -62,7 +67,7 @@ async def _sent(request: Request, _: Asking) -> Sent:
         file = form.get("berkas")
         if isinstance(file, UploadFile) and file.filename:
             name, content = file.filename, await file.read()
-        return Sent(name, content, places, sheets, seen, take, str(form.get("tender", "")).strip())
+        return Sent(name, content, places, sheets, seen, take, str(form.get("tender", "")).strip(), form)
 
 
 def _packages(request: Request, _: Asking) -> Importing:
@@ -103,13 +108,13 @@ def bring_packages(request: Request, who: Asking, into: Packages, sent: Form) ->
     """Shows what a table would bring, and takes it in once somebody has seen it; a case file comes in at once."""
     if isinstance(sent.content, bytes) and sent.name.lower().endswith((".yaml", ".yml", ".json")):
         return _case_file(request, who.name, into.desk, sent.name, sent.content)
-    return _brought(request, who.name, into, sent)
+    return _run_import(request, who.name, into, sent)
 
 
 @ROUTES.post("/paket/{number}/impor")
 def bring_to_package(request: Request, who: Asking, into: OfPackage, sent: Form) -> Response:
     """The same for the rows of a package."""
-    return _brought(request, who.name, into, sent)
+    return _run_import(request, who.name, into, sent)
 
 
 @ROUTES.post("/paket/{number}/impor/urung")
@@ -135,15 +140,30 @@ def _choosing(request: Request, into: Importing, error: InputError | None = None
     limits = f"{angka(row_limit(target))} baris dan {_MEGABYTES} MB"
     suffixes = [suffix for suffix in SUFFIXES if suffix != ".parquet" or find_spec("pyarrow")]
     values = {"ke": target, "paket": into.package, "salah": wrong, "masuk": came, "batas": limits, "jenis": suffixes}
-    return page(request, "impor.html", 422 if wrong else 200, **values)
+    return page(request, "impor.html", 422 if wrong else 200, tujuan=_get_address(request), **values)
 
 
-def _brought(request: Request, who: str, into: Importing, sent: Sent) -> Response:
+def _get_address(request: Request) -> str:
+    return f"{request.url.path}?{request.url.query}".rstrip("?")
+
+
+def _run_import(request: Request, who: str, into: Importing, sent: Sent) -> Response:
+    def work(report: Report) -> Response:
+        try:
+            return _brought(request, who, into, sent, report)
+        except ReasonRequiredError as error:  # the request for the progress page has no form to repeat
+            return ask_reason(request, error, sent.form)
+
+    return run_page(request, "Impor sedang berjalan", work)
+
+
+def _brought(request: Request, who: str, into: Importing, sent: Sent, report: Report) -> Response:
+    report("Membaca tabel", 0, 0)
     office, file, account = into.office(), into.beginning(), Account()
     target = target_named(office, into.place)
     headings = Headings(office.folder, target)
     try:
-        _check_size(sent.content)
+        check_size(sent.content)
         found = headings.find_tables(load_source(sent.content), account)
     except InputError as error:
         return _choosing(request, into, error)
@@ -160,11 +180,11 @@ def _brought(request: Request, who: str, into: Importing, sent: Sent) -> Respons
         if len(found) == 1:
             return _choosing(request, into, error)
         records, problems = [], list(error.problems)  # another sheet can still be chosen
-    brought = validate_rows(office, file, target, records)
+    brought = validate_rows(office, file, target, records, report)
     seen = sheets + " ".join(places) + (tender if TENDER in places else "")
     if sent.take and sent.seen == seen and brought.records:
         try:
-            into.take(brought.records, who, known_too=sent.take == "semua")
+            into.take(brought.records, who, known_too=sent.take == "semua", report=report)
         except InputError as error:  # valid rows may still clash with the package, as a second winner does
             reraise_outage(error)
             problems += error.problems
@@ -174,11 +194,12 @@ def _brought(request: Request, who: str, into: Importing, sent: Sent) -> Respons
             return RedirectResponse("/" if into.package is None else told, 303)
     arrival = into.arrival(brought.records)
     faults = sorted((*brought.faults, *arrival.faults), key=lambda fault: (fault.sheet, fault.row))
-    _settle_account(account, records, faults)
+    settle_account(account, records, faults)
     return page(
         request,
         "impor_tabel.html",
         422 if problems else 200,
+        tujuan=_get_address(request),
         ke=target,
         paket=into.package,
         tabel=tables[0],
@@ -196,7 +217,7 @@ def _brought(request: Request, who: str, into: Importing, sent: Sent) -> Respons
     )
 
 
-def _check_size(content: bytes | str) -> None:
+def check_size(content: bytes | str) -> None:
     if len(content) > MAX_TABLE_BYTES:
         expected, remedy = f"paling besar {_MEGABYTES} MB", "bagi menjadi beberapa tabel"
         raise InputError.of("tabel ini terlalu besar", expected=expected, remedy=remedy, kode="berkas-terlalu-besar")
@@ -209,18 +230,6 @@ def _choose_sheets(tables: Sequence[Table], target: Target, names: Sequence[str]
         if table not in chosen:
             account.skip_sheet(table.sheet.name, "tidak dipilih")
     return chosen
-
-
-def _settle_account(account: Account, records: Sequence[Record], faults: Sequence[Fault]) -> None:
-    refused = {(fault.sheet, fault.row): fault for fault in faults}
-    for record in records:
-        if (fault := refused.get((record.sheet, record.row))) is None:
-            account.take(record.sheet)
-        elif fault.problem.kode == "baris-ganda":
-            account.refuse(record.row, "sama dengan baris lain", record.sheet)
-        else:
-            reason = f"isi kolom {fault.heading} tidak dapat dipakai" if fault.heading else fault.problem.message
-            account.refuse(record.row, reason, record.sheet)
 
 
 def _examples(table: Table, records: Sequence[Record]) -> list[list[str]]:

@@ -63,7 +63,9 @@ _GONE: Final = Problem(
 _STATUS: Final = {
     "fakta-tidak-ditanyakan": 409,
     "nama-kasus-sudah-dipakai": 409,
+    "proses-masih-berjalan": 409,
     "akun-tidak-dikenal": 404,
+    "tidak-ada": 404,
     _GONE.kode: 404,
 }
 

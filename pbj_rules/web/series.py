@@ -1,4 +1,4 @@
-"""Units and number series, on the page and in the API."""
+"""The register, units and number series, on the page and in the API."""
 
 from __future__ import annotations
 
@@ -8,19 +8,20 @@ from typing import Annotated, Any, Final
 from fastapi import APIRouter, Form, Request, Response
 from fastapi.responses import JSONResponse, RedirectResponse
 
+from pbj_rules.desk.file_types import MEDIA_TYPES
+from pbj_rules.desk.numbers import name_papers
 from pbj_rules.errors import InputError, reraise_outage
-from pbj_rules.explanation.short_names import ShortNames
 from pbj_rules.inputs import Node
 from pbj_rules.inputs.shapes import Field, Integer, Record, Text, parse_shape
-from pbj_rules.office.model import Office
 from pbj_rules.office.series import YEARS
 from pbj_rules.store.numbers import LARGEST
 from pbj_rules.web.access import Asking, Managing, desk_of
 from pbj_rules.web.api import sent
 from pbj_rules.web.describing import READING, WRITING, gives, takes
+from pbj_rules.web.files import describe_download, send_download
 from pbj_rules.web.rendering import page
 
-__all__ = ["ROUTES", "name_papers"]
+__all__ = ["ROUTES"]
 
 ROUTES: Final = APIRouter()
 Typed = Annotated[str, Form()]
@@ -51,7 +52,24 @@ _PARTS: Final = {
     ),
     "tanpa_naskah": {"type": "object", "additionalProperties": {"type": "integer"}},
 }
+_ENTRIES: Final = _describe_rows(nomor="string", tanggal="string", naskah="string", paket="string", kode="string")
+_NUMBERS: Final = gives({"type": "object", "properties": {"nomor": _ENTRIES, "berikut": {"type": ["integer", "null"]}}})
 _REPORT: Final = gives({"type": "object", "properties": _PARTS, "required": list(_PARTS)})
+
+
+@ROUTES.get("/api/nomor", responses=_NUMBERS | READING)
+def search_numbers(
+    request: Request, _: Asking, cari: str = "", tahun: int | None = None, sesudah: int | None = None
+) -> Response:
+    """List issued numbers, the latest first. `sesudah` is the `berikut` of the previous page."""
+    found, following = desk_of(request).numbers.search(cari, tahun, sesudah)
+    return JSONResponse({"nomor": [one.to_dict() for one in found], "berikut": following})
+
+
+@ROUTES.get("/api/nomor.xlsx", **describe_download(MEDIA_TYPES["xlsx"]))
+def export_numbers(request: Request, _: Asking, cari: str = "", tahun: int | None = None) -> Response:
+    """Download the matching numbers for Excel."""
+    return send_download("register-nomor.xlsx", desk_of(request).numbers.export(cari, tahun), MEDIA_TYPES["xlsx"])
 
 
 @ROUTES.get("/api/deret", responses=_REPORT | READING)
@@ -89,8 +107,10 @@ def waive_originals(request: Request, who: Managing, given: Annotated[dict[str, 
 
 
 @ROUTES.get("/nomor", include_in_schema=False)
-def show_series(request: Request, _: Asking) -> Response:
-    return _render(request)
+def show_series(request: Request, _: Asking, cari: str = "", tahun: str = "", sesudah: int | None = None) -> Response:
+    year = parse_shape(Integer(1, 9999), Node(tahun), None, path="tahun") if tahun.strip() else None
+    found, following = desk_of(request).numbers.search(cari, year, sesudah)
+    return _render(request, terbit=found, berikut=following, dicari=cari, tahun_dicari=year, sesudah=sesudah)
 
 
 @ROUTES.post("/nomor/lanjut", include_in_schema=False)
@@ -129,15 +149,6 @@ def _submit(request: Request, change: Callable[[], None], typed: dict[str, str])
         reraise_outage(error)
         return _render(request, 422, salah=error.problems, diketik=typed)
     return RedirectResponse("/nomor", 303)
-
-
-def name_papers(office: Office) -> dict[str, str]:
-    """Return the short name of every paper, by id."""
-    names = ShortNames(office.engine.regulation, office.templates.fields.words)
-    return {
-        paper.id: names.paper(paper.id, paper.extra.title if paper.extra else paper.id)
-        for paper in office.templates.fields.papers.values()
-    }
 
 
 def _render(request: Request, status: int = 200, **values: Any) -> Response:

@@ -9,6 +9,7 @@ from fastapi import APIRouter, Depends, HTTPException, Request, Response
 from fastapi.responses import RedirectResponse
 
 from pbj_rules.case.terms import TEAM, Post, list_people
+from pbj_rules.desk.numbers import name_papers
 from pbj_rules.desk.settings import SETUP
 from pbj_rules.documents.examples import load_setup_data
 from pbj_rules.documents.profile import MAX_LOGO_BYTES
@@ -20,7 +21,6 @@ from pbj_rules.office.setup import find_unit, locate_post, put_official, put_uni
 from pbj_rules.values.parse import parse_value
 from pbj_rules.web.access import Asking, Managing, desk_of
 from pbj_rules.web.rendering import page
-from pbj_rules.web.series import name_papers
 
 __all__ = ["ROUTES"]
 

@@ -53,6 +53,19 @@ MATRIX = [
     ("GET /templat/{name}.docx", KNOWN),
     ("GET /verifikasi", KNOWN),
     ("GET /nomor", KNOWN),
+    ("GET /api/nomor", KNOWN),
+    ("GET /api/nomor.xlsx", KNOWN),
+    ("POST /api/impor", STAFF),
+    ("GET /proses/{job}", set()),  # only whoever started it: test_jobs.py
+    ("GET /api/proses/{job}", set()),
+    ("GET /paket/{number}/lampiran", READERS),
+    ("GET /api/kasus/{kasus}/lampiran", READERS),
+    ("GET /api/kasus/{kasus}/arsip.zip", READERS),
+    ("POST /paket/{number}/lampiran", EDITORS),
+    ("POST /api/kasus/{kasus}/lampiran", EDITORS),
+    ("GET /api/kasus/{kasus}/lampiran/{lampiran}", SECRET_READERS),
+    ("DELETE /api/kasus/{kasus}/lampiran/{lampiran}", SECRET_EDITORS),
+    ("POST /paket/{number}/lampiran/{lampiran}/hapus", SECRET_EDITORS, {"alasan": "a"}),
     ("POST /verifikasi", KNOWN),
     ("POST /api/verifikasi", KNOWN),
     ("GET /api/openapi.json", KNOWN),
@@ -221,6 +234,7 @@ def site(tmp_path_factory):
     isian = {"hps": case["isian"]["hps"] | dated, "persetujuan-spek-rab": {"nomor": "1", **dated}}
     desk.begin(case | {"sop": "persiapan-pengadaan", "fakta": facts, "isian": isian}, "Staf")
     code = desk.issue(1, "Staf", "hps").kode
+    assert desk.attachments.add(1, "Staf", "HPS 512.000.000.pdf", b"%PDF-1.4 512000000", to=code).id == 3
     desk.fill(1, "Staf", {"isian.hps.rincian[1].harga_satuan": 5, "isian.hps.rincian[2].harga_satuan": 512_000_000})
     keys = {one.login: desk.accounts.create_key(one.id) for one in desk.accounts.all()} | {"pemilik": KEY, "tamu": "-"}
     desk.accounts.separate_duties("administrator")
@@ -232,7 +246,9 @@ def site(tmp_path_factory):
 def call(site, who, route, body):
     method, path = route.split()
     name = "prakualifikasi" if path.startswith("/peraturan") else "hps"
-    address = path.format(number=1, kasus=1, visit=1, fact=ANSWER["fakta"], paper="hps", kode=site.code, name=name)
+    address = path.format(
+        job="a", lampiran=3, number=1, kasus=1, visit=1, fact=ANSWER["fakta"], paper="hps", kode=site.code, name=name
+    )
     sent = {"params": ACTING, "params" if method == "GET" else "json" if path.startswith("/api") else "data": body}
     answer = site.client.request(method, address, headers={"Authorization": f"Bearer {site.keys[who]}"}, **sent)
     if method != "GET":

@@ -1,0 +1,210 @@
+"""Scans, bids and photographs of a package. Each is as confidential as the document that it belongs to."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from hashlib import sha256
+from typing import TYPE_CHECKING, Any, Final
+
+from attrs import frozen
+
+from pbj_rules.desk.access import Note, add_reason, require_reason
+from pbj_rules.desk.copies import paper_named
+from pbj_rules.desk.file_types import clean_name, validate_file
+from pbj_rules.desk.package import Package
+from pbj_rules.desk.redaction import PUBLIC_SUMMARY, Redaction
+from pbj_rules.desk.refusals import NotAllowedError
+from pbj_rules.errors import InputError
+from pbj_rules.store.attachments import Attachment
+
+if TYPE_CHECKING:
+    from pbj_rules.desk.desk import Desk
+
+__all__ = ["MAX_PACKAGE_MB", "Attachments", "Slot"]
+
+MAX_PACKAGE_MB: Final = 300  # the auditor's ZIP is built in memory
+
+
+@frozen
+class Slot:
+    """What a file can belong to: a document, or with ``kode`` an issued paper. ``wajib``: a file is expected by now."""
+
+    dokumen: str
+    judul: str
+    kode: str = ""
+    wajib: bool = False
+
+    def holds(self, attachment: Attachment) -> bool:
+        return (attachment.dokumen, attachment.kode) == (self.dokumen, self.kode)
+
+
+@frozen
+class Attachments:
+    """`Desk.attachments`. What is secret for the caller is neither listed nor found."""
+
+    desk: Desk
+
+    def list(self, number: int) -> tuple[Attachment, ...]:
+        """Return the attachments of all rounds, the oldest first."""
+        package = self.desk.package(number)
+        with self.desk.open_access() as access:
+            found = access.kept.attachments.all(number)
+        if not found or not package.withheld:
+            return found
+        slots = self.list_slots(number)
+        unmarked = (one for one in found if not one.rahasia)
+        return tuple(one for one in unmarked if not one.dokumen or any(slot.holds(one) for slot in slots))
+
+    def list_slots(self, number: int) -> tuple[Slot, ...]:
+        """Return the documents and issued papers that take files."""
+        package = self.desk.package(number)
+        with self.desk.open_access() as access:
+            redaction = access.find_redaction(package.stored)
+        slots = [] if package.faults else [*_list_documents(package, redaction)]
+        for copy in self.desk.list_issued(number):
+            paper = copy.paper
+            title = paper.title if package.faults else package.names.paper(paper.id, paper.title)
+            title = f"{title} bertanda tangan ({paper.nomor or paper.kode})"
+            slots.append(Slot(paper.id, title, paper.kode, copy.superseded_by is None))
+        return tuple(slots)
+
+    def list_missing(self, number: int) -> dict[Slot, str]:
+        """Return the expected slots without a file, each with a remark if only an earlier round has one."""
+        files, current = self.list(number), len(self.desk.rounds.list(number)) + 1
+        missing = {}
+        for slot in self.list_slots(number):
+            latest = max((one.putaran for one in files if slot.holds(one)), default=0)
+            if slot.wajib and latest < (1 if slot.kode else current):
+                missing[slot] = f"hanya ada dari putaran {latest}; periksa apakah masih berlaku" if latest else ""
+        return missing
+
+    def find(self, number: int, name: str) -> Attachment | None:
+        """Return the newest attachment of a name, whatever its capitals. The suffix may be left out."""
+        wanted, files = clean_name(name).casefold(), self.list(number)
+        named = {one.nama.casefold().rpartition(".")[0]: one for one in files}
+        return (named | {one.nama.casefold(): one for one in files}).get(wanted)
+
+    def read(self, number: int, attachment: int) -> tuple[Attachment, bytes]:
+        """Return an attachment and its content. Raises InputError."""
+        found = self._get(number, attachment)
+        with self.desk.open_access() as access:
+            content = access.kept.attachments.read(number, attachment)
+        if content is None:
+            raise _describe_unknown()
+        return found, content
+
+    def add(
+        self,
+        number: int,
+        who: str,
+        name: str,
+        content: bytes,
+        *,
+        to: str = "",
+        secret: bool = False,
+        seen: int | None = None,
+    ) -> Attachment:
+        """Attach a file; sending the same one again changes nothing. Raises InputError.
+
+        ``to`` is a document's id, an issued paper's name or verification code, or empty for a free file.
+        ``secret`` hides it from everyone who may not read both the bids and the HPS.
+        """
+        name, media_type = validate_file(name, content)
+        slot, digest = self._find_slot(number, to), sha256(content).hexdigest()
+        with self.desk._edit(number, who, seen) as (access, package):
+            access.require("mengisi", package.stored.file)
+            if secret and access.find_redaction(package.stored).secrets:
+                raise NotAllowedError.of("lampiran rahasia hanya diunggah oleh yang boleh membacanya")
+            records, now = access.kept.attachments, self.desk.now()
+            stored, current = records.all(number), records.count_rounds(number)
+            for one in stored:
+                if slot.holds(one) and (one.nama, one.sha256, one.rahasia, one.putaran) == (
+                    name,
+                    digest,
+                    secret,
+                    current,
+                ):
+                    return one
+            _check_room(stored, len(content))
+            added = Attachment(
+                id=package.revision + 1,
+                putaran=current,
+                nama=name,
+                judul=slot.judul,
+                dokumen=slot.dokumen,
+                kode=slot.kode,
+                rahasia=secret,
+                jenis=media_type,
+                ukuran=len(content),
+                sha256=digest,
+                oleh=access.who,
+                kapan=now.isoformat(),
+            )
+            records.add(number, added, content)
+            details = _describe_act(added, "diunggah")
+            access.kept.cases.record(package.stored, access.who, now, "lampiran-diunggah", details=details)
+            return added
+
+    def remove(self, number: int, who: str, attachment: int, reason: str, seen: int | None = None) -> None:
+        """Delete a file. The history keeps its name, its checksum and the reason. Raises InputError."""
+        found = self._get(number, attachment)
+        with self.desk._edit(number, who, seen) as (access, package):
+            access.require("mengisi", package.stored.file)
+            is_own = found.oleh == access.who
+            note = Note() if is_own else access.authorize_act(package, "menghapus lampiran orang lain")
+            note, details = add_reason(note, require_reason(reason)), _describe_act(found, "dihapus")
+            access.kept.attachments.remove(number, attachment)
+            access.kept.cases.record(
+                package.stored, access.who, self.desk.now(), "lampiran-dihapus", details=details, **note
+            )
+
+    def export(self, number: int) -> bytes:
+        """Return the auditor's ZIP, with all that the caller may read of every round."""
+        from pbj_rules.desk.archive import build_archive
+
+        return build_archive(self.desk, number)
+
+    def _get(self, number: int, attachment: int) -> Attachment:
+        found = next((one for one in self.list(number) if one.id == attachment), None)
+        if found is None:
+            raise _describe_unknown()
+        return found
+
+    def _find_slot(self, number: int, to: str) -> Slot:
+        if not to:
+            return Slot("", "Foto atau berkas lain")
+        package, slots = self.desk.package(number), self.list_slots(number)
+        package.require_paper(to)
+        wanted = {one.letter.place[:2]: one.code for one in package.left}.get(paper_named(to), to)
+        found = next((slot for slot in slots if wanted == (slot.kode or slot.dokumen)), None)
+        if found is None:
+            message = f"`{to:.80}` bukan dokumen atau naskah terbit paket ini"
+            expected = ", ".join(slot.kode or slot.dokumen for slot in slots if slot.wajib)
+            raise InputError.of(message, path="untuk", expected=expected, kode="pilihan-tidak-dikenal")
+        return found
+
+
+def _list_documents(package: Package, redaction: Redaction) -> Sequence[Slot]:
+    """A paper with a template may be written elsewhere; nobody can tell whether that text quotes a secret."""
+    due = [one.id for one in package.result.dokumen if not one.templat and one.salinan_dari is None]
+    unknowable = set(package.office.templates.files) - {*redaction.open_papers, *due} if redaction.secrets else set()
+    return [
+        Slot(kind, package.names.paper(kind), wajib=kind in due)
+        for kind in dict.fromkeys((*due, *package.regulation.dokumen))
+        if not redaction.names_paper(kind) and kind not in unknowable
+    ]
+
+
+def _check_room(stored: Sequence[Attachment], size: int) -> None:
+    if sum(one.ukuran for one in stored) + size > MAX_PACKAGE_MB * 2**20:
+        message, remedy = f"lampiran paket ini akan melebihi {MAX_PACKAGE_MB} MB", "hapus atau perkecil lampiran lain"
+        raise InputError.of(message, remedy=remedy, kode="berkas-terlalu-besar")
+
+
+def _describe_act(attachment: Attachment, verb: str) -> dict[str, Any]:
+    summary = f"Lampiran “{attachment.nama}” {verb}: {attachment.judul}"
+    return {"ringkasan": summary, PUBLIC_SUMMARY: f"Lampiran {verb}", "lampiran": attachment.to_dict()}
+
+
+def _describe_unknown() -> InputError:
+    return InputError.of("lampiran itu tidak ada dalam paket ini", remedy="lihat daftar lampirannya", kode="tidak-ada")
