@@ -16,7 +16,7 @@ from pbj_rules.inputs.places import with_values
 from pbj_rules.support.resources import samples_directory
 from pbj_rules.values.parse import parse_value
 
-__all__ = ["example", "new_package"]
+__all__ = ["begin_named", "example", "new_package"]
 
 _SAMPLE: Final = "proses-utama/pengadaan-lengkap-barang.yaml"
 _ANSWERED: Final = 7  # of its questions: so that the winner is announced, and the next question waits
@@ -71,7 +71,12 @@ def new_package(
     file["paket"] = file.get("paket", {}) | {key: value for key, value in told.items() if value not in ("", None)}
     if file["sop"] == next(iter(desk.office().engine.sops)):
         file = with_values(file, list_presets(desk.office(), file))
-    for number in count(1):  # two packages may be called the same
+    return begin_named(desk, who, file, name)
+
+
+def begin_named(desk: Desk, who: str, file: dict[str, Any], name: str) -> Package:
+    """Store a case under a name, numbered if it is taken. Raises InputError."""
+    for number in count(1):
         try:
             return desk.begin(file | {"kasus": f"{name} ({number})" if number > 1 else name}, who)
         except InputError as error:

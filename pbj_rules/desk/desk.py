@@ -24,14 +24,17 @@ from pbj_rules.desk.impact import Impact, preview_impact
 from pbj_rules.desk.issued import IssuedCopy, load_copies
 from pbj_rules.desk.known_values import carry_values
 from pbj_rules.desk.laws import Laws
-from pbj_rules.desk.listing import PAGE_SIZE, PackageList, list_packages, list_unit_names
+from pbj_rules.desk.listing import PAGE_SIZE, PackageList, build_filter, list_packages
 from pbj_rules.desk.methods import Methods
 from pbj_rules.desk.numbers import Numbers
 from pbj_rules.desk.officials import plan_handover
+from pbj_rules.desk.overview import Overview
 from pbj_rules.desk.package import Package
+from pbj_rules.desk.parties import Parties
 from pbj_rules.desk.planned_days import fix_planned_days
 from pbj_rules.desk.questioning import asked_again
 from pbj_rules.desk.redaction import hide_reasons
+from pbj_rules.desk.reports import Reports, carry_report
 from pbj_rules.desk.rescheduling import Stages
 from pbj_rules.desk.rounds import ROUND_ACTS, Rounds, apply_follow_ups, filter_readable
 from pbj_rules.desk.route import add_route_papers
@@ -56,7 +59,6 @@ from pbj_rules.store.access import Membership
 from pbj_rules.store.listing import Filter
 from pbj_rules.store.lookup import Match
 from pbj_rules.store.register_json import format_register
-from pbj_rules.store.summaries import format_method
 
 if TYPE_CHECKING:
     from pbj_rules.desk.legal import LegalReview
@@ -187,6 +189,21 @@ class Desk:
         return Laws(self)
 
     @property
+    def overview(self) -> Overview:
+        """Totals and the Excel export."""
+        return Overview(self)
+
+    @property
+    def parties(self) -> Parties:
+        """Suppliers and officials of earlier packages."""
+        return Parties(self)
+
+    @property
+    def reports(self) -> Reports:
+        """The periodic report."""
+        return Reports(self)
+
+    @property
     def settings(self) -> Settings:
         """The office's set-up and profile."""
         from pbj_rules.desk.settings import Settings
@@ -232,22 +249,17 @@ class Desk:
         status: str = "",
         peran: str = "",
         tenggat: date | None = None,
+        tenggat_dari: date | None = None,
+        urut: str = "",
     ) -> PackageList:
-        """Return a page of packages, the newest first. Raises InputError.
+        """Return a page of packages: the newest first, or by ``urut`` (tenggat, pagu, nama). Raises InputError.
 
         Each word of ``text`` must begin a word of the name, code or unit. ``after`` is the ``berikut`` of the
         previous page. The other arguments filter on the fields of `Summary`; ``tenggat`` means on or before.
         """
-        wanted = Filter(
-            text=text,
-            perihal=perihal or None,
-            tahun=tahun,
-            units=list_unit_names(self.office(), [perangkat_daerah]) if perangkat_daerah else None,
-            metode=format_method(metode),
-            status=status or None,
-            roles=[peran] if peran else None,
-            due_by=tenggat,
-        )
+        about: dict[str, Any] = {"perihal": perihal, "tahun": tahun, "perangkat_daerah": perangkat_daerah}
+        about |= {"metode": metode, "status": status, "peran": peran, "tenggat": tenggat, "tenggat_dari": tenggat_dari}
+        wanted = build_filter(self.office(), text, urut=urut, **about)
         with self.open_access() as access:
             wanted = access.narrow(wanted)
         return list_packages(access.office, wanted, limit, after)
@@ -524,7 +536,7 @@ class Desk:
     def _save(self, access: Access, before: Package, case: Case, undoes: int | None = None) -> Package:
         kept, stored = access.kept, before.stored
         entered, case = case, case if undoes else apply_follow_ups(access, before, case)
-        case = case if undoes else add_route_papers(before.office, case, before)
+        case = case if undoes else carry_report(before, add_route_papers(before.office, case, before))
         after = Package(kept.cases.change(stored, case, access.who, self.now(), undoes=undoes), access.office, case)
         try:
             after.prepared.validate()

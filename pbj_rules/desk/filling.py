@@ -119,6 +119,10 @@ class Filling:
 
         return self._fill(values), " ".join(told)
 
+    def pick(self, place: str, key: str) -> Sheet:
+        """Copy the whole record of a known supplier or official to a place."""
+        return self._fill(lambda package: self.desk.parties.get(place, key).plan_values(package, place))
+
     def undo(self) -> Sheet:
         """Takes back the latest change that this person made. Raises InputError where somebody changed it since."""
         return Sheet(self.desk.undo(self.package, self.who), self.paper)

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterator, Mapping
+from contextlib import suppress
 from datetime import date
 from typing import Any, Final
 
@@ -13,16 +14,29 @@ from pbj_rules.desk.summaries import UNREADABLE, refresh_summaries
 from pbj_rules.errors import InputError
 from pbj_rules.office.model import Office
 from pbj_rules.regulation.decisions import STATUSES
+from pbj_rules.store.filters import ARCHIVED, NEWEST, ORDERS
 from pbj_rules.store.listing import Entry, Filter, Listing
-from pbj_rules.store.summaries import KINDS, Summary
+from pbj_rules.store.summaries import KINDS, Summary, format_method
 
-__all__ = ["CURSOR", "LONGEST_SEARCH", "MAX_PAGE_SIZE", "PAGE_SIZE", "PackageList", "list_packages", "list_unit_names"]
+__all__ = [
+    "CURSOR",
+    "LONGEST_SEARCH",
+    "MAX_PAGE_SIZE",
+    "PAGE_SIZE",
+    "PackageList",
+    "build_filter",
+    "iterate_packages",
+    "list_packages",
+    "list_unit_names",
+    "validate_filter",
+]
 
 PAGE_SIZE: Final = 50
 MAX_PAGE_SIZE: Final = 1000
 LONGEST_SEARCH: Final = 500
-CURSOR: Final = "([bs])([0-9]{1,9})"  # whether the last row was open (berjalan) or ended (selesai), and its id
-_STATUSES: Final = ("menunggu", "selesai", *STATUSES, UNREADABLE)
+# Whether the last row was open (berjalan) or ended (selesai), its id, and its sort key in hexadecimal.
+CURSOR: Final = r"([bs])([0-9]{1,9})(?:\.([0-9a-f]*))?"
+_STATUSES: Final = ("menunggu", "selesai", *STATUSES, ARCHIVED, UNREADABLE)
 # Per request. Counting a package's papers costs about one view of it, evaluating it a fraction.
 _COUNTED: Final = 2
 _EVALUATED: Final = 5
@@ -48,6 +62,46 @@ class PackageList:
         return {"kasus": rows, "berikut": self.berikut, "belum_dinilai": self.belum_dinilai}
 
 
+def build_filter(
+    office: Office,
+    text: str = "",
+    *,
+    perihal: str = "",
+    tahun: int | None = None,
+    perangkat_daerah: str = "",
+    metode: str = "",
+    status: str = "",
+    peran: str = "",
+    tenggat: date | None = None,
+    tenggat_dari: date | None = None,
+    urut: str = "",
+) -> Filter:
+    """Return the filter for the arguments of `Desk.search`. Raises InputError."""
+    wanted = Filter(
+        text=text,
+        perihal=perihal or None,
+        tahun=tahun,
+        units=list_unit_names(office, [perangkat_daerah]) if perangkat_daerah else None,
+        metode=format_method(metode),
+        status=status or None,
+        roles=[peran] if peran else None,
+        due_from=tenggat_dari,
+        due_by=tenggat,
+        order=urut or NEWEST,
+    )
+    validate_filter(wanted)
+    return wanted
+
+
+def iterate_packages(office: Office, wanted: Filter) -> Iterator[Summary]:
+    """Yield every matching package, with one page in memory and no transaction left open."""
+    after: str | None = ""
+    while after is not None:
+        page = list_packages(office, wanted, MAX_PAGE_SIZE, after)
+        yield from page.kasus
+        after = page.berikut
+
+
 def list_packages(
     office: Office,
     wanted: Filter,
@@ -57,16 +111,18 @@ def list_packages(
     open_first: bool = False,
     count_on: date | None = None,
 ) -> PackageList:
-    """Return a page, the newest first. Raises InputError.
+    """Return a page in the filter's order. Raises InputError.
 
     With ``count_on``, today's date, papers are counted too. Recounting daily picks up edited templates and profiles.
     """
-    _validate(wanted, limit, after)
+    if limit < 1:
+        raise InputError.of("batas terlalu kecil", path="batas", expected="paling sedikit 1", kode="di-luar-batas")
     limit, today = min(limit, MAX_PAGE_SIZE), str(count_on or "")
     with office.store.reading() as kept:
         entries = _find(kept.listing, wanted, limit + 1, after, open_first)
         stale = [one.summary.id for one in entries if one.is_stale]
-        if wanted.status or wanted.roles or wanted.giliran or wanted.due_by:  # a stale row may belong on this page
+        is_by_date = wanted.due_by or wanted.due_from or wanted.order == "tenggat"
+        if wanted.status or wanted.roles or wanted.giliran or is_by_date:  # a stale row may belong on this page
             stale += kept.listing.list_stale(_EVALUATED)
         is_pending = bool(kept.listing.list_stale(1, only_unevaluated=True))
     ages = {one.summary.id: _get_counts(one).get("tanggal", "") for one in entries[:limit]}
@@ -77,7 +133,7 @@ def list_packages(
             entries = _find(kept.listing, wanted, limit + 1, after, open_first)
             is_pending = bool(kept.listing.list_stale(1, only_unevaluated=True))
     shown = entries[:limit]
-    cursor = f"{'b' if shown[-1].is_open else 's'}{shown[-1].summary.id}" if len(entries) > limit else None
+    cursor = _format_cursor(shown[-1]) if len(entries) > limit else None
     counts = {one.summary.id: _get_counts(one) for one in shown}
     return PackageList(tuple(one.summary for one in shown), cursor, is_pending, counts)
 
@@ -95,28 +151,46 @@ def _get_counts(entry: Entry) -> Mapping[str, Any]:
 
 
 def _find(listing: Listing, wanted: Filter, limit: int, after: str | None, open_first: bool) -> list[Entry]:
-    before = int(after[1:]) if after else None
+    before, key = _parse_cursor(after, wanted.order) if after else (None, None)
     if not open_first:
-        return listing.find(wanted, limit, before)
+        return listing.find(wanted, limit, before, key)
     if after and after.startswith("s"):
         return listing.find(evolve(wanted, berjalan=False), limit, before)
     entries = listing.find(evolve(wanted, berjalan=True), limit, before)
     return entries + listing.find(evolve(wanted, berjalan=False), limit - len(entries))
 
 
-def _validate(wanted: Filter, limit: int, after: str | None) -> None:
-    if limit < 1:
-        raise InputError.of("batas terlalu kecil", path="batas", expected="paling sedikit 1", kode="di-luar-batas")
+def _format_cursor(last: Entry) -> str:
+    key = "" if last.sort_key is None else f".{str(last.sort_key).encode().hex()}"
+    return f"{'b' if last.is_open else 's'}{last.summary.id}{key}"
+
+
+def _parse_cursor(after: str, order: str) -> tuple[int, Any]:
+    with suppress(ValueError):
+        if found := re.fullmatch(CURSOR, after):
+            if found[3] is None:
+                return int(found[2]), None
+            key = bytes.fromhex(found[3]).decode()
+            if order == "tenggat":
+                return int(found[2]), date.fromisoformat(key)
+            if order == "pagu" and re.fullmatch("[0-9]{1,18}", key):
+                return int(found[2]), int(key)
+            if order == "nama" and "\0" not in key:
+                return int(found[2]), key
+    message, expected = "penanda halaman tidak dikenal", "nilai `berikut` dari halaman sebelumnya"
+    raise InputError.of(message, path="sesudah", expected=expected, kode="teks-tidak-sesuai-bentuk")
+
+
+def validate_filter(wanted: Filter) -> None:
+    """Raise InputError for a value that no package can have."""
     if wanted.tahun is not None and not date.min.year <= wanted.tahun <= date.max.year:
         raise InputError.of("tahun ini tidak ada", path="tahun", expected="empat angka", kode="di-luar-batas")
-    if after and not re.fullmatch(CURSOR, after):
-        message, expected = "penanda halaman tidak dikenal", "nilai `berikut` dari halaman sebelumnya"
-        raise InputError.of(message, path="sesudah", expected=expected, kode="teks-tidak-sesuai-bentuk")
     if len(wanted.text) > LONGEST_SEARCH:
         expected = f"paling banyak {LONGEST_SEARCH} huruf"
         raise InputError.of("teks terlalu panjang", path="cari", expected=expected, kode="teks-terlalu-panjang")
     if any("\0" in text for text in (wanted.metode, wanted.giliran, *(wanted.roles or ())) if text):
         raise InputError.of("saringan memuat karakter yang tidak tercetak", kode="karakter-tidak-tercetak")
+    _validate_choice("urut", wanted.order, ORDERS)
     _validate_choice("perihal", wanted.perihal, KINDS)
     _validate_choice("status", wanted.status, _STATUSES)
 

@@ -19,7 +19,7 @@ from pbj_rules.store.search import join_words
 from pbj_rules.values.names import fold_name
 from pbj_rules.values.text import normalize_text
 
-__all__ = ["KINDS", "Summary", "extract_columns", "format_method", "load_summary", "make_key"]
+__all__ = ["KINDS", "Summary", "extract_columns", "format_method", "from_sen", "get_kind", "load_summary", "make_key"]
 
 KINDS: Final = ("paket", "pendaftaran", "laporan")
 _LONGEST_KEY: Final = 300  # PostgreSQL limits the size of an index entry
@@ -70,23 +70,27 @@ def load_summary(row: Mapping[Any, Any]) -> Summary:
         id=row["kasus"],
         kasus=row["nama"],
         nama=row["judul"],
-        pagu=_from_sen(row["pagu_sen"]),
-        hps=_from_sen(row["hps_sen"]),
+        pagu=from_sen(row["pagu_sen"]),
+        hps=from_sen(row["hps_sen"]),
         **{name: row[name] for name in (*copied, *evaluated)},
     )
 
 
 def extract_columns(file: Mapping[str, Any]) -> dict[str, Any]:
     """Return the columns that a stored case file states, even one that the rules refuse."""
-    package, kind = file.get("paket") or {}, _load_kinds().get(file["sop"], "paket")
+    package, kind = file.get("paket") or {}, get_kind(file["sop"])
     name, code, unit = package.get("nama"), package.get("kode_rup"), package.get("perangkat_daerah")
     applicant: Mapping[str, Any] = {}
     if kind == "pendaftaran":
         applicant = find_applicant(file.get("penyedia") or (), file.get("pejabat") or {})
         code = code or applicant.get("npwp") or applicant.get("nip")
+    title = name or applicant.get("nama") or file["kasus"]
     return {
         "nama": file["kasus"],
-        "judul": name or applicant.get("nama") or file["kasus"],
+        "judul": title,
+        "abjad": make_key(title),
+        "mulai": date.fromisoformat(file["tanggal"]),
+        "diketik": bool(file.get("isian")),
         "kode": code,
         "perihal": kind,
         "tahun": package.get("tahun_anggaran") or int(file["tanggal"][:4]),
@@ -100,14 +104,19 @@ def extract_columns(file: Mapping[str, Any]) -> dict[str, Any]:
     }
 
 
+def get_kind(sop: str) -> str:
+    """Return which of `KINDS` the cases of an SOP are."""
+    return _load_kinds().get(sop, "paket")
+
+
 def make_key(name: str | None) -> str:
     """Return the form in which the list compares a name."""
     return fold_name(name or "")[:_LONGEST_KEY]
 
 
 def format_method(method: str | None) -> str | None:
-    """Return a procurement method as an id: lower case, with dashes."""
-    return normalize_text(method or "").replace(" ", "-")[:_LONGEST_KEY] or None
+    """Return a procurement method as an id: lower case, with dashes, without the details after a comma."""
+    return normalize_text((method or "").partition(",")[0]).replace(" ", "-")[:_LONGEST_KEY] or None
 
 
 @cache
@@ -120,7 +129,8 @@ def _to_sen(amount: int | str | None) -> int | None:
     return None if amount is None else int(Decimal(amount) * 100)
 
 
-def _from_sen(sen: int | None) -> int | Decimal | None:
+def from_sen(sen: int | None) -> int | Decimal | None:
+    """Return an amount in rupiah."""
     if sen is None:
         return None
     return Decimal(sen).scaleb(-2) if sen % 100 else sen // 100

@@ -16,7 +16,7 @@ from pbj_rules.web.describing import READING, WORD, WRITING, gives, takes
 from pbj_rules.web.record_schemas import CONSEQUENCES, HISTORY, PACKAGE_LIST, REGISTER, REVIEW
 from pbj_rules.web.schedules import MEDIA_TYPES
 
-__all__ = ["ROUTES"]
+__all__ = ["ROUTES", "Filters", "Year"]
 
 ROUTES: Final = APIRouter(prefix="/api")
 _PDF: Final = "application/pdf"
@@ -51,13 +51,8 @@ def _describe_file(media_type: str) -> dict[str, Any]:
     return {"responses": {200: {"content": {media_type: {}}}, **READING}, "response_class": Response}
 
 
-@ROUTES.get("/kasus", responses=gives(PACKAGE_LIST) | READING)
-def search_packages(
-    request: Request,
-    _: Asking,
+async def _parse_filters(
     cari: Annotated[str, Query(description="awal kata dalam nama, kode, atau perangkat daerah")] = "",
-    batas: Annotated[int, Query(description=f"satu halaman memuat paling banyak {MAX_PAGE_SIZE}")] = PAGE_SIZE,
-    sesudah: Annotated[str, Query(description="`berikut` dari halaman sebelumnya")] = "",
     perihal: str = "",
     tahun: Year = None,
     perangkat_daerah: str = "",
@@ -65,20 +60,26 @@ def search_packages(
     status: str = "",
     peran: str = "",
     tenggat: Annotated[date | None, Query(description="jatuh tempo pada atau sebelum tanggal ini")] = None,
+    tenggat_dari: Annotated[date | None, Query(description="jatuh tempo pada atau sesudah tanggal ini")] = None,
+    urut: Annotated[str, Query(description="terbaru, tenggat, pagu, atau nama")] = "",
+) -> dict[str, Any]:
+    about = {"text": cari, "perihal": perihal, "tahun": tahun, "perangkat_daerah": perangkat_daerah, "metode": metode}
+    return {**about, "status": status, "peran": peran, "tenggat": tenggat, "tenggat_dari": tenggat_dari, "urut": urut}
+
+
+Filters = Annotated[dict[str, Any], Depends(_parse_filters)]
+
+
+@ROUTES.get("/kasus", responses=gives(PACKAGE_LIST) | READING)
+def search_packages(
+    request: Request,
+    _: Asking,
+    filters: Filters,
+    batas: Annotated[int, Query(description=f"satu halaman memuat paling banyak {MAX_PAGE_SIZE}")] = PAGE_SIZE,
+    sesudah: Annotated[str, Query(description="`berikut` dari halaman sebelumnya")] = "",
 ) -> JSONResponse:
-    """List packages, the newest first."""
-    found = desk_of(request).search(
-        cari,
-        limit=batas,
-        after=sesudah,
-        perihal=perihal,
-        tahun=tahun,
-        perangkat_daerah=perangkat_daerah,
-        metode=metode,
-        status=status,
-        peran=peran,
-        tenggat=tenggat,
-    )
+    """List packages, by default the newest first."""
+    found = desk_of(request).search(limit=batas, after=sesudah, **filters)
     return JSONResponse(found.to_dict())
 
 

@@ -18,12 +18,14 @@ from pbj_rules.desk.drafts import list_addable
 from pbj_rules.desk.legal import signatures
 from pbj_rules.desk.methods import describe_method
 from pbj_rules.desk.places import remedy
+from pbj_rules.desk.proposals import list_models
 from pbj_rules.desk.questioning import Asked, asked_again, asked_now
 from pbj_rules.desk.redaction import HIDDEN
 from pbj_rules.desk.screening import screen_package
 from pbj_rules.errors import InputError, reraise_outage
 from pbj_rules.explanation.short_names import ShortNames
 from pbj_rules.language.tree import Kind
+from pbj_rules.store.summaries import KINDS, get_kind
 from pbj_rules.values.parse import parse_value
 from pbj_rules.web.access import Asking, Requested, desk_of
 from pbj_rules.web.rendering import describe_problem, page
@@ -44,10 +46,10 @@ def begin_example(request: Request, who: Asking) -> Response:
 
 
 @ROUTES.get("/baru")
-def blank_package(request: Request, _: Asking, seperti: str = "") -> Response:
+def blank_package(request: Request, _: Asking, seperti: str = "", perihal: str = "") -> Response:
     """What is needed to begin a package. ``seperti``: the earlier one that it is to be like."""
     asked = dict.fromkeys(("nama", "perangkat_daerah", "jenis", "pagu", "sop"), "")
-    return _new(request, asked | {"seperti": seperti}, {})
+    return _new(request, asked | {"seperti": seperti}, {}, perihal)
 
 
 @ROUTES.post("/baru")
@@ -175,15 +177,17 @@ def _to(package: Package, beneath: str = "") -> Response:
     return RedirectResponse(f"/paket/{package.stored.id}{beneath}", 303)
 
 
-def _new(request: Request, given: dict[str, str], wrong: dict[str, str]) -> Response:
+def _new(request: Request, given: dict[str, str], wrong: dict[str, str], subject: str = "") -> Response:
     office = desk_of(request).office()
     regulation = office.engine.regulation
     names, kind = ShortNames(regulation, office.templates.fields.words), regulation.fakta.get("paket.jenis")
-    files = {str(one.stored.id): one.stored.file for one in desk_of(request).packages()}
-    earlier = {number: file.get("paket", {}).get("nama") or file["kasus"] for number, file in files.items()}
+    subject = get_kind(given["sop"]) if given["sop"] else subject if subject in KINDS else "paket"
+    with desk_of(request).open_access() as access:
+        earlier = list_models(access, subject, given["seperti"])
     known: dict[str, Any] = {
         "unit": office.profile.perangkat_daerah,
-        "sop": {sop: names.sop(sop) for sop in regulation.sop},
+        "sop": {sop: names.sop(sop) for sop in regulation.sop if get_kind(sop) == subject},
+        "perihal": subject,
     }
     known["jenis"] = {value: names.value(value) for value in (kind.nilai if kind is not None else ())}
     return page(request, "baru.html", 422 if wrong else 200, isi=given, salah=wrong, terdahulu=earlier, **known)

@@ -16,7 +16,7 @@ from pbj_rules.desk.filling import Filling, OvertakenError
 from pbj_rules.desk.places import called, remedy
 from pbj_rules.desk.progress import papers_by_sop
 from pbj_rules.desk.prompts import find_far_date, group_open_ticks
-from pbj_rules.desk.proposals import proposals
+from pbj_rules.desk.proposals import load_earlier, proposals
 from pbj_rules.desk.sheet import Sheet
 from pbj_rules.documents import to_pdf
 from pbj_rules.documents.forms.form import FormValue
@@ -79,8 +79,7 @@ def others(request: Request, sheet: Shown) -> Response:
 def proposed(request: Request, sheet: Shown) -> dict[str, tuple[str, ...]]:
     """What may be meant at each blank."""
     with desk_of(request).open_access() as access:
-        visible = (one for one in access.kept.cases.all() if access.sees(one.file))
-        return proposals(sheet, (access.find_redaction(one).redact_case(one) for one in visible))
+        return proposals(sheet, load_earlier(access, sheet.package.stored))
 
 
 @ROUTES.get("/konsep.docx")
@@ -114,6 +113,12 @@ def change_rows(
     """Adds a row with what its columns begin with, takes one away, or says that there are none."""
     first = _paired(kolom, nilai)
     return _changed(request, lambda: (by.change_rows(baris, buat, first), ""))
+
+
+@ROUTES.post("/pihak")
+def pick_party(request: Request, by: By, tempat: Text, kunci: Text) -> Response:
+    """Copy a supplier or official from an earlier package."""
+    return _changed(request, lambda: (by.pick(tempat, kunci), "Disalin dari paket terdahulu."))
 
 
 @ROUTES.post("/tempel")

@@ -26,6 +26,7 @@ READERS = KNOWN - {"ppk-lain", "pokja-lain", "administrator", "tanpa-peran"}  # 
 EDITORS = READERS & STAFF
 CREATORS = EDITORS - {"pokja"}  # of a package that has no working group yet
 # {paper} and {kode} are the issued HPS.
+REPORTERS = {"pemilik", "ukpbj"}
 SECRET_READERS = {"pemilik", "ppk", "pa-kpa", "pokja", "pejabat-pengadaan", "hukum", "auditor"}
 SECRET_EDITORS = SECRET_READERS & STAFF
 
@@ -44,6 +45,17 @@ MATRIX = [
     ("POST /sandi", ACCOUNTS),
     ("GET /", KNOWN),
     ("GET /baru", KNOWN),
+    ("GET /ringkasan", KNOWN),
+    ("GET /api/ringkasan", KNOWN),
+    ("GET /daftar.xlsx", KNOWN),
+    ("GET /api/daftar.xlsx", KNOWN),
+    ("GET /laporan", KNOWN),
+    ("POST /laporan", REPORTERS, {"periode": "Januari", "tahun": 2019}),
+    ("POST /api/laporan", REPORTERS, {"dari": "2019-01-01", "sampai": "2019-01-31"}),
+    ("GET /api/pihak", KNOWN),
+    ("GET /paket/{number}/naskah/{paper}/pihak", READERS),
+    ("POST /paket/{number}/naskah/{paper}/pihak", SECRET_EDITORS, {"tempat": "penyedia[1]", "kunci": "a"}),
+    ("POST /api/kasus/{kasus}/pihak", EDITORS, {"tempat": "penyedia[1]", "kunci": "a"}),
     ("GET /impor", KNOWN),
     ("GET /daftar-hitam", KNOWN),
     ("GET /peraturan", KNOWN),

@@ -191,11 +191,38 @@ function buka(e) {
     const saran = [...(satu.jenis === "tanggal" ? ["hari ini"] : []), ...(usul[tempat] ?? [])];
     label.append(...saran.map((x) => tombol(x, () => { masuk.value = x; simpan(lanjut()); })));
   }
+  tawarkanPihak(tempat, masuk, label, async (pihak) => {
+    if (selesai) return;
+    selesai = true;
+    const hasil = await kirim("pihak", pihak);
+    if (hasil.salah) return tolak(hasil);
+    terbuka = null;
+    lanjut()();
+  });
   const alat = [...(e.closest("[data-baris]")?.querySelector(".baris-alat")?.children ?? [])];
   label.append(...alat.map((x) => tombol(x.title, () => { tutup(); x.click(); }, "aksi-baris")));
   masuk.focus({ preventScroll: true });
   masuk.select?.();
   tampakkan(kotak);
+}
+
+// Offers suppliers and officials of earlier packages while a name or number is typed.
+function tawarkanPihak(isiannya, masuk, label, pilih) {
+  const tempat = isiannya.match(/^(penyedia\[\d+\]|pejabat\.[^.]+)\.(nama|nip|npwp)$/)?.[1];
+  if (!tempat) return;
+  let jeda, tawaran = [];
+  const cari = async () => {
+    if (!masuk.isConnected) return;
+    const teks = masuk.value;
+    const { pihak = [] } = await fetch(`${alamat}/pihak?${new URLSearchParams({ tempat, cari: teks })}`).then((r) => r.json()).catch(() => ({}));
+    if (teks !== masuk.value || tawaran.includes(document.activeElement)) return;
+    tawaran.forEach((x) => x.remove());
+    tawaran = pihak.map(({ kunci, isi }) => tombol([isi.nama, isi.nip ?? isi.npwp].filter(Boolean).join(" · "), () => pilih({ tempat, kunci })));
+    const pertama = label.querySelector(":scope > button");
+    tawaran.forEach((x) => label.insertBefore(x, pertama));
+  };
+  masuk.addEventListener("input", () => { clearTimeout(jeda); jeda = setTimeout(cari, 200); });
+  if (!masuk.value && isiannya.endsWith(".nama")) cari();
 }
 
 async function ubahBaris(b, apa) {

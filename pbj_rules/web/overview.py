@@ -1,0 +1,114 @@
+"""Routes that draw on many packages: totals, export, the periodic report, known suppliers and officials."""
+
+from __future__ import annotations
+
+from typing import Annotated, Any, Final
+
+from fastapi import APIRouter, Depends, Form, Request, Response
+from fastapi.responses import JSONResponse, RedirectResponse
+
+from pbj_rules.desk.reports import list_periods, load_definition
+from pbj_rules.errors import InputError, reraise_outage
+from pbj_rules.inputs import node_from_python
+from pbj_rules.inputs.shapes import Choice, Day, Field, Record, Text, parse_shape
+from pbj_rules.values.formatting import bulan
+from pbj_rules.values.parse import parse_value
+from pbj_rules.web.access import Asking, desk_of
+from pbj_rules.web.api import Seen, parse_revision, respond_with, sent
+from pbj_rules.web.api_records import Filters, Year
+from pbj_rules.web.describing import READING, WRITING, gives, takes
+from pbj_rules.web.home import send_workbook
+from pbj_rules.web.rendering import page
+from pbj_rules.web.schedules import MEDIA_TYPES
+
+__all__ = ["ROUTES"]
+
+ROUTES: Final = APIRouter()
+Typed = Annotated[str, Form()]
+_PERIOD: Final = Record({"dari": Field(Day(), True, "hari pertama"), "sampai": Field(Day(), True, "hari terakhir")})
+_PICK: Final = Record(
+    {"tempat": Field(Text(), True, "mis. `penyedia[2]`"), "kunci": Field(Text(), True, "dari `GET /pihak`")}
+)
+_TOTALS: Final = {"type": "object", "required": ["jumlah", "status", "metode", "perangkat_daerah"]}
+_PARTIES: Final = {
+    "type": "object",
+    "properties": {"pihak": {"type": "array", "items": {"type": "object", "required": ["kunci", "isi"]}}},
+}
+
+
+@ROUTES.get("/api/ringkasan", responses=gives(_TOTALS) | READING)
+def get_totals(
+    request: Request, _: Asking, tahun: Year = None, perangkat_daerah: str = "", metode: str = ""
+) -> JSONResponse:
+    """Packages and budgets by status, method and unit."""
+    totals = desk_of(request).overview.totals(tahun=tahun, perangkat_daerah=perangkat_daerah, metode=metode)
+    return JSONResponse(totals.to_dict())
+
+
+@ROUTES.get(
+    "/api/daftar.xlsx", responses={200: {"content": {MEDIA_TYPES["xlsx"]: {}}}, **READING}, response_class=Response
+)
+def export_search(request: Request, _: Asking, filters: Filters) -> Response:
+    """All pages of a search as an Excel file."""
+    return send_workbook(desk_of(request).overview.export(**filters))
+
+
+def _require_package(request: Request, _: Asking, number: int) -> None:
+    desk_of(request).package(number)
+
+
+@ROUTES.get("/api/pihak", responses=gives(_PARTIES) | READING)
+@ROUTES.get("/paket/{number}/naskah/{paper}/pihak", include_in_schema=False, dependencies=[Depends(_require_package)])
+def search_parties(request: Request, _: Asking, tempat: str = "penyedia", cari: str = "") -> JSONResponse:
+    """Suppliers or officials of earlier packages."""
+    return JSONResponse({"pihak": [one.to_dict() for one in desk_of(request).parties.search(tempat, cari)]})
+
+
+@ROUTES.post("/api/kasus/{kasus}/pihak", responses=gives("paket") | WRITING, openapi_extra=takes(_PICK.schema()))
+def pick_party(
+    request: Request, who: Asking, kasus: int, given: Annotated[dict[str, Any], sent(_PICK)], seen: Seen = None
+) -> JSONResponse:
+    """Copy a supplier or official into a case."""
+    desk = desk_of(request)
+    revision = parse_revision(desk, kasus, seen)
+    return respond_with(desk.parties.pick(kasus, who.name, given["tempat"], given["kunci"], revision))
+
+
+@ROUTES.post(
+    "/api/laporan", status_code=201, responses=gives("paket", 201) | WRITING, openapi_extra=takes(_PERIOD.schema())
+)
+def create_report(request: Request, who: Asking, given: Annotated[dict[str, Any], sent(_PERIOD)]) -> JSONResponse:
+    """Create the periodic report from the stored packages."""
+    return respond_with(desk_of(request).reports.create(who.name, given["dari"], given["sampai"]), 201)
+
+
+@ROUTES.get("/laporan", include_in_schema=False)
+def show_report_form(request: Request, _: Asking) -> Response:
+    today = desk_of(request).now().date()
+    return _render(request, {"periode": bulan(today), "tahun": today.year, "dari": "", "sampai": ""})
+
+
+@ROUTES.post("/laporan", include_in_schema=False)
+def submit_report(
+    request: Request,
+    who: Asking,
+    tahun: Annotated[int, Form(ge=1, le=9999)],
+    periode: Typed = "",
+    dari: Typed = "",
+    sampai: Typed = "",
+) -> Response:
+    desk, periods = desk_of(request), list_periods(tahun)
+    today = desk.now().date()
+    try:
+        start, end = periods[parse_shape(Choice(tuple(periods)), node_from_python(periode), None, path="periode")]
+        start = parse_value("tanggal", dari, (), today, "dari") or start
+        end = parse_value("tanggal", sampai, (), today, "sampai") or end
+        return RedirectResponse(f"/paket/{desk.reports.create(who.name, start, end).id}", 303)
+    except InputError as error:
+        reraise_outage(error)
+        return _render(request, {"periode": periode, "tahun": tahun, "dari": dari, "sampai": sampai}, error)
+
+
+def _render(request: Request, given: dict[str, Any], error: InputError | None = None) -> Response:
+    values = {"judul": load_definition()["judul"], "periode": list_periods(given["tahun"]), "isi": given}
+    return page(request, "laporan.html", 422 if error else 200, salah=error.problems[0] if error else None, **values)
