@@ -82,6 +82,14 @@ def key_of(identifier: str) -> str:
 
 
 @frozen(kw_only=True)
+class Condition:
+    """That another entry of the same record is typed as ``value``."""
+
+    entry: str = key(Text(pattern=KEY), name="isian")
+    value: str = key(Text(), name="sama")
+
+
+@frozen(kw_only=True)
 class Entry:
     """One value that staff give: its key, its title as a sentence says it, and its kind."""
 
@@ -92,6 +100,7 @@ class Entry:
     choices: tuple[str, ...] = key(TupleOf(Text(), 2), default=(), name="pilihan")
     columns: tuple[Entry, ...] = key(Lazy(lambda: _ENTRIES), default=(), name="kolom")
     judged: bool = key(Flag(), default=False, name="dinilai")
+    required_if: Condition | None = key(Made(Condition), default=None, name="wajib_bila")
 
     @property
     def is_outcome(self) -> bool:

@@ -6,7 +6,7 @@ import re
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any, Final
 
-from attrs import define, field
+from attrs import define, evolve, field
 
 from pbj_rules.errors import Problem
 from pbj_rules.fields.blanks import Blanks, MissingList
@@ -23,6 +23,12 @@ _UNPRINTABLE: Final = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x84\x86-\x9f\
 _IDENTITIES: Final[dict[str, Callable[[str], str]]] = {"nip": nip, "npwp": npwp}
 
 
+def _apply_condition(entry: Entry, typed: Mapping[str, Any]) -> Entry:
+    """Make an optional entry required when the values beside it call for it."""
+    is_due = entry.required_if is not None and typed.get(entry.required_if.entry) == entry.required_if.value
+    return evolve(entry, required=True) if is_due else entry
+
+
 @define
 class Filler:
     """Reads values by their declaration; ``problems`` gathers values that cannot be printed."""
@@ -35,6 +41,7 @@ class Filler:
     ) -> dict[str, Any]:
         """Every declared entry with its value; ``of`` ends the title of a blank (``nama PPK``)."""
         known = given or {}
+        entries = [_apply_condition(entry, known) if entry.required_if else entry for entry in entries]
         return {
             entry.name: self.value(entry, known.get(entry.name), f"{path}.{entry.name}", of=of) for entry in entries
         }

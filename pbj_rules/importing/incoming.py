@@ -156,6 +156,8 @@ def _heading(table: Table, place: str) -> str:
 def _validate(office: Office, head: Mapping[str, Any], slot: str, value: Mapping[str, Any]) -> Sequence[Problem]:
     if slot == PACKAGES_PLACE and "nama" not in value:
         return [Problem("nama paket belum ada", kode="kunci-wajib-tidak-ada")]
+    if slot.startswith(BIDDERS_PLACE) and "nama" not in value:
+        return [Problem("nama penyedia belum ada", kode="kunci-wajib-tidak-ada")]
     try:
         office.engine.read({**head, **with_values({}, {slot: value})})
     except InputError as error:
