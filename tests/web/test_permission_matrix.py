@@ -187,6 +187,8 @@ MATRIX = [
     ("POST /api/kasus/{kasus}/pelengkap", EDITORS, {"naskah": "daftar-hadir"}),
     ("POST /api/kasus/{kasus}/naskah/{paper}/hapus", SECRET_EDITORS),
     ("POST /paket/{number}/naskah/{paper}/hapus", EDITORS, {"revisi": 1}),
+    ("POST /paket/{number}/jadwal", EDITORS, {"baris": "a", "kunjungan": 1, "revisi": 1}),
+    ("POST /api/kasus/{kasus}/jadwal", EDITORS, {"baris": "a"}),
     ("POST /paket/{number}/riwayat", EDITORS),
     ("POST /paket/{number}/impor", EDITORS),
     ("POST /paket/{number}/impor/urung", EDITORS),
