@@ -19,6 +19,7 @@ from pbj_rules.desk.package import Package
 from pbj_rules.desk.redaction import Redaction
 from pbj_rules.errors import InputError, reraise_outage
 from pbj_rules.explanation.short_names import ShortNames
+from pbj_rules.fields.declared import MAX_ROWS
 from pbj_rules.fields.scoring import score_with_usual
 from pbj_rules.inputs.places import value_at, with_values
 from pbj_rules.store.filters import CANCELLED, Filter
@@ -30,7 +31,6 @@ if TYPE_CHECKING:
 
 __all__ = ["Reports", "carry_report", "list_periods", "load_definition"]
 
-MAX_ROWS: Final = 1000
 _ROMAN: Final = ("I", "II", "III", "IV")
 _GOING_WELL: Final = ("menunggu", "selesai")
 
@@ -41,17 +41,20 @@ class Reports:
 
     _desk: Desk
 
-    def list_rows(self, start: date, end: date) -> list[dict[str, Any]]:
+    def list_rows(self, start: date, end: date, *, only_issued: bool = False) -> list[dict[str, Any]]:
         """Return a row for each visible package that began or issued a selection paper in a period.
 
-        Methods that the report's form lacks are left out. Raises InputError above 1,000 rows.
+        ``only_issued`` drops those that merely began. Methods that the report's form lacks are left out.
+        Raises InputError for more rows than a paper's table holds.
         """
         if end < start:
             raise InputError.of("akhir periode mendahului awalnya", path="sampai", kode="di-luar-batas")
         report = load_definition()
         with self._desk.open_access() as access:
             wanted = access.narrow(Filter(perihal="paket"))
-            active = access.kept.listing.list_active(wanted, start, end, report["pemilihan"], report["hasil"])
+            active = access.kept.listing.list_active(
+                wanted, start, end, report["pemilihan"], report["hasil"], only_issued
+            )
         entries = access.office.templates.fields.entries_of(report["naskah"])
         columns = {
             column.name: column.choices for one in entries if one.name == "daftar_paket" for column in one.columns
@@ -60,16 +63,16 @@ class Reports:
         cases = [(case, status) for case, method, status in active if not method or _match_method(method, methods)]
         if len(cases) > MAX_ROWS:
             message = f"periode ini memuat {len(cases)} paket, padahal satu laporan paling banyak {MAX_ROWS}"
-            remedy = "pilih periode yang lebih pendek, atau unduh daftar paket sebagai Excel"
+            remedy = "pilih periode yang lebih pendek, atau hanya paket yang menerbitkan naskah pemilihan"
             raise InputError.of(message, remedy=remedy, kode="di-luar-batas")
         rows = (self._build_row(case, status, end, methods) for case, status in cases)
         return [{name: row[name] for name in columns if row.get(name) is not None} for row in rows]
 
-    def create(self, who: str, start: date, end: date) -> Package:
+    def create(self, who: str, start: date, end: date, *, only_issued: bool = False) -> Package:
         """Store a new report with the period and its rows filled in. Raises InputError."""
         from pbj_rules.desk.beginning import begin_named  # it imports the desk
 
-        report, rows = load_definition(), self.list_rows(start, end)
+        report, rows = load_definition(), self.list_rows(start, end, only_issued=only_issued)
         named = (f"{name} {start.year}" for name, days in list_periods(start.year).items() if days == (start, end))
         period = next(named, f"{tanggal_panjang(start)} s.d. {tanggal_panjang(end)}")
         papers = {report["pengantar"]: {"periode": period}, report["naskah"]: {"periode": period, "daftar_paket": rows}}

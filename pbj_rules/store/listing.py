@@ -126,12 +126,18 @@ class Listing:
         return found
 
     def list_active(
-        self, wanted: Filter, start: date, end: date, papers: Collection[str], results: Collection[str]
+        self,
+        wanted: Filter,
+        start: date,
+        end: date,
+        papers: Collection[str],
+        results: Collection[str],
+        only_issued: bool,
     ) -> list[tuple[int, str | None, str | None]]:
         """Return id, method and status of cases that began, issued one of ``papers`` or a first result in a period."""
         issued, day = select(ISSUED.c.kasus), ISSUED.c.tanggal
         cases = union(
-            select(LISTING.c.kasus).where(LISTING.c.mulai.between(start, end)),
+            *(() if only_issued else (select(LISTING.c.kasus).where(LISTING.c.mulai.between(start, end)),)),
             issued.where(ISSUED.c.naskah.in_(papers), day.between(start, end)),
             issued.where(ISSUED.c.naskah.in_(results))
             .group_by(ISSUED.c.kasus)

@@ -10,7 +10,7 @@ from fastapi.responses import JSONResponse, RedirectResponse
 from pbj_rules.desk.reports import list_periods, load_definition
 from pbj_rules.errors import InputError, reraise_outage
 from pbj_rules.inputs import node_from_python
-from pbj_rules.inputs.shapes import Choice, Day, Field, Record, Text, parse_shape
+from pbj_rules.inputs.shapes import Choice, Day, Field, Flag, Record, Text, parse_shape
 from pbj_rules.values.formatting import bulan
 from pbj_rules.values.parse import parse_value
 from pbj_rules.web.access import Asking, desk_of
@@ -25,7 +25,13 @@ __all__ = ["ROUTES"]
 
 ROUTES: Final = APIRouter()
 Typed = Annotated[str, Form()]
-_PERIOD: Final = Record({"dari": Field(Day(), True, "hari pertama"), "sampai": Field(Day(), True, "hari terakhir")})
+_PERIOD: Final = Record(
+    {
+        "dari": Field(Day(), True, "hari pertama"),
+        "sampai": Field(Day(), True, "hari terakhir"),
+        "terbit_saja": Field(Flag(), False, "hanya paket yang menerbitkan naskah pemilihan"),
+    }
+)
 _PICK: Final = Record(
     {"tempat": Field(Text(), True, "mis. `penyedia[2]`"), "kunci": Field(Text(), True, "dari `GET /pihak`")}
 )
@@ -79,7 +85,8 @@ def pick_party(
 )
 def create_report(request: Request, who: Asking, given: Annotated[dict[str, Any], sent(_PERIOD)]) -> JSONResponse:
     """Create the periodic report from the stored packages."""
-    return respond_with(desk_of(request).reports.create(who.name, given["dari"], given["sampai"]), 201)
+    reports, only_issued = desk_of(request).reports, bool(given.get("terbit_saja"))
+    return respond_with(reports.create(who.name, given["dari"], given["sampai"], only_issued=only_issued), 201)
 
 
 @ROUTES.get("/laporan", include_in_schema=False)
@@ -96,6 +103,7 @@ def submit_report(
     periode: Typed = "",
     dari: Typed = "",
     sampai: Typed = "",
+    terbit_saja: Typed = "",
 ) -> Response:
     desk, periods = desk_of(request), list_periods(tahun)
     today = desk.now().date()
@@ -103,10 +111,15 @@ def submit_report(
         start, end = periods[parse_shape(Choice(tuple(periods)), node_from_python(periode), None, path="periode")]
         start = parse_value("tanggal", dari, (), today, "dari") or start
         end = parse_value("tanggal", sampai, (), today, "sampai") or end
-        return RedirectResponse(f"/paket/{desk.reports.create(who.name, start, end).id}", 303)
+        report = desk.reports.create(who.name, start, end, only_issued=bool(terbit_saja))
+        return RedirectResponse(f"/paket/{report.id}", 303)
     except InputError as error:
         reraise_outage(error)
-        return _render(request, {"periode": periode, "tahun": tahun, "dari": dari, "sampai": sampai}, error)
+        return _render(
+            request,
+            {"periode": periode, "tahun": tahun, "dari": dari, "sampai": sampai, "terbit_saja": terbit_saja},
+            error,
+        )
 
 
 def _render(request: Request, given: dict[str, Any], error: InputError | None = None) -> Response:

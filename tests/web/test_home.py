@@ -82,6 +82,7 @@ def test_the_report_fills_itself(program, desk):
 
 def test_a_package_is_reported_again_when_its_winner_is_announced(program, desk):
     program.post("/contoh")
+    assert desk.reports.list_rows(*YEAR, only_issued=True) == []
     desk.issue(1, "Staf", "pengumuman-pemenang")
     day = desk.package(1).left[0].letter.day
     assert ["hasil" in row for row in desk.reports.list_rows(day, day)] == [True]
