@@ -35,7 +35,8 @@ def test_package_keeps_its_values_decisions_and_history(opened, stored):
     desk, client = opened
     assert summarize(client.get(f"/api/kasus/{stored['id']}").json()) == summarize(stored)
     assert list_history(desk, int(stored["id"])) == stored["riwayat"]
-    assert f"/paket/{stored['id']}" in client.get("/").text
+    home = "/?perihal=pendaftaran" if stored["kasus"]["sop"] == "registrasi-penyedia" else "/"
+    assert f"/paket/{stored['id']}" in client.get(home).text
     assert client.get(f"/paket/{stored['id']}").status_code == 200
     assert Result.from_dict(stored["hasil"]).to_dict() == stored["hasil"]
 
