@@ -40,15 +40,17 @@ _PLAIN: Final[Mapping[Any, dict[str, Any]]] = {
 }
 
 
-def schemas(engine: Engine) -> dict[str, dict[str, Any]]:
+def schemas(engine: Engine, more: Mapping[str, Shape] | None = None) -> dict[str, dict[str, Any]]:
     """Every schema by its file name, generated from the shapes that check the files and the classes of the answers.
 
     Cases are those of the engine's own regulation, which may choose any that it knows.
+    ``more``: the shapes of files that higher layers read, by name.
     """
     shapes: dict[str, Shape] = {"regulasi": HEAD_FILE, "sop": SOP_FILE, **FILES, "lapisan": LAYER_FILE}
     made = {f"{name}.schema.json": allow_version(file_schema(shape), "aturan") for name, shape in shapes.items()}
     made["hari-libur.schema.json"] = file_schema(HOLIDAY_FILE)
     made["daftar-hitam.schema.json"] = file_schema(VOCABULARY_FILE)
+    made |= {f"{name}.schema.json": file_schema(shape) for name, shape in (more or {}).items()}
     made["kasus.schema.json"] = engine.schema()
     expected = MapOf(expectation_shape(engine.regulations.values(), ""))
     made["harapan.schema.json"] = allow_version(file_schema(expected), "harapan")
@@ -99,11 +101,11 @@ def _value(of: Any) -> dict[str, Any]:
     return _answer(of)
 
 
-def write_schemas(directory: Path, engine: Engine) -> tuple[Path, ...]:
+def write_schemas(directory: Path, engine: Engine, more: Mapping[str, Shape] | None = None) -> tuple[Path, ...]:
     """Writes every schema into the folder, or none; returns the files."""
     files = {
         directory / name: (json.dumps(schema, ensure_ascii=False, indent=2) + "\n").encode()
-        for name, schema in schemas(engine).items()
+        for name, schema in schemas(engine, more).items()
     }
     write_files(files.items(), folder=directory)
     return tuple(files)

@@ -13,6 +13,7 @@ from attrs import evolve
 
 from pbj_rules import Engine
 from pbj_rules.cli.main import main
+from pbj_rules.cli.schema import DATA_FILES
 from pbj_rules.inputs import read_file
 from pbj_rules.schemas import schemas
 from pbj_rules.support.resources import DEFAULT_REGULATION, EXPECTATIONS, cases_in, rules_directory, samples_directory
@@ -23,7 +24,7 @@ FILES = [*sorted(RULES.glob("*.yaml")), *rules_directory().glob("*.yaml")]
 
 
 def test_the_schemas_in_the_rules_folder_are_those_that_the_model_generates(engine: Engine) -> None:
-    for name, schema in schemas(engine).items():
+    for name, schema in schemas(engine, DATA_FILES).items():
         written = json.loads((rules_directory() / "skema" / name).read_text(encoding="utf-8"))
         assert written == schema, f"write {name} anew: pbj schema --out rules/skema"
 
