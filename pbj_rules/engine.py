@@ -97,11 +97,11 @@ class Engine:
         'tersedia'
     """
 
-    regulation: Regulation
+    regulation: Regulation = field(repr=lambda regulation: repr(regulation.id))
     evaluator: Evaluator = field(factory=evaluator_named)
     templates: frozenset[str] = frozenset()
-    regulations: Mapping[str, Regulation] = field()
-    isian: Shape = MapOf(Anything())
+    regulations: Mapping[str, Regulation] = field(repr=False)
+    isian: Shape = field(default=MapOf(Anything()), repr=False)
     blacklist: Blacklist | None = None
     _programs: dict[tuple[str, str], Program] = field(factory=dict, init=False, repr=False)
     _case_files: dict[str, CaseFile] = field(factory=dict, init=False, repr=False)

@@ -27,6 +27,7 @@ class Enumeration:
     def __init__(self, regulation: Regulation) -> None:
         self.domains = Domains(regulation)
         self._known: dict[tuple[Condition, ...], Assignment | None] = {}
+        self._parts: dict[tuple[Condition, ...], Assignment | None] = {}
 
     def solve(self, trees: Collection[Condition]) -> Assignment | None:
         """Values under which all conditions hold, the most ordinary that there are; None if there are none."""
@@ -38,8 +39,9 @@ class Enumeration:
     def _solved(self, trees: tuple[Condition, ...]) -> Assignment | None:
         found: dict[Symbol, Any] = {}
         for part in _independent(tuple(_conjuncts(trees))):
-            solution = self._first(part)
-            if solution is None:
+            if part not in self._parts:  # the ways to the rows of one SOP share most of their conditions
+                self._parts[part] = self._first(part)
+            if (solution := self._parts[part]) is None:
                 return None
             found.update(solution)
         return found
