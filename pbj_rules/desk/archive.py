@@ -25,7 +25,7 @@ from pbj_rules.values.parse import format_value
 __all__ = ["build_archive"]
 
 
-def build_archive(desk: Desk, number: int) -> bytes:
+def build_archive(desk: Desk, number: int | str) -> bytes:
     """Return the ZIP, even of a package that cannot be evaluated. Raises StaleError if it changes meanwhile."""
     package, history = desk.package(number), desk.history(number)
     copies, attachments = desk.list_issued(number), desk.attachments.list(number)
@@ -65,9 +65,9 @@ def _load_rounds(desk: Desk, package: Package) -> tuple[list[dict[str, Any]], di
     return [{**one, "naskah": {}, "lampiran": {}} for one in rounds], files
 
 
-def _read_content(desk: Desk, number: int, attachment: Attachment) -> bytes:
+def _read_content(desk: Desk, number: int | str, attachment: Attachment) -> bytes:
     with desk.office().store.reading() as kept:  # one transaction a file, so that writers need not wait for all
-        content = kept.attachments.read(number, attachment.id)
+        content = kept.attachments.read(int(number), attachment.id)
     if content is None:
         raise StaleError
     return content

@@ -44,18 +44,18 @@ class Attachments:
 
     desk: Desk
 
-    def list(self, number: int) -> tuple[Attachment, ...]:
+    def list(self, number: int | str) -> tuple[Attachment, ...]:
         """Return the attachments of all rounds, the oldest first."""
         package = self.desk.package(number)
         with self.desk.open_access() as access:
-            found = access.kept.attachments.all(number)
+            found = access.kept.attachments.all(int(number))
         if not found or not package.withheld:
             return found
         slots = self.list_slots(number)
         unmarked = (one for one in found if not one.rahasia)
         return tuple(one for one in unmarked if not one.dokumen or any(slot.holds(one) for slot in slots))
 
-    def list_slots(self, number: int) -> tuple[Slot, ...]:
+    def list_slots(self, number: int | str) -> tuple[Slot, ...]:
         """Return the documents and issued papers that take files."""
         package = self.desk.package(number)
         with self.desk.open_access() as access:
@@ -68,7 +68,7 @@ class Attachments:
             slots.append(Slot(paper.id, title, paper.kode, copy.superseded_by is None))
         return tuple(slots)
 
-    def list_missing(self, number: int) -> dict[Slot, str]:
+    def list_missing(self, number: int | str) -> dict[Slot, str]:
         """Return the expected slots without a file, each with a remark if only an earlier round has one."""
         files, current = self.list(number), len(self.desk.rounds.list(number)) + 1
         missing = {}
@@ -78,24 +78,24 @@ class Attachments:
                 missing[slot] = f"hanya ada dari putaran {latest}; periksa apakah masih berlaku" if latest else ""
         return missing
 
-    def find(self, number: int, name: str) -> Attachment | None:
+    def find(self, number: int | str, name: str) -> Attachment | None:
         """Return the newest attachment of a name, whatever its capitals. The suffix may be left out."""
         wanted, files = clean_name(name).casefold(), self.list(number)
         named = {one.nama.casefold().rpartition(".")[0]: one for one in files}
         return (named | {one.nama.casefold(): one for one in files}).get(wanted)
 
-    def read(self, number: int, attachment: int) -> tuple[Attachment, bytes]:
+    def read(self, number: int | str, attachment: int) -> tuple[Attachment, bytes]:
         """Return an attachment and its content. Raises InputError."""
         found = self._get(number, attachment)
         with self.desk.open_access() as access:
-            content = access.kept.attachments.read(number, attachment)
+            content = access.kept.attachments.read(int(number), attachment)
         if content is None:
             raise _describe_unknown()
         return found, content
 
     def add(
         self,
-        number: int,
+        number: int | str,
         who: str,
         name: str,
         content: bytes,
@@ -116,7 +116,7 @@ class Attachments:
             if secret and access.find_redaction(package.stored).secrets:
                 raise NotAllowedError.of("lampiran rahasia hanya diunggah oleh yang boleh membacanya")
             records, now = access.kept.attachments, self.desk.now()
-            stored, current = records.all(number), records.count_rounds(number)
+            stored, current = records.all(int(number)), records.count_rounds(int(number))
             for one in stored:
                 if slot.holds(one) and (one.nama, one.sha256, one.rahasia, one.putaran) == (
                     name,
@@ -140,12 +140,12 @@ class Attachments:
                 oleh=access.who,
                 kapan=now.isoformat(),
             )
-            records.add(number, added, content)
+            records.add(int(number), added, content)
             details = _describe_act(added, "diunggah")
             access.kept.cases.record(package.stored, access.who, now, "lampiran-diunggah", details=details)
             return added
 
-    def remove(self, number: int, who: str, attachment: int, reason: str, seen: int | None = None) -> None:
+    def remove(self, number: int | str, who: str, attachment: int, reason: str, seen: int | None = None) -> None:
         """Delete a file. The history keeps its name, its checksum and the reason. Raises InputError."""
         found = self._get(number, attachment)
         with self.desk._edit(number, who, seen) as (access, package):
@@ -153,24 +153,24 @@ class Attachments:
             is_own = found.oleh == access.who
             note = Note() if is_own else access.authorize_act(package, "menghapus lampiran orang lain")
             note, details = add_reason(note, require_reason(reason)), _describe_act(found, "dihapus")
-            access.kept.attachments.remove(number, attachment)
+            access.kept.attachments.remove(int(number), attachment)
             access.kept.cases.record(
                 package.stored, access.who, self.desk.now(), "lampiran-dihapus", details=details, **note
             )
 
-    def export(self, number: int) -> bytes:
+    def export(self, number: int | str) -> bytes:
         """Return the auditor's ZIP, with all that the caller may read of every round."""
         from pbj_rules.desk.archive import build_archive
 
         return build_archive(self.desk, number)
 
-    def _get(self, number: int, attachment: int) -> Attachment:
+    def _get(self, number: int | str, attachment: int) -> Attachment:
         found = next((one for one in self.list(number) if one.id == attachment), None)
         if found is None:
             raise _describe_unknown()
         return found
 
-    def _find_slot(self, number: int, to: str) -> Slot:
+    def _find_slot(self, number: int | str, to: str) -> Slot:
         if not to:
             return Slot("", "Foto atau berkas lain")
         package, slots = self.desk.package(number), self.list_slots(number)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from datetime import date, datetime
@@ -105,7 +106,8 @@ def _wrap_source(get: Callable[[], Office]) -> Callable[[], Office]:
 class Desk:
     """An office's stored packages: the service behind the web page and the HTTP API. Create one with `open`.
 
-    In every method, ``number`` is a package's id (else UnknownPackageError) and ``who`` is the name for the history.
+    In every method, ``number`` is a package's id, ``12`` or the HTTP API's ``"12"`` (else UnknownPackageError),
+    and ``who`` is the name for the history.
     ``seen`` is the revision that the caller read; if the package has changed since, StaleError is raised.
     An act that the caller may not do raises NotAllowedError; see `as_account`.
     """
@@ -220,7 +222,7 @@ class Desk:
                 access.require(right)
             yield access
 
-    def assign_group(self, number: int, who: str, group: str | None) -> str | None:
+    def assign_group(self, number: int | str, who: str, group: str | None) -> str | None:
         """Assign a package to a working group, or to none. Return the group as the profile spells it."""
         with self.open_access(who, "menugaskan", write=True) as access:
             stored = _load_case(access.kept, number)
@@ -270,12 +272,12 @@ class Desk:
             visible = (stored for stored in access.kept.cases.all() if access.sees(stored.file))
             return tuple(access.view(Package(stored, access.office)) for stored in visible)
 
-    def package(self, number: int) -> Package:
+    def package(self, number: int | str) -> Package:
         """Load a package by id."""
         with self.open_access() as access:
             return access.view(Package(_found(access, number), access.office))
 
-    def history(self, number: int) -> tuple[Change, ...]:
+    def history(self, number: int | str) -> tuple[Change, ...]:
         """Return a package's changes, the latest first."""
         with self.open_access() as access:
             return _read_history(access, _found(access, number))
@@ -302,40 +304,44 @@ class Desk:
             kept.cases.annotate(package.stored, **access.authorize_creation(package, given))
             return access.view(save_summary(kept, package))
 
-    def fill(self, number: int, who: str, values: Mapping[str, Any], seen: int | None = None) -> Package:
+    def fill(self, number: int | str, who: str, values: Mapping[str, Any], seen: int | None = None) -> Package:
         """Set values by their path in the case file; None removes one. Raises InputError."""
         return self.fill_by(number, who, lambda _: values, seen)
 
     def fill_by(
-        self, number: int, who: str, values: Callable[[Package], Mapping[str, Any]], seen: int | None = None
+        self, number: int | str, who: str, values: Callable[[Package], Mapping[str, Any]], seen: int | None = None
     ) -> Package:
         """The same with values that follow from the package, which nobody else changes meanwhile."""
 
         with self._edit(number, who, seen) as (access, package):
             given = values(access.view(package))
             access.refuse_secrets(package.stored, given)
-            case = carry_values(package, with_values(package.file, given), lambda: access.kept.cases.history(number))
+            case = carry_values(
+                package, with_values(package.file, given), lambda: access.kept.cases.history(int(number))
+            )
             return self._save(access, package, case)
 
-    def answer(self, number: int, who: str, fact: str, value: Any, seen: int | None = None) -> Package:
+    def answer(self, number: int | str, who: str, fact: str, value: Any, seen: int | None = None) -> Package:
         """Answer a question that the package waits for. Raises InputError."""
         with self._edit(number, who, seen) as (access, package):
             return self._save(access, package, package.office.engine.answer(package.file, fact, value))
 
-    def reconsider(self, number: int, who: str, fact: str, visit: int, value: Any, seen: int | None = None) -> Package:
+    def reconsider(
+        self, number: int | str, who: str, fact: str, visit: int, value: Any, seen: int | None = None
+    ) -> Package:
         """Change the answer of a visit, counted from 1, and drop those of later visits. Raises InputError."""
 
         with self._edit(number, who, seen) as (access, package):
             case = package.office.engine.answer(asked_again(package, fact, visit).before, fact, value)
             return self._save(access, package, case)
 
-    def undo(self, number: int, who: str, seen: int | None = None) -> Package:
+    def undo(self, number: int | str, who: str, seen: int | None = None) -> Package:
         """Undo the latest change by ``who`` that still stands. The undo is recorded as a new change.
 
         Raises InputError where there is none, or where it was changed again since.
         """
         with self._edit(number, who, seen) as (access, package):
-            stored, history = package.stored, access.kept.cases.history(number)
+            stored, history = package.stored, access.kept.cases.history(int(number))
             change = _to_undo(history, access.who)
             places = dict(values_at_places(stored.file))
             _refuse_changed_again(change, places, history)
@@ -344,27 +350,27 @@ class Desk:
             case = Package(evolve(stored, file=before), access.office).typed
             return self._save(access, package, case, undoes=change.revision)
 
-    def issue(self, number: int, who: str, paper: str, seen: int | None = None) -> Paper:
+    def issue(self, number: int | str, who: str, paper: str, seen: int | None = None) -> Paper:
         """Number and store a final paper. One issued before is returned unchanged. Raises InputError."""
         with self._edit(number, who, seen) as (access, package):
             kept, note = access.kept, access.authorize_issue(package, paper)
-            left = kept.numbers.issued_in(number)
+            left = kept.numbers.issued_in(int(number))
             (made,) = package.prepared.issue(["{}.{}".format(*paper_named(paper))], kept.numbers)
             if made.dibuat_ulang:
                 raise InputError([describe_missing_original(made.id)])
-            if kept.numbers.issued_in(number) != left:
+            if kept.numbers.issued_in(int(number)) != left:
                 dated = fix_planned_days(package, *paper_named(paper))
                 kept.cases.change(package.stored, dated, access.who, self.now(), issued=paper, **note)
             return made
 
-    def preview_rules(self, number: int) -> Impact:
+    def preview_rules(self, number: int | str) -> Impact:
         """Return what the office's current rules would change in a package. Raises RuleError if they are invalid."""
         package = self.package(number)
         package.home.pins.validate_current()
         return preview_impact(package, package.home)
 
     def move_rules(
-        self, number: int, who: str, reason: str, seen: int | None = None, *, to: str | None = None
+        self, number: int | str, who: str, reason: str, seen: int | None = None, *, to: str | None = None
     ) -> Package:
         """Move a package to the office's current rules and record it. Values that they do not know are removed.
 
@@ -383,24 +389,24 @@ class Desk:
                 impact = preview_impact(package, office)
                 if impact.obstacles:
                     raise InputError(impact.obstacles)
-                kept.snapshots.pin(number, rules)
+                kept.snapshots.pin(int(number), rules)
                 moved, case, details = evolve(stored, rules=rules.digest), impact.after.typed, impact.summarize()
                 stored = kept.cases.change(moved, case, access.who, self.now(), act=_MOVED, details=details, **note)
             return access.view(save_summary(kept, Package(stored, office)))
 
-    def copy(self, number: int, who: str, name: str) -> Package:
+    def copy(self, number: int | str, who: str, name: str) -> Package:
         """Create a package today with the officials and preparation papers of another. Raises InputError."""
         from pbj_rules.desk.beginning import new_package
 
         return new_package(self, who, nama=name, seperti=str(number))
 
-    def preview_answer(self, number: int, fact: str, visit: int, value: Any) -> Consequences:
+    def preview_answer(self, number: int | str, fact: str, visit: int, value: Any) -> Consequences:
         """Return what `reconsider` would change, and store nothing. Raises InputError."""
         package = self.package(number)
         before = asked_again(package, fact, visit).before
         return consequences(package, package.office.engine.answer(before, fact, value))
 
-    def download(self, number: int, paper: str, *, draft: bool = False, pdf: bool = False) -> bytes:
+    def download(self, number: int | str, paper: str, *, draft: bool = False, pdf: bool = False) -> bytes:
         """Return the Word file as issued, else its draft. Raises InputError.
 
         ``draft`` gives the draft even of an issued paper, to preview a correction. ``pdf`` needs LibreOffice.
@@ -422,36 +428,36 @@ class Desk:
                 issued = list(map(hide_reasons, issued))
             return format_register(numbers, issued)
 
-    def schedule(self, number: int) -> Schedule:
+    def schedule(self, number: int | str) -> Schedule:
         """Return the dates of a package's rows and its legal deadlines."""
         package = self.package(number)
         return package.office.schedule(package.typed)
 
-    def export_schedule(self, number: int, suffix: str) -> bytes:
+    def export_schedule(self, number: int | str, suffix: str) -> bytes:
         """Return the schedule as an ``ics``, ``xlsx`` or ``svg`` file. Calendar events carry the revision."""
         package, history = self.package(number), self.history(number)
         _, first_name = history[-1].values["kasus"]  # so that events keep their ids when the case is renamed
         revision = Revision(first_name, package.revision, history[0].when)
         return export_schedule(package.office.schedule(package.typed), suffix, package.office.calendar, revision)
 
-    def review(self, number: int) -> LegalReview:
+    def review(self, number: int | str) -> LegalReview:
         """Return a package's legal review."""
         from pbj_rules.desk.legal import review_of
 
         return review_of(self, number)
 
-    def sign(self, number: int, who: str, seal: str, *, agreed: bool, note: str = "") -> LegalReview:
+    def sign(self, number: int | str, who: str, seal: str, *, agreed: bool, note: str = "") -> LegalReview:
         """Approve a package, or return it with a note. Raises StaleError unless ``seal`` is the review's own."""
         from pbj_rules.desk.legal import sign
 
         sign(self, number, who, agreed=agreed, note=note.strip(), seen=seal)
         return self.review(number)
 
-    def list_issued(self, number: int) -> tuple[IssuedCopy, ...]:
+    def list_issued(self, number: int | str) -> tuple[IssuedCopy, ...]:
         """Return the issued papers of all rounds, superseded ones too, even if the package is broken."""
         package = self.package(number)
         with package.home.store.reading() as kept:
-            issued = kept.numbers.issued_in(number, all_rounds=True)
+            issued = kept.numbers.issued_in(int(number), all_rounds=True)
         if package.withheld:
             issued = tuple(map(hide_reasons, issued))
         return load_copies(package.home.store, list(filter_readable(self, package, issued)), issued)
@@ -476,7 +482,7 @@ class Desk:
                 return access.scope is None and access.reads_all_secrets
 
     def replace_official(
-        self, number: int, who: str, role: str, person: Mapping[str, Any], since: date, member: int | None = None
+        self, number: int | str, who: str, role: str, person: Mapping[str, Any], since: date, member: int | None = None
     ) -> Package:
         """Hand a post to ``person`` from a date on; earlier papers keep the predecessor. Raises InputError.
 
@@ -522,7 +528,7 @@ class Desk:
 
     @contextmanager
     def _edit(
-        self, number: int, who: str, seen: int | None, *, even_closed: bool = False
+        self, number: int | str, who: str, seen: int | None, *, even_closed: bool = False
     ) -> Iterator[tuple[Access, Package]]:
         """Take the write lock and yield the whole package. An error rolls everything back."""
         with self.open_access(who, "mengisi", write=True) as access:
@@ -553,14 +559,14 @@ class Desk:
         return access.view(after if is_typing else save_summary(kept, after))
 
 
-def _load_case(kept: Kept, number: int, sees: Callable[[Mapping[str, Any]], bool] = bool) -> StoredCase:
-    stored = kept.cases.case(number)
+def _load_case(kept: Kept, number: int | str, sees: Callable[[Mapping[str, Any]], bool] = bool) -> StoredCase:
+    stored = kept.cases.case(int(number)) if re.fullmatch(r"[0-9]{1,18}", str(number)) else None
     if stored is None or not sees(stored.file):
         raise UnknownPackageError(f"tidak ada paket dengan id {number}")
     return stored
 
 
-def _found(access: Access, number: int, seen: int | None = None) -> StoredCase:
+def _found(access: Access, number: int | str, seen: int | None = None) -> StoredCase:
     stored = _load_case(access.kept, number, access.sees)
     if seen is not None and seen != stored.revision:
         raise StaleError(change for change in _read_history(access, stored) if change.revision > seen)

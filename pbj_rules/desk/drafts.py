@@ -34,15 +34,15 @@ class Drafts:
 
     _desk: Desk
 
-    def list_addable(self, number: int) -> tuple[Addable, ...]:
+    def list_addable(self, number: int | str) -> tuple[Addable, ...]:
         """Return the papers that can be added now."""
         return list_addable(self._desk.package(number))
 
-    def add(self, number: int, who: str, paper: str, seen: int | None = None) -> Package:
+    def add(self, number: int | str, who: str, paper: str, seen: int | None = None) -> Package:
         """Add ``ID``, or ``ID.2`` for the second of its kind. One that exists is left as it is. Raises InputError."""
         return self._desk.fill_by(number, who, lambda package: _plan_addition(package, paper), seen)
 
-    def remove(self, number: int, who: str, paper: str, seen: int | None = None) -> Package:
+    def remove(self, number: int | str, who: str, paper: str, seen: int | None = None) -> Package:
         """Remove a draft with its values; later drafts of its kind move up. Raises InputError."""
         return self._desk.fill_by(number, who, lambda package: _plan_removal(package, paper), seen)
 

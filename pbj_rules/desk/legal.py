@@ -155,7 +155,7 @@ def signatures(package: Package) -> tuple[SignOff, ...]:
     return tuple(evolve(one, note=HIDDEN, basis={}) for one in signed) if package.withheld else signed
 
 
-def review_of(desk: Desk, number: int) -> LegalReview:
+def review_of(desk: Desk, number: int | str) -> LegalReview:
     """The review of a package. Raises UnknownPackageError."""
     package = desk.package(number)
     if package.withheld:
@@ -163,7 +163,7 @@ def review_of(desk: Desk, number: int) -> LegalReview:
     return LegalReview(package, signatures(package))
 
 
-def sign(desk: Desk, number: int, who: str, *, agreed: bool, note: str, seen: str) -> None:
+def sign(desk: Desk, number: int | str, who: str, *, agreed: bool, note: str, seen: str) -> None:
     """Signs a review, or returns the package with a note.
 
     ``seen``: the seal of what was read. Raises StaleError if that is no longer so, and InputError for a missing note.
@@ -174,10 +174,10 @@ def sign(desk: Desk, number: int, who: str, *, agreed: bool, note: str, seen: st
     review = review_of(desk, number)
     with desk.open_access(who, write=True) as access:
         access.require("meninjau", review.package.stored.file)
-        now = access.kept.cases.case(number)
+        now = access.kept.cases.case(int(number))
         if now is None or now.revision != review.package.stored.revision or review.seal != seen:
             raise StaleError
-        access.kept.signoffs.add(number, SignOff(access.who, desk.now(), agreed, note, review.basis))
+        access.kept.signoffs.add(int(number), SignOff(access.who, desk.now(), agreed, note, review.basis))
 
 
 def margin_notes(sheet: Sheet) -> tuple[MarginNote, ...]:

@@ -31,7 +31,7 @@ class Stages:
 
     def move(
         self,
-        number: int,
+        number: int | str,
         who: str,
         baris: str,
         mulai: date | None = None,
