@@ -27,7 +27,8 @@ turunan:
         - {dokumen: Harga Perkiraan Sendiri, nomor: "{sebelumnya.hps.nomor}", tanggal: "{sebelumnya.hps.tanggal}", bagian: "{naskah_ke}.2",
            kewajiban: "{keputusan.kewajiban_hps}"}
         - {dokumen: Rancangan kontrak, nomor: "{tanpa_nomor}", tanggal: "{sebelumnya.hps.tanggal}", bagian: "{naskah_ke}.3"}
-  diperlukan: {saring: {dari: ditetapkan, kolom: kewajiban, selain: [tidak-wajib]}}
+  berkewajiban: {setiap: {dari: ditetapkan, turunan: {kewajiban: {kalimat: {bunyi: wajib}}}}} # daftar milik kantor boleh tanpa kolom ini
+  diperlukan: {saring: {dari: berkewajiban, kolom: kewajiban, selain: [tidak-wajib]}}
   isi_bundel:
     setiap:
       dari: isi_bundel

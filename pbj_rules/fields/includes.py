@@ -9,7 +9,7 @@ from pbj_rules.fields.derived import PICKS
 from pbj_rules.inputs import Node
 from pbj_rules.inputs.shapes import nearest
 
-__all__ = ["drop_replaced", "expand_includes"]
+__all__ = ["drop_replaced", "expand_includes", "keep_decisions"]
 
 
 def expand_includes(node: Node, parts: Mapping[str, Node], file: str | None) -> Node:
@@ -50,6 +50,17 @@ def drop_replaced(lower: Node, upper: Node) -> Node:
             own |= {name: update(own[name], over[name]) for name in own.keys() & over.keys()}
             sections[key] = _with_value(sections[key], own)
     return _with_value(lower, sections)
+
+
+def keep_decisions(lower: Node, upper: Node) -> Node:
+    """Return an overlay that adds to the optional decisions beneath it, which the shipped template still reads."""
+    if not isinstance(lower.value, dict) or not isinstance(upper.value, dict):
+        return upper
+    shipped, own = (node.value.get("mungkin", Node(None)) for node in (lower, upper))
+    if not isinstance(shipped.value, list) or not isinstance(own.value, list):
+        return upper
+    both = [*own.value, *(one for one in shipped.value if one.plain() not in own.plain())]
+    return _with_value(upper, upper.value | {"mungkin": Node(both, own.line)})
 
 
 def _drop_operation(lower: Node, upper: Node) -> Node:

@@ -16,7 +16,7 @@ from attrs import evolve
 from pbj_rules.errors import InputError, Problem, collect_problems
 from pbj_rules.fields.declared import Fields, PaperFields
 from pbj_rules.fields.derived import Derived
-from pbj_rules.fields.includes import drop_replaced, expand_includes
+from pbj_rules.fields.includes import drop_replaced, expand_includes, keep_decisions
 from pbj_rules.inputs import Node, merge_nodes, read_file, shapes
 from pbj_rules.inputs.declarations import Made
 from pbj_rules.inputs.formats import KEY, old_folder, read_versioned
@@ -132,7 +132,9 @@ def _read(of: type[_Declared], files: Iterable[Path], parts: Mapping[str, Node],
             if isinstance(upper.value, dict) and upper.value.keys() & _OBSOLETE[of]:
                 raise InputError([old_folder(file.parent if of is Fields else file.parent.parent, "templat")])
             upper = expand_includes(upper, parts, str(file))
-            node = upper if node is None else merge_nodes(drop_replaced(node, upper), upper, str(file), problems)
+            if node is not None:
+                upper = merge_nodes(drop_replaced(node, upper), keep_decisions(node, upper), str(file), problems)
+            node = upper
         assert node is not None  # there is at least one
         value, found = shapes.read_shape(Made(of), node, str(file))
         problems += found

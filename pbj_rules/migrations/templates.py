@@ -93,6 +93,6 @@ def _list_obsolete(name: str) -> tuple[str, ...]:
 
 def _list_files(folder: Path) -> dict[str, Path]:
     """List files by their shipped names; templates may be in subfolders. Profiles are an office's data, and stay."""
-    parts = ("*.yaml", "*.html", "isian/**/*.yaml", f"{BLOCKS}/*.docx", f"{SHEETS}/*.docx")
+    parts = ("*.yaml", "*.html", "isian/**/*.yaml", "profil/penyiapan.yaml", f"{BLOCKS}/*.docx", f"{SHEETS}/*.docx")
     files = {file.relative_to(folder).as_posix(): file for part in parts for file in sorted(folder.glob(part))}
     return files | {file.name: file for file in template_paths(folder).values()}

@@ -6,7 +6,7 @@ import pytest
 from attrs import evolve
 
 from pbj_rules import Office, RuleError
-from pbj_rules.documents import TemplateFolder
+from pbj_rules.documents import TemplateFolder, check_templates
 from pbj_rules.support.resources import samples_directory
 from tests.documents.reading_word import whole_text
 from tests.releases.fixtures import HERE, unpack
@@ -25,6 +25,14 @@ def home(tmp_path):
 
 def use_templates(office, folder):
     return office.using(profile=evolve(office.profile, templates=TemplateFolder(folder)))
+
+
+def copy_into(home, old, patterns):
+    for file in (file for pattern in patterns for file in old.glob(pattern)):
+        is_paper = file.parent == old and file.suffix == ".docx"
+        target = home / "naskah" / file.name if is_paper else home / file.relative_to(old)
+        target.parent.mkdir(exist_ok=True)
+        shutil.copy(file, target)
 
 
 def load_sample(name):
@@ -51,10 +59,7 @@ def test_old_folder_does_not_hide_a_misspelt_check(old, home):
 
 @pytest.mark.parametrize("copied", [["isian/ba-pembayaran.yaml"], ["isian.yaml", "isian/*.yaml", "blok/*"]])
 def test_office_copies_still_derive_the_income_tax(old, home, copied):
-    for file in (file for pattern in copied for file in old.glob(pattern)):
-        (home / file.relative_to(old)).parent.mkdir(exist_ok=True)
-        shutil.copy(file, home / file.relative_to(old))
-    shutil.copy(old / "ba-pembayaran.docx", home / "naskah")
+    copy_into(home, old, [*copied, "ba-pembayaran.docx"])
     case = load_sample("surat-perintah-kerja") | {"regulasi": "berlaku"}
     case["isian"]["kontrak"]["nilai"] = 110_000_000
     office = Office.open(home)
@@ -62,3 +67,16 @@ def test_office_copies_still_derive_the_income_tax(old, home, copied):
     assert "Rp1.500.000,00" in whole_text(paper.content)
     assert not [blank for blank in paper.kosong if "pph" in blank]
     assert "pajak-belum-dapat-dihitung" not in {one.id for one in office.prepare(case).findings}
+
+
+@pytest.mark.lama
+@pytest.mark.parametrize("copied", [["*.docx"], ["isian.yaml", "isian/*.yaml", "blok/*"]], ids=["papers", "fields"])
+def test_old_copies_fit_the_shipped_rest(old, home, copied):
+    copy_into(home, old, copied)
+    office = Office.open(home)
+    papers = [
+        one for name in ("pengadaan-lengkap-jalan", "kontrak-diputus") for one in office.render(load_sample(name))
+    ]
+    assert len(papers) > 40
+    assert {one.name: one.kosong for one in papers if one.kosong} == {}
+    assert list(map(str, check_templates(office.templates))) == []

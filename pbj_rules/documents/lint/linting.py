@@ -14,14 +14,14 @@ from pbj_rules.documents.lint.block_reading import read_shelf
 from pbj_rules.documents.lint.closed_values import checked_names, closed_values
 from pbj_rules.documents.lint.template_reading import ReadTemplate, read_parts
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.fields.declared import Fields, key_of
+from pbj_rules.fields.declared import Fields, entry_at, key_of
 from pbj_rules.fields.derived import read_through
 from pbj_rules.fields.meanings import Meaning
-from pbj_rules.fields.template_folder import TemplateFolder, name_of
+from pbj_rules.fields.template_folder import SHIPPED, TemplateFolder, name_of
 from pbj_rules.ooxml.packing import unpack
 from pbj_rules.support import cache
 from pbj_rules.support.deprecation import accept_old_calls
-from pbj_rules.support.resources import BLOCKS
+from pbj_rules.support.resources import BLOCKS, FIELDS, templates_directory
 
 __all__ = ["check_instead", "check_templates", "read_template"]
 
@@ -213,6 +213,7 @@ def _unused(path: Path, paper: str, fields: Fields, used: set[str]) -> list[Prob
     anything.
     """
     declared = fields.papers[paper]
+    is_set = (path.parent / FIELDS).is_file()  # template and fields come from one folder
     used = read_through(declared.derived, used)
     names = {f"isian.{entry.name}": entry.name for entry in declared.entries}
     for entry in declared.entries:
@@ -233,5 +234,20 @@ def _unused(path: Path, paper: str, fields: Fields, used: set[str]) -> list[Prob
             remedy="pakai di templat, atau hapus dari isian/<id>.yaml",
         )
         for where, name in names.items()
-        if name not in used
+        if name not in used and (is_set or not _is_inherited(paper, where))
     ]
+
+
+def _is_inherited(paper: str, where: str) -> bool:
+    """Return whether an office's template may ignore a shipped name: a decision, or a field newer than its copy."""
+    from pbj_rules.migrations.baseline import SECOND, Baseline
+
+    kind, name, *_ = where.split(".")
+    if (shipped := SHIPPED.fields.papers.get(paper)) is None:
+        return False
+    if kind == "keputusan":
+        return name in shipped.possible
+    old = Baseline.load(SECOND, "templat", templates_directory()).files.get(f"isian/{paper}.yaml", b"").decode()
+    old = old.partition("\nturunan:")[0]
+    is_shipped = entry_at(shipped.entries, where.partition(".")[2]) or name in (*shipped.facts, *shipped.parameters)
+    return bool(old and is_shipped and not all(re.search(rf"\b{part}[:,\]]", old) for part in where.split(".")))
