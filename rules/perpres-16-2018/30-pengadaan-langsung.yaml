@@ -383,11 +383,3 @@ pengecualian:
             - setiap: u dalam undangan-langsung
               bila: u.tanggal_negosiasi < u.batas_penawaran
               pesan: Jadwal negosiasi {u.tanggal_negosiasi} mendahului batas penawaran {u.batas_penawaran}.
-            - bila: ba-evaluasi.tanggal < undangan-langsung.tanggal
-              pesan: Evaluasi {ba-evaluasi.tanggal} mendahului undangan {undangan-langsung.tanggal}.
-            - bila: ba-hasil-langsung.tanggal < ba-klarifikasi-negosiasi.tanggal
-              pesan: >-
-                Berita acara hasil {ba-hasil-langsung.tanggal} mendahului negosiasi
-                {ba-klarifikasi-negosiasi.tanggal}.
-            - bila: sppbj.tanggal < ba-hasil-langsung.tanggal
-              pesan: SPPBJ {sppbj.tanggal} mendahului berita acara hasil {ba-hasil-langsung.tanggal}.

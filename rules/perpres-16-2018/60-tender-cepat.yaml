@@ -56,7 +56,7 @@ pengecualian:
             Setelah calon pemenang dan cadangannya diundang untuk verifikasi, sebab manakah yang menggagalkan tender
             cepat ini, bila ada?
       dokumen:
-        - {id: undangan-tender-cepat, judul: Undangan tender cepat, jenis: undangan}
+        - {id: undangan-tender-cepat, judul: Undangan tender cepat, jenis: undangan, templat: true}
         - id: ba-pembukaan-penawaran
           judul: Berita acara pembukaan penawaran
           jenis: berita-acara

@@ -51,15 +51,18 @@ pengecualian:
         - id: sk-tim-swakelola
           judul: Keputusan penetapan penyelenggara swakelola
           jenis: surat-keputusan
-        - {id: kak-swakelola, judul: Kerangka acuan kerja swakelola, jenis: dokumen}
-        - {id: kontrak-swakelola, judul: Kontrak swakelola, jenis: kontrak}
-        - {id: laporan-swakelola, judul: Laporan pelaksanaan swakelola, jenis: laporan}
+          templat: true
+        - {id: kak-swakelola, judul: Kerangka acuan kerja swakelola, jenis: dokumen, templat: true}
+        - {id: kontrak-swakelola, judul: Kontrak swakelola, jenis: kontrak, templat: true}
+        - {id: laporan-swakelola, judul: Laporan pelaksanaan swakelola, jenis: laporan, templat: true}
         - id: bast-swakelola
           judul: Berita acara serah terima hasil swakelola
           jenis: berita-acara
+          templat: true
         - id: pembayaran-swakelola
           judul: Berita acara pembayaran swakelola
           jenis: berita-acara
+          templat: true
       sop:
         - sop: swakelola
           judul: Swakelola
@@ -343,18 +346,6 @@ pengecualian:
           tingkat: salah
           dasar: [urutan]
           temuan:
-            - bila: kak-swakelola.tanggal < sk-tim-swakelola.tanggal
-              pesan: >-
-                {kak-swakelola.judul} bertanggal {kak-swakelola.tanggal}, sebelum {sk-tim-swakelola.judul} {sk-tim-swakelola.tanggal}.
-            - bila: kontrak-swakelola.tanggal < kak-swakelola.tanggal
-              pesan: >-
-                {kontrak-swakelola.judul} bertanggal {kontrak-swakelola.tanggal}, sebelum {kak-swakelola.judul} {kak-swakelola.tanggal}.
-            - bila: bast-swakelola.tanggal < laporan-swakelola.tanggal
-              pesan: >-
-                {bast-swakelola.judul} bertanggal {bast-swakelola.tanggal}, sebelum {laporan-swakelola.judul} {laporan-swakelola.tanggal}.
-            - setiap: n dalam [laporan-swakelola, pembayaran-swakelola]
-              bila: n.tanggal < kak-swakelola.tanggal atau n.tanggal < kontrak-swakelola.tanggal
-              pesan: '{n.judul} bertanggal {n.tanggal}, sebelum KAK atau kontraknya.'
             - setiap: n dalam pembayaran-swakelola
               bila: n.akhir > 0 dan n.tanggal < bast-swakelola.tanggal
               pesan: Pembayaran akhir {n.tanggal} mendahului serah terima {bast-swakelola.tanggal}.

@@ -100,6 +100,8 @@ def test_a_missing_value_makes_no_check_speak_but_those_that_ask_whether_it_is_t
 LATER = {("sk-pokja", "permohonan-pemilihan"), ("hasil-periksa-administratif", "sp-pemeriksaan-administratif")}
 # A bond is verified before the contract is signed; its letter cites only the addenda, where there are any.
 LATER |= {("surat-jaminan", "kontrak")}
+# The SPPBJ names only the coming contract's form. Instalments precede the handover; the last has its own check.
+LATER |= {("sppbj", "kontrak"), ("pembayaran-swakelola", "bast-swakelola")}
 
 
 def test_no_paper_cites_another_that_the_order_of_papers_forgets() -> None:

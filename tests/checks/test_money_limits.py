@@ -76,5 +76,6 @@ def test_projected_contract_end_only_warns():
     case["fakta"] = {
         name: case["fakta"][name] for name in ("perlu_asistensi", "spek_rab_disetujui", "perlu_pendampingan")
     }
+    case["isian"]["kontrak"]["masa_hari"] = 150  # from early September
     (found,) = (one for one in OFFICE.check(case) if one.id == "kontrak-melewati-tahun-anggaran")
     assert (found.tingkat, "Tahun Anggaran 2020" in found.pesan) == ("periksa", True)

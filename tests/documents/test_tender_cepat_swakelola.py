@@ -131,7 +131,6 @@ def test_schedule_follows_the_planned_end():
         (OWN, "isian.pembayaran-swakelola[1].pajak", 37_400_001, "biaya-melampaui"),
         (OWN, "isian.kak-swakelola.jumlah_rab", 39_000_000, "jumlah-tidak-cocok"),
         (OWN, "isian.laporan-swakelola[1].kemajuan", 99, "persen-tidak-cocok"),
-        (OWN, "isian.bast-swakelola.tanggal", "2026-11-02", "tanggal-tidak-urut"),
         (OWN, "isian.penyelenggara.tim_pengawas[1].nama", "Nama Pelaksana Dua", "mengawasi-diri-sendiri"),
         (GROUP, "isian.pembayaran-swakelola[2].jumlah", 56_000_001, "biaya-melampaui"),
         (ORMAS, "isian.pembayaran-swakelola[2].tanggal", "2025-11-28", "tanggal-tidak-urut"),
@@ -145,3 +144,8 @@ def test_schedule_follows_the_planned_end():
 def test_mistake_is_found(name, place, value, check):
     case = changed(name, {place: value})
     assert f"{case.sop}-{check}" in [one.id for one in OFFICE.prepare(case).findings]
+
+
+def test_handover_before_the_report_is_refused():
+    findings = OFFICE.prepare(changed(OWN, {"isian.bast-swakelola.tanggal": "2026-11-02"})).findings
+    assert [one.tingkat for one in findings if "mendahului Laporan pelaksanaan swakelola" in one.pesan] == ["salah"]
