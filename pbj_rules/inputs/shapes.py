@@ -195,6 +195,8 @@ def nearest(name: str, names: Iterable[str]) -> str:
     for valid in names:
         small.setdefault(valid.casefold(), valid)
     close = difflib.get_close_matches(name[:80].casefold(), small, n=1, cutoff=0.5)
+    if close and close[0].startswith(start := f"{name.casefold()}-"):  # equally near: the first, not the shortest
+        close = [valid for valid in small if valid.startswith(start)]
     return f"mungkin maksudnya `{small[close[0]]}`" if close else ""
 
 

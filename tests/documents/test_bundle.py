@@ -169,7 +169,7 @@ def test_the_page_needs_no_other_file_and_no_network(engine: Engine, made: Any) 
 @pytest.mark.parametrize("name", subset(CASES, COVERING))
 def test_every_paper_of_the_result_is_on_the_page(name: str, engine: Engine, made: Any) -> None:
     case, result, papers = made(full_case(name))
-    text = Page(index_page(case, result, papers, engine.regulation, SHIPPED)).text
+    text = Page(index_page(case, result, papers, engine.ruling(case).regulation, SHIPPED)).text
     for entry in result.dokumen:
         assert entry.judul in text
         assert entry.baris in text

@@ -46,9 +46,11 @@ def test_these_are_they() -> None:
         "pengumuman-hasil-teknis",
         "penilaian-kinerja-penyedia",
         "perhitungan-denda",
+        "sk-pejabat-pengadaan",
         "spk",
         "surat-jaminan",
         "surat-peringatan",
+        "surat-pesanan",
     ]
 
 

@@ -36,23 +36,33 @@ def ranked(engine: Engine) -> set[str]:
 
 
 @pytest.fixture(scope="module")
+def national(engine: Engine) -> set[str]:
+    """The papers with a template that only national procedures declare."""
+    papers = (paper for law in engine.regulations.values() for paper in law.dokumen.values())
+    return {paper.id for paper in papers if paper.templat and paper.id not in engine.regulation.dokumen}
+
+
+@pytest.fixture(scope="module")
 def issue(render: Render):
     """Issue the final papers of a full case, once for all tests."""
     return cache(lambda name: render(full_case(name), final=True))
 
 
-def test_the_rules_rank_fifty_two_papers_and_practice_and_national_law_add_twenty_five(ranked: set[str]) -> None:
+def test_every_template_belongs_to_the_perbup_national_law_or_practice(ranked: set[str], national: set[str]) -> None:
     extras = {paper.id for paper in SHIPPED.fields.papers.values() if paper.extra is not None}
-    assert (len(ranked), len(extras)) == (52, 25)
+    assert (len(ranked), len(extras), len(national - ranked - extras)) == (52, 27, 16)
     assert not ranked & extras
-    assert set(SHIPPED.fields.papers) == ranked | extras
-    assert SHIPPED.files.keys() == ranked | extras
+    assert set(SHIPPED.fields.papers) == ranked | extras | national
+    assert SHIPPED.files.keys() == ranked | extras | national
 
 
-def test_every_paper_that_the_rules_rank_is_made_by_a_row_in_some_case(ranked: set[str], render: Render) -> None:
+def test_every_paper_that_the_rules_rank_is_made_by_a_row_in_some_case(
+    ranked: set[str], national: set[str], render: Render
+) -> None:
     drafts = {name: render(full_case(name)) for name in CASES}
     made = [paper for name in CASES for paper in drafts[name]]
     assert sorted(ranked - {paper.id for paper in made if paper.index is not None}) == []
+    assert sorted(national - {paper.id for paper in made}) == ["bast-pertama"]  # see test_works_papers.py
     assert {paper.id for name in COVERING for paper in drafts[name]} == {paper.id for paper in made}
 
 

@@ -15,7 +15,7 @@ from pbj_rules.documents.lint.linting import read_template
 from pbj_rules.documents.production import Production, productions
 from pbj_rules.documents.rendering import rendered_papers
 from pbj_rules.fields.template_folder import SHIPPED
-from tests.documents.cases import CASES, full_case
+from tests.documents.cases import PERBUP_CASES, full_case
 from tests.documents.reading_word import whole_text
 from tests.perbup_samples import PERBUP_SAMPLES
 
@@ -265,7 +265,7 @@ def productions_of(engine: Engine) -> Iterator[Production]:
     """All that the cases and the samples make under the Perbup."""
     fields = SHIPPED.fields
     cases = [engine.read(file) for file in PERBUP_SAMPLES]
-    cases += [engine.read(full_case(name)) for name in CASES]
+    cases += [engine.read(full_case(name)) for name in PERBUP_CASES]
     for case in cases:
         yield from productions(engine.evaluate(case), fields, frozenset(fields.papers), case.isian)
 

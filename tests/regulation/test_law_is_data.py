@@ -21,6 +21,7 @@ EXCEPTIONS = {
     ("letters.py", "auditor"): "identifies a case in stored registers, so it must not be configurable",
     ("planning.py", "kontrak"): "the meaning of `hitungan: menurut-kontrak`",
     ("beginning.py", "proses-utama"): "the path of the sample that the page opens",
+    ("package.py", "nomor-ganda"): "a key of the HTTP API, not the check",
     ("headings.py", "rab"): "a section of impor.yaml, not the paper",
 }
 

@@ -164,7 +164,7 @@ def test_a_point_is_cited_from_the_newest_text_that_has_its_article(engine: Engi
 
 def test_a_later_law_ends_a_point_or_says_only_what_differs(engine: Engine) -> None:
     before, after = (engine.regulations[name].pengecualian for name in (NATIONAL, AMENDED))
-    assert before.keys() - after.keys() == {"pimpinan-ukpbj"}
+    assert before.keys() - after.keys() == {"pimpinan-ukpbj", "kontrak-diperiksa-pjphp"}
     one, other = before["penetap-pemenang-pa"], after["penetap-pemenang-pa"]
     assert (one.pokok, one.mengubah) == (other.pokok, other.mengubah)
     assert "huruf f1 kepada KPA" in other.article("KPA").kutipan
