@@ -128,6 +128,8 @@ class Rounds:
 def apply_follow_ups(access: Access, before: Package, case: Case) -> Case:
     """Return a case with what its new answers imply: papers that fall due, and answers known from its rounds."""
     office = before.office
+    if case.ruled.to_dict().get("fakta") == before.file.get("fakta"):  # typing must not parse the old file again
+        return case
     try:
         if case.fakta == before.typed.fakta:
             return case
