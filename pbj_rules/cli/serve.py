@@ -70,7 +70,7 @@ def run(options: argparse.Namespace, office: Office) -> int:
         example(desk, _owner())
     key = token_urlsafe(16)
     with _listening(options.alamat, options.port) as door:
-        # asyncio leaves Nagle's algorithm on for this socket, so each body would wait 40 ms for the headers' ACK.
+        # asyncio leaves Nagle's algorithm on for this socket, so a body could wait 40 ms for the headers' ACK.
         door.setsockopt(IPPROTO_TCP, TCP_NODELAY, 1)
         notes = _adopt_store(folder, desk.office())
         if desk.office().profile.belum_disiapkan:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import fnmatch
+import os
 from pathlib import Path
 from typing import Final
 
@@ -68,12 +70,25 @@ def templates_directory() -> Path:
 
 def list_files(directory: Path, pattern: str) -> list[Path]:
     """Return the matching files, sorted, without hidden ones and the lock files that editors leave."""
-    depth = len(directory.parts)
-    return sorted(
-        path
-        for path in directory.glob(pattern)
-        if not any(part.startswith(("~", ".")) for part in path.parts[depth:]) and not path.is_dir()
-    )
+    if not os.path.isdir(directory):
+        return []
+    first, _, rest = pattern.partition("/")
+    try:  # every start lists hundreds of files, for which Path.glob, is_dir and sorting paths are slow
+        with os.scandir(directory) as listing:
+            entries = [one for one in listing if not one.name.startswith(("~", "."))]
+    except PermissionError:
+        return []
+    if first == "**":
+        folders = [one for one in entries if one.is_dir(follow_symlinks=False)]
+        found = list_files(directory, rest) + [path for one in folders for path in list_files(Path(one), pattern)]
+        return sorted(found, key=lambda path: os.path.normcase(path).split(os.sep))
+    names = fnmatch.filter([one.name for one in entries if _is_folder(one) == bool(rest)], first)
+    paths = [directory / name for name in sorted(names, key=os.path.normcase)]
+    return [file for path in paths for file in list_files(path, rest)] if rest else paths
+
+
+def _is_folder(entry: os.DirEntry[str]) -> bool:
+    return os.path.isdir(entry) if entry.is_symlink() else entry.is_dir()  # the latter raises for a link that loops
 
 
 def template_paths(directory: Path) -> dict[str, Path]:
