@@ -69,13 +69,13 @@ def test_the_report_fills_itself(program, desk):
     assert (won["penyedia"], won["hasil"]) == ("PT Contoh Enam", 2_295_000_000)
     assert (running["metode"], running["jenis"]) == ("Tender Cepat", "Pekerjaan Konstruksi")
     assert "hasil" not in desk.reports.list_rows(sample.tanggal, sample.tanggal)[0]
-    assert program.post("/laporan", data={"periode": "Semester I Tahun", "tahun": 2020}).url.path == "/paket/4"
+    assert program.post("/laporan", data={"periode": "Tahun", "tahun": 2020}).url.path == "/paket/4"
     papers = [one.id for one in desk.answer(4, "Staf", "laporan_disetujui", True).papers[1:]]
     assert len(papers) == 3
     for paper in papers:
         text = program.get(f"/paket/4/naskah/{paper}").text
         assert won["penyedia"] in text
-    assert list_names(program, "perihal=laporan") == ["Laporan pelaksanaan pemilihan Semester I Tahun 2020"]
+    assert list_names(program, "perihal=laporan") == ["Laporan pelaksanaan pemilihan Tahun 2020"]
     assert program.post("/api/laporan", json={"dari": "2019-01-01", "sampai": "2019-01-31"}).status_code == 201
     assert "mendahului" in program.post("/laporan", data={"periode": "Mei", "tahun": 2020, "dari": "1/6/2020"}).text
 
