@@ -129,4 +129,5 @@ rahasia:
     nama: catatan evaluasi dan negosiasi
     peran: [ppk, pa-kpa, pokja, pejabat-pengadaan, hukum, auditor]
     # Juga lampirannya. Dokumen peserta memuat lebih dari yang diumumkan, jadi tidak ikut terbuka.
-    naskah: [ba-pembukaan-penawaran, ba-evaluasi, ba-klarifikasi-negosiasi, dok-penawaran, isian-kualifikasi, daftar-calon-pemenang]
+    naskah: [ba-pembukaan-penawaran, ba-evaluasi, ba-klarifikasi-negosiasi, dok-penawaran, isian-kualifikasi,
+             daftar-peserta-evaluasi, daftar-calon-pemenang]

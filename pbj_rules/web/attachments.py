@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from typing import Annotated, Any, Final
+from urllib.parse import urlencode
 
 from attrs import asdict
 from fastapi import APIRouter, Depends, Form, Query, Request, Response
@@ -89,8 +90,8 @@ def download_archive(request: Request, _: Asking, kasus: int) -> Response:
 
 
 @ROUTES.get("/paket/{number}/lampiran", include_in_schema=False)
-def show_attachments(request: Request, _: Asking, number: int, untuk: str = "") -> Response:
-    return _render(request, number, untuk)
+def show_attachments(request: Request, _: Asking, number: int, untuk: str = "", rahasia: bool = False) -> Response:
+    return _render(request, number, untuk, secret=rahasia)
 
 
 @ROUTES.post("/paket/{number}/lampiran", include_in_schema=False)
@@ -105,7 +106,8 @@ def submit_attachments(request: Request, who: Asking, number: int, sent: Sent) -
             problems += error.problems
     if problems:
         return _render(request, number, to, problems, secret=secret)
-    return RedirectResponse(f"/paket/{number}/lampiran", 303)
+    # The choice stays, or the next bid would go in as a free file that everyone may read.
+    return RedirectResponse(f"/paket/{number}/lampiran?{urlencode({'untuk': to, 'rahasia': int(secret)})}", 303)
 
 
 @ROUTES.post("/paket/{number}/lampiran/{lampiran}/hapus", include_in_schema=False)

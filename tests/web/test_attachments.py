@@ -103,7 +103,8 @@ def test_an_attachment_is_downloaded_backed_up_and_removed_with_a_reason(desk, p
 
 def test_the_zip_holds_every_round_and_links_all_its_files(desk, program):
     first = begin_failed(desk)
-    desk.attachments.add(1, WHO, "CV #1 50%.pdf", PDF, to="dok-penawaran")
+    page = program.post("/paket/1/lampiran", data={"untuk": "dok-penawaran"}, files={"berkas": ("CV #1 50%.pdf", PDF)})
+    assert fromstring(page.text).xpath("//option[@selected]/@value") == ["dok-penawaran"]
     assert "dok-penawaran" not in {one.dokumen for one in desk.attachments.list_missing(1)}
     cited = desk.package(1).result.keputusan[-1].kutipan
     second = announce_again(desk)
