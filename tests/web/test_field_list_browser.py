@@ -15,6 +15,7 @@ pytestmark = pytest.mark.needs("Chromium")
 def test_instalments_are_no_dead_end(browser, tmp_path):  # noqa: F811
     with serve_empty_folder(tmp_path / "kantor") as address:
         page = browser.new_page(base_url=address.partition("?")[0])
+        page.set_default_timeout(90_000)  # the first page compiles the templates
         page.goto(address)
         set_up_office(page)
         desk = Desk.open(tmp_path / "kantor")
