@@ -13,6 +13,8 @@ __all__ = ["find_entry", "list_entries"]
 @lru_cache(maxsize=1024)  # a form asks for every value that it prints
 def find_entry(fields: Fields, place: str) -> Entry | None:
     """Return the entry at a place; None where a case file has none."""
+    if place == "tanggal":  # of the case itself, which a paper may print
+        return Entry(name=place, title=place, kind="tanggal")
     record, _, name = strip_indexes(place).rpartition(".")
     return next((entry for entry in list_entries(fields, record) if entry.name == name), None)
 

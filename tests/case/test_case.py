@@ -123,7 +123,7 @@ def test_an_unknown_name_is_refused_with_the_nearest_valid_one(
         ({"parameter": {"ambang_pa_umum": 10**15 + 1}}, "parameter.ambang_pa_umum"),
         ({"parameter": {"masa_audit_hari": 10**7}}, "parameter.masa_audit_hari"),
         ({"paket": {"kode_rup": [23456789]}}, "paket.kode_rup"),
-        ({"penyedia": [{"npwp": "1"}]}, "penyedia[1]"),
+        ({"penyedia": [{"nama": " ", "npwp": "1"}]}, "penyedia[1].nama"),
         ({"penyedia": [{"nama": "A", "npwp": "-"}]}, "penyedia[1].npwp"),
         ({"penyedia": [{"nama": "A", "npwp": 6.311012345678901e15}]}, "penyedia[1].npwp"),
         ({"daftar_hitam": [{"npwp": "1", "nama": "A", "mulai": "2020-01-01"}]}, "daftar_hitam[1]"),

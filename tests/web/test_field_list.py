@@ -83,7 +83,7 @@ def test_every_field_and_table_of_every_paper_is_reached_from_an_empty_package(d
     office = desk.office()
     fields, papers = office.templates.fields, set(only or office.templates.files)
     wanted = {leaf for name in papers for leaf in list_leaves(f"isian.{name}", fields.entries_of(name))}
-    for name in ["kontrak"] if only else fields.shared.keys() - {"jadwal"}:  # which has its own page
+    for name in ["kontrak"] if only else fields.shared:
         wanted.update(list_leaves(f"isian.{name}", fields.shared[name].entries))
     for case in list_empty_cases(office):
         prepared = office.prepare(case)

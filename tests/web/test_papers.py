@@ -156,7 +156,10 @@ def test_a_paper_that_waits_for_the_goods_of_the_contract_leads_to_them(program:
     begun = program.post("/api/kasus", json={**case, "isian": {"ba-pemeriksaan-termin": {}}}).json()
     clerk = Clerk(program, f"/paket/{begun['id']}/naskah/ba-pemeriksaan-termin")
     (way,) = findall(r'<li><a href="([^"]*)">Kontrak / surat perjanjian: daftar barang', clerk.sees())
-    assert "Daftar barang dari tabel" in program.get(way).text
+    fields = program.get(way).text
+    assert 'value="isian.kontrak.barang[1]">Tambah baris' in fields
+    (upload,) = findall(r'href="([^"]*barang)">Ambil dari tabel', fields)
+    assert "Daftar barang dari tabel" in program.get(upload).text
     answer = clerk.types("isian.ba-pemeriksaan-termin.pekerjaan[1].kini", "40")
     assert "salah" not in answer.json()
 
