@@ -183,6 +183,11 @@ def fill_in(screen: Page) -> None:
 
 def issue(screen: Page) -> None:
     """Issues the complete paper on the screen, whose button has the focus, and goes where the page leads then."""
+    for box in screen.locator("[data-tanggal-jauh]").all():
+        screen.keyboard.press("Shift+Tab")
+        screen.keyboard.press("Space")
+        expect(box).to_be_checked()
+        screen.keyboard.press("Tab")
     with screen.expect_navigation():
         screen.keyboard.press("Enter")
     expect(screen.get_by_role("link", name="Langkah berikut")).to_be_focused()
@@ -194,7 +199,10 @@ def issue_papers(screen: Page, number: int) -> None:
     """Opens the first paper that has blanks; each that is issued leads to the next."""
     press(screen, screen.locator(".naskah-paket li:has(.konsep) a").first)
     for _ in range(number):
-        fill_in(screen)
+        if screen.locator("[data-berikut]").count():
+            fill_in(screen)
+        else:  # the schedule and earlier papers left nothing to type
+            go_to(screen, screen.locator("[data-terbit]"))
         issue(screen)
 
 
@@ -212,12 +220,14 @@ def test_a_clerk_takes_a_new_package_to_ten_issued_papers_with_the_keyboard_alon
     begin_package(screen)
     for said in ("Tidak", "Ya", "Tidak", "Ya"):
         answer(screen, said)
-    issue_papers(screen, 7)
+    issue_papers(screen, 6)
     go_to(screen, screen.get_by_role("radio", name="Prakualifikasi"))
     screen.keyboard.press("ArrowDown")
     with screen.expect_navigation():
         screen.keyboard.press("Enter")
     issue_papers(screen, 3)
+    answer(screen, "Simpan")
+    issue_papers(screen, 1)
     screen.goto("/")
     expect(screen.get_by_role("row", name="Laptop").first).to_contain_text("10 dari")
 
