@@ -61,6 +61,9 @@ def show_rounds(request: Request, package: Requested) -> Response:
 def preview_round(request: Request, package: Requested, langkah: str = "") -> Response:
     """What a new round keeps and what it ends."""
     rounds = desk_of(request).rounds
+    ending = rounds.find_ending(package.id)
+    if ending is None or langkah not in ending.langkah:  # a stale link: somebody has taken the next step
+        return RedirectResponse(f"/paket/{package.id}", 303)
     values = {"akibat": rounds.preview(package.id, langkah), "ke": len(rounds.list(package.id)) + 1}
     return page(request, "putaran_baru.html", paket=package, langkah=langkah, **values)
 

@@ -75,7 +75,7 @@ def test_killed_migration_loses_nothing_and_the_next_merges(step, old_store, add
     report = report_series(office)
     assert [(one.naskah, one.kasus) for one in report.ganda] == [(REQUEST, ("a", "b")), ("sk-pokja", ("a", "b"))]
     assert report.tanpa_naskah == {}
-    assert read_tables(old_store.address)[1]["terbit"] == [row | {"putaran": 0} for row in before["terbit"]]
+    assert read_tables(old_store.address)[1]["terbit"] == [{**row, "putaran": 0} for row in before["terbit"]]
     assert len(office.numbers()) == len(before["nomor"])
     assert take_next(office, office.profile.kantor.nama, paper="sk-pokja") == [3]
     assert take_next(office, HEALTH, "Dinas Pendidikan") == [2, 2]
