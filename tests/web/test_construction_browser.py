@@ -168,7 +168,7 @@ def build_and_pay(clerk):
     clerk.values = VALUES | {"*.volume*": "52 unit"}
     clerk.answer_until()
     clerk.issue_papers()
-    clerk.add_paper("ba-pembayaran.3", tanggal="20/9/2027", tagihan="130/ARUNA/2027")
+    clerk.add_paper("ba-pembayaran.3", tanggal="20/9/2027", tagihan="130/ARUNA/2027", kemajuan="100")
 
 
 def archive(clerk):
