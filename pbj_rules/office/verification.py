@@ -18,7 +18,7 @@ from pbj_rules.documents.verification.codes import parse_code
 from pbj_rules.documents.verification.verifying import RecordStatus, Verification, verify_opened
 from pbj_rules.ooxml.opened import OpenedPaper, open_paper, refuse_broken_xml
 from pbj_rules.ooxml.properties import read_property
-from pbj_rules.ooxml.seal import SEAL_PART, content_digest, read_seal
+from pbj_rules.ooxml.seal import SEAL_PART, have_same_words, read_seal
 from pbj_rules.ooxml.wording import likeness, paragraphs_in
 from pbj_rules.store import Store
 from pbj_rules.store.lookup import Lookup, Match
@@ -151,9 +151,9 @@ def _compare(file: OpenedPaper, lines: Sequence[str], match: Match) -> _Comparis
     if file.parts == original.parts and not file.surplus:
         return _Comparison(match, "asli")
     seal = read_seal(original.parts.get(SEAL_PART, b""))
-    if seal is not None and file.body and content_digest(file.pages) == content_digest(original.pages):
+    if seal is not None and file.body and have_same_words(file.pages, original.pages):
         # The stored seal judges the rest, as the file's own may be recomputed or gone.
-        found = by_seal(file._replace(parts={SEAL_PART: b"", **file.parts}), seal)
+        found = by_seal(file._replace(parts={SEAL_PART: b"", **file.parts}, pages=original.pages), seal)
         return _Comparison(match, found.putusan, reasons=found.alasan)
     share, differences = likeness(list(paragraphs_in(original)), lines, source="naskah yang terbit")
     return _Comparison(match, "berubah", share, differences=differences)

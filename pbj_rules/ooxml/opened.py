@@ -13,7 +13,7 @@ from typing import Final, NamedTuple
 
 from lxml import etree
 
-from pbj_rules.errors import InputError, reason_of
+from pbj_rules.errors import InputError, PbjError, reason_of
 from pbj_rules.inputs import printable
 from pbj_rules.ooxml.package import Package
 from pbj_rules.ooxml.packing import not_plain_xml, unpack
@@ -59,18 +59,22 @@ def open_paper(file: str | PathLike[str] | bytes, name: str = "naskah") -> Opene
     with refuse_broken_xml(shown):
         body = _body_of(parts)
         pages = tuple(words_of(parts[page]) for page in Package(parts).pages(body)) if body else ()
-    with zipfile.ZipFile(io.BytesIO(data)) as archive:
-        members = archive.infolist()
-    return OpenedPaper(shown, parts, body, pages, _has_more(data, members))
+        with zipfile.ZipFile(io.BytesIO(data)) as archive:
+            return OpenedPaper(shown, parts, body, pages, _has_more(data, archive.infolist()))
 
 
 @contextmanager
 def refuse_broken_xml(name: str) -> Iterator[None]:
-    """Raise InputError if a part of the named file cannot be parsed."""
+    """Raise InputError if a part of the named file cannot be parsed or is not built as Word builds it."""
     try:
         yield
     except etree.XMLSyntaxError as error:
         raise _refused(name, "memuat XML yang rusak") from error
+    except PbjError:
+        raise
+    except (AttributeError, LookupError, TypeError, ValueError, RecursionError, struct.error) as error:
+        # Files come from anywhere, and one of them must not end the verdicts on the others.
+        raise _refused(name, f"susunan berkasnya tidak dapat dibaca ({type(error).__name__})") from error
 
 
 def _read(path: Path, name: str) -> bytes:

@@ -9,15 +9,17 @@ from __future__ import annotations
 
 import hashlib
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Final, NamedTuple
 
 from pbj_rules.inputs.formats import parse_version
 from pbj_rules.ooxml.page_text import PageText
+from pbj_rules.ooxml.resaving import drop_empty_lines, list_unpadded, trim_pages
 
 __all__ = [
     "CODE_MARK", "QR_PICTURE", "SEAL_PART", "SEAL_TYPE", "Seal", "VerificationCode", "content_digest", "digest_of",
-    "digest_sealed", "empty_seal", "file_digest", "qr_picture", "read_seal", "seal_part", "short_code", "swapped",
+    "digest_sealed", "empty_seal", "file_digest", "have_same_words", "list_digests", "qr_picture", "read_seal",
+    "seal_part", "short_code", "swapped",
 ]  # fmt: skip
 
 SEAL_PART: Final = "docProps/custom.xml"
@@ -67,6 +69,24 @@ def content_digest(pages: Iterable[PageText]) -> str:
 
     It does not change when a word processor saves the file anew and names or repeats these as it likes.
     """
+    return _hash_pages(trim_pages(pages))
+
+
+def list_digests(pages: Sequence[PageText]) -> tuple[str, ...]:
+    """Return every digest that may seal these words.
+
+    Empty paragraphs are left out where saving moves them; earlier releases also counted trailing spaces.
+    """
+    exact = (digest(one) for one in list_unpadded(pages) for digest in (content_digest, _hash_pages))
+    return content_digest(drop_empty_lines(pages)), *exact
+
+
+def have_same_words(one: Iterable[PageText], other: Iterable[PageText]) -> bool:
+    """Return whether two papers differ at most in what saving changes."""
+    return content_digest(drop_empty_lines(one)) == content_digest(drop_empty_lines(other))
+
+
+def _hash_pages(pages: Iterable[PageText]) -> str:
     body, *others = pages
     made = hashlib.sha256()
     for kind, words in (body, *sorted(set(others))):

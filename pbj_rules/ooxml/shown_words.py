@@ -8,7 +8,7 @@ leaves a mark of its name, so that adding it or taking it away changes the words
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import Final
 
 from attrs import define, field
@@ -37,6 +37,7 @@ _MARKED: Final = frozenset(
         "dayLong", "monthShort", "monthLong", "yearShort", "yearLong",
     }
 )  # fmt: skip
+_STYLE_USES: Final = frozenset({"pStyle", "rStyle", "tblStyle", "basedOn"})
 _FIELD_PARTS: Final = frozenset({"fldChar", "fldSimple", "instrText"})
 _NUMBER: Final = re.compile(r"\s*(?:[0-9]{0,6}|[ivxlcdm]{0,12})\s*", re.IGNORECASE)
 _SPACES: Final = re.compile(r"[\t\n\r]")
@@ -86,9 +87,14 @@ def paragraphs_of(words: str) -> Iterator[str]:
             yield shown
 
 
-def hides_text(data: bytes) -> bool:
-    """Whether a part of styles hides what is written in one of them."""
-    return any(_local(element) in _HIDING and _hides(element) for element in parse(data).iter())
+def hides_text(data: bytes, users: Iterable[bytes] | None = None) -> bool:
+    """Whether a part of styles hides text. With ``users``, a style that none of those parts applies does not count."""
+    hiding = [element for element in parse(data).iter() if _local(element) in _HIDING and _hides(element)]
+    if not hiding or users is None:
+        return bool(hiding)
+    used = {_attribute(one, "val") for part in users for one in parse(part).iter() if _local(one) in _STYLE_USES}
+    styles = (next(element.iterancestors("{*}style"), None) for element in hiding)
+    return any(one is None or _attribute(one, "default") or _attribute(one, "styleId") in used for one in styles)
 
 
 def are_plain(data: bytes) -> bool:

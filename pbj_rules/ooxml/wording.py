@@ -52,7 +52,9 @@ def _told(true: Sequence[str], found: Sequence[str], source: str) -> Iterator[st
             yield f"hilang: “{_short(true[number])}”"
         else:
             pairs = enumerate(zip(true[number], found[number], strict=False))
-            same = next((at for at, (ours, theirs) in pairs if ours != theirs), 0)
+            same = next(
+                (at for at, (ours, theirs) in pairs if ours != theirs), min(len(true[number]), len(found[number]))
+            )
             yield f"tertulis “{_short(found[number], same)}”, menurut {source} “{_short(true[number], same)}”"
 
 

@@ -9,7 +9,7 @@ from pbj_rules.documents.review.marks import unmarked
 from pbj_rules.documents.review.parts import COMMENT_STYLES, COMMENTS, WATERMARK, WATERMARK_LINE, WATERMARK_RUN
 from pbj_rules.documents.review.reviewing import reseal_parts
 from pbj_rules.documents.templates.printing import without_empty_runs
-from pbj_rules.ooxml.markup import parse, w
+from pbj_rules.ooxml.markup import Element, parse, w
 from pbj_rules.ooxml.opened import OpenedPaper
 from pbj_rules.ooxml.package import STYLES, TYPES, Package, write
 from pbj_rules.ooxml.packing import BODY, pack, unpack
@@ -21,7 +21,7 @@ __all__ = ["clean_copy", "paper_under_review"]
 _RELATIONS: Final = "word/_rels/document.xml.rels"
 _OUR_COMMENT: Final = re.compile(rb'<w:comment w:id="([0-9]+)" w:author="pbj-rules" .*?</w:comment>', re.DOTALL)
 _BLANK: Final = '<w:highlight w:val="yellow"/>'
-_WATERMARK_SHAPE: Final = ".//{urn:schemas-microsoft-com:vml}textpath[@string='DRAF']"
+_SHAPES: Final = (w("pict"), w("drawing"), "{*}AlternateContent")
 # A line of this height was put there for the watermark alone.
 _OWN_LINE: Final = f"{w('pPr')}/{w('spacing')}[@{w('line')}='20']"
 
@@ -65,21 +65,44 @@ def _remove_part(parts: dict[str, bytes], name: str) -> None:
 
 def paper_under_review(file: OpenedPaper) -> OpenedPaper:
     """A review draft with the words of its paper alone; any other file as it is."""
-    comments = parse(file.parts[COMMENTS]) if file.body and COMMENTS in file.parts else ()
-    ours = {one.get(w("id")) for one in comments if one.get(w("author")) == "pbj-rules"}
-    if not ours:
+    if not file.body:
         return file
-    pages = []
-    for name in Package(file.parts).pages(file.body):
+    package = Package(file.parts)
+    related = {kind: file.parts[name] for kind, name in package.related(file.body).values() if name in file.parts}
+    comments = parse(related["comments"]) if "comments" in related else ()
+    ours = {one.get(w("id")) for one in comments if one.get(w("author")) == "pbj-rules"}
+    # Word can anonymise the authors on saving; the style then tells our comments apart.
+    ours = ours or {one.get(w("id")) for one in comments if _has_our_style(one)}
+    if not ours and b"PBJ Teks Komentar" not in related.get("styles", b""):
+        return file
+    pages, marked = [], False
+    for name in package.pages(file.body):
         root = parse(file.parts[name])
         for reference in [one for one in root.iter(w("commentReference")) if one.get(w("id")) in ours]:
             reference.getparent().remove(reference)
-        for shape in root.findall(_WATERMARK_SHAPE):
-            run = next(shape.iterancestors(w("r")))
-            line = run.getparent()
-            line.remove(run)
-            if line.find(_OWN_LINE) is not None:
-                line.getparent().remove(line)
-        if len(root):  # else a header that held the watermark alone
+        if root.tag == w("hdr"):
+            marked |= _remove_watermarks(root)
+        if len(root) or name == file.body:  # else a header that held the watermark alone
             pages.append(words_of(write(root)))
-    return file._replace(pages=tuple(pages))
+    return file._replace(pages=tuple(pages)) if ours or marked else file
+
+
+def _has_our_style(comment: Element) -> bool:
+    return any(one.get(w("val"), "").lower() == "pbjtekskomentar" for one in comment.iter(w("pStyle")))
+
+
+def _remove_watermarks(header: Element) -> bool:
+    """Remove every shape that says only DRAF: saving may repeat it, or turn it into a text box."""
+    shapes = [one for run in header.iter(w("r")) for one in run.iterchildren(*_SHAPES) if _is_watermark(one)]
+    lines = dict.fromkeys(line for shape in shapes for line in shape.iterancestors(w("p")))
+    for shape in shapes:
+        shape.getparent().remove(shape)
+    for line in lines:
+        if line.find(_OWN_LINE) is not None and not words_of(write(line)).words.strip():
+            line.getparent().remove(line)
+    return bool(shapes)
+
+
+def _is_watermark(shape: Element) -> bool:
+    texts = (one.get("string", "") + (one.text or "").strip() for one in shape.iter("{*}textpath", "{*}t"))
+    return re.fullmatch("(?:DRAF)+", "".join(texts)) is not None

@@ -25,8 +25,8 @@ from pbj_rules.ooxml.seal import (
     QR_PICTURE,
     SEAL_PART,
     Seal,
-    content_digest,
     digest_sealed,
+    list_digests,
     qr_picture,
     seal_part,
     short_code,
@@ -44,6 +44,7 @@ _LINKED: Final = re.compile(
     rb"<(?:\w+:)?Relationship\b(?=[^>]*TargetMode\s*=\s*[\"']External)(?![^>]*/attachedTemplate[\"'])"
 )
 _PROGRAM: Final = re.compile(rb"<(?:\w+:)?Application>([^<]{1,100})<")
+_PRINTER: Final = re.compile(r"word/printerSettings/printerSettings[0-9]*\.bin")
 _OURS: Final = "pbj-rules"
 _SAID: Final = {
     **dict.fromkeys(("ins", "del", "moveFrom", "moveTo", "delText"), "perubahan terlacak"),
@@ -59,10 +60,11 @@ _SAID: Final = {
 
 @frozen
 class Finding:
-    """A verdict with its reasons, for people."""
+    """A verdict with its reasons, for people. ``original``: the paper's words before saving, where known."""
 
     putusan: Verdict
     alasan: tuple[str, ...] = ()
+    original: tuple[PageText, ...] = ()
 
 
 def worse(one: Verdict, other: Verdict) -> Verdict:
@@ -99,14 +101,14 @@ def _sheet_faults(sheet: OpenedPaper, seal: Seal) -> Iterator[str]:
 def _other_words(paper: OpenedPaper, seal: Seal) -> Iterator[str]:
     """What can be said of words that are not those of the seal: which they were, only the case knows."""
     own = short_code(seal.content)
-    if _digest_without(own, paper) == seal.content:
+    if seal.content in _digests_without(own, paper):
         return
     if not paper.body:
         yield "tidak jelas bagian mana yang ditampilkan pengolah kata"
         return
     printed = sorted({code for page in paper.pages for code in CODE.findall(page.words)})
-    other = next((code for code in printed if _digest_without(code, paper) == seal.content), None)
-    theirs = next((code for code in printed if short_code(_digest_without(code, paper)) == code), None)
+    other = next((code for code in printed if seal.content in _digests_without(code, paper)), None)
+    theirs = next((code for code in printed if code in map(short_code, _digests_without(code, paper))), None)
     if other is not None:
         yield f"kode yang tercetak ({other}) bukan kode naskah ini ({own})"
     elif theirs is not None:
@@ -121,12 +123,12 @@ def _other_words(paper: OpenedPaper, seal: Seal) -> Iterator[str]:
         yield f"memuat {', '.join(dict.fromkeys(_SAID.get(name, 'bidang (field)') for name in marks))}"
 
 
-def _digest_without(code: str, paper: OpenedPaper) -> str:
-    """The digest of the words without a printed code; empty where it is not certain which words are shown."""
+def _digests_without(code: str, paper: OpenedPaper) -> tuple[str, ...]:
+    """The digests of the words without a printed code; empty where it is not certain which words are shown."""
     if not paper.body:
-        return ""
+        return ()
     pages = ((kind, words.replace(CODE_MARK, _FOREIGN).replace(code, CODE_MARK)) for kind, words in paper.pages)
-    return content_digest(PageText(kind, words) for kind, words in pages)
+    return list_digests([PageText(kind, words) for kind, words in pages])
 
 
 def _is_untouched(paper: OpenedPaper, seal: Seal) -> bool:
@@ -143,11 +145,14 @@ def _oddities(paper: OpenedPaper, seal: Seal) -> Iterator[str]:
     """Why a file cannot be read with trust although its words are those of its seal."""
     package = Package(paper.parts)
     styles = [where for kind, where in package.related(paper.body).values() if kind in ("styles", "numbering")]
-    if any(hides_text(paper.parts[where]) for where in styles if where in paper.parts):
+    users = [paper.parts[name] for name in (*package.pages(paper.body), *styles) if name in paper.parts]
+    if any(hides_text(paper.parts[where], users) for where in styles if where in paper.parts):
         yield "gaya hurufnya menyembunyikan teks"
     if any(name.endswith(".rels") and _LINKED.search(data) for name, data in paper.parts.items()):
         yield "menunjuk ke gambar, objek atau tautan di luar berkas"
-    if any(name.lower().endswith((".bin", ".exe", ".vbs", ".js")) for name in paper.parts):
+    if any(
+        name.lower().endswith((".bin", ".exe", ".vbs", ".js")) and not _PRINTER.fullmatch(name) for name in paper.parts
+    ):
         yield "memuat makro atau objek tertanam"
     if not all(_is_own_code(picture, seal) for picture in _qr_pictures(package, paper.body)):
         yield "gambar kode QR bukan milik naskah ini"

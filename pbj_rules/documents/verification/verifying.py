@@ -84,14 +84,16 @@ def verify_opened(opened: OpenedPaper, reference: CaseReference | None = None) -
         reason = "tidak memuat segel pbj-rules: buatan program lain, atau segelnya dihapus atau rusak"
         return Verification(opened.name, "bukan-naskah", alasan=(reason,))
     paper = paper_under_review(opened)
-    own = by_seal(paper, seal)
     under_review = paper is not opened
+    case = None if reference is None else reference.compare(paper, seal, under_review=under_review)
+    own = by_seal(paper, seal)
+    if own.putusan == "berubah" and case is not None and case.original:  # saving lost spaces that an old seal counts
+        own = by_seal(paper._replace(pages=case.original), seal)
     if under_review:
         reason = "ini draf tinjauan: kodenya milik naskah di dalamnya, tanpa tanda air dan komentar"
         own = Finding(own.putusan, (reason, *(own.alasan if own.putusan == "berubah" else ())))
-    if reference is None:
+    if case is None:
         return Verification(opened.name, own.putusan, seal.paper, short_code(seal.content), alasan=own.alasan)
-    case = reference.compare(paper, seal, under_review=under_review)
     verdict = worse(own.putusan, case.putusan)
     forged = own.putusan == "asli" and case.putusan == "berubah"
     reasons = ("segelnya cocok dengan tulisannya, tetapi kasus tidak menghasilkan tulisan itu",) if forged else ()

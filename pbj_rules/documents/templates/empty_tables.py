@@ -1,0 +1,71 @@
+"""Repairs tables that conditions have emptied: Word calls a cell without a paragraph a damaged file."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import Final
+
+from lxml import etree
+
+from pbj_rules.ooxml.markup import Element, w
+
+__all__ = ["lacks_paragraph", "may_empty_table", "repair_tables"]
+
+_SUSPECT: Final = re.compile(
+    r"(?<!</w:p>)</w:(?:tc|hdr|ftr|txbxContent)>|(?<!</w:tc>)</w:tr>|(?<!</w:tr>)</w:tbl>|<w:t[cr]/>"
+)
+_CONTAINERS: Final = (w("tc"), w("hdr"), w("ftr"), w("txbxContent"))
+_CHILDREN: Final = {w("tbl"): "tr", w("tr"): "tc", **dict.fromkeys(_CONTAINERS, "p")}
+
+
+def may_empty_table(root: Element) -> bool:
+    """Return whether a template has a table, row, cell or text box whose whole content is conditional."""
+    for parent in root.iter(*_CHILDREN):
+        kind = _CHILDREN[parent.tag]
+        if not _keeps_child(parent.iterchildren(w(kind), w("tbl")), kind)[0]:
+            return True
+    return False
+
+
+def _keeps_child(children: Iterator[Element], kind: str) -> tuple[bool, str]:
+    """Read one branch. Return whether it always leaves a child, and the tag that ends it."""
+    kept = False
+    for child in children:
+        tag = re.search(rf"\{{[%#{{]{kind}\s+(\w*)", "".join(child.itertext(w("t"))))
+        if tag is None or child.tag == w("tbl"):
+            kept = child.tag != w("tbl")  # a paragraph must follow an inner table
+        elif tag[1] in ("elif", "else", "endif", "endfor"):
+            return kept, tag[1]
+        elif tag[1] in ("if", "for"):
+            branches = [_keeps_child(children, kind)]
+            while branches[-1][1] in ("elif", "else"):
+                branches.append(_keeps_child(children, kind))
+            kept |= all(keeps for keeps, _ in branches) and any(end == "else" for _, end in branches)
+    return kept, ""
+
+
+def lacks_paragraph(container: Element) -> bool:
+    """Return whether a cell, header or text box has no paragraph, or a cell has none after its inner table."""
+    blocks = list(container.iterchildren(w("p"), w("tbl"), w("sdt"), w("customXml")))
+    return container.find(f".//{w('p')}") is None or (
+        container.tag == w("tc") and bool(blocks) and blocks[-1].tag == w("tbl")
+    )
+
+
+def repair_tables(xml: str) -> str:
+    """Drop rows without cells and tables without rows, and give every emptied cell an empty paragraph."""
+    if not _SUSPECT.search(xml):
+        return xml
+    # Not `markup.parse`: a review draft's anchors are processing instructions at this point.
+    root = etree.fromstring(xml.encode(), etree.XMLParser(resolve_entities=False))
+    changed = False
+    for element in reversed(list(root.iter(*_CHILDREN))):  # inner ones first
+        if element.tag in _CONTAINERS:
+            if lacks_paragraph(element):
+                etree.SubElement(element, w("p")).text = ""
+                changed = True
+        elif element.find(f".//{w('tc')}") is None:
+            element.getparent().remove(element)
+            changed = True
+    return str(etree.tostring(root, encoding="unicode")) if changed else xml
