@@ -106,6 +106,10 @@ class Engine:
     _programs: dict[tuple[str, str], Program] = field(factory=dict, init=False, repr=False)
     _case_files: dict[str, CaseFile] = field(factory=dict, init=False, repr=False)
 
+    def _repr_pretty_(self, printer: Any, _cycle: bool) -> None:
+        """Keep pretty printers, which ignore ``repr=False``, from listing every rule."""
+        printer.text(repr(self))
+
     @regulations.default
     def _alone(self) -> Mapping[str, Regulation]:
         return {self.regulation.id: self.regulation}

@@ -47,36 +47,36 @@ class Rounds:
 
     desk: Desk
 
-    def find_ending(self, number: int) -> Ending | None:
+    def find_ending(self, number: int | str) -> Ending | None:
         """Return how the walk ended, with the next steps; None while the package waits or is closed."""
         package = self.desk.package(number)
         return None if package.stored.closed else find_ending(package.evaluated)
 
-    def list(self, number: int) -> tuple[Round, ...]:
+    def list(self, number: int | str) -> tuple[Round, ...]:
         """Return the ended rounds in order. `Desk.list_issued` has their papers."""
         with self.desk.package(number).home.store.reading() as kept:
-            return RoundBook(kept.connection, number).list()
+            return RoundBook(kept.connection, int(number)).list()
 
-    def load_package(self, number: int, ended: int) -> Package:
+    def load_package(self, number: int | str, ended: int) -> Package:
         """Return the case and result with which one of `list` ended. Its papers are in `Desk.list_issued`."""
         current = self.desk.package(number).stored
         with self.desk.open_access() as access:
-            file, rules = RoundBook(access.kept.connection, number).load_file(ended)
+            file, rules = RoundBook(access.kept.connection, int(number)).load_file(ended)
             earlier = Package(evolve(current, file=file, rules=rules), access.office)
             return access.find_redaction(current).redact_package(earlier)
 
-    def preview(self, number: int, step: str) -> RoundPreview:
+    def preview(self, number: int | str, step: str) -> RoundPreview:
         """Return what `start` would do to the papers, and store nothing."""
         package = self.desk.package(number)
         _, chosen = _find_step(package, step)
         return _sort_papers(package, chosen, plan_restart(package, chosen, self.desk.now().date()))
 
-    def start(self, number: int, who: str, step: str, reason: str = "", seen: int | None = None) -> Package:
+    def start(self, number: int | str, who: str, step: str, reason: str = "", seen: int | None = None) -> Package:
         """End the current round and begin the next. The reason defaults to how the round ended."""
         with self.desk._edit(number, who, seen) as (access, package):
             note = access.authorize_act(package, "memulai putaran baru", ROUND)
             (ending, chosen), now, stored = _find_step(package, step), self.desk.now(), package.stored
-            restart, book = plan_restart(package, chosen, now.date()), RoundBook(access.kept.connection, number)
+            restart, book = plan_restart(package, chosen, now.date()), RoundBook(access.kept.connection, int(number))
             ended = Round(
                 nomor=len(book.list()) + 1,
                 akhir=ending.judul,
@@ -97,13 +97,13 @@ class Rounds:
             )
             return access.view(save_summary(access.kept, Package(stored, access.office)))
 
-    def withdraw(self, number: int, who: str, seen: int | None = None) -> Package:
+    def withdraw(self, number: int | str, who: str, seen: int | None = None) -> Package:
         """Return to the previous round as it ended. Raises InputError once the new round has issued a paper."""
         with self.desk._edit(number, who, seen) as (access, package):
             note = access.authorize_act(package, "kembali ke putaran sebelumnya", ROUND)
-            kept, book = access.kept, RoundBook(access.kept.connection, number)
+            kept, book = access.kept, RoundBook(access.kept.connection, int(number))
             last = next(reversed(book.list()), None)
-            if last is None or _has_issued_since(access, number, last):
+            if last is None or _has_issued_since(access, package.id, last):
                 message = "putaran ini sudah menerbitkan naskah" if last else "paket ini masih pada putaran pertama"
                 raise InputError.of(message, kode="tidak-ada-yang-diurungkan")
             file, _ = book.load_file(last.nomor)

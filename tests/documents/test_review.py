@@ -30,6 +30,7 @@ from tests.documents.reading_review import (
 from tests.documents.reading_word import W, parts_of, text_of, whole_text
 from tests.documents.test_validity import faults
 
+PERBUP = Engine.default().regulation
 EVERY = every_case(COVERING)
 LOCAL: dict[str, Any] = {
     "kasus": "setelan",
@@ -111,7 +112,7 @@ def test_whatever_would_read_otherwise_under_another_decision_stands_under_a_com
             }
             assert differing <= commented, (one.paper.name, kind, key, [before[at] for at in differing - commented])
             tried += len(differing)
-    assert tried or name.startswith(("perencanaan", "persiapan", "auditor", "kontrak", "risiko-ditolerir"))
+    assert tried or name.startswith(("perencanaan", "persiapan", "auditor", "kontrak", "risiko-ditolerir", "pembelian"))
 
 
 def said_by(parts: Mapping[str, bytes]) -> list[str]:
@@ -148,7 +149,8 @@ def test_every_value_that_a_rule_decided_has_a_comment_on_itself(
 @EVERY
 def test_a_comment_cites_a_decision_in_full(name: str, make: Any, engine: Engine, office: Profile) -> None:
     """Row, rule, the regulation's words as they stand, every fact and number used, basis, and every reading."""
-    _, result, reviews = reviewed(engine, office, make(name))
+    case, result, reviews = reviewed(engine, office, make(name))
+    law = Engine(engine.ruling(case).regulation)
     by_rule = {decision.aturan: decision for decision in result.keputusan}
     for review in reviews:
         for comment in comments_of(review.draft.content):
@@ -157,11 +159,15 @@ def test_a_comment_cites_a_decision_in_full(name: str, make: Any, engine: Engine
             decisions = [by_rule[rule] for rule in re.findall(r"aturan ([a-z0-9-]+);", comment.text)]
             assert decisions or "tidak diputuskan dalam kasus ini" in comment.text
             for decision in decisions:
-                _assert_cited(comment.text, decision, engine)
+                _assert_cited(comment.text, decision, law)
 
 
 def _assert_cited(text: str, decision: Keputusan, engine: Engine) -> None:
-    assert f"Baris {decision.baris} (Pasal 4 ayat (1)" in text
+    if PERBUP.find_row(decision.baris):
+        assert f"Baris {decision.baris} (Pasal 4 ayat (1)" in text
+    else:
+        assert f"Baris {decision.baris}, aturan" in text
+        assert decision.sumber.pasal in text
     assert f"Bunyi peraturan: “{decision.kutipan}”" in text
     for name in decision.fakta:
         assert f"{engine.regulation.fakta[name].symbol.title} = " in text
@@ -186,7 +192,7 @@ def test_a_comment_on_its_title_says_why_there_is_such_a_paper(
             assert any("Naskah pelengkap" in text for text in texts)
             continue
         entry = result.dokumen[review.paper.index]
-        why = next(text for text in texts if f"dihasilkan baris {entry.baris} " in text)
+        why = next(text for text in texts if re.search(f"dihasilkan baris {entry.baris}[ ,]", text))
         assert f"“{entry.kutipan}”" in why
 
 

@@ -34,7 +34,7 @@ def summarize(package):
 def test_package_keeps_its_values_decisions_and_history(opened, stored):
     desk, client = opened
     assert summarize(client.get(f"/api/kasus/{stored['id']}").json()) == summarize(stored)
-    assert list_history(desk, int(stored["id"])) == stored["riwayat"]
+    assert list_history(desk, stored["id"]) == stored["riwayat"]
     home = "/?perihal=pendaftaran" if stored["kasus"]["sop"] == "registrasi-penyedia" else "/"
     assert f"/paket/{stored['id']}" in client.get(home).text
     assert client.get(f"/paket/{stored['id']}").status_code == 200

@@ -216,7 +216,7 @@ def _notes(
     for number, names in noted.items():
         decisions = [*explainer.decisions(names)]
         yield from (_note(number, decision, regulation) for decision in decisions)
-        if not decisions:
+        if not decisions and not explainer.is_foreign(names):
             yield FormNote(number, explainer.why(names), "", "", "", "", "")
 
 

@@ -21,7 +21,7 @@ from pbj_rules.fields.template_folder import SHIPPED, TemplateFolder, name_of
 from pbj_rules.ooxml.packing import unpack
 from pbj_rules.support import cache
 from pbj_rules.support.deprecation import accept_old_calls
-from pbj_rules.support.resources import BLOCKS, FIELDS, templates_directory
+from pbj_rules.support.resources import BLOCKS, templates_directory
 
 __all__ = ["check_instead", "check_templates", "read_template"]
 
@@ -213,7 +213,7 @@ def _unused(path: Path, paper: str, fields: Fields, used: set[str]) -> list[Prob
     anything.
     """
     declared = fields.papers[paper]
-    is_set = (path.parent / FIELDS).is_file()  # template and fields come from one folder
+    is_set = path.parent == Path(declared.file).parent.parent  # template and fields come from one folder
     used = read_through(declared.derived, used)
     names = {f"isian.{entry.name}": entry.name for entry in declared.entries}
     for entry in declared.entries:

@@ -64,6 +64,11 @@ class Explainer:
             if wanted & (_names(decision) if name == decision.id else {f"keputusan.{key_of(name)}"}):
                 yield decision
 
+    def is_foreign(self, names: Iterable[str]) -> bool:
+        """Return whether the names are only decisions of another law, which this case could never take."""
+        own = {f"keputusan.{key_of(one.id)}" for row in self.regulation.rows() for one in row.keputusan}
+        return all(name.startswith("keputusan.") and name not in own for name in filter(is_ruled, names))
+
     def _undecided(self, names: tuple[str, ...]) -> Iterator[str]:
         """Of decisions that this case did not come to: where they would have been taken, and by which words."""
         yield f"{self.titles(names)}: tidak diputuskan dalam kasus ini"
@@ -79,7 +84,7 @@ class Explainer:
         key = rest.partition(".")[0]
         if key in {"fakta": self.regulation.fakta, "parameter": self.regulation.parameter}.get(kind, ()):
             return CaseTeller(self.regulation).title(key)
-        if kind == "keputusan":
+        if kind in ("keputusan", "pasal"):
             found = (one for row in self.regulation.rows() for one in row.keputusan if key_of(one.id) == key)
             return next((one.judul for one in found), key.replace("_", "-"))
         return key.replace("_", " ")
@@ -128,6 +133,7 @@ def _names(decision: Keputusan) -> set[str]:
     """The names under which templates read a decision and what it rests on."""
     return {
         f"keputusan.{key_of(decision.id)}",
+        f"pasal.{key_of(decision.id)}",
         *(f"fakta.{name}" for name in decision.fakta),
         *(f"parameter.{name}" for name in decision.parameter),
         *(f"hasil.{name}" for name in decision.hasil),

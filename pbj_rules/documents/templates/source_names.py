@@ -13,7 +13,7 @@ __all__ = ["Scope", "alternatives", "dotted", "is_ruled", "list_name", "names_of
 Scope = Mapping[str, str]
 
 # Under these stand decisions and what they rest on.
-_RULE_NAMES: Final = frozenset({"keputusan", "fakta", "parameter", "hasil"})
+_RULE_NAMES: Final = frozenset({"keputusan", "fakta", "parameter", "hasil", "pasal"})
 
 
 def dotted(node: nodes.Node, scope: Scope) -> str:
