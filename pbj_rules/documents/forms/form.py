@@ -19,9 +19,10 @@ from pbj_rules.documents.profile import Profile
 from pbj_rules.documents.rendering import Ready, ready_paper
 from pbj_rules.documents.review.origins import SCHEDULE, Origins
 from pbj_rules.documents.review.reviewing import explainer_of
+from pbj_rules.documents.templates.source_names import is_ruled
 from pbj_rules.explanation.cases import CaseTeller, reading_of
 from pbj_rules.fields.blanks import Blank, PartlyBlank
-from pbj_rules.fields.declared import Entry
+from pbj_rules.fields.declared import Entry, key_of
 from pbj_rules.fields.names import HABIT, OFFICE
 from pbj_rules.inputs.places import value_at
 from pbj_rules.ooxml.package import Package
@@ -108,10 +109,10 @@ def form_of(case: Case, result: Result, profile: Profile, regulation: Regulation
     digest = made.compiled.digest({name: unmarked(data) for name, data in pages.items()})
     values = _Values(origins)
     shown = [(one.place, values.state(one)) for one in printed]
-    page = Page(_file_of(made, digest), shown)
-    html = page.html({name: swapped(name, data, CODE_MARK, short_code(digest)) for name, data in pages.items()})
     anchors = {number: names for one in printouts.values() for number, (names, _) in one.anchors.items()}
-    noted = {at: anchors[number] for number, at in page.notes.items()}
+    page = Page(_file_of(made, digest), shown, dict.fromkeys(_find_foreign(anchors, regulation), 0))
+    html = page.html({name: swapped(name, data, CODE_MARK, short_code(digest)) for name, data in pages.items()})
+    noted = {at: anchors[number] for number, at in page.notes.items() if at}
     first = {one.place: one for one in reversed(printed) if one.place}
     found = {one.place: values.printed(one) for one in printed if first.get(one.place) is one}
     optional = tuple(values.optional(made, binder))
@@ -209,6 +210,15 @@ def _written(value: Any, kind: str) -> Any:
     return "" if value is None or isinstance(value, Blank | PartlyBlank) else written_value(value)
 
 
+def _find_foreign(anchors: Mapping[int, tuple[str, ...]], regulation: Regulation) -> Iterator[int]:
+    """Yield the anchors that rest only on decisions of another law, which this case could never take."""
+    own = {f"keputusan.{key_of(one.id)}" for row in regulation.rows() for one in row.keputusan} if anchors else set()
+    for number, names in anchors.items():
+        ruled = [*filter(is_ruled, names)]
+        if ruled and all(name.startswith("keputusan.") and name not in own for name in ruled):
+            yield number
+
+
 def _notes(
     noted: Mapping[int, tuple[str, ...]], result: Result, profile: Profile, regulation: Regulation, made: Ready
 ) -> Iterator[FormNote]:
@@ -216,7 +226,7 @@ def _notes(
     for number, names in noted.items():
         decisions = [*explainer.decisions(names)]
         yield from (_note(number, decision, regulation) for decision in decisions)
-        if not decisions and not explainer.is_foreign(names):
+        if not decisions:
             yield FormNote(number, explainer.why(names), "", "", "", "", "")
 
 

@@ -57,7 +57,7 @@ _Properties = Mapping[str, Element]
 class Page:
     """Writes the pages of one paper. ``printed``: place and state of its values, by the numbers of their marks.
 
-    ``notes``: the number on the page of each comment whose words it shows, by that of the comment.
+    ``notes``: the number on the page of each comment whose words it shows, by that of the comment; 0 hides it.
     """
 
     package: Package
@@ -227,7 +227,8 @@ class Page:
 
     def _opening(self, kind: str, number: int) -> str:
         if kind == "aturan":
-            return f'<span class="aturan" data-a="{self.notes.setdefault(number, len(self.notes) + 1)}">'
+            note = self.notes.setdefault(number, max(self.notes.values(), default=0) + 1)
+            return f'<span class="aturan" data-a="{note}">' if note else "<span>"
         place, state = self.printed[number]
         self._shown.append(place)
         address = f' data-p="{escape(place)}"' if place else ""

@@ -64,11 +64,6 @@ class Explainer:
             if wanted & (_names(decision) if name == decision.id else {f"keputusan.{key_of(name)}"}):
                 yield decision
 
-    def is_foreign(self, names: Iterable[str]) -> bool:
-        """Return whether the names are only decisions of another law, which this case could never take."""
-        own = {f"keputusan.{key_of(one.id)}" for row in self.regulation.rows() for one in row.keputusan}
-        return all(name.startswith("keputusan.") and name not in own for name in filter(is_ruled, names))
-
     def _undecided(self, names: tuple[str, ...]) -> Iterator[str]:
         """Of decisions that this case did not come to: where they would have been taken, and by which words."""
         yield f"{self.titles(names)}: tidak diputuskan dalam kasus ini"
