@@ -7,7 +7,7 @@ from typing import Any, Final
 
 from lxml import etree
 
-__all__ = ["QR", "SPACE", "WP", "A", "Element", "R", "W", "columns_in", "parse", "w"]
+__all__ = ["QR", "SPACE", "STRAIGHT_QUOTES", "WP", "A", "Element", "R", "W", "columns_in", "parse", "w"]
 
 W: Final = "http://schemas.openxmlformats.org/wordprocessingml/2006/main"
 WP: Final = "http://schemas.openxmlformats.org/drawingml/2006/wordprocessingDrawing"
@@ -16,6 +16,8 @@ R: Final = "http://schemas.openxmlformats.org/officeDocument/2006/relationships"
 SPACE: Final = "{http://www.w3.org/XML/1998/namespace}space"
 # The name by which the drawing of a paper's QR code is known.
 QR: Final = "QR"
+# Undoes Word's AutoCorrect, for `str.translate`.
+STRAIGHT_QUOTES: Final = str.maketrans("\u2018\u2019\u201c\u201d", "''\"\"")
 Element = Any
 
 

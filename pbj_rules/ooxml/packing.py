@@ -11,16 +11,31 @@ import re
 import struct
 import zlib
 from collections.abc import Iterable, Mapping, Sequence
+from contextlib import suppress
 from os import PathLike
 from typing import IO, TYPE_CHECKING, Final, NamedTuple
 
 if TYPE_CHECKING:
     from zipfile import ZipFile, ZipInfo
 
-__all__ = ["BODY", "XML_HEAD", "Record", "deflated", "in_order", "joined", "not_plain_xml", "pack", "unpack"]
+__all__ = [
+    "BODY",
+    "MAX_TEMPLATE_BYTES",
+    "NOT_WORD",
+    "XML_HEAD",
+    "Record",
+    "deflated",
+    "in_order",
+    "joined",
+    "not_plain_xml",
+    "pack",
+    "read_archive",
+    "unpack",
+]
 
 # The part that a reader sees first.
 BODY: Final = "word/document.xml"
+NOT_WORD: Final = f"bukan berkas Word (.docx): tidak memuat {BODY}"
 XML_HEAD: Final = '<?xml version="1.0" encoding="UTF-8" standalone="yes"?>\n'
 MAX_TEMPLATE_BYTES: Final = 20_000_000
 MAX_PARTS: Final = 1_000
@@ -48,11 +63,25 @@ class Record(NamedTuple):
 
 def unpack(file: str | PathLike[str] | IO[bytes] | bytes) -> dict[str, bytes]:
     """Every part by its name. Raises ValueError, with words for people, if it is no Word file or a bomb."""
+    parts = read_archive(file)
+    if BODY not in parts:
+        from pbj_rules.ooxml.package import Package
+        from pbj_rules.ooxml.part_names import standardise_names
+
+        with suppress(SyntaxError):  # lxml's error for damaged relations
+            standardise_names(Package(parts))
+    if BODY not in parts:
+        raise ValueError(NOT_WORD)
+    return parts
+
+
+def read_archive(file: str | PathLike[str] | IO[bytes] | bytes) -> dict[str, bytes]:
+    """Return the members of an archive under their stored names. Raises ValueError like `unpack`."""
     import zipfile  # needed once a template, and never where it is in the cache
 
     if isinstance(file, str | PathLike):
         with open(file, "rb") as opened:
-            return unpack(opened)
+            return read_archive(opened)
     if isinstance(file, bytes):
         file = io.BytesIO(file)
     if file.seek(0, os.SEEK_END) > MAX_TEMPLATE_BYTES:
@@ -66,8 +95,6 @@ def unpack(file: str | PathLike[str] | IO[bytes] | bytes) -> dict[str, bytes]:
         raise ValueError("bukan berkas Word (.docx), atau rusak") from error
     if why:
         raise ValueError(why)
-    if BODY not in parts:
-        raise ValueError(f"bukan berkas Word (.docx): tidak memuat {BODY}")
     return parts
 
 

@@ -7,7 +7,7 @@ import struct
 import zlib
 from typing import Final
 
-__all__ = ["SIGNATURES", "picture_fault", "room", "same_picture", "with_emblem"]
+__all__ = ["SIGNATURES", "detect_format", "picture_fault", "room", "same_picture", "with_emblem"]
 
 MAX_PIXELS: Final = 50_000_000
 # Where the signature of a PNG picture ends, and the head that follows it.
@@ -15,18 +15,27 @@ _SIGNATURE: Final = 8
 _HEAD: Final = 33
 SIGNATURES: Final = {
     "png": (b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR",),
-    "jpg": (b"\xff\xd8\xff",),
     "jpeg": (b"\xff\xd8\xff",),
+    "jpg": (b"\xff\xd8\xff",),
     "gif": (b"GIF87a", b"GIF89a"),
     "bmp": (b"BM",),
     "tif": (b"II*\0", b"MM\0*"),
     "tiff": (b"II*\0", b"MM\0*"),
     "emf": (b"\1\0\0\0",),
-    "wmf": (b"\xd7\xcd\xc6\x9a", b"\1\0\t\0"),
+    "wmf": (b"\xd7\xcd\xc6\x9a", b"\1\0\t\0", b"\2\0\t\0"),
+    "wdp": (b"II\xbc",),  # the original of a picture with effects
+    "webp": (b"RIFF",),
+    "emz": (b"\x1f\x8b",),
+    "wmz": (b"\x1f\x8b",),
 }
 # A noncharacter, which no text of a user's holds.
 _ROOM: Final = "\ufdd8"
 _ANY_ROOM: Final = re.compile(f"{_ROOM}(lebar|tinggi) ([0-9]+)x([0-9]+)")
+
+
+def detect_format(data: bytes) -> str:
+    """Return the file extension that fits a picture's content, or nothing."""
+    return next((kind for kind, starts in SIGNATURES.items() if data.startswith(starts)), "")
 
 
 def picture_fault(kind: str, data: bytes) -> str:

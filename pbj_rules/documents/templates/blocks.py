@@ -13,12 +13,16 @@ from pathlib import Path
 from typing import Final
 
 from attrs import define, field, frozen
+from lxml import etree
 
+from pbj_rules.documents.templates.letterheads import fit_block
 from pbj_rules.documents.templates.signposts import SIGN, own_text
 from pbj_rules.inputs.shapes import nearest
-from pbj_rules.ooxml.markup import A, Element, R, W, parse, w
-from pbj_rules.ooxml.package import NUMBERING, STYLES, Package, write
+from pbj_rules.ooxml.markup import STRAIGHT_QUOTES, Element, W, parse, w
+from pbj_rules.ooxml.merging import copy_content, copy_namespaces
+from pbj_rules.ooxml.package import Package, write
 from pbj_rules.ooxml.packing import BODY, unpack
+from pbj_rules.ooxml.sections import find_sections, list_page_kinds, measure_width
 
 __all__ = [
     "MAX_CALLS",
@@ -38,17 +42,12 @@ __all__ = [
 _NAMES_BLOCK: Final = re.compile(r"\{\{p\s")
 _CALL: Final = re.compile(r"\{\{p\s+([a-z_][a-z0-9_]*)\s*(?:\(([^(){}]*)\))?\s*\}\}")
 _TAG: Final = re.compile(r"\{\{.*?\}\}|\{%.*?%\}", re.DOTALL)
-_ARGUMENT: Final = re.compile(r"[a-z_][a-z0-9_]*(?:\.[a-z_][a-z0-9_]*)*|'[^'{}]*'")
+_ARGUMENT: Final = re.compile(r"[a-z_][a-z0-9_]*(?:\.[a-z_][a-z0-9_]*)*|'[^'{}]*'|\"[^\"{}]*\"")
 _DEEPEST: Final = 4
 # What all blocks of a page may put there together, so that blocks in blocks do not grow without end.
 _MOST: Final = 5_000_000
 _MOST_LISTS: Final = 50
 MAX_CALLS: Final = 200
-_PICTURE: Final = f"{{{A}}}blip"
-_EMBED: Final = f"{{{R}}}embed"
-# What a line says that is in no list; so does one whose list is gone.
-_NO_LIST: Final = "0"
-_NUMBERING_TYPE: Final = "application/vnd.openxmlformats-officedocument.wordprocessingml.numbering+xml"
 
 
 class BlockError(ValueError):
@@ -99,7 +98,7 @@ def call_of(paragraph: Element) -> Call | None:
     text = own_text(paragraph).strip()
     if not _NAMES_BLOCK.search(text):
         return None
-    found = _CALL.fullmatch(text)
+    found = _CALL.fullmatch(text.translate(STRAIGHT_QUOTES))
     given = tuple(part.strip() for part in (found[2] or "").split(",") if part.strip()) if found else ()
     if found is None or not all(_ARGUMENT.fullmatch(part) for part in given):
         raise BlockError(f"`{text[:100]}` bukan nama blok; tulis mis. `{{{{p kop }}}}` sebagai alinea sendiri", text)
@@ -132,7 +131,7 @@ def compose(parts: Mapping[str, bytes], blocks: Blocks, pages: Sequence[str]) ->
     package = Package(dict(parts))
     for page in pages:
         root = parse(package.parts[page])
-        if _Composer(package, blocks, page).fill(root, 0):
+        if _Composer(package, blocks, page, root).fill(root, 0):
             package.parts[page] = write(root)
     return package.parts
 
@@ -157,9 +156,10 @@ class _Composer:
     package: Package
     blocks: Blocks
     page: str
+    root: Element
     room: Room = field(factory=Room)
 
-    def fill(self, root: Element, depth: int) -> bool:
+    def fill(self, root: Element, depth: int, width: int = 0) -> bool:
         """Puts the blocks of a tree in place; says whether there were any."""
         calls = [(paragraph, call) for paragraph in list(root.iter(w("p"))) if (call := call_of(paragraph))]
         if len(calls) > MAX_CALLS:
@@ -170,76 +170,43 @@ class _Composer:
                 raise BlockError(why, text)
             block = self.blocks.open(call.name)
             self.room.take(call.name, len(block[BODY]), depth, text)
-            body = self._body(block)
+            available = width if depth else self._measure(paragraph)
+            body = self._body(call.name, block, available)
             _rename(body, dict(zip(self.blocks.parameters[call.name], call.given, strict=True)))
             _lead_back(body, paragraph)
-            self.fill(body, depth + 1)
+            self.fill(body, depth + 1, available)
             parent = paragraph.getparent()
             at = parent.index(paragraph)
             parent[at : at + 1] = list(body)
         return bool(calls)
 
-    def _body(self, block: Mapping[str, bytes]) -> Element:
-        """The content of a block, its pictures, lists and styles taken over into the template."""
+    def _body(self, name: str, block: Mapping[str, bytes], width: int) -> Element:
+        """Return the content of a block, fitted to ``width``, with all that it needs copied into the template."""
         root = parse(block[BODY])
         body = root.find(w("body"))
-        for section in body.findall(w("sectPr")):
-            body.remove(section)
-        source = Package(dict(block))
-        self._pictures(source, body)
-        self._lists(source, body)
-        self._styles(source, body)
-        return body
-
-    def _pictures(self, source: Package, body: Element) -> None:
-        related = source.related(BODY)
-        for picture in body.iter(_PICTURE):
-            _, target = related[picture.get(_EMBED)]
-            name = self.package.add_picture(source.parts[target], Path(target).stem)
-            picture.set(_EMBED, self.package.relate(self.page, "image", name))
-
-    def _lists(self, source: Package, body: Element) -> None:
-        """Each list of a block becomes a list of its own in the template, so that it begins at one."""
-        used = list(body.iter(w("numId")))
-        if not used:
-            return
         if why := lists_fault(body):
             raise BlockError(why)
-        theirs = parse(source.parts[NUMBERING]) if NUMBERING in source.parts else ()
-        there = {one.get(w("numId")) for one in theirs if one.tag == w("num")}
-        mine = self._numbering()
-        renumbered = dict.fromkeys({reference.get(w("val")) for reference in used} - there, _NO_LIST)
-        for reference in used:
-            old = reference.get(w("val"))
-            if old not in renumbered:
-                renumbered[old] = _take_over_list(theirs, mine, old)
-            reference.set(w("val"), renumbered[old])
-        self.package.parts[NUMBERING] = write(mine)
+        source = Package(dict(block))
+        own_width = next(map(measure_width, find_sections(root)), 0)
+        for section in body.findall(w("sectPr")):
+            body.remove(section)
+        breaks = find_sections(root)
+        if own_width and width and own_width != width and not breaks:
+            fit_block(source, name, body, own_width, width)
+        references = (w("headerReference"), w("footerReference"))
+        etree.strip_elements(body, *references)
+        copy_content(body, source, self.package, self.page)
+        copy_namespaces(root, self.root)
+        for section in breaks:  # its pages show the template's footer, and with it the code
+            section[:0] = [deepcopy(one) for first in find_sections(self.root)[:1] for one in first.iter(*references)]
+        return body
 
-    def _numbering(self) -> Element:
-        if NUMBERING not in self.package.parts:
-            empty = f'<w:numbering xmlns:w="{W}"></w:numbering>'.encode()
-            self.package.add(NUMBERING, empty, _NUMBERING_TYPE)
-            self.package.relate(BODY, "numbering", NUMBERING)
-        return parse(self.package.parts[NUMBERING])
-
-    def _styles(self, source: Package, body: Element) -> None:
-        """Styles that the template lacks come with the block; one that it has keeps its own look."""
-        mine = parse(self.package.parts[STYLES])
-        known = {style.get(w("styleId")) for style in mine.iter(w("style"))}
-        theirs = {style.get(w("styleId")): style for style in parse(source.parts[STYLES]).iter(w("style"))}
-        wanted = [node.get(w("val")) for tag in ("pStyle", "rStyle", "tblStyle") for node in body.iter(w(tag))]
-        before = len(mine)
-        while wanted:
-            name = wanted.pop()
-            if name in known or name not in theirs:
-                continue
-            known.add(name)
-            style = deepcopy(theirs[name])
-            mine.append(style)
-            wanted += [node.get(w("val")) for tag in ("basedOn", "next", "link") for node in style.iter(w(tag))]
-        if len(mine) > before:
-            self.package.parts[STYLES] = write(mine)
+    def _measure(self, paragraph: Element) -> int:
+        """Return the text width at a paragraph; of a header or footer, that of the narrowest page that shows it."""
+        if self.page == BODY:
+            return next(map(measure_width, paragraph.xpath("following::w:sectPr[1]", namespaces={"w": W})), 0)
+        kinds = list_page_kinds(self.package, parse(self.package.parts[BODY]))
+        return min((measure_width(section) for section, _, *shown in kinds if self.page in shown), default=0)
 
 
 def _lead_back(body: Element, paragraph: Element) -> None:
@@ -268,23 +235,3 @@ def renamed(text: str, names: Mapping[str, str]) -> str:
         return text
     word = re.compile(r"(?<![\w.'])(" + "|".join(map(re.escape, names)) + r")(?!\w)")
     return word.sub(lambda found: names[found[1]], text)
-
-
-def _take_over_list(theirs: Element, mine: Element, old: str) -> str:
-    """Copies a list with its form; returns its new number."""
-    number = next(node for node in theirs.iter(w("num")) if node.get(w("numId")) == old)
-    form_id = number.find(w("abstractNumId")).get(w("val"))
-    form = deepcopy(next(node for node in theirs.iter(w("abstractNum")) if node.get(w("abstractNumId")) == form_id))
-    forms = mine.findall(w("abstractNum"))
-    numbers = mine.findall(w("num"))
-    new_form = str(max((int(node.get(w("abstractNumId"))) for node in forms), default=-1) + 1)
-    new = str(max((int(node.get(w("numId"))) for node in numbers), default=0) + 1)
-    form.set(w("abstractNumId"), new_form)
-    for mark in form.findall(w("nsid")):
-        form.remove(mark)  # two forms of one nsid are one list to Word
-    mine.insert(len(forms), form)
-    copy = deepcopy(number)
-    copy.set(w("numId"), new)
-    copy.find(w("abstractNumId")).set(w("val"), new_form)
-    mine.insert(len(forms) + 1 + len(numbers), copy)
-    return new

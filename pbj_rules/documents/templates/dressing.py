@@ -3,23 +3,37 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from typing import Final
 
 from pbj_rules.documents.templates.look import Look, Page
 from pbj_rules.documents.templates.printing import TemplateFaultError
 from pbj_rules.ooxml.markup import QR, WP, A, Element, R, parse, w
 from pbj_rules.ooxml.ooxml import twips
-from pbj_rules.ooxml.package import Package, write
+from pbj_rules.ooxml.package import STYLES, Package, write
 from pbj_rules.ooxml.pictures import room
 from pbj_rules.ooxml.seal import QR_PICTURE, SEAL_PART, SEAL_TYPE, empty_seal
+from pbj_rules.ooxml.sections import measure_width, scale_tables
+from pbj_rules.ooxml.styles import read_style_name
 
-__all__ = ["PAGES", "dress"]
+__all__ = ["PAGES", "dress", "is_shipped_copy"]
 
 PAGES: Final = re.compile(r"word/(document|header\d*|footer\d*)\.xml")
 TYPE_PARTS: Final = ("word/styles.xml", "word/fontTable.xml")
 _LOGO: Final = "Logo"  # the name by which a template's drawing of the emblem is known
 _SIDES: Final = {"top": "atas", "bottom": "bawah", "left": "kiri", "right": "kanan"}
+# Every shipped file of every release has these styles and this page, in twips.
+_SHIPPED_STYLES: Final = frozenset(
+    {"kop garis", "judul naskah", "isi menjorok", "data kanan", "sel kepala", "tujuan surat", "kaki halaman kiri"}
+)
+_SHIPPED_SIZE: Final = (12189, 18709)
+_SHIPPED_MARGINS: Final = (850, 1134, 1417, 1134)
+_ROUNDING: Final = 15
+
+
+def is_shipped_copy(parts: Mapping[str, bytes]) -> bool:
+    """Return whether a file began as a shipped one. Style names survive saving in any word processor."""
+    return set(map(read_style_name, parse(parts[STYLES]).iter(w("style")))) >= _SHIPPED_STYLES
 
 
 def dress(parts: dict[str, bytes], look: Look) -> tuple[dict[str, bytes], frozenset[str]]:
@@ -30,19 +44,23 @@ def dress(parts: dict[str, bytes], look: Look) -> tuple[dict[str, bytes], frozen
     """
     package = Package(dict(parts))
     emblems: set[str] = set()
+    follows_profile = is_shipped_copy(parts)
     for name in sorted(filter(PAGES.fullmatch, parts)):
         root = parse(parts[name])
         if not look.qr:
             _remove_drawing(root, QR)
         if look.page is not None:
-            _apply_page(root, look.page)
+            for size in root.iter(w("pgSz")):
+                _number(size, "w")  # refuses a page without a size
+            if follows_profile:
+                _apply_page(root, look.page)
             if look.logo is None:
                 _remove_drawing(root, _LOGO)
             else:
                 shown = _mark_emblem(root)
                 emblems |= {target for identifier, (_, target) in package.related(name).items() if identifier in shown}
         package.parts[name] = write(root)
-    if look.page is not None:
+    if look.page is not None and follows_profile:
         for name in TYPE_PARTS:
             if name in package.parts:
                 root = parse(package.parts[name])
@@ -56,20 +74,28 @@ def dress(parts: dict[str, bytes], look: Look) -> tuple[dict[str, bytes], frozen
 
 
 def _apply_page(root: Element, page: Page) -> None:
-    """The office's paper and margins; tables drawn for other margins are scaled to the new width."""
+    """Apply the profile's paper and margins where the shipped ones were left, and scale the tables to fit."""
     for section, content in _sections(root):
         size, margins = section.find(w("pgSz")), section.find(w("pgMar"))
         if size is None or margins is None:
             continue
-        old = _number(size, "w") - _number(margins, "left") - _number(margins, "right")
-        size.set(w("w"), str(twips(page.lebar_mm)))
-        size.set(w("h"), str(twips(page.tinggi_mm)))
-        for side, ours in _SIDES.items():
-            margins.set(w(side), str(twips(getattr(page.tepi_mm, ours))))
-        new = _number(size, "w") - _number(margins, "left") - _number(margins, "right")
-        if new != old:
+        width, height = _number(size, "w"), _number(size, "h")
+        if not _is_near(sorted((width, height)), _SHIPPED_SIZE):
+            continue
+        old = measure_width(section)
+        sides = [twips(page.lebar_mm), twips(page.tinggi_mm)]
+        for name, length in zip("wh", sorted(sides, reverse=True) if width > height else sides, strict=True):
+            size.set(w(name), str(length))
+        if _is_near([_number(margins, side) for side in _SIDES], _SHIPPED_MARGINS):
+            for side, ours in _SIDES.items():
+                margins.set(w(side), str(twips(getattr(page.tepi_mm, ours))))
+        if old and (new := measure_width(section)) != old:
             for part in content:
-                _scale_tables(part, new / old)
+                scale_tables(part, new / old)
+
+
+def _is_near(lengths: list[int], shipped: tuple[int, ...]) -> bool:
+    return all(abs(one - other) <= _ROUNDING for one, other in zip(lengths, shipped, strict=True))
 
 
 def _sections(root: Element) -> Iterator[tuple[Element, list[Element]]]:
@@ -90,17 +116,10 @@ def _number(element: Element, name: str) -> int:
         raise TemplateFaultError("ukuran kertas, tepi atau tabelnya rusak; atur lagi dengan Word", "") from None
 
 
-def _scale_tables(root: Element, ratio: float) -> None:
-    for tag in ("gridCol", "tcW", "tblW"):
-        for element in root.iter(w(tag)):
-            if element.get(w("type"), "dxa") == "dxa" and element.get(w("w")):
-                element.set(w("w"), str(round(_number(element, "w") * ratio)))
-
-
 def _apply_type(root: Element, page: Page) -> None:
     """The office's typeface and body size: in the styles' defaults, and in the table of fonts."""
-    for font in root.iterfind(w("font")):
-        font.set(w("name"), page.huruf.nama)
+    if len(listed := root.findall(w("font"))) == 1:  # a longer table is Word's, and describes other fonts too
+        listed[0].set(w("name"), page.huruf.nama)
     for fonts in root.iterfind(f"{w('docDefaults')}//{w('rFonts')}"):
         for kind in ("ascii", "hAnsi", "eastAsia", "cs"):
             fonts.set(w(kind), page.huruf.nama)

@@ -1,0 +1,189 @@
+"""The one step between an office's Word file and a template: fix what is safe to fix, and list each change."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import Final, NamedTuple
+
+from lxml import etree
+
+from pbj_rules.documents.templates.code_footers import spread_code
+from pbj_rules.documents.templates.letterheads import prepare_block
+from pbj_rules.documents.templates.printing import TemplateFaultError
+from pbj_rules.documents.templates.signposts import own_nodes, part_words
+from pbj_rules.documents.templates.tags import BrokenTagError, tags_of
+from pbj_rules.documents.templates.validation import LIVE_FIELDS, name_places, validate_content, validate_xml
+from pbj_rules.ooxml.markup import STRAIGHT_QUOTES, A, Element, R, parse, w
+from pbj_rules.ooxml.package import SETTINGS, Package, write
+from pbj_rules.ooxml.packing import BODY, NOT_WORD, pack, read_archive
+from pbj_rules.ooxml.part_names import standardise_names
+from pbj_rules.ooxml.word_fields import find_fields, remove_node, unwrap_node
+
+__all__ = ["Change", "Normalised", "normalise_template"]
+
+_DATES: Final = frozenset({"DATE", "TIME", "CREATEDATE", "SAVEDATE", "PRINTDATE"})
+# Left in place for the validation to refuse: their content is elsewhere.
+_UNSAFE: Final = frozenset(
+    {"DATABASE", "DDE", "DDEAUTO", "EMBED", "IMPORT", "INCLUDE", "INCLUDEPICTURE", "INCLUDETEXT", "LINK", "MACROBUTTON"}
+)
+_MAIL_MERGE: Final = "sambungan ke sumber data surat massal dilepas"
+# Relations that no page shows, with what to report.
+_UNUSED: Final = {
+    "attachedTemplate": "sambungan ke templat Word di komputer pembuatnya dilepas",
+    "printerSettings": "setelan pencetak dibuang",
+    "keyMapCustomizations": "setelan pintasan papan ketik dibuang",
+    **dict.fromkeys(("mailMergeSource", "mailMergeHeaderSource", "recipientData"), _MAIL_MERGE),
+    **dict.fromkeys(("comments", "commentsExtended", "commentsIds", "commentsExtensible", "people"), ""),
+}
+_REMOTE: Final = re.compile(r"(?!file:)[a-z]{2,}:|(file:/*)?\\\\|(file:)?//[^/]", re.IGNORECASE)
+_ID: Final = f"{{{R}}}id"
+_Edits = Iterator[tuple[Element, str]]
+
+
+class Change(NamedTuple):
+    """A change made on loading. ``place``: as a Word user finds it; empty for the whole file."""
+
+    place: str
+    message: str
+
+    def __str__(self) -> str:
+        return ": ".join(filter(None, self))
+
+
+class Normalised(NamedTuple):
+    """A Word file that is safe to use as a template, and how it differs from the original."""
+
+    parts: dict[str, bytes]
+    changes: tuple[Change, ...]
+
+    @property
+    def data(self) -> bytes:
+        return pack(self.parts)
+
+
+def normalise_template(data: bytes, name: str = "", *, block: str = "") -> Normalised:
+    """Normalise a template, or the block called ``block``. Parts that need nothing keep their bytes.
+
+    Raises TemplateFaultError for an unsafe or damaged file; ``name`` is the place of a file that does not open.
+    """
+    try:
+        package = Package(read_archive(data))
+    except ValueError as error:
+        raise TemplateFaultError(str(error), name) from error
+    validate_xml(package.parts)
+    changes = []
+    if standardise_names(package):
+        validate_xml(package.parts)  # the limits depend on the names
+        changes.append(Change("", "nama bagian di dalam berkas dibakukan; tampilannya tetap"))
+    if BODY not in package.parts:
+        raise TemplateFaultError(NOT_WORD, name)
+    changes += _drop_unused(package)
+    words = part_words(package.parts)
+    for part in sorted(package.parts):
+        if part.startswith("word/") and part.endswith(".xml") and part in package.parts:
+            changes += _normalise_part(package, part, words.get(part, ""))
+    validate_content(package.parts)
+    changes += map(Change._make, prepare_block(package, block) if block else spread_code(package))
+    return Normalised(package.parts, tuple(dict.fromkeys(changes)))
+
+
+def _drop_unused(package: Package) -> Iterator[Change]:
+    for part in (BODY, SETTINGS, "word/glossary/settings.xml"):
+        for identifier, (kind, target) in (package.related(part) | package.external(part)).items():
+            if kind in _UNUSED and target != BODY and not (kind == "attachedTemplate" and _REMOTE.match(target)):
+                package.unrelate(part, {identifier})
+                if _UNUSED[kind]:
+                    yield Change("", _UNUSED[kind])
+
+
+def _normalise_part(package: Package, part: str, words: str) -> list[Change]:
+    original = package.parts[part]
+    root = parse(original)
+    paragraphs = list(root.iter(w("p")))
+    edits = [
+        (next(node.iterancestors(w("p")), None), message)  # each step yields a node before it removes it
+        for step in (_unlink_fields(root), _unlink_targets(package, part, root), _strip(root), _straighten(root))
+        for node, message in step
+    ]
+    if not edits:
+        return []
+    package.parts[part] = write(root)
+    places = dict(zip(paragraphs, name_places(parse(original), words).values(), strict=True))
+    return [Change(places.get(paragraph, words), message) for paragraph, message in edits if message]
+
+
+def _unlink_fields(root: Element) -> _Edits:
+    fields = find_fields(root)
+    for field in fields:
+        has_picture = field.kind == "INCLUDEPICTURE" and any(n.tag in (w("drawing"), w("pict")) for n in field.result)
+        if not field.closed or field.kind in LIVE_FIELDS or (field.kind in _UNSAFE and not has_picture):
+            continue
+        if field.start.getparent() is None:
+            continue  # it went with the instruction of an outer field
+        fixed = f"menjadi teks tetap “{field.text[:60]}”"
+        if field.kind in _DATES:
+            message = f"tanggal otomatis {fixed}; untuk tanggal naskah tulis `{{{{ tanggal | tanggal_panjang }}}}`"
+        elif field.kind == "MERGEFIELD":
+            message = f"bidang surat massal (MERGEFIELD) {fixed}; ganti dengan tanda templat bila harus diisi"
+        elif field.kind == "HYPERLINK":
+            message = f"tautan {fixed}"
+        else:
+            message = f"bidang Word `{field.kind[:30]}` {fixed if field.text else 'dilepas; tampilannya tetap'}"
+        yield field.start, message
+        field.unlink()
+
+
+def _unlink_targets(package: Package, part: str, root: Element) -> _Edits:
+    """Remove hyperlinks, and the second source of a picture that is also stored as a bitmap."""
+    external = package.external(part)
+    links = {key: target for key, (kind, target) in (package.related(part) | external).items() if kind == "hyperlink"}
+    dropped = set(links)
+    for node in list(root.iter(etree.Element)) if links or external else ():
+        if node.get(_ID) in links:
+            yield node, f"tautan ke {links[node.get(_ID)][:100]} dilepas; tulisannya tetap"
+            (unwrap_node if node.tag == w("hyperlink") else remove_node)(node)
+        stored = node.get(f"{{{R}}}embed") or node.get(_ID)
+        for source in (f"{{{R}}}link", f"{{{R}}}href"):
+            if stored and stored not in external and node.get(source) in external:
+                yield node, "tautan gambar dilepas; gambar yang tersimpan dalam berkas dipakai"
+                dropped.add(node.attrib.pop(source))
+    for node in root.findall(f".//{{{A}}}blip[@{{{R}}}embed]/{{{A}}}extLst/{{{A}}}ext/{{*}}svgBlip"):
+        yield node, "gambar SVG dicetak dari salinan PNG-nya"  # SVG can hold scripts and links
+        dropped.add(node.get(f"{{{R}}}embed"))
+        remove_node(node.getparent())
+    if dropped:
+        package.unrelate(part, dropped)
+
+
+def _strip(root: Element) -> _Edits:
+    messages = {
+        w("commentReference"): "komentar dibuang",
+        w("mailMerge"): _MAIL_MERGE,
+        # Word would overwrite the printed value with the bound one.
+        w("dataBinding"): "kontrol isi dilepas dari properti dokumen; tulisannya tetap",
+    }
+    silent = map(w, ("commentRangeStart", "commentRangeEnd", "attachedTemplate", "printerSettings"))
+    for node in list(root.iter(*messages, *silent)):
+        yield node, messages.get(node.tag, "")
+        remove_node(node)
+
+
+def _straighten(root: Element) -> _Edits:
+    """Undo AutoCorrect inside tags; prose keeps its curly quotes."""
+    curly = (node for node in root.iter(w("t")) if node.text and not node.text.isascii())
+    for paragraph in dict.fromkeys(above for node in curly for above in node.iterancestors(w("p"))):
+        nodes = [node for node in own_nodes(paragraph) if node.tag == w("t") and node.text]
+        text = "".join(node.text for node in nodes)
+        letters = list(text)
+        try:
+            for tag in tags_of(text):
+                letters[tag.start : tag.end] = text[tag.start : tag.end].translate(STRAIGHT_QUOTES)
+        except BrokenTagError:
+            continue  # the template checks report it
+        if (straight := "".join(letters)) != text:
+            yield nodes[0], "tanda petik lengkung di dalam tanda templat diluruskan"
+            at = 0
+            for node in nodes:
+                node.text = straight[at : at + len(node.text)]
+                at += len(node.text)
