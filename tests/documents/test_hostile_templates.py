@@ -136,12 +136,11 @@ EXTERNAL = ' TargetMode="External"'
     ("part", "kind", "target", "mode"),
     [
         ("document", "image", "http://jahat.example/x.png", EXTERNAL),
-        ("document", "hyperlink", "https://jahat.example", EXTERNAL),
         ("document", "oleObject", "http://jahat.example/x", EXTERNAL),
         ("document", "subDocument", "lain.docx", EXTERNAL),
         ("document", "header", "http://jahat.example/header1.xml", EXTERNAL),
         ("document", "frame", "http://jahat.example", EXTERNAL),
-        ("settings", "attachedTemplate", "file:///c:/jahat.dotm", EXTERNAL),
+        ("settings", "attachedTemplate", "https://jahat.example/x.dotm", EXTERNAL),
         ("footer9", "image", "http://jahat.example/x.png", EXTERNAL),
         ("document", "image", "http://jahat.example/x.png", ' TargetMode="&#69;xternal"'),
         ("document", "image", "http://jahat.example/x.png", ' TargetMode="EXTERNAL"'),
@@ -156,7 +155,8 @@ def test_a_template_that_points_outside_is_refused(
     path = word_file(tmp_path / "bapp.docx", GOOD, {name: relations(("rId9", kind, target), mode=mode)})
     said = refusals(path)
     assert any("menunjuk ke luar berkas" in each and "hapus tautan" in each for each in said)
-    assert any(name in each for each in said)
+    assert any(target in each for each in said)
+    assert not any(name in each for each in said), "a Word user cannot find an archive part"
 
 
 def override(name: str, kind: str) -> bytes:

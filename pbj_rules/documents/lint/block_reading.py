@@ -107,7 +107,7 @@ def _open(shelf: Shelf, name: str, file: Path) -> None:
         expected = "huruf kecil, angka, dan garis bawah, mis. tanda_tangan(pejabat).docx"
         problems.append(Problem("nama berkas blok tidak dapat ditulis dalam templat", str(file), expected=expected))
     try:
-        parts = open_template(file)
+        parts = open_template(file, name)
     except TemplateFaultError as fault:
         shelf.broken.add(name)
         expected = "blok Word (.docx) yang aman"

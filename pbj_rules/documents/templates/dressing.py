@@ -16,7 +16,7 @@ from pbj_rules.ooxml.seal import QR_PICTURE, SEAL_PART, SEAL_TYPE, empty_seal
 from pbj_rules.ooxml.sections import measure_width, scale_tables
 from pbj_rules.ooxml.styles import read_style_name
 
-__all__ = ["PAGES", "dress", "is_shipped_copy"]
+__all__ = ["PAGES", "dress", "is_shipped_copy", "protect_pictures"]
 
 PAGES: Final = re.compile(r"word/(document|header\d*|footer\d*)\.xml")
 TYPE_PARTS: Final = ("word/styles.xml", "word/fontTable.xml")
@@ -28,12 +28,27 @@ _SHIPPED_STYLES: Final = frozenset(
 )
 _SHIPPED_SIZE: Final = (12189, 18709)
 _SHIPPED_MARGINS: Final = (850, 1134, 1417, 1134)
+_SHIPPED_PICTURES: Final = {_LOGO: "Lambang pada kop surat", QR: "Kode QR verifikasi"}
 _ROUNDING: Final = 15
 
 
 def is_shipped_copy(parts: Mapping[str, bytes]) -> bool:
     """Return whether a file began as a shipped one. Style names survive saving in any word processor."""
     return set(map(read_style_name, parse(parts[STYLES]).iter(w("style")))) >= _SHIPPED_STYLES
+
+
+def protect_pictures(package: Package) -> None:
+    """Rename an office's own pictures that happen to be called like the two that the profile replaces."""
+    for page in filter(PAGES.fullmatch, package.parts):
+        data = package.parts[page]
+        if any(f'name="{name}"'.encode() in data for name in _SHIPPED_PICTURES) and not is_shipped_copy(package.parts):
+            root = parse(data)
+            for picture in root.iter(f"{{{WP}}}docPr"):
+                if (name := picture.get("name")) in _SHIPPED_PICTURES and picture.get("descr") != _SHIPPED_PICTURES[
+                    name
+                ]:
+                    picture.set("name", f"{name} kantor")
+            package.parts[page] = write(root)
 
 
 def dress(parts: dict[str, bytes], look: Look) -> tuple[dict[str, bytes], frozenset[str]]:

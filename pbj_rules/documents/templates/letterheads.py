@@ -41,6 +41,8 @@ def prepare_block(package: Package, name: str) -> Iterator[tuple[str, str]]:
     ):
         if not part.endswith(".xml") or not _has_content(page := parse(package.parts[part])):
             continue
+        if "".join(page.itertext()).strip() == "{{p kaki }}":
+            continue  # left from the shipped file; the template has its own
         if not wanted:
             yield place, f"tidak ikut disisipkan; bila diperlukan, salin isinya ke {place} templat atau ke blok kaki"
             continue

@@ -9,6 +9,7 @@ from typing import Final, NamedTuple
 from lxml import etree
 
 from pbj_rules.documents.templates.code_footers import spread_code
+from pbj_rules.documents.templates.dressing import protect_pictures
 from pbj_rules.documents.templates.letterheads import prepare_block
 from pbj_rules.documents.templates.printing import TemplateFaultError
 from pbj_rules.documents.templates.signposts import own_nodes, part_words
@@ -84,6 +85,7 @@ def normalise_template(data: bytes, name: str = "", *, block: str = "") -> Norma
         if part.startswith("word/") and part.endswith(".xml") and part in package.parts:
             changes += _normalise_part(package, part, words.get(part, ""))
     validate_content(package.parts)
+    protect_pictures(package)
     changes += map(Change._make, prepare_block(package, block) if block else spread_code(package))
     return Normalised(package.parts, tuple(dict.fromkeys(changes)))
 

@@ -68,7 +68,7 @@ def validate_xml(parts: Mapping[str, bytes]) -> None:
     """Raise TemplateFaultError unless every XML part is safe to parse and within the limits."""
     for name, data in parts.items():
         if name.lower().endswith((".xml", ".rels")) and (why := _xml_fault(name, data)):
-            raise TemplateFaultError(why, name)
+            raise TemplateFaultError(why, f"isi naskah ({name})" if name == BODY else name)
 
 
 def validate_content(parts: dict[str, bytes]) -> None:
@@ -150,7 +150,7 @@ def _xml_fault(name: str, data: bytes) -> str:
     """Why a part of XML must not be read. Nothing is parsed before its signs are known to be what they seem."""
     most = MAX_PAGE_BYTES if PAGES.fullmatch(name) else MAX_PART_BYTES
     if len(data) > most:
-        return f"lebih besar dari {most} bita"
+        return f"lebih besar dari {most} bita; hapus halaman yang berulang, atau bagi menjadi beberapa naskah"
     declared = _DECLARED.match(data.removeprefix(b"\xef\xbb\xbf"))
     if declared and declared[1].decode("latin-1").lower() not in _UTF8:
         return "bukan XML dalam UTF-8"
