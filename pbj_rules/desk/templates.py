@@ -8,6 +8,8 @@ from tempfile import TemporaryDirectory
 from attrs import frozen
 
 from pbj_rules.documents.lint.linting import check_instead
+from pbj_rules.documents.templates.normalising import Change
+from pbj_rules.documents.templates.opening import list_changes
 from pbj_rules.errors import InputError
 from pbj_rules.office.model import Office
 from pbj_rules.support.files import write_files
@@ -29,6 +31,10 @@ class Template:
     @property
     def is_own(self) -> bool:
         return self.file == self.own
+
+    def list_changes(self) -> tuple[Change, ...]:
+        """Return what loading changes in the office's own file."""
+        return list_changes(self.file) if self.is_own else ()
 
 
 def templates_of(office: Office) -> dict[str, Template]:

@@ -204,3 +204,11 @@ def test_refusal_names_place_and_remedy(kind, target, remedy):
     with pytest.raises(TemplateFaultError, match=remedy) as fault:
         normalise_template(pack(word_parts(body, related(("a", kind, target)))))
     assert fault.value.place == "tabel 1, baris 1, sel 2, alinea tanpa teks sesudah “Rincian”"
+
+
+def test_check_prints_the_changes(tmp_path, capsys):
+    parts = unpack(templates_directory() / "sppbj.docx")
+    parts[BODY] = parts[BODY].replace(b"<w:body>", f"<w:body>{line(field('DATE', run('2 April')))}".encode())
+    (tmp_path / "sppbj.docx").write_bytes(pack(parts))
+    assert main(["check", str(tmp_path / "sppbj.docx")]) == 0
+    assert "alinea “2 April”: tanggal otomatis menjadi teks tetap" in capsys.readouterr().out

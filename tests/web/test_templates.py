@@ -91,3 +91,10 @@ def test_no_address_leads_out_of_the_templates(program: TestClient) -> None:
     for name in ("tidak-ada", "..%2Fprofil", "%2Fetc%2Fpasswd"):
         assert program.get(f"/templat/{name}.docx").status_code == 404
         assert program.post(f"/templat/{name}", files={"berkas": SHIPPED.read_bytes()}).status_code == 404
+
+
+def test_the_page_lists_what_loading_changes(program: TestClient) -> None:
+    date = '<w:p><w:fldSimple w:instr="DATE"><w:r><w:t>&lt;i&gt;2 April</w:t></w:r></w:fldSimple></w:p>'
+    page = program.post("/templat/sppbj", files={"berkas": changed("<w:body>", f"<w:body>{date}")}).text
+    assert "Tanggal otomatis menjadi teks tetap “&lt;i&gt;2 April”" in page
+    assert "Disesuaikan" not in program.post("/templat/sppbj/bawaan").text
