@@ -23,9 +23,19 @@ def may_empty_table(root: Element) -> bool:
     """Return whether a template has a table, row, cell or text box whose whole content is conditional."""
     for parent in root.iter(*_CHILDREN):
         kind = _CHILDREN[parent.tag]
-        if not _keeps_child(parent.iterchildren(w(kind), w("tbl")), kind)[0]:
+        if not _keeps_child(parent.iterchildren(w(kind), w("tbl")), kind)[0] and not _is_guarded(parent):
             return True
     return False
+
+
+def _is_guarded(cell: Element) -> bool:
+    """Return whether a cell's only condition is also that of its row, and leaves a paragraph when it holds."""
+    before = cell.getparent().getprevious() if cell.tag == w("tc") else None
+    if before is None or not (guard := "".join(before.itertext(w("t")))).startswith("{%tr if "):
+        return False
+    children = cell.iterchildren(w("p"), w("tbl"))
+    first = "".join(next(children, cell).itertext(w("t")))
+    return first == guard.replace("{%tr", "{%p") and _keeps_child(children, "p")[0]
 
 
 def _keeps_child(children: Iterator[Element], kind: str) -> tuple[bool, str]:
