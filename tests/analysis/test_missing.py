@@ -70,7 +70,11 @@ def with_noise(engine: Engine, case: Case, listed: set[str], rng: random.Random)
         if fact.symbol.source is Source.ANSWER and fact.turunan is None:
             case = with_answer(engine, case, fact, len(case.fakta.get(fact.id, ())) + 1, rng)
         elif fact.symbol.source is Source.PACKAGE and fact.id.partition(".")[2] not in case.paket:
-            case = with_answer(engine, case, fact, 1, rng)
+            noisy = with_answer(engine, case, fact, 1, rng)
+            value = noisy.paket.get(fact.id.partition(".")[2])
+            # Like `sop`, a referred value chooses another procedure.
+            if not any(one.fakta == fact.id and value in one.nilai for one in engine.regulation.rujukan.values()):
+                case = noisy
     return case
 
 

@@ -22,6 +22,7 @@ EXCEPTIONS = {
     ("planning.py", "kontrak"): "the meaning of `hitungan: menurut-kontrak`",
     ("beginning.py", "proses-utama"): "the path of the sample that the page opens",
     ("package.py", "nomor-ganda"): "a key of the HTTP API, not the check",
+    ("reports.py", "daftar-paket"): "a table of the periodic report, not the document",
     ("headings.py", "rab"): "a section of impor.yaml, not the paper",
 }
 

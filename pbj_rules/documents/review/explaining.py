@@ -15,7 +15,7 @@ from pbj_rules.fields.declared import key_of
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.result import Dokumen, Keputusan, Perbedaan
 
-__all__ = ["Explainer"]
+__all__ = ["Explainer", "find_foreign"]
 
 
 @frozen
@@ -118,6 +118,15 @@ class Explainer:
     def _row(self, row: str) -> str:
         article = self.regulation.sop[row.partition("/")[0]].pasal
         return f"{row} ({article})" if article else row
+
+
+def find_foreign(anchors: Mapping[int, tuple[str, ...]], regulation: Regulation) -> Iterator[int]:
+    """Yield the anchors that rest only on decisions of another law, which this case could never take."""
+    own = {f"keputusan.{key_of(one.id)}" for row in regulation.rows() for one in row.keputusan} if anchors else set()
+    for number, names in anchors.items():
+        ruled = [*filter(is_ruled, names)]
+        if ruled and all(name.startswith("keputusan.") and name not in own for name in ruled):
+            yield number
 
 
 def _abolishes(one: Perbedaan, paper: Dokumen) -> bool:
