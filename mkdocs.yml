@@ -60,6 +60,7 @@ nav:
       - kantor/pemisahan-tugas.md
       - kantor/penerbitan.md
       - kantor/ubah-templat.md
+      - kantor/berkas-word.md
       - kantor/aturan.md
       - kantor/aturan-paket.md
       - kantor/definisi.md
