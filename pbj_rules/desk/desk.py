@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-import re
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from datetime import date, datetime
 from os import PathLike
@@ -14,39 +13,39 @@ from typing import TYPE_CHECKING, Any, Final
 from attrs import evolve, field, frozen
 
 from pbj_rules.case.model import Case
-from pbj_rules.desk.access import GROUP, Access, Reasons, add_reason
+from pbj_rules.desk.access import GROUP, Access, Reasons
 from pbj_rules.desk.accounts import Accounts, parse_group
 from pbj_rules.desk.attachments import Attachments
+from pbj_rules.desk.changes import issue_paper, move_to_current_rules, save_change, undo_change
 from pbj_rules.desk.closing import Closing
-from pbj_rules.desk.copies import copy_of, draft_of, paper_named
+from pbj_rules.desk.copies import copy_of, draft_of
 from pbj_rules.desk.decided import Consequences, consequences
 from pbj_rules.desk.drafts import Drafts
+from pbj_rules.desk.follow_ups import add_route_papers
 from pbj_rules.desk.impact import Impact, preview_impact
 from pbj_rules.desk.issued import IssuedCopy, load_copies
 from pbj_rules.desk.known_values import carry_values
 from pbj_rules.desk.laws import Laws
 from pbj_rules.desk.listing import PAGE_SIZE, PackageList, build_filter, list_packages
+from pbj_rules.desk.loading import StaleError, UnknownPackageError, load_case, load_visible, read_history
 from pbj_rules.desk.methods import Methods
 from pbj_rules.desk.numbers import Numbers
 from pbj_rules.desk.officials import plan_handover
 from pbj_rules.desk.overview import Overview
 from pbj_rules.desk.package import Package
 from pbj_rules.desk.parties import Parties
-from pbj_rules.desk.planned_days import fix_planned_days
 from pbj_rules.desk.questioning import asked_again
 from pbj_rules.desk.redaction import hide_reasons
-from pbj_rules.desk.reports import Reports, carry_report
+from pbj_rules.desk.reports import Reports
 from pbj_rules.desk.rescheduling import Stages
-from pbj_rules.desk.rounds import ROUND_ACTS, Rounds, apply_follow_ups, filter_readable
-from pbj_rules.desk.route import add_route_papers
+from pbj_rules.desk.rounds import Rounds, filter_readable
 from pbj_rules.desk.summaries import save_summary
-from pbj_rules.documents.issuing import describe_missing_original
 from pbj_rules.documents.pdf import to_pdf
 from pbj_rules.documents.rendering import Paper
 from pbj_rules.documents.verification.verifying import Verification
-from pbj_rules.errors import InputError, PbjError, Problem
+from pbj_rules.errors import InputError
 from pbj_rules.inputs import node_from_python
-from pbj_rules.inputs.places import values_at_places, with_values
+from pbj_rules.inputs.places import with_values
 from pbj_rules.inputs.shapes import Text, parse_shape
 from pbj_rules.office.backup import Inventory, back_up
 from pbj_rules.office.model import Office, Offices
@@ -55,7 +54,7 @@ from pbj_rules.office.verification import Verifier
 from pbj_rules.schedule import Schedule
 from pbj_rules.schedule.calendar_file import Revision
 from pbj_rules.schedule.export import export_schedule
-from pbj_rules.store import Change, Kept, StoredCase
+from pbj_rules.store import Change
 from pbj_rules.store.access import Membership
 from pbj_rules.store.listing import Filter
 from pbj_rules.store.lookup import Match
@@ -68,20 +67,6 @@ if TYPE_CHECKING:
 __all__ = ["Desk", "StaleError", "UnknownPackageError"]
 
 _PDF_SECONDS: Final = 60
-
-_MOVED = "pindah-aturan"
-
-
-class UnknownPackageError(PbjError, LookupError):
-    """There is no package with this id."""
-
-
-class StaleError(PbjError):
-    """The package has changed since the caller read it. ``changes`` lists the known changes, the latest first."""
-
-    def __init__(self, changes: Iterable[Change] = ()) -> None:
-        super().__init__("paket sudah diubah sejak dibaca; baca lagi, lalu ulangi")
-        self.changes = tuple(changes)
 
 
 @frozen
@@ -225,7 +210,7 @@ class Desk:
     def assign_group(self, number: int | str, who: str, group: str | None) -> str | None:
         """Assign a package to a working group, or to none. Return the group as the profile spells it."""
         with self.open_access(who, "menugaskan", write=True) as access:
-            stored = _load_case(access.kept, number)
+            stored = load_case(access.kept, number)
             name = parse_group(access.office, group) if group else None
             package = Package(evolve(stored, file=with_values(stored.file, {GROUP: name})), access.office)
             with access.redact_errors(package):
@@ -275,12 +260,12 @@ class Desk:
     def package(self, number: int | str) -> Package:
         """Load a package by id."""
         with self.open_access() as access:
-            return access.view(Package(_found(access, number), access.office))
+            return access.view(Package(load_visible(access, number), access.office))
 
     def history(self, number: int | str) -> tuple[Change, ...]:
         """Return a package's changes, the latest first."""
         with self.open_access() as access:
-            return _read_history(access, _found(access, number))
+            return read_history(access, load_visible(access, number))
 
     def back_up(self, file: str | PathLike[str]) -> Inventory:
         """Write a verified backup of the whole office to a new file; see `pbj_rules.back_up`."""
@@ -319,12 +304,12 @@ class Desk:
             case = carry_values(
                 package, with_values(package.file, given), lambda: access.kept.cases.history(int(number))
             )
-            return self._save(access, package, case)
+            return save_change(access, package, self.now(), case)
 
     def answer(self, number: int | str, who: str, fact: str, value: Any, seen: int | None = None) -> Package:
         """Answer a question that the package waits for. Raises InputError."""
         with self._edit(number, who, seen) as (access, package):
-            return self._save(access, package, package.office.engine.answer(package.file, fact, value))
+            return save_change(access, package, self.now(), package.office.engine.answer(package.file, fact, value))
 
     def reconsider(
         self, number: int | str, who: str, fact: str, visit: int, value: Any, seen: int | None = None
@@ -333,7 +318,7 @@ class Desk:
 
         with self._edit(number, who, seen) as (access, package):
             case = package.office.engine.answer(asked_again(package, fact, visit).before, fact, value)
-            return self._save(access, package, case)
+            return save_change(access, package, self.now(), case)
 
     def undo(self, number: int | str, who: str, seen: int | None = None) -> Package:
         """Undo the latest change by ``who`` that still stands. The undo is recorded as a new change.
@@ -341,27 +326,12 @@ class Desk:
         Raises InputError where there is none, or where it was changed again since.
         """
         with self._edit(number, who, seen) as (access, package):
-            stored, history = package.stored, access.kept.cases.history(int(number))
-            change = _to_undo(history, access.who)
-            places = dict(values_at_places(stored.file))
-            _refuse_changed_again(change, places, history)
-            places |= {place: old for place, (old, _) in change.values.items()}
-            before = with_values({}, {place: value for place, value in places.items() if value is not None})
-            case = Package(evolve(stored, file=before), access.office).typed
-            return self._save(access, package, case, undoes=change.revision)
+            return undo_change(access, package, self.now())
 
     def issue(self, number: int | str, who: str, paper: str, seen: int | None = None) -> Paper:
         """Number and store a final paper. One issued before is returned unchanged. Raises InputError."""
         with self._edit(number, who, seen) as (access, package):
-            kept, note = access.kept, access.authorize_issue(package, paper)
-            left = kept.numbers.issued_in(int(number))
-            (made,) = package.prepared.issue(["{}.{}".format(*paper_named(paper))], kept.numbers)
-            if made.dibuat_ulang:
-                raise InputError([describe_missing_original(made.id)])
-            if kept.numbers.issued_in(int(number)) != left:
-                dated = fix_planned_days(package, *paper_named(paper))
-                kept.cases.change(package.stored, dated, access.who, self.now(), issued=paper, **note)
-            return made
+            return issue_paper(access, package, self.now(), paper)
 
     def preview_rules(self, number: int | str) -> Impact:
         """Return what the office's current rules would change in a package. Raises RuleError if they are invalid."""
@@ -380,19 +350,7 @@ class Desk:
         """
         reason = parse_shape(Text(longest=1_000), node_from_python(reason.strip()), None, path="alasan")
         with self._edit(number, who, seen) as (access, package):
-            office, kept, stored = access.office, access.kept, package.stored
-            rules = office.pins.validate_current()
-            if to not in (None, rules.digest):
-                raise StaleError
-            if stored.rules != rules.digest:
-                note = add_reason(access.authorize_act(package, "memindahkan paket ke aturan baru"), reason)
-                impact = preview_impact(package, office)
-                if impact.obstacles:
-                    raise InputError(impact.obstacles)
-                kept.snapshots.pin(int(number), rules)
-                moved, case, details = evolve(stored, rules=rules.digest), impact.after.typed, impact.summarize()
-                stored = kept.cases.change(moved, case, access.who, self.now(), act=_MOVED, details=details, **note)
-            return access.view(save_summary(kept, Package(stored, office)))
+            return move_to_current_rules(access, package, self.now(), reason, to)
 
     def copy(self, number: int | str, who: str, name: str) -> Package:
         """Create a package today with the officials and preparation papers of another. Raises InputError."""
@@ -532,68 +490,9 @@ class Desk:
     ) -> Iterator[tuple[Access, Package]]:
         """Take the write lock and yield the whole package. An error rolls everything back."""
         with self.open_access(who, "mengisi", write=True) as access:
-            package = Package(_found(access, number, seen), access.office)
+            package = Package(load_visible(access, number, seen), access.office)
             if package.stored.closed and not even_closed:
                 message = f"paket ini sudah {package.stored.closed}"
                 raise InputError.of(message, remedy="buka kembali paketnya dahulu", kode="paket-ditutup")
             with access.redact_errors(package):
                 yield access, package
-
-    def _save(self, access: Access, before: Package, case: Case, undoes: int | None = None) -> Package:
-        kept, stored = access.kept, before.stored
-        entered, case = case, case if undoes else apply_follow_ups(access, before, case)
-        case = case if undoes else carry_report(before, add_route_papers(before.office, case, before))
-        after = Package(kept.cases.change(stored, case, access.who, self.now(), undoes=undoes), access.office, case)
-        try:
-            after.prepared.validate()
-        except Exception:
-            if undoes is None and not before.faults:  # a broken package is repaired step by step
-                raise
-        # What follows from an answer is nobody's act.
-        own = (
-            after if case is entered else Package(evolve(after.stored, file=entered.to_dict()), access.office, entered)
-        )
-        kept.cases.annotate(after.stored, **access.authorize_change(before, own))
-        # Typing in a paper must stay fast and cannot move the turn; the next list updates the due date.
-        is_typing = {**stored.file, "isian": None} == {**after.stored.file, "isian": None}
-        return access.view(after if is_typing else save_summary(kept, after))
-
-
-def _load_case(kept: Kept, number: int | str, sees: Callable[[Mapping[str, Any]], bool] = bool) -> StoredCase:
-    stored = kept.cases.case(int(number)) if re.fullmatch(r"[0-9]{1,18}", str(number)) else None
-    if stored is None or not sees(stored.file):
-        raise UnknownPackageError(f"tidak ada paket dengan id {number}")
-    return stored
-
-
-def _found(access: Access, number: int | str, seen: int | None = None) -> StoredCase:
-    stored = _load_case(access.kept, number, access.sees)
-    if seen is not None and seen != stored.revision:
-        raise StaleError(change for change in _read_history(access, stored) if change.revision > seen)
-    return stored
-
-
-def _read_history(access: Access, stored: StoredCase) -> tuple[Change, ...]:
-    return access.find_redaction(stored).redact_history(access.kept.cases.history(stored.id))
-
-
-def _to_undo(history: Sequence[Change], who: str) -> Change:
-    """How a package began, a paper that left, and all before a new round or other rules are not taken back."""
-    undone = {change.undoes for change in history}
-    for change in history[:-1]:
-        if change.act in (_MOVED, *ROUND_ACTS):
-            break
-        if change.who == who and change.values and change.undoes is None and change.revision not in undone:
-            return change
-    raise InputError.of("belum ada yang dapat diurungkan", kode="tidak-ada-yang-diurungkan")
-
-
-def _refuse_changed_again(change: Change, now: Mapping[str, Any], history: Sequence[Change]) -> None:
-    """Raises InputError for the places of a change that say something else by now, with who changed them."""
-    again = [place for place, (_, new) in change.values.items() if new != {} and now.get(place) != new]
-    if again:
-        by = {place: next(one.who for one in history if place in one.values) for place in again}
-        raise InputError(
-            Problem(f"{by[place]} sudah mengubahnya lagi, jadi tidak diurungkan", path=place, kode="sudah-berubah")
-            for place in again
-        )

@@ -9,12 +9,13 @@ from attrs import frozen
 
 from pbj_rules.desk.desk import Desk
 from pbj_rules.desk.import_batches import BatchWriter
+from pbj_rules.desk.known_values import list_presets
 from pbj_rules.errors import InputError
 from pbj_rules.importing.headings import Headings
 from pbj_rules.importing.incoming import Fault, Record, load_source, read_rows, validate_rows
 from pbj_rules.importing.matching import Arrival, identify_bidder, identify_package, match_rows
 from pbj_rules.importing.targets import BIDDERS_PLACE, PACKAGES_PLACE, target_named
-from pbj_rules.inputs.places import value_at
+from pbj_rules.inputs.places import value_at, with_values
 from pbj_rules.office.model import Office
 from pbj_rules.support.jobs import Report, ignore_progress
 from pbj_rules.tables.account import Account
@@ -40,7 +41,8 @@ class Importing:
             return self.desk.package(self.package).stored.file
         office = self.desk.office()
         law = {"regulasi": office.profile.regulasi} if office.profile.regulasi else {}
-        return {"kasus": "baru", "sop": next(iter(office.engine.sops)), "tanggal": self.desk.now().date(), **law}
+        file = {"kasus": "baru", "sop": next(iter(office.engine.sops)), "tanggal": self.desk.now().date(), **law}
+        return with_values(file, list_presets(office, file))
 
     def arrival(self, records: Sequence[Record]) -> Arrival:
         """What the table would bring."""

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 
 from attrs import frozen
 
+from pbj_rules.desk.follow_ups import list_route_papers
 from pbj_rules.desk.package import Package, PaperState
 
 __all__ = ["Before", "Stage", "before", "from_elsewhere", "papers_by_sop", "stages"]
@@ -52,8 +53,10 @@ def before(package: Package) -> Before:
 def papers_by_sop(package: Package) -> Mapping[str, list[PaperState]]:
     """Its papers under the names of the SOPs that make them; last those that no row makes, under no name."""
     found: dict[str, list[PaperState]] = {}
-    for one in sorted(package.papers, key=lambda paper: not paper.baris):
-        group = package.names.sop(one.baris.partition("/")[0]) if one.baris else ""
+    route = list_route_papers(package.office, package.typed)
+    rows = {one.id: one.baris or route.get(one.id.partition(".")[0], "") for one in package.papers}
+    for one in sorted(package.papers, key=lambda paper: not rows[paper.id]):
+        group = package.names.sop(rows[one.id].partition("/")[0]) if rows[one.id] else ""
         found.setdefault(group if one.id in package.produced else "Terbit sebelum paket berubah", []).append(one)
     return found
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from calendar import monthrange
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from datetime import date
 from functools import cache
@@ -14,14 +15,15 @@ from attrs import frozen
 
 from pbj_rules.case.bids import choose_price, find_winner
 from pbj_rules.case.model import Case
-from pbj_rules.desk.overview import name_status
+from pbj_rules.desk.overview import name_method, name_status
 from pbj_rules.desk.package import Package
-from pbj_rules.desk.redaction import Redaction
+from pbj_rules.desk.redaction import PUBLIC_SUMMARY, Redaction
 from pbj_rules.errors import InputError, reraise_outage
 from pbj_rules.explanation.short_names import ShortNames
 from pbj_rules.fields.declared import MAX_ROWS
 from pbj_rules.fields.scoring import score_with_usual
 from pbj_rules.inputs.places import value_at, with_values
+from pbj_rules.store import Change
 from pbj_rules.store.filters import CANCELLED, Filter
 from pbj_rules.store.summaries import format_method
 from pbj_rules.values.formatting import bulan, tanggal_panjang
@@ -29,8 +31,9 @@ from pbj_rules.values.formatting import bulan, tanggal_panjang
 if TYPE_CHECKING:
     from pbj_rules.desk.desk import Desk
 
-__all__ = ["Reports", "carry_report", "list_periods", "load_definition"]
+__all__ = ["Reports", "carry_report", "describe_omitted", "list_periods", "load_definition"]
 
+_OMITTED: Final = "paket-tidak-dilaporkan"
 _ROMAN: Final = ("I", "II", "III", "IV")
 _GOING_WELL: Final = ("menunggu", "selesai")
 
@@ -47,6 +50,10 @@ class Reports:
         ``only_issued`` drops those that merely began. Methods that the report's form lacks are left out.
         Raises InputError for more rows than a paper's table holds.
         """
+        return self._select(start, end, only_issued)[0]
+
+    def _select(self, start: date, end: date, only_issued: bool) -> tuple[list[dict[str, Any]], Counter[str]]:
+        """Return the rows, and how many packages of each method were left out."""
         if end < start:
             raise InputError.of("akhir periode mendahului awalnya", path="sampai", kode="di-luar-batas")
         report = load_definition()
@@ -60,24 +67,34 @@ class Reports:
             column.name: column.choices for one in entries if one.name == "daftar_paket" for column in one.columns
         }
         methods = columns.get("metode", ())
-        cases = [(case, status) for case, method, status in active if not method or _match_method(method, methods)]
+        omitted = Counter(method for _, method, _ in active if method and not _match_method(method, methods))
+        cases = [(case, status) for case, method, status in active if method not in omitted]
         if len(cases) > MAX_ROWS:
             message = f"periode ini memuat {len(cases)} paket, padahal satu laporan paling banyak {MAX_ROWS}"
             remedy = "pilih periode yang lebih pendek, atau hanya paket yang menerbitkan naskah pemilihan"
             raise InputError.of(message, remedy=remedy, kode="di-luar-batas")
         rows = (self._build_row(case, status, end, methods) for case, status in cases)
-        return [{name: row[name] for name in columns if row.get(name) is not None} for row in rows]
+        return [{name: row[name] for name in columns if row.get(name) is not None} for row in rows], omitted
 
     def create(self, who: str, start: date, end: date, *, only_issued: bool = False) -> Package:
-        """Store a new report with the period and its rows filled in. Raises InputError."""
+        """Store a new, filled-in report; its history counts what was left out. Raises InputError."""
         from pbj_rules.desk.beginning import begin_named  # it imports the desk
 
-        report, rows = load_definition(), self.list_rows(start, end, only_issued=only_issued)
+        report, (rows, omitted) = load_definition(), self._select(start, end, only_issued)
         named = (f"{name} {start.year}" for name, days in list_periods(start.year).items() if days == (start, end))
         period = next(named, f"{tanggal_panjang(start)} s.d. {tanggal_panjang(end)}")
         papers = {report["pengantar"]: {"periode": period}, report["naskah"]: {"periode": period, "daftar_paket": rows}}
         file = {"sop": report["sop"], "tanggal": self._desk.now().date(), "isian": papers}
-        return begin_named(self._desk, who, file, f"{report['judul']} {period}")
+        package = begin_named(self._desk, who, file, f"{report['judul']} {period}")
+        return self._record_omitted(package.id, who, omitted) if omitted else package
+
+    def _record_omitted(self, number: int, who: str, omitted: Counter[str]) -> Package:
+        counts = ", ".join(f"{name_method(method)} ({count})" for method, count in omitted.most_common())
+        text = f"{omitted.total()} paket tidak dimuat karena metodenya tidak ada dalam formulir laporan: {counts}"
+        with self._desk._edit(number, who, None) as (access, package):
+            details = {"ringkasan": text, PUBLIC_SUMMARY: text}
+            access.kept.cases.record(package.stored, access.who, self._desk.now(), _OMITTED, details=details)
+        return self._desk.package(number)
 
     def _build_row(self, case: int, status: str | None, end: date, methods: Sequence[str]) -> dict[str, Any]:
         with self._desk.open_access() as access:
@@ -119,6 +136,11 @@ def carry_report(before: Package, case: Case) -> Case:
         return case
     content = {name: value for name, value in drafts[-1].items() if name not in ("nomor", "tanggal", "koreksi")}
     return before.office.engine.read(with_values(file, {f"isian.{paper}": drafts + [content] * missing}))
+
+
+def describe_omitted(history: Sequence[Change]) -> str:
+    """Return which packages a report left out when it was filled in; else an empty text."""
+    return next((str(one.details["ringkasan"]) for one in history if one.act == _OMITTED and one.details), "")
 
 
 @cache

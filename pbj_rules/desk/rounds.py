@@ -7,11 +7,10 @@ from typing import TYPE_CHECKING, Final
 
 from attrs import evolve, frozen
 
-from pbj_rules.case.model import Case
 from pbj_rules.desk.access import GROUP, UNIT, Access, add_reason, require_reason
 from pbj_rules.desk.copies import paper_named
 from pbj_rules.desk.decided import decisions
-from pbj_rules.desk.endings import ROUND, Ending, Step, find_ending, list_due_papers, load_endings
+from pbj_rules.desk.endings import ROUND, Ending, Step, find_ending
 from pbj_rules.desk.package import Package, PaperState
 from pbj_rules.desk.policy import load_policy
 from pbj_rules.desk.restart import Restart, plan_restart
@@ -24,7 +23,7 @@ from pbj_rules.store.rounds import Round, RoundBook
 if TYPE_CHECKING:
     from pbj_rules.desk.desk import Desk
 
-__all__ = ["ROUND_ACTS", "RoundPreview", "Rounds", "apply_follow_ups", "describe_decisions", "filter_readable"]
+__all__ = ["ROUND_ACTS", "RoundPreview", "Rounds", "describe_decisions", "filter_readable"]
 
 _STARTED: Final = "putaran-baru"
 _WITHDRAWN: Final = "putaran-ditarik"
@@ -123,31 +122,6 @@ class Rounds:
                 package.stored, case, access.who, self.desk.now(), act=_WITHDRAWN, details=details, **note
             )
             return access.view(save_summary(kept, Package(stored, access.office)))
-
-
-def apply_follow_ups(access: Access, before: Package, case: Case) -> Case:
-    """Return a case with what its new answers imply: papers that fall due, and answers known from its rounds."""
-    office = before.office
-    if case.ruled.to_dict().get("fakta") == before.file.get("fakta"):  # typing must not parse the old file again
-        return case
-    try:
-        if case.fakta == before.typed.fakta:
-            return case
-        was_due = list_due_papers(before.evaluated)
-    except InputError:  # a broken package is being repaired
-        return case
-    result = Package(before.stored, access.office, case).evaluated
-    for ended in RoundBook(access.kept.connection, before.id).list():
-        for fact, value in load_endings().langkah[ended.langkah].jawab.items():
-            if any(one.fakta == fact for one in result.menunggu):
-                case = office.engine.answer(case, fact, value)
-                result = Package(before.stored, access.office, case).evaluated
-    due, file, values = list_due_papers(result), case.to_dict(), {}
-    for paper in sorted((due.keys() | was_due.keys()) & set(office.templates.files)):
-        is_untouched = value_at(file, f"isian.{paper}") in (None, was_due.get(paper))
-        if is_untouched and due.get(paper) != was_due.get(paper):
-            values[f"isian.{paper}"] = due.get(paper)
-    return office.engine.read(with_values(file, values)) if values else case
 
 
 def filter_readable(desk: Desk, package: Package, papers: Iterable[IssuedPaper]) -> Iterator[IssuedPaper]:

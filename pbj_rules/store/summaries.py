@@ -14,7 +14,7 @@ from attrs import asdict, frozen
 
 from pbj_rules.case.model import written_value
 from pbj_rules.documents.letters import find_applicant
-from pbj_rules.inputs.places import value_at
+from pbj_rules.inputs.places import value_at, values_at_places
 from pbj_rules.store.search import join_words
 from pbj_rules.values.names import fold_name
 from pbj_rules.values.text import normalize_text
@@ -90,7 +90,7 @@ def extract_columns(file: Mapping[str, Any]) -> dict[str, Any]:
         "judul": title,
         "abjad": make_key(title),
         "mulai": date.fromisoformat(file["tanggal"]),
-        "diketik": bool(file.get("isian")),
+        "diketik": _has_typed_papers(file),
         "kode": code,
         "perihal": kind,
         "tahun": package.get("tahun_anggaran") or int(file["tanggal"][:4]),
@@ -117,6 +117,11 @@ def make_key(name: str | None) -> str:
 def format_method(method: str | None) -> str | None:
     """Return a procurement method as an id: lower case, with dashes, without the details after a comma."""
     return normalize_text((method or "").partition(",")[0]).replace(" ", "-")[:_LONGEST_KEY] or None
+
+
+def _has_typed_papers(file: Mapping[str, Any]) -> bool:
+    """Every new package has empty drafts and switches. They must not crowd real work out of the suggestions."""
+    return any(value and not isinstance(value, bool) for _, value in values_at_places(file.get("isian")))
 
 
 @cache
