@@ -62,6 +62,7 @@ from pbj_rules.store.register_json import format_register
 
 if TYPE_CHECKING:
     from pbj_rules.desk.legal import LegalReview
+    from pbj_rules.desk.letters import Letters
     from pbj_rules.desk.settings import Settings
 
 __all__ = ["Desk", "StaleError", "UnknownPackageError"]
@@ -196,6 +197,13 @@ class Desk:
         from pbj_rules.desk.settings import Settings
 
         return Settings(self)
+
+    @property
+    def letters(self) -> Letters:
+        """Templates made from the office's own letters."""
+        from pbj_rules.desk.letters import Letters
+
+        return Letters(self)
 
     @contextmanager
     def open_access(self, who: str = "", right: str = "", *, write: bool = False) -> Iterator[Access]:

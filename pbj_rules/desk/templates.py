@@ -11,6 +11,7 @@ from pbj_rules.documents.lint.linting import check_instead
 from pbj_rules.documents.templates.normalising import Change
 from pbj_rules.documents.templates.opening import list_changes
 from pbj_rules.errors import InputError
+from pbj_rules.fields.template_folder import SHIPPED
 from pbj_rules.office.model import Office
 from pbj_rules.support.files import write_files
 from pbj_rules.support.resources import BLOCKS, OWN_TEMPLATES
@@ -31,6 +32,11 @@ class Template:
     @property
     def is_own(self) -> bool:
         return self.file == self.own
+
+    @property
+    def is_new(self) -> bool:
+        """Whether it is a paper that only this office has."""
+        return not self.shared and self.name not in SHIPPED.files
 
     def list_changes(self) -> tuple[Change, ...]:
         """Return what loading changes in the office's own file."""
@@ -66,6 +72,9 @@ def take_in(office: Office, template: Template, content: bytes) -> None:
 
 
 def put_back(template: Template) -> None:
-    """Takes the office's own away: the shipped one is used again."""
+    """Takes the office's own away: the shipped one is used again. Raises InputError if there is none."""
+    if template.is_new:
+        message = "naskah ini buatan kantor, jadi tidak ada bawaannya"
+        raise InputError.of(message, remedy="unggah penggantinya", kode="naskah-tetap")
     if template.own is not None and template.is_own:
         write_files([], stale=[template.own])

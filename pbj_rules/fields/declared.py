@@ -172,6 +172,7 @@ class PaperFields:
     facts: tuple[str, ...] = key(_IDS, default=(), name="fakta")
     parameters: tuple[str, ...] = key(_IDS, default=(), name="parameter")
     outcomes: tuple[str, ...] = key(_IDS, default=(), name="hasil")
+    is_partial: bool = key(Flag(), default=False, name="sebagian")  # its template need not print every field
 
     def is_decided(self, decisions: Mapping[str, str]) -> bool:
         """Return whether the decisions that the paper states were taken, or its procedure has none of them."""

@@ -22,6 +22,7 @@ __all__ = [
     "bulan",
     "bulan_romawi",
     "hari",
+    "hari_tanggal",
     "hari_tanggal_terbilang",
     "jumlah_terbilang",
     "nip",
@@ -29,10 +30,15 @@ __all__ = [
     "pilih",
     "rangkai",
     "rupiah",
+    "rupiah_huruf",
     "rupiah_ringkas",
     "rupiah_terbilang",
+    "tahun",
+    "tahun_terbilang",
     "tanggal_angka",
     "tanggal_panjang",
+    "tanggal_saja",
+    "tanggal_terbilang",
     "terbilang",
     "ya_tidak",
 ]
@@ -128,9 +134,14 @@ def rupiah_ringkas(amount: int | Decimal) -> str:
 
 def rupiah_terbilang(amount: int | Decimal) -> str:
     """Figures and words: ``Rp1.000,00 (seribu rupiah)``, ``Rp1.000,50 (seribu rupiah lima puluh sen)``."""
+    return f"{rupiah(amount)} ({rupiah_huruf(amount)})"
+
+
+def rupiah_huruf(amount: int | Decimal) -> str:
+    """Words alone: ``seribu rupiah``."""
     whole, sen = _split_sen(amount)
     words = f"{terbilang(whole)} rupiah" + (f" {terbilang(sen)} sen" if sen else "")
-    return f"{rupiah(amount)} ({'minus ' if amount < 0 else ''}{words})"
+    return f"minus {words}" if amount < 0 else words
 
 
 def bulan(day: date) -> str:
@@ -156,6 +167,31 @@ def tanggal_panjang(day: date) -> str:
 def tanggal_angka(day: date) -> str:
     """``18/03/2020``."""
     return f"{day.day:02}/{day.month:02}/{day.year:04}"
+
+
+def tanggal_saja(day: date) -> str:
+    """The day of the month: ``18``."""
+    return str(day.day)
+
+
+def tanggal_terbilang(day: date) -> str:
+    """The day of the month in words: ``delapan belas``."""
+    return terbilang(day.day)
+
+
+def tahun(day: date) -> str:
+    """``2020``."""
+    return str(day.year)
+
+
+def tahun_terbilang(day: date) -> str:
+    """``dua ribu dua puluh``."""
+    return terbilang(day.year)
+
+
+def hari_tanggal(day: date) -> str:
+    """``Rabu, 18 Maret 2020``."""
+    return f"{hari(day)}, {tanggal_panjang(day)}"
 
 
 def hari_tanggal_terbilang(day: date) -> str:
@@ -208,4 +244,5 @@ def rangkai(items: Sequence[str]) -> str:
 FILTERS: Final[dict[str, Callable[..., str]]] = {function.__name__: function for function in (
     angka, bulan, bulan_romawi, hari, hari_tanggal_terbilang, jumlah_terbilang, nip, npwp, pilih, rangkai, rupiah,
     rupiah_terbilang, tanggal_angka, tanggal_panjang, terbilang, ya_tidak,
+    hari_tanggal, rupiah_huruf, tahun, tahun_terbilang, tanggal_saja, tanggal_terbilang,
 )}  # fmt: skip

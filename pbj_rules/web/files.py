@@ -10,7 +10,7 @@ from attrs import frozen
 from fastapi import Request, Response
 
 from pbj_rules.errors import InputError
-from pbj_rules.web.access import Asking
+from pbj_rules.web.access import SignedIn
 from pbj_rules.web.describing import READING
 
 __all__ = ["FILE_BODY", "Upload", "describe_download", "read_upload", "send_download", "take_single"]
@@ -27,7 +27,7 @@ class Upload:
     fields: dict[str, str]
 
 
-async def read_upload(request: Request, _: Asking) -> Upload:
+async def read_upload(request: Request, _: SignedIn) -> Upload:
     """Read a multipart form, or any other body as one file without a name."""
     if not request.headers.get("content-type", "").lower().startswith("multipart/"):
         request.state.is_raw_body = True  # curl labels any body a form

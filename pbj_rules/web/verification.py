@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from datetime import date
 from typing import Annotated, Final, get_args
 
-from fastapi import APIRouter, Depends, Request, Response, UploadFile
+from fastapi import APIRouter, Depends, Request, Response
 from fastapi.responses import JSONResponse
 
 from pbj_rules.documents.verification.by_seal import Verdict
@@ -15,6 +15,7 @@ from pbj_rules.errors import InputError, Problem
 from pbj_rules.store.lookup import find_package
 from pbj_rules.web.access import SignedIn, desk_of
 from pbj_rules.web.describing import READING, WORD, WRITING, gives
+from pbj_rules.web.files import Upload, read_upload, take_single
 from pbj_rules.web.rendering import page
 
 __all__ = ["ROUTES"]
@@ -38,22 +39,10 @@ _BINARY: Final = {"schema": {"type": "string", "format": "binary"}}
 _UPLOAD: Final = {"requestBody": {"required": True, "content": {WORD: _BINARY, "application/octet-stream": _BINARY}}}
 
 
-async def _read_body(request: Request, _: SignedIn) -> bytes:
-    if not request.headers.get("content-type", "").lower().startswith("multipart/"):
-        request.state.is_raw_body = True  # curl labels any body a form
-        return await request.body()
-    async with request.form() as form:
-        files = [value for _name, value in form.multi_items() if not isinstance(value, str)]
-        if len(files) != 1:
-            message = f"kiriman ini memuat {len(files)} berkas"
-            raise InputError.of(message, expected="tepat satu berkas Word", kode="berkas-word-rusak")
-        return await files[0].read()
-
-
 @ROUTES.post("/api/verifikasi", responses=gives(_VERDICT) | WRITING, openapi_extra=_UPLOAD)
-def verify_file(request: Request, content: Annotated[bytes, Depends(_read_body)]) -> JSONResponse:
+def verify_file(request: Request, sent: Annotated[Upload, Depends(read_upload)]) -> JSONResponse:
     """Compares the Word file in the body, raw or as the one file of a form, with what the office issued."""
-    return JSONResponse(desk_of(request).verify(content).to_dict())
+    return JSONResponse(desk_of(request).verify(take_single(sent)[1]).to_dict())
 
 
 @ROUTES.get("/api/verifikasi/{kode}", responses=gives(_VERDICTS) | READING)
@@ -72,15 +61,15 @@ def show_form(request: Request, _: SignedIn, kode: str = "") -> Response:
 
 
 @ROUTES.post("/verifikasi", include_in_schema=False)
-def upload_files(request: Request, _: SignedIn, berkas: list[UploadFile]) -> Response:
+def upload_files(request: Request, sent: Annotated[Upload, Depends(read_upload)]) -> Response:
     """The verdict on each file; an unreadable one does not stop the others."""
-    if len(berkas) > _MAX_FILES:
+    if len(sent.files) > _MAX_FILES:
         raise InputError.of(f"paling banyak {_MAX_FILES} berkas sekali periksa", kode="daftar-terlalu-panjang")
     found: list[Verification] = []
     problems: list[Problem] = []
-    for one in berkas:
+    for name, content in sent.files or [take_single(sent)]:
         try:
-            found.append(desk_of(request).verify(one.file.read(), one.filename or "naskah"))
+            found.append(desk_of(request).verify(content, name or "naskah"))
         except InputError as error:
             problems += _list_problems(error)
     return _render(request, found, problems)

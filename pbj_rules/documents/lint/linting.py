@@ -213,6 +213,8 @@ def _unused(path: Path, paper: str, fields: Fields, used: set[str]) -> list[Prob
     anything.
     """
     declared = fields.papers[paper]
+    if declared.is_partial:
+        return []
     is_set = path.parent == Path(declared.file).parent.parent  # template and fields come from one folder
     used = read_through(declared.derived, used)
     names = {f"isian.{entry.name}": entry.name for entry in declared.entries}

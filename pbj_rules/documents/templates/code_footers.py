@@ -20,14 +20,14 @@ _CODE: Final = re.compile(rf"{_BLOCK.pattern}|\{{\{{\s*kode_verifikasi\b")
 _PLACES: Final = {"first": "kaki halaman pertama", "default": "kaki halaman", "even": "kaki halaman genap"}
 
 
-def spread_code(package: Package) -> Iterator[tuple[str, str]]:
-    """If any header or footer prints the code, make every page print it. Yields place and change."""
+def spread_code(package: Package, *, always: bool = False) -> Iterator[tuple[str, str]]:
+    """If any header or footer prints the code, or ``always``, make every page print it. Yields place and change."""
     texts = {
         name: "".join(node.text or "" for node in parse(package.parts[name]).iter(w("t")))
         for name in package.pages()[1:]
     }
     coded = {name for name, text in texts.items() if _CODE.search(text)}
-    if not coded:
+    if not coded and not always:
         return
     line = "{{p kaki }}" if any(map(_BLOCK.search, texts.values())) else "Kode verifikasi {{ kode_verifikasi }}"
     root = parse(package.parts[BODY])

@@ -1,0 +1,1 @@
+"""Turns a letter with mail-merge fields or marks into a template."""
