@@ -80,6 +80,16 @@ class Blank:
         self.note()
         return False
 
+    def _propagate(self, *_: object) -> Blank:
+        """What is computed from a missing value, or ordered against it, is missing too."""
+        self.note()
+        return self
+
+    __lt__ = __le__ = __gt__ = __ge__ = __add__ = __radd__ = __sub__ = __rsub__ = __neg__ = _propagate
+
+    def __contains__(self, _: object) -> bool:
+        return bool(self)
+
     def __hash__(self) -> int:
         return hash(self.path)
 

@@ -67,15 +67,10 @@ def _paragraph_faults(paragraph: Element, text: str, taken: set[Element]) -> Ite
             paragraph, f"tanda templat salah: {error}", "ketik tanda itu lengkap dalam satu alinea", "", True
         )
         return
-    rest = _without(text, tags)
+    rest = re.sub(r"\{_[{%]|[}%]_\}", "", _without(text, tags))
     if "{" in rest or "}" in rest:
         yield PageFault(paragraph, "kurung kurawal yang bukan tanda templat", expected="`{{ nama }}` atau `{% … %}`")
     for tag in tags:
-        if tag.text.startswith("{#"):
-            message = f"catatan `{tag.text[:60]}` tidak akan tercetak"
-            yield PageFault(paragraph, message, "hapus tanda itu, atau tulis teksnya di luar tanda")
-            if not own_kind(tag.text):
-                continue
         if found := UNSUPPORTED_TAG.match(tag.text):
             message = f"tanda `{{{{{found[1]} … }}}}` tidak dipakai di templat"
             yield PageFault(paragraph, message, "tulis `{{ … }}`", "", True)

@@ -14,6 +14,7 @@ from pbj_rules.documents.lint.page_reading import Source, problem_at, read_page,
 from pbj_rules.documents.lint.tracing import Tracer
 from pbj_rules.documents.templates.blocks import BlockError, Call, Room
 from pbj_rules.documents.templates.dressing import PAGES
+from pbj_rules.documents.templates.mending import list_tagged_notes
 from pbj_rules.documents.templates.opening import open_template
 from pbj_rules.documents.templates.printing import TemplateFaultError
 from pbj_rules.documents.templates.signposts import Place, Signs, own_text, part_words
@@ -26,7 +27,7 @@ from pbj_rules.support import cache
 
 __all__ = ["ReadTemplate", "read_parts"]
 
-_UNPRINTED = ("word/footnotes.xml", "word/endnotes.xml", "word/comments.xml")
+_UNPRINTED = ("word/comments.xml",)
 
 
 @define
@@ -79,7 +80,7 @@ class _Reader:
         words = part_words(self.parts)
         shelf = self.faults.shelf
         shown = {BODY, *(name for _, name in Package(self.parts).related(BODY).values())}
-        for name in sorted(filter(PAGES.fullmatch, shown & self.parts.keys())):
+        for name in (*sorted(filter(PAGES.fullmatch, shown & self.parts.keys())), *list_tagged_notes(self.parts)):
             part = words.get(name, name)
             page = read_page(self.parts[name], self.path, part, name, self.signs, shelf.parameters)
             self.made.problems += page.problems

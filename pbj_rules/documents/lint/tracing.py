@@ -7,7 +7,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager, nullcontext
-from types import MappingProxyType
 from typing import Final, TypeAlias
 
 from attrs import define, field
@@ -15,15 +14,18 @@ from jinja2 import nodes
 
 from pbj_rules.documents.lint.page_reading import Source
 from pbj_rules.documents.templates.blocks import Call
+from pbj_rules.documents.templates.reach import find_reachable, list_keys, list_variables
 from pbj_rules.documents.templates.sandbox import COUNTED, MAX_NESTED, TOO_DEEP
 from pbj_rules.documents.templates.signposts import signs_in, signs_on
-from pbj_rules.fields.meanings import ANYTHING, Items, Meaning, Parts, Value
+from pbj_rules.documents.templates.templating import needs_docxtpl
+from pbj_rules.fields.meanings import ANYTHING, Items, Meaning, Parts, Value, columns_of
 from pbj_rules.inputs.shapes import nearest, shown
 
 __all__ = ["Finding", "Tracer"]
 
 LOOP: Final = Parts(
     dict.fromkeys(("index", "index0", "first", "last", "length", "revindex", "revindex0"), Value("jumlah"))
+    | dict.fromkeys(("changed", "cycle", "depth", "depth0", "nextitem", "previtem"), ANYTHING)
 )
 BARE: Final = {
     "tanggal": "tanggal dicetak tanpa bentuk, mis. `| tanggal_panjang`",
@@ -32,7 +34,11 @@ BARE: Final = {
 }
 COMPARED: Final = ("eq", "ne", "in", "notin")
 # What names stand for besides those of the vocabulary: each with the dotted name of it.
-Scope: TypeAlias = Mapping[str, tuple[str, Meaning]]
+Scope: TypeAlias = dict[str, tuple[str, Meaning]]
+UNKNOWN: Final = ("", ANYTHING)
+DATE_PARTS: Final = ("year", "month", "day")
+# Filters that give some of the rows that they get.
+SELECTING: Final = ("list", "reject", "rejectattr", "reverse", "select", "selectattr", "sort", "unique")
 
 
 @define
@@ -67,12 +73,18 @@ class Tracer:
     _source: Source = field(factory=lambda: Source([]))
     _calls: tuple[str, ...] = ()
     _nested: int = 0
+    _is_full: bool = False  # whether docxtpl renders it
 
-    def run(self, source: Source, calls: tuple[str, ...] = (), scope: Scope = MappingProxyType({})) -> None:
+    def run(self, source: Source, calls: tuple[str, ...] = (), scope: Scope | None = None) -> None:
         """``calls``: the signs of the paragraphs that call it, where it is a block."""
         assert source.template is not None
         outside = self._source, self._calls
         self._source, self._calls = source, calls
+        scope = {} if scope is None else scope
+        if needs_docxtpl(source.template):
+            self._is_full = True
+            read = list_variables(source.template)
+            self.used.update(find_reachable(self.vocabulary or {}, read, list_keys(source.template)))
         for node in source.template.body:
             self._statement(node, scope)
         self._source, self._calls = outside
@@ -102,21 +114,55 @@ class Tracer:
                 self._loop(node, scope)
             case nodes.If():
                 self._branches(node, scope)
-            case _:
-                self._note(
-                    node,
-                    f"tanda `{type(node).__name__.lower()}` tidak dipakai di templat",
-                    "pakai `if`, `for`, dan `{{ … }}` saja",
-                )
+            case nodes.Assign():
+                self._bind(node.target, self._kind(node.node, scope), scope)
+            case nodes.With():
+                inner = dict(scope)
+                for target, value in zip(node.targets, node.values, strict=True):
+                    self._bind(target, self._kind(value, scope), inner)
+                self._body(node.body, inner)
+            case nodes.Macro() | nodes.CallBlock() | nodes.FilterBlock() | nodes.AssignBlock():
+                self._captured(node, scope)
+
+    def _captured(
+        self, node: nodes.Macro | nodes.CallBlock | nodes.FilterBlock | nodes.AssignBlock, scope: Scope
+    ) -> None:
+        """What a macro is given is known only when it runs."""
+        own = ["caller", "kwargs", "varargs", *(one.name for one in getattr(node, "args", ()))]
+        if isinstance(node, nodes.Macro):
+            assert self._source.template is not None
+            scope[node.name] = UNKNOWN
+            own += self._list_assigned(self._source.template)
+        inner = scope | dict.fromkeys(own, UNKNOWN)
+        with self._sometimes():
+            for child in node.iter_child_nodes(only=("defaults", "call", "filter")):
+                self._kind(child, inner)
+            self._body(node.body, inner)
+        if isinstance(node, nodes.AssignBlock):
+            self._bind(node.target, UNKNOWN, scope)
+
+    @staticmethod
+    def _list_assigned(template: nodes.Template) -> Iterator[str]:
+        """A macro may use names that are defined after it."""
+        for node in template.body:
+            if isinstance(node, nodes.Macro):
+                yield node.name
+            elif isinstance(node, nodes.Assign) and isinstance(node.target, nodes.Name):
+                yield node.target.name
+
+    @staticmethod
+    def _bind(target: nodes.Node, value: tuple[str, Meaning], scope: Scope) -> None:
+        if isinstance(target, nodes.Name):
+            scope[target.name] = value
+        scope.update((one.name, UNKNOWN) for one in target.find_all(nodes.Name))
 
     def _loop(self, node: nodes.For, scope: Scope) -> None:
         path, kind = self._kind(node.iter, scope)
         item = kind.item if isinstance(kind, Items) else ANYTHING
-        if not isinstance(kind, Items) and kind != ANYTHING:
+        if not isinstance(kind, Items) and kind != ANYTHING and not (self._is_full and _is_iterable(kind)):
             self._note(node, f"`{path}` bukan daftar", "`for` hanya atas daftar", path)
         inner = dict(scope)
-        if isinstance(node.target, nodes.Name):
-            inner[node.target.name] = (path, item)
+        self._bind(node.target, (path, item), inner)
         if node.test is not None:
             self._kind(node.test, inner)
         inner["loop"] = ("", LOOP)
@@ -171,7 +217,6 @@ class Tracer:
             case nodes.Filter() if node.name == COUNTED and node.node is not None:
                 return self._kind(node.node, scope)
             case nodes.Const():
-                self._literal(node)
                 return repr(node.value), Value("teks") if isinstance(node.value, str) else ANYTHING
             case nodes.CondExpr():
                 self._kind(node.test, scope)
@@ -188,7 +233,8 @@ class Tracer:
                 with nullcontext() if isinstance(node, nodes.Add) else self._sometimes():
                     second = self._kind(node.right, scope)
                     self._use_whole(*second)
-                return _either(found, second)
+                is_sum = isinstance(node, nodes.Add) and isinstance(found[1], Value) and found[1].kind == "rupiah"
+                return UNKNOWN if is_sum else _either(found, second)
             case nodes.Test():  # `is` asks nothing of a value that is missing
                 with self._sometimes():
                     self._kind(node.node, scope)
@@ -196,9 +242,43 @@ class Tracer:
             case nodes.Compare():
                 self._comparison(node, scope)
                 return "", ANYTHING
-        for child in node.iter_child_nodes():
-            self._kind(child, scope)
-        return "", ANYTHING
+        return self._computed(node, scope)
+
+    def _computed(self, node: nodes.Node, scope: Scope) -> tuple[str, Meaning]:
+        """Follows rows through indexes and filters, so that a misspelt column is found there too."""
+        if isinstance(node, nodes.Call) and isinstance(node.node, nodes.Getattr):
+            self._method(node.node, scope)
+            for child in node.iter_child_nodes(exclude=("node",)):
+                self._kind(child, scope)
+            return UNKNOWN
+        path, kind = next(iter([self._kind(child, scope) for child in node.iter_child_nodes()]), UNKNOWN)
+        match node, kind:
+            case nodes.Getitem(arg=nodes.Const(value=str(key))), Parts():
+                return self._part(node, key, (path, kind))
+            case nodes.Getitem(arg=index), Items(item=item):
+                return path, kind if isinstance(index, nodes.Slice) else item
+            case nodes.Filter() as applied, Items(item=item):
+                self._column(applied, (path, item))
+                if applied.name in (*SELECTING, "first", "last"):
+                    return path, kind if applied.name in SELECTING else item
+        return UNKNOWN
+
+    def _column(self, node: nodes.Filter, row: tuple[str, Meaning]) -> None:
+        named = [one.value for one in node.kwargs if one.key == "attribute"]
+        named += node.args[:1] if node.name in ("groupby", "rejectattr", "selectattr", "sum") else []
+        for one in named:
+            for column in str(one.value).split(",") if isinstance(one, nodes.Const) and columns_of(row[1]) else ():
+                of = row
+                for name in column.split("."):
+                    of = self._part(node, name, of)
+
+    def _method(self, node: nodes.Getattr, scope: Scope) -> None:
+        from pbj_rules.documents.templates.full_sandbox import METHODS
+
+        self._kind(node.node, scope)
+        if node.attr not in METHODS:
+            remedy = nearest(node.attr, METHODS) or "nilai tidak dapat diubah; kumpulkan hasil dengan `namespace`"
+            self._note(node, f"`.{node.attr}(…)` tidak diizinkan dalam templat", remedy)
 
     def _comparison(self, node: nodes.Compare, scope: Scope) -> None:
         sides = [node.expr, *(operand.expr for operand in node.ops)]
@@ -229,6 +309,11 @@ class Tracer:
         if node.name in self.vocabulary:
             self._use(node.name)
             return node.name, self.vocabulary[node.name]
+        if self._is_full:
+            from pbj_rules.documents.templates.full_sandbox import FUNCTIONS
+
+            if node.name in FUNCTIONS:
+                return UNKNOWN
         if node.name not in self.remedies:
             nearby = nearest(node.name, self.vocabulary)
             self.remedies[node.name] = nearby or "deklarasikan di isian/<id>.yaml"
@@ -239,7 +324,7 @@ class Tracer:
     def _part(self, node: nodes.Node, name: str, of: tuple[str, Meaning]) -> tuple[str, Meaning]:
         path, kind = of
         dotted = f"{path}.{name}" if path else name
-        if kind == ANYTHING:
+        if kind == ANYTHING or (kind == Value("tanggal") and name in DATE_PARTS):
             return dotted, ANYTHING
         if isinstance(kind, Parts) and name in kind.names:
             self._use(dotted)
@@ -254,13 +339,13 @@ class Tracer:
             for name in kind.item.names:
                 self._use(f"{path}.{name}")
 
-    def _literal(self, node: nodes.Const) -> None:
-        if isinstance(node.value, str) and any(sign in node.value for sign in "&<>"):
-            self._note(node, f"teks '{node.value}' di dalam tanda memuat &, <, atau >", "tulis di luar tanda")
-
     def _note(self, node: nodes.Node, message: str, remedy: str = "", name: str = "", expected: str = "") -> None:
         signs = (*signs_on(self._source.lines, node.lineno), *self._calls)
         self.findings.append(Finding(signs, message, remedy, name, expected))
+
+
+def _is_iterable(kind: Meaning) -> bool:
+    return not isinstance(kind, Value) or kind.kind == "teks"
 
 
 def _either(one: tuple[str, Meaning], other: tuple[str, Meaning]) -> tuple[str, Meaning]:

@@ -23,6 +23,7 @@ from pbj_rules.errors import reraise_outage
 from pbj_rules.ooxml.markup import W
 from pbj_rules.ooxml.package import TYPES, Package
 from pbj_rules.ooxml.packing import BODY
+from pbj_rules.ooxml.seal import digest_of
 
 if TYPE_CHECKING:
     from pbj_rules.documents.templates.compiled import CompiledTemplate
@@ -111,8 +112,8 @@ class _Document(DocxTemplate):  # type: ignore[misc]  # docxtpl ships no types
         return placed
 
     def fix_tables(self, xml: str) -> Any:
-        """Leave even tables alone, as the compiled renderer does."""
-        return super().fix_tables(xml) if self.compiled.parts[0].ragged else _parse(xml)
+        """Only parse: `CompiledTemplate.render` has docxtpl fix the uneven tables of every page, for both renderers."""
+        return _parse(xml)
 
     def map_tree(self, tree: Any) -> None:
         """Keep the body apart: lxml moves a large tree between documents in quadratic time."""
@@ -128,9 +129,8 @@ class _Document(DocxTemplate):  # type: ignore[misc]  # docxtpl ships no types
         for name in sorted(self.illustrated):
             added.parts[parts[name].partname.rels_uri.membername] = parts[name].rels.xml
         for name, part in parts.items():
-            if self.illustrated and part.content_type.startswith("image/"):
-                if self.compiled.unpack().get(name) != part.blob:
-                    added.add(name, part.blob, part.content_type)
+            if part.content_type.startswith("image/") and self.compiled.digests.get(name) != digest_of(part.blob):
+                added.add(name, part.blob, part.content_type)
         if sum(map(len, added.parts.values())) > MAX_PICTURES_MB * 10**6:
             raise LimitError(f"gambar satu naskah lebih dari {MAX_PICTURES_MB} MB; unggah foto yang lebih kecil")
         return {name: xml.replace(f"{_TEXT[:-1]}/>", f"{_TEXT}</w:t>") for name, xml in pages.items()}, added.parts

@@ -39,7 +39,7 @@ from pbj_rules.documents.templates.sandbox import PICTURES, TESTS, refuse_unread
 from pbj_rules.fields.blanks import CLOSE, OPEN, Blank, MissingList
 from pbj_rules.values.formatting import FILTERS as OWN_FILTERS
 
-__all__ = ["FUNCTIONS", "INSERT", "Run", "full_environment", "start_run"]
+__all__ = ["FUNCTIONS", "INSERT", "METHODS", "Run", "full_environment", "start_run"]
 
 # Stands for rich text or a picture until the run around it is known.
 INSERT: Final = re.compile(r"<\?pbj-sisip ([0-9]+)\?>")
@@ -56,6 +56,7 @@ _ATTRIBUTES: Final[dict[type, tuple[str, ...]]] = {
         "revindex", "revindex0",
     ),
 }  # fmt: skip
+METHODS: Final = tuple(sorted({name for names in _ATTRIBUTES.values() for name in names}))
 
 
 @frozen(repr=False)

@@ -8,7 +8,7 @@ from decimal import Decimal
 from io import BytesIO
 from typing import Any, Final
 
-from attrs import field, frozen
+from attrs import frozen
 from docx.image.image import Image
 from docx.shared import Mm
 from docxtpl import InlineImage, RichText
@@ -55,7 +55,7 @@ class StyledText:
 class Picture:
     """An attachment at its printed size, in millimetres."""
 
-    content: bytes = field()
+    content: bytes
     width: float
     height: float
 

@@ -90,9 +90,7 @@ def restart_lists(body: str, parts: Mapping[str, bytes]) -> tuple[str, dict[str,
         return body, {}
     root = parse(parts[NUMBERING])
     lists = {one.get(w("numId"), ""): one for one in root.iter(w("num"))}
-    starts = {
-        one.get(w("abstractNumId")): one.find(f"{w('lvl')}/{w('start')}") for one in root.iter(w("abstractNum"))
-    }
+    starts = {one.get(w("abstractNumId")): one.find(f"{w('lvl')}/{w('start')}") for one in root.iter(w("abstractNum"))}
     first = max(map(int, filter(str.isdecimal, lists)), default=0) + 1
     rounds: dict[str, int] = {}
     made: dict[tuple[int, str], int] = {}

@@ -9,19 +9,21 @@ from __future__ import annotations
 
 import re
 from bisect import bisect_left, bisect_right
+from collections.abc import Mapping
 from typing import Final
 
 from attrs import frozen
 
+from pbj_rules.documents.templates.sandbox import NOTES
 from pbj_rules.documents.templates.signposts import own_nodes
 from pbj_rules.documents.templates.tags import BrokenTagError, Tag, tags_of
-from pbj_rules.ooxml.markup import SPACE, Element, w
+from pbj_rules.ooxml.markup import SPACE, Element, parse, w
 
-__all__ = ["UNSUPPORTED_TAG", "SplitTag", "mend_tags", "split_tags", "typed_text"]
+__all__ = ["UNSUPPORTED_TAG", "SplitTag", "list_tagged_notes", "mend_tags", "split_tags", "typed_text"]
 
 # What a person typed, where Word writes it as an element of its own.
 _TYPED: Final = {w("tab"): " ", w("br"): " ", w("cr"): " ", w("noBreakHyphen"): "-", w("softHyphen"): ""}
-UNSUPPORTED_TAG: Final = re.compile(r"\{\{(r|tr|tc)\s")
+UNSUPPORTED_TAG: Final = re.compile(r"\{\{(tr|tc)\s")
 
 
 @frozen
@@ -60,6 +62,12 @@ def mend_tags(root: Element) -> None:
         starts = [piece.start for piece in pieces]
         for tag in reversed(tags):
             _gather(tag, pieces[_reach(starts, tag)])
+
+
+def list_tagged_notes(parts: Mapping[str, bytes]) -> list[str]:
+    """Return the parts of footnotes and endnotes that hold a tag."""
+    notes = [name for name in NOTES if b"{" in parts.get(name, b"")]
+    return [name for name in notes if re.search(r"\{_?[{%#]", "".join(parse(parts[name]).itertext()))]
 
 
 def split_tags(paragraph: Element) -> list[SplitTag]:

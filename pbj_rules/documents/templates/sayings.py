@@ -11,13 +11,13 @@ __all__ = ["said", "unclosed"]
 
 _NAMED: Final = re.compile(r"[A-Za-z_][A-Za-z0-9_]*")
 _STATEMENT: Final = re.compile(r"\n|\{%-?\s*(?:(?:p|tr|tc|r)\s+)?(\w+)")
-_ENDS: Final = {"endif": "if", "endfor": "for"}
+_ENDS: Final = {"endif": "if", "endfor": "for", **{f"end{word}": word for word in ("macro", "call", "filter", "with")}}
 _BRANCHES: Final = {"elif": ("if",), "else": ("if", "for")}
 # What Jinja says, and what that means; what it quotes comes in place of {0} and {1}.
 _SYNTAX: Final = {
     r"Encountered unknown tag '(p|tr|tc)'.*": "tanda `{0}` tidak berdiri sendiri di alinea, baris, atau selnya",
-    r"Encountered unknown tag '(.*?)'.*": "tanda `{0}` tidak dikenal; yang ada `if`, `elif`, `else`, dan `for`",
-    r"Unexpected end of template.*": "`if` atau `for` tidak ditutup",
+    r"Encountered unknown tag '(.*?)'.*": "tanda `{0}` tidak dikenal; yang ada `if`, `elif`, `else`, `for`, `set`, `macro`",
+    r"Unexpected end of template.*": "`if`, `for`, atau `set` tidak ditutup",
     r"expected token 'end of (?:print statement|statement block)', got ['\"](.*?)['\"]": (
         "`{0}` tidak pada tempatnya; lupa `|`, `==`, atau tanda petik?"
     ),
@@ -31,6 +31,13 @@ _SYNTAX: Final = {
     r"can't assign to .*": "nama setelah `for` atau `set` harus satu kata",
 }
 _RUNTIME: Final = {
+    r"by zero|DivisionByZero|DivisionUndefined": "pembagian dengan nol; beri syarat `{% if … %}`",
+    r"class 'decimal": "bilangan ini tidak dapat dihitung, atau terlalu besar",
+    r"operand type\(s\) for [*/%-]|can't multiply": "yang dihitung bukan bilangan; mungkin salah satunya kosong",
+    r"has no element|sequence was empty": "daftar ini tidak punya butir itu; beri syarat `{% if … %}`",
+    r"is not iterable": "nilai ini bukan daftar",
+    r"format string|string formatting|format code|format specifier|format:": "format tidak cocok dengan nilainya",
+    r"(?:positional|keyword) argument|takes .* argument|was not provided": "argumen penyaring atau makro tidak cocok",
     r"unsupported operand type|can only concatenate": "nilai-nilai ini tidak dapat dijumlahkan; untuk teks pakai `~`",
     r"not supported between instances": "nilai-nilai ini tidak dapat dibandingkan; mungkin salah satunya kosong",
     r"indices must be integers|object is not subscriptable": "nilai ini tidak punya bagian",
@@ -64,10 +71,10 @@ def unclosed(source: str) -> TemplateSyntaxError | None:
         word = found[1]
         if word is None:
             line += 1
-        elif word in ("if", "for"):
+        elif word in _ENDS.values():
             waiting.append((word, line))
         elif word == "raw":
-            return TemplateSyntaxError("`raw` tidak dipakai di templat", line)
+            return TemplateSyntaxError("`raw` tidak dipakai di templat; tulis `{_{` dan `}_}`", line)
         elif word in _ENDS and (not waiting or waiting.pop()[0] != _ENDS[word]):
             return TemplateSyntaxError(f"`{word}` tanpa `{_ENDS[word]}` yang ditutupnya", line)
         elif word in _BRANCHES and (not waiting or waiting[-1][0] not in _BRANCHES[word]):

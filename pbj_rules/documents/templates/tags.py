@@ -54,7 +54,7 @@ def own_kind(tag: str) -> str:
     return found[1] if found else ""
 
 
-def tags_of(text: str) -> Iterator[Tag]:
+def tags_of(text: str, *, is_xml: bool = False) -> Iterator[Tag]:
     """The tags of a text, or of XML whose braces are joined, in their order. Raises BrokenTagError."""
     at = count = 0
     while found := _MARK.search(text, at):
@@ -62,7 +62,9 @@ def tags_of(text: str) -> Iterator[Tag]:
         if closing is None:
             raise BrokenTagError(f"`{found[0]}` tanpa pembukanya", text)
         end = text.find(closing, found.end()) + 2
-        inside = _ELEMENTS.sub("", text[found.start() : end]) if end > 1 else ""
+        inside = text[found.start() : end] if end > 1 else ""
+        if is_xml:
+            inside = _ELEMENTS.sub("", inside)
         if len(inside) > MAX_TAG_LENGTH or _WIDE.search(inside):
             raise BrokenTagError(f"tanda lebih panjang dari {MAX_TAG_LENGTH} huruf, atau berisi banyak spasi", text)
         if not inside or (inside.find(found[0], 2) > 0 and found[0] != "{#"):
