@@ -15,7 +15,7 @@ from pbj_rules.desk.package import Package
 from pbj_rules.desk.redaction import PUBLIC_SUMMARY, Redaction
 from pbj_rules.desk.refusals import NotAllowedError
 from pbj_rules.errors import InputError
-from pbj_rules.store.attachments import Attachment
+from pbj_rules.store.attachments import Attachment, find_named
 
 if TYPE_CHECKING:
     from pbj_rules.desk.desk import Desk
@@ -80,9 +80,7 @@ class Attachments:
 
     def find(self, number: int | str, name: str) -> Attachment | None:
         """Return the newest attachment of a name, whatever its capitals. The suffix may be left out."""
-        wanted, files = clean_name(name).casefold(), self.list(number)
-        named = {one.nama.casefold().rpartition(".")[0]: one for one in files}
-        return (named | {one.nama.casefold(): one for one in files}).get(wanted)
+        return find_named(self.list(number), clean_name(name))
 
     def read(self, number: int | str, attachment: int) -> tuple[Attachment, bytes]:
         """Return an attachment and its content. Raises InputError."""

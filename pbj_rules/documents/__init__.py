@@ -31,6 +31,7 @@ if TYPE_CHECKING:
     from pbj_rules.documents.review.reviewing import Review
     from pbj_rules.documents.review.sheet_reading import read_sheet
     from pbj_rules.documents.review.statements import Statement
+    from pbj_rules.documents.templates.sandbox import template_filters
     from pbj_rules.documents.verification.verifying import Verification, verify_paper
     from pbj_rules.fields.template_folder import TemplateFolder
     from pbj_rules.office.recipes import CaseReference, render_papers, review_papers, review_sheet
@@ -73,6 +74,7 @@ __all__ = [
     "review_papers",
     "review_sheet",
     "sheet_changes",
+    "template_filters",
     "to_pdf",
     "verify_paper",
     "write_papers",
@@ -106,6 +108,7 @@ _EXPORTS: Final = {
     "documents.review.reviewing": ("Review",),
     "documents.review.sheet_reading": ("read_sheet",),
     "documents.review.statements": ("Statement",),
+    "documents.templates.sandbox": ("template_filters",),
     "documents.verification.verifying": ("Verification", "verify_paper"),
     "fields.template_folder": ("TemplateFolder",),
     "office.recipes": ("CaseReference", "render_papers", "review_papers", "review_sheet"),

@@ -12,6 +12,7 @@ from attrs import frozen
 
 from pbj_rules.documents.production import Production
 from pbj_rules.documents.templates.compiled import CompiledTemplate
+from pbj_rules.documents.templates.reach import find_reachable
 from pbj_rules.errors import Problem
 from pbj_rules.fields.meanings import value_at
 from pbj_rules.fields.template_folder import TemplateFolder
@@ -96,6 +97,9 @@ def match_printed(
     """Return a test of whether a paper prints, or decides by, the value at a place of the case or a part of it."""
     names = templates.names(paper.id)
     read = {name for part in template.parts for site in part.sites for name in site}
+    for part in template.parts:
+        if part.code is None:
+            read.update(find_reachable(names, part.variables, part.keys))
     found = (value_at(names, name) for name in read)
     printed = {_plain(value.key.removeprefix("disusun dari ")) for value in found if value is not None}
     signers = signers or Signers()

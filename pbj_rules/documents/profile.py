@@ -14,7 +14,7 @@ from os import PathLike
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Final
 
-from attrs import asdict, evolve, frozen
+from attrs import asdict, evolve, field, frozen
 
 from pbj_rules.case.terms import member_shape, post_shape
 from pbj_rules.documents.defaults import Defaults
@@ -47,6 +47,7 @@ from pbj_rules.regulation.calendar import OwnDays
 from pbj_rules.values.names import fold_name
 
 if TYPE_CHECKING:
+    from pbj_rules.documents.case_pictures import PictureSource
     from pbj_rules.documents.examples import Examples
 
 __all__ = ["LegalBasis", "Letterhead", "Profile", "values_at"]
@@ -55,7 +56,13 @@ PLACEHOLDERS: Final = ("urut", "kode", "bulan", "bulan_romawi", "tahun")
 MAX_LOGO_BYTES: Final = 1_000_000
 # What a profile may leave to the example: never who an office is, nor its people.
 _USUAL: Final = ("halaman", "nomor")
-_UNPRINTED: Final = ("templates", "regulasi", "belum_disiapkan")  # so no sign-off depends on them
+_UNPRINTED: Final = (
+    "templates",
+    "regulasi",
+    "belum_disiapkan",
+    "perender",
+    "pictures",
+)  # so no sign-off depends on them
 _LINES: Final = TupleOf(LINE)
 _TEAM: Final = ListOf(member_shape(record_shape(MEMBERS)))
 
@@ -216,7 +223,9 @@ class Profile:
     pengesah: Mapping[str, str | None] = key(_by_paper(lambda fields: Choice(tuple(fields.roles))), default={})
     regulasi: str | None = key(LINE, default=None)  # of new stored packages
     belum_disiapkan: bool = key(Flag(), default=False)
+    perender: str = key(Choice(("otomatis", "docxtpl")), default="otomatis")
     templates: TemplateFolder = beside(lambda _, place: place.known)
+    pictures: PictureSource | None = field(default=None, eq=False, repr=False)
 
     @classmethod
     def from_file(
@@ -268,7 +277,7 @@ class Profile:
     @property
     def look(self) -> Look:
         """The page setup, logo and QR setting applied to templates."""
-        return Look(self.halaman, self.logo, self.verifikasi.qr)
+        return Look(self.halaman, self.logo, self.verifikasi.qr, docxtpl=self.perender == "docxtpl")
 
     def basis_on(self, day: date, paper: str) -> tuple[str, ...]:
         """Return the regulations that ``paper`` cites on a date, in the profile's order."""

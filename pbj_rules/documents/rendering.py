@@ -13,6 +13,7 @@ from typing import Any
 from attrs import evolve, field, frozen
 
 from pbj_rules.case.model import Case
+from pbj_rules.documents.case_pictures import ATTACHMENTS, CasePictures
 from pbj_rules.documents.context import CaseValues, Numbers
 from pbj_rules.documents.contradicting import Signers, kept_back, reasons_of
 from pbj_rules.documents.issuing import Issuing, Original
@@ -24,6 +25,7 @@ from pbj_rules.documents.profile import Profile
 from pbj_rules.documents.templates.compiled import CompiledTemplate, Stamp, compile_template, stamps_of
 from pbj_rules.documents.templates.printing import TemplateFaultError
 from pbj_rules.documents.templates.printout import Printout
+from pbj_rules.documents.templates.sandbox import PICTURES
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.fields.blanks import OPEN, Blanks
 from pbj_rules.fields.declared import with_entries_read
@@ -32,6 +34,8 @@ from pbj_rules.result import Result
 from pbj_rules.support.logs import log
 
 __all__ = ["Paper", "Ready", "Rendered", "ready_paper", "render_papers", "rendered_papers"]
+
+_ATTACH = "unggah di halaman Lampiran paket, sebagai “Foto atau berkas lain” yang tidak rahasia"
 
 
 @frozen
@@ -85,7 +89,7 @@ def ready_paper(case: Case, result: Result, profile: Profile, name: str) -> Read
         template = compile_template(file, profile.look, stamps_of(profile.templates.blocks_of(file).values()))
     except TemplateFaultError as fault:
         raise InputError([_fault(file, fault)]) from fault
-    context, problems = values.of(production, template.variables)
+    context, problems = _build_context(values, production, template)
     if problems:
         raise InputError(dict.fromkeys(problems))
     return Ready(production, template, context, values.blanks)
@@ -149,30 +153,40 @@ def rendered_papers(
                 blocks[file.parent] = stamps_of(profile.templates.blocks_of(file).values())
             try:
                 template = compile_template(file, look, blocks[file.parent])
-                context, found = values.of(production, template.variables)
+                context, found = _build_context(values, production, template)
                 if originals and not stands and not found:
                     number = str(context["nomor"]) if "nomor" in template.variables else ""
                     stands = issuing.adopt(originals, values.letter(production, context["tanggal"]), number)
                 if final and not stands:
                     read.append((production, template, find_signers(case, profile, production, context["tanggal"])))
                 changed = {} if found else template.render(context)
+                pages = {part.name: changed[part.name] for part in template.parts if changed}
             except TemplateFaultError as fault:
                 problems.append(_fault(file, fault))
                 continue
             if final and not found and not stands:
-                found = list(_unfilled(production.id, values.blanks, changed))
+                found = list(_unfilled(production.id, values.blanks, pages))
             problems += found
             if not problems:
                 name = f"{order:02}-{production.id}{'-koreksi' if values.corrects(production) else ''}.docx"
                 kosong = values.blanks.paths()
                 printed = str(context["nomor"]) if final else ""
                 sealed = partial(_paper, name, production, template, values, changed, kosong, printed)
-                made.append(Rendered(production, template, context, kosong, sealed, dict(changed)))
+                made.append(Rendered(production, template, context, kosong, sealed, pages))
         if final:
             problems += kept_back(result.pemeriksaan or (), read, profile.templates)
         if problems:
             raise InputError(dict.fromkeys(problems))
         return tuple(_issued(one, issuing, values, result) for one in made)
+
+
+def _build_context(
+    values: CaseValues, production: Production, template: CompiledTemplate
+) -> tuple[dict[str, Any], list[Problem]]:
+    context, problems = values.of(production, template.variables)
+    if template.needs_docxtpl:
+        context = {**context, PICTURES: CasePictures(values.case.kasus, values.profile.pictures, values.blanks)}
+    return context, problems
 
 
 def _issued(made: Rendered, issuing: Issuing, values: CaseValues, result: Result) -> Rendered:
@@ -256,7 +270,7 @@ def _unfilled(paper: str, blanks: Blanks, changed: Mapping[str, bytes]) -> Itera
             f"naskah `{paper}` belum lengkap: {blank.reason or blank.title}{where}",
             path=path,
             expected="terisi",
-            remedy=f"isi `{path}`" + _whereabouts(path),
+            remedy=_ATTACH if path == ATTACHMENTS else f"isi `{path}`" + _whereabouts(path),
             kode="naskah-belum-lengkap",
         )
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from contextlib import AbstractContextManager, nullcontext, suppress
 from datetime import date
-from functools import cache, cached_property
+from functools import cache, cached_property, partial
 from os import PathLike
 from os.path import isdir
 from pathlib import Path
@@ -135,7 +135,10 @@ class Office:
         """The letterhead, officials and number patterns. Raises InputError for an invalid file."""
         from pbj_rules.documents.profile import Profile
 
-        return self._given_profile or Profile.from_file(self._profile_file, self.templates, default_profile())
+        profile = self._given_profile or Profile.from_file(self._profile_file, self.templates, default_profile())
+        if not self.keeps_numbers:
+            return profile
+        return evolve(profile, pictures=partial(_read_picture, self.folder, self.register))
 
     @cached_property
     def defaults(self) -> Defaults:
@@ -433,6 +436,16 @@ class Office:
 
         return Verifier(self.store).verify_file(file, reference)
 
+    def context(self, case: Case | Mapping[str, Any] | str | PathLike[str], paper: str) -> dict[str, Any]:
+        """Return the variables of a draft, for your own `DocxTemplate`. Raises InputError.
+
+        A missing required value is a false text such as ``[nama paket ............]``.
+        """
+        from pbj_rules.documents.plain_context import build_plain_context
+
+        prepared = self.prepare(case)
+        return build_plain_context(prepared.case, prepared.profile, prepared.productions, paper)
+
     def form(self, case: Case | Mapping[str, Any] | str | PathLike[str], result: Result | None, paper: str) -> Form:
         """Return a paper as an HTML form. See `prepare` and `PreparedCase.form` for arguments and errors."""
         return self.prepare(case, result).form(paper)
@@ -527,3 +540,11 @@ def _shipped_engine() -> Engine:
     from pbj_rules.regulation.library import shipped_regulations
 
     return Engine.of(shipped_regulations())
+
+
+def _read_picture(folder: Path | None, register: Any, case: str, name: str) -> bytes | None:
+    """Takes no `Office`, so that a profile can be pickled without one."""
+    from pbj_rules.office.location import locate_store
+
+    with locate_store(folder, register).reading() as kept:
+        return kept.attachments.read_picture(case, name)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import Any, Final
 
 from attrs import asdict, frozen
@@ -22,7 +23,7 @@ from sqlalchemy import (
 from pbj_rules.store.rounds import RoundBook
 from pbj_rules.store.tables import CASES, TABLES
 
-__all__ = ["ATTACHMENTS", "Attachment", "AttachmentRecords"]
+__all__ = ["ATTACHMENTS", "Attachment", "AttachmentRecords", "find_named"]
 
 ATTACHMENTS: Final = Table(
     "lampiran",
@@ -99,9 +100,23 @@ class AttachmentRecords:
         content: bytes | None = self.connection.scalar(query)
         return content
 
+    def read_picture(self, case_name: str, name: str) -> bytes | None:
+        """Return a free, open attachment. Others may be secret to someone who can read the paper."""
+        query = select(ATTACHMENTS.c.kasus).join(CASES).where(CASES.c.nama == case_name).limit(1)
+        if (case := self.connection.scalar(query)) is None:
+            return None
+        found = find_named([one for one in self.all(case) if not one.rahasia and not one.dokumen], name)
+        return None if found is None else self.read(case, found.id)
+
     def add(self, case: int, attachment: Attachment, content: bytes) -> None:
         row = {name: value for name, value in attachment.to_dict().items() if name in ATTACHMENTS.c}
         self.connection.execute(insert(ATTACHMENTS), {"kasus": case, "isi": content, **row})
 
     def remove(self, case: int, attachment: int) -> None:
         self.connection.execute(delete(ATTACHMENTS).where(ATTACHMENTS.c.kasus == case, ATTACHMENTS.c.id == attachment))
+
+
+def find_named(files: Sequence[Attachment], name: str) -> Attachment | None:
+    """Return the last file of a name, whatever its capitals. The suffix may be left out."""
+    stems = {one.nama.casefold().rpartition(".")[0]: one for one in files}
+    return (stems | {one.nama.casefold(): one for one in files}).get(name.casefold())

@@ -135,8 +135,8 @@ def lead(package: Requested, p: str) -> Response:
     """Leads to wherever the value of a place is filled in."""
     if p == "daftar_hitam":
         return RedirectResponse("/daftar-hitam", 303)
-    if p == "paket.metode":
-        return _to(package, "/metode")
+    if own_page := {"paket.metode": "/metode", "lampiran": "/lampiran"}.get(p):
+        return _to(package, own_page)
     post = re.fullmatch(r"pejabat\.(\w+)(?:\[.*)?", p)
     if post and post[1] in package.prepared.profile.defaults.find_dated_posts(package.case):
         return _to(package, f"/pejabat?peran={post[1]}")
@@ -144,7 +144,8 @@ def lead(package: Requested, p: str) -> Response:
         fact, _bracket, visit = p.removeprefix("fakta.").rstrip("]").partition("[")
         return _to(package, f"/ubah/{quote(fact)}/{quote(visit) or 1}")
     if (paper := places.paper_with(package, p)) is not None:
-        return _to(package, "" if package.withholds(paper) else f"/naskah/{paper}#{quote(p)}")
+        view = f"/semua?p={quote(p)}" if package.drafts[paper].compiled.needs_docxtpl else ""
+        return _to(package, "" if package.withholds(paper) else f"/naskah/{paper}{view}#{quote(p)}")
     entry = places.entry_of(package, p)  # a table that none of its papers prints yet can be pasted all the same
     return _to(package, f"/impor?ke={quote(p)}" if entry is not None and entry.kind == "daftar" else "")
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from decimal import Decimal
-from functools import cached_property, lru_cache
+from functools import cached_property
 from typing import Any
 
 from attrs import field, frozen
@@ -26,7 +26,6 @@ from pbj_rules.fields.declared import Entry, key_of
 from pbj_rules.fields.names import HABIT, OFFICE
 from pbj_rules.inputs.places import value_at
 from pbj_rules.ooxml.package import Package
-from pbj_rules.ooxml.packing import Record, joined, unpack
 from pbj_rules.ooxml.seal import CODE_MARK, QR_PICTURE, qr_picture, short_code, swapped
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.result import Keputusan, Pemeriksaan, Result
@@ -91,6 +90,11 @@ class Form:
     _notes: Callable[[], tuple[FormNote, ...]] = field(eq=False, repr=False)
     draft: Ready | None = field(default=None, eq=False, repr=False)  # what the page was printed from
 
+    @property
+    def in_place(self) -> bool:
+        """Whether values can be typed on the page itself; otherwise ``values`` is empty."""
+        return self.draft is None or not self.draft.compiled.needs_docxtpl
+
     @cached_property
     def notes(self) -> tuple[FormNote, ...]:
         """The decisions behind the wording, in page order."""
@@ -103,14 +107,17 @@ def form_of(case: Case, result: Result, profile: Profile, regulation: Regulation
     origins = Origins(case, profile, made.production, made.context["tanggal"])
     signers = find_signers(case, profile, made.production, origins.day)
     binder, printed = Binder(origins, made.context), list[Bound]()
-    printouts = {part.name: FormPrintout(part.sites, binder, printed) for part in made.compiled.parts}
+    if made.compiled.needs_docxtpl:  # a computed value has no one field to type it in
+        printouts = made.compiled.printouts(first=0)
+    else:
+        printouts = {part.name: FormPrintout(part.sites, binder, printed) for part in made.compiled.parts}
     pages = made.pages(printouts)
     lacks = made.blanks.paths()
     digest = made.compiled.digest({name: unmarked(data) for name, data in pages.items()})
     values = _Values(origins)
     shown = [(one.place, values.state(one)) for one in printed]
     anchors = {number: names for one in printouts.values() for number, (names, _) in one.anchors.items()}
-    page = Page(_file_of(made, digest), shown, dict.fromkeys(_find_foreign(anchors, regulation), 0))
+    page = Page(_file_of(made, pages, digest), shown, dict.fromkeys(_find_foreign(anchors, regulation), 0))
     html = page.html({name: swapped(name, data, CODE_MARK, short_code(digest)) for name, data in pages.items()})
     noted = {at: anchors[number] for number, at in page.notes.items() if at}
     first = {one.place: one for one in reversed(printed) if one.place}
@@ -130,17 +137,11 @@ def form_of(case: Case, result: Result, profile: Profile, regulation: Regulation
     )
 
 
-def _file_of(made: Ready, digest: str) -> Package:
+def _file_of(made: Ready, changed: Mapping[str, bytes], digest: str) -> Package:
     """The Word file around the pages. ``digest``: that of their words."""
-    parts = _parts(tuple(made.compiled.records.values()))
+    parts = {**made.compiled.unpack(), **changed}
     code = {QR_PICTURE: qr_picture(made.production.id, digest)} if QR_PICTURE in parts else {}
     return Package({**parts, **code})
-
-
-@lru_cache(maxsize=64)
-def _parts(records: tuple[Record, ...]) -> Mapping[str, bytes]:
-    """The parts of a template, which papers share."""
-    return unpack(joined(records))
 
 
 def _lists(places: Iterable[str]) -> Iterator[str]:

@@ -9,7 +9,7 @@ from pathlib import Path
 from pbj_rules.documents.templates.blocks import BlockError, Blocks, compose
 from pbj_rules.documents.templates.dressing import PAGES, dress
 from pbj_rules.documents.templates.look import Look
-from pbj_rules.documents.templates.mending import mend_tags
+from pbj_rules.documents.templates.mending import list_tagged_notes, mend_tags
 from pbj_rules.documents.templates.opening import open_template
 from pbj_rules.documents.templates.printing import TemplateFaultError
 from pbj_rules.documents.templates.signposts import Signs, part_words
@@ -36,7 +36,7 @@ def compose_template(path: Path, blocks: Sequence[Path], signs: Signs | None) ->
     parts = open_template(path)
     words = part_words(parts)
     pages = sorted(filter(PAGES.fullmatch, parts))
-    for page in pages:
+    for page in (*pages, *list_tagged_notes(parts)):
         parts[page] = _prepared(parts[page], path, words.get(page, page), page, signs)
     try:
         return compose(parts, _blocks(blocks, signs), pages)

@@ -16,7 +16,7 @@ _BRANCHES: Final = {"elif": ("if",), "else": ("if", "for")}
 # What Jinja says, and what that means; what it quotes comes in place of {0} and {1}.
 _SYNTAX: Final = {
     r"Encountered unknown tag '(p|tr|tc)'.*": "tanda `{0}` tidak berdiri sendiri di alinea, baris, atau selnya",
-    r"Encountered unknown tag '(.*?)'.*": "tanda `{0}` tidak dikenal; yang ada `if`, `elif`, `else`, `for`, `set`, `macro`",
+    r"Encountered unknown tag '(.*?)'.*": "tanda `{0}` tidak dikenal; yang ada `if`, `elif`, `else`, `for`, dsb.",
     r"Unexpected end of template.*": "`if`, `for`, atau `set` tidak ditutup",
     r"expected token 'end of (?:print statement|statement block)', got ['\"](.*?)['\"]": (
         "`{0}` tidak pada tempatnya; lupa `|`, `==`, atau tanda petik?"
