@@ -9,6 +9,7 @@ from typing import Any, Final
 from attrs import evolve, frozen
 
 from pbj_rules.desk.desk import Desk, StaleError
+from pbj_rules.desk.failed_bids import complete_failed_bids
 from pbj_rules.desk.field_list import FieldList
 from pbj_rules.desk.officials import copy_terms
 from pbj_rules.desk.package import Package
@@ -150,7 +151,8 @@ class Filling:
 
         def given(package: Package) -> dict[str, Any]:
             package.require_paper(self.paper)
-            return {**self._taken_over(package, found := values(package)), **found}
+            found = complete_failed_bids(package, values(package))
+            return {**self._taken_over(package, found), **found}
 
         return Sheet(self.desk.fill_by(self.package, self.who, given), self.paper)
 

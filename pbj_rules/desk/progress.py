@@ -6,6 +6,7 @@ from collections.abc import Mapping
 
 from attrs import frozen
 
+from pbj_rules.desk.drafts import Addable, find_addable
 from pbj_rules.desk.follow_ups import list_route_papers
 from pbj_rules.desk.package import Package, PaperState
 
@@ -22,10 +23,14 @@ class Stage:
 
 @frozen
 class Before:
-    """The papers to complete before a question is answered: of whoever is asked, and of others with who they are."""
+    """The papers to complete before a question is answered: of whoever is asked, and of others with who they are.
+
+    ``missing``: papers of passed steps that the package has no draft of, such as one stored by an earlier release.
+    """
 
     own: tuple[PaperState, ...]
     others: tuple[tuple[PaperState, str], ...]
+    missing: tuple[Addable, ...] = ()
 
 
 def stages(package: Package) -> tuple[Stage, ...]:
@@ -47,7 +52,13 @@ def before(package: Package) -> Before:
     turn = package.names.doer(package.waiting) if package.waiting is not None else ""
     drafts = [one for one in package.papers if one.keadaan == "konsep" and one.own_blanks and one.baris]
     told = [(one, package.names.doer(package.regulation.row(one.baris))) for one in drafts]
-    return Before(tuple(one for one, who in told if who == turn), tuple((one, who) for one, who in told if who != turn))
+    route = list_route_papers(package.office, package.typed)
+    missing = (find_addable(package, paper) for paper in route if package.typed.isian.get(paper) is None)
+    return Before(
+        tuple(one for one, who in told if who == turn),
+        tuple((one, who) for one, who in told if who != turn),
+        tuple(filter(None, missing)),
+    )
 
 
 def papers_by_sop(package: Package) -> Mapping[str, list[PaperState]]:

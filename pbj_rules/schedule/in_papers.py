@@ -45,6 +45,9 @@ def with_planned_days(
         giving.tell(paper, key, moment)
     for each, number in made:
         giving.date_paper(each, number)
+    for paper, step in templates.definitions.papers.on_route.items():
+        if paper != step and any(each.id == step for each, _ in made):
+            giving.date_follower(paper, step)
     return evolve(case, isian=giving.isian)
 
 
@@ -88,6 +91,12 @@ class _Giving:
             one = self.schedule.tahap[self.made[made.id, number]]
             day = self.day_of(one) if made.salinan_dari is None else one.mulai
             _give(self.entry(made.id, number), "tanggal", day)
+
+    def date_follower(self, paper: str, step: str) -> None:
+        """Date a paper like the one that it follows. Several, such as instalments, each need their own date."""
+        written, before = self.isian.get(paper), self.isian.get(self.fields.standing_for(step, self.isian))
+        if isinstance(written, dict) and isinstance(before, dict):
+            _give(written, "tanggal", before.get("tanggal"))
 
     def tell(self, paper: str, key: str, moment: Moment) -> None:
         """Gives a value to each paper of a kind that the case has; one from elsewhere needs no entry of its own."""

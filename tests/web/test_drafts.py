@@ -3,6 +3,7 @@
 import pytest
 
 from pbj_rules.desk.filling import Filling
+from pbj_rules.desk.progress import papers_by_sop
 from pbj_rules.desk.sheet import Sheet
 from pbj_rules.errors import InputError
 from tests.web.test_whole_packages import WHO, issue
@@ -23,6 +24,38 @@ def test_contract_and_payment_come_and_go_with_their_steps(desk):
     assert "ba-pembayaran" in desk.undo(1, WHO).produced
     desk.drafts.remove(1, WHO, "ba-pembayaran")
     assert "ba-pembayaran" not in desk.answer(1, WHO, "administrasi_sesuai", True).produced
+
+
+def test_a_package_past_its_steps_is_offered_contract_and_payment(desk, program):
+    file = begin(desk, anggaran_tersedia=True, hasil_sesuai=True).stored.file
+    assert "" not in papers_by_sop(desk.package(1))
+    assert "Tambah: " not in program.get("/paket/1").text
+    desk.begin(file | {"kasus": "lama", "isian": {"sppbj": {"nomor": "1"}}}, WHO)
+    assert program.get("/paket/2").text.count("Tambah: ") == 2
+
+
+def test_only_a_single_payment_takes_the_date_of_the_handover(desk):
+    begin(desk, anggaran_tersedia=True, hasil_sesuai=True)
+    package = desk.fill(1, WHO, {"isian.jadwal": {}, "isian.bast.tanggal": "2020-09-01"})
+    assert str(package.case.isian["ba-pembayaran"]["tanggal"]) == "2020-09-01"
+    payments = desk.drafts.add(1, WHO, "ba-pembayaran.2").case.isian["ba-pembayaran"]
+    assert [one.get("tanggal") for one in payments] == [None, None]
+
+
+def test_the_stage_of_a_failed_bid_may_come_before_its_reason(desk):
+    begin(desk, anggaran_tersedia=True)
+    desk.fill(1, WHO, {"penyedia": [{"nama": "CV Satu", "penawaran": {"harga": 5}}]})
+    for name, text, expected in (
+        ("tahap_gugur", "teknis", ("teknis", "Tidak lulus evaluasi teknis")),
+        ("tahap_gugur", "harga", ("harga", "Tidak lulus evaluasi harga")),
+        ("tahap_gugur", "", (None, None)),
+        ("gugur", "Tanpa izin", (None, "Tanpa izin")),
+        ("tahap_gugur", "kualifikasi", ("kualifikasi", "Tanpa izin")),
+        ("gugur", "", (None, None)),
+    ):
+        sheet = Filling(desk, 1, "sppbj", WHO).type({f"penyedia[1].penawaran.{name}": text}, {})
+        bid = sheet.package.stored.file["penyedia"][0]["penawaran"]
+        assert (bid.get("tahap_gugur"), bid.get("gugur")) == expected
 
 
 def test_papers_are_added_again_and_drafts_removed(desk, program):

@@ -6,6 +6,10 @@ from io import BytesIO
 from lxml.html import fromstring
 from openpyxl import load_workbook
 
+from pbj_rules.desk.beginning import new_package
+from pbj_rules.desk.importing import import_packages
+from pbj_rules.store.filters import Filter
+from pbj_rules.support.jobs import ignore_progress
 from tests.staff import load_tender
 from tests.web.test_separation import connect, staffed  # noqa: F401
 
@@ -56,6 +60,14 @@ def test_the_export_has_every_page_and_keeps_text(program, desk, monkeypatch):
         assert [(row[2].value, row[2].data_type) for row in reversed(rows)] == [(name, "s") for name in names]
         assert (rows[0][1].value, rows[0][6].value, rows[0][11].is_date) == ("0012", 1500.25, True)
         assert read_rows(program.get(f"{address}?tahun=2019")) == []
+
+
+def test_imported_packages_start_like_new_ones_and_feed_no_suggestions(desk):
+    new = new_package(desk, "Staf", nama="Meja")
+    import_packages(desk, b"Nama Paket;Pagu\nKursi;850000000\n", "Staf", "baru", ignore_progress)
+    assert desk.package(2).stored.file["isian"] == new.stored.file["isian"] != {}
+    with desk.open_access() as access:
+        assert access.kept.listing.count(Filter(diketik=True), 9) == 0
 
 
 def test_the_report_fills_itself(program, desk):

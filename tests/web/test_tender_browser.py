@@ -88,7 +88,6 @@ VALUES = {
     "*.permohonan_nomor": "115/ARUNA/2027",
     "*.mutu": "Baik",
     "*.sesuai": "ya",
-    "*.ba-pembayaran*.tanggal": "7/6/2027",
     "*.tagihan": "121/ARUNA/2027 tanggal 4 Juni 2027",
 }
 PASTE = """(field, text) => {
@@ -200,4 +199,5 @@ def test_a_new_district_pays_its_first_tender_with_at_most_80_values(browser, tm
     assert "Rp39.960.000" in texts["sppbj"]
     assert "Rp799.200.000" in texts["ba-pembayaran"]
     assert not [one for one in package.result.pemeriksaan if one.tingkat == "salah"]
+    assert "katalog-belum-ditimbang" not in {one.id for one in package.result.pemeriksaan}
     assert len(clerk.entered) <= 80
