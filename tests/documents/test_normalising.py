@@ -97,6 +97,11 @@ def test_own_template_keeps_page_and_styles(folder, name):
     assert describe(print_paper(folder, name)) == describe((FILES / f"{name}.docx").read_bytes())
 
 
+def test_annex_of_one_table_gets_the_paragraph_that_keeps_it_landscape(folder):
+    body = parse(unpack(print_paper(folder, "landscape"))[BODY])[0]
+    assert [node.tag for node in body[-3:]] == [w("tbl"), w("p"), w("sectPr")]
+
+
 def test_shipped_copy_follows_profile_except_where_changed(office, tmp_path):
     document = docx.Document(templates_directory() / "sppbj.docx")
     for width, height in ((330, 215), (148, 210)):

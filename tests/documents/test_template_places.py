@@ -101,7 +101,7 @@ def test_a_filter_that_fails_is_found_at_its_paragraph(tmp_path: Path) -> None:
 
 
 PAPERS = ("bapp", "ba-pembuktian", "bast", "sppbj", "surat-info-akun")
-USED = ("kaki", "kop", "tanda_tangan_peserta", "tanda_tangan_pokja", "tembusan")
+USED = ("kaki", "kop", "tanda_tangan_pelaksana", "tanda_tangan_peserta", "tanda_tangan_pokja", "tembusan")
 
 
 @pytest.fixture
@@ -110,7 +110,7 @@ def shipped(tmp_path: Path) -> Path:
     folder = tmp_path / "templat"
     (folder / BLOCKS).mkdir(parents=True)
     for path in (templates_directory() / BLOCKS).glob("*.docx"):
-        if path.stem in USED or path.name.startswith(("para_pihak(", "tanda_tangan(")):
+        if path.stem in USED or path.name.startswith(("para_pihak(", "tanda_tangan(", "tanda_tangan_lampiran(")):
             shutil.copy(path, folder / BLOCKS / path.name)
     for paper in PAPERS:
         shutil.copy(SHIPPED.files[paper], folder / f"{paper}.docx")

@@ -15,7 +15,7 @@ from pbj_rules.documents.templates.printing import TemplateFaultError
 from pbj_rules.documents.templates.signposts import own_nodes, part_words
 from pbj_rules.documents.templates.tags import BrokenTagError, tags_of
 from pbj_rules.documents.templates.validation import LIVE_FIELDS, name_places, validate_content, validate_xml
-from pbj_rules.ooxml.markup import STRAIGHT_QUOTES, A, Element, R, parse, w
+from pbj_rules.ooxml.markup import STRAIGHT_QUOTES, A, Element, R, W, parse, w
 from pbj_rules.ooxml.package import SETTINGS, Package, write
 from pbj_rules.ooxml.packing import BODY, NOT_WORD, pack, read_archive
 from pbj_rules.ooxml.part_names import standardise_names
@@ -103,9 +103,10 @@ def _normalise_part(package: Package, part: str, words: str) -> list[Change]:
     original = package.parts[part]
     root = parse(original)
     paragraphs = list(root.iter(w("p")))
+    steps = (_unlink_fields(root), _unlink_targets(package, part, root), _strip(root), _straighten(root), _close(root))
     edits = [
         (next(node.iterancestors(w("p")), None), message)  # each step yields a node before it removes it
-        for step in (_unlink_fields(root), _unlink_targets(package, part, root), _strip(root), _straighten(root))
+        for step in steps
         for node, message in step
     ]
     if not edits:
@@ -169,6 +170,14 @@ def _strip(root: Element) -> _Edits:
     for node in list(root.iter(*messages, *silent)):
         yield node, messages.get(node.tag, "")
         remove_node(node)
+
+
+def _close(root: Element) -> _Edits:
+    """End the last section with a paragraph, as Word does; without one LibreOffice ignores that section's page."""
+    path = "w:body[w:p/w:pPr/w:sectPr]/w:sectPr/preceding-sibling::*[1][self::w:tbl]"
+    for table in root.xpath(path, namespaces={"w": W}):
+        yield table, "alinea kosong ditambahkan sesudah tabel terakhir agar halamannya tetap"
+        table.addnext(etree.Element(w("p")))
 
 
 def _straighten(root: Element) -> _Edits:
