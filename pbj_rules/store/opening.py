@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator
 from contextlib import contextmanager, nullcontext
 from functools import cache
 from os import getpid, lstat
+from threading import RLock
 from typing import Any, Final
 
 from attrs import field, frozen
@@ -17,7 +18,8 @@ from pbj_rules.store.access import AccessRecords
 from pbj_rules.store.addresses import describe_address, parse_address
 from pbj_rules.store.attachments import AttachmentRecords
 from pbj_rules.store.cases import CaseFiles
-from pbj_rules.store.faults import missing_store, saying
+from pbj_rules.store.connections import connect
+from pbj_rules.store.faults import busy, missing_store, saying
 from pbj_rules.store.listing import Listing
 from pbj_rules.store.numbers import GivenNumber, Numbering
 from pbj_rules.store.people import People
@@ -136,7 +138,7 @@ class Store:
     @contextmanager
     def writing(self) -> Iterator[Kept]:
         """All of it, for one writer at a time: left normally, what was changed is kept; with an error, nothing."""
-        with self._opened(to_write=True) as connection:
+        with self._queue(), self._opened(to_write=True) as connection:
             self._take_turn(connection)
             yield Kept(connection)
             connection.commit()
@@ -178,7 +180,7 @@ class Store:
         """Yield a connection, or None to a reader of a store that does not exist yet."""
         creates = to_write and not self.must_exist
         if creates or not self._lacks_file():
-            with saying(self.address), _engine(self, getpid(), to_write=to_write).connect() as connection:
+            with saying(self.address), connect(self._get_engine(to_write=to_write)) as connection:
                 current = is_current(connection)
                 if current or creates or inspect(connection).get_table_names():
                     if migrate and not current:
@@ -200,6 +202,20 @@ class Store:
         ):
             yield connection
 
+    def _get_engine(self, *, to_write: bool) -> Engine:
+        return _engine(self, getpid(), to_write=to_write and not self.is_file)
+
+    @contextmanager
+    def _queue(self) -> Iterator[None]:
+        """Wait for this process's other writers to a file. SQLite would poll, and oversleep by up to 100 ms."""
+        lock = _get_write_lock(self.address, getpid()) if self.is_file and self.address.database else RLock()
+        if not lock.acquire(timeout=self.timeout):
+            raise busy(self.address)
+        try:
+            yield
+        finally:
+            lock.release()
+
     def _lacks_file(self) -> bool:
         try:
             if self.is_file:
@@ -220,14 +236,19 @@ class Store:
 
 
 @cache
+def _get_write_lock(_address: URL, _process: int) -> RLock:
+    return RLock()
+
+
+@cache
 def _engine(store: Store, _process: int, *, to_write: bool) -> Engine:
     """One for each process, which remembers how statements are said; forks make their own.
 
-    A file is opened anew each time, so that one that was replaced is seen at once. To a server, connections are dear
+    A file has no pool, so that one that was replaced is seen at once. To a server, connections are dear
     and few: those of a process who write wait for one.
     """
     if store.is_file:  # Python's module for SQLite is to begin no transactions of its own
-        file = {"timeout": store.timeout, "isolation_level": None}
+        file = {"timeout": store.timeout, "isolation_level": None, "check_same_thread": False}
         return create_engine(store.address, poolclass=NullPool, connect_args=file)
     most: dict[str, Any] = (
         {"pool_size": 1, "max_overflow": 0, "pool_timeout": store.timeout} if to_write else {"max_overflow": -1}

@@ -10,9 +10,11 @@ from typing import Final
 from fastapi import FastAPI
 from fastapi.staticfiles import StaticFiles
 from starlette.routing import Route
+from starlette.types import ASGIApp, Receive, Scope, Send
 
 from pbj_rules.desk import Desk
 from pbj_rules.office.location import follow_store
+from pbj_rules.store.connections import share_connections
 from pbj_rules.support.jobs import Jobs
 from pbj_rules.version import VERSION
 from pbj_rules.web import (
@@ -100,6 +102,14 @@ def validate_prefix(text: str) -> str:
     return parse_prefix(text, ("/static", *paths))
 
 
+def _share_connections(app: ASGIApp) -> ASGIApp:
+    async def handle(scope: Scope, receive: Receive, send: Send) -> None:
+        with share_connections():
+            await app(scope, receive, send)
+
+    return handle
+
+
 def application(
     desk: Desk, key: str, owner: str, *, names: Collection[str] = (), login: str = "", proxy: str = "", prefix: str = ""
 ) -> FastAPI:
@@ -116,6 +126,7 @@ def application(
         exception_handlers=REFUSALS,
     )
     app.prefix = prefix
+    app.add_middleware(_share_connections)
     app.add_middleware(Guard, names=names)
     app.state.desk, app.state.tries, app.state.jobs = desk, Tries(), Jobs()
     app.state.entrance = Entrance(partial(follow_store, desk.office()), desk.now, key, owner, login, proxy)

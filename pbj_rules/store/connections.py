@@ -1,0 +1,90 @@
+"""Lets the transactions of one request share a SQLite connection, as each new one parses the whole schema.
+
+No connection outlives its request, so the file can be moved or replaced while the server runs, also on Windows.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
+from pathlib import Path
+from threading import Lock
+from typing import Final
+
+from sqlalchemy import Connection, Engine
+
+__all__ = ["connect", "share_connections"]
+
+
+class _Idle:
+    """The connections that no transaction uses now, by file. A request moves between threads."""
+
+    def __init__(self) -> None:
+        self._lock = Lock()
+        self._connections: dict[object, Connection] | None = {}
+        self._engine: Engine | None = None
+
+    def accepts(self, engine: Engine) -> bool:
+        """Only the first store is shared: a later one may be a backup that must be closed before it is moved."""
+        self._engine = self._engine or engine
+        return engine is self._engine
+
+    def take(self, key: object) -> Connection | None:
+        with self._lock:
+            return self._connections.pop(key, None) if self._connections else None
+
+    def put(self, key: object, connection: Connection) -> None:
+        with self._lock:
+            if self._connections is None or self._connections.setdefault(key, connection) is not connection:
+                connection.close()
+
+    def close(self) -> None:
+        with self._lock:
+            connections, self._connections = self._connections or {}, None
+        for connection in connections.values():
+            connection.close()
+
+
+_IDLE: Final[ContextVar[_Idle | None]] = ContextVar("idle_connections", default=None)
+
+
+@contextmanager
+def share_connections() -> Iterator[None]:
+    """Reuse the connection to the store file until the block ends."""
+    idle = _Idle()
+    token = _IDLE.set(idle)
+    try:
+        yield
+    finally:
+        _IDLE.reset(token)
+        idle.close()
+
+
+@contextmanager
+def connect(engine: Engine) -> Iterator[Connection]:
+    """Yield a connection that nobody else is using, and roll back what it leaves uncommitted."""
+    idle = _IDLE.get()
+    if idle is None or not idle.accepts(engine) or (key := _identify_file(engine)) is None:
+        with engine.connect() as connection:
+            yield connection
+        return
+    connection = idle.take(key) or engine.connect()
+    try:
+        yield connection
+        connection.rollback()
+    except BaseException:
+        connection.close()
+        raise
+    idle.put(key, connection)
+
+
+def _identify_file(engine: Engine) -> object:
+    """Return a key that changes when the file is replaced or its permissions change; None without a file."""
+    if engine.dialect.name != "sqlite" or not engine.url.database:
+        return None
+    try:
+        found = Path(engine.url.database).stat()
+    except OSError:  # opening it reports the cause
+        return None
+    return found.st_dev, found.st_ino, found.st_mode
