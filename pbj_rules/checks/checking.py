@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Hashable, Iterator, Mapping
 from datetime import date
 from decimal import Decimal
 from functools import cached_property, partial
@@ -12,7 +12,7 @@ from pbj_rules.case.model import Case, written_value
 from pbj_rules.checks.compiling import Compiler, Known, Row, Told, alike_in, each_of, elements_of
 from pbj_rules.checks.parameters import find_parameter
 from pbj_rules.checks.trees import ReadAmount, ReadChecks, ReadFinding
-from pbj_rules.checks.values import CaseValues
+from pbj_rules.checks.values import CaseValues, TrackedValues
 from pbj_rules.language.saying import say_value
 from pbj_rules.language.tree import Kind
 from pbj_rules.regulation.library import key_of_rules
@@ -31,6 +31,7 @@ if TYPE_CHECKING:
     from pbj_rules.fields.template_folder import TemplateFolder
     from pbj_rules.regulation.calendar import Calendar
     from pbj_rules.regulation.checks import Source
+    from pbj_rules.support.tracking import Memo
 
 __all__ = ["Checks"]
 
@@ -66,7 +67,9 @@ class Checks:
         if not self.regulation.pemeriksaan:
             return ()
         known = self.collect_values(case) if known is None else known
-        return tuple(self._result(case, found) for finder in self._finders for found in finder.found_in(known))
+        return tuple(
+            self._result(case, found) for finder in self._finders for found in known.run(finder, finder.found_in)
+        )
 
     @cached_property
     def compared_entries(self) -> Mapping[str, set[str]]:
@@ -78,11 +81,16 @@ class Checks:
         return found
 
     def find_undecided(
-        self, case: Case, known: CaseValues | None = None, wanted: Callable[[str], bool] | None = None
+        self,
+        case: Case,
+        known: CaseValues | None = None,
+        wanted: Callable[[str], bool] | None = None,
+        key: Hashable = None,
     ) -> tuple[Undecided, ...]:
-        """Return the blocking checks that lack a value to tell whether they fail, at places ``wanted`` or all."""
-        from pbj_rules.checks.undecided import GapFinder
+        """Return the blocking checks that lack a value to tell whether they fail, at places ``wanted`` or all.
 
+        ``key`` identifies ``wanted`` where ``known`` keeps results.
+        """
         if not self.regulation.pemeriksaan:
             return ()
         known = self.collect_values(case) if known is None else known
@@ -91,7 +99,7 @@ class Checks:
             found
             for finder in self._finders
             if not finder.read.asks and finder.read.check in blocking
-            for found in GapFinder(finder.read, known, self._compiler, _place).find(finder.decide, wanted)
+            for found in known.run((finder, key), partial(finder.find_gaps, wanted))
         )
 
     def _list_blocking(self, case: Case) -> set[str]:
@@ -102,12 +110,23 @@ class Checks:
             self._blocking[case.tanggal] = {one.id for one in blank if one.tingkat == "salah"}
         return self._blocking[case.tanggal]
 
-    def collect_values(self, case: Case, printed: PrintedName | None = None, typed: Case | None = None) -> CaseValues:
-        """Return the values that checks read; pass them as ``known`` to compute them once."""
+    def collect_values(
+        self,
+        case: Case,
+        printed: PrintedName | None = None,
+        typed: Case | None = None,
+        recall: Callable[[Case], Memo] | None = None,
+    ) -> CaseValues:
+        """Return the values that checks read; pass them as ``known`` to compute them once.
+
+        ``recall``: gives the earlier results that hold for the case, once its bids are scored.
+        """
         find = partial(find_parameter, self.regulation, self._laws, case)
         known = CaseValues(self._scored(case), self._read.names, lambda: self.templates.fields, printed, find, typed)
+        if recall is not None:
+            known = TrackedValues(known, recall(known.case))
         for name, value in self._quantities.items():
-            known[name] = value(known)
+            known.define(name, value)
         return known
 
     def _scored(self, case: Case) -> Case:
@@ -245,6 +264,12 @@ class _Finder:
                     yield self.finding(known)
                     break  # each later element is told once
             before[key].append(row)
+
+    def find_gaps(self, wanted: Callable[[str], bool] | None, known: CaseValues) -> Iterator[Undecided]:
+        """Yield where the check lacks a value."""
+        from pbj_rules.checks.undecided import GapFinder
+
+        return GapFinder(self.read, known, self.compiler, _place).find(self.decide, wanted)
 
     def decide(self, known: CaseValues) -> bool | None:
         """Return whether the check fails; None where it lacks a value."""

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Hashable, Iterable, Mapping
 from datetime import date
 from functools import cached_property, partial
 from itertools import chain, pairwise
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Any, Final, TypeVar
 
 from pbj_rules.case.bids import choose_price, find_winner, rank_bidders
 from pbj_rules.case.model import Case, PlannedDay
@@ -16,6 +16,7 @@ from pbj_rules.checks.compiling import Row, elements_of
 from pbj_rules.fields.number_patterns import NumberPattern, parse_letter_number
 from pbj_rules.language.statements import Subject
 from pbj_rules.support.records import frozen
+from pbj_rules.support.tracking import Memo, note_read
 from pbj_rules.values.formatting import bulan_romawi, hari
 from pbj_rules.values.number_words import find_numbers
 from pbj_rules.values.periods import find_last_day
@@ -27,7 +28,9 @@ if TYPE_CHECKING:  # else imported where a value is computed, which few cases ne
     from pbj_rules.fields.definitions import OfferCounts, Prices, StageChanges, Winner
     from pbj_rules.regulation.stage_names import StageNames
 
-__all__ = ["DATED", "CaseValues", "Found", "Name"]
+__all__ = ["DATED", "CaseValues", "Found", "Name", "TrackedValues"]
+
+T = TypeVar("T")
 
 DATED: Final = ("id", "judul", "nomor", "tanggal")  # what every paper has
 _EARLIER: Final = tuple((f"{key}_terdahulu", key) for key in DATED)
@@ -56,6 +59,7 @@ class CaseValues(dict[str, Any]):
         self.known = known
         self._fields = fields
         self._printed = printed
+        self.memo = Memo()  # plain values only: it may outlive this revision of the case
 
     @cached_property
     def computed(self) -> ComputedPapers:
@@ -66,6 +70,7 @@ class CaseValues(dict[str, Any]):
 
     def find_typed(self, paper: str, number: int = 1) -> dict[str, Any]:
         """Return what a person typed in a paper, without scheduled dates."""
+        note_read(paper)
         given = self.typed.isian.get(paper) or ()
         copies = [given] if isinstance(given, Mapping) else given
         entries = (copies[number - 1] if number <= len(copies) else None) or {}
@@ -77,6 +82,42 @@ class CaseValues(dict[str, Any]):
     def __missing__(self, name: str) -> Any:
         value = self[name] = self.known[name].tell(self)
         return value
+
+    def define(self, name: str, compute: Callable[[CaseValues], Any]) -> None:
+        """Compute a quantity and give it a name."""
+        self[name] = compute(self)
+
+    def run(self, key: Hashable, check: Callable[[CaseValues], Iterable[T]]) -> Iterable[T]:  # noqa: ARG002
+        """Return what a check finds. ``key`` identifies it for `TrackedValues`."""
+        return check(self)
+
+
+class TrackedValues(CaseValues):
+    """Takes from ``memo`` what an earlier revision found. The dict holds only what the running check binds."""
+
+    def __init__(self, values: CaseValues, memo: Memo) -> None:
+        super().__init__(
+            values.case, values.known, values._fields, values._printed, values.find_parameter, values.typed
+        )
+        self.memo = memo
+        self._names = Memo()
+        self._quantities: dict[str, Callable[[CaseValues], Any]] = {}
+
+    def __missing__(self, name: str) -> Any:
+        if name in self._quantities:
+            return self.memo.get(name, self._quantities[name], self)
+        return self._names.get(name, self.known[name].tell, self)
+
+    def define(self, name: str, compute: Callable[[CaseValues], Any]) -> None:
+        self.memo.get(name, compute, self)  # now, as it binds names that a check may be using later
+        self._quantities[name] = compute
+
+    def run(self, key: Hashable, check: Callable[[CaseValues], Iterable[T]]) -> Iterable[T]:
+        return self.memo.get(key, self._collect, check)
+
+    def _collect(self, check: Callable[[CaseValues], Iterable[T]]) -> tuple[T, ...]:
+        self.clear()  # an index that another check left would hide what it was built from
+        return tuple(check(self))
 
 
 @frozen
@@ -133,13 +174,14 @@ class Paper(Row):
     ``said``: gives their values. Beneath ``dihitung`` they are as they would be if nobody had typed them.
     """
 
-    __slots__ = ("_follows", "_said")
+    __slots__ = ("_follows", "_memo", "_said")
 
     def __init__(
-        self, given: Mapping[str, Any], path: str, follows: Mapping[str, str], said: Callable[[], Said]
+        self, given: Mapping[str, Any], path: str, follows: Mapping[str, str], said: Callable[[], Said], memo: Memo
     ) -> None:
         super().__init__({key: value for key, value in given.items() if key not in follows}, path)
         self._follows = follows
+        self._memo = memo
         self._said = said
 
     def place(self, key: str) -> str:
@@ -149,22 +191,28 @@ class Paper(Row):
         return place if place.startswith("isian.") else f"{self.path}.{place}"
 
     def __missing__(self, key: str) -> Any:
-        value = self[key] = _Computed(self._said()) if key == "dihitung" else _known(self._said()[key])
-        return value
+        if key == "dihitung":
+            return _Computed(self._compute)
+        return self._memo.get((self.path, key), self._read, key)
+
+    def _read(self, key: str) -> Any:
+        return _known(self._said()[key])
+
+    def _compute(self, key: str) -> Any:
+        return self._memo.get((self.path, "dihitung", key), lambda: _known(self._said().computed(key)))
 
 
 class _Computed(Row):
     """What a paper computes, whatever was typed in its place."""
 
-    __slots__ = ("_said",)
+    __slots__ = ("_compute",)
 
-    def __init__(self, said: Said) -> None:
+    def __init__(self, compute: Callable[[str], Any]) -> None:
         super().__init__({}, "")
-        self._said = said
+        self._compute = compute
 
     def __missing__(self, key: str) -> Any:
-        value = self[key] = _known(self._said.computed(key))
-        return value
+        return self._compute(key)
 
 
 def _known(value: Any) -> Any:
@@ -178,6 +226,7 @@ def papers(name: str, title: str, fact: str, follows: Mapping[str, str], known: 
     given, answers = known.case.isian.get(name), known.case.fakta.get(fact, ())
     if given is None:  # of most kinds a case makes none
         return ()
+    note_read(name)
     alone = isinstance(given, Mapping)
     made: list[Row] = []
     for number, one in enumerate([given] if alone else given, 1):
@@ -187,7 +236,7 @@ def papers(name: str, title: str, fact: str, follows: Mapping[str, str], known: 
         if follows:
             values["diketik"] = known.find_typed(name, number)
         said = partial(known.said, name, number)
-        made.append(Paper(values, path, follows, said) if follows else Row(values, path))
+        made.append(Paper(values, path, follows, said, known.memo) if follows else Row(values, path))
     return tuple(made)
 
 
@@ -198,12 +247,13 @@ def shared(
     given = known.case.isian.get(name)
     if given is None:
         return None
+    note_read(name)
     holder = next((row for one in instead for row in known[one]), None)
     if holder is not None:
         title = holder["judul"]
         follows = {**follows, **{key: holder.place(key) for key in ("nomor", "tanggal") if holder[key] is not None}}
     values = {**given, "id": name, "judul": title, "diketik": known.find_typed(name)}
-    return Paper(values, f"isian.{name}", follows, lambda: known.computed.shared(name))
+    return Paper(values, f"isian.{name}", follows, lambda: known.computed.shared(name), known.memo)
 
 
 def _rows(records: Iterable[Mapping[str, Any]], path: str, **more: Any) -> tuple[Row, ...]:
@@ -227,6 +277,7 @@ def everybody(known: CaseValues) -> tuple[Row, ...]:
     """Officials, and people with a NIP in the tables of papers."""
     people = list(known["pejabat"])
     for paper, given in known.case.isian.items():
+        note_read(paper)
         several = isinstance(given, list | tuple)
         for number, one in enumerate(given if several else [given] if given else [], 1):
             path = f"isian.{paper}[{number}]" if several else f"isian.{paper}"

@@ -37,7 +37,7 @@ def list_presets(office: Office, file: dict[str, Any]) -> dict[str, Any]:
 def carry_values(before: Package, file: dict[str, Any], history: Callable[[], Sequence[Change]]) -> Case:
     """Read a package's changed file, with the totals and schedule dates that follow from the change."""
     office = before.office
-    case = office.engine.read(file)
+    case = before._cache.read(office.engine, file)
     values: dict[str, Any] = dict.fromkeys(_list_overtaken_edits(before, case) if value_at(file, EDITS) else ())
     for place, source in office.templates.definitions.known.totals.items():
         paper, _, name = source.partition(".")

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Mapping
 from functools import cached_property, lru_cache
 from typing import Any, Final
 
-from attrs import asdict, field, frozen
+from attrs import asdict, evolve, field, frozen
 
 from pbj_rules.case.model import Case
 from pbj_rules.desk.issued import IssuedCopy, load_copies
@@ -25,6 +25,7 @@ from pbj_rules.evaluation.fallbacks import trim_case
 from pbj_rules.evaluation.question import Question
 from pbj_rules.explanation.short_names import ShortNames
 from pbj_rules.inputs.places import value_at
+from pbj_rules.office.edit_cache import EditCache
 from pbj_rules.office.model import Office
 from pbj_rules.office.prepared import PreparedCase
 from pbj_rules.regulation.model import Regulation
@@ -72,6 +73,7 @@ class Package:
     stored: StoredCase
     home: Office = field(alias="office")
     _read: Case | None = field(default=None, eq=False, repr=False)
+    _view: tuple[str, ...] = field(default=(), eq=False, repr=False, kw_only=True)  # names a copy with an altered file
 
     @cached_property
     def office(self) -> Office:
@@ -107,12 +109,16 @@ class Package:
     @cached_property
     def prepared(self) -> PreparedCase:
         """Its case, ready for papers. Raises InputError where the rules no longer take its file."""
-        return self.office.prepare(self.typed, self.evaluated)
+        return evolve(self.office.prepare(self.typed, self.evaluated), cache=self._cache)
+
+    @property
+    def _cache(self) -> EditCache:
+        return self.office.pins.get_edit_cache((self.stored.id, self.withheld, self._view))
 
     @cached_property
     def typed(self) -> Case:
         """Its case as it was entered. Raises as `prepared` does."""
-        return self._read or self.office.engine.read(self.file)
+        return self._read or self._cache.read(self.office.engine, self.file)
 
     @cached_property
     def evaluated(self) -> Result:

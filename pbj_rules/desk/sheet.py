@@ -95,8 +95,8 @@ class Sheet:
         """The package with the numbers that its issued papers were given."""
         if not self.numbers:
             return self.package
-        stored = self.package.stored
-        return Package(evolve(stored, file=with_values(stored.file, self.numbers)), self.package.office)
+        stored, view = self.package.stored, ("numbered", *self.package.withheld)
+        return Package(evolve(stored, file=with_values(stored.file, self.numbers)), self.package.office, view=view)
 
     @cached_property
     def form(self) -> Form:

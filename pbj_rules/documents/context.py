@@ -33,6 +33,7 @@ from pbj_rules.fields.ways import Sparse
 from pbj_rules.ooxml.seal import VerificationCode
 from pbj_rules.sanctions.notices import describe_source
 from pbj_rules.sanctions.screening import applicant_sanctions
+from pbj_rules.support.tracking import Memo, TrackedDict, note_read
 
 __all__ = ["CaseValues", "Numbers"]
 
@@ -52,11 +53,12 @@ class Numbers:
     note: Callable[[Letter, int, str], None] | None = None
 
 
-class _LazyPaper(dict[str, Any]):
+class _LazyPaper(TrackedDict):
     """The values of a paper, of which each derived one is computed when it is first read."""
 
     def __init__(self, entries: Mapping[str, Any], compute: Callable[[str], Any]) -> None:
-        super().__init__(entries)
+        super().__init__()
+        self.update(entries)
         self._compute = compute
 
     def __missing__(self, name: str) -> Any:
@@ -80,8 +82,8 @@ class CaseValues:
     _typed: TypedPapers = field(init=False)
     _production: Production = field(init=False)
     _problems: list[Problem] = field(init=False)
-    _made: dict[Hashable, tuple[Any, list[Problem]]] = field(factory=dict, init=False)
-    _inputs: dict[Hashable, tuple[Any, list[Problem]]] = field(factory=dict, init=False)
+    _made: Memo = field(factory=Memo, init=False)
+    _inputs: Memo = field(factory=Memo, init=False)
     _wordings: dict[str, Mapping[str, Any]] = field(factory=dict, init=False)
 
     @_typed.default
@@ -113,13 +115,14 @@ class CaseValues:
     def _once(self, key: Hashable, make: Callable[[Filler], Made], *, is_input: bool = False) -> Made:
         """What ``make`` gives, made for the first paper that reads it; every one that does has its problems."""
         cache = self._inputs if is_input else self._made
-        if key not in cache:
-            filler = Filler(self.blanks)
-            cache[key] = make(filler), filler.problems
         made: Made
-        made, problems = cache[key]
+        made, problems = cache.get(key, self._fill, make)
         self._problems += problems
         return made
+
+    def _fill(self, make: Callable[[Filler], Any]) -> tuple[Any, list[Problem]]:
+        filler = Filler(self.blanks)
+        return make(filler), filler.problems
 
     @property
     def fields(self) -> Fields:
@@ -143,6 +146,7 @@ class CaseValues:
         package = filler.record(self.fields.package, self.case.paket, "paket")
         package = filler.completed(self.fields.package, package, self.case.paket, self._usual("paket"), "paket")
         terms = self.fields.scoring.paper if self.fields.scoring is not None else ""
+        note_read(terms)
         bids = score_with_usual(self.case, self.fields, self._usual(terms) if terms in self._typed.made else {})
         parts = {part: entries for part, entries in self.fields.case_parts.items() if part != "paket"}
         return {
@@ -229,14 +233,13 @@ class CaseValues:
         made = next((one for one in self.papers if (one.id, one.number) == (paper, number)), None)
         if made is None or not self.fields.papers[paper].derived:
             return Sparse(self._entries(paper, number))
-        key = ("isi", paper, number)
-        if key not in self._made:
-            values = self._compute_variables(made)
-            names = [one.name for one in self.fields.entries_of(paper)]
-            names += [one.name for one in self.fields.papers[paper].derived]
-            self._made[key] = Sparse({name: values[name] for name in names}), []
-        said: Sparse = self._made[key][0]
-        return said
+        return self._made.get(("isi", paper, number), self._compute_entries, made)
+
+    def _compute_entries(self, paper: Production) -> Sparse:
+        values = self._compute_variables(paper)
+        names = [one.name for one in self.fields.entries_of(paper.id)]
+        names += [one.name for one in self.fields.papers[paper.id].derived]
+        return Sparse({name: values[name] for name in names})
 
     @property
     def _decisions(self) -> Mapping[str, str]:
@@ -403,7 +406,8 @@ class CaseValues:
         if revision is None:
             return signed
         before = Before(self._typed, self._typed.holder(name), 1, lambda *one: Sparse(self._entries(*one)))
-        known = ChainMap(signed, {"sebelumnya": before}, self._inputs["kasus"][0])
+        common, _ = self._inputs.get("kasus", self._fill, self._everywhere)
+        known = ChainMap(signed, {"sebelumnya": before}, common)
         reviser = self._once(
             ("diubah", name), lambda _: Reviser(self._typed, name, revision, known, self._said, self.blanks)
         )

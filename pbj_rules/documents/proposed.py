@@ -3,25 +3,27 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from functools import cache
 from typing import Any
 
 from attrs import evolve
 
 from pbj_rules.case.model import Case
 from pbj_rules.documents.context import CaseValues
+from pbj_rules.documents.production import Production
 from pbj_rules.fields.blanks import Blank, MissingList, PartlyBlank
 from pbj_rules.fields.computed import PrintedName
 from pbj_rules.fields.declared import Entry
 from pbj_rules.fields.derived import Derived
+from pbj_rules.support.tracking import Memo, note_read
 
 __all__ = ["create_lookup", "fill_proposed_entries"]
 
 
-def fill_proposed_entries(values: CaseValues, reached: Collection[str]) -> Case:
+def fill_proposed_entries(values: CaseValues, reached: Collection[str], memo: Memo) -> Case:
     """Return the case with the usual and computed entries of its papers, taken from the values that templates get.
 
     ``reached``: the documents of the rows walked. Their shared entries are printed on other papers, too.
+    ``memo``: the proposals that are known already.
     """
     case, profile, papers, fields = values.case, values.profile, values.papers, values.fields
     # What is typed for a paper that another one replaces is printed nowhere.
@@ -32,19 +34,14 @@ def fill_proposed_entries(values: CaseValues, reached: Collection[str]) -> Case:
         several = isinstance(typed, list | tuple)
         copies: list[Any] = list(typed or ()) if several else [typed]
         copies += [None] * (paper.number - len(copies))
-        own, entries = copies[paper.number - 1], fields.entries_of(paper.id)
-        usual, derived = profile.usual(paper.id, case.paket), fields.papers[paper.id].derived
-        # A context costs more than all checks of a paper.
-        gaps = list(_find_gaps(entries, own or {}, usual, derived))
-        if own is None or own.get("tanggal") is None or gaps:
-            context, _ = values.of(paper, (), only=["tanggal", *gaps])
-            copies[paper.number - 1] = _merge_record(entries, own, context)
+        proposed = memo.get((paper.id, paper.number), _propose_paper, values, paper, copies[paper.number - 1])
+        if proposed is not None:
+            copies[paper.number - 1] = proposed
             isian[paper.id] = copies if several or paper.number > 1 else copies[0]
     for name in fields.shared:
         holder = next((one for one in papers if one.id == fields.standing_for(name, case.isian)), None)
         if papers and (holder is not None or name in reached or isian.get(name) is not None):
-            values.of(holder or papers[0], (), only=["nomor"])
-            printed = values.get_signed(name)
+            printed = memo.get(name, _propose_shared, values, name, holder or papers[0])
             isian[name] = _merge_record(fields.entries_of(name), isian.get(name), printed)
     usual = profile.usual("penyedia", case.paket)
     return evolve(case, isian=isian, penyedia=tuple(_merge_bidder(one, usual) for one in case.penyedia))
@@ -54,12 +51,29 @@ def create_lookup(values: CaseValues) -> PrintedName:
     """Return a function that reads one name of a paper's context. A paper that is only typed counts as made last."""
     papers, made = values.papers, {(one.id, one.number): one for one in values.papers}
 
-    @cache
     def look_up(paper: str, number: int, name: str) -> Any:
         last = evolve(papers[-1], id=paper, number=number) if paper in values.fields.papers else papers[-1]
         return values.of(made.get((paper, number), last), [name], only=[name])[0].get(name)
 
-    return look_up
+    memo = Memo()
+    return lambda *key: memo.get(key, look_up, *key)
+
+
+def _propose_paper(values: CaseValues, paper: Production, own: Mapping[str, Any] | None) -> dict[str, Any] | None:
+    """Return a paper's completed entries; None where nothing is left to propose."""
+    note_read(paper.id)
+    entries, derived = values.fields.entries_of(paper.id), values.fields.papers[paper.id].derived
+    gaps = list(_find_gaps(entries, own or {}, values.profile.usual(paper.id, values.case.paket), derived))
+    if own is not None and own.get("tanggal") is not None and not gaps:
+        return None  # a context costs more than all checks of a paper
+    context, _ = values.of(paper, (), only=["tanggal", *gaps])
+    return _merge_record(entries, own, context)
+
+
+def _propose_shared(values: CaseValues, name: str, holder: Production) -> dict[str, Any]:
+    values.of(holder, (), only=["nomor"])
+    printed = values.get_signed(name)
+    return {one.name: printed.get(one.name) for one in values.fields.entries_of(name)}
 
 
 def _find_gaps(

@@ -16,6 +16,7 @@ from pbj_rules.fields.filling import Filler
 from pbj_rules.fields.names import package_name
 from pbj_rules.fields.revisions import Reviser
 from pbj_rules.fields.typed_papers import Before, TypedPapers
+from pbj_rules.support.tracking import Memo, TrackedDict
 
 __all__ = ["ComputedPapers", "PrintedName", "Said", "known_part"]
 
@@ -23,7 +24,7 @@ __all__ = ["ComputedPapers", "PrintedName", "Said", "known_part"]
 PrintedName = Callable[[str, int, str], Any]
 
 
-class Said(dict[str, Any]):
+class Said(TrackedDict):
     """The names that a paper knows, with their values. ``around``: gives those that are not its own."""
 
     def __init__(
@@ -73,30 +74,29 @@ class ComputedPapers(TypedPapers):
     """What each paper of a case says, whether or not rules make it. ``printed``: gives bidders and officials."""
 
     printed: PrintedName | None = None
-    _papers: dict[tuple[str, int], Said] = field(factory=dict, init=False)
-    _shared: dict[str, Said] = field(factory=dict, init=False)
+    _papers: Memo = field(factory=Memo, init=False)
     _revisers: dict[str, Reviser] = field(factory=dict, init=False)
 
     def said(self, paper: str, number: int) -> Said:
         """The names of the ``number``-th paper of its kind, counted from 1."""
-        key = (paper, number)
-        if key not in self._papers:
-            declared = self.fields.papers.get(paper)
-            self._papers[key] = Said(
-                self.fields.entries_of(paper),
-                declared.derived if declared is not None else (),
-                self.given(paper, number)[0] or {},
-                partial(self._around, paper, number),
-            )
-        return self._papers[key]
+        return self._papers.get((paper, number), self._build_paper, paper, number)
 
     def shared(self, name: str) -> Said:
         """What several papers say together."""
-        if name not in self._shared:
-            entries, derived = self.fields.entries_of(name), self.fields.shared[name].derived
-            around = partial(self._around, self.holder(name), 1)
-            self._shared[name] = Said(entries, derived, self.given_to_several(name), around)
-        return self._shared[name]
+        return self._papers.get(name, self._build_shared, name)
+
+    def _build_paper(self, paper: str, number: int) -> Said:
+        declared = self.fields.papers.get(paper)
+        return Said(
+            self.fields.entries_of(paper),
+            declared.derived if declared is not None else (),
+            self.given(paper, number)[0] or {},
+            partial(self._around, paper, number),
+        )
+
+    def _build_shared(self, name: str) -> Said:
+        entries, derived = self.fields.entries_of(name), self.fields.shared[name].derived
+        return Said(entries, derived, self.given_to_several(name), partial(self._around, self.holder(name), 1))
 
     def _around(self, paper: str, number: int, name: str) -> Any:
         """What a paper knows beside its own entries."""

@@ -13,6 +13,7 @@ from pbj_rules.fields.blanks import Blank, Blanks, MissingList, PartlyBlank
 from pbj_rules.fields.declared import Fields, Revision, RowRevision, entry_at
 from pbj_rules.fields.typed_papers import TypedPapers
 from pbj_rules.fields.ways import Worded, is_known
+from pbj_rules.support.tracking import Memo
 
 __all__ = ["Revised", "Reviser", "select_revisions"]
 
@@ -73,7 +74,7 @@ class Reviser:
     signed: Any
     read_paper: Callable[[str, int], Mapping[str, Any]]
     blanks: Blanks
-    _versions: dict[tuple[tuple[int, str], ...], Revised] = field(factory=dict, init=False)
+    _versions: Memo = field(factory=Memo, init=False)
 
     def revise(self, paper: str, number: int, *, printed: bool = False) -> Revised | None:
         """Return the entries as a paper's formulas read them, or as it prints them; None if nothing amends them.
@@ -93,10 +94,7 @@ class Reviser:
         names += [one.name for one in fields.shared[self.name].derived]
         version = Revised({name: self.signed[name] for name in names}, {})
         for count, (at, doubt) in enumerate(selected, 1):
-            key = tuple(selected[:count])
-            if key not in self._versions:
-                self._versions[key] = self._apply(version, at, doubt)
-            version = self._versions[key]
+            version = self._versions.get(tuple(selected[:count]), self._apply, version, at, doubt)
         del self.blanks.met[noted:]  # what an addendum lacks counts for another paper only where that prints it
         return version
 

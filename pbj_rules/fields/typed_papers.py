@@ -11,6 +11,7 @@ from attrs import define, field
 
 from pbj_rules.case.model import Case
 from pbj_rules.fields.declared import Fields
+from pbj_rules.support.tracking import TrackedDict, note_read
 
 __all__ = ["Before", "TypedPapers"]
 
@@ -40,6 +41,7 @@ class TypedPapers:
 
         Number and day of a paper that stands for shared entries may be typed there.
         """
+        note_read(paper)
         written, path = self.case.isian.get(paper), f"isian.{paper}"
         if isinstance(written, list | tuple):
             return (written[number - 1] if number <= len(written) else None), f"{path}[{number}]"
@@ -47,12 +49,14 @@ class TypedPapers:
             return None, f"{path}[{number}]"
         shared = next((one for one in self.fields.shared if one != paper and self.holder(one) == paper), None)
         if shared is not None and written is not None:
+            note_read(shared)
             own = {key: value for key, value in written.items() if value is not None}
             written = {**self._common(self.case.isian.get(shared)), **own}
         return written, path
 
     def given_to_several(self, name: str) -> Mapping[str, Any]:
         """What is typed of shared entries; a paper that stands for them tells their number and day."""
+        note_read(name)
         given, holder = self.case.isian.get(name) or {}, self.holder(name)
         return given if holder == name else {**given, **self._common(self.given(holder, 1)[0])}
 
@@ -87,7 +91,7 @@ class TypedPapers:
         return (self.given(paper, number)[0] or {}).get("tanggal")
 
 
-class Before(dict[str, Any]):
+class Before(TrackedDict):
     """What the papers before one said, by the names of their kinds; found when it is asked for."""
 
     def __init__(self, papers: TypedPapers, paper: str, number: int, said: Callable[[str, int], Any]) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable, Hashable
 from contextlib import suppress
 from functools import lru_cache
 from os import PathLike
@@ -10,6 +11,7 @@ from typing import Final
 from pbj_rules.errors import InputError, RuleError
 from pbj_rules.inputs import read_file
 from pbj_rules.inputs.shapes import Text, read_shape
+from pbj_rules.office.edit_cache import EditCache
 from pbj_rules.office.model import Office
 from pbj_rules.regulation.snapshot import RuleSnapshot, SnapshotLibrary
 from pbj_rules.store import Numbering
@@ -19,6 +21,7 @@ from pbj_rules.support.resources import rules_directory
 __all__ = ["MAX_ENGINES", "Pins"]
 
 MAX_ENGINES: Final = 16  # per office, beside its current one
+_MAX_EDIT_CACHES: Final = 32
 
 
 class Pins:
@@ -28,6 +31,8 @@ class Pins:
         self._home = home
         self._all_pinned = home.folder is None  # without the folder, the office's own rules are unknown
         self._slot = lru_cache(MAX_ENGINES)(_create_slot)
+        # By view of a package that is pinned to this instance's own rules.
+        self.get_edit_cache: Callable[[Hashable], EditCache] = lru_cache(_MAX_EDIT_CACHES)(lambda _: EditCache())
 
     def resolve(self, digest: str, snapshots: Snapshots | None = None) -> Office:
         """Return the office under a stored snapshot: itself for its current rules. Raises InputError.

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Hashable, Iterable, Sequence
 from contextlib import nullcontext
 from copy import copy
-from functools import cached_property
+from functools import cached_property, partial
 from os import PathLike
 from typing import TYPE_CHECKING
 
@@ -13,6 +13,7 @@ from attrs import evolve, field, frozen
 
 from pbj_rules.errors import InputError
 from pbj_rules.support.logs import log
+from pbj_rules.support.tracking import Memo
 
 if TYPE_CHECKING:  # imported where they are used: a command that only evaluates needs none of them
     from pbj_rules.case.model import Case
@@ -29,6 +30,7 @@ if TYPE_CHECKING:  # imported where they are used: a command that only evaluates
     from pbj_rules.documents.verification.by_case import CaseReference
     from pbj_rules.documents.verification.verifying import Verification
     from pbj_rules.fields.computed import PrintedName
+    from pbj_rules.office.edit_cache import EditCache
     from pbj_rules.office.model import Office
     from pbj_rules.office.skipped_checks import SkippedChecks
     from pbj_rules.regulation.model import Regulation
@@ -44,6 +46,7 @@ class PreparedCase:
     office: Office = field(repr=False)
     typed: Case
     _evaluated: Result = field(repr=False)
+    _cache: EditCache | None = field(default=None, kw_only=True, repr=False)
 
     @cached_property
     def profile(self) -> Profile:
@@ -80,10 +83,19 @@ class PreparedCase:
         checks = self.office.checks(self.regulation)
         lookup, known = self._create_lookup(), None
         found: list[Pemeriksaan] = []
-        for case in self._staffed:
-            known = checks.collect_values(case, lookup, self.case)
+        for roster, case in enumerate(self._staffed):
+            recall = None if self._cache is None or self._is_bare else partial(self._recall, ("checks", roster))
+            known = checks.collect_values(case, lookup, self.case, recall)
             found += [one for one in checks.failed(case, known) if one not in found]
         return tuple(found), known
+
+    def _recall(self, step: Hashable, *derived: Case) -> Memo:
+        """Return the results of a step that the last revision left, and that this one does not change."""
+        if self._cache is None:
+            return Memo()
+        papers = [(one.id, one.number) for one in self.productions]
+        context = (self.profile, self.office.templates.fields, self._evaluated, papers)
+        return self._cache.advance(step, context, self.case, *derived)
 
     @cached_property
     def _staffed(self) -> tuple[Case, ...]:
@@ -167,7 +179,8 @@ class PreparedCase:
         from pbj_rules.documents.rendering import rendered_papers
 
         self.profile.require_set_up()
-        now = self._apply_pin(numbers)._refresh()
+        fresh = self if self._cache is None else evolve(self, cache=None)  # no final paper rests on a cached check
+        now = fresh._apply_pin(numbers)._refresh()
         made = rendered_papers(
             now.case, now.result, now.profile, only=only, final=True, numbers=numbers, originals=originals
         )
@@ -198,9 +211,12 @@ class PreparedCase:
 
         made = ready_paper(self.case, self._evaluated, self.profile, paper) if isinstance(paper, str) else paper
         is_printed = match_printed(made.production, made.compiled, self.profile.templates)
-        # A form asks about its paper alone, after every change.
-        skipped = self._collect_skipped(is_printed) if isinstance(paper, Ready) else self._skipped
-        return skipped.find(made.production, is_printed)
+        if not isinstance(paper, Ready):
+            return self._skipped.find(made.production, is_printed)
+        # A form asks about its paper alone, after every change. An edited template may print other names.
+        names = {name for part in made.compiled.parts for site in part.sites for name in site}
+        key = " ".join((made.production.id, str(made.production.number), *sorted(names)))
+        return self._collect_skipped(is_printed, key).find(made.production, is_printed)
 
     def form(self, paper: str) -> Form:
         """Return a paper, named as in `render`, as a form. Raises InputError if the case does not produce it."""
@@ -234,11 +250,11 @@ class PreparedCase:
     def _skipped(self) -> SkippedChecks:
         return self._collect_skipped(None)
 
-    def _collect_skipped(self, wanted: Callable[[str], bool] | None) -> SkippedChecks:
+    def _collect_skipped(self, wanted: Callable[[str], bool] | None, key: Hashable = None) -> SkippedChecks:
         from pbj_rules.office.skipped_checks import SkippedChecks
 
         checks, (*earlier, latest) = self.office.checks(self.regulation), self._staffed
-        undecided = checks.find_undecided(latest, copy(self._checked[1]), wanted)
+        undecided = checks.find_undecided(latest, copy(self._checked[1]), wanted, key)
         for case in earlier:
             undecided += checks.find_undecided(
                 case, checks.collect_values(case, self._create_lookup(), self.case), wanted
@@ -299,7 +315,7 @@ class PreparedCase:
         if not self._is_bare:
             from pbj_rules.documents.proposed import fill_proposed_entries
 
-            filled = fill_proposed_entries(self._values.fork(), reached)
+            filled = fill_proposed_entries(self._values.fork(), reached, self._recall("proposals"))
             return self.profile.defaults.complete_case(filled)
         # A case that only asks for decisions gives the shipped papers nothing to compute with. Taking the wordings as
         # they stand spares start-up and batches the profile and a context for every paper.

@@ -1,0 +1,85 @@
+"""What one revision of a package leaves for the next, so that an edit recomputes only what depends on it."""
+
+from __future__ import annotations
+
+from collections.abc import Hashable, Mapping
+from contextlib import suppress
+from typing import Any
+
+from attrs import define, evolve, field
+
+from pbj_rules.case.model import Case, written_value
+from pbj_rules.engine import Engine
+from pbj_rules.errors import InputError
+from pbj_rules.inputs.nodes import MAX_NODES
+from pbj_rules.support.tracking import Memo
+
+__all__ = ["EditCache"]
+
+
+@define(eq=False)
+class EditCache:
+    """The latest results for one view of one package in one office.
+
+    Inputs are compared by content, never by revision: a refused edit or another writer only causes misses. They are
+    compared by ``repr``, because ``==`` takes a planned day for a typed one, and 1 for True.
+    """
+
+    _memos: dict[Hashable, Memo] = field(factory=dict, init=False)
+    _parsed: Mapping[tuple[str, str], Any] = field(factory=dict, init=False)
+
+    def advance(self, step: Hashable, context: object, *cases: Case) -> Memo:
+        """Return the results of a step that still hold for ``cases``. Its inputs are the papers in their ``isian``.
+
+        All are dropped when ``context``, anything outside ``isian``, or the number of papers of a kind changes.
+        """
+        outlines, papers = [], dict[str, list[str]]()
+        for case in cases:
+            typed = {name: one for name, one in case.isian.items() if one is not None}
+            counts = [(name, len(one) if isinstance(one, list | tuple) else None) for name, one in typed.items()]
+            outlines.append((repr(evolve(case, isian={})), counts))
+            for name, one in typed.items():
+                papers.setdefault(name, []).append(repr(one))
+        memo = self._memos[step] = self._memos.get(step, Memo()).advance((context, outlines), papers)
+        return memo
+
+    def read(self, engine: Engine, file: Mapping[str, Any]) -> Case:
+        """Return ``engine.read(file)`` without parsing again the papers that were there last time."""
+        isian, parsed = file.get("isian"), self._parsed
+        if not isinstance(isian, dict):
+            return engine.read(file)
+        try:
+            keys = {name: (name, repr(one)) for name, one in isian.items()}
+            size = len(repr({**file, "isian": None})) + sum(len(name) + len(text) for name, text in keys.values())
+        except (RecursionError, TypeError, ValueError):  # no valid case; the engine says why
+            return engine.read(file)
+        if size > MAX_NODES:  # the limit is on the whole file
+            return engine.read(file)
+        known = {name: parsed[key] for name, key in keys.items() if key in parsed}
+        case = _read_rest(engine, file, known) or engine.read(file)
+        self._parsed = {
+            key: case.isian[name]
+            for name, key in keys.items()
+            if name in known or (name in case.isian and written_value(case.isian[name]) == isian[name])
+        }
+        return case
+
+
+def _read_rest(engine: Engine, file: Mapping[str, Any], known: Mapping[str, Any]) -> Case | None:
+    """Parse all but the ``known`` papers; None where only the whole file gives the right case or errors."""
+    if known:
+        rest = {**file, "isian": {name: one for name, one in file["isian"].items() if name not in known}}
+        with suppress(InputError):
+            case = engine.read(rest)
+            # Only the stored spelling stands alone: `4/5/2020` depends on the other dates of the file.
+            if case.to_dict() == rest and not _answers_derived_fact(engine, case):
+                return evolve(case, isian={**case.isian, **known})
+    return None
+
+
+def _answers_derived_fact(engine: Engine, case: Case) -> bool:
+    """Such an answer is validated against the blacklist, by a condition that may read a paper."""
+    if case.daftar_hitam is None:
+        return False
+    facts = engine.ruling(case).regulation.fakta
+    return any(name in facts and facts[name].turunan is not None for name in case.fakta)

@@ -1,0 +1,75 @@
+"""Records which inputs a computation reads, so that its result can be reused until one of them changes.
+
+Code that reads an input calls `note_read`. A cache between that code and a reused result must be a `Memo` or a
+`TrackedDict`: a hit in these counts as reading all that the first computation read, which a plain dict would hide.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Hashable, Mapping
+from contextvars import ContextVar
+from typing import Any, Final, TypeVar
+
+__all__ = ["Memo", "TrackedDict", "note_read"]
+
+T = TypeVar("T")
+
+_READS: Final[ContextVar[set[str] | None]] = ContextVar("reads", default=None)
+_MOST_RESULTS: Final = 3_000  # a larger memo starts again
+
+
+def note_read(name: str) -> None:
+    """Make the running computation depend on an input."""
+    if (reads := _READS.get()) is not None:
+        reads.add(name)
+
+
+class Memo:
+    """Results by key, each with the inputs that it read."""
+
+    __slots__ = ("_context", "_inputs", "_results")
+
+    def __init__(self) -> None:
+        self._results: dict[Hashable, tuple[Any, set[str]]] = {}
+        self._context: object = None
+        self._inputs: Mapping[str, object] = {}
+
+    def get(self, key: Hashable, compute: Callable[..., T], *arguments: Any) -> T:
+        """Return the result under ``key``, computing it if there is none."""
+        outer, found = _READS.get(), self._results.get(key)
+        if found is None:
+            reads: set[str] = set()
+            token = _READS.set(reads)
+            try:
+                found = self._results[key] = compute(*arguments), reads
+            finally:
+                _READS.reset(token)
+                if outer is not None:  # also after an error, which the caller may handle
+                    outer |= reads
+        elif outer is not None:
+            outer |= found[1]
+        value: T = found[0]
+        return value
+
+    def advance(self, context: object, inputs: Mapping[str, object]) -> Memo:
+        """Return a memo for new inputs, with the results that read no changed one; with none if ``context`` changed.
+
+        This memo stays valid for its own inputs, so another thread may go on using it.
+        """
+        memo = Memo()
+        memo._context, memo._inputs = context, inputs
+        if context == self._context and len(self._results) <= _MOST_RESULTS:
+            changed = {name for name in (*inputs, *self._inputs) if inputs.get(name) != self._inputs.get(name)}
+            memo._results = {key: one for key, one in self._results.copy().items() if changed.isdisjoint(one[1])}
+        return memo
+
+
+class TrackedDict(dict[str, Any]):
+    """Base of a dict that computes values in ``__missing__``."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._memo = Memo()
+
+    def __getitem__(self, name: str) -> Any:
+        return self._memo.get(name, dict.__getitem__, self, name)

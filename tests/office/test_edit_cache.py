@@ -1,0 +1,129 @@
+"""A case prepared from the previous revision's results equals one prepared from scratch."""
+
+from concurrent.futures import ThreadPoolExecutor
+from datetime import date, timedelta
+from random import Random
+
+import pytest
+from attrs import evolve
+
+from pbj_rules import Office
+from pbj_rules.checks.checking import _Finder
+from pbj_rules.documents.rendering import ready_paper
+from pbj_rules.errors import InputError
+from pbj_rules.inputs.places import value_at, values_at_places, with_values
+from pbj_rules.office.edit_cache import EditCache
+from pbj_rules.support.resources import samples_directory
+from tests.trials import sizes
+
+OFFICE = Office()
+SAMPLES = ("pengadaan-lengkap-jalan", "tender-yang-diketik", "pengadaan-lengkap-konsultansi", "seleksi-yang-diketik")
+
+
+def load(sample):
+    return OFFICE.engine.read(samples_directory() / "proses-utama" / f"{sample}.yaml").to_dict()
+
+
+def prepare(file, cache):
+    return evolve(OFFICE.prepare(cache.read(OFFICE.engine, file)), cache=cache) if cache else OFFICE.prepare(file)
+
+
+def describe(file, cache=None):
+    try:
+        prepared = prepare(file, cache)
+        prepared.validate()
+    except InputError as error:
+        return {"refused": error.problems}
+    return {
+        "typed": repr(prepared.typed),
+        **{name: repr(one) for name, one in prepared._printed.isian.items()},
+        "failed": prepared.findings,
+        "undecided": prepared._skipped.undecided,
+    }
+
+
+def choose_edit(random, file, printed):
+    """Change, type as proposed, or remove a value; remove or repeat a row or paper; add a paper."""
+    kinds = {}
+    for place, value in printed:
+        kind = "outside" if not place.startswith("isian.") else type(value)
+        kinds.setdefault("number" if place.endswith(".nomor") else kind, []).append((place, value))
+    place, value = random.choice(random.choice(list(kinds.values())))
+    parent, roll = place.rpartition(".")[0] or place, random.random()
+    if roll < 0.03:
+        return {f"isian.{random.choice(list(OFFICE.templates.fields.papers))}": {}}
+    if roll < 0.07:
+        return {parent: None}
+    if roll < 0.12:
+        return {f"{parent.removesuffix('[1]')}[2]": value_at(file, parent)}
+    if roll < 0.3:
+        return {place: random.choice([None, None, value, [1]])}
+    if isinstance(value, date):
+        day = value + timedelta(random.choice([-90, -7, -1, 1, 7, 90]))
+        return {place: day.isoformat() if roll < 0.9 else f"{day.day}/{day.month}/{day.year}"}
+    if isinstance(value, str):
+        return {place: random.choice([f"{value} lain", "7", value.replace("1", "2")])}
+    return {place: not value if isinstance(value, bool) else random.choice([int(value) * 3, int(value) // 2])}
+
+
+def list_printed(file):
+    case = OFFICE.prepare(file)._printed
+    places = values_at_places({**file, "isian": case.isian})
+    return [(place, value) for place, value in places if value not in (None, [], {}, ())]
+
+
+@sizes("edits", 10, 400)
+@pytest.mark.parametrize("sample", SAMPLES)
+def test_random_edits_give_the_results_from_scratch(sample, edits):
+    random, cache, first = Random(f"{sample} {edits}"), EditCache(), load(sample)
+    printed, accepted = list_printed(first), 0
+    for step in range(edits):
+        if step % 40 == 0:  # before too little of the sample is left
+            file = first
+        edit = choose_edit(random, file, printed)
+        try:
+            edited = with_values(file, edit)
+        except InputError:
+            continue
+        expected = describe(edited)
+        assert describe(edited, cache) == expected, (step, edit)
+        if "refused" not in expected:
+            file, accepted = OFFICE.engine.read(edited).to_dict(), accepted + 1
+    assert accepted >= edits // 3
+
+
+@pytest.mark.parametrize(
+    "edit",
+    [{"isian.sppbj.sifat": "Rahasia"}, {"isian.sppbj.tanggal": "2020-01-02"}, {"isian.hps.rincian[1].harga_satuan": 5}],
+)
+def test_an_edit_runs_few_checks_and_issuing_runs_all(edit, monkeypatch):
+    file, cache, ran, run = load(SAMPLES[0]), EditCache(), [], _Finder.found_in
+    monkeypatch.setattr(_Finder, "found_in", lambda finder, known: ran.append(finder) or run(finder, known))
+    prepare(file, cache).validate()
+    every = len(ran)
+    ran.clear()
+    prepared = prepare(with_values(file, edit), cache)
+    prepared.validate()
+    assert len(ran) < every / 2
+    ran.clear()
+    with pytest.raises(InputError):
+        prepared.issue(["tidak-ada"], None)
+    assert len(ran) == every
+
+
+def test_each_form_has_its_own_skipped_checks():
+    file, cache, found = with_values(load(SAMPLES[0]), {"daftar_hitam": None}), EditCache(), set()
+    for paper in ("hps", "sppbj", "kontrak"):
+        one = prepare(file, cache)
+        skipped = one.find_skipped(ready_paper(one.case, one.result, one.profile, paper))
+        assert skipped == OFFICE.prepare(file).find_skipped(paper)
+        found.add(skipped)
+    assert len(found) > 1
+
+
+def test_threads_may_prepare_different_revisions():
+    file, cache = load(SAMPLES[1]), EditCache()
+    files = [with_values(file, {"isian.bahp.tanggal": f"2020-0{month}-03"}) for month in (1, 5, 9)]
+    expected = [describe(one) for one in files]
+    with ThreadPoolExecutor(3) as pool:
+        assert list(pool.map(lambda one: describe(one, cache), files * 2)) == expected * 2
