@@ -8,7 +8,7 @@ from pbj_rules.ooxml.markup import Element, R, parse, w
 from pbj_rules.ooxml.package import SETTINGS, Package
 from pbj_rules.ooxml.packing import BODY
 
-__all__ = ["find_sections", "list_page_kinds", "measure_width", "read_twips", "scale_tables"]
+__all__ = ["find_sections", "list_page_kinds", "measure_width", "read_number", "scale_tables"]
 
 
 def find_sections(root: Element) -> list[Element]:
@@ -16,8 +16,8 @@ def find_sections(root: Element) -> list[Element]:
     return [one for one in root.iter(w("sectPr")) if one.getparent().tag != w("sectPrChange")]
 
 
-def read_twips(element: Element | None, name: str) -> int:
-    """Return a length attribute; 0 if it is absent or no number."""
+def read_number(element: Element | None, name: str) -> int:
+    """Return a numeric attribute; 0 if it is absent or no number."""
     try:
         return 0 if element is None else round(float(element.get(w(name), "")))
     except (ValueError, OverflowError):
@@ -26,14 +26,14 @@ def read_twips(element: Element | None, name: str) -> int:
 
 def measure_width(section: Element) -> int:
     """Return the width between the margins; 0 if unknown."""
-    margins = sum(read_twips(section.find(w("pgMar")), side) for side in ("left", "right"))
-    return max(0, read_twips(section.find(w("pgSz")), "w") - margins)
+    margins = sum(read_number(section.find(w("pgMar")), side) for side in ("left", "right"))
+    return max(0, read_number(section.find(w("pgSz")), "w") - margins)
 
 
 def scale_tables(root: Element, ratio: float) -> None:
     """Multiply the fixed widths of tables."""
     for element in root.iter(w("gridCol"), w("tcW"), w("tblW")):
-        if element.get(w("type"), "dxa") == "dxa" and (width := read_twips(element, "w")):
+        if element.get(w("type"), "dxa") == "dxa" and (width := read_number(element, "w")):
             element.set(w("w"), str(round(width * ratio)))
 
 

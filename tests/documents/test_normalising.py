@@ -11,6 +11,7 @@ from docx.shared import Mm, Pt
 
 from pbj_rules import Office
 from pbj_rules.cli.main import main
+from pbj_rules.documents.templates.compiled import compile_template
 from pbj_rules.documents.templates.composing import dressed_template
 from pbj_rules.documents.templates.normalising import normalise_template
 from pbj_rules.documents.templates.printing import TemplateFaultError
@@ -217,3 +218,13 @@ def test_check_prints_the_changes(tmp_path, capsys):
     (tmp_path / "sppbj.docx").write_bytes(pack(parts))
     assert main(["check", str(tmp_path / "sppbj.docx")]) == 0
     assert "alinea “2 April”: tanggal otomatis menjadi teks tetap" in capsys.readouterr().out
+
+
+@pytest.mark.parametrize("tag", ["{{ n }}", "{{ n * 2 }}"], ids=["compiled", "docxtpl"])
+def test_only_tables_with_repeated_cells_get_other_columns(tag, tmp_path):
+    nested = table(row("kiri", table(row("a", "b", "c"), columns=3) + line(tag)))
+    skipping = table(row("a").replace("<w:tr>", '<w:tr><w:trPr><w:gridBefore w:val="1"/></w:trPr>'))
+    repeated = table(row("{%tc for a in daftar %}", "{{ a }}", "{%tc endfor %}"), columns=3)
+    template = compile_template(word_file(tmp_path / "uji.docx", nested + skipping + repeated))
+    page = parse(template.render({"n": 1, "daftar": list("abcde")})[BODY])
+    assert [len(grid) for grid in page.iter(w("tblGrid"))] == [2, 3, 2, 5]

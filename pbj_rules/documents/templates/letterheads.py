@@ -13,7 +13,7 @@ from pbj_rules.ooxml.markup import WP, Element, W, parse, w
 from pbj_rules.ooxml.merging import copy_namespaces, copy_relations
 from pbj_rules.ooxml.package import Package, write
 from pbj_rules.ooxml.packing import BODY
-from pbj_rules.ooxml.sections import list_page_kinds, read_twips, scale_tables
+from pbj_rules.ooxml.sections import list_page_kinds, read_number, scale_tables
 from pbj_rules.ooxml.styles import flatten_styles, merge_properties
 
 __all__ = ["fit_block", "prepare_block"]
@@ -49,7 +49,7 @@ def prepare_block(package: Package, name: str) -> Iterator[tuple[str, str]]:
         copy_relations(page, package, part, package, BODY)
         copy_namespaces(page, root)
         if part == header and _has_floats(page):
-            _reserve_room(page, read_twips(margins, "top") - read_twips(margins, "header"))
+            _reserve_room(page, read_number(margins, "top") - read_number(margins, "header"))
         elif is_empty and not moved:
             body[:] = body.findall(w("sectPr"))
         moved += page
@@ -57,10 +57,10 @@ def prepare_block(package: Package, name: str) -> Iterator[tuple[str, str]]:
     body[:0] = moved
     if is_own := is_letterhead and not is_shipped_copy(package.parts):
         flatten_styles(package, body)
-        _move_floats(body, "H", ("page",), -read_twips(margins, "left"))
+        _move_floats(body, "H", ("page",), -read_number(margins, "left"))
         if moved:
-            _move_floats(body, "V", ("margin",), read_twips(margins, "top") - read_twips(margins, "header"))
-        _move_floats(body, "V", ("page",), -read_twips(margins, "header" if moved else "top"))
+            _move_floats(body, "V", ("margin",), read_number(margins, "top") - read_number(margins, "header"))
+        _move_floats(body, "V", ("page",), -read_number(margins, "header" if moved else "top"))
     if moved or is_own:
         package.parts[BODY] = write(root)
 
@@ -88,7 +88,7 @@ def fit_block(source: Package, name: str, body: Element, old: int, new: int) -> 
 
 
 def _add(element: Element, name: str, twips: int) -> None:
-    element.set(w(name), str(read_twips(element, name) + twips))
+    element.set(w(name), str(read_number(element, name) + twips))
 
 
 def _has_content(root: Element) -> bool:
