@@ -59,6 +59,7 @@ nav:
       - kantor/server-dan-akun.md
       - kantor/pemisahan-tugas.md
       - kantor/penerbitan.md
+      - kantor/templat-dari-surat.md
       - kantor/ubah-templat.md
       - kantor/berkas-word.md
       - kantor/aturan.md

@@ -24,7 +24,9 @@ kata: # kata baku: sebutan lainnya
 
 abaikan:
   kata: [diisi, isikan, tulis, tuliskan, dengan, yang, ini, lengkap, dan, rp]
-  isian: [koreksi., jenis_paket, pemenang.kualifikasi., pemenang.pembuktian., pemenang.harga_tertutup, pemenang.hasil]
+  isian: [koreksi., jenis_paket, pemenang.kualifikasi., pemenang.pembuktian., pemenang.harga_tertutup, pemenang.hasil,
+          pemenang.penawaran.nilai_harga]
+  tanda: ["no", nilai, harga, total, pekerjaan] # terlalu umum untuk dipilihkan
 
 kelompok: # urutan pada halaman, dengan isian di luar yang dideklarasikan isian.yaml
   Surat ini: []
@@ -50,6 +52,7 @@ isian: # yang pertama tampak pada halaman
   pemenang.npwp: [NPWP penyedia, NPWP]
   pemenang.harga: [harga akhir penyedia]
   pemenang.wakil.nama: [nama wakil penyedia, nama direktur, direktur]
+  pemenang.wakil.jabatan: [jabatan wakil penyedia, jabatan pimpinan]
   pemenang.penawaran.nomor: [nomor surat penawaran, nomor penawaran]
   pemenang.penawaran.tanggal: [tanggal surat penawaran, tanggal penawaran]
   pemenang.penawaran.harga_negosiasi: [harga hasil negosiasi, harga negosiasi]

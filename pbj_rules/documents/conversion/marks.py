@@ -138,7 +138,7 @@ def _collapse_fields(root: Element) -> Iterator[tuple[Element, Occurrence]]:
         merged = _MERGE_NAME.match(code)
         if not one.closed or one.start in in_code or not (merged or one.kind in ("DATE", "TIME")):
             continue
-        if one.start.getparent() is not None and not re.search("[{}]", one.text):  # else a mark was typed over it
+        if one.start.getparent() is not None and not re.search("[${}]", one.text):  # else a mark was typed over it
             name = (merged[1] or merged[2])[:80] if merged else "tanggal"
             switches = tuple((sign, quoted or bare) for sign, quoted, bare in _SWITCH.findall(code))
             mark = f"«{name}»" if merged else "«tanggal otomatis»"

@@ -138,7 +138,7 @@ def suggest(places: Iterable[Occurrence], candidates: Mapping[str, Candidate], t
     amount: Match | None = None
     for place in places:
         if place.mark not in marks:
-            ranked, is_certain = _rank(_fold(place.name), phrases, _fold(title))
+            ranked, is_certain = _rank(place, phrases, _fold(title))
             match = _propose_field(place)
             match = evolve(match, tipe=kinds.setdefault(match.judul, match.tipe))
             if _LOOP.match(place.name):
@@ -155,12 +155,15 @@ def suggest(places: Iterable[Occurrence], candidates: Mapping[str, Candidate], t
 
 
 def _rank(
-    words: frozenset[str], phrases: Mapping[str, Sequence[frozenset[str]]], title: frozenset[str]
+    place: Occurrence, phrases: Mapping[str, Sequence[frozenset[str]]], title: frozenset[str]
 ) -> tuple[list[str], bool]:
     """Return the best names, and whether the first says exactly what the mark says."""
+    words = _fold(place.name)
     known = {word for several in phrases.values() for phrase in several for word in phrase}
     dated = words - _DATE_PARTS | {"tanggal"} if words & _DATE_PARTS else words
     readings = [words, dated]
+    if len(words) == 1 and words < (label := _fold(" ".join(split_words(place.before)[-2:]))):
+        readings.insert(0, label)  # "Tahun Anggaran [tahun]"
     if (own := dated - title) in ({"nomor"}, {"tanggal"}):  # "nomor undangan" in an invitation
         readings.append(own)
     exact = [name for reading in readings if reading for name, several in phrases.items() if reading in several]
@@ -172,7 +175,8 @@ def _rank(
         for name, several in phrases.items()
     }
     near = sorted((name for name in scores if scores[name] >= _LEAST), key=lambda name: -scores[name])
-    return list(dict.fromkeys([*exact, *near]))[:_SHOWN], bool(exact)
+    is_vague = " ".join(split_words(place.name)) in _load_vocabulary()["abaikan"]["tanda"]
+    return list(dict.fromkeys([*exact, *near]))[:_SHOWN], bool(exact) and not is_vague
 
 
 def _propose_field(place: Occurrence) -> Match:
