@@ -70,6 +70,7 @@ def test_a_value_cannot_grow_without_bound(tags, tmp_path):
         ("{{ R('a', font=teks) }}", "tidak sah"),
         ("{{ R('a', url_id='rId1') }}", "tidak sah"),
         ("{{ 1 if '%1000000000d' is even else 2 }}", "hanya untuk bilangan"),
+        ("{{ '\\t' * 199999 }}" * 2, "terlalu banyak tab"),
         ("{{ 1 / 0 }}", "pembagian dengan nol"),
     ],
 )

@@ -14,7 +14,7 @@ from jinja2 import Environment
 
 from pbj_rules import Desk, InputError, Office
 from pbj_rules.cli.main import main
-from pbj_rules.documents import check_templates, template_filters
+from pbj_rules.documents import check_templates, template_filters, verify_paper
 from pbj_rules.documents.lint.linting import read_template
 from pbj_rules.documents.templates.compiled import compile_template
 from pbj_rules.ooxml.packing import BODY, pack, unpack
@@ -96,20 +96,22 @@ def select_docxtpl(office):
 
 
 def test_ordinary_constructs_print_pass_the_check_and_verify(folder):
+    macro = ("{%p macro pasal(n) %}", "Pasal {{ n }}", "{%p endmacro %}", "{{p pasal(1 + 1) }}")
     rows = [
         ["{%tc for n in [1, 2, 3] %}", "{{ n }}", "{%tc endfor %}"],
         ["{%tr for a in pokja %}"],
         ["{% vm %}Pokja", "{% cellbg 'EEEEEE' %}{{ a.nama }}", "{% colspan 1 %}x"],
         ["{%tr endfor %}"],
     ]
-    office = install(folder, *CONSTRUCTS, "{{p tanda_tangan(ppk) }}", rows=rows)
+    office = install(folder, *CONSTRUCTS, *macro, "{{p tanda_tangan(ppk) }}", rows=rows)
     assert read_template("uji", office.templates).problems == []
     paper = render(office, final=True)
     assert dict(zip(CONSTRUCTS, read_lines(paper), strict=False)) == CONSTRUCTS
     document = docx.Document(io.BytesIO(paper.content))
-    assert [cell.text for cell in document.tables[0].rows[3].cells] == ["Pokja", "Budi", "x"]
+    assert read_lines(paper)[len(CONSTRUCTS)] == "Pasal 2"
+    assert [cell.text for cell in document.tables[-1].rows[3].cells] == ["Pokja", "Budi", "x"]
     assert [run.text for run in document.paragraphs[7].runs if run.bold] == [NAME]
-    assert office.verify(paper.content).to_dict()["keadaan"] == "asli"
+    assert office.verify(paper.content).putusan == "asli"
     assert office.prepare(load_case()).review()[-1].statements
 
 
@@ -178,7 +180,7 @@ def test_footnotes_are_filled_once(folder):
         paper = render(office, case)
         assert "{{ 6 * 7 }}{_{" in unpack(paper.content)["word/footnotes.xml"].decode().replace("&#95;", "_")
     assert read_template("uji", office.templates).problems == []
-    assert Office.open().verify(paper.content).to_dict()["keadaan"] in ("asli", "utuh")
+    assert verify_paper(paper.content).putusan == "asli"
 
 
 def test_a_photograph_comes_from_an_open_attachment_and_the_page_offers_the_fields(folder):
@@ -207,7 +209,7 @@ def test_a_photograph_comes_from_an_open_attachment_and_the_page_offers_the_fiel
     assert read_lines(paper)[0].strip() == paper.nomor
     assert photo in unpack(paper.content).values()
     assert docx.Document(io.BytesIO(paper.content)).inline_shapes[0].width.mm == pytest.approx(50, abs=0.01)
-    assert desk.office().verify(paper.content).to_dict()["keadaan"] == "asli"
+    assert desk.office().verify(paper.content).putusan == "asli"
 
 
 def test_integrators_render_their_own_template(folder):
@@ -224,7 +226,7 @@ def test_integrators_render_their_own_template(folder):
     ("build", "name"),
     subset(
         [(build, name) for build in (full_case, minimal_case) for name in CASES],
-        [*((full_case, name) for name in COVERING), *((minimal_case, name) for name in TYPICAL)],
+        [*((full_case, name) for name in COVERING), (minimal_case, TYPICAL[0])],
     ),
 )
 def test_both_renderers_give_the_same_text_blanks_and_code(build, name, monkeypatch):

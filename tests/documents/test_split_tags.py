@@ -222,7 +222,7 @@ def test_a_tag_in_a_footnote_is_found_for_nothing_fills_it_in(tmp_path: Path) ->
         ("{{ 'nomor }}", "tanda petik harus berpasangan"),
         ("{{ (nomor }}", "ada `}` di tempat `)`"),
         ("{% for a b in pokja %}{% endfor %}", "ada `b` di tempat `in`"),
-        ("{{r nomor }}", "tanda `{{r … }}` tidak dipakai"),
+        ("{{tr nomor }}", "tanda `{{tr … }}` tidak dipakai"),
     ],
 )
 def test_what_is_wrong_with_a_tag_is_said_in_indonesian(tag: str, said: str, tmp_path: Path) -> None:

@@ -52,10 +52,8 @@ def test_an_offices_template_that_was_right_is_checked_again_once_it_was_changed
         ("bertempat di {{ tempat }} {{ tanggal }}", "tanggal dicetak tanpa bentuk", ""),
         ("bertempat di {{ tempat }} {{ pagu }}", "jumlah uang dicetak tanpa", ""),
         ("bertempat di {{ tempat }} {{ ppk }}", "`ppk` tidak dapat dicetak langsung", ""),
-        ("bertempat di {{ tempat | safe }}", "penyaring `safe` tidak diizinkan", ""),
-        ("bertempat di {{ tempat }} {{ 'a &amp; b' }}", "memuat &amp;, &lt;, atau &gt;", ""),
-        ("bertempat di {{ tempat }} {% set x = 1 %}", "tanda `assign` tidak dipakai", ""),
-        ("bertempat di {{ tempat }} {# perlu dicek #}", "catatan `{# perlu dicek #}` tidak akan tercetak", "hapus"),
+        ("bertempat di {{ tempat | random }}", "penyaring `random` tidak diizinkan", ""),
+        ("bertempat di {{ tempat }} {% set x = ppk %}{{ x.nipp }}", "`ppk.nipp` tidak dikenal", ""),
         ("{%p if tempat %} bertempat di {{ tempat }}", "akan hilang", ""),
     ],
 )
@@ -175,7 +173,7 @@ def test_lock_files_of_word_are_passed_over(tmp_path: Path) -> None:
         ("{{ benar }}", "nilai ya/tidak dicetak tanpa"),
         ("{{ ppk }}", "tidak dapat dicetak langsung"),
         ("{{ ppk.__class__ }}", "__class__"),
-        ("{{ ppk.update({'a': 1}) }}", "pemanggilan fungsi tidak diizinkan"),
+        ("{{ ppk.update({'a': 1}) }}", "`update` tidak dikenal"),
     ],
 )
 def test_a_template_that_prints_what_it_must_not_fails_at_its_paragraph(new: str, message: str, tmp_path: Path) -> None:

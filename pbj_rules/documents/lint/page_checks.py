@@ -9,7 +9,14 @@ from typing import Final
 from attrs import frozen
 
 from pbj_rules.documents.templates.blocks import BlockError, call_of
-from pbj_rules.documents.templates.mending import UNSUPPORTED_TAG, SplitTag, split_tags, typed_text
+from pbj_rules.documents.templates.mending import (
+    UNSUPPORTED_TAG,
+    SplitTag,
+    calls_macro,
+    list_macros,
+    split_tags,
+    typed_text,
+)
 from pbj_rules.documents.templates.tags import BrokenTagError, Tag, own_kind, tags_of
 from pbj_rules.ooxml.markup import Element, w
 
@@ -52,9 +59,10 @@ def page_faults(root: Element) -> Iterator[PageFault]:
             "terima atau tolak semua perubahan di Word",
         )
     taken: set[Element] = set()
+    macros = list_macros(root)
     for paragraph in root.iter(w("p")):
         text = typed_text(paragraph)
-        if "{" in text or "}" in text:
+        if ("{" in text or "}" in text) and not calls_macro(text.strip(), macros):
             yield from _paragraph_faults(paragraph, text, taken)
 
 

@@ -16,6 +16,7 @@ from attrs import define, field, frozen
 from lxml import etree
 
 from pbj_rules.documents.templates.letterheads import fit_block
+from pbj_rules.documents.templates.mending import list_macros, mend_tags
 from pbj_rules.documents.templates.signposts import SIGN, own_text
 from pbj_rules.inputs.shapes import nearest
 from pbj_rules.ooxml.markup import STRAIGHT_QUOTES, Element, W, parse, w
@@ -81,6 +82,8 @@ def used_blocks(template: Path, files: Mapping[str, Path]) -> list[Path]:
     while waiting:
         parts = unpack(waiting.pop())
         pages = [parse(data) for name, data in parts.items() if name.startswith("word/") and b"{{p" in _joined(data)]
+        for page in filter(list_macros, pages):
+            mend_tags(page)
         calls = [call_of(paragraph) for page in pages for paragraph in page.iter(w("p"))]
         called = {files[call.name] for call in calls if call is not None and call.name in files}
         waiting += called - used

@@ -112,7 +112,7 @@ class Run:
         return xml.translate(_PROTECTED)
 
     def write(self, xml: str) -> str:
-        self.budget.spend(len(xml))
+        self.budget.spend(3 * len(xml))  # it will be parsed too
         self.printout.weigh(xml)
         return xml
 

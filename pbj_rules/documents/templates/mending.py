@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import re
 from bisect import bisect_left, bisect_right
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from typing import Final
 
 from attrs import frozen
@@ -19,7 +19,16 @@ from pbj_rules.documents.templates.signposts import own_nodes
 from pbj_rules.documents.templates.tags import BrokenTagError, Tag, tags_of
 from pbj_rules.ooxml.markup import SPACE, Element, parse, w
 
-__all__ = ["UNSUPPORTED_TAG", "SplitTag", "list_tagged_notes", "mend_tags", "split_tags", "typed_text"]
+__all__ = [
+    "UNSUPPORTED_TAG",
+    "SplitTag",
+    "calls_macro",
+    "list_macros",
+    "list_tagged_notes",
+    "mend_tags",
+    "split_tags",
+    "typed_text",
+]
 
 # What a person typed, where Word writes it as an element of its own.
 _TYPED: Final = {w("tab"): " ", w("br"): " ", w("cr"): " ", w("noBreakHyphen"): "-", w("softHyphen"): ""}
@@ -62,6 +71,21 @@ def mend_tags(root: Element) -> None:
         starts = [piece.start for piece in pieces]
         for tag in reversed(tags):
             _gather(tag, pieces[_reach(starts, tag)])
+    if macros := list_macros(root):
+        for node in root.iter(w("t")):
+            if calls_macro(text := (node.text or "").strip(), macros):  # or it would be taken for a block
+                node.text = f"{{%p print {text[3:-2]} %}}"
+
+
+def list_macros(root: Element) -> set[str]:
+    """Return the names of a page's macros of whole paragraphs."""
+    return set(re.findall(r"\{%p\s+macro\s+(\w+)", "".join(root.itertext(w("t"), with_tail=False))))
+
+
+def calls_macro(tag: str, macros: Collection[str]) -> bool:
+    """Return whether a tag is ``{{p name(…) }}`` for one of these macros."""
+    found = re.fullmatch(r"\{\{p\s+(\w+)\s*\(.*\}\}", tag)
+    return found is not None and found[1] in macros
 
 
 def list_tagged_notes(parts: Mapping[str, bytes]) -> list[str]:
