@@ -204,12 +204,12 @@ def test_tracked_changes_are_found_for_they_would_show_on_the_paper(tmp_path: Pa
     assert problem.path == "alinea “lama baru”"
 
 
-def test_a_tag_in_a_footnote_is_found_for_nothing_fills_it_in(tmp_path: Path) -> None:
+def test_a_misspelt_name_in_a_footnote_is_found(tmp_path: Path) -> None:
     parts, section = with_footer("{{ kode_verifikasi }}")
-    note = f'<w:footnotes xmlns:w="{W[1:-1]}">{line("lihat {{ nomor }}")}</w:footnotes>'.encode()
+    note = f'<w:footnotes xmlns:w="{W[1:-1]}">{line("lihat {{ nomer }}")}</w:footnotes>'.encode()
     path = word_file(tmp_path / "bapp.docx", line("isi"), {**parts, "word/footnotes.xml": note}, section)
     (problem,) = [problem for problem in check_templates(path) if "dideklarasikan" not in problem.message]
-    assert problem.path == "catatan kaki, alinea “lihat {{ nomor }}”"
+    assert problem.path == "catatan kaki, alinea “lihat {{ nomer }}”"
 
 
 @pytest.mark.parametrize(
