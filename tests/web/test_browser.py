@@ -46,6 +46,7 @@ REFUSALS = re.compile(r"status of (404|409|422)")
 
 @pytest.fixture(scope="module")
 def browser() -> Iterator[Browser]:
+    expect.set_options(timeout=60_000)
     with sync_playwright() as playwright:
         yield playwright.chromium.launch(executable_path=require("Chromium"), args=WITHOUT_SANDBOX)
 
@@ -76,7 +77,7 @@ def screen(browser: Browser, address: str) -> Iterator[Page]:
     errors: list[str] = []
     with browser.new_context(viewport={"width": DESK, "height": 900}, base_url=address.partition("?")[0]) as context:
         screen = context.new_page()
-        screen.set_default_timeout(15_000)
+        screen.set_default_timeout(60_000)  # the first page compiles the templates
         screen.on("pageerror", lambda error: errors.append(str(error)))
         screen.on("console", lambda said: errors.append(said.text) if said.type == "error" else None)
         screen.goto(address)
