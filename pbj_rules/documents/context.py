@@ -90,6 +90,10 @@ class CaseValues:
     def _typed_papers(self) -> TypedPapers:
         return TypedPapers(self.case, self.fields, {one.id: one.number for one in self.papers})
 
+    def keep_inputs_in(self, memo: Memo) -> None:
+        """Share what `fork` shares with other revisions of the case. Not for rendering, which counts its blanks."""
+        self._inputs, self.blanks = memo, memo.get(Blanks, Blanks)
+
     def fork(self) -> CaseValues:
         """Return values for another pass over the drafts. It shares the blanks and what no order of papers affects."""
         assert self.numbers is None

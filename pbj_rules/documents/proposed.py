@@ -41,7 +41,7 @@ def fill_proposed_entries(values: CaseValues, reached: Collection[str], memo: Me
     for name in fields.shared:
         holder = next((one for one in papers if one.id == fields.standing_for(name, case.isian)), None)
         if papers and (holder is not None or name in reached or isian.get(name) is not None):
-            printed = memo.get(name, _propose_shared, values, name, holder or papers[0])
+            printed = memo.get((name, "shared"), _propose_shared, values, name, holder or papers[0])
             isian[name] = _merge_record(fields.entries_of(name), isian.get(name), printed)
     usual = profile.usual("penyedia", case.paket)
     return evolve(case, isian=isian, penyedia=tuple(_merge_bidder(one, usual) for one in case.penyedia))

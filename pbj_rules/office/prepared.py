@@ -137,8 +137,8 @@ class PreparedCase:
     def validate(self) -> None:
         """Raise InputError for what would stop every paper, such as two bidders of one rank. Nothing is rendered."""
         _ = self.result
-        values = self._values.fork()
-        if self.productions and (problems := values.of(self.productions[0], ())[1]):
+        values, papers = self._values.fork(), self.productions
+        if papers and (problems := self._proposals.get("problems", lambda: values.of(papers[0], ())[1])):
             raise InputError(dict.fromkeys(problems))
 
     def render(
@@ -296,7 +296,13 @@ class PreparedCase:
         """Forked by proposals, checks and validation. Rendering has its own, as it counts the blanks that it meets."""
         from pbj_rules.documents.context import CaseValues
 
-        return CaseValues(self.case, self.profile, None, self.productions)
+        values = CaseValues(self.case, self.profile, None, self.productions)
+        values.keep_inputs_in(self._proposals)
+        return values
+
+    @cached_property
+    def _proposals(self) -> Memo:
+        return self._recall("proposals")
 
     @property
     def _is_bare(self) -> bool:
@@ -315,7 +321,7 @@ class PreparedCase:
         if not self._is_bare:
             from pbj_rules.documents.proposed import fill_proposed_entries
 
-            filled = fill_proposed_entries(self._values.fork(), reached, self._recall("proposals"))
+            filled = fill_proposed_entries(self._values.fork(), reached, self._proposals)
             return self.profile.defaults.complete_case(filled)
         # A case that only asks for decisions gives the shipped papers nothing to compute with. Taking the wordings as
         # they stand spares start-up and batches the profile and a context for every paper.

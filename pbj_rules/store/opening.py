@@ -181,7 +181,9 @@ class Store:
         creates = to_write and not self.must_exist
         if creates or not self._lacks_file():
             with saying(self.address), connect(self._get_engine(to_write=to_write)) as connection:
-                current = is_current(connection)
+                # A file's connection lasts one request, whose readers ask once. A writer always asks.
+                is_known = self.is_file and not to_write and connection.info.get("current")
+                current = connection.info["current"] = is_known or is_current(connection)
                 if current or creates or inspect(connection).get_table_names():
                     if migrate and not current:
                         self._take_turn(connection)
