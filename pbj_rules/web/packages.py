@@ -21,6 +21,7 @@ from pbj_rules.desk.places import remedy
 from pbj_rules.desk.proposals import list_models
 from pbj_rules.desk.questioning import Asked, asked_again, asked_now
 from pbj_rules.desk.redaction import HIDDEN
+from pbj_rules.desk.reports import describe_omitted
 from pbj_rules.desk.screening import screen_package
 from pbj_rules.errors import InputError, reraise_outage
 from pbj_rules.explanation.short_names import ShortNames
@@ -41,8 +42,12 @@ Text = Annotated[str, Form()]
 
 @ROUTES.post("/contoh")
 def begin_example(request: Request, who: Asking) -> Response:
-    """Takes in a full sample."""
-    return _to(example(desk_of(request), who.name))
+    """Open the sample package. A real office is refused, because a package can never be deleted."""
+    desk = desk_of(request)
+    if not desk.office().profile.examples.is_demo:
+        remedy = "untuk berlatih, jalankan `pbj serve` tanpa `--kantor`"
+        raise InputError.of("paket contoh hanya dibuka di kantor contoh", remedy=remedy, kode="pemakaian-salah")
+    return _to(example(desk, who.name))
 
 
 @ROUTES.get("/baru")
@@ -210,8 +215,9 @@ def _package(request: Request, package: Package, message: str = "", status: int 
     more: dict[str, Any] = {"luar": progress.from_elsewhere(package), "pelengkap": list_addable(package)}
     more |= {"perbaikan": partial(remedy, package), "naskah_dengan": partial(places.paper_with, package)}
     more["sebut"] = partial(places.called, package)
-    last = desk_of(request).history(package.stored.id)[0]
-    return page(request, "paket.html", status, paket=package, terakhir=last, **told, **far, **more)
+    history = desk_of(request).history(package.stored.id)
+    more["tidak_dimuat"] = describe_omitted(history)
+    return page(request, "paket.html", status, paket=package, terakhir=history[0], **told, **far, **more)
 
 
 def _read(desk: Desk, asked: Asked, given: Sequence[str]) -> Any:

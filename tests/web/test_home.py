@@ -5,12 +5,15 @@ from io import BytesIO
 
 from lxml.html import fromstring
 from openpyxl import load_workbook
+from starlette.testclient import TestClient
 
+from pbj_rules import Desk
 from pbj_rules.desk.beginning import new_package
 from pbj_rules.desk.importing import import_packages
 from pbj_rules.store.filters import Filter
 from pbj_rules.support.jobs import ignore_progress
 from tests.staff import load_tender
+from tests.web.conftest import ADDRESS, KEY, create_app
 from tests.web.test_separation import connect, staffed  # noqa: F401
 
 CASE = {"sop": "prakualifikasi", "tanggal": "2020-04-01"}
@@ -70,6 +73,14 @@ def test_imported_packages_start_like_new_ones_and_feed_no_suggestions(desk):
         assert access.kept.listing.count(Filter(diketik=True), 9) == 0
 
 
+def test_a_real_office_refuses_the_sample(desk):
+    real = Desk.open(desk.office().folder)
+    real.settings.change({"kop": {"alamat": ["Jalan Meranti 8"]}})
+    client = TestClient(create_app(real), ADDRESS, headers={"Authorization": f"Bearer {KEY}"})
+    assert "hanya dibuka di kantor contoh" in client.post("/contoh").text
+    assert real.search().kasus == ()
+
+
 def test_the_report_fills_itself(program, desk):
     program.post("/contoh")
     for method in ("e-purchasing", "tender-cepat"):
@@ -84,6 +95,7 @@ def test_the_report_fills_itself(program, desk):
     assert program.post("/laporan", data={"periode": "Tahun", "tahun": 2020}).url.path == "/paket/4"
     papers = [one.id for one in desk.answer(4, "Staf", "laporan_disetujui", True).papers[1:]]
     assert len(papers) == 3
+    assert "tidak ada dalam formulir laporan: E-purchasing (1)" in program.get("/paket/4").text
     for paper in papers:
         text = program.get(f"/paket/4/naskah/{paper}").text
         assert won["penyedia"] in text
