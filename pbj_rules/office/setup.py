@@ -112,7 +112,7 @@ def find_unit(profile: Mapping[str, Any], name: str) -> dict[str, Any]:
 def put_unit(profile: dict[str, Any], old: str, name: str, letterhead: Mapping[str, Sequence[str] | str]) -> None:
     """Add a unit, or change the one called ``old``. A former name stays an alias, so packages and series follow."""
     units = profile["perangkat_daerah"] = profile.get("perangkat_daerah") or []
-    unit = find_unit(profile, old) if old else {"nama": name, "kop": {}}
+    unit: dict[str, Any] = find_unit(profile, old) if old else {"nama": name, "kop": {}}
     if any(one is not unit and fold_name(str(one["nama"])) == fold_name(name) for one in units):
         raise InputError.of(f"“{name}” sudah ada", path="nama", kode="nama-unit-sudah-dipakai")
     unit["nama"] = name
