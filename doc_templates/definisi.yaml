@@ -3,6 +3,8 @@
 
 pemenang: # penawar peringkat 1 yang tidak gugur
   peserta_tunggal: ya # tanpa peringkat 1: satu-satunya penyedia dalam kasus, kecuali ia gugur
+  # Bila pelaku usaha diundang satu per satu, naskah ini hanya menyebut penerima undangan terakhir sebelumnya.
+  menurut_undangan: {ba-evaluasi: undangan-langsung, ba-pembuktian: undangan-langsung, ba-klarifikasi-negosiasi: undangan-langsung}
 
 harga: # yang pertama terisi berlaku; cara memeringkatnya ada dalam `penilaian` di isian.yaml
   dievaluasi: [harga_terkoreksi, harga]
@@ -40,9 +42,13 @@ singkatan: # nama pendek peraturan; tanpa ini dipakai judulnya
 
 # Cara pemeriksaan membaca nomor naskah; pola pertama yang cocok berlaku.
 # `*` satu bagian apa saja, `.../` nol bagian atau lebih. Nomor dengan {seri} dan {tahun} yang sama diurutkan menurut {urut}.
+# {seri...} satu bagian atau lebih, termasuk kode naskah: setiap jenis naskah mempunyai deret sendiri. {bulan} angka biasa atau Romawi.
 nomor:
   bulan: ["*/.../{bulan_romawi}/{tahun}"]
-  urutan: ["{seri}/{urut}/.../{seri}/*/{tahun}"]
+  urutan: ["{seri}/{urut}/{seri...}/{bulan}/{tahun}", "{seri}/{urut}/{seri}/{seri...}/{tahun}"]
+  # Naskah Pejabat Pengadaan dihitung per perangkat daerah. Dengan kop perangkat daerah yang tanpa `pola_nomor`, nomornya memuat nama unit itu.
+  bertanda_unit: [ba-reviu-dpp, pakta-integritas, survei-harga, undangan-langsung, bapp, ba-pembukaan-penawaran, ba-evaluasi, ba-pembuktian,
+                  ba-klarifikasi-negosiasi, ba-hasil-langsung, pengumuman-penunjukan, nota-pesanan, surat-pesanan]
 
 penawaran_disebut: # kalimat seperti "dua penawaran memenuhi syarat", yang dibandingkan dengan data penyedia
   kolom: [bahp.ringkasan.hasil, laporan-hasil-pemilihan.kronologi.keterangan]

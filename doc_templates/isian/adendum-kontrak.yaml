@@ -78,7 +78,8 @@ turunan:
   tanpa_denda_sampai: {tanggal: {sesudah: tanpa_denda_semula, hari: hari_tanpa_denda}}
   jaminan_pelaksanaan: {saring: {dari: kontrak.jaminan, kolom: jenis, sama: [pelaksanaan]}}
   jaminan_awal: {ambil: {dari: jaminan_pelaksanaan, kolom: selesai}}
-  jaminan_semula: {pakai: {yang_ada: [sebelumnya.adendum_kontrak.jaminan_baru, jaminan_awal]}}
+  berjaminan: {saring: {dari: sebelumnya.adendum_kontrak, kolom: jaminan_baru, ada: true}} # kontrak boleh tanpa jaminan
+  jaminan_semula: {pakai: {yang_ada: [berjaminan.jaminan_baru, jaminan_awal]}}
   jaminan_baru: {tanggal: {sesudah: jaminan_semula, hari: tambahan_hari}}
   # Bila perpanjangannya diketik sebagai jaminan tersendiri, setiap jaminan tetap menyebut masanya sendiri.
   banyak_jaminan: {banyak: {dari: jaminan_pelaksanaan}}

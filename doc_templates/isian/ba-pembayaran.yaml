@@ -34,10 +34,12 @@ turunan:
   bast_tanggal: {ambil: {dari: sebelumnya.bast, kolom: tanggal}}
   bast_akhir_nomor: {ambil: {dari: sebelumnya.bast_akhir, kolom: nomor}}
   bast_akhir_tanggal: {ambil: {dari: sebelumnya.bast_akhir, kolom: tanggal}}
-  # Tanpa pemeriksaan, kemajuan hanya diketahui dari serah terima atas kontrak yang dibayar sekaligus.
+  # Sejak serah terima pekerjaan selesai seluruhnya, kecuali masih ada pemeriksaan termin sesudah tanggal itu.
+  jeda_pemeriksaan: {hari: {dari: bast_tanggal, sampai: pemeriksaan_tanggal}}
+  kemajuan_akhir: {menurut: {nilai: jeda_pemeriksaan, isi: {"0": 100}}}
   banyak_bast: {banyak: {dari: sebelumnya.bast}}
   kemajuan_serah_terima: {menurut: {nilai: banyak_bast, sejak: {"1": 100}}}
-  kemajuan: {pakai: {yang_ada: [sebelumnya.ba_pemeriksaan_termin.kemajuan, kemajuan_serah_terima]}}
+  kemajuan: {pakai: {yang_ada: [kemajuan_akhir, sebelumnya.ba_pemeriksaan_termin.kemajuan, kemajuan_serah_terima]}}
   tahapan: {ambil: {dari: kontrak.termin, kolom: tahapan, ke: ke}}
   persen_termin: {ambil: {dari: kontrak.termin, kolom: persen, ke: ke}}
   persen_sebelumnya: {jumlah: {dari: sebelumnya.ba_pembayaran, kolom: persen}}

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator, Mapping
 from decimal import Decimal
 from functools import cached_property
@@ -13,6 +14,7 @@ from pbj_rules.case.model import written_value
 from pbj_rules.case.terms import TEAM
 from pbj_rules.desk.copies import paper_named
 from pbj_rules.desk.package import Package
+from pbj_rules.desk.places import called, entry_of
 from pbj_rules.documents.context import CaseValues
 from pbj_rules.documents.contradicting import match_printed
 from pbj_rules.documents.parties import find_signers
@@ -30,6 +32,7 @@ __all__ = ["FieldList", "ListedField"]
 # Each has a control of its own, which does more than set the value.
 _CORRECTION: Final = "koreksi"
 _METHOD: Final = "metode"
+_OF_PAPER: Final = re.compile(r"(?P<paper>isian\.[a-z0-9-]+(\[[1-9][0-9]{0,2}\])?)\.(?P<field>\w+)")
 
 
 @frozen
@@ -74,10 +77,14 @@ class ListedField:
 
 @frozen
 class FieldList:
-    """The fields of a paper, named as for `--only`. Raises InputError if the package does not make it."""
+    """The fields of a paper, named as for `--only`. Raises InputError if the package does not make it.
+
+    ``awaited``: a place on another paper that this one needs. It is listed too, as that paper may have been issued.
+    """
 
     package: Package
     name: str
+    awaited: str = ""
 
     def __attrs_post_init__(self) -> None:
         self.package.require_paper(self.name)
@@ -85,7 +92,18 @@ class FieldList:
     @cached_property
     def sections(self) -> tuple[ListedField, ...]:
         """The paper's own fields first, then those that it shares with others."""
-        return (*self._list_papers(), *self._list_case(), *self._list_officials())
+        own, *others = (*self._list_papers(), *self._list_case(), *self._list_officials())
+        return (own, *self._add_awaited(own, others))
+
+    def _add_awaited(self, own: ListedField, others: list[ListedField]) -> list[ListedField]:
+        found, package = _OF_PAPER.match(self.awaited), self.package
+        if found is None or found["field"] == _CORRECTION or (entry := entry_of(package, found[0])) is None:
+            return others
+        if any(part.place == found[0] for section in (own, *others) for part in section.parts):
+            return others
+        cited = [part.entry for section in others if section.place == found["paper"] for part in section.parts]
+        added = self._build_section(found["paper"], called(package, found["paper"]), [*cited, entry], None)
+        return [added, *(section for section in others if section.place != added.place)]
 
     @cached_property
     def by_place(self) -> dict[str, ListedField]:

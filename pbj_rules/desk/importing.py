@@ -48,8 +48,9 @@ class Importing:
         """What the table would bring."""
         if self.package is None:
             with self.desk.open_access(right="mengisi") as access:  # another unit's package must not come twice either
-                there = [one.file.get("paket", {}) for one in access.kept.cases.all()]
-            return match_rows(records, there, identify_package)
+                stored = access.kept.cases.all()
+            closed = {at: one.closed for at, one in enumerate(stored) if one.closed}
+            return match_rows(records, [one.file.get("paket", {}) for one in stored], identify_package, closed)
         if self.place == BIDDERS_PLACE:
             return match_rows(records, self.beginning().get(self.place, ()), identify_bidder)
         paper, _, table = self.place.rpartition(".")

@@ -7,6 +7,7 @@ from typing import Any
 
 from attrs import frozen
 
+from pbj_rules.desk.copies import paper_named
 from pbj_rules.desk.package import Package
 from pbj_rules.documents.contradicting import match_printed
 from pbj_rules.fields.declared import Entry
@@ -60,10 +61,15 @@ def entries_in(package: Package, place: str) -> tuple[Entry, ...]:
 
 
 def paper_with(package: Package, place: str) -> str | None:
-    """The first paper on which the value of a place can be filled in."""
+    """The first paper on which the value of a place can be filled in: its own, else a draft before an issued one."""
     templates = package.office.templates
-    own = re.match(r"isian\.([a-z0-9-]+)", place)
-    made = sorted(package.drafts.items(), key=lambda one: own is None or one[1].production.id != own[1])
+    own = re.match(r"isian\.([a-z0-9-]+)(?:\[([0-9]{1,3})\])?", place)
+
+    def rank(name: str) -> tuple[bool, bool]:
+        paper = paper_named(name)
+        return own is None or paper != (own[1], int(own[2] or 1)), package.place_of(*paper) in package.standing
+
+    made = sorted(package.drafts.items(), key=lambda one: rank(one[0]))
     return next((name for name, one in made if match_printed(one.production, one.compiled, templates)(place)), None)
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from datetime import date
 from typing import Any, Final
 
@@ -38,8 +38,13 @@ def running_number(profile: Profile, paper: str, written: str, day: Any, unit: s
 
     None where it is not of that pattern, or where neither it nor ``day`` tells the year of its series.
     """
+    marked, plain = _pieces(profile, paper, unit), _pieces(profile, paper, unit, marked=False)
+    return _parse_number(profile, paper, marked, written, day) or _parse_number(profile, paper, plain, written, day)
+
+
+def _parse_number(profile: Profile, paper: str, pieces: list[str], written: str, day: Any) -> tuple[int, str] | None:
     look = ""
-    for text in _pieces(profile, paper, unit):
+    for text in pieces:
         name = text[1:-1] if text.startswith("{") else ""
         if name not in _LOOKS:
             look += re.escape("".join((_code(profile, paper) if name else text).split()))
@@ -56,11 +61,21 @@ def has_running_number(profile: Profile, paper: str, unit: str = "") -> bool:
     return "{urut}" in _pieces(profile, paper, unit)
 
 
-def _pieces(profile: Profile, paper: str, unit: str) -> list[str]:
+def _pieces(profile: Profile, paper: str, unit: str, *, marked: bool = True) -> list[str]:
     """The pattern of a paper's numbers, cut into placeholders and what stands between them."""
     owner = profile.perangkat_daerah.get(profile.defaults.find_unit({"perangkat_daerah": unit}))
     pattern = (owner.pola_nomor if owner else None) or profile.nomor.pola_naskah.get(paper) or profile.nomor.pola
+    is_borrowed = unit not in ("", profile.kantor.nama) and not (owner and owner.pola_nomor)
+    if marked and is_borrowed and paper in profile.templates.definitions.numbers.with_unit:
+        pattern = _insert_unit(pattern, (owner.nama, *owner.alias) if owner else (unit,))
     return [text for text in re.split(r"(\{[^{}]*\})", pattern) if text]
+
+
+def _insert_unit(pattern: str, names: Sequence[str]) -> str:
+    """Put a unit's one-word alias or its name before the closing date. Initials would not tell units apart."""
+    name = next((one for one in names if one.isalnum()), names[0])
+    mark = "-".join(re.findall(r"\w+", name.upper()))
+    return re.sub(r"(?=(/\{(bulan|bulan_romawi|tahun)\})*$)", f"/{mark}", pattern, count=1)
 
 
 def _code(profile: Profile, paper: str) -> str:

@@ -27,6 +27,7 @@ __all__ = [
     "find_signers",
     "head_of",
     "holder_of",
+    "narrow_bidders",
     "officials",
 ]
 
@@ -166,6 +167,11 @@ def bidders(case: Case, filler: Filler, usual: Mapping[str, Any], definitions: D
             _withhold_price(row)
     # The applicant of a registration is the first of the bidders.
     return {"peserta": rows, "pemohon": rows[0], **_sorted(case, filler, rows, definitions)}
+
+
+def narrow_bidders(invited: dict[str, Any]) -> dict[str, Any]:
+    """Return the variables of `bidders` for a paper about one invited firm, whatever is typed of those before it."""
+    return {"peserta_pembuktian": [invited], "penawar": [invited], "pemenang": invited, "cadangan": []}
 
 
 def blank_bidder(filler: Filler, prices: Prices, number: int) -> dict[str, Any]:

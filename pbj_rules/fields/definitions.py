@@ -68,6 +68,7 @@ _PHRASES: Final = TupleOf(Text(longest=300))
 @frozen(kw_only=True)
 class Winner:
     sole_bidder: bool = key(Flag(), name="peserta_tunggal")
+    invitations: Mapping[str, str] = key(MapOf(_PAPER, ID.pattern), default={}, name="menurut_undangan")
 
 
 @frozen(kw_only=True)
@@ -113,6 +114,7 @@ class Papers:
 class LetterNumbers:
     month: tuple[NumberPattern, ...] = key(TupleOf(PatternShape(required=("bulan_romawi", "tahun"))), name="bulan")
     order: tuple[NumberPattern, ...] = key(TupleOf(PatternShape(required=("urut", "tahun"))), name="urutan")
+    with_unit: tuple[str, ...] = key(TupleOf(_PAPER), default=(), name="bertanda_unit")
 
 
 @frozen(kw_only=True)

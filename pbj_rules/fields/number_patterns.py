@@ -15,7 +15,9 @@ __all__ = ["NumberPattern", "PatternShape", "parse_letter_number"]
 _TOKEN: Final = re.compile(r"(\{[^{}]*\}|\.\.\./|\*)")
 _PARTS: Final = {
     "{seri}": r"([^/]+)",
+    "{seri...}": r"(.+)",
     "{urut}": r"([0-9]+(?:\.[0-9]+)?)",
+    "{bulan}": r"([IVX]+|[0-9]{1,2})",
     "{bulan_romawi}": r"([IVX]+)",
     "{tahun}": r"([0-9]{4})",
 }
@@ -43,7 +45,7 @@ class PatternShape(Text):
         for token in tokens:
             if "{" in token and token not in _PARTS:
                 return place.note(f"bagian nomor `{token}` tidak dikenal", f"salah satu dari {', '.join(_PARTS)}")
-        names = tuple(token[1:-1] for token in tokens if token in _PARTS)
+        names = tuple(token.strip("{.}") for token in tokens if token in _PARTS)
         for name in self.required:
             if names.count(name) != 1:
                 return place.note(f"pola nomor ini harus memuat {{{name}}} tepat satu kali")

@@ -46,8 +46,17 @@ def identify_bidder(bidder: Row) -> Identity:
     return Identity((canonical_npwp(bidder.get("npwp", "")), *_fold(bidder, "nama")))
 
 
-def match_rows(records: Sequence[Record], stored: Sequence[Row], identify: Callable[[Row], Identity]) -> Arrival:
-    """Match each record to at most one stored row, and each stored row to at most one record."""
+def match_rows(
+    records: Sequence[Record],
+    stored: Sequence[Row],
+    identify: Callable[[Row], Identity],
+    closed: Mapping[int, str] | None = None,
+) -> Arrival:
+    """Match each record to at most one stored row, and each stored row to at most one record.
+
+    ``closed``: the states, by position, of packages that cannot change. A record that would change one is refused.
+    """
+    closed = closed or {}
     known, seen = _Index(), _Index()
     for position, row in enumerate(stored):
         known.add(identify(row), position)
@@ -68,8 +77,11 @@ def match_rows(records: Sequence[Record], stored: Sequence[Row], identify: Calla
         if at in unique and (found := known.find(unique[at], level, matched)) is not None:
             matched[found] = with_values(stored[found], dict(values_at_places(records[at].value)))
             del unique[at]
+            if found in closed and matched[found] != stored[found]:
+                faults.append(_refuse_closed(records[at], closed[found]))
     changed = {position: row for position, row in matched.items() if row != stored[position]}
-    return Arrival(tuple(records[at].value for at in unique), changed, len(matched) - len(changed), tuple(faults))
+    updates = {position: row for position, row in changed.items() if position not in closed}
+    return Arrival(tuple(records[at].value for at in unique), updates, len(matched) - len(changed), tuple(faults))
 
 
 class _Index:
@@ -98,6 +110,11 @@ class _Index:
 
 def _fold(row: Row, *keys: str) -> tuple[str, ...]:
     return tuple(" ".join(str(row.get(key) or "").casefold().split()) for key in keys)
+
+
+def _refuse_closed(record: Record, state: str) -> Fault:
+    message, remedy = f"paketnya sudah {state}, jadi tidak diperbarui", "buka kembali paket itu, lalu ulangi impornya"
+    return Fault(record.row, "", Problem(message, remedy=remedy, kode="paket-ditutup"), record.sheet)
 
 
 def _duplicate(record: Record, first: Record) -> Fault:

@@ -67,7 +67,7 @@ def _render(
     request: Request, number: int, paper: str, opened: str, typed: Mapping[str, str], errors: Mapping[str, str]
 ) -> Response:
     package = desk_of(request).package(number)
-    listed = FieldList(package, find_name(package, paper) or paper)
+    listed = FieldList(package, find_name(package, paper) or paper, opened)
     visible = list(_list_visible(listed.sections, opened))
     shown = {
         "daftar": listed,

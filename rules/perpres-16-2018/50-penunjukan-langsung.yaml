@@ -425,12 +425,12 @@ pengecualian:
             - bila: >-
                 (tidak ada paket.metode atau paket.metode != penunjukan-langsung) dan tender_ulang = ya dan
                 penunjukan_langsung_disetujui = ya
-              pesan: Lanjutkan sebagai paket baru dengan metode penunjukan-langsung dan kriteria pemilihan-ulang-gagal.
+              pesan: Lanjutkan pada putaran baru dengan metode penunjukan-langsung dan kriteria pemilihan-ulang-gagal.
             - bila: >-
                 (tidak ada paket.metode atau paket.metode != penunjukan-langsung) dan prakualifikasi_ulang = ya dan
                 jumlah_lulus = 1
               pesan: >-
-                Lanjutkan sebagai paket baru dengan metode penunjukan-langsung dan kriteria
+                Lanjutkan pada putaran baru dengan metode penunjukan-langsung dan kriteria
                 prakualifikasi-ulang-satu-lulus.
 
   - id: kriteria-penunjukan

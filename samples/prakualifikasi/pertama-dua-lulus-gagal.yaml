@@ -1,4 +1,4 @@
-# Dua peserta lulus pada prakualifikasi pertama: gagal, dan prakualifikasi diulang sebagai kasus baru.
+# Dua peserta lulus pada prakualifikasi pertama: gagal, dan prakualifikasi diulang sebagai putaran berikutnya.
 kasus: pertama-dua-lulus-gagal
 sop: prakualifikasi
 regulasi: perpres-16-2018

@@ -1,5 +1,5 @@
 # Sanggah dinyatakan benar: hasil pemilihan tidak diteruskan kepada PPK (baris 15), dan kasus berstatus kembali.
-# Evaluasi atau tender ulang dijalankan sebagai kasus baru (tafsir AN-57).
+# Evaluasi atau tender ulang dijalankan sebagai putaran berikutnya (tafsir AN-57).
 kasus: sanggah-diterima-hasil-dikembalikan
 sop: tender-seleksi
 tanggal: 2020-04-01

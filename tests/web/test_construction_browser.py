@@ -8,6 +8,7 @@ from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
 from pbj_rules import Desk
+from pbj_rules.desk.sheet import Sheet
 from pbj_rules.office.setup import create_blank_office
 from tests.web import test_tender_browser as tender
 from tests.web.clerk import Clerk
@@ -168,7 +169,7 @@ def build_and_pay(clerk):
     clerk.values = VALUES | {"*.volume*": "52 unit"}
     clerk.answer_until()
     clerk.issue_papers()
-    clerk.add_paper("ba-pembayaran.3", tanggal="20/9/2027", tagihan="130/ARUNA/2027", kemajuan="100")
+    clerk.add_paper("ba-pembayaran.3", tanggal="20/9/2027", tagihan="130/ARUNA/2027")
 
 
 def archive(clerk):
@@ -208,3 +209,4 @@ def test_a_retendered_building_is_amended_twice_and_paid_in_three_instalments(br
     for number, amount in enumerate(("Rp239.760.000", "Rp258.940.800", "Rp332.467.200"), 1):
         assert amount in texts[f"ba-pembayaran.{number}", 0]
     assert [one.id for one in desk.package(1).result.pemeriksaan if one.tingkat == "salah"] == []
+    assert "nomor-urut-mundur" not in {one.id for one in Sheet(desk.package(1), "hps").shown.result.pemeriksaan}
