@@ -69,7 +69,7 @@ class Filling:
             found = self._read(package, texts)
             if row := add or remove:
                 of, number = _row(row)
-                table = FieldList(package, self.paper).by_place.get(of)
+                table = FieldList(package, self.paper, of).by_place.get(of)
                 if table is None or table.entry.kind != "daftar":
                     raise _unknown(row)
                 if number > len(table.parts) + bool(add) or (remove and revision != str(package.revision)):
@@ -197,7 +197,7 @@ class Filling:
         if typed_rows is not None:
             return list(typed_rows) if isinstance(typed_rows, list) else [typed_rows]
         if self.plain:
-            table = FieldList(package, self.paper).by_place.get(of)
+            table = FieldList(package, self.paper, of).by_place.get(of)
             return table.collect_proposed() if table is not None and table.entry.kind == "daftar" else []
         rows: list[Any] = []
         for place, one in Sheet(package, self.paper).form.values.items():

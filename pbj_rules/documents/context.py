@@ -17,7 +17,7 @@ from pbj_rules.case.model import Case
 from pbj_rules.case.terms import TEAM
 from pbj_rules.documents.letters import Letter, Package
 from pbj_rules.documents.numbering import paper_number, running_number
-from pbj_rules.documents.parties import appointed, bidders, blank_bidder, officials
+from pbj_rules.documents.parties import appointed, bidders, blank_bidder, narrow_bidders, officials
 from pbj_rules.documents.production import Production
 from pbj_rules.documents.profile import Letterhead, Profile
 from pbj_rules.errors import Problem
@@ -198,6 +198,9 @@ class CaseValues:
         wanted = {*read, *(name.partition(".")[0] for one in derived for name in one.looks_at)}
         if "berkas_terdahulu" in wanted or self.numbers is not None:  # which take note of all that came before
             made["berkas_terdahulu"] = self._enclosures()
+        invitation = self.profile.templates.definitions.winner.invitations.get(paper, "")
+        if (invited := self._production.earlier.get(invitation, 0)) > 1:
+            made |= narrow_bidders(self._find_bidder(everywhere["peserta"], invited))
         if "peserta_ini" in wanted:
             made["peserta_ini"] = self._find_bidder(everywhere["peserta"], self._production.number)
         shared = [name for name in self.fields.shared if name in read and name not in made]

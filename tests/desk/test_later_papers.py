@@ -1,7 +1,5 @@
 """What a later paper takes from earlier ones: progress, bonds, the invited firm and its number series."""
 
-from urllib.parse import unquote
-
 import pytest
 
 from pbj_rules.desk.importing import import_packages
@@ -48,20 +46,20 @@ def test_an_awaited_value_is_entered_where_its_link_leads(desk, program, file):
     assert parse(submit(program, page, {place: "Aula"})).forms[-1].fields[place] == "Aula"
     assert desk.list_issued(1)[0].paper.content == issued.content
 
-    desk.fill(1, WHO, {"isian.adendum-kontrak": [{"nomor": "ADD-1"}, {"tanggal": "2026-11-17"}]})
-    links = parse(program.get("/paket/1/naskah/adendum-kontrak.2")).xpath("//*[@id='samping']//li/a/@href")
-    assert any("adendum-kontrak[1]" in unquote(link) for link in links)
-    for link in links:
-        assert unquote(link.partition("#")[2]) in parse(program.get(link)).xpath("//*[not(@disabled)]/@id")
+    change = {"tanggal": "2026-11-17", "sebab": "perubahan jadwal", "selesai_baru": "2026-12-17"}
+    desk.fill(1, WHO, {"isian.adendum-kontrak": [change | {"nomor": "ADD-1"}, change, change]})
+    (link,) = parse(program.get("/paket/1/naskah/adendum-kontrak.3")).xpath("//li/a[contains(@href, '.nomor')]/@href")
+    assert "/naskah/adendum-kontrak.2#" in program.get(link, follow_redirects=False).headers["location"]
 
 
 def test_a_payment_after_the_handover_is_for_all_the_work(desk, file):
     file["isian"]["ba-pemeriksaan-termin"] = {"tanggal": "2026-11-02", "kemajuan": 60}
+    file["isian"]["bast-pertama"]["tanggal"] = "2026-11-10"
     file["isian"]["ba-pembayaran"] = [{"tanggal": "2026-11-03"}, {"tanggal": "2026-12-28"}]
     package = desk.begin(file, WHO)
     paid = [Sheet(package, f"ba-pembayaran.{number}").form.draft.context for number in (1, 2)]
     assert [(one["kemajuan"], one["bruto"]) for one in paid] == [(60, 193_140_000), (100, 128_760_000)]
-    # Late work: the handover still has its scheduled date.
+    # An inspection after the handover's date shows that the work went on.
     late = desk.fill(1, WHO, {"isian.ba-pemeriksaan-termin.tanggal": "2026-12-21"})
     assert Sheet(late, "ba-pembayaran.2").form.draft.context["kemajuan"] == 60
 
