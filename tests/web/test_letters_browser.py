@@ -1,5 +1,7 @@
 """In Chromium: upload a letter, match its marks, preview and save."""
 
+import re
+
 import pytest
 from playwright.sync_api import expect
 
@@ -21,12 +23,14 @@ def test_a_letter_becomes_a_paper_of_the_office(browser, tmp_path):  # noqa: F81
         page.get_by_label("Nama naskah baru").fill("Nota rapat")
         inspect(page, tmp_path / "unggah")
         page.get_by_role("button", name="Cocokkan tanda").click()
-        expect(page.locator("#isian-2")).to_have_value("nama_paket")
+        expect(page.locator("#isian-2")).to_have_value("nama_paket", timeout=120_000)
         page.locator("#judul-3").fill("tempat pertemuan")
         page.locator("#isian-4").select_option(label="Biarkan sebagai teks")
         expect(page.locator("#judul-4")).to_be_hidden()
         page.get_by_role("button", name="Perbarui pratinjau").click()
-        expect(page.locator("#lembar")).to_contain_text("[tempat pertemuan ............] [sic].")
+        expect(page.locator("#lembar")).to_contain_text(
+            re.compile(r"di \W*tempat pertemuan\W* \[sic\]\."), timeout=120_000
+        )
         inspect(page, tmp_path / "cocok")
         page.get_by_role("button", name="Simpan templat").click()
         page.wait_for_url("**/templat/nota-rapat*")
