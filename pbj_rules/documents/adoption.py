@@ -8,7 +8,7 @@ from pathlib import Path
 from zipfile import BadZipFile, ZipFile
 
 from pbj_rules.documents.issuing import Original
-from pbj_rules.documents.templates.signatures import with_company
+from pbj_rules.documents.templates.signatures import lacks_company
 from pbj_rules.documents.verification.verifying import verify_paper
 from pbj_rules.errors import InputError
 from pbj_rules.ooxml.opened import OpenedPaper, open_paper
@@ -21,7 +21,7 @@ def is_first_release(opened: OpenedPaper) -> bool:
     """Return whether a file looks like a final paper of the first release."""
     body = opened.parts.get(opened.body, b"").decode(errors="replace")
     # Its seal names no release, but every later one keeps the lines above a signature on the signature's page.
-    return with_company(body) != body and '<w:highlight w:val="yellow"/>' not in body
+    return lacks_company(body) and '<w:highlight w:val="yellow"/>' not in body
 
 
 def read_original(name: str, content: bytes) -> Original | None:

@@ -175,11 +175,13 @@ def _context(
 
 
 def _paper(result: Result, review: Review, rows: Sequence[SheetRow]) -> dict[str, Any]:
-    index = review.paper.index
+    index, context = review.paper.index, review.rendered.context
+    ground = f" Dasar: {context['dasar_pelengkap']}." if context["dasar_pelengkap"] else ""
     return {
         "judul": review.paper.title,
         "berkas": review.paper.name,
         "baris": "pelengkap" if index is None else breakable(result.dokumen[index].baris),
+        "pelengkap": f"Naskah pelengkap: tidak disebut dalam peraturan.{ground}" if context["pelengkap"] else "",
         "kode": review.paper.kode,
         "templat": review.rendered.template.name,
         "pernyataan": [attrs.asdict(row) for row in rows],
