@@ -9,6 +9,7 @@ from typing import Any
 import pytest
 import yaml
 
+from pbj_rules import Office
 from pbj_rules.cli.main import main
 from pbj_rules.fields.template_folder import SHIPPED
 from tests.documents.cases import full_case, minimal_case
@@ -16,7 +17,7 @@ from tests.documents.conftest import Render
 from tests.documents.reading_word import every_text
 
 EXTRAS = sorted(paper.id for paper in SHIPPED.fields.papers.values() if paper.extra and not paper.extra.named)
-MARK = "Naskah pelengkap: tidak disebut dalam Peraturan Bupati Balangan Nomor 21 Tahun 2020."
+MARK = "Naskah pelengkap"
 
 
 def asking(name: str, isian: dict[str, Any]) -> dict[str, Any]:
@@ -80,9 +81,9 @@ def test_a_case_that_waits_for_its_first_answer_gets_it_all_the_same(render: Ren
 
 
 @pytest.mark.parametrize("kind", EXTRAS)
-def test_it_is_marked_on_its_page(kind: str, render: Render) -> None:
+def test_its_page_carries_no_note_for_reviewers(kind: str, render: Render) -> None:
     asked = render(asking("tender", {kind: {}}))
-    assert [paper.id for paper in asked if MARK in every_text(paper.content)] == [kind]
+    assert [MARK in every_text(paper.content) for paper in asked if paper.id == kind] == [False]
 
 
 @pytest.mark.parametrize("kind", EXTRAS)
@@ -131,3 +132,11 @@ def test_a_final_paper_lists_what_it_still_needs_like_any_other(render: Render) 
     case["isian"]["daftar-hadir"] = {"nomor": "1", "tanggal": "2020-04-13", "acara": "Rapat"}
     draft = render(case)[-1]
     assert draft.kosong == ("isian.daftar-hadir.waktu",)
+
+
+def test_review_sheet_marks_each_and_gives_its_ground():
+    prepared = Office.open().prepare(asking("tender", {kind: {} for kind in EXTRAS}))
+    text = every_text(prepared.read_register().sheet().content)
+    assert text.count(f"{MARK}: tidak disebut dalam peraturan.") == len(EXTRAS)
+    for ground in filter(None, (SHIPPED.fields.papers[kind].extra.ground for kind in EXTRAS)):
+        assert f"Dasar: {ground}." in text

@@ -107,11 +107,11 @@ ADDED = [paper for paper in SHIPPED.fields.papers.values() if paper.extra is not
 
 
 @pytest.mark.parametrize("paper", ADDED, ids=lambda paper: paper.id)
-def test_a_paper_that_national_law_adds_says_so(paper: PaperFields, instalments: Case, render: Render) -> None:
+def test_ground_of_an_added_paper_stays_off_its_pages(paper: PaperFields, instalments: Case, render: Render) -> None:
     assert paper.extra is not None
     packages = (sample(f"pengadaan-lengkap-{kind}", "proses-utama") for kind in ("jalan", "konsultansi"))
     cases = (instalments, sample("surat-perintah-kerja"), sample("kontrak-diputus"), *packages)
     asking = {**instalments, "isian": {paper.id: {}}}
     case = next(one for one in (*cases, asking) if paper.id in one["isian"])
     made = next(one for one in render(case) if one.id == paper.id)
-    assert f"Dasar: {paper.extra.ground}." in every_text(made.content)
+    assert f"Dasar: {paper.extra.ground}." not in every_text(made.content)

@@ -9,8 +9,8 @@ from typing import Final
 
 __all__ = ["lacks_company", "with_company"]
 
-_LINES: Final = 5  # with a signature about a quarter of a page
-_PANEL_LINES: Final = 1  # a table of signers is that tall by itself
+_LINES: Final = 6  # with a signature about a quarter of a page
+_PANEL_LINES: Final = 4  # a table of signers is taller
 _SHORT_TABLE: Final = 8  # rows of a table that goes along whole, rather than split
 _ROWS: Final = 3  # so that no total stands without a row above it
 _WIDTH: Final = 85  # characters of a line in the type of the shipped papers
@@ -34,9 +34,11 @@ def with_company(xml: str) -> str:
 
 
 def lacks_company(xml: str) -> bool:
-    """Return whether a signature is not tied to the paragraph right before it, as in the first release's papers."""
+    """Return whether a signature is not tied to the paragraphs right before it, as in the first release's papers."""
     paragraphs = xml.split(_END)
-    return any(_STYLE.search(paragraphs[at - 1]) for at in _find_signatures(paragraphs))
+    # Only the nearest few, which every later release ties.
+    nearest = (paragraphs[_find_company(paragraphs, at) : at][-4:] for at in _find_signatures(paragraphs))
+    return any(_STYLE.search(paragraph) for company in nearest for paragraph in company)
 
 
 def _find_signatures(paragraphs: Sequence[str]) -> list[int]:
