@@ -15,6 +15,7 @@ from lxml import etree
 
 from pbj_rules.errors import InputError, PbjError, reason_of
 from pbj_rules.inputs import printable
+from pbj_rules.ooxml.notes import read_notes
 from pbj_rules.ooxml.package import Package
 from pbj_rules.ooxml.packing import not_plain_xml, unpack
 from pbj_rules.ooxml.page_text import PageText
@@ -32,7 +33,7 @@ class OpenedPaper(NamedTuple):
     """A Word file.
 
     ``body``: the part that it shows, empty where that is not certain; ``pages``: the words of the body, then of its
-    headers and footers. ``surplus``: whether its archive holds anything beside its parts.
+    headers, footers and notes. ``surplus``: whether its archive holds anything beside its parts.
     """
 
     name: str
@@ -59,6 +60,7 @@ def open_paper(file: str | PathLike[str] | bytes, name: str = "naskah") -> Opene
     with refuse_broken_xml(shown):
         body = _body_of(parts)
         pages = tuple(words_of(parts[page]) for page in Package(parts).pages(body)) if body else ()
+        pages += tuple(read_notes(parts, body)) if body else ()
         with zipfile.ZipFile(io.BytesIO(data)) as archive:
             return OpenedPaper(shown, parts, body, pages, _has_more(data, archive.infolist()))
 

@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from typing import Final, NamedTuple
 
-__all__ = ["BLOCKS", "COUNTED", "MARK", "PageText", "page_text", "without_counters"]
+__all__ = ["BLOCKS", "COUNTED", "MARK", "NOTE_KINDS", "PageText", "page_text", "without_counters"]
 
 # What begins a paragraph, a cell, a row.
 BLOCKS: Final = {"p": "\n", "tc": "\x1f", "tr": "\x1e"}
@@ -17,6 +17,7 @@ BLOCKS: Final = {"p": "\n", "tc": "\x1f", "tr": "\x1e"}
 MARK: Final = "\ufdd3"
 # Fields whose result a word processor counts anew; as long as it is a number, it is none of the words.
 COUNTED: Final = ("PAGE", "NUMPAGES", "SECTION", "SECTIONPAGES")
+NOTE_KINDS: Final = ("footnotes", "endnotes")
 
 _PIECES: Final = re.compile(r"<w:(?:t(?:>| [^>]*+>)([^<]*+)</w:t>|(p[ />]|t[cr][ />]|br/>|tab/>))")
 _SIGNS: Final = {tag + end: sign for tag, sign in BLOCKS.items() for end in " />"} | {

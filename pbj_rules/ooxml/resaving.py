@@ -10,24 +10,25 @@ from pbj_rules.ooxml.page_text import MARK, PageText
 
 __all__ = ["drop_empty_lines", "is_restructured", "list_unpadded", "trim_pages"]
 
-_TRAILING_SPACE: Final = re.compile(r" (?<!  ) *+(?![^\n\v\x1e\x1f])")
+_TRAILING_SPACE: Final = re.compile(r"[ \t](?<![ \t]{2})[ \t]*+(?![^\n\v\x1e\x1f])")
 # Word pads multi-level lists with hidden empty paragraphs.
 _EMPTY_LINE: Final = re.compile(rf"\n(?:[ \t\v]|{MARK}(?:vanish|specVanish|webHidden) {MARK})*+(?![^\n\x1e\x1f])")
+_LAST_CELLS: Final = re.compile(r"\x1f(?<!\x1f\x1f)\x1f*+(?![^\x1e])")
 _RESTRUCTURED: Final = re.compile(
-    rb'<w:br [^>]*w:type="(?:page|column)"|</w:sectPr>\s*</w:pPr>|<w:(?:framePr|txbxContent|sdt|vMerge)\b'
+    rb'<w:br [^>]*w:type="(?:page|column)"|</w:sectPr>\s*</w:pPr>|<w:(?:framePr|txbxContent|sdt|vMerge|gridAfter)\b'
     rb"|</w:tbl>\s*(?:<w:tbl>|</w:hdr>|</w:ftr>)"
 )
 
 
 def trim_pages(pages: Iterable[PageText]) -> list[PageText]:
-    """Drop spaces at the end of lines, and blank headers and footers. The body comes first."""
+    """Drop spaces and tabs at the end of lines, and blank headers and footers. The body comes first."""
     body, *others = (PageText(kind, _TRAILING_SPACE.sub("", words)) for kind, words in pages)
     return [body, *(page for page in others if page.words.strip())]
 
 
 def drop_empty_lines(pages: Iterable[PageText]) -> list[PageText]:
-    """Drop empty paragraphs. Empty cells stay, because a value's column is part of its meaning."""
-    return [PageText(kind, _EMPTY_LINE.sub("", words)) for kind, words in pages]
+    """Drop empty paragraphs, and empty cells that end a row. Others stay: a value's column is part of its meaning."""
+    return [PageText(kind, _LAST_CELLS.sub("", _EMPTY_LINE.sub("", words))) for kind, words in pages]
 
 
 def list_unpadded(pages: Sequence[PageText]) -> list[list[PageText]]:

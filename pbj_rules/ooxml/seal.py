@@ -13,7 +13,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Final, NamedTuple
 
 from pbj_rules.inputs.formats import parse_version
-from pbj_rules.ooxml.page_text import PageText
+from pbj_rules.ooxml.page_text import NOTE_KINDS, PageText
 from pbj_rules.ooxml.resaving import drop_empty_lines, list_unpadded, trim_pages
 
 __all__ = [
@@ -75,9 +75,10 @@ def content_digest(pages: Iterable[PageText]) -> str:
 def list_digests(pages: Sequence[PageText]) -> tuple[str, ...]:
     """Return every digest that may seal these words.
 
-    Empty paragraphs are left out where saving moves them; earlier releases also counted trailing spaces.
+    Empty paragraphs are left out where saving moves them; earlier releases counted trailing spaces but no notes.
     """
-    exact = (digest(one) for one in list_unpadded(pages) for digest in (content_digest, _hash_pages))
+    without_notes = [pages[0], *(page for page in pages[1:] if page.kind not in NOTE_KINDS)]
+    exact = (digest(one) for one in list_unpadded(without_notes) for digest in (content_digest, _hash_pages))
     return content_digest(drop_empty_lines(pages)), *exact
 
 

@@ -2,6 +2,7 @@
 
 import json
 import re
+from hashlib import sha256
 from pathlib import Path
 
 import pytest
@@ -13,7 +14,7 @@ from pbj_rules.documents.keeping import free_name
 from pbj_rules.documents.review.parts import COMMENTS, WATERMARK
 from pbj_rules.ooxml.packing import BODY, pack, unpack
 from pbj_rules.ooxml.page_text import PageText
-from pbj_rules.ooxml.seal import have_same_words
+from pbj_rules.ooxml.seal import have_same_words, list_digests
 from pbj_rules.ooxml.wording import likeness
 
 FILES = Path(__file__).with_name("resaved")
@@ -67,3 +68,14 @@ def test_value_moved_to_another_column_is_a_change():
 
 def test_addition_to_a_long_paragraph_is_quoted():
     assert "tambahan" in likeness(["kata " * 60], ["kata " * 60 + "tambahan"])[1][0]
+
+
+def test_old_seal_that_counts_trailing_spaces_and_no_notes_still_matches():
+    sealed = sha256(b"document\0\nParingin, \0hdr\0\n\0").hexdigest()
+    assert sealed in list_digests(
+        [PageText("document", "\nParingin, "), PageText("hdr", "\n"), PageText("footnotes", "a")]
+    )
+
+
+def test_lost_tab_and_padded_row_are_no_change():
+    assert have_same_words([PageText("", "\x1e\x1f\na\t\x1e\x1f\nb")], [PageText("", "\x1e\x1f\na\x1f\n\x1e\x1f\nb")])

@@ -10,6 +10,7 @@ from pbj_rules.documents.review.parts import COMMENT_STYLES, COMMENTS, WATERMARK
 from pbj_rules.documents.review.reviewing import reseal_parts
 from pbj_rules.documents.templates.printing import without_empty_runs
 from pbj_rules.ooxml.markup import Element, parse, w
+from pbj_rules.ooxml.notes import read_notes
 from pbj_rules.ooxml.opened import OpenedPaper
 from pbj_rules.ooxml.package import STYLES, TYPES, Package, write
 from pbj_rules.ooxml.packing import BODY, pack, unpack
@@ -84,7 +85,7 @@ def paper_under_review(file: OpenedPaper) -> OpenedPaper:
             marked |= _remove_watermarks(root)
         if len(root) or name == file.body:  # else a header that held the watermark alone
             pages.append(words_of(write(root)))
-    return file._replace(pages=tuple(pages)) if ours or marked else file
+    return file._replace(pages=(*pages, *read_notes(file.parts, file.body))) if ours or marked else file
 
 
 def _has_our_style(comment: Element) -> bool:
