@@ -12,7 +12,6 @@ from pbj_rules.documents.templates.compiled import CompiledTemplate, Stamp, stam
 from pbj_rules.errors import Problem
 from pbj_rules.fields.declared import Fields
 from pbj_rules.fields.template_folder import TemplateFolder
-from pbj_rules.ooxml.packing import unpack
 from pbj_rules.support import cache
 from pbj_rules.support.resources import templates_directory
 
@@ -34,7 +33,7 @@ def check_output(paper: str, template: CompiledTemplate, changed: Mapping[str, b
     if _is_shipped(template.path, template.blocks) and looks_whole(changed):
         return []
     try:
-        faults = list(find_faults({**unpack(template.pack({})), **changed}, rendered=changed.keys()))
+        faults = list(find_faults({**template.unpack(), **changed}, rendered=changed.keys()))
     except ValueError as error:
         faults = [("", str(error), "perkecil templat atau gambarnya")]
     file = str(template.path)

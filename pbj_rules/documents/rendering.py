@@ -20,6 +20,7 @@ from pbj_rules.documents.issuing import Issuing, Original
 from pbj_rules.documents.letters import Letter, NotingSource, NumberSource
 from pbj_rules.documents.paper import Paper
 from pbj_rules.documents.parties import find_signers
+from pbj_rules.documents.preflight import check_output, check_template
 from pbj_rules.documents.production import Production, chosen, productions
 from pbj_rules.documents.profile import Profile
 from pbj_rules.documents.templates.compiled import CompiledTemplate, Stamp, compile_template, stamps_of
@@ -127,8 +128,12 @@ def rendered_papers(
     final: bool = False,
     numbers: NumberSource | None = None,
     originals: Sequence[Original] = (),
+    preflight: bool = True,
 ) -> tuple[Rendered, ...]:
-    """The same papers, each with its production, template and values. ``originals``: old finals to adopt."""
+    """The same papers, each with its production, template and values. ``originals``: old finals to adopt.
+
+    ``preflight``: whether a faulty template or output refuses a final paper.
+    """
     if final and result.pemeriksaan is None:
         remedy = "terbitkan melalui `Office.prepare(kasus).render(final=True)`"
         raise InputError.of("kasus ini belum diperiksa", remedy=remedy, kode="pemeriksaan-salah")
@@ -153,6 +158,11 @@ def rendered_papers(
                 blocks[file.parent] = stamps_of(profile.templates.blocks_of(file).values())
             try:
                 template = compile_template(file, look, blocks[file.parent])
+                is_checked = final and preflight and not stands
+                faults = check_template(production.id, template, profile.templates) if is_checked else []
+                if faults and not originals:  # before the values, which ask for a number
+                    problems += faults
+                    continue
                 context, found = _build_context(values, production, template)
                 if originals and not stands and not found:
                     number = str(context["nomor"]) if "nomor" in template.variables else ""
@@ -166,6 +176,7 @@ def rendered_papers(
                 continue
             if final and not found and not stands:
                 found = list(_unfilled(production.id, values.blanks, pages))
+                found += (faults or check_output(production.id, template, changed)) if is_checked else []
             problems += found
             if not problems:
                 name = f"{order:02}-{production.id}{'-koreksi' if values.corrects(production) else ''}.docx"

@@ -106,7 +106,9 @@ def test_the_case_names_the_words_that_changed(made: Made) -> None:
 
 def test_the_same_words_in_other_paragraphs_are_said_to_be_the_same_words(made: Made) -> None:
     papers, case = made(full_case("tender"))
-    spaced = verify_paper(edited(bapp_of(papers), BODY, "<w:sectPr", "<w:p/><w:sectPr"), case)
+    padded = verify_paper(edited(bapp_of(papers), BODY, "<w:sectPr", "<w:p/><w:p/><w:sectPr"), case)
+    assert (padded.putusan, padded.terbukti) == ("tulisan-sama", False)
+    spaced = verify_paper(edited(bapp_of(papers), BODY, "<w:tc>", "<w:tc><w:p/></w:tc><w:tc>"), case)
     assert (spaced.putusan, spaced.terbukti) == ("berubah", False)
     assert "kata-katanya sama dengan hasil kasus, susunannya tidak" in " ".join(spaced.alasan)
 

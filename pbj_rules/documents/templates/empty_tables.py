@@ -9,12 +9,10 @@ from typing import Final
 from lxml import etree
 
 from pbj_rules.ooxml.markup import Element, w
+from pbj_rules.ooxml.structure import lacks_paragraph, may_be_hollow
 
-__all__ = ["lacks_paragraph", "may_empty_table", "repair_tables"]
+__all__ = ["may_empty_table", "repair_tables"]
 
-_SUSPECT: Final = re.compile(
-    r"(?<!</w:p>)</w:(?:tc|hdr|ftr|txbxContent)>|(?<!</w:tc>)</w:tr>|(?<!</w:tr>)</w:tbl>|<w:t[cr]/>"
-)
 _CONTAINERS: Final = (w("tc"), w("hdr"), w("ftr"), w("txbxContent"))
 _CHILDREN: Final = {w("tbl"): "tr", w("tr"): "tc", **dict.fromkeys(_CONTAINERS, "p")}
 
@@ -55,17 +53,9 @@ def _keeps_child(children: Iterator[Element], kind: str) -> tuple[bool, str]:
     return kept, ""
 
 
-def lacks_paragraph(container: Element) -> bool:
-    """Return whether a cell, header or text box has no paragraph, or a cell has none after its inner table."""
-    blocks = list(container.iterchildren(w("p"), w("tbl"), w("sdt"), w("customXml")))
-    return container.find(f".//{w('p')}") is None or (
-        container.tag == w("tc") and bool(blocks) and blocks[-1].tag == w("tbl")
-    )
-
-
 def repair_tables(xml: str) -> str:
     """Drop rows without cells and tables without rows, and give every emptied cell an empty paragraph."""
-    if not _SUSPECT.search(xml):
+    if not may_be_hollow(xml):
         return xml
     # Not `markup.parse`: a review draft's anchors are processing instructions at this point.
     root = etree.fromstring(xml.encode(), etree.XMLParser(resolve_entities=False))
