@@ -18,8 +18,8 @@ _CHILDREN: Final = {w("tbl"): "tr", w("tr"): "tc", **dict.fromkeys(_CONTAINERS, 
 
 
 def may_empty_table(root: Element) -> bool:
-    """Return whether a template has a table, row, cell or text box whose whole content is conditional."""
-    for parent in root.iter(*_CHILDREN):
+    """Return whether a template has a row, cell or text box whose whole content is conditional."""
+    for parent in root.iter(w("tr"), *_CONTAINERS):
         kind = _CHILDREN[parent.tag]
         if not _keeps_child(parent.iterchildren(w(kind), w("tbl")), kind)[0] and not _is_guarded(parent):
             return True
