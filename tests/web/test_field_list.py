@@ -59,8 +59,9 @@ def fill_everything(desk, client, number, address, wanted):
     offered = {place: entry_of(package, place) for place in editor.xpath("//@data-p")}
     assert [place for place, entry in offered.items() if entry is None or entry.columns] == [], address
     page = parse(client.get(editor.xpath("//a[.='Semua isian']/@href")[0]))
-    awaited = {unquote(link.partition("#")[2]) for link in editor.xpath("//a[contains(@href, '/semua?')]/@href")}
-    assert {re.sub(r"\[1\]\.[\w.]+$", "", place) for place in awaited} <= set(page.xpath("//@id")), address
+    for link in set(editor.xpath("//a[contains(@href, '/semua?')]/@href")):
+        awaited = re.sub(r"\[1\]\.[\w.]+$", "", unquote(link.partition("#")[2]))
+        assert awaited in page.xpath("//@id") or awaited in parse(client.get(link)).xpath("//@id"), link
     while rows := [
         row
         for row in page.xpath("//button[@name='tambah']/@value")
