@@ -53,7 +53,8 @@ def create_lookup(values: CaseValues) -> PrintedName:
 
     def look_up(paper: str, number: int, name: str) -> Any:
         last = evolve(papers[-1], id=paper, number=number) if paper in values.fields.papers else papers[-1]
-        return values.of(made.get((paper, number), last), [name], only=[name])[0].get(name)
+        context, _ = values.of(made.get((paper, number), last), [name], only=[name])
+        return context.get(name, values.blanks.blank(name, name))
 
     memo = Memo()
     return lambda *key: memo.get(key, look_up, *key)

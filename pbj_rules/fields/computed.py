@@ -20,7 +20,7 @@ from pbj_rules.support.tracking import Memo, TrackedDict
 
 __all__ = ["ComputedPapers", "PrintedName", "Said", "known_part"]
 
-# Gives what the template of a paper gets under a name (paper, number, name); None where it gets nothing.
+# Gives what the template of a paper gets under a name (paper, number, name); a blank for an unknown name.
 PrintedName = Callable[[str, int, str], Any]
 
 
@@ -120,7 +120,9 @@ class ComputedPapers(TypedPapers):
         if name == "hari_akun":
             return self.case.tanggal
         key = next((entry.name for entry in self.fields.package if package_name(entry.name) == name), "")
-        value = self.case.paket.get(key) if key or self.printed is None else self.printed(paper, number, name)
+        if not key and self.printed is not None:
+            return self.printed(paper, number, name)  # None says that there is none, as it does in print
+        value = self.case.paket.get(key)
         return Blanks().blank(name, name) if value is None else value
 
 
