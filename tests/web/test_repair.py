@@ -47,13 +47,13 @@ def test_a_refused_request_stores_nothing(program, desk):
 def test_a_stored_bad_package_is_repaired_on_its_page(program, desk, values, parts, typed):
     store_unchecked(desk, values, **parts)
     desk.begin(CASE, "Staf Contoh")
-    assert program.get("/").text.count("Tidak terbaca") == 1
+    assert program.get("/").text.count("Tidak terbaca:") == 1
     for address in ("/paket/2", "/baru", "/paket/2/naskah/pengumuman-tender/usul"):
         assert program.get(address).status_code == 200
     page = fromstring(program.get("/paket/1").text)
     form = {name: page.xpath(f"//input[@name='{name}']/@value") for name in ("tempat", "hapus")}
     assert program.post("/paket/1/perbaiki", data={**form, "nilai": typed}).status_code == 200
-    assert "Tidak terbaca" not in program.get("/").text
+    assert "Tidak terbaca:" not in program.get("/").text
 
 
 def test_a_crash_in_one_package_spares_the_list(program, desk, monkeypatch):
@@ -61,7 +61,7 @@ def test_a_crash_in_one_package_spares_the_list(program, desk, monkeypatch):
     desk.begin(CASE, "Staf Contoh")
     failed = Checks.failed
     monkeypatch.setattr(Checks, "failed", lambda self, case, _: 1 / 0 if case.paket.get("hps") else failed(self, case))
-    assert program.get("/").text.count("Tidak terbaca") == 1
+    assert program.get("/").text.count("Tidak terbaca:") == 1
     assert 'value="paket.hps"' in program.get("/paket/1").text
     assert program.patch("/api/kasus/1", json={"paket.hps": None}).status_code == 200
 
@@ -69,7 +69,7 @@ def test_a_crash_in_one_package_spares_the_list(program, desk, monkeypatch):
 def test_an_impossible_day_in_an_addendum_breaks_no_page(program, desk):
     desk.begin(package("tender-yang-diketik"), "Staf Contoh")
     assert program.patch("/api/kasus/1", json={"isian.adendum.perubahan_jadwal[1].menjadi": "31 Juni 2020"}).is_success
-    assert "Tidak terbaca" not in program.get("/").text
+    assert "Tidak terbaca:" not in program.get("/").text
     assert "31 Juni 2020" in program.get("/paket/1").text
 
 
