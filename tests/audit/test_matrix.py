@@ -423,7 +423,8 @@ def test_what_only_dropped_rows_used_is_told_apart_from_orphans(capsys: pytest.C
     assert ("dokumen-tanpa-baris", "sp-pemeriksaan-administratif") in found
     assert ("fakta-tak-terpakai", "administrasi_sesuai") in found
     assert ("templat-tanpa-baris", "ba-periksa-administratif") in found
-    assert all(one["berkas"].startswith(("perbup-balangan-21-2020/", "doc_templates/")) for one in left)
+    beneath = ("perbup-balangan-21-2020/", "perpres-16-2018/", "doc_templates/")
+    assert all(one["berkas"].startswith(beneath) for one in left)
     assert main(["matrix", "--orphans", "--regulasi", "perpres-12-2021"]) == 0
     assert "sp-pemeriksaan-administratif" in capsys.readouterr().out
 
