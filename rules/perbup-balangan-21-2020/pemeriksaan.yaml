@@ -152,7 +152,7 @@ naskah_berurutan: # naskah, dan yang dirujuk atau dinilainya: tidak boleh lebih 
   bast-pertama: [ba-pemeriksaan-hasil, kontrak]
   pemutusan-kontrak: [kontrak]
   surat-peringatan: [kontrak]
-  ba-hasil-langsung: [undangan-langsung, ba-klarifikasi-negosiasi]
+  ba-hasil-langsung: [undangan-langsung]
   pengumuman-penunjukan: [ba-hasil-langsung]
   undangan-tender-cepat: [dok-pemilihan]
   kak-swakelola: [sk-tim-swakelola]

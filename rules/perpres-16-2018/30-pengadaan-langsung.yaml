@@ -377,6 +377,10 @@ pengecualian:
           tingkat: salah
           dasar: [naskah]
           temuan:
+            - bila: ba-hasil-langsung.tanggal < ba-klarifikasi-negosiasi.tanggal # hanya berita acara terakhir
+              pesan: >-
+                Berita acara hasil {ba-hasil-langsung.tanggal} mendahului negosiasi
+                {ba-klarifikasi-negosiasi.tanggal}.
             - setiap: u dalam undangan-langsung
               bila: u.batas_penawaran < u.tanggal
               pesan: Batas penawaran {u.batas_penawaran} mendahului undangannya {u.tanggal}.
