@@ -102,6 +102,8 @@ LATER = {("sk-pokja", "permohonan-pemilihan"), ("hasil-periksa-administratif", "
 LATER |= {("surat-jaminan", "kontrak")}
 # The SPPBJ names only the coming contract's form. Instalments precede the handover; the last has its own check.
 LATER |= {("sppbj", "kontrak"), ("pembayaran-swakelola", "bast-swakelola")}
+# A failure record precedes the negotiation with the next firm; the last record has its own check.
+LATER |= {("ba-hasil-langsung", "ba-klarifikasi-negosiasi")}
 
 
 def test_no_paper_cites_another_that_the_order_of_papers_forgets() -> None:
