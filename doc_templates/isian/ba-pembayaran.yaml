@@ -36,7 +36,12 @@ turunan:
   bast_akhir_tanggal: {ambil: {dari: sebelumnya.bast_akhir, kolom: tanggal}}
   # Sejak serah terima pekerjaan selesai seluruhnya, kecuali masih ada pemeriksaan termin sesudah tanggal itu.
   jeda_pemeriksaan: {hari: {dari: bast_tanggal, sampai: pemeriksaan_tanggal}}
-  kemajuan_akhir: {menurut: {nilai: jeda_pemeriksaan, isi: {"0": 100}}}
+  sudah_diserahkan: {menurut: {nilai: jeda_pemeriksaan, isi: {"0": 1}}}
+  # Tanggal serah terima mungkin baru usulan jadwal, jadi pemeriksaan yang belum dibayar tetap menjadi batas.
+  banyak_pemeriksaan: {banyak: {dari: sebelumnya.ba_pemeriksaan_termin}}
+  ke_sesudah_termin: {hitung: {tambah: [ke], kurang: [banyak_pemeriksaan]}}
+  termin_sudah_dibayar: {menurut: {nilai: ke_sesudah_termin, sejak: {"1": 1}}}
+  kemajuan_akhir: {hitung: {tambah: [100], kali: [sudah_diserahkan, termin_sudah_dibayar]}}
   banyak_bast: {banyak: {dari: sebelumnya.bast}}
   kemajuan_serah_terima: {menurut: {nilai: banyak_bast, sejak: {"1": 100}}}
   kemajuan: {pakai: {yang_ada: [kemajuan_akhir, sebelumnya.ba_pemeriksaan_termin.kemajuan, kemajuan_serah_terima]}}

@@ -52,6 +52,14 @@ def test_an_awaited_value_is_entered_where_its_link_leads(desk, program, file):
     assert "/naskah/adendum-kontrak.2#" in program.get(link, follow_redirects=False).headers["location"]
 
 
+@pytest.mark.parametrize("inspections", [[60], [30, 60]])
+def test_a_proposed_handover_date_does_not_raise_an_interim_payment(desk, file, inspections):
+    file["isian"]["ba-pemeriksaan-termin"] = [{"tanggal": "2026-11-02", "kemajuan": one} for one in inspections]
+    file["isian"]["ba-pembayaran"] = [{"tanggal": "2026-11-03"}, {"tanggal": "2026-12-28"}]
+    paid = Sheet(desk.begin(file, WHO), "ba-pembayaran.1").form.draft.context
+    assert (paid["kemajuan"], paid["bruto"]) == (60, 193_140_000)
+
+
 def test_a_payment_after_the_handover_is_for_all_the_work(desk, file):
     file["isian"]["ba-pemeriksaan-termin"] = {"tanggal": "2026-11-02", "kemajuan": 60}
     file["isian"]["bast-pertama"]["tanggal"] = "2026-11-10"
