@@ -138,13 +138,14 @@ LEFT = (
 )
 
 
-def test_comments_that_editors_left_in_the_template_stay_where_they_are(tmp_path: Path) -> None:
+def test_comments_that_editors_left_in_the_template_are_removed(tmp_path: Path) -> None:
     body = f"{TITLE}<w:p>{LEFT}<w:r><w:t>{{{{ fakta.n }}}}</w:t></w:r></w:p><w:sectPr/>"
     paper, draft = ordinary_and_draft(
         with_parts(tmp_path, body, {"comments.xml": f"<w:comments>{EDITED}</w:comments>"})
     )
     assert printed(draft) == printed(paper)
-    assert [(one.words, one.text) for one in comments_of(draft)] == [("Judul", "Judul"), ("b", "periksa"), ("3", "3")]
+    assert [(one.words, one.text) for one in comments_of(draft)] == [("Judul", "Judul"), ("3", "3")]
+    assert "word/comments.xml" not in unpack(paper)
 
 
 def test_a_list_of_comments_without_any_stays_without_any(tmp_path: Path) -> None:
