@@ -64,17 +64,31 @@ def _propose_paper(values: CaseValues, paper: Production, own: Mapping[str, Any]
     """Return a paper's completed entries; None where nothing is left to propose."""
     note_read(paper.id)
     entries, derived = values.fields.entries_of(paper.id), values.fields.papers[paper.id].derived
-    gaps = list(_find_gaps(entries, own or {}, values.profile.usual(paper.id, values.case.paket), derived))
+    usual = values.profile.usual(paper.id, values.case.paket)
+    gaps = list(_find_gaps(entries, own or {}, usual, derived))
     if own is not None and own.get("tanggal") is not None and not gaps:
         return None  # a context costs more than all checks of a paper
     context, _ = values.of(paper, (), only=["tanggal", *gaps])
-    return _merge_record(entries, own, context)
+    return _merge_record(entries, own, _select_proposals(entries, context, usual, derived))
 
 
 def _propose_shared(values: CaseValues, name: str, holder: Production) -> dict[str, Any]:
     values.of(holder, (), only=["nomor"])
-    printed = values.get_signed(name)
-    return {one.name: printed.get(one.name) for one in values.fields.entries_of(name)}
+    usual, derived = values.profile.usual(name, values.case.paket), values.fields.shared[name].derived
+    return _select_proposals(values.fields.entries_of(name), values.get_signed(name), usual, derived)
+
+
+def _select_proposals(
+    entries: Sequence[Entry], printed: Mapping[str, Any], usual: Mapping[str, Any], derived: Sequence[Derived]
+) -> dict[str, Any]:
+    """Leave out a computed entry that an earlier formula reads: written into the case, it would count as typed."""
+    proposals = {one.name: printed.get(one.name) for one in entries}
+    read: set[str] = set()
+    for one in derived:
+        if one.name in read and one.name not in usual:
+            proposals.pop(one.name, None)
+        read.update(one.looks_at)
+    return proposals
 
 
 def _find_gaps(

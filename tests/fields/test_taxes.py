@@ -49,6 +49,11 @@ def test_net_payment(value, changes, net):
     assert f"{PAPER}alasan_pajak" not in form.lacks
 
 
+def test_checks_compute_the_tax_that_is_printed():
+    checked = OFFICE.prepare(load_case(26, {}))._checked[1].said("ba-pembayaran", 1)
+    assert (checked["pph_persen"], checked["asal_pph"]) == (0, "tabel")
+
+
 @pytest.mark.parametrize(
     ("day", "limit", "above"),
     [
