@@ -157,11 +157,9 @@ konsultansi:
 
 tender:
   paket: {metode_pemilihan: Tender}
-  bapp: {tempat: aplikasi SPSE}
 
 seleksi:
   paket: {metode_pemilihan: Seleksi}
-  bapp: {tempat: aplikasi SPSE}
 
 pengadaan-langsung:
   paket: {metode_pemilihan: Pengadaan Langsung}
