@@ -8,6 +8,7 @@ from typing import Any, Final
 
 from attrs import evolve, frozen
 
+from pbj_rules.desk.copies import one_paper
 from pbj_rules.desk.desk import Desk, StaleError
 from pbj_rules.desk.failed_bids import complete_failed_bids
 from pbj_rules.desk.field_list import FieldList
@@ -65,6 +66,8 @@ class Filling:
         """Store texts as `type` does, then append or remove a row. Removing needs the revision that was shown."""
 
         def values(package: Package) -> dict[str, Any]:
+            if not (texts or add or remove):
+                one_paper(package, self.paper)  # nothing below would refuse an unknown paper
             self._check(package, {place: text for place, text in seen.items() if place in texts})
             found = self._read(package, texts)
             if row := add or remove:

@@ -7,6 +7,7 @@ from typing import Annotated, Any, Final
 from fastapi import APIRouter, Depends, Form, Request, Response
 from fastapi.responses import JSONResponse, RedirectResponse
 
+from pbj_rules.desk.copies import one_paper
 from pbj_rules.desk.reports import list_periods, load_definition
 from pbj_rules.errors import InputError, reraise_outage
 from pbj_rules.inputs import node_from_python
@@ -59,12 +60,12 @@ def export_search(request: Request, _: Asking, filters: Filters) -> Response:
     return send_workbook(desk_of(request).overview.export(**filters))
 
 
-def _require_package(request: Request, _: Asking, number: int) -> None:
-    desk_of(request).package(number)
+def _require_paper(request: Request, _: Asking, number: int, paper: str) -> None:
+    one_paper(desk_of(request).package(number), paper)
 
 
 @ROUTES.get("/api/pihak", responses=gives(_PARTIES) | READING)
-@ROUTES.get("/paket/{number}/naskah/{paper}/pihak", include_in_schema=False, dependencies=[Depends(_require_package)])
+@ROUTES.get("/paket/{number}/naskah/{paper}/pihak", include_in_schema=False, dependencies=[Depends(_require_paper)])
 def search_parties(request: Request, _: Asking, tempat: str = "penyedia", cari: str = "") -> JSONResponse:
     """Suppliers or officials of earlier packages."""
     return JSONResponse({"pihak": [one.to_dict() for one in desk_of(request).parties.search(tempat, cari)]})
