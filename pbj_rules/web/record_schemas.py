@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any, Final
 
-__all__ = ["CONSEQUENCES", "HISTORY", "PACKAGE_LIST", "REGISTER", "REVIEW"]
+__all__ = ["CONSEQUENCES", "HISTORY", "PACKAGE_LIST", "REGISTER", "REVIEW", "describe_list", "describe_object"]
 
 _TEXT: Final = {"type": "string"}
 _OPTIONAL_TEXT: Final = {"type": ["string", "null"]}
@@ -14,17 +14,17 @@ _TEXTS: Final = {"type": "array", "items": _TEXT}
 _AMOUNT: Final = {"type": ["integer", "string", "null"], "description": "rupiah; teks bila memuat sen"}
 
 
-def _describe_object(*texts: str, **others: Any) -> dict[str, Any]:
+def describe_object(*texts: str, **others: Any) -> dict[str, Any]:
     properties = dict.fromkeys(texts, _TEXT) | others
     return {"type": "object", "properties": properties, "required": [*properties]}
 
 
-def _describe_list(*texts: str, **others: Any) -> dict[str, Any]:
-    return {"type": "array", "items": _describe_object(*texts, **others)}
+def describe_list(*texts: str, **others: Any) -> dict[str, Any]:
+    return {"type": "array", "items": describe_object(*texts, **others)}
 
 
-PACKAGE_LIST: Final = _describe_object(
-    kasus=_describe_list(
+PACKAGE_LIST: Final = describe_object(
+    kasus=describe_list(
         *("id", "kasus", "nama", "perihal"),
         **dict.fromkeys(("revisi", "tahun"), _INTEGER),
         pagu=_AMOUNT,
@@ -35,35 +35,35 @@ PACKAGE_LIST: Final = _describe_object(
     berikut=_OPTIONAL_TEXT,
     belum_dinilai=_FLAG,
 )
-HISTORY: Final = _describe_object(
-    riwayat=_describe_list(
+HISTORY: Final = describe_object(
+    riwayat=describe_list(
         "oleh",
         "kapan",
         revisi=_INTEGER,
-        perubahan=_describe_list("tempat", dahulu={}, kini={}),
+        perubahan=describe_list("tempat", dahulu={}, kini={}),
         membatalkan={"type": ["integer", "null"]},
         rincian={"type": "object"},
         **dict.fromkeys(("terbit", "tindakan", "alasan", "atas_nama"), _OPTIONAL_TEXT),
     )
 )
-CONSEQUENCES: Final = _describe_object(
-    keputusan=_describe_list("judul", kini=_OPTIONAL_TEXT, menjadi=_OPTIONAL_TEXT),
+CONSEQUENCES: Final = describe_object(
+    keputusan=describe_list("judul", kini=_OPTIONAL_TEXT, menjadi=_OPTIONAL_TEXT),
     naskah_gugur=_TEXTS,
     naskah_tetap_terbit=_TEXTS,
     pertanyaan=_OPTIONAL_TEXT,
 )
-REGISTER: Final = _describe_object(
+REGISTER: Final = describe_object(
     skema={"const": "pbj-register/1"},
-    nomor=_describe_list("kantor", "naskah", "tanggal", "kasus", ke=_INTEGER, tahun=_INTEGER, nomor=_INTEGER),
-    terbit=_describe_list("kantor", "naskah", "tanggal", "kasus", "nomor", "kode", mengoreksi=_OPTIONAL_TEXT),
+    nomor=describe_list("kantor", "naskah", "tanggal", "kasus", ke=_INTEGER, tahun=_INTEGER, nomor=_INTEGER),
+    terbit=describe_list("kantor", "naskah", "tanggal", "kasus", "nomor", "kode", mengoreksi=_OPTIONAL_TEXT),
 )
-REVIEW: Final = _describe_object(
+REVIEW: Final = describe_object(
     "segel",
     keadaan={"enum": ["belum-ditinjau", "disetujui", "dikembalikan"]},
     berubah=_FLAG,
-    perubahan=_describe_list("judul", "dahulu", "kini"),
-    tanda_tangan=_describe_list("oleh", "kapan", "catatan", setuju=_FLAG),
-    tafsir=_describe_list("anomali", "catatan", "bacaan", "alternatif", keputusan=_TEXTS),
+    perubahan=describe_list("judul", "dahulu", "kini"),
+    tanda_tangan=describe_list("oleh", "kapan", "catatan", setuju=_FLAG),
+    tafsir=describe_list("anomali", "catatan", "bacaan", "alternatif", keputusan=_TEXTS),
     perbedaan={"type": "array", "description": "seperti dalam pbj-hasil/1"},
     pemeriksaan={"type": "array", "description": "seperti dalam pbj-hasil/1"},
 )

@@ -19,6 +19,7 @@ from pbj_rules.web.access import Asking, Managing, desk_of
 from pbj_rules.web.api import sent
 from pbj_rules.web.describing import READING, WRITING, gives, takes
 from pbj_rules.web.files import describe_download, send_download
+from pbj_rules.web.record_schemas import describe_list, describe_object
 from pbj_rules.web.rendering import page
 
 __all__ = ["ROUTES"]
@@ -35,26 +36,18 @@ _START: Final = Record(
 )
 _NAME: Final = Record({"unit": Field(Text(), True, "namanya sekarang"), "nama": Field(Text(), True, "nama barunya")})
 _CASE: Final = Record({"kasus": Field(Text(), True, "nama kasus")})
-
-
-def _describe_rows(**types: str | list[str]) -> dict[str, Any]:
-    properties = {name: {"type": kind} for name, kind in types.items()}
-    return {"type": "array", "items": {"type": "object", "properties": properties, "required": list(types)}}
-
-
+_COUNT: Final = {"type": "integer"}
+_ARRAY: Final = {"type": "array"}
+_MAYBE_TEXT: Final = {"type": ["string", "null"]}
 _PARTS: Final = {
-    "unit": _describe_rows(id="integer", nama="string", alias="array", dugaan="array"),
-    "deret": _describe_rows(
-        unit=["string", "null"], naskah=["string", "null"], tahun="integer", terakhir="integer", berikut="integer"
-    ),
-    "ganda": _describe_rows(
-        unit="string", naskah="string", tahun="integer", nomor="array", kasus="array", dikoreksi="boolean"
-    ),
-    "tanpa_naskah": {"type": "object", "additionalProperties": {"type": "integer"}},
+    "unit": describe_list("nama", id=_COUNT, alias=_ARRAY, dugaan=_ARRAY),
+    "deret": describe_list(unit=_MAYBE_TEXT, naskah=_MAYBE_TEXT, tahun=_COUNT, terakhir=_COUNT, berikut=_COUNT),
+    "ganda": describe_list("unit", "naskah", tahun=_COUNT, nomor=_ARRAY, kasus=_ARRAY, dikoreksi={"type": "boolean"}),
+    "tanpa_naskah": {"type": "object", "additionalProperties": _COUNT},
 }
-_ENTRIES: Final = _describe_rows(nomor="string", tanggal="string", naskah="string", paket="string", kode="string")
+_ENTRIES: Final = describe_list("nomor", "tanggal", "naskah", "paket", "kode")
 _NUMBERS: Final = gives({"type": "object", "properties": {"nomor": _ENTRIES, "berikut": {"type": ["integer", "null"]}}})
-_REPORT: Final = gives({"type": "object", "properties": _PARTS, "required": list(_PARTS)})
+_REPORT: Final = gives(describe_object(**_PARTS))
 
 
 @ROUTES.get("/api/nomor", responses=_NUMBERS | READING)
