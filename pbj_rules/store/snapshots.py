@@ -9,6 +9,7 @@ from attrs import frozen
 from sqlalchemy import Connection, delete, insert, literal, select
 
 from pbj_rules.errors import RuleError
+from pbj_rules.inputs.characters import UNPRINTABLE
 from pbj_rules.regulation.snapshot import RuleSnapshot
 from pbj_rules.store.tables import CASES, FILES, PINS, RULE_FILES, SNAPSHOTS
 
@@ -54,6 +55,8 @@ class Snapshots:
 
     def find_pin(self, name: str) -> str | None:
         """Return the digest that the package with this case name is pinned to; None if there is no such package."""
+        if UNPRINTABLE.search(name):  # never stored, and the database may not even take it
+            return None
         joined = FILES.join(CASES).outerjoin(PINS, PINS.c.kasus == FILES.c.kasus)
         row = self.connection.execute(select(PINS.c.aturan).select_from(joined).where(CASES.c.nama == name)).first()
         return None if row is None else row.aturan or ""
