@@ -43,7 +43,6 @@ MOVED: Final = {
     "documents.review.draft_reading": "documents.review.clean_copy",
     "documents.scoring": "fields.scoring",
     "documents.template_folder": "fields.template_folder",
-    "documents.templates.noting": "documents.templates.compiling",
     "documents.word": "ooxml",
     "documents.word.emblem": "ooxml.pictures",
     "documents.word.ooxml_fixed": "ooxml.ooxml",
