@@ -267,3 +267,36 @@ rencana-pengadaan-langsung-konstruksi-200-juta:
     kewajiban-hps: wajib
     kewajiban-jaminan-penawaran: tidak-wajib
     kewajiban-jaminan-pelaksanaan: tidak-wajib
+
+rencana-tender-konstruksi-400-juta:
+  status: selesai
+  jalur: 1-8
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pokja
+    bentuk-kontrak: spk
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: wajib
+
+rencana-penunjukan-jasa-aset-penyedia:
+  status: selesai
+  jalur: 1-8
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pokja
+    bentuk-kontrak: surat-perjanjian
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: wajib
+
+rencana-tender-jasa-aset-dikuasai:
+  status: selesai
+  jalur: 1-8
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pokja
+    bentuk-kontrak: surat-perjanjian
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib

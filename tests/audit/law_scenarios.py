@@ -38,14 +38,14 @@ NOTHING_BESIDES: Final[Mapping[str, tuple[Any, ...]]] = {
 
 
 def scenarios_under(law: str, engine: Engine) -> Scenarios:
-    """The samples of a law and of those beneath it, all decided by that law."""
+    """The samples of a law, of those beneath it and of the methods, which every law has; all decided by that law."""
     regulation = engine.regulations[law]
     older = {DEFAULT_REGULATION, *(layer.id for layer in read_layers(rules_directory() / law).layers)}
     cases = {}
     for path in cases_in(samples_directory()):
         case = engine.read(path)
         named = engine.ruling(case).regulation.id
-        if named in older:
+        if named in older or case.paket.get("metode"):
             answers = case.fakta if named == law else {**NOTHING_BESIDES, **case.fakta}
             asked = {name: one for name, one in answers.items() if name in regulation.fakta}
             cases[f"{path.parent.name}/{path.stem}"] = evolve(case, regulasi=law, fakta=asked)
