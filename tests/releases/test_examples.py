@@ -20,7 +20,7 @@ EXAMPLES = {
 }
 COMPLETE = samples_directory() / "registrasi-penyedia" / "pendaftaran-dengan-naskah-lengkap.yaml"
 # These need servers or clusters. Today's manual has the very same code, and its tests run it.
-APPLICATIONS = [*(f"integrator-{n}" for n in range(3, 7)), *(f"data-engineers-{n}" for n in range(2, 6))]
+APPLICATIONS = [*(f"integrator-{n}" for n in range(4, 7)), *(f"data-engineers-{n}" for n in range(2, 6))]
 
 
 @pytest.fixture(autouse=True)
@@ -114,6 +114,16 @@ def test_logging(monkeypatch, caplog, capsys):
         run_example("0be4d61", "api-1")
         Office.open()
     assert "INFO:pbj_rules:office opened" in capsys.readouterr().err
+
+
+def test_own_register():
+    application, office = run_example("0be4d61", "integrator-3"), Office.open()
+    case = office.engine.read(remove_numbers(office.engine.read(COMPLETE)))
+    with application["transaction"]() as database:
+        numbers = application["register"](database, "kantor")
+        first, again = (office.render(case, final=True, numbers=numbers) for _ in range(2))
+        assert database.execute("SELECT nomor FROM surat").fetchall() == [(1,)] * len(first)
+    assert [one.content for one in first] == [one.content for one in again] != []
 
 
 def test_bulk_import():

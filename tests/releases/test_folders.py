@@ -30,7 +30,9 @@ def read_records(office):
     with closing(sqlite3.connect(office / "berkas.sqlite")) as store:
         tables = ("kasus", "terbit", "berkas", "riwayat", "tinjauan", "orang", "kunci")
         numbers = sorted(store.execute("SELECT kantor, naskah, tahun, urut, kasus, tanggal FROM nomor"))
-        return numbers, [store.execute(f"SELECT * FROM {table}").fetchall() for table in tables]
+        store.row_factory = sqlite3.Row
+        # Version 7 adds the round, which is 0 for all that a release stored.
+        return numbers, [[{"putaran": 0, **row} for row in store.execute(f"SELECT * FROM {one}")] for one in tables]
 
 
 def read_tree(folder):
@@ -183,6 +185,11 @@ def test_copied_checks_are_corrected(second):
 
 def test_office_keeps_its_store_and_reports_conflicts(second, capsys):
     office = shutil.copytree(HERE / "0be4d61" / "kantor", second / "kantor")
+    assert main(["upgrade", str(office)]) == 0
+    assert "1 berkas ditulis" in capsys.readouterr().out
+    unedited = "penyerahan-ke-pa.docx"
+    assert (office / "naskah" / unedited).read_bytes() == (templates_directory() / unedited).read_bytes()
+    shutil.rmtree(next(second.glob("kantor.sebelum-*")))
     assert main(["upgrade", str(office)]) == 0
     assert "sudah mutakhir" in capsys.readouterr().out
     shutil.copy(second / "doc_templates" / "spmk.docx", office / "naskah")

@@ -54,10 +54,10 @@ def test_office_files_come_back(initialised):
     shutil.copy("k/logo.png", "k/lambang")
     expected = read_files("k")
     for stray in (".env", "compose.yaml", "naskah/simpanan.json"):
-        write(f"k/{stray}", b"rahasia")
+        write(f"k/{stray}", b"sandi-rahasia")
     saved = back_up(Office.open("k"), "b")
     assert "compose.yaml" in saved.notes[0]
-    assert b"rahasia" not in Path("b").read_bytes()
+    assert b"sandi-rahasia" not in Path("b").read_bytes()
     if initialised:
         write_office(Path("baru"))
     assert str(restore("b", "baru")) == str(saved)
@@ -65,7 +65,7 @@ def test_office_files_come_back(initialised):
 
 
 def test_office_remembers_its_store_and_a_backup_does_not(address, capsys):
-    address += "&password=rahasia" if "://" in address else ""
+    address += "&password=sandi-rahasia" if "://" in address else ""
     assert main(["backup", "a", "--kantor", "k"]) == 0
     assert main(["restore", "a", "--kantor", "k", "--database", address]) == 0
     assert take(Store(address), letter("kedua")) + take(Office.open("k").store, letter("ketiga")) == ["2", "3"]
@@ -73,7 +73,7 @@ def test_office_remembers_its_store_and_a_backup_does_not(address, capsys):
     assert main(["restore", "b", "--kantor", "baru"]) == 0
     printed = "".join(capsys.readouterr())
     assert printed.count("3 nomor") == 2
-    assert b"rahasia" not in printed.encode() + Path("b").read_bytes()
+    assert b"sandi-rahasia" not in printed.encode() + Path("b").read_bytes()
     assert "://" not in address or Path("k/simpanan.json").stat().st_mode & 0o077 == 0
     Path("baru").rename("pindah")
     assert take(Office.open("pindah").store, letter("keempat")) == ["4"]
