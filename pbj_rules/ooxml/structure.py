@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterator, Mapping
-from typing import Final
+from collections.abc import Callable, Collection, Iterator, Mapping
+from typing import Any, Final
 
 from lxml import etree
 
@@ -25,7 +25,7 @@ _PLACES: Final = {
     "header": "kepala halaman", "footer": "kaki halaman", "footnotes": "catatan kaki", "endnotes": "catatan akhir",
     "comments": "komentar", "chart": "bagan", "diagramData": "SmartArt",
 }  # fmt: skip
-_RELATION_IDS: Final = etree.XPath("//@r:*", namespaces={"r": R})
+_RELATION_IDS: Final[Callable[[Element], Any]] = etree.XPath("//@r:*", namespaces={"r": R})
 
 
 def may_be_hollow(xml: str) -> bool:
