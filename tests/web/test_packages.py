@@ -190,4 +190,5 @@ def test_no_page_of_any_sample_says_what_only_programs_know(program: TestClient,
     for file in cases_in(samples_directory())[::20]:
         package = desk.begin(desk.office().engine.read(file).to_dict(), "Staf Contoh")
         said = words(program.get(f"/paket/{package.stored.id}").text)
+        said = said.replace("validasi dan verifikasi", "")  # the regulation's words at registrasi-penyedia/10
         assert not re.search(r"\b(fakta|YAML|validasi|submit|None|True|False)\b|[a-z]_[a-z]|[a-z]/[0-9]", said), file
