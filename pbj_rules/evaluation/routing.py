@@ -55,7 +55,7 @@ def _choose_sop(case: Case, law: Regulation, referral: Referral | None) -> str:
         if _get_value(case, referral) not in (None, *referral.nilai):
             return stage or referral.sop[0]
     values = memory_of(case, law).constants
-    hooks = {sop.id: sop.prosedur for sop in law.sop.values() if sop.prosedur is not None}
+    hooks = law.prosedur
     matching = [
         name
         for name, hook in hooks.items()
@@ -72,10 +72,8 @@ def _choose_sop(case: Case, law: Regulation, referral: Referral | None) -> str:
 
 def _find_procedure(case: Case, law: Regulation) -> Procedure | None:
     """Return the procedure that a case starts at; a part stands for its whole once the case can be referred."""
-    for sop in law.sop.values():
-        if (hook := sop.prosedur) is None:
-            continue
-        if sop.id == case.sop or (case.sop in hook.bagian and _get_value(case, law.rujukan[hook.rujukan])):
+    for name, hook in law.prosedur.items():
+        if name == case.sop or (case.sop in hook.bagian and _get_value(case, law.rujukan[hook.rujukan])):
             return hook
     return None
 
