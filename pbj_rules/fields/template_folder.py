@@ -132,7 +132,7 @@ class TemplateFolder:
         said: Mapping[str, Any] = parse_shape(self.fields.usual_shape(), read_versioned(file, "templat"), str(file))
         return said
 
-    @property
+    @cached_property
     def field_files(self) -> tuple[Path, ...]:
         """The files that declare the fields and definitions."""
         homes = (self._declaring, *(() if self.own is None else (self.own,)))

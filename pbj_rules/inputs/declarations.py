@@ -10,6 +10,7 @@ import attrs
 
 from pbj_rules.inputs import Node
 from pbj_rules.inputs.shapes import INVALID, Field, Listed, Place, Record, Shape
+from pbj_rules.support.records import frozen
 
 __all__ = ["Made", "beside", "declare_list", "inline", "key"]
 
@@ -68,7 +69,7 @@ def _made(of: type[T], values: Mapping[str, Any], node: Node, place: Place) -> T
     return made if check is None or place.known is None else check(place.within(node)) or made
 
 
-@attrs.frozen
+@frozen
 class Made:
     """The record that a class declares, read to an instance of it."""
 

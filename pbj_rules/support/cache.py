@@ -41,12 +41,17 @@ def make_key(pieces: Iterable[bytes | Path]) -> str:
     digest = hashlib.sha256(_fingerprint_program())
     for piece in pieces:
         try:
-            parts = (piece,) if isinstance(piece, bytes) else (os.fsencode(piece), piece.read_bytes())
+            parts = (piece,) if isinstance(piece, bytes) else (os.fsencode(piece), _read_file(piece))
         except OSError:
             return ""
         for part in parts:
             digest.update(len(part).to_bytes(8) + part)
     return digest.hexdigest()
+
+
+def _read_file(path: Path) -> bytes:
+    with open(path, "rb", buffering=0) as file:  # a buffer costs as much as reading these small files
+        return file.readall()
 
 
 @cache
