@@ -1,0 +1,1 @@
+"""Comments and edits in returned drafts."""

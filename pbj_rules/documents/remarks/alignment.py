@@ -1,0 +1,96 @@
+"""Aligns a returned text with its original: equal words learn their source, and the rest become untracked revisions."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Hashable, Iterator, Sequence
+from difflib import SequenceMatcher
+from typing import Final, NamedTuple
+
+from attrs import evolve
+
+from pbj_rules.documents.remarks.stories import Char, Revision, Story, join_old
+
+__all__ = ["WORD", "align_stories", "measure_likeness"]
+
+WORD: Final = re.compile(r"\w+(?:[.,]+\d+)*|\S")
+_MAX_PAIRS: Final = 4_000_000  # beyond it difflib may skip frequent items, to stay fast
+
+
+class _Word(NamedTuple):
+    key: tuple[str, int]  # with its column: a tick in another one means something else
+    at: list[int]
+
+
+def measure_likeness(one: Story, other: Story) -> float:
+    """Return the share of words that two texts have in common."""
+    return SequenceMatcher(None, join_old(one.chars).split(), join_old(other.chars).split()).quick_ratio()
+
+
+def align_stories(stories: Sequence[Story], originals: Sequence[Story], editor: Revision | None) -> Iterator[Story]:
+    """Yield the stories with their sources. With ``editor``, every difference becomes a revision of theirs."""
+    unused = list(originals)
+    for story in stories:
+        same_kind = (one for one in originals if one.kind == story.kind)
+        original = max(same_kind, key=lambda one: measure_likeness(one, story), default=Story(story.kind, []))
+        unused = [one for one in unused if one is not original]
+        yield evolve(story, chars=_align(story.chars, original.chars, editor))
+    for lost in unused if editor else ():
+        yield Story(lost.kind, _align([], lost.chars, editor))
+
+
+def _align(chars: list[Char], original: list[Char], editor: Revision | None) -> list[Char]:
+    merged: list[Char] = []
+    old_end = new_end = 0
+    for old, new in _match_words(original, chars):
+        merged += _merge_gap(original[old_end : old.at[0]], chars[new_end : new.at[0]], editor)
+        sources = {at: original[source] for at, source in zip(new.at, old.at, strict=True)}
+        old_end, new_end = old.at[-1] + 1, new.at[-1] + 1
+        for at in range(new.at[0], new_end):
+            known = sources.get(at)
+            merged.append(chars[at]._replace(value=known.value, rules=known.rules) if known else chars[at])
+    return merged + _merge_gap(original[old_end:], chars[new_end:], editor)
+
+
+def _merge_gap(old: list[Char], new: list[Char], editor: Revision | None) -> list[Char]:
+    """Merge what stands between two matched words. Spacing alone is no edit."""
+    if editor is None or not (join_old(old).strip() or join_old(new).strip()):
+        return new
+    end = _count_shared_spaces(old[::-1], new[::-1])
+    old, new, after = old[: len(old) - end], new[: len(new) - end], new[len(new) - end :]
+    start = _count_shared_spaces(old, new)
+    deleted = [one._replace(deleted=editor) for one in old[start:]]
+    return [*new[:start], *deleted, *(one._replace(inserted=one.inserted or editor) for one in new[start:]), *after]
+
+
+def _count_shared_spaces(old: list[Char], new: list[Char]) -> int:
+    pairs = enumerate(zip(old, new, strict=False))
+    return next((at for at, (a, b) in pairs if a.text != b.text or not a.text.isspace()), min(len(old), len(new)))
+
+
+def _match_words(original: list[Char], chars: list[Char]) -> Iterator[tuple[_Word, _Word]]:
+    """Match whole paragraphs first, so that a word is never taken for the same word elsewhere."""
+    columns = any(one.place.column for one in original)
+    old, new = _split_lines(original, columns=columns), _split_lines(chars, columns=columns)
+    old_keys, new_keys = ([tuple(word.key for word in line) for line in lines] for lines in (old, new))
+    for _, a, b, c, d in _compare(old_keys, new_keys).get_opcodes():
+        left, right = old[a:b], new[c:d]
+        if len(left) != len(right):
+            left, right = ([[word for line in lines for word in line]] for lines in (left, right))
+        for before, after in zip(left, right, strict=True):
+            matcher = _compare([word.key for word in before], [word.key for word in after])
+            for i, j, size in matcher.get_matching_blocks():
+                yield from zip(before[i : i + size], after[j : j + size], strict=True)
+
+
+def _compare(old: Sequence[Hashable], new: Sequence[Hashable]) -> SequenceMatcher[Hashable]:
+    return SequenceMatcher(None, old, new, autojunk=len(old) * len(new) > _MAX_PAIRS)
+
+
+def _split_lines(chars: list[Char], *, columns: bool) -> list[list[_Word]]:
+    kept, text = [at for at, one in enumerate(chars) if not one.inserted], join_old(chars)
+    lines = []
+    for line in re.finditer(r"\S[^\n]*", text):
+        column = chars[kept[line.start()]].place.column if columns else 0
+        lines.append([_Word((one[0], column), kept[slice(*one.span())]) for one in WORD.finditer(text, *line.span())])
+    return lines

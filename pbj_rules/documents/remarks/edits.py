@@ -1,0 +1,130 @@
+"""Groups revised characters into remarks: one for each value, phrase, row or move that was edited."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from itertools import groupby, pairwise
+from typing import Final
+
+from attrs import evolve
+
+from pbj_rules.documents.remarks.alignment import WORD
+from pbj_rules.documents.remarks.model import Remark, Source, shorten
+from pbj_rules.documents.remarks.originals import Original
+from pbj_rules.documents.remarks.proposals import PrintedValue, propose_value
+from pbj_rules.documents.remarks.stories import Char, Revision, Story, join_new, join_old
+
+__all__ = ["Bind", "list_edits"]
+
+Bind = Callable[[PrintedValue], PrintedValue]
+_MOVED_WORDS: Final = 3  # fewer are deleted here and inserted there by chance
+
+
+def list_edits(story: Story, original: Original, bind: Bind) -> Iterator[Remark]:
+    """Yield the edits of an aligned story. ``bind`` finds the field of an edited value."""
+    chars, edits = story.chars, []
+    for start, end in _find_spans(chars):
+        span = chars[start:end]
+        if join_old(span) != join_new(span) or len({one.place.column for one in span}) > 1:
+            edits.append((_describe_edit(span, chars[max(start - 2, 0) : end + 2], original, bind), span))
+    yield from _join_moves(edits)
+    formats: dict[str, list[Char]] = {}
+    for one in chars:
+        if one.formatted and not one.inserted and not one.deleted:
+            formats.setdefault(one.formatted.author, []).append(one)
+    for author, span in formats.items():
+        quoted = shorten(" ".join(join_old(line) for _, line in groupby(span, lambda one: one.place)))
+        remark = Remark("format", author, span[0].place.label, "Format diubah; kata-katanya tetap.", quoted)
+        yield evolve(remark, sumber=_name_template(original), sidik=repr((author, quoted)))
+
+
+def _list_revisions(chars: Iterable[Char]) -> list[Revision]:
+    return list(dict.fromkeys(mark for one in chars for mark in (one.deleted, one.inserted) if mark))
+
+
+def _name_editors(chars: Iterable[Char]) -> set[tuple[str, bool]]:
+    return {(one.author, one.is_tracked) for one in _list_revisions(chars)}
+
+
+def _find_values(chars: Sequence[Char]) -> dict[int, tuple[int, int]]:
+    spans: dict[int, tuple[int, int]] = {}
+    for at, one in enumerate(chars):
+        if one.value is not None:
+            spans[one.value] = (spans.get(one.value, (at,))[0], at + 1)
+    return spans
+
+
+def _find_spans(chars: list[Char]) -> list[tuple[int, int]]:
+    """Widen each revision to whole words and values, and join those that make one edit."""
+    if not _list_revisions(chars):
+        return []
+    text, values = "".join(one.text for one in chars), _find_values(chars).values()
+    glued = {at for a, b in (*values, *(one.span() for one in WORD.finditer(text))) for at in range(a + 1, b)}
+    # Words typed directly before or after a value belong to it.
+    glued |= {a for a, _ in values if a and chars[a - 1].inserted and text[a - 1] != "\n"}
+    glued |= {b for _, b in values if b < len(chars) and chars[b].inserted and text[b] != "\n"}
+    cuts = [at for at in range(len(chars) + 1) if at not in glued]
+    spans: list[tuple[int, int]] = []
+    previous: list[Char] = []
+    for start, end in pairwise(cuts):
+        if _list_revisions(piece := chars[start:end]):
+            is_joined = bool(spans) and _continues(previous, text[spans[-1][1] : start], piece)
+            spans.append((spans.pop()[0] if is_joined else start, end))
+            previous = piece
+    return spans
+
+
+def _continues(before: list[Char], gap: str, after: list[Char]) -> bool:
+    if gap.strip(" ") or _name_editors(before).isdisjoint(_name_editors(after)):
+        return False
+    return not gap or all(one.value is None for one in (*before, *after))
+
+
+def _describe_edit(span: list[Char], around: list[Char], original: Original, bind: Bind) -> Remark:
+    revisions = _list_revisions(span)
+    tracked = [one for one in revisions if one.is_tracked]
+    place = next((one for one in span if not one.text.isspace()), span[0]).place
+    old, new = _flatten(join_old(span)), _flatten(join_new(span))
+    revised = [one for one in span if (one.inserted or one.deleted) and not one.text.isspace()]
+    sources = original.find_sources(span) or original.find_sources([one for one in around if one.place is place])
+    remark = Remark(
+        "terlacak" if tracked else "tak-terlacak",
+        ", ".join(dict.fromkeys(one.author for one in tracked or revisions if one.author)),
+        place.label,
+        kutipan=shorten(place.text),
+        dahulu=old,
+        kini=new,
+        tanggal=max(one.date for one in revisions),
+        sumber=sources or (() if old else _name_template(original)),
+        sidik=repr((sorted({one.author for one in tracked}), join_old(revised), join_new(revised))),
+    )
+    remark = evolve(remark, sidik=f"{remark.sidik}{place.row, place.column, place.text}")
+    if old == new:
+        return evolve(remark, teks="Hanya spasi, batas alinea, atau kolomnya yang berubah.")
+    for number, (start, end) in _find_values(span).items():
+        value, text = original.values[number], join_new(span).strip()
+        before, after = join_old(span[:start]).strip(), join_old(span[end:]).strip()
+        is_whole = join_old(span[start:end]).split() == value.text.split()
+        in_one_cell = len({(one.place.row, one.place.column) for one in revised if one.inserted}) < 2
+        if is_whole and in_one_cell and text.startswith(before) and text[len(before) :].endswith(after):
+            return propose_value(remark, bind(value), text.removeprefix(before).removesuffix(after).strip())
+    return remark
+
+
+def _name_template(original: Original) -> tuple[Source, ...]:
+    return (Source("templat", original.template, original.template),) if original.template else ()
+
+
+def _flatten(text: str) -> str:
+    return " ¶ ".join(" ".join(line.split()) for line in text.split("\n") if line.strip())
+
+
+def _join_moves(edits: list[tuple[Remark, list[Char]]]) -> Iterable[Remark]:
+    remarks = {at: remark for at, (remark, _) in enumerate(edits)}
+    inserted = {(one.penulis, one.kini): at for at, one in remarks.items() if one.kini and not one.dahulu}
+    for at, (remark, span) in enumerate(edits):
+        is_move = len(remark.dahulu.split()) >= _MOVED_WORDS or any(one.is_move for one in _list_revisions(span))
+        if is_move and not remark.kini and (to := inserted.pop((remark.penulis, remark.dahulu), None)) is not None:
+            text = f"Dipindahkan ke {remarks.pop(to).letak}."
+            remarks[at] = evolve(remark, teks=text, kutipan=shorten(remark.dahulu), dahulu="", keterangan="")
+    return remarks.values()

@@ -1,0 +1,132 @@
+"""A paper as it was sent out, rendered again with the value or rule beneath each of its words."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
+from typing import Final
+
+from attrs import field, frozen
+
+from pbj_rules.documents.forms.binding import VALUE, VALUE_END, Binder, Bound, FormPrintout, unmarked
+from pbj_rules.documents.remarks.model import Source, shorten
+from pbj_rules.documents.remarks.proposals import PrintedValue
+from pbj_rules.documents.remarks.stories import Char, Story, join_old, read_stories
+from pbj_rules.documents.rendering import Ready
+from pbj_rules.documents.review.explaining import Explainer
+from pbj_rules.documents.review.origins import Origins
+from pbj_rules.documents.review.placing import TITLE, Anchor, placed
+from pbj_rules.documents.review.reviewing import explainer_of
+from pbj_rules.documents.templates.printout import Printout
+from pbj_rules.documents.verification.by_case import CaseReference
+from pbj_rules.errors import InputError
+from pbj_rules.fields.names import OFFICE, PROGRAM
+from pbj_rules.ooxml.packing import BODY
+from pbj_rules.ooxml.seal import CODE_MARK, short_code, swapped
+
+__all__ = ["Original", "compute_code", "render_original"]
+
+_FIRST_ANCHOR: Final = 1_000_000  # above the ids of a template's own comments
+_MARK: Final = re.compile(f"{VALUE.format('([0-9]+)')}|{VALUE_END}")
+_MAX_SOURCES: Final = 6
+
+
+@frozen
+class Original:
+    """``values`` and ``rules`` are what `Char.value` and `Char.rules` refer to. ``notes``: our own comments' texts."""
+
+    name: str = ""
+    template: str = ""
+    stories: Sequence[Story] = ()
+    values: Sequence[PrintedValue] = ()
+    rules: Mapping[str, Sequence[Source]] = field(factory=dict)
+    notes: Sequence[str] = ()
+
+    def find_sources(self, chars: Sequence[Char]) -> tuple[Source, ...]:
+        """Return the values, rules and template sentence beneath some characters."""
+        found = [self.values[at].source for at in dict.fromkeys(one.value for one in chars) if at is not None]
+        del found[_MAX_SOURCES:]
+        for key in sorted({key for one in chars for key in one.rules or ()}):
+            found += self.rules.get(key, ())
+        fixed = (one for one in chars if one.rules is not None and one.value is None)
+        if first := next((one for one in fixed if one.text.isalnum() or not found), None):
+            found.append(Source("templat", self.template, self.template, shorten(first.place.text, 90)))
+        return tuple(dict.fromkeys(found))
+
+    def find_quotation(self, words: str) -> Iterator[list[Char]]:
+        """Yield each occurrence of some words, however they are spaced."""
+        pattern = re.compile(r"\s*".join(map(re.escape, "".join(words.split()))), re.IGNORECASE)
+        for story in self.stories:
+            yield from (story.chars[slice(*one.span())] for one in pattern.finditer(join_old(story.chars)))
+
+
+def compute_code(made: Ready) -> str:
+    """Return the verification code of a draft. Raises InputError."""
+    return short_code(made.compiled.digest(made.pages({})))
+
+
+def render_original(state: CaseReference, made: Ready) -> Original:
+    """Render a draft with its sources. Raises InputError."""
+    origins, code = Origins(state.case, state.profile, made.production, made.context["tanggal"]), compute_code(made)
+    pages, printout, printed = _render_marked(made, origins, code)
+    body, anchors = placed(pages[BODY].decode(), printout)
+    pages = {name: swapped(name, data, CODE_MARK, code) for name, data in {**pages, BODY: body.encode()}.items()}
+    texts = [""] * len(printed)
+    stories = [_read_marks(one, texts) for one in read_stories({**made.compiled.unpack(), **pages}, BODY)]
+    of = made.production
+    name = of.id if of.number == 1 else f"{of.id}.{of.number}"
+    rows = {table: row.partition("]")[0] for table, _, row in (one.place.rpartition("[") for one in printed) if table}
+    values = [
+        PrintedValue(_describe_value(one, origins), text, name, one, rows.get(one.place.rpartition("[")[0], ""))
+        for one, text in zip(printed, texts, strict=True)
+    ]
+    explainer = explainer_of(state.result, state.profile, state.regulation, of)
+    rules = {str(at): _describe_rules(one, explainer) for at, one in enumerate(anchors, _FIRST_ANCHOR)}
+    notes = [" ".join(" ".join(explainer.comment(one)).split()) for one in anchors]
+    return Original(name, made.compiled.path.name, stories, values, rules, notes)
+
+
+def _render_marked(made: Ready, origins: Origins, code: str) -> tuple[dict[str, bytes], Printout, list[Bound]]:
+    """A docxtpl template may compute with what it printed; if marks then alter the text, its values stay unmarked."""
+    binder, printed = Binder(origins, made.context), list[Bound]()
+    marking = {part.name: FormPrintout(part.sites, binder, printed) for part in made.compiled.parts}
+    marking[BODY].first = _FIRST_ANCHOR
+    with suppress(InputError):
+        pages = made.pages(marking)
+        if short_code(made.compiled.digest({name: unmarked(data) for name, data in pages.items()})) == code:
+            return pages, marking[BODY], printed
+    plain = made.compiled.printouts(_FIRST_ANCHOR)
+    return made.pages(plain), plain[BODY], []
+
+
+def _read_marks(story: Story, texts: list[str]) -> Story:
+    """Replace the marks around values by numbers on their characters, and note each value's text."""
+    marked = [one for one in story.chars if not one.inserted]
+    text, chars, start, value = join_old(marked), list[Char](), 0, None
+    for mark in _MARK.finditer(text + VALUE_END):
+        chars += (Char(one.text, one.place, value=value, rules=one.comments) for one in marked[start : mark.start()])
+        if value is not None:
+            texts[value] = text[start : mark.start()]
+        start, value = mark.end(), int(mark[1]) if mark[1] else None
+    for place in {one.place for one in chars}:
+        place.text = _MARK.sub("", place.text)
+    return Story(story.kind, chars)
+
+
+def _describe_value(bound: Bound, origins: Origins) -> Source:
+    origin, title = origins.of(bound.name), bound.meaning.title or bound.name
+    basis = f"dari {origin.sumber}" if origin and origin.sumber else ""
+    if bound.place:
+        return Source("nilai", title, bound.place, basis if origin and origin.asal == PROGRAM else "")
+    return Source("profil" if origin and origin.asal == OFFICE else "hitungan", title, rincian=basis)
+
+
+def _describe_rules(anchor: Anchor, explainer: Explainer) -> list[Source]:
+    if anchor.names == (TITLE,):
+        row = explainer.entry.baris if explainer.entry else ""
+        return [Source("aturan", f"baris {row}, yang menghasilkan naskah ini", row)] if row else []
+    return [
+        Source("aturan", f"{one.id} = {one.nilai}", one.baris, f"{one.baris}: “{shorten(one.kutipan)}”")
+        for one in explainer.decisions(anchor.names)
+    ]

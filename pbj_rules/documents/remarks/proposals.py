@@ -1,0 +1,103 @@
+"""Parses the edited text of a printed value into the value that the reviewer proposes."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from decimal import Decimal
+from typing import Any, Final
+
+from attrs import evolve, frozen
+
+from pbj_rules.documents.forms.binding import Bound
+from pbj_rules.documents.remarks.model import Remark, Source
+from pbj_rules.errors import InputError
+from pbj_rules.fields.blanks import Blank, PartlyBlank
+from pbj_rules.values.convention import ParseError
+from pbj_rules.values.number_words import parse_words, split_words
+from pbj_rules.values.numbers import format_number
+from pbj_rules.values.parse import format_value, parse_value
+
+__all__ = ["PrintedValue", "propose_value"]
+
+_NUMERIC: Final = ("rupiah", "jumlah", "bilangan")
+_ELSEWHERE: Final = {
+    "hitungan": "Nilai ini dihitung program: ubah isian yang mendasarinya.",
+    "profil": "Nilai ini berasal dari profil kantor: ubah di sana.",
+}
+
+
+@frozen
+class PrintedValue:
+    """A value as ``paper`` prints it. ``last_row``: of its table, by which shifted rows are noticed."""
+
+    source: Source
+    text: str
+    paper: str = ""
+    bound: Bound | None = None
+    last_row: str = ""
+
+    @property
+    def typed(self) -> str:
+        """The value as people type it; empty for a blank."""
+        if self.bound is None or isinstance(self.bound.value, Blank | PartlyBlank):
+            return ""
+        kind, value = self.bound.meaning.kind, self.bound.value
+        return format_number(value) if isinstance(value, Decimal) and kind != "rupiah" else format_value(kind, value)
+
+    @property
+    def state(self) -> str:
+        """What must still hold when a change to it is accepted."""
+        return f"{self.last_row}|{self.typed}"
+
+
+def propose_value(remark: Remark, value: PrintedValue, new: str) -> Remark:
+    """Return the remark with the value that ``new`` means, or with the reason why there is none."""
+    remark = evolve(remark, sumber=tuple(dict.fromkeys((value.source, *remark.sumber))))
+    if value.bound is None or not value.bound.place:
+        return evolve(remark, keterangan=_ELSEWHERE.get(value.source.jenis, ""))
+    try:
+        proposed = format_value(value.bound.meaning.kind, _parse_edit(value, value.bound, new))
+    except InputError as error:
+        return evolve(remark, keterangan=f"Tidak dapat langsung diterima: {error.problems[0].message}.")
+    note = "Kini mengikuti isian lain; bila diterima, isian asalnya tidak ikut berubah." if value.source.rincian else ""
+    return evolve(remark, usulan=proposed, formulir=value.paper, acuan=value.state, keterangan=note)
+
+
+def _parse_edit(value: PrintedValue, bound: Bound, new: str) -> Any:
+    if not new or (not value.typed and "...." in new):
+        raise InputError.of("nilai penggantinya tidak ditulis utuh")
+    if not _is_reversible(value, bound):
+        raise InputError.of("naskah mencetak nilai ini dalam bentuk lain daripada yang diketik")
+    # A reviewer often changes the figures and leaves the words, or the other way round.
+    old = _split(value.text, bound)
+    meant = {_parse(piece, bound) for piece in _split(new, bound) if piece not in old} - {_parse(value.typed, bound)}
+    if len(meant) != 1:
+        raise InputError.of("angka dan terbilangnya berbeda" if meant else "hanya cara menulisnya yang berubah")
+    return meant.pop()
+
+
+def _is_reversible(value: PrintedValue, bound: Bound) -> bool:
+    """The year of a date, a name in capitals or a share of an amount does not tell the value."""
+    if not value.typed:
+        return isinstance(bound.shown, Blank | PartlyBlank) or not any(map(str.isalnum, value.text))
+    try:
+        shown, typed = (str(_parse(text, bound)) for text in (_split(value.text, bound)[0], value.typed))
+    except InputError:
+        return False
+    if bound.meaning.kind in ("nip", "npwp"):
+        return [*filter(str.isdigit, shown)] == [*filter(str.isdigit, typed)]
+    return shown.split() == typed.split()
+
+
+def _split(text: str, bound: Bound) -> list[str]:
+    if bound.meaning.kind not in _NUMERIC:
+        return ["\n".join(text.splitlines())]
+    figures, words = split_words(" ".join(text.lower().split()))
+    return [figures, words] if words else [figures]
+
+
+def _parse(text: str, bound: Bound) -> Any:
+    if bound.meaning.kind in _NUMERIC:
+        with suppress(ParseError):
+            text = str(parse_words(text))
+    return parse_value(bound.meaning.kind, text, bound.meaning.choices)

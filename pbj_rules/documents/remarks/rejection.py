@@ -1,0 +1,49 @@
+"""Whether a returned paper is the sealed one once its comments are dropped and its tracked changes rejected."""
+
+from __future__ import annotations
+
+from lxml import etree
+
+from pbj_rules.documents.redlines.versions import CHANGED, DELETED, INSERTED, goes, mark_goes
+from pbj_rules.documents.remarks.stories import list_parts
+from pbj_rules.documents.review.clean_copy import paper_under_review
+from pbj_rules.documents.verification.by_seal import digests_without
+from pbj_rules.ooxml.markup import Element, parse, w
+from pbj_rules.ooxml.notes import read_notes
+from pbj_rules.ooxml.opened import OpenedPaper
+from pbj_rules.ooxml.package import Package, write
+from pbj_rules.ooxml.seal import short_code
+from pbj_rules.ooxml.shown_words import without_comments, words_of
+
+__all__ = ["drop_comments", "is_intact"]
+
+
+def drop_comments(file: OpenedPaper) -> OpenedPaper:
+    """Return a file whose words do not count its comments."""
+    return file._replace(pages=tuple(page._replace(words=without_comments(page.words)) for page in file.pages))
+
+
+def is_intact(file: OpenedPaper, code: str) -> bool:
+    """Return whether nothing was edited without tracking since a paper was given its code."""
+    parts = file.parts | {name: _reject(parse(file.parts[name])) for name in list_parts(file.parts, file.body)}
+    pages = (*(words_of(parts[name]) for name in Package(parts).pages(file.body)), *read_notes(parts, file.body))
+    paper = paper_under_review(file._replace(parts=parts, pages=pages))
+    return any(code in map(short_code, digests_without(code, one)) for one in (drop_comments(paper), paper))
+
+
+def _reject(root: Element) -> bytes:
+    for holder in [one for one in root.iter(w("tr"), w("tc")) if goes(one, INSERTED)]:
+        holder.getparent().remove(holder)
+    split = [one for one in root.iter(w("p")) if mark_goes(one, INSERTED)]
+    etree.strip_elements(root, *INSERTED, *CHANGED)
+    etree.strip_tags(root, *DELETED)
+    for one in root.iter(w("delText"), w("delInstrText")):
+        one.tag = w("t" if one.tag == w("delText") else "instrText")
+    for paragraph in split:
+        following = next(paragraph.itersiblings(w("p"), w("tbl")), None)
+        if following is not None and following.tag == w("p"):
+            following[:0] = [one for one in paragraph if one.tag != w("pPr")]
+        elif paragraph.find(f".//{w('t')}") is not None:
+            continue
+        paragraph.getparent().remove(paragraph)
+    return write(root)

@@ -1,0 +1,208 @@
+"""The text of a Word file, character by character, with its revisions and comment ranges. Runs do not matter."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Iterator
+from typing import Final, NamedTuple
+
+from attrs import define, field, frozen
+
+from pbj_rules.documents.redlines.versions import CHANGED, DELETED, INSERTED
+from pbj_rules.documents.review.clean_copy import is_watermark
+from pbj_rules.errors import InputError
+from pbj_rules.ooxml.markup import Element, parse, w
+from pbj_rules.ooxml.package import Package
+from pbj_rules.ooxml.page_text import COUNTED
+
+__all__ = ["BREAK", "Char", "Place", "Revision", "Story", "join_new", "join_old", "list_parts", "read_stories"]
+
+MAX_CHARS: Final = 1_000_000
+BREAK: Final = "\v"  # within a paragraph, which ends with "\n"
+_NAMES: Final = {
+    "header": "kepala halaman",
+    "footer": "kaki halaman",
+    "footnotes": "catatan kaki",
+    "endnotes": "catatan akhir",
+}
+_SIGNS: Final = {"br": BREAK, "cr": BREAK, "tab": " ", "ptab": " ", "noBreakHyphen": "\u2011", "sym": "□"}
+_PLAIN: Final = str.maketrans({"\xad": None, "\u200b": None, "\n": " "} | dict.fromkeys(map(chr, range(127, 160)), " "))
+_SKIPPED: Final = frozenset({"pPr", "rPr", "trPr", "tcPr", "tblPr", "tblGrid", "sdtPr", "Fallback"})
+_PROPERTIES: Final = {name: f"{{*}}{name}Pr/*" for name in ("p", "r", "tr", "tc", "tbl")}
+
+
+class Revision(NamedTuple):
+    author: str
+    date: str = ""
+    is_move: bool = False
+    is_tracked: bool = True
+
+
+@define(eq=False)
+class Place:
+    """A paragraph: where a reader finds it, its row and column in a table, and its words before any revision."""
+
+    label: str = ""
+    row: int = 0
+    column: int = 0
+    text: str = ""
+
+
+class Char(NamedTuple):
+    """``value`` and ``rules`` say what printed it; they are known only from the draft's original."""
+
+    text: str
+    place: Place
+    inserted: Revision | None = None
+    deleted: Revision | None = None
+    formatted: Revision | None = None
+    comments: frozenset[str] = frozenset()
+    value: int | None = None
+    rules: frozenset[str] | None = None
+
+
+@frozen
+class Story:
+    """The body, a header, a footer or the notes. ``references``: the paragraph of each comment's mark."""
+
+    kind: str
+    chars: list[Char]
+    references: dict[str, Place] = field(factory=dict)
+
+
+def join_old(chars: Iterable[Char]) -> str:
+    """Return the text with every revision rejected."""
+    return "".join(one.text for one in chars if not one.inserted)
+
+
+def join_new(chars: Iterable[Char]) -> str:
+    """Return the text with every revision accepted."""
+    return "".join(one.text for one in chars if not one.deleted)
+
+
+def list_parts(parts: dict[str, bytes], body: str) -> dict[str, str]:
+    """Return the kind of each part that holds text, by name; the body's is empty."""
+    related = Package(parts).related(body).values()
+    return {body: "", **{name: kind for kind, name in related if kind in _NAMES and name in parts}}
+
+
+def read_stories(parts: dict[str, bytes], body: str, file: str = "") -> list[Story]:
+    """Return the body, then each distinct header, footer and set of notes. Raises InputError for a huge text."""
+    stories: dict[object, Story] = {}
+    main, room = parse(parts[body]), MAX_CHARS
+    for name, kind in list_parts(parts, body).items():
+        reader = _Reader(Story(kind, []), file, room)
+        for root in _list_roots(main, parse(parts[name]), kind) if kind else [main]:
+            reader.read(root, Char("", Place(_NAMES.get(kind, ""))))
+        chars = reader.story.chars
+        room -= len(chars)
+        # Saving repeats a header for first and even pages.
+        key = (kind, join_old(chars).strip(), join_new(chars).strip(), *reader.story.references)
+        if not kind or any(key[1:]):
+            stories.setdefault(key, reader.story)
+    return list(stories.values())
+
+
+def _list_roots(main: Element, root: Element, kind: str) -> Iterator[Element]:
+    if not kind.endswith("notes"):
+        yield root
+        return
+    notes = {one.get(w("id")): one for one in root}
+    cited = dict.fromkeys(one.get(w("id")) for one in main.iter(w(f"{kind[:-1]}Reference")))
+    yield from (notes[key] for key in cited if key in notes)
+
+
+def _revise(style: Char, marks: Iterable[Element]) -> Char:
+    for mark in marks:
+        if mark.tag in INSERTED:
+            style = style._replace(inserted=_read_revision(mark))
+        elif mark.tag in DELETED:
+            style = style._replace(deleted=_read_revision(mark))
+        elif mark.tag in CHANGED:
+            style = style._replace(formatted=_read_revision(mark))
+    return style
+
+
+def _read_revision(mark: Element) -> Revision:
+    return Revision(" ".join(mark.get(w("author"), "").split()), mark.get(w("date"), ""), "}move" in mark.tag)
+
+
+def _is_counter(instruction: str) -> bool:
+    return instruction.upper().strip().partition(" ")[0] in COUNTED
+
+
+def _is_hidden(run: Element) -> bool:
+    return any(one.get(w("val")) not in ("0", "false", "off") for one in run.iterfind("{*}rPr/{*}vanish"))
+
+
+@define
+class _Reader:
+    story: Story
+    file: str
+    room: int
+    comments: frozenset[str] = frozenset()
+    fields: list[str] = field(factory=list)  # the instructions of the open ones
+    counts: Counter[object] = field(factory=Counter)
+
+    def read(self, element: Element, style: Char) -> None:
+        name = str(element.tag).rpartition("}")[2]
+        if name in _SKIPPED or (name == "fldSimple" and _is_counter(element.get(w("instr"), ""))):
+            return
+        style = _revise(style, element.iterfind(_PROPERTIES[name]) if name in _PROPERTIES else [element])
+        if name == "p":
+            self._read_paragraph(element, style)
+            return
+        if name in ("drawing", "pict") and is_watermark(element):
+            return
+        if name in ("tbl", "tr", "tc"):
+            style = style._replace(place=self._enter_table(name, style.place))
+        self._read_mark(element, name)
+        self._add(self._get_text(element, name, style), style)
+        for child in element:
+            self.read(child, style)
+
+    def _get_text(self, element: Element, name: str, style: Char) -> str:
+        if name in ("t", "delText"):
+            is_unseen = any(map(_is_counter, self.fields)) or _is_hidden(element.getparent())
+            return "" if is_unseen else (element.text or "").translate(_PLAIN)
+        if name in ("drawing", "pict") and (style.inserted or style.deleted):
+            return "[gambar]"
+        return "\n" if name == "sectPrChange" else _SIGNS.get(name, "")
+
+    def _read_mark(self, element: Element, name: str) -> None:
+        if name == "commentRangeStart":
+            self.comments |= {element.get(w("id"))}
+        elif name in ("commentRangeEnd", "commentReference"):
+            self.comments -= {element.get(w("id"))}
+        elif name == "fldChar" and element.get(w("fldCharType")) == "begin":
+            self.fields.append("")
+        elif name == "fldChar" and element.get(w("fldCharType")) == "end":
+            del self.fields[-1:]
+        elif name in ("instrText", "delInstrText") and self.fields:
+            self.fields[-1] += element.text or ""
+
+    def _enter_table(self, name: str, outer: Place) -> Place:
+        self.counts[name, outer] += 1
+        number = self.counts[name, outer]
+        word = {"tbl": "tabel", "tr": "baris", "tc": "kolom"}[name]
+        label = f"{outer.label}, {word} {number}".removeprefix(", ")
+        return Place(label, number if name == "tr" else outer.row, number if name == "tc" else 0)
+
+    def _read_paragraph(self, element: Element, style: Char) -> None:
+        outer, start = style.place, len(self.story.chars)
+        place = Place(outer.label or f"alinea {self.counts['p'] + 1}", outer.row, outer.column)
+        style = style._replace(place=place)
+        for child in element:
+            self.read(child, style)
+        self._add("\n", _revise(style, element.iterfind("{*}pPr/{*}rPr/*")))
+        own = self.story.chars[start:]
+        place.text = " ".join(join_old(own).split())
+        self.counts["p"] += bool(not outer.label and (place.text or join_new(own).strip()))
+        for mark in element.iter(w("commentReference")):
+            self.story.references.setdefault(mark.get(w("id")), place)
+
+    def _add(self, text: str, style: Char) -> None:
+        if len(self.story.chars) + len(text) > self.room:
+            raise InputError.of(f"memuat lebih dari {MAX_CHARS} huruf", self.file, kode="berkas-terlalu-besar")
+        _, place, inserted, deleted, formatted, *_ = style
+        self.story.chars.extend(Char(one, place, inserted, deleted, formatted, self.comments) for one in text)
