@@ -243,6 +243,15 @@ class Access:
             else {}
         )
 
+    def authorize_reply(self, package: Package, paper: str | None, places: Iterable[str]) -> Note:
+        """Check the closing of a remark: by a reviewer, its paper's issuer or its value's editor."""
+        if not self.separated or paper is None or (self.account and "meninjau" in self.rights):
+            return {}
+        duties = Duties(self.policy, package)
+        issuers = duties.find_issuers(paper)
+        actors = issuers and (*issuers, *(actor for place in places for actor in duties.find_editors(place)))
+        return self._authorize(package, {actors: f"menjawab catatan pada {package.called(paper)}"})
+
     def _find_roles(self, file: Mapping[str, Any]) -> dict[str, Role]:
         """A role counts only in its own packages: a PPK of one unit may be in the working group for another."""
         unit_key, own = self.office.defaults.unit_key, self.membership

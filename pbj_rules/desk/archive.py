@@ -15,6 +15,7 @@ from pbj_rules.desk import places
 from pbj_rules.desk.desk import Desk, StaleError
 from pbj_rules.desk.issued import IssuedCopy
 from pbj_rules.desk.package import Package
+from pbj_rules.desk.points import read_points
 from pbj_rules.desk.rounds import describe_decisions
 from pbj_rules.documents.bundling import INDEX, bundle, index_page, load_page
 from pbj_rules.store.attachments import Attachment
@@ -45,7 +46,7 @@ def build_archive(desk: Desk, number: int | str) -> bytes:
         files[f"putaran-{len(rounds)}/rincian.html"] = _render_details(package, copies, names)
         files[f"putaran-{len(rounds)}/hasil.json"] = package.result.to_json().encode()
     files["riwayat.json"] = json.dumps([one.to_dict() for one in history], ensure_ascii=False, indent=1).encode()
-    files[INDEX] = _render_index(desk, package, putaran=rounds, riwayat=history[::-1])
+    files[INDEX] = _render_index(desk, package, putaran=rounds, riwayat=history[::-1], butir=read_points(history))
     if desk.package(number).revision != package.revision:
         raise StaleError
     files["SHA256SUMS"] = "".join(f"{sha256(files[name]).hexdigest()}  {name}\n" for name in sorted(files)).encode()

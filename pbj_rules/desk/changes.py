@@ -24,9 +24,9 @@ from pbj_rules.errors import InputError, Problem
 from pbj_rules.inputs.places import values_at_places, with_values
 from pbj_rules.store import Change
 
-__all__ = ["issue_paper", "move_to_current_rules", "save_change", "undo_change"]
+__all__ = ["MOVED", "issue_paper", "move_to_current_rules", "save_change", "undo_change"]
 
-_MOVED: Final = "pindah-aturan"
+MOVED: Final = "pindah-aturan"
 
 
 def save_change(access: Access, before: Package, now: datetime, case: Case, undoes: int | None = None) -> Package:
@@ -85,7 +85,7 @@ def move_to_current_rules(access: Access, package: Package, now: datetime, reaso
             raise InputError(impact.obstacles)
         kept.snapshots.pin(package.id, rules)
         moved, case, details = evolve(stored, rules=rules.digest), impact.after.typed, impact.summarize()
-        stored = kept.cases.change(moved, case, access.who, now, act=_MOVED, details=details, **note)
+        stored = kept.cases.change(moved, case, access.who, now, act=MOVED, details=details, **note)
     return access.view(save_summary(kept, Package(stored, office)))
 
 
@@ -93,7 +93,7 @@ def _to_undo(history: Sequence[Change], who: str) -> Change:
     """How a package began, a paper that left, and all before a new round or other rules are not taken back."""
     undone = {change.undoes for change in history}
     for change in history[:-1]:
-        if change.act in (_MOVED, *ROUND_ACTS):
+        if change.act in (MOVED, *ROUND_ACTS):
             break
         if change.who == who and change.values and change.undoes is None and change.revision not in undone:
             return change

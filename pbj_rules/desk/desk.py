@@ -63,6 +63,7 @@ from pbj_rules.store.register_json import format_register
 if TYPE_CHECKING:
     from pbj_rules.desk.legal import LegalReview
     from pbj_rules.desk.letters import Letters
+    from pbj_rules.desk.remarks import Remarks
     from pbj_rules.desk.settings import Settings
 
 __all__ = ["Desk", "StaleError", "UnknownPackageError"]
@@ -197,6 +198,13 @@ class Desk:
         from pbj_rules.desk.settings import Settings
 
         return Settings(self)
+
+    @property
+    def remarks(self) -> Remarks:
+        """The points of a legal review, from returned drafts or written directly."""
+        from pbj_rules.desk.remarks import Remarks
+
+        return Remarks(self)
 
     @property
     def letters(self) -> Letters:
@@ -494,10 +502,10 @@ class Desk:
 
     @contextmanager
     def _edit(
-        self, number: int | str, who: str, seen: int | None, *, even_closed: bool = False
+        self, number: int | str, who: str, seen: int | None, *, even_closed: bool = False, right: str = "mengisi"
     ) -> Iterator[tuple[Access, Package]]:
         """Take the write lock and yield the whole package. An error rolls everything back."""
-        with self.open_access(who, "mengisi", write=True) as access:
+        with self.open_access(who, right, write=True) as access:
             package = Package(load_visible(access, number, seen), access.office)
             if package.stored.closed and not even_closed:
                 message = f"paket ini sudah {package.stored.closed}"

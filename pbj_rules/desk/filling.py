@@ -149,15 +149,22 @@ class Filling:
             self._fill(lambda _: {f"alasan.{check}": reason for check, reason in reasons.items()})
         self.desk.issue(self.package, self.who, self.paper)
 
+    def plan(self, package: Package, texts: Mapping[str, str]) -> dict[str, Any]:
+        """Return the values that `type` would store, for a caller with its own transaction."""
+        return self._complete(package, self._read(package, texts))
+
     def _fill(self, values: Callable[[Package], Mapping[str, Any]]) -> Sheet:
         """Changes the package as it stands."""
 
         def given(package: Package) -> dict[str, Any]:
             package.require_paper(self.paper)
-            found = complete_failed_bids(package, values(package))
-            return {**self._taken_over(package, found), **found}
+            return self._complete(package, values(package))
 
         return Sheet(self.desk.fill_by(self.package, self.who, given), self.paper)
+
+    def _complete(self, package: Package, values: Mapping[str, Any]) -> dict[str, Any]:
+        found = complete_failed_bids(package, values)
+        return {**self._taken_over(package, found), **found}
 
     def _read(self, package: Package, texts: Mapping[str, str]) -> dict[str, Any]:
         """The values of what was typed. Raises InputError with all that cannot be read."""

@@ -15,6 +15,7 @@ from pbj_rules.desk.decided import Decided, decisions
 from pbj_rules.desk.desk import Desk, StaleError
 from pbj_rules.desk.package import Package, PaperState
 from pbj_rules.desk.places import called
+from pbj_rules.desk.points import Point, count_open, read_points
 from pbj_rules.desk.redaction import HIDDEN
 from pbj_rules.desk.refusals import NotAllowedError
 from pbj_rules.desk.sheet import Sheet
@@ -28,7 +29,16 @@ from pbj_rules.regulation.vocabulary import Anomaly
 from pbj_rules.result import Perbedaan
 from pbj_rules.store import SignOff
 
-__all__ = ["Difference", "LegalReview", "MarginNote", "margin_notes", "review_of", "sign", "signatures"]
+__all__ = [
+    "Difference",
+    "LegalReview",
+    "MarginNote",
+    "margin_notes",
+    "require_whole",
+    "review_of",
+    "sign",
+    "signatures",
+]
 
 _LONGEST: Final = 80  # of a value that is told in words
 
@@ -57,6 +67,12 @@ class LegalReview:
 
     package: Package
     signed: tuple[SignOff, ...]
+    points: tuple[Point, ...] = ()
+
+    @property
+    def open_count(self) -> int:
+        """How many points must be closed before it can be approved."""
+        return sum(one.is_open for one in self.points)
 
     @cached_property
     def national(self) -> tuple[Perbedaan, ...]:
@@ -127,6 +143,7 @@ class LegalReview:
         return {
             "segel": self.seal,
             "keadaan": state,
+            "catatan_terbuka": self.open_count,
             "berubah": self.has_changed,
             "perubahan": [{"judul": one.title, "dahulu": one.then, "kini": one.now} for one in changed],
             "tanda_tangan": [
@@ -157,16 +174,22 @@ def signatures(package: Package) -> tuple[SignOff, ...]:
 
 def review_of(desk: Desk, number: int | str) -> LegalReview:
     """The review of a package. Raises UnknownPackageError."""
-    package = desk.package(number)
+    package = require_whole(desk.package(number))
+    return LegalReview(package, signatures(package), read_points(desk.history(number)))
+
+
+def require_whole(package: Package) -> Package:
+    """Return a package of which nothing is secret for its reader. Raises NotAllowedError."""
     if package.withheld:
         raise NotAllowedError.of(f"tinjauan memuat yang dirahasiakan bagi Anda: {', '.join(package.withheld)}")
-    return LegalReview(package, signatures(package))
+    return package
 
 
 def sign(desk: Desk, number: int | str, who: str, *, agreed: bool, note: str, seen: str) -> None:
     """Signs a review, or returns the package with a note.
 
-    ``seen``: the seal of what was read. Raises StaleError if that is no longer so, and InputError for a missing note.
+    ``seen``: the seal of what was read. Raises StaleError if that is no longer so, and InputError for a missing note
+    or an approval with open points.
     """
     if not agreed and not note:
         remedy = "tulis apa yang perlu diperbaiki"
@@ -177,6 +200,9 @@ def sign(desk: Desk, number: int | str, who: str, *, agreed: bool, note: str, se
         now = access.kept.cases.case(int(number))
         if now is None or now.revision != review.package.stored.revision or review.seal != seen:
             raise StaleError
+        if agreed and (count := count_open(access.kept.cases.history(now.id))):
+            remedy = "selesaikan atau tolak dahulu setiap catatan yang masih terbuka"
+            raise InputError.of(f"{count} catatan masih terbuka", remedy=remedy, kode="catatan-masih-terbuka")
         access.kept.signoffs.add(int(number), SignOff(access.who, desk.now(), agreed, note, review.basis))
 
 

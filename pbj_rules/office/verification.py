@@ -10,12 +10,13 @@ from typing import Final
 from attrs import evolve, frozen
 
 from pbj_rules.documents.adoption import is_first_release
+from pbj_rules.documents.remarks.rejection import drop_comments
 from pbj_rules.documents.review.clean_copy import paper_under_review
 from pbj_rules.documents.review.cover_sheet import SHEET
 from pbj_rules.documents.verification.by_case import CaseReference
 from pbj_rules.documents.verification.by_seal import CODE, Verdict, by_seal
 from pbj_rules.documents.verification.codes import parse_code
-from pbj_rules.documents.verification.verifying import RecordStatus, Verification, verify_opened
+from pbj_rules.documents.verification.verifying import RecordStatus, Verification, mention_remarks, verify_opened
 from pbj_rules.ooxml.opened import OpenedPaper, open_paper, refuse_broken_xml
 from pbj_rules.ooxml.properties import read_property
 from pbj_rules.ooxml.seal import SEAL_PART, have_same_words, read_seal
@@ -73,7 +74,7 @@ class Verifier:
         """Return the verdict on a Word file. Raises InputError for an unreadable or unsafe one."""
         opened = open_paper(file, name)
         with refuse_broken_xml(opened.name):
-            return self._judge(opened, reference)
+            return mention_remarks(self._judge(opened, reference), opened)
 
     def _judge(self, opened: OpenedPaper, reference: CaseReference | None) -> Verification:
         sealed = verify_opened(opened)
@@ -151,7 +152,7 @@ def _compare(file: OpenedPaper, lines: Sequence[str], match: Match) -> _Comparis
     if file.parts == original.parts and not file.surplus:
         return _Comparison(match, "asli")
     seal = read_seal(original.parts.get(SEAL_PART, b""))
-    if seal is not None and file.body and have_same_words(file.pages, original.pages):
+    if seal is not None and file.body and have_same_words(drop_comments(file).pages, drop_comments(original).pages):
         # The stored seal judges the rest, as the file's own may be recomputed or gone.
         found = by_seal(file._replace(parts={SEAL_PART: b"", **file.parts}, pages=original.pages), seal)
         return _Comparison(match, found.putusan, reasons=found.alasan)

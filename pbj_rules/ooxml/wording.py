@@ -9,7 +9,7 @@ from typing import Final
 from pbj_rules.ooxml.opened import OpenedPaper
 from pbj_rules.ooxml.shown_words import paragraphs_of
 
-__all__ = ["TOLD", "likeness", "paragraphs_in"]
+__all__ = ["TOLD", "likeness", "paragraphs_in", "quote_difference"]
 
 # Differences that are told one by one; a person who sees these has seen enough.
 TOLD: Final = 10
@@ -51,11 +51,15 @@ def _told(true: Sequence[str], found: Sequence[str], source: str) -> Iterator[st
         elif number >= len(found):
             yield f"hilang: “{_short(true[number])}”"
         else:
-            pairs = enumerate(zip(true[number], found[number], strict=False))
-            same = next(
-                (at for at, (ours, theirs) in pairs if ours != theirs), min(len(true[number]), len(found[number]))
-            )
-            yield f"tertulis “{_short(found[number], same)}”, menurut {source} “{_short(true[number], same)}”"
+            old, new = quote_difference(true[number], found[number])
+            yield f"tertulis “{new}”, menurut {source} “{old}”"
+
+
+def quote_difference(old: str, new: str) -> tuple[str, str]:
+    """Return both paragraphs, shortened to where they begin to differ."""
+    pairs = enumerate(zip(old, new, strict=False))
+    same = next((at for at, (ours, theirs) in pairs if ours != theirs), min(len(old), len(new)))
+    return _short(old, same), _short(new, same)
 
 
 def _short(text: str, same: int = 0) -> str:

@@ -186,7 +186,7 @@ def _account(who: Annotated[Person, Depends(_person)]) -> Account:
     return who.account
 
 
-SignedIn = Annotated[Person, Depends(_person)]  # for a POST that changes nothing
+SignedIn = Annotated[Person, Depends(_person)]  # for a POST that changes nothing, or whose rights the desk checks
 WithAccount = Annotated[Account, Depends(_account)]
 # Whoever is let in may read; what changes a package needs a role that does.
 Asking = Annotated[Person, _may("mengisi", read=True)]

@@ -18,6 +18,7 @@ from pbj_rules.desk.drafts import list_addable
 from pbj_rules.desk.legal import signatures
 from pbj_rules.desk.methods import describe_method
 from pbj_rules.desk.places import remedy
+from pbj_rules.desk.points import count_open
 from pbj_rules.desk.proposals import list_models
 from pbj_rules.desk.questioning import Asked, asked_again, asked_now
 from pbj_rules.desk.redaction import HIDDEN
@@ -204,6 +205,7 @@ def _package(request: Request, package: Package, message: str = "", status: int 
     decisions = decided.decisions(package)
     told: dict[str, Any] = {"tanya": asked_now(package), "pesan": message, "keputusan": decisions}
     told["tinjauan"] = next(iter(signatures(package)), None)
+    told["catatan_terbuka"] = count_open(desk_of(request).history(package.id))
     told |= describe_ending(desk_of(request), package)
     told["metode"] = describe_method(package)
     told["hitam"] = screen_package(package)

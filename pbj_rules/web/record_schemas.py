@@ -60,6 +60,7 @@ REGISTER: Final = describe_object(
 REVIEW: Final = describe_object(
     "segel",
     keadaan={"enum": ["belum-ditinjau", "disetujui", "dikembalikan"]},
+    catatan_terbuka={"type": "integer"},
     berubah=_FLAG,
     perubahan=describe_list("judul", "dahulu", "kini"),
     tanda_tangan=describe_list("oleh", "kapan", "catatan", setuju=_FLAG),

@@ -36,7 +36,8 @@ _REPLY: Final = Record(
 _TEXTS: Final = ("keadaan", "jenis", "penulis", "naskah", "letak", "teks", "dahulu", "kini", "usulan", "alasan")
 _POINT: Final = {
     "type": "object",
-    "properties": {"id": {"type": "integer"}, "sumber": {"type": "array"}} | {one: {"type": "string"} for one in _TEXTS},
+    "properties": {"id": {"type": "integer"}, "sumber": {"type": "array"}}
+    | {one: {"type": "string"} for one in _TEXTS},
 }
 _POINTS: Final = {"type": "array", "items": _POINT}
 _LIST: Final = {"type": "object", "properties": {"catatan": _POINTS}}

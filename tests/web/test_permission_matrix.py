@@ -29,6 +29,7 @@ CREATORS = EDITORS - {"pokja"}  # of a package that has no working group yet
 REPORTERS = {"pemilik", "ukpbj"}
 SECRET_READERS = {"pemilik", "ppk", "pa-kpa", "pokja", "pejabat-pengadaan", "hukum", "auditor"}
 SECRET_EDITORS = SECRET_READERS & STAFF
+REMARKERS = SECRET_EDITORS | REVIEWERS
 
 ANSWER = {"fakta": "perlu_pendampingan", "nilai": "tidak"}
 CASE = {"kasus": "baru", "sop": "prakualifikasi", "tanggal": "2020-07-06", "paket": {"perangkat_daerah": UNIT}}
@@ -233,6 +234,13 @@ MATRIX = [
     ("POST /paket/{number}/naskah/{paper}/urung", EDITORS),
     ("POST /paket/{number}/naskah/{paper}/terbit", SECRET_EDITORS),
     ("POST /api/kasus/{kasus}/naskah/{paper}/terbit", SECRET_EDITORS),
+    ("GET /api/kasus/{kasus}/catatan", SECRET_READERS),
+    ("POST /paket/{number}/catatan", REMARKERS, {"teks": "a"}),
+    ("POST /api/kasus/{kasus}/catatan", REMARKERS, {"teks": "a"}),
+    ("POST /paket/{number}/catatan/unggah", REMARKERS),
+    ("POST /api/kasus/{kasus}/catatan/unggah", REMARKERS),
+    ("POST /paket/{number}/catatan/{butir}", REMARKERS, {"keadaan": "ditolak", "alasan": "a"}),
+    ("POST /api/kasus/{kasus}/catatan/{butir}", SECRET_EDITORS, {"keadaan": "diterima"}),
     ("POST /paket/{number}/tinjauan", REVIEWERS, {"putusan": "setuju", "segel": "a"}),
     ("POST /api/kasus/{kasus}/tinjauan", REVIEWERS, {"setuju": True, "segel": "a"}),
 ]
@@ -255,6 +263,7 @@ def site(tmp_path_factory):
     code = desk.issue(1, "Staf", "hps").kode
     assert desk.attachments.add(1, "Staf", "HPS 512.000.000.pdf", b"%PDF-1.4 512000000", to=code).id == 3
     desk.fill(1, "Staf", {"isian.hps.rincian[1].harga_satuan": 5, "isian.hps.rincian[2].harga_satuan": 512_000_000})
+    desk.remarks.add(1, "Staf", "Harga 512.000.000 terlalu tinggi", paper="hps")
     keys = {one.login: desk.accounts.create_key(one.id) for one in desk.accounts.all()} | {"pemilik": KEY, "tamu": "-"}
     desk.accounts.separate_duties("administrator")
     store = desk.office().folder / "berkas.sqlite"
@@ -266,7 +275,16 @@ def call(site, who, route, body):
     method, path = route.split()
     name = "prakualifikasi" if path.startswith("/peraturan") else "hps"
     address = path.format(
-        job="a", lampiran=3, number=1, kasus=1, visit=1, fact=ANSWER["fakta"], paper="hps", kode=site.code, name=name
+        job="a",
+        lampiran=3,
+        butir=1,
+        number=1,
+        kasus=1,
+        visit=1,
+        fact=ANSWER["fakta"],
+        paper="hps",
+        kode=site.code,
+        name=name,
     )
     sent = {"params": ACTING, "params" if method == "GET" else "json" if path.startswith("/api") else "data": body}
     answer = site.client.request(method, address, headers={"Authorization": f"Bearer {site.keys[who]}"}, **sent)

@@ -55,7 +55,7 @@ def check_version(content: bytes, file: str) -> dict[str, bytes]:
     except etree.XMLSyntaxError as error:
         raise InputError.of(f"bukan berkas Word yang utuh: {error.msg}", file, kode="berkas-word-rusak") from error
     if any(changes):
-        remedy = "terima atau tolak semuanya di Word dahulu (Tinjau > Terima, Tolak)"
+        remedy = "terima atau tolak semuanya di Word dahulu (Tinjau > Terima, Tolak), atau pakai `pbj review --catatan`"
         raise InputError.of("naskah sudah memuat perubahan terlacak", file, remedy=remedy)
     return parts
 

@@ -17,7 +17,7 @@ from pbj_rules.ooxml.packing import BODY, pack, unpack
 from pbj_rules.ooxml.seal import SEAL_PART, read_seal
 from pbj_rules.ooxml.shown_words import words_of
 
-__all__ = ["clean_copy", "paper_under_review"]
+__all__ = ["clean_copy", "find_own_comments", "is_watermark", "paper_under_review"]
 
 _RELATIONS: Final = "word/_rels/document.xml.rels"
 _OUR_COMMENT: Final = re.compile(rb'<w:comment w:id="([0-9]+)" w:author="pbj-rules" .*?</w:comment>', re.DOTALL)
@@ -70,10 +70,7 @@ def paper_under_review(file: OpenedPaper) -> OpenedPaper:
         return file
     package = Package(file.parts)
     related = {kind: file.parts[name] for kind, name in package.related(file.body).values() if name in file.parts}
-    comments = parse(related["comments"]) if "comments" in related else ()
-    ours = {one.get(w("id")) for one in comments if one.get(w("author")) == "pbj-rules"}
-    # Word can anonymise the authors on saving; the style then tells our comments apart.
-    ours = ours or {one.get(w("id")) for one in comments if _has_our_style(one)}
+    ours = find_own_comments(parse(related["comments"])) if "comments" in related else set()
     if not ours and b"PBJ Teks Komentar" not in related.get("styles", b""):
         return file
     pages, marked = [], False
@@ -88,13 +85,20 @@ def paper_under_review(file: OpenedPaper) -> OpenedPaper:
     return file._replace(pages=(*pages, *read_notes(file.parts, file.body))) if ours or marked else file
 
 
+def find_own_comments(comments: Element) -> set[str]:
+    """Return the ids of the comments that came with a draft."""
+    ours = {one.get(w("id")) for one in comments if one.get(w("author")) == "pbj-rules"}
+    # Word can anonymise the authors on saving; the style then tells our comments apart.
+    return ours or {one.get(w("id")) for one in comments if _has_our_style(one)}
+
+
 def _has_our_style(comment: Element) -> bool:
     return any(one.get(w("val"), "").lower() == "pbjtekskomentar" for one in comment.iter(w("pStyle")))
 
 
 def _remove_watermarks(header: Element) -> bool:
     """Remove every shape that says only DRAF: saving may repeat it, or turn it into a text box."""
-    shapes = [one for run in header.iter(w("r")) for one in run.iterchildren(*_SHAPES) if _is_watermark(one)]
+    shapes = [one for run in header.iter(w("r")) for one in run.iterchildren(*_SHAPES) if is_watermark(one)]
     lines = dict.fromkeys(line for shape in shapes for line in shape.iterancestors(w("p")))
     for shape in shapes:
         shape.getparent().remove(shape)
@@ -104,6 +108,6 @@ def _remove_watermarks(header: Element) -> bool:
     return bool(shapes)
 
 
-def _is_watermark(shape: Element) -> bool:
+def is_watermark(shape: Element) -> bool:
     texts = (one.get("string", "") + (one.text or "").strip() for one in shape.iter("{*}textpath", "{*}t"))
     return re.fullmatch("(?:DRAF)+", "".join(texts)) is not None

@@ -18,8 +18,10 @@ from pbj_rules.inputs.formats import parse_version
 from pbj_rules.ooxml.markup import parse
 from pbj_rules.ooxml.opened import OpenedPaper, open_paper
 from pbj_rules.ooxml.seal import short_code
+from pbj_rules.ooxml.shown_words import paragraphs_of
+from pbj_rules.ooxml.wording import quote_difference
 
-__all__ = ["is_first_version", "is_whole", "read_sheet", "sheet_data"]
+__all__ = ["is_first_version", "is_whole", "read_embedded", "read_sheet", "sheet_data"]
 
 _TEXTS: Final = ("kasus", "berkas", "profil", "segel")
 _UNSEEN: Final = re.compile(r"[\s\u200b\u00ad]+")
@@ -41,7 +43,7 @@ def read_sheet(file: Path) -> dict[str, Any]:
         f"bukan lembar tinjauan pbj-rules yang utuh: {said}",
         str(file),
         expected=f"{SHEET}.docx atau {SHEET}.json sebagaimana ditulis `pbj review`",
-        remedy="pakai berkas aslinya, atau buat tinjauan baru",
+        remedy="pakai berkas aslinya, atau buat tinjauan baru; catatan peninjau dibaca dengan `pbj review --catatan`",
     )
 
 
@@ -55,8 +57,17 @@ def sheet_data(sheet: OpenedPaper) -> dict[str, Any]:
     for sealed, found in zip_longest(data["halaman"], shown, fillvalue=""):
         # Word processors break lines and words where they like.
         if _UNSEEN.sub("", sealed) != _UNSEEN.sub("", found):
-            raise ValueError(f"halamannya tidak lagi memuat “{sealed[:80]}”, tetapi “{found[:80]}”")
+            old, new = quote_difference(sealed, " ".join(paragraphs_of(found)))
+            raise ValueError(f"halamannya tidak lagi memuat “{old}”, tetapi “{new}”")
     return data
+
+
+def read_embedded(sheet: OpenedPaper) -> dict[str, Any] | None:
+    """Return the sealed data inside a sheet, whatever its page says; None if they are missing or altered."""
+    try:
+        return _checked(_text_of(sheet.parts))
+    except ValueError:
+        return None
 
 
 def _check_first_version(data: dict[str, Any], words: str) -> None:

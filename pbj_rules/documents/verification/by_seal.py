@@ -33,7 +33,7 @@ from pbj_rules.ooxml.seal import (
 )
 from pbj_rules.ooxml.shown_words import hides_text, marks_of
 
-__all__ = ["CODE", "Finding", "Verdict", "by_seal", "worse"]
+__all__ = ["CODE", "Finding", "Verdict", "by_seal", "digests_without", "worse"]
 
 Verdict = Literal["asli", "tulisan-sama", "berubah", "bukan-naskah", "konsep"]
 _RANK: Final[Sequence[Verdict]] = ("asli", "tulisan-sama", "berubah", "bukan-naskah")
@@ -101,14 +101,14 @@ def _sheet_faults(sheet: OpenedPaper, seal: Seal) -> Iterator[str]:
 def _other_words(paper: OpenedPaper, seal: Seal) -> Iterator[str]:
     """What can be said of words that are not those of the seal: which they were, only the case knows."""
     own = short_code(seal.content)
-    if seal.content in _digests_without(own, paper):
+    if seal.content in digests_without(own, paper):
         return
     if not paper.body:
         yield "tidak jelas bagian mana yang ditampilkan pengolah kata"
         return
     printed = sorted({code for page in paper.pages for code in CODE.findall(page.words)})
-    other = next((code for code in printed if seal.content in _digests_without(code, paper)), None)
-    theirs = next((code for code in printed if code in map(short_code, _digests_without(code, paper))), None)
+    other = next((code for code in printed if seal.content in digests_without(code, paper)), None)
+    theirs = next((code for code in printed if code in map(short_code, digests_without(code, paper))), None)
     if other is not None:
         yield f"kode yang tercetak ({other}) bukan kode naskah ini ({own})"
     elif theirs is not None:
@@ -123,7 +123,7 @@ def _other_words(paper: OpenedPaper, seal: Seal) -> Iterator[str]:
         yield f"memuat {', '.join(dict.fromkeys(_SAID.get(name, 'bidang (field)') for name in marks))}"
 
 
-def _digests_without(code: str, paper: OpenedPaper) -> tuple[str, ...]:
+def digests_without(code: str, paper: OpenedPaper) -> tuple[str, ...]:
     """The digests of the words without a printed code; empty where it is not certain which words are shown."""
     if not paper.body:
         return ()

@@ -5,22 +5,30 @@ A paper, a review draft and a signed review sheet are judged by the same two que
 
 from __future__ import annotations
 
+from collections.abc import Set
+from contextlib import suppress
 from os import PathLike
 from typing import Any, Final, Literal
 
-from attrs import asdict, frozen
+from attrs import asdict, evolve, frozen
 
+from pbj_rules.documents.remarks.rejection import drop_comments, is_intact
 from pbj_rules.documents.review.clean_copy import paper_under_review
 from pbj_rules.documents.review.cover_sheet import SHEET
 from pbj_rules.documents.review.sheet_reading import is_first_version, sheet_data
 from pbj_rules.documents.verification.by_case import CaseReference
 from pbj_rules.documents.verification.by_seal import Finding, Verdict, by_seal, worse
+from pbj_rules.errors import InputError
+from pbj_rules.inputs import printable
 from pbj_rules.ooxml.opened import OpenedPaper, open_paper, refuse_broken_xml
 from pbj_rules.ooxml.seal import SEAL_PART, Seal, read_seal, short_code
+from pbj_rules.ooxml.shown_words import marks_of
+from pbj_rules.ooxml.wording import TOLD
 
-__all__ = ["RecordStatus", "Verification", "verify_opened", "verify_paper"]
+__all__ = ["RecordStatus", "Verification", "mention_remarks", "verify_opened", "verify_paper"]
 
 RecordStatus = Literal["", "terbit", "tulisan-sama", "diubah", "diganti", "tidak-pernah-terbit", "tidak-tersimpan"]
+_TRACKED: Final = frozenset({"ins", "del", "moveFrom", "moveTo"})
 _RECORD_KEYS: Final = ("catatan_kantor", "nomor", "tanggal", "kasus", "pengganti")
 
 
@@ -72,7 +80,24 @@ def verify_paper(
     """
     opened = open_paper(file, name)
     with refuse_broken_xml(opened.name):
-        return verify_opened(opened, reference)
+        return mention_remarks(verify_opened(opened, reference), opened)
+
+
+def mention_remarks(found: Verification, file: OpenedPaper) -> Verification:
+    """Add a reviewer's comments and tracked changes to the reasons. They quote only the file itself."""
+    if found.putusan == "asli" or not found.naskah or not _has_marks(file, _TRACKED | {"commentReference"}):
+        return found
+    from pbj_rules.documents.remarks.reader import read_returned
+
+    remarks: list[str] = []
+    with suppress(InputError):  # the verdict stands without them
+        remarks = [printable(str(one)) for one in read_returned(file).catatan if one.jenis != "tak-terlacak"]
+    heading = f"memuat {len(remarks)} catatan peninjau; selengkapnya: pbj review --catatan BERKAS"
+    return evolve(found, alasan=(*found.alasan, heading, *remarks[:TOLD])) if remarks else found
+
+
+def _has_marks(file: OpenedPaper, names: Set[str]) -> bool:
+    return any(marks_of(page.words) & names for page in file.pages)
 
 
 def verify_opened(opened: OpenedPaper, reference: CaseReference | None = None) -> Verification:
@@ -85,10 +110,14 @@ def verify_opened(opened: OpenedPaper, reference: CaseReference | None = None) -
         return Verification(opened.name, "bukan-naskah", alasan=(reason,))
     paper = paper_under_review(opened)
     under_review = paper is not opened
+    if _has_marks(paper, {"commentReference"}) and by_seal(paper, seal).putusan == "berubah":  # else the template's
+        paper = drop_comments(paper)
     case = None if reference is None else reference.compare(paper, seal, under_review=under_review)
     own = by_seal(paper, seal)
     if own.putusan == "berubah" and case is not None and case.original:  # saving lost spaces that an old seal counts
         own = by_seal(paper._replace(pages=case.original), seal)
+    if own.putusan == "berubah" and _has_marks(paper, _TRACKED) and is_intact(opened, short_code(seal.content)):
+        own = Finding("berubah", ("memuat perubahan terlacak; bila semuanya ditolak, tulisannya cocok dengan kode",))
     if under_review:
         reason = "ini draf tinjauan: kodenya milik naskah di dalamnya, tanpa tanda air dan komentar"
         own = Finding(own.putusan, (reason, *(own.alasan if own.putusan == "berubah" else ())))

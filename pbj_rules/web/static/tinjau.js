@@ -22,6 +22,14 @@ function sorot(kejadian) {
   for (const satu of [...kata, ...catatan]) satu.classList.toggle("sorot", !!pilihan && bersama(satu, pilihan));
 }
 
+function kutip() {
+  const pilihan = getSelection();
+  const isian = document.getElementById("butir-kutipan");
+  if (isian && !pilihan.isCollapsed && document.querySelector(".lembar").contains(pilihan.anchorNode)) {
+    isian.value = String(pilihan).replace(/\s+/g, " ").trim();
+  }
+}
+
 function buka(kejadian) {
   const pilihan = kejadian.target.closest(".aturan");
   if (!pilihan || (kejadian.type === "keydown" && kejadian.key !== "Enter")) return;
@@ -32,6 +40,7 @@ for (const satu of document.querySelectorAll(".lembar .tabel")) if (satu.scrollW
 for (const satu of kata) Object.assign(satu, { tabIndex: 0, role: "link" });
 for (const jenis of ["mouseover", "focusin"]) document.addEventListener(jenis, sorot);
 for (const jenis of ["click", "keydown"]) document.addEventListener(jenis, buka);
-tepi.addEventListener("toggle", letakkan, true);
+document.addEventListener("selectionchange", kutip);
+document.addEventListener("toggle", letakkan, true);
 addEventListener("resize", letakkan);
 document.fonts.ready.then(letakkan);
