@@ -84,7 +84,7 @@ class Engine:
     """Evaluates cases against regulations. Once the rules are loaded it uses no clock, network or file.
 
     Attributes:
-        regulation: The default, for cases that name none.
+        regulation: The default, for cases that name none; before an office's dated changes, see `on`.
         regulations: All that a case may choose, by id.
         isian: The shape that validates the ``isian`` of a case; by default anything passes.
         blacklist: The list for cases without their own.
@@ -103,7 +103,7 @@ class Engine:
     regulations: Mapping[str, Regulation] = field(repr=False)
     isian: Shape = field(default=MapOf(Anything()), repr=False)
     blacklist: Blacklist | None = None
-    _programs: dict[tuple[str, str], Program] = field(factory=dict, init=False, repr=False)
+    _programs: dict[tuple[Regulation, str], Program] = field(factory=dict, init=False, repr=False)
     _case_files: dict[str, CaseFile] = field(factory=dict, init=False, repr=False)
 
     def _repr_pretty_(self, printer: Any, _cycle: bool) -> None:
@@ -165,7 +165,10 @@ class Engine:
     def of(cls, library: Library, evaluator: Literal["plain", "durable"] | None = None) -> Engine:
         """Return an engine without templates for a library of regulations. Raises RuleError for invalid rules."""
         load_vocabulary()  # now, so that evaluation reads no file
-        return cls(library[next(iter(library))], evaluator_named(evaluator), regulations=library)
+        default = next(iter(library))
+        for start in library.periods:  # an error in a future change must not wait for its day
+            _ = library.on(start)[default]
+        return cls(library[default], evaluator_named(evaluator), regulations=library)
 
     def under(self, regulation: str) -> Engine:
         """Return this engine with another default regulation. Raises InputError for an unknown id."""
@@ -181,6 +184,24 @@ class Engine:
                 kode="peraturan-tidak-dikenal",
             )
         chosen = evolve(self, regulation=self.regulations[regulation])
+        chosen._programs = self._programs
+        return chosen
+
+    def on(self, day: date) -> Engine:
+        """Return this engine with the office's rules of a day. `evaluate` chooses them itself, by the case's date."""
+        if not self.regulation.periode or not isinstance(self.regulations, Library):
+            return self
+        return self._switch(self.regulations.on(day))
+
+    @property
+    def national(self) -> Engine:
+        """This engine without an office's overlay."""
+        return self._switch(self.regulations.national) if isinstance(self.regulations, Library) else self
+
+    def _switch(self, library: Library) -> Engine:
+        if library is self.regulations or self.regulations.get(self.regulation.id) is not self.regulation:
+            return self
+        chosen = evolve(self, regulation=library[self.regulation.id], regulations=library)
         chosen._programs = self._programs
         return chosen
 
@@ -221,15 +242,22 @@ class Engine:
         result = assemble(case, *self._walked(case, ruling), self.templates, ruling.peringatan)
         return evolve(result, perbedaan=self._differences(case, result)) if perbedaan else result
 
+    def find_national_law(self, case: Case, ruling: Ruling | None = None) -> Regulation:
+        """Return the unaltered law that a case is compared with; its own regulation where no law lies over that."""
+        own, laws = (ruling or self.ruling(case)).regulation, in_force(self.regulations, date.max)
+        if own.id in laws[-1:]:
+            return law_in_force(case, self.national.regulations, own).regulation
+        return self.national.regulations[own.id] if own.id in laws else own
+
     def _differences(self, case: Case, result: Result) -> tuple[Perbedaan, ...]:
-        """What the law in force says otherwise; nothing beside national law itself, or where none is known."""
+        """What national law, without any setting of the office or the case, decides otherwise."""
         from pbj_rules.evaluation.other_law import differences  # most programs never ask
 
-        own = self.ruling(case).regulation
-        if own.id not in in_force(self.regulations, case.tanggal)[-1:]:
+        ruling = self.ruling(case)
+        own, sop, law = ruling.regulation, ruling.sop or case.sop, self.find_national_law(case, ruling)
+        if sop not in law.sop or (law.versi == own.versi and not case.parameter):
             return ()
-        law = self.ruling(evolve(case, regulasi=IN_FORCE)).regulation
-        return tuple(differences(case, result, own, self.under(law.id).program(case.sop)))
+        return tuple(differences(case, result, own, self._compile(law, sop)))
 
     def questions(
         self, case: Case | Mapping[str, Any] | str | PathLike[str], *, optional: bool = False
@@ -272,17 +300,18 @@ class Engine:
 
     def ruling(self, case: Case) -> Ruling:
         """Return the regulation that decides a case, with its warnings. Raises InputError for an unknown one."""
+        dated = self.on(case.tanggal)
         if case.regulasi == IN_FORCE:
-            ruling = law_in_force(case, self.regulations, self.regulation)
+            ruling = law_in_force(case, dated.regulations, dated.regulation)
         else:
-            regulation = self.under(case.regulasi).regulation
+            regulation = dated.under(case.regulasi).regulation
             ruling = Ruling(regulation, tuple(out_of_force(regulation, case.tanggal)))
-        return route_case(case, ruling, self.regulations)
+        return route_case(case, ruling, dated.regulations)
 
     def choose_program(self, case: Case, ruling: Ruling | None = None) -> Program:
         """Return the compiled rules that a case is walked by."""
         ruling = ruling or self.ruling(case)
-        return self.under(ruling.regulation.id).program(ruling.sop or case.sop)
+        return self._compile(ruling.regulation, ruling.sop or case.sop)
 
     def _walked(self, case: Case, ruling: Ruling) -> tuple[Program, Memory, Trace]:
         program = self.choose_program(case, ruling)
@@ -341,6 +370,9 @@ class Engine:
 
     def program(self, sop: str) -> Program:
         """Return the compiled rules for cases that start in ``sop``. Cached."""
-        key = (self.regulation.id, sop)
+        return self._compile(self.regulation, sop)
+
+    def _compile(self, regulation: Regulation, sop: str) -> Program:
+        key = (regulation, sop)
         # Threads that come at once must get one and the same, for which evaluators compile it.
-        return self._programs.get(key) or self._programs.setdefault(key, program_for(self.regulation, sop))
+        return self._programs.get(key) or self._programs.setdefault(key, program_for(regulation, sop))

@@ -11,7 +11,7 @@ from collections.abc import Callable, Collection, Hashable, Iterator, Mapping
 from os import PathLike
 from typing import Any, Final, TypeAlias
 
-from attrs import evolve, field, frozen
+from attrs import field, frozen
 
 from pbj_rules.analysis.guesses import Guesses
 from pbj_rules.analysis.walks import Asked, Walk, Walks
@@ -21,7 +21,6 @@ from pbj_rules.errors import PbjError
 from pbj_rules.evaluation.memory import memory_of
 from pbj_rules.language.tree import Source, Symbol
 from pbj_rules.regulation.flow import find_reachable
-from pbj_rules.regulation.in_force import IN_FORCE
 from pbj_rules.regulation.vocabulary import Fact
 from pbj_rules.result import Result
 
@@ -88,7 +87,7 @@ def _asked_by_law(engine: Engine, case: Case) -> Iterator[Needed]:
     """What only national law in force asks at the rows that the case visited, and the case does not say."""
     for one in engine.evaluate(case, perbedaan=True).perbedaan or ():
         if one.nilai_berlaku == "":
-            law = engine.ruling(evolve(case, regulasi=IN_FORCE)).regulation
+            law = engine.find_national_law(case)
             memory = memory_of(case, law)
             asked = [name for each in law.row(one.baris).keputusan if each.id == one.keputusan for name in each.fakta]
             for name in (name for name in asked if memory.value(name, one.kunjungan) is None):

@@ -139,8 +139,8 @@ class PlanJudge:
         reason, names = self._describe_branch(case, result, decision)
         ceiling = next((float(decision.parameter[name]) for name in names if name in decision.parameter), None)
         article = decision.sumber.pasal if decision.sumber else ""
-        if decision.dasar == "setelan-lokal":
-            article += " (batasnya ketetapan kantor)"
+        if decision.dasar == "setelan-lokal" and not article:
+            article = decision.kutipan
         return _build_row(reading, verdict, reason, article, ceiling, family)
 
     def refuse(self, error: Exception, line: int | None, reading: Reading | None) -> PlanRow:
@@ -161,7 +161,7 @@ class PlanJudge:
 
     def _describe_branch(self, case: Case, result: Result, decision: Keputusan) -> tuple[str, Sequence[str]]:
         """The explanation of the branch that decided, and the names in its condition."""
-        key = (result.regulasi, decision.aturan)
+        key = (result.versi.aturan, decision.aturan)
         if key not in self._branches:
             row = self.engine.ruling(case).regulation.row(decision.baris)
             branch = next(one for each in row.keputusan for one in each.cabang if one.aturan == decision.aturan)

@@ -74,7 +74,7 @@ class WalkCache:
     def evaluate(self, case: Case, warnings: tuple[str, ...] = ()) -> tuple[Walk, Mapping[str, Any]]:
         """Return the walk of a case with further warnings, and the values for `Walk.format_line`."""
         ruling = self.engine.ruling(case)
-        program = (ruling.regulation.id, ruling.sop or case.sop)
+        program = (ruling.regulation.versi, ruling.sop or case.sop)
         if program not in self._inputs:
             self._inputs[program] = _find_inputs(self.engine.choose_program(case, ruling))
         inputs = self._inputs[program]

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 from pbj_rules.case.model import Case, written_value
 from pbj_rules.checks.compiling import Compiler, Known, Row, Told, alike_in, each_of, elements_of
-from pbj_rules.checks.parameters import find_parameter
+from pbj_rules.checks.parameters import find_parameter, find_settings
 from pbj_rules.checks.trees import ReadAmount, ReadChecks, ReadFinding
 from pbj_rules.checks.values import CaseValues, TrackedValues
 from pbj_rules.language.saying import say_value
@@ -23,6 +23,7 @@ from pbj_rules.support.records import frozen
 from pbj_rules.support.resources import regulation_directories
 from pbj_rules.values.formatting import tanggal_panjang
 from pbj_rules.values.money import round_money
+from pbj_rules.values.number_words import find_numbers
 
 if TYPE_CHECKING:
     from pbj_rules.checks.telling import ToldCheck
@@ -176,17 +177,38 @@ class Checks:
     def _finders(self) -> tuple[_Finder, ...]:
         return tuple(_Finder(read, self._compiler) for read in self._read.findings)
 
+    @cached_property
+    def _set_parameters(self) -> Mapping[str, list[str]]:
+        """The office's parameters that each check reads."""
+        names = [name for sort, name in self.regulation.setelan if sort == "parameter"]
+        if not names:
+            return {}
+        from pbj_rules.checks.reading import list_read_names
+
+        return {check: [one for one in names if one in read] for check, read in list_read_names(self._read).items()}
+
     def _result(self, case: Case, found: _Found) -> Pemeriksaan:
         """The finding as results have it; what rests on nothing that was in force on the case's day only asks."""
         check, words = self.regulation.pemeriksaan[found.check], found.told
         cited = [source for ground in check.dasar for source in _select_sources(self._sources[ground], case)]
         own = [self.regulation.dasar_pemeriksaan[ground].isi for ground in check.dasar]
         said = [Bunyi(words, "") for words in own if words]
+        setting = self.regulation.setelan.get(("pemeriksaan", check.id))
         valid = bool(said) or not cited or any(source.in_force(case.tanggal) for source in cited)
+        valid |= setting is not None and bool(setting.dasar_hukum)
+        words = words if valid else f"{words} {_not_in_force(cited[0], case)}"
+        if setting is not None:
+            said.append(Bunyi(setting.cite(content=f"Tingkat {check.tingkat}").penjelasan, ""))
+        for number, lawful in find_settings(
+            self.regulation, self._laws, case.tanggal, self._set_parameters.get(check.id, ())
+        ):
+            said.append(Bunyi(number.citation.penjelasan, ""))
+            if number.nilai != lawful.nilai:
+                cited = [source for source in cited if lawful.nilai not in find_numbers(source.bunyi)]
         return Pemeriksaan(
             id=found.check,
             tingkat=check.tingkat.value if valid and not found.asks else "periksa",
-            pesan=words if valid else f"{words} {_not_in_force(cited[0], case)}",
+            pesan=words,
             tempat=found.places,
             dasar=(*(Bunyi(source.sumber, source.bunyi) for source in cited), *said),
             alasan=case.alasan.get(found.check),

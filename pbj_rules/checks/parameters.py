@@ -2,18 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from datetime import date
 
 from pbj_rules.case.model import Case
 from pbj_rules.errors import RuleError
-from pbj_rules.regulation.library import in_force, shipped_regulations
+from pbj_rules.regulation.library import Library, in_force, shipped_regulations
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.vocabulary import Parameter
 from pbj_rules.values.money import Money
 
-__all__ = ["find_parameter", "list_parameters"]
+__all__ = ["find_parameter", "find_settings", "list_parameters"]
 
 
 def list_parameters(regulation: Regulation) -> dict[str, Parameter]:
@@ -26,13 +26,30 @@ def find_parameter(regulation: Regulation, laws: Mapping[str, Regulation], case:
     """Return the value of a parameter for a case; None where no law had it yet."""
     if name in case.parameter:
         return case.parameter[name]
-    owners = _list_owners(regulation, laws, case.tanggal)
-    return next((owner.parameter[name].nilai for owner in owners if name in owner.parameter), None)
+    found = _find(_list_owners(regulation, laws, case.tanggal), name)
+    return found.nilai if found is not None else None
+
+
+def find_settings(
+    regulation: Regulation, laws: Mapping[str, Regulation], day: date, names: Iterable[str]
+) -> Iterator[tuple[Parameter, Parameter]]:
+    """Yield each named parameter that the office has set on a day, with the law's own."""
+    if not isinstance(laws, Library) or regulation.id not in laws:
+        return
+    for name in names:
+        own = _find(_list_owners(regulation, laws, day), name)
+        if own is not None and own.citation.setelan is not None:
+            yield own, _find(_list_owners(laws.national[regulation.id], laws.national, day), name) or own
+
+
+def _find(owners: Iterable[Regulation], name: str) -> Parameter | None:
+    return next((owner.parameter[name] for owner in owners if name in owner.parameter), None)
 
 
 def _list_owners(regulation: Regulation, laws: Mapping[str, Regulation], day: date) -> Iterator[Regulation]:
     yield regulation
-    for library in (laws, shipped_regulations()):  # a folder may be loaded without the layers over it
+    dated = laws.on(day) if isinstance(laws, Library) else laws
+    for library in (dated, shipped_regulations()):  # a folder may be loaded without the layers over it
         for name in in_force(library, day)[:1]:
             with suppress(RuleError):  # an office's overlay need not fit every layer
                 yield library[name]

@@ -27,7 +27,7 @@ from pbj_rules.language.tree import Kind, Literal, Symbol, Type
 from pbj_rules.regulation.checks import Amount, Check, Finding, Formula
 from pbj_rules.regulation.model import Regulation
 
-__all__ = ["read_checks"]
+__all__ = ["list_read_names", "read_checks"]
 
 _VALUE: Final = re.compile(r"\{([^{}]+)\}")
 Tree = TypeVar("Tree")
@@ -48,6 +48,17 @@ def read_checks(
     if problems:
         raise RuleError(problems)
     return checks
+
+
+def list_read_names(checks: ReadChecks) -> dict[str, set[str]]:
+    """Return the names that each check reads, with each quantity resolved to its own."""
+    quantities: dict[str, tuple[str, ...]] = {}
+    for name, amounts in checks.quantities.items():
+        quantities[name] = _named(amounts, quantities)
+    found: dict[str, set[str]] = {}
+    for finding in checks.findings:
+        found.setdefault(finding.check, set()).update(_named((finding.values, finding.condition), quantities))
+    return found
 
 
 def _identify(problem: Problem) -> tuple[object, ...]:

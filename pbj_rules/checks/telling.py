@@ -36,11 +36,12 @@ def told(regulation: Regulation, read: ReadChecks) -> Iterator[ToldCheck]:
     for check in regulation.pemeriksaan.values():
         findings = [finding for finding in read.findings if finding.check == check.id]
         papers = [name for finding in findings for name in _papers(finding) if name in regulation.dokumen]
+        setting = regulation.setelan.get(("pemeriksaan", check.id))
         yield ToldCheck(
             check.id,
             check.tingkat.value,
             tuple(map(_when, findings)),
-            tuple(grounds_of(regulation, check.dasar)),
+            (*grounds_of(regulation, check.dasar), *([Bunyi(setting.sumber, "")] if setting else [])),
             tuple(dict.fromkeys(papers)),
             tuple(dict.fromkeys(row for paper in papers for row in makers.get(paper, ()))),
         )

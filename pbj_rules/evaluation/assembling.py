@@ -7,6 +7,8 @@ from functools import lru_cache
 from itertools import accumulate, count
 from typing import Any
 
+from attrs import evolve
+
 from pbj_rules.case.model import Case
 from pbj_rules.errors import EvaluationError
 from pbj_rules.evaluation.memory import Memory
@@ -158,6 +160,10 @@ def _decision(regulation: Regulation, firing: Firing, own_setting: bool) -> Kepu
     known = regulation.parameter
     parameters = {name: value for name, value in firing.premises.items() if name in known}
     local = own_setting or any(known[name].citation.dasar is Basis.LOCAL_SETTING for name in parameters)
+    quote, source = branch.citation.kutipan, _source(branch.citation)
+    changed = [evolve(known[name], nilai=value) for name, value in parameters.items() if value != known[name].nilai]
+    if changed and source is not None:  # neither the law nor the office set the case's number
+        quote, source = f"{'; '.join(f'{one.judul} {one.amount}' for one in changed)} menurut setelan kasus ini.", None
     return Keputusan(
         id=decision.id,
         baris=rule.row.id,
@@ -165,16 +171,18 @@ def _decision(regulation: Regulation, firing: Firing, own_setting: bool) -> Kepu
         lanjut=branch.lanjut,
         dasar=(Basis.LOCAL_SETTING if local else branch.citation.dasar).value,
         aturan=rule.id,
-        kutipan=branch.citation.kutipan,
+        kutipan=quote,
         anomali=branch.citation.anomali,
         fakta=said({name: value for name, value in firing.premises.items() if name not in parameters}),
         parameter=parameters,
         hasil=said(firing.results),
-        sumber=_source(branch.citation),
+        sumber=source,
     )
 
 
 def _source(citation: Citation) -> Sumber | None:
+    if (setting := citation.setelan) is not None:
+        return Sumber("kantor", setting.id, setting.sumber, citation.kutipan, citation.penjelasan)
     point = citation.sumber
     if point is None:
         return None

@@ -63,9 +63,10 @@ class _Reading:
             name = one.id if one is not None else ""
             if (point := law.ditiadakan.get(name) or law.ditiadakan.get(row.id)) is not None:
                 yield self.told(one, row.id, visit, made.get(name), None, point.menurut[0])
+        walked = [sop.id for sop in self.other.sops]  # an office may call others
         while there is not None:
             following = there.lanjut.baris if there.lanjut is not None else ""
-            for decision in there.keputusan:
+            for decision in there.keputusan if there.sop in walked else ():
                 branch = PlainEvaluator().decide(self.other, self.memory, decision, visit, self.decided)
                 value, following = (branch.nilai, branch.lanjut) if branch is not None else ("", "")
                 before = made.get(decision.id)

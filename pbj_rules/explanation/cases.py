@@ -39,7 +39,7 @@ class CaseTeller:
         """A decision in words, each after what it is; how its anomalies are read is told by ``reading_of``."""
         branch = next(one for one in self.named(decision).cabang if one.aturan == decision.aturan)
         grounds = self.grounds(decision)
-        said = branch.citation.penjelasan
+        said = branch.citation.penjelasan if decision.kutipan == branch.citation.kutipan else ""
         told = {
             "karena": _reason(branch, {**decision.fakta, **decision.parameter}),
             "fakta": "; ".join(f"{self.title(name)} = {self.value(name, one)}" for name, one in decision.fakta.items()),
@@ -59,11 +59,19 @@ class CaseTeller:
     def grounds(self, of: Keputusan | Dokumen) -> dict[str, str]:
         """The words that a decision or a paper rests on, whose they are, and how surely they say it."""
         source = of.sumber if isinstance(of, Keputusan) else None
+        if isinstance(of, Keputusan) and not self._is_verbatim(of):
+            return {"isinya": source.isi if source else of.kutipan, "dasar": _BY_OFFICE if source else _BASES[of.dasar]}
         return {
             "bunyi peraturan": f"“{of.kutipan}”",
             **({"menurut": _law(source, of.kutipan), "isinya": source.isi} if source is not None else {}),
             "dasar": _BY_OFFICE if self._set_by_office(of) else _BASES[of.dasar].format(", ".join(of.anomali)),
         }
+
+    def _is_verbatim(self, decision: Keputusan) -> bool:
+        if decision.dasar != Basis.LOCAL_SETTING.value:
+            return True
+        cited = next(one.citation for one in self.named(decision).cabang if one.aturan == decision.aturan)
+        return cited.is_verbatim and cited.kutipan == decision.kutipan
 
     def _set_by_office(self, of: Keputusan | Dokumen) -> bool:
         """Whether the rule that concluded this, or a number that it read, is a local setting of every case."""

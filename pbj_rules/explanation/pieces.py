@@ -14,6 +14,7 @@ from pbj_rules.explanation.rules import RuleTeller, format_items
 from pbj_rules.language.python import Writer
 from pbj_rules.language.saying import say_value
 from pbj_rules.language.tree import Condition
+from pbj_rules.regulation.checks import Check, Severity
 from pbj_rules.regulation.citations import Basis, Citation
 from pbj_rules.regulation.decisions import Branch, Decision
 from pbj_rules.regulation.model import Regulation
@@ -58,7 +59,7 @@ class Piece:
     @property
     def said(self) -> str:
         """Its words, and those that it rests on."""
-        quote = self.citation.kutipan if self.citation is not None else ""
+        quote = self.citation.kutipan if self.citation is not None and self.citation.is_verbatim else ""
         return "\n".join(filter(None, (self.words, quote and f"“{quote}”")))
 
     @property
@@ -140,6 +141,7 @@ class PieceTeller:
         """A branch; one that rests on what a law says of a number that it reads follows that number."""
         numbers = self.regulation.parameter.values()
         follows = branch.citation.sumber is not None and any(one.citation == branch.citation for one in numbers)
+        follows |= branch.citation.setelan is not None and branch.citation.setelan.jenis == "parameter"
         results = tuple((name, ast.dump(_WRITER.term(term))) for name, term in branch.hasil.items())
         key = (_code(branch.jika), branch.nilai, self.target(branch.lanjut), branch.status, results)
         words = "".join(span.text for span in self.teller.outcome(branch)) + "."
@@ -177,6 +179,7 @@ class PieceTeller:
         yield from map(self.number, self.regulation.parameter.values())
         yield from map(self.question, self.regulation.fakta.values())
         yield from map(self.reading, self.regulation.anomali.values())
+        yield from map(self.describe_check, self.regulation.pemeriksaan.values())
         for role in self.regulation.peran.values():
             yield Piece("peran", role.id, "Sebutan peran", role.nama, role.nama)
         for paper in self.regulation.dokumen.values():
@@ -187,6 +190,13 @@ class PieceTeller:
         words = f"{one.judul}: {say_value(one.nilai, one.type.kind)}{unit}."
         key = (words, one.minimum)
         return Piece("parameter", one.id, "Angka", words, key, one.citation, baris=self.targets(one.baris))
+
+    def describe_check(self, check: Check) -> Piece:
+        effect = "menahan naskah final" if check.tingkat is Severity.WRONG else "hanya bertanya"
+        setting = self.regulation.setelan.get(("pemeriksaan", check.id))
+        words, conditions = f"{check.id}: {check.tingkat} ({effect}).", "\n".join(one.bila for one in check.temuan)
+        cited = setting.cite() if setting is not None else None
+        return Piece("pemeriksaan", check.id, "Pemeriksaan", words, (words, conditions), cited, more=conditions)
 
     def question(self, fact: Fact) -> Piece:
         derived = fact.derivation

@@ -146,10 +146,10 @@ class RuleTeller:
             yield from (Span(" menurut "), article_link(citation.sumber.article(citation.kutipan)))
 
     def grounds(self, citation: Citation) -> Iterator[Paragraph]:
-        if citation.kutipan:
+        if citation.kutipan and citation.is_verbatim:
             yield plain(f"“{citation.kutipan}”", Style.QUOTE)
         if citation.penjelasan:
-            read = citation.dasar is not Basis.TEXT
+            read = citation.dasar is not Basis.TEXT and citation.setelan is None
             lead = Span("Dibaca:", Look.READ) if read else Span("Catatan:", Look.FAINT)
             yield Paragraph((lead, Span(f" {citation.penjelasan}")), Style.QUOTE)
 

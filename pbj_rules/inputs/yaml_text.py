@@ -16,6 +16,7 @@ from pbj_rules.inputs.nodes import LONGEST_INTEGER, MAX_DEPTH, Node, WrittenNumb
 __all__ = ["read_yaml"]
 
 _NUMBER_STARTS: Final = frozenset("+-.0123456789")
+_DECIMALS: Final = re.compile(r"-+|[0-9]+ ?[%A-Za-z]*")
 _INTEGER: Final = re.compile(r"[-+]?[0-9]+")
 _FLOAT: Final = re.compile(r"[-+]?(\.[0-9]+|[0-9]+(\.[0-9]*)?)([eE][-+]?[0-9]+)?")
 _NOT_A_NUMBER: Final = re.compile(r"[-+]?\.(inf|Inf|INF)|\.(nan|NaN|NAN)")
@@ -48,6 +49,7 @@ class _Composer(Builder):
         super().__init__(name)
         self.shifted = shifted
         self.anchors: dict[str, tuple[Node, int, int]] = {}
+        self.last: yaml.ScalarEvent | None = None
 
     def compose(self, text: str) -> Node:
         try:
@@ -83,8 +85,23 @@ class _Composer(Builder):
     def _add_scalar(self, event: yaml.ScalarEvent, line: int) -> None:
         self._check_tag(event.tag, line)
         node = Node(self._scalar(event, line), line)
+        if event.value[:1] in "-0123456789" and (whole := self._join_at_comma(event)):
+            message = f"koma dalam `{one_line(whole)}` dibaca sebagai pemisah isian, karena tertulis di dalam {{ }}"
+            self.note(message, line, remedy=f'tulis dalam tanda kutip: "{one_line(whole)}"')
+            node = Node(whole, line)
+        self.last = event
         self.count(1, line)
         self._place(node, 0, event.anchor)
+
+    def _join_at_comma(self, event: yaml.ScalarEvent) -> str:
+        """Return the number that a flow mapping split at its comma, if this key is its second half."""
+        last = self.last
+        if last is None or not event.value or event.style or last.style or not self.stack[-1].wants_key:
+            return ""
+        end, start = last.end_mark, event.start_mark
+        is_adjacent = end and start and (end.line, end.column + 1) == (start.line, start.column)
+        is_split = is_adjacent and last.value[-1:].isdigit() and _DECIMALS.fullmatch(event.value)
+        return f"{last.value},{event.value}" if is_split else ""
 
     def _add_alias(self, anchor: str, line: int) -> None:
         if anchor not in self.anchors:

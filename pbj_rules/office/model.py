@@ -243,13 +243,13 @@ class Office:
 
     def checks(self, regulation: Regulation) -> Checks:
         """Return the checks of a regulation, compiled for this office's fields. Cached."""
-        if regulation.id not in self._checks:
+        if regulation.versi not in self._checks:
             from pbj_rules.checks.checking import Checks
 
-            self._checks[regulation.id] = Checks(
+            self._checks[regulation.versi] = Checks(
                 regulation, self.templates, lambda: self.calendar, self.engine.regulations
             )
-        return self._checks[regulation.id]
+        return self._checks[regulation.versi]
 
     @cached_property
     def _checks(self) -> dict[str, Checks]:
@@ -328,6 +328,13 @@ class Office:
         """Why it runs on stored rules in place of its files; empty unless `Offices` recovered it."""
         return ()
 
+    @property
+    def unread_rules(self) -> tuple[Problem, ...]:
+        """The files now in its rule folder that are not read, such as ``parameter.yaml.txt``."""
+        from pbj_rules.office.unread_rules import find_unread_rules
+
+        return find_unread_rules(self.folder / RULES) if self.folder is not None else ()
+
     def law_over(self, regulation: Regulation, day: date) -> tuple[str, ...]:
         """Return the id of the national law over a regulation on a date, or an empty tuple."""
         from pbj_rules.regulation.library import in_force
@@ -338,15 +345,17 @@ class Office:
     def departures(self, regulation: Regulation, laws: Iterable[str]) -> Departures:
         """Return the points on which the named laws differ from a regulation. Cached."""
         names = tuple(laws)
-        if (regulation.id, names) not in self._departures:
+        if (regulation.versi, names) not in self._departures:
             from pbj_rules.explanation.departures import Departures
             from pbj_rules.regulation.layers import read_layers  # most commands never compare
 
             folders = dict(zip(self.engine.regulations, self.regulations, strict=True))
             texts = {law.id: law for name in names for law in read_layers(folders[name][0]).laws}
-            versions = sorted((self.engine.regulations[name] for name in names), key=lambda law: law.berlaku_sejak)
-            self._departures[regulation.id, names] = Departures(regulation, tuple(versions), tuple(texts.values()))
-        return self._departures[regulation.id, names]
+            versions = sorted(
+                (self.engine.national.regulations[name] for name in names), key=lambda law: law.berlaku_sejak
+            )
+            self._departures[regulation.versi, names] = Departures(regulation, tuple(versions), tuple(texts.values()))
+        return self._departures[regulation.versi, names]
 
     @cached_property
     def _departures(self) -> dict[tuple[str, tuple[str, ...]], Departures]:
@@ -518,6 +527,9 @@ def _read_whole(office: Office) -> None:
     for regulation in () if office.stands_alone else office.engine.regulations:
         with suppress(RuleError):  # a case that chooses it is told
             _ = office.engine.regulations[regulation]
+    for start, regulation in office.library.list_versions():
+        with suppress(RuleError):
+            _ = office.library.on(start)[regulation]
 
 
 _Stamps = tuple[tuple[str, int, int, int], ...]

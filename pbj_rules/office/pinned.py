@@ -110,9 +110,9 @@ class PinnedOffice(Office):
             return Profile.from_file(self._profile_file, self.templates, default_profile())
 
     def checks(self, regulation: Regulation) -> Checks:
-        if regulation.id not in self._checks:
-            self._checks[regulation.id] = _PinnedChecks(regulation, self)
-        return self._checks[regulation.id]
+        if regulation.versi not in self._checks:
+            self._checks[regulation.versi] = _PinnedChecks(regulation, self)
+        return self._checks[regulation.versi]
 
 
 @frozen
@@ -130,14 +130,14 @@ class _WidenedLibrary(SnapshotLibrary):
     def __init__(self, snapshot: RuleSnapshot, today: Mapping[str, Regulation]) -> None:
         super().__init__(snapshot)
         self._today = next(iter(today.values()))
-        self._widened: dict[str, Regulation] = {}
+        self._widened: dict[Regulation, Regulation] = {}
 
     def __getitem__(self, name: str) -> Regulation:
-        if name not in self._widened:
-            own, today = super().__getitem__(name), self._today
+        own, today = super().__getitem__(name), self._today
+        if own not in self._widened:
             roles, fields = {**today.peran, **own.peran}, {**today.isian_kasus, **own.isian_kasus}
-            self._widened.setdefault(name, evolve(own, peran=roles, isian_kasus=fields))
-        return self._widened[name]
+            self._widened.setdefault(own, evolve(own, peran=roles, isian_kasus=fields))
+        return self._widened[own]
 
 
 class _Unasked(Withheld):
@@ -217,7 +217,7 @@ class _PinnedChecks(Checks):
                     for name, ground in rules.dasar_pemeriksaan.items()
                 }
 
-        return get_or_build(make_key([f"dasar {self._snapshot.digest} {self.regulation.id}".encode()]), find)
+        return get_or_build(make_key([f"dasar {self._snapshot.digest} {self.regulation.versi}".encode()]), find)
 
     @cached_property
     def _read(self) -> ReadChecks:

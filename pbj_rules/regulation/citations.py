@@ -6,12 +6,14 @@ import enum
 from datetime import date
 from typing import Final
 
-from attrs import field
+from attrs import evolve, field
 
 from pbj_rules.inputs.declarations import Made, key
 from pbj_rules.inputs.shapes import Choice, Place, Text, TupleOf
 from pbj_rules.regulation.known import ID, NAME, Named
 from pbj_rules.support.records import frozen
+from pbj_rules.values.formatting import tanggal_panjang
+from pbj_rules.values.number_words import find_numbers
 
 WORDS: Final = Text(longest=3000)
 ANOMALY: Final = Text(pattern=r"AN-[0-9]{2,4}", meaning="id anomali, mis. AN-01")
@@ -113,13 +115,55 @@ class Ended:
     isi: str = key(WORDS, "mengapa pokok itu berakhir, dengan kata-kata sendiri")
 
 
+@frozen
+class Setting:
+    """An office's change to a ``parameter``, a ``pemeriksaan`` or a branch (``aturan``).
+
+    ``is_quoted``: it brings its own ``kutipan``. ``sop``: that of a branch.
+    """
+
+    jenis: str
+    id: str
+    sejak: date | None = None
+    dasar_hukum: str = ""
+    is_quoted: bool = False
+    sop: str = ""
+    file: str | None = field(default=None, eq=False)
+    line: int | None = field(default=None, eq=False)
+
+    @property
+    def is_formal(self) -> bool:
+        """Whether it states a start date or a legal basis."""
+        return bool(self.sejak or self.dasar_hukum)
+
+    @property
+    def sumber(self) -> str:
+        """How it is cited in place of an article."""
+        since = f" sejak {tanggal_panjang(self.sejak)}" if self.sejak else ""
+        return f"{self.dasar_hukum} (setelan kantor{since})" if self.dasar_hukum else f"setelan kantor{since}"
+
+    def cite(self, before: Citation | None = None, content: str = "") -> Citation:
+        """Return the citation of a rule under this setting. The quotation ``before`` stays unless it may contradict."""
+        words = f"{content or 'Ditetapkan'} menurut {self.sumber}."
+        if before is None or before.sumber or (self.is_formal and not self.is_quoted and find_numbers(before.kutipan)):
+            return Citation(dasar=Basis.LOCAL_SETTING, kutipan=words, penjelasan=words, setelan=self)
+        return evolve(before, dasar=Basis.LOCAL_SETTING, penjelasan=words, setelan=self)
+
+    def replace(self, before: Citation, content: str = "") -> Citation:
+        """Return the citation of the changed entry itself, which keeps the grounds that the office wrote for it."""
+        if self.is_quoted and not self.is_formal:
+            return before
+        cited = self.cite(before, content)
+        return evolve(cited, penjelasan=f"{cited.penjelasan} {before.penjelasan}".strip())
+
+
 @frozen(kw_only=True)
 class Citation:
     """Why a rule may conclude what it concludes; no rule exists without one.
 
     ``kutipan`` is the regulation's own words; an interpretation names its anomalies and says, in
     ``penjelasan``, how the text was read. ``sumber``: the override of a layer whose words these are, in
-    place of the regulation's.
+    place of the regulation's. ``setelan``: the office's change that it rests on.
     """
 
     dasar: Basis = key(
@@ -131,6 +175,12 @@ class Citation:
     anomali: tuple[str, ...] = key(ANOMALIES, "anomali yang dibaca (wajib untuk tafsir)", ())
     penjelasan: str = key(WORDS, "alasan tafsir, satu kalimat", "")
     sumber: Override | None = key(OVERRIDE, "pengecualian yang menetapkannya; hanya ditulis oleh lapisan", None)
+    setelan: Setting | None = field(default=None)
+
+    @property
+    def is_verbatim(self) -> bool:
+        """Whether ``kutipan`` comes from a text, rather than stating an office's setting."""
+        return self.setelan is None or self.setelan.sumber not in self.kutipan
 
     def check(self, at: Place) -> None:
         if self.dasar is Basis.INTERPRETATION and not (self.anomali and self.penjelasan):

@@ -7,7 +7,7 @@ from typing import Final
 
 from attrs import evolve, field
 
-from pbj_rules.inputs.declarations import Made, inline, key
+from pbj_rules.inputs.declarations import Made, beside, inline, key
 from pbj_rules.inputs.shapes import Choice, MapOf, Place, TupleOf, nearest
 from pbj_rules.language.normal import alternatives, count_alternatives
 from pbj_rules.language.tree import Condition, Kind, Present, Source, Symbol, Term, symbols_of
@@ -24,6 +24,7 @@ class Branch:
     """One outcome of a decision: if ``jika`` holds, the decision is ``nilai`` and ``lanjut`` follows.
 
     ``hasil`` holds computed values by name; ``status`` is the status that the branch gives the case.
+    ``teks`` is the condition as written.
     """
 
     aturan: str = key(Single("aturan"), "id aturan, tunggal dalam peraturan")
@@ -33,14 +34,21 @@ class Branch:
     citation: Citation = inline(Citation)
     status: str | None = key(Choice(STATUSES), "status yang ditetapkan cabang", None)
     hasil: Mapping[str, Term] = key(MapOf(TERM, NAME.pattern), "nilai yang dihitung, mis. tanggal akhir", {})
+    teks: str = beside(lambda node, _: str(node.value["jika"].value))
 
     def check(self, at: Place) -> Branch:
-        """A rule that reads a number which a layer has set rests on what the layer says of that number."""
+        """A rule that reads a number which an office or a layer has set rests on what that says of it."""
         for name, term in self.hasil.items():
             if term is not None and self.jika is not None:
                 self.check_computed(term, at.at("hasil", name))
         trees = [tree for tree in (self.jika, *self.hasil.values()) if tree is not None]
         read = [symbol.name for tree in trees for symbol in symbols_of(tree) if symbol.source is Source.PARAMETER]
+        if setting := at.known.settings.get(("aturan", self.aturan)):
+            return evolve(self, citation=setting.replace(self.citation))
+        for number in (at.known.names["parameter"][name] for name in read):
+            setting = at.known.settings.get(("parameter", number.id))
+            if setting and (number.citation.setelan or self.citation.sumber):
+                return evolve(self, citation=setting.cite(self.citation, f"{number.judul} {number.amount}"))
         cited = [at.known.names["parameter"][name].citation for name in read]
         said = [citation for citation in cited if citation.sumber is not None]
         return evolve(self, citation=said[0]) if said and self.citation.sumber is None else self

@@ -25,7 +25,17 @@ from pbj_rules.regulation.overlaying import CITED, Overlay
 from pbj_rules.regulation.points import CHANGES, Points, Standing
 from pbj_rules.support.resources import LAYER_NAME
 
-__all__ = ["LAYER_FILE", "Layer", "Layers", "base_of", "list_layer_entries", "read_layer", "read_layers", "succession"]
+__all__ = [
+    "LAYER_FILE",
+    "Layer",
+    "Layers",
+    "base_of",
+    "list_layer_changes",
+    "list_layer_entries",
+    "read_layer",
+    "read_layers",
+    "succession",
+]
 
 
 @frozen(kw_only=True)
@@ -203,16 +213,20 @@ def list_layer_entries(base: Path) -> set[tuple[str, str]]:
     """Return the sort and name of each SOP, parameter or other entry that the layers beside a regulation write."""
     found: set[tuple[str, str]] = set()
     sorts = entries_in(RULES)
+    for name, listed in (item for change in list_layer_changes(base) for item in change.value.items()):
+        if name in sorts and isinstance(listed.value, list):
+            found |= {(sorts[name].sort, sorts[name].name(entry) or "") for entry in listed.value}
+    return found
+
+
+def list_layer_changes(base: Path) -> Iterator[Node]:
+    """Yield what each point of the layers beside a regulation changes."""
     for path in _named(base).parent.glob(f"*/{LAYER_NAME}"):
         with suppress(RuleError):  # a broken layer stops only who chooses it
             points = [
                 point.value for file, _ in (_read(path), *_read_topics(path.parent)) for point in file.pengecualian
             ]
-            changes = [point[CHANGES].value for point in points if CHANGES in point]
-            for name, listed in (item for change in changes if isinstance(change, dict) for item in change.items()):
-                if name in sorts and isinstance(listed.value, list):
-                    found |= {(sorts[name].sort, sorts[name].name(entry) or "") for entry in listed.value}
-    return found
+            yield from (one[CHANGES] for one in points if CHANGES in one and isinstance(one[CHANGES].value, dict))
 
 
 def _read_topics(folder: Path) -> Iterator[tuple[Topic, Place]]:

@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import os
+from bisect import bisect_right
 from collections.abc import Callable, Iterable, Iterator, Mapping
+from copy import copy
 from datetime import date
 from functools import cache
 from pathlib import Path
@@ -28,6 +30,8 @@ class Library(Mapping[str, "Regulation"]):
     One that held together in an earlier run comes ready from the cache. Most programs choose one only. Asking raises
     RuleError where it does not hold together. ``over``: folders of what differs, laid over every one of them.
     ``beside``: another library, whose files are not read again.
+
+    They are the rules before any dated change of an office; `on` gives those of a day.
     """
 
     def __init__(self, directories: Iterable[Path], over: Iterable[Path] = (), beside: Library | None = None) -> None:
@@ -35,13 +39,16 @@ class Library(Mapping[str, "Regulation"]):
         self._read: dict[Path, Files] = {} if beside is None else beside._read
         self._built: dict[str, Regulation] = {}
         self._laws: tuple[tuple[str, str], ...] | None = None
+        self._day = date.min
+        self._periods: dict[date, Library] = {date.min: self}
+        self._national: Library | None = None
         self._files = self._digest()
         self._folders = self._ready("nama", self._named)
 
     def __getitem__(self, name: str) -> Regulation:
         if name not in self._built:
             folder = self._folders[name]
-            regulation = self._ready(f"peraturan {name}", lambda: self._loaded(folder))
+            regulation = self._ready(f"peraturan {name} {self._day}", lambda: self._loaded(folder))
             log("rules read: %s, %s", regulation.id, regulation.versi)
             self._built.setdefault(name, regulation)
         return self._built[name]
@@ -52,6 +59,44 @@ class Library(Mapping[str, "Regulation"]):
         if self._laws is None:
             self._laws = self._ready("hukum", self._layered)
         return self._laws
+
+    @property
+    def periods(self) -> tuple[date, ...]:
+        """The days on which an office's dated changes start, in order."""
+        return self._periods[date.min][next(iter(self))].periode
+
+    def on(self, day: date) -> Library:
+        """Return the same regulations with the dated changes that are in force on a day."""
+        starts = self.periods
+        start = (date.min, *starts)[bisect_right(starts, day)]
+        if start not in self._periods:
+            period = copy(self)
+            period._day, period._built = start, {}
+            self._periods.setdefault(start, period)
+        return self._periods[start]
+
+    def list_versions(self, since: date = date.min) -> Iterator[tuple[date, str]]:
+        """Yield the start of each period from ``since`` on, with the default regulation and each law in force in it."""
+        starts, default = (date.min, *self.periods), next(iter(self))
+        laws = self.laws if self.laws and self.laws[-1][1] == default else ()
+        for start, end in zip(starts, (*starts[1:], date.max), strict=True):
+            if end > since:
+                first = max(start, since).isoformat()
+                current = [name for day, name in laws if day <= first][:1]
+                later = [name for day, name in reversed(laws) if first < day < end.isoformat()]
+                yield from ((start, name) for name in dict.fromkeys((default, *current, *later)))
+
+    @property
+    def national(self) -> Library:
+        """The same regulations without an office's overlay: what its rules are compared with."""
+        root = self._periods[date.min]
+        if root._national is None:
+            root._national = root._strip_overlay() if self._over else root
+        return root._national
+
+    def _strip_overlay(self) -> Library:
+        is_shipped = self._directories == tuple(regulation_directories())
+        return shipped_regulations() if is_shipped else Library(self._directories, beside=self)
 
     def _digest(self) -> str:
         return key_of_rules("peraturan", *self._directories, *self._over)
@@ -76,7 +121,7 @@ class Library(Mapping[str, "Regulation"]):
     def _loaded(self, folder: Path) -> Regulation:
         from pbj_rules.regulation.loading import load_regulation
 
-        return load_regulation(folder, *self._over, read=self._read)
+        return load_regulation(folder, *self._over, read=self._read, day=self._day)
 
     def __contains__(self, name: object) -> bool:
         return name in self._folders

@@ -19,12 +19,12 @@ from pbj_rules.regulation.citations import Basis
 from pbj_rules.regulation.differences import GONE, NEIGHBOURS, RULES, Entries, entries_in, goes
 from pbj_rules.regulation.files import FILES
 
-__all__ = ["CITED", "Overlay"]
+__all__ = ["CITED", "NAMING", "Overlay"]
 
 # What a rule rests on: its words and how they are read belong together, so they are replaced together.
 CITED: Final = ("dasar", "kutipan", "anomali", "penjelasan", "sumber")
 # Nothing is concluded from these, so whoever changes them alone decides nothing.
-_NAMING: Final = frozenset({"judul", "satuan", "minimum"})
+NAMING: Final = frozenset({"judul", "satuan", "minimum"})
 _UPGRADED: Final = "hapus butir ini, bila pemutakhiran program telah meniadakannya"
 
 
@@ -99,7 +99,7 @@ class Overlay:
             return change.in_file(at.file)
         record = Node(dict(under.value), under.line, dict(under.key_lines), under.file)
         given = {key: child for key, child in change.value.items() if key not in (named, GONE, *NEIGHBOURS)}
-        if "sumber" in fields and given.keys() - _NAMING:
+        if "sumber" in fields and given.keys() - NAMING:
             _rest_anew(record.value, given)
         if "cabang" in given:  # the letter of the text beneath decides nothing where its branches do not
             record.value.pop("harfiah", None)

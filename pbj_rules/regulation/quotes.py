@@ -77,14 +77,16 @@ def _quotations(
         if Path(row.file or "").parent in folders:
             yield from ((cell, (), row.file, row.line, f"baris {row.id}") for cell in _cells(row))
         literal = [(branch.kutipan, ()) for one in row.keputusan if one.harfiah for branch in one.harfiah.cabang]
-        for quote, law in (*literal, *((one.kutipan, law_of(one)) for one in row.citations if one.kutipan)):
+        quoted = [(one.kutipan, law_of(one)) for one in row.citations if one.kutipan and one.is_verbatim]
+        for quote, law in (*literal, *quoted):
             yield quote, law, row.file, row.line, f"baris {row.id}"
     cited = {f"parameter {name}": one.citation for name, one in regulation.parameter.items()}
     cited |= {f"waktu {name}": one.citation for name, one in regulation.satuan_waktu.items()}
     cited |= {f"waktu {name}": one.citation for name, one in regulation.tenggat.items()}
     cited |= {f"fakta {name}": one.derivation.citation for name, one in regulation.fakta.items() if one.derivation}
     for place, citation in cited.items():
-        yield citation.kutipan, law_of(citation), None, None, place
+        if citation.is_verbatim:
+            yield citation.kutipan, law_of(citation), None, None, place
     for name, override in regulation.pengecualian.items():
         if override.teks is not None:
             yield override.teks.kutipan, (), None, None, f"pengecualian {name}, `teks`"

@@ -15,7 +15,7 @@ from attrs import field, frozen
 
 from pbj_rules.errors import RuleError, reason_of
 from pbj_rules.inputs.formats import current_tag, parse_version
-from pbj_rules.regulation.library import Library
+from pbj_rules.regulation.library import Library, shipped_regulations
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.support.resources import DEFAULT_REGULATION, HEAD_NAME, list_files, regulation_directories
 
@@ -103,6 +103,12 @@ class SnapshotLibrary(Library):
         else:
             super().__init__(shipped, folders & {own})
 
+    def _strip_overlay(self) -> Library:
+        files = {name: data for name, data in self._snapshot.files.items() if name.startswith(f"{SHIPPED_FOLDER}/")}
+        if files == RuleSnapshot.of(read_shipped_rules(), {}).files:
+            return shipped_regulations()
+        return SnapshotLibrary(RuleSnapshot(files, self._snapshot.skema))
+
     def _digest(self) -> str:
         return self._snapshot.digest
 
@@ -123,4 +129,4 @@ class SnapshotLibrary(Library):
         from pbj_rules.regulation.loading import load_regulation
 
         with self._snapshot.unpack() as home:
-            return load_regulation(home / folder, *(home / one for one in self._over))
+            return load_regulation(home / folder, *(home / one for one in self._over), day=self._day)

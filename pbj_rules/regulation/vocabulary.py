@@ -9,19 +9,40 @@ from attrs import evolve, field
 
 from pbj_rules.case.model import Case
 from pbj_rules.case.parts import BID, COLLECTIONS, LATER_FIELDS, PACKAGE, kinds_of, kinds_of_case, largest, shape_of
+from pbj_rules.inputs import Node
 from pbj_rules.inputs.declarations import Made, inline, key
-from pbj_rules.inputs.shapes import Anything, Choice, Flag, Integer, MapOf, Place, Shape, Text, TupleOf, nearest
+from pbj_rules.inputs.shapes import (
+    Anything,
+    Choice,
+    Either,
+    Flag,
+    Integer,
+    MapOf,
+    Place,
+    Shape,
+    Text,
+    TupleOf,
+    nearest,
+    read_shape,
+)
 from pbj_rules.language.tree import FACT_KINDS, Condition, Exists, Kind, Source, Symbol, Type, symbols_of
 from pbj_rules.regulation.citations import ANOMALY, WORDS, Basis, Citation
 from pbj_rules.regulation.known import ID, JOIN, NAME, ROW, SHORT, Single, note_reserved, note_rows
 from pbj_rules.support.records import frozen
-from pbj_rules.values.formatting import angka
+from pbj_rules.values.formatting import angka, rupiah
 from pbj_rules.values.number_words import find_numbers
 
 AMOUNT: Final = Integer(-(10**15), 10**15)
 FIELD_NAME: Final = Text(pattern=r"[a-z][a-z0-9_]*\.[a-z][a-z0-9_]*", meaning="nama `bagian.isian`, huruf kecil")
 _SOURCE: Final = Text(pattern=r"(isian\.[a-z0-9-]+|[a-z][a-z0-9_]*)\.[a-z][a-z0-9_]*", meaning="tempat dalam kasus")
 NUMBERS: Final = Choice(("jumlah", "rupiah", "hari"), Kind)
+_RUPIAH: Final = shape_of(Kind.RUPIAH, (), "")
+
+
+def _choose_amount_shape(node: Node) -> Shape:
+    """Accept whole rupiah as people write them, such as ``Rp5.000.000,00``."""
+    is_money = isinstance(node.value, str) and isinstance(read_shape(_RUPIAH, node, None)[0], int)
+    return _RUPIAH if is_money else AMOUNT
 
 
 @frozen(kw_only=True)
@@ -30,7 +51,7 @@ class Parameter:
 
     id: str = key(Single("parameter", NAME, "id"))
     judul: str = key(WORDS)
-    nilai: int = key(AMOUNT)
+    nilai: int = key(Either(_choose_amount_shape, (AMOUNT, _RUPIAH)))
     tipe: Kind = key(NUMBERS)
     satuan: str = key(WORDS, "", "")
     minimum: int = key(AMOUNT, "", 0)
@@ -41,12 +62,20 @@ class Parameter:
     def type(self) -> Type:
         return Type(self.tipe)
 
-    def check(self, at: Place) -> None:
+    @property
+    def amount(self) -> str:
+        """Its value with its unit."""
+        return rupiah(self.nilai) if self.tipe is Kind.RUPIAH else f"{angka(self.nilai)} {self.satuan}".strip()
+
+    def check(self, at: Place) -> Parameter:
         if not 0 <= self.minimum <= self.nilai <= largest(self.tipe):
             at.at("nilai").note(f"nilai `{self.id}` di luar batas", f"{self.minimum} sampai {largest(self.tipe)}")
         if self.citation.dasar is Basis.TEXT:
             self.check_number(at.at("nilai"))
         note_reserved(self.id, at.at("id"))
+        if (setting := at.known.settings.get(("parameter", self.id))) is None:
+            return self
+        return evolve(self, citation=setting.replace(self.citation, f"{self.judul} {self.amount}"))
 
     def check_number(self, at: Place) -> None:
         """The words quoted for the number name it; where those of a layer's law are a fragment, its content does."""

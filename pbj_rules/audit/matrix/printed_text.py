@@ -88,7 +88,7 @@ def _quotations(sources: Sources, row: Row, words: dict[str, str]) -> Iterator[O
     for name, citation in own:
         law = law_of(citation)
         # What a layer leaves standing of a rule still rests on the words of its row.
-        if not any(normal_text(citation.kutipan) in there for there in (*law, words[row.id])):
+        if citation.is_verbatim and not any(normal_text(citation.kutipan) in there for there in (*law, words[row.id])):
             where = f"{_point(citation)} atau baris ini" if law else "baris ini"
             yield _unquoted(sources, row, name, citation.kutipan, where)
     onward = row.lanjut
@@ -127,7 +127,7 @@ def _quotations_of_entries(sources: Sources, words: dict[str, str]) -> Iterator[
         law = law_of(citation)
         place = _point(citation) if law else "baris yang memakainya"
         texts = law or [words.get(row, "") for row in rows]
-        if not any(normal_text(citation.kutipan) in there for there in texts):
+        if citation.is_verbatim and not any(normal_text(citation.kutipan) in there for there in texts):
             yield sources.at_entry(
                 "kutipan-tanpa-baris",
                 part,

@@ -1,0 +1,47 @@
+"""Finds what lies in an office's rule folder without being read."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Final
+
+from pbj_rules.errors import Problem
+from pbj_rules.inputs import printable
+from pbj_rules.support.resources import list_files
+
+__all__ = ["find_unread_rules"]
+
+_HARMLESS: Final = frozenset({"baca-saya.txt", "thumbs.db", "ehthumbs.db", "desktop.ini", "icon\r"})
+_SYSTEM_FOLDERS: Final = frozenset({"__MACOSX", "@eaDir"})
+
+
+def find_unread_rules(folder: Path) -> tuple[Problem, ...]:
+    """Return a problem for each unread file, except what systems and editors leave behind."""
+    names = (file.relative_to(folder) for file in list_files(folder, "**/*"))
+    return tuple(
+        Problem(
+            "berkas ini tidak dibaca, jadi isinya tidak berlaku", printable(str(folder / name)), remedy=_advise(name)
+        )
+        for name in names
+        if not _is_read(name) and not _is_litter(name)
+    )
+
+
+def _is_read(name: Path) -> bool:
+    """Loading itself refuses a ``.yml``."""
+    return len(name.parts) == 1 and (name.match("*.yaml") or name.match("*.yml") or name.match("naskah.txt"))
+
+
+def _is_litter(name: Path) -> bool:
+    is_temporary = name.name.endswith(("~", "#", "Zone.Identifier"))
+    return is_temporary or name.name.lower() in _HARMLESS or not _SYSTEM_FOLDERS.isdisjoint(name.parts)
+
+
+def _advise(name: Path) -> str:
+    if len(name.parts) > 1:
+        fix = "subfolder tidak dibaca: taruh langsung di aturan/"
+    elif name.suffix.lower() in ("", ".txt", ".yaml", ".yml"):
+        fix = f"ganti namanya menjadi {printable(name.name.partition('.')[0])}.yaml"
+    else:
+        fix = "tulis aturannya sebagai teks dalam berkas .yaml"
+    return f"{fix}, atau keluarkan dari folder ini"
