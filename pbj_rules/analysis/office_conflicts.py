@@ -51,7 +51,8 @@ class OfficeConflict:
 def find_office_conflicts(library: Library, since: date = date.min) -> tuple[OfficeConflict, ...]:
     """Compare each setting with every law in force during it, from ``since`` on. Raises RuleError.
 
-    A stricter number counts too. Where several laws say the same, the newest is cited.
+    A stricter number counts too. Where several laws say the same, the newest is cited, a Perpres before its
+    guideline.
     """
     if library.national is library.on(date.min):
         return ()
@@ -61,7 +62,10 @@ def find_office_conflicts(library: Library, since: date = date.min) -> tuple[Off
             continue
         own, law = library.on(start)[name], library.national[name]
         for setting in own.setelan.values() if law.pengecualian else ():
-            found |= {(setting, one.nasional): one for one in _COMPARERS[setting.jenis](setting, own, law)}
+            compare = _COMPARERS[setting.jenis]
+            for one in compare(setting, own, law):
+                beneath = compare(setting, own, library.national[law.nama]) if law.nama != law.id else ()
+                found[setting, one.nasional] = next((other for other in beneath if other.nasional == one.nasional), one)
     return tuple(found.values())
 
 

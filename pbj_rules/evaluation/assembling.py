@@ -160,7 +160,8 @@ def _decision(regulation: Regulation, firing: Firing, own_setting: bool) -> Kepu
     known = regulation.parameter
     parameters = {name: value for name, value in firing.premises.items() if name in known}
     local = own_setting or any(known[name].citation.dasar is Basis.LOCAL_SETTING for name in parameters)
-    quote, source = branch.citation.kutipan, _source(branch.citation)
+    citation = branch.cite(parameters)
+    quote, source = citation.kutipan, _source(citation)
     changed = [evolve(known[name], nilai=value) for name, value in parameters.items() if value != known[name].nilai]
     if changed and source is not None:  # neither the law nor the office set the case's number
         quote, source = f"{'; '.join(f'{one.judul} {one.amount}' for one in changed)} menurut setelan kasus ini.", None
@@ -169,10 +170,10 @@ def _decision(regulation: Regulation, firing: Firing, own_setting: bool) -> Kepu
         baris=rule.row.id,
         nilai=branch.nilai,
         lanjut=branch.lanjut,
-        dasar=(Basis.LOCAL_SETTING if local else branch.citation.dasar).value,
+        dasar=(Basis.LOCAL_SETTING if local else citation.dasar).value,
         aturan=rule.id,
         kutipan=quote,
-        anomali=branch.citation.anomali,
+        anomali=citation.anomali,
         fakta=said({name: value for name, value in firing.premises.items() if name not in parameters}),
         parameter=parameters,
         hasil=said(firing.results),

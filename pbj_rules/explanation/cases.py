@@ -39,7 +39,8 @@ class CaseTeller:
         """A decision in words, each after what it is; how its anomalies are read is told by ``reading_of``."""
         branch = next(one for one in self.named(decision).cabang if one.aturan == decision.aturan)
         grounds = self.grounds(decision)
-        said = branch.citation.penjelasan if decision.kutipan == branch.citation.kutipan else ""
+        cited = branch.cite(decision.parameter)
+        said = cited.penjelasan if decision.kutipan == cited.kutipan else ""
         told = {
             "karena": _reason(branch, {**decision.fakta, **decision.parameter}),
             "fakta": "; ".join(f"{self.title(name)} = {self.value(name, one)}" for name, one in decision.fakta.items()),
@@ -70,7 +71,9 @@ class CaseTeller:
     def _is_verbatim(self, decision: Keputusan) -> bool:
         if decision.dasar != Basis.LOCAL_SETTING.value:
             return True
-        cited = next(one.citation for one in self.named(decision).cabang if one.aturan == decision.aturan)
+        cited = next(
+            one.cite(decision.parameter) for one in self.named(decision).cabang if one.aturan == decision.aturan
+        )
         return cited.is_verbatim and cited.kutipan == decision.kutipan
 
     def _set_by_office(self, of: Keputusan | Dokumen) -> bool:
@@ -78,7 +81,7 @@ class CaseTeller:
         if of.dasar != Basis.LOCAL_SETTING.value or not isinstance(of, Keputusan):
             return False
         read = [self.regulation.parameter[name].citation for name in of.parameter]
-        read += [branch.citation for branch in self.named(of).cabang if branch.aturan == of.aturan]
+        read += [branch.cite(of.parameter) for branch in self.named(of).cabang if branch.aturan == of.aturan]
         return any(citation.dasar is Basis.LOCAL_SETTING for citation in read)
 
     def settings(self, case: Case) -> list[tuple[str, str, str]]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from typing import Final
 
 from attrs import evolve, field
@@ -24,7 +24,7 @@ class Branch:
     """One outcome of a decision: if ``jika`` holds, the decision is ``nilai`` and ``lanjut`` follows.
 
     ``hasil`` holds computed values by name; ``status`` is the status that the branch gives the case.
-    ``teks`` is the condition as written.
+    ``teks`` is the condition as written. ``citations``: by each parameter that an office set, and by "" for none.
     """
 
     aturan: str = key(Single("aturan"), "id aturan, tunggal dalam peraturan")
@@ -35,6 +35,7 @@ class Branch:
     status: str | None = key(Choice(STATUSES), "status yang ditetapkan cabang", None)
     hasil: Mapping[str, Term] = key(MapOf(TERM, NAME.pattern), "nilai yang dihitung, mis. tanggal akhir", {})
     teks: str = beside(lambda node, _: str(node.value["jika"].value))
+    citations: Mapping[str, Citation] = field(factory=dict)
 
     def check(self, at: Place) -> Branch:
         """A rule that reads a number which an office or a layer has set rests on what that says of it."""
@@ -45,13 +46,22 @@ class Branch:
         read = [symbol.name for tree in trees for symbol in symbols_of(tree) if symbol.source is Source.PARAMETER]
         if setting := at.known.settings.get(("aturan", self.aturan)):
             return evolve(self, citation=setting.replace(self.citation))
-        for number in (at.known.names["parameter"][name] for name in read):
-            setting = at.known.settings.get(("parameter", number.id))
-            if setting and (number.citation.setelan or self.citation.sumber):
-                return evolve(self, citation=setting.cite(self.citation, f"{number.judul} {number.amount}"))
-        cited = [at.known.names["parameter"][name].citation for name in read]
-        said = [citation for citation in cited if citation.sumber is not None]
-        return evolve(self, citation=said[0]) if said and self.citation.sumber is None else self
+        numbers = [at.known.names["parameter"][name] for name in read]
+        said = [number.citation for number in numbers if number.citation.sumber is not None]
+        lawful = said[0] if said and self.citation.sumber is None else self.citation
+        local = {
+            number.id: setting.cite(self.citation, f"{number.judul} {number.amount}")
+            for number in numbers
+            if (setting := at.known.settings.get(("parameter", number.id)))
+            and (number.citation.setelan or lawful.sumber)
+        }
+        if local:
+            return evolve(self, citation=next(iter(local.values())), citations={**local, "": lawful})
+        return evolve(self, citation=lawful)
+
+    def cite(self, parameters: Iterable[str]) -> Citation:
+        """Return the citation for a case in which the condition held through these parameters."""
+        return next((self.citations[name] for name in (*parameters, "") if name in self.citations), self.citation)
 
     def check_computed(self, term: Term, at: Place) -> None:
         """What a branch computes is a day, from names that have a value whenever the branch holds."""

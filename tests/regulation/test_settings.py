@@ -218,3 +218,14 @@ def test_amendments_name_each_change_once(dated):
         ("2028", "kuorum_penawaran"),
     ]
     assert all(CITED in str(one.sebab[0]) for one in found if one.hal.endswith("2027"))
+
+
+def test_a_setting_marks_only_the_decisions_that_used_it(tmp_path, engine):
+    own = open_office(
+        tmp_path, parameter='parameter: [{id: ambang_pa_konsultansi, nilai: "Rp5.000.000.000,00"}]'
+    ).engine
+    goods = tender("2027-01-01", 3)
+    assert own.evaluate(goods).keputusan == engine.evaluate(goods).keputusan
+    result = own.evaluate(goods | {"paket": {"jenis": "konsultansi", "pagu": 6_000_000_000}})
+    (decided,) = (one for one in result.keputusan if one.dasar == "setelan-lokal")
+    assert decided.parameter == {"ambang_pa_konsultansi": 5_000_000_000}
