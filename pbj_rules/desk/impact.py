@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from difflib import SequenceMatcher
 from functools import cached_property
 from typing import Any, Final
 
@@ -11,12 +12,15 @@ from attrs import evolve, frozen
 from pbj_rules.analysis.comparing import Comparison, compared
 from pbj_rules.desk.decided import Consequences, compare_packages
 from pbj_rules.desk.package import Package
+from pbj_rules.documents.paper import Paper
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.inputs.places import value_at, with_values
 from pbj_rules.office.model import Office
-from pbj_rules.result import Pemeriksaan
+from pbj_rules.ooxml.opened import open_paper
+from pbj_rules.ooxml.wording import paragraphs_in
+from pbj_rules.result import Pemeriksaan, Result
 
-__all__ = ["Impact", "preview_impact"]
+__all__ = ["Impact", "preview_impact", "summarize_outcome"]
 
 _UNKNOWN_NAME: Final = frozenset(
     ("fakta-tidak-dikenal", "parameter-tidak-dikenal", "pemeriksaan-tidak-dikenal", "kunci-tidak-dikenal")
@@ -60,11 +64,7 @@ class Impact:
     @property
     def decides_differently(self) -> bool:
         """Whether status, path, questions or the value of a decision differ."""
-        old, new = (
-            (one.status, one.jalur, one.menunggu, [(each.id, each.nilai) for each in one.keputusan])
-            for one in (self.before.evaluated, self.after.evaluated)
-        )
-        return old != new
+        return summarize_outcome(self.before.evaluated) != summarize_outcome(self.after.evaluated)
 
     @cached_property
     def consequences(self) -> Consequences:
@@ -78,17 +78,29 @@ class Impact:
         new = (name for name, one in self.after.produced.items() if (one.id, one.number) not in old)
         return tuple(map(self.after.called, new))
 
-    @cached_property
+    @property
     def reworded_papers(self) -> tuple[str, ...]:
         """The titles of the unissued papers whose text changes."""
+        return tuple(map(self.after.called, self._reworded))
+
+    @cached_property
+    def changed_words(self) -> dict[str, list[list[str]]]:
+        """Their passages that differ, as [now, afterwards], by title; none of a paper that is secret for the reader."""
+        return {
+            self.after.called(name): [] if self.before.withholds(name) else _list_changed_passages(*papers)
+            for name, papers in self._reworded.items()
+        }
+
+    @cached_property
+    def _reworded(self) -> dict[str, tuple[Paper, Paper]]:
         old = {(one.production.id, one.production.number): one for one in self.before.drafts.values()}
-        return tuple(
-            self.after.called(name)
+        return {
+            name: (old[key].paper, draft.paper)
             for name, draft in self.after.drafts.items()
             if (key := (draft.production.id, draft.production.number)) in old
             and self.before.place_of(*key) not in self.before.standing
             and old[key].paper.kode != draft.paper.kode
-        )
+        }
 
     @property
     def new_findings(self) -> tuple[Pemeriksaan, ...]:
@@ -131,6 +143,7 @@ class Impact:
                 "gugur": list(self.consequences.gone),
                 "tetap_terbit": list(self.consequences.standing),
             },
+            "kata": self.changed_words,
             "pemeriksaan": {
                 key: [{"id": one.id, "tingkat": one.tingkat, "pesan": one.pesan} for one in findings]
                 for key, findings in (("baru", self.new_findings), ("gugur", self.cleared_findings))
@@ -156,6 +169,19 @@ def preview_impact(package: Package, office: Office, values: Mapping[str, Any] |
         stored = evolve(after.stored, file=with_values(file, dict.fromkeys(dropped)))
         return Impact(package, evolve(after, stored=stored), dropped)
     return Impact(package, after, {})
+
+
+def summarize_outcome(result: Result) -> tuple[object, ...]:
+    """Return what a result decides, without its grounds."""
+    return result.status, result.jalur, result.menunggu, [(one.id, one.nilai, one.hasil) for one in result.keputusan]
+
+
+def _list_changed_passages(before: Paper, after: Paper) -> list[list[str]]:
+    old, new = (
+        [text.replace(paper.kode, "") for text in paragraphs_in(open_paper(paper.content))] for paper in (before, after)
+    )
+    changes = (one for one in SequenceMatcher(None, old, new).get_opcodes() if one[0] != "equal")
+    return [["\n".join(old[start:end]), "\n".join(new[begin:stop])] for _, start, end, begin, stop in changes]
 
 
 def _subtract_findings(package: Package, other: Package) -> tuple[Pemeriksaan, ...]:

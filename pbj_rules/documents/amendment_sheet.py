@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
 from itertools import groupby
-from typing import Any, Final
+from typing import Any, Final, Protocol
 
 from attrs import asdict
 
 from pbj_rules.case.terms import Post
-from pbj_rules.documents.effects import Effects, Version
+from pbj_rules.documents.effects import Version
 from pbj_rules.documents.parties import head_of
 from pbj_rules.documents.profile import Profile
 from pbj_rules.documents.rendering import Paper
@@ -30,7 +30,17 @@ __all__ = ["amendment_sheet"]
 SHEET: Final = "lembar-perubahan"
 
 
-def amendment_sheet(old: Version, new: Version, found: Sequence[Amendment], shown: Effects, profile: Profile) -> Paper:
+class Summary(Protocol):
+    """What a change does to cases, as `Effects` has it; its text is the opening paragraph."""
+
+    @property
+    def diputus_lain(self) -> Iterator[tuple[str, list[str]]]: ...
+
+    @property
+    def berbunyi_lain(self) -> Mapping[str, int]: ...
+
+
+def amendment_sheet(old: Version, new: Version, found: Sequence[Amendment], shown: Summary, profile: Profile) -> Paper:
     """The sheet. ``shown``: what cases show of the changes."""
     template = compile_template(profile.templates.sheets[SHEET], profile.look._replace(qr=False))
     head = head_of(profile)
@@ -78,7 +88,7 @@ def _tables(found: Iterable[Amendment], old: Regulation, new: Regulation) -> Ite
             changes = list(at_row)
             activity = activity_in_short(rows[place[0]]) if len(place) == 1 else ""
             told.append({"tempat": changes[0].tempat, "kegiatan": activity, "kelompok": [*_groups(changes)]})
-        title = short_title(sop.judul) if sop is not None else "Sebutan dan judul"
+        title = short_title(sop.judul) if sop is not None else "Ketentuan lain"
         places = {row for one in members for row in one.baris}
         yield {"judul": title, "banyak": len(members), "banyak_baris": len(places), "baris": told}
 

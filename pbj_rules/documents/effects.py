@@ -22,7 +22,7 @@ from pbj_rules.regulation.model import Regulation
 from pbj_rules.result import Keputusan, Result
 from pbj_rules.values.formatting import tanggal_panjang
 
-__all__ = ["Effect", "Effects", "Version", "try_versions"]
+__all__ = ["Effect", "Effects", "Version", "describe_effect", "try_versions"]
 
 _NAMED: Final = 3  # cases that an effect names; a list of all would hide it
 # Renders some papers of a case by a result, as `Office.render` does.
@@ -33,12 +33,13 @@ Render = Callable[[Case, Result, Collection[str]], tuple[Paper, ...]]
 class Version:
     """Rules as one side of a comparison: the name that they were given, and the engine whose regulation they are.
 
-    ``kantor``: whether an office laid its own over it.
+    ``kantor``: whether an office laid its own over it. ``catatan`` replaces the usual `keterangan`.
     """
 
     nama: str
     engine: Engine
     kantor: bool = False
+    catatan: str = ""
 
     @property
     def regulation(self) -> Regulation:
@@ -51,6 +52,8 @@ class Version:
     @property
     def keterangan(self) -> str:
         """Since when it is in force, or over what the office's rules lie."""
+        if self.catatan:
+            return self.catatan
         if self.kantor:
             return f"aturan kantor di atas {self.regulation.id}"
         return f"berlaku sejak {tanggal_panjang(self.regulation.berlaku_sejak)}" if self.regulation.keberlakuan else ""
@@ -117,7 +120,7 @@ def try_versions(cases: Mapping[str, Case], old: Version, new: Version, profile:
         difference = compared(first, second)
         papers = _reworded(case, first, second, profile, render)
         if papers or not difference.sama:
-            found.append(Effect(name, difference, _said(difference, old.regulation, new.regulation), papers))
+            found.append(Effect(name, difference, describe_effect(difference, old.regulation, new.regulation), papers))
     return Effects(len(cases) - outside, outside, tuple(found))
 
 
@@ -153,7 +156,7 @@ def _stated(made: Production, profile: Profile) -> tuple[Any, ...]:
     return made.title, paper.letterhead_for(stood.decisions), *values
 
 
-def _said(of: Comparison, old: Regulation, new: Regulation) -> str:
+def describe_effect(of: Comparison, old: Regulation, new: Regulation) -> str:
     """The decisions that fall otherwise, else where the ways part; how the case ends, and what it is asked anew."""
     told = []
     for pair in of.keputusan:

@@ -23,6 +23,7 @@ from pbj_rules.store.faults import busy, missing_store, saying
 from pbj_rules.store.listing import Listing
 from pbj_rules.store.numbers import GivenNumber, Numbering
 from pbj_rules.store.people import People
+from pbj_rules.store.rule_changes import RuleChangeRecords
 from pbj_rules.store.signoffs import SignOffs
 from pbj_rules.store.snapshots import Snapshots
 from pbj_rules.store.upgrading import is_current, upgrade
@@ -65,6 +66,10 @@ class Kept:
     @property
     def people(self) -> People:
         return People(self.connection)
+
+    @property
+    def rule_changes(self) -> RuleChangeRecords:
+        return RuleChangeRecords(self.connection)
 
     @property
     def signoffs(self) -> SignOffs:
