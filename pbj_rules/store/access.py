@@ -6,7 +6,20 @@ from datetime import datetime
 from typing import Final
 
 from attrs import frozen
-from sqlalchemy import JSON, Boolean, Column, Connection, ForeignKey, Integer, Table, Text, delete, insert, select
+from sqlalchemy import (
+    JSON,
+    Boolean,
+    Column,
+    Connection,
+    ForeignKey,
+    Integer,
+    Table,
+    Text,
+    bindparam,
+    delete,
+    insert,
+    select,
+)
 
 from pbj_rules.store.tables import PEOPLE, TABLES
 
@@ -28,6 +41,8 @@ _SWITCHES: Final = Table(
     Column("oleh", Text, nullable=False),
     Column("kapan", Text, nullable=False),
 )
+_LATEST_SWITCHES: Final = select(_SWITCHES).order_by(_SWITCHES.c.id.desc())
+_MEMBERSHIP: Final = select(_MEMBERSHIPS).where(_MEMBERSHIPS.c.orang == bindparam("account"))
 
 
 @frozen
@@ -55,7 +70,7 @@ class AccessRecords:
 
     def list_switches(self) -> tuple[Switch, ...]:
         """Return every decision, the latest first."""
-        rows = self.connection.execute(select(_SWITCHES).order_by(_SWITCHES.c.id.desc()))
+        rows = self.connection.execute(_LATEST_SWITCHES)
         return tuple(Switch(row.aktif, row.oleh, datetime.fromisoformat(row.kapan)) for row in rows)
 
     def is_separated(self) -> bool:
@@ -69,7 +84,7 @@ class AccessRecords:
 
     def get_membership(self, account: int) -> Membership:
         """Return where an account belongs."""
-        row = self.connection.execute(select(_MEMBERSHIPS).where(_MEMBERSHIPS.c.orang == account)).first()
+        row = self.connection.execute(_MEMBERSHIP, {"account": account}).first()
         return Membership(tuple(row.unit), tuple(row.kelompok)) if row else Membership()
 
     def set_membership(self, account: int, membership: Membership) -> None:

@@ -7,7 +7,7 @@ from datetime import datetime
 from typing import Any, Final
 
 from attrs import evolve, field, frozen
-from sqlalchemy import Connection, delete, func, insert, select, update
+from sqlalchemy import Connection, Select, bindparam, delete, func, insert, select, update
 
 from pbj_rules.case.model import Case
 from pbj_rules.documents.letters import Package
@@ -72,6 +72,16 @@ class Change:
 
 
 _BEYOND: Final = 2**31  # the first id that no column holds; anybody may type one into an address
+# Built once: every edit runs them, and building a statement costs more than running it.
+_ALL: Final = (
+    select(FILES, PINS.c.aturan, CLOSED.c.keadaan)
+    .outerjoin(PINS, PINS.c.kasus == FILES.c.kasus)
+    .outerjoin(CLOSED, CLOSED.c.kasus == FILES.c.kasus)
+    .order_by(FILES.c.kasus.desc())
+)
+_BY_ID: Final = _ALL.where(FILES.c.kasus == bindparam("id"))
+_UPDATE: Final = update(FILES).where(FILES.c.kasus == bindparam("id"))
+_ADD_HISTORY: Final = insert(HISTORY)
 
 
 @frozen
@@ -95,7 +105,7 @@ class CaseFiles:
         values = [{place: (None, new) for place, new in values_at_places(one.file)} for one in begun]
         history = [_changed(one, new, who, when) for one, new in zip(begun, values, strict=True)]
         self.connection.execute(insert(FILES), files)
-        self.connection.execute(insert(HISTORY), history)
+        self.connection.execute(_ADD_HISTORY, history)
         if rules:
             self.connection.execute(insert(PINS), [{"kasus": one.id, "aturan": rules} for one in begun])
         Listing(self.connection).add({one.id: one.file for one in begun})
@@ -128,9 +138,9 @@ class CaseFiles:
         else:
             Listing(self.connection).mark_stale(stored.id)
         now = evolve(stored, file=file, revision=stored.revision + 1)
-        self.connection.execute(insert(HISTORY), _changed(now, values, who, when, issued, undoes))
+        self.connection.execute(_ADD_HISTORY, _changed(now, values, who, when, issued, undoes))
         self._write_act(now, act, reason, acting_for, details)
-        self.connection.execute(update(FILES).where(FILES.c.kasus == now.id).values(revisi=now.revision, isi=file))
+        self.connection.execute(_UPDATE, {"id": now.id, "revisi": now.revision, "isi": file})
         return now
 
     def record(
@@ -145,9 +155,9 @@ class CaseFiles:
     ) -> StoredCase:
         """Record an act that changes no value, as a revision of its own."""
         now = evolve(stored, revision=stored.revision + 1)
-        self.connection.execute(insert(HISTORY), _changed(now, {}, who, when))
+        self.connection.execute(_ADD_HISTORY, _changed(now, {}, who, when))
         self._write_act(now, act, reason, acting_for, details)
-        self.connection.execute(update(FILES).where(FILES.c.kasus == now.id).values(revisi=now.revision))
+        self.connection.execute(_UPDATE, {"id": now.id, "revisi": now.revision})
         return now
 
     def set_closed(self, stored: StoredCase, state: str) -> StoredCase:
@@ -170,11 +180,11 @@ class CaseFiles:
 
     def case(self, case: int) -> StoredCase | None:
         """A case by its id."""
-        return next(self._cases(FILES.c.kasus == case), None) if 0 < case < _BEYOND else None
+        return next(self._cases(_BY_ID, id=case), None) if 0 < case < _BEYOND else None
 
     def all(self) -> tuple[StoredCase, ...]:
         """Every case, the latest first."""
-        return tuple(self._cases())
+        return tuple(self._cases(_ALL))
 
     def count(self) -> int:
         """Return the number of cases."""
@@ -199,10 +209,8 @@ class CaseFiles:
             for row in self.connection.execute(wanted)
         )
 
-    def _cases(self, *conditions: Any) -> Iterator[StoredCase]:
-        pinned = select(FILES, PINS.c.aturan).outerjoin(PINS, PINS.c.kasus == FILES.c.kasus)
-        pinned = pinned.add_columns(CLOSED.c.keadaan).outerjoin(CLOSED, CLOSED.c.kasus == FILES.c.kasus)
-        rows = self.connection.execute(pinned.where(*conditions).order_by(FILES.c.kasus.desc()))
+    def _cases(self, query: Select[Any], **values: Any) -> Iterator[StoredCase]:
+        rows = self.connection.execute(query, values)
         return (StoredCase(row.kasus, row.isi, row.revisi, row.aturan or "", row.keadaan or "") for row in rows)
 
     def _refuse_duplicates(self, names: Sequence[str]) -> None:

@@ -7,7 +7,7 @@ from datetime import date
 from typing import Any, Final
 
 from attrs import frozen
-from sqlalchemy import Connection, RowMapping, Select, delete, func, insert, select, tuple_, union, update
+from sqlalchemy import Connection, RowMapping, Select, bindparam, delete, func, insert, select, tuple_, union, update
 
 from pbj_rules.store.filters import NEWEST, ORDERS, Filter, match_columns, plan_conditions
 from pbj_rules.store.listing_tables import LISTING, TOTALS, WORDS
@@ -19,6 +19,7 @@ from pbj_rules.store.totals import Total, sum_totals, update_totals
 __all__ = ["Entry", "Filter", "Listing"]
 
 _BATCH: Final = 200  # case files in memory at once
+_MARK_STALE: Final = update(LISTING).where(LISTING.c.kasus == bindparam("case"), ~LISTING.c.usang | ~LISTING.c.diketik)
 
 
 @frozen
@@ -69,8 +70,7 @@ class Listing:
 
     def mark_stale(self, case: int) -> None:
         """Ask for a case to be evaluated again after work on its papers."""
-        unmarked = update(LISTING).where(LISTING.c.kasus == case, ~LISTING.c.usang | ~LISTING.c.diketik)
-        self.connection.execute(unmarked, {"usang": True, "diketik": True})
+        self.connection.execute(_MARK_STALE, {"case": case, "usang": True, "diketik": True})
 
     def get_position(self, case: int) -> str | None:
         """Return where a case's walk had stopped when its row was last saved."""

@@ -10,7 +10,7 @@ from secrets import token_bytes, token_urlsafe
 from typing import Any, Final
 
 from attrs import frozen
-from sqlalchemy import Connection, delete, insert, select, update
+from sqlalchemy import Connection, Select, bindparam, delete, insert, select, update
 
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.store.tables import KEYS, PEOPLE
@@ -20,6 +20,13 @@ __all__ = ["People", "Person"]
 # n, r, p of scrypt: 16 MB and a fifth of a second for each try. Kept with each digest, so that they may grow.
 _COST: Final = (2**14, 8, 5)
 _NOBODY: Final = f"{'$'.join(map(str, _COST))}${bytes(16).hex()}${bytes(64).hex()}"
+# Built once: every request runs them, and building a statement costs more than running it.
+_ALL: Final = select(PEOPLE).order_by(PEOPLE.c.nama)
+_BY_LOGIN: Final = _ALL.where(PEOPLE.c.masuk == bindparam("login"))
+_BY_KEY: Final = _ALL.where(
+    PEOPLE.c.id.in_(select(KEYS.c.orang).where(KEYS.c.sidik == bindparam("digest"), KEYS.c.sampai > bindparam("now"))),
+    PEOPLE.c.aktif,
+)
 
 
 @frozen
@@ -56,17 +63,20 @@ class People:
 
     def all(self) -> tuple[Person, ...]:
         """Everybody, by name."""
-        return tuple(self._people())
+        return tuple(self._people(_ALL))
 
     def find(self, *, login: str = "", name: str = "") -> Person | None:
         """Return the account with a login, or else with a name."""
-        return next(self._people(PEOPLE.c.masuk == login.casefold() if login else PEOPLE.c.nama == name), None)
+        if login:
+            return next(self._people(_BY_LOGIN, login=login.casefold()), None)
+        return next(self._people(_ALL.where(PEOPLE.c.nama == name)), None)
 
     def with_password(self, login: str, password: str) -> Person | None:
         """Whoever this is, if they may come in. It takes as long for a name that nobody has."""
         is_them = PEOPLE.c.masuk == login.casefold()
         kept = self.connection.scalar(select(PEOPLE.c.sandi).where(is_them))
-        return next(self._people(is_them, PEOPLE.c.aktif), None) if _is_of(password, kept or _NOBODY) else None
+        active = _ALL.where(is_them, PEOPLE.c.aktif)
+        return next(self._people(active), None) if _is_of(password, kept or _NOBODY) else None
 
     def give_key(self, person: Person, now: datetime, lasting: timedelta) -> str:
         """A new key that lets somebody in for so long. Only they have it: it cannot be read here."""
@@ -78,19 +88,18 @@ class People:
 
     def with_key(self, key: str, now: datetime) -> Person | None:
         """Whom a key lets in."""
-        holder = select(KEYS.c.orang).where(KEYS.c.sidik == _digest_of_key(key), KEYS.c.sampai > int(now.timestamp()))
-        return next(self._people(PEOPLE.c.id.in_(holder), PEOPLE.c.aktif), None)
+        return next(self._people(_BY_KEY, digest=_digest_of_key(key), now=int(now.timestamp())), None)
 
     def void_key(self, key: str) -> None:
         """Ends what a key lets somebody do."""
         self.connection.execute(delete(KEYS).where(KEYS.c.sidik == _digest_of_key(key)))
 
-    def _people(self, *conditions: Any) -> Iterator[Person]:
-        rows = self.connection.execute(select(PEOPLE).where(*conditions).order_by(PEOPLE.c.nama))
+    def _people(self, query: Select[Any], **values: Any) -> Iterator[Person]:
+        rows = self.connection.execute(query, values)
         return (Person(row.id, row.masuk, row.nama, frozenset(row.peran), row.aktif) for row in rows)
 
     def _refuse_taken(self, person: Person) -> None:
-        others = tuple(self._people(PEOPLE.c.id != person.id))
+        others = tuple(self._people(_ALL.where(PEOPLE.c.id != person.id)))
         taken = {
             "masuk": person.login in {one.login for one in others},
             "nama": person.name in {one.name for one in others},

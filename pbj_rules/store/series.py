@@ -26,6 +26,7 @@ __all__ = [
     "select_printed",
 ]
 
+_ANY_PRINTED: Final = select(PRINTED.c.terbit).limit(1)
 _SAME_PAPER: Final = and_(
     *(ISSUED.c[name] == NUMBERS.c[name] for name in ("kasus", "naskah", "pembuatan", "koreksi", "putaran"))
 )
@@ -167,7 +168,7 @@ def _choose_next(last: int, starts: Iterable[Row[Any]], paper: str | None) -> in
 
 def has_printed(connection: Connection) -> bool:
     """Return whether any paper was issued with a number."""
-    return connection.scalar(select(PRINTED.c.terbit).limit(1)) is not None
+    return connection.scalar(_ANY_PRINTED) is not None
 
 
 def select_printed(connection: Connection, numbers: Iterable[str]) -> set[str]:
