@@ -109,6 +109,7 @@ def match_printed(
     return cache(partial(_is_printed, paper=paper, printed=printed, parents=parents, absent=signers.absent))
 
 
+@lru_cache(maxsize=4096)
 def _plain(place: str) -> str:
     """A place without the numbers of its lines."""
     return re.sub(r"\[[0-9]*\]", "", place).replace(" ", ".")

@@ -73,8 +73,9 @@ def values_in(names: Mapping[str, Meaning]) -> Iterator[Value]:
 
 def value_at(names: Mapping[str, Meaning], name: str) -> Value | None:
     """The value of a dotted name, which may lead through lists; None for a record, or a list of records."""
-    of: Meaning = Parts(names)
-    for part in name.split("."):
+    first, *rest = name.split(".")
+    of = names.get(first)
+    for part in rest:
         while isinstance(of, Items):
             of = of.item
         if not isinstance(of, Parts) or part not in of.names:

@@ -145,10 +145,14 @@ class Binder:
                 if place and meaning.origin == OFFICE:
                     meaning = self._by_key[place]
                 found.append(self._redirect(Bound(place, name, meaning, self._value(name, rows), shown)))
-        best = next((one for one in found if one.value is not None), found[0] if found else None)
+        if not found:
+            return None
+        best = found[0] if len(found) == 1 else next((one for one in found if one.value is not None), found[0])
+        if not isinstance(shown, (Blank, PartlyBlank)):
+            return self._lock_undeclared(best)
         pieces = shown.pieces if isinstance(shown, PartlyBlank) else (shown,)
         blank = next((piece for piece in pieces if isinstance(piece, Blank)), None)
-        return best and self._lock_undeclared(best if blank is None else self._missing(best, blank))
+        return self._lock_undeclared(best if blank is None else self._missing(best, blank))
 
     def _lock_undeclared(self, one: Bound) -> Bound:
         """A value that is only ever computed, or stands for a whole table, is no cell: a case file would refuse it."""
@@ -232,7 +236,7 @@ class Binder:
 
 def _at(value: Any, name: str) -> Any:
     for part in filter(None, name.split(".")):
-        value = value.get(part) if isinstance(value, Mapping) else None
+        value = value.get(part) if isinstance(value, (dict, Mapping)) else None
     return value
 
 
@@ -242,7 +246,8 @@ def _collect(value: Any, place: str, found: dict[int, str]) -> None:
         if place.endswith("]") or "]." in place:
             found.setdefault(id(value), place)
         for name, part in value.items():
-            _collect(part, f"{place}.{name}", found)
+            if part is not None and not isinstance(part, (str, int)):
+                _collect(part, f"{place}.{name}", found)
     elif isinstance(value, list):
         for number, row in enumerate(_rows_in(value), 1):
             _collect(row, f"{place}[{number}]", found)

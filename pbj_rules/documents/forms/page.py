@@ -30,10 +30,8 @@ _HEADINGS: Final = {"Judul": "h2", "Bagian": "h3"}
 _ALIGNED: Final = {"both": "justify", "end": "right", "start": "left"}
 _NUMBERS: Final = {"lowerLetter": "abcdefghijklmnopqrstuvwxyz", "upperLetter": "ABCDEFGHIJKLMNOPQRSTUVWXYZ"}
 _MARKS: Final = re.compile(f"({VALUE.format('[0-9]+')}|{VALUE_END})")
-_VALUE_NUMBERS: Final = re.compile(VALUE.format("([0-9]+)"))
-# List numbers, pictures and page numbers depend on the rest of the file.
-_NOT_CACHED: Final = ("numPr", "drawing ", "drawing>", "fldChar")
-_LONGEST_CACHED: Final = 16_000  # characters of XML
+_VALUE_NUMBERS: Final = re.compile(VALUE.format("([0-9]+)").encode())
+_LONGEST_CACHED: Final = 16_000  # bytes of XML
 _POINTS_PER_EMU: Final = 1 / 12700
 _FIXED: Final = (
     f".{SCOPE} :is(p,h2,h3){{margin:0;font:inherit}}.{SCOPE} table{{border-collapse:collapse;table-layout:fixed}}"
@@ -64,11 +62,14 @@ class Page:
     printed: Sequence[tuple[str, str]] | Mapping[int, tuple[str, str]]
     notes: dict[int, int] = field(factory=dict)
     _open: list[_Mark] = field(factory=list)
+    _label: str = ""  # the list number of a paragraph that is rendered alone
     _counted: Counter[tuple[str, str]] = field(factory=Counter, init=False)
     _shown: list[str] = field(factory=list, init=False)
     _before: str = field(default="", init=False)
     _pictures: Mapping[str, str] = field(factory=dict, init=False)
     _numbering_pages: Set[Element] = field(factory=frozenset, init=False)
+    _listed: Set[Element] = field(factory=frozenset, init=False)
+    _uncached: Set[Element] = field(factory=frozenset, init=False)
 
     def html(self, parts: Mapping[str, bytes]) -> Markup:
         """The sheet with its styles. ``parts``: the body as it was printed, and what stands at its foot."""
@@ -84,6 +85,10 @@ class Page:
         self._pictures = {identifier: target for identifier, (_, target) in self.package.related(name).items()}
         root = _parse(data)
         self._numbering_pages = frozenset(root.iterfind(_NUMBERING_PAGES))
+        self._listed = {paragraph for one in root.iter(w("numPr")) for paragraph in one.iterancestors(_PARAGRAPH)}
+        # Pictures, page numbers and lists within a row depend on the rest of the file.
+        dependent = (*root.iter(_DRAWING, w("fldChar")), *self._listed)
+        self._uncached = {block for one in dependent for block in one.iterancestors(_PARAGRAPH, _ROW)}
         return self._blocks(root[0] if root.tag == w("document") else root)
 
     def _blocks(self, parent: Element) -> str:
@@ -93,12 +98,13 @@ class Page:
 
     def _render_cached(self, node: Element, kind: str = "") -> str:
         """Render a paragraph, or a row of a table of this kind. An edit leaves nearly all of them as they were."""
-        xml = etree.tostring(node, encoding="unicode", with_tail=False)
-        if len(xml) > _LONGEST_CACHED or any(tag in xml for tag in _NOT_CACHED):
+        xml = etree.tostring(node, encoding="utf-8", with_tail=False)
+        if len(xml) > _LONGEST_CACHED or node in self._uncached:
             return self._render(node, kind)
-        numbers = [*map(int, _VALUE_NUMBERS.findall(xml)), *(number for of, number in self._open if of == "isi")]
-        printed = tuple((number, self.printed[number]) for number in numbers)
-        html, after = self._render_alone(xml, kind, printed, tuple(self.notes.items()), tuple(self._open))
+        numbers = [*map(int, _VALUE_NUMBERS.findall(xml)), *[number for of, number in self._open if of == "isi"]]
+        printed = tuple([(number, self.printed[number]) for number in numbers])
+        label = self._number(_properties(node, "pPr")) if node in self._listed else ""
+        html, after = self._render_alone(xml, kind, label, printed, tuple(self.notes.items()), tuple(self._open))
         self.notes, self._open = dict(after.notes), list(after._open)
         self._shown += after._shown
         return html
@@ -106,15 +112,16 @@ class Page:
     @staticmethod
     @lru_cache(maxsize=2048)
     def _render_alone(
-        xml: str,
+        xml: bytes,
         kind: str,
+        label: str,
         printed: tuple[tuple[int, tuple[str, str]], ...],
         notes: tuple[tuple[int, int], ...],
         marks: tuple[_Mark, ...],
     ) -> tuple[str, Page]:
         """Return the HTML and the state after it, from a page that knows nothing but these arguments."""
-        page = Page(Package({}), dict(printed), dict(notes), list(marks))
-        return page._render(_parse(f"<block>{xml}</block>".encode())[0], kind), page
+        page = Page(Package({}), dict(printed), dict(notes), list(marks), label)
+        return page._render(_parse(b"<block>" + xml + b"</block>")[0], kind), page
 
     def _render(self, node: Element, kind: str) -> str:
         return self._row(node, kind) if node.tag == _ROW else self._paragraph(node)
@@ -143,7 +150,7 @@ class Page:
         first, self._before = len(self._shown), ""
         words = self._nested(list(self._pieces(node))) or "<br>"
         attributes = f' class="g-{escape(style)}"' + _style(_paragraph_css(properties))
-        if number := self._number(properties):
+        if number := self._label or self._number(properties):
             attributes += f' data-nomor="{escape(number)}"'
         if node.getparent().tag != _CELL:
             attributes += self._row_at(first)

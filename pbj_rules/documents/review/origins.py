@@ -15,7 +15,7 @@ from pbj_rules.documents.production import Production
 from pbj_rules.documents.profile import Profile, values_at
 from pbj_rules.fields.declared import Fields, PaperFields
 from pbj_rules.fields.derived import Derived
-from pbj_rules.fields.meanings import Value, value_at
+from pbj_rules.fields.meanings import Meaning, Value, value_at
 from pbj_rules.fields.names import CASE, EITHER, HABIT, OFFICE, PROGRAM
 from pbj_rules.fields.revisions import select_revisions
 from pbj_rules.fields.typed_papers import TypedPapers
@@ -47,7 +47,7 @@ class Origins:
     day: object = None
     _known: dict[str, Origin | None] = field(factory=dict, init=False)
 
-    @property
+    @cached_property
     def fields(self) -> Fields:
         """What the office's papers read."""
         return self.profile.templates.fields
@@ -69,7 +69,11 @@ class Origins:
 
     def meaning(self, name: str) -> Value | None:
         """What a dotted name stands for; None for one that holds no value."""
-        return value_at(self.profile.templates.names(self.production.id), name)
+        return value_at(self._names, name)
+
+    @cached_property
+    def _names(self) -> Mapping[str, Meaning]:
+        return self.profile.templates.names(self.production.id)
 
     def _usual(self, origin: Origin, key: str) -> Origin:
         """The same, of a value that the office usually writes and this case does not type, or not in each row."""
