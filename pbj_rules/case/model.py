@@ -104,6 +104,8 @@ class Case:
 
 def written_value(value: Any) -> Any:
     """A value as a case file and JSON have it: a day and an amount with sen are text; what has no value is left out."""
+    if isinstance(value, (str, int)):  # most values, and the next test is slow
+        return value
     if isinstance(value, Mapping):
         return {key: written_value(item) for key, item in value.items() if item is not None}
     if isinstance(value, list | tuple):

@@ -201,7 +201,11 @@ def _people(_: Regulation, fields: Fields) -> Names:
         subject = Subject(title, parts=parts, many=role == "pokja")
         yield role, Name(subject, partial(values.holders, role, title), f"pejabat.{role}")
     yield "pejabat", _declare_list("pejabat", official, partial(values.officials, tuple(fields.roles)), "pejabat")
-    yield "orang", _declare_list("pejabat", official, values.everybody)
+    tables = {
+        paper: tuple(one.name for one in fields.entries_of(paper) if any(cell.name == "nip" for cell in one.columns))
+        for paper in (*fields.papers, *fields.shared)
+    }
+    yield "orang", _declare_list("pejabat", official, partial(values.everybody, tables))
 
 
 def _bidders(_: Regulation, __: Fields, definitions: Definitions) -> Names:

@@ -33,7 +33,7 @@ __all__ = ["DATED", "CaseValues", "Found", "Name", "TrackedValues"]
 T = TypeVar("T")
 
 DATED: Final = ("id", "judul", "nomor", "tanggal")  # what every paper has
-_EARLIER: Final = tuple((f"{key}_terdahulu", key) for key in DATED)
+_EARLIER: Final = {f"{key}_terdahulu": key for key in DATED}
 
 
 class CaseValues(dict[str, Any]):
@@ -168,21 +168,30 @@ def answer(name: str, known: CaseValues) -> Any:
 
 
 class Paper(Row):
-    """What a paper says: what was typed, and what follows from that, found when it is asked for.
+    """What a paper says. Each entry is fetched when it is asked for, so that a check depends only on those it reads.
 
-    ``follows``: the names of the latter, each with the place where it is typed, or of something that it rests on.
-    ``said``: gives their values. Beneath ``dihitung`` they are as they would be if nobody had typed them.
+    ``about``: its ``id``, title and number. ``follows``: the names of computed values, each with the place where it
+    is typed, or of something that it rests on. ``said``: gives their values, if it has any. Beneath ``dihitung`` they
+    are as they would be if nobody had typed them, beneath ``diketik`` as they were typed.
     """
 
-    __slots__ = ("_follows", "_memo", "_said")
+    __slots__ = ("_about", "_follows", "_given", "_known", "_said")
 
     def __init__(
-        self, given: Mapping[str, Any], path: str, follows: Mapping[str, str], said: Callable[[], Said], memo: Memo
+        self,
+        about: Mapping[str, Any],
+        given: Mapping[str, Any],
+        path: str,
+        follows: Mapping[str, str],
+        said: Callable[[], Said] | None,
+        known: CaseValues,
     ) -> None:
-        super().__init__({key: value for key, value in given.items() if key not in follows}, path)
+        super().__init__({key: value for key, value in about.items() if key not in follows}, path)
+        self._about = about
+        self._given = given
         self._follows = follows
-        self._memo = memo
         self._said = said
+        self._known = known
 
     def place(self, key: str) -> str:
         place = self._follows.get(key)
@@ -191,15 +200,20 @@ class Paper(Row):
         return place if place.startswith("isian.") else f"{self.path}.{place}"
 
     def __missing__(self, key: str) -> Any:
+        note_read(self._about["id"], key)
+        if self._said is None or (key in self._given and key not in self._follows):
+            return self._given.get(key)
         if key == "dihitung":
-            return _Computed(self._compute)
-        return self._memo.get((self.path, key), self._read, key)
+            return _Computed(partial(self._compute, self._said))
+        return self._known.memo.get((self.path, key), self._read, self._said, key)
 
-    def _read(self, key: str) -> Any:
-        return _known(self._said()[key])
+    def _read(self, said: Callable[[], Said], key: str) -> Any:
+        if key == "diketik":
+            return self._known.find_typed(self._about["id"], self._about.get("ke", 1))
+        return _known(said()[key])
 
-    def _compute(self, key: str) -> Any:
-        return self._memo.get((self.path, "dihitung", key), lambda: _known(self._said().computed(key)))
+    def _compute(self, said: Callable[[], Said], key: str) -> Any:
+        return self._known.memo.get((self.path, "dihitung", key), lambda: _known(said().computed(key)))
 
 
 class _Computed(Row):
@@ -226,17 +240,13 @@ def papers(name: str, title: str, fact: str, follows: Mapping[str, str], known: 
     given, answers = known.case.isian.get(name), known.case.fakta.get(fact, ())
     if given is None:  # of most kinds a case makes none
         return ()
-    note_read(name)
     alone = isinstance(given, Mapping)
     made: list[Row] = []
     for number, one in enumerate([given] if alone else given, 1):
         stated = answers[number - 1] if number <= len(answers) else None
-        values = {**one, "id": name, "judul": title, "ke": number, "jawaban": stated}
+        about = {"id": name, "judul": title, "ke": number, "jawaban": stated}
         path = f"isian.{name}" if alone else f"isian.{name}[{number}]"
-        if follows:
-            values["diketik"] = known.find_typed(name, number)
-        said = partial(known.said, name, number)
-        made.append(Paper(values, path, follows, said, known.memo) if follows else Row(values, path))
+        made.append(Paper(about, one, path, follows, partial(known.said, name, number) if follows else None, known))
     return tuple(made)
 
 
@@ -247,13 +257,12 @@ def shared(
     given = known.case.isian.get(name)
     if given is None:
         return None
-    note_read(name)
     holder = next((row for one in instead for row in known[one]), None)
     if holder is not None:
         title = holder["judul"]
         follows = {**follows, **{key: holder.place(key) for key in ("nomor", "tanggal") if holder[key] is not None}}
-    values = {**given, "id": name, "judul": title, "diketik": known.find_typed(name)}
-    return Paper(values, f"isian.{name}", follows, lambda: known.computed.shared(name), known.memo)
+    about = {"id": name, "judul": title}
+    return Paper(about, given, f"isian.{name}", follows, lambda: known.computed.shared(name), known)
 
 
 def _rows(records: Iterable[Mapping[str, Any]], path: str, **more: Any) -> tuple[Row, ...]:
@@ -273,15 +282,18 @@ def officials(roles: tuple[str, ...], known: CaseValues) -> tuple[Row, ...]:
     return tuple(one for role in roles for one in _made_of(known[role]))
 
 
-def everybody(known: CaseValues) -> tuple[Row, ...]:
-    """Officials, and people with a NIP in the tables of papers."""
+def everybody(tables: Mapping[str, tuple[str, ...]], known: CaseValues) -> tuple[Row, ...]:
+    """Officials, and people with a NIP in the tables of papers. ``tables``: those with such a column, by paper."""
     people = list(known["pejabat"])
     for paper, given in known.case.isian.items():
-        note_read(paper)
+        if given is None or not tables.get(paper):
+            continue
         several = isinstance(given, list | tuple)
-        for number, one in enumerate(given if several else [given] if given else [], 1):
+        for number, one in enumerate(given if several else [given], 1):
             path = f"isian.{paper}[{number}]" if several else f"isian.{paper}"
-            for key, listed in one.items():
+            for key in tables[paper]:
+                note_read(paper, key)
+                listed = one.get(key)
                 if isinstance(listed, list | tuple) and listed and "nip" in listed[0]:
                     people += _rows(listed, f"{path}.{key}")
     return tuple(people)
@@ -368,14 +380,27 @@ def by_number(patterns: tuple[NumberPattern, ...], known: CaseValues) -> tuple[R
             place = (int(running), int(inserted or 0), one["tanggal"], one)
             series.setdefault(f"{found.get('seri')}/{found['tahun']}", []).append(place)
     ordered = (sorted(papers, key=lambda one: one[:3]) for papers in series.values())
-    return tuple(_beside(later, old) for papers in ordered for (*_, old), (*_, later) in pairwise(papers))
+    return tuple(_Pair(later, old) for papers in ordered for (*_, old), (*_, later) in pairwise(papers))
 
 
-def _beside(one: Row, old: Row) -> Row:
-    """A paper with what an earlier one says."""
-    values = {key: one[key] for key in DATED} | {key: old[said] for key, said in _EARLIER}
-    places = {"tanggal": one.place("tanggal"), "tanggal_terdahulu": old.place("tanggal")}
-    return Row(values, one.path, places)
+class _Pair(Row):
+    """A paper with what an earlier one says. Most checks read only their dates."""
+
+    __slots__ = ("_earlier", "_later")
+
+    def __init__(self, later: Row, earlier: Row) -> None:
+        super().__init__({"id": later["id"]}, later.path, {})
+        self._later = later
+        self._earlier = earlier
+
+    def place(self, key: str) -> str:
+        paper = {"tanggal": self._later, "tanggal_terdahulu": self._earlier}.get(key)
+        return super().place(key) if paper is None else paper.place("tanggal")
+
+    def __missing__(self, key: str) -> Any:
+        if key in _EARLIER:
+            return self._earlier[_EARLIER[key]]
+        return self._later[key] if key in DATED else None
 
 
 def in_order(order: Mapping[str, tuple[str, ...]], known: CaseValues) -> tuple[Row, ...]:
@@ -385,7 +410,7 @@ def in_order(order: Mapping[str, tuple[str, ...]], known: CaseValues) -> tuple[R
         later = _made_of(known[name])
         for before in (_made_of(known[other]) for other in cited) if later else ():
             for at in ((0, -1) if len(later) > 1 else (-1,)) if before else ():
-                rows.append(_beside(later[at], before[at]))
+                rows.append(_Pair(later[at], before[at]))
     return tuple(rows)
 
 

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections import ChainMap
 from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, Sequence
 from datetime import date
+from functools import cached_property
 from typing import Any, TypeVar
 
 from attrs import asdict, define, field, frozen
@@ -128,10 +129,14 @@ class CaseValues:
         filler = Filler(self.blanks)
         return make(filler), filler.problems
 
-    @property
+    @cached_property
     def fields(self) -> Fields:
         """What its papers read."""
         return self.profile.templates.fields
+
+    @cached_property
+    def _by_name(self) -> dict[tuple[str, int], Production]:
+        return {(one.id, one.number): one for one in self.papers}
 
     @property
     def _declared(self) -> PaperFields:
@@ -195,7 +200,7 @@ class CaseValues:
             "naskah_ke": self._production.number,
             "sebelumnya": Before(self._typed, paper, self._production.number, read_earlier),
         }
-        wanted = {*read, *(name.partition(".")[0] for one in derived for name in one.looks_at)}
+        wanted = set(read).union(*(one.variables for one in derived))
         if "berkas_terdahulu" in wanted or self.numbers is not None:  # which take note of all that came before
             made["berkas_terdahulu"] = self._enclosures()
         invitation = self.profile.templates.definitions.winner.invitations.get(paper, "")
@@ -222,7 +227,7 @@ class CaseValues:
 
     def _read_source(self, paper: str, number: int) -> Mapping[str, Any]:
         """A paper as an amending one reads it. Its other values may depend on that amendment, so they wait."""
-        made = next((one for one in self.papers if (one.id, one.number) == (paper, number)), None)
+        made = self._by_name.get((paper, number))
         if made is None or self.fields.is_amending(paper):
             return self._said(paper, number)
         later = {"nomor", *(one.name for one in self.fields.papers[paper].derived)}
@@ -237,7 +242,7 @@ class CaseValues:
 
     def _said(self, paper: str, number: int) -> Sparse:
         """The entries of a paper of this case, with those that it computes."""
-        made = next((one for one in self.papers if (one.id, one.number) == (paper, number)), None)
+        made = self._by_name.get((paper, number))
         if made is None or not self.fields.papers[paper].derived:
             return Sparse(self._entries(paper, number))
         return self._made.get(("isi", paper, number), self._compute_entries, made)
@@ -254,8 +259,8 @@ class CaseValues:
 
     def _entries(self, paper: str, number: int) -> dict[str, Any]:
         """Staff's entries of the ``number``-th paper of its kind; once the case has made it, with its number."""
-        so_far = (*self._production.before, self._production)
-        made = next((one for one in so_far if one.id == paper and one.number == number), None)
+        here = self._production
+        is_made = (paper, number) == (here.id, here.number) or number <= here.earlier.get(paper, 0)
 
         def filled(filler: Filler) -> dict[str, Any]:
             given, path = self._typed.given(paper, number)
@@ -266,10 +271,11 @@ class CaseValues:
                 entries["tanggal"] = self.case.tanggal
             # The pattern is that of the office's own papers; a paper from elsewhere has its own number.
             if paper in self.fields.papers:
+                made = next((one for one in (*here.before, here) if one.id == paper and one.number == number), None)
                 entries["nomor"] = self._number(paper, made, entries, filler)
             return entries
 
-        return self._once((paper, number, made is not None), filled, is_input=True)
+        return self._once((paper, number, is_made), filled, is_input=True)
 
     def _filled(self, filler: Filler, paper: str, given: Mapping[str, Any] | None, path: str) -> dict[str, Any]:
         """What the case says of a paper, else what is usual; but what may follow from other values waits for them."""

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import ChainMap
 from collections.abc import Callable, Iterable, Mapping
 from functools import partial
 from typing import Any
@@ -16,6 +15,7 @@ from pbj_rules.fields.filling import Filler
 from pbj_rules.fields.names import package_name
 from pbj_rules.fields.revisions import Reviser
 from pbj_rules.fields.typed_papers import Before, TypedPapers
+from pbj_rules.fields.ways import Scope
 from pbj_rules.support.tracking import Memo, TrackedDict
 
 __all__ = ["ComputedPapers", "PrintedName", "Said", "known_part"]
@@ -25,13 +25,13 @@ PrintedName = Callable[[str, int, str], Any]
 
 
 class Said(TrackedDict):
-    """The names that a paper knows, with their values. ``around``: gives those that are not its own."""
+    """The values that a paper knows. ``given`` reads a typed entry, ``around`` a name that is not its own."""
 
     def __init__(
         self,
         entries: Iterable[Entry],
         derived: Iterable[Derived],
-        given: Mapping[str, Any],
+        given: Callable[[str], Any],
         around: Callable[[str], Any],
     ) -> None:
         super().__init__()
@@ -45,7 +45,7 @@ class Said(TrackedDict):
     def __missing__(self, name: str) -> Any:
         entry, follows = self._entries.get(name), self._derived.get(name)
         if entry is not None:
-            value = self._filler.value(entry, self._given.get(name), name)
+            value = self._filler.value(entry, self._given(name), name)
             if follows is not None and value is None:
                 value = self._filler.blanks.blank(name, entry.title)
         else:
@@ -58,11 +58,11 @@ class Said(TrackedDict):
     def _select_inputs(self, follows: Derived) -> Mapping[str, Any]:
         """As in printing, an entry whose formula comes later in the file is read as typed."""
         typed = {
-            name: self._filler.value(self._entries[name], self._given.get(name), name)
+            name: self._filler.value(self._entries[name], self._given(name), name)
             for name in follows.looks_at
             if name in self._entries and self._order.get(name, 0) > self._order[follows.name]
         }
-        return ChainMap(typed, self) if typed else self
+        return Scope(typed, self) if typed else self
 
     def computed(self, name: str) -> Any:
         """What follows from the other values, whatever somebody typed here."""
@@ -90,13 +90,14 @@ class ComputedPapers(TypedPapers):
         return Said(
             self.fields.entries_of(paper),
             declared.derived if declared is not None else (),
-            self.given(paper, number)[0] or {},
+            lambda entry: (self.given(paper, number, entry)[0] or {}).get(entry),
             partial(self._around, paper, number),
         )
 
     def _build_shared(self, name: str) -> Said:
         entries, derived = self.fields.entries_of(name), self.fields.shared[name].derived
-        return Said(entries, derived, self.given_to_several(name), partial(self._around, self.holder(name), 1))
+        around = partial(self._around, self.holder(name), 1)
+        return Said(entries, derived, lambda entry: self.given_to_several(name, entry).get(entry), around)
 
     def _around(self, paper: str, number: int, name: str) -> Any:
         """What a paper knows beside its own entries."""
@@ -128,7 +129,7 @@ class ComputedPapers(TypedPapers):
 
 def known_part(value: Any) -> Any:
     """A value without what nobody knows of it, which is None."""
-    if isinstance(value, Blank | PartlyBlank | MissingList):
+    if isinstance(value, (Blank, PartlyBlank, MissingList)):
         return None
     if isinstance(value, dict):
         return {key: known_part(part) for key, part in value.items()}

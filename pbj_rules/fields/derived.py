@@ -5,7 +5,6 @@ So a template prints ``{{ jumlah_rincian | rupiah }}`` and never computes.
 
 from __future__ import annotations
 
-from collections import ChainMap
 from collections.abc import Iterable, Mapping, Sequence
 from functools import cached_property
 from typing import Any
@@ -15,7 +14,7 @@ from attrs import evolve
 from pbj_rules.fields.blanks import Blank, MissingList
 from pbj_rules.fields.decision_table import DecisionTable
 from pbj_rules.fields.meanings import Items, Meaning, Parts, columns_of, meaning_at
-from pbj_rules.fields.ways import NAME, WAYS, Picked, Values, Way, is_known, list_rows, look_up
+from pbj_rules.fields.ways import NAME, WAYS, Picked, Scope, Values, Way, is_known, list_rows, look_up
 from pbj_rules.inputs import Node, shapes
 from pbj_rules.inputs.declarations import Made, key
 from pbj_rules.support.records import frozen
@@ -42,10 +41,15 @@ class Derived:
         return tuple(dict.fromkeys(one.name for one in self.how.uses() if not one.of))
 
     @cached_property
+    def variables(self) -> frozenset[str]:
+        """The variables that it reads, without those of its columns."""
+        return frozenset(name.partition(".")[0] for name in self.looks_at)
+
+    @cached_property
     def inputs(self) -> frozenset[str]:
         """The variables that it and its columns read."""
         columns = self.how.derived if isinstance(self.how, Each) else ()
-        return frozenset(name.partition(".")[0] for name in self.looks_at).union(*(one.inputs for one in columns))
+        return self.variables.union(*(one.inputs for one in columns))
 
     @property
     def source(self) -> str:
@@ -54,14 +58,14 @@ class Derived:
 
     def unless(self, given: Any, known: Mapping[str, Any]) -> Any:
         """What somebody gave, else what follows, be it the blank of what it follows from; else what was not given."""
-        if is_known(given) and not self.widens:
+        if given is not None and is_known(given) and not self.widens:
             return given
         value = self.how.value(known)
         if isinstance(value, Blank) and isinstance(given, Blank):
             return given if self.is_fallback else value.named(given.title)
         return given if value is None else value
 
-    @property
+    @cached_property
     def widens(self) -> bool:
         """Whether it is a list of the same name, with more columns."""
         return isinstance(self.how, Each) and self.how.rows == self.name
@@ -113,11 +117,11 @@ class Each(Way):
     def _row(self, known: Any, row: dict[str, Any], beside: dict[str, Any]) -> dict[str, Any]:
         made, first = dict(row), self.derived[0]
         if beside and is_known(given := row.get(first.name)):
-            follows = first.how.value(ChainMap(made, beside, known))
+            follows = first.how.value(Scope(beside | made, known))
             beside = {name: [] for name in beside} if is_known(follows) and given != follows else beside
-        around = ChainMap(made, beside, known)
+        around = Scope(beside | made, known)
         for one in self.derived:
-            made[one.name] = one.unless(row.get(one.name), around)
+            made[one.name] = around[one.name] = one.unless(row.get(one.name), around)
         return made
 
     def meaning(self, names: Mapping[str, Meaning]) -> Meaning:

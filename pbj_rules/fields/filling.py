@@ -21,6 +21,8 @@ __all__ = ["Filler"]
 # What XML 1.0 cannot carry, and the noncharacters, with which blanks are marked.
 _UNPRINTABLE: Final = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x84\x86-\x9f\ud800-\udfff\ufdd0-\ufdef\ufffe\uffff]")
 _IDENTITIES: Final[dict[str, Callable[[str], str]]] = {"nip": nip, "npwp": npwp}
+# The kinds that `Filler.value` converts; others are printed as they were given.
+_CONVERTED: Final = frozenset({"kelompok", "daftar", "bilangan", *_IDENTITIES})
 
 
 def _apply_condition(entry: Entry, typed: Mapping[str, Any]) -> Entry:
@@ -40,11 +42,14 @@ class Filler:
         self, entries: Sequence[Entry], given: Mapping[str, Any] | None, path: str, *, of: str = ""
     ) -> dict[str, Any]:
         """Every declared entry with its value; ``of`` ends the title of a blank (``nama PPK``)."""
-        known = given or {}
-        entries = [_apply_condition(entry, known) if entry.required_if else entry for entry in entries]
-        return {
-            entry.name: self.value(entry, known.get(entry.name), f"{path}.{entry.name}", of=of) for entry in entries
-        }
+        known, record = given or {}, {}
+        for entry in entries:
+            value = known.get(entry.name)
+            if value is None or entry.kind in _CONVERTED or (isinstance(value, str) and not value.isprintable()):
+                due = _apply_condition(entry, known) if entry.required_if else entry
+                value = self.value(due, value, f"{path}.{entry.name}", of=of)
+            record[entry.name] = value
+        return record
 
     def value(self, entry: Entry, given: Any, path: str, *, of: str = "") -> Any:
         if entry.kind == "kelompok":

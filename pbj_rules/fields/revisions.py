@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import ChainMap
 from collections.abc import Callable, Mapping, Sequence
 from datetime import date
+from functools import lru_cache
 from typing import Any
 
 from attrs import define, field
@@ -41,7 +42,7 @@ def select_revisions(typed: TypedPapers, name: str, paper: str, number: int) -> 
     if day is None:
         return [] if early else [(at, f"{typed.given(paper, number)[1]}.tanggal") for at in order]
     early_on_tie = early or paper in _find_sources(typed.fields, revision.paper)
-    signed = typed.given_to_several(name).get("tanggal") or date.min
+    signed = typed.given_to_several(name, "tanggal").get("tanggal") or date.min
     selected, doubt = [], ""
     for at in order:
         since = typed.get_date(revision.paper, at)
@@ -55,10 +56,11 @@ def select_revisions(typed: TypedPapers, name: str, paper: str, number: int) -> 
     return selected
 
 
-def _find_sources(fields: Fields, paper: str) -> set[str]:
+@lru_cache(maxsize=16)
+def _find_sources(fields: Fields, paper: str) -> frozenset[str]:
     """Return the kinds of papers that the formulas of one read."""
     names = [name for one in fields.papers[paper].derived for name in one.looks_at]
-    return {fields.citable[name.split(".")[1]] for name in names if name.startswith("sebelumnya.")}
+    return frozenset(fields.citable[name.split(".")[1]] for name in names if name.startswith("sebelumnya."))
 
 
 @define
@@ -89,14 +91,18 @@ class Reviser:
                 selected = [(at, doubt) for at, doubt in selected if not doubt]
         if not selected:
             return None
-        fields, noted = self.typed.fields, len(self.blanks.met)
-        names = [one.name for one in fields.entries_of(self.name)]
-        names += [one.name for one in fields.shared[self.name].derived]
-        version = Revised({name: self.signed[name] for name in names}, {})
+        noted = len(self.blanks.met)
+        version = self._versions.get((), self._copy_signed)
         for count, (at, doubt) in enumerate(selected, 1):
             version = self._versions.get(tuple(selected[:count]), self._apply, version, at, doubt)
         del self.blanks.met[noted:]  # what an addendum lacks counts for another paper only where that prints it
         return version
+
+    def _copy_signed(self) -> Revised:
+        fields = self.typed.fields
+        names = [one.name for one in fields.entries_of(self.name)]
+        names += [one.name for one in fields.shared[self.name].derived]
+        return Revised({name: self.signed[name] for name in names}, {})
 
     def _apply(self, old: Revised, number: int, doubt: str) -> Revised:
         """Return the version after one more amending paper."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping
 from datetime import date
-from functools import partial
+from functools import cached_property, partial
 from typing import Any
 
 from attrs import define, field
@@ -31,34 +31,40 @@ class TypedPapers:
             self._holders[paper] = self.fields.standing_for(paper, self.case.isian)
         return self._holders[paper]
 
+    @cached_property
+    def _stands_for(self) -> dict[str, str]:
+        """The name of shared entries, by the paper that this case makes in their place."""
+        return {self.holder(name): name for name in reversed(list(self.fields.shared)) if self.holder(name) != name}
+
     def count(self, paper: str) -> int:
         """How many of a kind are typed: one mapping is a list of one."""
         written = self.case.isian.get(paper)
         return len(written) if isinstance(written, list | tuple) else int(written is not None)
 
-    def given(self, paper: str, number: int) -> tuple[Mapping[str, Any] | None, str]:
+    def given(self, paper: str, number: int, only: str = "") -> tuple[Mapping[str, Any] | None, str]:
         """What is typed of the ``number``-th paper of its kind, and where.
 
         Number and day of a paper that stands for shared entries may be typed there.
+        ``only``: the one entry that the caller reads, so that edits of others leave its result cached.
         """
-        note_read(paper)
+        note_read(paper, only)
         written, path = self.case.isian.get(paper), f"isian.{paper}"
         if isinstance(written, list | tuple):
             return (written[number - 1] if number <= len(written) else None), f"{path}[{number}]"
         if number > 1:
             return None, f"{path}[{number}]"
-        shared = next((one for one in self.fields.shared if one != paper and self.holder(one) == paper), None)
+        shared = self._stands_for.get(paper)
         if shared is not None and written is not None:
-            note_read(shared)
+            note_read(shared, only)
             own = {key: value for key, value in written.items() if value is not None}
             written = {**self._common(self.case.isian.get(shared)), **own}
         return written, path
 
-    def given_to_several(self, name: str) -> Mapping[str, Any]:
+    def given_to_several(self, name: str, only: str = "") -> Mapping[str, Any]:
         """What is typed of shared entries; a paper that stands for them tells their number and day."""
-        note_read(name)
+        note_read(name, only)
         given, holder = self.case.isian.get(name) or {}, self.holder(name)
-        return given if holder == name else {**given, **self._common(self.given(holder, 1)[0])}
+        return given if holder == name else {**given, **self._common(self.given(holder, 1, only)[0])}
 
     def _common(self, given: Mapping[str, Any] | None) -> dict[str, Any]:
         return {entry.name: (given or {}).get(entry.name) for entry in self.fields.common}
@@ -88,7 +94,7 @@ class TypedPapers:
 
     def get_date(self, paper: str, number: int) -> date | None:
         """Return the date typed for a paper."""
-        return (self.given(paper, number)[0] or {}).get("tanggal")
+        return (self.given(paper, number, "tanggal")[0] or {}).get("tanggal")
 
 
 class Before(TrackedDict):

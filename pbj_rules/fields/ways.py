@@ -10,7 +10,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date, timedelta
 from decimal import ROUND_HALF_UP, Context, Decimal
-from functools import partial
+from functools import cached_property, partial
 from itertools import chain
 from math import prod
 from typing import Any, Final, TypeAlias
@@ -32,6 +32,7 @@ __all__ = [
     "NUMBER_OR_TEXT",
     "WAYS",
     "Picked",
+    "Scope",
     "Sparse",
     "Use",
     "Values",
@@ -46,6 +47,8 @@ Values: TypeAlias = Mapping[str, Any]
 Term: TypeAlias = str | int
 
 _MAX_PLACES: Final = 12
+_HALF_UP: Final = Context(prec=100, rounding=ROUND_HALF_UP)
+_STEPS: Final = tuple(Decimal(1).scaleb(-places) for places in range(_MAX_PLACES + 1))
 _COUNT: Final = Value("jumlah")
 NUMBERS: Final = ("rupiah", "jumlah", "bilangan", "ukuran")
 
@@ -211,15 +214,23 @@ class Calculated(Way):
     sen: tuple[str, ...] = key(TupleOf(NAME), default=(), name="sen", looks_at="")
 
     def value(self, known: Values) -> Any:
-        parts = [[_amount(known, term) for term in terms] for terms in (self.plus, self.minus, self.times, self.over)]
-        plus, minus, times, over = parts
-        if any(is_known(value) and value == 0 for value in times):
+        plus: list[Any] = []
+        minus: list[Any] = []
+        times: list[Any] = []
+        over: list[Any] = []
+        blank, is_zero, is_absent = None, False, False
+        # One pass, as this runs for most cells of every table.
+        for terms, amounts in ((self.plus, plus), (self.minus, minus), (self.times, times), (self.over, over)):
+            for term in terms:
+                amounts.append(amount := _amount(known, term))
+                if isinstance(amount, Blank):
+                    blank = amount if blank is None else blank
+                elif amounts is times:
+                    is_zero, is_absent = is_zero or amount == 0, is_absent or amount is None
+        if is_zero:
             return 0
-        blank = next((value for part in parts for value in part if isinstance(value, Blank)), None)
-        if blank is not None:
+        if blank is not None or is_absent:
             return blank
-        if None in times:
-            return None
         total = prod(times, start=_sum(plus) - _sum(minus))
         if over:
             total = Decimal(total) / whole if (whole := _sum(over)) else 0
@@ -300,7 +311,10 @@ class First(Way):
 
     def value(self, known: Values) -> Any:
         values = [look_up(known, term) for term in self.terms]
-        return next(filter(is_known, values), next((value for value in values if value is not None), None))
+        for value in values:
+            if is_known(value):
+                return value
+        return next((value for value in values if value is not None), None)
 
     def meaning(self, names: Mapping[str, Meaning]) -> Meaning:
         return next((meaning_at(names, one.name) for one in self.uses()), _COUNT)
@@ -318,14 +332,17 @@ class Looked(Way):
     since: Mapping[str, Any] = key(MapOf(NUMBER_OR_TEXT, _START), default={}, name="sejak")
     rest: Any = key(NUMBER_OR_TEXT, default=None, name="lain")
 
+    @cached_property
+    def _folded(self) -> dict[str, Any]:
+        return {said.casefold(): told for said, told in self.exact.items()}
+
     def value(self, known: Values) -> Any:
         value = look_up(known, self.name)
         if value is None or isinstance(value, Blank):
             return self.rest if value is None else value
         reached = [start for start in self.since if _start(start, value) <= value]
         latest = max(reached, key=lambda start: _start(start, value), default=None)
-        exact = {said.casefold(): told for said, told in self.exact.items()}
-        told = exact.get(str(value).casefold(), self.rest if latest is None else self.since[latest])
+        told = self._folded.get(str(value).casefold(), self.rest if latest is None else self.since[latest])
         return quantity_amount(told) if shapes.Number.is_one(told) else told
 
     def meaning(self, names: Mapping[str, Meaning]) -> Meaning:  # noqa: ARG002  # every way has this signature
@@ -355,7 +372,8 @@ class Worded(Way):
         yield from (Use("bunyi", name, "nilai") for name in _AMONG_WORDS.findall(self.words))
 
     def value(self, known: Values) -> Any:
-        words, values = _AMONG_WORDS.split(self.words)[::2], [look_up(known, one.name) for one in self.uses()]
+        parts = _AMONG_WORDS.split(self.words)
+        words, values = parts[::2], [look_up(known, name) for name in parts[1::2]]
         if any(value is None for value in values):
             return None
         if words == ["", ""] or (values and all(isinstance(value, Blank) for value in values)):
@@ -444,6 +462,19 @@ class Sparse(dict[str, Any]):
         return None
 
 
+class Scope(dict[str, Any]):
+    """Names that hide those of an ``outer`` scope. Formulas read it several times faster than a ChainMap."""
+
+    __slots__ = ("_outer",)
+
+    def __init__(self, names: Values, outer: Values) -> None:
+        super().__init__(names)
+        self._outer = outer
+
+    def __missing__(self, name: str) -> Any:
+        return self._outer[name]
+
+
 # How a value may follow: exactly one of these is written, or `setiap` (`derived.Each`).
 WAYS: Final[Mapping[str, Made]] = {
     "saring": Made(Picked),
@@ -467,7 +498,9 @@ def is_known(value: Any) -> bool:
     """Whether somebody gave it: an empty list is none, nor is a record without any value."""
     if isinstance(value, dict):
         return any(map(is_known, value.values()))
-    return value is not None and not isinstance(value, Blank | MissingList) and value != []
+    if isinstance(value, list):
+        return bool(value) and not isinstance(value, MissingList)
+    return value is not None and not isinstance(value, Blank)
 
 
 def look_up(record: Values, path: Term) -> Any:
@@ -532,8 +565,7 @@ def _has_fraction(value: Any) -> bool:
 
 def _rounded(number: int | Decimal, places: int) -> int | Decimal:
     """Round half up. The finest precision stands for "as it is", so it pads no more than two places."""
-    context = Context(prec=100, rounding=ROUND_HALF_UP)
-    rounded = Decimal(number).quantize(Decimal(1).scaleb(-places), context=context)
+    rounded = _HALF_UP.quantize(Decimal(number), _STEPS[places])
     return _plain(rounded.normalize() + Decimal("0.00") if places == _MAX_PLACES else rounded)
 
 

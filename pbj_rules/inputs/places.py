@@ -5,15 +5,17 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping
 from copy import deepcopy
+from datetime import date
 from functools import lru_cache
 from typing import Any, Final
 
 from pbj_rules.errors import InputError, Problem
 
-__all__ = ["steps_to", "strip_indexes", "value_at", "values_at_places", "with_values"]
+__all__ = ["copy_values", "steps_to", "strip_indexes", "value_at", "values_at_places", "with_values"]
 
 _PLACE: Final = re.compile(r"[^.\[\]]+(?:\[[1-9][0-9]{0,3}\])*(?:\.[^.\[\]]+(?:\[[1-9][0-9]{0,3}\])*)*")
 _STEP: Final = re.compile(r"\[?[^.\[\]]+")
+_IMMUTABLE: Final = frozenset({str, int, bool, date, type(None)})
 
 
 def with_values(file: Mapping[str, Any], values: Mapping[str, Any]) -> dict[str, Any]:
@@ -22,10 +24,25 @@ def with_values(file: Mapping[str, Any], values: Mapping[str, Any]) -> dict[str,
     None removes a value. Missing parents are created; a single record counts as a list of one. Raises InputError for
     each invalid path.
     """
-    made: dict[str, Any] = deepcopy(dict(file))
+    made: dict[str, Any] = copy_values(dict(file))
     problems = [problem for place, value in values.items() if (problem := _put(made, place, value)) is not None]
     if problems:
         raise InputError(problems)
+    return made
+
+
+def copy_values(value: Any) -> Any:
+    """Return a deep copy, several times faster than `deepcopy` for the plain values of a case."""
+    return _copy(value, {})
+
+
+def _copy(value: Any, copies: dict[int, Any]) -> Any:
+    if type(value) not in (dict, list) or id(value) in copies:
+        return deepcopy(value, copies)
+    made = copies[id(value)] = value.copy()
+    for key, part in value.items() if type(value) is dict else enumerate(value):
+        if type(part) not in _IMMUTABLE:
+            made[key] = _copy(part, copies)
     return made
 
 

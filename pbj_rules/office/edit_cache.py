@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Mapping
+from collections.abc import Hashable, Iterator, Mapping
 from contextlib import suppress
+from operator import is_
 from typing import Any
 
 from attrs import define, evolve, field
@@ -21,26 +22,25 @@ __all__ = ["EditCache"]
 class EditCache:
     """The latest results for one view of one package in one office.
 
-    Inputs are compared by content, never by revision: a refused edit or another writer only causes misses. They are
-    compared by ``repr``, because ``==`` takes a planned day for a typed one, and 1 for True.
+    Inputs are compared by content, never by revision: a refused edit or another writer only causes misses.
     """
 
-    _memos: dict[Hashable, Memo] = field(factory=dict, init=False)
+    _steps: dict[Hashable, tuple[object, tuple[Case, ...], Memo]] = field(factory=dict, init=False)
     _parsed: Mapping[tuple[str, str], Any] = field(factory=dict, init=False)
 
     def advance(self, step: Hashable, context: object, *cases: Case) -> Memo:
-        """Return the results of a step that still hold for ``cases``. Its inputs are the papers in their ``isian``.
+        """Return the results of a step that still hold for ``cases``. Its inputs are their papers and entries.
 
         All are dropped when ``context``, anything outside ``isian``, or the number of papers of a kind changes.
         """
-        outlines, papers = [], dict[str, list[str]]()
-        for case in cases:
-            typed = {name: one for name, one in case.isian.items() if one is not None}
-            counts = [(name, len(one) if isinstance(one, list | tuple) else None) for name, one in typed.items()]
-            outlines.append((repr(evolve(case, isian={})), counts))
-            for name, one in typed.items():
-                papers.setdefault(name, []).append(repr(one))
-        memo = self._memos[step] = self._memos.get(step, Memo()).advance((context, outlines), papers)
+        outline = context, [_describe_outline(case) for case in cases]
+        last_outline, last_cases, memo = self._steps.get(step, (None, (), Memo()))
+        if outline == last_outline:
+            pairs = zip(last_cases, cases, strict=True)
+            memo = memo.copy_unaffected({name for old, new in pairs for name in _list_changes(old, new)})
+        else:
+            memo = Memo()
+        self._steps[step] = outline, cases, memo
         return memo
 
     def read(self, engine: Engine, file: Mapping[str, Any]) -> Case:
@@ -63,6 +63,44 @@ class EditCache:
             if name in known or (name in case.isian and written_value(case.isian[name]) == isian[name])
         }
         return case
+
+
+def _describe_outline(case: Case) -> object:
+    """Return all of a case but the entries of its papers."""
+    papers = [
+        (name, [one is None for one in typed] if isinstance(typed, list | tuple) else None)
+        for name, typed in case.isian.items()
+        if typed is not None
+    ]
+    return repr(evolve(case, isian={})), papers
+
+
+def _list_changes(old: Case, new: Case) -> Iterator[str]:
+    """Yield ``paper`` and ``paper.entry`` for each entry that differs between two cases with the same outline."""
+    for paper, typed in new.isian.items():
+        if typed is old.isian.get(paper):
+            continue
+        last = old.isian[paper]
+        for before, after in zip(last, typed, strict=True) if isinstance(typed, list | tuple) else [(last, typed)]:
+            if not _is_identical(before, after):
+                yield paper
+                has_same_keys = list(before) == list(after)
+                for name in {*before, *after}:
+                    if not has_same_keys or not _is_identical(before[name], after[name]):
+                        yield f"{paper}.{name}"
+
+
+def _is_identical(one: Any, other: Any) -> bool:
+    """Stricter than ``==``, which takes a planned day for a typed one, 1 for True, and 1.0 for 1.00."""
+    if one is other:
+        return True
+    if type(one) is not type(other):
+        return False
+    if isinstance(one, dict):
+        return list(one) == list(other) and _is_identical(list(one.values()), list(other.values()))
+    if isinstance(one, list):
+        return len(one) == len(other) and (all(map(is_, one, other)) or all(map(_is_identical, one, other)))
+    return repr(one) == repr(other)
 
 
 def _read_rest(engine: Engine, file: Mapping[str, Any], known: Mapping[str, Any]) -> Case | None:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from copy import deepcopy
 from datetime import date, timedelta
 from typing import TYPE_CHECKING, Any
 
@@ -12,6 +11,7 @@ from attrs import define, evolve, field
 from pbj_rules.case.model import Case, PlannedDay
 from pbj_rules.engine import Engine
 from pbj_rules.fields.single_sheet import is_single_sheet
+from pbj_rules.inputs.places import copy_values
 from pbj_rules.regulation.calendar import Calendar
 from pbj_rules.regulation.deadlines import Count, Edge, Moment, Stage
 from pbj_rules.regulation.model import Regulation
@@ -36,7 +36,7 @@ def with_planned_days(
     schedule = schedule_of(engine, calendar, case, result, templates.definitions)
     asked = {**case.isian, "jadwal": None}  # what is given once is not asked for again
     stage_names = templates.definitions.build_stage_names(regulation)
-    giving = _Giving(schedule, regulation, calendar, templates.fields, stage_names, deepcopy(asked))
+    giving = _Giving(schedule, regulation, calendar, templates.fields, stage_names, copy_values(asked))
     made = list(papers_of(result))
     for each, number in made:
         giving.place(each, number)

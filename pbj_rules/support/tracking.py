@@ -6,7 +6,7 @@ Code that reads an input calls `note_read`. A cache between that code and a reus
 
 from __future__ import annotations
 
-from collections.abc import Callable, Hashable, Mapping
+from collections.abc import Callable, Hashable, Set
 from contextvars import ContextVar
 from typing import Any, Final, TypeVar
 
@@ -18,21 +18,19 @@ _READS: Final[ContextVar[set[str] | None]] = ContextVar("reads", default=None)
 _MOST_RESULTS: Final = 3_000  # a larger memo starts again
 
 
-def note_read(name: str) -> None:
-    """Make the running computation depend on an input."""
+def note_read(name: str, part: str = "") -> None:
+    """Make the running computation depend on the input ``name``, or only on ``name.part``."""
     if (reads := _READS.get()) is not None:
-        reads.add(name)
+        reads.add(f"{name}.{part}" if part else name)
 
 
 class Memo:
     """Results by key, each with the inputs that it read."""
 
-    __slots__ = ("_context", "_inputs", "_results")
+    __slots__ = ("_results",)
 
     def __init__(self) -> None:
         self._results: dict[Hashable, tuple[Any, set[str]]] = {}
-        self._context: object = None
-        self._inputs: Mapping[str, object] = {}
 
     def get(self, key: Hashable, compute: Callable[..., T], *arguments: Any) -> T:
         """Return the result under ``key``, computing it if there is none."""
@@ -51,15 +49,13 @@ class Memo:
         value: T = found[0]
         return value
 
-    def advance(self, context: object, inputs: Mapping[str, object]) -> Memo:
-        """Return a memo for new inputs, with the results that read no changed one; with none if ``context`` changed.
+    def copy_unaffected(self, changed: Set[str]) -> Memo:
+        """Return a memo with the results that read no changed input.
 
         This memo stays valid for its own inputs, so another thread may go on using it.
         """
         memo = Memo()
-        memo._context, memo._inputs = context, inputs
-        if context == self._context and len(self._results) <= _MOST_RESULTS:
-            changed = {name for name in (*inputs, *self._inputs) if inputs.get(name) != self._inputs.get(name)}
+        if len(self._results) <= _MOST_RESULTS:
             memo._results = {key: one for key, one in self._results.copy().items() if changed.isdisjoint(one[1])}
         return memo
 
