@@ -73,10 +73,10 @@ class Menunggu:
 @accept_old_calls("model.init_sumber", when=lambda args: isinstance(args[-1], bool))
 @frozen(slots=False)
 class Sumber:
-    """The national law behind a decision that a layer overrides.
+    """The national law behind a decision that a layer overrides, or the office's setting behind it.
 
     Attributes:
-        regulasi: The id of the layer.
+        regulasi: The id of the layer, or ``kantor``.
         pengecualian: The id of the override.
         pasal: The article; ``kutipan`` quotes it and ``isi`` paraphrases it.
     """
@@ -97,9 +97,9 @@ class Keputusan(_Part):
     Attributes:
         lanjut: The next row.
         dasar: ``tersurat``, ``setelan-lokal``, or ``tafsir`` of the anomalies in ``anomali``.
-        kutipan: The regulation's words, verbatim.
+        kutipan: The regulation's words, verbatim; a local setting that contradicts them is stated instead.
         hasil: The values computed from ``fakta`` and ``parameter``.
-        sumber: The override, if a layer changed the rule.
+        sumber: The override, if a layer or the office changed the rule.
     """
 
     id: str = field(validator=_filled)

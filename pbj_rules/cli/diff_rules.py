@@ -7,6 +7,7 @@ import os
 from collections.abc import Iterable, Mapping, Sequence
 from itertools import groupby
 from pathlib import Path
+from typing import cast
 
 from attrs import asdict, evolve
 from rich.console import Console
@@ -25,7 +26,8 @@ from pbj_rules.documents.redlines.comparer import find_comparer
 from pbj_rules.documents.redlines.pairing import Difference, differences, pair_papers
 from pbj_rules.engine import Engine
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.explanation.amendments import Amendment, amendments, by_reason
+from pbj_rules.explanation.amendments import Amendment, by_reason
+from pbj_rules.explanation.dated_amendments import list_amendments
 from pbj_rules.explanation.marking import marked
 from pbj_rules.explanation.rules import short_title
 from pbj_rules.office.model import RULES, Office, is_office
@@ -41,7 +43,7 @@ def diff_rules(options: argparse.Namespace, office: Office) -> None:
     office = _office_of((options.b, options.a), office)
     old, new = _versions(options.a, options.b, office)
     cases = _cases(options.kasus, old, new)
-    found = amendments(old.regulation, new.regulation)
+    found = list_amendments(*(cast(Library, one.engine.regulations) for one in (old, new)))
     shown = try_versions(cases if found else {}, old, new, office.profile, office.render)
     sheet, redlines, folder = None, tuple[Difference, ...](), options.out
     if folder is not None and found:
@@ -164,7 +166,7 @@ def _redlines(cases: Iterable[Case], old: Version, new: Version, office: Office)
 
 def _show_changes(console: Console, found: Sequence[Amendment], sops: Mapping[str, Sop]) -> None:
     for name, of_sop in groupby(found, lambda one: one.sop):
-        title = short_title(sops[name].judul) if name is not None else "Sebutan dan judul"
+        title = short_title(sops[name].judul) if name is not None else "Ketentuan lain"
         console.print(Text(f"\n{title}", style="bold"))
         for place, changes in groupby(of_sop, lambda one: one.tempat):
             console.print(Text(f"\n{place}" if place else "", style="bold cyan"))

@@ -6,7 +6,7 @@ import argparse
 
 from pbj_rules.audit.bpmn import bpmn_files
 from pbj_rules.cli.argument_parser import Parser, unknown
-from pbj_rules.cli.naming import add_rules_options, chosen_rules, find_national
+from pbj_rules.cli.naming import add_rules_options, chosen_rules, find_national, parse_day
 from pbj_rules.cli.screen import screen
 from pbj_rules.documents import write_papers
 from pbj_rules.office.model import Office
@@ -28,7 +28,7 @@ def arguments(command: Parser) -> None:
 
 def run(options: argparse.Namespace, office: Office) -> int:
     """Writes every file, or none."""
-    regulation = load_regulation(*chosen_rules(options, office))
+    regulation = load_regulation(*chosen_rules(options, office), day=parse_day(options))
     if options.rules is None and options.sop not in (None, *regulation.sop):
         regulation = find_national(regulation, options, office)
     if options.sop is not None and options.sop not in regulation.sop:

@@ -8,7 +8,7 @@ from typing import Any
 from rich.text import Text
 
 from pbj_rules.cli.argument_parser import Parser
-from pbj_rules.cli.naming import add_day_option, chosen_regulation, find_national
+from pbj_rules.cli.naming import add_day_option, chosen_regulation, find_national, parse_day
 from pbj_rules.cli.screen import plain_table, print_json, screen
 from pbj_rules.explanation.cases import basis_in_short
 from pbj_rules.explanation.facts import possible_answers
@@ -28,7 +28,7 @@ def arguments(command: Parser) -> None:
 
 def run(options: argparse.Namespace, office: Office) -> int:
     """Prints the vocabulary, for people or as JSON (``pbj-fakta/1``)."""
-    regulation = office.engine.under(chosen_regulation(options, office)).regulation
+    regulation = office.engine.on(parse_day(options)).under(chosen_regulation(options, office)).regulation
     if options.json:
         print_json(_as_json(regulation))
     else:

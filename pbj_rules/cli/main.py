@@ -79,6 +79,9 @@ def _office(options: argparse.Namespace) -> Office:
     office = Office.open(folder, profile=given.get("profile"), register=given.get("register"))
     if office.folder is not None and given["command"] not in _READ_ONLY:
         _tell_upgrade(office.folder)
+    if office.folder is not None and (given["command"] != "check" or given["files"]):  # else part of its report
+        for problem in office.unread_rules:
+            print(f"Peringatan: {problem}", file=sys.stderr)
     return office
 
 

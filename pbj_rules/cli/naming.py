@@ -33,6 +33,7 @@ __all__ = [
     "holds_rules",
     "kind_of",
     "law_over",
+    "parse_day",
     "prepare_stored",
     "read_cases",
     "rules_of",
@@ -129,17 +130,22 @@ def add_day_option(command: Parser) -> None:
 
 def law_over(regulation: Regulation, options: argparse.Namespace, office: Office) -> tuple[str, ...]:
     """The national law over a regulation on the day that is named, or today; nothing where there is none."""
-    day = date.today()
-    if options.tanggal is not None:
-        day = parse_shape(Day(), node_from_python(options.tanggal), None, path="--tanggal")
-    return office.law_over(regulation, day)
+    return office.law_over(regulation, parse_day(options))
+
+
+def parse_day(options: argparse.Namespace) -> date:
+    """Return the day of ``--tanggal``, else today."""
+    if options.tanggal is None:
+        return date.today()
+    day: date = parse_shape(Day(), node_from_python(options.tanggal), None, path="--tanggal")
+    return day
 
 
 def find_national(regulation: Regulation, options: argparse.Namespace, office: Office) -> Regulation:
     """Return the national law over a regulation on the named day, else the regulation itself."""
     with suppress(RuleError):  # an office's overlay need not fit every layer
         for name in law_over(regulation, options, office):
-            return office.engine.regulations[name]
+            return office.engine.on(parse_day(options)).regulations[name]
     return regulation
 
 

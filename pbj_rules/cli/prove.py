@@ -4,14 +4,18 @@ from __future__ import annotations
 
 import argparse
 import sys
+from collections import Counter
 from collections.abc import Mapping
+from functools import reduce
 from pathlib import Path
 from typing import Any
 
+from attrs import evolve
 from rich.console import Console
 from rich.text import Text
 
 from pbj_rules.analysis.enumerating import Enumeration
+from pbj_rules.audit.proofs.periods import PeriodProof, prove_periods
 from pbj_rules.audit.proofs.prover import Gap, Literal, Overlap, Proof, Prover, Trap
 from pbj_rules.case.writer import write_cases
 from pbj_rules.cli.argument_parser import Parser
@@ -23,9 +27,11 @@ from pbj_rules.evaluation.plain import PlainEvaluator
 from pbj_rules.language.saying import say_value
 from pbj_rules.office.model import Office
 from pbj_rules.regulation.decisions import Decision
+from pbj_rules.regulation.library import Library
 from pbj_rules.regulation.loading import survey_regulation
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.tables import Row
+from pbj_rules.values.formatting import tanggal_panjang
 
 __all__ = ["arguments", "run"]
 
@@ -51,17 +57,36 @@ def run(options: argparse.Namespace, office: Office) -> int:
     if not problems and (national := _load_national(regulation, options, office)) is not None:
         proof = proof.join(Prover(national, Enumeration(national)).prove((), skip=regulation.sop))
         laws = dict.fromkeys(national.sop, national) | laws
+    periods = _prove_changes(regulation, options, office) if not problems else []
+    whole = reduce(Proof.join, (one.proof for one in periods), proof)
     if options.out is not None:
-        write_cases(_cases(proof), Path(options.out))
+        write_cases(_cases(whole), Path(options.out))
     if options.json:
-        print_json(_as_json(proof))
+        print_json(_as_json(whole))
     else:
         if added := [name for name in laws if name not in regulation.sop]:
             screen().print(Text(f"Termasuk prosedur nasional menurut {laws[added[0]].id}: {', '.join(added)}."))
         _Report(proof, laws, screen()).show()
+        for one in periods:
+            law = one.regulation
+            since = f" sejak {tanggal_panjang(law.sejak)}" if law.sejak else ""
+            verdict = "tuntas" if one.proof.tuntas else "tidak tuntas"
+            screen().print(Text(f"\nPerubahan kantor{since}, di atas {law.id}: {verdict}", style="bold"))
+            _Report(one.proof, dict.fromkeys(law.sop, law), screen()).show()
+        _Report(whole, laws, screen()).verdict()
         if options.out is not None:
-            print(f"{len(_cases(proof))} kasus ditulis ke {options.out}")
-    return 0 if proof.tuntas else 1
+            print(f"{len(_cases(whole))} kasus ditulis ke {options.out}")
+    return 0 if whole.tuntas else 1
+
+
+def _prove_changes(regulation: Regulation, options: argparse.Namespace, office: Office) -> list[PeriodProof]:
+    """Prove every period of an office's changes, without repeating the counts and the literal findings."""
+    if not regulation.periode and not any(one.is_formal for one in regulation.setelan.values()):
+        return []
+    folder, *over = chosen_rules(options, office)
+    library = office.library if options.rules is None and options.regulasi is None else Library([folder], over)
+    proofs = (one for one in prove_periods(library) if one.regulation.versi != regulation.versi)
+    return [evolve(one, proof=evolve(one.proof, keputusan=0, baris=0, harfiah=())) for one in proofs]
 
 
 def _load_national(regulation: Regulation, options: argparse.Namespace, office: Office) -> Regulation | None:
@@ -119,7 +144,13 @@ def _cases(proof: Proof) -> list[tuple[str, Mapping[str, Any]]]:
         *(("jalan buntu: tidak ada jawaban yang mengakhirinya", trap) for trap in proof.buntu),
         *((f"{_literal_kind(found)} menurut bunyi teks; bacaan: {found.bacaan}", found) for found in proof.harfiah),
     ]
-    return [(f"Baris {found.row.id}, {what}.", found.kasus) for what, found in findings]
+    cases, seen = list[tuple[str, Mapping[str, Any]]](), Counter[str]()
+    for what, found in findings:
+        name = found.kasus["kasus"]
+        seen[name] += 1  # a row may fail in several periods
+        case = {**found.kasus, "kasus": f"{name}-ke-{seen[name]}"} if seen[name] > 1 else found.kasus
+        cases.append((f"Baris {found.row.id}, {what}.", case))
+    return cases
 
 
 class _Report:
@@ -150,7 +181,6 @@ class _Report:
             for problem in proof.muatan:
                 self.console.print(Text(f"  {problem}"))
         self.literal()
-        self.verdict()
 
     def finding(self, what: str, row: Row, words: str) -> None:
         self.console.print(Text.assemble((f"{what}  ", "bold red"), (f"{row.id}  ", "bold cyan"), words))

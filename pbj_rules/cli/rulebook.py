@@ -11,7 +11,7 @@ from attrs import evolve
 
 from pbj_rules.audit.rulebook import rule_book
 from pbj_rules.cli.argument_parser import Parser
-from pbj_rules.cli.naming import add_rules_options, chosen_rules, law_over
+from pbj_rules.cli.naming import add_rules_options, chosen_rules, law_over, parse_day
 from pbj_rules.cli.run import tell_kept
 from pbj_rules.cli.screen import print_json, screen
 from pbj_rules.documents import to_pdf, write_papers
@@ -40,7 +40,7 @@ def arguments(command: Parser) -> None:
 def run(options: argparse.Namespace, office: Office) -> int:
     """Writes every file, or none; without LibreOffice everything but the PDF."""
     directory, *over = chosen_rules(options, office)
-    regulation = load_regulation(directory, *over)
+    regulation = load_regulation(directory, *over, day=parse_day(options))
     if regulation.pengecualian:
         national = Departures(regulation, (regulation,), read_layers(directory).laws)
     else:

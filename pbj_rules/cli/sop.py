@@ -9,7 +9,7 @@ from rich.console import Console
 from rich.text import Text
 
 from pbj_rules.cli.argument_parser import Parser, unknown
-from pbj_rules.cli.naming import add_day_option, chosen_regulation, find_national
+from pbj_rules.cli.naming import add_day_option, chosen_regulation, find_national, parse_day
 from pbj_rules.cli.screen import paragraph_text, plain_table, screen
 from pbj_rules.explanation.paragraphs import Style
 from pbj_rules.explanation.rules import RuleTeller, how_known, short_title
@@ -32,7 +32,7 @@ def arguments(command: Parser) -> None:
 def run(options: argparse.Namespace, office: Office) -> int:
     """Lists the SOPs, or shows the one that is named."""
     engine = office.engine
-    regulation = engine.under(chosen_regulation(options, office)).regulation
+    regulation = engine.on(parse_day(options)).under(chosen_regulation(options, office)).regulation
     console = screen()
     if options.id is None:
         _list(console, regulation)

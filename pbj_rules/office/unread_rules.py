@@ -20,7 +20,9 @@ def find_unread_rules(folder: Path) -> tuple[Problem, ...]:
     names = (file.relative_to(folder) for file in list_files(folder, "**/*"))
     return tuple(
         Problem(
-            "berkas ini tidak dibaca, jadi isinya tidak berlaku", printable(str(folder / name)), remedy=_advise(name)
+            "berkas ini tidak dibaca, jadi isinya tidak berlaku",
+            printable(f"{folder.name}/{name.as_posix()}"),
+            remedy=_advise(name),
         )
         for name in names
         if not _is_read(name) and not _is_litter(name)

@@ -28,11 +28,12 @@ _WIDTH: Final = 304.0  # millimetres of a chart: the Lampiran's own
 def _read(request: Request, _: Asking, hukum: str = "") -> dict[str, Any]:
     """The regulation that is read, with what national law of today says otherwise or, under it, has said."""
     office: Office = desk_of(request).office()
-    own = office.engine.regulation
+    engine = office.engine.on(desk_of(request).now().date())
+    own = engine.regulation
     laws = office.law_over(own, desk_of(request).now().date())
     is_national = request.path_params.get("name") not in (None, *own.sop)
     under = (hukum == IN_FORCE or is_national) and bool(laws)
-    regulation = office.engine.regulations[laws[0]] if under else own
+    regulation = engine.regulations[laws[0]] if under else own
     names = ShortNames(regulation, office.templates.fields.words)
     return {"hukum": IN_FORCE if under else "", "nasional": office.departures(regulation, laws), "names": names}
 

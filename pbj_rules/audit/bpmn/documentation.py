@@ -8,6 +8,7 @@ from attrs import frozen
 
 from pbj_rules.explanation.cases import reading_of
 from pbj_rules.explanation.paragraphs import Paragraph
+from pbj_rules.explanation.periods import describe_period
 from pbj_rules.explanation.rules import RuleTeller, format_items
 from pbj_rules.regulation.citations import Basis
 from pbj_rules.regulation.decisions import Branch
@@ -31,7 +32,8 @@ class Telling:
     def sop(self, sop: Sop) -> str:
         lines = [sop.judul, ", ".join(filter(None, (self.regulation.judul, sop.pasal))) + "."]
         lines += [f"Parameter {item.id} = {item.nilai}: {item.judul}." for item in self.regulation.parameter.values()]
-        return "\n".join(lines)
+        lines += [item.citation.penjelasan for item in self.regulation.parameter.values() if item.citation.setelan]
+        return "\n".join(filter(None, (*lines, describe_period(self.regulation))))
 
     def row(self, sop: Sop, row: Row) -> str:
         """A row as printed, then what the rules make of it."""

@@ -13,6 +13,7 @@ from pbj_rules.checks.telling import ToldCheck
 from pbj_rules.explanation.departures import BESIDE, ENDED, Departures, when_in_force, with_links
 from pbj_rules.explanation.facts import possible_answers
 from pbj_rules.explanation.paragraphs import Look, Paragraph, Span, Style, Table, TableRow, anchor_of, join_spans, plain
+from pbj_rules.explanation.periods import describe_period
 from pbj_rules.explanation.rules import RuleTeller, short_title
 from pbj_rules.language.saying import say_value
 from pbj_rules.regulation.citations import Basis, Citation
@@ -97,6 +98,8 @@ def _front(national: Departures) -> Iterator[Block]:
     since = "".join(f"{when_in_force(period)} " for period in regulation.keberlakuan[:1])
     yield plain("BUKU ATURAN", Style.TITLE)
     yield plain(regulation.judul, Style.SUBTITLE)
+    if period := describe_period(regulation):
+        yield plain(period)
     yield plain(
         f"{since}{len(regulation.sop)} SOP, {len(rows)} baris, "
         f"{len(decisions)} keputusan dengan {branches} cabang, {len(regulation.parameter)} parameter, "
