@@ -77,6 +77,7 @@ nav:
       - hukum/keaslian.md
       - hukum/buku-aturan.md
       - hukum/versi.md
+      - hukum/mengubah-aturan.md
       - hukum/perubahan.md
       - hukum/uji-aturan.md
   - Integration:

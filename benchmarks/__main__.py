@@ -18,6 +18,7 @@ from benchmarks.papers import papers
 from benchmarks.plan import plan
 from benchmarks.report import format_result, write_report
 from benchmarks.results import Result, describe_machine, load_results, measure, save_results
+from benchmarks.rule_change import rule_change
 from benchmarks.scale import write_scale
 from benchmarks.starting import start
 
@@ -25,7 +26,7 @@ from benchmarks.starting import start
 def main() -> None:
     parts: dict[str, Callable[[], Iterator[Measurement]]] = {
         part.__name__: part
-        for part in (evaluation, mapping, asking, papers, start, page, listing, growth, blacklist, plan)
+        for part in (evaluation, mapping, asking, papers, start, page, listing, rule_change, growth, blacklist, plan)
     }
     parser = argparse.ArgumentParser(prog="dev.py benchmark", description=__doc__)
     parser.add_argument("parts", nargs="*", metavar="PART", help=f"{', '.join(parts)} or batch (default: all)")

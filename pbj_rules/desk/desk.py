@@ -64,6 +64,7 @@ if TYPE_CHECKING:
     from pbj_rules.desk.legal import LegalReview
     from pbj_rules.desk.letters import Letters
     from pbj_rules.desk.remarks import Remarks
+    from pbj_rules.desk.rule_changes import RuleChanges
     from pbj_rules.desk.settings import Settings
 
 __all__ = ["Desk", "StaleError", "UnknownPackageError"]
@@ -205,6 +206,13 @@ class Desk:
         from pbj_rules.desk.remarks import Remarks
 
         return Remarks(self)
+
+    @property
+    def rule_changes(self) -> RuleChanges:
+        """Proposing, approving and withdrawing changes to the office's rules."""
+        from pbj_rules.desk.rule_changes import RuleChanges
+
+        return RuleChanges(self)
 
     @property
     def letters(self) -> Letters:

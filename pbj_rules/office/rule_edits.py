@@ -14,6 +14,7 @@ from pbj_rules.inputs.files import clean_pasted, text_in
 from pbj_rules.inputs.shapes import Day, read_shape
 from pbj_rules.office.layout import RULES
 from pbj_rules.office.profile_file import parse_profile, rewrite_profile
+from pbj_rules.regulation.citations import Setting
 from pbj_rules.values.formatting import tanggal_panjang
 
 __all__ = ["CHECK", "DECISION", "PARAMETER", "RuleChange", "add_change", "has_change", "remove_change"]
@@ -41,6 +42,11 @@ class RuleChange:
 
     def to_dict(self) -> dict[str, Any]:
         return asdict(self) | {"sejak": self.sejak.isoformat()}
+
+    def matches(self, setting: Setting) -> bool:
+        """Return whether a loaded setting changes the same thing from the same date."""
+        kind, names = ("aturan", self.nilai) if self.jenis == DECISION else (self.jenis, (self.id,))
+        return (setting.jenis, setting.sejak) == (kind, self.sejak) and setting.id in names
 
     @property
     def file(self) -> str:

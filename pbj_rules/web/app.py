@@ -23,6 +23,7 @@ from pbj_rules.web import (
     api_accounts,
     api_import,
     api_records,
+    api_rule_changes,
     api_settings,
     attachments,
     backups,
@@ -47,6 +48,7 @@ from pbj_rules.web import (
     remarks,
     repair,
     rounds,
+    rule_changes,
     schedules,
     series,
     settings,
@@ -96,6 +98,8 @@ PARTS: Final = (
     templates,
     issued,
     officials,
+    api_rule_changes,
+    rule_changes,
     verification,
 )
 

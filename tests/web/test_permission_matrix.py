@@ -10,6 +10,7 @@ from starlette.testclient import TestClient
 from pbj_rules.desk.policy import load_policy
 from pbj_rules.office.model import Office
 from pbj_rules.web import app
+from tests.desk.test_rule_changes import QUORUM
 from tests.staff import GROUP, PASSWORD, UNIT, create_staffed_desk, load_tender
 from tests.web.conftest import ADDRESS, KEY, create_app
 
@@ -28,6 +29,7 @@ CREATORS = EDITORS - {"pokja"}  # of a package that has no working group yet
 # {paper} and {kode} are the issued HPS.
 REPORTERS = {"pemilik", "ukpbj"}
 SECRET_READERS = {"pemilik", "ppk", "pa-kpa", "pokja", "pejabat-pengadaan", "hukum", "auditor"}
+OFFICE_READERS = REVIEWERS | {"ukpbj", "auditor"}
 SECRET_EDITORS = SECRET_READERS & STAFF
 REMARKERS = SECRET_EDITORS | REVIEWERS
 
@@ -61,6 +63,21 @@ MATRIX = [
     ("GET /daftar-hitam", KNOWN),
     ("GET /peraturan", KNOWN),
     ("GET /peraturan/{name}", KNOWN),
+    ("GET /usulan", KNOWN),
+    ("GET /api/usulan", KNOWN),
+    ("GET /api/aturan", KNOWN),
+    ("GET /usulan/baru", REVIEWERS, {"usulan": 1}),
+    ("POST /usulan/baru", REVIEWERS),
+    ("POST /api/usulan", REVIEWERS),
+    ("PUT /api/usulan/{usulan}", REVIEWERS),
+    ("GET /usulan/{usulan}", OFFICE_READERS, {"paket": 1}),
+    ("GET /api/usulan/{usulan}", OFFICE_READERS),
+    ("GET /api/usulan/{usulan}/kasus/{kasus}", OFFICE_READERS),
+    ("GET /api/usulan/{usulan}/lembar.docx", OFFICE_READERS),
+    ("POST /usulan/{usulan}/setuju", REVIEWERS),
+    ("POST /api/usulan/{usulan}/setuju", REVIEWERS, {"ke": "a"}),
+    ("POST /usulan/{usulan}/tarik", REVIEWERS, {"alasan": "a"}),
+    ("POST /api/usulan/{usulan}/tarik", REVIEWERS, {"alasan": "a"}),
     ("GET /templat", KNOWN),
     ("GET /templat/{name}", KNOWN),
     ("GET /templat/{name}.docx", KNOWN),
@@ -265,6 +282,7 @@ def site(tmp_path_factory):
     desk.fill(1, "Staf", {"isian.hps.rincian[1].harga_satuan": 5, "isian.hps.rincian[2].harga_satuan": 512_000_000})
     desk.remarks.add(1, "Staf", "Harga 512.000.000 terlalu tinggi", paper="hps")
     keys = {one.login: desk.accounts.create_key(one.id) for one in desk.accounts.all()} | {"pemilik": KEY, "tamu": "-"}
+    desk.rule_changes.propose("hukum", QUORUM)
     desk.accounts.separate_duties("administrator")
     store = desk.office().folder / "berkas.sqlite"
     with TestClient(create_app(desk), ADDRESS, follow_redirects=False) as client:
@@ -276,6 +294,7 @@ def call(site, who, route, body):
     name = "prakualifikasi" if path.startswith("/peraturan") else "hps"
     address = path.format(
         job="a",
+        usulan=1,
         lampiran=3,
         butir=1,
         number=1,
