@@ -94,6 +94,7 @@ class CaseValues:
     def keep_inputs_in(self, memo: Memo) -> None:
         """Share what `fork` shares with other revisions of the case. Not for rendering, which counts its blanks."""
         self._inputs, self.blanks = memo, memo.get(Blanks, Blanks)
+        self._wordings = memo.get("lazim", dict)  # these depend on no paper
 
     def fork(self) -> CaseValues:
         """Return values for another pass over the drafts. It shares the blanks and what no order of papers affects."""
@@ -144,7 +145,7 @@ class CaseValues:
 
     def _find_officials(self, day: date | Blank) -> dict[str, Any]:
         """Return the officials on a paper's date; nothing if they are the same on every date."""
-        if not self._once("masa jabatan", lambda _: self.profile.defaults.find_dated_posts(self.case)):
+        if not self._inputs.get("masa jabatan", self.profile.defaults.find_dated_posts, self.case):
             return {}
         key = ("pejabat", day.path if isinstance(day, Blank) else day)
         return self._once(key, lambda filler: officials(self.case, self.profile, filler, day))
@@ -187,7 +188,7 @@ class CaseValues:
         made = {
             **everywhere,
             "penetap": appointed(self.case, self.profile, everywhere, declared.stated(self._decisions)),
-            **self._conclusions(),
+            **self._inputs.get(("kesimpulan", paper, self._production.number), self._conclusions),
             **own,
             "judul": self._production.title,
             "kop": self._letterhead(everywhere),
@@ -494,4 +495,4 @@ class CaseValues:
         }
 
     def _lines(self, head: Letterhead) -> dict[str, Any]:
-        return self._once(head, lambda _: asdict(head))
+        return self._inputs.get(head, asdict, head)

@@ -56,8 +56,11 @@ class Defaults:
 
     def resolve_official(self, case: Case, role: str) -> Any:
         """Return the case's holder of a role, else the office's; details without a name complete the office's."""
-        typed, proposed = case.pejabat.get(role), self.find_official(role, case.paket)[1]
-        if not isinstance(typed, Mapping) or "nama" in typed or not proposed:
+        typed = case.pejabat.get(role)
+        if typed and (not isinstance(typed, Mapping) or "nama" in typed):
+            return typed
+        proposed = self.find_official(role, case.paket)[1]
+        if not proposed or not isinstance(typed, Mapping):
             return typed or proposed
         if isinstance(proposed, Mapping):
             return {**proposed, **typed}

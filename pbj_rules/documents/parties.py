@@ -104,7 +104,9 @@ def appointed(case: Case, profile: Profile, people: Mapping[str, Any], decided: 
 def holder_of(case: Case, profile: Profile, role: str, decided: Collection[str]) -> str:
     """The role under which case or office name the person that papers know as ``role``; ``decided`` as above."""
     defined = profile.templates.definitions.roles
-    roles = (role, defined.stand_ins.get(role, role), *defined.appointers)
+    if role != "penetap" and role not in defined.stand_ins:
+        return role
+    roles = defined.appointers if role == "penetap" else (role, defined.stand_ins[role])
     given = {each: profile.defaults.resolve_official(case, each) for each in roles}
     return _appointer(case, given, decided, defined) if role == "penetap" else _source(case, given, role, defined)
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping
 from datetime import date
+from functools import cached_property
 from typing import Any, Final
 
 from pbj_rules.fields.blanks import Blank
@@ -36,6 +37,10 @@ class Condition:
     differs_from: str = key(NAME, default="", name="bukan")
     tolerance: int = key(_AMOUNT, default=0, name="toleransi")
 
+    @cached_property
+    def _folded(self) -> frozenset[str]:
+        return frozenset(str(one).casefold() for one in self.one_of)
+
     def list_uses(self, name: str) -> Iterator[Use]:
         is_number = self.at_most is not None or self.tolerance
         kind = "tanggal" if self.since else "bilangan" if is_number else "nilai"
@@ -49,7 +54,7 @@ class Condition:
         text = ("ya" if value else "tidak") if isinstance(value, bool) else str(value).casefold()
         return (
             self.present is not False
-            and (not self.one_of or text in (str(one).casefold() for one in self.one_of))
+            and (not self.one_of or text in self._folded)
             and (not self.words or any(word.casefold() in re.findall(r"\w+", text) for word in self.words))
             and (self.since is None or value >= self.since)
             and (self.at_most is None or _to_number(value) <= self.at_most)
@@ -90,7 +95,7 @@ class TableRow:
     conditions: Mapping[str, Condition] = key(MapOf(_ConditionShape(), NAME.pattern), default={}, name="bila")
     result: Any = key(_RESULT, name="maka")
 
-    @property
+    @cached_property
     def cells(self) -> Mapping[str, Any]:
         """The result by column; a single value has the empty name."""
         return self.result if isinstance(self.result, Mapping) else {"": self.result}

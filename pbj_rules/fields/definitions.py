@@ -6,6 +6,7 @@ The shipped file is always the base, so template folders and offices need to sta
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
+from functools import lru_cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Final, cast
 
@@ -16,6 +17,7 @@ from pbj_rules.inputs.declarations import Made, beside, key
 from pbj_rules.inputs.formats import read_versioned
 from pbj_rules.inputs.shapes import INVALID, Choice, Flag, Lazy, MapOf, Place, Text, TupleOf, nearest, read_shape
 from pbj_rules.regulation.checks import Formula
+from pbj_rules.regulation.deadlines import Stage
 from pbj_rules.regulation.known import ID
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.stage_names import StageNames
@@ -172,12 +174,20 @@ class Definitions:
 
     def build_stage_names(self, regulation: Regulation) -> StageNames:
         """Combine the stage names of a regulation with the phrases defined here."""
-        return StageNames(regulation.tahapan.values(), self.stages.phrases, self.stages.ignored)
+        phrases = tuple(self.stages.phrases.items())
+        return _build_stage_names(tuple(regulation.tahapan.values()), phrases, self.stages.ignored)
 
     def shorten_title(self, regulation: Regulation) -> str:
         """Return the short title of a regulation; for a national layer, that of the regulation beneath it."""
         base = regulation.keberlakuan[-1].regulasi if regulation.keberlakuan else regulation.id
         return self.short_titles.get(base, regulation.judul)
+
+
+@lru_cache(maxsize=16)
+def _build_stage_names(
+    stages: tuple[Stage, ...], phrases: tuple[tuple[str, tuple[str, ...]], ...], ignored: tuple[str, ...]
+) -> StageNames:
+    return StageNames(stages, dict(phrases), ignored)
 
 
 def read_definitions(files: Sequence[Path], fields: Fields) -> Definitions:

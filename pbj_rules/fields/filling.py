@@ -45,7 +45,8 @@ class Filler:
         known, record = given or {}, {}
         for entry in entries:
             value = known.get(entry.name)
-            if value is None or entry.kind in _CONVERTED or (isinstance(value, str) and not value.isprintable()):
+            is_missing = value is None and (entry.required or entry.required_if)
+            if is_missing or entry.kind in _CONVERTED or (isinstance(value, str) and not value.isprintable()):
                 due = _apply_condition(entry, known) if entry.required_if else entry
                 value = self.value(due, value, f"{path}.{entry.name}", of=of)
             record[entry.name] = value

@@ -373,6 +373,8 @@ class Worded(Way):
 
     def value(self, known: Values) -> Any:
         parts = _AMONG_WORDS.split(self.words)
+        if len(parts) == 1:
+            return self.words
         words, values = parts[::2], [look_up(known, name) for name in parts[1::2]]
         if any(value is None for value in values):
             return None

@@ -68,7 +68,7 @@ def value_at(file: Mapping[str, Any], place: str) -> Any:
             rows = found if isinstance(found, list | tuple) else [found]  # one record is a list of one
             found = rows[step] if step < len(rows) else None
         else:
-            found = found.get(step) if isinstance(found, Mapping) else None
+            found = found.get(step) if isinstance(found, (dict, Mapping)) else None
     return found
 
 

@@ -32,6 +32,7 @@ class StageNames:
         ]
         self.ids = tuple(dict.fromkeys((*self._written.values(), *phrases)))
 
+    @lru_cache(1024)  # noqa: B019  # bounded; every edit of a scheduled case asks for the same names
     def match_stage(self, name: str) -> str | None:
         """Return the id of the stage that the whole name stands for."""
         text = self._normalize(name).replace("& ", "")

@@ -87,7 +87,7 @@ class _Giving:
 
     def date_paper(self, made: Dokumen, number: int) -> None:
         """Gives a paper the day of its row; what comes from a SOP that the case did not run is older."""
-        if (made.id, number) in self.made:
+        if (made.id, number) in self.made and self.entry(made.id, number).get("tanggal") is None:
             one = self.schedule.tahap[self.made[made.id, number]]
             day = self.day_of(one) if made.salinan_dari is None else one.mulai
             _give(self.entry(made.id, number), "tanggal", day)
@@ -182,7 +182,8 @@ class _Giving:
         if one.mulai is None or one.selesai is None:
             return None
         days = (one.selesai - timedelta(days=number) for number in range((one.selesai - one.mulai).days + 1))
-        return next((day for day in days if not self.calendar.closed(day)), self.calendar.open_from(one.selesai))
+        last = next((day for day in days if not self.calendar.closed(day)), None)
+        return last or self.calendar.open_from(one.selesai)
 
 
 def _give(entry: dict[str, Any], key: str, day: date | None) -> None:

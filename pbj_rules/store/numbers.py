@@ -10,7 +10,19 @@ from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any, Final
 
 from attrs import frozen
-from sqlalchemy import ColumnElement, Connection, RowMapping, Select, Table, and_, func, insert, select, update
+from sqlalchemy import (
+    ColumnElement,
+    Connection,
+    RowMapping,
+    Select,
+    Table,
+    and_,
+    bindparam,
+    func,
+    insert,
+    select,
+    update,
+)
 
 from pbj_rules.documents.letters import IssuedPaper, Letter, Package
 from pbj_rules.errors import InputError
@@ -26,6 +38,9 @@ __all__ = ["GivenNumber", "Numbering"]
 
 # Beyond this, what somebody typed where a running number stands is none, and nobody counts up to it.
 LARGEST: Final = 1_000_000
+_ISSUED: Final = select(*(one for one in ISSUED.c if one is not ISSUED.c.isi), CASES).join(CASES).order_by(ISSUED.c.id)
+_ISSUED_IN_CASE: Final = _ISSUED.where(CASES.c.id == bindparam("case"))
+_ISSUED_IN_ROUND: Final = _ISSUED_IN_CASE.where(ISSUED.c.putaran == 0)
 
 
 @frozen
@@ -129,13 +144,14 @@ class Numbering:
 
     def issued_in(self, case: int, *, all_rounds: bool = False) -> tuple[IssuedPaper, ...]:
         """The papers that left from a stored case; by default without those of ended rounds."""
-        return self.issued(CASES.c.id == case, *([] if all_rounds else [ISSUED.c.putaran == 0]))
+        return self._load_issued(_ISSUED_IN_CASE if all_rounds else _ISSUED_IN_ROUND, case=case)
 
     def issued(self, *conditions: ColumnElement[bool]) -> tuple[IssuedPaper, ...]:
         """The papers that left of which all this holds, in the order in which they did."""
-        columns = [column for column in ISSUED.c if column is not ISSUED.c.isi]
-        rows = self._rows(select(*columns, CASES).join(CASES).where(*conditions).order_by(ISSUED.c.id))
-        of = ISSUED.c
+        return self._load_issued(_ISSUED.where(*conditions))
+
+    def _load_issued(self, query: Select[Any], **values: Any) -> tuple[IssuedPaper, ...]:
+        rows, of = self._rows(query, **values), ISSUED.c
         return tuple(IssuedPaper(_letter(row, ISSUED), row[of.nomor], row[of.kode], row[of.alasan]) for row in rows)
 
     def given(self, *conditions: ColumnElement[bool]) -> tuple[GivenNumber, ...]:
@@ -143,9 +159,9 @@ class Numbering:
         rows = self._rows(select(NUMBERS, CASES).join(CASES).where(*conditions).order_by(*NUMBERS.primary_key))
         return tuple(GivenNumber(_letter(row, NUMBERS), row[NUMBERS.c.tahun], row[NUMBERS.c.urut]) for row in rows)
 
-    def _rows(self, statement: Select[Any]) -> Sequence[RowMapping]:
+    def _rows(self, statement: Select[Any], **values: Any) -> Sequence[RowMapping]:
         try:
-            return self.connection.execute(statement).mappings().all()
+            return self.connection.execute(statement, values).mappings().all()
         except ValueError as error:  # a day that is none
             raise not_a_store(self.connection.engine.url) from error
 

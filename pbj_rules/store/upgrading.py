@@ -16,6 +16,7 @@ from pbj_rules.store.tables import ISSUED, LAYOUT, NUMBERS, TABLES, VERSION
 
 __all__ = ["is_current", "upgrade"]
 
+_STORED_VERSION: Final = select(LAYOUT.c.versi)
 APPLICATION: Final = 0x70626A72  # "pbjr", so that a database of another program is never written to
 
 
@@ -52,7 +53,7 @@ def upgrade(connection: Connection) -> None:
 def _version(connection: Connection) -> int:
     """0 for an empty database; 1 and 2 are those of the register, which was a file of numbers alone."""
     if connection.dialect.has_table(connection, LAYOUT.name):  # this is asked each time that the store is opened
-        version: int = connection.scalars(select(LAYOUT.c.versi)).one()
+        version: int = connection.scalars(_STORED_VERSION).one()
         if version > VERSION:
             raise newer_store(connection.engine.url)
         return version

@@ -29,7 +29,7 @@ __all__ = ["VALUE", "VALUE_END", "Binder", "Bound", "FormPrintout", "unmarked"]
 # Around a printed value, the first with its number: noncharacters, as those of blanks.
 VALUE: Final = "\ufdd9{}\ufdda"
 VALUE_END: Final = "\ufddb"
-_MARKS: Final = "|".join(re.escape(mark).replace(r"\{\}", "[0-9]+") for mark in (VALUE, VALUE_END, BEGIN, END))
+_MARKS: Final = [re.escape(mark).replace(r"\{\}", "[0-9]+").encode() for mark in (VALUE, VALUE_END, BEGIN, END)]
 # The names of lists whose rows are those of the case, by the part that they are.
 _LISTS: Final = {"peserta": "penyedia", "pokja": "pejabat.pokja"}
 
@@ -98,7 +98,9 @@ class FormPrintout(Printout):
 
 def unmarked(page: bytes) -> bytes:
     """A page without the marks of its values and of the words that rules chose: as the paper has it."""
-    return re.sub(_MARKS.encode(), b"", page)
+    for mark in _MARKS:  # a literal prefix is found much faster than alternatives
+        page = re.sub(mark, b"", page)
+    return page
 
 
 @frozen
