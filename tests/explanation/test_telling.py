@@ -16,9 +16,9 @@ TENDER = {
 }
 
 
-def told(engine: Engine, regulation: str, name: str) -> dict[str, str]:
+def told(engine: Engine, regulation: str, name: str, **more) -> dict[str, str]:
     engine = engine.under(regulation)
-    result = engine.evaluate(engine.read({**TENDER, "regulasi": regulation}))
+    result = engine.evaluate(engine.read({**TENDER, "regulasi": regulation, **more}))
     return CaseTeller(engine.regulation).decision(next(one for one in result.keputusan if one.id == name))
 
 
@@ -32,7 +32,8 @@ def test_a_decision_says_why_by_which_words_and_how_surely(engine: Engine) -> No
 
 
 def test_words_of_another_law_are_told_with_their_article(engine: Engine) -> None:
-    said = told(engine, "perpres-12-2021", "kuorum-penawaran")
+    assert "Pasal 51" not in str(told(engine, "perpres-12-2021", "kuorum-penawaran"))  # the case sets 2
+    said = told(engine, "perpres-12-2021", "kuorum-penawaran", parameter={})
     assert said["menurut"] == "Pasal 51 ayat (2) huruf b Perpres 12/2021"
     assert "satu penawaran sudah cukup" in said["isinya"]
 
