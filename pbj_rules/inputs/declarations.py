@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from functools import cache
-from typing import Any, TypeVar
+from functools import cache, cached_property
+from typing import Any, TypeVar, cast
 
 import attrs
 
@@ -55,13 +55,19 @@ def _fields(of: type) -> Mapping[str, Field]:
     return fields
 
 
+@cache
+def _split_attributes(of: type) -> tuple[Mapping[str, str], list[attrs.Attribute[Any]]]:
+    """Return the key of each attribute that has one, and the other attributes."""
+    keys = {item.name: item.metadata["name"] or item.name for item in attrs.fields(of) if "key" in item.metadata}
+    return keys, [item for item in attrs.fields(of) if item.name not in keys]
+
+
 def _made(of: type[T], values: Mapping[str, Any], node: Node, place: Place) -> T:
-    given = {}
-    for item in attrs.fields(of):
+    keys, others = _split_attributes(cast(type, of))
+    given = {name: values[key] for name, key in keys.items()}
+    for item in others:
         if "inline" in item.metadata:
             given[item.name] = _made(item.metadata["inline"], values, node, place)
-        elif "key" in item.metadata:
-            given[item.name] = values[item.metadata["name"] or item.name]
         elif "beside" in item.metadata:
             given[item.name] = item.metadata["beside"](node, place)
     made = of(**given)
@@ -77,7 +83,7 @@ class Made:
     title: str = ""
     named: Callable[[Node, Place], str] | None = None
 
-    @property
+    @cached_property
     def record(self) -> Record:
         return Record(_fields(self.of), self.title)
 
