@@ -72,6 +72,7 @@ class OfficeLife:
         entries["dok-persiapan-pengadaan"] = CASE["isian"]["dok-persiapan-pengadaan"]  # cited, not issued here
         case = CASE | {"kasus": f"paket {next(self.serial)}", "fakta": {}, "isian": entries}
         case["paket"] = CASE["paket"] | {"perangkat_daerah": unit, "metode_pemilihan": "Seleksi"}
+        case["alasan"] = {"hasil-reviu-dokumen-tidak-cocok": "jawaban acak"}  # the entries fit only one of the walks
         if self.rules is BROKEN:
             with pytest.raises(InputError, match=r"parameter\.yaml"):
                 self.desk.begin(case, WHO)
