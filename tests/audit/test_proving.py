@@ -23,7 +23,6 @@ from pbj_rules.regulation.tables import Row
 from pbj_rules.support.resources import rules_directory
 from tests.audit.z3_oracle import Checked
 from tests.spoiling import SHIPPED, decisions_of, spoilt, with_branches
-from tests.trials import subset
 from tests.yaml_files import load_yaml
 
 QUORUM = "05-prakualifikasi.yaml"
@@ -263,17 +262,15 @@ def place(regulation: Regulation, row: Row, number: int) -> tuple[Row, int, Deci
 # Regulations of layers.
 
 
+@pytest.mark.lama  # `dev.py lint` proves every layer as well
 @pytest.mark.parametrize(
     ("layer", "size"),
-    subset(
-        [
-            ("perpres-16-2018", (44, 169)),
-            ("perpres-12-2021", (43, 164)),
-            ("perpres-46-2025", (44, 165)),
-            ("peraturan-lkpp-3-2026", (56, 176)),
-        ],
-        slice(1),
-    ),
+    [
+        ("perpres-16-2018", (44, 169)),
+        ("perpres-12-2021", (43, 164)),
+        ("perpres-46-2025", (44, 165)),
+        ("peraturan-lkpp-3-2026", (56, 176)),
+    ],
 )
 def test_the_shipped_layers_leave_nothing_open(layer: str, size: tuple[int, int]) -> None:
     """``size``: the decisions and rows in the SOPs of the Perbup; the national SOPs come on top."""
