@@ -166,8 +166,7 @@ class Engine:
         """Return an engine without templates for a library of regulations. Raises RuleError for invalid rules."""
         load_vocabulary()  # now, so that evaluation reads no file
         default = next(iter(library))
-        for start in library.periods:  # an error in a future change must not wait for its day
-            _ = library.on(start)[default]
+        _ = library.on(date.max)[default]  # an error in a future change must not wait for its day
         return cls(library[default], evaluator_named(evaluator), regulations=library)
 
     def under(self, regulation: str) -> Engine:

@@ -17,7 +17,7 @@ from typing import TYPE_CHECKING, Any, Final
 
 from attrs import evolve, field, frozen
 
-from pbj_rules.errors import InputError, Problem, RuleError
+from pbj_rules.errors import InputError, Problem
 from pbj_rules.office.layout import BLACKLIST, PROFILE, RULES, STORE, is_office, list_sources
 from pbj_rules.office.prepared import PreparedCase
 from pbj_rules.support.cache import get_or_build, make_key
@@ -524,12 +524,9 @@ class Offices(Mapping[str, Office]):
 def _read_whole(office: Office) -> None:
     """Reads now what an office would else read later, when its files may be others."""
     _ = office.profile, office.snapshot
-    for regulation in () if office.stands_alone else office.engine.regulations:
-        with suppress(RuleError):  # a case that chooses it is told
-            _ = office.engine.regulations[regulation]
-    for start, regulation in office.library.list_versions():
-        with suppress(RuleError):
-            _ = office.library.on(start)[regulation]
+    _ = office.engine
+    if office.rules is not None:
+        office.library.capture(office.rules)
 
 
 _Stamps = tuple[tuple[str, int, int, int], ...]

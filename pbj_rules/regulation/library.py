@@ -36,7 +36,8 @@ class Library(Mapping[str, "Regulation"]):
 
     def __init__(self, directories: Iterable[Path], over: Iterable[Path] = (), beside: Library | None = None) -> None:
         self._directories, self._over = tuple(directories), tuple(over)
-        self._read: dict[Path, Files] = {} if beside is None else beside._read
+        self._read: dict[Path, Files] = {}
+        self._beside = beside
         self._built: dict[str, Regulation] = {}
         self._laws: tuple[tuple[str, str], ...] | None = None
         self._day = date.min
@@ -121,7 +122,19 @@ class Library(Mapping[str, "Regulation"]):
     def _loaded(self, folder: Path) -> Regulation:
         from pbj_rules.regulation.loading import load_regulation
 
-        return load_regulation(folder, *self._over, read=self._read, day=self._day)
+        shared = self._beside or self
+        read = {**shared._read, **self._read}
+        regulation = load_regulation(folder, *self._over, read=read, day=self._day)
+        for place, files in read.items():  # an office's files change, so they are never shared
+            (shared if place in shared._directories else self)._read.setdefault(place, files)
+        return regulation
+
+    def capture(self, folder: Path) -> None:
+        """Parse a folder now, so that what is built on first use ignores later edits. Raises RuleError."""
+        from pbj_rules.regulation.loading import read_folder
+
+        if folder not in self._read:
+            self._read[folder] = read_folder(folder)
 
     def __contains__(self, name: object) -> bool:
         return name in self._folders

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from attrs import evolve
 
-from pbj_rules import Engine, Office, RuleError
+from pbj_rules import Engine, Office, Offices, RuleError
 from pbj_rules.analysis.office_conflicts import find_office_conflicts
 from pbj_rules.bulk.walk_cache import WalkCache
 from pbj_rules.explanation.cases import CaseTeller
@@ -152,6 +152,15 @@ def test_a_whole_regulation_can_date_a_change(tmp_path):
     text = file.read_text() if file.exists() else "parameter:\n"
     engine = open_office(tmp_path, parameter=f"{text}  - {first}\n  - {{id: batas, nilai: 5, {TERMS}}}\n").engine
     assert [engine.on(date(year, 1, 1)).regulation.parameter["batas"].nilai for year in (2026, 2027)] == [3, 5]
+    edited = open_office(tmp_path, parameter=file.read_text().replace("nilai: 5, sejak", "nilai: 6, sejak"))
+    assert edited.engine.on(date.max).regulation.parameter["batas"].nilai == 6
+
+
+def test_a_served_office_keeps_the_files_that_it_opened(tmp_path):
+    open_office(tmp_path, parameter=ENTRY % f"nilai: 2, {TERMS}")
+    office = Offices(tmp_path.parent)[tmp_path.name]
+    open_office(tmp_path, parameter="rusak: [")
+    assert quorum(office.engine.evaluate(tender("2027-01-01", 1, "berlaku"))).parameter == {"kuorum_penawaran": 2}
 
 
 ENTRY = "parameter:\n- {id: kuorum_penawaran, %s}\n"
