@@ -41,7 +41,8 @@ _RUPIAH: Final = shape_of(Kind.RUPIAH, (), "")
 
 def _choose_amount_shape(node: Node) -> Shape:
     """Accept whole rupiah as people write them, such as ``Rp5.000.000,00``."""
-    is_money = isinstance(node.value, str) and isinstance(read_shape(_RUPIAH, node, None)[0], int)
+    has_figures = isinstance(node.value, str) and any(map(str.isdigit, node.value))
+    is_money = has_figures and isinstance(read_shape(_RUPIAH, node, None)[0], int)
     return _RUPIAH if is_money else AMOUNT
 
 
