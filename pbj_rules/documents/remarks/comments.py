@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 
 from pbj_rules.documents.remarks.model import Remark, shorten
 from pbj_rules.documents.remarks.originals import Original
-from pbj_rules.documents.remarks.stories import Char, Place, Story, join_new, join_old
+from pbj_rules.documents.remarks.stories import Char, Place, Story, join_new, join_old, read_comment
 from pbj_rules.documents.review.clean_copy import find_own_comments
 from pbj_rules.ooxml.markup import Element, parse, w
 from pbj_rules.ooxml.opened import OpenedPaper
@@ -26,7 +26,7 @@ def list_comments(file: OpenedPaper, stories: Sequence[Story], original: Origina
     extended = {by_paragraph.get(_get(one, "paraId")): one for one in threads}
     ours, ranges = find_own_comments(comments), _find_ranges(stories)
     for comment in comments:
-        key, text, author = _get(comment, "id"), _read_text(comment), " ".join(_get(comment, "author").split())
+        key, text, author = _get(comment, "id"), read_comment(comment), " ".join(_get(comment, "author").split())
         if key in ours or " ".join(text.split()) in original.notes:
             text, author = _find_addition(text, original.notes), ""
             if not text:
@@ -42,7 +42,7 @@ def list_comments(file: OpenedPaper, stories: Sequence[Story], original: Origina
             text or "(komentar tanpa teks)",
             quoted,
             tanggal=_get(comment, "date") if author else "",
-            membalas="" if parent is None else shorten(f"{_get(parent, 'author')}: {_read_text(parent)}", 150),
+            membalas="" if parent is None else shorten(f"{_get(parent, 'author')}: {read_comment(parent)}", 150),
             selesai=_get(extended.get(comment), "done") in ("1", "true"),
             sumber=original.find_sources(_include_replaced(chars, stories)),
             sidik=repr((author, text.split(), places[0].row, places[0].text)),
@@ -54,15 +54,10 @@ def _get(element: Element | None, name: str) -> str:
     return next((value for key, value in attributes if key.endswith(f"}}{name}")), "")
 
 
-def _read_text(comment: Element) -> str:
-    pieces = comment.iter(w("p"), w("t"), w("br"), w("tab"))
-    return "".join((one.text or "") if one.tag == w("t") else "\n" for one in pieces).strip()
-
-
 def _find_addition(text: str, notes: Sequence[str]) -> str:
     """Return what somebody typed into one of our own comments."""
     text = " ".join(text.split())
-    return min((text.replace(note, "").strip() for note in notes if note in text), key=len, default="")
+    return min((text.replace(note, "").strip() for note in notes if note and note in text), key=len, default="")
 
 
 def _find_ranges(stories: Sequence[Story]) -> dict[str, list[Char]]:

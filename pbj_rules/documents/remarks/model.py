@@ -112,4 +112,6 @@ class Returned:
 def shorten(text: str, limit: int = 300) -> str:
     """Return a quotation on one line, without its middle if it is long."""
     text = " ".join(text.split())
-    return text if len(text) <= limit else f"{text[: limit * 2 // 3]} … {text[-limit // 3 :]}"
+    if len(text) <= limit:
+        return text
+    return f"{text[: limit * 2 // 3].rsplit(' ', 1)[0]} … {text[-limit // 3 :].split(' ', 1)[-1]}"

@@ -3,25 +3,29 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections import Counter
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
-from typing import Final
+from typing import Any, Final
 
 from attrs import field, frozen
 
-from pbj_rules.documents.forms.binding import VALUE, VALUE_END, Binder, Bound, FormPrintout, unmarked
+from pbj_rules.documents.forms.binding import VALUE, VALUE_END, Binder, Bound, FormPrintout, Row, unmarked
 from pbj_rules.documents.remarks.model import Source, shorten
 from pbj_rules.documents.remarks.proposals import PrintedValue
-from pbj_rules.documents.remarks.stories import Char, Story, join_old, read_stories
+from pbj_rules.documents.remarks.stories import Char, Story, join_old, read_comment, read_stories
 from pbj_rules.documents.rendering import Ready
 from pbj_rules.documents.review.explaining import Explainer
 from pbj_rules.documents.review.origins import Origins
+from pbj_rules.documents.review.parts import COMMENTS
 from pbj_rules.documents.review.placing import TITLE, Anchor, placed
 from pbj_rules.documents.review.reviewing import explainer_of
 from pbj_rules.documents.templates.printout import Printout
 from pbj_rules.documents.verification.by_case import CaseReference
 from pbj_rules.errors import InputError
-from pbj_rules.fields.names import OFFICE, PROGRAM
+from pbj_rules.fields.names import COMPUTED, OFFICE, PROGRAM
+from pbj_rules.inputs.places import value_at
+from pbj_rules.ooxml.markup import parse
 from pbj_rules.ooxml.packing import BODY
 from pbj_rules.ooxml.seal import CODE_MARK, short_code, swapped
 
@@ -34,7 +38,7 @@ _MAX_SOURCES: Final = 6
 
 @frozen
 class Original:
-    """``values`` and ``rules`` are what `Char.value` and `Char.rules` refer to. ``notes``: our own comments' texts."""
+    """``values`` and ``rules`` are what `Char.value` and `Char.rules` refer to. ``notes``: its own comments."""
 
     name: str = ""
     template: str = ""
@@ -61,6 +65,20 @@ class Original:
             yield from (story.chars[slice(*one.span())] for one in pattern.finditer(join_old(story.chars)))
 
 
+class _PriceBinder(Binder):
+    """Binds a bidder's final price to the price in its bid that it repeats."""
+
+    def bound(self, names: Collection[str], shown: Any, rows: list[Row]) -> Bound | None:
+        found = super().bound(names, shown, rows)
+        if found is None or found.place or not found.name.endswith((".harga", ".harga_disepakati")):
+            return found
+        for key in self.origins.profile.templates.definitions.prices.final:
+            price = super().bound([f"{found.name.rpartition('.')[0]}.penawaran.{key}"], shown, rows)
+            if price is not None and price.place and price.value == found.value:
+                return price
+        return found
+
+
 def compute_code(made: Ready) -> str:
     """Return the verification code of a draft. Raises InputError."""
     return short_code(made.compiled.digest(made.pages({})))
@@ -76,20 +94,21 @@ def render_original(state: CaseReference, made: Ready) -> Original:
     stories = [_read_marks(one, texts) for one in read_stories({**made.compiled.unpack(), **pages}, BODY)]
     of = made.production
     name = of.id if of.number == 1 else f"{of.id}.{of.number}"
-    rows = {table: row.partition("]")[0] for table, _, row in (one.place.rpartition("[") for one in printed) if table}
+    rows = Counter(row.rpartition("[")[0] for row in {one.place.rpartition("]")[0] for one in printed} if row)
     values = [
-        PrintedValue(_describe_value(one, origins), text, name, one, rows.get(one.place.rpartition("[")[0], ""))
+        PrintedValue(_describe_value(one, origins), text, name, one, rows[one.place.rpartition("[")[0]])
         for one, text in zip(printed, texts, strict=True)
     ]
     explainer = explainer_of(state.result, state.profile, state.regulation, of)
     rules = {str(at): _describe_rules(one, explainer) for at, one in enumerate(anchors, _FIRST_ANCHOR)}
     notes = [" ".join(" ".join(explainer.comment(one)).split()) for one in anchors]
+    notes += (" ".join(read_comment(one).split()) for one in parse(made.compiled.unpack().get(COMMENTS, b"<none/>")))
     return Original(name, made.compiled.path.name, stories, values, rules, notes)
 
 
 def _render_marked(made: Ready, origins: Origins, code: str) -> tuple[dict[str, bytes], Printout, list[Bound]]:
     """A docxtpl template may compute with what it printed; if marks then alter the text, its values stay unmarked."""
-    binder, printed = Binder(origins, made.context), list[Bound]()
+    binder, printed = _PriceBinder(origins, made.context), list[Bound]()
     marking = {part.name: FormPrintout(part.sites, binder, printed) for part in made.compiled.parts}
     marking[BODY].first = _FIRST_ANCHOR
     with suppress(InputError):
@@ -116,9 +135,13 @@ def _read_marks(story: Story, texts: list[str]) -> Story:
 
 def _describe_value(bound: Bound, origins: Origins) -> Source:
     origin, title = origins.of(bound.name), bound.meaning.title or bound.name
-    basis = f"dari {origin.sumber}" if origin and origin.sumber else ""
+    basis = f"dari {origin.sumber.removeprefix('turunan dari ')}" if origin and origin.sumber else ""
     if bound.place:
-        return Source("nilai", title, bound.place, basis if origin and origin.asal == PROGRAM else "")
+        if origin and origin.asal == PROGRAM:
+            return Source("nilai", title, bound.place, basis)
+        is_typed = value_at({"isian": origins.case.isian}, bound.place) is not None
+        is_computed = bound.meaning.origin == COMPUTED and bound.place.startswith("isian.") and not is_typed
+        return Source("nilai", title, bound.place, "dari isian lain" if is_computed else "")
     return Source("profil" if origin and origin.asal == OFFICE else "hitungan", title, rincian=basis)
 
 

@@ -11,7 +11,7 @@ from attrs import evolve, frozen
 from pbj_rules.documents.forms.binding import Bound
 from pbj_rules.documents.remarks.model import Remark, Source
 from pbj_rules.errors import InputError
-from pbj_rules.fields.blanks import Blank, PartlyBlank
+from pbj_rules.fields.blanks import Blank, PartlyBlank, Withheld
 from pbj_rules.values.convention import ParseError
 from pbj_rules.values.number_words import parse_words, split_words
 from pbj_rules.values.numbers import format_number
@@ -28,13 +28,13 @@ _ELSEWHERE: Final = {
 
 @frozen
 class PrintedValue:
-    """A value as ``paper`` prints it. ``last_row``: of its table, by which shifted rows are noticed."""
+    """A value as ``paper`` prints it. ``rows``: how many its table has, by which shifted rows are noticed."""
 
     source: Source
     text: str
     paper: str = ""
     bound: Bound | None = None
-    last_row: str = ""
+    rows: int = 0
 
     @property
     def typed(self) -> str:
@@ -42,12 +42,14 @@ class PrintedValue:
         if self.bound is None or isinstance(self.bound.value, Blank | PartlyBlank):
             return ""
         kind, value = self.bound.meaning.kind, self.bound.value
-        return format_number(value) if isinstance(value, Decimal) and kind != "rupiah" else format_value(kind, value)
+        if isinstance(value, Decimal) and kind != "rupiah":
+            return format_number(value)
+        return str(value) if isinstance(value, Withheld) else format_value(kind, value)
 
     @property
     def state(self) -> str:
         """What must still hold when a change to it is accepted."""
-        return f"{self.last_row}|{self.typed}"
+        return f"{self.rows}|{self.typed}"
 
 
 def propose_value(remark: Remark, value: PrintedValue, new: str) -> Remark:
@@ -79,7 +81,8 @@ def _parse_edit(value: PrintedValue, bound: Bound, new: str) -> Any:
 def _is_reversible(value: PrintedValue, bound: Bound) -> bool:
     """The year of a date, a name in capitals or a share of an amount does not tell the value."""
     if not value.typed:
-        return isinstance(bound.shown, Blank | PartlyBlank) or not any(map(str.isalnum, value.text))
+        is_default = bound.value is None and bound.meaning.kind in ("teks", "paragraf")
+        return is_default or isinstance(bound.shown, Blank | PartlyBlank) or not any(map(str.isalnum, value.text))
     try:
         shown, typed = (str(_parse(text, bound)) for text in (_split(value.text, bound)[0], value.typed))
     except InputError:

@@ -148,13 +148,13 @@ def _read_sheet(file: OpenedPaper, stories: list[Story], found: Returned, versio
         original, warning = rebuild_sheet(data), _SIGNATURES
         stated, signatures = split_sheet(stories[0], found.kode)
         stories = [*align_stories([stated], original.stories, _find_editor(file)), signatures, *stories[1:]]
-    remarks = _list_remarks(file, stories, original, partial(_bind_statement, versions))
+    remarks = _list_remarks(file, stories, original, partial(_bind_statement, versions, found.keadaan))
     return evolve(found, catatan=tuple(remarks), peringatan=(warning,))
 
 
-def _bind_statement(versions: Versions | None, value: PrintedValue) -> PrintedValue:
-    """Return the one field that still prints a statement of the sheet."""
-    if versions is None or not value.source.tempat:
+def _bind_statement(versions: Versions | None, age: State, value: PrintedValue) -> PrintedValue:
+    """Return the one field that still prints a statement. On an old sheet, a row may since be another one."""
+    if versions is None or not value.source.tempat or (age != "terkini" and "[]" in value.source.tempat):
         return value
     state, path = versions.current[-1], strip_indexes(value.source.tempat).replace("[]", "")
     fields = {

@@ -15,7 +15,18 @@ from pbj_rules.ooxml.markup import Element, parse, w
 from pbj_rules.ooxml.package import Package
 from pbj_rules.ooxml.page_text import COUNTED
 
-__all__ = ["BREAK", "Char", "Place", "Revision", "Story", "join_new", "join_old", "list_parts", "read_stories"]
+__all__ = [
+    "BREAK",
+    "Char",
+    "Place",
+    "Revision",
+    "Story",
+    "join_new",
+    "join_old",
+    "list_parts",
+    "read_comment",
+    "read_stories",
+]
 
 MAX_CHARS: Final = 1_000_000
 BREAK: Final = "\v"  # within a paragraph, which ends with "\n"
@@ -101,6 +112,12 @@ def read_stories(parts: dict[str, bytes], body: str, file: str = "") -> list[Sto
         if not kind or any(key[1:]):
             stories.setdefault(key, reader.story)
     return list(stories.values())
+
+
+def read_comment(comment: Element) -> str:
+    """Return a comment's text, a paragraph a line."""
+    pieces = comment.iter(w("p"), w("t"), w("br"), w("tab"))
+    return "".join((one.text or "") if one.tag == w("t") else "\n" for one in pieces).strip()
 
 
 def _list_roots(main: Element, root: Element, kind: str) -> Iterator[Element]:
