@@ -47,12 +47,9 @@ Kind: TypeAlias = Literal["kasus", "aturan", "templat", "word"]
 def kind_of(name: str) -> Kind | None:
     """What a name stands for: a case file, a folder of rules, one of templates, or a Word file; None for all else."""
     if name and os.path.isdir(name):
-        if holds_rules(name):
+        if holds_rules(name) or (Path(name).resolve().name == RULES and any(Path(name).glob("*.yaml"))):
             return "aturan"
-        if any(Path(name).rglob("*.docx")):
-            return "templat"
-        own = Path(name).resolve().name == RULES and any(Path(name).glob("*.yaml"))
-        return "aturan" if own else None
+        return "templat" if any(Path(name).rglob("*.docx")) else None
     ending = os.path.splitext(name)[1].lower()
     return "kasus" if ending in _CASES else "word" if ending == ".docx" else None
 
