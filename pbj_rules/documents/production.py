@@ -15,6 +15,7 @@ from pbj_rules.errors import InputError, Problem
 from pbj_rules.fields.declared import Fields
 from pbj_rules.fields.single_sheet import is_single_sheet
 from pbj_rules.inputs.shapes import nearest
+from pbj_rules.regulation.citations import Setting
 from pbj_rules.result import Keputusan, Result
 
 __all__ = ["Conclusions", "Production", "chosen", "productions"]
@@ -41,6 +42,12 @@ class Conclusions:
         self.facts |= {name: _day_or_itself(value) for name, value in decision.fakta.items()}
         self.parameters |= decision.parameter
         self.outcomes |= {name: _day_or_itself(value) for name, value in decision.hasil.items()}
+
+    def cite_setting(self, parameter: str) -> str:
+        """Return the basis and start date of the office's setting under which a parameter was read, if it has any."""
+        bare = Setting("parameter", parameter).sumber
+        sources = (one.sumber for one in self.standing.values() if parameter in one.parameter and one.sumber)
+        return next((one.pasal for one in sources if one.regulasi == "kantor" and one.pasal != bare), "")
 
 
 @frozen
