@@ -6,11 +6,11 @@ from collections.abc import Callable, Iterator, Mapping
 from datetime import date
 from typing import Any, Final
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 from pbj_rules.analysis.enumerating import Enumeration
 from pbj_rules.language.saying import say
-from pbj_rules.language.tree import Not, symbols_of
+from pbj_rules.language.tree import Not, Or, symbols_of
 from pbj_rules.regulation.checks import Severity
 from pbj_rules.regulation.citations import Citation, Setting
 from pbj_rules.regulation.decisions import Branch, Decision
@@ -66,6 +66,9 @@ def find_office_conflicts(library: Library, since: date = date.min) -> tuple[Off
             for one in compare(setting, own, law):
                 beneath = compare(setting, own, library.national[law.nama]) if law.nama != law.id else ()
                 found[setting, one.nasional] = next((other for other in beneath if other.nasional == one.nasional), one)
+        local = next(iter(library.on(start).values()))
+        for setting in (one for one in local.setelan.values() if one.hanya_daerah and law.pengecualian):
+            found |= {(setting, one.nasional): one for one in _compare_local_branch(setting, local, law)}
     return tuple(found.values())
 
 
@@ -88,6 +91,18 @@ def _compare_branch(setting: Setting, own: Regulation, law: Regulation) -> Itera
         if ours is None or is_rerouted or ours.nilai != lawful.nilai or _can_differ(ours, lawful, own):
             said = _describe(ours, is_rerouted) if ours is not None else _GONE
             yield OfficeConflict(setting, decision.judul, said, _describe(lawful, is_rerouted), law.nama, *cited)
+
+
+def _compare_local_branch(setting: Setting, own: Regulation, law: Regulation) -> Iterator[OfficeConflict]:
+    """National law may split an outcome over several branches, so they are compared as one."""
+    for (_, ours), (decision, lawful) in zip(_find_branch(own, setting), _find_branch(law, setting), strict=False):
+        whole = evolve(lawful, jika=Or(tuple(one.jika for one in decision.cabang if one.nilai == lawful.nilai)))
+        both = evolve(law, fakta={**own.fakta, **law.fakta}, parameter={**own.parameter, **law.parameter})
+        cited = _cite(lawful.citation, *(one.citation for one in decision.cabang))
+        if cited and _can_differ(ours, whole, both):
+            yield OfficeConflict(
+                setting, decision.judul, _describe(ours, False), _describe(whole, False), law.nama, *cited
+            )
 
 
 def _compare_check(setting: Setting, own: Regulation, law: Regulation) -> Iterator[OfficeConflict]:

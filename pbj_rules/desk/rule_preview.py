@@ -13,7 +13,7 @@ from pbj_rules.analysis.office_conflicts import find_office_conflicts
 from pbj_rules.audit.proofs.periods import prove_periods
 from pbj_rules.audit.proofs.prover import Proof
 from pbj_rules.desk.rule_screening import screen_packages
-from pbj_rules.desk.rule_targets import find_target
+from pbj_rules.desk.rule_targets import find_target, name_law
 from pbj_rules.documents.amendment_sheet import amendment_sheet
 from pbj_rules.documents.effects import Version
 from pbj_rules.engine import Engine
@@ -48,7 +48,11 @@ def build_preview(office: Office, change: RuleChange, report: Report) -> tuple[d
     preview = {
         "dari": office.snapshot.digest,
         "ke": proposed.snapshot.digest,
-        "bunyi": [{"hukum": law, "dahulu": [*old.bunyi[law]], "kini": [*new.bunyi[law]]} for law in old.bunyi],
+        "bunyi": [
+            {"hukum": law, "dahulu": [*old.bunyi[law]], "kini": [*new.bunyi[law]]}
+            for law in old.bunyi
+            if law in new.bunyi
+        ],
         "bukti": proof,
         "pertentangan": [{**one.to_dict(), "pesan": str(one)} for one in conflicts],
         "paket": screen_packages(office, proposed, change, report),
@@ -91,17 +95,17 @@ def prove_change(office: Office, change: RuleChange) -> dict[str, Any]:
     for period in periods:
         names = ShortNames(period.regulation, office.templates.fields.words)
         titles.update(names.sop(one) for one in sops if one in period.regulation.sop)
-        for one in _describe_proof(period.proof, names):
+        for one in _describe_proof(period.proof, names, name_law(office, period.regulation)):
             findings.setdefault(repr((one["tempat"], one["pesan"], one["contoh"])), one)
     return {"tuntas": not findings, "terhenti": None, "sop": sorted(titles), "temuan": list(findings.values())}
 
 
-def _describe_proof(proof: Proof, names: ShortNames) -> Iterator[dict[str, Any]]:
+def _describe_proof(proof: Proof, names: ShortNames, called: str) -> Iterator[dict[str, Any]]:
     law = names.regulation
 
     def describe(kind: str, row: Row | None, message: str, case: Any = None, of: Decision | None = None) -> Any:
         since = f", sejak {tanggal_panjang(law.sejak)}" if law.sejak else ""
-        about = {"jenis": kind, "tempat": names.place(row.id) if row else "", "hukum": law.judul + since}
+        about = {"jenis": kind, "tempat": names.place(row.id) if row else "", "hukum": called + since}
         return about | {"pesan": message, "kasus": case, "contoh": _describe_witness(case, of, names) if of else []}
 
     def name_outcomes(row: Row, *rules: str) -> str:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import date
 from functools import lru_cache
+from itertools import chain, zip_longest
 from typing import Any, Final
 
 from attrs import evolve, frozen
@@ -30,12 +31,14 @@ __all__ = ["screen_packages"]
 
 _GROUPS: Final = ("diputus_lain", "temuan_lain", "dasar_lain", "aturan_lama", "tak_terperiksa")
 _BATCH: Final = 100
+_SAMPLES: Final = 3  # comparing the papers of one package takes up to a second
 
 
 def screen_packages(office: Office, proposed: Office, change: RuleChange, report: Report) -> dict[str, Any]:
     """Return ``jumlah``, and by group the packages that would differ from what their own rules say.
 
     ``dasar_lain``: the same decisions on other grounds. ``aturan_lama``: an earlier change is the whole cause.
+    ``contoh``: the ids of those whose papers are shown first.
     """
     screening, done = _Screening(office, proposed, change), 0
     groups: dict[str, list[dict[str, Any]]] = {name: [] for name in _GROUPS}
@@ -53,7 +56,10 @@ def screen_packages(office: Office, proposed: Office, change: RuleChange, report
             name = value_at(stored.file, "paket.nama") or stored.file.get("kasus", "")
             groups[group].append({"id": str(stored.id), "nama": name, "ditutup": stored.closed, "akibat": effect})
         report("Menilai ulang paket", done, len(ids))
-    return {"jumlah": done, **groups}
+    # Decided otherwise, a package often loses its papers; the words change in those that have come furthest.
+    furthest = sorted(groups["dasar_lain"], key=lambda one: -screening.papers[int(one["id"])])
+    mixed = chain.from_iterable(zip_longest(furthest, groups["diputus_lain"], groups["temuan_lain"]))
+    return {"jumlah": done, "contoh": [one["id"] for one in mixed if one][:_SAMPLES], **groups}
 
 
 def _read_cases(office: Office, ids: list[int]) -> Iterator[StoredCase]:
@@ -76,6 +82,7 @@ class _Screening:
 
     def __init__(self, office: Office, proposed: Office, change: RuleChange) -> None:
         self._office, self._proposed, self._change = office, proposed, change
+        self.papers: dict[int, int] = {}  # by package id
         self._get_engine = lru_cache(MAX_ENGINES + 2)(_create_plain_engine)
         self._affects_checks = lru_cache(None)(self._is_read_by_checks)
 
@@ -89,6 +96,7 @@ class _Screening:
         if self._change.jenis == CHECK and is_current and not before.findings:
             return "", ""
         after = self._evaluate(package, self._proposed, is_checked)
+        self.papers[package.id] = len(after.result.dokumen)
         group, effect = _compare(before, after)
         if group and not is_current:
             own = _compare(self._evaluate(package, self._office, is_checked), after)

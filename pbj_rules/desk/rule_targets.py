@@ -21,7 +21,7 @@ from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.vocabulary import Parameter, largest
 from pbj_rules.values.parse import parse_value
 
-__all__ = ["CHANGE", "LEVELS", "Target", "find_target", "list_targets", "parse_change"]
+__all__ = ["CHANGE", "LEVELS", "Target", "find_target", "list_targets", "name_law", "parse_change"]
 
 LEVELS: Final = {"salah": "Salah: menahan naskah jadi", "periksa": "Periksa: hanya mengingatkan"}
 CHANGE: Final = Record(
@@ -53,6 +53,7 @@ class Target:
     baris: tuple[str, ...] = ()
     cabang: Mapping[str, str] = {}
     nama: Mapping[str, str] = {}
+    hanya_daerah: bool = False
 
     def to_dict(self) -> dict[str, Any]:
         return asdict(self) | {"bunyi": {law: [*one] for law, one in self.bunyi.items()}, "baris": [*self.baris]}
@@ -62,7 +63,7 @@ def list_targets(office: Office, day: date) -> list[Target]:
     """Return what the office's regulation and the national law of a day let it change."""
     found: dict[tuple[str, str], Target] = {}
     for law in _list_laws(office, day):
-        for one in _describe_targets(law, ShortNames(law, office.templates.fields.words)):
+        for one in _describe_targets(office, law):
             key = one.jenis, one.id
             found[key] = _merge(found[key], one) if key in found else one
     return list(found.values())
@@ -76,6 +77,11 @@ def find_target(office: Office, day: date, kind: str, name: str) -> Target:
         message = f"{kind:.20} `{name:.80}` tidak ada dalam aturan pada tanggal itu"
         raise InputError.of(message, path="id", remedy=remedy, kode="nilai-tidak-dikenal")
     return targets[name]
+
+
+def name_law(office: Office, law: Regulation) -> str:
+    """Return the short name of the law that a package follows."""
+    return "hukum nasional" if law.pengecualian else office.templates.definitions.shorten_title(law)
 
 
 def parse_change(office: Office, given: Mapping[str, Any], today: date) -> RuleChange:
@@ -98,7 +104,8 @@ def parse_change(office: Office, given: Mapping[str, Any], today: date) -> RuleC
         is_same = not value
     if is_same:
         raise InputError.of("ini sama dengan yang sudah berlaku pada tanggal itu", path="nilai")
-    return RuleChange(target.jenis, target.id, target.judul, value, day, " ".join(read["dasar_hukum"].split()), row)
+    basis = " ".join(read["dasar_hukum"].split())
+    return RuleChange(target.jenis, target.id, target.judul, value, day, basis, row, target.hanya_daerah)
 
 
 def _parse_number(parameter: Parameter, raw: Any) -> int:
@@ -125,14 +132,15 @@ def _list_laws(office: Office, day: date) -> list[Regulation]:
     return [engine.regulation, *(engine.regulations[name] for name in office.law_over(engine.regulation, day))]
 
 
-def _describe_targets(law: Regulation, names: ShortNames) -> Iterator[Target]:
+def _describe_targets(office: Office, law: Regulation) -> Iterator[Target]:
+    names, called = ShortNames(law, office.templates.fields.words), name_law(office, law)
     for one in law.parameter.values():
         where = "; ".join(map(names.place, one.baris))
-        yield Target(PARAMETER, one.id, one.judul, where, one.nilai, {law.judul: (one.amount,)}, one.baris)
+        yield Target(PARAMETER, one.id, one.judul, where, one.nilai, {called: (one.amount,)}, one.baris)
     for check in law.pemeriksaan.values():
         message, level = re.sub(r"\{[^}]*\}", "…", check.temuan[0].pesan), check.tingkat.value
         title = f"Pemeriksaan {check.id.replace('-', ' ')}"
-        yield Target(CHECK, check.id, title, message, level, {law.judul: (LEVELS[level],)})
+        yield Target(CHECK, check.id, title, message, level, {called: (LEVELS[level],)})
     numbers = {one.id: one.nilai for one in law.parameter.values()}
     for row, decision in ((at, each) for at in law.rows() for each in at.keputusan):
         outcomes = {one.aturan: names.value(one.nilai) for one in decision.cabang}
@@ -143,7 +151,7 @@ def _describe_targets(law: Regulation, names: ShortNames) -> Iterator[Target]:
             decision.judul,
             names.place(row.id),
             {one.aturan: " ".join(one.teks.split()) for one in decision.cabang},
-            {law.judul: tuple(f"{outcomes[one.aturan]}, jika {say(one.jika, numbers)}" for one in decision.cabang)},
+            {called: tuple(f"{outcomes[one.aturan]}, jika {say(one.jika, numbers)}" for one in decision.cabang)},
             (row.id,),
             outcomes,
             {one.name: ": ".join(filter(None, (one.title, ", ".join(one.type.values)))) for one in symbols},
@@ -151,11 +159,7 @@ def _describe_targets(law: Regulation, names: ShortNames) -> Iterator[Target]:
 
 
 def _merge(own: Target, national: Target) -> Target:
-    """A change applies under both laws, so the form shows both, with the branches that only national law has."""
-    merged = evolve(own, bunyi={**own.bunyi, **national.bunyi}, baris=tuple(dict.fromkeys(own.baris + national.baris)))
-    if own.jenis != DECISION or own.baris != national.baris:
-        return merged
-    added = {name: f"{one} (hanya hukum nasional)" for name, one in national.cabang.items() if name not in own.cabang}
-    return evolve(
-        merged, nilai=national.nilai | own.nilai, cabang={**own.cabang, **added}, nama={**own.nama, **national.nama}
-    )
+    """A change applies under both laws, unless national law has other conditions for the decision."""
+    if own.jenis == DECISION and (own.baris, own.nilai) != (national.baris, national.nilai):
+        return evolve(own, hanya_daerah=True)
+    return evolve(own, bunyi={**own.bunyi, **national.bunyi}, baris=tuple(dict.fromkeys(own.baris + national.baris)))

@@ -35,6 +35,7 @@ class RuleChange:
     sejak: date
     dasar_hukum: str
     baris: str = ""
+    hanya_daerah: bool = False
 
     @classmethod
     def from_dict(cls, values: Mapping[str, Any]) -> RuleChange:
@@ -56,9 +57,10 @@ class RuleChange:
     @property
     def entry(self) -> dict[str, Any]:
         """What is written: an entry of that file's list, or for a decision the whole file."""
-        terms = {"sejak": self.sejak.isoformat(), "dasar_hukum": self.dasar_hukum}
+        terms: dict[str, Any] = {"sejak": self.sejak.isoformat(), "dasar_hukum": self.dasar_hukum}
         if self.jenis != DECISION:
             return {"id": self.id, "tingkat" if self.jenis == CHECK else "nilai": self.nilai, **terms}
+        terms |= {"hanya_daerah": True} if self.hanya_daerah else {}
         sop, _, label = self.baris.partition("/")
         branches = [{"aturan": name, "jika": text, **terms} for name, text in self.nilai.items()]
         return {"sop": sop, "baris": [{"label": label, "keputusan": [{"id": self.id, "cabang": branches}]}]}

@@ -127,6 +127,7 @@ class Setting:
     sejak: date | None = None
     dasar_hukum: str = ""
     is_quoted: bool = False
+    hanya_daerah: bool = field(default=False, kw_only=True)  # not applied under a national layer
     sop: str = ""
     file: str | None = field(default=None, eq=False)
     line: int | None = field(default=None, eq=False)

@@ -15,7 +15,7 @@ from attrs import evolve, frozen
 
 from pbj_rules.errors import Problem
 from pbj_rules.inputs import Node
-from pbj_rules.inputs.shapes import INVALID, Day, Field, Place, Shape, Text, nearest
+from pbj_rules.inputs.shapes import INVALID, Day, Field, Flag, Place, Shape, Text, nearest
 from pbj_rules.regulation.citations import BASIS, Setting
 from pbj_rules.regulation.differences import GONE, RULES, entries_in
 from pbj_rules.regulation.files import FILES, Files
@@ -24,7 +24,7 @@ from pbj_rules.regulation.setting_errors import find_bare_parameters
 
 __all__ = ["Settings"]
 
-_TERMS: Final[Mapping[str, Shape]] = {"sejak": Day(), "dasar_hukum": Text(longest=1000)}
+_TERMS: Final[Mapping[str, Shape]] = {"sejak": Day(), "dasar_hukum": Text(longest=1000), "hanya_daerah": Flag()}
 _SETTABLE: Final = ("parameter", "pemeriksaan", "cabang")
 _Trail = tuple[tuple[str, str, str], ...]  # down to an entry: the key of each list, the naming key, the name
 
@@ -97,9 +97,10 @@ class Settings:
             if not change.setting.is_formal and (change.trail in before or self._is_deferred(change, overlay)):
                 self._record(change)
 
-    def apply(self, overlay: Overlay) -> None:
+    def apply(self, overlay: Overlay, *, is_national: bool = False) -> None:
         """Overlay the entries with a date or basis that are in force on the day."""
         due = [one for one in self._found if one.setting.is_formal and one.start <= self._day]
+        due = [one for one in due if not (is_national and one.setting.hanya_daerah)]
         present, start = _index_overlay(overlay) if due else {}, date.min
         for change in sorted(due, key=lambda one: one.start):
             if change.start != start:
@@ -166,6 +167,8 @@ class Settings:
         terms: dict[str, Any] = {key: value for key, value in read.items() if value is not INVALID}
         rest = {key: child for key, child in given.items() if key not in _TERMS}
         self._check_keys(at, fields)
+        if "hanya_daerah" in terms and not (holders and "sejak" in terms):
+            self._problems.append(at.problem("`hanya_daerah` hanya dipakai pada cabang yang mempunyai `sejak`"))
         if terms and len(rest) == 1:
             self._problems.append(at.problem("butir ini tidak mengubah apa pun", "`nilai`, `tingkat`, atau `jika`"))
         terms |= {"is_quoted": "kutipan" in given, "sop": trail[0][2] if holders else ""}

@@ -25,7 +25,6 @@ __all__ = ["ROUTES"]
 ROUTES: Final = APIRouter(prefix="/usulan", include_in_schema=False)
 _Text = Annotated[str, Form()]
 _BRANCH: Final = "nilai."
-_COMPARED: Final = 3  # packages whose papers are compared unasked; each takes up to a second
 
 
 async def _read_form(request: Request, _: Reviewing) -> dict[str, str]:
@@ -42,8 +41,7 @@ def show_list(request: Request, _: Asking, cari: str = "") -> Response:
         if all(word in f"{one.judul} {one.id} {one.keterangan}".casefold() for word in words)
     ]
     proposals = [(one, RuleChange.from_dict(one["perubahan"])) for one in desk.rule_changes.all()]
-    unread = desk.office().unread_rules
-    return page(request, "usulan_daftar.html", usulan=proposals, aturan=targets, cari=cari, tak_terbaca=unread)
+    return page(request, "usulan_daftar.html", usulan=proposals, aturan=targets, cari=cari)
 
 
 @ROUTES.get("/baru")
@@ -131,7 +129,7 @@ def _render_proposal(
     groups = proposal["akibat"]["paket"]
     is_open = proposal["keadaan"] == PROPOSED and not proposal["usang"] and not desk.office().rule_problems
     affected = [one["id"] for name in ("diputus_lain", "dasar_lain", "temuan_lain") for one in groups[name]]
-    shown = ([package] if package else affected[:_COMPARED]) if is_open else []
+    shown = ([package] if package else groups["contoh"]) if is_open else []
     return page(
         request,
         "usulan.html",

@@ -35,7 +35,9 @@ def change_signs(**signs):
 
 def list_groups(proposal):
     groups = proposal["akibat"]["paket"].items()
-    return {name: {one["nama"] for one in found} for name, found in groups if name != "jumlah" and found}
+    return {
+        name: {one["nama"] for one in found} for name, found in groups if name not in ("jumlah", "contoh") and found
+    }
 
 
 def approve(desk, proposal, reason="Sesuai Perbup"):
@@ -105,6 +107,18 @@ def test_a_gap_cannot_be_approved(desk):
     with pytest.raises(InputError, match="tidak tuntas"):
         approve(desk, proposal)
     assert not desk.office().own_rule_files
+
+
+def test_a_decision_that_national_law_splits_changes_only_in_the_perbup(desk):
+    case = build_tender("tepat", 3, pagu=100_000_000_000)
+    desk.begin(case, WHO)
+    target = next(one for one in desk.rule_changes.list_targets() if one.id == "penetap-pemenang")
+    texts = {name: text.replace(" > ", " >= ").replace(" <= ", " < ") for name, text in target.nilai.items()}
+    proposal = desk.rule_changes.propose(WHO, change_signs() | {"id": target.id, "nilai": texts})
+    assert list_groups(proposal) == {"diputus_lain": {"tepat"}}
+    assert {one["id"] for one in proposal["akibat"]["pertentangan"]} == set(texts)
+    assert not approve(desk, proposal)["usang"]
+    assert desk.office().engine.evaluate(case).keputusan[-1].nilai == "pa-kpa"
 
 
 @pytest.mark.lama
