@@ -179,7 +179,7 @@ class Sheet:
     def skipped(self) -> tuple[SkippedCheck, ...]:
         """The blocking checks on it that cannot run, once it is complete."""
         incomplete = self.issued is None and (self.blanks or self.elsewhere)
-        return () if incomplete else self.shown.prepared.find_skipped(self.form.draft or self.name)
+        return () if incomplete else self.shown.prepared.find_skipped(self.form.draft or self.name, self.form.lacks)
 
     @cached_property
     def entry(self) -> Dokumen | None:

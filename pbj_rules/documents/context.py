@@ -29,6 +29,7 @@ from pbj_rules.fields.filling import Filler
 from pbj_rules.fields.names import package_name
 from pbj_rules.fields.revisions import Revised, Reviser
 from pbj_rules.fields.scoring import score_with_usual
+from pbj_rules.fields.shared_formulas import select_used
 from pbj_rules.fields.typed_papers import Before, TypedPapers
 from pbj_rules.fields.ways import Sparse
 from pbj_rules.ooxml.seal import VerificationCode
@@ -86,6 +87,7 @@ class CaseValues:
     _made: Memo = field(factory=Memo, init=False)
     _inputs: Memo = field(factory=Memo, init=False)
     _wordings: dict[str, Mapping[str, Any]] = field(factory=dict, init=False)
+    _prints: bool = field(default=True, init=False)
 
     @_typed.default
     def _typed_papers(self) -> TypedPapers:
@@ -97,10 +99,11 @@ class CaseValues:
         self._wordings = memo.get("lazim", dict)  # these depend on no paper
 
     def fork(self) -> CaseValues:
-        """Return values for another pass over the drafts. It shares the blanks and what no order of papers affects."""
+        """Return values for a pass that prints nothing. It shares the blanks and what no order of papers affects."""
         assert self.numbers is None
         other = CaseValues(self.case, self.profile, None, self.papers)
         other.blanks, other._inputs, other._wordings = self.blanks, self._inputs, self._wordings
+        other._prints = False
         return other
 
     def of(
@@ -423,21 +426,25 @@ class CaseValues:
         common, _ = self._inputs.get("kasus", self._fill, self._everywhere)
         known = ChainMap(signed, {"sebelumnya": before}, common)
         reviser = self._once(
-            ("diubah", name), lambda _: Reviser(self._typed, name, revision, known, self._said, self.blanks)
+            ("diubah", name),
+            lambda _: Reviser(self._typed, name, revision, known, self._said, self.blanks, self._list_derived(name)),
         )
         revised = reviser.revise(self._production.id, self._production.number, printed=printed)
         return signed if revised is None else Revised({**revised, "nomor": signed["nomor"]}, revised.places)
 
+    def _list_derived(self, name: str) -> tuple[Derived, ...]:
+        return self.fields.shared[name].derived if self._prints else select_used(self.fields, name)
+
     def get_signed(self, name: str) -> dict[str, Any]:
         """Shared entries before any amendment, for the latest paper; the register may know their number."""
-        holder, shared = self._typed.holder(name), self.fields.shared[name]
+        holder = self._typed.holder(name)
 
         def filled(filler: Filler) -> dict[str, Any]:
             entries = self._filled(filler, name, self._typed.given_to_several(name), f"isian.{name}")
             before = Before(self._typed, holder, 1, lambda *one: Sparse(self._entries(*one)))
             people = self._find_officials(entries["tanggal"])
             known = ChainMap(entries, {"sebelumnya": before}, people, self._get_common())
-            self._follow(shared.derived, entries, known, name)
+            self._follow(self._list_derived(name), entries, known, name)
             return entries
 
         found = self._once(("bersama", name), filled)

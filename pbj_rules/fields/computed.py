@@ -14,6 +14,7 @@ from pbj_rules.fields.derived import Derived
 from pbj_rules.fields.filling import Filler
 from pbj_rules.fields.names import package_name
 from pbj_rules.fields.revisions import Reviser
+from pbj_rules.fields.shared_formulas import select_used
 from pbj_rules.fields.typed_papers import Before, TypedPapers
 from pbj_rules.fields.ways import Scope
 from pbj_rules.support.tracking import Memo, TrackedDict
@@ -113,7 +114,8 @@ class ComputedPapers(TypedPapers):
         if revision is None:
             return signed
         if name not in self._revisers:
-            self._revisers[name] = Reviser(self, name, revision, signed, self.said, Blanks())
+            derived = select_used(self.fields, name)
+            self._revisers[name] = Reviser(self, name, revision, signed, self.said, Blanks(), derived)
         return self._revisers[name].revise(paper, number) or signed
 
     def _of_case(self, paper: str, number: int, name: str) -> Any:

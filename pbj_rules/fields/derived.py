@@ -95,14 +95,18 @@ class Each(Way):
     """The rows of a list with columns that follow from theirs; ``beside``: rows of other lists at the same place.
 
     Where nobody gave the list, there is a row for each that stands beside it. The first of the columns names a row:
-    nothing stands beside one that is given another name.
+    nothing stands beside one that is given another name. While ``condition`` names a missing value, there are no
+    rows and no list is read.
     """
 
     rows: str = key(NAME, name="dari", looks_at="daftar")
     beside: Mapping[str, str] = key(shapes.MapOf(NAME), default={}, name="dengan", looks_at="daftar")
+    condition: str = key(NAME, default="", name="bila_ada", looks_at="nilai")
     derived: tuple[Derived, ...] = key(shapes.Lazy(lambda: DERIVED), name="turunan")
 
     def value(self, known: Values) -> Any:
+        if self.condition and not is_known(look_up(known, self.condition)):
+            return []
         rows = look_up(known, self.rows)
         others = {name: look_up(known, other) for name, other in self.beside.items()}
         given, beside = list_rows(rows), [len(other) for other in others.values() if is_known(other)]

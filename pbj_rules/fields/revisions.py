@@ -12,6 +12,7 @@ from attrs import define, field
 
 from pbj_rules.fields.blanks import Blank, Blanks, MissingList, PartlyBlank
 from pbj_rules.fields.declared import Fields, Revision, RowRevision, entry_at
+from pbj_rules.fields.derived import Derived
 from pbj_rules.fields.typed_papers import TypedPapers
 from pbj_rules.fields.ways import Worded, is_known
 from pbj_rules.support.tracking import Memo
@@ -68,6 +69,7 @@ class Reviser:
     """Amends the shared entries ``name`` of one case.
 
     ``signed``: their first values, and all else that their formulas read. ``read_paper``: the values of a paper.
+    ``derived``: those of their derived values that are wanted.
     """
 
     typed: TypedPapers
@@ -76,6 +78,7 @@ class Reviser:
     signed: Any
     read_paper: Callable[[str, int], Mapping[str, Any]]
     blanks: Blanks
+    derived: Sequence[Derived]
     _versions: Memo = field(factory=Memo, init=False)
 
     def revise(self, paper: str, number: int, *, printed: bool = False) -> Revised | None:
@@ -99,9 +102,8 @@ class Reviser:
         return version
 
     def _copy_signed(self) -> Revised:
-        fields = self.typed.fields
-        names = [one.name for one in fields.entries_of(self.name)]
-        names += [one.name for one in fields.shared[self.name].derived]
+        names = [one.name for one in self.typed.fields.entries_of(self.name)]
+        names += [one.name for one in self.derived]
         return Revised({name: self.signed[name] for name in names}, {})
 
     def _apply(self, old: Revised, number: int, doubt: str) -> Revised:
@@ -157,7 +159,7 @@ class Reviser:
         """Compute again what follows from changed values and cannot be typed: line totals, sums."""
         shared, known = self.typed.fields.shared[self.name], ChainMap(version, self.signed)
         settled = {*self.revision.replaced, *(one.name for one in self.revision.derived)}
-        for one in shared.derived:
+        for one in self.derived:
             entry, rows = entry_at(shared.entries, one.name), version[one.name]
             if entry is not None and one.widens and not isinstance(rows, MissingList):
                 version[one.name] = [{column.name: row[column.name] for column in entry.columns} for row in rows]

@@ -204,8 +204,13 @@ class PreparedCase:
             " ".join(xml.decode() for one in drafts for xml in one.parts.values())
         )
 
-    def find_skipped(self, paper: str | Rendered | Ready) -> tuple[SkippedCheck, ...]:
-        """Return the blocking checks on a paper that cannot run, as issuing it now would report them."""
+    def find_skipped(
+        self, paper: str | Rendered | Ready, blanks: tuple[str, ...] | None = None
+    ) -> tuple[SkippedCheck, ...]:
+        """Return the blocking checks on a paper that cannot run, as issuing it now would report them.
+
+        ``blanks``: the `Form.lacks` of a form whose draft is given, which spares printing it again.
+        """
         from pbj_rules.documents.contradicting import match_printed
         from pbj_rules.documents.rendering import Ready, ready_paper
 
@@ -216,7 +221,10 @@ class PreparedCase:
         # A form asks about its paper alone, after every change. An edited template may print other names.
         names = {name for part in made.compiled.parts for site in part.sites for name in site}
         key = " ".join((made.production.id, str(made.production.number), *sorted(names)))
-        return self._collect_skipped(is_printed, key).find(made.production, is_printed)
+        skipped = self._collect_skipped(is_printed, key)
+        if blanks is not None:
+            skipped.set_blanks(made.production, blanks)
+        return skipped.find(made.production, is_printed)
 
     def form(self, paper: str) -> Form:
         """Return a paper, named as in `render`, as a form. Raises InputError if the case does not produce it."""

@@ -46,6 +46,10 @@ class SkippedChecks:
     papers: Sequence[Production]
     _blanks: dict[int, tuple[str, ...]] = field(factory=dict, init=False)
 
+    def set_blanks(self, paper: Production, blanks: tuple[str, ...]) -> None:
+        """Take the blanks of a paper that was just printed, so that it is not printed again."""
+        self._blanks[self._positions[paper.id, paper.number]] = blanks
+
     def find(self, paper: Production, is_printed: Callable[[str], bool]) -> tuple[SkippedCheck, ...]:
         """Return the checks that would hold this paper back if they failed, in the order of the rules."""
         here = self._positions[paper.id, paper.number]

@@ -65,6 +65,7 @@ __all__ = ["application", "validate_prefix"]
 
 HERE: Final = Path(__file__).parent
 PARTS: Final = (
+    papers,  # routes are tried in order, and these answer every Tab
     accounts,
     api,
     api_accounts,
@@ -85,7 +86,6 @@ PARTS: Final = (
     methods,
     overview,
     packages,
-    papers,
     people,
     pinning,
     regulation,

@@ -42,6 +42,13 @@ def derived(way: str, given: Mapping[str, Any], context: Mapping[str, Any]) -> A
     return declared[0].how.value(context)
 
 
+@pytest.mark.parametrize("absent", [None, Blanks().blank("isian.x", "nilai")], ids=["optional", "blank"])
+def test_a_guarded_table_reads_its_list_only_when_the_guard_has_a_value(absent):
+    how = {"dari": "daftar", "bila_ada": "syarat", "turunan": {"b": {"pakai": {"yang_ada": ["syarat"]}}}}
+    assert derived("setiap", how, {"syarat": absent}) == []
+    assert derived("setiap", how, {"syarat": 0, "daftar": [{"a": 1}]}) == [{"a": 1, "b": 0}]
+
+
 def names(rows: Any) -> list[str]:
     return [row["nama"] for row in rows]
 

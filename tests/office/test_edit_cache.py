@@ -9,6 +9,7 @@ from attrs import evolve
 
 from pbj_rules import Office
 from pbj_rules.checks.checking import _Finder
+from pbj_rules.documents import proposed
 from pbj_rules.documents.rendering import ready_paper
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import value_at, values_at_places, with_values
@@ -109,6 +110,35 @@ def test_an_edit_runs_few_checks_and_issuing_runs_all(edit, monkeypatch):
     with pytest.raises(InputError):
         prepared.issue(["tidak-ada"], None)
     assert len(ran) == every
+
+
+@pytest.mark.parametrize(
+    ("place", "value", "expected"),
+    [
+        ("sifat", "Rahasia", set()),
+        ("nomor", "7", {"nomor-ganda"}),
+        ("tanggal", "2020-01-02", {"nomor-ganda", "hps-sebelum-persetujuan-rab"}),
+    ],
+)
+def test_checks_over_all_papers_depend_on_single_entries(place, value, expected, monkeypatch):
+    file, cache, ran, run = load(SAMPLES[2]), EditCache(), set(), _Finder.found_in
+    prepare(file, cache).validate()
+    monkeypatch.setattr(_Finder, "found_in", lambda finder, known: ran.add(finder.read.check) or run(finder, known))
+    prepare(with_values(file, {f"isian.sppbj.{place}": value}), cache).validate()
+    assert ran & {"nomor-ganda", "hps-sebelum-persetujuan-rab", "satu-nip-dua-nama"} == expected
+
+
+@pytest.mark.parametrize(
+    ("sample", "follows"), [("pengadaan-lengkap-jalan", False), ("pengadaan-lengkap-barang", True)]
+)
+def test_only_a_contract_that_lists_goods_follows_the_hps(sample, follows, monkeypatch):
+    file, cache, ran, run = load(sample), EditCache(), set(), proposed._propose_shared
+    edited = with_values(file, {"isian.hps.rincian[1].uraian": "Lain"})
+    expected = describe(edited)
+    prepare(file, cache).validate()
+    monkeypatch.setattr(proposed, "_propose_shared", lambda *given: ran.add(given[1]) or run(*given))
+    assert describe(edited, cache) == expected
+    assert ("kontrak" in ran) is follows
 
 
 def test_each_form_has_its_own_skipped_checks():
