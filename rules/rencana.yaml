@@ -34,6 +34,10 @@ keterbatasan:
   - pesan: Paket dinilai menurut hukum pada tanggal yang disebut; paket yang dimulai pada hari lain dapat terkena batas lain.
   - metode: [pengadaan-langsung, tender, tender-cepat, seleksi]
     pesan: Rencana tidak menunjukkan apakah kebutuhannya ada dalam katalog elektronik, sehingga e-purchasing mungkin wajib.
+  - metode: [pengadaan-langsung]
+    pesan: >-
+      Setiap baris dinilai sebagai satu paket menurut Perpres. Baris yang menghimpun beberapa kontrak (konsolidasi), belanja BLUD,
+      dan tagihan bertarif resmi seperti listrik dapat tampak melampaui batas; pastikan dahulu cara pencatatannya.
   - metode: [e-purchasing]
     pesan: E-purchasing hanya sesuai bila barang atau jasanya tercantum dalam katalog elektronik.
   - metode: [penunjukan-langsung]

@@ -51,7 +51,8 @@ def read_sheets(open_file: Callable[[], BinaryIO], limits: Limits) -> list[Sheet
     """All worksheets in order. Only the shared strings and number formats stay in memory."""
     with open_file() as file, ZipFile(file) as archive:
         limits.check_unpacked(sum(member.file_size for member in archive.infolist()))
-        if _WORKBOOK not in archive.namelist():
+        names = set(archive.namelist())
+        if _WORKBOOK not in names:
             raise _damaged("bukan berkas Excel (.xlsx)")
     parts = _Parts(open_file)
     links = {
@@ -59,6 +60,8 @@ def read_sheets(open_file: Callable[[], BinaryIO], limits: Limits) -> list[Sheet
         for link in parts.elements("xl/_rels/workbook.xml.rels", "Relationship")
     }
     by_type = dict(links.values())
+    if by_type.get("sharedStrings") not in names:  # some exporters link this part, but write all text inline
+        by_type.pop("sharedStrings", None)
     strings = parts.elements(by_type["sharedStrings"], "si") if "sharedStrings" in by_type else ()
     mac = any(one.get("date1904") in _TRUE for one in parts.elements(_WORKBOOK, "workbookPr", until="sheets"))
     formats = _read_formats(parts, by_type["styles"]) if "styles" in by_type else {}

@@ -3,6 +3,7 @@
 import json
 from decimal import Decimal
 from random import Random
+from zipfile import ZipFile
 
 import pytest
 from openpyxl import load_workbook
@@ -143,3 +144,22 @@ def test_quotation_is_in_every_text_of_its_article():
     cited = load_plan_rules().pemecahan
     laws = [law for _, law in read_national_laws(rules_directory()) if law.has(cited.tempat) and not law.pedoman]
     assert {law.holds(cited.tempat, cited.kutipan) for law in laws} == {True}
+
+
+@pytest.mark.parametrize(("extra", "status"), [("", 0), ('<c t="s"><v>0</v></c>', 2)])
+def test_export_may_lack_shared_strings_that_it_does_not_use(check, tmp_path, extra, status):
+    lines = [
+        "kd_rup,nama_satker,nama_paket,pagu,metode_pengadaan,jenis_pengadaan",
+        "1,Dinas Contoh,Meja,200000000,Pengadaan Langsung,Barang",
+        "2,Dinas Contoh,Kursi,200000001,Pengadaan Langsung,Barang;Barang",
+    ]
+    cells = ("".join(f'<c t="inlineStr"><is><t>{one}</t></is></c>' for one in line.split(",")) for line in lines)
+    rows = "".join(f"<row>{row}{extra}</row>" for row in cells)
+    links = (f'<Relationship Id="{one}" Type="/{one}" Target="{one}.xml"/>' for one in ("worksheet", "sharedStrings"))
+    with ZipFile(tmp_path / "rup.xlsx", "w") as archive:
+        sheets = '<sheets><sheet name="RUP" r:id="worksheet"/></sheets>'
+        archive.writestr("xl/workbook.xml", f'<workbook xmlns:r="urn:r">{sheets}</workbook>')
+        archive.writestr("xl/_rels/workbook.xml.rels", f"<Relationships>{''.join(links)}</Relationships>")
+        archive.writestr("xl/worksheet.xml", f"<worksheet><sheetData>{rows}</sheetData></worksheet>")
+    book = check(None, name="rup.xlsx", status=status)
+    assert status or codes(book["Tidak sesuai"]) == [2]
