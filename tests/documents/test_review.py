@@ -8,6 +8,7 @@ from datetime import date, timedelta
 from difflib import SequenceMatcher
 from typing import Any
 
+import pytest
 from lxml import etree
 
 from pbj_rules import Engine, Result
@@ -15,6 +16,7 @@ from pbj_rules.documents import Profile, Review, review_papers
 from pbj_rules.documents.review.explaining import Explainer
 from pbj_rules.documents.templates.compiled import compile_template
 from pbj_rules.result import Keputusan
+from tests.checks.law_cases import load_case
 from tests.documents.cases import COVERING, TYPICAL, every_case, full_case
 from tests.documents.conftest import Render, bearing_qr
 from tests.documents.reading_review import (
@@ -96,12 +98,18 @@ def test_whatever_would_read_otherwise_under_another_decision_stands_under_a_com
 ) -> None:
     """Each thing that rules decided or used is changed and the paper rendered again: what differs must be commented."""
     tried = 0
-    for review in reviewed(engine, office, make(name))[2]:
+    _, result, reviews = reviewed(engine, office, make(name))
+    law, walked = engine.regulations[result.regulasi], {row.partition("/")[0] for row in result.jalur}
+    sops = PERBUP.sop if walked <= PERBUP.sop.keys() else walked
+    possible = {one.id.replace("-", "_") for row in law.rows() if row.sop in sops for one in row.keputusan}
+    for review in reviews:
         one = review.rendered
         template = compile_template(one.template, office.look)
         before = said_by(template.render(one.context))
         commented = commented_paragraphs(review.draft.content)
         for kind, key, other in others(one.context):
+            if kind == "keputusan" and one.context[kind][key] is None and key not in possible:
+                continue  # only another method takes this decision
             changed = {**one.context, kind: {**one.context[kind], key: other}}
             after = said_by(template.render(changed))
             differing = {
@@ -289,3 +297,11 @@ def test_comments_are_by_the_program_on_the_day_of_the_case(engine: Engine, offi
     _, review = review_of(engine, office, full_case("tender"), "bapp")
     root = etree.fromstring(parts_of(review.draft.content)["word/comments.xml"])
     assert {tuple(one.attrib.values())[1:] for one in root} == {("pbj-rules", "2020-04-01T00:00:00Z", "PBJ")}
+
+
+@pytest.mark.parametrize("law", [{}, {"regulasi": "berlaku"}])
+def test_plain_tender_has_no_comment_on_another_method(engine, office, law):
+    _, review = review_of(engine, office, load_case(7, law), "bahp")
+    names = {name for anchor in review.anchors for name in anchor.names}
+    assert "keputusan.kuorum_penawaran_perpanjangan" in names
+    assert not [one.text for one in comments_of(review.draft.content) if "cepat" in one.text.lower()]

@@ -17,12 +17,12 @@ from pbj_rules.documents.forms.page import Page
 from pbj_rules.documents.parties import find_signers
 from pbj_rules.documents.profile import Profile
 from pbj_rules.documents.rendering import Ready, ready_paper
+from pbj_rules.documents.review.explaining import find_foreign
 from pbj_rules.documents.review.origins import SCHEDULE, Origins
 from pbj_rules.documents.review.reviewing import explainer_of
-from pbj_rules.documents.templates.source_names import is_ruled
 from pbj_rules.explanation.cases import CaseTeller, reading_of
 from pbj_rules.fields.blanks import Blank, PartlyBlank
-from pbj_rules.fields.declared import Entry, key_of
+from pbj_rules.fields.declared import Entry
 from pbj_rules.fields.names import HABIT, OFFICE
 from pbj_rules.inputs.places import value_at
 from pbj_rules.ooxml.package import Package
@@ -117,7 +117,8 @@ def form_of(case: Case, result: Result, profile: Profile, regulation: Regulation
     values = _Values(origins)
     shown = [(one.place, values.state(one)) for one in printed]
     anchors = {number: names for one in printouts.values() for number, (names, _) in one.anchors.items()}
-    page = Page(_file_of(made, pages, digest), shown, dict.fromkeys(_find_foreign(anchors, regulation), 0))
+    foreign = find_foreign(anchors, regulation, result, made.production)
+    page = Page(_file_of(made, pages, digest), shown, dict.fromkeys(foreign, 0))
     html = page.html({name: swapped(name, data, CODE_MARK, short_code(digest)) for name, data in pages.items()})
     noted = {at: anchors[number] for number, at in page.notes.items() if at}
     first = {one.place: one for one in reversed(printed) if one.place}
@@ -209,15 +210,6 @@ def _written(value: Any, kind: str) -> Any:
     if isinstance(value, Decimal):
         return written_value(round_money(value)) if kind == "rupiah" else format_number(value)
     return "" if value is None or isinstance(value, Blank | PartlyBlank) else written_value(value)
-
-
-def _find_foreign(anchors: Mapping[int, tuple[str, ...]], regulation: Regulation) -> Iterator[int]:
-    """Yield the anchors that rest only on decisions of another law, which this case could never take."""
-    own = {f"keputusan.{key_of(one.id)}" for row in regulation.rows() for one in row.keputusan} if anchors else set()
-    for number, names in anchors.items():
-        ruled = [*filter(is_ruled, names)]
-        if ruled and all(name.startswith("keputusan.") and name not in own for name in ruled):
-            yield number
 
 
 def _notes(

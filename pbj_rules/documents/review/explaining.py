@@ -13,7 +13,7 @@ from pbj_rules.explanation.cases import CaseTeller, basis_in_short, reading_of
 from pbj_rules.explanation.national import difference
 from pbj_rules.fields.declared import key_of
 from pbj_rules.regulation.model import Regulation
-from pbj_rules.result import Dokumen, Keputusan, Perbedaan
+from pbj_rules.result import Dokumen, Keputusan, Perbedaan, Result
 
 __all__ = ["Explainer", "find_foreign"]
 
@@ -120,13 +120,25 @@ class Explainer:
         return f"{row} ({article})" if article else row
 
 
-def find_foreign(anchors: Mapping[int, tuple[str, ...]], regulation: Regulation) -> Iterator[int]:
-    """Yield the anchors that rest only on decisions of another law, which this case could never take."""
-    own = {f"keputusan.{key_of(one.id)}" for row in regulation.rows() for one in row.keputusan} if anchors else set()
+def find_foreign(
+    anchors: Mapping[int, tuple[str, ...]], regulation: Regulation, result: Result, production: Production
+) -> Iterator[int]:
+    """Yield the anchors that rest only on decisions of another law or method, which this case could never take."""
+    decisions = (*production.conclusions.standing, *_list_decisions(regulation, result)) if anchors else ()
+    own = {f"keputusan.{key_of(name)}" for name in decisions}
     for number, names in anchors.items():
         ruled = [*filter(is_ruled, names)]
         if ruled and all(name.startswith("keputusan.") and name not in own for name in ruled):
             yield number
+
+
+def _list_decisions(regulation: Regulation, result: Result) -> Iterator[str]:
+    """The decisions of the SOP that the case started in, and of every process that it is a stage of."""
+    start = result.jalur[0].partition("/")[0] if result.jalur else result.sop
+    calls = [(row.sop, call.sop) for row in regulation.rows() for call in row.panggil]
+    processes = {start, *(caller for caller, called in calls if called == start)}
+    sops = processes | {called for caller, called in calls if caller in processes}
+    return (one.id for row in regulation.rows() if row.sop in sops for one in row.keputusan)
 
 
 def _abolishes(one: Perbedaan, paper: Dokumen) -> bool:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Container, Iterator
 from html import unescape
 from typing import Final, NamedTuple
 
@@ -55,11 +55,11 @@ def words_of(xml: str) -> str:
     return " ".join(unescape(re.sub("<[^>]+>", "", _GAP.sub(" ", xml))).split())
 
 
-def placed(xml: str, printout: Printout) -> tuple[str, list[Anchor]]:
+def placed(xml: str, printout: Printout, omitted: Container[int] = ()) -> tuple[str, list[Anchor]]:
     """The body with every comment around the words that are there, and the comments in their order.
 
     What a branch wrote is only known now, so only now do its marks find its first and last paragraph. A comment
-    without a word to stand on goes, and the title gets the comment on the paper itself.
+    without a word to stand on goes, as do the ``omitted``, and the title gets the comment on the paper itself.
     """
     xml = in_runs(xml)
     paragraphs, found = _read(xml)
@@ -69,7 +69,7 @@ def placed(xml: str, printout: Printout) -> tuple[str, list[Anchor]]:
     if (title := _title(xml, paragraphs)) is not None:
         number = printout.anchor((TITLE,), chosen=False)
         edits += [(title.begin, title.begin, 1, -1, start(number)), (title.end, title.end, 0, 1, finish(number))]
-    return _in_order(_edited(xml, edits), printout)
+    return _in_order(_edited(xml, edits), printout, omitted)
 
 
 def _read(xml: str) -> tuple[list[_Paragraph], list[_Mark]]:
@@ -125,11 +125,11 @@ def _edited(xml: str, edits: list[tuple[int, int, int, int, str]]) -> str:
     return "".join([*made, xml[at:]])
 
 
-def _in_order(xml: str, printout: Printout) -> tuple[str, list[Anchor]]:
+def _in_order(xml: str, printout: Printout, omitted: Container[int]) -> tuple[str, list[Anchor]]:
     """Comments without words taken out, the others numbered as they follow each other."""
     ours = printout.anchors
     words = {number: words_of(_between(xml, number)) for number in ours}
-    xml = unmarked(xml, {number for number in ours if not words[number]})
+    xml = unmarked(xml, {number for number in ours if number in omitted or not words[number]})
     order = [number for number, opens in marks(xml) if opens and number in ours]
     xml = renumbered(xml, {number: min(ours) + at for at, number in enumerate(order)})
     return xml, [Anchor(ours[number][0], words[number], ours[number][1]) for number in order]

@@ -7,7 +7,7 @@ from typing import Final
 
 from attrs import evolve, frozen
 
-from pbj_rules.documents.review.explaining import Explainer, find_foreign
+from pbj_rules.documents.review.explaining import Explainer
 from pbj_rules.documents.review.origins import UNFILLED, Origins
 from pbj_rules.documents.review.placing import TITLE, Anchor
 from pbj_rules.documents.templates.printout import Item, Printed
@@ -44,9 +44,8 @@ def statements_of(
 ) -> tuple[Statement, ...]:
     """The statements of a rendering, each once: first what a rule chose, then the values in the order of the paper."""
     made: dict[Statement, None] = {}
-    foreign = set(find_foreign({at: anchor.names for at, anchor in enumerate(anchors)}, explainer.regulation))
-    for at, anchor in enumerate(anchors):
-        if anchor.chosen and anchor.names != (TITLE,) and at not in foreign:
+    for anchor in anchors:
+        if anchor.chosen and anchor.names != (TITLE,):
             made[Statement("", CHOSEN, anchor.words, RULES, explainer.why(anchor.names))] = None
     for value in printed:
         text = " ".join(MARKED.sub(r"\1", value.text).split())
