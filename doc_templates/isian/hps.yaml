@@ -23,5 +23,7 @@ isian:
 turunan:
   rincian: {setiap: {dari: rincian, turunan: {jumlah: {hitung: {tambah: [harga_satuan], kali: [volume]}}}}}
   jumlah_rincian: {judul: jumlah rincian, jumlah: {dari: rincian, kolom: jumlah}}
-  ppn: {hitung: {tambah: [jumlah_rincian, keuntungan_overhead], kali: [kontrak.tarif_ppn], bagi: [100], sen: [rincian, hps]}}
+  hari_tarif: {pakai: {yang_ada: [tanggal, hari_akun]}} # selama HPS belum bertanggal: hari kasus
+  tarif: {sertakan: tarif-ppn}
+  ppn: {hitung: {tambah: [jumlah_rincian, keuntungan_overhead], kali: [aturan_ppn.persen], bagi: [100], sen: [rincian, hps]}}
   jumlah_seluruhnya: {judul: jumlah seluruhnya, hitung: {tambah: [jumlah_rincian, keuntungan_overhead, ppn]}}

@@ -20,6 +20,7 @@ besaran: # nilai yang berubah menurut hari atau paketnya; yang pertama syaratnya
     tipe: persen
     nilai:
       - {nilai: aturan_ppn.persen, pada: hps.tanggal}
+      - {nilai: aturan_ppn.persen, pada: tanggal}
   - id: persen_jaminan
     judul: besar jaminan pelaksanaan
     tipe: persen
@@ -68,7 +69,7 @@ besaran: # nilai yang berubah menurut hari atau paketnya; yang pertama syaratnya
       - {bila: kontrak.nilai > Rp15.000.000.000, nilai: uang_muka_non_kecil}
       - {bila: kontrak.nilai > Rp2.500.000.000, nilai: 30}
       - {nilai: 100}
-  - id: uang_muka_ditolak # di antara yang tertinggi dan ini hanya ditanyakan: PP 7/2021 belum dicocokkan dengan sumbernya
+  - id: uang_muka_ditolak # di antara yang tertinggi dan ini hanya ditanyakan: Pasal 84 PP 7/2021 berbeda dari Perpres saat itu
     judul: batas uang muka yang pasti
     tipe: persen
     nilai:
@@ -1599,7 +1600,7 @@ pemeriksaan:
         pesan: "Uang muka yang dibayarkan {u.nilai}; paling tinggi {uang_muka_ditolak} dari nilai kontrak."
       - bertanya: true
         bila: uang_muka_diberikan > uang_muka_tertinggi kali kontrak.nilai + 1 dan uang_muka_diberikan <= uang_muka_ditolak kali kontrak.nilai
-        pesan: "Uang muka {uang_muka_diberikan} melebihi {uang_muka_tertinggi} dari nilai kontrak. Bagi usaha kecil PP 7/2021 mungkin membolehkannya (asumsi); pastikan skala usaha dan dasarnya."
+        pesan: "Uang muka {uang_muka_diberikan} melebihi {uang_muka_tertinggi} dari nilai kontrak. Bagi usaha kecil Pasal 84 PP 7/2021 justru menetapkan paling sedikit 50% (kontrak Rp50 juta sampai Rp200 juta) atau 30% (sampai Rp2,5 miliar); pastikan skala usaha dan dasarnya."
   - id: uang-muka-di-bawah-batas
     tingkat: salah
     dasar: [pasal-29-2-terendah, pasal-29-2]

@@ -4,6 +4,7 @@ import pytest
 
 from pbj_rules import Office, RuleError
 from pbj_rules.cli.main import main
+from tests.checks.law_cases import list_findings, load_case, open_form
 from tests.checks.packages import changed
 from tests.documents.reading_word import whole_text
 
@@ -51,3 +52,27 @@ def test_table_with_other_conditions_is_refused(tmp_path):
     office = open_office(tmp_path / "kantor", "jaminan", "aturan_jaminan", rows)
     with pytest.raises(RuleError, match="syaratnya hanya `sejak`"):
         office.checks(office.engine.regulation).prepare()
+
+
+@pytest.mark.parametrize(
+    ("day", "hps_day", "contract_day", "ppn"),
+    [
+        ("2022-03-01", "2022-03-31", "2022-05-10", 10_000_000),
+        ("2022-05-10", "2022-03-31", None, 10_000_000),
+        ("2022-03-01", "2022-04-01", None, 11_000_000),
+        ("2022-03-01", None, "2022-05-10", 10_000_000),
+    ],
+)
+def test_hps_and_its_check_take_the_rate_of_the_hps_date(day, hps_day, contract_day, ppn):
+    values = {
+        "tanggal": day,
+        "paket.pagu": 120_000_000,
+        "isian.hps.rincian": [{"uraian": "Meja", "volume": "1 unit", "harga_satuan": 100_000_000}],
+        "isian.hps.tanggal": hps_day,
+        "isian.kontrak.tanggal": contract_day,
+    }
+    values = {place: value for place, value in values.items() if value}
+    assert open_form(load_case(35, values), "hps").values["isian.hps.ppn"].value == ppn
+    assert list_findings(load_case(35, values), "hps-ppn") == set()
+    too_much = load_case(35, values | {"isian.hps.ppn": ppn + 1_000_000})
+    assert list_findings(too_much, "hps-ppn") == {("hps-ppn-lebih", "salah")}

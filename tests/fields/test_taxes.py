@@ -79,6 +79,7 @@ def test_stamp_duty_limit(day, limit):
     [
         (WORKS | CERTIFIED | {f"{FIRM}skala": "kecil"}, ["2", "1,75"]),
         (WORKS | CERTIFIED | {f"{FIRM}skala": "non-kecil"}, ["3", "2,65"]),
+        (WORKS | CERTIFIED | {f"{FIRM}skala": "non-kecil", f"{FIRM}perorangan": True}, ["3", "1,75"]),
         (WORKS | UNCERTIFIED, ["4", "4"]),
         (CONSULTANCY | CERTIFIED, ["4", "3,5"]),
         (CONSULTANCY | UNCERTIFIED, ["6", "6"]),
@@ -139,3 +140,7 @@ def test_faulty_part_is_refused(tmp_path, declared, message):
     write_fields(tmp_path, "isian/bagian/pajak.yaml", f"turunan: {{baru: {declared}}}")
     with pytest.raises(InputError, match=message):
         read_fields(templates_directory(), tmp_path)
+
+
+def test_service_tax_cites_its_article():
+    assert "Pasal 23 ayat (1) huruf c UU PPh" in pay(11_100_000, SERVICES).html

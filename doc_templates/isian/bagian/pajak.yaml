@@ -117,6 +117,7 @@ turunan:
         - {bila: {objek_pph: konsultansi konstruksi, pemenang.sertifikat_konstruksi: ya}, maka: konsultan bersertifikat}
         - {bila: {objek_pph: konsultansi konstruksi}, maka: konsultan tanpa sertifikat}
         - {bila: {pemenang.sertifikat_konstruksi: tidak}, maka: pelaksana tanpa sertifikat}
+        - {bila: {pemenang.perorangan: {ada: ya, sama: [ya]}, tanggal: {sejak: 2022-02-21}}, maka: pelaksana kecil} # Pasal 3 ayat (1) huruf a PP 9/2022
         - {bila: {pemenang.skala: non-kecil}, maka: pelaksana non-kecil}
         - maka: pelaksana kecil
   tarif_pph: # tanpa baris yang cocok, seperti pada PPh Pasal 21, tarifnya diketik
@@ -148,13 +149,13 @@ turunan:
         - bila: {perlakuan_pph: surat keterangan UMKM}
           maka: {persen: "0,5", sumber: "final, surat keterangan penyedia", kepastian: asumsi}
         - bila: {jenis_pph: PPh Pasal 22, perlakuan_pph: tanpa NPWP}
-          maka: {persen: 3, sumber: dua kali tarif umum, kepastian: asumsi}
+          maka: {persen: 3, sumber: "dua kali tarif umum, Pasal 22 ayat (3) UU PPh", kepastian: sekunder}
         - bila: {jenis_pph: PPh Pasal 22}
           maka: {persen: "1,5", sumber: PMK 231/2019 beserta perubahannya, kepastian: sekunder}
         - bila: {jenis_pph: PPh Pasal 23, perlakuan_pph: tanpa NPWP}
-          maka: {persen: 4, sumber: dua kali tarif umum, kepastian: asumsi}
+          maka: {persen: 4, sumber: Pasal 23 ayat (1a) UU PPh jo. UU 36/2008, kepastian: naskah}
         - bila: {jenis_pph: PPh Pasal 23}
-          maka: {persen: 2, sumber: jasa oleh badan usaha, kepastian: asumsi}
+          maka: {persen: 2, sumber: Pasal 23 ayat (1) huruf c UU PPh jo. UU 36/2008, kepastian: naskah}
   pph_persen:
     tabel:
       baris:

@@ -1,4 +1,4 @@
-# Tarif umum PPN pada `hari_tarif`, untuk kontrak, setiap pembayaran, dan pemeriksaan HPS.
+# Tarif umum PPN pada `hari_tarif`, untuk HPS dan pemeriksaannya, kontrak, dan setiap pembayaran.
 
 turunan:
   aturan_ppn:
