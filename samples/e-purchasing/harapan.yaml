@@ -115,3 +115,67 @@ katalog-ditetapkan-pa:
     katalog-kesepakatan: [tidak-sepakat, sepakat]
     katalog-penetap: pa
   dokumen: {hps: 1}
+
+katalog-jasa-lainnya-100-miliar:
+  status: menunggu
+  menunggu: anggaran_tersedia
+  jalur: 1-2 penentuan-metode/1-8 e-purchasing/3-5 7-9 11 kontrak-nasional/5
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: ppk
+    bentuk-kontrak: surat-pesanan
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: wajib
+    katalog-ketersediaan: tersedia
+    katalog-pembeli: ppk
+    katalog-kesepakatan: sepakat
+    katalog-penetap: pembeli
+
+katalog-konsultansi-di-atas-100-miliar:
+  status: menunggu
+  menunggu: anggaran_tersedia
+  jalur: 1-2 penentuan-metode/1-8 e-purchasing/3-5 7-9 11 kontrak-nasional/5
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: ppk
+    bentuk-kontrak: surat-pesanan
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib
+    katalog-ketersediaan: tersedia
+    katalog-pembeli: ppk
+    katalog-kesepakatan: sepakat
+    katalog-penetap: pembeli
+
+katalog-barang-di-atas-100-miliar:
+  status: menunggu
+  menunggu: anggaran_tersedia
+  jalur: 1-2 penentuan-metode/1-8 e-purchasing/3-5 7-11 kontrak-nasional/5
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: ppk
+    bentuk-kontrak: surat-pesanan
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: wajib
+    katalog-ketersediaan: tersedia
+    katalog-pembeli: ppk
+    katalog-kesepakatan: sepakat
+    katalog-penetap: pa
+
+katalog-jasa-lainnya-di-atas-100-miliar:
+  status: menunggu
+  menunggu: anggaran_tersedia
+  jalur: 1-2 penentuan-metode/1-8 e-purchasing/3-5 7-11 kontrak-nasional/5
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: ppk
+    bentuk-kontrak: surat-pesanan
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: wajib
+    katalog-ketersediaan: tersedia
+    katalog-pembeli: ppk
+    katalog-kesepakatan: sepakat
+    katalog-penetap: pa

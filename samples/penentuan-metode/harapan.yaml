@@ -300,3 +300,115 @@ rencana-tender-jasa-aset-dikuasai:
     kewajiban-hps: wajib
     kewajiban-jaminan-penawaran: tidak-wajib
     kewajiban-jaminan-pelaksanaan: tidak-wajib
+
+rencana-swakelola-barang-10-juta:
+  status: selesai
+  jalur: 1-8
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: penyelenggara-swakelola
+    bentuk-kontrak: tanpa-kontrak
+    kewajiban-hps: tidak-wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib
+
+rencana-swakelola-jasa-lainnya-500-juta-aset-dikuasai:
+  status: selesai
+  jalur: 1-8
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: penyelenggara-swakelola
+    bentuk-kontrak: tanpa-kontrak
+    kewajiban-hps: tidak-wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib
+
+rencana-swakelola-jasa-lainnya-500-juta:
+  status: selesai
+  jalur: 1-8
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: penyelenggara-swakelola
+    bentuk-kontrak: tanpa-kontrak
+    kewajiban-hps: tidak-wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib
+
+rencana-e-purchasing-jasa-lainnya-500-juta-aset-dikuasai:
+  status: selesai
+  jalur: 1-8
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: ppk
+    bentuk-kontrak: surat-pesanan
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib
+
+rencana-tender-konstruksi-10-miliar:
+  status: selesai
+  jalur: 1-8
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pokja
+    bentuk-kontrak: surat-perjanjian
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: wajib
+
+rencana-seleksi-konsultansi-10-juta:
+  status: kembali
+  jalur: 1-2 8
+  keputusan:
+    kesesuaian-metode: tidak-sesuai
+
+rencana-tender-cepat-konsultansi-10-juta:
+  status: kembali
+  jalur: 1-2 8
+  keputusan:
+    kesesuaian-metode: tidak-sesuai
+
+rencana-pengadaan-langsung-konstruksi-50-juta:
+  status: selesai
+  jalur: 1-8
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pejabat-pengadaan
+    bentuk-kontrak: spk
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib
+
+rencana-swakelola-konstruksi-11-miliar:
+  status: selesai
+  jalur: 1-8
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: penyelenggara-swakelola
+    bentuk-kontrak: tanpa-kontrak
+    kewajiban-hps: tidak-wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib
+
+rencana-pengadaan-langsung-jasa-lainnya-500-juta:
+  status: kembali
+  jalur: 1-2 8
+  keputusan:
+    kesesuaian-metode: tidak-sesuai
+
+rencana-pengadaan-langsung-konsultansi-500-juta:
+  status: kembali
+  jalur: 1-2 8
+  keputusan:
+    kesesuaian-metode: tidak-sesuai
+
+rencana-e-purchasing-barang-10-juta:
+  status: selesai
+  jalur: 1-8
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pejabat-pengadaan
+    bentuk-kontrak: surat-pesanan
+    kewajiban-hps: tidak-wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib

@@ -138,3 +138,15 @@ spk-konstruksi-2022:
     spk-survei: tidak-dilakukan
     spk-hasil: disepakati
     spk-pembuktian: perlu
+
+spk-strategis-2022:
+  status: kembali
+  jalur: 1-2 penentuan-metode/1-8 pengadaan-langsung/3 16
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pejabat-pengadaan
+    bentuk-kontrak: spk
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib
+    spk-katalog: wajib

@@ -497,3 +497,213 @@ penunjukan-dengan-prakualifikasi:
     penunjukan-kualifikasi: prakualifikasi
     penunjukan-hasil: disepakati
     penunjukan-penetap: pelaksana
+
+penunjukan-strategis-2022:
+  status: kembali
+  jalur: 1-2 penentuan-metode/1-8 penunjukan-langsung/3 23
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pejabat-pengadaan
+    bentuk-kontrak: spk
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib
+    penunjukan-katalog: wajib
+
+penunjukan-konstruksi-gagal:
+  status: gagal
+  jalur: 1-2 penentuan-metode/1-8 penunjukan-langsung/3-4 7-11 10 12-18 13-18 13-18 23
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pejabat-pengadaan
+    bentuk-kontrak: spk
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib
+    penunjukan-katalog: tidak-wajib
+    penunjukan-kriteria: terpenuhi
+    penunjukan-reviu: [tidak-lengkap, lengkap]
+    penunjukan-kualifikasi: pascakualifikasi
+    penunjukan-hasil: [tidak-menawar, tidak-memenuhi-syarat, tidak-sepakat]
+    penunjukan-calon-lain: [ada, ada, tidak-ada]
+
+penunjukan-benih-pupuk-konstruksi:
+  status: kembali
+  jalur: 1-2 penentuan-metode/1-8 penunjukan-langsung/3-4 23
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pejabat-pengadaan
+    bentuk-kontrak: spk
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib
+    penunjukan-katalog: tidak-wajib
+    penunjukan-kriteria: tidak-terpenuhi
+
+penunjukan-kegiatan-mendadak-konsultansi:
+  status: kembali
+  jalur: 1-2 penentuan-metode/1-8 penunjukan-langsung/3-4 23
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pejabat-pengadaan
+    bentuk-kontrak: spk
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib
+    penunjukan-katalog: tidak-wajib
+    penunjukan-kriteria: tidak-terpenuhi
+
+penunjukan-prasarana-perumahan-konsultansi:
+  status: kembali
+  jalur: 1-2 penentuan-metode/1-8 penunjukan-langsung/3-4 23
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pejabat-pengadaan
+    bentuk-kontrak: spk
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib
+    penunjukan-katalog: tidak-wajib
+    penunjukan-kriteria: tidak-terpenuhi
+
+penunjukan-jasa-lainnya-100-miliar:
+  status: menunggu
+  menunggu: hasil_disetujui
+  jalur: 1-2 penentuan-metode/1-8 penunjukan-langsung/3-4 7-10 12-16 19-22 kontrak-nasional/1-2
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pokja
+    bentuk-kontrak: surat-perjanjian
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: wajib
+    penunjukan-katalog: tidak-wajib
+    penunjukan-kriteria: terpenuhi
+    penunjukan-reviu: lengkap
+    penunjukan-kualifikasi: pascakualifikasi
+    penunjukan-hasil: disepakati
+    penunjukan-penetap: pelaksana
+
+penunjukan-konsultansi-di-atas-100-miliar:
+  status: menunggu
+  menunggu: hasil_disetujui
+  jalur: 1-2 penentuan-metode/1-8 penunjukan-langsung/3-4 7-10 12-16 19-22 kontrak-nasional/1-2
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pokja
+    bentuk-kontrak: surat-perjanjian
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib
+    penunjukan-katalog: tidak-wajib
+    penunjukan-kriteria: terpenuhi
+    penunjukan-reviu: lengkap
+    penunjukan-kualifikasi: pascakualifikasi
+    penunjukan-hasil: disepakati
+    penunjukan-penetap: pa
+
+penunjukan-kesatuan-konstruksi-barang:
+  status: kembali
+  jalur: 1-2 penentuan-metode/1-8 penunjukan-langsung/3-4 23
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pejabat-pengadaan
+    bentuk-kontrak: spk
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib
+    penunjukan-katalog: tidak-wajib
+    penunjukan-kriteria: tidak-terpenuhi
+
+penunjukan-konsultan-hukum-barang:
+  status: kembali
+  jalur: 1-2 penentuan-metode/1-8 penunjukan-langsung/3-4 23
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pejabat-pengadaan
+    bentuk-kontrak: spk
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib
+    penunjukan-katalog: tidak-wajib
+    penunjukan-kriteria: tidak-terpenuhi
+
+penunjukan-benih-pupuk-jasa-lainnya:
+  status: menunggu
+  menunggu: dokumen_lengkap
+  jalur: 1-2 penentuan-metode/1-8 penunjukan-langsung/3-4 7-10
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pejabat-pengadaan
+    bentuk-kontrak: spk
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib
+    penunjukan-katalog: tidak-wajib
+    penunjukan-kriteria: terpenuhi
+
+penunjukan-benih-pupuk-konsultansi:
+  status: kembali
+  jalur: 1-2 penentuan-metode/1-8 penunjukan-langsung/3-4 23
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pejabat-pengadaan
+    bentuk-kontrak: spk
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib
+    penunjukan-katalog: tidak-wajib
+    penunjukan-kriteria: tidak-terpenuhi
+
+penunjukan-dewan-sengketa-barang:
+  status: kembali
+  jalur: 1-2 penentuan-metode/1-8 penunjukan-langsung/3-4 23
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pejabat-pengadaan
+    bentuk-kontrak: spk
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib
+    penunjukan-katalog: tidak-wajib
+    penunjukan-kriteria: tidak-terpenuhi
+
+penunjukan-tanpa-kriteria-barang:
+  status: kembali
+  jalur: 1-2 penentuan-metode/1-8 penunjukan-langsung/3-4 23
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pejabat-pengadaan
+    bentuk-kontrak: spk
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib
+    penunjukan-katalog: tidak-wajib
+    penunjukan-kriteria: tidak-terpenuhi
+
+penunjukan-prakualifikasi-ulang-satu-lulus-konsultansi:
+  status: menunggu
+  menunggu: dokumen_lengkap
+  jalur: 1-2 penentuan-metode/1-8 penunjukan-langsung/3-4 7-10
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pejabat-pengadaan
+    bentuk-kontrak: spk
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib
+    penunjukan-katalog: tidak-wajib
+    penunjukan-kriteria: terpenuhi
+
+penunjukan-tanpa-kriteria-konsultansi:
+  status: kembali
+  jalur: 1-2 penentuan-metode/1-8 penunjukan-langsung/3-4 23
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pejabat-pengadaan
+    bentuk-kontrak: spk
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib
+    penunjukan-katalog: tidak-wajib
+    penunjukan-kriteria: tidak-terpenuhi

@@ -131,3 +131,31 @@ swakelola-diperbaiki-2022:
     swakelola-dana: kemudian
     swakelola-kemajuan: [selesai, selesai]
     swakelola-hasil: [diperbaiki, sesuai]
+
+swakelola-setelah-peralihan:
+  status: menunggu
+  menunggu: dana_tahap_dibayarkan
+  jalur: 1-2 penentuan-metode/1-8 swakelola/3 5 5a 6-8
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: penyelenggara-swakelola
+    bentuk-kontrak: kontrak-swakelola
+    kewajiban-hps: tidak-wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib
+    swakelola-tipe: iii
+    swakelola-bahan: e-purchasing
+
+swakelola-akhir-peralihan:
+  status: menunggu
+  menunggu: dana_tahap_dibayarkan
+  jalur: 1-2 penentuan-metode/1-8 swakelola/3 5 5a 6-8
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: penyelenggara-swakelola
+    bentuk-kontrak: kontrak-swakelola
+    kewajiban-hps: tidak-wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib
+    swakelola-tipe: iv
+    swakelola-bahan: menurut-kesiapan

@@ -77,3 +77,225 @@ tahap-perjanjian-dipilih:
     kontrak-pemeriksaan: sesuai
     kontrak-serah-terima: sekaligus
     kontrak-administrasi: [tidak-sesuai, sesuai]
+
+tahap-konsultansi-150-juta-memilih-perjanjian:
+  status: menunggu
+  menunggu: hasil_sesuai
+  jalur: 1-2 penentuan-metode/1-8 tahap-kontrak/3 kontrak-nasional/1-2 4-9
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pokja
+    bentuk-kontrak: surat-perjanjian
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib
+    kontrak-reviu: disetujui
+    kontrak-anggaran: tersedia
+    kontrak-bentuk: surat-perjanjian
+    kontrak-perintah: spmk
+
+tahap-pesanan-konstruksi-200-juta-memilih-perjanjian:
+  status: menunggu
+  menunggu: hasil_sesuai
+  jalur: 1-2 penentuan-metode/1-8 tahap-kontrak/3 kontrak-nasional/5-6 8-9
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pejabat-pengadaan
+    bentuk-kontrak: surat-pesanan
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib
+    kontrak-anggaran: tersedia
+    kontrak-bentuk: surat-pesanan
+
+tahap-konstruksi-10-juta-memilih-perjanjian:
+  status: menunggu
+  menunggu: hasil_sesuai
+  jalur: 1-2 penentuan-metode/1-8 tahap-kontrak/3 kontrak-nasional/1-2 4-9
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pejabat-pengadaan
+    bentuk-kontrak: spk
+    kewajiban-hps: tidak-wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib
+    kontrak-reviu: disetujui
+    kontrak-anggaran: tersedia
+    kontrak-bentuk: surat-perjanjian
+    kontrak-perintah: spmk
+
+tahap-konsultansi-150-juta:
+  status: menunggu
+  menunggu: hasil_sesuai
+  jalur: 1-2 penentuan-metode/1-8 tahap-kontrak/3 kontrak-nasional/1-2 4-9
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pokja
+    bentuk-kontrak: surat-perjanjian
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib
+    kontrak-reviu: disetujui
+    kontrak-anggaran: tersedia
+    kontrak-bentuk: surat-perjanjian
+    kontrak-perintah: spmk
+
+tahap-konsultansi-10-juta-memilih-perjanjian:
+  status: menunggu
+  menunggu: hasil_sesuai
+  jalur: 1-2 penentuan-metode/1-8 tahap-kontrak/3 kontrak-nasional/1-2 4-9
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pejabat-pengadaan
+    bentuk-kontrak: spk
+    kewajiban-hps: tidak-wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib
+    kontrak-reviu: disetujui
+    kontrak-anggaran: tersedia
+    kontrak-bentuk: surat-perjanjian
+    kontrak-perintah: spmk
+
+tahap-konstruksi-11-miliar-memilih-perjanjian:
+  status: menunggu
+  menunggu: hasil_sesuai
+  jalur: 1-2 penentuan-metode/1-8 tahap-kontrak/3 kontrak-nasional/1-2 4-9
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pokja
+    bentuk-kontrak: surat-perjanjian
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: wajib
+    kontrak-reviu: disetujui
+    kontrak-anggaran: tersedia
+    kontrak-bentuk: surat-perjanjian
+    kontrak-perintah: spmk
+
+tahap-jasa-lainnya-200-juta-memilih-perjanjian:
+  status: menunggu
+  menunggu: hasil_sesuai
+  jalur: 1-2 penentuan-metode/1-8 tahap-kontrak/3 kontrak-nasional/1-2 4-9
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pejabat-pengadaan
+    bentuk-kontrak: spk
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib
+    kontrak-reviu: disetujui
+    kontrak-anggaran: tersedia
+    kontrak-bentuk: surat-perjanjian
+    kontrak-perintah: spmk
+
+tahap-konstruksi-200-juta:
+  status: menunggu
+  menunggu: hasil_sesuai
+  jalur: 1-2 penentuan-metode/1-8 tahap-kontrak/3 kontrak-nasional/1-2 4-9
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pejabat-pengadaan
+    bentuk-kontrak: spk
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib
+    kontrak-reviu: disetujui
+    kontrak-anggaran: tersedia
+    kontrak-bentuk: spk
+    kontrak-perintah: spmk
+
+tahap-jasa-lainnya-10-juta:
+  status: menunggu
+  menunggu: hasil_sesuai
+  jalur: 1-2 penentuan-metode/1-8 tahap-kontrak/3 kontrak-nasional/1-2 4-9
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pejabat-pengadaan
+    bentuk-kontrak: bukti-pembelian
+    kewajiban-hps: tidak-wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib
+    kontrak-reviu: disetujui
+    kontrak-anggaran: tersedia
+    kontrak-bentuk: spk
+    kontrak-perintah: spmk
+
+tahap-jasa-lainnya-300-juta-memilih-perjanjian:
+  status: menunggu
+  menunggu: hasil_sesuai
+  jalur: 1-2 penentuan-metode/1-8 tahap-kontrak/3 kontrak-nasional/1-2 4-9
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pokja
+    bentuk-kontrak: surat-perjanjian
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: wajib
+    kontrak-reviu: disetujui
+    kontrak-anggaran: tersedia
+    kontrak-bentuk: surat-perjanjian
+    kontrak-perintah: spmk
+
+tahap-konsultansi-100-juta:
+  status: menunggu
+  menunggu: hasil_sesuai
+  jalur: 1-2 penentuan-metode/1-8 tahap-kontrak/3 kontrak-nasional/1-2 4-9
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pejabat-pengadaan
+    bentuk-kontrak: spk
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib
+    kontrak-reviu: disetujui
+    kontrak-anggaran: tersedia
+    kontrak-bentuk: spk
+    kontrak-perintah: spmk
+
+tahap-barang-200-juta:
+  status: menunggu
+  menunggu: hasil_sesuai
+  jalur: 1-2 penentuan-metode/1-8 tahap-kontrak/3 kontrak-nasional/1-2 4-9
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pejabat-pengadaan
+    bentuk-kontrak: spk
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib
+    kontrak-reviu: disetujui
+    kontrak-anggaran: tersedia
+    kontrak-bentuk: spk
+    kontrak-perintah: spp
+
+tahap-konstruksi-400-juta:
+  status: menunggu
+  menunggu: hasil_sesuai
+  jalur: 1-2 penentuan-metode/1-8 tahap-kontrak/3 kontrak-nasional/1-2 4-9
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pokja
+    bentuk-kontrak: spk
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: wajib
+    kontrak-reviu: disetujui
+    kontrak-anggaran: tersedia
+    kontrak-bentuk: spk
+    kontrak-perintah: spmk
+
+tahap-konsultansi-100-juta-memilih-perjanjian:
+  status: menunggu
+  menunggu: hasil_sesuai
+  jalur: 1-2 penentuan-metode/1-8 tahap-kontrak/3 kontrak-nasional/1-2 4-9
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pejabat-pengadaan
+    bentuk-kontrak: spk
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib
+    kontrak-reviu: disetujui
+    kontrak-anggaran: tersedia
+    kontrak-bentuk: surat-perjanjian
+    kontrak-perintah: spmk

@@ -235,3 +235,102 @@ tender-cepat-ditetapkan-pa:
     cepat-penawaran: cukup
     cepat-verifikasi: lulus
     cepat-penetap: pa
+
+tender-cepat-strategis-2022:
+  status: kembali
+  jalur: 1-2 penentuan-metode/1-8 tender-cepat/3 19
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pokja
+    bentuk-kontrak: spk
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib
+    cepat-katalog: wajib
+
+tender-cepat-tanpa-penawaran:
+  status: gagal
+  jalur: 1-2 penentuan-metode/1-8 tender-cepat/3-5 persiapan-pengadaan/1-5 8-10 tender-cepat/6-11 18-19
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pokja
+    bentuk-kontrak: surat-perjanjian
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: wajib
+    cepat-katalog: tidak-wajib
+    cepat-syarat: terpenuhi
+    persetujuan-spek-rab: disetujui
+    pendampingan-hps: tidak-diperlukan
+    cepat-penawaran: kurang
+    cepat-perpanjangan: gagal
+
+tender-cepat-konstruksi-100-miliar:
+  status: menunggu
+  menunggu: hasil_disetujui
+  jalur: 1-2 penentuan-metode/1-8 tender-cepat/3-5 persiapan-pengadaan/1-5 8-10 tender-cepat/6-10 12-17 kontrak-nasional/1-2
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pokja
+    bentuk-kontrak: surat-perjanjian
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: wajib
+    kewajiban-jaminan-pelaksanaan: wajib
+    cepat-katalog: tidak-wajib
+    cepat-syarat: terpenuhi
+    persetujuan-spek-rab: disetujui
+    pendampingan-hps: tidak-diperlukan
+    cepat-penawaran: cukup
+    cepat-verifikasi: lulus
+    cepat-penetap: pokja
+
+tender-cepat-kkn-peserta:
+  status: gagal
+  jalur: 1-2 penentuan-metode/1-8 tender-cepat/3-5 persiapan-pengadaan/1-5 8-10 tender-cepat/6-10 12-13 18-19
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pokja
+    bentuk-kontrak: surat-perjanjian
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: wajib
+    cepat-katalog: tidak-wajib
+    cepat-syarat: terpenuhi
+    persetujuan-spek-rab: disetujui
+    pendampingan-hps: tidak-diperlukan
+    cepat-penawaran: cukup
+    cepat-verifikasi: gagal
+
+tender-cepat-persaingan-tidak-sehat:
+  status: gagal
+  jalur: 1-2 penentuan-metode/1-8 tender-cepat/3-5 persiapan-pengadaan/1-5 8-10 tender-cepat/6-10 12-13 18-19
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pokja
+    bentuk-kontrak: surat-perjanjian
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: wajib
+    cepat-katalog: tidak-wajib
+    cepat-syarat: terpenuhi
+    persetujuan-spek-rab: disetujui
+    pendampingan-hps: tidak-diperlukan
+    cepat-penawaran: cukup
+    cepat-verifikasi: gagal
+
+tender-cepat-kesalahan-dokumen-pemilihan:
+  status: gagal
+  jalur: 1-2 penentuan-metode/1-8 tender-cepat/3-5 persiapan-pengadaan/1-5 8-10 tender-cepat/6-10 12-13 18-19
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pokja
+    bentuk-kontrak: surat-perjanjian
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: wajib
+    cepat-katalog: tidak-wajib
+    cepat-syarat: terpenuhi
+    persetujuan-spek-rab: disetujui
+    pendampingan-hps: tidak-diperlukan
+    cepat-penawaran: cukup
+    cepat-verifikasi: gagal

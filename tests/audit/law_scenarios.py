@@ -13,10 +13,11 @@ from pbj_rules.engine import Engine
 from pbj_rules.regulation.layers import read_layers
 from pbj_rules.support.resources import DEFAULT_REGULATION, cases_in, rules_directory, samples_directory
 
-# Answers to what only a later law asks, so that a sample goes the way that it was written for.
+# Answers to what only another law asks, so that a sample goes the way that it was written for.
 NOTHING_BESIDES: Final[Mapping[str, tuple[Any, ...]]] = {
     "kebutuhan_strategis": (False,),
     "katalog_elektronik": ("tidak-tersedia",),
+    "katalog_tercantum": (True,),
     "sebab_gagal": ("tidak-ada",),
     "tender_ulang": (False,),
     "prakualifikasi_ulang": (False,),

@@ -1,0 +1,9 @@
+# Penunjukan langsung barang Rp90.000.000: kriterianya tidak berlaku untuk jenis ini.
+kasus: penunjukan-kesatuan-konstruksi-barang
+sop: penunjukan-langsung
+regulasi: berlaku
+tanggal: 2026-10-01
+paket: {metode: penunjukan-langsung, jenis: barang, pagu: 90000000}
+fakta:
+  katalog_elektronik: tidak-tersedia
+  kriteria_penunjukan: kesatuan-konstruksi

@@ -1,0 +1,9 @@
+# Penunjukan langsung jasa konsultansi Rp100.000.000: SPK cukup, tetapi PPK memilih surat perjanjian.
+kasus: tahap-konsultansi-100-juta-memilih-perjanjian
+sop: tahap-kontrak
+regulasi: berlaku
+tanggal: 2026-10-01
+paket: {metode: penunjukan-langsung, jenis: konsultansi, pagu: 100000000, bentuk_kontrak: surat-perjanjian}
+fakta:
+  anggaran_tersedia: ya
+  hasil_disetujui: ya
