@@ -459,6 +459,7 @@ class CaseValues:
             "pasal": {key_of(one): self._cite_article(one) for one in (*declared.decisions, *declared.possible)},
             "fakta": self._known("fakta", declared.facts, stood.facts),
             "parameter": self._known("parameter", declared.parameters, stood.parameters),
+            "dasar_setelan": {name: stood.cite_setting(name) for name in declared.parameters},
             "hasil": self._known("hasil", declared.outcomes, stood.outcomes),
         }
 

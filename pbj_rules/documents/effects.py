@@ -153,7 +153,7 @@ def _stated(made: Production, profile: Profile) -> tuple[Any, ...]:
         (paper.outcomes, stood.outcomes),
     )
     values = ([known.get(name) for name in names] for names, known in taken)
-    return made.title, paper.letterhead_for(stood.decisions), *values
+    return made.title, paper.letterhead_for(stood.decisions), *values, *map(stood.cite_setting, paper.parameters)
 
 
 def describe_effect(of: Comparison, old: Regulation, new: Regulation) -> str:

@@ -2,10 +2,12 @@
 
 import shutil
 from datetime import date
+from io import BytesIO
 from pathlib import Path
 
 import pytest
 from attrs import evolve
+from docx import Document
 
 from pbj_rules import Engine, Office, Offices, RuleError
 from pbj_rules.analysis.office_conflicts import find_office_conflicts
@@ -238,3 +240,12 @@ def test_a_setting_marks_only_the_decisions_that_used_it(tmp_path, engine):
     result = own.evaluate(goods | {"paket": {"jenis": "konsultansi", "pagu": 6_000_000_000}})
     (decided,) = (one for one in result.keputusan if one.dasar == "setelan-lokal")
     assert decided.parameter == {"ambang_pa_konsultansi": 5_000_000_000}
+
+
+def test_a_paper_prints_the_basis_of_its_number(dated):
+    def read(day):
+        (paper,) = dated.render(tender(day, 3), only=["ba-evaluasi"])
+        return " ".join(one.text for one in Document(BytesIO(paper.content)).paragraphs)
+
+    assert "paling sedikit 3 (tiga) penawaran, dan" in read("2026-12-31")
+    assert f"paling sedikit 2 (dua) penawaran menurut {CITED}, dan" in read("2027-01-01")
