@@ -12,6 +12,7 @@ from attrs import evolve
 
 from pbj_rules.case.writer import case_text
 from pbj_rules.desk import places
+from pbj_rules.desk.attachments import load_files
 from pbj_rules.desk.desk import Desk, StaleError
 from pbj_rules.desk.issued import IssuedCopy
 from pbj_rules.desk.package import Package
@@ -28,8 +29,9 @@ __all__ = ["build_archive"]
 
 def build_archive(desk: Desk, number: int | str) -> bytes:
     """Return the ZIP, even of a package that cannot be evaluated. Raises StaleError if it changes meanwhile."""
-    package, history = desk.package(number), desk.history(number)
-    copies, attachments = desk.list_issued(number), desk.attachments.list(number)
+    loaded = load_files(desk, number)
+    package, history = loaded.package, desk.history(number)
+    copies, attachments = loaded.copies, loaded.attachments
     rounds, files = _load_rounds(desk, package)
     round_of = {copy.paper.kode: copy.ended_round or len(rounds) for copy in copies}
     names = {}
@@ -46,7 +48,9 @@ def build_archive(desk: Desk, number: int | str) -> bytes:
         files[f"putaran-{len(rounds)}/rincian.html"] = _render_details(package, copies, names)
         files[f"putaran-{len(rounds)}/hasil.json"] = package.result.to_json().encode()
     files["riwayat.json"] = json.dumps([one.to_dict() for one in history], ensure_ascii=False, indent=1).encode()
-    files[INDEX] = _render_index(desk, package, putaran=rounds, riwayat=history[::-1], butir=read_points(history))
+    files[INDEX] = _render_index(
+        desk, package, kurang=loaded.missing, putaran=rounds, riwayat=history[::-1], butir=read_points(history)
+    )
     if desk.package(number).revision != package.revision:
         raise StaleError
     files["SHA256SUMS"] = "".join(f"{sha256(files[name]).hexdigest()}  {name}\n" for name in sorted(files)).encode()
@@ -93,7 +97,6 @@ def _render_index(desk: Desk, package: Package, **values: Any) -> bytes:
         paket=package,
         kasus=package.stored.file["kasus"] if package.faults else package.title,
         status=package.stored.closed or ("tidak terbaca" if package.faults else package.result.status),
-        kurang=desk.attachments.list_missing(package.id),
         tinjauan=reviews,
         kini=desk.now(),
         hari=tanggal_panjang,

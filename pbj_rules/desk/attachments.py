@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from functools import cached_property
 from hashlib import sha256
 from typing import TYPE_CHECKING, Any, Final
 
@@ -11,6 +12,7 @@ from attrs import frozen
 from pbj_rules.desk.access import Note, add_reason, require_reason
 from pbj_rules.desk.copies import paper_named
 from pbj_rules.desk.file_types import clean_name, validate_file
+from pbj_rules.desk.issued import IssuedCopy
 from pbj_rules.desk.package import Package
 from pbj_rules.desk.redaction import PUBLIC_SUMMARY, Redaction
 from pbj_rules.desk.refusals import NotAllowedError
@@ -20,7 +22,7 @@ from pbj_rules.store.attachments import Attachment, find_named
 if TYPE_CHECKING:
     from pbj_rules.desk.desk import Desk
 
-__all__ = ["MAX_PACKAGE_MB", "Attachments", "Slot"]
+__all__ = ["MAX_PACKAGE_MB", "Attachments", "PackageFiles", "Slot", "load_files"]
 
 MAX_PACKAGE_MB: Final = 300  # the auditor's ZIP is built in memory
 
@@ -39,6 +41,59 @@ class Slot:
 
 
 @frozen
+class PackageFiles:
+    """The attachments and slots of one loaded package, which is evaluated at most once."""
+
+    desk: Desk
+    package: Package
+
+    @cached_property
+    def attachments(self) -> tuple[Attachment, ...]:
+        with self.package.home.store.reading() as kept:
+            found = kept.attachments.all(self.package.id)
+        if not self.package.withheld:
+            return found
+        unmarked = (one for one in found if not one.rahasia)
+        return tuple(one for one in unmarked if not one.dokumen or any(slot.holds(one) for slot in self.slots))
+
+    @cached_property
+    def copies(self) -> tuple[IssuedCopy, ...]:
+        return self.desk.list_issued(self.package.id)
+
+    @cached_property
+    def rounds(self) -> int:
+        with self.package.home.store.reading() as kept:
+            return kept.attachments.count_rounds(self.package.id)
+
+    @cached_property
+    def slots(self) -> tuple[Slot, ...]:
+        package = self.package
+        with self.desk.open_access() as access:
+            redaction = access.find_redaction(package.stored)
+        slots = [] if package.faults else [*_list_documents(package, redaction)]
+        for copy in self.copies:
+            paper = copy.paper
+            title = paper.title if package.faults else package.names.paper(paper.id, paper.title)
+            title = f"{title} bertanda tangan ({paper.nomor or paper.kode})"
+            slots.append(Slot(paper.id, title, paper.kode, copy.superseded_by is None))
+        return tuple(slots)
+
+    @property
+    def missing(self) -> dict[Slot, str]:
+        missing = {}
+        for slot in self.slots:
+            latest = max((one.putaran for one in self.attachments if slot.holds(one)), default=0)
+            if slot.wajib and latest < (1 if slot.kode else self.rounds):
+                missing[slot] = f"hanya ada dari putaran {latest}; periksa apakah masih berlaku" if latest else ""
+        return missing
+
+
+def load_files(desk: Desk, number: int | str) -> PackageFiles:
+    """Load a package as the caller sees it, with its files."""
+    return PackageFiles(desk, desk.package(number))
+
+
+@frozen
 class Attachments:
     """`Desk.attachments`. What is secret for the caller is neither listed nor found."""
 
@@ -46,37 +101,15 @@ class Attachments:
 
     def list(self, number: int | str) -> tuple[Attachment, ...]:
         """Return the attachments of all rounds, the oldest first."""
-        package = self.desk.package(number)
-        with self.desk.open_access() as access:
-            found = access.kept.attachments.all(int(number))
-        if not found or not package.withheld:
-            return found
-        slots = self.list_slots(number)
-        unmarked = (one for one in found if not one.rahasia)
-        return tuple(one for one in unmarked if not one.dokumen or any(slot.holds(one) for slot in slots))
+        return load_files(self.desk, number).attachments
 
     def list_slots(self, number: int | str) -> tuple[Slot, ...]:
         """Return the documents and issued papers that take files."""
-        package = self.desk.package(number)
-        with self.desk.open_access() as access:
-            redaction = access.find_redaction(package.stored)
-        slots = [] if package.faults else [*_list_documents(package, redaction)]
-        for copy in self.desk.list_issued(number):
-            paper = copy.paper
-            title = paper.title if package.faults else package.names.paper(paper.id, paper.title)
-            title = f"{title} bertanda tangan ({paper.nomor or paper.kode})"
-            slots.append(Slot(paper.id, title, paper.kode, copy.superseded_by is None))
-        return tuple(slots)
+        return load_files(self.desk, number).slots
 
     def list_missing(self, number: int | str) -> dict[Slot, str]:
         """Return the expected slots without a file, each with a remark if only an earlier round has one."""
-        files, current = self.list(number), len(self.desk.rounds.list(number)) + 1
-        missing = {}
-        for slot in self.list_slots(number):
-            latest = max((one.putaran for one in files if slot.holds(one)), default=0)
-            if slot.wajib and latest < (1 if slot.kode else current):
-                missing[slot] = f"hanya ada dari putaran {latest}; periksa apakah masih berlaku" if latest else ""
-        return missing
+        return load_files(self.desk, number).missing
 
     def find(self, number: int | str, name: str) -> Attachment | None:
         """Return the newest attachment of a name, whatever its capitals. The suffix may be left out."""
@@ -171,7 +204,8 @@ class Attachments:
     def _find_slot(self, number: int | str, to: str) -> Slot:
         if not to:
             return Slot("", "Foto atau berkas lain")
-        package, slots = self.desk.package(number), self.list_slots(number)
+        files = load_files(self.desk, number)
+        package, slots = files.package, files.slots
         package.require_paper(to)
         wanted = {one.letter.place[:2]: one.code for one in package.left}.get(paper_named(to), to)
         found = next((slot for slot in slots if wanted == (slot.kode or slot.dokumen)), None)

@@ -8,12 +8,12 @@ from typing import Any
 from attrs import frozen
 
 from pbj_rules.desk.desk import Desk
-from pbj_rules.desk.import_batches import BatchWriter
+from pbj_rules.desk.import_batches import BatchWriter, match_packages
 from pbj_rules.desk.known_values import list_presets
 from pbj_rules.errors import InputError
 from pbj_rules.importing.headings import Headings
 from pbj_rules.importing.incoming import Fault, Record, load_source, read_rows, validate_rows
-from pbj_rules.importing.matching import Arrival, identify_bidder, identify_package, match_rows
+from pbj_rules.importing.matching import Arrival, identify_bidder, match_rows
 from pbj_rules.importing.targets import BIDDERS_PLACE, PACKAGES_PLACE, target_named
 from pbj_rules.inputs.places import value_at, with_values
 from pbj_rules.office.model import Office
@@ -48,9 +48,8 @@ class Importing:
         """What the table would bring."""
         if self.package is None:
             with self.desk.open_access(right="mengisi") as access:  # another unit's package must not come twice either
-                stored = access.kept.cases.all()
-            closed = {at: one.closed for at, one in enumerate(stored) if one.closed}
-            return match_rows(records, [one.file.get("paket", {}) for one in stored], identify_package, closed)
+                heads = access.kept.cases.list_heads()
+            return match_packages(records, heads)
         if self.place == BIDDERS_PLACE:
             return match_rows(records, self.beginning().get(self.place, ()), identify_bidder)
         paper, _, table = self.place.rpartition(".")
@@ -61,15 +60,17 @@ class Importing:
         replaced = len(value_at(self.beginning(), self.place) or ())
         return Arrival(tuple(record.value for record in records), {}, 0, (), replaced)
 
-    def take(self, records: Sequence[Record], who: str, *, known_too: bool, report: Report = ignore_progress) -> None:
-        """Store what is new. With ``known_too``, also update what is already there."""
+    def take(
+        self, records: Sequence[Record], who: str, *, known_too: bool, report: Report = ignore_progress
+    ) -> Arrival:
+        """Store what is new, and return the match. With ``known_too``, also update what is already there."""
         if self.package is None:
-            BatchWriter(self.desk, who, self.beginning(), report).store(records, known_too=known_too)
-            return
+            return BatchWriter(self.desk, who, self.beginning(), report).store(records, known_too=known_too)
         now, arrival = self.desk.package(self.package).stored, self.arrival(records)
         there = now.file.get(self.place, ()) if self.place == BIDDERS_PLACE else ()  # a paper's table is a new one
         joined = [arrival.changed.get(at, one) if known_too else one for at, one in enumerate(there)]
         self.desk.fill(self.package, who, {self.place: [*joined, *arrival.new]}, now.revision)
+        return arrival
 
 
 def import_packages(desk: Desk, content: bytes, who: str, take: str, report: Report) -> dict[str, Any]:
@@ -83,11 +84,12 @@ def import_packages(desk: Desk, content: bytes, who: str, take: str, report: Rep
     target = target_named(office, PACKAGES_PLACE)
     records = read_rows(target, Headings(office.folder, target).find_tables(load_source(content), account), account, "")
     valid = validate_rows(office, into.beginning(), target, records, report)
-    arrival = into.arrival(valid.records)
+    if take == "tidak":
+        arrival = into.arrival(valid.records)
+    else:
+        arrival = into.take(valid.records, who, known_too=take == "semua", report=report)
     faults = (*valid.faults, *arrival.faults)
     settle_account(account, records, faults)
-    if take != "tidak":
-        into.take(valid.records, who, known_too=take == "semua", report=report)
     refused = [
         {"lembar": one.sheet, "baris": one.row, "kolom": one.heading, "pesan": str(one.problem)} for one in faults
     ]

@@ -18,7 +18,7 @@ from pbj_rules.store.numbers import Numbering
 from pbj_rules.store.tables import ACTS, CASES, CLOSED, FILES, HISTORY, PINS
 from pbj_rules.support.differences import differing
 
-__all__ = ["CaseFiles", "Change", "StoredCase"]
+__all__ = ["CaseFiles", "CaseHead", "Change", "StoredCase"]
 
 
 @frozen
@@ -34,6 +34,17 @@ class StoredCase:
     revision: int
     rules: str = ""
     closed: str = ""
+
+
+@frozen
+class CaseHead:
+    """A stored case's name and ``paket``, without its answers and papers."""
+
+    id: int
+    revision: int
+    name: str
+    package: Mapping[str, Any]
+    closed: str
 
 
 @frozen
@@ -185,6 +196,13 @@ class CaseFiles:
     def all(self) -> tuple[StoredCase, ...]:
         """Every case, the latest first."""
         return tuple(self._cases(_ALL))
+
+    def list_heads(self) -> tuple[CaseHead, ...]:
+        """Return the head of every case, the latest first. Only one whole file is parsed at a time."""
+        return tuple(
+            CaseHead(one.id, one.revision, one.file["kasus"], one.file.get("paket", {}), one.closed)
+            for one in self._cases(_ALL)
+        )
 
     def count(self) -> int:
         """Return the number of cases."""

@@ -10,7 +10,7 @@ from attrs import asdict
 from fastapi import APIRouter, Depends, Form, Query, Request, Response
 from fastapi.responses import JSONResponse, RedirectResponse
 
-from pbj_rules.desk.attachments import MAX_PACKAGE_MB
+from pbj_rules.desk.attachments import MAX_PACKAGE_MB, load_files
 from pbj_rules.desk.file_types import MAX_FILE_MB, MEDIA_TYPES, TYPE_NAMES
 from pbj_rules.errors import InputError, Problem, reraise_outage
 from pbj_rules.web.access import Asking, desk_of
@@ -38,9 +38,9 @@ Sent = Annotated[Upload, Depends(read_upload)]
 @ROUTES.get("/api/kasus/{kasus}/lampiran", responses=gives(_LIST) | READING)
 def list_attachments(request: Request, _: Asking, kasus: int) -> Response:
     """List the attachments, and the documents that still lack one."""
-    attachments = desk_of(request).attachments
-    missing = [{**asdict(slot), "catatan": remark} for slot, remark in attachments.list_missing(kasus).items()]
-    return JSONResponse({"lampiran": [one.to_dict() for one in attachments.list(kasus)], "belum_ada": missing})
+    files = load_files(desk_of(request), kasus)
+    missing = [{**asdict(slot), "catatan": remark} for slot, remark in files.missing.items()]
+    return JSONResponse({"lampiran": [one.to_dict() for one in files.attachments], "belum_ada": missing})
 
 
 @ROUTES.post(
@@ -125,13 +125,13 @@ def _is_marked(sent: Upload) -> bool:
 def _render(
     request: Request, number: int, to: str, problems: Sequence[Problem] = (), *, secret: bool = False
 ) -> Response:
-    desk = desk_of(request)
+    files = load_files(desk_of(request), number)
     values: dict[str, Any] = {
-        "paket": desk.package(number),
-        "lampiran": desk.attachments.list(number),
-        "pilihan": desk.attachments.list_slots(number),
-        "kurang": desk.attachments.list_missing(number),
-        "berputaran": bool(desk.rounds.list(number)),
+        "paket": files.package,
+        "lampiran": files.attachments,
+        "pilihan": files.slots,
+        "kurang": files.missing,
+        "berputaran": files.rounds > 1,
         "batas": f"{TYPE_NAMES}. Paling besar {MAX_FILE_MB} MB per berkas dan {MAX_PACKAGE_MB} MB per paket.",
         "akhiran": ",".join(f".{suffix}" for suffix in MEDIA_TYPES),
     }
