@@ -77,3 +77,6 @@ turunan:
   denda_dipotong: {jumlah: {dari: sebelumnya.ba_pembayaran, kolom: denda}}
   denda: {hitung: {tambah: [denda_seluruhnya], kurang: [denda_dipotong]}}
   diterima: {hitung: {tambah: [jumlah_pembayaran], kurang: [ppn, pph, denda]}}
+  # Bendahara yang tidak disebut profil atau kasus menulis namanya dengan tangan.
+  keuangan: {baris: {isi: [{bendahara: "{bendahara.nama}"}]}}
+  bendahara_disebut: {saring: {dari: keuangan, kolom: bendahara, ada: true}}

@@ -39,3 +39,6 @@ turunan:
         - {bila: {kontrak.uang_muka_persen: {ada: tidak}}, maka: 0}
         - {bila: {kontrak.uang_muka_persen: {sampai: 20}}, maka: 0}
         - maka: 1
+  # Bendahara yang tidak disebut profil atau kasus menulis namanya dengan tangan.
+  keuangan: {baris: {isi: [{bendahara: "{bendahara.nama}"}]}}
+  bendahara_disebut: {saring: {dari: keuangan, kolom: bendahara, ada: true}}
