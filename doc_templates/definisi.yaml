@@ -30,6 +30,8 @@ naskah:
   dalam_alur: # naskah pelengkap: dokumen yang, begitu tercapai, menambahkan konsepnya pada paket tersimpan
     kontrak: kontrak
     ba-pembayaran: bast
+  pengganti_dalam_alur: # begitu pula menurut jenis pengadaan, selama dokumen yang digantikannya belum diisi
+    konstruksi: {bast-pertama: bast} # masa pemeliharaan dan retensi dihitung dari serah terima pertama
   sekali: [bast-akhir, penyerahan-ke-pa, penilaian-kinerja-penyedia] # naskah pelengkap yang tidak ditawarkan lagi
 
 diketahui: # yang tidak ditanyakan dua kali di halaman
@@ -61,6 +63,14 @@ penawaran_disebut: # kalimat seperti "dua penawaran memenuhi syarat", yang diban
 jadwal:
   induk: jadwal-pemilihan # jadwal dalam naskah lain adalah yang diumumkan
   perubahan: {tahap: adendum.perubahan_jadwal.tahapan, menjadi: adendum.perubahan_jadwal.menjadi}
+  pelaksanaan: # serah terima diusulkan menurut adendum terakhir, dan sesudah pemeriksaan atau pembayaran di bawah 100%
+    pengubah: adendum-kontrak
+    selesai: selesai_baru
+    pemeriksaan: ba-pemeriksaan-termin
+    pembayaran: ba-pembayaran
+    kemajuan: [kemajuan, pekerjaan.kini] # yang pertama terisi berlaku
+    termin: kontrak.termin.persen # dipakai bila kemajuannya tidak disebut
+    retensi: 5 # sisa termin sampai sekian persen dibayar sesudah serah terima
   # Sebuah tahap dikenali dari namanya dalam waktu.yaml (`judul`, `juga`), atau bila namanya memuat salah satu frasa di bawah ini,
   # yang mencakup nama dalam SPSE. `a/b` berarti a atau b. Huruf besar, tanda baca, dan kata yang diabaikan tidak berpengaruh.
   diabaikan: [dokumen, dok, file, berkas, surat, data, ulang]

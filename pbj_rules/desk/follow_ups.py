@@ -51,7 +51,9 @@ def list_route_papers(office: Office, case: Case) -> dict[str, str]:
     if case.paket.get("metode") in templates.fields.methods:  # a national procedure lists them in its own rows
         return {}
     rows = {one.id: one.baris for one in reversed(evaluate_case(office.engine, case).dokumen)}
-    route = templates.definitions.papers.on_route
+    papers = templates.definitions.papers
+    stand_ins = papers.on_route_by_kind.get(str(case.paket.get("jenis")), {})
+    route = {paper: step for paper, step in stand_ins.items() if not case.isian.get(step)} | dict(papers.on_route)
     return {paper: rows[step] for paper, step in route.items() if step in rows and paper in templates.files}
 
 

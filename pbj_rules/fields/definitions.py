@@ -15,7 +15,19 @@ from pbj_rules.fields.number_patterns import NumberPattern, PatternShape
 from pbj_rules.inputs import Node, merge_nodes, read_file
 from pbj_rules.inputs.declarations import Made, beside, key
 from pbj_rules.inputs.formats import read_versioned
-from pbj_rules.inputs.shapes import INVALID, Choice, Flag, Lazy, MapOf, Place, Text, TupleOf, nearest, read_shape
+from pbj_rules.inputs.shapes import (
+    INVALID,
+    Choice,
+    Flag,
+    Integer,
+    Lazy,
+    MapOf,
+    Place,
+    Text,
+    TupleOf,
+    nearest,
+    read_shape,
+)
 from pbj_rules.regulation.checks import Formula
 from pbj_rules.regulation.deadlines import Stage
 from pbj_rules.regulation.known import ID
@@ -26,7 +38,17 @@ from pbj_rules.support.records import frozen
 if TYPE_CHECKING:  # cached checks hold these classes, and must load without the field model
     from pbj_rules.fields.declared import Fields
 
-__all__ = ["Definitions", "OfferCounts", "Prices", "Roles", "StageChanges", "Stages", "Winner", "read_definitions"]
+__all__ = [
+    "Definitions",
+    "ExecutionPapers",
+    "OfferCounts",
+    "Prices",
+    "Roles",
+    "StageChanges",
+    "Stages",
+    "Winner",
+    "read_definitions",
+]
 
 
 def _list_prices() -> Choice:
@@ -109,6 +131,9 @@ class Papers:
     dated_by_case: tuple[str, ...] = key(TupleOf(_PAPER), name="bertanggal_kasus")
     after_bids: tuple[str, ...] = key(TupleOf(_PAPER), name="sesudah_penawaran")
     on_route: Mapping[str, str] = key(MapOf(_PAPER, ID.pattern), default={}, name="dalam_alur")
+    on_route_by_kind: Mapping[str, Mapping[str, str]] = key(
+        MapOf(MapOf(_PAPER, ID.pattern), ID.pattern), default={}, name="pengganti_dalam_alur"
+    )
     single: tuple[str, ...] = key(TupleOf(_PAPER), default=(), name="sekali")
 
 
@@ -140,9 +165,23 @@ class StageChanges:
 
 
 @frozen(kw_only=True)
+class ExecutionPapers:
+    """The papers and fields that move the proposed handover."""
+
+    amendment: str = key(_PAPER, name="pengubah")
+    new_end: str = key(Text(), name="selesai")
+    inspection: str = key(_PAPER, name="pemeriksaan")
+    payment: str = key(_PAPER, name="pembayaran")
+    progress: tuple[str, ...] = key(_PHRASES, name="kemajuan")
+    instalments: str = key(Text(), name="termin")
+    retention: int = key(Integer(0, 100), name="retensi")
+
+
+@frozen(kw_only=True)
 class Stages:
     master: str = key(_PAPER, name="induk")
     changes: StageChanges = key(Made(StageChanges), name="perubahan")
+    execution: ExecutionPapers | None = key(Made(ExecutionPapers), default=None, name="pelaksanaan")
     ignored: tuple[str, ...] = key(_PHRASES, name="diabaikan")
     phrases: Mapping[str, tuple[str, ...]] = key(MapOf(_PHRASES, ID.pattern), name="tahap")
 

@@ -16,7 +16,8 @@ from pbj_rules.regulation.calendar import Calendar
 from pbj_rules.regulation.deadlines import Count, Edge, Moment, Stage
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.result import Dokumen, Result
-from pbj_rules.schedule.planning import Time, papers_of, schedule_of
+from pbj_rules.schedule.execution import AS_SIGNED, read_execution
+from pbj_rules.schedule.planning import Time, lasts_a_contract, papers_of, schedule_of
 from pbj_rules.schedule.stages import Schedule, Tahap, Tenggat
 
 if TYPE_CHECKING:
@@ -40,6 +41,9 @@ def with_planned_days(
     made = list(papers_of(result))
     for each, number in made:
         giving.place(each, number)
+    if read_execution(case, templates.definitions.stages.execution) != AS_SIGNED:
+        signed = schedule_of(engine, calendar, case, result, templates.definitions, as_signed=True)
+        evolve(giving, schedule=signed).give_contract_ends()
     for name, moment in regulation.hari_naskah.items():
         paper, _, key = name.partition(".")
         giving.tell(paper, key, moment)
@@ -97,6 +101,14 @@ class _Giving:
         written, before = self.isian.get(paper), self.isian.get(self.fields.standing_for(step, self.isian))
         if isinstance(written, dict) and isinstance(before, dict):
             _give(written, "tanggal", before.get("tanggal"))
+
+    def give_contract_ends(self) -> None:
+        """Fill in the end that a contract itself states, which later events must not move."""
+        rows = {stage.baris for stage in self.schedule.tahap if lasts_a_contract(self.regulation, stage.baris)}
+        for name, moment in self.regulation.hari_naskah.items():
+            if moment.edge is Edge.LAST and rows.intersection(moment.names):
+                paper, _, key = name.partition(".")
+                self.tell(paper, key, moment)
 
     def tell(self, paper: str, key: str, moment: Moment) -> None:
         """Gives a value to each paper of a kind that the case has; one from elsewhere needs no entry of its own."""

@@ -22,6 +22,7 @@ from pbj_rules.regulation.deadlines import Count, Deadline, Edge, Limit, TimeWor
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.tables import Row
 from pbj_rules.result import Dokumen, Result
+from pbj_rules.schedule.execution import AS_SIGNED, Execution, drop_interim_payments, read_execution
 from pbj_rules.schedule.spans import Span, StatedDay, list_stated_days, merge_spans
 from pbj_rules.schedule.stages import Dianggap, Schedule, Tahap, Tenggat, UjungLain
 from pbj_rules.schedule.usual_way import carried_on
@@ -29,22 +30,31 @@ from pbj_rules.schedule.usual_way import carried_on
 if TYPE_CHECKING:
     from pbj_rules.fields.definitions import Definitions
 
-__all__ = ["Time", "find_dating_row", "papers_of", "schedule_of"]
+__all__ = ["Time", "find_dating_row", "lasts_a_contract", "papers_of", "schedule_of"]
 
 _ONE_DAY: Final = timedelta(days=1)
 _KEPT: Final = 200  # schedules
 
 
 def schedule_of(
-    engine: Engine, calendar: Calendar, case: Case, result: Result | None = None, definitions: Definitions | None = None
+    engine: Engine,
+    calendar: Calendar,
+    case: Case,
+    result: Result | None = None,
+    definitions: Definitions | None = None,
+    *,
+    as_signed: bool = False,
 ) -> Schedule:
     """The schedule of a case under the law that decides it; one that waits is carried on along the usual way.
 
-    ``result``: what the engine said of it, if it was asked before. With ``definitions``, typed stages count too.
+    ``result``: what the engine said of it, if it was asked before. With ``definitions``, typed stages count too,
+    and unless ``as_signed`` so do addenda and instalments.
     """
-    days = {paper: _days_in(given) for paper, given in case.isian.items() if given is not None}
+    papers = definitions.stages.execution if definitions is not None else None
+    days = {paper: _days_in(given) for paper, given in drop_interim_payments(case, papers).items() if given is not None}
     stated = list_stated_days(case, engine.ruling(case).regulation, definitions) if definitions is not None else ()
-    return _scheduled(engine, calendar, evolve(case.ruled, isian=days), result, stated)
+    execution = AS_SIGNED if as_signed else read_execution(case, papers)
+    return _scheduled(engine, calendar, evolve(case.ruled, isian=days), result, stated, execution)
 
 
 def _days_in(given: Any) -> Any:
@@ -56,7 +66,12 @@ def _days_in(given: Any) -> Any:
 
 @lru_cache(_KEPT)
 def _scheduled(
-    engine: Engine, calendar: Calendar, case: Case, result: Result | None, stated: tuple[StatedDay, ...]
+    engine: Engine,
+    calendar: Calendar,
+    case: Case,
+    result: Result | None,
+    stated: tuple[StatedDay, ...],
+    execution: Execution,
 ) -> Schedule:
     """Remembered, as people type many texts in papers for each day."""
     ruling = engine.ruling(case)
@@ -75,7 +90,9 @@ def _scheduled(
     def plan_from(start: date) -> _Plan:
         begun = evolve(case, tanggal=start)
         before = start - _ONE_DAY
-        plan = _Plan(regulation, calendar, begun, len(done.jalur), bool(done.menunggu), known, before, tables, changes)
+        plan = _Plan(
+            regulation, calendar, begun, len(done.jalur), bool(done.menunggu), known, before, tables, changes, execution
+        )
         return plan.laid(result)
 
     plan, start = plan_from(case.tanggal), case.tanggal
@@ -142,14 +159,14 @@ def _known_days(
     for name, moment in regulation.hari_naskah.items():
         paper, _, key = name.partition(".")
         row = next((row for row in moment.names if row in visits), None)
-        if row is not None and moment.edge in (Edge.FIRST, Edge.LAST) and not _lasts_a_contract(regulation, row):
+        if row is not None and moment.edge in (Edge.FIRST, Edge.LAST) and not lasts_a_contract(regulation, row):
             for visit in range(1, visits[row] + 1):
                 if isinstance(day := value_at(case.isian, f"{paper}[{visit}].{key}"), date):
                     found.setdefault((row, visit), []).append(day)
     return found
 
 
-def _lasts_a_contract(regulation: Regulation, row: str) -> bool:
+def lasts_a_contract(regulation: Regulation, row: str) -> bool:
     """Whether a row ends with a contract at the latest: the day that the contract names is not when it did."""
     word = Time.of(regulation.row(row), regulation.satuan_waktu).word
     return word is not None and word.hitungan is Count.CONTRACT
@@ -193,6 +210,7 @@ class _Plan:
     before: date | None
     tables: Mapping[tuple[str, int], Span]
     changes: Mapping[tuple[str, int], Span]
+    execution: Execution
     slipped: bool = False
     warnings: list[str] = field(factory=list)
     stages: list[Tahap] = field(factory=list)
@@ -272,7 +290,7 @@ class _Plan:
         time = Time.of(row, self.regulation.satuan_waktu)
         limits = [limit for limit in self.regulation.tenggat.values() if limit.baris == row.id]
         since = self.since(limits)
-        if _lasts_a_contract(self.regulation, row.id):
+        if lasts_a_contract(self.regulation, row.id):
             self.contracted = self.find_stated_end(row) or self.contracted
         key = row.id, self.visits[row.id]
         papers, stated = self.papers.get(key, []), self.find_span(key, since)
@@ -293,6 +311,8 @@ class _Plan:
             self.before = last if told or last is None or self.before is None else max(self.before, last)
         if row.id not in calling and time.word is not None and time.word.hitungan is Count.CONTRACT:
             self.contracted = self.contracted or last
+            if self.before is not None and self.execution.paid_on is not None:  # a late payment is not late work
+                self.before = max(self.before, self.execution.paid_on + _ONE_DAY)
         self.begins[row.id], self.ends[row.id] = first, self.before if row.jenis == "mulai" else last
         number = len(self.stages)
         if row.id in calling:
@@ -369,7 +389,9 @@ class _Plan:
                 last, days = contract.get("selesai") or self.contracted, contract.get("masa_hari")
                 if last is None and days is not None:  # counted from the day on which work begins
                     last = since + (days - 1) * _ONE_DAY
-                return (since + _ONE_DAY, max(last, since + _ONE_DAY)) if last is not None else (None, None)
+                last = self.execution.amended_end or last
+                earliest = max(since, self.execution.unfinished_on or since) + _ONE_DAY
+                return (since + _ONE_DAY, max(last, earliest)) if last is not None else (None, None)
             case _:
                 day = max(since, self.case.tanggal)
                 day = self.calendar.open_from(day) if count is Count.SAME_DAY else day

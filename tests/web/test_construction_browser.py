@@ -43,6 +43,9 @@ VALUES = tender.VALUES | {
     "*.hasil_periksa[1].uraian": "Panel pagar beton",
     "*.catatan_mutu": "Baik",
     "*.sertifikat_konstruksi": "ya",
+    "*.cacat_kecil[1].uraian": "Cat mengelupas",
+    "*.cacat_kecil[1].batas": "17/9/2027",
+    "*.cara_retensi": "retensi 5% ditahan",
     "*.skala": "kecil",
 }
 BOND = {
@@ -208,5 +211,10 @@ def test_a_retendered_building_is_amended_twice_and_paid_in_three_instalments(br
     # 30% of Rp799.200.000, then up to 60% and 100% of the amended Rp831.168.000.
     for number, amount in enumerate(("Rp239.760.000", "Rp258.940.800", "Rp332.467.200"), 1):
         assert amount in texts[f"ba-pembayaran.{number}", 0]
+        assert "Eka Kenari" in texts[f"ba-pembayaran.{number}", 0]
+    # The handover follows the second addendum, and starts the maintenance period.
+    assert "13 Agustus 2027" in texts["kontrak", 0]
+    assert "(06/09/2027)" in texts["bast-pertama", 0]
+    assert "Rp41.558.400" in texts["bast-pertama", 0]
     assert [one.id for one in desk.package(1).result.pemeriksaan if one.tingkat == "salah"] == []
     assert "nomor-urut-mundur" not in {one.id for one in Sheet(desk.package(1), "hps").shown.result.pemeriksaan}

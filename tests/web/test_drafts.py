@@ -31,7 +31,7 @@ def test_a_package_past_its_steps_is_offered_contract_and_payment(desk, program)
     assert "" not in papers_by_sop(desk.package(1))
     assert "Tambah: " not in program.get("/paket/1").text
     desk.begin(file | {"kasus": "lama", "isian": {"sppbj": {"nomor": "1"}}}, WHO)
-    assert program.get("/paket/2").text.count("Tambah: ") == 2
+    assert program.get("/paket/2").text.count("Tambah: ") == 3  # construction also needs its first handover
 
 
 def test_only_a_single_payment_takes_the_date_of_the_handover(desk):
