@@ -76,7 +76,7 @@ class Sumber:
     """The national law behind a decision that a layer overrides, or the office's setting behind it.
 
     Attributes:
-        regulasi: The id of the layer, or ``kantor``.
+        regulasi: The id of the layer; ``kantor`` or ``kasus`` for a setting.
         pengecualian: The id of the override.
         pasal: The article; ``kutipan`` quotes it and ``isi`` paraphrases it.
     """
@@ -97,7 +97,7 @@ class Keputusan(_Part):
     Attributes:
         lanjut: The next row.
         dasar: ``tersurat``, ``setelan-lokal``, or ``tafsir`` of the anomalies in ``anomali``.
-        kutipan: The regulation's words, verbatim; a local setting that contradicts them is stated instead.
+        kutipan: The regulation's words, verbatim.
         hasil: The values computed from ``fakta`` and ``parameter``.
         sumber: The override, if a layer or the office changed the rule.
     """
@@ -118,6 +118,11 @@ class Keputusan(_Part):
     def __attrs_post_init__(self) -> None:
         if self.dasar == "tafsir" and not self.anomali:
             raise ValueError(f"keputusan {self.id}: an interpretation names its anomaly")
+
+    @property
+    def rumusan(self) -> str:
+        """The words to show as its ground: ``kutipan``, unless a local setting displaces them."""
+        return self.sumber.kutipan if self.sumber and self.sumber.regulasi in ("kantor", "kasus") else self.kutipan
 
 
 @frozen

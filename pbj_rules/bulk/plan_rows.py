@@ -139,8 +139,6 @@ class PlanJudge:
         reason, names = self._describe_branch(case, result, decision)
         ceiling = next((float(decision.parameter[name]) for name in names if name in decision.parameter), None)
         article = decision.sumber.pasal if decision.sumber else ""
-        if decision.dasar == "setelan-lokal" and not article:
-            article = decision.kutipan
         return _build_row(reading, verdict, reason, article, ceiling, family)
 
     def refuse(self, error: Exception, line: int | None, reading: Reading | None) -> PlanRow:

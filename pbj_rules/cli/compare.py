@@ -106,7 +106,7 @@ def _decided(decision: Keputusan | None, pair: DecisionPair) -> Text:
     if "parameter" in pair.berbeda:
         lines.append("".join(f"\n{name} {value}" for name, value in decision.parameter.items()))
     if {"kutipan", "sumber"} & set(pair.berbeda):
-        lines.append(f"\n“{decision.kutipan}”", style="dim")
+        lines.append(f"\n“{decision.rumusan}”", style="dim")
     if {"dasar", "sumber"} & set(pair.berbeda):
         lines.append("\n").append_text(basis_text(decision))
     return lines

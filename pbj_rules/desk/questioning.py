@@ -89,7 +89,7 @@ def _by_choice(package: Package, before: Case, question: Question) -> Iterator[O
         decided = _decided(package, before, question, chosen)
         if decided is not None:
             said.setdefault(
-                _quote(package, question, decided.kutipan) or _onward(package, question, decided.lanjut), []
+                _quote(package, question, decided.rumusan) or _onward(package, question, decided.lanjut), []
             ).append(package.names.value(chosen))
     for quoted, choices in said.items():
         yield Option(None, " atau ".join(choices), quoted)
@@ -113,7 +113,7 @@ def _ranges(package: Package, question: Question, row: Row) -> Iterable[Option]:
 def _with_what_follows(package: Package, before: Case, question: Question, values: Sequence[Any]) -> list[Option]:
     """Each answer with the words that it alone has: those quoted for it, else where it leads."""
     decided = [_decided(package, before, question, value) for value in values]
-    quoted = ["" if one is None else _quote(package, question, one.kutipan) for one in decided]
+    quoted = ["" if one is None else _quote(package, question, one.rumusan) for one in decided]
     onward = ["" if one is None else _onward(package, question, one.lanjut) for one in decided]
     made = []
     for value, *ways in zip(values, quoted, onward, strict=True):

@@ -159,7 +159,8 @@ def _sort_papers(package: Package, step: Step, restart: Restart) -> RoundPreview
 def describe_decisions(package: Package) -> Iterator[dict[str, str]]:
     """Yield the decisions in order, each in words and with the passage that it cites."""
     for one in reversed(decisions(package)):
-        cited = {name: getattr(one.decision, name) for name in ("id", "nilai", "baris", "kutipan", "dasar")}
+        cited = {name: getattr(one.decision, name) for name in ("id", "nilai", "baris", "dasar")}
+        cited["kutipan"] = one.decision.rumusan
         facts = "; ".join(f"{title}: {value}" for title, value in one.why)
         yield cited | {
             "judul": one.title,

@@ -161,10 +161,11 @@ def _decision(regulation: Regulation, firing: Firing, own_setting: bool) -> Kepu
     parameters = {name: value for name, value in firing.premises.items() if name in known}
     local = own_setting or any(known[name].citation.dasar is Basis.LOCAL_SETTING for name in parameters)
     citation = branch.cite(parameters)
-    quote, source = citation.kutipan, _source(citation)
+    source = _source(citation)
     changed = [evolve(known[name], nilai=value) for name, value in parameters.items() if value != known[name].nilai]
     if changed and source is not None:  # neither the law nor the office set the case's number
-        quote, source = f"{'; '.join(f'{one.judul} {one.amount}' for one in changed)} menurut setelan kasus ini.", None
+        words = f"{'; '.join(f'{one.judul} {one.amount}' for one in changed)} menurut setelan kasus ini."
+        source = Sumber("kasus", changed[0].id, "setelan kasus ini", words, words)
     return Keputusan(
         id=decision.id,
         baris=rule.row.id,
@@ -172,7 +173,7 @@ def _decision(regulation: Regulation, firing: Firing, own_setting: bool) -> Kepu
         lanjut=branch.lanjut,
         dasar=(Basis.LOCAL_SETTING if local else citation.dasar).value,
         aturan=rule.id,
-        kutipan=quote,
+        kutipan=citation.displaced or citation.kutipan,
         anomali=citation.anomali,
         fakta=said({name: value for name, value in firing.premises.items() if name not in parameters}),
         parameter=parameters,

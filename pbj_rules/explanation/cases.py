@@ -40,7 +40,7 @@ class CaseTeller:
         branch = next(one for one in self.named(decision).cabang if one.aturan == decision.aturan)
         grounds = self.grounds(decision)
         cited = branch.cite(decision.parameter)
-        said = cited.penjelasan if decision.kutipan == cited.kutipan else ""
+        said = cited.penjelasan if decision.rumusan == cited.kutipan else ""
         told = {
             "karena": _reason(branch, {**decision.fakta, **decision.parameter}),
             "fakta": "; ".join(f"{self.title(name)} = {self.value(name, one)}" for name, one in decision.fakta.items()),
@@ -60,21 +60,13 @@ class CaseTeller:
     def grounds(self, of: Keputusan | Dokumen) -> dict[str, str]:
         """The words that a decision or a paper rests on, whose they are, and how surely they say it."""
         source = of.sumber if isinstance(of, Keputusan) else None
-        if isinstance(of, Keputusan) and not self._is_verbatim(of):
-            return {"isinya": source.isi if source else of.kutipan, "dasar": _BY_OFFICE if source else _BASES[of.dasar]}
+        if isinstance(of, Keputusan) and source is not None and of.rumusan != of.kutipan:
+            return {"isinya": source.isi, "dasar": _BY_OFFICE if source.regulasi == "kantor" else _BASES[of.dasar]}
         return {
             "bunyi peraturan": f"“{of.kutipan}”",
             **({"menurut": _law(source, of.kutipan), "isinya": source.isi} if source is not None else {}),
             "dasar": _BY_OFFICE if self._set_by_office(of) else _BASES[of.dasar].format(", ".join(of.anomali)),
         }
-
-    def _is_verbatim(self, decision: Keputusan) -> bool:
-        if decision.dasar != Basis.LOCAL_SETTING.value:
-            return True
-        cited = next(
-            one.cite(decision.parameter) for one in self.named(decision).cabang if one.aturan == decision.aturan
-        )
-        return cited.is_verbatim and cited.kutipan == decision.kutipan
 
     def _set_by_office(self, of: Keputusan | Dokumen) -> bool:
         """Whether the rule that concluded this, or a number that it read, is a local setting of every case."""

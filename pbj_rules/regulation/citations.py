@@ -147,7 +147,8 @@ class Setting:
         """Return the citation of a rule under this setting. The quotation ``before`` stays unless it may contradict."""
         words = f"{content or 'Ditetapkan'} menurut {self.sumber}."
         if before is None or before.sumber or (self.is_formal and not self.is_quoted and find_numbers(before.kutipan)):
-            return Citation(dasar=Basis.LOCAL_SETTING, kutipan=words, penjelasan=words, setelan=self)
+            quote = before.kutipan if before else ""
+            return Citation(dasar=Basis.LOCAL_SETTING, kutipan=words, penjelasan=words, setelan=self, displaced=quote)
         return evolve(before, dasar=Basis.LOCAL_SETTING, penjelasan=words, setelan=self)
 
     def replace(self, before: Citation, content: str = "") -> Citation:
@@ -177,6 +178,7 @@ class Citation:
     penjelasan: str = key(WORDS, "alasan tafsir, satu kalimat", "")
     sumber: Override | None = key(OVERRIDE, "pengecualian yang menetapkannya; hanya ditulis oleh lapisan", None)
     setelan: Setting | None = field(default=None)
+    displaced: str = field(default="")  # the regulation's words, where `kutipan` states a setting
 
     @property
     def is_verbatim(self) -> bool:

@@ -105,6 +105,17 @@ def test_a_setting_does_not_alter_national_law(tmp_path, engine, law, by_case):
     assert "Pasal 51" not in str([one for one in result.to_dict()["keputusan"] if one["parameter"]])
 
 
+@pytest.mark.parametrize("law", LAWS)
+@pytest.mark.parametrize("parameter", [{}, {"kuorum_penawaran": 6}])
+@pytest.mark.parametrize("day", ["2027-01-01", "2028-07-01"])
+def test_quotations_stay_verbatim_under_a_setting(dated, engine, law, parameter, day):
+    rows = (row for one in engine.regulations.values() for row in one.rows())
+    shipped = {one.kutipan for row in rows for one in row.citations}
+    decided = dated.engine.evaluate(tender(day, 1, law, parameter=parameter)).keputusan
+    assert {one.kutipan for one in decided} <= shipped
+    assert {one.sumber.regulasi for one in decided if one.parameter} == {"kasus" if parameter else "kantor"}
+
+
 def test_national_law_does_not_differ_from_itself(engine):
     for file in cases_in(samples_directory()):
         case = evolve(engine.read(file), regulasi="berlaku", parameter={"masa_audit_hari": 30})
