@@ -122,6 +122,9 @@ class _Headings:
 
         if not _describes_cases(table):
             yield problem("tidak ada judul kolom yang dikenal", "pakai judul seperti `Nama Paket`", "bukan-tabel")
+        elif _lacks_header(table):
+            remedy = "ekspor ulang beserta judul kolomnya, seperti `Nama Paket`"
+            yield problem("baris pertama tabel berisi data, bukan judul kolom", remedy, "bukan-tabel")
         for heading, count in Counter(map(str.lower, table.headings)).items():
             if self.find_field(heading):
                 if count > 1:
@@ -144,6 +147,15 @@ class _Headings:
 def _describes_cases(table: Table) -> bool:
     """Any ledger has a `Tanggal` column."""
     return bool(table.header.places - {"tanggal"})
+
+
+def _lacks_header(table: Table) -> bool:
+    """Whether the only known heading is a value that recurs below it, as `Penyedia` does in a SIRUP export."""
+    known = [at for at, field in enumerate(table.fields) if field]
+    if len(known) != 1 or not any(heading.isdigit() for heading in table.headings):
+        return False
+    rows = islice(table.rows(Account()), SEARCHED_ROWS)
+    return any(table.headings[known[0]] in row.cells for row in rows)
 
 
 def _holds_nested(table: Table, column: int) -> bool:

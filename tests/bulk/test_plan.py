@@ -163,3 +163,8 @@ def test_export_may_lack_shared_strings_that_it_does_not_use(check, tmp_path, ex
         archive.writestr("xl/worksheet.xml", f"<worksheet><sheetData>{rows}</sheetData></worksheet>")
     book = check(None, name="rup.xlsx", status=status)
     assert status or codes(book["Tidak sesuai"]) == [2]
+
+
+def test_export_without_headings_is_refused(check, capsys):
+    check("".join(f"2025,Dinas Contoh,{n},Meja {n},{n}000,Tender,Barang,Penyedia\n" for n in (71, 72, 73)), status=2)
+    assert "berisi data, bukan judul kolom" in capsys.readouterr().err
