@@ -707,3 +707,21 @@ penunjukan-tanpa-kriteria-konsultansi:
     kewajiban-jaminan-pelaksanaan: tidak-wajib
     penunjukan-katalog: tidak-wajib
     penunjukan-kriteria: tidak-terpenuhi
+
+penunjukan-calon-keempat:
+  status: menunggu
+  menunggu: hasil_penawaran
+  jalur: 1-2 penentuan-metode/1-8 penunjukan-langsung/3-4 7-11 10 12-18 13-18 13-18 13-16
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pejabat-pengadaan
+    bentuk-kontrak: spk
+    kewajiban-hps: tidak-wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib
+    penunjukan-katalog: tidak-wajib
+    penunjukan-kriteria: terpenuhi
+    penunjukan-reviu: [tidak-lengkap, lengkap]
+    penunjukan-kualifikasi: pascakualifikasi
+    penunjukan-hasil: [tidak-menawar, tidak-memenuhi-syarat, tidak-sepakat]
+    penunjukan-calon-lain: [ada, ada, ada]

@@ -334,3 +334,21 @@ tender-cepat-kesalahan-dokumen-pemilihan:
     pendampingan-hps: tidak-diperlukan
     cepat-penawaran: cukup
     cepat-verifikasi: gagal
+
+tender-cepat-cukup-setelah-perpanjangan:
+  status: menunggu
+  menunggu: sebab_gagal_tender_cepat
+  jalur: 1-2 penentuan-metode/1-8 tender-cepat/3-5 persiapan-pengadaan/1-5 8-10 tender-cepat/6-13
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pokja
+    bentuk-kontrak: surat-perjanjian
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: wajib
+    cepat-katalog: tidak-wajib
+    cepat-syarat: terpenuhi
+    persetujuan-spek-rab: disetujui
+    pendampingan-hps: tidak-diperlukan
+    cepat-penawaran: kurang
+    cepat-perpanjangan: cukup

@@ -37,6 +37,17 @@ NOTHING_BESIDES: Final[Mapping[str, tuple[Any, ...]]] = {
     "dokumen_pemilihan_salah": (True,),
 }
 
+# A waiting result hides the status that its rows set, so a method's sample is also answered to its end.
+TO_THE_END: Final[Mapping[str, Any]] = {
+    "dokumen_lengkap": True,
+    "hasil_penawaran": "disepakati",
+    "sebab_gagal_tender_cepat": "tidak-ada",
+    "hasil_disetujui": True,
+    "anggaran_tersedia": True,
+    "hasil_sesuai": True,
+    "administrasi_sesuai": True,
+}
+
 
 def scenarios_under(law: str, engine: Engine) -> Scenarios:
     """The samples of a law, of those beneath it and of the methods, which every law has; all decided by that law."""
@@ -50,4 +61,10 @@ def scenarios_under(law: str, engine: Engine) -> Scenarios:
             answers = case.fakta if named == law else {**NOTHING_BESIDES, **case.fakta}
             asked = {name: one for name, one in answers.items() if name in regulation.fakta}
             cases[f"{path.parent.name}/{path.stem}"] = evolve(case, regulasi=law, fakta=asked)
-    return Scenarios.from_cases(cases, regulation)
+    given = Scenarios.from_cases(cases, regulation)
+    finished = {}
+    for name, case in cases.items():
+        if case.paket.get("metode") and given.accepted[name].menunggu:
+            more = {key: (*case.fakta.get(key, ()), one) for key, one in TO_THE_END.items() if key in regulation.fakta}
+            finished[f"{name}-selesai"] = evolve(case, fakta={**case.fakta, **more})
+    return Scenarios(cases | finished, {**given.accepted, **Scenarios.from_cases(finished, regulation).accepted})
