@@ -20,7 +20,7 @@ from pbj_rules.evaluation.case_reader import CaseFile
 from pbj_rules.evaluation.memory import Memory, memory_of
 from pbj_rules.evaluation.program import Program, program_for
 from pbj_rules.evaluation.question import Question
-from pbj_rules.evaluation.routing import route_case
+from pbj_rules.evaluation.routing import list_incomparable_sops, route_case
 from pbj_rules.evaluation.trace import Evaluator, Trace, waiting
 from pbj_rules.inputs import Node, node_from_python, printable, read_file
 from pbj_rules.inputs.formats import allow_version, strip_version
@@ -256,7 +256,9 @@ class Engine:
         own, sop, law = ruling.regulation, ruling.sop or case.sop, self.find_national_law(case, ruling)
         if sop not in law.sop or (law.versi == own.versi and not case.parameter):
             return ()
-        return tuple(differences(case, result, own, self._compile(law, sop)))
+        skipped = set(list_incomparable_sops(case, own))
+        found = differences(case, result, own, self._compile(law, sop))
+        return tuple(one for one in found if one.baris.partition("/")[0] not in skipped)
 
     def questions(
         self, case: Case | Mapping[str, Any] | str | PathLike[str], *, optional: bool = False

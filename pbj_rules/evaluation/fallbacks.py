@@ -12,6 +12,7 @@ from pbj_rules.case.bids import find_winner
 from pbj_rules.case.model import Case
 from pbj_rules.inputs import node_from_python
 from pbj_rules.inputs.shapes import parse_shape
+from pbj_rules.language.tree import Kind
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.vocabulary import Fact
 
@@ -53,6 +54,12 @@ def trim_case(case: Case, regulation: Regulation) -> Case:
 
 
 def _read_source(source: str, fact: Fact, constants: Mapping[str, Any], case: Case) -> Any:
+    value = _look_up(source, fact, constants, case)
+    # SPSE and spreadsheets write Rp0 for an amount that is not known yet.
+    return None if value == 0 and fact.tipe is Kind.RUPIAH and source in fact.dari[:-1] else value
+
+
+def _look_up(source: str, fact: Fact, constants: Mapping[str, Any], case: Case) -> Any:
     part, _, name = source.partition(".")
     if part == "pemenang":
         winner = find_winner(case.penyedia, sole_bidder=True) if case.penyedia else None

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 
 from pbj_rules.case.model import Case
 from pbj_rules.errors import EvaluationError, InputError
@@ -13,8 +13,9 @@ from pbj_rules.regulation.in_force import Ruling, law_in_force
 from pbj_rules.regulation.library import in_force
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.referrals import Procedure, Referral
+from pbj_rules.values.spellings import find_mention
 
-__all__ = ["route_case"]
+__all__ = ["list_incomparable_sops", "route_case"]
 
 
 def route_case(case: Case, ruling: Ruling, regulations: Mapping[str, Regulation]) -> Ruling:
@@ -42,6 +43,16 @@ def route_case(case: Case, ruling: Ruling, regulations: Mapping[str, Regulation]
     dated = f" yang berlaku pada {case.tanggal.isoformat()}" if is_beneath else ""
     warning = f"{why}; yang dijalankan SOP `{sop}` menurut hukum nasional{dated}, `{law.nama}`"
     return Ruling(law, (*ruling.peringatan, warning), ruling.menunggu if sop == case.sop else None, sop)
+
+
+def list_incomparable_sops(case: Case, regulation: Regulation) -> Iterator[str]:
+    """Yield the SOPs whose national rules are not for this case, as its free text names a referred value."""
+    for referral in regulation.rujukan.values():
+        fact = regulation.fakta.get(referral.fakta)
+        if fact is not None and fact.disebut_dalam and _get_value(case, referral) is None:
+            part, _, name = fact.disebut_dalam.partition(".")
+            if (text := case.part(part).get(name)) and find_mention(str(text), fact.mentions) in referral.nilai:
+                yield from referral.tanpa_perbedaan
 
 
 def _choose_sop(case: Case, law: Regulation, referral: Referral | None) -> str:

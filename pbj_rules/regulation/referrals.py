@@ -22,10 +22,13 @@ class Referral:
     nilai: tuple[str, ...] = key(TupleOf(ID, 1), "nilainya pada kasus yang dirujuk")
     pesan: str = key(WORDS, "peringatan dalam hasil; {nilai} diisi nilai isian itu")
     cadangan: str = key(ID, "SOP hukum nasional bila tidak ada `prosedur` yang cocok")
+    tanpa_perbedaan: tuple[str, ...] = key(
+        TupleOf(ID, 1), "SOP yang tidak dibandingkan dengan hukum nasional bila hanya teks bebas menyebut nilainya", ()
+    )
 
     def check(self, at: Place) -> None:
-        names = at.known.names
-        for sop in (one for one in self.sop if one not in names["SOP"] and one not in at.known.gone):
+        names, sops = at.known.names, dict.fromkeys((*self.sop, *self.tanpa_perbedaan))
+        for sop in (one for one in sops if one not in names["SOP"] and one not in at.known.gone):
             at.at("sop").note(f"SOP `{sop}` tidak dikenal", "", nearest(sop, names["SOP"]))
         fact = names["fakta"].get(self.fakta)
         if fact is None or fact.id in names["isian_kasus"]:  # an office's own field has its own values

@@ -9,3 +9,5 @@ rujukan:
     nilai: [tender-cepat, pengadaan-langsung, penunjukan-langsung, e-purchasing, swakelola, lainnya]
     pesan: Perbup tidak mengatur prosedur metode `{nilai}`
     cadangan: metode-tanpa-prosedur
+    # Kuorum nasional untuk tender tidak berlaku bagi paket yang `metode_pemilihan`-nya menyebut metode lain.
+    tanpa_perbedaan: [prakualifikasi, tender-seleksi]

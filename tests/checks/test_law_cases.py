@@ -109,3 +109,21 @@ def test_quick_tender_fails_with_one_bid(mode):
     case["fakta"] |= dict.fromkeys(("pelaku_usaha_terkualifikasi", "spesifikasi_rinci", "spek_rab_disetujui"), True)
     case["fakta"] |= {"kebutuhan_strategis": False, "perlu_pendampingan": False}
     assert OFFICE.prepare(case).result.to_dict()["status"] == "gagal"
+
+
+@pytest.mark.parametrize(("printed", "is_compared"), [("Tender Cepat", False), ("Tender", True)])
+def test_national_tender_quorum_is_not_quoted_for_another_method(mode, printed, is_compared):
+    result = OFFICE.prepare(load_case(9, mode | {"paket.metode_pemilihan": printed})).result
+    assert bool(result.perbedaan) is (is_compared and not mode)
+
+
+@pytest.mark.parametrize(
+    ("values", "decision", "expected"),
+    [
+        ({"paket.pagu": 300_000_000, "paket.hps": 0}, "kesesuaian-metode", "tidak-sesuai"),
+        ({"paket.pagu": 150_000_000, "isian.kontrak.nilai": 0}, "bentuk-kontrak", "spk"),
+    ],
+)
+def test_zero_amount_falls_back_to_the_pagu(mode, values, decision, expected):
+    case = load_case(35, mode | values | {"paket.metode": "pengadaan-langsung"})
+    assert {one.id: one.nilai for one in OFFICE.engine.evaluate(case).keputusan}[decision] == expected
