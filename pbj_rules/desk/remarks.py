@@ -36,6 +36,7 @@ __all__ = ["MAX_TEXT", "Remarks"]
 
 MAX_TEXT: Final = 4000
 MAX_PER_FILE: Final = 500
+MAX_FILE_TEXT: Final = 200_000  # every page of the package reads its history
 _BY_HAND: Final = "ubah di naskahnya bila masih perlu, lalu tutup catatan ini dengan alasan"
 
 
@@ -146,8 +147,9 @@ def _validate_upload(found: Returned) -> None:
     if found.keadaan == "tidak-dikenal":
         message, remedy = "tidak dikenali sebagai draf paket ini", "pakai naskah yang diunduh dari paket ini"
         raise InputError.of(message, found.berkas, remedy=remedy, kode="draf-tidak-dikenal")
-    if len(found.catatan) > MAX_PER_FILE:
-        message, remedy = f"memuat lebih dari {MAX_PER_FILE} catatan", "lampirkan berkasnya dan tulis satu catatan"
+    if len(found.catatan) > MAX_PER_FILE or sum(len(str(one)) for one in found.catatan) > MAX_FILE_TEXT:
+        message = f"catatannya lebih dari {MAX_PER_FILE} butir atau {MAX_FILE_TEXT} huruf"
+        remedy = "lampirkan berkasnya dan tulis satu catatan"
         raise InputError.of(message, found.berkas, remedy=remedy, kode="berkas-terlalu-besar")
 
 

@@ -156,6 +156,11 @@ def test_words_typed_into_our_own_comment(draft, state):
     assert [one.teks for one in read(draft, state)] == ["Tidak setuju."]
 
 
+def test_words_beside_the_watermark(draft, state):
+    draft.document.sections[0].header.paragraphs[0].add_run("Rahasia")
+    assert [(one.letak, one.kini) for one in read(draft, state)] == [("kepala halaman", "Rahasia")]
+
+
 def test_an_added_footnote(draft, state):
     draft.select("Rekapitulasi")[-1]._r.append(create_mark("footnoteReference"))
     package = Package(unpack(draft.save()))
@@ -207,7 +212,9 @@ def test_verifying_a_review_names_its_remarks(tmp_path, monkeypatch, capsys):
     for options in (["--verify", "--out", "t"], ["--catatan", "t", "k.yaml"]):
         assert main(["review", *options]) == 0
         assert "paket.lokasi" in capsys.readouterr().out
-    sheet.write_bytes(Draft(sheet.read_bytes()).edit("ratus juta rupiah)<>", " SISIPAN").save())
+    edited = Draft(sheet.read_bytes())
+    longest = max((one.text for one in edited.document.element.iter(w("p"))), key=len)
+    sheet.write_bytes(edited.edit(f"{longest}<>", " SISIPAN").save())
     assert main(["review", "--verify", "--out", "t"]) == 2
     assert "SISIPAN" in capsys.readouterr().err
 

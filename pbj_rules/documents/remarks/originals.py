@@ -23,6 +23,7 @@ from pbj_rules.documents.review.reviewing import explainer_of
 from pbj_rules.documents.templates.printout import Printout
 from pbj_rules.documents.verification.by_case import CaseReference
 from pbj_rules.errors import InputError
+from pbj_rules.explanation.cases import CaseTeller
 from pbj_rules.fields.names import COMPUTED, OFFICE, PROGRAM
 from pbj_rules.inputs.places import value_at
 from pbj_rules.ooxml.markup import parse
@@ -149,7 +150,8 @@ def _describe_rules(anchor: Anchor, explainer: Explainer) -> list[Source]:
     if anchor.names == (TITLE,):
         row = explainer.entry.baris if explainer.entry else ""
         return [Source("aturan", f"baris {row}, yang menghasilkan naskah ini", row)] if row else []
+    named = CaseTeller(explainer.regulation).named
     return [
-        Source("aturan", f"{one.id} = {one.nilai}", one.baris, f"{one.baris}: “{shorten(one.kutipan)}”")
+        Source("aturan", f"{named(one).judul}: {one.nilai}", one.baris, f"{one.baris}: “{shorten(one.kutipan)}”")
         for one in explainer.decisions(anchor.names)
     ]
