@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 import tempfile
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from datetime import date, timedelta
-from functools import partial
 from itertools import count
 from pathlib import Path
 from random import Random
@@ -26,18 +25,16 @@ from pbj_rules.web.app import application
 SIZE: Final = 2_000
 START: Final = date(2027, 1, 1)
 QUORUM: Final = {"jenis": "parameter", "id": "kuorum_penawaran", "nilai": 2}
-LEVEL: Final = {"jenis": "pemeriksaan", "id": "hps-melebihi-pagu", "nilai": "periksa"}
 
 
 def rule_change() -> Iterator[Measurement]:
     with tempfile.TemporaryDirectory() as home:
         site = Site(Path(home, "kantor"))
-        office = site.desk.office()
         yield Measurement(
             f"Preview of a new quorum, {SIZE:,} packages",
             {
-                "preview": here(partial(site.preview, QUORUM)),
-                "one evaluation": here(partial(site.evaluate, office.engine.evaluate)),
+                "preview": here(site.preview),
+                "one evaluation": here(site.evaluate),
             },
             [costs("preview", "one evaluation", 3)],
             unit="ms",
@@ -45,17 +42,6 @@ def rule_change() -> Iterator[Measurement]:
             note="Tenders with one to five bids and no papers filled in, all dated after the change. The preview loads "
             "and proves uncached rules, writes the sheet and renders the screen, with the papers of three packages. "
             "The evaluation loads each package and calls `Engine.evaluate`, without checks.",
-        )
-        yield Measurement(
-            f"Preview of a check's level, {SIZE:,} packages",
-            {
-                "preview": here(partial(site.preview, LEVEL)),
-                "one evaluation with checks": here(partial(site.evaluate, office.check)),
-            },
-            [costs("preview", "one evaluation with checks", 3)],
-            unit="ms",
-            rounds=1,
-            note="One package in ten fails the check.",
         )
         yield Measurement(
             "Another user's edit during a preview",
@@ -93,15 +79,13 @@ class Site:
         for path in ("/paket/1", "/usulan"):
             self.client.get(path).raise_for_status()
 
-    def evaluate(self, evaluate: Callable[[Any], object]) -> None:
+    def evaluate(self) -> None:
         for package in self.desk.packages():
-            evaluate(package.file)
+            package.office.engine.evaluate(package.file)
 
-    def preview(self, change: dict[str, Any]) -> None:
-        proposal = self.desk.rule_changes.propose("Staf Contoh", complete_change(change))
-        found = proposal["akibat"]["paket"]
-        counts = len(found["diputus_lain"]), len(found["temuan_lain"])
-        assert counts == ((self.expected, 0) if change is QUORUM else (0, SIZE // 10)), counts
+    def preview(self) -> None:
+        proposal = self.desk.rule_changes.propose("Staf Contoh", build_change())
+        assert len(proposal["akibat"]["paket"]["diputus_lain"]) == self.expected
         self.client.get(f"/usulan/{proposal['id']}").raise_for_status()
 
     def edit(self) -> float:
@@ -110,7 +94,7 @@ class Site:
         return perf_counter() - start
 
     def edit_meanwhile(self) -> float:
-        job, times, progress = self.client.post("/api/usulan", json=complete_change(QUORUM)), [], set()
+        job, times, progress = self.client.post("/api/usulan", json=build_change()), [], set()
         while (state := self.client.get(job.headers["location"]).json())["keadaan"] == "berjalan":
             times.append(self.edit())
             progress.add(state["sudah"])
@@ -120,6 +104,6 @@ class Site:
         return median(times)
 
 
-def complete_change(change: dict[str, Any]) -> dict[str, Any]:
+def build_change() -> dict[str, Any]:
     """A new legal basis each time keeps the proposed rules out of every cache."""
-    return {**change, "sejak": str(START), "dasar_hukum": f"Keputusan {uuid4().hex}"}
+    return {**QUORUM, "sejak": str(START), "dasar_hukum": f"Keputusan {uuid4().hex}"}

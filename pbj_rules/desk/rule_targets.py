@@ -9,6 +9,7 @@ from typing import Any, Final
 
 from attrs import asdict, evolve, frozen
 
+from pbj_rules.case.parts import largest
 from pbj_rules.errors import InputError
 from pbj_rules.explanation.short_names import ShortNames
 from pbj_rules.inputs import node_from_python
@@ -18,7 +19,7 @@ from pbj_rules.language.tree import Kind, symbols_of
 from pbj_rules.office.model import Office
 from pbj_rules.office.rule_edits import CHECK, DECISION, PARAMETER, RuleChange
 from pbj_rules.regulation.model import Regulation
-from pbj_rules.regulation.vocabulary import Parameter, largest
+from pbj_rules.regulation.vocabulary import Parameter
 from pbj_rules.values.parse import parse_value
 
 __all__ = ["CHANGE", "LEVELS", "Target", "find_target", "list_targets", "name_law", "parse_change"]
