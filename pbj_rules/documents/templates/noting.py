@@ -14,7 +14,7 @@ from pbj_rules.documents.templates.source_names import Scope, list_name, names_o
 
 __all__ = ["Noter"]
 
-_LATEST_TAG: Final = re.compile(r"<([^<>]*)(>?)[^<>]*\Z")
+_LATEST_TAG: Final = re.compile(r"<([^<>]*+)(>?)[^<>]*+\Z")
 # docxtpl's way to write braces that are no tag.
 _ESCAPED: Final = re.compile(r"(\{)_([{%])|([%}])_(\})")
 # Text of these is no text of the page.
@@ -89,7 +89,8 @@ class Noter:
 
     def _value(self, node: nodes.Expr, scope: Scope) -> list[nodes.Expr]:
         if isinstance(node, nodes.TemplateData):
-            if found := _LATEST_TAG.search(node.data):
+            # A search from the start is quadratic in a tag's length, and Word stores whole shapes in an attribute.
+            if found := _LATEST_TAG.match(node.data, node.data.rfind("<")):
                 self._in_text = bool(found[2]) and not found[1].startswith(_UNSEEN)
                 self._in_run = self._in_text and found[1].partition(" ")[0] == "w:t"
             return [nodes.TemplateData(_ESCAPED.sub(r"\1\2\3\4", node.data))]
