@@ -10,7 +10,7 @@ from html import unescape
 from pathlib import Path
 from typing import Any
 
-from attrs import evolve, field, frozen
+from attrs import define, evolve, field, frozen
 
 from pbj_rules.case.model import Case
 from pbj_rules.documents.case_pictures import ATTACHMENTS, CasePictures
@@ -138,57 +138,85 @@ def rendered_papers(
         remedy = "terbitkan melalui `Office.prepare(kasus).render(final=True)`"
         raise InputError.of("kasus ini belum diperiksa", remedy=remedy, kode="pemeriksaan-salah")
     case = with_entries_read(case, profile.templates.fields)
-    files, look = profile.templates.files, profile.look
-    blocks: dict[Path, tuple[Stamp, ...]] = {}  # of each folder of templates, as they are now
-    made: list[Rendered] = []
-    read: list[tuple[Production, CompiledTemplate, Signers]] = []
-    problems: list[Problem] = []
+    files = profile.templates.files
     produced = productions(result, profile.templates.fields, frozenset(files), case.isian)
     wanted = chosen(produced, only, case.kasus)
     with numbers.issue() if final and numbers is not None else nullcontext() as issued:
         issuing = Issuing.of(case, numbers if final else None, profile)
         known = None if numbers is None or issued is None else _numbers(numbers, issued, wanted, issuing)
-        values = CaseValues(case, profile, known, produced)
+        batch = _Batch(CaseValues(case, profile, known, produced), issuing, final, preflight, originals)
         for order, production in enumerate(produced, 1):
-            if (production.id, production.number) not in wanted:
-                continue
-            stands = (production.id, production.number, values.corrects(production)) in issuing.before
-            file = files[production.id]
-            if file.parent not in blocks:
-                blocks[file.parent] = stamps_of(profile.templates.blocks_of(file).values())
-            try:
-                template = compile_template(file, look, blocks[file.parent])
-                is_checked = final and preflight and not stands
-                faults = check_template(production.id, template, profile.templates) if is_checked else []
-                if faults and not originals:  # before the values, which ask for a number
-                    problems += faults
-                    continue
-                context, found = _build_context(values, production, template)
-                if originals and not stands and not found:
-                    number = str(context["nomor"]) if "nomor" in template.variables else ""
-                    stands = issuing.adopt(originals, values.letter(production, context["tanggal"]), number)
-                if final and not stands:
-                    read.append((production, template, find_signers(case, profile, production, context["tanggal"])))
-                changed = {} if found else template.render(context)
-                pages = {part.name: changed[part.name] for part in template.parts if changed}
-            except TemplateFaultError as fault:
-                problems.append(_fault(file, fault))
-                continue
-            if final and not found and not stands:
-                found = list(_unfilled(production.id, values.blanks, pages))
-                found += (faults or check_output(production.id, template, changed)) if is_checked else []
-            problems += found
-            if not problems:
-                name = f"{order:02}-{production.id}{'-koreksi' if values.corrects(production) else ''}.docx"
-                kosong = values.blanks.paths()
-                printed = str(context["nomor"]) if final else ""
-                sealed = partial(_paper, name, production, template, values, changed, kosong, printed)
-                made.append(Rendered(production, template, context, kosong, sealed, pages))
-        if final:
-            problems += kept_back(result.pemeriksaan or (), read, profile.templates)
+            if (production.id, production.number) in wanted:
+                batch.add(order, production, files[production.id])
+        return batch.finish(result)
+
+
+@define
+class _Batch:
+    """The papers of one call. It collects the problems of all, and issues all or none."""
+
+    values: CaseValues
+    issuing: Issuing
+    final: bool
+    preflight: bool
+    originals: Sequence[Original]
+    _made: list[tuple[Rendered, Signers | None]] = field(factory=list)  # drafts need no signers
+    _unissued: list[tuple[Production, CompiledTemplate, Signers]] = field(factory=list)
+    _problems: list[Problem] = field(factory=list)
+    _blocks: dict[Path, tuple[Stamp, ...]] = field(factory=dict)  # by folder of templates
+
+    def add(self, order: int, production: Production, file: Path) -> None:
+        profile = self.values.profile
+        if file.parent not in self._blocks:
+            self._blocks[file.parent] = stamps_of(profile.templates.blocks_of(file).values())
+        try:
+            self._render(order, production, compile_template(file, profile.look, self._blocks[file.parent]))
+        except TemplateFaultError as fault:
+            self._problems.append(_fault(file, fault))
+
+    def finish(self, result: Result) -> tuple[Rendered, ...]:
+        if self.final:
+            self._problems += kept_back(result.pemeriksaan or (), self._unissued, self.values.profile.templates)
+        if self._problems:
+            raise InputError(dict.fromkeys(self._problems))
+        return tuple(self._issue(made, signers, result) for made, signers in self._made)
+
+    def _render(self, order: int, production: Production, template: CompiledTemplate) -> None:
+        values, corrects = self.values, self.values.corrects(production)
+        is_issued = (production.id, production.number, corrects) in self.issuing.before
+        is_checked = self.final and self.preflight and not is_issued
+        faults = check_template(production.id, template, values.profile.templates) if is_checked else []
+        if faults and not self.originals:  # before the values, which ask for a number
+            self._problems += faults
+            return
+        context, problems = _build_context(values, production, template)
+        if self.originals and not is_issued and not problems:
+            number = str(context["nomor"]) if "nomor" in template.variables else ""
+            is_issued = self.issuing.adopt(self.originals, values.letter(production, context["tanggal"]), number)
+        signers = find_signers(values.case, values.profile, production, context["tanggal"]) if self.final else None
+        if signers is not None and not is_issued:
+            self._unissued.append((production, template, signers))
         if problems:
-            raise InputError(dict.fromkeys(problems))
-        return tuple(_issued(one, issuing, values, result) for one in made)
+            self._problems += problems
+            return
+        changed = template.render(context)
+        pages = {part.name: changed[part.name] for part in template.parts}
+        if self.final and not is_issued:
+            self._problems += _unfilled(production.id, values.blanks, pages)
+            self._problems += (faults or check_output(production.id, template, changed)) if is_checked else []
+        if not self._problems:
+            name = f"{order:02}-{production.id}{'-koreksi' if corrects else ''}.docx"
+            kosong, printed = values.blanks.paths(), str(context["nomor"]) if self.final else ""
+            sealed = partial(_paper, name, production, template, values, changed, kosong, printed)
+            self._made.append((Rendered(production, template, context, kosong, sealed, pages), signers))
+
+    def _issue(self, made: Rendered, signers: Signers | None, result: Result) -> Rendered:
+        if signers is None or self.issuing.source is None:
+            return made
+        letter, templates = self.values.letter(made.production, made.context["tanggal"]), self.values.profile.templates
+        reasons = reasons_of(result.pemeriksaan or (), made.production, made.compiled, templates, signers)
+        paper = self.issuing.issued(made.paper, letter, made.context["nomor"], reasons)
+        return evolve(made, sealed=lambda: paper)
 
 
 def _build_context(
@@ -198,17 +226,6 @@ def _build_context(
     if template.needs_docxtpl:
         context = {**context, PICTURES: CasePictures(values.case.kasus, values.profile.pictures, values.blanks)}
     return context, problems
-
-
-def _issued(made: Rendered, issuing: Issuing, values: CaseValues, result: Result) -> Rendered:
-    """A paper as it leaves the office, where it does."""
-    if issuing.source is None:
-        return made
-    letter = values.letter(made.production, made.context["tanggal"])
-    signers = find_signers(values.case, values.profile, made.production, made.context["tanggal"])
-    reasons = reasons_of(result.pemeriksaan or (), made.production, made.compiled, values.profile.templates, signers)
-    paper = issuing.issued(made.paper, letter, made.context["nomor"], reasons)
-    return evolve(made, sealed=lambda: paper)
 
 
 def _numbers(
