@@ -39,13 +39,13 @@ def ends(pdf: bytes) -> Iterator[float]:
 
 @pytest.mark.needs("LibreOffice")
 @sizes("step", 18, 1)
-def test_no_page_holds_a_few_lines_and_a_signature(step, packages: list[tuple[Paper, ...]]) -> None:
+def test_no_page_is_nearly_empty(step, packages: list[tuple[Paper, ...]]) -> None:
     one_of_each = {paper.id: paper for papers in packages for paper in papers}
     short = {
         f"{paper.id}, halaman {page}": round(end, 2)
         for paper in to_pdf(tuple(one_of_each.values())[::step])
         for page, end in enumerate(ends(paper.content), 1)
-        if end < 0.25
+        if end < 0.2  # a closing sentence and the shortest signature
     }
     assert short == {}
 

@@ -1,22 +1,26 @@
-"""No signature stands alone on its page: lines before it go along, as many as its paper turns out to have there."""
+"""Page breaks: a signature takes some text along, and a total takes a row of its table."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
-from itertools import islice
+from itertools import chain, islice
 from typing import Final
 
 __all__ = ["lacks_company", "with_company"]
 
 _LINES: Final = 6  # with a signature about a quarter of a page
 _PANEL_LINES: Final = 4  # a table of signers is taller
-_SHORT_TABLE: Final = 8  # rows of a table that goes along whole, rather than split
-_ROWS: Final = 3  # so that no total stands without a row above it
+_CLOSING_LINES: Final = 2  # enough company to leave the table before them where it is
+_ROWS: Final = 2
 _WIDTH: Final = 85  # characters of a line in the type of the shipped papers
 _END: Final = "</w:p>"
 _SIGNED: Final = '<w:pStyle w:val="TandaTangan"/>'
 _TABLE_HEAD: Final = '<w:pStyle w:val="SelKepala"/>'
+_CELL: Final = '<w:pStyle w:val="Sel'  # the shipped cell styles; an office's own tables keep their layout
+_TABLE_END: Final = "</w:tbl>"
+_SPAN: Final = "<w:gridSpan "
+_KEEP: Final = "<w:keepNext/>"
 _STYLE: Final = re.compile(r'(<w:pStyle w:val="[^"]*"/>)(?!<w:keepNext)')
 _ROW: Final = re.compile("<w:tr[ >]")
 _TAG: Final = re.compile(r"<[^>]*>")
@@ -27,9 +31,13 @@ def with_company(xml: str) -> str:
     if _SIGNED not in xml:
         return xml
     paragraphs = xml.split(_END)
-    for signature in _find_signatures(paragraphs):
-        for at in range(_find_company(paragraphs, signature), signature):
-            paragraphs[at] = _STYLE.sub(r"\1<w:keepNext/>", paragraphs[at])
+    kept = [range(_find_company(paragraphs, at), at) for at in _find_signatures(paragraphs)]
+    for above, last, end in _find_totals(paragraphs) if _SPAN in xml else ():
+        # A total belongs with the row above it, not with the text below.
+        paragraphs[last:end] = [paragraph.replace(_KEEP, "") for paragraph in paragraphs[last:end]]
+        kept.append(range(above, last))
+    for at in chain(*kept):
+        paragraphs[at] = _STYLE.sub(rf"\1{_KEEP}", paragraphs[at])
     return _END.join(paragraphs)
 
 
@@ -49,16 +57,26 @@ def _find_signatures(paragraphs: Sequence[str]) -> list[int]:
 def _find_company(paragraphs: Sequence[str], signature: int) -> int:
     """Return the first paragraph that goes along with a signature: more than needed leaves a gap on the page before."""
     is_panel = any(_TABLE_HEAD in paragraph for paragraph in paragraphs[signature : signature + 4])
-    needed, at = _PANEL_LINES if is_panel else _LINES, signature
-    while at > 0 and needed > 0:
-        if "</w:tbl>" in paragraphs[at] and (rows := list(islice(_list_rows(paragraphs, at), _SHORT_TABLE + 1))):
-            taken = len(rows) if len(rows) <= _SHORT_TABLE else max(_ROWS, needed)
-            needed, at = needed - taken, rows[taken - 1]
-        else:
-            at -= 1
-            text = _TAG.sub("", paragraphs[at])
-            needed -= 1 + len(text) // _WIDTH if text else 0
+    needed, lines, at = _PANEL_LINES if is_panel else _LINES, 0, signature
+    while at > 0 and lines < needed:
+        if _TABLE_END in paragraphs[at]:
+            return at if lines >= _CLOSING_LINES else min(islice(_list_rows(paragraphs, at), _ROWS), default=at)
+        at -= 1
+        text = _TAG.sub("", paragraphs[at])
+        lines += 1 + len(text) // _WIDTH if text else 0
     return at
+
+
+def _find_totals(paragraphs: Sequence[str]) -> Iterator[tuple[int, int, int]]:
+    """Yield, for each table that ends in totals, where its last item starts, where its last row starts, and its end."""
+    for end in [at for at, paragraph in enumerate(paragraphs) if _TABLE_END in paragraph]:
+        totals: list[int] = []
+        for row in _list_rows(paragraphs, end):
+            if _SPAN not in paragraphs[row] or _CELL not in paragraphs[row]:
+                if totals:
+                    yield row, totals[0], end
+                break
+            totals.append(row)
 
 
 def _list_rows(paragraphs: Sequence[str], end: int) -> Iterator[int]:
