@@ -31,6 +31,8 @@ def test_a_letter_becomes_a_paper_of_the_office(browser, tmp_path):  # noqa: F81
         expect(page.locator("#lembar")).to_contain_text(
             re.compile(r"di \W*tempat pertemuan\W* \[sic\]\."), timeout=120_000
         )
+        blank = page.locator("#lembar").get_by_text("tempat pertemuan")
+        expect(blank).not_to_have_css("background-color", "rgba(0, 0, 0, 0)")
         inspect(page, tmp_path / "cocok")
         page.get_by_role("button", name="Simpan templat").click()
         page.wait_for_url("**/templat/nota-rapat*")

@@ -180,7 +180,10 @@ class Page:
     def _pieces(self, node: Element) -> Iterator[tuple[tuple[_Mark, ...], str]]:
         """The words of a paragraph in pieces, each with all that encloses it."""
         for child in self._iter_children(node, _RUN):
-            css = _run_css(_properties(child, "rPr"))
+            properties = _properties(child, "rPr")
+            css = _run_css(properties)
+            if not self.printed and _said(properties, "highlight") == "yellow":  # a file has no other sign of a blank
+                css.append("background:var(--isi)")
             for marks, html in self._run(child):
                 yield marks, f"<span{_style(css)}>{html}</span>" if css and html else html
 
