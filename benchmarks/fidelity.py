@@ -36,7 +36,9 @@ def write_pair(file: Path, out: Path, office: Office) -> None:
         parts[page] = write(root)
     before = pack(parts)
     root = parse(parts[BODY])
-    longest = max(root.iter(w("t")), key=lambda node: len(node.text or ""))
+    longest = max(root.iter(w("t")), key=lambda node: len(node.text or ""), default=None)
+    if longest is None:
+        raise ValueError("no text to compare; leave this file out")
     text, longest.text = longest.text, "{{ teks }}"
     lines = (f'<w:p xmlns:w="{W}"><w:r><w:t>{tag}</w:t></w:r></w:p>' for tag in HIDDEN_BLOCKS)
     root.find(w("body"))[:0] = [parse(line.encode()) for line in lines]

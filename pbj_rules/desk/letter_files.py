@@ -166,7 +166,7 @@ class Conversion:
         if file.exists():
             copies = (file.with_name(f"{file.name}.lama-{number}") for number in count(1))
             files.write(next(one for one in copies if not one.exists()), file.read_bytes())
-        return {**files.files, file: self.template}
+        return {**files.files, file.with_suffix(".docx"): self.template}
 
     @contextmanager
     def stage(self) -> Iterator[Office]:

@@ -13,6 +13,8 @@ from pbj_rules.documents.templates.opening import list_changes
 from pbj_rules.errors import InputError
 from pbj_rules.fields.template_folder import SHIPPED
 from pbj_rules.office.model import Office
+from pbj_rules.ooxml.packing import pack, read_archive
+from pbj_rules.ooxml.part_names import convert_dotx
 from pbj_rules.support.files import write_files
 from pbj_rules.support.resources import BLOCKS, OWN_TEMPLATES
 
@@ -31,7 +33,7 @@ class Template:
 
     @property
     def is_own(self) -> bool:
-        return self.file == self.own
+        return self.file.with_suffix(".docx") == self.own
 
     @property
     def is_new(self) -> bool:
@@ -54,7 +56,13 @@ def templates_of(office: Office) -> dict[str, Template]:
         found.append(Template(name, title, file, folder and folder / OWN_TEMPLATES / f"{name}.docx"))
     blocks = here.blocks_of(here.place).items()
     shared = [
-        Template(name, name.replace("_", " ").capitalize(), file, folder and folder / BLOCKS / file.name, shared=True)
+        Template(
+            name,
+            name.replace("_", " ").capitalize(),
+            file,
+            folder and folder / BLOCKS / f"{file.stem}.docx",
+            shared=True,
+        )
         for name, file in blocks
     ]
     return {one.name: one for one in (*sorted(found, key=lambda one: one.title.lower()), *shared)}
@@ -68,7 +76,8 @@ def take_in(office: Office, template: Template, content: bytes) -> None:
         file.write_bytes(content)
         if problems := check_instead(template.name, file, office.templates):
             raise InputError(problems)
-    write_files([(template.own, content)])
+    parts = read_archive(content)  # Word does not open a .dotx that is merely named .docx
+    write_files([(template.own, pack(parts) if convert_dotx(parts) else content)])
 
 
 def put_back(template: Template) -> None:
@@ -77,4 +86,4 @@ def put_back(template: Template) -> None:
         message = "naskah ini buatan kantor, jadi tidak ada bawaannya"
         raise InputError.of(message, remedy="unggah penggantinya", kode="naskah-tetap")
     if template.own is not None and template.is_own:
-        write_files([], stale=[template.own])
+        write_files([], stale=[file for file in (template.own, template.own.with_suffix(".dotx")) if file.exists()])

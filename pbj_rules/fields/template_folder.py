@@ -17,6 +17,7 @@ from pbj_rules.support.resources import (
     OWN_TEMPLATES,
     SHEETS,
     list_files,
+    list_word_files,
     template_paths,
     templates_directory,
 )
@@ -178,7 +179,7 @@ def _near(place: Path) -> Iterable[Path]:
 
 
 def _blocks_in(folder: Path) -> dict[str, Path]:
-    return {name_of(path)[0]: path for path in list_files(folder, "*.docx")}
+    return {name_of(path)[0]: path for path in list_word_files(folder)}
 
 
 def name_of(block: Path) -> tuple[str, tuple[str, ...]]:

@@ -32,7 +32,7 @@ RULES: Final = "aturan"
 STORE: Final = "berkas.sqlite"
 FOLDERS: Final = (OWN_TEMPLATES, BLOCKS, "isian", RULES)
 _SETTINGS: Final = (PROFILE, BLACKLIST, DEFINITIONS, FIELDS, "impor.yaml", "wewenang.yaml")
-_SOURCE_TYPES: Final = (".yaml", ".yml", ".png", ".docx")
+_SOURCE_TYPES: Final = (".yaml", ".yml", ".png", ".docx", ".dotx")
 # Not hidden, not `..`, and with nothing that Windows reads as a drive or a separator.
 _SAFE_NAME: Final = re.compile(r"(?![.~])[^\\:\x00-\x1f\ud800-\udfff]+(?<![. ])")
 

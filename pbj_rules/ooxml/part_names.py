@@ -10,9 +10,18 @@ from pbj_rules.ooxml.package import TYPES, Package
 from pbj_rules.ooxml.packing import BODY
 from pbj_rules.ooxml.pictures import SIGNATURES, detect_format
 
-__all__ = ["standardise_names"]
+__all__ = ["convert_dotx", "standardise_names"]
 
 _SINGLE: Final = ("styles", "numbering", "settings", "fontTable", "footnotes", "endnotes", "comments")
+
+
+def convert_dotx(parts: dict[str, bytes]) -> bool:
+    """Turn a .dotx into a .docx in place; return whether it was one. Only the main part's type differs."""
+    template = b"wordprocessingml.template.main+xml"
+    if template not in parts.get(TYPES, b""):
+        return False
+    parts[TYPES] = parts[TYPES].replace(template, b"wordprocessingml.document.main+xml")
+    return True
 
 
 def standardise_names(package: Package) -> bool:

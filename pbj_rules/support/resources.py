@@ -21,6 +21,7 @@ __all__ = [
     "cases_in",
     "default_profile",
     "list_files",
+    "list_word_files",
     "regulation_directories",
     "rules_directory",
     "samples_directory",
@@ -91,9 +92,15 @@ def _is_folder(entry: os.DirEntry[str]) -> bool:
     return os.path.isdir(entry) if entry.is_symlink() else entry.is_dir()  # the latter raises for a link that loops
 
 
+def list_word_files(directory: Path, stem: str = "*") -> list[Path]:
+    """Return the .docx files that match, and each .dotx that has no .docx beside it."""
+    files = list_files(directory, f"{stem}.do[ct]x")
+    return [file for file in files if file.suffix != ".dotx" or file.with_suffix(".docx") not in files]
+
+
 def template_paths(directory: Path) -> dict[str, Path]:
     """The templates of a folder and its subfolders, by document id."""
-    return {path.stem: path for path in list_files(directory, "**/*.docx") if path.parent.name not in (BLOCKS, SHEETS)}
+    return {path.stem: path for path in list_word_files(directory, "**/*") if path.parent.name not in (BLOCKS, SHEETS)}
 
 
 def samples_directory() -> Path:

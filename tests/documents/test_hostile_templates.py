@@ -71,7 +71,7 @@ def zipped(members: Iterable[tuple[str, bytes]], method: int = zipfile.ZIP_DEFLA
         ("{% extends 'x' %}", "`extends` tidak diizinkan"),
         ("{% block b %}x{% endblock %}", "`block` tidak diizinkan"),
         ("{% autoescape false %}{{ nomor }}{% endautoescape %}", "`autoescape` tidak diizinkan"),
-        ("{% raw %}{{ nomor }}{% endraw %}", "`raw` tidak dipakai"),
+        ("{% raw %}{{ nomor }}", "`raw` tidak ditutup"),
         ("{{ " + "(" * 1_500 + "1" + ")" * 1_500 + " }}", "bersarang terlalu dalam"),
         ("{{ " + "not " * 900 + "1 }}", "bersarang terlalu dalam"),
         ("{{ " + "+".join(["1"] * 1_900) + " }}", "bersarang terlalu dalam"),
@@ -275,7 +275,7 @@ def without(name: str) -> bytes:
     [
         (without("[Content_Types].xml"), "[Content_Types].xml"),
         (pack({**BASE, "[Content_Types].xml": b"<Types"}), "XML-nya rusak"),
-        (pack({**BASE, "[Content_Types].xml": types().replace(b"document.main", b"template.main")}), "bukan .docx"),
+        (pack({**BASE, "[Content_Types].xml": types().replace(b"document.main", b"lain.main")}), "bukan .docx"),
         (without("_rels/.rels"), "tidak menunjuk ke naskahnya"),
         (pack({**BASE, "_rels/.rels": b"rusak"}), "bukan XML"),
         (pack({**BASE, "word/_rels/document.xml.rels": relations(("rId1", "image", "nihil.png"))}), "tidak ada"),

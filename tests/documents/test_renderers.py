@@ -51,6 +51,10 @@ CONSTRUCTS = {
     "{% for k, v in pokja | groupby('nama') %}{{ k | first }}{% endfor %}": "ABC",
     "{% set t %}{{ nama_paket }}{% endset %}{% filter upper %}{{ t }}{% endfilter %}": NAME.upper(),
     "{% macro m() %}({{ caller() }}){% endmacro %}{% call m() %}1{% endcall %}": "(1)",
+    "{% raw %}{{ x }} {y} {# “z” {% if %}{% endraw %} {{ 1 }}": "{{ x }} {y} {# “z” {% if %} 1",
+    "a {%- if hps -%} b {%- endif %} c {{- 1 -}} d": "ab c1d",
+    "a{%r if hps %}b{%r else %}c{%r endif %} {_% d %_}": "ab {% d %}",
+    "{{r R('a', font='eastAsia:Arial', underline='double') }}": "a",
 }
 
 

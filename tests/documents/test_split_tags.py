@@ -197,13 +197,6 @@ def test_a_branch_that_cuts_the_page_is_found_where_it_begins(
     assert problem.path == place
 
 
-def test_tracked_changes_are_found_for_they_would_show_on_the_paper(tmp_path: Path) -> None:
-    body = line("awal") + line(run("lama "), f"<w:ins>{run('baru')}</w:ins>")
-    (problem,) = findings(tmp_path, body)
-    assert "perubahan terlacak" in problem.message
-    assert problem.path == "alinea “lama baru”"
-
-
 def test_a_misspelt_name_in_a_footnote_is_found(tmp_path: Path) -> None:
     parts, section = with_footer("{{ kode_verifikasi }}")
     note = f'<w:footnotes xmlns:w="{W[1:-1]}">{line("lihat {{ nomer }}")}</w:footnotes>'.encode()

@@ -49,15 +49,6 @@ class PageFault:
 
 def page_faults(root: Element) -> Iterator[PageFault]:
     """The faults of a page, in the order of its paragraphs."""
-    revised = next(root.iter(w("ins"), w("del"), w("moveFrom"), w("moveTo")), None)
-    if revised is not None:
-        paragraph = next(revised.iterancestors(w("p")), None)
-        where = next(revised.iter(w("p")), None) if paragraph is None else paragraph
-        yield PageFault(
-            where,
-            "memuat perubahan terlacak, yang akan tampak pada naskah",
-            "terima atau tolak semua perubahan di Word",
-        )
     taken: set[Element] = set()
     macros = list_macros(root)
     for paragraph in root.iter(w("p")):

@@ -8,6 +8,7 @@ from typing import Any, Final
 from pbj_rules.ooxml.markup import parse, w
 from pbj_rules.ooxml.package import Package
 from pbj_rules.ooxml.packing import BODY
+from pbj_rules.ooxml.revisions import CHANGED, DELETED, INSERTED, goes, mark_goes
 
 __all__ = [
     "CHANGED", "DELETED", "INSERTED", "accepted_text", "changes_of", "goes", "mark_goes", "pages_of",
@@ -15,12 +16,6 @@ __all__ = [
 ]  # fmt: skip
 
 _BESIDE: Final = ("header", "footer", "footnotes", "endnotes")
-# Tags of what rejecting all changes takes out, of what accepting all takes out, and of earlier forms.
-INSERTED: Final = frozenset(map(w, ("ins", "moveTo", "cellIns")))
-DELETED: Final = frozenset(map(w, ("del", "moveFrom", "cellDel")))
-CHANGED: Final = frozenset(
-    map(w, ("pPrChange", "rPrChange", "tblPrChange", "trPrChange", "tcPrChange", "sectPrChange", "tblGridChange"))
-)
 _TEXT: Final = frozenset(map(w, ("t", "delText", "instrText", "delInstrText")))
 _SIGNS: Final = {
     w("br"): "\n",
@@ -34,8 +29,6 @@ _SIGNS: Final = {
 }
 # What a paragraph says of itself holds no words; a text box holds paragraphs, which are read by themselves.
 _NO_WORDS: Final = frozenset(map(w, ("pPr", "rPr", "txbxContent")))
-_PROPERTIES: Final = {w("tr"): w("trPr"), w("tc"): w("tcPr")}
-_MARK: Final = f"{w('pPr')}/{w('rPr')}/*"
 Text = tuple[tuple[str, ...], ...]
 
 
@@ -87,17 +80,6 @@ def _paragraphs(root: Any, gone: frozenset[str]) -> Iterator[str]:
 def _stands_in(paragraph: Any, gone: frozenset[str]) -> bool:
     """Whether something that the paragraph stands in, such as its row, is gone."""
     return any(outer.tag in gone or goes(outer, gone) for outer in paragraph.iterancestors())
-
-
-def goes(holder: Any, gone: frozenset[str]) -> bool:
-    """Whether a row or cell is marked as gone."""
-    properties = _PROPERTIES.get(holder.tag)
-    return properties is not None and any(mark.tag in gone for mark in holder.iterfind(f"{properties}/*"))
-
-
-def mark_goes(paragraph: Any, gone: frozenset[str]) -> bool:
-    """Whether the mark at the paragraph's end is gone: what it says then goes on in the next one."""
-    return any(mark.tag in gone for mark in paragraph.iterfind(_MARK))
 
 
 def _words(node: Any, gone: frozenset[str]) -> str:

@@ -12,16 +12,13 @@ from typing import Final
 
 from lxml import etree
 
-from pbj_rules.documents.redlines.versions import CHANGED, DELETED, INSERTED, goes, mark_goes
 from pbj_rules.ooxml.markup import Element, w
+from pbj_rules.ooxml.revisions import CHANGED, DELETED, INSERTED, resolve_revisions
 
 __all__ = ["with_whole_rows"]
 
 _CELL_MARKS: Final = (w("cellIns"), w("cellDel"))
-# What the memory of an earlier form does not hold, so that it stays when that form comes back.
-_NOT_FORM: Final = INSERTED | DELETED | {w("rPr"), w("sectPr")}
 _DELETED_TEXT: Final = {w("t"): w("delText"), w("instrText"): w("delInstrText")}
-_TEXT: Final = {deleted: kept for kept, deleted in _DELETED_TEXT.items()}
 
 
 def with_whole_rows(root: Element) -> bool:
@@ -33,8 +30,8 @@ def with_whole_rows(root: Element) -> bool:
     for row in rows:
         stamp = {name: next(row.iter(*_CELL_MARKS)).get(name) for name in (w("author"), w("date"))}
         before, after = deepcopy(row), deepcopy(row)
-        _settle(before, INSERTED)
-        _settle(after, DELETED)
+        resolve_revisions(before, INSERTED)
+        resolve_revisions(after, DELETED)
         _mark(before, w("del"), stamp, numbers)
         _mark(after, w("ins"), stamp, numbers)
         place = row.getparent()
@@ -54,42 +51,6 @@ def _with_settings(root: Element) -> bool:
     for properties in bare:
         properties.insert(0, etree.Element(w("cantSplit"), {w("val"): "off"}))
     return bool(bare)
-
-
-def _settle(row: Element, gone: frozenset[str]) -> None:
-    """The row without changes, once those that are ``gone`` have been taken out."""
-    for change in list(row.iter(*CHANGED)):
-        _settle_form(change, restore=gone is INSERTED)
-    for holder in [holder for holder in row.iter(w("tr"), w("tc")) if holder is not row and goes(holder, gone)]:
-        holder.getparent().remove(holder)
-    for paragraph in [paragraph for paragraph in row.iter(w("p")) if mark_goes(paragraph, gone)]:
-        _join(paragraph)
-    for mark in list(row.iter(*INSERTED, *DELETED)):
-        kept = [] if mark.tag in gone else list(mark)
-        place = mark.getparent()
-        at = place.index(mark)
-        place[at : at + 1] = kept
-    for node in row.iter(*_TEXT):
-        node.tag = _TEXT[node.tag]
-
-
-def _settle_form(change: Element, *, restore: bool) -> None:
-    holder = change.getparent()
-    holder.remove(change)
-    if restore:
-        for child in [child for child in holder if child.tag not in _NOT_FORM]:
-            holder.remove(child)
-        holder[:0] = [child for old in change for child in old]
-
-
-def _join(paragraph: Element) -> None:
-    """Puts what the paragraph holds at the beginning of the next one; the last of a cell stays."""
-    following = paragraph.getnext()
-    if following is None or following.tag != w("p"):
-        return
-    at = 0 if following.find(w("pPr")) is None else 1
-    following[at:at] = [child for child in paragraph if child.tag != w("pPr")]
-    paragraph.getparent().remove(paragraph)
 
 
 def _mark(row: Element, kind: str, stamp: dict[str, str], numbers: count[int]) -> None:

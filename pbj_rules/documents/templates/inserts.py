@@ -19,7 +19,8 @@ _COLOUR: Final = "#?[0-9A-Fa-f]{6}"
 # docxtpl writes these into attributes without escaping them.
 _OPTIONS: Final = {
     **dict.fromkeys(("bold", "italic", "underline", "strike", "subscript", "superscript"), r"\w{1,20}"),
-    **dict.fromkeys(("style", "font", "lang"), r"[\w -]{1,60}"),
+    **dict.fromkeys(("style", "lang"), r"[\w -]{1,60}"),
+    "font": r"(?:eastAsia:)?[\w -]{1,60}",
     "color": _COLOUR,
     "highlight": _COLOUR,
     "size": "[0-9]{1,3}",

@@ -12,13 +12,15 @@ from pbj_rules.documents.templates.code_footers import spread_code
 from pbj_rules.documents.templates.dressing import protect_pictures
 from pbj_rules.documents.templates.letterheads import prepare_block
 from pbj_rules.documents.templates.printing import TemplateFaultError
+from pbj_rules.documents.templates.raw_blocks import expand_raw_blocks
 from pbj_rules.documents.templates.signposts import own_nodes, part_words
 from pbj_rules.documents.templates.tags import BrokenTagError, tags_of
 from pbj_rules.documents.templates.validation import LIVE_FIELDS, name_places, validate_content, validate_xml
 from pbj_rules.ooxml.markup import STRAIGHT_QUOTES, A, Element, R, W, parse, w
 from pbj_rules.ooxml.package import SETTINGS, Package, write
 from pbj_rules.ooxml.packing import BODY, NOT_WORD, pack, read_archive
-from pbj_rules.ooxml.part_names import standardise_names
+from pbj_rules.ooxml.part_names import convert_dotx, standardise_names
+from pbj_rules.ooxml.revisions import CHANGED, DELETED, INSERTED, resolve_revisions
 from pbj_rules.ooxml.word_fields import find_fields, remove_node, unwrap_node
 
 __all__ = ["Change", "Normalised", "normalise_template"]
@@ -77,6 +79,8 @@ def normalise_template(data: bytes, name: str = "", *, block: str = "") -> Norma
     if standardise_names(package):
         validate_xml(package.parts)  # the limits depend on the names
         changes.append(Change("", "nama bagian di dalam berkas dibakukan; tampilannya tetap"))
+    if convert_dotx(package.parts):
+        changes.append(Change("", "Templat Word (.dotx) dibaca sebagai Dokumen Word (.docx)"))
     if BODY not in package.parts:
         raise TemplateFaultError(NOT_WORD, name)
     changes += _drop_unused(package)
@@ -103,7 +107,15 @@ def _normalise_part(package: Package, part: str, words: str) -> list[Change]:
     original = package.parts[part]
     root = parse(original)
     paragraphs = list(root.iter(w("p")))
-    steps = (_unlink_fields(root), _unlink_targets(package, part, root), _strip(root), _straighten(root), _close(root))
+    steps = (
+        _accept_revisions(root),
+        _unlink_fields(root),
+        _unlink_targets(package, part, root),
+        _strip(root),
+        ((node, "isi `raw` dicetak apa adanya") for node in expand_raw_blocks(root)),
+        _straighten(root),
+        _close(root),
+    )
     edits = [
         (next(node.iterancestors(w("p")), None), message)  # each step yields a node before it removes it
         for step in steps
@@ -114,6 +126,16 @@ def _normalise_part(package: Package, part: str, words: str) -> list[Change]:
     package.parts[part] = write(root)
     places = dict(zip(paragraphs, name_places(parse(original), words).values(), strict=True))
     return [Change(places.get(paragraph, words), message) for paragraph, message in edits if message]
+
+
+def _accept_revisions(root: Element) -> _Edits:
+    revisions = list(root.iter(*INSERTED, *DELETED, *CHANGED))
+    for node in revisions:
+        text = "".join(node.itertext(w("t"), w("delText"))).strip()
+        what = f"“{text[:60]}” {'dihapus' if node.tag in DELETED else 'disisipkan'}" if text else "format atau susunan"
+        yield node, f"perubahan terlacak diterima: {what}"
+    if revisions:
+        resolve_revisions(root, DELETED)
 
 
 def _unlink_fields(root: Element) -> _Edits:
@@ -163,6 +185,7 @@ def _strip(root: Element) -> _Edits:
     messages = {
         w("commentReference"): "komentar dibuang",
         w("mailMerge"): _MAIL_MERGE,
+        w("trackRevisions"): "Lacak Perubahan dimatikan",
         # Word would overwrite the printed value with the bound one.
         w("dataBinding"): "kontrol isi dilepas dari properti dokumen; tulisannya tetap",
     }
