@@ -67,7 +67,11 @@ def test_every_check_has_an_example() -> None:
 def test_no_sample_is_wrong() -> None:
     cases = [OFFICE.engine.read(file) for file in cases_in(samples_directory())]
     wrong = {(case.kasus, one.id) for case in cases for one in OFFICE.check(case) if one.tingkat == "salah"}
-    unfit = ("rencana-seleksi-barang-500-juta", "rencana-tender-konsultansi-500-juta")  # they show just that
+    unfit = (  # they show just that
+        "rencana-seleksi-barang-500-juta",
+        "rencana-tender-konsultansi-500-juta",
+        "rencana-tender-cepat-konsultansi-10-juta",
+    )
     assert wrong == {(name, "metode-bukan-untuk-jenis-ini") for name in unfit}
 
 
