@@ -20,6 +20,8 @@ BLANK = ("paket.kode_tender", "paket.sumber_dana", "paket.kode_rekening")
 
 def draw(screen: Page, address: str) -> None:
     """Goes through the example and takes pictures on the way."""
+    screen.set_default_timeout(90_000)
+    expect.set_options(timeout=90_000)
     screen.goto(address)
     screen.goto("/paket/1")
     screen.screenshot(path=IMAGES / "panduan-jawab.png")

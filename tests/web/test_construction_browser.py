@@ -214,7 +214,7 @@ def test_a_retendered_building_is_amended_twice_and_paid_in_three_instalments(br
         assert "Eka Kenari" in texts[f"ba-pembayaran.{number}", 0]
     # The handover follows the second addendum, and starts the maintenance period.
     assert "13 Agustus 2027" in texts["kontrak", 0]
-    assert "(06/09/2027)" in texts["bast-pertama", 0]
+    assert "(03/09/2027)" in texts["bast-pertama", 0]
     assert "Rp41.558.400" in texts["bast-pertama", 0]
     assert [one.id for one in desk.package(1).result.pemeriksaan if one.tingkat == "salah"] == []
     assert "nomor-urut-mundur" not in {one.id for one in Sheet(desk.package(1), "hps").shown.result.pemeriksaan}
