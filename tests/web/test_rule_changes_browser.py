@@ -64,7 +64,7 @@ def test_the_quorum_goes_from_three_to_two(browser, tmp_path):  # noqa: F811
         with page.expect_download() as download:
             page.get_by_role("link", name="Unduh lembar").click()
         download.value.save_as(tmp_path / "lembar.docx")
-        expect(page.locator("#naskah ins").first).to_have_text("2 (dua)")
+        expect(page.locator("#naskah ins").first).to_contain_text("2 (dua) penawaran menurut Perbup 5/2026")
         page.get_by_label("Alasan menyetujui").fill("Menjaga persaingan")
         approve.click()
         expect(page.locator("#putusan")).to_contain_text("Disetujui oleh Staf Contoh")
