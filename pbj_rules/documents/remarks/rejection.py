@@ -2,16 +2,14 @@
 
 from __future__ import annotations
 
-from lxml import etree
-
-from pbj_rules.documents.redlines.versions import CHANGED, DELETED, INSERTED, goes, mark_goes
 from pbj_rules.documents.remarks.stories import list_parts
 from pbj_rules.documents.review.clean_copy import paper_under_review
 from pbj_rules.documents.verification.by_seal import digests_without
-from pbj_rules.ooxml.markup import Element, parse, w
+from pbj_rules.ooxml.markup import Element, parse
 from pbj_rules.ooxml.notes import read_notes
 from pbj_rules.ooxml.opened import OpenedPaper
 from pbj_rules.ooxml.package import Package, write
+from pbj_rules.ooxml.revisions import INSERTED, resolve_revisions
 from pbj_rules.ooxml.seal import short_code
 from pbj_rules.ooxml.shown_words import without_comments, words_of
 
@@ -32,18 +30,5 @@ def is_intact(file: OpenedPaper, code: str) -> bool:
 
 
 def _reject(root: Element) -> bytes:
-    for holder in [one for one in root.iter(w("tr"), w("tc")) if goes(one, INSERTED)]:
-        holder.getparent().remove(holder)
-    split = [one for one in root.iter(w("p")) if mark_goes(one, INSERTED)]
-    etree.strip_elements(root, *INSERTED, *CHANGED)
-    etree.strip_tags(root, *DELETED)
-    for one in root.iter(w("delText"), w("delInstrText")):
-        one.tag = w("t" if one.tag == w("delText") else "instrText")
-    for paragraph in split:
-        following = next(paragraph.itersiblings(w("p"), w("tbl")), None)
-        if following is not None and following.tag == w("p"):
-            following[:0] = [one for one in paragraph if one.tag != w("pPr")]
-        elif paragraph.find(f".//{w('t')}") is not None:
-            continue
-        paragraph.getparent().remove(paragraph)
+    resolve_revisions(root, INSERTED)
     return write(root)
