@@ -11,16 +11,13 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, Final, cast
 
 from pbj_rules.errors import InputError, Problem
+from pbj_rules.fields.check_terms import PAPER, OfferCounts, Prices, Reference, StageChanges, Winner
 from pbj_rules.fields.number_patterns import NumberPattern, PatternShape
-from pbj_rules.inputs import Node, merge_nodes, read_file
+from pbj_rules.inputs import merge_nodes, read_file
 from pbj_rules.inputs.declarations import Made, beside, key
 from pbj_rules.inputs.formats import read_versioned
 from pbj_rules.inputs.shapes import (
-    INVALID,
-    Choice,
-    Flag,
     Integer,
-    Lazy,
     MapOf,
     Place,
     Text,
@@ -35,7 +32,7 @@ from pbj_rules.regulation.model import Regulation
 from pbj_rules.regulation.stage_names import StageNames
 from pbj_rules.support.records import frozen
 
-if TYPE_CHECKING:  # cached checks hold these classes, and must load without the field model
+if TYPE_CHECKING:
     from pbj_rules.fields.declared import Fields
 
 __all__ = [
@@ -49,12 +46,6 @@ __all__ = [
     "Winner",
     "read_definitions",
 ]
-
-
-def _list_prices() -> Choice:
-    from pbj_rules.fields.declared import BIDS
-
-    return Choice(tuple(entry.name for entry in BIDS if entry.kind == "rupiah"))
 
 
 @frozen
@@ -72,41 +63,9 @@ class _Declared:
         return place.note(f"{sort} `{name}` tidak dikenal", remedy=remedy, kode="nilai-tidak-dikenal")
 
 
-@frozen
-class _Reference(Text):
-    """The name of a declared role, paper or column; ``meaning`` says which."""
-
-    def read(self, node: Node, place: Place) -> Any:
-        name = super().read(node, place)
-        return name if name is INVALID else place.known.validate(self.meaning, name, place)
-
-
-_ROLE: Final = _Reference(meaning="peran")
-_PAPER: Final = _Reference(meaning="naskah")
-_COLUMN: Final = _Reference(meaning="kolom teks")
+_ROLE: Final = Reference(meaning="peran")
 _KEY: Final = r"[a-z][a-z0-9_]*"
-_PRICES: Final = TupleOf(Lazy(_list_prices), 1)
 _PHRASES: Final = TupleOf(Text(longest=300))
-
-
-@frozen(kw_only=True)
-class Winner:
-    sole_bidder: bool = key(Flag(), name="peserta_tunggal")
-    invitations: Mapping[str, str] = key(MapOf(_PAPER, ID.pattern), default={}, name="menurut_undangan")
-
-
-@frozen(kw_only=True)
-class Prices:
-    """Keys of a bid, in order of precedence."""
-
-    evaluated: tuple[str, ...] = key(_PRICES, name="dievaluasi")
-    final: tuple[str, ...] = key(_PRICES, name="akhir")
-
-    def check(self, at: Place) -> None:
-        # The others are optional, so a paper would print nothing where it should show a blank.
-        for name, keys in (("dievaluasi", self.evaluated), ("akhir", self.final)):
-            if keys[-1] != "harga":
-                at.at(name).note("urutan harga ini tidak berakhir dengan `harga`", remedy="tulis `harga` paling akhir")
 
 
 @frozen(kw_only=True)
@@ -128,50 +87,30 @@ class Roles:
 
 @frozen(kw_only=True)
 class Papers:
-    dated_by_case: tuple[str, ...] = key(TupleOf(_PAPER), name="bertanggal_kasus")
-    after_bids: tuple[str, ...] = key(TupleOf(_PAPER), name="sesudah_penawaran")
-    on_route: Mapping[str, str] = key(MapOf(_PAPER, ID.pattern), default={}, name="dalam_alur")
+    dated_by_case: tuple[str, ...] = key(TupleOf(PAPER), name="bertanggal_kasus")
+    after_bids: tuple[str, ...] = key(TupleOf(PAPER), name="sesudah_penawaran")
+    on_route: Mapping[str, str] = key(MapOf(PAPER, ID.pattern), default={}, name="dalam_alur")
     on_route_by_kind: Mapping[str, Mapping[str, str]] = key(
-        MapOf(MapOf(_PAPER, ID.pattern), ID.pattern), default={}, name="pengganti_dalam_alur"
+        MapOf(MapOf(PAPER, ID.pattern), ID.pattern), default={}, name="pengganti_dalam_alur"
     )
-    single: tuple[str, ...] = key(TupleOf(_PAPER), default=(), name="sekali")
+    single: tuple[str, ...] = key(TupleOf(PAPER), default=(), name="sekali")
 
 
 @frozen(kw_only=True)
 class LetterNumbers:
     month: tuple[NumberPattern, ...] = key(TupleOf(PatternShape(required=("bulan_romawi", "tahun"))), name="bulan")
     order: tuple[NumberPattern, ...] = key(TupleOf(PatternShape(required=("urut", "tahun"))), name="urutan")
-    with_unit: tuple[str, ...] = key(TupleOf(_PAPER), default=(), name="bertanda_unit")
-
-
-@frozen(kw_only=True)
-class OfferCounts:
-    """Where prose counts offers (``paper.list.column``), and which offers each phrase counts."""
-
-    columns: tuple[str, ...] = key(TupleOf(_COLUMN), name="kolom")
-    phrases: Mapping[str, str] = key(MapOf(Choice(("semua", "lulus", "gugur"))), name="kata")
-
-
-@frozen(kw_only=True)
-class StageChanges:
-    """The columns (``paper.list.column``) that name a rescheduled stage and its new date."""
-
-    stage: str = key(_COLUMN, name="tahap")
-    new: str = key(_COLUMN, name="menjadi")
-
-    def check(self, at: Place) -> None:
-        if self.stage.rpartition(".")[0] != self.new.rpartition(".")[0]:
-            at.note("`tahap` dan `menjadi` bukan kolom dari daftar yang sama", "dua kolom dari satu daftar")
+    with_unit: tuple[str, ...] = key(TupleOf(PAPER), default=(), name="bertanda_unit")
 
 
 @frozen(kw_only=True)
 class ExecutionPapers:
     """The papers and fields that move the proposed handover."""
 
-    amendment: str = key(_PAPER, name="pengubah")
+    amendment: str = key(PAPER, name="pengubah")
     new_end: str = key(Text(), name="selesai")
-    inspection: str = key(_PAPER, name="pemeriksaan")
-    payment: str = key(_PAPER, name="pembayaran")
+    inspection: str = key(PAPER, name="pemeriksaan")
+    payment: str = key(PAPER, name="pembayaran")
     progress: tuple[str, ...] = key(_PHRASES, name="kemajuan")
     instalments: str = key(Text(), name="termin")
     retention: int = key(Integer(0, 100), name="retensi")
@@ -179,7 +118,7 @@ class ExecutionPapers:
 
 @frozen(kw_only=True)
 class Stages:
-    master: str = key(_PAPER, name="induk")
+    master: str = key(PAPER, name="induk")
     changes: StageChanges = key(Made(StageChanges), name="perubahan")
     execution: ExecutionPapers | None = key(Made(ExecutionPapers), default=None, name="pelaksanaan")
     ignored: tuple[str, ...] = key(_PHRASES, name="diabaikan")
@@ -192,7 +131,7 @@ class Known:
 
     totals: Mapping[str, str] = key(MapOf(Text()), default={}, name="jumlah")
     answers: Mapping[str, tuple[str, ...]] = key(MapOf(_PHRASES), default={}, name="jawaban")
-    single_sheets: tuple[str, ...] = key(TupleOf(_PAPER), default=(), name="satu_lembar")
+    single_sheets: tuple[str, ...] = key(TupleOf(PAPER), default=(), name="satu_lembar")
 
 
 @frozen(kw_only=True)
