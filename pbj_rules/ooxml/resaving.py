@@ -11,6 +11,7 @@ from pbj_rules.ooxml.page_text import MARK, PageText
 __all__ = ["drop_empty_lines", "is_restructured", "list_unpadded", "trim_pages"]
 
 _TRAILING_SPACE: Final = re.compile(r"[ \t](?<![ \t]{2})[ \t]*+(?![^\n\v\x1e\x1f])")
+_END_AFTER_SPACE: Final = re.compile(r"[\n\v\x1e\x1f](?<=[ \t].)", re.DOTALL)
 # Word pads multi-level lists with hidden empty paragraphs.
 _EMPTY_LINE: Final = re.compile(rf"\n(?:[ \t\v]|{MARK}(?:vanish|specVanish|webHidden) {MARK})*+(?![^\n\x1e\x1f])")
 _LAST_CELLS: Final = re.compile(r"\x1f(?<!\x1f\x1f)\x1f*+(?![^\x1e])")
@@ -22,8 +23,13 @@ _RESTRUCTURED: Final = re.compile(
 
 def trim_pages(pages: Iterable[PageText]) -> list[PageText]:
     """Drop spaces and tabs at the end of lines, and blank headers and footers. The body comes first."""
-    body, *others = (PageText(kind, _TRAILING_SPACE.sub("", words)) for kind, words in pages)
+    body, *others = (PageText(kind, _trim_lines(words)) for kind, words in pages)
     return [body, *(page for page in others if page.words.strip())]
+
+
+def _trim_lines(words: str) -> str:
+    # Line ends are far fewer than spaces, so look from there first.
+    return _TRAILING_SPACE.sub("", words) if _END_AFTER_SPACE.search(words) else words.rstrip(" \t")
 
 
 def drop_empty_lines(pages: Iterable[PageText]) -> list[PageText]:
