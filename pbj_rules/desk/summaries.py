@@ -139,6 +139,8 @@ def _summarize_fault(problem: Problem) -> dict[str, Any]:
 
 def _find_due_date(package: Package, row: str) -> date | None:
     """The scheduled end of the waiting row, or its legal deadline if that is earlier."""
+    if not package.typed.fakta:  # or an imported plan would be overdue the next day
+        return None
     with suppress(PbjError):  # a package works without a schedule
         for stage in package.office.schedule(package.typed).tahap:
             if (stage.baris, stage.keadaan) == (row, "berjalan"):

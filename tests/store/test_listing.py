@@ -83,6 +83,7 @@ def test_an_answer_updates_the_row_in_its_transaction(desk):
             return kept.listing.find(Filter(), 1)[0].summary
 
     desk.begin(CASE, "Staf")
+    assert (read_row().status, read_row().tenggat) == ("menunggu", None)  # nobody has started on it
     desk.answer(1, "Staf", "jumlah_peserta", 5)
     row = read_row()
     assert (row.status, row.peran, row.tenggat) == ("menunggu", "pokja", desk.schedule(1)["prakualifikasi/9"].selesai)

@@ -56,8 +56,9 @@ def test_views_of_a_working_day(program, desk):
 def test_the_export_has_every_page_and_keeps_text(program, desk, monkeypatch):
     monkeypatch.setattr("pbj_rules.desk.listing.MAX_PAGE_SIZE", 2)
     names = ["=1+1", "#N/A", "+62"]
+    started = CASE | {"fakta": {"jumlah_peserta": 5}}
     for name in names:
-        desk.begin(CASE | {"kasus": name, "paket": {"kode_rup": "0012", "pagu": "Rp1.500,25"}}, "Staf")
+        desk.begin(started | {"kasus": name, "paket": {"kode_rup": "0012", "pagu": "Rp1.500,25"}}, "Staf")
     for address in ("/daftar.xlsx", "/api/daftar.xlsx"):
         rows = read_rows(program.get(address))
         assert [(row[2].value, row[2].data_type) for row in reversed(rows)] == [(name, "s") for name in names]
@@ -69,6 +70,7 @@ def test_imported_packages_start_like_new_ones_and_feed_no_suggestions(desk):
     new = new_package(desk, "Staf", nama="Meja")
     import_packages(desk, b"Nama Paket;Pagu\nKursi;850000000\n", "Staf", "baru", ignore_progress)
     assert desk.package(2).stored.file["isian"] == new.stored.file["isian"] != {}
+    assert [one.tenggat for one in desk.search().kasus] == [None, None]
     with desk.open_access() as access:
         assert access.kept.listing.count(Filter(diketik=True), 9) == 0
 
