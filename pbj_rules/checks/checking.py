@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Hashable, Iterator, Mapping
 from datetime import date
 from decimal import Decimal
-from functools import cached_property, partial
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from pbj_rules.case.model import Case, written_value
@@ -19,7 +19,7 @@ from pbj_rules.regulation.library import key_of_rules
 from pbj_rules.regulation.model import Regulation
 from pbj_rules.result import Bunyi, Pemeriksaan
 from pbj_rules.support.cache import get_or_build, make_key
-from pbj_rules.support.records import frozen
+from pbj_rules.support.records import cached_property, frozen
 from pbj_rules.support.resources import regulation_directories
 from pbj_rules.values.formatting import tanggal_panjang
 from pbj_rules.values.money import round_money

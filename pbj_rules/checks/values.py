@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Hashable, Iterable, Mapping
 from datetime import date
-from functools import cached_property, partial
+from functools import partial
 from itertools import chain, pairwise
 from typing import TYPE_CHECKING, Any, Final, TypeVar
 
@@ -15,7 +15,7 @@ from pbj_rules.case.terms import PLACE
 from pbj_rules.checks.compiling import Row, elements_of
 from pbj_rules.fields.number_patterns import NumberPattern, parse_letter_number
 from pbj_rules.language.statements import Subject
-from pbj_rules.support.records import frozen
+from pbj_rules.support.records import cached_property, frozen
 from pbj_rules.support.tracking import Memo, note_read
 from pbj_rules.values.formatting import bulan_romawi, hari
 from pbj_rules.values.number_words import find_numbers

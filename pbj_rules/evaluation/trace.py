@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import date
-from functools import cached_property, lru_cache
+from functools import lru_cache
 from itertools import chain
 from typing import Any, Protocol, TypeAlias
 
@@ -13,7 +13,7 @@ from pbj_rules.evaluation.memory import Memory
 from pbj_rules.evaluation.program import FINISHED, Program, Rule, RuleKind
 from pbj_rules.language.normal import Alternative
 from pbj_rules.language.tree import Source, Symbol, symbols_of
-from pbj_rules.support.records import frozen
+from pbj_rules.support.records import cached_property, frozen
 
 __all__ = [
     "MAX_LEGS",

@@ -8,7 +8,6 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping
 from datetime import date
-from functools import cached_property
 from typing import Any, Final
 
 from pbj_rules.fields.blanks import Blank
@@ -17,7 +16,7 @@ from pbj_rules.fields.ways import NAME, NUMBER_OR_TEXT, Use, Values, Way, Worded
 from pbj_rules.inputs import Node, shapes
 from pbj_rules.inputs.declarations import Made, key
 from pbj_rules.inputs.shapes import Flag, MapOf, Text, TupleOf
-from pbj_rules.support.records import frozen
+from pbj_rules.support.records import cached_property, frozen
 from pbj_rules.values.quantities import quantity_amount
 
 __all__ = ["DecisionTable"]

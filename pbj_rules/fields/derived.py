@@ -6,7 +6,6 @@ So a template prints ``{{ jumlah_rincian | rupiah }}`` and never computes.
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from functools import cached_property
 from typing import Any
 
 from attrs import evolve
@@ -17,7 +16,7 @@ from pbj_rules.fields.meanings import Items, Meaning, Parts, columns_of, meaning
 from pbj_rules.fields.ways import NAME, WAYS, Picked, Scope, Values, Way, is_known, list_rows, look_up
 from pbj_rules.inputs import Node, shapes
 from pbj_rules.inputs.declarations import Made, key
-from pbj_rules.support.records import frozen
+from pbj_rules.support.records import cached_property, frozen
 
 __all__ = ["DERIVED", "PICKS", "Derived", "Each", "Named", "own_name", "read_through", "select_needed"]
 

@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from functools import cache, cached_property
+from functools import cache
 from typing import Any, TypeVar, cast
 
 import attrs
 
 from pbj_rules.inputs import Node
 from pbj_rules.inputs.shapes import INVALID, Field, Listed, Place, Record, Shape
-from pbj_rules.support.records import frozen
+from pbj_rules.support.records import cached_property, frozen
 
 __all__ = ["Made", "beside", "declare_list", "inline", "key"]
 

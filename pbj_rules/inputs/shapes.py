@@ -12,7 +12,6 @@ from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from datetime import date
 from decimal import Decimal
-from functools import cached_property
 from typing import Any, Final, Protocol
 
 import attrs
@@ -21,7 +20,7 @@ from attrs import define
 from pbj_rules.errors import UNSORTED, InputError, Problem
 from pbj_rules.inputs import MAX_PROBLEMS, Node, one_line
 from pbj_rules.inputs.nodes import WrittenNumber, too_many_problems
-from pbj_rules.support.records import frozen
+from pbj_rules.support.records import cached_property, frozen
 from pbj_rules.values.convention import FILE, Convention, ParseError
 from pbj_rules.values.dates import infer_date_order, parse_date
 from pbj_rules.values.formatting import MONTHS

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from datetime import date, timedelta
-from functools import cache, cached_property
+from functools import cache
 from typing import Any, Final
 
 from attrs import frozen
@@ -13,6 +13,7 @@ from pbj_rules.errors import RuleError
 from pbj_rules.inputs import Node, read_file
 from pbj_rules.inputs.declarations import Made, key
 from pbj_rules.inputs.shapes import INVALID, Day, Integer, Listed, MapOf, Place, Text, TupleOf, read_shape
+from pbj_rules.support.records import cached_property
 from pbj_rules.support.resources import rules_directory
 from pbj_rules.values.formatting import hari
 

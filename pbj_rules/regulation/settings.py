@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from datetime import date
-from functools import cached_property
 from typing import Any, Final
 
 from attrs import evolve, frozen
@@ -21,6 +20,7 @@ from pbj_rules.regulation.differences import GONE, RULES, entries_in
 from pbj_rules.regulation.files import FILES, Files
 from pbj_rules.regulation.overlaying import NAMING, Overlay
 from pbj_rules.regulation.setting_errors import find_bare_parameters
+from pbj_rules.support.records import cached_property
 
 __all__ = ["Settings"]
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
-from functools import cache, cached_property
+from functools import cache
 from hashlib import sha256
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -17,6 +17,7 @@ from pbj_rules.errors import RuleError, reason_of
 from pbj_rules.inputs.formats import current_tag, parse_version
 from pbj_rules.regulation.library import Library, shipped_regulations
 from pbj_rules.regulation.model import Regulation
+from pbj_rules.support.records import cached_property
 from pbj_rules.support.resources import DEFAULT_REGULATION, HEAD_NAME, list_files, regulation_directories
 
 __all__ = ["SHIPPED_FOLDER", "RuleSnapshot", "SnapshotLibrary", "read_rule_files", "read_shipped_rules"]
