@@ -18,7 +18,6 @@ from pbj_rules.language.saying import say
 from pbj_rules.regulation.model import Regulation
 from tests.audit.law_scenarios import scenarios_under
 from tests.spoiling import SHIPPED
-from tests.trials import subset
 
 FEW = 12  # one mutant of so many is enough for every day
 
@@ -48,11 +47,9 @@ def test_the_scenarios_notice_98_of_100_altered_rules_and_every_altered_paper(
     assert DOCUMENT not in {mutant.jenis for mutant in surviving}
 
 
-@pytest.mark.parametrize(("few", "unseen"), [(FEW, 0.05), pytest.param(1, 0.02, marks=pytest.mark.lama)])
-@pytest.mark.parametrize(
-    "law",
-    subset(["perpres-16-2018", "perpres-12-2021", "perpres-46-2025", "peraturan-lkpp-3-2026"], ["perpres-46-2025"]),
-)
+@pytest.mark.lama
+@pytest.mark.parametrize(("few", "unseen"), [(FEW, 0.05), (1, 0.02)])
+@pytest.mark.parametrize("law", ["perpres-16-2018", "perpres-12-2021", "perpres-46-2025", "peraturan-lkpp-3-2026"])
 def test_the_scenarios_notice_98_of_100_alterations_of_what_a_law_changed(
     engine: Engine, law: str, few: int, unseen: float
 ) -> None:

@@ -304,6 +304,7 @@ def test_a_layer_that_leaves_a_gap_is_found_with_the_case(tmp_path: Path, capsys
         Engine.with_regulations(rules / SHIPPED.name, layer.parent).evaluate(gap["contoh"])
 
 
+@pytest.mark.lama
 def test_the_case_of_a_layer_lies_in_the_days_of_all_its_regulations() -> None:
     for found in proved(rules_directory() / "perpres-16-2018")[1].harfiah:
         assert Engine.default().evaluate(found.kasus).peringatan == ()
