@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from contextlib import suppress
 from functools import partial
 from pathlib import Path
 
@@ -22,7 +23,7 @@ from pbj_rules.errors import Problem
 from pbj_rules.fields.meanings import Meaning
 from pbj_rules.ooxml.markup import parse
 from pbj_rules.ooxml.package import Package
-from pbj_rules.ooxml.packing import BODY
+from pbj_rules.ooxml.packing import BODY, MAX_TEMPLATE_BYTES
 from pbj_rules.support import cache
 
 __all__ = ["ReadTemplate", "read_parts"]
@@ -46,18 +47,17 @@ class ReadTemplate:
 
 def read_parts(path: Path, vocabulary: Mapping[str, Meaning] | None, faults: BlockFaults) -> ReadTemplate:
     """A template; what shows in its blocks goes to ``faults``. ``vocabulary``: None where any name may be used."""
+    shelf = faults.shelf
+    key = shelf.key and cache.make_key([b"baca", shelf.key.encode(), ascii(vocabulary).encode(), _read_content(path)])
+    if entry := cache.get(key):
+        used, always, blocks, calls = entry
+        faults.calls.update(calls)
+        return ReadTemplate([], used, always, blocks)
     try:
         parts = open_template(path)
     except TemplateFaultError as fault:
         expected = "templat Word (.docx) yang aman"
         return ReadTemplate([Problem(fault.message, str(path), path=fault.place, expected=expected)], whole=False)
-    shelf = faults.shelf
-    contents = (piece for name, data in parts.items() for piece in (ascii(name).encode(), data))
-    key = shelf.key and cache.make_key([b"baca", shelf.key.encode(), ascii(vocabulary).encode(), *contents])
-    if entry := cache.get(key):
-        used, always, blocks, calls = entry
-        faults.calls.update(calls)
-        return ReadTemplate([], used, always, blocks)
     own = BlockFaults(shelf)
     read = _Reader(path, parts, vocabulary, own, Signs(dict(shelf.signs.places))).read()
     faults.merge(own)
@@ -65,6 +65,13 @@ def read_parts(path: Path, vocabulary: Mapping[str, Meaning] | None, faults: Blo
     if read.whole and not read.problems and not own.found:
         cache.put(key, (read.used, read.always, read.blocks, dict(own.calls)))
     return read
+
+
+def _read_content(path: Path) -> bytes:
+    """Empty for a file that cannot be read; opening it as a template then says why."""
+    with suppress(OSError), path.open("rb") as file:
+        return file.read(MAX_TEMPLATE_BYTES + 1)
+    return b""
 
 
 @define
