@@ -402,8 +402,13 @@ class CaseValues:
 
     def _cited(self, paper: str) -> dict[str, Any]:
         """Number and day of another paper: the latest made so far, or what staff say of it."""
-        paper = self._typed.holder(paper)
-        filled = self._entries(paper, self._production.earlier.get(paper) or self._typed.count(paper) or 1)
+        paper, here = self._typed.holder(paper), self._production
+        number = here.earlier.get(paper) or self._typed.count(paper) or 1
+        # Supplementary papers are not listed in order of time, so a later one may have its number already.
+        if (cited := self._by_name.get((paper, number))) and cited.index is None:
+            self._production = cited
+        filled = self._entries(paper, number)
+        self._production = here
         return {entry.name: filled[entry.name] for entry in self.fields.common}
 
     def _enclosures(self) -> list[dict[str, Any]]:

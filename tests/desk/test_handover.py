@@ -1,8 +1,12 @@
 """A tendered building is handed over twice, and its receipts name the treasurer."""
 
 import pytest
+import yaml
 
 from pbj_rules.desk.sheet import Sheet
+from pbj_rules.ooxml.opened import open_paper
+from pbj_rules.ooxml.wording import paragraphs_in
+from pbj_rules.support.resources import samples_directory
 from tests.web.conftest import desk  # noqa: F401
 
 # ruff: noqa: F811
@@ -28,3 +32,11 @@ def test_construction_gets_the_first_handover_unless_the_plain_one_is_begun(desk
 def test_the_receipt_names_a_known_treasurer(desk):
     package = begin(desk, "barang", pejabat={"bendahara": {"nama": "Eka Kenari", "nip": "198001012005011005"}})
     assert "Eka Kenari" in Sheet(package, "ba-pembayaran").html
+
+
+def test_the_final_handover_cites_the_number_that_the_register_gave_the_first(desk):
+    case = yaml.safe_load((samples_directory() / "proses-utama/pengadaan-lengkap-jalan.yaml").read_bytes())
+    del case["isian"]["bast-pertama"]["nomor"]
+    desk.begin(case, "Staf")
+    first, last = (desk.issue(1, "Staf", name) for name in ("bast-pertama", "bast-akhir"))
+    assert f"Pertama Nomor {first.nomor} tanggal" in " ".join(paragraphs_in(open_paper(last.content)))

@@ -175,6 +175,11 @@ def build_and_pay(clerk):
     clerk.add_paper("ba-pembayaran.3", tanggal="20/9/2027", tagihan="130/ARUNA/2027")
 
 
+def release_retention(clerk):
+    clerk.add_paper("bast-akhir", tanggal="6/3/2028", permohonan="5/ARUNA/2028", perbaikan=[{"selesai": "ya"}])
+    clerk.add_paper("ba-pembayaran.4", tanggal="13/3/2028", tagihan="6/ARUNA/2028")
+
+
 def archive(clerk):
     clerk.page.goto(clerk.package_url)
     clerk.click("link", "Arsipkan")
@@ -195,7 +200,7 @@ def test_a_retendered_building_is_amended_twice_and_paid_in_three_instalments(br
         page.goto(f"/?kunci={KEY}")
         set_up_office(page)
         clerk = SiteClerk(page, VALUES, {})
-        for stage in (fail_and_retender, sign_contract, build_and_pay, archive):
+        for stage in (fail_and_retender, sign_contract, build_and_pay, release_retention, archive):
             stage(clerk)
     print(f"{len(clerk.entered)} values, {len(clerk.issued)} papers")
     copies = desk.list_issued(1)
@@ -215,6 +220,6 @@ def test_a_retendered_building_is_amended_twice_and_paid_in_three_instalments(br
     # The handover follows the second addendum, and starts the maintenance period.
     assert "13 Agustus 2027" in texts["kontrak", 0]
     assert "(03/09/2027)" in texts["bast-pertama", 0]
-    assert "Rp41.558.400" in texts["bast-pertama", 0]
+    assert all("Rp41.558.400" in texts[name, 0] for name in ("bast-pertama", "bast-akhir", "ba-pembayaran.4"))
     assert [one.id for one in desk.package(1).result.pemeriksaan if one.tingkat == "salah"] == []
     assert "nomor-urut-mundur" not in {one.id for one in Sheet(desk.package(1), "hps").shown.result.pemeriksaan}
