@@ -89,10 +89,42 @@ def test_one_edit_is_one_remark(draft, state, author, words, new, place, propose
     assert [bare.jenis for bare in read(draft)] == [one.jenis]
 
 
-def test_the_winning_price_is_the_bid_that_it_repeats():
-    prepared = Office.open().prepare(load_tender())
-    (one,) = read(Draft(prepared.render(["sppbj"])[0].content).edit("Rp2.29<5>", "0"), prepared.reference)
+def test_the_winning_price_is_the_bid_that_it_repeats(tender):
+    (one,) = read(Draft(tender.render(["sppbj"])[0].content).edit("Rp2.29<5>", "0"), tender.reference)
     assert (one.sumber[0].tempat, one.usulan) == ("penyedia[2].penawaran.harga_terkoreksi", "2.290.000.000")
+
+
+@pytest.fixture(scope="module")
+def tender():
+    return Office.open().prepare(load_tender())
+
+
+def test_a_retyped_sentence_shows_only_what_differs(tender):
+    draft = Draft(tender.render(["sppbj"])[0].content)
+    old = draft.find("Rp2.295").text
+    draft.edit(old, old.replace("Rp2.295", "Rp2.290").replace("Ambulans", "Jenazah").replace("\xa0", " "))
+    name, price = read(draft, tender.reference)
+    assert (name.usulan, price.usulan) == ("Pengadaan Mobil Jenazah Puskesmas", "2.290.000.000")
+    assert price.kutipan.startswith("… ")
+    (bare,) = read(draft)
+    assert (bare.kini.split()[0], bare.kini.split()[-1]) == ("Jenazah", "Rp2.290.000.000,00")
+
+
+def test_a_rewritten_sentence_stays_one_remark(draft, state):
+    old, new = draft.find("dan biaya tidak").text, "Pajak dan biaya kirim ditanggung penyedia."
+    assert [one.kini for one in read(draft.edit(old, new), state)] == [new]
+
+
+@pytest.mark.parametrize(
+    ("author", "new", "spelled"),
+    [
+        ("Sari", "JENAZAH DAN KLINIK RSUD TAHAP II", "Jenazah dan Klinik RSUD Tahap II"),
+        (None, "Dinas UPTD", "Dinas UPTD"),
+    ],
+)
+def test_a_name_in_capitals_is_proposed_as_it_would_be_typed(tender, author, new, spelled):
+    (one,) = read(Draft(tender.render(["kontrak"])[0].content).edit("AMBULANS", new, author), tender.reference)
+    assert (one.sumber[0].tempat, one.usulan) == ("paket.nama", f"Pengadaan Mobil {spelled} Puskesmas")
 
 
 def test_random_edits_by_several_authors_are_all_found(draft, state):

@@ -5,15 +5,19 @@ from __future__ import annotations
 import re
 from collections.abc import Hashable, Iterator, Sequence
 from difflib import SequenceMatcher
+from itertools import groupby
 from typing import Final, NamedTuple
 
 from attrs import evolve
 
-from pbj_rules.documents.remarks.stories import Char, Revision, Story, join_old
+from pbj_rules.documents.remarks.stories import Char, Revision, Story, join_new, join_old
 
-__all__ = ["WORD", "align_stories", "measure_likeness"]
+__all__ = ["WORD", "align_stories", "measure_likeness", "narrow_revisions"]
 
 WORD: Final = re.compile(r"\w+(?:[.,]+\d+)*|\S")
+_TOKEN: Final = re.compile(rf"[^\S\n]*(?:{WORD.pattern})|\s")  # with the spaces before it
+_PASSAGE_WORDS: Final = 8  # a shorter replacement reads best whole
+_RETYPED: Final = 0.6  # with fewer words in common, a passage was rewritten
 _MAX_PAIRS: Final = 4_000_000  # beyond it difflib may skip frequent items, to stay fast
 
 
@@ -37,6 +41,36 @@ def align_stories(stories: Sequence[Story], originals: Sequence[Story], editor: 
         yield evolve(story, chars=_align(story.chars, original.chars, editor))
     for lost in unused if editor else ():
         yield Story(lost.kind, _align([], lost.chars, editor))
+
+
+def narrow_revisions(chars: list[Char]) -> Iterator[Char]:
+    """Where a passage was deleted and retyped almost alike, leave only the differing words revised."""
+    for key, group in groupby(chars, _identify_revision):
+        span = list(group)
+        yield from _narrow(span) if key else span
+
+
+def _identify_revision(char: Char) -> tuple[str, int, int] | None:
+    mark = char.deleted or char.inserted
+    return (mark.author, char.place.row, char.place.column) if mark and mark.is_tracked and not mark.is_move else None
+
+
+def _narrow(span: list[Char]) -> list[Char]:
+    old, new = [one for one in span if not one.inserted], [one for one in span if not one.deleted]
+    before, after = _TOKEN.findall(join_old(span)), _TOKEN.findall(join_new(span))
+    matcher = _compare(*([word.replace("\xa0", " ") for word in words] for words in (before, after)))
+    if len(before) < _PASSAGE_WORDS or matcher.ratio() < _RETYPED:
+        return span
+    narrowed: list[Char] = []
+    olds, news = iter(old), iter(new)
+    has_values = any(one.value is not None for one in old)  # only these are worth a remark each
+    for action, a, b, c, d in matcher.get_opcodes():
+        gone, added = [next(olds) for _ in "".join(before[a:b])], [next(news) for _ in "".join(after[c:d])]
+        same = len(gone) if action == "equal" else _count_shared_spaces(gone, added)
+        if action == "equal" and not has_values and (a or c) and (b, d) != (len(before), len(after)):
+            same = 0
+        narrowed += [*(one._replace(deleted=None) for one in gone[:same]), *gone[same:], *added[same:]]
+    return narrowed
 
 
 def _align(chars: list[Char], original: list[Char], editor: Revision | None) -> list[Char]:

@@ -8,7 +8,7 @@ from typing import Final
 
 from attrs import evolve
 
-from pbj_rules.documents.remarks.alignment import WORD
+from pbj_rules.documents.remarks.alignment import WORD, narrow_revisions
 from pbj_rules.documents.remarks.model import Remark, Source, shorten
 from pbj_rules.documents.remarks.originals import Original
 from pbj_rules.documents.remarks.proposals import PrintedValue, propose_value
@@ -18,11 +18,12 @@ __all__ = ["Bind", "list_edits"]
 
 Bind = Callable[[PrintedValue], PrintedValue]
 _MOVED_WORDS: Final = 3  # fewer are deleted here and inserted there by chance
+_CONTEXT_WORDS: Final = 10
 
 
 def list_edits(story: Story, original: Original, bind: Bind) -> Iterator[Remark]:
     """Yield the edits of an aligned story. ``bind`` finds the field of an edited value."""
-    chars, edits = story.chars, []
+    chars, edits = list(narrow_revisions(story.chars)), []
     for start, end in _find_spans(chars):
         span = chars[start:end]
         if join_old(span) != join_new(span) or len({one.place.column for one in span}) > 1:
@@ -91,7 +92,7 @@ def _describe_edit(span: list[Char], around: list[Char], original: Original, bin
         "terlacak" if tracked else "tak-terlacak",
         ", ".join(dict.fromkeys(one.author for one in tracked or revisions if one.author)),
         place.label,
-        kutipan=shorten(place.text),
+        kutipan=_quote_context(place.text, old),
         dahulu=old,
         kini=new,
         tanggal=max(one.date for one in revisions),
@@ -109,6 +110,15 @@ def _describe_edit(span: list[Char], around: list[Char], original: Original, bin
         if is_whole and in_one_cell and text.startswith(before) and text[len(before) :].endswith(after):
             return propose_value(remark, bind(value), text.removeprefix(before).removesuffix(after).strip())
     return remark
+
+
+def _quote_context(paragraph: str, old: str) -> str:
+    if not old or paragraph.count(old) != 1:
+        return shorten(paragraph)
+    before, after = (part.split(" ") for part in paragraph.split(old))
+    before[:-_CONTEXT_WORDS] = ["…"] if before[:-_CONTEXT_WORDS] else []
+    after[_CONTEXT_WORDS:] = ["…"] if after[_CONTEXT_WORDS:] else []
+    return shorten(" ".join(before) + old + " ".join(after))
 
 
 def _name_template(original: Original) -> tuple[Source, ...]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from contextlib import suppress
 from decimal import Decimal
 from typing import Any, Final
@@ -20,6 +21,10 @@ from pbj_rules.values.parse import format_value, parse_value
 __all__ = ["PrintedValue", "propose_value"]
 
 _NUMERIC: Final = ("rupiah", "jumlah", "bilangan")
+_LETTERS: Final = re.compile(r"[^\W\d_]+")
+# Capitals that begin and end like an Indonesian word; PT, RSUD, SMA, UPTD and III do not.
+_SPOKEN: Final = re.compile(r"(?![IVX]+$)(?:[^AEIOU]?[LR]?|S[KPTWY]R?|N[GY]|KH)[AEIOU](?:.*[AEIOU])?(?:N[GS]|KS|.)?")
+_CONJUNCTIONS: Final = ("dan", "atau", "di", "ke", "dari", "pada", "untuk", "yang", "dengan", "serta")
 _ELSEWHERE: Final = {
     "hitungan": "Nilai ini dihitung program: ubah isian yang mendasarinya.",
     "profil": "Nilai ini berasal dari profil kantor: ubah di sana.",
@@ -57,12 +62,28 @@ def propose_value(remark: Remark, value: PrintedValue, new: str) -> Remark:
     remark = evolve(remark, sumber=tuple(dict.fromkeys((value.source, *remark.sumber))))
     if value.bound is None or not value.bound.place:
         return evolve(remark, keterangan=_ELSEWHERE.get(value.source.jenis, ""))
+    bound, notes = value.bound, []
+    if value.typed.split() != value.text.split() == value.typed.upper().split():
+        value, new = evolve(value, text=value.typed), _restore_case(new, value.typed)
+        notes.append(f"Di naskah lain akan tertulis “{new}”; periksa huruf besar-kecilnya.")
     try:
-        proposed = format_value(value.bound.meaning.kind, _parse_edit(value, value.bound, new))
+        proposed = format_value(bound.meaning.kind, _parse_edit(value, bound, new))
     except InputError as error:
         return evolve(remark, keterangan=f"Tidak dapat langsung diterima: {error.problems[0].message}.")
-    note = "Kini mengikuti isian lain; bila diterima, isian asalnya tidak ikut berubah." if value.source.rincian else ""
-    return evolve(remark, usulan=proposed, formulir=value.paper, acuan=value.state, keterangan=note)
+    if value.source.rincian:
+        notes.append("Kini mengikuti isian lain; bila diterima, isian asalnya tidak ikut berubah.")
+    return evolve(remark, usulan=proposed, formulir=value.paper, acuan=value.state, keterangan=" ".join(notes))
+
+
+def _restore_case(new: str, typed: str) -> str:
+    """Spell the words that stay as they were typed, and new ones as in a title, unless the text is a code."""
+    known = {word.upper(): word for word in (*_CONJUNCTIONS, *_LETTERS.findall(typed))}
+    is_code = "/" in typed and " " not in typed
+
+    def spell(word: str) -> str:
+        return known.get(word) or (word.capitalize() if _SPOKEN.fullmatch(word) and not is_code else word)
+
+    return _LETTERS.sub(lambda found: spell(found[0]), new)
 
 
 def _parse_edit(value: PrintedValue, bound: Bound, new: str) -> Any:
@@ -79,7 +100,7 @@ def _parse_edit(value: PrintedValue, bound: Bound, new: str) -> Any:
 
 
 def _is_reversible(value: PrintedValue, bound: Bound) -> bool:
-    """The year of a date, a name in capitals or a share of an amount does not tell the value."""
+    """The year of a date or a share of an amount does not tell the value."""
     if not value.typed:
         is_default = bound.value is None and bound.meaning.kind in ("teks", "paragraf")
         return is_default or isinstance(bound.shown, Blank | PartlyBlank) or not any(map(str.isalnum, value.text))
