@@ -22,7 +22,7 @@ def find_unread_rules(folder: Path) -> tuple[Problem, ...]:
         Problem(
             "berkas ini tidak dibaca, jadi isinya tidak berlaku",
             printable(f"{folder.name}/{name.as_posix()}"),
-            remedy=_advise(name),
+            remedy=_advise(folder, name),
         )
         for name in names
         if not _is_read(name) and not _is_litter(name)
@@ -39,11 +39,13 @@ def _is_litter(name: Path) -> bool:
     return is_temporary or name.name.lower() in _HARMLESS or not _SYSTEM_FOLDERS.isdisjoint(name.parts)
 
 
-def _advise(name: Path) -> str:
+def _advise(folder: Path, name: Path) -> str:
     if len(name.parts) > 1:
         fix = "subfolder tidak dibaca: taruh langsung di aturan/"
     elif name.suffix.lower() in ("", ".txt", ".yaml", ".yml"):
-        fix = f"ganti namanya menjadi {printable(name.name.partition('.')[0])}.yaml"
+        proper = f"{name.name.partition('.')[0]}.yaml"
+        is_taken = any(one.name == proper for one in folder.iterdir())  # renaming would overwrite approved changes
+        fix = f"{'tambahkan butirnya ke' if is_taken else 'ganti namanya menjadi'} {printable(proper)}"
     else:
         fix = "tulis aturannya sebagai teks dalam berkas .yaml"
     return f"{fix}, atau keluarkan dari folder ini"
