@@ -188,13 +188,12 @@ def _require_proof(proof: Mapping[str, Any], remedy: str) -> None:
 
 
 def _plan_removal(office: Office, change: RuleChange) -> dict[str, bytes]:
-    from pbj_rules.desk.rule_preview import load_proposed, prove_change
+    from pbj_rules.desk.rule_preview import is_in_force, load_proposed, prove_change
 
     _require_current(office)
     files = remove_change(office.own_rule_files, change)
     rest = load_proposed(office, files, change)
-    settings = rest.library.on(change.sejak)[next(iter(rest.library))].setelan
-    if any(map(change.matches, settings.values())):
+    if is_in_force(rest, change, change.sejak):
         message = f"perubahan ini sudah dipindahkan dari {RULES}/{change.file}"
         raise InputError.of(message, remedy="minta administrator menghapusnya, lalu tarik lagi")
     # A later change of another branch may rely on this one.

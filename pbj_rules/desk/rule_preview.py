@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
+from datetime import date
 from functools import lru_cache
 from typing import Any, Final
 
@@ -32,7 +33,7 @@ from pbj_rules.regulation.tables import Row
 from pbj_rules.support.jobs import Report
 from pbj_rules.values.formatting import angka, tanggal_panjang
 
-__all__ = ["build_preview", "load_proposed", "prove_change"]
+__all__ = ["build_preview", "is_in_force", "load_proposed", "prove_change"]
 
 _NAMED: Final = 10  # packages on the sheet, for each effect
 
@@ -53,12 +54,24 @@ def build_preview(office: Office, change: RuleChange, report: Report) -> tuple[d
             for law in old.bunyi
             if law in new.bunyi
         ],
+        "berakhir": _describe_end(proposed, change),
         "bukti": proof,
         "pertentangan": [{**one.to_dict(), "pesan": str(one)} for one in conflicts],
         "paket": screen_packages(office, proposed, change, report),
     }
     report("Menyusun lembar perubahan", 0, 0)
     return preview, _build_sheet(office, proposed, change, preview) if proof["tuntas"] else b""
+
+
+def is_in_force(office: Office, change: RuleChange, day: date) -> bool:
+    """Return whether the office's rules of a day hold any part of the change."""
+    return any(map(change.matches, office.engine.on(day).regulation.setelan.values()))
+
+
+def _describe_end(proposed: Office, change: RuleChange) -> str:
+    later = (day for day in proposed.library.periods if day > change.sejak)
+    end = next((day for day in later if not is_in_force(proposed, change, day)), None)
+    return f"Mulai {tanggal_panjang(end)} perubahan ini digantikan perubahan lain yang sudah ada." if end else ""
 
 
 def load_proposed(office: Office, files: Mapping[str, bytes], change: RuleChange) -> Office:
@@ -139,11 +152,11 @@ def _describe_witness(file: Mapping[str, Any], decision: Decision, names: ShortN
 
 
 def _build_sheet(office: Office, proposed: Office, change: RuleChange, preview: Mapping[str, Any]) -> bytes:
-    old = Version("aturan yang sekarang", office.engine, catatan=f"sidik aturan {preview['dari'][:12]}")
+    old = Version("aturan semula", office.engine, catatan=f"sidik aturan {preview['dari'][:12]}")
     note = f"diubah menurut {change.dasar_hukum}; sidik aturan {preview['ke'][:12]}"
     new = Version(f"aturan mulai {tanggal_panjang(change.sejak)}", proposed.engine, catatan=note)
     found = list_amendments(office.library, proposed.library)
-    return amendment_sheet(old, new, found, _SheetEffects(preview), office.profile).content
+    return amendment_sheet(old, new, found, _SheetEffects(preview), office.profile, change.sejak).content
 
 
 @frozen
@@ -156,7 +169,14 @@ class _SheetEffects:
         for group, words in (("temuan_lain", "berubah temuannya"), ("tak_terperiksa", "tidak dapat dinilai")):
             lines += [f"{angka(len(packages[group]))} paket {words}."] if packages[group] else []
         lines.append("Paket yang sudah ada tetap memakai aturannya sampai dipindahkan.")
-        return "\n".join((" ".join(lines), *(one["pesan"] for one in self._preview["pertentangan"])))
+        own, *others = self._preview["bunyi"]  # the sheet's table shows only the first law
+        notes = [
+            f"Pada paket dengan {one['hukum']}: dahulu {'; '.join(one['dahulu'])}, kini {'; '.join(one['kini'])}."
+            for one in others
+            if one["dahulu"] not in (own["dahulu"], one["kini"])
+        ]
+        notes += [self._preview["berakhir"], *(one["pesan"] for one in self._preview["pertentangan"])]
+        return "\n".join(filter(None, (" ".join(lines), *notes)))
 
     @property
     def diputus_lain(self) -> Iterator[tuple[str, list[str]]]:

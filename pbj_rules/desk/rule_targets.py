@@ -106,6 +106,7 @@ def parse_change(office: Office, given: Mapping[str, Any], today: date) -> RuleC
     if is_same:
         raise InputError.of("ini sama dengan yang sudah berlaku pada tanggal itu", path="nilai")
     basis = " ".join(read["dasar_hukum"].split())
+    basis = basis.rstrip(". ") or basis  # it is cited within sentences
     return RuleChange(target.jenis, target.id, target.judul, value, day, basis, row, target.hanya_daerah)
 
 

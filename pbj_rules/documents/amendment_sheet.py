@@ -24,6 +24,7 @@ from pbj_rules.fields.filling import Filler
 from pbj_rules.ooxml.properties import file_properties
 from pbj_rules.ooxml.seal import VerificationCode
 from pbj_rules.regulation.model import Regulation
+from pbj_rules.values.formatting import tanggal_panjang
 
 __all__ = ["amendment_sheet"]
 
@@ -40,8 +41,10 @@ class Summary(Protocol):
     def berbunyi_lain(self) -> Mapping[str, int]: ...
 
 
-def amendment_sheet(old: Version, new: Version, found: Sequence[Amendment], shown: Summary, profile: Profile) -> Paper:
-    """The sheet. ``shown``: what cases show of the changes."""
+def amendment_sheet(
+    old: Version, new: Version, found: Sequence[Amendment], shown: Summary, profile: Profile, start: date | None = None
+) -> Paper:
+    """The sheet. ``shown``: what cases show of the changes. Without ``start``, the signer writes the date."""
     template = compile_template(profile.templates.sheets[SHEET], profile.look._replace(qr=False))
     head = head_of(profile)
     title = profile.templates.fields.roles[head]
@@ -58,6 +61,7 @@ def amendment_sheet(old: Version, new: Version, found: Sequence[Amendment], show
         "koreksi": {"nomor": None, "sebab": None},
         "lama": _version(old),
         "baru": _version(new),
+        "sejak": tanggal_panjang(start) if start else "",
         "sop": [*_tables(found, old.regulation, new.regulation)],
         "banyak": len(found),
         "banyak_baris": len({row for one in found for row in one.baris}),

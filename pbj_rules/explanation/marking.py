@@ -31,10 +31,11 @@ def _marked(text: str, other: str) -> Iterator[tuple[str, str]]:
     if matcher.ratio() < _ALIKE:
         yield text, ""
         return
-    same = ""
-    for kind, start, end, _, _ in matcher.get_opcodes():
+    same, steps = "", matcher.get_opcodes()
+    for at, (kind, start, end, _, _) in enumerate(steps):
         part = "".join(words[start:end])
-        if kind == "equal":
+        is_chance = 0 < at < len(steps) - 1 and part.strip().isdigit()  # a lone number amid changes
+        if kind == "equal" and not is_chance:
             same += part  # words that only the other has part it, and show nothing here
         elif part:
             yield same, part

@@ -92,6 +92,18 @@ def test_a_change_is_previewed_approved_and_withdrawn(desk, monkeypatch):
     assert list_groups(level) == {"temuan_lain": {"mahal"}, "aturan_lama": {"dua"}, "tak_terperiksa": {"rusak"}}
 
 
+def test_the_sheet_says_from_when_until_when_and_for_whom(desk):
+    set_rules(
+        desk.office().folder, {"parameter.yaml": "parameter: [{id: kuorum_penawaran, nilai: 4, sejak: 2027-07-01}]"}
+    )
+    desk.rule_changes.propose(WHO, QUORUM | {"dasar_hukum": "Perbup 5/2026."})
+    sheet = " ".join(paragraphs_in(open_paper(desk.rule_changes.download(1))))
+    assert "dipakai mulai tanggal 1 Januari 2027." in sheet
+    assert "Mulai 1 Juli 2027 perubahan ini digantikan" in sheet
+    assert "hukum nasional: dahulu 1 penawaran, kini 2 penawaran" in sheet
+    assert "5/2026." not in sheet
+
+
 def test_an_unfinished_proof_is_no_proof(desk, monkeypatch):
     def give_up(*_):
         raise PbjError("terlalu banyak jalan")
