@@ -60,6 +60,7 @@ def papers() -> Iterator[Measurement]:
             [costs("pbj-rules", "ZIP floor", most=3)],
             note="30 values, a picture and a table of 15 rows. The floor only compresses and packs the finished XML. "
             "pbj-rules reuses its compiled template and also seals the paper; the peers open theirs for each paper. "
+            "Its profile is about a third packing, a fifth Jinja, a quarter digesting the words, and the rest sealing. "
             f"Versions: {list_versions('docx-mailmerge2', 'docxtpl')}. docxtemplater needs npm.",
             ours=["pbj-rules"],
             unit="ms",
