@@ -9,6 +9,7 @@ import json
 from contextlib import suppress
 from importlib import import_module
 from importlib.util import find_spec
+from pkgutil import walk_packages
 from unittest.mock import patch
 
 MODULES = ("pbj_rules", "pbj_rules.documents", "pbj_rules.assurance", "pbj_rules.bulk")
@@ -37,6 +38,13 @@ def list_names():
             for member in sorted({key for base in ours for key in vars(base) if not key.startswith("_")}):
                 names[f"{module.__name__}:{name}.{member}"] = describe_parameters(getattr(value, member, None))
     return names
+
+
+def list_modules():
+    """Return each module with the names that it exports."""
+    package = import_module("pbj_rules")
+    found = (one.name for one in walk_packages(package.__path__, "pbj_rules.") if ".data." not in one.name)
+    return {name: getattr(import_module(name), "__all__", []) for name in found}
 
 
 def capture_parser(*words):
@@ -70,6 +78,7 @@ def list_routes():
 
 if __name__ == "__main__":
     surface = {"names": list_names(), "flags": list_flags(), "routes": dict.fromkeys(list_routes())}
+    surface["modules"] = list_modules()
     # One entry a line, so that the file can be searched and compared.
     lines = {key: ",\n".join(json.dumps({k: v})[1:-1] for k, v in part.items()) for key, part in surface.items()}
     print("{" + ",\n".join(f'"{key}": {{\n{text}\n}}' for key, text in lines.items()) + "}")

@@ -67,3 +67,11 @@ def test_commands_keep_their_flags(released):
 
 def test_routes_remain(released):
     assert set(released["routes"]) - set(list_routes()) == set()
+
+
+def test_modules_import_by_their_released_paths(released):
+    lost = []
+    for path, names in released.get("modules", {}).items():
+        module = import_module(path)
+        lost += [f"{path}:{name}" for name in names if not hasattr(module, name)]
+    assert lost == []
