@@ -9,7 +9,7 @@ from random import Random
 from typing import Any, Final
 
 from benchmarks.measuring import Measurement, costs, here
-from pbj_rules.sanctions.blacklist import Blacklist
+from pbj_rules.engine.sanctions.blacklist import Blacklist
 
 SYLLABLES: Final = [consonant + vowel for consonant in "bcdgjklmnprstw" for vowel in "aiueo"]
 

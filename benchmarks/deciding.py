@@ -304,7 +304,7 @@ class Evaluator(Way):
 
     def __init__(self, name: Literal["plain", "durable"]) -> None:
         from pbj_rules import Engine
-        from pbj_rules.evaluation.memory import memory_of
+        from pbj_rules.engine.evaluation.memory import memory_of
 
         self.engine = Engine.default(evaluator=name)
         self.memory_of = memory_of
@@ -324,7 +324,7 @@ class Core(Evaluator):
     """The floor of the durable evaluator: its calls to the C core, recorded and replayed."""
 
     def __init__(self) -> None:
-        from pbj_rules.evaluation import durable_core
+        from pbj_rules.engine.evaluation import durable_core
 
         super().__init__("durable")
         for sop in FLOWS:

@@ -9,17 +9,17 @@ import argparse
 import subprocess
 from pathlib import Path
 
+from pbj_rules.documents.fields.template_folder import TemplateFolder
 from pbj_rules.documents.lint.block_faults import BlockFaults
 from pbj_rules.documents.lint.block_reading import read_shelf
 from pbj_rules.documents.lint.template_reading import read_parts
-from pbj_rules.documents.pdf import find_soffice
+from pbj_rules.documents.ooxml.markup import W, parse, w
+from pbj_rules.documents.ooxml.package import Package, write
+from pbj_rules.documents.ooxml.packing import BODY, pack, unpack
+from pbj_rules.documents.papers.pdf import find_soffice
 from pbj_rules.documents.templates.compiled import compile_template
-from pbj_rules.documents.templates.printing import TemplateFaultError
-from pbj_rules.fields.template_folder import TemplateFolder
+from pbj_rules.documents.templates.jinja.printing import TemplateFaultError
 from pbj_rules.office.model import Office
-from pbj_rules.ooxml.markup import W, parse, w
-from pbj_rules.ooxml.package import Package, write
-from pbj_rules.ooxml.packing import BODY, pack, unpack
 
 DPI = 60
 # The blocks are merged, with their styles and pictures, but print nothing: the pages must stay equal.

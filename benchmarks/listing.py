@@ -19,11 +19,11 @@ from starlette.testclient import TestClient
 from benchmarks.blacklist import SYLLABLES
 from benchmarks.measuring import Measurement, Turn, costs, here
 from pbj_rules import Case, Desk
+from pbj_rules.app.web.app import application
+from pbj_rules.app.workflow.beginning import example
 from pbj_rules.cli.init import write_office
-from pbj_rules.desk.beginning import example
-from pbj_rules.store.listing_tables import LISTING, TOTALS
-from pbj_rules.store.totals import update_totals
-from pbj_rules.web.app import application
+from pbj_rules.office.store.package_list.listing_tables import LISTING, TOTALS
+from pbj_rules.office.store.package_list.totals import update_totals
 
 SIZES: Final = (200, 20_000)
 FULL: Final = 12  # the newest packages have all their papers filled in

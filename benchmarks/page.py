@@ -30,9 +30,9 @@ from urllib.parse import urlencode, urlsplit
 
 from benchmarks.measuring import PBJ, Measurement, Must
 from pbj_rules import Office
+from pbj_rules.app.desk import Desk
 from pbj_rules.cli.init import write_office
-from pbj_rules.desk import Desk
-from pbj_rules.support.resources import samples_directory
+from pbj_rules.runtime.resources import samples_directory
 
 PEOPLE: Final = 10
 TABS: Final = 20  # of each person

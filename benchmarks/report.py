@@ -7,7 +7,7 @@ from typing import Final
 
 from benchmarks.measuring import ROOT
 from benchmarks.results import Result, Results, format_figure
-from pbj_rules.charts.canvas import GREY, INK, Canvas
+from pbj_rules.documents.charts.canvas import GREY, INK, Canvas
 
 PAGE: Final = ROOT / "docs" / "development" / "benchmarks.md"
 CHART: Final = ROOT / "docs" / "images" / "benchmarks.svg"

@@ -18,9 +18,9 @@ from starlette.testclient import TestClient
 
 from benchmarks.measuring import Measurement, costs, here
 from pbj_rules import Case, Desk
+from pbj_rules.app.web.app import application
+from pbj_rules.app.workflow.beginning import example
 from pbj_rules.cli.init import write_office
-from pbj_rules.desk.beginning import example
-from pbj_rules.web.app import application
 
 SIZE: Final = 2_000
 START: Final = date(2027, 1, 1)

@@ -6,41 +6,29 @@ import sys
 from importlib import import_module
 from typing import TYPE_CHECKING, Any, Final
 
-from pbj_rules.support.deprecation import MovedModuleFinder
+from pbj_rules.runtime.deprecation import MovedModuleFinder
 
 if TYPE_CHECKING:
-    from pbj_rules.analysis.expectations import try_cases
-    from pbj_rules.analysis.methods import MethodOption, list_methods
-    from pbj_rules.analysis.nearest import why_not
-    from pbj_rules.analysis.needs import missing
-    from pbj_rules.case.model import Case, PlannedDay
-    from pbj_rules.desk.decided import Consequences
-    from pbj_rules.desk.desk import Desk, StaleError, UnknownPackageError
-    from pbj_rules.desk.impact import Impact
-    from pbj_rules.desk.issued import IssuedCopy
-    from pbj_rules.desk.legal import LegalReview
-    from pbj_rules.desk.listing import PackageList
-    from pbj_rules.desk.package import Package, PaperState
-    from pbj_rules.desk.refusals import NotAllowedError, ReasonRequiredError
+    from pbj_rules.app.desk import Desk, StaleError, UnknownPackageError
+    from pbj_rules.app.packages.issued import IssuedCopy
+    from pbj_rules.app.packages.listing import PackageList
+    from pbj_rules.app.packages.package import Package, PaperState
+    from pbj_rules.app.packages.refusals import NotAllowedError, ReasonRequiredError
+    from pbj_rules.app.records.legal import LegalReview
+    from pbj_rules.app.workflow.decided import Consequences
+    from pbj_rules.app.workflow.impact import Impact
     from pbj_rules.documents import Paper
-    from pbj_rules.documents.contradicting import SkippedCheck
     from pbj_rules.documents.forms.form import Form, FormNote, FormValue
-    from pbj_rules.engine import Engine
-    from pbj_rules.errors import (
-        DuplicatePackageError,
-        EvaluationError,
-        InputError,
-        PbjError,
-        Problem,
-        RuleError,
-        StoreUnavailableError,
-    )
-    from pbj_rules.evaluation.question import Question
-    from pbj_rules.inputs.places import with_values
-    from pbj_rules.office.backup import Inventory, back_up, restore
-    from pbj_rules.office.model import Office, Offices
-    from pbj_rules.office.prepared import PreparedCase
-    from pbj_rules.result import (
+    from pbj_rules.documents.papers.contradicting import SkippedCheck
+    from pbj_rules.documents.schedule import Dianggap, Schedule, Tahap, Tenggat, UjungLain
+    from pbj_rules.engine.analysis.expectations import try_cases
+    from pbj_rules.engine.analysis.methods import MethodOption, list_methods
+    from pbj_rules.engine.analysis.nearest import why_not
+    from pbj_rules.engine.analysis.needs import missing
+    from pbj_rules.engine.case.model import Case, PlannedDay
+    from pbj_rules.engine.evaluation.question import Question
+    from pbj_rules.engine.model import Engine
+    from pbj_rules.engine.result import (
         Dokumen,
         Jejak,
         Keputusan,
@@ -52,9 +40,21 @@ if TYPE_CHECKING:
         Sumber,
         Versi,
     )
-    from pbj_rules.schedule import Dianggap, Schedule, Tahap, Tenggat, UjungLain
-    from pbj_rules.store.cases import Change
-    from pbj_rules.store.summaries import Summary
+    from pbj_rules.errors import (
+        DuplicatePackageError,
+        EvaluationError,
+        InputError,
+        PbjError,
+        Problem,
+        RuleError,
+        StoreUnavailableError,
+    )
+    from pbj_rules.inputs.places import with_values
+    from pbj_rules.office.backup import Inventory, back_up, restore
+    from pbj_rules.office.model import Office, Offices
+    from pbj_rules.office.prepared import PreparedCase
+    from pbj_rules.office.store.cases import Change
+    from pbj_rules.office.store.package_list.summaries import Summary
 
 __all__ = [
     "Case",
@@ -118,36 +118,36 @@ __all__ = [
 
 # Imported when asked for: a program that only renders a paper from the cache must not wait for the engine.
 _WHERE: Final = {
-    "Case": "case.model",
-    "Desk": "desk.desk",
-    **dict.fromkeys(("NotAllowedError", "ReasonRequiredError"), "desk.refusals"),
-    "StaleError": "desk.desk",
-    "UnknownPackageError": "desk.desk",
-    "Package": "desk.package",
-    "PaperState": "desk.package",
-    "PackageList": "desk.listing",
-    "Summary": "store.summaries",
-    "Change": "store.cases",
-    "LegalReview": "desk.legal",
-    "Consequences": "desk.decided",
+    "Case": "engine.case.model",
+    "Desk": "app.desk",
+    **dict.fromkeys(("NotAllowedError", "ReasonRequiredError"), "app.packages.refusals"),
+    "StaleError": "app.desk",
+    "UnknownPackageError": "app.desk",
+    "Package": "app.packages.package",
+    "PaperState": "app.packages.package",
+    "PackageList": "app.packages.listing",
+    "Summary": "office.store.package_list.summaries",
+    "Change": "office.store.cases",
+    "LegalReview": "app.records.legal",
+    "Consequences": "app.workflow.decided",
     "DuplicatePackageError": "errors",
-    "PlannedDay": "case.model",
-    "IssuedCopy": "desk.issued",
-    "Impact": "desk.impact",
-    "Engine": "engine",
-    "Question": "evaluation.question",
+    "PlannedDay": "engine.case.model",
+    "IssuedCopy": "app.packages.issued",
+    "Impact": "app.workflow.impact",
+    "Engine": "engine.model",
+    "Question": "engine.evaluation.question",
     "Office": "office.model",
     "Offices": "office.model",
     **dict.fromkeys(("Inventory", "back_up", "restore"), "office.backup"),
     "StoreUnavailableError": "errors",
     "Paper": "documents",
     "PreparedCase": "office.prepared",
-    "SkippedCheck": "documents.contradicting",
+    "SkippedCheck": "documents.papers.contradicting",
     **dict.fromkeys(("Form", "FormNote", "FormValue"), "documents.forms.form"),
-    **dict.fromkeys(("MethodOption", "list_methods"), "analysis.methods"),
-    "missing": "analysis.needs",
-    "try_cases": "analysis.expectations",
-    "why_not": "analysis.nearest",
+    **dict.fromkeys(("MethodOption", "list_methods"), "engine.analysis.methods"),
+    "missing": "engine.analysis.needs",
+    "try_cases": "engine.analysis.expectations",
+    "why_not": "engine.analysis.nearest",
     "with_values": "inputs.places",
     **dict.fromkeys(("EvaluationError", "InputError", "PbjError", "Problem", "RuleError"), "errors"),
     **dict.fromkeys(
@@ -163,9 +163,9 @@ _WHERE: Final = {
             "Sumber",
             "Versi",
         ),
-        "result",
+        "engine.result",
     ),
-    **dict.fromkeys(("Dianggap", "Schedule", "Tahap", "Tenggat", "UjungLain"), "schedule"),
+    **dict.fromkeys(("Dianggap", "Schedule", "Tahap", "Tenggat", "UjungLain"), "documents.schedule"),
 }
 
 

@@ -71,7 +71,7 @@ tetap: [isian.sk-pejabat-pengadaan, isian.pakta-integritas, isian.penyelenggara,
         isian.kontrak.jenis, isian.kontrak.denda]
 disalin: [jadwal-pemilihan, pengumuman-prakualifikasi, pengumuman-tender, undangan-tender-cepat]
 
-# Arti kuncinya: `Step` dalam pbj_rules/desk/endings.py.
+# Arti kuncinya: `Step` dalam pbj_rules/app/workflow/endings.py.
 langkah:
   arsipkan: {jenis: diarsipkan, judul: Arsipkan, keterangan: Keluar dari daftar kerja dan tetap dapat dibaca.}
   batalkan: {jenis: dibatalkan, judul: Batalkan paket, keterangan: Pengadaan tidak diteruskan. Naskah dan riwayatnya tetap tersimpan.}

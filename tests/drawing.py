@@ -6,9 +6,9 @@ import random
 from datetime import date, timedelta
 from typing import Any
 
-from pbj_rules.language.tree import Kind, Source
-from pbj_rules.regulation.model import Regulation
-from pbj_rules.regulation.vocabulary import Fact
+from pbj_rules.engine.language.tree import Kind, Source
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.regulation.vocabulary import Fact
 
 KINDS = ("barang", "konstruksi", "jasa-lainnya", "konsultansi")
 NPWPS = ("01.234.567.8-901.000", "012345678901000", "0012345678901000", "02.345.678.9-012.000", "x")

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from pbj_rules import InputError
-from pbj_rules.documents.pdf import find_soffice
+from pbj_rules.documents.papers.pdf import find_soffice
 
 
 def find_command(*names):
@@ -63,6 +63,6 @@ def require(name):
 
 def create_durable_evaluator():
     require("durable-rules")
-    from pbj_rules.evaluation.durable import DurableEvaluator
+    from pbj_rules.engine.evaluation.durable import DurableEvaluator
 
     return DurableEvaluator()

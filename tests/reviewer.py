@@ -8,8 +8,8 @@ import docx
 from docx.oxml import OxmlElement
 from docx.text.paragraph import Paragraph
 
-from pbj_rules.documents.pdf import find_soffice
-from pbj_rules.ooxml.markup import w
+from pbj_rules.documents.ooxml.markup import w
+from pbj_rules.documents.papers.pdf import find_soffice
 from tests.staff import load_tender
 
 

@@ -8,10 +8,10 @@ from pathlib import Path
 
 from attrs import evolve
 
-from pbj_rules.regulation.decisions import Branch, Decision
-from pbj_rules.regulation.model import Regulation
-from pbj_rules.regulation.tables import Row
-from pbj_rules.support.resources import DEFAULT_REGULATION, rules_directory
+from pbj_rules.engine.regulation.decisions import Branch, Decision
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.regulation.tables import Row
+from pbj_rules.runtime.resources import DEFAULT_REGULATION, rules_directory
 
 SHIPPED = rules_directory() / DEFAULT_REGULATION
 

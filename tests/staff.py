@@ -5,11 +5,11 @@ from datetime import UTC, datetime
 import yaml
 
 from pbj_rules import Office
+from pbj_rules.app.desk import Desk
+from pbj_rules.app.permissions.policy import load_policy
 from pbj_rules.cli.init import write_office
-from pbj_rules.desk import Desk
-from pbj_rules.desk.policy import load_policy
-from pbj_rules.store import people
-from pbj_rules.support.resources import samples_directory
+from pbj_rules.office.store import people
+from pbj_rules.runtime.resources import samples_directory
 
 UNIT, GROUP, OTHER_GROUP = "Dinas Kesehatan", "Kelompok Kerja Pemilihan 1", "Kelompok Kerja Pemilihan 2"
 PASSWORD = "sandi-yang-panjang"

@@ -6,9 +6,9 @@ from types import SimpleNamespace
 
 import pytest
 
-from pbj_rules.engine import _announce_fallback, evaluator_named
-from pbj_rules.evaluation.plain import PlainEvaluator
-from pbj_rules.support import cache
+from pbj_rules.engine.evaluation.plain import PlainEvaluator
+from pbj_rules.engine.model import _announce_fallback, evaluator_named
+from pbj_rules.runtime import cache
 
 posix = pytest.mark.skipif(sys.platform == "win32", reason="needs POSIX file modes")
 
@@ -17,7 +17,7 @@ posix = pytest.mark.skipif(sys.platform == "win32", reason="needs POSIX file mod
 @pytest.mark.parametrize(("process", "warnings"), [("MainProcess", 1), ("SpawnProcess-1", 0)])
 def test_fallback_is_announced_once_by_the_main_process(process, warnings, monkeypatch, caplog):
     monkeypatch.delenv("PBJ_EVALUATOR", raising=False)
-    monkeypatch.setitem(sys.modules, "pbj_rules.evaluation.durable", None)
+    monkeypatch.setitem(sys.modules, "pbj_rules.engine.evaluation.durable", None)
     monkeypatch.setattr(multiprocessing.current_process(), "name", process)
     _announce_fallback.cache_clear()
     assert [type(evaluator_named()) for _ in range(2)] == [PlainEvaluator] * 2

@@ -5,9 +5,9 @@ import json
 import pytest
 
 from pbj_rules import restore
+from pbj_rules.engine.sanctions.storage import load_blacklist
 from pbj_rules.errors import InputError, PbjError, refusal_of
 from pbj_rules.inputs.formats import current_tag
-from pbj_rules.sanctions.storage import load_blacklist
 
 
 def catch_code(call, *arguments):

@@ -14,7 +14,7 @@ from pathlib import Path
 
 import pytest
 
-from pbj_rules.support.resources import cases_in
+from pbj_rules.runtime.resources import cases_in
 from tests.programs import require
 from tests.trials import sizes, subset
 

@@ -10,8 +10,8 @@ import pytest
 
 from pbj_rules import Engine, InputError, Office
 from pbj_rules.bulk.unfinished import Unfinished
-from pbj_rules.support import files
-from pbj_rules.support.resources import samples_directory
+from pbj_rules.runtime import files
+from pbj_rules.runtime.resources import samples_directory
 
 CASE = samples_directory() / "analisa-pelaku-usaha" / "dua-pelaku-usaha-memenuhi.yaml"
 
@@ -32,7 +32,7 @@ def test_plain_evaluator_takes_over_and_says_so_once(tmp_path):
 
 
 def test_asking_for_a_missing_evaluator_is_refused(monkeypatch):
-    monkeypatch.setitem(sys.modules, "pbj_rules.evaluation.durable", None)
+    monkeypatch.setitem(sys.modules, "pbj_rules.engine.evaluation.durable", None)
     with pytest.raises(InputError, match="pilih evaluator plain"):
         Engine.default(evaluator="durable")
 

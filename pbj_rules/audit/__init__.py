@@ -1,1 +1,1 @@
-"""The tools that audit rules: proofs, matrix, rule book, BPMN. Nothing else imports them."""
+"""The tools that audit rules: proofs, matrix, rule book, BPMN. No case needs them."""

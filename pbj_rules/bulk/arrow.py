@@ -9,11 +9,11 @@ import pyarrow as pa
 
 from pbj_rules.bulk.columns import LIMITS, WHOLE_CASE, CaseColumns, build_case
 from pbj_rules.bulk.refusing import refused
+from pbj_rules.documents.tables.cells import Row
+from pbj_rules.documents.tables.conversion import Converter
+from pbj_rules.documents.tables.headings import Header
+from pbj_rules.documents.tables.parquet import read_batch
 from pbj_rules.office.model import Office
-from pbj_rules.tables.cells import Row
-from pbj_rules.tables.conversion import Converter
-from pbj_rules.tables.headings import Header
-from pbj_rules.tables.parquet import read_batch
 
 __all__ = ["evaluate_batches"]
 

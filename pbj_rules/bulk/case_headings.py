@@ -11,16 +11,16 @@ from typing import Final
 from attrs import frozen
 
 from pbj_rules.bulk.columns import WHOLE_CASE, CaseColumns, is_nested
+from pbj_rules.documents.tables.account import Account
+from pbj_rules.documents.tables.headings import SEARCHED_ROWS, Header
+from pbj_rules.documents.tables.layout import Field, Layout, find_alias, normalize_heading
+from pbj_rules.documents.tables.reader import Table, find_tables
+from pbj_rules.documents.tables.sources import Source
+from pbj_rules.documents.tables.vocabulary import is_blank, load_aliases
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.importing.exports import PACKAGE_HELPERS
-from pbj_rules.importing.headings import headings_of_packages
+from pbj_rules.office.importing.exports import PACKAGE_HELPERS
+from pbj_rules.office.importing.headings import headings_of_packages
 from pbj_rules.office.model import Office
-from pbj_rules.tables.account import Account
-from pbj_rules.tables.headings import SEARCHED_ROWS, Header
-from pbj_rules.tables.layout import Field, Layout, find_alias, normalize_heading
-from pbj_rules.tables.reader import Table, find_tables
-from pbj_rules.tables.sources import Source
-from pbj_rules.tables.vocabulary import is_blank, load_aliases
 
 __all__ = ["CODES", "FIRM_NAME", "find_case_tables"]
 

@@ -12,15 +12,15 @@ from attrs import evolve, frozen
 from pbj_rules.bulk.case_headings import CODES, FIRM_NAME, find_case_tables
 from pbj_rules.bulk.columns import LIMITS, WHOLE_CASE, build_case
 from pbj_rules.bulk.refusing import SHEET_SUFFIX
+from pbj_rules.documents.tables.account import Account
+from pbj_rules.documents.tables.cells import Row
+from pbj_rules.documents.tables.conversion import Converter, Record
+from pbj_rules.documents.tables.headings import Header
+from pbj_rules.documents.tables.reader import Table
+from pbj_rules.documents.tables.sources import open_source
 from pbj_rules.errors import SCHEMA
-from pbj_rules.importing.exports import Spellings, adjust_package, list_method_spellings
+from pbj_rules.office.importing.exports import Spellings, adjust_package, list_method_spellings
 from pbj_rules.office.model import Office
-from pbj_rules.tables.account import Account
-from pbj_rules.tables.cells import Row
-from pbj_rules.tables.conversion import Converter, Record
-from pbj_rules.tables.headings import Header
-from pbj_rules.tables.reader import Table
-from pbj_rules.tables.sources import open_source
 
 __all__ = ["REFUSAL", "CaseTable"]
 

@@ -6,8 +6,8 @@ from collections.abc import Sequence
 from typing import Final
 
 from pbj_rules.bulk.report import Finding, Report, share
-from pbj_rules.charts.canvas import GREY, INK, Canvas, short
-from pbj_rules.charts.metrics import wrapped
+from pbj_rules.documents.charts.canvas import GREY, INK, Canvas, short
+from pbj_rules.documents.charts.metrics import wrapped
 from pbj_rules.values.formatting import angka
 
 __all__ = ["report_chart"]

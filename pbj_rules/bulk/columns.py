@@ -11,15 +11,15 @@ from typing import Any, Final
 
 from attrs import frozen
 
-from pbj_rules.case.model import written_value
+from pbj_rules.documents.tables.cells import Limits, cell_text
+from pbj_rules.documents.tables.conversion import Record
+from pbj_rules.documents.tables.layout import RAW, Field, find_alias, normalize_heading
+from pbj_rules.documents.tables.vocabulary import choice_spellings
+from pbj_rules.engine.case.model import written_value
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import MAX_BYTES, read_text, text_in
 from pbj_rules.inputs.json_text import parse_json_float
 from pbj_rules.inputs.places import steps_to, with_values
-from pbj_rules.tables.cells import Limits, cell_text
-from pbj_rules.tables.conversion import Record
-from pbj_rules.tables.layout import RAW, Field, find_alias, normalize_heading
-from pbj_rules.tables.vocabulary import choice_spellings
 
 __all__ = ["LIMITS", "WHOLE_CASE", "CaseColumns", "build_case", "case_of_json", "is_nested"]
 

@@ -15,18 +15,18 @@ from attrs import evolve
 
 from pbj_rules.bulk.columns import case_of_json
 from pbj_rules.bulk.sources import Lines
-from pbj_rules.case.blacklist_entries import ENTRY, Entry
+from pbj_rules.documents.tables.account import Account
+from pbj_rules.documents.tables.cells import Row
+from pbj_rules.documents.tables.layout import RAW, Field, Layout
+from pbj_rules.documents.tables.reader import Record, find_tables
+from pbj_rules.documents.tables.sources import SUFFIXES, Source, open_source
+from pbj_rules.documents.tables.vocabulary import load_aliases
+from pbj_rules.engine.case.blacklist_entries import ENTRY, Entry
+from pbj_rules.engine.sanctions.blacklist import Blacklist
+from pbj_rules.engine.sanctions.vocabulary import parse_status
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import Node, node_from_python, read_file
 from pbj_rules.inputs.shapes import Day, TupleOf, parse_shape, read_shape
-from pbj_rules.sanctions.blacklist import Blacklist
-from pbj_rules.sanctions.vocabulary import parse_status
-from pbj_rules.tables.account import Account
-from pbj_rules.tables.cells import Row
-from pbj_rules.tables.layout import RAW, Field, Layout
-from pbj_rules.tables.reader import Record, find_tables
-from pbj_rules.tables.sources import SUFFIXES, Source, open_source
-from pbj_rules.tables.vocabulary import load_aliases
 from pbj_rules.values.dates import find_date
 from pbj_rules.values.formatting import angka
 from pbj_rules.values.npwp import parse_mask

@@ -12,7 +12,7 @@ from attrs import frozen
 from pbj_rules.inputs import read_file
 from pbj_rules.inputs.declarations import Made, key
 from pbj_rules.inputs.shapes import MapOf, Text, TupleOf, parse_shape
-from pbj_rules.support.resources import rules_directory
+from pbj_rules.runtime.resources import rules_directory
 
 __all__ = ["PlanRules", "load_plan_rules"]
 

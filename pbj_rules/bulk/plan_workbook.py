@@ -10,7 +10,7 @@ from openpyxl import Workbook
 
 from pbj_rules.bulk.plan_ledger import PlanLedger
 from pbj_rules.bulk.plan_rows import PlanRow, Verdict
-from pbj_rules.ooxml.sheets import write_sheet
+from pbj_rules.documents.ooxml.sheets import write_sheet
 
 __all__ = ["build_plan_workbook"]
 

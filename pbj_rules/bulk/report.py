@@ -10,8 +10,8 @@ from attrs import frozen
 
 from pbj_rules.bulk.summary import Counts
 from pbj_rules.bulk.task import Task
-from pbj_rules.explanation.short_names import ShortNames
-from pbj_rules.regulation.library import in_force
+from pbj_rules.engine.explanation.short_names import ShortNames
+from pbj_rules.engine.regulation.library import in_force
 
 __all__ = ["Finding", "Report", "report_of", "share"]
 

@@ -13,11 +13,11 @@ from attrs import frozen
 
 from pbj_rules.bulk.case_table import CaseTable
 from pbj_rules.bulk.columns import case_of_json
+from pbj_rules.documents.tables.sources import SUFFIXES
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import MAX_BYTES
 from pbj_rules.office.model import Office
-from pbj_rules.support.resources import cases_in
-from pbj_rules.tables.sources import SUFFIXES
+from pbj_rules.runtime.resources import cases_in
 
 __all__ = ["Lines", "Piece", "Source", "open_cases"]
 

@@ -14,10 +14,10 @@ from pbj_rules.bulk.plan_rows import PlanJudge, PlanRow
 from pbj_rules.bulk.refusing import refused
 from pbj_rules.bulk.sources import Piece, Source
 from pbj_rules.bulk.summary import Counts, counted
+from pbj_rules.engine.regulation.library import key_of_rules
 from pbj_rules.inputs import read_file
 from pbj_rules.office.model import Office, stamps_of
-from pbj_rules.regulation.library import key_of_rules
-from pbj_rules.support.cache import make_key
+from pbj_rules.runtime.cache import make_key
 
 __all__ = ["Task", "judge_rows", "lines", "take"]
 

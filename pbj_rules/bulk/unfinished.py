@@ -12,7 +12,7 @@ from typing import IO, Final
 from attrs import define
 
 from pbj_rules.errors import InputError
-from pbj_rules.support.files import lock
+from pbj_rules.runtime.files import lock
 
 __all__ = ["Unfinished", "left_beside"]
 

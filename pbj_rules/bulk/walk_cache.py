@@ -14,13 +14,13 @@ from typing import Any, Final
 
 from attrs import Factory, evolve, frozen
 
-from pbj_rules.case.model import Case
-from pbj_rules.engine import Engine
-from pbj_rules.evaluation.memory import memory_of
-from pbj_rules.evaluation.program import Program
-from pbj_rules.language.python import Predicate, compile_condition
-from pbj_rules.language.tree import And, Condition, Kind, Not, Or, Source, symbols_of
-from pbj_rules.result import Result
+from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.evaluation.memory import memory_of
+from pbj_rules.engine.evaluation.program import Program
+from pbj_rules.engine.language.python import Predicate, compile_condition
+from pbj_rules.engine.language.tree import And, Condition, Kind, Not, Or, Source, symbols_of
+from pbj_rules.engine.model import Engine
+from pbj_rules.engine.result import Result
 
 __all__ = ["Walk", "WalkCache"]
 

@@ -34,7 +34,7 @@ from pbj_rules.cli.screen import plain_table, screen
 from pbj_rules.errors import InputError, explain_missing_extra
 from pbj_rules.inputs import printable
 from pbj_rules.office.model import Office
-from pbj_rules.support.files import target_of, write_files
+from pbj_rules.runtime.files import target_of, write_files
 from pbj_rules.values.formatting import angka
 from pbj_rules.values.parse import parse_value
 

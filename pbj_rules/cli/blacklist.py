@@ -6,10 +6,10 @@ import argparse
 from datetime import datetime
 from pathlib import Path
 
+from pbj_rules.app.admin.blacklist import import_blacklist, summarize_blacklist
 from pbj_rules.cli.argument_parser import Parser, UsageError
-from pbj_rules.desk.blacklist import import_blacklist, summarize_blacklist
+from pbj_rules.engine.sanctions.notices import list_warnings
 from pbj_rules.office.model import BLACKLIST, Office
-from pbj_rules.sanctions.notices import list_warnings
 from pbj_rules.values.parse import parse_value
 
 __all__ = ["arguments", "run"]

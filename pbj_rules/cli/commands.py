@@ -10,7 +10,7 @@ from typing import Final, Protocol, cast
 
 from pbj_rules.cli.argument_parser import Parser, UsageError
 from pbj_rules.office.model import Office
-from pbj_rules.support.resources import EXPECTATIONS
+from pbj_rules.runtime.resources import EXPECTATIONS
 
 __all__ = ["parse"]
 

@@ -8,13 +8,13 @@ from typing import Final
 from rich.console import Console
 from rich.text import Text
 
-from pbj_rules.analysis.comparing import Comparison, DecisionPair, compare
 from pbj_rules.cli.argument_parser import Parser, UsageError
 from pbj_rules.cli.naming import read_cases
 from pbj_rules.cli.screen import basis_text, plain_table, print_json, screen, status_text
+from pbj_rules.engine.analysis.comparing import Comparison, DecisionPair, compare
+from pbj_rules.engine.regulation.in_force import IN_FORCE
+from pbj_rules.engine.result import Keputusan
 from pbj_rules.office.model import Office
-from pbj_rules.regulation.in_force import IN_FORCE
-from pbj_rules.result import Keputusan
 
 __all__ = ["arguments", "run"]
 

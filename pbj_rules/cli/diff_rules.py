@@ -13,27 +13,27 @@ from attrs import asdict, evolve
 from rich.console import Console
 from rich.text import Text
 
-from pbj_rules.case.model import Case
 from pbj_rules.cli.diff_papers import show_papers, told_paper
 from pbj_rules.cli.naming import holds_rules
 from pbj_rules.cli.run import tell_kept
 from pbj_rules.cli.screen import print_hanging, print_json, screen
-from pbj_rules.documents.amendment_sheet import amendment_sheet
-from pbj_rules.documents.bundling import write_papers
-from pbj_rules.documents.effects import Effects, Version, try_versions
-from pbj_rules.documents.keeping import free_name
+from pbj_rules.documents.papers.amendment_sheet import amendment_sheet
+from pbj_rules.documents.papers.bundling import write_papers
+from pbj_rules.documents.papers.effects import Effects, Version, try_versions
+from pbj_rules.documents.papers.keeping import free_name
 from pbj_rules.documents.redlines.comparer import find_comparer
 from pbj_rules.documents.redlines.pairing import Difference, differences, pair_papers
-from pbj_rules.engine import Engine
+from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.explanation.amendments import Amendment, by_reason
+from pbj_rules.engine.explanation.dated_amendments import list_amendments
+from pbj_rules.engine.explanation.marking import marked
+from pbj_rules.engine.explanation.rules import short_title
+from pbj_rules.engine.model import Engine
+from pbj_rules.engine.regulation.library import Library, shipped_regulations
+from pbj_rules.engine.regulation.tables import Sop
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.explanation.amendments import Amendment, by_reason
-from pbj_rules.explanation.dated_amendments import list_amendments
-from pbj_rules.explanation.marking import marked
-from pbj_rules.explanation.rules import short_title
 from pbj_rules.office.model import RULES, Office, is_office
-from pbj_rules.regulation.library import Library, shipped_regulations
-from pbj_rules.regulation.tables import Sop
-from pbj_rules.support.resources import cases_in, regulation_directories, samples_directory
+from pbj_rules.runtime.resources import cases_in, regulation_directories, samples_directory
 
 __all__ = ["diff_rules"]
 

@@ -11,7 +11,6 @@ from rich.console import Console
 from rich.rule import Rule as Line
 from rich.text import Text
 
-from pbj_rules.case.model import Case
 from pbj_rules.cli.argument_parser import Parser
 from pbj_rules.cli.screen import (
     BASIS_STYLE,
@@ -22,14 +21,15 @@ from pbj_rules.cli.screen import (
     screen,
     status_text,
 )
-from pbj_rules.explanation.cases import CaseTeller, basis_in_short, reading_of, readings_used
-from pbj_rules.explanation.national import by_visit, difference
-from pbj_rules.explanation.rules import activity_in_short, how_known, short_title
-from pbj_rules.language.saying import say_value
-from pbj_rules.language.tree import Kind
+from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.explanation.cases import CaseTeller, basis_in_short, reading_of, readings_used
+from pbj_rules.engine.explanation.national import by_visit, difference
+from pbj_rules.engine.explanation.rules import activity_in_short, how_known, short_title
+from pbj_rules.engine.language.saying import say_value
+from pbj_rules.engine.language.tree import Kind
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.result import Dokumen, Jejak, Keputusan, Perbedaan, Result
 from pbj_rules.office.model import Office
-from pbj_rules.regulation.model import Regulation
-from pbj_rules.result import Dokumen, Jejak, Keputusan, Perbedaan, Result
 
 __all__ = ["arguments", "run"]
 

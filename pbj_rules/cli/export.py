@@ -9,8 +9,8 @@ from pbj_rules.cli.argument_parser import Parser, unknown
 from pbj_rules.cli.naming import add_rules_options, chosen_rules, find_national, parse_day
 from pbj_rules.cli.screen import screen
 from pbj_rules.documents import write_papers
+from pbj_rules.engine.regulation.loading import load_regulation
 from pbj_rules.office.model import Office
-from pbj_rules.regulation.loading import load_regulation
 
 __all__ = ["arguments", "run"]
 

@@ -10,12 +10,12 @@ from rich.text import Text
 from pbj_rules.cli.argument_parser import Parser
 from pbj_rules.cli.naming import add_day_option, chosen_regulation, find_national, parse_day
 from pbj_rules.cli.screen import plain_table, print_json, screen
-from pbj_rules.explanation.cases import basis_in_short
-from pbj_rules.explanation.facts import possible_answers
-from pbj_rules.language.saying import say, say_value
+from pbj_rules.engine.explanation.cases import basis_in_short
+from pbj_rules.engine.explanation.facts import possible_answers
+from pbj_rules.engine.language.saying import say, say_value
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.regulation.vocabulary import Fact
 from pbj_rules.office.model import Office
-from pbj_rules.regulation.model import Regulation
-from pbj_rules.regulation.vocabulary import Fact
 
 __all__ = ["arguments", "run"]
 

@@ -9,8 +9,8 @@ from rich.text import Text
 
 from pbj_rules.cli.argument_parser import Parser, unknown
 from pbj_rules.cli.screen import plain_table, print_json, screen
-from pbj_rules.documents.template_fields import fields_of
-from pbj_rules.fields.names import CASE, HABIT, NUMBERED
+from pbj_rules.documents.fields.names import CASE, HABIT, NUMBERED
+from pbj_rules.documents.papers.template_fields import fields_of
 from pbj_rules.office.model import Office
 
 __all__ = ["arguments", "run"]

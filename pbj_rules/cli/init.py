@@ -11,8 +11,8 @@ from typing import Final
 from pbj_rules.cli.argument_parser import Parser
 from pbj_rules.errors import InputError
 from pbj_rules.office.model import PROFILE, STORE, Office
-from pbj_rules.support.files import write_files
-from pbj_rules.support.resources import default_profile
+from pbj_rules.runtime.files import write_files
+from pbj_rules.runtime.resources import default_profile
 
 __all__ = ["arguments", "run", "write_office"]
 

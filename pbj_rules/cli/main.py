@@ -21,7 +21,7 @@ from pbj_rules.cli.argument_parser import UsageError
 from pbj_rules.cli.commands import parse
 from pbj_rules.errors import InputError, Problem, reason_of, refusal_of
 from pbj_rules.office.model import Office
-from pbj_rules.support.credentials import redact
+from pbj_rules.runtime.credentials import redact
 
 __all__ = ["main"]
 

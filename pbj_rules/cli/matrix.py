@@ -16,17 +16,17 @@ from pbj_rules.audit.matrix.collecting import build_matrix
 from pbj_rules.audit.matrix.contents import Matrix, MatrixRow, Orphan, summary_of
 from pbj_rules.audit.matrix.page import matrix_page
 from pbj_rules.audit.matrix.sources import Accepted, Sources, Template
-from pbj_rules.checks.telling import ToldCheck
 from pbj_rules.cli.argument_parser import Parser, UsageError
 from pbj_rules.cli.naming import add_rules_options, chosen_rules
 from pbj_rules.cli.screen import print_json, screen
+from pbj_rules.documents.checks.telling import ToldCheck
+from pbj_rules.documents.fields.template_folder import TemplateFolder
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.regulation.tables import Sop
 from pbj_rules.errors import InputError, RuleError, explain_missing_extra
-from pbj_rules.fields.template_folder import TemplateFolder
 from pbj_rules.office.model import Office
-from pbj_rules.regulation.model import Regulation
-from pbj_rules.regulation.tables import Sop
-from pbj_rules.support.files import write_files
-from pbj_rules.support.resources import samples_directory
+from pbj_rules.runtime.files import write_files
+from pbj_rules.runtime.resources import samples_directory
 
 __all__ = ["arguments", "run"]
 

@@ -8,10 +8,10 @@ from typing import Any
 from rich.console import Console
 from rich.text import Text
 
-from pbj_rules.analysis.needs import Missing, Needed, missing
 from pbj_rules.cli.argument_parser import Parser
 from pbj_rules.cli.screen import print_hanging, print_heading, print_json, screen
-from pbj_rules.explanation.facts import possible_answers
+from pbj_rules.engine.analysis.needs import Missing, Needed, missing
+from pbj_rules.engine.explanation.facts import possible_answers
 from pbj_rules.office.model import Office
 
 __all__ = ["arguments", "run"]

@@ -9,21 +9,21 @@ from typing import Any, Final
 
 from rich.text import Text
 
-from pbj_rules.analysis.enumerating import Enumeration
 from pbj_rules.audit.mutation.effects import effects, unshown
 from pbj_rules.audit.mutation.mutants import mutants
 from pbj_rules.audit.mutation.scenarios import Scenarios, describe_difference, explain_survivor, find_survivors
 from pbj_rules.audit.proofs.witnesses import Witnesses
-from pbj_rules.case.writer import write_cases
 from pbj_rules.cli.argument_parser import Parser
 from pbj_rules.cli.naming import rules_of
 from pbj_rules.cli.screen import plain_table, print_json, screen
-from pbj_rules.engine import Engine
-from pbj_rules.language.saying import say
+from pbj_rules.engine.analysis.enumerating import Enumeration
+from pbj_rules.engine.case.writer import write_cases
+from pbj_rules.engine.language.saying import say
+from pbj_rules.engine.model import Engine
+from pbj_rules.engine.regulation.in_force import out_of_force
+from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.office.model import Office
-from pbj_rules.regulation.in_force import out_of_force
-from pbj_rules.regulation.model import Regulation
-from pbj_rules.support.resources import cases_in, rules_directory, samples_directory
+from pbj_rules.runtime.resources import cases_in, rules_directory, samples_directory
 
 __all__ = ["arguments", "run"]
 

@@ -11,17 +11,17 @@ from datetime import date
 from pathlib import Path
 from typing import Final, Literal, TypeAlias
 
-from pbj_rules.case.model import Case
 from pbj_rules.cli.argument_parser import Parser, UsageError, unknown
-from pbj_rules.engine import Engine
+from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.model import Engine
+from pbj_rules.engine.regulation.in_force import IN_FORCE
+from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.errors import InputError, Problem, RuleError, collect_problems
 from pbj_rules.inputs import node_from_python
 from pbj_rules.inputs.shapes import Day, parse_shape
 from pbj_rules.office.model import RULES, Office
 from pbj_rules.office.prepared import PreparedCase
-from pbj_rules.regulation.in_force import IN_FORCE
-from pbj_rules.regulation.model import Regulation
-from pbj_rules.support.resources import HEAD_NAME, LAYER_NAME
+from pbj_rules.runtime.resources import HEAD_NAME, LAYER_NAME
 
 __all__ = [
     "Kind",

@@ -14,23 +14,23 @@ from attrs import evolve
 from rich.console import Console
 from rich.text import Text
 
-from pbj_rules.analysis.enumerating import Enumeration
 from pbj_rules.audit.proofs.periods import PeriodProof, prove_periods
 from pbj_rules.audit.proofs.prover import Gap, Literal, Overlap, Proof, Prover, Trap
-from pbj_rules.case.writer import write_cases
 from pbj_rules.cli.argument_parser import Parser
 from pbj_rules.cli.naming import add_rules_options, chosen_rules, law_over
 from pbj_rules.cli.screen import print_json, screen
-from pbj_rules.engine import Engine
+from pbj_rules.engine.analysis.enumerating import Enumeration
+from pbj_rules.engine.case.writer import write_cases
+from pbj_rules.engine.evaluation.plain import PlainEvaluator
+from pbj_rules.engine.language.saying import say_value
+from pbj_rules.engine.model import Engine
+from pbj_rules.engine.regulation.decisions import Decision
+from pbj_rules.engine.regulation.library import Library
+from pbj_rules.engine.regulation.loading import survey_regulation
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.regulation.tables import Row
 from pbj_rules.errors import EvaluationError, RuleError
-from pbj_rules.evaluation.plain import PlainEvaluator
-from pbj_rules.language.saying import say_value
 from pbj_rules.office.model import Office
-from pbj_rules.regulation.decisions import Decision
-from pbj_rules.regulation.library import Library
-from pbj_rules.regulation.loading import survey_regulation
-from pbj_rules.regulation.model import Regulation
-from pbj_rules.regulation.tables import Row
 from pbj_rules.values.formatting import tanggal_panjang
 
 __all__ = ["arguments", "run"]

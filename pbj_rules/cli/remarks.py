@@ -12,14 +12,14 @@ from rich.text import Text
 from pbj_rules.cli.argument_parser import UsageError
 from pbj_rules.cli.naming import kind_of, prepare_stored
 from pbj_rules.cli.screen import print_json, screen
+from pbj_rules.documents.ooxml.opened import open_paper
+from pbj_rules.documents.ooxml.properties import read_property
 from pbj_rules.documents.remarks.model import Remark, Returned
 from pbj_rules.documents.remarks.reader import Versions, read_returned
 from pbj_rules.documents.review.cover_sheet import SHEET
 from pbj_rules.errors import InputError, Problem, collect_problems
 from pbj_rules.inputs import printable
 from pbj_rules.office.model import Office
-from pbj_rules.ooxml.opened import open_paper
-from pbj_rules.ooxml.properties import read_property
 
 __all__ = ["list_remarks", "read_files", "show_returned"]
 
@@ -63,9 +63,9 @@ def read_files(names: Sequence[str], office: Office, given: Versions | None) -> 
 def _load_versions(office: Office, case: str) -> Versions | None:
     if not office.keeps_numbers:
         return None
-    from pbj_rules.desk.package import Package
-    from pbj_rules.desk.versions import list_versions
-    from pbj_rules.store.lookup import find_package
+    from pbj_rules.app.packages.package import Package
+    from pbj_rules.app.records.versions import list_versions
+    from pbj_rules.office.store.lookup import find_package
 
     with office.store.reading() as kept:
         number = find_package(kept.connection, case) or 0

@@ -15,13 +15,13 @@ from pbj_rules.cli.naming import add_rules_options, chosen_rules, law_over, pars
 from pbj_rules.cli.run import tell_kept
 from pbj_rules.cli.screen import print_json, screen
 from pbj_rules.documents import to_pdf, write_papers
-from pbj_rules.documents.keeping import free_name
-from pbj_rules.documents.rendering import Paper
+from pbj_rules.documents.papers.keeping import free_name
+from pbj_rules.documents.papers.rendering import Paper
+from pbj_rules.engine.explanation.departures import Departures
+from pbj_rules.engine.regulation.layers import read_layers
+from pbj_rules.engine.regulation.loading import load_regulation
 from pbj_rules.errors import InputError
-from pbj_rules.explanation.departures import Departures
 from pbj_rules.office.model import Office
-from pbj_rules.regulation.layers import read_layers
-from pbj_rules.regulation.loading import load_regulation
 
 __all__ = ["arguments", "run"]
 

@@ -9,8 +9,8 @@ from pathlib import Path
 from pbj_rules.cli.argument_parser import Parser
 from pbj_rules.errors import InputError
 from pbj_rules.office.model import Office
-from pbj_rules.support.files import write_files
-from pbj_rules.support.resources import cases_in, samples_directory
+from pbj_rules.runtime.files import write_files
+from pbj_rules.runtime.resources import cases_in, samples_directory
 
 __all__ = ["arguments", "run"]
 

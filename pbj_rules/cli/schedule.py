@@ -11,12 +11,12 @@ from rich.text import Text
 
 from pbj_rules.cli.argument_parser import Parser, UsageError
 from pbj_rules.cli.screen import print_hanging, print_json, screen
+from pbj_rules.documents.schedule import Schedule, Tahap
+from pbj_rules.documents.schedule.calendar_file import Revision
+from pbj_rules.documents.schedule.export import export_schedule
+from pbj_rules.documents.schedule.wording import days_said, length_said, limit_said, other_end_cited, shown_stages
 from pbj_rules.office.model import Office
-from pbj_rules.schedule import Schedule, Tahap
-from pbj_rules.schedule.calendar_file import Revision
-from pbj_rules.schedule.export import export_schedule
-from pbj_rules.schedule.wording import days_said, length_said, limit_said, other_end_cited, shown_stages
-from pbj_rules.support.files import write_files
+from pbj_rules.runtime.files import write_files
 from pbj_rules.values.formatting import tanggal_panjang
 
 __all__ = ["arguments", "run"]

@@ -7,14 +7,14 @@ import json
 from pathlib import Path
 from typing import Final
 
+from pbj_rules.app.permissions.policy import Policy
+from pbj_rules.app.workflow.endings import Endings
 from pbj_rules.bulk.plan_rules import PlanRules
 from pbj_rules.cli.argument_parser import Parser
-from pbj_rules.desk.endings import Endings
-from pbj_rules.desk.policy import Policy
 from pbj_rules.inputs.declarations import Made
 from pbj_rules.inputs.shapes import Shape
 from pbj_rules.office.model import Office
-from pbj_rules.schemas import schemas, write_schemas
+from pbj_rules.office.schemas import schemas, write_schemas
 
 __all__ = ["arguments", "run"]
 

@@ -53,11 +53,11 @@ def run(options: argparse.Namespace, office: Office) -> int:
     try:
         from uvicorn import Config, Server
 
-        from pbj_rules.desk import Desk
-        from pbj_rules.desk.beginning import example
-        from pbj_rules.desk.summaries import evaluate_in_background
+        from pbj_rules.app.desk import Desk
+        from pbj_rules.app.packages.summaries import evaluate_in_background
+        from pbj_rules.app.web.app import application, validate_prefix
+        from pbj_rules.app.workflow.beginning import example
         from pbj_rules.office.setup import create_blank_office
-        from pbj_rules.web.app import application, validate_prefix
     except ModuleNotFoundError as error:
         raise explain_missing_extra("halaman kantor", error.name, "web") from None
     prefix = validate_prefix(options.awalan)

@@ -17,10 +17,10 @@ from pbj_rules.cli.screen import (
     print_open_ends,
     screen,
 )
-from pbj_rules.explanation.cases import CaseTeller
-from pbj_rules.explanation.rules import short_title
-from pbj_rules.regulation.model import Regulation
-from pbj_rules.result import Dokumen, NaskahTambahan, Result
+from pbj_rules.engine.explanation.cases import CaseTeller
+from pbj_rules.engine.explanation.rules import short_title
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.result import Dokumen, NaskahTambahan, Result
 
 __all__ = ["show"]
 

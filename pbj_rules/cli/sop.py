@@ -11,11 +11,11 @@ from rich.text import Text
 from pbj_rules.cli.argument_parser import Parser, unknown
 from pbj_rules.cli.naming import add_day_option, chosen_regulation, find_national, parse_day
 from pbj_rules.cli.screen import paragraph_text, plain_table, screen
-from pbj_rules.explanation.paragraphs import Style
-from pbj_rules.explanation.rules import RuleTeller, how_known, short_title
+from pbj_rules.engine.explanation.paragraphs import Style
+from pbj_rules.engine.explanation.rules import RuleTeller, how_known, short_title
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.regulation.tables import Row, Sop
 from pbj_rules.office.model import Office
-from pbj_rules.regulation.model import Regulation
-from pbj_rules.regulation.tables import Row, Sop
 
 __all__ = ["arguments", "run"]
 

@@ -8,8 +8,8 @@ import re
 from pbj_rules.cli.argument_parser import Parser, UsageError, unknown
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.office.model import Office
-from pbj_rules.support.files import write_files
-from pbj_rules.support.resources import BLOCKS, templates_directory
+from pbj_rules.runtime.files import write_files
+from pbj_rules.runtime.resources import BLOCKS, templates_directory
 
 __all__ = ["arguments", "run"]
 

@@ -14,15 +14,15 @@ from attrs import asdict
 from rich.console import Console
 from rich.text import Text
 
-from pbj_rules.analysis.expectations import Difference, Tried, described, short_way, try_cases
 from pbj_rules.cli.argument_parser import Parser
 from pbj_rules.cli.naming import rules_of
 from pbj_rules.cli.screen import print_hanging, screen
-from pbj_rules.engine import Engine
+from pbj_rules.engine.analysis.expectations import Difference, Tried, described, short_way, try_cases
+from pbj_rules.engine.model import Engine
+from pbj_rules.engine.result import Result
 from pbj_rules.errors import InputError, Problem, collect_problems
 from pbj_rules.office.model import Office
-from pbj_rules.result import Result
-from pbj_rules.support.resources import EXPECTATIONS, samples_directory
+from pbj_rules.runtime.resources import EXPECTATIONS, samples_directory
 
 __all__ = ["arguments", "run"]
 

@@ -7,12 +7,12 @@ from functools import partial
 from pathlib import Path
 
 from pbj_rules.cli.argument_parser import Parser
+from pbj_rules.documents.fields.template_folder import TemplateFolder
+from pbj_rules.engine.regulation.loading import load_regulation
 from pbj_rules.errors import InputError
-from pbj_rules.fields.template_folder import TemplateFolder
-from pbj_rules.migrations.folders import Kind, find_rule_folders, upgrade_folder
+from pbj_rules.inputs.migrations.folders import Kind, find_rule_folders, upgrade_folder
 from pbj_rules.office.model import PROFILE, RULES, STORE, Office, is_office
-from pbj_rules.regulation.loading import load_regulation
-from pbj_rules.support.resources import FIELDS, template_paths, templates_directory
+from pbj_rules.runtime.resources import FIELDS, template_paths, templates_directory
 
 __all__ = ["arguments", "run"]
 

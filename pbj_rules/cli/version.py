@@ -7,13 +7,13 @@ import os
 import platform
 from typing import TYPE_CHECKING
 
-from pbj_rules.regulation.library import key_of_rules
-from pbj_rules.support import cache
+from pbj_rules.engine.regulation.library import key_of_rules
+from pbj_rules.runtime import cache
 from pbj_rules.version import VERSION
 
 if TYPE_CHECKING:
     from pbj_rules.cli.argument_parser import Parser
-    from pbj_rules.engine import Engine
+    from pbj_rules.engine.model import Engine
     from pbj_rules.office.model import Office
 
 __all__ = ["arguments", "run"]

@@ -1,6 +1,6 @@
 """What `pbj_rules.assurance` exported."""
 
-from pbj_rules.analysis.nearest import WhyNot, why_not
-from pbj_rules.analysis.needs import Missing, missing
+from pbj_rules.engine.analysis.nearest import WhyNot, why_not
+from pbj_rules.engine.analysis.needs import Missing, missing
 
 __all__ = ["Missing", "WhyNot", "missing", "why_not"]

@@ -9,13 +9,13 @@ from typing import Any
 
 from attrs import evolve
 
-from pbj_rules.case.model import Case
-from pbj_rules.engine import Engine
-from pbj_rules.evaluation.plain import PlainEvaluator
+from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.evaluation.plain import PlainEvaluator
+from pbj_rules.engine.model import Engine
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.result import SCHEMA, Dokumen, Jejak, Keputusan, Menunggu, NaskahTambahan, Result, Sumber, Versi
 from pbj_rules.inputs.shapes import Shape
-from pbj_rules.regulation.model import Regulation
-from pbj_rules.result import SCHEMA, Dokumen, Jejak, Keputusan, Menunggu, NaskahTambahan, Result, Sumber, Versi
-from pbj_rules.support.deprecation import warn_deprecated
+from pbj_rules.runtime.deprecation import warn_deprecated
 
 
 def init_case(

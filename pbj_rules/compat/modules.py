@@ -9,13 +9,55 @@ from importlib.machinery import ModuleSpec
 from types import ModuleType
 from typing import Any, Final
 
-from pbj_rules.support.deprecation import warn_deprecated
+from pbj_rules.runtime.deprecation import warn_deprecated
 
 __all__ = ["MOVED", "find_name", "find_spec"]
 
+# Modules that kept their names: (old folder, new folder) below `pbj_rules`.
+_REGROUPED: Final = {
+    ("", "documents"): ("charts checks fields ooxml schedule tables"),
+    ("", "engine"): ("analysis case evaluation explanation language regulation result sanctions"),
+    ("", "office"): ("importing schemas store"),
+    ("desk", "app.admin"): (
+        "accounts blacklist import_batches importing letter_files letters rule_changes rule_preview "
+        "rule_screening rule_targets settings templates"
+    ),
+    ("desk", "app.editor"): ("failed_bids field_list filling parties pasting prompts proposals sheet"),
+    ("desk", "app.packages"): ("copies issued listing package places refusals repair repeats summaries"),
+    ("desk", "app.permissions"): ("access duties loading policy redaction"),
+    ("desk", "app.records"): ("archive attachments file_types legal numbers points remarks versions"),
+    ("desk", "app.workflow"): (
+        "beginning changes closing copying decided drafts endings follow_ups impact known_values laws methods "
+        "officials overview planned_days progress questioning reports rescheduling restart rounds screening"
+    ),
+    ("documents", "documents.papers"): (
+        "adoption amendment_sheet bundling case_pictures context contradicting defaults effects examples "
+        "issuing keeping letters numbering paper parties pdf plain_context preflight production profile "
+        "proposed rendering template_fields"
+    ),
+    ("documents.templates", "documents.templates.jinja"): (
+        "budget full_sandbox inserts metering noting operations printing printout reach sandbox sayings "
+        "source_names tags templating"
+    ),
+    ("store", "office.store.package_list"): ("filters listing listing_tables parties search summaries totals"),
+    ("web", "app.web.admin"): (
+        "accounts api_accounts api_import api_rule_changes api_settings backups blacklist importing letters "
+        "rule_changes settings templates"
+    ),
+    ("web", "app.web.editor"): ("field_list papers"),
+    ("web", "app.web.records"): ("api_records attachments issued legal remarks series verification"),
+    ("web", "app.web.workflow"): (
+        "drafts home laws methods officials overview packages pinning repair rounds schedules"
+    ),
+}
 # Old path to new, below `pbj_rules`. A package takes its modules with it; the longest match wins.
 MOVED: Final = {
-    "asking": "evaluation.question",
+    **{
+        f"{old}.{name}".lstrip("."): f"{new}.{name}"
+        for (old, new), names in _REGROUPED.items()
+        for name in names.split()
+    },
+    "asking": "engine.evaluation.question",
     "assurance": "compat.assurance",
     "audit.bpmn.labelling": "audit.bpmn.diagram",
     "audit.commands": "cli",
@@ -23,64 +65,69 @@ MOVED: Final = {
     "audit.matrix.leavings": "audit.matrix.collecting",
     "audit.matrix.refusals": "audit.matrix.collecting",
     "audit.proofs.findings": "audit.proofs.prover",
-    "blacklist": "sanctions.blacklist",
+    "blacklist": "engine.sanctions.blacklist",
     "bulk.json_case": "bulk.columns",
-    "cache": "support.cache",
-    "case_file": "evaluation.case_reader",
-    "case_parts": "case.parts",
-    "case_writing": "case.writer",
-    "checks.meaning": "checks.compiling",
+    "cache": "runtime.cache",
+    "case_file": "engine.evaluation.case_reader",
+    "case_parts": "engine.case.parts",
+    "case_writing": "engine.case.writer",
+    "checks.meaning": "documents.checks.compiling",
     "cli.chosen_law": "cli.naming",
     "declaring": "inputs.declarations",
-    "desk.mending": "desk.places",
-    "desk.reconsidering": "desk.decided",
-    "differing": "support.differences",
-    "documents.blanks": "fields.blanks",
+    "desk": "compat.desk",
+    "desk.desk": "app.desk",
+    "desk.mending": "app.packages.places",
+    "desk.reconsidering": "app.workflow.decided",
+    "differing": "runtime.differences",
+    "documents.blanks": "documents.fields.blanks",
     "documents.checking": "documents.lint",
-    "documents.entries": "fields.declared",
-    "documents.fields": "fields",
-    "documents.filling": "fields.filling",
+    "documents.entries": "documents.fields.declared",
+    "documents.filling": "documents.fields.filling",
     "documents.review.draft_reading": "documents.review.clean_copy",
-    "documents.scoring": "fields.scoring",
-    "documents.template_folder": "fields.template_folder",
-    "documents.word": "ooxml",
-    "documents.word.emblem": "ooxml.pictures",
-    "documents.word.ooxml_fixed": "ooxml.ooxml",
-    "documents.workbooks": "ooxml.workbooks",
-    "expectations": "analysis.expectations",
+    "documents.scoring": "documents.fields.scoring",
+    "documents.template_folder": "documents.fields.template_folder",
+    "documents.word": "documents.ooxml",
+    "documents.word.emblem": "documents.ooxml.pictures",
+    "documents.word.ooxml_fixed": "documents.ooxml.ooxml",
+    "documents.workbooks": "documents.ooxml.workbooks",
+    "expectations": "engine.analysis.expectations",
     "formatting": "values.formatting",
-    "logs": "support.logs",
+    "logs": "runtime.logs",
+    "migrations": "inputs.migrations",
     "places": "inputs.places",
-    "questions": "analysis",
-    "questions.impossible": "analysis.nearest",
+    "questions": "engine.analysis",
+    "questions.impossible": "engine.analysis.nearest",
     "reading": "inputs",
     "reading.building": "inputs.node_builder",
     "reading.laying": "inputs.nodes",
-    "records": "support.records",
-    "regulation.ready": "regulation.library",
-    "resources": "support.resources",
-    "ruling": "regulation.in_force",
+    "records": "runtime.records",
+    "regulation.ready": "engine.regulation.library",
+    "resources": "runtime.resources",
+    "ruling": "engine.regulation.in_force",
     "shapes": "inputs.shapes",
-    "store.kept": "store.opening",
+    "store.kept": "office.store.opening",
+    "support": "runtime",
     "system": "errors",
-    "telling": "explanation",
-    "telling.citing": "explanation.departures",
-    "telling.row_pairs": "explanation.amendments",
+    "telling": "engine.explanation",
+    "telling.citing": "engine.explanation.departures",
+    "telling.row_pairs": "engine.explanation.amendments",
     "upgrades": "office.upgrades",
-    "web.receiving": "web.api",
-    "working_days": "regulation.calendar",
-    "writing": "support.files",
+    "web": "app.web",
+    "web.receiving": "app.web.api",
+    "working_days": "engine.regulation.calendar",
+    "writing": "runtime.files",
 }
 # Modules that became packages, and the names that their `model` took over.
 _SPLIT: Final = {
-    "pbj_rules.case": ("Case", "PlannedDay", "written_value"),
+    "pbj_rules.engine": ("Engine", "evaluator_named"),
+    "pbj_rules.engine.case": ("Case", "PlannedDay", "written_value"),
     "pbj_rules.office": ("PROFILE", "RULES", "STORE", "Office", "Offices", "is_office", "stamps_of"),
 }
 
 
 def find_name(package: str, name: str) -> Any:
     """Return what a package offered under this name while it was a module. Raises AttributeError."""
-    if package == "pbj_rules.store.copying" and name in ("back_up", "restore"):
+    if package == "pbj_rules.office.store.copying" and name in ("back_up", "restore"):
         warn_deprecated(f"{package}.{name}", f"pbj_rules.{name}")
         return getattr(import_module("pbj_rules.compat.copying"), name)
     if name not in _SPLIT.get(package, ()):
@@ -97,7 +144,8 @@ def find_spec(name: str) -> ModuleSpec | None:
     target = util.find_spec(f"pbj_rules.{MOVED[old]}{path.removeprefix(old)}") if old else None
     if target is None:
         return None
-    return ModuleSpec(name, _Alias(target.name), is_package=target.submodule_search_locations is not None)
+    is_package = target.submodule_search_locations is not None or any(one.startswith(f"{path}.") for one in MOVED)
+    return ModuleSpec(name, _Alias(target.name), is_package=is_package)
 
 
 class _Alias(Loader):
@@ -107,7 +155,7 @@ class _Alias(Loader):
     def exec_module(self, module: ModuleType) -> None:
         warn_deprecated(module.__name__, self.target.partition(".compat.")[0])
         target = import_module(self.target)
-        if hasattr(target, "__path__"):
+        if hasattr(module, "__path__"):
             # With the real package's search path, its modules would be executed again under their old names.
             vars(module)["__getattr__"] = lambda name: getattr(target, name)
         else:

@@ -10,11 +10,11 @@ from typing import Any
 
 from attrs import astuple, evolve, field, frozen
 
-from pbj_rules.documents import profile as current
+from pbj_rules.documents.fields.template_folder import SHIPPED
+from pbj_rules.documents.papers import profile as current
 from pbj_rules.documents.templates import look
-from pbj_rules.fields.template_folder import SHIPPED
 from pbj_rules.office import model
-from pbj_rules.support.deprecation import warn_deprecated
+from pbj_rules.runtime.deprecation import warn_deprecated
 
 __all__ = ["Office"]
 

@@ -9,10 +9,10 @@ from os.path import abspath
 
 from attrs import field, frozen
 
-from pbj_rules.documents.letters import Letter, NumberSource
+from pbj_rules.documents.papers.letters import Letter, NumberSource
 from pbj_rules.errors import PbjError
-from pbj_rules.store.opening import Store
-from pbj_rules.support.deprecation import warn_deprecated
+from pbj_rules.office.store.opening import Store
+from pbj_rules.runtime.deprecation import warn_deprecated
 
 __all__ = ["RegisterLine", "SqliteRegister"]
 

@@ -9,8 +9,10 @@ if TYPE_CHECKING:
     from pbj_rules.compat.documents import available_templates, isian_shape, sheet_changes
     from pbj_rules.compat.profile import Office
     from pbj_rules.compat.register import RegisterLine, SqliteRegister
-    from pbj_rules.documents.bundling import INDEX, bundle, index_page, write_papers
-    from pbj_rules.documents.letters import (
+    from pbj_rules.documents.fields.template_folder import TemplateFolder
+    from pbj_rules.documents.lint.linting import check_templates
+    from pbj_rules.documents.papers.bundling import INDEX, bundle, index_page, write_papers
+    from pbj_rules.documents.papers.letters import (
         IssuedPaper,
         KeepingSource,
         Letter,
@@ -19,21 +21,19 @@ if TYPE_CHECKING:
         NumberSource,
         Package,
     )
-    from pbj_rules.documents.lint.linting import check_templates
-    from pbj_rules.documents.pdf import find_soffice, to_pdf
-    from pbj_rules.documents.profile import Profile
+    from pbj_rules.documents.papers.pdf import find_soffice, to_pdf
+    from pbj_rules.documents.papers.profile import Profile
+    from pbj_rules.documents.papers.rendering import Paper
     from pbj_rules.documents.redlines.pairing import Difference, Pair, differences, pair_papers
     from pbj_rules.documents.redlines.redlining import redline
-    from pbj_rules.documents.rendering import Paper
     from pbj_rules.documents.review.basis import Change
     from pbj_rules.documents.review.clean_copy import clean_copy
     from pbj_rules.documents.review.cover_sheet import ReviewSheet
     from pbj_rules.documents.review.reviewing import Review
     from pbj_rules.documents.review.sheet_reading import read_sheet
     from pbj_rules.documents.review.statements import Statement
-    from pbj_rules.documents.templates.sandbox import template_filters
+    from pbj_rules.documents.templates.jinja.sandbox import template_filters
     from pbj_rules.documents.verification.verifying import Verification, verify_paper
-    from pbj_rules.fields.template_folder import TemplateFolder
     from pbj_rules.office.recipes import CaseReference, render_papers, review_papers, review_sheet
 
 __all__ = [
@@ -86,8 +86,8 @@ _EXPORTS: Final = {
     "compat.documents": ("available_templates", "isian_shape", "sheet_changes"),
     "compat.profile": ("Office",),
     "compat.register": ("RegisterLine", "SqliteRegister"),
-    "documents.bundling": ("INDEX", "bundle", "index_page", "write_papers"),
-    "documents.letters": (
+    "documents.papers.bundling": ("INDEX", "bundle", "index_page", "write_papers"),
+    "documents.papers.letters": (
         "IssuedPaper",
         "KeepingSource",
         "Letter",
@@ -97,20 +97,20 @@ _EXPORTS: Final = {
         "Package",
     ),
     "documents.lint.linting": ("check_templates",),
-    "documents.pdf": ("find_soffice", "to_pdf"),
-    "documents.profile": ("Profile",),
+    "documents.papers.pdf": ("find_soffice", "to_pdf"),
+    "documents.papers.profile": ("Profile",),
     "documents.redlines.pairing": ("Difference", "Pair", "differences", "pair_papers"),
     "documents.redlines.redlining": ("redline",),
-    "documents.rendering": ("Paper",),
+    "documents.papers.rendering": ("Paper",),
     "documents.review.basis": ("Change",),
     "documents.review.clean_copy": ("clean_copy",),
     "documents.review.cover_sheet": ("ReviewSheet",),
     "documents.review.reviewing": ("Review",),
     "documents.review.sheet_reading": ("read_sheet",),
     "documents.review.statements": ("Statement",),
-    "documents.templates.sandbox": ("template_filters",),
+    "documents.templates.jinja.sandbox": ("template_filters",),
     "documents.verification.verifying": ("Verification", "verify_paper"),
-    "fields.template_folder": ("TemplateFolder",),
+    "documents.fields.template_folder": ("TemplateFolder",),
     "office.recipes": ("CaseReference", "render_papers", "review_papers", "review_sheet"),
 }
 

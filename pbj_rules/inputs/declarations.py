@@ -10,7 +10,7 @@ import attrs
 
 from pbj_rules.inputs import Node
 from pbj_rules.inputs.shapes import INVALID, Field, Listed, Place, Record, Shape
-from pbj_rules.support.records import cached_property, frozen
+from pbj_rules.runtime.records import cached_property, frozen
 
 __all__ = ["Made", "beside", "declare_list", "inline", "key"]
 

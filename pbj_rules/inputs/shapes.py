@@ -20,7 +20,7 @@ from attrs import define
 from pbj_rules.errors import UNSORTED, InputError, Problem
 from pbj_rules.inputs import MAX_PROBLEMS, Node, one_line
 from pbj_rules.inputs.nodes import WrittenNumber, too_many_problems
-from pbj_rules.support.records import cached_property, frozen
+from pbj_rules.runtime.records import cached_property, frozen
 from pbj_rules.values.convention import FILE, Convention, ParseError
 from pbj_rules.values.dates import infer_date_order, parse_date
 from pbj_rules.values.formatting import MONTHS

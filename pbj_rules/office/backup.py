@@ -15,14 +15,14 @@ from pbj_rules.errors import InputError, reason_of
 from pbj_rules.office.layout import BASELINE, FOLDERS, LOCATION, PROFILE, STORE, is_portable, walk_office
 from pbj_rules.office.location import locate_store, remember_store
 from pbj_rules.office.model import Office
-from pbj_rules.store import Store
-from pbj_rules.store.attachments import ATTACHMENTS
-from pbj_rules.store.backup_file import open_backup, refuse_backup, write_backup
-from pbj_rules.store.copying import copy_tables, count_rows
-from pbj_rules.store.faults import missing_store
-from pbj_rules.store.tables import FILES, HISTORY, ISSUED, NUMBERS, PEOPLE, SIGNOFFS
-from pbj_rules.support.files import write_files
-from pbj_rules.support.resources import default_profile
+from pbj_rules.office.store import Store
+from pbj_rules.office.store.attachments import ATTACHMENTS
+from pbj_rules.office.store.backup_file import open_backup, refuse_backup, write_backup
+from pbj_rules.office.store.copying import copy_tables, count_rows
+from pbj_rules.office.store.faults import missing_store
+from pbj_rules.office.store.tables import FILES, HISTORY, ISSUED, NUMBERS, PEOPLE, SIGNOFFS
+from pbj_rules.runtime.files import write_files
+from pbj_rules.runtime.resources import default_profile
 
 __all__ = ["Inventory", "back_up", "restore", "take_inventory"]
 

@@ -9,11 +9,11 @@ from typing import Any
 
 from attrs import define, evolve, field
 
-from pbj_rules.case.model import Case, written_value
-from pbj_rules.engine import Engine
+from pbj_rules.engine.case.model import Case, written_value
+from pbj_rules.engine.model import Engine
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.nodes import MAX_NODES
-from pbj_rules.support.tracking import Memo
+from pbj_rules.runtime.tracking import Memo
 
 __all__ = ["EditCache"]
 

@@ -8,7 +8,7 @@ from os.path import isdir, isfile
 from pathlib import Path, PurePosixPath
 from typing import Final
 
-from pbj_rules.support.resources import BLOCKS, DEFINITIONS, FIELDS, OWN_TEMPLATES, list_files
+from pbj_rules.runtime.resources import BLOCKS, DEFINITIONS, FIELDS, OWN_TEMPLATES, list_files
 
 __all__ = [
     "BASELINE",

@@ -20,10 +20,10 @@ from attrs import evolve, field, frozen
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.office.layout import BLACKLIST, PROFILE, RULES, STORE, is_office, list_sources
 from pbj_rules.office.prepared import PreparedCase
-from pbj_rules.support.cache import get_or_build, make_key
-from pbj_rules.support.credentials import redact
-from pbj_rules.support.logs import log
-from pbj_rules.support.resources import (
+from pbj_rules.runtime.cache import get_or_build, make_key
+from pbj_rules.runtime.credentials import redact
+from pbj_rules.runtime.logs import log
+from pbj_rules.runtime.resources import (
     HEAD_NAME,
     default_profile,
     list_files,
@@ -33,27 +33,27 @@ from pbj_rules.support.resources import (
 )
 
 if TYPE_CHECKING:  # else imported where they are used: most commands need few of them
-    from pbj_rules.case.model import Case
-    from pbj_rules.checks.checking import Checks
-    from pbj_rules.documents.defaults import Defaults
+    from pbj_rules.documents.checks.checking import Checks
+    from pbj_rules.documents.fields.template_folder import TemplateFolder
     from pbj_rules.documents.forms.form import Form
-    from pbj_rules.documents.letters import NumberFunction, NumberSource
-    from pbj_rules.documents.paper import Paper
-    from pbj_rules.documents.profile import Profile
+    from pbj_rules.documents.papers.defaults import Defaults
+    from pbj_rules.documents.papers.letters import NumberFunction, NumberSource
+    from pbj_rules.documents.papers.paper import Paper
+    from pbj_rules.documents.papers.profile import Profile
+    from pbj_rules.documents.schedule import Schedule
     from pbj_rules.documents.verification.by_case import CaseReference
     from pbj_rules.documents.verification.verifying import Verification
-    from pbj_rules.engine import Engine
-    from pbj_rules.explanation.departures import Departures
-    from pbj_rules.fields.template_folder import TemplateFolder
+    from pbj_rules.engine.case.model import Case
+    from pbj_rules.engine.explanation.departures import Departures
+    from pbj_rules.engine.model import Engine
+    from pbj_rules.engine.regulation.calendar import Calendar
+    from pbj_rules.engine.regulation.library import Library
+    from pbj_rules.engine.regulation.model import Regulation
+    from pbj_rules.engine.regulation.snapshot import RuleSnapshot
+    from pbj_rules.engine.result import Pemeriksaan, Result
+    from pbj_rules.engine.sanctions.blacklist import Blacklist
     from pbj_rules.office.pins import Pins
-    from pbj_rules.regulation.calendar import Calendar
-    from pbj_rules.regulation.library import Library
-    from pbj_rules.regulation.model import Regulation
-    from pbj_rules.regulation.snapshot import RuleSnapshot
-    from pbj_rules.result import Pemeriksaan, Result
-    from pbj_rules.sanctions.blacklist import Blacklist
-    from pbj_rules.schedule import Schedule
-    from pbj_rules.store import GivenNumber, Numbering, Store
+    from pbj_rules.office.store import GivenNumber, Numbering, Store
 
 __all__ = ["BLACKLIST", "PROFILE", "RULES", "STORE", "Office", "Offices", "is_office", "stamps_of"]
 
@@ -121,7 +121,7 @@ class Office:
     @cached_property
     def templates(self) -> TemplateFolder:
         """The shipped templates, overlaid with the office's own."""
-        from pbj_rules.fields.template_folder import SHIPPED, TemplateFolder
+        from pbj_rules.documents.fields.template_folder import SHIPPED, TemplateFolder
 
         if self._given_profile is not None:
             return self._given_profile.templates
@@ -133,7 +133,7 @@ class Office:
     @cached_property
     def profile(self) -> Profile:
         """The letterhead, officials and number patterns. Raises InputError for an invalid file."""
-        from pbj_rules.documents.profile import Profile
+        from pbj_rules.documents.papers.profile import Profile
 
         profile = self._given_profile or Profile.from_file(self._profile_file, self.templates, default_profile())
         if not self.keeps_numbers:
@@ -143,7 +143,7 @@ class Office:
     @cached_property
     def defaults(self) -> Defaults:
         """The officials and wordings that its profile proposes; the example's come from the cache."""
-        from pbj_rules.fields.template_folder import WORDINGS
+        from pbj_rules.documents.fields.template_folder import WORDINGS
 
         if not self.is_example:
             return self.profile.defaults
@@ -167,7 +167,7 @@ class Office:
     @cached_property
     def calendar(self) -> Calendar:
         """The national holidays, with the office's exceptions."""
-        from pbj_rules.regulation.calendar import HOLIDAYS, national_calendar
+        from pbj_rules.engine.regulation.calendar import HOLIDAYS, national_calendar
 
         def made() -> Calendar:
             own = self.profile.kalender
@@ -186,7 +186,7 @@ class Office:
     @cached_property
     def _asked(self) -> Engine:
         """The engine before it knows any paper."""
-        from pbj_rules.engine import Engine
+        from pbj_rules.engine.model import Engine
 
         return Engine.of(self.library) if self.own_rule_files else _shipped_engine()
 
@@ -203,7 +203,7 @@ class Office:
         """The list that its cases are screened with, if any. Raises InputError for a damaged file."""
         if self.blacklist is not None or self.folder is None or not (self.folder / BLACKLIST).exists():
             return self.blacklist
-        from pbj_rules.sanctions.storage import load_blacklist
+        from pbj_rules.engine.sanctions.storage import load_blacklist
 
         return load_blacklist(self.folder / BLACKLIST)
 
@@ -244,7 +244,7 @@ class Office:
     def checks(self, regulation: Regulation) -> Checks:
         """Return the checks of a regulation, compiled for this office's fields. Cached."""
         if regulation.versi not in self._checks:
-            from pbj_rules.checks.checking import Checks
+            from pbj_rules.documents.checks.checking import Checks
 
             self._checks[regulation.versi] = Checks(
                 regulation, self.templates, lambda: self.calendar, self.engine.regulations
@@ -292,7 +292,7 @@ class Office:
     @cached_property
     def library(self) -> Library:
         """The regulations by id, loaded on first use. Raises RuleError for one without an id."""
-        from pbj_rules.regulation.library import Library, shipped_regulations
+        from pbj_rules.engine.regulation.library import Library, shipped_regulations
 
         if self.rules is None:
             return shipped_regulations()
@@ -304,14 +304,14 @@ class Office:
         """The content of its own rule files when the engine was loaded."""
         if (folder := self.rules) is None:
             return {}
-        from pbj_rules.regulation.snapshot import read_rule_files
+        from pbj_rules.engine.regulation.snapshot import read_rule_files
 
         return read_rule_files(folder)
 
     @cached_property
     def snapshot(self) -> RuleSnapshot:
         """All its rule files, as new packages are pinned to them. Raises RuleError for invalid rules."""
-        from pbj_rules.regulation.snapshot import RuleSnapshot, read_shipped_rules
+        from pbj_rules.engine.regulation.snapshot import RuleSnapshot, read_shipped_rules
 
         _ = self._asked  # load now, so that engine and snapshot come from the same files
         return RuleSnapshot.of(read_shipped_rules(), self.own_rule_files)
@@ -337,7 +337,7 @@ class Office:
 
     def law_over(self, regulation: Regulation, day: date) -> tuple[str, ...]:
         """Return the id of the national law over a regulation on a date, or an empty tuple."""
-        from pbj_rules.regulation.library import in_force
+        from pbj_rules.engine.regulation.library import in_force
 
         *laws, beneath = in_force(self.engine.regulations, day) or ("",)
         return tuple(laws[:1]) if beneath == regulation.id else ()
@@ -346,8 +346,8 @@ class Office:
         """Return the points on which the named laws differ from a regulation. Cached."""
         names = tuple(laws)
         if (regulation.versi, names) not in self._departures:
-            from pbj_rules.explanation.departures import Departures
-            from pbj_rules.regulation.layers import read_layers  # most commands never compare
+            from pbj_rules.engine.explanation.departures import Departures
+            from pbj_rules.engine.regulation.layers import read_layers  # most commands never compare
 
             folders = dict(zip(self.engine.regulations, self.regulations, strict=True))
             texts = {law.id: law for name in names for law in read_layers(folders[name][0]).laws}
@@ -366,7 +366,7 @@ class Office:
     def store(self) -> Store:
         """The database of cases, numbers and issued papers; temporary for the shipped example."""
         from pbj_rules.office.location import locate_store
-        from pbj_rules.store import Store
+        from pbj_rules.office.store import Store
 
         if not self.keeps_numbers:
             return Store.passing()
@@ -392,7 +392,7 @@ class Office:
 
         Dates in the case's papers are kept; open decisions are assumed to go the usual way.
         """
-        from pbj_rules.schedule import schedule_of
+        from pbj_rules.documents.schedule import schedule_of
 
         read = self.engine.read(case)
         definitions = self.templates.definitions if read.isian else None
@@ -407,16 +407,16 @@ class Office:
         produced = [one.id for one in (result or self.engine.evaluate(case)).dokumen] if method else []
         if not case.isian and not produced:
             return case
-        from pbj_rules.fields.declared import with_entries_read
+        from pbj_rules.documents.fields.declared import with_entries_read
 
         case = with_entries_read(case, self.templates.fields)
         if produced and method in self.templates.fields.methods:
-            from pbj_rules.fields.required_papers import add_required_papers
+            from pbj_rules.documents.fields.required_papers import add_required_papers
 
             case = add_required_papers(case, self.templates.fields, produced)
         if case.isian.get("jadwal") is None:
             return case
-        from pbj_rules.schedule.in_papers import with_planned_days
+        from pbj_rules.documents.schedule.in_papers import with_planned_days
 
         return with_planned_days(self.engine, self.calendar, case, self.templates, result)
 
@@ -450,7 +450,7 @@ class Office:
 
         A missing required value is a false text such as ``[nama paket ............]``.
         """
-        from pbj_rules.documents.plain_context import build_plain_context
+        from pbj_rules.documents.papers.plain_context import build_plain_context
 
         prepared = self.prepare(case)
         return build_plain_context(prepared.case, prepared.profile, prepared.productions, paper)
@@ -545,8 +545,8 @@ def stamps_of(home: Path) -> _Stamps:
 @cache
 def _shipped_engine() -> Engine:
     """The shipped rules, read once for every office that has none of its own."""
-    from pbj_rules.engine import Engine
-    from pbj_rules.regulation.library import shipped_regulations
+    from pbj_rules.engine.model import Engine
+    from pbj_rules.engine.regulation.library import shipped_regulations
 
     return Engine.of(shipped_regulations())
 

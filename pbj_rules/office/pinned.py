@@ -14,28 +14,28 @@ from typing import TYPE_CHECKING, Any
 import attrs
 from attrs import evolve, field, frozen
 
-from pbj_rules.case.model import Case
-from pbj_rules.checks.checking import Checks
-from pbj_rules.checks.trees import ReadChecks
-from pbj_rules.checks.values import CaseValues
-from pbj_rules.documents.profile import Profile
-from pbj_rules.engine import Engine
+from pbj_rules.documents.checks.checking import Checks
+from pbj_rules.documents.checks.trees import ReadChecks
+from pbj_rules.documents.checks.values import CaseValues
+from pbj_rules.documents.fields.blanks import Withheld
+from pbj_rules.documents.fields.declared import Fields
+from pbj_rules.documents.fields.template_folder import TemplateFolder
+from pbj_rules.documents.papers.profile import Profile
+from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.model import Engine
+from pbj_rules.engine.regulation.checks import Source
+from pbj_rules.engine.regulation.library import Library, shipped_regulations
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.regulation.snapshot import SHIPPED_FOLDER, RuleSnapshot, SnapshotLibrary
+from pbj_rules.engine.result import Pemeriksaan
 from pbj_rules.errors import InputError, Problem, RuleError
-from pbj_rules.fields.blanks import Withheld
-from pbj_rules.fields.declared import Fields
-from pbj_rules.fields.template_folder import TemplateFolder
 from pbj_rules.office.model import Office
-from pbj_rules.regulation.checks import Source
-from pbj_rules.regulation.library import Library, shipped_regulations
-from pbj_rules.regulation.model import Regulation
-from pbj_rules.regulation.snapshot import SHIPPED_FOLDER, RuleSnapshot, SnapshotLibrary
-from pbj_rules.result import Pemeriksaan
-from pbj_rules.support.cache import get_or_build, make_key
-from pbj_rules.support.resources import default_profile, templates_directory
+from pbj_rules.runtime.cache import get_or_build, make_key
+from pbj_rules.runtime.resources import default_profile, templates_directory
 
 if TYPE_CHECKING:
-    from pbj_rules.sanctions.blacklist import Blacklist
-    from pbj_rules.store import Store
+    from pbj_rules.engine.sanctions.blacklist import Blacklist
+    from pbj_rules.office.store import Store
 
 __all__ = ["PinnedOffice"]
 
@@ -208,7 +208,7 @@ class _PinnedChecks(Checks):
         """From the pinned texts of the laws, because whether a ground is in force decides a check's level."""
 
         def find() -> dict[str, tuple[Source, ...]]:
-            from pbj_rules.regulation.grounds import source_of
+            from pbj_rules.engine.regulation.grounds import source_of
 
             with self._snapshot.unpack() as home:
                 rules, laws = self.regulation, home / SHIPPED_FOLDER
@@ -224,7 +224,7 @@ class _PinnedChecks(Checks):
         rules, fields = self.regulation, self.templates.fields
         with suppress(RuleError):
             return super()._read
-        from pbj_rules.checks.reading import read_checks
+        from pbj_rules.documents.checks.reading import read_checks
 
         papers = {*fields.papers, *fields.shared, *fields.cited}
         order = {

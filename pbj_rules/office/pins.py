@@ -8,15 +8,15 @@ from functools import lru_cache
 from os import PathLike
 from typing import Final
 
+from pbj_rules.engine.regulation.snapshot import RuleSnapshot, SnapshotLibrary
 from pbj_rules.errors import InputError, RuleError
 from pbj_rules.inputs import read_file
 from pbj_rules.inputs.shapes import Text, read_shape
 from pbj_rules.office.edit_cache import EditCache
 from pbj_rules.office.model import Office
-from pbj_rules.regulation.snapshot import RuleSnapshot, SnapshotLibrary
-from pbj_rules.store import Numbering
-from pbj_rules.store.snapshots import Snapshots
-from pbj_rules.support.resources import rules_directory
+from pbj_rules.office.store import Numbering
+from pbj_rules.office.store.snapshots import Snapshots
+from pbj_rules.runtime.resources import rules_directory
 
 __all__ = ["MAX_ENGINES", "Pins"]
 
@@ -112,7 +112,7 @@ class Pins:
 
     def _build_release_snapshot(self) -> RuleSnapshot:
         """Return the rules of the only release that stored packages without a pin, under the office's own files."""
-        from pbj_rules.migrations.baseline import SECOND, Baseline
+        from pbj_rules.inputs.migrations.baseline import SECOND, Baseline
 
         shipped = Baseline.load(SECOND, "peraturan", rules_directory()).files
         snapshot = RuleSnapshot.of(shipped, self._home.own_rule_files, "pbj-aturan/2")

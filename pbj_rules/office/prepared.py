@@ -12,29 +12,29 @@ from typing import TYPE_CHECKING
 from attrs import evolve, field, frozen
 
 from pbj_rules.errors import InputError
-from pbj_rules.support.logs import log
-from pbj_rules.support.tracking import Memo
+from pbj_rules.runtime.logs import log
+from pbj_rules.runtime.tracking import Memo
 
 if TYPE_CHECKING:  # imported where they are used: a command that only evaluates needs none of them
-    from pbj_rules.case.model import Case
-    from pbj_rules.checks.values import CaseValues as CheckedValues
-    from pbj_rules.documents.context import CaseValues
-    from pbj_rules.documents.contradicting import SkippedCheck
+    from pbj_rules.documents.checks.values import CaseValues as CheckedValues
+    from pbj_rules.documents.fields.computed import PrintedName
     from pbj_rules.documents.forms.form import Form
-    from pbj_rules.documents.issuing import Original
-    from pbj_rules.documents.letters import NumberFunction, NumberSource
-    from pbj_rules.documents.production import Production
-    from pbj_rules.documents.profile import Profile
-    from pbj_rules.documents.rendering import Paper, Ready, Rendered
+    from pbj_rules.documents.papers.context import CaseValues
+    from pbj_rules.documents.papers.contradicting import SkippedCheck
+    from pbj_rules.documents.papers.issuing import Original
+    from pbj_rules.documents.papers.letters import NumberFunction, NumberSource
+    from pbj_rules.documents.papers.production import Production
+    from pbj_rules.documents.papers.profile import Profile
+    from pbj_rules.documents.papers.rendering import Paper, Ready, Rendered
     from pbj_rules.documents.review.reviewing import Review
     from pbj_rules.documents.verification.by_case import CaseReference
     from pbj_rules.documents.verification.verifying import Verification
-    from pbj_rules.fields.computed import PrintedName
+    from pbj_rules.engine.case.model import Case
+    from pbj_rules.engine.regulation.model import Regulation
+    from pbj_rules.engine.result import Pemeriksaan, Result
     from pbj_rules.office.edit_cache import EditCache
     from pbj_rules.office.model import Office
     from pbj_rules.office.skipped_checks import SkippedChecks
-    from pbj_rules.regulation.model import Regulation
-    from pbj_rules.result import Pemeriksaan, Result
 
 __all__ = ["PreparedCase"]
 
@@ -100,12 +100,12 @@ class PreparedCase:
     @cached_property
     def _staffed(self) -> tuple[Case, ...]:
         """`_printed` once for each set of officials that its papers name."""
-        from pbj_rules.case.terms import has_terms, list_rosters
+        from pbj_rules.engine.case.terms import has_terms, list_rosters
 
         case = self._printed
         if not any(has_terms(role, given) for role, given in case.pejabat.items()):
             return (case,)
-        from pbj_rules.fields.typed_papers import TypedPapers
+        from pbj_rules.documents.fields.typed_papers import TypedPapers
 
         typed = TypedPapers(case, self.office.templates.fields)
         days = [day for one in self.productions if (day := typed.get_date(one.id, one.number))]
@@ -122,7 +122,7 @@ class PreparedCase:
     @cached_property
     def productions(self) -> tuple[Production, ...]:
         """The papers that the case produces, in order."""
-        from pbj_rules.documents.production import productions
+        from pbj_rules.documents.papers.production import productions
 
         templates = self.office.templates
         return productions(self._evaluated, templates.fields, frozenset(templates.files), self.case.isian)
@@ -130,7 +130,7 @@ class PreparedCase:
     @cached_property
     def drafts(self) -> tuple[Rendered, ...]:
         """Every draft with its template and values. Raises InputError."""
-        from pbj_rules.documents.rendering import rendered_papers
+        from pbj_rules.documents.papers.rendering import rendered_papers
 
         return rendered_papers(self.case, self._evaluated, self.profile)
 
@@ -157,8 +157,8 @@ class PreparedCase:
         Raises:
             InputError: A paper cannot be rendered, or a final one has a blank or fails a blocking check.
         """
-        from pbj_rules.documents.letters import source_of
-        from pbj_rules.documents.rendering import render_papers
+        from pbj_rules.documents.papers.letters import source_of
+        from pbj_rules.documents.papers.rendering import render_papers
 
         if not final:
             return render_papers(self.case, self._evaluated, self.profile, only=only)
@@ -176,7 +176,7 @@ class PreparedCase:
         self, only: Iterable[str] | None, numbers: NumberSource | None, originals: Sequence[Original] = ()
     ) -> tuple[Paper, ...]:
         """Return final papers numbered by a register that is already open; without one the case states the numbers."""
-        from pbj_rules.documents.rendering import rendered_papers
+        from pbj_rules.documents.papers.rendering import rendered_papers
 
         self.profile.require_set_up()
         fresh = self if self._cache is None else evolve(self, cache=None)  # no final paper rests on a cached check
@@ -193,7 +193,7 @@ class PreparedCase:
 
     def find_examples(self, paper: str | Rendered) -> tuple[str, ...]:
         """Return the shipped example's fictitious values that a paper would print. Ask before issuing it."""
-        from pbj_rules.documents.rendering import rendered_papers
+        from pbj_rules.documents.papers.rendering import rendered_papers
 
         drafts = (
             rendered_papers(self.case, self._evaluated, self.profile, only=[paper])
@@ -211,8 +211,8 @@ class PreparedCase:
 
         ``blanks``: the `Form.lacks` of a form whose draft is given, which spares printing it again.
         """
-        from pbj_rules.documents.contradicting import match_printed
-        from pbj_rules.documents.rendering import Ready, ready_paper
+        from pbj_rules.documents.papers.contradicting import match_printed
+        from pbj_rules.documents.papers.rendering import Ready, ready_paper
 
         made = ready_paper(self.case, self._evaluated, self.profile, paper) if isinstance(paper, str) else paper
         is_printed = match_printed(made.production, made.compiled, self.profile.templates)
@@ -295,14 +295,14 @@ class PreparedCase:
         """Return what gives checks the bidders, officials and decisions that computed values rest on."""
         if self._is_bare or not self._printed.isian or not self.productions:
             return None
-        from pbj_rules.documents.proposed import create_lookup
+        from pbj_rules.documents.papers.proposed import create_lookup
 
         return create_lookup(self._values.fork())
 
     @cached_property
     def _values(self) -> CaseValues:
         """Forked by proposals, checks and validation. Rendering has its own, as it counts the blanks that it meets."""
-        from pbj_rules.documents.context import CaseValues
+        from pbj_rules.documents.papers.context import CaseValues
 
         values = CaseValues(self.case, self.profile, None, self.productions)
         values.keep_inputs_in(self._proposals)
@@ -327,7 +327,7 @@ class PreparedCase:
             return case
         defaults, reached = self.office.defaults, {paper.id for paper in self._evaluated.dokumen}
         if not self._is_bare:
-            from pbj_rules.documents.proposed import fill_proposed_entries
+            from pbj_rules.documents.papers.proposed import fill_proposed_entries
 
             filled = fill_proposed_entries(self._values.fork(), reached, self._proposals)
             return self.profile.defaults.complete_case(filled)

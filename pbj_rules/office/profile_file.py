@@ -12,7 +12,7 @@ from typing import Any, Final
 from ruamel.yaml.error import YAMLError
 
 from pbj_rules.errors import InputError
-from pbj_rules.migrations.plan import Plan, parse_yaml
+from pbj_rules.inputs.migrations.plan import Plan, parse_yaml
 from pbj_rules.office.layout import PROFILE
 
 __all__ = ["apply_patch", "parse_profile", "rewrite_profile"]

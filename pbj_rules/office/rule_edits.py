@@ -8,13 +8,13 @@ from typing import Any, Final
 
 from attrs import asdict, frozen
 
+from pbj_rules.engine.regulation.citations import Setting
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import node_from_python
 from pbj_rules.inputs.files import clean_pasted, text_in
 from pbj_rules.inputs.shapes import Day, read_shape
 from pbj_rules.office.layout import RULES
 from pbj_rules.office.profile_file import parse_profile, rewrite_profile
-from pbj_rules.regulation.citations import Setting
 from pbj_rules.values.formatting import tanggal_panjang
 
 __all__ = ["CHECK", "DECISION", "PARAMETER", "RuleChange", "add_change", "has_change", "remove_change"]

@@ -13,13 +13,13 @@ from pbj_rules.documents.templates.look import LINE
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import Node
 from pbj_rules.inputs.shapes import nearest, parse_shape
-from pbj_rules.store.numbers import LARGEST
-from pbj_rules.store.series import Duplicate, Series, SeriesBook
-from pbj_rules.store.units import Roster, sync_profile, update_roster
+from pbj_rules.office.store.numbers import LARGEST
+from pbj_rules.office.store.series import Duplicate, Series, SeriesBook
+from pbj_rules.office.store.units import Roster, sync_profile, update_roster
 from pbj_rules.values.names import fold_name
 
 if TYPE_CHECKING:
-    from pbj_rules.documents.profile import Profile
+    from pbj_rules.documents.papers.profile import Profile
     from pbj_rules.office.model import Office
 
 __all__ = [

@@ -7,14 +7,14 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from pathlib import Path
 from typing import Any, Final
 
-from pbj_rules.case.terms import TEAM, list_people
-from pbj_rules.documents.examples import list_example_values, load_setup_data
+from pbj_rules.documents.papers.examples import list_example_values, load_setup_data
+from pbj_rules.engine.case.terms import TEAM, list_people
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import value_at, with_values
 from pbj_rules.office.layout import PROFILE
 from pbj_rules.office.profile_file import apply_patch
-from pbj_rules.support.files import write_files
-from pbj_rules.support.resources import default_profile
+from pbj_rules.runtime.files import write_files
+from pbj_rules.runtime.resources import default_profile
 from pbj_rules.values.names import fold_name
 
 __all__ = [

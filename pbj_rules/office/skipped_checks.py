@@ -14,16 +14,16 @@ from typing import Any, Final
 
 from attrs import define, field
 
-from pbj_rules.case.model import Case
-from pbj_rules.checks.undecided import CALENDAR, Undecided
-from pbj_rules.documents.contradicting import SkippedCheck
-from pbj_rules.documents.production import Production
-from pbj_rules.documents.profile import Profile
-from pbj_rules.documents.rendering import rendered_papers
+from pbj_rules.documents.checks.undecided import CALENDAR, Undecided
+from pbj_rules.documents.papers.contradicting import SkippedCheck
+from pbj_rules.documents.papers.production import Production
+from pbj_rules.documents.papers.profile import Profile
+from pbj_rules.documents.papers.rendering import rendered_papers
+from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.result import Result
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import value_at
-from pbj_rules.regulation.model import Regulation
-from pbj_rules.result import Result
 
 __all__ = ["SkippedChecks"]
 

@@ -7,9 +7,9 @@ from pathlib import Path
 from typing import Any
 
 from pbj_rules.errors import InputError
-from pbj_rules.migrations.plan import Plan
+from pbj_rules.inputs.migrations.plan import Plan
 from pbj_rules.office.model import PROFILE, Office
-from pbj_rules.support.files import write_files
+from pbj_rules.runtime.files import write_files
 from pbj_rules.values.names import fold_name
 
 __all__ = ["write_unit_name"]

@@ -7,7 +7,7 @@ from typing import Final
 
 from pbj_rules.errors import Problem
 from pbj_rules.inputs import printable
-from pbj_rules.support.resources import list_files
+from pbj_rules.runtime.resources import list_files
 
 __all__ = ["find_unread_rules"]
 

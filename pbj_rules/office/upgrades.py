@@ -11,8 +11,8 @@ from pathlib import Path
 from typing import Final
 
 from pbj_rules.office.layout import BASELINE
-from pbj_rules.support.files import write_files
-from pbj_rules.support.resources import (
+from pbj_rules.runtime.files import write_files
+from pbj_rules.runtime.resources import (
     BLOCKS,
     DEFAULT_REGULATION,
     DEFINITIONS,

@@ -9,9 +9,9 @@ from typing import Any, Final
 from attrs import evolve
 
 from pbj_rules.audit.mutation.scenarios import Scenarios
-from pbj_rules.engine import Engine
-from pbj_rules.regulation.layers import read_layers
-from pbj_rules.support.resources import DEFAULT_REGULATION, cases_in, rules_directory, samples_directory
+from pbj_rules.engine.model import Engine
+from pbj_rules.engine.regulation.layers import read_layers
+from pbj_rules.runtime.resources import DEFAULT_REGULATION, cases_in, rules_directory, samples_directory
 
 # Answers to what only another law asks, so that a sample goes the way that it was written for.
 NOTHING_BESIDES: Final[Mapping[str, tuple[Any, ...]]] = {

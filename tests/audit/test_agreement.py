@@ -8,10 +8,10 @@ from datetime import date, timedelta
 import pytest
 
 from pbj_rules import Engine
-from pbj_rules.analysis.domains import Assignment, equals, names_of
-from pbj_rules.analysis.enumerating import Enumeration
-from pbj_rules.language.parser import Vocabulary, parse_condition
-from pbj_rules.language.tree import (
+from pbj_rules.engine.analysis.domains import Assignment, equals, names_of
+from pbj_rules.engine.analysis.enumerating import Enumeration
+from pbj_rules.engine.language.parser import Vocabulary, parse_condition
+from pbj_rules.engine.language.tree import (
     And,
     Compare,
     Condition,

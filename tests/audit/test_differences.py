@@ -6,7 +6,7 @@ from attrs import evolve
 from pbj_rules.audit.mutation.scenarios import describe_difference
 from pbj_rules.cli import mutate
 from pbj_rules.cli.main import main
-from pbj_rules.support.resources import cases_in, rules_directory
+from pbj_rules.runtime.resources import cases_in, rules_directory
 
 
 @pytest.fixture(scope="module")

@@ -18,7 +18,7 @@ import pytest
 
 from pbj_rules import Engine
 from pbj_rules.cli.main import main
-from pbj_rules.support.resources import rules_directory, samples_directory, templates_directory
+from pbj_rules.runtime.resources import rules_directory, samples_directory, templates_directory
 from tests.perbup_samples import PERBUP_SAMPLES
 from tests.spoiling import SHIPPED, reword, spoilt
 from tests.trials import subset

@@ -8,14 +8,14 @@ import pytest
 from attrs import evolve
 
 from pbj_rules import Engine
-from pbj_rules.analysis.enumerating import Enumeration
 from pbj_rules.audit.mutation.altering import alterations
 from pbj_rules.audit.mutation.effects import effects, unshown
 from pbj_rules.audit.mutation.mutants import DOCUMENT, Mutant, mutants
 from pbj_rules.audit.mutation.scenarios import Scenarios, explain_survivor, find_survivors
-from pbj_rules.language.parser import Vocabulary, parse_condition
-from pbj_rules.language.saying import say
-from pbj_rules.regulation.model import Regulation
+from pbj_rules.engine.analysis.enumerating import Enumeration
+from pbj_rules.engine.language.parser import Vocabulary, parse_condition
+from pbj_rules.engine.language.saying import say
+from pbj_rules.engine.regulation.model import Regulation
 from tests.audit.law_scenarios import scenarios_under
 from tests.spoiling import SHIPPED
 

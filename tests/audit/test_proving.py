@@ -12,15 +12,15 @@ import pytest
 from attrs import evolve
 
 from pbj_rules import Engine, EvaluationError
-from pbj_rules.analysis.enumerating import Enumeration
 from pbj_rules.audit.proofs.prover import Proof, Prover
 from pbj_rules.cli.main import main
-from pbj_rules.evaluation.plain import PlainEvaluator
-from pbj_rules.regulation.decisions import Branch, Decision
-from pbj_rules.regulation.loading import survey_regulation
-from pbj_rules.regulation.model import Regulation
-from pbj_rules.regulation.tables import Row
-from pbj_rules.support.resources import rules_directory
+from pbj_rules.engine.analysis.enumerating import Enumeration
+from pbj_rules.engine.evaluation.plain import PlainEvaluator
+from pbj_rules.engine.regulation.decisions import Branch, Decision
+from pbj_rules.engine.regulation.loading import survey_regulation
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.regulation.tables import Row
+from pbj_rules.runtime.resources import rules_directory
 from tests.audit.z3_oracle import Checked
 from tests.spoiling import SHIPPED, decisions_of, spoilt, with_branches
 from tests.yaml_files import load_yaml

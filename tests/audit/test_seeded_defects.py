@@ -23,7 +23,7 @@ import pytest
 from pbj_rules.audit.mutation.mutants import Mutant
 from pbj_rules.audit.mutation.scenarios import Scenarios
 from pbj_rules.cli.main import main
-from pbj_rules.regulation.loading import load_regulation
+from pbj_rules.engine.regulation.loading import load_regulation
 from tests.spoiling import spoilt
 
 QUORUM = "05-prakualifikasi.yaml"

@@ -13,10 +13,10 @@ from typing import Any, ClassVar, Final, TypeAlias
 
 import z3  # type: ignore[import-untyped]  # it has no annotations
 
-from pbj_rules.analysis.domains import ABSENT, Assignment, as_value, bounds_of, names_of
-from pbj_rules.analysis.enumerating import Enumeration
-from pbj_rules.language.python import compile_condition
-from pbj_rules.language.tree import (
+from pbj_rules.engine.analysis.domains import ABSENT, Assignment, as_value, bounds_of, names_of
+from pbj_rules.engine.analysis.enumerating import Enumeration
+from pbj_rules.engine.language.python import compile_condition
+from pbj_rules.engine.language.tree import (
     And,
     Compare,
     Condition,
@@ -33,7 +33,7 @@ from pbj_rules.language.tree import (
     Symbol,
     Term,
 )
-from pbj_rules.regulation.model import Regulation
+from pbj_rules.engine.regulation.model import Regulation
 
 _Formula: TypeAlias = Any  # z3's own objects
 _SIGNS: Final = {

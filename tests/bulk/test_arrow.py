@@ -18,7 +18,7 @@ from pyarrow import parquet
 from pbj_rules import Engine, Office
 from pbj_rules.bulk import evaluate_batches
 from pbj_rules.cli.main import main
-from pbj_rules.evaluation.plain import PlainEvaluator
+from pbj_rules.engine.evaluation.plain import PlainEvaluator
 from tests.drawing import draw_case
 
 CASE = {

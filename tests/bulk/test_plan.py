@@ -12,9 +12,9 @@ from pbj_rules.bulk.plan_ledger import PlanLedger
 from pbj_rules.bulk.plan_rules import load_plan_rules
 from pbj_rules.bulk.walk_cache import WalkCache
 from pbj_rules.cli.main import main
+from pbj_rules.engine.regulation.grounds import read_national_laws
 from pbj_rules.office.model import Office
-from pbj_rules.regulation.grounds import read_national_laws
-from pbj_rules.support.resources import rules_directory, samples_directory
+from pbj_rules.runtime.resources import rules_directory, samples_directory
 
 SAMPLE = (samples_directory() / "proses-utama/ekspor/sirup.csv").read_text("utf-8")
 HEAD = "Kode RUP,Nama Paket,Pagu,MAK,Jenis Pengadaan,Metode\n"

@@ -18,7 +18,7 @@ import pytest
 
 from pbj_rules.bulk.report import share
 from pbj_rules.cli.main import main
-from pbj_rules.support.resources import cases_in, samples_directory
+from pbj_rules.runtime.resources import cases_in, samples_directory
 
 PBJ = [sys.executable, "-c", "import sys; from pbj_rules.cli.main import main; sys.exit(main())"]
 BOTH = ("--perbedaan", "--pemeriksaan")

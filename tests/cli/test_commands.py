@@ -13,8 +13,8 @@ from pathlib import Path
 import pytest
 
 from pbj_rules.cli.main import main
-from pbj_rules.fields.template_folder import SHIPPED
-from pbj_rules.support.resources import cases_in, samples_directory
+from pbj_rules.documents.fields.template_folder import SHIPPED
+from pbj_rules.runtime.resources import cases_in, samples_directory
 from tests.documents.cases import full_case
 from tests.documents.reading_word import whole_text
 from tests.trials import subset

@@ -12,8 +12,8 @@ import pytest
 import yaml
 
 from pbj_rules.cli.main import main
-from pbj_rules.ooxml.packing import pack, unpack
-from pbj_rules.support.resources import DEFAULT_REGULATION, rules_directory, templates_directory
+from pbj_rules.documents.ooxml.packing import pack, unpack
+from pbj_rules.runtime.resources import DEFAULT_REGULATION, rules_directory, templates_directory
 from tests.documents.cases import full_case, minimal_case
 from tests.documents.reading_word import parts_of, whole_text
 from tests.documents.tracked import accept_all, changes_in, reject_all, story

@@ -10,9 +10,9 @@ import pytest
 
 from pbj_rules.cli.main import main
 from pbj_rules.documents import verify_paper
-from pbj_rules.support.resources import DEFAULT_REGULATION, rules_directory, samples_directory
+from pbj_rules.runtime.resources import DEFAULT_REGULATION, rules_directory, samples_directory
+from tests.documents.papers.test_validity import faults
 from tests.documents.reading_word import whole_text
-from tests.documents.test_validity import faults
 
 Capture = pytest.CaptureFixture[str]
 TENDERS = samples_directory() / "tender-seleksi"

@@ -12,7 +12,7 @@ import pytest
 from pbj_rules import Office
 from pbj_rules.cli.main import main
 from pbj_rules.documents.lint.linting import read_template
-from pbj_rules.support.resources import rules_directory, templates_directory
+from pbj_rules.runtime.resources import rules_directory, templates_directory
 from tests.documents.reading_word import every_text
 
 DOCS = Path(__file__).parents[2] / "docs"

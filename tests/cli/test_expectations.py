@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from pbj_rules.cli.main import main
-from pbj_rules.support.resources import DEFAULT_REGULATION, cases_in, rules_directory, samples_directory
+from pbj_rules.runtime.resources import DEFAULT_REGULATION, cases_in, rules_directory, samples_directory
 from tests.spoiling import reword
 
 FAILED = "gagal-dua-peserta-setelah-perpanjangan"

@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 
 from pbj_rules.cli.main import main
-from pbj_rules.documents.template_fields import TemplateField, fields_of
-from pbj_rules.fields.template_folder import SHIPPED, TemplateFolder
+from pbj_rules.documents.fields.template_folder import SHIPPED, TemplateFolder
+from pbj_rules.documents.papers.template_fields import TemplateField, fields_of
 from tests.documents.writing_word import line, word_file
 
 

@@ -8,7 +8,7 @@ import pytest
 from pbj_rules.audit.mutation.mutants import mutants
 from pbj_rules.cli import mutate
 from pbj_rules.cli.main import main
-from pbj_rules.support.resources import DEFAULT_REGULATION, cases_in, rules_directory
+from pbj_rules.runtime.resources import DEFAULT_REGULATION, cases_in, rules_directory
 
 
 @pytest.fixture

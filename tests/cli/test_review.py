@@ -12,9 +12,9 @@ import yaml
 
 from pbj_rules.cli.main import main
 from pbj_rules.documents import find_soffice
-from pbj_rules.support.resources import default_profile
+from pbj_rules.runtime.resources import default_profile
 from tests.documents.cases import full_case, minimal_case
-from tests.documents.test_cover_sheet import convert
+from tests.documents.review.test_cover_sheet import convert
 
 Screen = pytest.CaptureFixture[str]
 

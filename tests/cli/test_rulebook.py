@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from pbj_rules.cli.main import main
-from pbj_rules.documents import pdf
+from pbj_rules.documents.papers import pdf
 
 RULEBOOK = ["rulebook", "--tanggal", "2026-12-01"]
 # A regulation of one SOP, where only the handling of files is tested.

@@ -10,8 +10,8 @@ from shutil import copytree
 
 import pytest
 
-from pbj_rules.regulation.library import Library
-from pbj_rules.support.resources import DEFAULT_REGULATION, rules_directory, samples_directory
+from pbj_rules.engine.regulation.library import Library
+from pbj_rules.runtime.resources import DEFAULT_REGULATION, rules_directory, samples_directory
 from tests.trials import subset
 
 CASE = str(samples_directory() / "analisa-pelaku-usaha" / "dua-pelaku-usaha-memenuhi.yaml")
@@ -21,16 +21,21 @@ SLOW = {
     "sqlalchemy",
     "importlib.metadata",
     "typing_extensions",
-    "pbj_rules.fields.declared",
+    "pbj_rules.documents.fields.declared",
 }
 # What only rules that are read anew need.
-READING = {"pbj_rules.regulation.loading", "pbj_rules.regulation.layers", "pbj_rules.language.parser"}
+READING = {
+    "pbj_rules.engine.regulation.loading",
+    "pbj_rules.engine.regulation.layers",
+    "pbj_rules.engine.language.parser",
+}
 
 
 @pytest.mark.parametrize(
     ("command", "unneeded"),
     subset(
-        [(["version"], {"yaml", "pbj_rules.engine", *SLOW}), (["run", CASE, "--json"], {*READING, *SLOW})], slice(1, 2)
+        [(["version"], {"yaml", "pbj_rules.engine.model", *SLOW}), (["run", CASE, "--json"], {*READING, *SLOW})],
+        slice(1, 2),
     ),
     ids=["version", "run"],
 )

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from pbj_rules.cli.main import main
-from pbj_rules.support.resources import samples_directory
+from pbj_rules.runtime.resources import samples_directory
 from tests.documents.cases import full_case
 from tests.documents.tampering import BODY, edited
 

@@ -10,9 +10,9 @@ from attrs import asdict, evolve
 
 from pbj_rules import Case, Engine, InputError, Office, Result, Sumber, documents
 from pbj_rules.cli.main import main
-from pbj_rules.ooxml.opened import open_paper
-from pbj_rules.ooxml.seal import SEAL_PART, read_seal
-from pbj_rules.support.resources import default_profile, rules_directory, samples_directory
+from pbj_rules.documents.ooxml.opened import open_paper
+from pbj_rules.documents.ooxml.seal import SEAL_PART, read_seal
+from pbj_rules.runtime.resources import default_profile, rules_directory, samples_directory
 from tests.documents.reading_word import every_text
 
 pytestmark = pytest.mark.filterwarnings("ignore:.* is deprecated; use :DeprecationWarning")

@@ -17,7 +17,7 @@ import yaml
 from pbj_rules import Office
 from pbj_rules.cli.commands import parse
 from pbj_rules.cli.main import main
-from pbj_rules.tables.vocabulary import read_alias_file
+from pbj_rules.documents.tables.vocabulary import read_alias_file
 from pbj_rules.version import VERSION
 
 ROOT = Path(__file__).parents[2]
@@ -144,9 +144,9 @@ class PageRunner:
     def client(self):
         from starlette.testclient import TestClient
 
-        from pbj_rules.desk import Desk
-        from pbj_rules.web.app import application
-        from tests.web.conftest import NOW
+        from pbj_rules.app.desk import Desk
+        from pbj_rules.app.web.app import application
+        from tests.app.web.conftest import NOW
 
         office = Office.open("kantor")
         return TestClient(application(Desk(lambda: office, lambda: NOW), "$KUNCI", "Staf Contoh"))

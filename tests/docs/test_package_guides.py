@@ -10,10 +10,10 @@ from starlette.testclient import TestClient
 
 from pbj_rules import Desk
 from pbj_rules.cli.init import write_office
-from pbj_rules.ooxml.opened import open_paper
-from pbj_rules.ooxml.wording import paragraphs_in
+from pbj_rules.documents.ooxml.opened import open_paper
+from pbj_rules.documents.ooxml.wording import paragraphs_in
+from tests.app.web.conftest import KEY, create_app
 from tests.docs.harness import PAGES, SAMPLES, find_blocks
-from tests.web.conftest import KEY, create_app
 
 
 @pytest.fixture

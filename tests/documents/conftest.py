@@ -10,9 +10,9 @@ from attrs import evolve
 
 from pbj_rules import Office
 from pbj_rules.documents import Paper, Profile
-from pbj_rules.documents.profile import Verification
-from pbj_rules.fields.template_folder import SHIPPED
-from pbj_rules.support.resources import default_profile
+from pbj_rules.documents.fields.template_folder import SHIPPED
+from pbj_rules.documents.papers.profile import Verification
+from pbj_rules.runtime.resources import default_profile
 from tests.documents.reading_word import whole_text
 
 Render = Callable[..., tuple[Paper, ...]]

@@ -14,11 +14,11 @@ from lxml import etree
 
 from pbj_rules import Case, Engine, Result
 from pbj_rules.documents import Profile, Review, review_papers
+from pbj_rules.documents.ooxml.markup import R
+from pbj_rules.documents.ooxml.opened import open_paper
+from pbj_rules.documents.ooxml.package import Package
+from pbj_rules.documents.ooxml.packing import BODY
 from pbj_rules.documents.review.clean_copy import paper_under_review
-from pbj_rules.ooxml.markup import R
-from pbj_rules.ooxml.opened import open_paper
-from pbj_rules.ooxml.package import Package
-from pbj_rules.ooxml.packing import BODY
 from tests.documents.reading_word import W, body_of, parts_of, text_of
 
 _PRINTED = [f"{W}{name}" for name in ("t", "br", "tab", "drawing", "fldChar", "instrText")]

@@ -10,7 +10,7 @@ import pytest
 from hypothesis import assume, given
 from hypothesis import strategies as st
 
-from pbj_rules.case.parts import AMOUNT
+from pbj_rules.engine.case.parts import AMOUNT
 from pbj_rules.inputs import MAX_PROBLEMS, node_from_python, read_text
 from pbj_rules.inputs.shapes import (
     INVALID,

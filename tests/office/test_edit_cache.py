@@ -8,13 +8,13 @@ import pytest
 from attrs import evolve
 
 from pbj_rules import Office
-from pbj_rules.checks.checking import _Finder
-from pbj_rules.documents import proposed
-from pbj_rules.documents.rendering import ready_paper
+from pbj_rules.documents.checks.checking import _Finder
+from pbj_rules.documents.papers import proposed
+from pbj_rules.documents.papers.rendering import ready_paper
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import value_at, values_at_places, with_values
 from pbj_rules.office.edit_cache import EditCache
-from pbj_rules.support.resources import samples_directory
+from pbj_rules.runtime.resources import samples_directory
 from tests.trials import sizes
 
 OFFICE = Office()

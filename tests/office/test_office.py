@@ -15,12 +15,12 @@ import pytest
 from pbj_rules import InputError, Office
 from pbj_rules.cli.main import main
 from pbj_rules.documents import Letter, Paper
-from pbj_rules.store import Store
-from pbj_rules.support.resources import samples_directory, templates_directory
+from pbj_rules.office.store import Store
+from pbj_rules.runtime.resources import samples_directory, templates_directory
 from tests.documents.conftest import text_of_paper
 from tests.documents.reading_word import parts_of, whole_text
 from tests.documents.writing_word import line, word_file
-from tests.store.letters import unnumbered
+from tests.office.store.letters import unnumbered
 
 FOOTER = line("{{p kaki }}")
 

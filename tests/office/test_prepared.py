@@ -11,11 +11,12 @@ from attrs import evolve
 from pbj_rules import InputError, Office, with_values
 from pbj_rules.cli.main import main
 from pbj_rules.cli.sides import read_sides
-from pbj_rules.documents import CaseReference, render_papers, rendering, review_papers, verify_paper
-from pbj_rules.fields.blanks import OPEN, Withheld
+from pbj_rules.documents import CaseReference, render_papers, review_papers, verify_paper
+from pbj_rules.documents.fields.blanks import OPEN, Withheld
+from pbj_rules.documents.papers import rendering
 from pbj_rules.inputs.places import value_at, values_at_places
-from pbj_rules.support.resources import cases_in, samples_directory, templates_directory
-from tests.checks.packages import OFFICE, changed, package
+from pbj_rules.runtime.resources import cases_in, samples_directory, templates_directory
+from tests.documents.checks.packages import OFFICE, changed, package
 from tests.trials import sizes
 
 # Computed cells that forms show but a case file does not take, and a table of which they show only some columns.

@@ -28,7 +28,7 @@ def write_baseline(release, checkout):
     if release == "0be4d61":  # it stored packages without their rules
         rules = (file for file in sorted(checkout.glob("rules/*/*")) if file.suffix in (".yaml", ".txt"))
         files |= {f"peraturan/{file.parent.name}/{file.name}": file for file in rules}
-    with ZipFile(HERE.parents[1] / "pbj_rules" / "migrations" / f"{release}.zip", "w") as archive:
+    with ZipFile(HERE.parents[1] / "pbj_rules/inputs/migrations" / f"{release}.zip", "w") as archive:
         for name, file in files.items():
             if file.is_file() and "/profil/" not in name:
                 is_whole = file.suffix == ".yaml" or name.startswith("peraturan/")

@@ -10,10 +10,10 @@ from lxml.html import fromstring
 from starlette.testclient import TestClient
 
 from pbj_rules import Office
+from pbj_rules.app.desk import Desk
+from pbj_rules.app.web.app import application
 from pbj_rules.cli.main import main
-from pbj_rules.desk import Desk
-from pbj_rules.support.resources import samples_directory
-from pbj_rules.web.app import application
+from pbj_rules.runtime.resources import samples_directory
 
 NOW = datetime(2020, 4, 1, 9, 30, tzinfo=UTC)
 LOGIN, PASSWORD = "hukum", "sandi-untuk-uji"

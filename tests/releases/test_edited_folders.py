@@ -7,10 +7,10 @@ import yaml
 
 from pbj_rules import InputError
 from pbj_rules.inputs.formats import KEY, current_tag
-from pbj_rules.migrations.folders import upgrade_folder
-from pbj_rules.migrations.merge import Merge
-from pbj_rules.migrations.plan import Plan, drop_keys, parse_yaml
-from pbj_rules.support.resources import LAYER_NAME, rules_directory, templates_directory
+from pbj_rules.inputs.migrations.folders import upgrade_folder
+from pbj_rules.inputs.migrations.merge import Merge
+from pbj_rules.inputs.migrations.plan import Plan, drop_keys, parse_yaml
+from pbj_rules.runtime.resources import LAYER_NAME, rules_directory, templates_directory
 from tests.releases.fixtures import PERBUP, unpack
 from tests.releases.test_folders import edit, load, read_tree
 

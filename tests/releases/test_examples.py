@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from pbj_rules import Engine, Office, documents
-from pbj_rules.support.resources import default_profile, samples_directory
+from pbj_rules.runtime.resources import default_profile, samples_directory
 from tests.compat.test_adapters import remove_numbers
 
 pytestmark = pytest.mark.filterwarnings("ignore:.* is deprecated; use :DeprecationWarning")

@@ -11,8 +11,8 @@ from docx import Document
 
 from pbj_rules import Result
 from pbj_rules.cli.main import main
+from tests.app.web.pages import words_of
 from tests.releases.office import LOGIN, PASSWORD, list_history, open_office
-from tests.web.pages import words_of
 
 RELEASE = Path(__file__).parent / "0be4d61"
 EXPECTED = json.loads((RELEASE / "expected.json").read_text())

@@ -7,7 +7,7 @@ from attrs import evolve
 
 from pbj_rules import Office, RuleError
 from pbj_rules.documents import TemplateFolder, check_templates
-from pbj_rules.support.resources import samples_directory
+from pbj_rules.runtime.resources import samples_directory
 from tests.documents.reading_word import whole_text
 from tests.releases.fixtures import HERE, unpack
 from tests.yaml_files import load_yaml

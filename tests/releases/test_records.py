@@ -12,9 +12,9 @@ from docx import Document
 from pbj_rules import Engine, InputError, Office, Result
 from pbj_rules.cli.main import main
 from pbj_rules.documents import read_sheet, verify_paper, write_papers
-from pbj_rules.store.tables import ISSUED, VERSION
-from pbj_rules.support.resources import default_profile
-from pbj_rules.tables.vocabulary import read_alias_file
+from pbj_rules.documents.tables.vocabulary import read_alias_file
+from pbj_rules.office.store.tables import ISSUED, VERSION
+from pbj_rules.runtime.resources import default_profile
 from tests.releases.fixtures import HERE, load_results, unpack
 from tests.releases.test_folders import CASE, edit, load, read_tree
 

@@ -9,10 +9,10 @@ import jsonschema
 import pytest
 
 from pbj_rules import Engine, Office, Result
-from pbj_rules.analysis.domains import Domains
-from pbj_rules.analysis.nearest import why_not
-from pbj_rules.language.tree import Compare, Kind, Literal, Operator, Type
-from pbj_rules.schemas import answers
+from pbj_rules.engine.analysis.domains import Domains
+from pbj_rules.engine.analysis.nearest import why_not
+from pbj_rules.engine.language.tree import Compare, Kind, Literal, Operator, Type
+from pbj_rules.office.schemas import answers
 
 
 def tender(pagu, **more):

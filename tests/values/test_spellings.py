@@ -10,7 +10,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from pbj_rules.case.parts import AMOUNT, LINE, MAX_COUNT, SCORE
+from pbj_rules.engine.case.parts import AMOUNT, LINE, MAX_COUNT, SCORE
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import node_from_python, read_text
 from pbj_rules.inputs.shapes import INVALID, Day, Flag, Integer, ListOf, Number, read_shape

@@ -7,8 +7,8 @@ from collections.abc import Iterable
 from pbj_rules.audit.bpmn.diagram import placed
 from pbj_rules.audit.bpmn.process import name_process, process_of
 from pbj_rules.audit.bpmn.process_file import bpmn_file
-from pbj_rules.documents.rendering import Paper
-from pbj_rules.regulation.model import Regulation
+from pbj_rules.documents.papers.rendering import Paper
+from pbj_rules.engine.regulation.model import Regulation
 
 __all__ = ["bpmn_files"]
 

@@ -14,11 +14,11 @@ from attrs import frozen
 
 from pbj_rules.audit.bpmn.measures import EVENT, PAPER, TASK_HEIGHT, paper_label, paper_width, sized, text_box
 from pbj_rules.audit.bpmn.process import Kind, Node, Process
-from pbj_rules.charts.drawing import Box, Point, Polyline, Shape
-from pbj_rules.charts.metrics import wrapped
-from pbj_rules.charts.routing import Board, routed
-from pbj_rules.charts.sop_flow import Edge, Sign
-from pbj_rules.regulation.model import Regulation
+from pbj_rules.documents.charts.drawing import Box, Point, Polyline, Shape
+from pbj_rules.documents.charts.metrics import wrapped
+from pbj_rules.documents.charts.routing import Board, routed
+from pbj_rules.documents.charts.sop_flow import Edge, Sign
+from pbj_rules.engine.regulation.model import Regulation
 
 __all__ = ["Diagram", "Paper", "placed"]
 

@@ -6,14 +6,14 @@ from collections.abc import Collection, Iterable
 
 from attrs import frozen
 
-from pbj_rules.explanation.cases import reading_of
-from pbj_rules.explanation.paragraphs import Paragraph
-from pbj_rules.explanation.periods import describe_period
-from pbj_rules.explanation.rules import RuleTeller, format_items
-from pbj_rules.regulation.citations import Basis
-from pbj_rules.regulation.decisions import Branch
-from pbj_rules.regulation.model import Regulation
-from pbj_rules.regulation.tables import Row, Sop
+from pbj_rules.engine.explanation.cases import reading_of
+from pbj_rules.engine.explanation.paragraphs import Paragraph
+from pbj_rules.engine.explanation.periods import describe_period
+from pbj_rules.engine.explanation.rules import RuleTeller, format_items
+from pbj_rules.engine.regulation.citations import Basis
+from pbj_rules.engine.regulation.decisions import Branch
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.regulation.tables import Row, Sop
 
 __all__ = ["Telling"]
 

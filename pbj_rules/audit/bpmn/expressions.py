@@ -13,9 +13,8 @@ from typing import Any, Final
 
 from attrs import frozen
 
-from pbj_rules.errors import RuleError
-from pbj_rules.language.python import Writer, all_of, any_of, item_of, name_of
-from pbj_rules.language.tree import (
+from pbj_rules.engine.language.python import Writer, all_of, any_of, item_of, name_of
+from pbj_rules.engine.language.tree import (
     AddDays,
     Compare,
     Condition,
@@ -28,8 +27,9 @@ from pbj_rules.language.tree import (
     Symbol,
     Term,
 )
-from pbj_rules.regulation.model import Regulation
-from pbj_rules.regulation.vocabulary import Fact
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.regulation.vocabulary import Fact
+from pbj_rules.errors import RuleError
 
 __all__ = ["LANGUAGE", "Expressions"]
 

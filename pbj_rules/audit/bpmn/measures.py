@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import Final
 
 from pbj_rules.audit.bpmn.process import Kind, Node
-from pbj_rules.charts.metrics import text_width, wrapped
+from pbj_rules.documents.charts.metrics import text_width, wrapped
 
 __all__ = ["EVENT", "LABEL", "LINE", "PAPER", "TASK_HEIGHT", "paper_label", "paper_width", "sized", "text_box"]
 

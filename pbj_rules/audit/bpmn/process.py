@@ -15,14 +15,14 @@ from attrs import define, evolve, field, frozen
 
 from pbj_rules.audit.bpmn.documentation import Telling
 from pbj_rules.audit.bpmn.expressions import Expressions
-from pbj_rules.charts.sop_flow import flow_of
-from pbj_rules.evaluation.program import FINISHED
-from pbj_rules.explanation.rules import activity_in_short, short_title
-from pbj_rules.language.tree import Not, Or, Symbol
-from pbj_rules.regulation.decisions import Branch, Decision
-from pbj_rules.regulation.known import END
-from pbj_rules.regulation.model import Regulation
-from pbj_rules.regulation.tables import Call, Row, RowDocument, Sop
+from pbj_rules.documents.charts.sop_flow import flow_of
+from pbj_rules.engine.evaluation.program import FINISHED
+from pbj_rules.engine.explanation.rules import activity_in_short, short_title
+from pbj_rules.engine.language.tree import Not, Or, Symbol
+from pbj_rules.engine.regulation.decisions import Branch, Decision
+from pbj_rules.engine.regulation.known import END
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.regulation.tables import Call, Row, RowDocument, Sop
 
 __all__ = ["Flow", "Kind", "Node", "Process", "name_process", "process_of"]
 

@@ -12,10 +12,10 @@ from pbj_rules.audit.bpmn.diagram import Diagram
 from pbj_rules.audit.bpmn.documentation import Telling
 from pbj_rules.audit.bpmn.expressions import LANGUAGE, Expressions
 from pbj_rules.audit.bpmn.process import Flow, Kind, Node, Process
-from pbj_rules.charts.drawing import Box, Point
-from pbj_rules.explanation.rules import short_title
-from pbj_rules.language.tree import Symbol
-from pbj_rules.regulation.model import Regulation
+from pbj_rules.documents.charts.drawing import Box, Point
+from pbj_rules.engine.explanation.rules import short_title
+from pbj_rules.engine.language.tree import Symbol
+from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.version import VERSION
 
 __all__ = ["EXTENSION", "bpmn_file"]

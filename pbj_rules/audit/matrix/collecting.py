@@ -15,12 +15,12 @@ from pbj_rules.audit.matrix.printed_text import text_orphans
 from pbj_rules.audit.matrix.scenario_orphans import scenario_orphans
 from pbj_rules.audit.matrix.sources import Sources
 from pbj_rules.audit.matrix.unused_names import vocabulary_orphans
-from pbj_rules.checks.telling import ToldCheck
-from pbj_rules.evaluation.program import Rule
-from pbj_rules.regulation.citations import Basis
-from pbj_rules.regulation.layers import Layers
-from pbj_rules.regulation.loading import survey_regulation
-from pbj_rules.regulation.tables import Row
+from pbj_rules.documents.checks.telling import ToldCheck
+from pbj_rules.engine.evaluation.program import Rule
+from pbj_rules.engine.regulation.citations import Basis
+from pbj_rules.engine.regulation.layers import Layers
+from pbj_rules.engine.regulation.loading import survey_regulation
+from pbj_rules.engine.regulation.tables import Row
 
 __all__ = ["build_matrix"]
 

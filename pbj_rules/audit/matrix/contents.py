@@ -7,9 +7,9 @@ from typing import Any
 
 from attrs import asdict, frozen
 
-from pbj_rules.explanation.rules import RuleTeller, how_known
-from pbj_rules.regulation.model import Regulation
-from pbj_rules.regulation.tables import Row
+from pbj_rules.engine.explanation.rules import RuleTeller, how_known
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.regulation.tables import Row
 
 __all__ = ["Matrix", "MatrixRow", "Orphan", "actor_of", "summary_of"]
 

@@ -9,8 +9,8 @@ from html import escape
 from typing import Final
 
 from pbj_rules.audit.matrix.contents import Matrix, MatrixRow, Orphan, actor_of, summary_of
-from pbj_rules.regulation.model import Regulation
-from pbj_rules.regulation.tables import Sop
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.regulation.tables import Sop
 
 __all__ = ["matrix_page"]
 

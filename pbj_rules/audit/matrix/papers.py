@@ -8,9 +8,9 @@ from typing import Final
 
 from pbj_rules.audit.matrix.contents import Orphan
 from pbj_rules.audit.matrix.sources import Sources, Template
-from pbj_rules.regulation.library import shipped_regulations
-from pbj_rules.regulation.model import Regulation
-from pbj_rules.regulation.tables import Row
+from pbj_rules.engine.regulation.library import shipped_regulations
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.regulation.tables import Row
 
 __all__ = ["extras_at", "paper_orphans"]
 

@@ -8,10 +8,10 @@ from typing import Final
 
 from pbj_rules.audit.matrix.contents import Orphan
 from pbj_rules.audit.matrix.sources import Sources
-from pbj_rules.regulation.citations import Citation
-from pbj_rules.regulation.files import TEXT_NAME
-from pbj_rules.regulation.quotes import law_of, normal_text, printed_lines
-from pbj_rules.regulation.tables import Row
+from pbj_rules.engine.regulation.citations import Citation
+from pbj_rules.engine.regulation.files import TEXT_NAME
+from pbj_rules.engine.regulation.quotes import law_of, normal_text, printed_lines
+from pbj_rules.engine.regulation.tables import Row
 
 __all__ = ["text_orphans"]
 

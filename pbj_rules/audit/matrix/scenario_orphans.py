@@ -8,7 +8,7 @@ from typing import Any, Final
 
 from pbj_rules.audit.matrix.contents import Orphan
 from pbj_rules.audit.matrix.sources import Accepted, Sources
-from pbj_rules.evaluation.program import RuleKind
+from pbj_rules.engine.evaluation.program import RuleKind
 
 __all__ = ["scenario_orphans"]
 

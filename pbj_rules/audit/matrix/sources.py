@@ -12,21 +12,21 @@ from typing import Any
 from attrs import evolve, frozen
 
 from pbj_rules.audit.matrix.contents import Orphan
-from pbj_rules.engine import Engine
+from pbj_rules.documents.fields.declared import Extra, PaperFields
+from pbj_rules.engine.evaluation.plain import PlainEvaluator
+from pbj_rules.engine.evaluation.program import Rule, program_for
+from pbj_rules.engine.model import Engine
+from pbj_rules.engine.regulation.in_force import IN_FORCE
+from pbj_rules.engine.regulation.layers import Layers, read_layers
+from pbj_rules.engine.regulation.library import in_force, shipped_regulations
+from pbj_rules.engine.regulation.loading import load_regulation, survey_regulation
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.regulation.tables import Row
+from pbj_rules.engine.result import Result
 from pbj_rules.errors import InputError, PbjError, Problem
-from pbj_rules.evaluation.plain import PlainEvaluator
-from pbj_rules.evaluation.program import Rule, program_for
-from pbj_rules.fields.declared import Extra, PaperFields
 from pbj_rules.inputs import Node, read_file
 from pbj_rules.inputs.shapes import Day, read_shape
-from pbj_rules.regulation.in_force import IN_FORCE
-from pbj_rules.regulation.layers import Layers, read_layers
-from pbj_rules.regulation.library import in_force, shipped_regulations
-from pbj_rules.regulation.loading import load_regulation, survey_regulation
-from pbj_rules.regulation.model import Regulation
-from pbj_rules.regulation.tables import Row
-from pbj_rules.result import Result
-from pbj_rules.support.resources import cases_in
+from pbj_rules.runtime.resources import cases_in
 
 __all__ = ["Accepted", "Sources", "Template"]
 

@@ -13,8 +13,8 @@ from openpyxl.worksheet.properties import PageSetupProperties
 from openpyxl.worksheet.worksheet import Worksheet
 
 from pbj_rules.audit.matrix.contents import Matrix, actor_of, summary_of
+from pbj_rules.documents.ooxml.workbooks import packed_workbook
 from pbj_rules.inputs import UNPRINTABLE
-from pbj_rules.ooxml.workbooks import packed_workbook
 
 __all__ = ["matrix_workbook"]
 

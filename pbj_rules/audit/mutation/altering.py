@@ -8,8 +8,8 @@ from typing import Final
 
 from attrs import evolve, frozen
 
-from pbj_rules.language.saying import say
-from pbj_rules.language.tree import (
+from pbj_rules.engine.language.saying import say
+from pbj_rules.engine.language.tree import (
     And,
     Compare,
     Condition,

@@ -11,16 +11,16 @@ from typing import Any, Final
 
 from attrs import frozen
 
-from pbj_rules.analysis.domains import names_of
-from pbj_rules.analysis.enumerating import Enumeration
 from pbj_rules.audit.mutation.scenarios import Scenarios
-from pbj_rules.evaluation.memory import Memory, memory_of
-from pbj_rules.language.python import compile_condition
-from pbj_rules.language.tree import And, Condition, Not, Or
-from pbj_rules.regulation.decisions import Branch
-from pbj_rules.regulation.model import Regulation
-from pbj_rules.regulation.tables import Row
-from pbj_rules.result import Jejak
+from pbj_rules.engine.analysis.domains import names_of
+from pbj_rules.engine.analysis.enumerating import Enumeration
+from pbj_rules.engine.evaluation.memory import Memory, memory_of
+from pbj_rules.engine.language.python import compile_condition
+from pbj_rules.engine.language.tree import And, Condition, Not, Or
+from pbj_rules.engine.regulation.decisions import Branch
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.regulation.tables import Row
+from pbj_rules.engine.result import Jejak
 
 __all__ = ["Effect", "effects", "unshown"]
 

@@ -13,14 +13,14 @@ from typing import Any, Final
 from attrs import evolve, frozen
 
 from pbj_rules.audit.mutation.altering import THRESHOLD, alterations
-from pbj_rules.language.saying import say
-from pbj_rules.language.tree import AddDays, Condition, Exists, Literal, Term
-from pbj_rules.regulation.citations import Basis, Citation
-from pbj_rules.regulation.decisions import STATUSES, Branch, Decision
-from pbj_rules.regulation.flow import find_reachable, flow_problems, successors
-from pbj_rules.regulation.model import Regulation
-from pbj_rules.regulation.tables import Call, Row, RowDocument
-from pbj_rules.regulation.vocabulary import Fact, Parameter
+from pbj_rules.engine.language.saying import say
+from pbj_rules.engine.language.tree import AddDays, Condition, Exists, Literal, Term
+from pbj_rules.engine.regulation.citations import Basis, Citation
+from pbj_rules.engine.regulation.decisions import STATUSES, Branch, Decision
+from pbj_rules.engine.regulation.flow import find_reachable, flow_problems, successors
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.regulation.tables import Call, Row, RowDocument
+from pbj_rules.engine.regulation.vocabulary import Fact, Parameter
 
 __all__ = ["DOCUMENT", "Mutant", "mutants"]
 

@@ -11,17 +11,17 @@ from typing import Any, Final
 
 from attrs import evolve, frozen
 
-from pbj_rules.analysis.enumerating import Enumeration
 from pbj_rules.audit.mutation.mutants import Mutant
-from pbj_rules.case.model import Case
-from pbj_rules.engine import Engine
+from pbj_rules.engine.analysis.enumerating import Enumeration
+from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.evaluation.plain import PlainEvaluator
+from pbj_rules.engine.language.tree import Not
+from pbj_rules.engine.model import Engine
+from pbj_rules.engine.regulation.in_force import out_of_force
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.regulation.quotes import quote_problems
+from pbj_rules.engine.result import Result
 from pbj_rules.errors import PbjError
-from pbj_rules.evaluation.plain import PlainEvaluator
-from pbj_rules.language.tree import Not
-from pbj_rules.regulation.in_force import out_of_force
-from pbj_rules.regulation.model import Regulation
-from pbj_rules.regulation.quotes import quote_problems
-from pbj_rules.result import Result
 
 __all__ = ["Scenarios", "describe_difference", "explain_survivor", "find_survivors"]
 

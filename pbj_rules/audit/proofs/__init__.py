@@ -1,1 +1,1 @@
-"""Gaps, overlaps, dead rows and endless loops of the rules: proved twice, by a solver and by enumeration."""
+"""Gaps, overlaps, dead rows and endless loops of the rules: found by enumeration."""

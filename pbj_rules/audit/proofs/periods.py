@@ -7,10 +7,10 @@ from datetime import date
 
 from attrs import frozen
 
-from pbj_rules.analysis.enumerating import Enumeration
 from pbj_rules.audit.proofs.prover import Proof, Prover
-from pbj_rules.regulation.library import Library
-from pbj_rules.regulation.model import Regulation
+from pbj_rules.engine.analysis.enumerating import Enumeration
+from pbj_rules.engine.regulation.library import Library
+from pbj_rules.engine.regulation.model import Regulation
 
 __all__ = ["PeriodProof", "prove_periods"]
 

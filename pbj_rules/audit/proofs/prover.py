@@ -10,16 +10,16 @@ from typing import Any
 
 from attrs import astuple, frozen
 
-from pbj_rules.analysis.domains import equals, names_of
-from pbj_rules.analysis.enumerating import Enumeration
 from pbj_rules.audit.proofs.witnesses import Witnesses
+from pbj_rules.engine.analysis.domains import equals, names_of
+from pbj_rules.engine.analysis.enumerating import Enumeration
+from pbj_rules.engine.language.tree import And, Condition, Not, Or, Source, Symbol
+from pbj_rules.engine.regulation.decisions import Decision, LiteralBranch
+from pbj_rules.engine.regulation.flow import successors
+from pbj_rules.engine.regulation.known import END
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.regulation.tables import Row, Sop
 from pbj_rules.errors import Problem
-from pbj_rules.language.tree import And, Condition, Not, Or, Source, Symbol
-from pbj_rules.regulation.decisions import Decision, LiteralBranch
-from pbj_rules.regulation.flow import successors
-from pbj_rules.regulation.known import END
-from pbj_rules.regulation.model import Regulation
-from pbj_rules.regulation.tables import Row, Sop
 
 __all__ = ["Gap", "Literal", "Overlap", "Proof", "Prover", "Trap", "Unreachable"]
 

@@ -13,12 +13,12 @@ from typing import Final, TypeAlias
 
 from attrs import field, frozen
 
-from pbj_rules.analysis.domains import equals
+from pbj_rules.engine.analysis.domains import equals
+from pbj_rules.engine.language.tree import And, Condition, Not, Or, Source, Symbol, symbols_of
+from pbj_rules.engine.regulation.decisions import Branch, Decision
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.regulation.tables import Call, Row, Sop
 from pbj_rules.errors import PbjError
-from pbj_rules.language.tree import And, Condition, Not, Or, Source, Symbol, symbols_of
-from pbj_rules.regulation.decisions import Branch, Decision
-from pbj_rules.regulation.model import Regulation
-from pbj_rules.regulation.tables import Call, Row, Sop
 
 __all__ = ["Way", "Ways"]
 

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections import Counter
 from typing import Any
 
-from pbj_rules.analysis.domains import ABSENT, Assignment
-from pbj_rules.analysis.enumerating import Enumeration
 from pbj_rules.audit.proofs.ways import Way, Ways
-from pbj_rules.case.model import written_value
-from pbj_rules.language.tree import Condition, Source
-from pbj_rules.regulation.model import Regulation
-from pbj_rules.regulation.tables import Row
+from pbj_rules.engine.analysis.domains import ABSENT, Assignment
+from pbj_rules.engine.analysis.enumerating import Enumeration
+from pbj_rules.engine.case.model import written_value
+from pbj_rules.engine.language.tree import Condition, Source
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.regulation.tables import Row
 
 __all__ = ["Witnesses", "case_of"]
 

@@ -10,13 +10,13 @@ from attrs import frozen
 from pbj_rules.audit.rulebook.book import Figure, book_blocks
 from pbj_rules.audit.rulebook.book_html import book_html
 from pbj_rules.audit.rulebook.lampiran import Lampiran, lampiran, lampiran_docx
-from pbj_rules.charts.layout import laid_out
-from pbj_rules.charts.printed import naskah_lines
-from pbj_rules.charts.svg import sheet_svg
-from pbj_rules.checks.telling import ToldCheck
-from pbj_rules.documents.rendering import Paper
-from pbj_rules.explanation.departures import Departures
-from pbj_rules.ooxml.report import report_docx
+from pbj_rules.documents.charts.layout import laid_out
+from pbj_rules.documents.charts.printed import naskah_lines
+from pbj_rules.documents.charts.svg import sheet_svg
+from pbj_rules.documents.checks.telling import ToldCheck
+from pbj_rules.documents.ooxml.report import report_docx
+from pbj_rules.documents.papers.rendering import Paper
+from pbj_rules.engine.explanation.departures import Departures
 
 __all__ = ["RuleBook", "rule_book"]
 

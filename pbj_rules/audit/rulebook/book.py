@@ -8,20 +8,30 @@ from typing import Final
 
 from attrs import frozen
 
-from pbj_rules.charts.printed import PrintedRow, PrintedTable
-from pbj_rules.checks.telling import ToldCheck
-from pbj_rules.explanation.departures import BESIDE, ENDED, Departures, when_in_force, with_links
-from pbj_rules.explanation.facts import possible_answers
-from pbj_rules.explanation.paragraphs import Look, Paragraph, Span, Style, Table, TableRow, anchor_of, join_spans, plain
-from pbj_rules.explanation.periods import describe_period
-from pbj_rules.explanation.rules import RuleTeller, short_title
-from pbj_rules.language.saying import say_value
-from pbj_rules.regulation.citations import Basis, Citation
-from pbj_rules.regulation.model import Regulation
-from pbj_rules.regulation.tables import Row
-from pbj_rules.regulation.vocabulary import Anomaly, Parameter
-from pbj_rules.result import Bunyi
-from pbj_rules.support.resources import LAYER_NAME
+from pbj_rules.documents.charts.printed import PrintedRow, PrintedTable
+from pbj_rules.documents.checks.telling import ToldCheck
+from pbj_rules.engine.explanation.departures import BESIDE, ENDED, Departures, when_in_force, with_links
+from pbj_rules.engine.explanation.facts import possible_answers
+from pbj_rules.engine.explanation.paragraphs import (
+    Look,
+    Paragraph,
+    Span,
+    Style,
+    Table,
+    TableRow,
+    anchor_of,
+    join_spans,
+    plain,
+)
+from pbj_rules.engine.explanation.periods import describe_period
+from pbj_rules.engine.explanation.rules import RuleTeller, short_title
+from pbj_rules.engine.language.saying import say_value
+from pbj_rules.engine.regulation.citations import Basis, Citation
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.regulation.tables import Row
+from pbj_rules.engine.regulation.vocabulary import Anomaly, Parameter
+from pbj_rules.engine.result import Bunyi
+from pbj_rules.runtime.resources import LAYER_NAME
 
 __all__ = ["Block", "Figure", "book_blocks"]
 

@@ -7,7 +7,7 @@ from html import escape
 from typing import Final
 
 from pbj_rules.audit.rulebook.book import Block, Figure
-from pbj_rules.explanation.paragraphs import Look, Paragraph, Span, Style, Table, TableRow
+from pbj_rules.engine.explanation.paragraphs import Look, Paragraph, Span, Style, Table, TableRow
 
 __all__ = ["book_html"]
 

@@ -10,16 +10,27 @@ from attrs import frozen
 
 from pbj_rules.audit.rulebook.legend import ADDS, DIFFERS, ENDS, legend
 from pbj_rules.audit.rulebook.word_drawing import anchored
-from pbj_rules.charts.layout import DEPARTED, ENDED, HEAD_POINTS, MARKER, POINTS, Sheet, laid_out
-from pbj_rules.charts.metrics import LINE_SPACING, MM_PER_POINT, wrapped
-from pbj_rules.charts.printed import Aside, Line, PlacedRow, PrintedRow, printed_table
-from pbj_rules.explanation.departures import Departures
-from pbj_rules.explanation.paragraphs import Paragraph, Table, anchor_of, plain
-from pbj_rules.explanation.paragraphs import Style as TextStyle
-from pbj_rules.ooxml.ooxml import TAB, Style, docx, element, field_run, linked, run_properties, section, twips, words
-from pbj_rules.ooxml.report import report_body, report_styles
-from pbj_rules.ooxml.tables import GREY, cell, grid, paragraph, table_row
-from pbj_rules.regulation.model import Regulation
+from pbj_rules.documents.charts.layout import DEPARTED, ENDED, HEAD_POINTS, MARKER, POINTS, Sheet, laid_out
+from pbj_rules.documents.charts.metrics import LINE_SPACING, MM_PER_POINT, wrapped
+from pbj_rules.documents.charts.printed import Aside, Line, PlacedRow, PrintedRow, printed_table
+from pbj_rules.documents.ooxml.ooxml import (
+    TAB,
+    Style,
+    docx,
+    element,
+    field_run,
+    linked,
+    run_properties,
+    section,
+    twips,
+    words,
+)
+from pbj_rules.documents.ooxml.report import report_body, report_styles
+from pbj_rules.documents.ooxml.tables import GREY, cell, grid, paragraph, table_row
+from pbj_rules.engine.explanation.departures import Departures
+from pbj_rules.engine.explanation.paragraphs import Paragraph, Table, anchor_of, plain
+from pbj_rules.engine.explanation.paragraphs import Style as TextStyle
+from pbj_rules.engine.regulation.model import Regulation
 
 __all__ = ["Lampiran", "lampiran", "lampiran_docx"]
 

@@ -6,10 +6,10 @@ from collections.abc import Iterator
 from typing import Final
 
 from pbj_rules.audit.rulebook.word_drawing import anchored
-from pbj_rules.charts.drawing import Box, Drawing, Point, Polyline, Shape
-from pbj_rules.charts.layout import DEPARTED, ENDED
-from pbj_rules.charts.sop_flow import Sign
-from pbj_rules.ooxml.tables import cell, grid, paragraph, table_row
+from pbj_rules.documents.charts.drawing import Box, Drawing, Point, Polyline, Shape
+from pbj_rules.documents.charts.layout import DEPARTED, ENDED
+from pbj_rules.documents.charts.sop_flow import Sign
+from pbj_rules.documents.ooxml.tables import cell, grid, paragraph, table_row
 
 __all__ = ["ADDS", "DIFFERS", "ENDS", "legend"]
 

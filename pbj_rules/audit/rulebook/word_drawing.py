@@ -7,10 +7,10 @@ from itertools import count
 from typing import Final
 from xml.sax.saxutils import escape
 
-from pbj_rules.charts.drawing import Box, Drawing, Mark, Point, Polyline, Shape
-from pbj_rules.charts.routing import MARK_POINTS
-from pbj_rules.charts.sop_flow import Sign
-from pbj_rules.ooxml.ooxml import EMU_PER_MM, NAMESPACES, element, run_properties
+from pbj_rules.documents.charts.drawing import Box, Drawing, Mark, Point, Polyline, Shape
+from pbj_rules.documents.charts.routing import MARK_POINTS
+from pbj_rules.documents.charts.sop_flow import Sign
+from pbj_rules.documents.ooxml.ooxml import EMU_PER_MM, NAMESPACES, element, run_properties
 
 __all__ = ["anchored"]
 

@@ -11,17 +11,17 @@ from typing import Final
 from attrs import evolve, frozen
 from lxml import etree
 
+from pbj_rules.documents.ooxml.markup import STRAIGHT_QUOTES, Element, parse, w
+from pbj_rules.documents.ooxml.package import Package, write
+from pbj_rules.documents.ooxml.packing import BODY, pack, read_archive
+from pbj_rules.documents.ooxml.part_names import standardise_names
+from pbj_rules.documents.ooxml.word_fields import WordField, find_fields
 from pbj_rules.documents.templates.code_footers import spread_code
+from pbj_rules.documents.templates.jinja.printing import TemplateFaultError
 from pbj_rules.documents.templates.normalising import Normalised, normalise_template
-from pbj_rules.documents.templates.printing import TemplateFaultError
 from pbj_rules.documents.templates.signposts import own_nodes, part_words
 from pbj_rules.documents.templates.validation import validate_xml
 from pbj_rules.errors import InputError
-from pbj_rules.ooxml.markup import STRAIGHT_QUOTES, Element, parse, w
-from pbj_rules.ooxml.package import Package, write
-from pbj_rules.ooxml.packing import BODY, pack, read_archive
-from pbj_rules.ooxml.part_names import standardise_names
-from pbj_rules.ooxml.word_fields import WordField, find_fields
 
 __all__ = ["Occurrence", "replace_marks"]
 

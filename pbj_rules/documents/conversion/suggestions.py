@@ -12,13 +12,13 @@ from attrs import evolve, frozen
 
 from pbj_rules.documents.conversion.formats import FORMATS, NEW_KINDS, split_words
 from pbj_rules.documents.conversion.marks import Occurrence
-from pbj_rules.fields.declared import Fields, PaperFields
-from pbj_rules.fields.meanings import Meaning, Parts, Value
-from pbj_rules.fields.names import given_to, known_names, package_name
+from pbj_rules.documents.fields.declared import Fields, PaperFields
+from pbj_rules.documents.fields.meanings import Meaning, Parts, Value
+from pbj_rules.documents.fields.names import given_to, known_names, package_name
 from pbj_rules.inputs import read_file
 from pbj_rules.inputs.declarations import key
 from pbj_rules.inputs.shapes import Choice, MapOf, Text, TupleOf, parse_shape
-from pbj_rules.support.resources import templates_directory
+from pbj_rules.runtime.resources import templates_directory
 
 __all__ = ["KEEP", "LINE", "NEW", "REMOVE", "Candidate", "Mark", "Match", "list_candidates", "list_names", "suggest"]
 

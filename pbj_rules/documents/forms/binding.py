@@ -14,15 +14,15 @@ from attrs import evolve, field, frozen
 from jinja2 import Undefined
 from markupsafe import Markup
 
+from pbj_rules.documents.fields.blanks import Blank, MissingList, PartlyBlank
+from pbj_rules.documents.fields.derived import Each
+from pbj_rules.documents.fields.meanings import Value
+from pbj_rules.documents.fields.names import CASE, COMPUTED, EITHER, NUMBERED, OFFICE
+from pbj_rules.documents.fields.places import find_entry
+from pbj_rules.documents.fields.revisions import Revised
 from pbj_rules.documents.review.origins import Origins
-from pbj_rules.documents.templates.printout import BEGIN, END, Printout
-from pbj_rules.documents.templates.source_names import alternatives, is_ruled
-from pbj_rules.fields.blanks import Blank, MissingList, PartlyBlank
-from pbj_rules.fields.derived import Each
-from pbj_rules.fields.meanings import Value
-from pbj_rules.fields.names import CASE, COMPUTED, EITHER, NUMBERED, OFFICE
-from pbj_rules.fields.places import find_entry
-from pbj_rules.fields.revisions import Revised
+from pbj_rules.documents.templates.jinja.printout import BEGIN, END, Printout
+from pbj_rules.documents.templates.jinja.source_names import alternatives, is_ruled
 
 __all__ = ["VALUE", "VALUE_END", "Binder", "Bound", "FormPrintout", "unmarked"]
 

@@ -10,25 +10,25 @@ from typing import Any
 from attrs import field, frozen
 from markupsafe import Markup
 
-from pbj_rules.case.model import Case, PlannedDay, written_value
-from pbj_rules.documents.contradicting import touching
+from pbj_rules.documents.fields.blanks import Blank, PartlyBlank
+from pbj_rules.documents.fields.declared import Entry
+from pbj_rules.documents.fields.names import HABIT, OFFICE
 from pbj_rules.documents.forms.binding import Binder, Bound, FormPrintout, unmarked
 from pbj_rules.documents.forms.page import Page
-from pbj_rules.documents.parties import find_signers
-from pbj_rules.documents.profile import Profile
-from pbj_rules.documents.rendering import Ready, ready_paper
+from pbj_rules.documents.ooxml.package import Package
+from pbj_rules.documents.ooxml.seal import CODE_MARK, QR_PICTURE, qr_picture, short_code, swapped
+from pbj_rules.documents.papers.contradicting import touching
+from pbj_rules.documents.papers.parties import find_signers
+from pbj_rules.documents.papers.profile import Profile
+from pbj_rules.documents.papers.rendering import Ready, ready_paper
 from pbj_rules.documents.review.explaining import find_foreign
 from pbj_rules.documents.review.origins import SCHEDULE, Origins
 from pbj_rules.documents.review.reviewing import explainer_of
-from pbj_rules.explanation.cases import CaseTeller, reading_of
-from pbj_rules.fields.blanks import Blank, PartlyBlank
-from pbj_rules.fields.declared import Entry
-from pbj_rules.fields.names import HABIT, OFFICE
+from pbj_rules.engine.case.model import Case, PlannedDay, written_value
+from pbj_rules.engine.explanation.cases import CaseTeller, reading_of
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.result import Keputusan, Pemeriksaan, Result
 from pbj_rules.inputs.places import value_at
-from pbj_rules.ooxml.package import Package
-from pbj_rules.ooxml.seal import CODE_MARK, QR_PICTURE, qr_picture, short_code, swapped
-from pbj_rules.regulation.model import Regulation
-from pbj_rules.result import Keputusan, Pemeriksaan, Result
 from pbj_rules.values.money import round_money
 from pbj_rules.values.numbers import format_number
 

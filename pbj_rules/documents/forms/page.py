@@ -16,11 +16,11 @@ from attrs import define, field
 from lxml import etree
 from markupsafe import Markup, escape
 
+from pbj_rules.documents.fields.blanks import DOTS
 from pbj_rules.documents.forms.binding import VALUE, VALUE_END
-from pbj_rules.fields.blanks import DOTS
-from pbj_rules.ooxml.markup import WP, A, Element, R, w
-from pbj_rules.ooxml.package import NUMBERING, STYLES, Package
-from pbj_rules.ooxml.packing import BODY
+from pbj_rules.documents.ooxml.markup import WP, A, Element, R, w
+from pbj_rules.documents.ooxml.package import NUMBERING, STYLES, Package
+from pbj_rules.documents.ooxml.packing import BODY
 
 __all__ = ["SCOPE", "Page"]
 

@@ -8,9 +8,9 @@ from typing import Final
 from markupsafe import Markup
 
 from pbj_rules.documents.forms.page import SCOPE, Page
-from pbj_rules.ooxml.markup import parse, w
-from pbj_rules.ooxml.package import STYLES, Package
-from pbj_rules.ooxml.packing import BODY, unpack
+from pbj_rules.documents.ooxml.markup import parse, w
+from pbj_rules.documents.ooxml.package import STYLES, Package
+from pbj_rules.documents.ooxml.packing import BODY, unpack
 
 __all__ = ["render_stored"]
 

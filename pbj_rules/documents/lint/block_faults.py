@@ -10,13 +10,13 @@ from typing import Final
 
 from attrs import define, field, frozen
 
+from pbj_rules.documents.fields.meanings import Meaning, Parts
 from pbj_rules.documents.lint.block_reading import Shelf
 from pbj_rules.documents.lint.page_reading import problem_at
 from pbj_rules.documents.lint.tracing import Finding
 from pbj_rules.documents.templates.blocks import Call
 from pbj_rules.documents.templates.signposts import Place
 from pbj_rules.errors import Problem
-from pbj_rules.fields.meanings import Meaning, Parts
 
 __all__ = ["BlockFaults", "Instance"]
 

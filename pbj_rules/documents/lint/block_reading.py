@@ -9,6 +9,7 @@ from pathlib import Path
 
 from attrs import define, field
 
+from pbj_rules.documents.fields.template_folder import name_of
 from pbj_rules.documents.lint.page_reading import (
     ReadPage,
     Source,
@@ -17,17 +18,16 @@ from pbj_rules.documents.lint.page_reading import (
     read_page,
     read_source,
 )
+from pbj_rules.documents.ooxml.markup import w
+from pbj_rules.documents.ooxml.packing import BODY
 from pbj_rules.documents.templates.blocks import Call, lists_fault, rename_tags, renamed
+from pbj_rules.documents.templates.jinja.printing import TemplateFaultError
+from pbj_rules.documents.templates.jinja.tags import tags_of
 from pbj_rules.documents.templates.mending import typed_text
 from pbj_rules.documents.templates.opening import open_template
-from pbj_rules.documents.templates.printing import TemplateFaultError
 from pbj_rules.documents.templates.signposts import Signs
-from pbj_rules.documents.templates.tags import tags_of
 from pbj_rules.errors import Problem
-from pbj_rules.fields.template_folder import name_of
-from pbj_rules.ooxml.markup import w
-from pbj_rules.ooxml.packing import BODY
-from pbj_rules.support import cache
+from pbj_rules.runtime import cache
 
 __all__ = ["Shelf", "read_shelf"]
 

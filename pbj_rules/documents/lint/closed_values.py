@@ -10,11 +10,11 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from attrs import evolve
 
-from pbj_rules.fields.declared import Fields, key_of
-from pbj_rules.fields.meanings import Items, Meaning, Parts, Value
-from pbj_rules.fields.names import known_names, package_name
-from pbj_rules.language.tree import Kind
-from pbj_rules.regulation.model import Regulation
+from pbj_rules.documents.fields.declared import Fields, key_of
+from pbj_rules.documents.fields.meanings import Items, Meaning, Parts, Value
+from pbj_rules.documents.fields.names import known_names, package_name
+from pbj_rules.engine.language.tree import Kind
+from pbj_rules.engine.regulation.model import Regulation
 
 __all__ = ["checked_names", "closed_values"]
 

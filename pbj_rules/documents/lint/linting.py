@@ -9,19 +9,19 @@ from pathlib import Path
 from types import MappingProxyType
 from typing import Final
 
+from pbj_rules.documents.fields.declared import Fields, entry_at, key_of
+from pbj_rules.documents.fields.derived import read_through
+from pbj_rules.documents.fields.meanings import Meaning
+from pbj_rules.documents.fields.template_folder import SHIPPED, TemplateFolder, name_of
 from pbj_rules.documents.lint.block_faults import BlockFaults
 from pbj_rules.documents.lint.block_reading import read_shelf
 from pbj_rules.documents.lint.closed_values import checked_names, closed_values
 from pbj_rules.documents.lint.template_reading import ReadTemplate, read_parts
+from pbj_rules.documents.ooxml.packing import unpack
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.fields.declared import Fields, entry_at, key_of
-from pbj_rules.fields.derived import read_through
-from pbj_rules.fields.meanings import Meaning
-from pbj_rules.fields.template_folder import SHIPPED, TemplateFolder, name_of
-from pbj_rules.ooxml.packing import unpack
-from pbj_rules.support import cache
-from pbj_rules.support.deprecation import accept_old_calls
-from pbj_rules.support.resources import BLOCKS, templates_directory
+from pbj_rules.runtime import cache
+from pbj_rules.runtime.deprecation import accept_old_calls
+from pbj_rules.runtime.resources import BLOCKS, templates_directory
 
 __all__ = ["check_instead", "check_templates", "read_template"]
 
@@ -242,7 +242,7 @@ def _unused(path: Path, paper: str, fields: Fields, used: set[str]) -> list[Prob
 
 def _is_inherited(paper: str, where: str) -> bool:
     """Return whether an office's template may ignore a shipped name: a decision, or a field newer than its copy."""
-    from pbj_rules.migrations.baseline import SECOND, Baseline
+    from pbj_rules.inputs.migrations.baseline import SECOND, Baseline
 
     kind, name, *_ = where.split(".")
     if (shipped := SHIPPED.fields.papers.get(paper)) is None:

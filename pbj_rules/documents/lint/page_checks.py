@@ -8,7 +8,9 @@ from typing import Final
 
 from attrs import frozen
 
+from pbj_rules.documents.ooxml.markup import Element, w
 from pbj_rules.documents.templates.blocks import BlockError, call_of
+from pbj_rules.documents.templates.jinja.tags import BrokenTagError, Tag, own_kind, tags_of
 from pbj_rules.documents.templates.mending import (
     UNSUPPORTED_TAG,
     SplitTag,
@@ -17,8 +19,6 @@ from pbj_rules.documents.templates.mending import (
     split_tags,
     typed_text,
 )
-from pbj_rules.documents.templates.tags import BrokenTagError, Tag, own_kind, tags_of
-from pbj_rules.ooxml.markup import Element, w
 
 __all__ = ["PageFault", "page_faults", "tagged"]
 

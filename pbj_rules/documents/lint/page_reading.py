@@ -11,15 +11,15 @@ from attrs import define, field
 from jinja2 import TemplateSyntaxError, nodes
 
 from pbj_rules.documents.lint.page_checks import ADVICE, page_faults
+from pbj_rules.documents.ooxml.markup import Element, parse, w
+from pbj_rules.documents.ooxml.package import write
 from pbj_rules.documents.templates.blocks import MAX_CALLS, BlockError, Call, call_fault, call_of
+from pbj_rules.documents.templates.jinja.printing import TemplateFaultError
+from pbj_rules.documents.templates.jinja.sayings import said
+from pbj_rules.documents.templates.jinja.templating import Cut, cuts_of, parsed, patched
 from pbj_rules.documents.templates.mending import mend_tags
-from pbj_rules.documents.templates.printing import TemplateFaultError
-from pbj_rules.documents.templates.sayings import said
 from pbj_rules.documents.templates.signposts import SIGN, Place, Signs, one_sign_a_line, signs_on
-from pbj_rules.documents.templates.templating import Cut, cuts_of, parsed, patched
 from pbj_rules.errors import Problem
-from pbj_rules.ooxml.markup import Element, parse, w
-from pbj_rules.ooxml.package import write
 
 __all__ = ["ReadPage", "Source", "parsed_source", "problem_at", "read_page", "read_source"]
 

@@ -9,22 +9,22 @@ from pathlib import Path
 
 from attrs import define, field
 
+from pbj_rules.documents.fields.meanings import Meaning
 from pbj_rules.documents.lint.block_faults import BlockFaults, Instance
 from pbj_rules.documents.lint.page_checks import tagged
 from pbj_rules.documents.lint.page_reading import Source, problem_at, read_page, read_source
 from pbj_rules.documents.lint.tracing import Tracer
+from pbj_rules.documents.ooxml.markup import parse
+from pbj_rules.documents.ooxml.package import Package
+from pbj_rules.documents.ooxml.packing import BODY, MAX_TEMPLATE_BYTES
 from pbj_rules.documents.templates.blocks import BlockError, Call, Room
 from pbj_rules.documents.templates.dressing import PAGES
+from pbj_rules.documents.templates.jinja.printing import TemplateFaultError
 from pbj_rules.documents.templates.mending import list_tagged_notes
 from pbj_rules.documents.templates.opening import open_template
-from pbj_rules.documents.templates.printing import TemplateFaultError
 from pbj_rules.documents.templates.signposts import Place, Signs, own_text, part_words
 from pbj_rules.errors import Problem
-from pbj_rules.fields.meanings import Meaning
-from pbj_rules.ooxml.markup import parse
-from pbj_rules.ooxml.package import Package
-from pbj_rules.ooxml.packing import BODY, MAX_TEMPLATE_BYTES
-from pbj_rules.support import cache
+from pbj_rules.runtime import cache
 
 __all__ = ["ReadTemplate", "read_parts"]
 

@@ -12,13 +12,13 @@ from typing import Final, TypeAlias
 from attrs import define, field
 from jinja2 import nodes
 
+from pbj_rules.documents.fields.meanings import ANYTHING, Items, Meaning, Parts, Value, columns_of
 from pbj_rules.documents.lint.page_reading import Source
 from pbj_rules.documents.templates.blocks import Call
-from pbj_rules.documents.templates.reach import find_reachable, list_keys, list_variables
-from pbj_rules.documents.templates.sandbox import COUNTED, MAX_NESTED, TOO_DEEP
+from pbj_rules.documents.templates.jinja.reach import find_reachable, list_keys, list_variables
+from pbj_rules.documents.templates.jinja.sandbox import COUNTED, MAX_NESTED, TOO_DEEP
+from pbj_rules.documents.templates.jinja.templating import needs_docxtpl
 from pbj_rules.documents.templates.signposts import signs_in, signs_on
-from pbj_rules.documents.templates.templating import needs_docxtpl
-from pbj_rules.fields.meanings import ANYTHING, Items, Meaning, Parts, Value, columns_of
 from pbj_rules.inputs.shapes import nearest, shown
 
 __all__ = ["Finding", "Tracer"]
@@ -273,7 +273,7 @@ class Tracer:
                     of = self._part(node, name, of)
 
     def _method(self, node: nodes.Getattr, scope: Scope) -> None:
-        from pbj_rules.documents.templates.full_sandbox import METHODS
+        from pbj_rules.documents.templates.jinja.full_sandbox import METHODS
 
         self._kind(node.node, scope)
         if node.attr not in METHODS:
@@ -310,7 +310,7 @@ class Tracer:
             self._use(node.name)
             return node.name, self.vocabulary[node.name]
         if self._is_full:
-            from pbj_rules.documents.templates.full_sandbox import FUNCTIONS
+            from pbj_rules.documents.templates.jinja.full_sandbox import FUNCTIONS
 
             if node.name in FUNCTIONS:
                 return UNKNOWN

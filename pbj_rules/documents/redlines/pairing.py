@@ -9,11 +9,11 @@ from typing import Final, Literal
 
 from attrs import evolve, frozen
 
+from pbj_rules.documents.ooxml.packing import unpack
+from pbj_rules.documents.papers.rendering import Paper
 from pbj_rules.documents.redlines.redlining import blank, redline, same_pages
 from pbj_rules.documents.redlines.versions import changes_of
-from pbj_rules.documents.rendering import Paper
 from pbj_rules.errors import InputError, PbjError
-from pbj_rules.ooxml.packing import unpack
 
 __all__ = ["AUTHOR", "Difference", "Pair", "differences", "pair_papers"]
 

@@ -11,7 +11,7 @@ from typing import Any, Final
 
 from lxml import etree
 
-from pbj_rules.ooxml.markup import Element, columns_in, w
+from pbj_rules.documents.ooxml.markup import Element, columns_in, w
 
 __all__ = ["with_fitting_columns"]
 

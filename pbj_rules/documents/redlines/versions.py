@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
-from pbj_rules.ooxml.markup import parse, w
-from pbj_rules.ooxml.package import Package
-from pbj_rules.ooxml.packing import BODY
-from pbj_rules.ooxml.revisions import CHANGED, DELETED, INSERTED, goes, mark_goes
+from pbj_rules.documents.ooxml.markup import parse, w
+from pbj_rules.documents.ooxml.package import Package
+from pbj_rules.documents.ooxml.packing import BODY
+from pbj_rules.documents.ooxml.revisions import CHANGED, DELETED, INSERTED, goes, mark_goes
 
 __all__ = [
     "CHANGED", "DELETED", "INSERTED", "accepted_text", "changes_of", "goes", "mark_goes", "pages_of",

@@ -12,8 +12,8 @@ from typing import Final
 
 from lxml import etree
 
-from pbj_rules.ooxml.markup import Element, w
-from pbj_rules.ooxml.revisions import CHANGED, DELETED, INSERTED, resolve_revisions
+from pbj_rules.documents.ooxml.markup import Element, w
+from pbj_rules.documents.ooxml.revisions import CHANGED, DELETED, INSERTED, resolve_revisions
 
 __all__ = ["with_whole_rows"]
 

@@ -10,25 +10,25 @@ from typing import Any, Final
 
 from attrs import field, frozen
 
+from pbj_rules.documents.fields.names import COMPUTED, OFFICE, PROGRAM
 from pbj_rules.documents.forms.binding import VALUE, VALUE_END, Binder, Bound, FormPrintout, Row, unmarked
+from pbj_rules.documents.ooxml.markup import parse
+from pbj_rules.documents.ooxml.packing import BODY
+from pbj_rules.documents.ooxml.seal import CODE_MARK, short_code, swapped
+from pbj_rules.documents.papers.rendering import Ready
 from pbj_rules.documents.remarks.model import Source, shorten
 from pbj_rules.documents.remarks.proposals import PrintedValue
 from pbj_rules.documents.remarks.stories import Char, Story, join_old, read_comment, read_stories
-from pbj_rules.documents.rendering import Ready
 from pbj_rules.documents.review.explaining import Explainer
 from pbj_rules.documents.review.origins import Origins
 from pbj_rules.documents.review.parts import COMMENTS
 from pbj_rules.documents.review.placing import TITLE, Anchor, placed
 from pbj_rules.documents.review.reviewing import explainer_of
-from pbj_rules.documents.templates.printout import Printout
+from pbj_rules.documents.templates.jinja.printout import Printout
 from pbj_rules.documents.verification.by_case import CaseReference
+from pbj_rules.engine.explanation.cases import CaseTeller
 from pbj_rules.errors import InputError
-from pbj_rules.explanation.cases import CaseTeller
-from pbj_rules.fields.names import COMPUTED, OFFICE, PROGRAM
 from pbj_rules.inputs.places import value_at
-from pbj_rules.ooxml.markup import parse
-from pbj_rules.ooxml.packing import BODY
-from pbj_rules.ooxml.seal import CODE_MARK, short_code, swapped
 
 __all__ = ["Original", "compute_code", "render_original"]
 

@@ -11,7 +11,12 @@ from typing import Final
 
 from attrs import evolve, frozen
 
-from pbj_rules.documents.production import productions
+from pbj_rules.documents.ooxml.markup import parse, w
+from pbj_rules.documents.ooxml.opened import OpenedPaper, refuse_broken_xml
+from pbj_rules.documents.ooxml.properties import read_property
+from pbj_rules.documents.ooxml.seal import SEAL_PART, read_seal, short_code
+from pbj_rules.documents.papers.production import productions
+from pbj_rules.documents.papers.rendering import Ready, ready_paper
 from pbj_rules.documents.remarks.alignment import align_stories, measure_likeness
 from pbj_rules.documents.remarks.comments import list_comments
 from pbj_rules.documents.remarks.edits import Bind, list_edits
@@ -21,17 +26,12 @@ from pbj_rules.documents.remarks.proposals import PrintedValue
 from pbj_rules.documents.remarks.rejection import is_intact
 from pbj_rules.documents.remarks.sheets import rebuild_sheet, split_sheet
 from pbj_rules.documents.remarks.stories import Revision, Story, join_old, read_stories
-from pbj_rules.documents.rendering import Ready, ready_paper
 from pbj_rules.documents.review.cover_sheet import SHEET
 from pbj_rules.documents.review.sheet_reading import read_embedded
 from pbj_rules.documents.verification.by_case import CaseReference
 from pbj_rules.documents.verification.by_seal import CODE
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import strip_indexes
-from pbj_rules.ooxml.markup import parse, w
-from pbj_rules.ooxml.opened import OpenedPaper, refuse_broken_xml
-from pbj_rules.ooxml.properties import read_property
-from pbj_rules.ooxml.seal import SEAL_PART, read_seal, short_code
 
 __all__ = ["Versions", "read_returned"]
 

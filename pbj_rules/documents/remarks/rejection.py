@@ -2,16 +2,16 @@
 
 from __future__ import annotations
 
+from pbj_rules.documents.ooxml.markup import Element, parse
+from pbj_rules.documents.ooxml.notes import read_notes
+from pbj_rules.documents.ooxml.opened import OpenedPaper
+from pbj_rules.documents.ooxml.package import Package, write
+from pbj_rules.documents.ooxml.revisions import INSERTED, resolve_revisions
+from pbj_rules.documents.ooxml.seal import short_code
+from pbj_rules.documents.ooxml.shown_words import without_comments, words_of
 from pbj_rules.documents.remarks.stories import list_parts
 from pbj_rules.documents.review.clean_copy import paper_under_review
 from pbj_rules.documents.verification.by_seal import digests_without
-from pbj_rules.ooxml.markup import Element, parse
-from pbj_rules.ooxml.notes import read_notes
-from pbj_rules.ooxml.opened import OpenedPaper
-from pbj_rules.ooxml.package import Package, write
-from pbj_rules.ooxml.revisions import INSERTED, resolve_revisions
-from pbj_rules.ooxml.seal import short_code
-from pbj_rules.ooxml.shown_words import without_comments, words_of
 
 __all__ = ["drop_comments", "is_intact"]
 

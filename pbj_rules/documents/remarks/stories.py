@@ -8,12 +8,12 @@ from typing import Final, NamedTuple
 
 from attrs import define, field, frozen
 
+from pbj_rules.documents.ooxml.markup import Element, parse, w
+from pbj_rules.documents.ooxml.package import Package
+from pbj_rules.documents.ooxml.page_text import COUNTED
 from pbj_rules.documents.redlines.versions import CHANGED, DELETED, INSERTED
 from pbj_rules.documents.review.clean_copy import is_watermark
 from pbj_rules.errors import InputError
-from pbj_rules.ooxml.markup import Element, parse, w
-from pbj_rules.ooxml.package import Package
-from pbj_rules.ooxml.page_text import COUNTED
 
 __all__ = [
     "BREAK",

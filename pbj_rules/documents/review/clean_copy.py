@@ -5,17 +5,17 @@ from __future__ import annotations
 import re
 from typing import Final
 
+from pbj_rules.documents.ooxml.markup import Element, parse, w
+from pbj_rules.documents.ooxml.notes import read_notes
+from pbj_rules.documents.ooxml.opened import OpenedPaper
+from pbj_rules.documents.ooxml.package import STYLES, TYPES, Package, write
+from pbj_rules.documents.ooxml.packing import BODY, pack, unpack
+from pbj_rules.documents.ooxml.seal import SEAL_PART, read_seal
+from pbj_rules.documents.ooxml.shown_words import words_of
 from pbj_rules.documents.review.marks import unmarked
 from pbj_rules.documents.review.parts import COMMENT_STYLES, COMMENTS, WATERMARK, WATERMARK_LINE, WATERMARK_RUN
 from pbj_rules.documents.review.reviewing import reseal_parts
-from pbj_rules.documents.templates.printing import without_empty_runs
-from pbj_rules.ooxml.markup import Element, parse, w
-from pbj_rules.ooxml.notes import read_notes
-from pbj_rules.ooxml.opened import OpenedPaper
-from pbj_rules.ooxml.package import STYLES, TYPES, Package, write
-from pbj_rules.ooxml.packing import BODY, pack, unpack
-from pbj_rules.ooxml.seal import SEAL_PART, read_seal
-from pbj_rules.ooxml.shown_words import words_of
+from pbj_rules.documents.templates.jinja.printing import without_empty_runs
 
 __all__ = ["clean_copy", "find_own_comments", "is_watermark", "paper_under_review"]
 

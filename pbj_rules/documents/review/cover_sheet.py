@@ -14,19 +14,10 @@ from xml.sax.saxutils import escape
 
 import attrs
 
-from pbj_rules.case.model import Case
-from pbj_rules.documents.profile import Profile
-from pbj_rules.documents.review.basis import basis_of, digest_of_data
-from pbj_rules.documents.review.reviewing import Review
-from pbj_rules.documents.review.sheet_rows import SheetRow, breakable, sheet_rows
-from pbj_rules.documents.templates.compiled import compile_template
-from pbj_rules.explanation.cases import CaseTeller, readings_used
-from pbj_rules.explanation.national import differences, title
-from pbj_rules.inputs.formats import current_tag
-from pbj_rules.ooxml.package import Package
-from pbj_rules.ooxml.packing import BODY, pack, unpack
-from pbj_rules.ooxml.properties import file_properties
-from pbj_rules.ooxml.seal import (
+from pbj_rules.documents.ooxml.package import Package
+from pbj_rules.documents.ooxml.packing import BODY, pack, unpack
+from pbj_rules.documents.ooxml.properties import file_properties
+from pbj_rules.documents.ooxml.seal import (
     CODE_MARK,
     SEAL_PART,
     Seal,
@@ -37,9 +28,18 @@ from pbj_rules.ooxml.seal import (
     short_code,
     swapped,
 )
-from pbj_rules.ooxml.shown_words import without_comments, words_of
-from pbj_rules.regulation.model import Regulation
-from pbj_rules.result import Result
+from pbj_rules.documents.ooxml.shown_words import without_comments, words_of
+from pbj_rules.documents.papers.profile import Profile
+from pbj_rules.documents.review.basis import basis_of, digest_of_data
+from pbj_rules.documents.review.reviewing import Review
+from pbj_rules.documents.review.sheet_rows import SheetRow, breakable, sheet_rows
+from pbj_rules.documents.templates.compiled import compile_template
+from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.explanation.cases import CaseTeller, readings_used
+from pbj_rules.engine.explanation.national import differences, title
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.result import Result
+from pbj_rules.inputs.formats import current_tag
 
 __all__ = ["SCHEMA", "SHEET", "ReviewSheet", "review_sheet", "seal_of", "stated"]
 

@@ -6,14 +6,14 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from attrs import frozen
 
-from pbj_rules.documents.production import Production
+from pbj_rules.documents.fields.declared import key_of
+from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.review.placing import TITLE, Anchor
-from pbj_rules.documents.templates.source_names import is_ruled
-from pbj_rules.explanation.cases import CaseTeller, basis_in_short, reading_of
-from pbj_rules.explanation.national import difference
-from pbj_rules.fields.declared import key_of
-from pbj_rules.regulation.model import Regulation
-from pbj_rules.result import Dokumen, Keputusan, Perbedaan, Result
+from pbj_rules.documents.templates.jinja.source_names import is_ruled
+from pbj_rules.engine.explanation.cases import CaseTeller, basis_in_short, reading_of
+from pbj_rules.engine.explanation.national import difference
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.result import Dokumen, Keputusan, Perbedaan, Result
 
 __all__ = ["Explainer", "find_foreign"]
 

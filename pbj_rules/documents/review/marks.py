@@ -9,8 +9,8 @@ import re
 from collections.abc import Collection, Mapping
 from typing import Final
 
-from pbj_rules.documents.templates.printing import properties_at
-from pbj_rules.documents.templates.printout import BEGIN, END
+from pbj_rules.documents.templates.jinja.printing import properties_at
+from pbj_rules.documents.templates.jinja.printout import BEGIN, END
 
 __all__ = ["finish", "in_runs", "marks", "renumbered", "start", "unmarked"]
 

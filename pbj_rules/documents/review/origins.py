@@ -8,17 +8,17 @@ from typing import Any, Final
 
 from attrs import evolve, field, frozen
 
-from pbj_rules.case.model import Case, PlannedDay
-from pbj_rules.case.terms import TEAM, Post, Term
-from pbj_rules.documents.parties import holder_of
-from pbj_rules.documents.production import Production
-from pbj_rules.documents.profile import Profile, values_at
-from pbj_rules.fields.declared import Fields, PaperFields
-from pbj_rules.fields.derived import Derived
-from pbj_rules.fields.meanings import Meaning, Value, value_at
-from pbj_rules.fields.names import CASE, EITHER, HABIT, OFFICE, PROGRAM
-from pbj_rules.fields.revisions import select_revisions
-from pbj_rules.fields.typed_papers import TypedPapers
+from pbj_rules.documents.fields.declared import Fields, PaperFields
+from pbj_rules.documents.fields.derived import Derived
+from pbj_rules.documents.fields.meanings import Meaning, Value, value_at
+from pbj_rules.documents.fields.names import CASE, EITHER, HABIT, OFFICE, PROGRAM
+from pbj_rules.documents.fields.revisions import select_revisions
+from pbj_rules.documents.fields.typed_papers import TypedPapers
+from pbj_rules.documents.papers.parties import holder_of
+from pbj_rules.documents.papers.production import Production
+from pbj_rules.documents.papers.profile import Profile, values_at
+from pbj_rules.engine.case.model import Case, PlannedDay
+from pbj_rules.engine.case.terms import TEAM, Post, Term
 
 __all__ = ["Origin", "Origins"]
 

@@ -8,10 +8,10 @@ from datetime import date
 from typing import Final
 from xml.sax.saxutils import escape
 
-from pbj_rules.documents.templates.printing import printable
-from pbj_rules.ooxml.markup import R, W
-from pbj_rules.ooxml.package import STYLES, Package
-from pbj_rules.ooxml.packing import BODY, XML_HEAD
+from pbj_rules.documents.ooxml.markup import R, W
+from pbj_rules.documents.ooxml.package import STYLES, Package
+from pbj_rules.documents.ooxml.packing import BODY, XML_HEAD
+from pbj_rules.documents.templates.jinja.printing import printable
 
 __all__ = ["commented", "first_number"]
 

@@ -8,7 +8,7 @@ from html import unescape
 from typing import Final, NamedTuple
 
 from pbj_rules.documents.review.marks import finish, in_runs, marks, renumbered, start, unmarked
-from pbj_rules.documents.templates.printout import Printout
+from pbj_rules.documents.templates.jinja.printout import Printout
 
 __all__ = ["TITLE", "Anchor", "placed", "words_of"]
 

@@ -7,13 +7,13 @@ from typing import Final
 
 from attrs import evolve, frozen
 
+from pbj_rules.documents.fields.blanks import MARKED
+from pbj_rules.documents.fields.names import PROGRAM, RULES
 from pbj_rules.documents.review.explaining import Explainer
 from pbj_rules.documents.review.origins import UNFILLED, Origins
 from pbj_rules.documents.review.placing import TITLE, Anchor
-from pbj_rules.documents.templates.printout import Item, Printed
-from pbj_rules.documents.templates.source_names import alternatives, is_ruled
-from pbj_rules.fields.blanks import MARKED
-from pbj_rules.fields.names import PROGRAM, RULES
+from pbj_rules.documents.templates.jinja.printout import Item, Printed
+from pbj_rules.documents.templates.jinja.source_names import alternatives, is_ruled
 
 __all__ = ["Statement", "statements_of"]
 

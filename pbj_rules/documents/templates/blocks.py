@@ -15,15 +15,15 @@ from typing import Final
 from attrs import define, field, frozen
 from lxml import etree
 
+from pbj_rules.documents.ooxml.markup import STRAIGHT_QUOTES, Element, W, parse, w
+from pbj_rules.documents.ooxml.merging import copy_content, copy_namespaces
+from pbj_rules.documents.ooxml.package import Package, write
+from pbj_rules.documents.ooxml.packing import BODY, unpack
+from pbj_rules.documents.ooxml.sections import find_sections, list_page_kinds, measure_width
 from pbj_rules.documents.templates.letterheads import fit_block
 from pbj_rules.documents.templates.mending import list_macros, mend_tags
 from pbj_rules.documents.templates.signposts import SIGN, own_text
 from pbj_rules.inputs.shapes import nearest
-from pbj_rules.ooxml.markup import STRAIGHT_QUOTES, Element, W, parse, w
-from pbj_rules.ooxml.merging import copy_content, copy_namespaces
-from pbj_rules.ooxml.package import Package, write
-from pbj_rules.ooxml.packing import BODY, unpack
-from pbj_rules.ooxml.sections import find_sections, list_page_kinds, measure_width
 
 __all__ = [
     "MAX_CALLS",

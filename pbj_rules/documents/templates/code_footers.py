@@ -8,10 +8,10 @@ from typing import Final
 
 from lxml import etree
 
-from pbj_rules.ooxml.markup import R, W, parse, w
-from pbj_rules.ooxml.package import WORD_TYPE, Package, write
-from pbj_rules.ooxml.packing import BODY
-from pbj_rules.ooxml.sections import list_page_kinds
+from pbj_rules.documents.ooxml.markup import R, W, parse, w
+from pbj_rules.documents.ooxml.package import WORD_TYPE, Package, write
+from pbj_rules.documents.ooxml.packing import BODY
+from pbj_rules.documents.ooxml.sections import list_page_kinds
 
 __all__ = ["spread_code"]
 

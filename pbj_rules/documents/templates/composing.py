@@ -6,18 +6,18 @@ from collections.abc import Mapping, Sequence
 from functools import cache, lru_cache
 from pathlib import Path
 
+from pbj_rules.documents.fields.template_folder import name_of
+from pbj_rules.documents.ooxml.markup import parse
+from pbj_rules.documents.ooxml.package import write
+from pbj_rules.documents.ooxml.packing import BODY
 from pbj_rules.documents.templates.blocks import BlockError, Blocks, compose
 from pbj_rules.documents.templates.dressing import PAGES, dress
+from pbj_rules.documents.templates.jinja.printing import TemplateFaultError
+from pbj_rules.documents.templates.jinja.tags import BrokenTagError
 from pbj_rules.documents.templates.look import Look
 from pbj_rules.documents.templates.mending import list_tagged_notes, mend_tags
 from pbj_rules.documents.templates.opening import open_template
-from pbj_rules.documents.templates.printing import TemplateFaultError
 from pbj_rules.documents.templates.signposts import Signs, part_words
-from pbj_rules.documents.templates.tags import BrokenTagError
-from pbj_rules.fields.template_folder import name_of
-from pbj_rules.ooxml.markup import parse
-from pbj_rules.ooxml.package import write
-from pbj_rules.ooxml.packing import BODY
 
 __all__ = ["compose_template", "dressed_template"]
 

@@ -12,18 +12,18 @@ from docxtpl import DocxTemplate
 from jinja2 import Template
 from lxml import etree
 
-from pbj_rules.documents.templates.budget import LimitError
-from pbj_rules.documents.templates.full_sandbox import INSERT, Run, full_environment, start_run
+from pbj_rules.documents.ooxml.markup import W
+from pbj_rules.documents.ooxml.package import TYPES, Package
+from pbj_rules.documents.ooxml.packing import BODY
+from pbj_rules.documents.ooxml.seal import digest_of
+from pbj_rules.documents.templates.jinja.budget import LimitError
+from pbj_rules.documents.templates.jinja.full_sandbox import INSERT, Run, full_environment, start_run
+from pbj_rules.documents.templates.jinja.printing import TemplateFaultError, properties_at
+from pbj_rules.documents.templates.jinja.printout import Printout
+from pbj_rules.documents.templates.jinja.sandbox import NOTES
+from pbj_rules.documents.templates.jinja.templating import patched
 from pbj_rules.documents.templates.locating import located
-from pbj_rules.documents.templates.printing import TemplateFaultError, properties_at
-from pbj_rules.documents.templates.printout import Printout
-from pbj_rules.documents.templates.sandbox import NOTES
-from pbj_rules.documents.templates.templating import patched
 from pbj_rules.errors import reraise_outage
-from pbj_rules.ooxml.markup import W
-from pbj_rules.ooxml.package import TYPES, Package
-from pbj_rules.ooxml.packing import BODY
-from pbj_rules.ooxml.seal import digest_of
 
 if TYPE_CHECKING:
     from pbj_rules.documents.templates.compiled import CompiledTemplate

@@ -6,15 +6,15 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Final
 
+from pbj_rules.documents.ooxml.markup import QR, WP, A, Element, R, parse, w
+from pbj_rules.documents.ooxml.ooxml import twips
+from pbj_rules.documents.ooxml.package import STYLES, Package, write
+from pbj_rules.documents.ooxml.pictures import room
+from pbj_rules.documents.ooxml.seal import QR_PICTURE, SEAL_PART, SEAL_TYPE, empty_seal
+from pbj_rules.documents.ooxml.sections import measure_width, scale_tables
+from pbj_rules.documents.ooxml.styles import read_style_name
+from pbj_rules.documents.templates.jinja.printing import TemplateFaultError
 from pbj_rules.documents.templates.look import Look, Page
-from pbj_rules.documents.templates.printing import TemplateFaultError
-from pbj_rules.ooxml.markup import QR, WP, A, Element, R, parse, w
-from pbj_rules.ooxml.ooxml import twips
-from pbj_rules.ooxml.package import STYLES, Package, write
-from pbj_rules.ooxml.pictures import room
-from pbj_rules.ooxml.seal import QR_PICTURE, SEAL_PART, SEAL_TYPE, empty_seal
-from pbj_rules.ooxml.sections import measure_width, scale_tables
-from pbj_rules.ooxml.styles import read_style_name
 
 __all__ = ["PAGES", "dress", "is_shipped_copy", "protect_pictures"]
 

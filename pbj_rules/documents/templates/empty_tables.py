@@ -8,8 +8,8 @@ from typing import Final
 
 from lxml import etree
 
-from pbj_rules.ooxml.markup import Element, w
-from pbj_rules.ooxml.structure import lacks_paragraph, may_be_hollow
+from pbj_rules.documents.ooxml.markup import Element, w
+from pbj_rules.documents.ooxml.structure import lacks_paragraph, may_be_hollow
 
 __all__ = ["may_empty_table", "repair_tables"]
 

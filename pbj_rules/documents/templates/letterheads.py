@@ -8,13 +8,13 @@ from typing import Final
 
 from lxml import etree
 
+from pbj_rules.documents.ooxml.markup import WP, Element, W, parse, w
+from pbj_rules.documents.ooxml.merging import copy_namespaces, copy_relations
+from pbj_rules.documents.ooxml.package import Package, write
+from pbj_rules.documents.ooxml.packing import BODY
+from pbj_rules.documents.ooxml.sections import list_page_kinds, read_number, scale_tables
+from pbj_rules.documents.ooxml.styles import flatten_styles, merge_properties
 from pbj_rules.documents.templates.dressing import is_shipped_copy
-from pbj_rules.ooxml.markup import WP, Element, W, parse, w
-from pbj_rules.ooxml.merging import copy_namespaces, copy_relations
-from pbj_rules.ooxml.package import Package, write
-from pbj_rules.ooxml.packing import BODY
-from pbj_rules.ooxml.sections import list_page_kinds, read_number, scale_tables
-from pbj_rules.ooxml.styles import flatten_styles, merge_properties
 
 __all__ = ["fit_block", "prepare_block"]
 

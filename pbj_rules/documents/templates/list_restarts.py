@@ -9,11 +9,11 @@ from typing import Final
 
 from lxml import etree
 
-from pbj_rules.documents.templates.printing import RESTART, TemplateFaultError
+from pbj_rules.documents.ooxml.markup import Element, parse, w
+from pbj_rules.documents.ooxml.package import NUMBERING, STYLES, write
+from pbj_rules.documents.ooxml.packing import BODY
+from pbj_rules.documents.templates.jinja.printing import RESTART, TemplateFaultError
 from pbj_rules.documents.templates.signposts import own_text
-from pbj_rules.ooxml.markup import Element, parse, w
-from pbj_rules.ooxml.package import NUMBERING, STYLES, write
-from pbj_rules.ooxml.packing import BODY
 
 __all__ = ["mark_lists", "restart_lists"]
 

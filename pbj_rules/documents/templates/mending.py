@@ -14,10 +14,10 @@ from typing import Final
 
 from attrs import frozen
 
-from pbj_rules.documents.templates.sandbox import NOTES
+from pbj_rules.documents.ooxml.markup import SPACE, Element, parse, w
+from pbj_rules.documents.templates.jinja.sandbox import NOTES
+from pbj_rules.documents.templates.jinja.tags import BrokenTagError, Tag, tags_of
 from pbj_rules.documents.templates.signposts import own_nodes
-from pbj_rules.documents.templates.tags import BrokenTagError, Tag, tags_of
-from pbj_rules.ooxml.markup import SPACE, Element, parse, w
 
 __all__ = [
     "UNSUPPORTED_TAG",

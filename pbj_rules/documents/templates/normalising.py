@@ -8,20 +8,20 @@ from typing import Final, NamedTuple
 
 from lxml import etree
 
+from pbj_rules.documents.ooxml.markup import STRAIGHT_QUOTES, A, Element, R, W, parse, w
+from pbj_rules.documents.ooxml.package import SETTINGS, Package, write
+from pbj_rules.documents.ooxml.packing import BODY, NOT_WORD, pack, read_archive
+from pbj_rules.documents.ooxml.part_names import convert_dotx, standardise_names
+from pbj_rules.documents.ooxml.revisions import CHANGED, DELETED, INSERTED, resolve_revisions
+from pbj_rules.documents.ooxml.word_fields import find_fields, remove_node, unwrap_node
 from pbj_rules.documents.templates.code_footers import spread_code
 from pbj_rules.documents.templates.dressing import protect_pictures
+from pbj_rules.documents.templates.jinja.printing import TemplateFaultError
+from pbj_rules.documents.templates.jinja.tags import BrokenTagError, tags_of
 from pbj_rules.documents.templates.letterheads import prepare_block
-from pbj_rules.documents.templates.printing import TemplateFaultError
 from pbj_rules.documents.templates.raw_blocks import expand_raw_blocks
 from pbj_rules.documents.templates.signposts import own_nodes, part_words
-from pbj_rules.documents.templates.tags import BrokenTagError, tags_of
 from pbj_rules.documents.templates.validation import LIVE_FIELDS, name_places, validate_content, validate_xml
-from pbj_rules.ooxml.markup import STRAIGHT_QUOTES, A, Element, R, W, parse, w
-from pbj_rules.ooxml.package import SETTINGS, Package, write
-from pbj_rules.ooxml.packing import BODY, NOT_WORD, pack, read_archive
-from pbj_rules.ooxml.part_names import convert_dotx, standardise_names
-from pbj_rules.ooxml.revisions import CHANGED, DELETED, INSERTED, resolve_revisions
-from pbj_rules.ooxml.word_fields import find_fields, remove_node, unwrap_node
 
 __all__ = ["Change", "Normalised", "normalise_template"]
 

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from pathlib import Path
 
+from pbj_rules.documents.fields.template_folder import name_of
+from pbj_rules.documents.ooxml.packing import MAX_TEMPLATE_BYTES
+from pbj_rules.documents.templates.jinja.printing import TemplateFaultError
 from pbj_rules.documents.templates.normalising import Change, Normalised, normalise_template
-from pbj_rules.documents.templates.printing import TemplateFaultError
 from pbj_rules.errors import reason_of
-from pbj_rules.fields.template_folder import name_of
-from pbj_rules.ooxml.packing import MAX_TEMPLATE_BYTES
-from pbj_rules.support.resources import BLOCKS
+from pbj_rules.runtime.resources import BLOCKS
 
 __all__ = ["list_changes", "open_template"]
 

@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator
 from typing import Final
 
-from pbj_rules.ooxml.markup import SPACE, Element, w
+from pbj_rules.documents.ooxml.markup import SPACE, Element, w
 
 __all__ = ["expand_raw_blocks"]
 

@@ -15,9 +15,9 @@ from typing import Final
 from attrs import define, field, frozen
 from lxml import etree
 
-from pbj_rules.ooxml.markup import Element, R, parse, w
-from pbj_rules.ooxml.package import Package
-from pbj_rules.ooxml.packing import BODY
+from pbj_rules.documents.ooxml.markup import Element, R, parse, w
+from pbj_rules.documents.ooxml.package import Package
+from pbj_rules.documents.ooxml.packing import BODY
 
 __all__ = [
     "SIGN",

@@ -13,14 +13,14 @@ from typing import Any, Final
 
 from lxml import etree
 
+from pbj_rules.documents.ooxml.markup import Element, R, parse, w
+from pbj_rules.documents.ooxml.package import NUMBERING, STYLES, TYPES, Package
+from pbj_rules.documents.ooxml.packing import BODY
+from pbj_rules.documents.ooxml.pictures import SIGNATURES, picture_fault
+from pbj_rules.documents.ooxml.word_fields import find_fields
 from pbj_rules.documents.templates.dressing import PAGES
-from pbj_rules.documents.templates.printing import TemplateFaultError
+from pbj_rules.documents.templates.jinja.printing import TemplateFaultError
 from pbj_rules.documents.templates.signposts import part_words, places_of
-from pbj_rules.ooxml.markup import Element, R, parse, w
-from pbj_rules.ooxml.package import NUMBERING, STYLES, TYPES, Package
-from pbj_rules.ooxml.packing import BODY
-from pbj_rules.ooxml.pictures import SIGNATURES, picture_fault
-from pbj_rules.ooxml.word_fields import find_fields
 
 __all__ = ["LIVE_FIELDS", "name_places", "validate_content", "validate_xml"]
 

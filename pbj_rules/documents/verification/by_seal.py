@@ -12,15 +12,12 @@ from typing import Final, Literal
 
 from attrs import frozen
 
-from pbj_rules.documents.review.cover_sheet import SHEET
-from pbj_rules.documents.review.sheet_reading import sheet_data
-from pbj_rules.inputs import printable
-from pbj_rules.ooxml.markup import QR, WP, A, R, parse
-from pbj_rules.ooxml.opened import OpenedPaper
-from pbj_rules.ooxml.package import Package
-from pbj_rules.ooxml.page_text import PageText
-from pbj_rules.ooxml.pictures import same_picture
-from pbj_rules.ooxml.seal import (
+from pbj_rules.documents.ooxml.markup import QR, WP, A, R, parse
+from pbj_rules.documents.ooxml.opened import OpenedPaper
+from pbj_rules.documents.ooxml.package import Package
+from pbj_rules.documents.ooxml.page_text import PageText
+from pbj_rules.documents.ooxml.pictures import same_picture
+from pbj_rules.documents.ooxml.seal import (
     CODE_MARK,
     QR_PICTURE,
     SEAL_PART,
@@ -31,7 +28,10 @@ from pbj_rules.ooxml.seal import (
     seal_part,
     short_code,
 )
-from pbj_rules.ooxml.shown_words import hides_text, marks_of
+from pbj_rules.documents.ooxml.shown_words import hides_text, marks_of
+from pbj_rules.documents.review.cover_sheet import SHEET
+from pbj_rules.documents.review.sheet_reading import sheet_data
+from pbj_rules.inputs import printable
 
 __all__ = ["CODE", "Finding", "Verdict", "by_seal", "digests_without", "worse"]
 

@@ -6,8 +6,8 @@ import re
 import unicodedata
 from typing import Final
 
+from pbj_rules.documents.ooxml.seal import short_code
 from pbj_rules.errors import InputError
-from pbj_rules.ooxml.seal import short_code
 
 __all__ = ["parse_code", "read_code"]
 

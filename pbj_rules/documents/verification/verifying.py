@@ -12,6 +12,10 @@ from typing import Any, Final, Literal
 
 from attrs import asdict, evolve, frozen
 
+from pbj_rules.documents.ooxml.opened import OpenedPaper, open_paper, refuse_broken_xml
+from pbj_rules.documents.ooxml.seal import SEAL_PART, Seal, read_seal, short_code
+from pbj_rules.documents.ooxml.shown_words import marks_of
+from pbj_rules.documents.ooxml.wording import TOLD
 from pbj_rules.documents.remarks.rejection import drop_comments, is_intact
 from pbj_rules.documents.review.clean_copy import paper_under_review
 from pbj_rules.documents.review.cover_sheet import SHEET
@@ -20,10 +24,6 @@ from pbj_rules.documents.verification.by_case import CaseReference
 from pbj_rules.documents.verification.by_seal import Finding, Verdict, by_seal, worse
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import printable
-from pbj_rules.ooxml.opened import OpenedPaper, open_paper, refuse_broken_xml
-from pbj_rules.ooxml.seal import SEAL_PART, Seal, read_seal, short_code
-from pbj_rules.ooxml.shown_words import marks_of
-from pbj_rules.ooxml.wording import TOLD
 
 __all__ = ["RecordStatus", "Verification", "mention_remarks", "verify_opened", "verify_paper"]
 

@@ -20,9 +20,9 @@ from SpiffWorkflow.bpmn.script_engine import PythonScriptEngine, TaskDataEnviron
 from SpiffWorkflow.util.task import TaskState
 
 from pbj_rules.audit.bpmn.process_file import EXTENSION
-from pbj_rules.case.model import Case
-from pbj_rules.evaluation.memory import memory_of
-from pbj_rules.regulation.model import Regulation
+from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.evaluation.memory import memory_of
+from pbj_rules.engine.regulation.model import Regulation
 
 SPACES = {"bpmn": "http://www.omg.org/spec/BPMN/20100524/MODEL", "pbj": EXTENSION}
 ARRIVED = TaskState.READY | TaskState.STARTED | TaskState.WAITING | TaskState.COMPLETED | TaskState.ERROR

@@ -10,7 +10,7 @@ import pytest
 from attrs import frozen
 from lxml import etree
 
-from pbj_rules.charts.drawing import Box, Point
+from pbj_rules.documents.charts.drawing import Box, Point
 
 SPACES = {
     "bpmn": "http://www.omg.org/spec/BPMN/20100524/MODEL",

@@ -13,14 +13,14 @@ from pbj_rules import Engine
 from pbj_rules.audit.bpmn import bpmn_files
 from pbj_rules.audit.bpmn.expressions import Expressions
 from pbj_rules.cli.main import main
+from pbj_rules.engine.evaluation.plain import PlainEvaluator
+from pbj_rules.engine.language.parser import Vocabulary, parse_condition
+from pbj_rules.engine.language.tree import AddDays, Compare, Kind, Literal, Operator, Source, Symbol, Type
+from pbj_rules.engine.regulation.decisions import Branch, Decision
+from pbj_rules.engine.regulation.loading import load_regulation
+from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.errors import RuleError
-from pbj_rules.evaluation.plain import PlainEvaluator
-from pbj_rules.language.parser import Vocabulary, parse_condition
-from pbj_rules.language.tree import AddDays, Compare, Kind, Literal, Operator, Source, Symbol, Type
-from pbj_rules.regulation.decisions import Branch, Decision
-from pbj_rules.regulation.loading import load_regulation
-from pbj_rules.regulation.model import Regulation
-from pbj_rules.support.resources import rules_directory
+from pbj_rules.runtime.resources import rules_directory
 from tests.audit.bpmn.spiff import SPACES, Spiff
 from tests.spoiling import spoilt
 

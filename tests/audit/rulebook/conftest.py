@@ -8,11 +8,11 @@ import pytest
 
 from pbj_rules.audit.rulebook import RuleBook, rule_book
 from pbj_rules.audit.rulebook.lampiran import Lampiran, lampiran
-from pbj_rules.charts.printed import naskah_lines
-from pbj_rules.explanation.departures import Departures
-from pbj_rules.regulation.loading import load_regulation
-from pbj_rules.regulation.model import Regulation
-from pbj_rules.support.resources import DEFAULT_REGULATION, rules_directory
+from pbj_rules.documents.charts.printed import naskah_lines
+from pbj_rules.engine.explanation.departures import Departures
+from pbj_rules.engine.regulation.loading import load_regulation
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.runtime.resources import DEFAULT_REGULATION, rules_directory
 
 
 @pytest.fixture(scope="session")

@@ -9,11 +9,11 @@ from pathlib import Path
 import pytest
 
 from pbj_rules.audit.rulebook.lampiran import Lampiran
-from pbj_rules.charts.drawing import Box, Point, Polyline, Shape
-from pbj_rules.charts.layout import Page, Sheet, laid_out
-from pbj_rules.charts.printed import naskah_lines, printed_table
-from pbj_rules.charts.sop_flow import Sign, flow_of
-from pbj_rules.regulation.model import Regulation
+from pbj_rules.documents.charts.drawing import Box, Point, Polyline, Shape
+from pbj_rules.documents.charts.layout import Page, Sheet, laid_out
+from pbj_rules.documents.charts.printed import naskah_lines, printed_table
+from pbj_rules.documents.charts.sop_flow import Sign, flow_of
+from pbj_rules.engine.regulation.model import Regulation
 
 
 @pytest.fixture(scope="module")

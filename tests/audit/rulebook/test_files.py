@@ -16,13 +16,13 @@ from openxml_audit import OpenXmlValidator  # type: ignore[import-untyped]  # it
 
 from pbj_rules.audit.rulebook import RuleBook, rule_book
 from pbj_rules.audit.rulebook.lampiran import Lampiran
-from pbj_rules.charts.sop_flow import Sign
 from pbj_rules.documents import Paper, to_pdf
-from pbj_rules.explanation.departures import Departures
-from pbj_rules.regulation.citations import Basis
-from pbj_rules.regulation.loading import load_regulation
-from pbj_rules.regulation.model import Regulation
-from pbj_rules.regulation.quotes import normal_text
+from pbj_rules.documents.charts.sop_flow import Sign
+from pbj_rules.engine.explanation.departures import Departures
+from pbj_rules.engine.regulation.citations import Basis
+from pbj_rules.engine.regulation.loading import load_regulation
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.regulation.quotes import normal_text
 from tests.documents.reading_word import body_of, text_of, whole_text
 
 W = "{http://schemas.openxmlformats.org/wordprocessingml/2006/main}"

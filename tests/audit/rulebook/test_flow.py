@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from pbj_rules.charts.sop_flow import Edge, Sign, flow_of
-from pbj_rules.regulation.flow import successors
-from pbj_rules.regulation.model import Regulation
+from pbj_rules.documents.charts.sop_flow import Edge, Sign, flow_of
+from pbj_rules.engine.regulation.flow import successors
+from pbj_rules.engine.regulation.model import Regulation
 
 
 def marks(regulation: Regulation, row: str) -> dict[str, str]:

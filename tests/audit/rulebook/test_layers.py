@@ -9,14 +9,14 @@ from pathlib import Path
 import pytest
 
 from pbj_rules.audit.rulebook import RuleBook, rule_book
-from pbj_rules.charts.printed import printed_table
-from pbj_rules.charts.sop_flow import flow_of
-from pbj_rules.explanation.departures import Departures
-from pbj_rules.explanation.paragraphs import anchor_of
-from pbj_rules.regulation.layers import read_layers
-from pbj_rules.regulation.loading import load_regulation
-from pbj_rules.regulation.model import Regulation
-from pbj_rules.support.resources import rules_directory
+from pbj_rules.documents.charts.printed import printed_table
+from pbj_rules.documents.charts.sop_flow import flow_of
+from pbj_rules.engine.explanation.departures import Departures
+from pbj_rules.engine.explanation.paragraphs import anchor_of
+from pbj_rules.engine.regulation.layers import read_layers
+from pbj_rules.engine.regulation.loading import load_regulation
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.runtime.resources import rules_directory
 
 AMENDED = rules_directory() / "perpres-12-2021"
 

@@ -11,13 +11,13 @@ import pytest
 from openxml_audit import OpenXmlValidator  # type: ignore[import-untyped]  # it ships no types
 
 from pbj_rules.audit.rulebook import RuleBook, rule_book
-from pbj_rules.explanation.departures import Departures
-from pbj_rules.explanation.paragraphs import anchor_of
-from pbj_rules.regulation.laws import same_words
-from pbj_rules.regulation.layers import read_layers
-from pbj_rules.regulation.loading import load_regulation
-from pbj_rules.regulation.model import Regulation
-from pbj_rules.support.resources import rules_directory
+from pbj_rules.engine.explanation.departures import Departures
+from pbj_rules.engine.explanation.paragraphs import anchor_of
+from pbj_rules.engine.regulation.laws import same_words
+from pbj_rules.engine.regulation.layers import read_layers
+from pbj_rules.engine.regulation.loading import load_regulation
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.runtime.resources import rules_directory
 from tests.documents.reading_word import body_of, text_of
 from tests.trials import subset
 

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from pbj_rules.charts.metrics import text_width, wrapped
-from pbj_rules.charts.printed import Line, PrintedTable, naskah_lines, printed_table
-from pbj_rules.regulation.model import Regulation
-from pbj_rules.regulation.quotes import normal_text
+from pbj_rules.documents.charts.metrics import text_width, wrapped
+from pbj_rules.documents.charts.printed import Line, PrintedTable, naskah_lines, printed_table
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.regulation.quotes import normal_text
 
 
 def table_of(regulation: Regulation, shipped: Path, sop: str) -> PrintedTable:

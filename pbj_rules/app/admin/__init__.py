@@ -1,0 +1,1 @@
+"""Running an office: accounts, settings, templates, imports and rule changes."""

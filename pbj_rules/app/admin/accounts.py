@@ -1,0 +1,176 @@
+"""The accounts of an office, where they belong, and the switch for the separation of duties."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterable
+from contextlib import AbstractContextManager
+from datetime import timedelta
+from typing import TYPE_CHECKING, Any, Final
+
+from attrs import evolve, frozen
+
+from pbj_rules.app.permissions.access import Access
+from pbj_rules.errors import InputError, Problem
+from pbj_rules.inputs.shapes import nearest
+from pbj_rules.office.model import Office
+from pbj_rules.office.store import Kept, Person
+from pbj_rules.office.store.access import Membership, Switch
+from pbj_rules.values.names import fold_name
+
+if TYPE_CHECKING:
+    from pbj_rules.app.desk import Desk
+
+__all__ = ["Account", "Accounts", "find_account", "parse_group", "validate_account"]
+
+_SHORTEST: Final = 10  # characters of a password
+_KEY_LIFE: Final = timedelta(days=365)
+
+
+@frozen
+class Account:
+    """An account. ``is_unplaced``: one of its roles needs a unit or a working group, and it has none."""
+
+    id: int
+    login: str
+    name: str
+    roles: frozenset[str]
+    active: bool
+    units: tuple[str, ...]
+    groups: tuple[str, ...]
+    is_unplaced: bool
+
+    def to_dict(self) -> dict[str, Any]:
+        """Return it as JSON values."""
+        about = {"id": self.id, "masuk": self.login, "nama": self.name, "aktif": self.active}
+        return {**about, "peran": sorted(self.roles), "unit": list(self.units), "kelompok": list(self.groups)}
+
+
+@frozen
+class Accounts:
+    """The administrator's operations. Each raises NotAllowedError for anyone else, and InputError for bad values."""
+
+    _desk: Desk
+
+    def all(self) -> tuple[Account, ...]:
+        """Return every account, by name."""
+        with self._manage(write=False) as access:
+            return tuple(_describe(access, one) for one in access.kept.people.all())
+
+    def add(
+        self,
+        login: str,
+        name: str,
+        password: str,
+        roles: Collection[str] = (),
+        units: Collection[str] = (),
+        groups: Collection[str] = (),
+    ) -> Account:
+        """Create an account in these units and working groups."""
+        with self._manage() as access:
+            validate_account(name, login, password, set(roles) - access.policy.peran.keys())
+            person = access.kept.people.add(login.strip(), name.strip(), password, frozenset(roles))
+            return _place(access, person, units, groups)
+
+    def change(
+        self,
+        account: int,
+        *,
+        roles: Collection[str] | None = None,
+        units: Collection[str] | None = None,
+        groups: Collection[str] | None = None,
+        active: bool | None = None,
+        password: str | None = None,
+    ) -> Account:
+        """Change what is given. A new password or deactivation ends the account's sessions and keys."""
+        with self._manage() as access:
+            person = find_account(access.kept, account)
+            validate_account(person.name, person.login, password, set(roles or ()) - access.policy.peran.keys())
+            held = person.roles if roles is None else frozenset(roles)
+            person = evolve(person, roles=held, active=person.active if active is None else active)
+            access.kept.people.change(person, password)
+            return _place(access, person, units, groups)
+
+    def create_key(self, account: int) -> str:
+        """Return a new API key with the rights of an active account, valid for a year."""
+        with self._manage() as access:
+            person = find_account(access.kept, account)
+            if not person.active:
+                raise InputError.of("akun ini tidak aktif", remedy="aktifkan dulu", kode="akun-tidak-dikenal")
+            return access.kept.people.give_key(person, self._desk.now(), _KEY_LIFE)
+
+    def list_units(self) -> list[str]:
+        """Return the units that an account can join: those of the profile, then those that only packages name."""
+        with self._manage(write=False) as access:
+            return _list_units(access)
+
+    def list_switches(self) -> tuple[Switch, ...]:
+        """Return who turned the separation of duties on or off, the latest first. Anyone may read this."""
+        with self._desk.office().store.reading() as kept:
+            return kept.access.list_switches()
+
+    def separate_duties(self, who: str, enabled: bool = True) -> None:
+        """Turn the separation of duties on or off, and record who did."""
+        with self._manage(who) as access:
+            if enabled != access.separated or not access.kept.access.list_switches():
+                access.kept.access.add_switch(Switch(enabled, access.who, self._desk.now()))
+
+    def _manage(self, who: str = "", *, write: bool = True) -> AbstractContextManager[Access]:
+        return self._desk.open_access(who, "mengelola", write=write)
+
+
+def find_account(kept: Kept, account: int) -> Person:
+    """Return an account as it is now. Raises InputError."""
+    person = next((one for one in kept.people.all() if one.id == account), None)
+    if person is None:
+        raise InputError.of("akun ini tidak ada", kode="akun-tidak-dikenal")
+    return person
+
+
+def validate_account(name: str, login: str, password: str | None, unknown_roles: Iterable[str] = ()) -> None:
+    """Raise InputError with everything that an account cannot have."""
+    wrong = [
+        (not name.strip(), "namanya belum ditulis"),
+        (not login.strip(), "nama untuk masuk belum ditulis"),
+        (password is not None and len(password) < _SHORTEST, f"sandi paling pendek {_SHORTEST} karakter"),
+        *((True, f"peran ini tidak ada: `{role:.80}`") for role in sorted(unknown_roles)),
+    ]
+    if problems := [Problem(message) for is_wrong, message in wrong if is_wrong]:
+        raise InputError(problems)
+
+
+def parse_group(office: Office, name: str, also: Iterable[str] = ()) -> str:
+    """Return a working group as the profile spells it. Raises InputError for one that is not there or in ``also``."""
+    return _parse_name(name, [*office.profile.kelompok_kerja, *also], fold_name, "kelompok kerja")
+
+
+def _parse_name(name: str, known: list[str], key: Callable[[str], str], kind: str) -> str:
+    found = next((one for one in known if key(one) == key(name)), None)
+    if found is None:
+        remedy = nearest(name, known) or "tambahkan dulu dalam profil kantor"
+        raise InputError.of(f"{kind} `{name:.80}` tidak dikenal", remedy=remedy, kode="pilihan-tidak-dikenal")
+    return found
+
+
+def _list_units(access: Access) -> list[str]:
+    defaults = access.office.defaults
+    found: dict[str, str] = {}
+    for name in (*access.office.profile.perangkat_daerah, *access.kept.listing.list_units()):
+        found.setdefault(defaults.unit_key(name), name)
+    return list(found.values())
+
+
+def _place(access: Access, person: Person, units: Iterable[str] | None, groups: Iterable[str] | None) -> Account:
+    office, old = access.office, access.kept.access.get_membership(person.id)
+    known, key = [*_list_units(access), *old.units], office.defaults.unit_key
+    units = old.units if units is None else (_parse_name(name, known, key, "perangkat daerah") for name in units)
+    groups = old.groups if groups is None else (parse_group(office, name, old.groups) for name in groups)
+    access.kept.access.set_membership(person.id, Membership(tuple(dict.fromkeys(units)), tuple(dict.fromkeys(groups))))
+    return _describe(access, person)
+
+
+def _describe(access: Access, person: Person) -> Account:
+    own = access.kept.access.get_membership(person.id)
+    scopes = {role.lingkup for name, role in access.policy.peran.items() if name in person.roles}
+    is_unplaced = ("unit" in scopes and not own.units) or ("kelompok" in scopes and not own.groups)
+    units = tuple(access.office.defaults.find_unit({"perangkat_daerah": name}) for name in own.units)
+    return Account(person.id, person.login, person.name, person.roles, person.active, units, own.groups, is_unplaced)

@@ -1,0 +1,67 @@
+"""Imports and summarizes the blacklist of an office, for the command and the page alike."""
+
+from __future__ import annotations
+
+from collections import Counter
+from contextlib import suppress
+from datetime import date, datetime
+from pathlib import Path
+
+from pbj_rules.app.packages.package import Package
+from pbj_rules.bulk.listed import read_blacklist
+from pbj_rules.documents.tables.account import Account
+from pbj_rules.documents.tables.sources import Source
+from pbj_rules.engine.evaluation.blacklist_excerpt import derived_facts
+from pbj_rules.engine.sanctions.blacklist import Blacklist
+from pbj_rules.engine.sanctions.notices import describe_source
+from pbj_rules.engine.sanctions.storage import serialize_blacklist
+from pbj_rules.engine.sanctions.vocabulary import parse_status
+from pbj_rules.errors import InputError
+from pbj_rules.office.model import BLACKLIST, Office
+from pbj_rules.runtime.files import write_files
+from pbj_rules.values.formatting import angka, tanggal_panjang
+from pbj_rules.values.npwp import parse_npwp
+
+__all__ = ["import_blacklist", "summarize_blacklist"]
+
+
+def import_blacklist(office: Office, source: Path | Source, day: date | None, today: date) -> tuple[Blacklist, Account]:
+    """Makes a file the office's list, in place of the last one. Raises InputError; then nothing changes."""
+    if office.folder is None:
+        message, remedy = "daftar hitam disimpan dalam folder kantor", "buat dengan `pbj init`, lalu pakai --kantor"
+        raise InputError.of(message, remedy=remedy, kode="kantor-tidak-ditemukan")
+    if day is not None and day > today:  # such a list would never be called stale
+        message = f"tanggal daftar, {tanggal_panjang(day)}, belum tiba"
+        raise InputError.of(message, remedy="tulis hari daftar itu diunduh", kode="bukan-tanggal")
+    blacklist, account = read_blacklist(source, day, office.folder)
+    _store_excerpts(office)
+    write_files([(office.folder / BLACKLIST, serialize_blacklist(blacklist))])
+    return blacklist, account
+
+
+def _store_excerpts(office: Office) -> None:
+    """Keeps what the outgoing list decided in packages that were waiting for it and that nobody has saved since."""
+    try:
+        if office.current_blacklist is None:
+            return
+    except InputError:  # a damaged list decided nothing, and must be replaceable
+        return
+    with office.store.writing() as kept:
+        for stored in kept.cases.all():
+            with suppress(InputError):  # a package that cannot be read has no decision to keep
+                pinned = office.pins.resolve(stored.rules, kept.snapshots)
+                if derived_facts(pinned.engine.regulation, stored.file.get("sop", "")):
+                    case = Package(stored, office).typed
+                    kept.cases.change(stored, case, "Impor daftar hitam", datetime.now().astimezone())
+
+
+def summarize_blacklist(blacklist: Blacklist) -> list[str]:
+    """Its size, date and statuses, in sentences."""
+    statuses = Counter(parse_status(entry.get("status")) or "tidak dikenal" for entry in blacklist.entries)
+    lines = [
+        f"{angka(len(blacklist.entries))} entri, {describe_source(blacklist.source, date.min) or 'tanpa tanggal'}.",
+        f"Menurut statusnya: {', '.join(f'{angka(count)} {status}' for status, count in statuses.most_common())}.",
+    ]
+    if partial := sum(not parse_npwp(entry.get("npwp", "")) for entry in blacklist.entries):
+        lines.append(f"{angka(partial)} entri tanpa NPWP utuh: penyedia yang cocok ditanyakan, tidak langsung ditolak.")
+    return lines

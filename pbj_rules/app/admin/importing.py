@@ -1,0 +1,110 @@
+"""Takes the rows of a table into an office's packages: nothing comes twice, and what is there changes on demand."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from attrs import frozen
+
+from pbj_rules.app.admin.import_batches import BatchWriter, match_packages
+from pbj_rules.app.desk import Desk
+from pbj_rules.app.workflow.known_values import list_presets
+from pbj_rules.documents.tables.account import Account
+from pbj_rules.errors import InputError
+from pbj_rules.inputs.places import value_at, with_values
+from pbj_rules.office.importing.headings import Headings
+from pbj_rules.office.importing.incoming import Fault, Record, load_source, read_rows, validate_rows
+from pbj_rules.office.importing.matching import Arrival, identify_bidder, match_rows
+from pbj_rules.office.importing.targets import BIDDERS_PLACE, PACKAGES_PLACE, target_named
+from pbj_rules.office.model import Office
+from pbj_rules.runtime.jobs import Report, ignore_progress
+
+__all__ = ["Arrival", "Importing", "import_packages", "settle_account"]
+
+
+@frozen
+class Importing:
+    """Somebody who brings a table. ``place``: what it becomes; ``package``: whose, else it holds packages itself."""
+
+    desk: Desk
+    place: str
+    package: int | None = None
+
+    def office(self) -> Office:
+        """Return the office under the rules that its rows must fit."""
+        return self.desk.office() if self.package is None else self.desk.package(self.package).office
+
+    def beginning(self) -> Mapping[str, Any]:
+        """The file that its rows are for; a package from a table begins today, at the first SOP."""
+        if self.package is not None:
+            return self.desk.package(self.package).stored.file
+        office = self.desk.office()
+        law = {"regulasi": office.profile.regulasi} if office.profile.regulasi else {}
+        file = {"kasus": "baru", "sop": next(iter(office.engine.sops)), "tanggal": self.desk.now().date(), **law}
+        return with_values(file, list_presets(office, file))
+
+    def arrival(self, records: Sequence[Record]) -> Arrival:
+        """What the table would bring."""
+        if self.package is None:
+            with self.desk.open_access(right="mengisi") as access:  # another unit's package must not come twice either
+                heads = access.kept.cases.list_heads()
+            return match_packages(records, heads)
+        if self.place == BIDDERS_PLACE:
+            return match_rows(records, self.beginning().get(self.place, ()), identify_bidder)
+        paper, _, table = self.place.rpartition(".")
+        made = value_at(self.beginning(), paper)
+        if isinstance(made, list) and len(made) > 1:
+            message, expected = "naskah ini dibuat beberapa kali", f"tempat dengan nomornya, `{paper}[2].{table}`"
+            raise InputError.of(message, path=self.place, expected=expected, kode="kunci-tidak-dikenal")
+        replaced = len(value_at(self.beginning(), self.place) or ())
+        return Arrival(tuple(record.value for record in records), {}, 0, (), replaced)
+
+    def take(
+        self, records: Sequence[Record], who: str, *, known_too: bool, report: Report = ignore_progress
+    ) -> Arrival:
+        """Store what is new, and return the match. With ``known_too``, also update what is already there."""
+        if self.package is None:
+            return BatchWriter(self.desk, who, self.beginning(), report).store(records, known_too=known_too)
+        now, arrival = self.desk.package(self.package).stored, self.arrival(records)
+        there = now.file.get(self.place, ()) if self.place == BIDDERS_PLACE else ()  # a paper's table is a new one
+        joined = [arrival.changed.get(at, one) if known_too else one for at, one in enumerate(there)]
+        self.desk.fill(self.package, who, {self.place: [*joined, *arrival.new]}, now.revision)
+        return arrival
+
+
+def import_packages(desk: Desk, content: bytes, who: str, take: str, report: Report) -> dict[str, Any]:
+    """Import a table by its recognised columns, and return counts and refused rows as JSON values.
+
+    ``take``: ``baru``, ``semua`` to update known packages too, or ``tidak`` to store nothing. Raises InputError.
+    """
+    report("Membaca tabel", 0, 0)
+    into, office, account = Importing(desk, PACKAGES_PLACE), desk.office(), Account()
+    office.profile.require_set_up()
+    target = target_named(office, PACKAGES_PLACE)
+    records = read_rows(target, Headings(office.folder, target).find_tables(load_source(content), account), account, "")
+    valid = validate_rows(office, into.beginning(), target, records, report)
+    if take == "tidak":
+        arrival = into.arrival(valid.records)
+    else:
+        arrival = into.take(valid.records, who, known_too=take == "semua", report=report)
+    faults = (*valid.faults, *arrival.faults)
+    settle_account(account, records, faults)
+    refused = [
+        {"lembar": one.sheet, "baris": one.row, "kolom": one.heading, "pesan": str(one.problem)} for one in faults
+    ]
+    counts = {"baru": len(arrival.new), "berbeda": len(arrival.changed), "sama": arrival.same}
+    return {**counts, "ditolak": refused, "laporan": list(account.lines())}
+
+
+def settle_account(account: Account, records: Sequence[Record], faults: Sequence[Fault]) -> None:
+    """Count each row as taken or refused."""
+    refused = {(fault.sheet, fault.row): fault for fault in faults}
+    for record in records:
+        if (fault := refused.get((record.sheet, record.row))) is None:
+            account.take(record.sheet)
+        elif fault.problem.kode == "baris-ganda":
+            account.refuse(record.row, "sama dengan baris lain", record.sheet)
+        else:
+            reason = f"isi kolom {fault.heading} tidak dapat dipakai" if fault.heading else fault.problem.message
+            account.refuse(record.row, reason, record.sheet)

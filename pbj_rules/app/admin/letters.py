@@ -1,0 +1,84 @@
+"""Makes a template of an office's own letter: read, preview, save."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import TYPE_CHECKING, Any
+
+from attrs import asdict, evolve, frozen
+
+from pbj_rules.app.admin.letter_files import Conversion, LetterPlan
+from pbj_rules.app.packages.package import Package
+from pbj_rules.errors import InputError
+from pbj_rules.inputs import node_from_python
+from pbj_rules.inputs.declarations import Made
+from pbj_rules.inputs.places import with_values
+from pbj_rules.inputs.shapes import parse_shape
+from pbj_rules.office.model import stamps_of
+from pbj_rules.runtime.files import write_files
+
+if TYPE_CHECKING:
+    from pbj_rules.app.desk import Desk
+
+__all__ = ["Letters"]
+
+
+@frozen
+class Letters:
+    """Templates from letters, for the office's administrator; get it from `Desk.letters`.
+
+    ``content`` is a Word file and ``plan`` has the keys of `LetterPlan`. Every method raises InputError.
+    """
+
+    _desk: Desk
+
+    def read(self, content: bytes, plan: Mapping[str, Any]) -> dict[str, Any]:
+        """Return as JSON values the marks (``tanda``), the fields on offer (``isian``) and other ``perubahan``."""
+        conversion = self._convert(content, plan)
+        marks, changes = conversion.reading
+        return {
+            "id": conversion.paper,
+            "judul": conversion.title,
+            "tanda": [asdict(one, filter=lambda key, value: key.name != "bentuk" or value) for one in marks],
+            "isian": {name: asdict(one) for name, one in conversion.candidates.items()},
+            "perubahan": changes,
+        }
+
+    def preview(self, content: bytes, plan: Mapping[str, Any], number: int | str) -> bytes:
+        """Return the draft for a package as the caller may read it. Nothing is stored."""
+        conversion = self._convert(content, plan)
+        package, paper = self._desk.package(number), conversion.paper
+        package.require_paper(paper)
+        with conversion.stage() as office:
+            stored = package.stored
+            if package.typed.isian.get(paper) is None:
+                stored = evolve(stored, file=with_values(stored.file, {f"isian.{paper}": {}}))
+            prepared = Package(stored, office).prepared
+            if all(one.id != paper for one in prepared.productions):
+                message = f"paket “{package.title}” belum mempunyai naskah {conversion.title}"
+                raise InputError.of(message, remedy="pilih paket yang sudah sampai pada naskah itu", path="paket")
+            return prepared.render([f"{paper}.1"])[0].content
+
+    def save(self, content: bytes, plan: Mapping[str, Any]) -> str:
+        """Check the template, write all its files or none, and return the paper's id."""
+        conversion = self._convert(content, plan)
+        stamps = stamps_of(conversion.folder)
+        is_confirmed = conversion.plan.ganti and conversion.plan.arsipkan
+        if conversion.paper in conversion.office.templates.own_files and not is_confirmed:
+            message = "kantor sudah mempunyai templat sendiri untuk naskah ini"
+            raise InputError.of(message, remedy="pilih `arsipkan` untuk tetap menggantinya", kode="berkas-sudah-ada")
+        # The check is slow, so it runs before the store's lock, which also guards the files.
+        with conversion.stage(), self._desk.open_access(right="mengelola", write=True):
+            if stamps != stamps_of(conversion.folder):
+                raise InputError.of("berkas kantor baru saja berubah", remedy="simpan lagi", kode="sudah-berubah")
+            write_files(conversion.plan_files().items())
+        return conversion.paper
+
+    def _convert(self, content: bytes, plan: Mapping[str, Any]) -> Conversion:
+        with self._desk.open_access(right="mengelola") as access:
+            office = access.office
+        if office.folder is None:
+            message, remedy = "templat sendiri memerlukan folder kantor", "buat dengan `pbj init`"
+            raise InputError.of(message, remedy=remedy, kode="kantor-tidak-ditemukan")
+        office.pins.validate_current()
+        return Conversion(office, office.folder, content, parse_shape(Made(LetterPlan), node_from_python(plan), None))

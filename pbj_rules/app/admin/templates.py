@@ -1,0 +1,89 @@
+"""An office's own Word templates: taken in once they are right, and put back to the shipped ones."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+from attrs import frozen
+
+from pbj_rules.documents.fields.template_folder import SHIPPED
+from pbj_rules.documents.lint.linting import check_instead
+from pbj_rules.documents.ooxml.packing import pack, read_archive
+from pbj_rules.documents.ooxml.part_names import convert_dotx
+from pbj_rules.documents.templates.normalising import Change
+from pbj_rules.documents.templates.opening import list_changes
+from pbj_rules.errors import InputError
+from pbj_rules.office.model import Office
+from pbj_rules.runtime.files import write_files
+from pbj_rules.runtime.resources import BLOCKS, OWN_TEMPLATES
+
+__all__ = ["Template", "put_back", "take_in", "templates_of"]
+
+
+@frozen
+class Template:
+    """A template of a paper, or a block that papers share, as an office has it. ``own``: where its own stands."""
+
+    name: str
+    title: str
+    file: Path
+    own: Path | None
+    shared: bool = False
+
+    @property
+    def is_own(self) -> bool:
+        return self.file.with_suffix(".docx") == self.own
+
+    @property
+    def is_new(self) -> bool:
+        """Whether it is a paper that only this office has."""
+        return not self.shared and self.name not in SHIPPED.files
+
+    def list_changes(self) -> tuple[Change, ...]:
+        """Return what loading changes in the office's own file."""
+        return list_changes(self.file) if self.is_own else ()
+
+
+def templates_of(office: Office) -> dict[str, Template]:
+    """Every one, by its name: papers by their titles, then blocks."""
+    folder, here = office.folder, office.templates
+    regulation, declared = office.engine.regulation, here.fields.papers
+    found = []
+    for name, file in here.files.items():
+        extra = declared[name].extra if name in declared else None
+        title = regulation.dokumen[name].judul if name in regulation.dokumen else extra.title if extra else name
+        found.append(Template(name, title, file, folder and folder / OWN_TEMPLATES / f"{name}.docx"))
+    blocks = here.blocks_of(here.place).items()
+    shared = [
+        Template(
+            name,
+            name.replace("_", " ").capitalize(),
+            file,
+            folder and folder / BLOCKS / f"{file.stem}.docx",
+            shared=True,
+        )
+        for name, file in blocks
+    ]
+    return {one.name: one for one in (*sorted(found, key=lambda one: one.title.lower()), *shared)}
+
+
+def take_in(office: Office, template: Template, content: bytes) -> None:
+    """Makes a file the office's own template. Raises InputError with all its faults; then nothing is kept."""
+    assert template.own is not None
+    with TemporaryDirectory() as aside:
+        file = Path(aside, template.own.name)
+        file.write_bytes(content)
+        if problems := check_instead(template.name, file, office.templates):
+            raise InputError(problems)
+    parts = read_archive(content)  # Word does not open a .dotx that is merely named .docx
+    write_files([(template.own, pack(parts) if convert_dotx(parts) else content)])
+
+
+def put_back(template: Template) -> None:
+    """Takes the office's own away: the shipped one is used again. Raises InputError if there is none."""
+    if template.is_new:
+        message = "naskah ini buatan kantor, jadi tidak ada bawaannya"
+        raise InputError.of(message, remedy="unggah penggantinya", kode="naskah-tetap")
+    if template.own is not None and template.is_own:
+        write_files([], stale=[file for file in (template.own, template.own.with_suffix(".dotx")) if file.exists()])

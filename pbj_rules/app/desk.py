@@ -1,0 +1,522 @@
+"""The packages of an office: begun, answered, filled in, issued; every change is written down with who made it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import contextmanager, suppress
+from datetime import date, datetime
+from os import PathLike
+from os.path import abspath
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, Final
+
+from attrs import evolve, field, frozen
+
+from pbj_rules.app.admin.accounts import Accounts, parse_group
+from pbj_rules.app.editor.parties import Parties
+from pbj_rules.app.packages.copies import copy_of, draft_of
+from pbj_rules.app.packages.issued import IssuedCopy, load_copies
+from pbj_rules.app.packages.listing import PAGE_SIZE, PackageList, build_filter, list_packages
+from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.summaries import save_summary
+from pbj_rules.app.permissions.access import GROUP, Access, Reasons
+from pbj_rules.app.permissions.loading import StaleError, UnknownPackageError, load_case, load_visible, read_history
+from pbj_rules.app.permissions.redaction import hide_reasons
+from pbj_rules.app.records.attachments import Attachments
+from pbj_rules.app.records.numbers import Numbers
+from pbj_rules.app.workflow.changes import issue_paper, move_to_current_rules, save_change, undo_change
+from pbj_rules.app.workflow.closing import Closing
+from pbj_rules.app.workflow.decided import Consequences, consequences
+from pbj_rules.app.workflow.drafts import Drafts
+from pbj_rules.app.workflow.follow_ups import add_route_papers
+from pbj_rules.app.workflow.impact import Impact, preview_impact
+from pbj_rules.app.workflow.known_values import carry_values
+from pbj_rules.app.workflow.laws import Laws
+from pbj_rules.app.workflow.methods import Methods
+from pbj_rules.app.workflow.officials import plan_handover
+from pbj_rules.app.workflow.overview import Overview
+from pbj_rules.app.workflow.questioning import asked_again
+from pbj_rules.app.workflow.reports import Reports
+from pbj_rules.app.workflow.rescheduling import Stages
+from pbj_rules.app.workflow.rounds import Rounds, filter_readable
+from pbj_rules.documents.papers.pdf import to_pdf
+from pbj_rules.documents.papers.rendering import Paper
+from pbj_rules.documents.schedule import Schedule
+from pbj_rules.documents.schedule.calendar_file import Revision
+from pbj_rules.documents.schedule.export import export_schedule
+from pbj_rules.documents.verification.verifying import Verification
+from pbj_rules.engine.case.model import Case
+from pbj_rules.errors import InputError
+from pbj_rules.inputs import node_from_python
+from pbj_rules.inputs.places import with_values
+from pbj_rules.inputs.shapes import Text, parse_shape
+from pbj_rules.office.backup import Inventory, back_up
+from pbj_rules.office.model import Office, Offices
+from pbj_rules.office.series import SeriesReport, add_unit_name, continue_series, report_series, waive_originals
+from pbj_rules.office.store import Change
+from pbj_rules.office.store.access import Membership
+from pbj_rules.office.store.lookup import Match
+from pbj_rules.office.store.package_list.listing import Filter
+from pbj_rules.office.store.register_json import format_register
+from pbj_rules.office.verification import Verifier
+
+if TYPE_CHECKING:
+    from pbj_rules.app.admin.letters import Letters
+    from pbj_rules.app.admin.rule_changes import RuleChanges
+    from pbj_rules.app.admin.settings import Settings
+    from pbj_rules.app.records.legal import LegalReview
+    from pbj_rules.app.records.remarks import Remarks
+
+__all__ = ["Desk", "StaleError", "UnknownPackageError"]
+
+_PDF_SECONDS: Final = 60
+
+
+@frozen
+class _OfficeSource:
+    """Gives the office after pinning the packages that a release left in its store."""
+
+    get: Callable[[], Office]
+
+    def __call__(self) -> Office:
+        office = self.get()
+        with suppress(InputError):  # tried again next time; whatever needs the store or the rules reports it
+            office.pins.pin_release_packages()
+            _ = office.former_names  # read now: during a long write, SQLite locks a second connection out
+        return office
+
+
+def _wrap_source(get: Callable[[], Office]) -> Callable[[], Office]:
+    return get if isinstance(get, _OfficeSource) else _OfficeSource(get)
+
+
+@frozen
+class Desk:
+    """An office's stored packages: the service behind the web page and the HTTP API. Create one with `open`.
+
+    In every method, ``number`` is a package's id, ``12`` or the HTTP API's ``"12"`` (else UnknownPackageError),
+    and ``who`` is the name for the history.
+    ``seen`` is the revision that the caller read; if the package has changed since, StaleError is raised.
+    An act that the caller may not do raises NotAllowedError; see `as_account`.
+    """
+
+    office: Callable[[], Office] = field(converter=_wrap_source)
+    now: Callable[[], datetime]
+    login: str | None = field(default=None, kw_only=True)  # empty for the holder of the server's own key
+    reasons: Reasons = field(factory=Reasons, kw_only=True)
+
+    @classmethod
+    def open(cls, folder: str | PathLike[str], *, database: str | None = None) -> Desk:
+        """Open an office made by ``pbj init``. Edited files are reloaded. Raises InputError.
+
+        Args:
+            folder: The office's folder.
+            database: The path or URL of a store to use in place of the office's own.
+        """
+        Office.open(folder, register=database)  # explains a wrong folder, for which Offices only has a KeyError
+        home = Path(abspath(folder))
+        offices = Offices(home.parent, register=database, recover=True)
+        return cls(lambda: offices[home.name], lambda: datetime.now().astimezone())
+
+    def as_account(self, login: str) -> Desk:
+        """Return a desk that sees and does only what this account may, and records its name whatever ``who`` says."""
+        if not login:
+            raise InputError.of("nama untuk masuk belum ditulis", kode="akun-tidak-dikenal")
+        return evolve(self, login=login)
+
+    def acting_for(self, actors: str | Iterable[str], reason: str) -> Desk:
+        """Return a desk that may do the duties of these actors. The history records it, with the reason."""
+        named = (actors,) if isinstance(actors, str) else tuple(actors)
+        return evolve(self, reasons=evolve(self.reasons, actors=named, acting=reason))
+
+    def despite_return(self, reason: str) -> Desk:
+        """Return a desk that may issue papers of a package that the legal team returned, recording the reason."""
+        return evolve(self, reasons=evolve(self.reasons, returned=reason))
+
+    @property
+    def accounts(self) -> Accounts:
+        """The accounts and the switch for the separation of duties."""
+        return Accounts(self)
+
+    @property
+    def attachments(self) -> Attachments:
+        """A package's attached files, and its ZIP for the auditor."""
+        return Attachments(self)
+
+    @property
+    def numbers(self) -> Numbers:
+        """Search and export of the issued numbers."""
+        return Numbers(self)
+
+    @property
+    def methods(self) -> Methods:
+        """The lawful procurement methods of a package, and the choice among them."""
+        return Methods(self)
+
+    @property
+    def rounds(self) -> Rounds:
+        """The next steps of a package that has ended, and its rounds."""
+        return Rounds(self)
+
+    @property
+    def closing(self) -> Closing:
+        """Cancelling, archiving and reopening."""
+        return Closing(self)
+
+    @property
+    def stages(self) -> Stages:
+        """Changes to the dates of a package's schedule."""
+        return Stages(self)
+
+    @property
+    def drafts(self) -> Drafts:
+        """Adding supplementary papers and removing their drafts."""
+        return Drafts(self)
+
+    @property
+    def laws(self) -> Laws:
+        """The law that a package follows, and changing it."""
+        return Laws(self)
+
+    @property
+    def overview(self) -> Overview:
+        """Totals and the Excel export."""
+        return Overview(self)
+
+    @property
+    def parties(self) -> Parties:
+        """Suppliers and officials of earlier packages."""
+        return Parties(self)
+
+    @property
+    def reports(self) -> Reports:
+        """The periodic report."""
+        return Reports(self)
+
+    @property
+    def settings(self) -> Settings:
+        """The office's set-up and profile."""
+        from pbj_rules.app.admin.settings import Settings
+
+        return Settings(self)
+
+    @property
+    def remarks(self) -> Remarks:
+        """The points of a legal review, from returned drafts or written directly."""
+        from pbj_rules.app.records.remarks import Remarks
+
+        return Remarks(self)
+
+    @property
+    def rule_changes(self) -> RuleChanges:
+        """Proposing, approving and withdrawing changes to the office's rules."""
+        from pbj_rules.app.admin.rule_changes import RuleChanges
+
+        return RuleChanges(self)
+
+    @property
+    def letters(self) -> Letters:
+        """Templates made from the office's own letters."""
+        from pbj_rules.app.admin.letters import Letters
+
+        return Letters(self)
+
+    @contextmanager
+    def open_access(self, who: str = "", right: str = "", *, write: bool = False) -> Iterator[Access]:
+        """Open a transaction for the caller. Raises NotAllowedError if they lack ``right``."""
+        office = self.office()
+        with office.store.writing() if write else office.store.reading() as kept:
+            access = Access.load(office, kept, self.login, who, self.reasons)
+            if right:
+                access.require(right)
+            yield access
+
+    def assign_group(self, number: int | str, who: str, group: str | None) -> str | None:
+        """Assign a package to a working group, or to none. Return the group as the profile spells it."""
+        with self.open_access(who, "menugaskan", write=True) as access:
+            stored = load_case(access.kept, number)
+            name = parse_group(access.office, group) if group else None
+            package = Package(evolve(stored, file=with_values(stored.file, {GROUP: name})), access.office)
+            with access.redact_errors(package):
+                access.kept.cases.change(stored, package.typed, access.who, self.now())
+            return name
+
+    def list_unassigned(self, limit: int = 20) -> dict[int, str]:
+        """Return the titles, by id, of the newest open packages without a working group."""
+        with self.open_access(right="menugaskan") as access:
+            wanted = Filter(perihal="paket", berjalan=True, scope=Membership(groups=("",)))
+            return {one.summary.id: one.summary.nama for one in access.kept.listing.find(wanted, limit)}
+
+    def search(
+        self,
+        text: str = "",
+        *,
+        limit: int = PAGE_SIZE,
+        after: str | None = None,
+        perihal: str = "",
+        tahun: int | None = None,
+        perangkat_daerah: str = "",
+        metode: str = "",
+        status: str = "",
+        peran: str = "",
+        tenggat: date | None = None,
+        tenggat_dari: date | None = None,
+        urut: str = "",
+    ) -> PackageList:
+        """Return a page of packages: the newest first, or by ``urut`` (tenggat, pagu, nama). Raises InputError.
+
+        Each word of ``text`` must begin a word of the name, code or unit. ``after`` is the ``berikut`` of the
+        previous page. The other arguments filter on the fields of `Summary`; ``tenggat`` means on or before.
+        """
+        about: dict[str, Any] = {"perihal": perihal, "tahun": tahun, "perangkat_daerah": perangkat_daerah}
+        about |= {"metode": metode, "status": status, "peran": peran, "tenggat": tenggat, "tenggat_dari": tenggat_dari}
+        wanted = build_filter(self.office(), text, urut=urut, **about)
+        with self.open_access() as access:
+            wanted = access.narrow(wanted)
+        return list_packages(access.office, wanted, limit, after)
+
+    def packages(self) -> tuple[Package, ...]:
+        """Load every package, the newest first. Prefer `search`, whose cost does not grow with the store."""
+        with self.open_access() as access:
+            visible = (stored for stored in access.kept.cases.all() if access.sees(stored.file))
+            return tuple(access.view(Package(stored, access.office)) for stored in visible)
+
+    def package(self, number: int | str) -> Package:
+        """Load a package by id."""
+        with self.open_access() as access:
+            return access.view(Package(load_visible(access, number), access.office))
+
+    def history(self, number: int | str) -> tuple[Change, ...]:
+        """Return a package's changes, the latest first."""
+        with self.open_access() as access:
+            return read_history(access, load_visible(access, number))
+
+    def back_up(self, file: str | PathLike[str]) -> Inventory:
+        """Write a verified backup of the whole office to a new file; see `pbj_rules.back_up`."""
+        return back_up(self._require_manager().office, file)
+
+    def begin(self, file: Case | Mapping[str, Any] | str | PathLike[str], who: str) -> Package:
+        """Store a case, mapping or case file. Raises InputError; DuplicatePackageError if its name is taken."""
+        office = self.office()
+        office.profile.require_set_up()
+        if office.profile.regulasi and isinstance(file, Mapping) and not file.get("regulasi"):
+            file = {**file, "regulasi": office.profile.regulasi}
+        rules, case = office.pins.validate_current(), office.engine.read(file)
+        with self.open_access(who, "mengisi", write=True) as access:
+            kept = access.kept
+            routed = add_route_papers(office, case)
+            package = Package(kept.cases.begin(routed, access.who, self.now(), kept.snapshots.save(rules)), office)
+            package.prepared.validate()
+            if not office.is_example:
+                kept.numbers.use_profile(office.profile)  # so that a rename before the first issue is noticed
+            given = file if isinstance(file, Mapping) else case.to_dict()
+            kept.cases.annotate(package.stored, **access.authorize_creation(package, given))
+            return access.view(save_summary(kept, package))
+
+    def fill(self, number: int | str, who: str, values: Mapping[str, Any], seen: int | None = None) -> Package:
+        """Set values by their path in the case file; None removes one. Raises InputError."""
+        return self.fill_by(number, who, lambda _: values, seen)
+
+    def fill_by(
+        self, number: int | str, who: str, values: Callable[[Package], Mapping[str, Any]], seen: int | None = None
+    ) -> Package:
+        """The same with values that follow from the package, which nobody else changes meanwhile."""
+
+        with self._edit(number, who, seen) as (access, package):
+            given = values(access.view(package))
+            access.refuse_secrets(package.stored, given)
+            case = carry_values(
+                package, with_values(package.file, given), lambda: access.kept.cases.history(int(number))
+            )
+            return save_change(access, package, self.now(), case)
+
+    def answer(self, number: int | str, who: str, fact: str, value: Any, seen: int | None = None) -> Package:
+        """Answer a question that the package waits for. Raises InputError."""
+        with self._edit(number, who, seen) as (access, package):
+            return save_change(access, package, self.now(), package.office.engine.answer(package.file, fact, value))
+
+    def reconsider(
+        self, number: int | str, who: str, fact: str, visit: int, value: Any, seen: int | None = None
+    ) -> Package:
+        """Change the answer of a visit, counted from 1, and drop those of later visits. Raises InputError."""
+
+        with self._edit(number, who, seen) as (access, package):
+            case = package.office.engine.answer(asked_again(package, fact, visit).before, fact, value)
+            return save_change(access, package, self.now(), case)
+
+    def undo(self, number: int | str, who: str, seen: int | None = None) -> Package:
+        """Undo the latest change by ``who`` that still stands. The undo is recorded as a new change.
+
+        Raises InputError where there is none, or where it was changed again since.
+        """
+        with self._edit(number, who, seen) as (access, package):
+            return undo_change(access, package, self.now())
+
+    def issue(self, number: int | str, who: str, paper: str, seen: int | None = None) -> Paper:
+        """Number and store a final paper. One issued before is returned unchanged. Raises InputError."""
+        with self._edit(number, who, seen) as (access, package):
+            return issue_paper(access, package, self.now(), paper)
+
+    def preview_rules(self, number: int | str) -> Impact:
+        """Return what the office's current rules would change in a package. Raises RuleError if they are invalid."""
+        package = self.package(number)
+        package.home.pins.validate_current()
+        return preview_impact(package, package.home)
+
+    def move_rules(
+        self, number: int | str, who: str, reason: str, seen: int | None = None, *, to: str | None = None
+    ) -> Package:
+        """Move a package to the office's current rules and record it. Values that they do not know are removed.
+
+        Raises:
+            InputError: The reason is empty, or the rules cannot take the package.
+            StaleError: The rules are no longer ``to``, the digest of the preview.
+        """
+        reason = parse_shape(Text(longest=1_000), node_from_python(reason.strip()), None, path="alasan")
+        with self._edit(number, who, seen) as (access, package):
+            return move_to_current_rules(access, package, self.now(), reason, to)
+
+    def copy(self, number: int | str, who: str, name: str) -> Package:
+        """Create a package today with the officials and preparation papers of another. Raises InputError."""
+        from pbj_rules.app.workflow.beginning import new_package
+
+        return new_package(self, who, nama=name, seperti=str(number))
+
+    def preview_answer(self, number: int | str, fact: str, visit: int, value: Any) -> Consequences:
+        """Return what `reconsider` would change, and store nothing. Raises InputError."""
+        package = self.package(number)
+        before = asked_again(package, fact, visit).before
+        return consequences(package, package.office.engine.answer(before, fact, value))
+
+    def download(self, number: int | str, paper: str, *, draft: bool = False, pdf: bool = False) -> bytes:
+        """Return the Word file as issued, else its draft. Raises InputError.
+
+        ``draft`` gives the draft even of an issued paper, to preview a correction. ``pdf`` needs LibreOffice.
+        """
+        package = self.package(number)
+        package.require_paper(paper)
+        content = (draft_of if draft else copy_of)(package, paper)
+        if not pdf:
+            return content
+        return to_pdf([Paper(None, paper, f"{paper}.docx", content, ())], limit=_PDF_SECONDS)[0].content
+
+    def register(self, year: int | None = None) -> dict[str, Any]:
+        """Return the office's numbers and issued papers as JSON values (``pbj-register/1``), of one year or all."""
+        with self.open_access() as access:
+            book, sees = access.kept.numbers, access.match_visible()
+            numbers = [one for one in book.given() if year in (None, one.year) and sees(one.letter.case)]
+            issued = [one for one in book.issued() if year in (None, one.letter.day.year) and sees(one.letter.case)]
+            if not access.reads_all_secrets:
+                issued = list(map(hide_reasons, issued))
+            return format_register(numbers, issued)
+
+    def schedule(self, number: int | str) -> Schedule:
+        """Return the dates of a package's rows and its legal deadlines."""
+        package = self.package(number)
+        return package.office.schedule(package.typed)
+
+    def export_schedule(self, number: int | str, suffix: str) -> bytes:
+        """Return the schedule as an ``ics``, ``xlsx`` or ``svg`` file. Calendar events carry the revision."""
+        package, history = self.package(number), self.history(number)
+        _, first_name = history[-1].values["kasus"]  # so that events keep their ids when the case is renamed
+        revision = Revision(first_name, package.revision, history[0].when)
+        return export_schedule(package.office.schedule(package.typed), suffix, package.office.calendar, revision)
+
+    def review(self, number: int | str) -> LegalReview:
+        """Return a package's legal review."""
+        from pbj_rules.app.records.legal import review_of
+
+        return review_of(self, number)
+
+    def sign(self, number: int | str, who: str, seal: str, *, agreed: bool, note: str = "") -> LegalReview:
+        """Approve a package, or return it with a note. Raises StaleError unless ``seal`` is the review's own."""
+        from pbj_rules.app.records.legal import sign
+
+        sign(self, number, who, agreed=agreed, note=note.strip(), seen=seal)
+        return self.review(number)
+
+    def list_issued(self, number: int | str) -> tuple[IssuedCopy, ...]:
+        """Return the issued papers of all rounds, superseded ones too, even if the package is broken."""
+        package = self.package(number)
+        with package.home.store.reading() as kept:
+            issued = kept.numbers.issued_in(int(number), all_rounds=True)
+        if package.withheld:
+            issued = tuple(map(hide_reasons, issued))
+        return load_copies(package.home.store, list(filter_readable(self, package, issued)), issued)
+
+    def verify(self, file: str | PathLike[str] | bytes, name: str = "naskah") -> Verification:
+        """Compare a Word file, called ``name`` if it is bytes, with what was issued. Raises InputError."""
+        return self._create_verifier().verify_file(file, name=name)
+
+    def verify_code(self, code: str) -> tuple[Verification, ...]:
+        """Return each paper issued with a verification code, or one verdict that there is none. Raises InputError."""
+        return self._create_verifier().verify_code(code)
+
+    def _create_verifier(self) -> Verifier:
+        with self.open_access() as access:
+            return Verifier(access.office.store, self._may_read) if access.is_limited else Verifier(access.office.store)
+
+    def _may_read(self, match: Match) -> bool:
+        try:
+            return any(filter_readable(self, self.package(match.case), [match.paper]))
+        except UnknownPackageError:  # another unit's, or issued from a case file
+            with self.open_access() as access:
+                return access.scope is None and access.reads_all_secrets
+
+    def replace_official(
+        self, number: int | str, who: str, role: str, person: Mapping[str, Any], since: date, member: int | None = None
+    ) -> Package:
+        """Hand a post to ``person`` from a date on; earlier papers keep the predecessor. Raises InputError.
+
+        ``member`` is the position, from 1, of the Pokja member who leaves.
+        """
+        return self.fill_by(number, who, lambda now: plan_handover(now, role, person, since, member))
+
+    def series(self) -> SeriesReport:
+        """Return the units, their number series, duplicate numbers, and old numbers without a stored paper."""
+        report = report_series(self.office())
+        with self.open_access() as access:
+            if "mengelola" in access.rights:
+                return report
+            sees = access.match_visible()
+        missing = {case: count for case, count in report.tanpa_naskah.items() if sees(case)}
+        return evolve(
+            report, ganda=tuple(one for one in report.ganda if all(map(sees, one.kasus))), tanpa_naskah=missing
+        )
+
+    def continue_series(
+        self, next_number: int, who: str, *, year: int | None = None, unit: str | None = None, paper: str | None = None
+    ) -> None:
+        """Set the next running number: by default for this year, every unit and every paper. No series goes back."""
+        access = self._require_manager(who)
+        continue_series(access.office, next_number, access.who, self.now(), year, unit, paper)
+
+    def rename_unit(self, name: str, new_name: str) -> None:
+        """Rename a unit or the office, also in the profile. Its series continue and the old name stays an alias."""
+        add_unit_name(self._require_manager().office, name, new_name, rename=True)
+
+    def alias_unit(self, name: str, alias: str) -> None:
+        """Give a unit another name, and merge the series of that name into its own."""
+        add_unit_name(self._require_manager().office, name, alias, rename=False)
+
+    def waive_originals(self, case_name: str, who: str) -> None:
+        """Declare a case's papers from an old register lost, so that new text may be issued under their numbers."""
+        access = self._require_manager(who)
+        waive_originals(access.office, case_name, access.who, self.now())
+
+    def _require_manager(self, who: str = "") -> Access:
+        with self.open_access(who, "mengelola") as access:
+            return access
+
+    @contextmanager
+    def _edit(
+        self, number: int | str, who: str, seen: int | None, *, even_closed: bool = False, right: str = "mengisi"
+    ) -> Iterator[tuple[Access, Package]]:
+        """Take the write lock and yield the whole package. An error rolls everything back."""
+        with self.open_access(who, right, write=True) as access:
+            package = Package(load_visible(access, number, seen), access.office)
+            if package.stored.closed and not even_closed:
+                message = f"paket ini sudah {package.stored.closed}"
+                raise InputError.of(message, remedy="buka kembali paketnya dahulu", kode="paket-ditutup")
+            with access.redact_errors(package):
+                yield access, package

@@ -1,0 +1,1 @@
+"""Filling in a paper on its own page."""

@@ -1,0 +1,237 @@
+"""What people type, paste and take back on a paper, put where the package's file has it."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Mapping
+from typing import Any, Final
+
+from attrs import evolve, frozen
+
+from pbj_rules.app.desk import Desk, StaleError
+from pbj_rules.app.editor.failed_bids import complete_failed_bids
+from pbj_rules.app.editor.field_list import FieldList
+from pbj_rules.app.editor.pasting import parse_clipboard
+from pbj_rules.app.editor.sheet import Sheet
+from pbj_rules.app.packages.copies import one_paper
+from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.places import entries_in, entry_of
+from pbj_rules.app.workflow.officials import copy_terms
+from pbj_rules.documents.fields.declared import Entry
+from pbj_rules.errors import InputError, Problem, collect_problems
+from pbj_rules.inputs.places import steps_to, value_at, with_values
+from pbj_rules.office.importing.headings import Headings
+from pbj_rules.office.importing.targets import build_target
+from pbj_rules.office.store import Change
+from pbj_rules.values.parse import format_value, parse_value
+
+__all__ = ["Filling", "OvertakenError"]
+
+_ROW: Final = re.compile(r"(.+)\[([1-9][0-9]{0,3})\]")
+_PAPERS: Final = re.compile(r"isian\.[^.]+")  # a list of papers, not one that a paper prints
+
+
+class OvertakenError(StaleError):
+    """Somebody else changed a value since whoever types has seen it. ``now``: what it says, as people type it."""
+
+    def __init__(self, place: str, now: str, change: Change) -> None:
+        before, _ = change.values[place]
+        super().__init__([evolve(change, values={place: (before, now)})])
+        self.now, self.change = now, change
+
+
+@frozen
+class Filling:
+    """Somebody who fills in a paper of a package. ``plain``: on the list of all fields, not on the sheet."""
+
+    desk: Desk
+    package: int
+    paper: str
+    who: str
+    plain: bool = False
+
+    def type(self, texts: Mapping[str, str], seen: Mapping[str, str]) -> Sheet:
+        """Takes what was typed at these places. ``seen``: what stood there when the page was shown.
+
+        Raises InputError for what cannot be read, and OvertakenError where somebody else was faster.
+        """
+
+        def values(package: Package) -> dict[str, Any]:
+            self._check(package, {place: text for place, text in seen.items() if place in texts})
+            return self._read(package, texts)
+
+        return self._fill(values)
+
+    def save(self, texts: Mapping[str, str], seen: Mapping[str, str], add: str, remove: str, revision: str) -> None:
+        """Store texts as `type` does, then append or remove a row. Removing needs the revision that was shown."""
+
+        def values(package: Package) -> dict[str, Any]:
+            if not (texts or add or remove):
+                one_paper(package, self.paper)  # nothing below would refuse an unknown paper
+            self._check(package, {place: text for place, text in seen.items() if place in texts})
+            found = self._read(package, texts)
+            if row := add or remove:
+                of, number = _row(row)
+                table = FieldList(package, self.paper, of).by_place.get(of)
+                if table is None or table.entry.kind != "daftar":
+                    raise _unknown(row)
+                if number > len(table.parts) + bool(add) or (remove and revision != str(package.revision)):
+                    raise StaleError
+                if not add or number > len(table.parts):
+                    found[row] = {} if add else None
+            return found
+
+        self._fill(values)
+
+    def change_rows(self, row: str, change: str, first: Mapping[str, str]) -> Sheet:
+        """Adds a row below another (`tambah`), takes one away (`hapus`), or says that there are none (`kosongkan`).
+
+        ``first``: what the new row begins with, by column.
+        """
+        of, number = _row(row)
+
+        def values(package: Package) -> dict[str, Any]:
+            rows = self._rows(package, of)
+            if change == "tambah":
+                said = self._read(package, {f"{of}[1].{column}": text for column, text in first.items()})
+                rows.insert(number, value_at(with_values({}, said), f"{of}[1]") or {})
+            elif change == "hapus":
+                del rows[number - 1 : number]
+            else:
+                rows = []
+            return {of: rows}
+
+        return self._fill(values)
+
+    def paste(self, cell: str, text: str) -> tuple[Sheet, str]:
+        """Lays copied cells into the table of a cell, from its row on; tells what became of them."""
+        row, _, cursor = cell.rpartition("].")
+        of, number = _row(f"{row}]")
+        told: list[str] = []
+
+        def values(package: Package) -> dict[str, Any]:
+            target = build_target(of, "", entries_in(package, of), package.office.templates.fields.words)
+            if cursor.startswith("_") or all(column.place != cursor for column in target.columns):
+                raise _unknown(cell)
+            tender = str(value_at(package.stored.file, "paket.kode_tender") or "")
+            printed = Sheet(package, self.paper).form.values if self.paper in package.produced else ()
+            shown = [place.removeprefix(f"{row}].") for place in printed if place.startswith(f"{row}].")]
+            pasted = parse_clipboard(text, Headings(package.office.folder, target), cursor, tender, shown)
+            told[:] = [pasted.message]
+            rows = enumerate(pasted.rows, number)
+            return {f"{of}[{at}].{column}": value for at, cells in rows for column, value in cells.items()}
+
+        return self._fill(values), " ".join(told)
+
+    def pick(self, place: str, key: str) -> Sheet:
+        """Copy the whole record of a known supplier or official to a place."""
+        return self._fill(lambda package: self.desk.parties.get(place, key).plan_values(package, place))
+
+    def undo(self) -> Sheet:
+        """Takes back the latest change that this person made. Raises InputError where somebody changed it since."""
+        return Sheet(self.desk.undo(self.package, self.who), self.paper)
+
+    def correct(self, reason: str) -> Sheet:
+        """Begins a new paper that corrects the one which left."""
+
+        def values(package: Package) -> dict[str, Any]:
+            sheet = Sheet(package, self.paper)
+            if sheet.issued is None:  # somebody has begun already, or clicked twice
+                return {}
+            correction = {"nomor": sheet.issued.number, "sebab": reason}
+            return {f"{sheet.place}.koreksi": correction, f"{sheet.place}.nomor": None}
+
+        return self._fill(values)
+
+    def issue(self, reasons: Mapping[str, str]) -> None:
+        """Issues the paper. ``reasons``: why it is right although checks failed, by their ids."""
+        if reasons:
+            self._fill(lambda _: {f"alasan.{check}": reason for check, reason in reasons.items()})
+        self.desk.issue(self.package, self.who, self.paper)
+
+    def plan(self, package: Package, texts: Mapping[str, str]) -> dict[str, Any]:
+        """Return the values that `type` would store, for a caller with its own transaction."""
+        return self._complete(package, self._read(package, texts))
+
+    def _fill(self, values: Callable[[Package], Mapping[str, Any]]) -> Sheet:
+        """Changes the package as it stands."""
+
+        def given(package: Package) -> dict[str, Any]:
+            package.require_paper(self.paper)
+            return self._complete(package, values(package))
+
+        return Sheet(self.desk.fill_by(self.package, self.who, given), self.paper)
+
+    def _complete(self, package: Package, values: Mapping[str, Any]) -> dict[str, Any]:
+        found = complete_failed_bids(package, values)
+        return {**self._taken_over(package, found), **found}
+
+    def _read(self, package: Package, texts: Mapping[str, str]) -> dict[str, Any]:
+        """The values of what was typed. Raises InputError with all that cannot be read."""
+        found: dict[str, Any] = {}
+        problems: list[Problem] = []
+        today = self.desk.now().date()
+        for place, text in texts.items():
+            entry = _declared(package, place)
+            with collect_problems(problems):
+                found[place] = parse_value(entry.kind, text, entry.choices, today, place)
+        if problems:
+            raise InputError(problems)
+        return found
+
+    def _check(self, package: Package, seen: Mapping[str, str]) -> None:
+        for place, text in seen.items():
+            now = format_value(_declared(package, place).kind, value_at(package.stored.file, place))
+            if now != text:
+                changes = [one for one in self.desk.history(self.package) if place in one.values]
+                if not changes:  # no page of ours ever said so
+                    raise StaleError
+                raise OvertakenError(place, now, changes[0])
+
+    def _taken_over(self, package: Package, places: Mapping[str, Any]) -> dict[str, Any]:
+        """Tables that follow from elsewhere become the package's own, as they are, where one value is changed."""
+        found: dict[str, list[Any]] = {}
+        for place in filter(steps_to, places):  # others are refused: a billionth row would need all before it
+            for row in re.finditer(r"\[([0-9]+)\]", place):
+                of, before = place[: row.start()], int(row[1]) - 1
+                # A third paper may be filled in before the second.
+                needed = f"{of}[{before}]" if before and _PAPERS.fullmatch(of) else of
+                if of not in found and (value_at(package.stored.file, needed) is None or copy_terms(package, of)):
+                    rows = self._rows(package, of)
+                    found[of] = [*rows, *({} for _ in range(before - len(rows)))]
+        return {of: rows for of, rows in found.items() if rows}
+
+    def _rows(self, package: Package, of: str) -> list[Any]:
+        """The rows of a table as the package types them, else as the paper shows them."""
+        typed_rows = copy_terms(package, of) or value_at(package.stored.file, of)
+        if typed_rows is not None:
+            return list(typed_rows) if isinstance(typed_rows, list) else [typed_rows]
+        if self.plain:
+            table = FieldList(package, self.paper, of).by_place.get(of)
+            return table.collect_proposed() if table is not None and table.entry.kind == "daftar" else []
+        rows: list[Any] = []
+        for place, one in Sheet(package, self.paper).form.values.items():
+            found = re.fullmatch(rf"{re.escape(of)}\[([0-9]+)\]\.(.+)", place)
+            # Scheduled dates go on following the schedule.
+            if found and one.value != "" and one.source != "jadwal" and not _PAPERS.fullmatch(of):
+                rows += ({} for _ in range(int(found[1]) - len(rows)))
+                rows[int(found[1]) - 1] = with_values(rows[int(found[1]) - 1], {found[2]: one.value})
+        return rows
+
+
+def _row(place: str) -> tuple[str, int]:
+    """A row's table and its number there. Raises InputError for a place that is none."""
+    if not (found := _ROW.fullmatch(place)):
+        raise _unknown(place)
+    return found[1], int(found[2])
+
+
+def _declared(package: Package, place: str) -> Entry:
+    """How papers declare what stands at a place. Raises InputError where nothing does."""
+    if entry := entry_of(package, place):
+        return entry
+    raise _unknown(place)
+
+
+def _unknown(place: str) -> InputError:
+    return InputError.of("isian ini tidak ada pada naskah", path=place, kode="isian-tidak-dikenal")

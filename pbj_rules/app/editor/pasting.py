@@ -1,0 +1,145 @@
+"""Reads cells that were pasted into a paper's table, with or without their headings."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from itertools import combinations, islice
+from typing import Any, Final
+
+from attrs import evolve, frozen
+
+from pbj_rules.documents.tables.account import Account
+from pbj_rules.documents.tables.cells import Limits, Row, Sheet
+from pbj_rules.documents.tables.conversion import Converter
+from pbj_rules.documents.tables.headings import Header
+from pbj_rules.documents.tables.layout import Field, Role, find_alias
+from pbj_rules.documents.tables.reader import Table
+from pbj_rules.documents.tables.rows import is_figure, is_ordinal
+from pbj_rules.documents.tables.sources import Source
+from pbj_rules.documents.tables.vocabulary import is_blank
+from pbj_rules.errors import InputError
+from pbj_rules.inputs.places import value_at
+from pbj_rules.office.importing.headings import Headings
+from pbj_rules.office.importing.incoming import Record, load_source, read_rows, row_limit
+from pbj_rules.office.importing.targets import Target
+
+__all__ = ["Pasted", "parse_clipboard"]
+
+_SAMPLE_ROWS: Final = 20
+_MAX_OPTIONAL: Final = 5  # each doubles the column orders to try
+_MAX_FAULTS: Final = 10
+_TEXT_KINDS: Final = ("teks", "paragraf")
+
+
+@frozen
+class Pasted:
+    """``rows``: values by column, None for an empty or unreadable cell. ``message``: the account of the read."""
+
+    rows: tuple[dict[str, Any], ...]
+    message: str
+
+
+def parse_clipboard(text: str, headings: Headings, cursor: str, tender: str = "", shown: Sequence[str] = ()) -> Pasted:
+    """Headings decide the columns if they were copied too; else cells fill the columns from ``cursor`` on.
+
+    ``shown``: the columns that the paper prints, in its order.
+    Raises InputError for a table that is too large or has no data row.
+    """
+    account, target = Account(), headings.target
+    source = load_source(text, separator="\t")
+    table = _find_headed_table(source, headings) or _lay_out(source.sheets[0], target, cursor, shown)
+    records = read_rows(target, [table], account, tender)
+    if records and not table.header.rows and cursor != target.columns[0].place:
+        # These cells complete existing rows, so an empty line must keep its place.
+        by_line = {record.row: record for record in records}
+        lines = range(1, records[-1].row + 1)
+        blank = {number for number, line in enumerate(text.split("\n"), 1) if is_blank(line.strip())}
+        records = [by_line.get(line, Record(line, {})) for line in lines if line in by_line or line in blank]
+        Limits(rows=row_limit(target)).check_size(len(records), 0)
+    places = set(table.header.places)
+    if any(field and field.role in (Role.QUANTITY, Role.PRICE) for field in table.fields):
+        places |= {column.place for column in target.columns if column.role is Role.AMOUNT}  # it would be stale
+    rows = []
+    for record in records:
+        values = {column.place: value_at(record.value, column.place) for column in target.columns}
+        rows.append({at: one for at, one in values.items() if one is not None or (at in places and at[0] != "_")})
+    message = " ".join(_describe(records, account))
+    if not rows:
+        raise InputError.of(message.rstrip("."), kode="bukan-tabel")
+    return Pasted(tuple(rows), message)
+
+
+def _find_headed_table(source: Source, headings: Headings) -> Table | None:
+    top = list(islice(source.sheets[0].rows(), 2))
+    aliases = headings.aliases()
+    with suppress(InputError):
+        (table,) = headings.find_tables(source, Account())
+        first = table.header.rows[0]
+        exact = len({find_alias(aliases, heading) for heading in table.headings} - {None})
+        leads = len(top) > 1 and first == top[0] and (exact or len(table.header.places) > 1)
+        if exact > 2 or ((exact > 1 or leads) and not any(map(is_figure, first.cells))):
+            return table
+    return None
+
+
+def _lay_out(sheet: Sheet, target: Target, cursor: str, shown: Sequence[str]) -> Table:
+    """A paper may hide its optional columns, so the cells go to the order of columns that fits them best."""
+    columns = [column for column in target.columns if column.role or not column.place.startswith("_")]
+    columns = columns[[column.place for column in columns].index(cursor) :]
+    sample = list(islice(sheet.rows(), _SAMPLE_ROWS))
+    width = max((len(row.cells) for row in sheet.rows()), default=0)
+    lead = [None] if width > 1 and _has_running_numbers(sample, columns[0]) else []
+    headers = []
+    visible = [column for place in shown for column in columns if column.place == place]
+    is_visible = visible[:1] == columns[:1] and width - len(lead) <= len(visible) and not target.is_bill
+    for order in (*([visible] if is_visible else []), *_column_orders(columns, target)):  # the first wins a tie
+        fields = (*lead, *order, *[None] * width)[:width]
+        titles = [one.title if one else f"kolom ke-{at + 1}" if at else "" for at, one in enumerate(fields)]
+        headers.append(Header((), tuple(titles), fields))
+    return Table(sheet, max(headers, key=lambda header: _score_fit(header, sample)))
+
+
+def _has_running_numbers(rows: Sequence[Row], first: Field) -> bool:
+    cells = [cell for row in rows for cell in row.cells[:1] if cell is not None]
+    if first.kind == "paragraf" or first.role is Role.DESCRIPTION:
+        return 2 * sum(map(is_ordinal, cells)) > len(cells) and any(map(is_figure, cells))
+    counted = [str(number) for number in range(1, len(cells) + 1)]
+    return first.kind == "teks" and len(cells) > 1 and [str(cell).rstrip(".") for cell in cells] == counted
+
+
+def _column_orders(columns: Sequence[Field], target: Target) -> Iterator[list[Field]]:
+    optional = [one for one in columns[1:] if one.place in target.optional or one.role is Role.UNIT][:_MAX_OPTIONAL]
+    for size in range(len(optional) + 1):
+        for omitted in combinations(optional, size):
+            order = [column for column in columns if column not in omitted]
+            yield order
+            roles = [column.role for column in order]
+            if Role.QUANTITY in roles and Role.UNIT in roles:
+                swap = {Role.QUANTITY: Role.UNIT, Role.UNIT: Role.QUANTITY}
+                yield [order[roles.index(swap[one.role])] if one.role in swap else one for one in order]
+
+
+def _score_fit(header: Header, rows: Sequence[Row]) -> int:
+    """Cells that suit their column's kind, less those that do not. Any cell suits a text, which proves nothing."""
+    score = 0
+    for record in map(Converter.from_rows(header, rows).convert, rows):
+        for field in (one for one in header.fields if one and one.place in record.cells):
+            figure = is_figure(record.cells[field.place])
+            if field.role is Role.UNIT or field.kind == "ukuran":
+                score += 1 if figure != (field.role is Role.UNIT) else -1
+            elif field.kind not in _TEXT_KINDS:
+                score += 1 if field.place in record.values else 0 if figure else -1
+    return score
+
+
+def _describe(records: Sequence[Record], account: Account) -> Iterator[str]:
+    yield f"{len(records)} baris ditempel."
+    if account.unused:
+        yield f"Tidak dipakai: {', '.join(account.unused)}."
+    faults = [fault for record in records for fault in record.faults]
+    for fault in faults[:_MAX_FAULTS]:
+        yield f"Baris {fault.row}, {fault.heading or 'seluruhnya'}: {fault.problem.message}."
+    if len(faults) > _MAX_FAULTS:
+        yield f"{len(faults) - _MAX_FAULTS} sel lain juga tidak terbaca."
+    yield from evolve(account, unused=[]).lines()[1:]

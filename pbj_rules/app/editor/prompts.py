@@ -1,0 +1,28 @@
+"""What the paper editor offers or asks besides single blanks."""
+
+from __future__ import annotations
+
+from datetime import date
+from typing import Final
+
+from pbj_rules.app.editor.sheet import Sheet
+from pbj_rules.inputs.places import strip_indexes
+
+__all__ = ["find_far_date", "group_open_ticks"]
+
+_NEAR_DAYS: Final = 14
+
+
+def find_far_date(sheet: Sheet, today: date) -> date | None:
+    """Return a draft's date if it lies so far ahead that issuing it now may be a mistake."""
+    day = sheet.form.draft.context["tanggal"] if sheet.form.draft is not None else None
+    return day if isinstance(day, date) and (day - today).days > _NEAR_DAYS else None
+
+
+def group_open_ticks(sheet: Sheet) -> list[list[str]]:
+    """Return the blank cells of each yes/no column that has several, so that one act can answer them."""
+    columns: dict[str, list[str]] = {}
+    for one in sheet.form.values.values():
+        if one.kind == "ya-tidak" and one.source == "kosong" and one.place.startswith(f"{sheet.place}."):
+            columns.setdefault(strip_indexes(one.place), []).append(one.place)
+    return [places for places in columns.values() if len(places) > 1]

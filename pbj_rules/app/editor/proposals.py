@@ -1,0 +1,73 @@
+"""What may be meant at a blank: whom the office knows, what this unit wrote there before, the days that are near."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Mapping
+from typing import Any, Final
+
+from pbj_rules.app.editor.sheet import Sheet
+from pbj_rules.app.packages.listing import list_unit_names
+from pbj_rules.app.permissions.access import Access
+from pbj_rules.inputs.places import strip_indexes, value_at, values_at_places
+from pbj_rules.office.store import StoredCase
+from pbj_rules.office.store.package_list.filters import Filter
+from pbj_rules.values.parse import format_value
+
+__all__ = ["list_models", "load_earlier", "proposals"]
+
+_MOST: Final = 3
+_EARLIER: Final = 10  # packages read for suggestions
+_MODELS: Final = 30
+# Other packages have other codes, amounts, days, outcomes and bidders. People are picked whole, in parties.py.
+_KINDS: Final = ("teks", "paragraf")
+_OWN: Final = re.compile(r"(?:.*\.)?(?:nomor|kode)[^.]*|penyedia\..*|paket\.nama|pejabat\.[^.]+\.nama")
+
+
+def proposals(sheet: Sheet, others: Iterable[StoredCase]) -> dict[str, tuple[str, ...]]:
+    """What is proposed for each blank of a paper, by place; ``others``: its unit's packages, the latest first."""
+    blanks = [one for one in sheet.form.values.values() if one.source == "kosong"]
+    days = _days(sheet.package.stored.file)
+    before = _written_before(others)
+    texts = {one.place: before.get(strip_indexes(one.place), {}) for one in blanks if one.kind in _KINDS}
+    found = texts | {one.place: days for one in blanks if one.kind == "tanggal"}
+    profile = sheet.package.office.profile
+    known = {"paket.kelompok_kerja": profile.kelompok_kerja, "paket.perangkat_daerah": profile.perangkat_daerah}
+    shown = {place: tuple(said)[:_MOST] for place, said in found.items() if said}
+    return shown | {place: tuple(names) for place, names in known.items() if names and place in found}
+
+
+def load_earlier(access: Access, package: StoredCase) -> Iterator[StoredCase]:
+    """Yield the unit's latest other packages with filled-in papers, as the caller sees them."""
+    if unit := value_at(package.file, "paket.perangkat_daerah"):
+        wanted = access.narrow(Filter(units=list_unit_names(access.office, [unit]), diketik=True))
+        for entry in access.kept.listing.find(wanted, _EARLIER):
+            if entry.summary.id != package.id and (stored := access.kept.cases.case(entry.summary.id)):
+                yield access.find_redaction(stored).redact_case(stored)
+
+
+def list_models(access: Access, kind: str, chosen: str) -> dict[str, str]:
+    """Return titles by id for a new package to copy: the chosen one, the latest with filled-in papers, the newest."""
+    listing, wanted = access.kept.listing, (Filter(perihal=kind, diketik=True), Filter(perihal=kind))
+    entries = [entry for one in wanted for entry in listing.find(access.narrow(one), _MODELS)]
+    if re.fullmatch("[0-9]{1,9}", chosen):
+        entries[:0] = listing.find(access.narrow(Filter()), 1, int(chosen) + 1)
+    return {str(entry.summary.id): entry.summary.nama for entry in entries}
+
+
+def _days(file: Mapping[str, Any]) -> dict[str, None]:
+    """The latest days of the package's papers: papers follow each other."""
+    known = {
+        value for place, value in values_at_places(file) if re.fullmatch(r"isian\.[^.]+\.tanggal", place) and value
+    }
+    return {format_value("tanggal", day): None for day in sorted(known, reverse=True)}
+
+
+def _written_before(others: Iterable[StoredCase]) -> dict[str, dict[str, None]]:
+    """What earlier packages say, by place."""
+    found: dict[str, dict[str, None]] = {}
+    for other in others:
+        for place, value in values_at_places(other.file):
+            if isinstance(value, str) and not _OWN.fullmatch(plain := strip_indexes(place)):
+                found.setdefault(plain, {})[value] = None
+    return found

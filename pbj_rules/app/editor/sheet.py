@@ -1,0 +1,212 @@
+"""A paper of a package as somebody works on it: its form, what contradicts it, and whether it has left the office."""
+
+from __future__ import annotations
+
+import re
+from functools import cached_property
+from typing import Final
+
+from attrs import evolve, frozen
+from markupsafe import Markup
+
+from pbj_rules.app.packages.copies import paper_named
+from pbj_rules.app.packages.issued import IssuedCopy, load_copies
+from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.places import entries_in, entry_of
+from pbj_rules.app.packages.repeats import Repeat, predict_repeats
+from pbj_rules.documents import IssuedPaper, Paper
+from pbj_rules.documents.forms.form import Form, FormValue
+from pbj_rules.documents.forms.stored_page import render_stored
+from pbj_rules.documents.papers.contradicting import SkippedCheck
+from pbj_rules.engine.result import Dokumen, Pemeriksaan
+from pbj_rules.errors import InputError, reraise_outage
+from pbj_rules.inputs.places import value_at, with_values
+
+__all__ = ["Sheet"]
+
+_BLANK: Final = re.compile(r'class="isi kosong" data-p="([^"]+)"')
+
+
+@frozen
+class Sheet:
+    """A paper of a package. ``name``: as `--only` has it."""
+
+    package: Package
+    name: str
+
+    def __attrs_post_init__(self) -> None:
+        self.package.require_paper(self.name)
+
+    @cached_property
+    def place(self) -> str:
+        """Where the case's file says what is typed of this paper alone."""
+        return self.package.place_of(*paper_named(self.name))
+
+    @cached_property
+    def numbers(self) -> dict[str, str]:
+        """The numbers that issued papers of the package bear, by their places."""
+        file, declared = self.package.stored.file, self.package.office.templates.fields.papers
+        return {
+            f"{place}.nomor": one.number
+            for place, one in self.package.standing.items()
+            # A number must not bring back a supplementary paper that was removed, or one of a deleted kind.
+            if one.number and (kind := declared.get(one.letter.paper)) is not None
+            if value_at(file, place) is not None or (kind.extra is None and not place.endswith("]"))
+        }
+
+    @cached_property
+    def issued(self) -> IssuedPaper | None:
+        """The paper as it left; None while it is a draft."""
+        left = [one for one in self.package.left if one.letter.place[:2] == paper_named(self.name)]
+        return left[-1] if left and (self.place in self.package.standing or not self.has_form) else None
+
+    @cached_property
+    def has_form(self) -> bool:
+        """Whether the package can still make this paper."""
+        try:
+            _ = self.form
+        except Exception:  # whatever is wrong with the package, its issued papers stay in reach
+            return False
+        return True
+
+    @cached_property
+    def copy(self) -> IssuedCopy | None:
+        """The stored file of `issued`."""
+        package = self.package
+        return None if self.issued is None else load_copies(package.home.store, [self.issued], package.left)[0]
+
+    @property
+    def html(self) -> Markup:
+        """The sheet as it was issued, else its form."""
+        return self.form.html if self.copy is None else render_stored(self.copy.paper.content)
+
+    @cached_property
+    def repeat(self) -> Repeat | None:
+        """Another paper with the number that this one has or, once complete, would get."""
+        if self.issued is None:
+            if self.blanks or self.elsewhere or self.form.draft is None:
+                return None
+            return predict_repeats(self.shown.prepared, {self.name: self.form.draft}).get(self.name)
+        with self.package.office.store.reading() as kept:
+            return Repeat.find(kept.numbers, self.issued.letter, self.issued.number)
+
+    @cached_property
+    def shown(self) -> Package:
+        """The package with the numbers that its issued papers were given."""
+        if not self.numbers:
+            return self.package
+        stored, view = self.package.stored, ("numbered", *self.package.withheld)
+        return Package(evolve(stored, file=with_values(stored.file, self.numbers)), self.package.office, view=view)
+
+    @cached_property
+    def form(self) -> Form:
+        """Its page. Raises InputError where the package has no such paper."""
+        return self.shown.prepared.form(self.name)
+
+    @cached_property
+    def blanks(self) -> tuple[str, ...]:
+        """The places that are still to be filled in: in the order of the page, and then what it does not print."""
+        return tuple(dict.fromkeys((*_BLANK.findall(self.form.html), *(one.place for one in self.unseen))))
+
+    @cached_property
+    def _unseen(self) -> tuple[str, ...]:
+        """What the paper goes by, does not print, and lacks."""
+        shown = self.form.values
+        return tuple(
+            place
+            for place in self.form.lacks
+            if place not in shown and not any(one.startswith(f"{place}[") for one in shown)
+        )
+
+    @cached_property
+    def unseen(self) -> tuple[FormValue, ...]:
+        """What of that is its own, and so is typed beside it."""
+        declared = ((place, entry_of(self.package, place)) for place in self._unseen)
+        return tuple(
+            FormValue(place, entry.title, entry.kind, entry.choices, "", "kosong")
+            for place, entry in declared
+            if entry is not None and not entry.columns and place.startswith((f"{self.place}.", "paket."))
+        )
+
+    def lists_field(self, place: str) -> bool:
+        """Return whether a place is among its own or shared entries, or those of one firm or official."""
+        if post := re.match(r"pejabat\.(\w+)", place):
+            return post[1] not in self.shown.prepared.profile.defaults.find_dated_posts(self.shown.case)
+        read = self.form.draft.context if self.form.draft is not None else ()
+        shared = (f"isian.{name}." for name in self.package.office.templates.fields.shared if name in read)
+        return place.startswith((f"{self.place}.", "penyedia[", *shared))
+
+    @property
+    def is_supplementary(self) -> bool:
+        """Whether no row makes it."""
+        return self.form.draft is not None and self.form.draft.production.index is None
+
+    @property
+    def empty_tables(self) -> dict[str, str]:
+        """The titles, by place, of its tables that have no row to type in."""
+        draft, found = self.form.draft, {}
+        if draft is None:
+            return {}
+        fields = self.package.office.templates.fields
+        records = {self.place: draft.context}
+        for name in fields.shared.keys() & draft.context.keys():
+            if fields.standing_for(name, self.shown.case.isian) == self.form.id:
+                records[f"isian.{name}"] = draft.context[name]
+        for place, values in records.items():
+            for entry in entries_in(self.package, place):
+                if entry.kind == "daftar" and type(rows := values[entry.name]) is list:
+                    found[f"{place}.{entry.name}"] = "" if rows else entry.title
+        return {place: title for place, title in found.items() if title}
+
+    @property
+    def elsewhere(self) -> tuple[str, ...]:
+        """What other papers have to say first."""
+        own = {one.place for one in self.unseen}
+        return tuple(place for place in self._unseen if place not in own)
+
+    @property
+    def waits_for(self) -> tuple[FormValue, ...]:
+        """Numbers that other papers get when they are issued, unless somebody types them."""
+        given = (one for one in self.form.values.values() if one.source == "register")
+        return tuple(one for one in given if one.place != f"{self.place}.nomor")
+
+    @property
+    def held_back_by(self) -> tuple[Pemeriksaan, ...]:
+        """The failed checks for which somebody has to give a reason before it may leave."""
+        return tuple(one for one in self.form.findings if one.tingkat == "salah" and one.alasan is None)
+
+    @cached_property
+    def skipped(self) -> tuple[SkippedCheck, ...]:
+        """The blocking checks on it that cannot run, once it is complete."""
+        incomplete = self.issued is None and (self.blanks or self.elsewhere)
+        return () if incomplete else self.shown.prepared.find_skipped(self.form.draft or self.name, self.form.lacks)
+
+    @cached_property
+    def entry(self) -> Dokumen | None:
+        """Why the package has it: the row that makes it. None for a paper that no row makes."""
+        paper, number = paper_named(self.name)
+        made = [one for one in self.shown.result.dokumen if one.id == paper]
+        return made[min(number, len(made)) - 1] if made else None
+
+    @cached_property
+    def paper(self) -> Paper:
+        """Its Word file: as it left, or as it would be printed now."""
+        if self.copy is not None:
+            return self.copy.paper
+        (made,) = self.shown.prepared.render(only=[self.name])
+        return made
+
+    @cached_property
+    def was_left_behind(self) -> bool:
+        """Whether the package now says something else than the paper that left."""
+        if not self.has_form:
+            return True
+        if self.package.withheld:  # it would differ by the secrets alone
+            return False
+        paper, number = paper_named(self.name)
+        try:
+            (made,) = self.package.prepared.render(only=[f"{paper}.{number}"], final=True)
+        except InputError as error:  # it could not leave now
+            reraise_outage(error)
+            return True
+        return bool(made.catatan)

@@ -1,0 +1,316 @@
+"""A package as it stands: what the rules say of its file, what they ask, and how far its papers are."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Iterable, Mapping
+from functools import cached_property, lru_cache
+from typing import Any, Final
+
+from attrs import asdict, evolve, field, frozen
+
+from pbj_rules.app.packages.issued import IssuedCopy, load_copies
+from pbj_rules.app.packages.refusals import NotAllowedError
+from pbj_rules.app.packages.repair import describe_fault
+from pbj_rules.app.packages.repeats import Repeat, predict_repeats
+from pbj_rules.documents import IssuedPaper
+from pbj_rules.documents.papers.production import Production
+from pbj_rules.documents.papers.rendering import Rendered
+from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.evaluation.blacklist_excerpt import protect_answer
+from pbj_rules.engine.evaluation.fallbacks import trim_case
+from pbj_rules.engine.evaluation.question import Question
+from pbj_rules.engine.explanation.short_names import ShortNames
+from pbj_rules.engine.model import Engine
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.regulation.tables import Row
+from pbj_rules.engine.result import Result
+from pbj_rules.errors import InputError, Problem, reraise_outage
+from pbj_rules.inputs.places import value_at
+from pbj_rules.office.edit_cache import EditCache
+from pbj_rules.office.model import Office
+from pbj_rules.office.prepared import PreparedCase
+from pbj_rules.office.store import StoredCase
+
+__all__ = ["Package", "PaperState", "evaluate_case"]
+
+_KEPT: Final = 200  # results
+
+
+@frozen
+class PaperState:
+    """How far a paper is. ``id``: as `--only` names it; ``keadaan``: konsep, siap or terbit; ``kosong``: its blanks.
+
+    ``sebutan``: what people call it. ``baris``: the row that makes it, empty for a paper that none does.
+    ``menunggu``: those of its blanks that are days and numbers of other papers, and fill themselves with these.
+    ``nomor``, ``kode``: the number and verification code of an issued paper.
+    """
+
+    id: str
+    judul: str
+    keadaan: str
+    kosong: tuple[str, ...]
+    sebutan: str
+    baris: str
+    menunggu: frozenset[str]
+    nomor: str = ""
+    kode: str = ""
+
+    @property
+    def own_blanks(self) -> tuple[str, ...]:
+        """What somebody fills in on this very paper."""
+        return tuple(place for place in self.kosong if place not in self.menunggu)
+
+
+@frozen
+class Package:
+    """A stored case, read under the rules that it is pinned to.
+
+    ``home``: its office with today's rules. ``read``: what its file says, for whoever has just read it.
+    """
+
+    stored: StoredCase
+    home: Office = field(alias="office")
+    _read: Case | None = field(default=None, eq=False, repr=False)
+    _view: tuple[str, ...] = field(default=(), eq=False, repr=False, kw_only=True)  # names a copy with an altered file
+
+    @cached_property
+    def office(self) -> Office:
+        """Its office under its own rules. Raises InputError if their stored copy is damaged."""
+        return self.home.pins.resolve(self.stored.rules)
+
+    @property
+    def has_newer_rules(self) -> bool:
+        """Whether the office's rules for this package differ from its own in more than comments and layout."""
+        if self.office is self.home or self.home.rule_problems:
+            return False
+        try:
+            return self.home.engine.ruling(self.typed).regulation.versi != self.regulation.versi
+        except InputError:  # there is nothing that it could move to
+            return False
+
+    @property
+    def id(self) -> int:
+        """Its id in the store."""
+        return self.stored.id
+
+    @property
+    def revision(self) -> int:
+        """The number of its latest change, counted from 1."""
+        return self.stored.revision
+
+    @property
+    def file(self) -> Mapping[str, Any]:
+        """Its stored file for the engine to read: an answer given before the office had a blacklist stands."""
+        engine = self.office.engine
+        return self.stored.file if engine.blacklist is None else protect_answer(self.stored.file, engine.regulation)
+
+    @cached_property
+    def prepared(self) -> PreparedCase:
+        """Its case, ready for papers. Raises InputError where the rules no longer take its file."""
+        return evolve(self.office.prepare(self.typed, self.evaluated), cache=self._cache)
+
+    @property
+    def _cache(self) -> EditCache:
+        return self.office.pins.get_edit_cache((self.stored.id, self.withheld, self._view))
+
+    @cached_property
+    def typed(self) -> Case:
+        """Its case as it was entered. Raises as `prepared` does."""
+        return self._read or self._cache.read(self.office.engine, self.file)
+
+    @cached_property
+    def evaluated(self) -> Result:
+        """Its result without the checks."""
+        return evaluate_case(self.office.engine, self.typed)
+
+    @cached_property
+    def faults(self) -> tuple[Problem, ...]:
+        """Why it cannot be shown; empty for nearly every package."""
+        try:
+            _ = self.result, self.questions, self.drafts
+        except Exception as error:  # whatever one package does, the others must stay in reach
+            reraise_outage(error)
+            return describe_fault(error)
+        return ()
+
+    @property
+    def case(self) -> Case:
+        """Its file, with the days that its schedule gives."""
+        return self.prepared.case
+
+    @property
+    def result(self) -> Result:
+        """What the rules say, with what today's law says otherwise, and the checks that failed."""
+        return self.prepared.result
+
+    @property
+    def regulation(self) -> Regulation:
+        """The rules that decide it."""
+        return self.prepared.regulation
+
+    @cached_property
+    def names(self) -> ShortNames:
+        """What its pages call things."""
+        return ShortNames(self.regulation, self.office.templates.fields.words)
+
+    @property
+    def title(self) -> str:
+        """What people call it."""
+        return self.case.paket.get("nama") or self.case.kasus
+
+    @cached_property
+    def questions(self) -> tuple[Question, ...]:
+        """What it waits for now."""
+        return self.office.engine.questions(self.case)
+
+    @property
+    def waiting(self) -> Row | None:
+        """The row whose turn it is; None for a package that is over."""
+        return self.regulation.row(self.questions[0].baris) if self.questions else None
+
+    @cached_property
+    def produced(self) -> Mapping[str, Production]:
+        """Its papers, by the names that `--only` has for them."""
+        return _named(self.prepared.productions)
+
+    @cached_property
+    def drafts(self) -> Mapping[str, Rendered]:
+        """The same as they would be printed now."""
+        made = self.prepared.drafts
+        return dict(zip(_named(one.production for one in made), made, strict=True))
+
+    @cached_property
+    def left(self) -> tuple[IssuedPaper, ...]:
+        """The papers that left, in that order."""
+        with self.home.store.reading() as kept:
+            return kept.numbers.issued_in(self.stored.id)
+
+    @property
+    def issued(self) -> frozenset[tuple[str, int]]:
+        """Id and number of the same."""
+        return frozenset(one.letter.place[:2] for one in self.left)
+
+    @cached_property
+    def standing(self) -> Mapping[str, IssuedPaper]:
+        """By their places, the papers that left and were not taken up again for a correction."""
+        found = {}
+        for one in self.left:
+            paper, number, corrects = one.letter.place
+            place = self.place_of(paper, number)
+            # Removing `koreksi` from the file does not withdraw a correction that was issued.
+            if place in found or corrects == (value_at(self.stored.file, f"{place}.koreksi.nomor") or ""):
+                found[place] = one
+        return found
+
+    @property
+    def withheld(self) -> tuple[str, ...]:
+        """The names of the secrets that were removed for this reader."""
+        return ()
+
+    def withholds(self, paper: str, *, issuing: bool = False) -> bool:  # noqa: ARG002 - see RedactedPackage
+        """Return whether a paper is secret for this reader."""
+        return False
+
+    def require_paper(self, paper: str, *, issuing: bool = False) -> None:
+        """Raise NotAllowedError if a paper is secret for this reader."""
+        if self.withholds(paper, issuing=issuing):
+            raise NotAllowedError.of(f"naskah ini memuat yang dirahasiakan bagi Anda: {', '.join(self.withheld)}")
+
+    def place_of(self, paper: str, number: int) -> str:
+        """Where its file says what is typed of a paper alone."""
+        several = number > 1 or isinstance(value_at(self.stored.file, f"isian.{paper}"), list)
+        return f"isian.{paper}" + (f"[{number}]" if several else "")
+
+    @cached_property
+    def papers(self) -> tuple[PaperState, ...]:
+        """How far each paper is. Issued ones that the package no longer makes come last, even if it is broken."""
+        drafts = {} if self.faults else self.drafts
+        made = {(one.production.id, one.production.number) for one in drafts.values()}
+        dropped = {one.letter.place[:2]: one for one in self.left if one.letter.place[:2] not in made}
+        copies = load_copies(self.home.store, list(dropped.values()), self.left)
+        return (*(self._paper(name, one) for name, one in drafts.items()), *map(_describe_copy, copies))
+
+    def _paper(self, name: str, draft: Rendered) -> PaperState:
+        of = draft.production
+        own = (f"isian.{of.id}.nomor", f"isian.{of.id}[{of.number}].nomor")  # which the register gives as it leaves
+        blanks = tuple(place for place in draft.kosong if place not in own)
+        others = frozenset(place for place in blanks if self._is_of_another(place, of.id))
+        row = self.result.dokumen[of.index].baris if of.index is not None else ""
+        if issued := self.standing.get(self.place_of(of.id, of.number)):
+            return PaperState(
+                name, of.title, "terbit", (), self.called(name), row, frozenset(), issued.number, issued.code
+            )
+        state = "konsep" if blanks else "siap"
+        return PaperState(name, of.title, state, blanks, self.called(name), row, others)
+
+    def called(self, paper: str) -> str:
+        """What people call one of its papers; the second of a kind says that it is."""
+        of = self.produced[paper]
+        return self.names.paper(of.id, of.title) + (f" ke-{of.number}" if of.number > 1 else "")
+
+    def _is_of_another(self, place: str, paper: str) -> bool:
+        of = re.match(r"isian\.([a-z0-9-]+)(?:\[\d+\])?\.(?:nomor|tanggal)$", place)
+        return of is not None and of[1] != paper and of[1] in {one.id for one in self.produced.values()}
+
+    @cached_property
+    def _repeats(self) -> Mapping[str, Repeat]:
+        # The numbers of cited papers stay blanks in a draft even after those were issued.
+        ready = (one.id for one in self.papers if one.keadaan != "terbit" and not one.own_blanks)
+        return predict_repeats(self.prepared, {name: self.drafts[name] for name in ready})
+
+    def _describe_paper(self, paper: PaperState) -> dict[str, Any]:
+        described: dict[str, Any] = {
+            "id": paper.id,
+            "judul": paper.judul,
+            "keadaan": paper.keadaan,
+            "kosong": list(paper.kosong),
+        }
+        if paper.keadaan == "terbit":
+            described |= {"nomor": paper.nomor, "kode": paper.kode}
+        elif repeat := self._repeats.get(paper.id):
+            described["nomor_ganda"] = asdict(repeat)
+        draft = self.drafts.get(paper.id)
+        is_due = paper.keadaan != "terbit" and not paper.own_blanks
+        if draft is not None and is_due and (examples := self.prepared.find_examples(draft)):
+            described["nilai_contoh"] = list(examples)
+        skipped = self.prepared.find_skipped(draft) if draft is not None and paper.keadaan != "konsep" else ()
+        return {**described, "tak_terperiksa": [one.to_dict() for one in skipped]} if skipped else described
+
+    def to_dict(self) -> dict[str, Any]:
+        """Its state as the HTTP API gives it."""
+        _ = self.drafts  # a broken template is refused, not shown as a package without drafts
+        return {
+            "id": str(self.stored.id),
+            "kasus": dict(self.stored.file),
+            "hasil": self.result.to_dict(),
+            "pertanyaan": [question.to_dict() for question in self.questions],
+            "naskah": [self._describe_paper(one) for one in self.papers],
+            "revisi": self.stored.revision,
+            **({"ditutup": self.stored.closed} if self.stored.closed else {}),
+            **({"dirahasiakan": list(self.withheld)} if self.withheld else {}),
+            "aturan": {"sidik": self.stored.rules, "ada_yang_baru": self.has_newer_rules},
+        }
+
+
+def evaluate_case(engine: Engine, case: Case) -> Result:
+    """Return a case's result without the checks, from the cache if only its papers changed."""
+    return _result_of(engine, trim_case(case, engine.ruling(case).regulation))
+
+
+@lru_cache(_KEPT)
+def _result_of(engine: Engine, case: Case) -> Result:
+    """Remembered, as people fill in many values between two answers."""
+    return engine.evaluate(case, perbedaan=True)
+
+
+def _describe_copy(copy: IssuedCopy) -> PaperState:
+    paper = copy.paper
+    return PaperState(copy.name, paper.title, "terbit", (), paper.title, "", frozenset(), paper.nomor, paper.kode)
+
+
+def _named(made: Iterable[Production]) -> dict[str, Production]:
+    made = tuple(made)
+    several = Counter(one.id for one in made)
+    return {one.id if several[one.id] == 1 else f"{one.id}.{one.number}": one for one in made}

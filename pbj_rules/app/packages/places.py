@@ -1,0 +1,91 @@
+"""The places of a package's file, for people who have never seen it: what each is called, and which paper has it."""
+
+from __future__ import annotations
+
+import re
+from typing import Any
+
+from attrs import frozen
+
+from pbj_rules.app.packages.copies import paper_named
+from pbj_rules.app.packages.package import Package
+from pbj_rules.documents.fields.declared import Entry
+from pbj_rules.documents.fields.places import find_entry, list_entries
+from pbj_rules.documents.papers.contradicting import match_printed
+from pbj_rules.engine.result import Pemeriksaan
+from pbj_rules.inputs.places import strip_indexes, value_at
+from pbj_rules.values.parse import format_value
+
+__all__ = ["Remedy", "called", "entries_in", "entry_of", "paper_with", "quoted", "remedy"]
+
+
+def called(package: Package, place: str) -> str:
+    """What a place is called: ``BA hasil pemilihan (BAHP): tanggal``."""
+    part, _, rest = strip_indexes(place).partition(".")
+    if part == "fakta" and rest in package.regulation.fakta:
+        return package.regulation.fakta[rest].judul
+    entry = entry_of(package, place)
+    if part == "isian":
+        paper = rest.partition(".")[0]
+        shared = package.office.templates.fields.shared.get(paper)
+        title = package.names.paper(paper, shared.title if shared is not None else paper.replace("-", " "))
+        return f"{title}: {entry.title}" if entry is not None else title
+    said = entry.title if entry is not None else (rest or part).replace("_", " ").replace(".", ", ")
+    if part.endswith("daftar_hitam") and rest:
+        return f"{part.replace('_', ' ')}, {said}"
+    if part == "pejabat" and entry is not None:
+        role = rest.partition(".")[0]
+        return f"{said} {package.office.templates.fields.roles.get(role, role.replace('_', ' '))}"
+    number = re.match(r"penyedia\[([0-9]+)\]", place)
+    return f"{said} peserta {number[1]}" if number else said
+
+
+def quoted(package: Package, place: str, value: Any) -> str:
+    """The value of a place in words: an answer as the rules are told, anything else as people type it."""
+    if value == {} or (value == [] and not place.startswith("fakta.")):
+        return "belum diisi"
+    if place.startswith("fakta.") or place == "paket.jenis":
+        return package.names.value(value)
+    entry = entry_of(package, place)
+    return format_value(entry.kind if entry is not None else "", value)
+
+
+def entry_of(package: Package, place: str) -> Entry | None:
+    """What stands at a place, as papers declare it."""
+    return find_entry(package.office.templates.fields, place)
+
+
+def entries_in(package: Package, place: str) -> tuple[Entry, ...]:
+    """What the record at a place holds, or each row of the list there."""
+    return list_entries(package.office.templates.fields, place)
+
+
+def paper_with(package: Package, place: str) -> str | None:
+    """The first paper on which the value of a place can be filled in: its own, else a draft before an issued one."""
+    templates = package.office.templates
+    own = re.match(r"isian\.([a-z0-9-]+)(?:\[([0-9]{1,3})\])?", place)
+
+    def rank(name: str) -> tuple[bool, bool]:
+        paper = paper_named(name)
+        return own is None or paper != (own[1], int(own[2] or 1)), package.place_of(*paper) in package.standing
+
+    made = sorted(package.drafts.items(), key=lambda one: rank(one[0]))
+    return next((name for name, one in made if match_printed(one.production, one.compiled, templates)(place)), None)
+
+
+@frozen
+class Remedy:
+    """A value that mends a finding, as people type it. ``now``: what stands at its place."""
+
+    place: str
+    right: str
+    now: str
+
+
+def remedy(package: Package, finding: Pemeriksaan) -> tuple[Remedy, ...]:
+    """What to write where; nothing where there is no single way to mend it."""
+    file = package.stored.file
+    return tuple(
+        Remedy(place, quoted(package, place, value), quoted(package, place, value_at(file, place)))
+        for place, value in finding.seharusnya.items()
+    )

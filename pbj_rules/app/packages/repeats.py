@@ -1,0 +1,74 @@
+"""Finds, before issuing, the papers whose number another paper already prints. Nothing is reserved."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from datetime import date
+
+from attrs import frozen
+
+from pbj_rules.documents.fields.blanks import Blanks
+from pbj_rules.documents.papers.context import CaseValues
+from pbj_rules.documents.papers.letters import Letter
+from pbj_rules.documents.papers.numbering import paper_number
+from pbj_rules.documents.papers.profile import Profile
+from pbj_rules.documents.papers.rendering import Ready, Rendered
+from pbj_rules.office.prepared import PreparedCase
+from pbj_rules.office.store import Numbering
+from pbj_rules.office.store.series import find_next, has_printed, select_printed
+from pbj_rules.office.store.tables import CASES
+from pbj_rules.office.store.units import Roster
+
+__all__ = ["Repeat", "predict_repeats"]
+
+
+@frozen
+class Repeat:
+    """A number, the unit whose paper also prints it, and whether that paper is of the same series."""
+
+    nomor: str
+    unit: str
+    sederet: bool
+
+    @classmethod
+    def find(cls, numbers: Numbering, letter: Letter, number: str) -> Repeat | None:
+        """Return the repeat of a paper's number, if there is one."""
+        found = numbers.find_repeat(letter, number)
+        return None if found is None else cls(number, found[0].office, found[1])
+
+
+def predict_repeats(prepared: PreparedCase, drafts: Mapping[str, Rendered | Ready]) -> dict[str, Repeat]:
+    """Return, by the names of complete drafts, the repeat that each would be if it were issued next."""
+    if not drafts:
+        return {}
+    profile, planned = prepared.profile, {}
+    values = CaseValues(prepared.case, profile, None, prepared.productions)
+    with prepared.office.store.reading() as kept:
+        if not has_printed(kept.connection):
+            return {}
+        roster = Roster.load(kept.connection)
+        roster.apply_profile(profile)
+        numbered = {
+            one.letter.place
+            for one in kept.numbers.given(CASES.c.nama == prepared.case.kasus)
+            if not one.letter.ended_round
+        }
+        for name, draft in drafts.items():
+            letter, number = values.letter(draft.production, draft.context["tanggal"]), draft.context["nomor"]
+            if not isinstance(number, str):
+                unit = roster.add(letter.office)
+                number = _predict_number(kept.numbers, profile, letter, unit, is_numbered=letter.place in numbered)
+            planned[name] = letter, number
+        taken = select_printed(kept.connection, [number for _, number in planned.values()])
+        found = {name: Repeat.find(kept.numbers, *one) for name, one in planned.items() if one[1] in taken}
+    return {name: repeat for name, repeat in found.items() if repeat}
+
+
+def _predict_number(numbers: Numbering, profile: Profile, letter: Letter, unit: int, *, is_numbered: bool) -> str:
+    def find_running(day: date) -> str:
+        had = numbers.given_before(letter) if is_numbered else None
+        return had or str(find_next(numbers.connection, unit, letter.paper, day.year))
+
+    return str(
+        paper_number(profile, letter.paper, Blanks().blank("nomor", "nomor"), letter.day, find_running, letter.office)
+    )

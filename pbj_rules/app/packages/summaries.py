@@ -1,0 +1,165 @@
+"""Fills the columns of the package list that need the rules: with a change, or later, a few packages at a time."""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Callable, Collection, Iterable, Iterator
+from contextlib import contextmanager, suppress
+from datetime import date
+from threading import Event, Thread
+from time import monotonic
+from typing import Any, Final
+
+from attrs import evolve
+
+from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.repair import describe_fault
+from pbj_rules.engine.regulation.deadlines import Limit
+from pbj_rules.errors import InputError, PbjError, Problem, StoreUnavailableError, reraise_outage
+from pbj_rules.office.model import Office
+from pbj_rules.office.store import Kept
+
+__all__ = ["UNREADABLE", "evaluate_in_background", "refresh_summaries", "save_summary"]
+
+UNREADABLE: Final = "tidak-terbaca"
+_NOT_WAITING: Final = dict.fromkeys(("posisi", "pertanyaan", "peran", "giliran", "tenggat", "masalah"))
+_LOCK_TIMEOUT: Final = 0.2  # seconds
+_BATCH: Final = 5
+_IDLE: Final = 5.0  # seconds
+_REST: Final = 9  # times as long as the work took, which leaves nine tenths of the processor to requests
+
+
+def save_summary(kept: Kept, package: Package) -> Package:
+    """Save a package's status, turn and due date in the transaction that changed it, and return the package.
+
+    While the walk stays where it is, only the due date can move. That is left to the next list, to keep typing fast.
+    """
+    with suppress(PbjError):  # saved below as a fault
+        if kept.listing.get_position(package.id) == _format_position(package):
+            return package
+    kept.listing.save(package.stored.id, package.stored.revision, _summarize(package))
+    return package
+
+
+def refresh_summaries(office: Office, cases: Iterable[int], counted: Collection[int] = (), today: str = "") -> None:
+    """Evaluate cases outside any transaction and save their rows; those in ``counted`` get paper counts too."""
+    rows = []
+    for case in cases:
+        with office.store.reading() as kept:
+            stored = kept.cases.case(case)
+        if stored is not None:
+            package = Package(stored, office)
+            columns = _count_papers(package, today) if case in counted else _summarize(package)
+            rows.append((case, stored.revision, columns))
+    if rows:
+        # A list must not wait for a long import, nor fail on a read-only store. The rows then stay stale.
+        with suppress(InputError), evolve(office.store, timeout=_LOCK_TIMEOUT).writing() as kept:
+            for row in rows:
+                kept.listing.save(*row)
+
+
+@contextmanager
+def evaluate_in_background(get_office: Callable[[], Office]) -> Iterator[None]:
+    """Evaluate imported and migrated packages in a thread while the block runs."""
+    stop = Event()
+
+    def work() -> None:
+        pause = _IDLE
+        while not stop.wait(pause):
+            started = monotonic()
+            pause = (monotonic() - started) * _REST if _evaluate_batch(get_office) else _IDLE
+
+    thread = Thread(target=work, name="pbj-daftar", daemon=True)
+    thread.start()
+    try:
+        yield
+    finally:
+        stop.set()
+        thread.join(_IDLE)
+
+
+def _evaluate_batch(get_office: Callable[[], Office]) -> bool:
+    try:
+        office = get_office()
+        with office.store.reading() as kept:
+            cases = kept.listing.list_stale(_BATCH, only_unevaluated=True)
+        refresh_summaries(office, cases)
+    except (PbjError, OSError) as error:  # requests report an outage or a broken profile; this only retries
+        logging.getLogger("pbj_rules").debug("package list not refreshed: %s", type(error).__name__)
+        return False
+    return bool(cases)
+
+
+def _format_position(package: Package) -> str:
+    result = package.evaluated
+    if package.stored.closed:
+        return f"{package.stored.closed} {result.status}"
+    return " ".join([result.status, str(len(result.jalur)), *(f"{one.baris}:{one.fakta}" for one in result.menunggu)])
+
+
+def _summarize(package: Package) -> dict[str, Any]:
+    """Only walks the case: running its checks and dating its papers would cost several times as much."""
+    if package.stored.closed:
+        return _summarize_closed(package)
+    try:
+        result = package.evaluated
+        questions = package.office.engine.questions(package.typed) if result.menunggu else ()
+        columns = {
+            **_NOT_WAITING,
+            "status": result.status,
+            "posisi": _format_position(package),
+            "berjalan": bool(questions),
+        }
+        if not questions:
+            return columns
+        row = package.regulation.row(questions[0].baris)
+        return columns | {
+            "pertanyaan": questions[0].pertanyaan,
+            "peran": row.pelaksana.peran if row.pelaksana is not None else None,
+            "giliran": package.names.doer(row) or None,
+            "tenggat": _find_due_date(package, row.id),
+        }
+    except StoreUnavailableError:
+        raise
+    except Exception as error:  # one broken package must not break the list
+        reraise_outage(error)
+        return _summarize_fault(describe_fault(error)[0])
+
+
+def _summarize_closed(package: Package) -> dict[str, Any]:
+    columns = {**_NOT_WAITING, "status": package.stored.closed, "berjalan": False}
+    with suppress(PbjError):  # a broken package can be closed too
+        columns["posisi"] = _format_position(package)
+    return columns
+
+
+def _summarize_fault(problem: Problem) -> dict[str, Any]:
+    return {**_NOT_WAITING, "status": UNREADABLE, "berjalan": True, "masalah": problem.message}
+
+
+def _find_due_date(package: Package, row: str) -> date | None:
+    """The scheduled end of the waiting row, or its legal deadline if that is earlier."""
+    if not package.typed.fakta:  # or an imported plan would be overdue the next day
+        return None
+    with suppress(PbjError):  # a package works without a schedule
+        for stage in package.office.schedule(package.typed).tahap:
+            if (stage.baris, stage.keadaan) == (row, "berjalan"):
+                deadlines = (limit.selesai for limit in stage.tenggat if limit.batas == Limit.MOST)
+                return min(filter(None, (stage.selesai, *deadlines)), default=None)
+    return None
+
+
+def _count_papers(package: Package, today: str) -> dict[str, Any]:
+    stamp = {"dasar": [package.stored.revision, len(package.left)], "tanggal": today}
+    if package.stored.closed:
+        return {**_summarize_closed(package), "hitungan": stamp}
+    if package.faults:
+        return {**_summarize_fault(package.faults[0]), "hitungan": stamp}
+    papers = package.papers
+    counts = {
+        "naskah": len(papers),
+        "terbit": sum(one.keadaan == "terbit" for one in papers),
+        "belum_lengkap": sum(one.keadaan == "konsep" and bool(one.own_blanks) for one in papers),
+        "temuan": sum(one.alasan is None for one in package.result.pemeriksaan or ()),
+    }
+    return {**_summarize(package), "hitungan": stamp | counts}

@@ -1,0 +1,140 @@
+"""A package without its secrets. They leave the case file, so no draft, finding or export can be made from them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from typing import Any, Final
+
+from attrs import evolve, field, frozen
+
+from pbj_rules.app.packages.copies import paper_named
+from pbj_rules.app.packages.package import Package, PaperState
+from pbj_rules.app.permissions.policy import Secret
+from pbj_rules.documents.ooxml.opened import open_paper
+from pbj_rules.documents.ooxml.seal import content_digest
+from pbj_rules.documents.papers.letters import IssuedPaper
+from pbj_rules.errors import Problem
+from pbj_rules.inputs.places import strip_indexes
+from pbj_rules.office.store import Change, StoredCase
+
+__all__ = ["HIDDEN", "PUBLIC_SUMMARY", "RedactedPackage", "Redaction", "hide_reasons"]
+
+HIDDEN: Final = "(dirahasiakan)"
+PUBLIC_SUMMARY: Final = "ringkasan_umum"  # in the details of an act: all that a limited reader learns of it
+_CITED: Final = ("nomor", "tanggal", "koreksi")  # other papers cite a secret one by these
+
+
+@frozen
+class Redaction:
+    """The secrets that one reader may not see in one package. ``open_papers``: those that are never withheld."""
+
+    secrets: tuple[Secret, ...] = ()
+    open_papers: tuple[str, ...] = ()
+
+    def hides(self, place: str) -> bool:
+        """Return whether the value at a place is secret."""
+        plain = strip_indexes(place)
+        part, paper, entry = (*plain.split("."), "", "")[:3]
+        if part == "isian" and entry and entry not in _CITED and self.names_paper(paper):
+            return True
+        return any(f"{plain}.".startswith(f"{hidden}.") for secret in self.secrets for hidden in secret.tempat)
+
+    def names_paper(self, kind: str) -> bool:
+        """Return whether a kind of paper is itself a secret."""
+        return any(kind in secret.naskah for secret in self.secrets)
+
+    def redact_case(self, stored: StoredCase) -> StoredCase:
+        """Return a stored case without the secret values."""
+        return evolve(stored, file=self._redact(stored.file, "")) if self.secrets else stored
+
+    def redact_package(self, package: Package) -> Package:
+        """Return a package as this reader sees it."""
+        if not self.secrets:
+            return package
+        return RedactedPackage(self.redact_case(package.stored), package.home, whole=package, redaction=self)
+
+    def redact_history(self, history: Iterable[Change]) -> tuple[Change, ...]:
+        """Return changes that still say who changed which place, but no secret value."""
+        return tuple(map(self._redact_change, history) if self.secrets else history)
+
+    def _redact_change(self, change: Change) -> Change:
+        if PUBLIC_SUMMARY in change.details:
+            details = {"ringkasan": change.details[PUBLIC_SUMMARY]}
+            change = evolve(change, details=details, reason=change.reason and HIDDEN)
+        hidden = {place: (None, HIDDEN) for place in change.values if self.hides(place) or self._may_quote(place)}
+        if change.reason and (hidden or self.names_paper(paper_named(change.issued)[0])):
+            change = evolve(change, reason=HIDDEN)
+        return evolve(change, values={**change.values, **hidden})
+
+    def _may_quote(self, place: str) -> bool:
+        """The reason for a failed check or for a correction tends to repeat the figures."""
+        part, *names = strip_indexes(place).split(".")
+        return part == "alasan" or (names[1:] == ["koreksi", "sebab"] and self.names_paper(names[0]))
+
+    def _redact(self, value: Any, place: str) -> Any:
+        if isinstance(value, Mapping):
+            places = {name: f"{place}.{name}" if place else name for name in value}
+            return {name: self._redact(value[name], inner) for name, inner in places.items() if not self.hides(inner)}
+        if isinstance(value, list):
+            return [self._redact(item, place) for item in value]
+        return HIDDEN if self._may_quote(place) else value
+
+
+@frozen
+class RedactedPackage(Package):
+    """A package for a reader who may not see all of it."""
+
+    _whole: Package = field(kw_only=True, repr=False)
+    _redaction: Redaction = field(kw_only=True, repr=False)
+
+    @property
+    def withheld(self) -> tuple[str, ...]:
+        """The names of what this reader may not see."""
+        return tuple(secret.nama for secret in self._redaction.secrets)
+
+    @property
+    def papers(self) -> tuple[PaperState, ...]:
+        """How far each paper really is: a secret is no blank."""
+        return self._whole.papers
+
+    @property
+    def left(self) -> tuple[IssuedPaper, ...]:
+        """The issued papers, in order."""
+        return tuple(map(hide_reasons, self._whole.left))
+
+    def _describe_paper(self, paper: PaperState) -> dict[str, Any]:
+        return self._whole._describe_paper(paper)  # checks run on the whole case; this names only places
+
+    def withholds(self, paper: str, *, issuing: bool = False) -> bool:
+        """Return whether a paper is secret. An issued one was made from the whole case, so its words decide."""
+        wanted = paper_named(paper)
+        if self._redaction.names_paper(wanted[0]):
+            return True
+        if not issuing and (wanted not in self.issued or wanted[0] in self._redaction.open_papers):
+            return False
+        if self.faults or self._whole.faults:
+            return True
+        whole, own = _find_draft(self._whole, wanted), _find_draft(self, wanted)
+        if whole is None or own is None:
+            return whole is not own or wanted in self.issued
+        return whole != own and content_digest(open_paper(whole).pages) != content_digest(open_paper(own).pages)
+
+    def redact_problem(self, problem: Problem) -> Problem:
+        """Return a problem of the whole case without the secret values that it may quote."""
+        is_hidden_finding = problem.kode == "pemeriksaan-salah" and not any(
+            problem.message.startswith(one.pesan) for one in self.result.pemeriksaan or ()
+        )
+        if not is_hidden_finding and not self._redaction.hides(problem.path):
+            return problem
+        remedy = "minta yang berwenang membuka paket ini dan memperbaikinya"
+        return Problem("ada masalah pada nilai yang dirahasiakan bagi Anda", remedy=remedy, kode=problem.kode)
+
+
+def hide_reasons(paper: IssuedPaper) -> IssuedPaper:
+    """Return an issued paper without the reasons given for its failed checks."""
+    return evolve(paper, reasons=dict.fromkeys(paper.reasons, HIDDEN))
+
+
+def _find_draft(package: Package, paper: tuple[str, int]) -> bytes | None:
+    drafts = (one.paper for one in package.drafts.values() if (one.production.id, one.production.number) == paper)
+    return next((one.content for one in drafts), None)

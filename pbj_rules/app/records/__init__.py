@@ -1,0 +1,1 @@
+"""A package's record: attachments, numbers, remarks and legal review."""

@@ -1,0 +1,242 @@
+"""Scans, bids and photographs of a package. Each is as confidential as the document that it belongs to."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from functools import cached_property
+from hashlib import sha256
+from typing import TYPE_CHECKING, Any, Final
+
+from attrs import frozen
+
+from pbj_rules.app.packages.copies import paper_named
+from pbj_rules.app.packages.issued import IssuedCopy
+from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.refusals import NotAllowedError
+from pbj_rules.app.permissions.access import Note, add_reason, require_reason
+from pbj_rules.app.permissions.redaction import PUBLIC_SUMMARY, Redaction
+from pbj_rules.app.records.file_types import clean_name, validate_file
+from pbj_rules.errors import InputError
+from pbj_rules.office.store.attachments import Attachment, find_named
+
+if TYPE_CHECKING:
+    from pbj_rules.app.desk import Desk
+
+__all__ = ["MAX_PACKAGE_MB", "Attachments", "PackageFiles", "Slot", "load_files"]
+
+MAX_PACKAGE_MB: Final = 300  # the auditor's ZIP is built in memory
+
+
+@frozen
+class Slot:
+    """What a file can belong to: a document, or with ``kode`` an issued paper. ``wajib``: a file is expected by now."""
+
+    dokumen: str
+    judul: str
+    kode: str = ""
+    wajib: bool = False
+
+    def holds(self, attachment: Attachment) -> bool:
+        return (attachment.dokumen, attachment.kode) == (self.dokumen, self.kode)
+
+
+@frozen
+class PackageFiles:
+    """The attachments and slots of one loaded package, which is evaluated at most once."""
+
+    desk: Desk
+    package: Package
+
+    @cached_property
+    def attachments(self) -> tuple[Attachment, ...]:
+        with self.package.home.store.reading() as kept:
+            found = kept.attachments.all(self.package.id)
+        if not self.package.withheld:
+            return found
+        unmarked = (one for one in found if not one.rahasia)
+        return tuple(one for one in unmarked if not one.dokumen or any(slot.holds(one) for slot in self.slots))
+
+    @cached_property
+    def copies(self) -> tuple[IssuedCopy, ...]:
+        return self.desk.list_issued(self.package.id)
+
+    @cached_property
+    def rounds(self) -> int:
+        with self.package.home.store.reading() as kept:
+            return kept.attachments.count_rounds(self.package.id)
+
+    @cached_property
+    def slots(self) -> tuple[Slot, ...]:
+        package = self.package
+        with self.desk.open_access() as access:
+            redaction = access.find_redaction(package.stored)
+        slots = [] if package.faults else [*_list_documents(package, redaction)]
+        for copy in self.copies:
+            paper = copy.paper
+            title = paper.title if package.faults else package.names.paper(paper.id, paper.title)
+            title = f"{title} bertanda tangan ({paper.nomor or paper.kode})"
+            slots.append(Slot(paper.id, title, paper.kode, copy.superseded_by is None))
+        return tuple(slots)
+
+    @property
+    def missing(self) -> dict[Slot, str]:
+        missing = {}
+        for slot in self.slots:
+            latest = max((one.putaran for one in self.attachments if slot.holds(one)), default=0)
+            if slot.wajib and latest < (1 if slot.kode else self.rounds):
+                missing[slot] = f"hanya ada dari putaran {latest}; periksa apakah masih berlaku" if latest else ""
+        return missing
+
+
+def load_files(desk: Desk, number: int | str) -> PackageFiles:
+    """Load a package as the caller sees it, with its files."""
+    return PackageFiles(desk, desk.package(number))
+
+
+@frozen
+class Attachments:
+    """`Desk.attachments`. What is secret for the caller is neither listed nor found."""
+
+    desk: Desk
+
+    def list(self, number: int | str) -> tuple[Attachment, ...]:
+        """Return the attachments of all rounds, the oldest first."""
+        return load_files(self.desk, number).attachments
+
+    def list_slots(self, number: int | str) -> tuple[Slot, ...]:
+        """Return the documents and issued papers that take files."""
+        return load_files(self.desk, number).slots
+
+    def list_missing(self, number: int | str) -> dict[Slot, str]:
+        """Return the expected slots without a file, each with a remark if only an earlier round has one."""
+        return load_files(self.desk, number).missing
+
+    def find(self, number: int | str, name: str) -> Attachment | None:
+        """Return the newest attachment of a name, whatever its capitals. The suffix may be left out."""
+        return find_named(self.list(number), clean_name(name))
+
+    def read(self, number: int | str, attachment: int) -> tuple[Attachment, bytes]:
+        """Return an attachment and its content. Raises InputError."""
+        found = self._get(number, attachment)
+        with self.desk.open_access() as access:
+            content = access.kept.attachments.read(int(number), attachment)
+        if content is None:
+            raise _describe_unknown()
+        return found, content
+
+    def add(
+        self,
+        number: int | str,
+        who: str,
+        name: str,
+        content: bytes,
+        *,
+        to: str = "",
+        secret: bool = False,
+        seen: int | None = None,
+    ) -> Attachment:
+        """Attach a file; sending the same one again changes nothing. Raises InputError.
+
+        ``to`` is a document's id, an issued paper's name or verification code, or empty for a free file.
+        ``secret`` hides it from everyone who may not read both the bids and the HPS.
+        """
+        name, media_type = validate_file(name, content)
+        slot, digest = self._find_slot(number, to), sha256(content).hexdigest()
+        with self.desk._edit(number, who, seen) as (access, package):
+            access.require("mengisi", package.stored.file)
+            if secret and access.find_redaction(package.stored).secrets:
+                raise NotAllowedError.of("lampiran rahasia hanya diunggah oleh yang boleh membacanya")
+            records, now = access.kept.attachments, self.desk.now()
+            stored, current = records.all(int(number)), records.count_rounds(int(number))
+            for one in stored:
+                if slot.holds(one) and (one.nama, one.sha256, one.rahasia, one.putaran) == (
+                    name,
+                    digest,
+                    secret,
+                    current,
+                ):
+                    return one
+            _check_room(stored, len(content))
+            added = Attachment(
+                id=package.revision + 1,
+                putaran=current,
+                nama=name,
+                judul=slot.judul,
+                dokumen=slot.dokumen,
+                kode=slot.kode,
+                rahasia=secret,
+                jenis=media_type,
+                ukuran=len(content),
+                sha256=digest,
+                oleh=access.who,
+                kapan=now.isoformat(),
+            )
+            records.add(int(number), added, content)
+            details = _describe_act(added, "diunggah")
+            access.kept.cases.record(package.stored, access.who, now, "lampiran-diunggah", details=details)
+            return added
+
+    def remove(self, number: int | str, who: str, attachment: int, reason: str, seen: int | None = None) -> None:
+        """Delete a file. The history keeps its name, its checksum and the reason. Raises InputError."""
+        found = self._get(number, attachment)
+        with self.desk._edit(number, who, seen) as (access, package):
+            access.require("mengisi", package.stored.file)
+            is_own = found.oleh == access.who
+            note = Note() if is_own else access.authorize_act(package, "menghapus lampiran orang lain")
+            note, details = add_reason(note, require_reason(reason)), _describe_act(found, "dihapus")
+            access.kept.attachments.remove(int(number), attachment)
+            access.kept.cases.record(
+                package.stored, access.who, self.desk.now(), "lampiran-dihapus", details=details, **note
+            )
+
+    def export(self, number: int | str) -> bytes:
+        """Return the auditor's ZIP, with all that the caller may read of every round."""
+        from pbj_rules.app.records.archive import build_archive
+
+        return build_archive(self.desk, number)
+
+    def _get(self, number: int | str, attachment: int) -> Attachment:
+        found = next((one for one in self.list(number) if one.id == attachment), None)
+        if found is None:
+            raise _describe_unknown()
+        return found
+
+    def _find_slot(self, number: int | str, to: str) -> Slot:
+        if not to:
+            return Slot("", "Foto atau berkas lain")
+        files = load_files(self.desk, number)
+        package, slots = files.package, files.slots
+        package.require_paper(to)
+        wanted = {one.letter.place[:2]: one.code for one in package.left}.get(paper_named(to), to)
+        found = next((slot for slot in slots if wanted == (slot.kode or slot.dokumen)), None)
+        if found is None:
+            message = f"`{to:.80}` bukan dokumen atau naskah terbit paket ini"
+            expected = ", ".join(slot.kode or slot.dokumen for slot in slots if slot.wajib)
+            raise InputError.of(message, path="untuk", expected=expected, kode="pilihan-tidak-dikenal")
+        return found
+
+
+def _list_documents(package: Package, redaction: Redaction) -> Sequence[Slot]:
+    """A paper with a template may be written elsewhere; nobody can tell whether that text quotes a secret."""
+    due = [one.id for one in package.result.dokumen if not one.templat and one.salinan_dari is None]
+    unknowable = set(package.office.templates.files) - {*redaction.open_papers, *due} if redaction.secrets else set()
+    return [
+        Slot(kind, package.names.paper(kind), wajib=kind in due)
+        for kind in dict.fromkeys((*due, *package.regulation.dokumen))
+        if not redaction.names_paper(kind) and kind not in unknowable
+    ]
+
+
+def _check_room(stored: Sequence[Attachment], size: int) -> None:
+    if sum(one.ukuran for one in stored) + size > MAX_PACKAGE_MB * 2**20:
+        message, remedy = f"lampiran paket ini akan melebihi {MAX_PACKAGE_MB} MB", "hapus atau perkecil lampiran lain"
+        raise InputError.of(message, remedy=remedy, kode="berkas-terlalu-besar")
+
+
+def _describe_act(attachment: Attachment, verb: str) -> dict[str, Any]:
+    summary = f"Lampiran “{attachment.nama}” {verb}: {attachment.judul}"
+    return {"ringkasan": summary, PUBLIC_SUMMARY: f"Lampiran {verb}", "lampiran": attachment.to_dict()}
+
+
+def _describe_unknown() -> InputError:
+    return InputError.of("lampiran itu tidak ada dalam paket ini", remedy="lihat daftar lampirannya", kode="tidak-ada")

@@ -1,0 +1,230 @@
+"""The legal review of a package: what is unusual in it, who signed it, and whether what was signed still holds."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterator
+from datetime import date
+from functools import cached_property
+from typing import Any, Final
+
+from attrs import evolve, frozen
+
+from pbj_rules.app.desk import Desk, StaleError
+from pbj_rules.app.editor.sheet import Sheet
+from pbj_rules.app.packages.package import Package, PaperState
+from pbj_rules.app.packages.places import called
+from pbj_rules.app.packages.refusals import NotAllowedError
+from pbj_rules.app.permissions.redaction import HIDDEN
+from pbj_rules.app.records.points import Point, count_open, read_points
+from pbj_rules.app.workflow.decided import Decided, decisions
+from pbj_rules.documents import ReviewSheet
+from pbj_rules.documents.review.basis import Basis, basis_of, changes, digest_of_data
+from pbj_rules.engine.explanation.cases import CaseTeller
+from pbj_rules.engine.explanation.national import by_visit
+from pbj_rules.engine.language.saying import say_value
+from pbj_rules.engine.regulation.vocabulary import Anomaly
+from pbj_rules.engine.result import Perbedaan
+from pbj_rules.errors import InputError
+from pbj_rules.office.store import SignOff
+
+__all__ = [
+    "Difference",
+    "LegalReview",
+    "MarginNote",
+    "margin_notes",
+    "require_whole",
+    "review_of",
+    "sign",
+    "signatures",
+]
+
+_LONGEST: Final = 80  # of a value that is told in words
+
+
+@frozen
+class Difference:
+    """Something beneath a signature that is no longer as it was, in words; empty where nothing stood or stands."""
+
+    title: str
+    then: str
+    now: str
+
+
+@frozen
+class MarginNote:
+    """Why words of a paper stand there. ``numbers``: theirs on the page; ``words``: what is said without a decision."""
+
+    numbers: tuple[int, ...]
+    decided: Decided | None
+    words: str
+
+
+@frozen
+class LegalReview:
+    """A package as the legal team sees it. ``signed``: its reviews, the latest first."""
+
+    package: Package
+    signed: tuple[SignOff, ...]
+    points: tuple[Point, ...] = ()
+
+    @property
+    def open_count(self) -> int:
+        """How many points must be closed before it can be approved."""
+        return sum(one.is_open for one in self.points)
+
+    @cached_property
+    def national(self) -> tuple[Perbedaan, ...]:
+        """Where national law says otherwise, each point once; what it adds is told at the row before it."""
+        found = by_visit(self.package.result).items()
+        return tuple(dict.fromkeys(evolve(one, baris=row, kunjungan=1) for (row, _), all_ in found for one in all_))
+
+    @cached_property
+    def readings(self) -> tuple[tuple[Anomaly, list[Decided]], ...]:
+        """What the text leaves open, with the decisions that rest on how it was read."""
+        found: dict[str, tuple[Anomaly, list[Decided]]] = {}
+        for decided in reversed(decisions(self.package)):
+            for anomaly in decided.readings:
+                found.setdefault(anomaly.id, (anomaly, []))[1].append(decided)
+        return tuple(found.values())
+
+    @cached_property
+    def papers(self) -> dict[bool, list[PaperState]]:
+        """Its papers, by whether rules choose words of them."""
+        found: dict[bool, list[PaperState]] = {True: [], False: []}
+        declared = self.package.office.templates.fields.papers
+        for paper in (one for one in self.package.papers if one.id in self.package.produced):
+            of = declared[paper.id.partition(".")[0]]
+            found[bool(of.decisions or of.possible or of.facts or of.parameters or of.outcomes)].append(paper)
+        return found
+
+    @cached_property
+    def basis(self) -> Basis:
+        """What a signature would rest on now."""
+        package = self.package
+        drafts = tuple(package.drafts.values())
+        return basis_of(package.case, package.result, package.prepared.profile, package.regulation, drafts)
+
+    @property
+    def seal(self) -> str:
+        """The digest of the same: whoever signs says by it what they have seen."""
+        return digest_of_data(self.basis)
+
+    @cached_property
+    def has_changed(self) -> bool:
+        """Whether anything is no longer as it was at the latest signature."""
+        return bool(self.signed) and self.signed[0].basis != self.basis
+
+    @property
+    def otherwise(self) -> int:
+        """How many papers read differently since."""
+        return sum(one.jenis == "naskah" for one in changes(self.signed[0].basis, self.basis))
+
+    def differences(self) -> Iterator[Difference]:
+        """What people changed since; that other rules apply to other answers goes without saying."""
+        for one in changes(self.signed[0].basis, self.basis):
+            if one.jenis in ("fakta", "profil"):
+                yield Difference(called(self.package, one.nama), _said(one.dahulu), _said(one.kini))
+            elif one.jenis == "templat":
+                yield Difference(f"templat {one.nama}", "", one.how)
+            elif one.jenis == "aturan" and "dipakai" not in (one.dahulu, one.kini):
+                yield Difference(f"aturan, {one.nama.partition(': ')[2]}", _said(one.dahulu), _said(one.kini))
+
+    def sheet(self) -> ReviewSheet:
+        """All of it as a Word file, to be signed on paper."""
+        return self.package.prepared.reference.sheet()
+
+    def to_dict(self) -> dict[str, Any]:
+        """Return the review as JSON values."""
+        result = self.package.result.to_dict()
+        changed = self.differences() if self.has_changed else ()
+        state = "belum-ditinjau" if not self.signed else "disetujui" if self.signed[0].agreed else "dikembalikan"
+        return {
+            "segel": self.seal,
+            "keadaan": state,
+            "catatan_terbuka": self.open_count,
+            "berubah": self.has_changed,
+            "perubahan": [{"judul": one.title, "dahulu": one.then, "kini": one.now} for one in changed],
+            "tanda_tangan": [
+                {"oleh": one.who, "kapan": one.when.isoformat(), "setuju": one.agreed, "catatan": one.note}
+                for one in self.signed
+            ],
+            "tafsir": [
+                {
+                    "anomali": anomaly.id,
+                    "catatan": anomaly.catatan,
+                    "bacaan": anomaly.bacaan,
+                    "alternatif": anomaly.alternatif,
+                    "keputusan": [one.decision.id for one in decided],
+                }
+                for anomaly, decided in self.readings
+            ],
+            "perbedaan": result.get("perbedaan", []),
+            "pemeriksaan": result.get("pemeriksaan", []),
+        }
+
+
+def signatures(package: Package) -> tuple[SignOff, ...]:
+    """The signed reviews of a package, the latest first."""
+    with package.office.store.reading() as kept:
+        signed = kept.signoffs.of(package.stored.id)
+    return tuple(evolve(one, note=HIDDEN, basis={}) for one in signed) if package.withheld else signed
+
+
+def review_of(desk: Desk, number: int | str) -> LegalReview:
+    """The review of a package. Raises UnknownPackageError."""
+    package = require_whole(desk.package(number))
+    return LegalReview(package, signatures(package), read_points(desk.history(number)))
+
+
+def require_whole(package: Package) -> Package:
+    """Return a package of which nothing is secret for its reader. Raises NotAllowedError."""
+    if package.withheld:
+        raise NotAllowedError.of(f"tinjauan memuat yang dirahasiakan bagi Anda: {', '.join(package.withheld)}")
+    return package
+
+
+def sign(desk: Desk, number: int | str, who: str, *, agreed: bool, note: str, seen: str) -> None:
+    """Signs a review, or returns the package with a note.
+
+    ``seen``: the seal of what was read. Raises StaleError if that is no longer so, and InputError for a missing note
+    or an approval with open points.
+    """
+    if not agreed and not note:
+        remedy = "tulis apa yang perlu diperbaiki"
+        raise InputError.of("paket dikembalikan tanpa catatan", path="catatan", remedy=remedy)
+    review = review_of(desk, number)
+    with desk.open_access(who, write=True) as access:
+        access.require("meninjau", review.package.stored.file)
+        now = access.kept.cases.case(int(number))
+        if now is None or now.revision != review.package.stored.revision or review.seal != seen:
+            raise StaleError
+        if agreed and (count := count_open(access.kept.cases.history(now.id))):
+            remedy = "selesaikan atau tolak dahulu setiap catatan yang masih terbuka"
+            raise InputError.of(f"{count} catatan masih terbuka", remedy=remedy, kode="catatan-masih-terbuka")
+        access.kept.signoffs.add(int(number), SignOff(access.who, desk.now(), agreed, note, review.basis))
+
+
+def margin_notes(sheet: Sheet) -> tuple[MarginNote, ...]:
+    """Why a paper says what rules chose: each decision once, however many words follow from it."""
+    teller = CaseTeller(sheet.package.regulation)
+    decided = {
+        (one.decision.baris, f"{teller.named(one.decision).judul}: {one.decision.nilai}"): one
+        for one in reversed(decisions(sheet.package))
+    }
+    numbers: dict[tuple[str, str], list[int]] = {}
+    for note in sheet.form.notes:
+        numbers.setdefault((note.row, note.decision), []).append(note.number)
+    return tuple(MarginNote(tuple(found), decided.get(key), key[1]) for key, found in numbers.items())
+
+
+def _said(value: str | None) -> str:
+    """A value of a signature's basis, which is JSON, as people write it."""
+    if value is None or value.startswith("sha256"):
+        return ""
+    read = json.loads(value)
+    if isinstance(read, str) and re.fullmatch(r"\d{4}-\d\d-\d\d", read):
+        return say_value(date.fromisoformat(read))
+    said = say_value(read)
+    return said if len(said) <= _LONGEST else f"{said[:_LONGEST]}…"

@@ -1,0 +1,77 @@
+"""The register of issued numbers, as far as the caller sees their packages."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Final
+
+from attrs import frozen
+
+from pbj_rules.engine.explanation.short_names import ShortNames
+from pbj_rules.errors import InputError
+from pbj_rules.inputs import UNPRINTABLE, node_from_python
+from pbj_rules.inputs.shapes import Integer, Text, parse_shape
+from pbj_rules.office.model import Office
+from pbj_rules.office.store.register_search import RegisterEntry, RegisterQuery, search_register
+from pbj_rules.values.formatting import angka
+
+if TYPE_CHECKING:
+    from pbj_rules.app.desk import Desk
+
+__all__ = ["Numbers", "name_papers"]
+
+_PAGE_SIZE: Final = 50
+_MAX_EXPORT: Final = 50_000
+_COLUMNS: Final = {"Nomor": 36, "Tanggal": 13, "Naskah": 32, "Paket": 48, "Unit": 32, "Kode": 24, "Diganti oleh": 36}
+
+
+@frozen
+class Numbers:
+    """`Desk.numbers`. Each word of ``text`` must occur in the number, paper, package, unit or verification code."""
+
+    desk: Desk
+
+    def search(
+        self, text: str = "", year: int | None = None, after: int | None = None
+    ) -> tuple[list[RegisterEntry], int | None]:
+        """Return a page, the latest issued first, and the ``after`` of the next page. Raises InputError."""
+        found = self._find(text, year, after, _PAGE_SIZE + 1)
+        return found[:_PAGE_SIZE], found[_PAGE_SIZE - 1].id if len(found) > _PAGE_SIZE else None
+
+    def export(self, text: str = "", year: int | None = None) -> bytes:
+        """Return all matches as an Excel file, in the order of issue. Raises InputError."""
+        from openpyxl import Workbook
+
+        from pbj_rules.documents.ooxml.sheets import write_sheet
+        from pbj_rules.documents.ooxml.workbooks import packed_workbook
+
+        found = self._find(text, year, None, _MAX_EXPORT + 1)
+        if len(found) > _MAX_EXPORT:
+            message, remedy = f"ada lebih dari {angka(_MAX_EXPORT)} nomor", "pilih tahun, atau cari nama unitnya"
+            raise InputError.of(message, remedy=remedy, kode="berkas-terlalu-besar")
+        rows = (
+            (one.nomor, one.tanggal, one.judul, one.paket, one.kantor, one.kode, one.pengganti)
+            for one in reversed(found)
+        )
+        book = Workbook(write_only=True)
+        write_sheet(book, "Register", _COLUMNS, rows, {"Tanggal": "dd/mm/yyyy"})
+        return packed_workbook(book, "Register nomor", self.desk.now().date())
+
+    def _find(self, text: str, year: int | None, after: int | None, limit: int) -> list[RegisterEntry]:
+        text = parse_shape(
+            Text(blank=True, longest=200), node_from_python(UNPRINTABLE.sub(" ", text)), None, path="cari"
+        )
+        for name, value, largest in (("tahun", year, 9999), ("sesudah", after, 2**31 - 1)):
+            if value is not None:
+                parse_shape(Integer(1, largest), node_from_python(value), None, path=name)
+        wanted, titles = RegisterQuery(tuple(text.split()), year, after, limit), name_papers(self.desk.office())
+        with self.desk.open_access() as access:
+            return search_register(access.kept.connection, wanted, titles, access.match_visible())
+
+
+def name_papers(office: Office) -> dict[str, str]:
+    """Return the short name of every paper, by id."""
+    names = ShortNames(office.engine.regulation, office.templates.fields.words)
+    return {
+        paper.id: names.paper(paper.id, paper.extra.title if paper.extra else paper.id)
+        for paper in office.templates.fields.papers.values()
+    }

@@ -1,0 +1,75 @@
+"""The points of a legal review. They are stored as acts in the package's history, and read back from it."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any, Final
+
+from attrs import asdict, evolve, fields_dict, frozen
+
+from pbj_rules.app.permissions.redaction import PUBLIC_SUMMARY
+from pbj_rules.documents.remarks.model import Remark, Source
+from pbj_rules.office.store import Change
+
+__all__ = ["ACT", "Point", "count_open", "describe_act", "read_points"]
+
+ACT: Final = "catatan-tinjauan"
+
+
+@frozen
+class Point:
+    """A remark on a package. ``keadaan``: terbuka, diterima, selesai or ditolak.
+
+    ``judul`` names its paper and ``berkas`` its upload; ``lama``: that was a draft of an older state.
+    ``revisi`` is the change that accepted its value.
+    """
+
+    id: int
+    remark: Remark
+    judul: str
+    dicatat_oleh: str
+    berkas: str = ""
+    lama: bool = False
+    keadaan: str = "terbuka"
+    ditutup_oleh: str = ""
+    alasan: str = ""
+    revisi: int | None = None
+
+    @property
+    def is_open(self) -> bool:
+        return self.keadaan == "terbuka"
+
+    def to_dict(self) -> dict[str, Any]:
+        """Return it as JSON values, with the keys of its remark."""
+        return asdict(self, filter=lambda key, _: key.name != "remark") | self.remark.to_dict()
+
+
+def read_points(history: Sequence[Change]) -> tuple[Point, ...]:
+    """Return the points in their latest state, the oldest first. Undoing an accepted value reopens its point."""
+    stored = (one for change in reversed(history) if change.act == ACT for one in change.details.get("butir", ()))
+    undone = {change.undoes for change in history if change.undoes}
+    return tuple(
+        evolve(one, keadaan="terbuka", ditutup_oleh="", alasan="", revisi=None) if one.revisi in undone else one
+        for one in map(_parse_point, {one["id"]: one for one in stored}.values())
+    )
+
+
+def count_open(history: Sequence[Change]) -> int:
+    """Return how many points block a sign-off."""
+    return sum(one.is_open for one in read_points(history))
+
+
+def describe_act(summary: str, points: Sequence[Point]) -> dict[str, Any]:
+    """Return the details of an act that adds or closes points. Readers who lack a secret get none of their words."""
+    return {
+        "ringkasan": summary,
+        PUBLIC_SUMMARY: "Catatan tinjauan hukum diperbarui",
+        "akibat": [[f"Catatan {one.id}, {one.judul}", "", str(one.remark)] for one in points],
+        "butir": [one.to_dict() for one in points],
+    }
+
+
+def _parse_point(stored: Mapping[str, Any]) -> Point:
+    remark = {key: stored[key] for key in stored.keys() & fields_dict(Remark)}
+    remark["sumber"] = tuple(Source(**one) for one in stored["sumber"])
+    return Point(remark=Remark(**remark), **{key: stored[key] for key in stored.keys() & fields_dict(Point)})

@@ -1,0 +1,207 @@
+"""Remarks on a package: read from returned drafts or written directly, then accepted, resolved or declined."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from hashlib import sha256
+from typing import Final
+
+from attrs import evolve, frozen
+
+from pbj_rules.app.desk import Desk
+from pbj_rules.app.editor.filling import Filling
+from pbj_rules.app.editor.sheet import Sheet
+from pbj_rules.app.packages.copies import paper_named
+from pbj_rules.app.packages.package import Package
+from pbj_rules.app.permissions.access import Access, Note, add_reason, require_reason
+from pbj_rules.app.records.file_types import clean_name
+from pbj_rules.app.records.legal import require_whole
+from pbj_rules.app.records.points import ACT, Point, describe_act, read_points
+from pbj_rules.app.records.versions import list_versions
+from pbj_rules.app.workflow.changes import save_change
+from pbj_rules.app.workflow.drafts import find_name
+from pbj_rules.app.workflow.known_values import carry_values
+from pbj_rules.documents.ooxml.opened import open_paper
+from pbj_rules.documents.papers.rendering import ready_paper
+from pbj_rules.documents.remarks.model import Remark, Returned, shorten
+from pbj_rules.documents.remarks.originals import Original, render_original
+from pbj_rules.documents.remarks.reader import read_returned
+from pbj_rules.errors import InputError
+from pbj_rules.inputs import node_from_python
+from pbj_rules.inputs.places import with_values
+from pbj_rules.inputs.shapes import Text, parse_shape
+
+__all__ = ["MAX_TEXT", "Remarks"]
+
+MAX_TEXT: Final = 4000
+MAX_PER_FILE: Final = 500
+MAX_FILE_TEXT: Final = 200_000  # every page of the package reads its history
+_BY_HAND: Final = "ubah di naskahnya bila masih perlu, lalu tutup catatan ini dengan alasan"
+
+
+@frozen
+class Remarks:
+    """`Desk.remarks`. Remarks quote any paper, so they are only for those who may read the whole package."""
+
+    desk: Desk
+
+    def list(self, number: int | str) -> tuple[Point, ...]:
+        """Return the open and closed points, the oldest first."""
+        require_whole(self.desk.package(number))
+        return read_points(self.desk.history(number))
+
+    def read(self, number: int | str, name: str, content: bytes) -> Returned:
+        """Return the remarks in a Word file, and store nothing. Raises InputError."""
+        package = require_whole(self.desk.package(number))
+        return read_returned(open_paper(content, name), list_versions(package, self.desk.history(number)))
+
+    def upload(self, number: int | str, who: str, name: str, content: bytes) -> tuple[Returned, tuple[Point, ...]]:
+        """Return what a file holds, and the points that are new. Raises InputError, also for another package's."""
+        self.authorize(number, who)
+        found, digest = self.read(number, clean_name(name or "draf.docx"), content), sha256(content).hexdigest()
+        _validate_upload(found)
+        with self._edit(number, who) as (access, package):
+            history = access.kept.cases.history(package.id)
+            if any(one.act == ACT and one.details.get("sha256") == digest for one in history):
+                return found, ()
+            points = read_points(history)
+            known, title = {one.remark.sidik for one in points}, _name_paper(package, found.naskah, found.judul)
+            new = enumerate((one for one in found.catatan if one.sidik not in known), len(points) + 1)
+            added = tuple(
+                _close_if_resolved(Point(at, one, title, access.who, found.berkas, found.keadaan == "lama"))
+                for at, one in new
+            )
+            if added:
+                details = describe_act(f"{len(added)} catatan dari “{found.berkas}”", added) | {"sha256": digest}
+                access.kept.cases.record(package.stored, access.who, self.desk.now(), ACT, details=details)
+            return found, added
+
+    def add(self, number: int | str, who: str, text: str, *, paper: str = "", quote: str = "") -> Point:
+        """Write a remark on the package, on a paper, or on the words ``quote`` in it. Raises InputError."""
+        with self._edit(number, who) as (access, package):
+            text, quote = _parse_text(text, "teks"), quote.strip() and _parse_text(quote, "kutipan")
+            remark = Remark("komentar", access.who, teks=text, kutipan=shorten(quote))
+            if paper:
+                remark = _tie_quote(remark, _render(package, paper), quote)
+            points = read_points(access.kept.cases.history(package.id))
+            if same := [one for one in points if one.is_open and one.remark == remark]:  # a form sent twice
+                return same[0]
+            point = Point(len(points) + 1, remark, _name_paper(package, paper, "Seluruh paket"), access.who)
+            return self._record(access, package, point, "ditulis", {})
+
+    def accept(self, number: int | str, who: str, point: int) -> Point:
+        """Put a proposed value into the case, and so into every unissued paper. Raises InputError."""
+        with self.desk._edit(number, who, None) as (access, package):
+            require_whole(access.view(package))
+            access.require("mengisi", package.stored.file)
+            history = access.kept.cases.history(package.id)
+            found = _find_open(read_points(history), point)
+            remark, place = found.remark, _validate_proposal(package, found.remark)
+            values = Filling(self.desk, package.id, remark.formulir, who).plan(package, {place: remark.usulan})
+            case = carry_values(package, with_values(package.file, values), lambda: history)
+            after = save_change(access, package, self.desk.now(), case)
+            changes = (one.revision for one in access.kept.cases.history(package.id) if place in one.values)
+            closed = evolve(found, keadaan="diterima", ditutup_oleh=access.who, revisi=next(changes, None))
+            return self._record(access, after, closed, "diterima", {})
+
+    def resolve(self, number: int | str, who: str, point: int, reason: str) -> Point:
+        """Close a point, saying what was done about it. Raises InputError."""
+        return self._close(number, who, point, "selesai", reason)
+
+    def decline(self, number: int | str, who: str, point: int, reason: str) -> Point:
+        """Close a point, saying why it is not followed. Raises InputError."""
+        return self._close(number, who, point, "ditolak", reason)
+
+    def authorize(self, number: int | str, who: str) -> None:
+        """Raise unless the caller may add and close points."""
+        with self._edit(number, who):
+            pass
+
+    def _close(self, number: int | str, who: str, point: int, state: str, reason: str) -> Point:
+        with self._edit(number, who) as (access, package):
+            found = _find_open(read_points(access.kept.cases.history(package.id)), point)
+            closed = evolve(found, keadaan=state, ditutup_oleh=access.who, alasan=require_reason(reason))
+            places = [one.tempat for one in found.remark.sumber if one.jenis == "nilai"]
+            note = access.authorize_reply(package, find_name(package, found.remark.naskah), places)
+            return self._record(access, package, closed, state, add_reason(note, closed.alasan))
+
+    def _record(self, access: Access, package: Package, point: Point, verb: str, note: Note) -> Point:
+        details = describe_act(f"Catatan {point.id} {verb}", [point])
+        access.kept.cases.record(package.stored, access.who, self.desk.now(), ACT, details=details, **note)
+        return point
+
+    @contextmanager
+    def _edit(self, number: int | str, who: str) -> Iterator[tuple[Access, Package]]:
+        with self.desk.open_access(who) as access:
+            right = "meninjau" if "meninjau" in access.rights else "mengisi"
+        with self.desk._edit(number, who, None, right=right) as (access, package):
+            access.require(right, package.stored.file)
+            yield access, require_whole(access.view(package))
+
+
+def _validate_upload(found: Returned) -> None:
+    if found.keadaan == "paket-lain":
+        message, remedy = f"draf ini milik paket lain, `{found.kasus}`", "unggah di paket itu"
+        raise InputError.of(message, found.berkas, remedy=remedy, kode="draf-paket-lain")
+    if found.keadaan == "tidak-dikenal":
+        message, remedy = "tidak dikenali sebagai draf paket ini", "pakai naskah yang diunduh dari paket ini"
+        raise InputError.of(message, found.berkas, remedy=remedy, kode="draf-tidak-dikenal")
+    if len(found.catatan) > MAX_PER_FILE or sum(len(str(one)) for one in found.catatan) > MAX_FILE_TEXT:
+        message = f"catatannya lebih dari {MAX_PER_FILE} butir atau {MAX_FILE_TEXT} huruf"
+        remedy = "lampirkan berkasnya dan tulis satu catatan"
+        raise InputError.of(message, found.berkas, remedy=remedy, kode="berkas-terlalu-besar")
+
+
+def _validate_proposal(package: Package, remark: Remark) -> str:
+    """Return the place of a proposed value, unless accepting it would overwrite newer work or alter no paper."""
+    if not remark.usulan:
+        raise InputError.of("catatan ini tidak mengusulkan nilai", remedy=_BY_HAND, kode="catatan-tanpa-nilai")
+    place = remark.sumber[0].tempat
+    if any(place.startswith(f"{issued}.") for issued in package.standing):
+        remedy = "buat koreksi naskah itu dahulu"
+        raise InputError.of("nilai ini milik naskah yang sudah terbit", remedy=remedy, kode="usulan-naskah-terbit")
+    values = _render(package, remark.formulir).values if find_name(package, remark.formulir) else ()
+    now = [one for one in values if one.source.tempat == place]
+    if not any(one.state == remark.acuan or one.typed == remark.usulan for one in now):
+        message = "nilai itu atau tabelnya sudah berubah sejak draf dibuat" + (f"; kini “{now[0].text}”" if now else "")
+        raise InputError.of(message, remedy=_BY_HAND, kode="usulan-usang")
+    return place
+
+
+def _close_if_resolved(point: Point) -> Point:
+    if not point.remark.selesai:
+        return point
+    return evolve(point, keadaan="selesai", alasan="Sudah ditandai selesai dalam berkas Word.")
+
+
+def _find_open(points: Sequence[Point], number: int) -> Point:
+    found = next((one for one in points if one.id == number), None)
+    if found is None:
+        raise InputError.of(f"catatan {number} tidak ada dalam paket ini", kode="tidak-ada")
+    if not found.is_open:
+        raise InputError.of(f"catatan {number} sudah {found.keadaan}", kode="catatan-sudah-ditutup")
+    return found
+
+
+def _parse_text(text: str, path: str) -> str:
+    parsed: str = parse_shape(Text(longest=MAX_TEXT), node_from_python(" ".join(text.split())), None, path=path)
+    return parsed
+
+
+def _name_paper(package: Package, paper: str, otherwise: str) -> str:
+    name = find_name(package, paper)
+    return package.called(name) if name else otherwise or paper
+
+
+def _render(package: Package, paper: str) -> Original:
+    state, name = Sheet(package, paper).shown.prepared.reference, "{}.{}".format(*paper_named(paper))
+    return render_original(state, ready_paper(state.case, state.result, state.profile, name))
+
+
+def _tie_quote(remark: Remark, original: Original, quote: str) -> Remark:
+    found = list(original.find_quotation(quote)) if quote else []
+    labels = shorten("; ".join(dict.fromkeys(chars[0].place.label for chars in found)), 120)
+    sources = original.find_sources([one for chars in found for one in chars])
+    note = "Kutipan ini tidak ditemukan dalam naskah." if quote and not found else ""
+    return evolve(remark, naskah=original.name, letak=labels, sumber=sources, keterangan=note)

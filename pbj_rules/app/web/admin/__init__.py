@@ -1,0 +1,1 @@
+"""Routes for accounts, settings, templates, imports and rule changes."""

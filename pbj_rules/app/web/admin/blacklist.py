@@ -1,0 +1,70 @@
+"""The page of the office's blacklist, and the forms that settle its entries in a package."""
+
+from __future__ import annotations
+
+from typing import Annotated, Any, Final
+
+from fastapi import APIRouter, Form, Request, Response, UploadFile
+from fastapi.responses import RedirectResponse
+
+from pbj_rules.app.admin.blacklist import import_blacklist, summarize_blacklist
+from pbj_rules.app.web.access import Asking, Managing, desk_of
+from pbj_rules.app.web.rendering import page
+from pbj_rules.app.workflow.screening import reset_screening
+from pbj_rules.documents.tables.cells import Limits
+from pbj_rules.documents.tables.sources import open_source
+from pbj_rules.engine.sanctions.blacklist import Blacklist
+from pbj_rules.engine.sanctions.notices import list_warnings
+from pbj_rules.errors import InputError, reraise_outage
+from pbj_rules.values.parse import parse_value
+
+__all__ = ["ROUTES"]
+
+ROUTES: Final = APIRouter(include_in_schema=False)
+_LIMITS: Final = Limits(rows=100_000, unpacked=250_000_000)
+Text = Annotated[str, Form()]
+
+
+@ROUTES.get("/daftar-hitam")
+def show_list(request: Request, _: Asking) -> Response:
+    """The list in use, and the form for a newer one."""
+    return _render(request, desk_of(request).office().current_blacklist)
+
+
+@ROUTES.post("/daftar-hitam")
+def upload_list(request: Request, _: Managing, berkas: UploadFile, tanggal: Text = "") -> Response:
+    """Imports a list and shows the account; a refused one leaves the old list in use."""
+    desk = desk_of(request)
+    office, today = desk.office(), desk.now().date()
+    try:
+        day = parse_value("tanggal", tanggal, today=today)
+        source = open_source(berkas.file.read(), name=berkas.filename or "", limits=_LIMITS)
+        blacklist, account = import_blacklist(office, source, day, today)
+    except InputError as error:
+        reraise_outage(error)
+        return _render(request, office.current_blacklist, 422, salah=error.problems, tanggal=tanggal)
+    return _render(request, blacklist, laporan=account.lines())
+
+
+@ROUTES.post("/paket/{number}/daftar-hitam")
+def settle_doubt(request: Request, who: Asking, number: int, kode: Text, nilai: Text = "") -> Response:
+    """Stores whether an entry is about a bidder; without a value, withdraws the answer."""
+    desk_of(request).fill(number, who.name, {f"jawaban_daftar_hitam.{kode}": nilai or None})
+    return RedirectResponse(f"/paket/{number}", 303)
+
+
+@ROUTES.post("/paket/{number}/daftar-hitam/ulang")
+def screen_again(request: Request, who: Asking, number: int) -> Response:
+    """Decides the applicant anew, by the current list."""
+    desk_of(request).fill_by(number, who.name, reset_screening)
+    return RedirectResponse(f"/paket/{number}", 303)
+
+
+def _render(request: Request, blacklist: Blacklist | None, status: int = 200, **values: Any) -> Response:
+    desk = desk_of(request)
+    shown = {
+        "ringkasan": summarize_blacklist(blacklist) if blacklist else (),
+        "peringatan": [*list_warnings(blacklist.source, desk.now().date())] if blacklist else (),
+        "berfolder": desk.office().folder is not None,
+    }
+    return page(request, "daftar_hitam.html", status, **{"salah": (), "laporan": (), "tanggal": "", **shown, **values})

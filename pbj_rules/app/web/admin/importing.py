@@ -1,0 +1,245 @@
+"""Tables and case files that come in, and the file of a package that goes out."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from importlib.util import find_spec
+from itertools import islice
+from typing import Annotated, Final
+from urllib.parse import quote
+
+from attrs import frozen
+from fastapi import APIRouter, Depends, Request, Response
+from fastapi.responses import RedirectResponse
+from starlette.datastructures import FormData, UploadFile
+
+from pbj_rules.app.admin.importing import Importing, settle_account
+from pbj_rules.app.desk import Desk
+from pbj_rules.app.editor.filling import Filling
+from pbj_rules.app.packages.refusals import ReasonRequiredError
+from pbj_rules.app.web.access import Asking, desk_of
+from pbj_rules.app.web.jobs import run_page
+from pbj_rules.app.web.reasons import ask_reason
+from pbj_rules.app.web.rendering import page
+from pbj_rules.app.web.uploads import MAX_TABLE_BYTES, MAX_TABLE_REQUEST, pack_upload, unpack_upload
+from pbj_rules.documents.tables.account import Account
+from pbj_rules.documents.tables.cells import cell_text
+from pbj_rules.documents.tables.reader import Table
+from pbj_rules.documents.tables.sources import SUFFIXES
+from pbj_rules.engine.case.writer import case_text
+from pbj_rules.errors import InputError, reraise_outage
+from pbj_rules.inputs import read_text
+from pbj_rules.inputs.places import value_at
+from pbj_rules.office.importing.exports import TENDER
+from pbj_rules.office.importing.headings import Headings, choose_places, list_places
+from pbj_rules.office.importing.incoming import Record, load_source, read_rows, row_limit, validate_rows
+from pbj_rules.office.importing.targets import BIDDERS_PLACE, PACKAGES_PLACE, Target, target_named
+from pbj_rules.runtime.jobs import Report
+from pbj_rules.values.formatting import angka
+from pbj_rules.values.parse import format_value
+
+__all__ = ["ROUTES", "check_size"]
+
+ROUTES: Final = APIRouter(include_in_schema=False)
+_EXAMPLES: Final = 3
+_MEGABYTES: Final = MAX_TABLE_BYTES // 1_000_000
+
+
+@frozen
+class Sent:
+    """A file or a text; after its preview also the choices made there. ``seen``: the choices that it showed."""
+
+    name: str
+    content: bytes | str
+    places: tuple[str, ...]
+    sheets: tuple[str, ...]
+    seen: str
+    take: str
+    tender: str
+    form: FormData
+
+
+async def _sent(request: Request, _: Asking) -> Sent:
+    async with request.form(max_part_size=MAX_TABLE_REQUEST) as form:
+        text, packed, seen, take = (str(form.get(key, "")) for key in ("tabel", "unggahan", "dilihat", "ambil"))
+        places, sheets = (tuple(map(str, form.getlist(key))) for key in ("kolom", "lembar"))
+        name, content = "", unpack_upload(packed) if packed else text
+        file = form.get("berkas")
+        if isinstance(file, UploadFile) and file.filename:
+            name, content = file.filename, await file.read()
+        return Sent(name, content, places, sheets, seen, take, str(form.get("tender", "")).strip(), form)
+
+
+def _packages(request: Request, _: Asking) -> Importing:
+    return Importing(desk_of(request), PACKAGES_PLACE)
+
+
+def _of_package(request: Request, _: Asking, number: int, ke: str = BIDDERS_PLACE) -> Importing:
+    return Importing(desk_of(request), ke, number)
+
+
+Packages = Annotated[Importing, Depends(_packages)]
+OfPackage = Annotated[Importing, Depends(_of_package)]
+Form = Annotated[Sent, Depends(_sent)]
+
+
+@ROUTES.get("/paket/{number}/berkas")
+def file_of(request: Request, _: Asking, number: int) -> Response:
+    """The package as an ordinary case file."""
+    file = desk_of(request).package(number).stored.file
+    name = {"Content-Disposition": f'attachment; filename="paket-{number}.yaml"'}
+    return Response(case_text(file), media_type="application/yaml", headers=name)
+
+
+@ROUTES.get("/impor")
+def packages(request: Request, into: Packages) -> Response:
+    """Where a table of packages, or a case file, is chosen."""
+    return _choosing(request, into)
+
+
+@ROUTES.get("/paket/{number}/impor")
+def of_package(request: Request, into: OfPackage, masuk: int = 0) -> Response:
+    """Where a table for a package is chosen: of its bidders, or of a paper. ``masuk``: how many rows just came."""
+    return _choosing(request, into, came=masuk)
+
+
+@ROUTES.post("/impor")
+def bring_packages(request: Request, who: Asking, into: Packages, sent: Form) -> Response:
+    """Shows what a table would bring, and takes it in once somebody has seen it; a case file comes in at once."""
+    if isinstance(sent.content, bytes) and sent.name.lower().endswith((".yaml", ".yml", ".json")):
+        return _case_file(request, who.name, into.desk, sent.name, sent.content)
+    return _run_import(request, who.name, into, sent)
+
+
+@ROUTES.post("/paket/{number}/impor")
+def bring_to_package(request: Request, who: Asking, into: OfPackage, sent: Form) -> Response:
+    """The same for the rows of a package."""
+    return _run_import(request, who.name, into, sent)
+
+
+@ROUTES.post("/paket/{number}/impor/urung")
+def undo(request: Request, who: Asking, number: int) -> Response:
+    """Takes back what came, which was one change."""
+    Filling(desk_of(request), number, "", who.name).undo()
+    return RedirectResponse(f"/paket/{number}", 303)
+
+
+def _case_file(request: Request, who: str, desk: Desk, name: str, content: bytes) -> Response:
+    try:
+        file = read_text(content.decode("utf-8-sig", "replace"), name, is_json=name.lower().endswith(".json")).plain()
+        begun = desk.begin(file if isinstance(file, dict) else {}, who)
+    except InputError as error:
+        reraise_outage(error)
+        return _choosing(request, Importing(desk, PACKAGES_PLACE), error)
+    return RedirectResponse(f"/paket/{begun.stored.id}", 303)
+
+
+def _choosing(request: Request, into: Importing, error: InputError | None = None, came: int = 0) -> Response:
+    target = target_named(into.office(), into.place)
+    wrong = error.problems if error is not None else ()
+    limits = f"{angka(row_limit(target))} baris dan {_MEGABYTES} MB"
+    suffixes = [suffix for suffix in SUFFIXES if suffix != ".parquet" or find_spec("pyarrow")]
+    values = {"ke": target, "paket": into.package, "salah": wrong, "masuk": came, "batas": limits, "jenis": suffixes}
+    return page(request, "impor.html", 422 if wrong else 200, tujuan=_get_address(request), **values)
+
+
+def _get_address(request: Request) -> str:
+    return f"{request.url.path}?{request.url.query}".rstrip("?")
+
+
+def _run_import(request: Request, who: str, into: Importing, sent: Sent) -> Response:
+    def work(report: Report) -> Response:
+        try:
+            return _brought(request, who, into, sent, report)
+        except ReasonRequiredError as error:  # the request for the progress page has no form to repeat
+            return ask_reason(request, error, sent.form)
+
+    return run_page(request, "Impor sedang berjalan", work)
+
+
+def _brought(request: Request, who: str, into: Importing, sent: Sent, report: Report) -> Response:
+    report("Membaca tabel", 0, 0)
+    office, file, account = into.office(), into.beginning(), Account()
+    target = target_named(office, into.place)
+    headings = Headings(office.folder, target)
+    try:
+        check_size(sent.content)
+        found = headings.find_tables(load_source(sent.content), account)
+    except InputError as error:
+        return _choosing(request, into, error)
+    proposed = _choose_sheets(found, target, sent.sheets, account)
+    sheets = "".join(f"{table.sheet.name}/" for table in proposed) if len(found) > 1 else ""
+    # Columns that were chosen for another sheet do not carry over.
+    same_sheet = not sheets or sent.seen.startswith(f"{proposed[0].sheet.name}/")
+    tables = choose_places(proposed, target, sent.places if same_sheet else ())
+    places = list_places(tables[0])
+    tender = sent.tender or str(value_at(file, "paket.kode_tender") or "")
+    try:
+        records, problems = read_rows(target, tables, account, tender), []
+    except InputError as error:
+        if len(found) == 1:
+            return _choosing(request, into, error)
+        records, problems = [], list(error.problems)  # another sheet can still be chosen
+    brought = validate_rows(office, file, target, records, report)
+    seen = sheets + " ".join(places) + (tender if TENDER in places else "")
+    if sent.take and sent.seen == seen and brought.records:
+        try:
+            into.take(brought.records, who, known_too=sent.take == "semua", report=report)
+        except InputError as error:  # valid rows may still clash with the package, as a second winner does
+            reraise_outage(error)
+            problems += error.problems
+        else:
+            headings.remember(proposed[0], places)
+            told = f"/paket/{into.package}/impor?ke={quote(into.place)}&masuk={len(brought.records)}"
+            return RedirectResponse("/" if into.package is None else told, 303)
+    arrival = into.arrival(brought.records)
+    faults = sorted((*brought.faults, *arrival.faults), key=lambda fault: (fault.sheet, fault.row))
+    settle_account(account, records, faults)
+    return page(
+        request,
+        "impor_tabel.html",
+        422 if problems else 200,
+        tujuan=_get_address(request),
+        ke=target,
+        paket=into.package,
+        tabel=tables[0],
+        unggahan=pack_upload(sent.content),
+        dilihat=seen,
+        tempat=places,
+        lembar={table.sheet.name: table.sheet.name not in account.unread for table in found},
+        tender=tender if TENDER in places else None,
+        contoh=_examples(tables[0], brought.records),
+        datang=arrival,
+        salah=faults,
+        masalah=problems,
+        laporan=account,
+        berubah=bool(sent.take) and sent.seen != seen,
+    )
+
+
+def check_size(content: bytes | str) -> None:
+    if len(content) > MAX_TABLE_BYTES:
+        expected, remedy = f"paling besar {_MEGABYTES} MB", "bagi menjadi beberapa tabel"
+        raise InputError.of("tabel ini terlalu besar", expected=expected, remedy=remedy, kode="berkas-terlalu-besar")
+
+
+def _choose_sheets(tables: Sequence[Table], target: Target, names: Sequence[str], account: Account) -> list[Table]:
+    """By default a paper takes one sheet: beside a RAB lie its summary and price analyses, which would count twice."""
+    chosen = [table for table in tables if table.sheet.name in names] or [*(tables[:1] if target.in_paper else tables)]
+    for table in tables:
+        if table not in chosen:
+            account.skip_sheet(table.sheet.name, "tidak dipilih")
+    return chosen
+
+
+def _examples(table: Table, records: Sequence[Record]) -> list[list[str]]:
+    """The first values of each column as they were understood; of one that is not stored, as they are written."""
+    lines = {record.row for record in records[:_EXAMPLES] if record.sheet == table.sheet.name}
+    body = (row for row in table.sheet.rows() if row.line in lines) if lines else table.rows(Account())
+    rows = list(islice(body, _EXAMPLES))
+    return [
+        [format_value(field.kind, value_at(record.value, field.place)) for record in records[:_EXAMPLES]]
+        if field and records and not field.place.startswith("_")
+        else [cell_text(cell) for row in rows for cell in row.cells[at : at + 1]]
+        for at, field in enumerate(table.fields)
+    ]

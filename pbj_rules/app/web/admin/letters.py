@@ -1,0 +1,144 @@
+"""From a letter to a template, on the page and for programs. The form carries the letter; the server keeps nothing."""
+
+from __future__ import annotations
+
+import json
+from base64 import b64decode, b64encode
+from collections.abc import Mapping, Sequence
+from typing import Annotated, Any, Final
+
+from fastapi import APIRouter, Depends, Request, Response
+from fastapi.responses import JSONResponse, RedirectResponse
+
+from pbj_rules.app.admin.templates import templates_of
+from pbj_rules.app.permissions.policy import load_policy
+from pbj_rules.app.web.access import Managing, desk_of
+from pbj_rules.app.web.describing import WORD, WRITING, gives
+from pbj_rules.app.web.files import Upload, read_upload, send_download, take_single
+from pbj_rules.app.web.rendering import page
+from pbj_rules.documents.conversion.formats import FORMATS, NEW_KINDS
+from pbj_rules.documents.forms.stored_page import render_stored
+from pbj_rules.errors import InputError, Problem, reraise_outage
+
+__all__ = ["ROUTES"]
+
+ROUTES: Final = APIRouter()
+_Sent = Annotated[Upload, Depends(read_upload)]
+_PIECE: Final = 500_000  # characters; Starlette refuses a form field above 1 MB
+_PLAN_KEYS: Final = ("judul", "kode", "ganti", "penerbit", "register")
+_PARTS: Final = {"berkas": {"type": "string", "format": "binary"}, "rencana": {"type": "string", "description": "JSON"}}
+_FORM: Final = {"schema": {"type": "object", "properties": _PARTS, "required": [*_PARTS]}}
+_BODY: Final = {"requestBody": {"required": True, "content": {"multipart/form-data": _FORM}}}
+
+
+@ROUTES.post("/api/templat/tanda", responses=gives({"type": "object"}) | WRITING, openapi_extra=_BODY)
+def read_letter(request: Request, _: Managing, sent: _Sent) -> JSONResponse:
+    """The marks of a letter, each with ranked suggestions and a proposed match."""
+    return JSONResponse(desk_of(request).letters.read(*_parse_call(sent)))
+
+
+@ROUTES.post(
+    "/api/templat/pratinjau",
+    responses={200: {"content": {WORD: {}}}, **WRITING},
+    response_class=Response,
+    openapi_extra=_BODY,
+)
+def preview_letter(request: Request, _: Managing, sent: _Sent, kasus: str) -> Response:
+    """The letter as a draft of the package `kasus`. Nothing is stored."""
+    return send_download("pratinjau.docx", desk_of(request).letters.preview(*_parse_call(sent), kasus), WORD)
+
+
+@ROUTES.post("/api/templat", status_code=201, responses=gives({"type": "object"}, 201) | WRITING, openapi_extra=_BODY)
+def save_letter(request: Request, _: Managing, sent: _Sent) -> JSONResponse:
+    """Save the letter as a new paper, or as the template of an existing one."""
+    return JSONResponse({"id": desk_of(request).letters.save(*_parse_call(sent))}, 201)
+
+
+def _parse_call(sent: Upload) -> tuple[bytes, Any]:
+    content = take_single(sent)[1]
+    try:
+        return content, json.loads(sent.fields.get("rencana", ""))
+    except (ValueError, RecursionError):
+        raise InputError.of("ini bukan JSON", path="rencana", expected='misalnya {"judul": "Nota dinas"}') from None
+
+
+@ROUTES.get("/templat/surat/baru", include_in_schema=False)
+def show_upload(request: Request, _: Managing, ganti: str = "") -> Response:
+    """The first step: the letter, and what it is to become."""
+    return _render_upload(request, {"ganti": ganti})
+
+
+@ROUTES.post("/templat/surat/baru", include_in_schema=False)
+def match_marks(request: Request, _: Managing, sent: _Sent) -> Response:
+    """The second step: matches and preview, until the letter is saved. A refusal keeps every choice."""
+    desk, typed = desk_of(request), {name: " ".join(value.split()) for name, value in sent.fields.items()}
+    plan: dict[str, Any] = {name: typed[name] for name in _PLAN_KEYS if typed.get(name)}
+    content = b""
+    try:
+        content = _read_content(sent)
+        letter = desk.letters.read(content, plan)
+    except InputError as error:
+        reraise_outage(error)
+        is_name = all(one.path in _PLAN_KEYS for one in error.problems)
+        return _render_upload(request, typed, error.problems, content if is_name else b"")
+    plan["cocok"] = {one["tanda"]: one["usul"] | _parse_match(typed, at) for at, one in enumerate(letter["tanda"])}
+    plan["arsipkan"] = "arsipkan" in typed
+    packages = {str(one.id): one.nama for one in desk.search(limit=100).kasus}
+    number = typed.get("paket") or next(iter(packages), "")
+    sheet, problems = None, []
+    try:
+        if typed.get("buat") == "simpan":
+            return RedirectResponse(f"/templat/{desk.letters.save(content, plan)}", 303)
+        if number:
+            draft = desk.letters.preview(content, plan, number)
+            if typed.get("buat") == "unduh":
+                return send_download(f"pratinjau-{letter['id']}.docx", draft, WORD)
+            sheet = render_stored(draft)
+    except InputError as error:
+        reraise_outage(error)
+        problems = list(error.problems)
+    office = desk.office()
+    return page(
+        request,
+        "surat_cocok.html",
+        422 if problems and "buat" in typed else 200,
+        surat=letter,
+        rencana=plan,
+        potongan=_split_content(content),
+        paket=packages,
+        dipilih=number,
+        lembar=sheet,
+        salah=problems,
+        bentuk=FORMATS,
+        jenis=NEW_KINDS,
+        peran={name: role.nama for name, role in load_policy(office).peran.items() if role.pelaku},
+        milik_kantor=letter["id"] in office.templates.own_files,
+    )
+
+
+def _parse_match(typed: Mapping[str, str], index: int) -> dict[str, str]:
+    return {key: value for key in ("isian", "bentuk", "judul", "tipe") if (value := typed.get(f"{key}-{index}"))}
+
+
+def _split_content(content: bytes) -> list[str]:
+    text = b64encode(content).decode()
+    return [text[at : at + _PIECE] for at in range(0, len(text), _PIECE)]
+
+
+def _read_content(sent: Upload) -> bytes:
+    carried = "".join(value for name, value in sent.fields.items() if name.startswith("surat-"))
+    if sent.files or not carried:
+        return take_single(sent)[1]
+    try:
+        return b64decode(carried)
+    except ValueError:
+        message = "suratnya tidak terkirim utuh"
+        raise InputError.of(message, remedy="pilih berkasnya lagi", kode="berkas-tidak-terbaca") from None
+
+
+def _render_upload(
+    request: Request, typed: Mapping[str, str], problems: Sequence[Problem] = (), content: bytes = b""
+) -> Response:
+    papers = {name: one.title for name, one in templates_of(desk_of(request).office()).items() if not one.shared}
+    shown = {"naskah": papers, "diketik": typed, "salah": problems, "potongan": _split_content(content)}
+    return page(request, "surat_unggah.html", 422 if problems else 200, **shown)

@@ -1,0 +1,73 @@
+"""The office's Word templates: downloaded, changed in Word, uploaded; faults are told in the words around them."""
+
+from __future__ import annotations
+
+import re
+from typing import Annotated, Final
+
+from fastapi import APIRouter, File, HTTPException, Request, Response
+from fastapi.responses import FileResponse, RedirectResponse
+from markupsafe import Markup, escape
+
+from pbj_rules.app.admin.templates import Template, put_back, take_in, templates_of
+from pbj_rules.app.web.access import Asking, Managing, desk_of
+from pbj_rules.app.web.rendering import page
+from pbj_rules.errors import InputError, Problem
+
+__all__ = ["ROUTES"]
+
+ROUTES: Final = APIRouter(prefix="/templat", include_in_schema=False)
+_NAMED: Final = re.compile(r"`([^`]+)`")
+
+
+@ROUTES.get("")
+def templates(request: Request, _: Asking) -> Response:
+    """All of them, the office's own marked."""
+    return page(request, "templat.html", templat=templates_of(desk_of(request).office()).values())
+
+
+@ROUTES.get("/{name}.docx")
+def download(request: Request, _: Asking, name: str) -> Response:
+    """The template as it is used now."""
+    template = _found(request, name)
+    return FileResponse(template.file, filename=template.file.name)
+
+
+@ROUTES.get("/{name}")
+def template(request: Request, _: Asking, name: str) -> Response:
+    """One template: where it is downloaded, uploaded, and put back."""
+    return page(request, "satu_templat.html", templat=_found(request, name), salah=())
+
+
+@ROUTES.post("/{name}")
+def upload(request: Request, _: Managing, name: str, berkas: Annotated[bytes, File()]) -> Response:
+    """Takes in a template, or shows where it is wrong."""
+    template = _found(request, name)
+    try:
+        take_in(desk_of(request).office(), template, berkas)
+    except InputError as error:
+        return page(request, "satu_templat.html", 422, templat=template, salah=[*map(_in_place, error.problems)])
+    return RedirectResponse(f"/templat/{name}", 303)
+
+
+@ROUTES.post("/{name}/bawaan")
+def restore(request: Request, _: Managing, name: str) -> Response:
+    """Goes back to the shipped template."""
+    put_back(_found(request, name))
+    return RedirectResponse(f"/templat/{name}", 303)
+
+
+def _found(request: Request, name: str) -> Template:
+    template = templates_of(desk_of(request).office()).get(name)
+    if template is None:
+        raise HTTPException(404)
+    return template
+
+
+def _in_place(problem: Problem) -> tuple[Problem, str, Markup]:
+    """A fault with its place and the words of its paragraph, in which what it speaks of is marked."""
+    place, _, words = problem.path.partition("alinea ")
+    shown = escape(words)
+    for name in _NAMED.findall(problem.message)[:1]:
+        shown = Markup(shown.replace(escape(name), Markup("<mark>{}</mark>").format(name)))
+    return problem, place.rstrip(", "), shown

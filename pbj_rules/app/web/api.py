@@ -1,0 +1,132 @@
+"""The calls that programs make, beneath ``/api``; what they get is `Package.to_dict`."""
+
+from __future__ import annotations
+
+from typing import Annotated, Any, Final
+
+from fastapi import APIRouter, Depends, Header, Query, Request, Response
+from fastapi.responses import JSONResponse
+
+from pbj_rules.app.desk import Desk, StaleError
+from pbj_rules.app.packages.copies import one_paper
+from pbj_rules.app.packages.package import Package
+from pbj_rules.app.web.access import Asking, SignedIn, desk_of, entrance_of
+from pbj_rules.app.web.describing import OUTAGE, READING, WORD, WRITING, description, gives, takes
+from pbj_rules.errors import InputError
+from pbj_rules.inputs import read_text
+from pbj_rules.inputs.shapes import Anything, Field, MapOf, Record, Shape, Text, parse_shape
+
+__all__ = ["ROUTES", "Draft", "Seen", "parse_body", "parse_revision", "respond_with", "sent"]
+
+ROUTES: Final = APIRouter(prefix="/api")
+_VALUES: Final = MapOf(Anything())
+_ANSWER: Final = Record(
+    {"fakta": Field(Text(), True, "yang ditanyakan"), "nilai": Field(Anything(), True, "jawabannya")}
+)
+_PAPER: Final[dict[int | str, Any]] = {200: {"content": {WORD: {}}}}
+Seen = Annotated[str | None, Header(alias="If-Match", description="ETag yang terakhir dilihat")]
+Draft = Annotated[bool, Query(description="konsepnya, juga bila naskah itu sudah terbit: konsep koreksinya")]
+
+
+async def parse_body(request: Request, shape: Shape) -> Any:
+    """Return a request's JSON body. Raises InputError unless it has this shape."""
+    try:
+        text = (await request.body()).decode("utf-8-sig")
+    except UnicodeDecodeError:
+        raise InputError.of("kiriman ini bukan UTF-8", expected="JSON", kode="bukan-utf-8") from None
+    return parse_shape(shape, read_text(text, None, is_json=True), None)
+
+
+def sent(shape: Shape) -> Any:
+    """A dependency: the JSON that a program sends, which must have this shape. Nobody else's is even read."""
+
+    async def received(request: Request, _: SignedIn) -> Any:
+        return await parse_body(request, shape)
+
+    return Depends(received)
+
+
+@ROUTES.get("/sehat", responses=gives({"type": "object"}) | OUTAGE)
+def healthy(request: Request) -> dict[str, str]:
+    """Whether the server and its store answer; asks for no key."""
+    entrance_of(request).store.exists()
+    return {"keadaan": "sehat"}
+
+
+@ROUTES.get("/openapi.json", include_in_schema=False)
+def described(request: Request, _: Asking) -> JSONResponse:
+    """This API, with the cases of this office."""
+    return JSONResponse(description(request.app, desk_of(request).office()))
+
+
+@ROUTES.post("/kasus", status_code=201, responses=gives("paket", 201) | WRITING, openapi_extra=takes("kasus"))
+def begin(request: Request, who: Asking, file: Annotated[dict[str, Any], sent(_VALUES)]) -> JSONResponse:
+    """Store a case file. If its name is taken, the 409 response has the `id` of that package."""
+    return respond_with(desk_of(request).begin(file, who.name), 201)
+
+
+@ROUTES.get("/kasus/{kasus}", responses=gives("paket") | READING)
+def state(request: Request, _: Asking, kasus: int) -> JSONResponse:
+    """A case as it stands, with its result, questions and papers."""
+    return respond_with(desk_of(request).package(kasus))
+
+
+@ROUTES.patch("/kasus/{kasus}", responses=gives("paket") | WRITING, openapi_extra=takes(_VALUES.schema()))
+def fill(
+    request: Request,
+    who: Asking,
+    kasus: int,
+    values: Annotated[dict[str, Any], sent(_VALUES)],
+    seen: Seen = None,
+) -> JSONResponse:
+    """Puts values in their places in the case file; null takes away what stands there."""
+    desk = desk_of(request)
+    return respond_with(desk.fill(kasus, who.name, values, parse_revision(desk, kasus, seen)))
+
+
+@ROUTES.post("/kasus/{kasus}/jawaban", responses=gives("paket") | WRITING, openapi_extra=takes(_ANSWER.schema()))
+def answer(
+    request: Request,
+    who: Asking,
+    kasus: int,
+    given: Annotated[dict[str, Any], sent(_ANSWER)],
+    seen: Seen = None,
+) -> JSONResponse:
+    """Answers a question."""
+    desk = desk_of(request)
+    return respond_with(desk.answer(kasus, who.name, given["fakta"], given["nilai"], parse_revision(desk, kasus, seen)))
+
+
+@ROUTES.get("/kasus/{kasus}/naskah/{paper}.docx", responses=_PAPER | READING, response_class=Response)
+def paper(request: Request, _: Asking, kasus: int, paper: str, konsep: Draft = False) -> Response:
+    """A paper: the draft, or for ever what was issued."""
+    return Response(desk_of(request).download(kasus, paper, draft=konsep), media_type=WORD)
+
+
+@ROUTES.post("/kasus/{kasus}/naskah/{paper}/terbit", responses=gives("paket") | WRITING)
+def issue(request: Request, who: Asking, kasus: int, paper: str, seen: Seen = None) -> JSONResponse:
+    """Issue a paper. `peringatan` lists warnings, such as a number that another unit has printed too."""
+    desk = desk_of(request)
+    issued = desk.issue(kasus, who.name, one_paper(desk.package(kasus), paper), parse_revision(desk, kasus, seen))
+    return respond_with(desk.package(kasus), warning=issued.catatan)
+
+
+def respond_with(package: Package, status: int = 200, warning: str = "") -> JSONResponse:
+    """Return a package's state, with its revision as the ETag."""
+    extra = {"peringatan": [warning]} if warning else {}
+    return JSONResponse(package.to_dict() | extra, status, {"ETag": f'"{package.stored.revision}"'})
+
+
+def parse_revision(desk: Desk, case: int, seen: str | None) -> int | None:
+    """The latest revision that ``If-Match`` names, be it one of several or weakened on the way.
+
+    Raises StaleError where it names none that the case ever had.
+    """
+    tags = {tag.strip().removeprefix("W/").strip('"') for tag in (seen or "*").split(",")}
+    if "*" in tags:
+        return None
+    revisions = range(desk.package(case).stored.revision, 0, -1)
+    named = next((revision for revision in revisions if str(revision) in tags), None)
+    if named is None:
+        raise StaleError
+    return named

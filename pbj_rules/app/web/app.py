@@ -1,0 +1,136 @@
+"""The application: what it is made of."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from functools import partial
+from pathlib import Path
+from typing import Final
+
+from fastapi import FastAPI
+from fastapi.staticfiles import StaticFiles
+from starlette.routing import Route
+from starlette.types import ASGIApp, Receive, Scope, Send
+
+from pbj_rules.app.desk import Desk
+from pbj_rules.app.web import api, jobs, people, regulation
+from pbj_rules.app.web.access import Entrance
+from pbj_rules.app.web.admin import (
+    accounts,
+    api_accounts,
+    api_import,
+    api_rule_changes,
+    api_settings,
+    backups,
+    blacklist,
+    importing,
+    letters,
+    rule_changes,
+    settings,
+    templates,
+)
+from pbj_rules.app.web.editor import field_list, papers
+from pbj_rules.app.web.guarding import Guard
+from pbj_rules.app.web.people import Tries
+from pbj_rules.app.web.prefix import PrefixedApp, parse_prefix
+from pbj_rules.app.web.records import api_records, attachments, issued, legal, remarks, series, verification
+from pbj_rules.app.web.refusing import REFUSALS
+from pbj_rules.app.web.workflow import (
+    drafts,
+    home,
+    laws,
+    methods,
+    officials,
+    overview,
+    packages,
+    pinning,
+    repair,
+    rounds,
+    schedules,
+)
+from pbj_rules.office.location import follow_store
+from pbj_rules.office.store.connections import share_connections
+from pbj_rules.runtime.jobs import Jobs
+from pbj_rules.version import VERSION
+
+__all__ = ["application", "validate_prefix"]
+
+HERE: Final = Path(__file__).parent
+PARTS: Final = (
+    papers,  # routes are tried in order, and these answer every Tab
+    accounts,
+    api,
+    api_accounts,
+    api_records,
+    api_settings,
+    home,
+    api_import,
+    attachments,
+    jobs,
+    backups,
+    blacklist,
+    drafts,
+    field_list,
+    importing,
+    laws,
+    legal,
+    letters,
+    methods,
+    overview,
+    packages,
+    people,
+    pinning,
+    regulation,
+    remarks,
+    repair,
+    rounds,
+    schedules,
+    series,
+    settings,
+    templates,
+    issued,
+    officials,
+    api_rule_changes,
+    rule_changes,
+    verification,
+)
+
+
+def validate_prefix(text: str) -> str:
+    """Return a sub-path in its normal form. Raises InputError."""
+    paths = (route.path for part in PARTS for route in part.ROUTES.routes if isinstance(route, Route))
+    return parse_prefix(text, ("/static", *paths))
+
+
+def _share_connections(app: ASGIApp) -> ASGIApp:
+    async def handle(scope: Scope, receive: Receive, send: Send) -> None:
+        with share_connections():
+            await app(scope, receive, send)
+
+    return handle
+
+
+def application(
+    desk: Desk, key: str, owner: str, *, names: Collection[str] = (), login: str = "", proxy: str = "", prefix: str = ""
+) -> FastAPI:
+    """The application for the packages of a desk. ``key``: lets whoever started it in, under the name ``owner``.
+
+    ``names``: see `Guard`; ``login``, ``proxy``: see `Entrance`; ``prefix``: the sub-path, such as ``/pbj``.
+    """
+    prefix = validate_prefix(prefix)
+    app = PrefixedApp(
+        title="pbj-rules",
+        version=VERSION,
+        servers=[{"url": prefix}] if prefix else None,
+        openapi_url=None,  # api.py gives it to whoever has a key, with the cases of the office
+        exception_handlers=REFUSALS,
+    )
+    app.prefix = prefix
+    app.add_middleware(_share_connections)
+    app.add_middleware(Guard, names=names)
+    app.state.desk, app.state.tries, app.state.jobs = desk, Tries(), Jobs()
+    app.state.entrance = Entrance(partial(follow_store, desk.office()), desk.now, key, owner, login, proxy)
+    for part in PARTS:
+        app.include_router(part.ROUTES)
+    app.mount("/static", StaticFiles(directory=HERE / "static"), name="static")
+    return app

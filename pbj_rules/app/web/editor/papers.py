@@ -1,0 +1,240 @@
+"""The page of a paper: the sheet as a form, and beside it what is left to do until it leaves."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from contextlib import suppress
+from functools import partial
+from threading import Lock
+from typing import Annotated, Any, Final, Literal
+
+from attrs import evolve
+from fastapi import APIRouter, Depends, Form, HTTPException, Request, Response
+from fastapi.responses import JSONResponse, RedirectResponse
+
+from pbj_rules.app.editor.filling import Filling, OvertakenError
+from pbj_rules.app.editor.prompts import find_far_date, group_open_ticks
+from pbj_rules.app.editor.proposals import load_earlier, proposals
+from pbj_rules.app.editor.sheet import Sheet
+from pbj_rules.app.packages.places import called, remedy
+from pbj_rules.app.web.access import Asking, desk_of
+from pbj_rules.app.web.describing import WORD
+from pbj_rules.app.web.records.issued import show_copy
+from pbj_rules.app.web.rendering import describe_problem, page, rendered
+from pbj_rules.app.workflow.drafts import explain_kept, find_addable, find_name
+from pbj_rules.app.workflow.progress import papers_by_sop
+from pbj_rules.documents import to_pdf
+from pbj_rules.documents.forms.form import FormValue
+from pbj_rules.errors import InputError, reraise_outage
+from pbj_rules.inputs.places import value_at
+from pbj_rules.values.parse import format_value
+
+__all__ = ["ROUTES"]
+
+_SAVING = Lock()
+ROUTES: Final = APIRouter(prefix="/paket/{number}/naskah/{paper}", include_in_schema=False)
+# Seconds that somebody waits for the print view, and what they do where there is none.
+_PATIENCE: Final = 30
+_INSTEAD: Final = "unduh berkas Word naskah ini, lalu lihat cetakannya di sana"
+# Why a value stands there that nobody typed.
+_SOURCES: Final = {
+    "turunan": "mengikuti isian lain",
+    "jadwal": "menurut jadwal",
+    "lazim": "yang lazim ditulis",
+    "profil": "dari profil kantor",
+    "register": "diberikan ketika terbit",
+}
+
+
+def _sheet(request: Request, _: Asking, number: int, paper: str) -> Sheet:
+    package = desk_of(request).package(number)
+    with suppress(InputError):  # the issued papers of a broken package stay in reach
+        paper = find_name(package, paper) or paper
+    return Sheet(package, paper)
+
+
+async def _filling(request: Request, who: Asking, number: int, paper: str) -> Filling:
+    return Filling(desk_of(request), number, paper, who.name)
+
+
+Shown = Annotated[Sheet, Depends(_sheet)]
+By = Annotated[Filling, Depends(_filling)]
+Text = Annotated[str, Form()]
+Texts = Annotated[list[str], Form()]
+SomeTexts = Annotated[tuple[str, ...], Form()]
+Change = Annotated[Literal["tambah", "hapus", "kosongkan"], Form()]
+
+
+@ROUTES.get("")
+def paper_page(request: Request, sheet: Shown) -> Response:
+    """The paper, to be filled in."""
+    return _page(request, sheet)
+
+
+@ROUTES.get("/rak")
+def others(request: Request, sheet: Shown) -> Response:
+    """The papers of the package, which take longer than this one."""
+    return page(request, "_rak.html", lembar=sheet, kelompok=papers_by_sop(sheet.package))
+
+
+@ROUTES.get("/usul")
+def proposed(request: Request, sheet: Shown) -> dict[str, tuple[str, ...]]:
+    """What may be meant at each blank."""
+    with desk_of(request).open_access() as access:
+        return proposals(sheet, load_earlier(access, sheet.package.stored))
+
+
+@ROUTES.get("/konsep.docx")
+def word(sheet: Shown) -> Response:
+    """The Word file: the draft, or what left."""
+    return _file(sheet.paper.content, sheet.paper.name, WORD)
+
+
+@ROUTES.get("/cetakan.pdf")
+def print_view(sheet: Shown) -> Response:
+    """The same as it will be printed."""
+    paper = sheet.paper
+    try:
+        (printed,) = to_pdf([paper], limit=_PATIENCE)
+    except InputError as error:  # what helps whoever runs the program does not help whoever looks at a page
+        raise InputError(evolve(one, expected="", remedy=_INSTEAD) for one in error.problems) from error
+    return _file(printed.content, printed.name, "application/pdf")
+
+
+@ROUTES.post("/isi")
+def fill(request: Request, by: By, tempat: Texts, nilai: Texts, dulu: Texts) -> Response:
+    """Takes what was typed: of one value, or of the whole list of blanks."""
+    texts, seen = _paired(tempat, nilai), _paired(tempat, dulu)
+    # Threads that share the interpreter all finish late, so saves take turns. Nobody waits long for a slow one.
+    has_turn = _SAVING.acquire(timeout=0.3)
+    try:
+        return _changed(request, lambda: (by.type(texts, seen), ""))
+    finally:
+        if has_turn:
+            _SAVING.release()
+
+
+@ROUTES.post("/baris")
+def change_rows(
+    request: Request, by: By, baris: Text, buat: Change, kolom: SomeTexts = (), nilai: SomeTexts = ()
+) -> Response:
+    """Adds a row with what its columns begin with, takes one away, or says that there are none."""
+    first = _paired(kolom, nilai)
+    return _changed(request, lambda: (by.change_rows(baris, buat, first), ""))
+
+
+@ROUTES.post("/pihak")
+def pick_party(request: Request, by: By, tempat: Text, kunci: Text) -> Response:
+    """Copy a supplier or official from an earlier package."""
+    return _changed(request, lambda: (by.pick(tempat, kunci), "Disalin dari paket terdahulu."))
+
+
+@ROUTES.post("/tempel")
+def paste(request: Request, by: By, tempat: Text, teks: Text) -> Response:
+    """Takes rows from a spreadsheet."""
+    return _changed(request, lambda: by.paste(tempat, teks))
+
+
+@ROUTES.post("/urung")
+def undo(request: Request, by: By) -> Response:
+    """Takes back the latest change of whoever asks."""
+    return _changed(request, lambda: (by.undo(), "Perubahan terakhir dibatalkan."))
+
+
+@ROUTES.post("/koreksi")
+def correct(request: Request, by: By, sebab: Text) -> Response:
+    """Begins a new paper in place of one that left."""
+    return _changed(request, lambda: (by.correct(sebab), ""))
+
+
+@ROUTES.post("/terbit")
+def issue(request: Request, by: By, pemeriksaan: SomeTexts = (), alasan: SomeTexts = ()) -> Response:
+    """Issues the paper, with the reasons for what a check calls wrong."""
+    try:
+        by.issue(_paired(pemeriksaan, alasan))
+    except InputError as error:
+        reraise_outage(error)
+        return _page(request, Sheet(by.desk.package(by.package), by.paper), 422, error)
+    return _back(request)
+
+
+def _paired(names: Sequence[str], values: Sequence[str]) -> dict[str, str]:
+    """What a form says in two fields that it repeats side by side."""
+    if len(names) != len(values):
+        raise HTTPException(400)
+    return dict(zip(names, values, strict=True))
+
+
+def _page(request: Request, sheet: Sheet, status: int = 200, refused: InputError | None = None) -> Response:
+    if sheet.copy is not None and not (sheet.has_form and sheet.name in sheet.package.produced):
+        return show_copy(request, sheet.package.stored.id, sheet.copy, outdated=not sheet.has_form)
+    return page(request, "naskah.html", status, **_told(request, sheet, refused=refused))
+
+
+def _told(
+    request: Request, sheet: Sheet, news: str = "", refused: InputError | None = None, *, changed: bool = False
+) -> dict[str, Any]:
+    """What the templates of a paper are given. ``isian``: what can be filled in, which issued papers have no more."""
+    form, package = sheet.form, f"/paket/{sheet.package.stored.id}"
+    open_values = () if sheet.issued else (*form.values.values(), *sheet.unseen, *form.optional)
+    return {
+        "lembar": sheet,
+        "alamat_paket": package,
+        "alamat_naskah": f"{package}/naskah/{sheet.name}",
+        "isian": {one.place: _described(sheet, one) for one in open_values if one.place not in sheet.numbers},
+        "salah": refused.problems if refused else (),
+        "sebut": partial(called, sheet.package),
+        "perbaikan": partial(remedy, sheet.package),
+        "tanggal_jauh": find_far_date(sheet, desk_of(request).now().date()),
+        "sekolom": group_open_ticks(sheet),
+        "berikutnya": find_addable(sheet.shown, form.id),
+        "dapat_dihapus": sheet.is_supplementary and not explain_kept(sheet.package, sheet.name),
+        "kabar": news,
+        "baru": changed,
+    }
+
+
+def _described(sheet: Sheet, one: FormValue) -> dict[str, Any]:
+    """A value as the script of the page knows it. ``dulu``: what was typed there, which is compared when it changes."""
+    given = value_at(sheet.package.stored.file, one.place)
+    elsewhere = one.place.startswith("isian.") and not one.place.startswith(f"{sheet.place}.")
+    shared = one.place.startswith(("paket.", "penyedia[", "pejabat."))
+    about = (_SOURCES.get(one.source, ""), "sama di semua naskah" if shared else "")
+    return {
+        "judul": called(sheet.package, one.place) if elsewhere else one.title,
+        "jenis": one.kind,
+        "pilihan": one.choices,
+        "isi": format_value(one.kind, one.value if given is None else given),
+        "dulu": format_value(one.kind, given),
+        "asal": " · ".join(filter(None, about)),
+    }
+
+
+def _changed(request: Request, change: Callable[[], tuple[Sheet, str]]) -> Response:
+    """Makes a change and gives the paper as it is then: to our script in parts, to a plain form as its page.
+
+    What is refused, the script shows where it was typed.
+    """
+    if "application/json" not in request.headers.get("accept", ""):
+        change()
+        return _back(request)
+    try:
+        sheet, news = change()
+    except InputError as error:
+        reraise_outage(error)
+        return JSONResponse({"salah": describe_problem(error.problems[0]), "kode": error.problems[0].kode})
+    except OvertakenError as error:
+        who, when = error.change.who, error.change.when
+        became = f"mengubahnya menjadi “{error.now}”" if error.now else "mengosongkannya"
+        return JSONResponse({"salah": f"{who} {became} pukul {when:%H.%M}.", "kini": error.now})
+    told = _told(request, sheet, news, changed=True)
+    beside = rendered("_samping.html", saya=request.state.person, **told)
+    return JSONResponse({"lembar": sheet.html, "isian": told["isian"], "samping": beside})
+
+
+def _back(request: Request) -> Response:
+    return RedirectResponse(request.url.path.rpartition("/")[0], 303)
+
+
+def _file(content: bytes, name: str, kind: str) -> Response:
+    return Response(content, media_type=kind, headers={"Content-Disposition": f'inline; filename="{name}"'})

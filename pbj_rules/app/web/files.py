@@ -1,0 +1,60 @@
+"""Files in requests and responses."""
+
+from __future__ import annotations
+
+import re
+from typing import Any, Final
+from urllib.parse import quote
+
+from attrs import frozen
+from fastapi import Request, Response
+
+from pbj_rules.app.web.access import SignedIn
+from pbj_rules.app.web.describing import READING
+from pbj_rules.errors import InputError
+
+__all__ = ["FILE_BODY", "Upload", "describe_download", "read_upload", "send_download", "take_single"]
+
+_BINARY: Final = {"schema": {"type": "string", "format": "binary"}}
+FILE_BODY: Final = {"requestBody": {"required": True, "content": {"application/octet-stream": _BINARY}}}
+
+
+@frozen
+class Upload:
+    """The files of a request, each with its name, and the other fields of its form."""
+
+    files: list[tuple[str, bytes]]
+    fields: dict[str, str]
+
+
+async def read_upload(request: Request, _: SignedIn) -> Upload:
+    """Read a multipart form, or any other body as one file without a name."""
+    if not request.headers.get("content-type", "").lower().startswith("multipart/"):
+        request.state.is_raw_body = True  # curl labels any body a form
+        return Upload([("", await request.body())], {})
+    async with request.form() as form:
+        parts = form.multi_items()
+        files = [(one.filename, await one.read()) for _key, one in parts if not isinstance(one, str) and one.filename]
+        return Upload(files, {key: one for key, one in parts if isinstance(one, str)})
+
+
+def take_single(upload: Upload) -> tuple[str, bytes]:
+    """Return the only file. Raises InputError."""
+    if len(upload.files) != 1:
+        message = f"kiriman ini memuat {len(upload.files)} berkas"
+        raise InputError.of(message, expected="tepat satu berkas", kode="berkas-tidak-terbaca")
+    return upload.files[0]
+
+
+def send_download(name: str, content: bytes, media_type: str) -> Response:
+    """Return a file that a browser saves and never displays."""
+    plain = re.sub(r"[^A-Za-z0-9 ._()-]", "_", name)
+    disposition = f"attachment; filename=\"{plain}\"; filename*=UTF-8''{quote(name, safe='')}"
+    return Response(
+        content, media_type=media_type, headers={"Content-Disposition": disposition, "Cache-Control": "no-store"}
+    )
+
+
+def describe_download(*media_types: str) -> dict[str, Any]:
+    """Return the arguments of a route that gives a file."""
+    return {"responses": {200: {"content": {one: {} for one in media_types}}, **READING}, "response_class": Response}

@@ -1,0 +1,141 @@
+"""What a request must be before anything answers it, and what every answer carries, whoever asks."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection
+from ipaddress import ip_address
+from typing import Final
+
+from attrs import frozen
+from fastapi import HTTPException, Request
+from fastapi.concurrency import run_in_threadpool
+from starlette.datastructures import MutableHeaders
+from starlette.types import ASGIApp, Message, Receive, Scope, Send
+
+from pbj_rules.app.web.access import READING, opened, who_asks
+from pbj_rules.app.web.form_encoding import has_broken_text
+from pbj_rules.app.web.refusing import refusal
+from pbj_rules.app.web.uploads import MAX_TABLE_REQUEST
+from pbj_rules.errors import InputError, StoreUnavailableError
+
+__all__ = ["Guard"]
+
+_LARGEST: Final = 20_000_000  # bytes of a request: a Word template with its pictures
+_LOGIN: Final = 20_000  # bytes that are read from somebody who has not said who they are
+_HOST: Final = re.compile(r"(\[[0-9a-f:.]+\]|[^:\[\]]+)(?::[0-9]+)?")
+# Papers bring their own styles; a script comes from our own files alone. With `no-referrer`, browsers would not say
+# where a form comes from.
+_HEADERS: Final = {
+    "Content-Security-Policy": "default-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data:; "
+    "object-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors 'self'",
+    "X-Content-Type-Options": "nosniff",
+    "Referrer-Policy": "same-origin",
+    "Cross-Origin-Opener-Policy": "same-origin",
+    "Cross-Origin-Resource-Policy": "same-origin",
+}
+
+
+@frozen(slots=False)
+class Guard:
+    """Stands before the application. ``names``: what it is called beside `localhost` and its numbers.
+
+    Another site's page can make a browser ask us, under a name that it had lead here, too: neither gets an answer.
+    """
+
+    app: ASGIApp
+    names: Collection[str] = ()
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        if scope["type"] != "http":
+            await self.app(scope, receive, send)
+            return
+        request = Request(scope)
+        if not self._is_ours(request):
+            answer: ASGIApp = refusal(request, 421)
+        elif request.method not in READING and not _is_from_here(request):
+            answer = refusal(request, 403, _explain_origin(request))
+        else:
+            answer = opened(request) or self.app
+        await answer(scope, _validate_form(request, _limited(request, receive)), _with_headers(send))
+
+    def _is_ours(self, request: Request) -> bool:
+        host = _HOST.fullmatch(request.headers.get("host", "").lower())
+        return host is not None and (host[1] in ("localhost", *self.names) or _is_number(host[1].strip("[]")))
+
+
+def _is_number(host: str) -> bool:
+    """Whether a host is named by its number, which nobody can lead elsewhere."""
+    try:
+        ip_address(host)
+    except ValueError:
+        return False
+    return True
+
+
+def _is_from_here(request: Request) -> bool:
+    """Whether a page of ours sends this, or a program, which does not say where it comes from."""
+    origin = request.headers.get("origin")
+    if request.headers.get("sec-fetch-site", "same-origin") not in ("same-origin", "none"):
+        return False
+    return origin is None or origin.partition("://")[2] == request.headers["host"]
+
+
+def _explain_origin(request: Request) -> InputError | None:
+    """A proxy that drops Host looks like another site, and over plain HTTP browsers do not say which it is."""
+    origin = request.headers.get("origin", "")
+    if "://" not in origin or request.headers.get("sec-fetch-site", "same-origin") != "same-origin":
+        return None
+    return InputError.of(
+        f"peramban mengirim ini dari {origin:.100}, tetapi server menerima Host {request.headers['host']}",
+        remedy="bila itu alamat kantor, proxy harus meneruskan header Host beserta portanya "
+        "(nginx: `proxy_set_header Host $http_host;`); bila bukan, ulangi dari halaman kantor",
+        kode="asal-lain",
+    )
+
+
+def _limited(request: Request, receive: Receive) -> Receive:
+    """Stops reading a request where it becomes too long; forms are read before anything else asks whose they are."""
+    size = 0
+    largest = MAX_TABLE_REQUEST if request.scope["path"].endswith(("/impor", "/lampiran")) else _LARGEST
+
+    async def received() -> Message:
+        nonlocal size
+        message = await receive()
+        before, size = size, size + len(message.get("body", b""))
+        if size > largest:
+            raise HTTPException(413)
+        try:
+            if before <= _LOGIN < size and await run_in_threadpool(who_asks, request) is None:
+                raise HTTPException(401)
+        except StoreUnavailableError as error:  # FastAPI would call it a broken body
+            raise HTTPException(503) from error
+        return message
+
+    return received
+
+
+def _validate_form(request: Request, receive: Receive) -> Receive:
+    """Refuse a form with broken text before its last chunk reaches the route."""
+    chunks: list[bytes] = []
+    state = request.state  # shared with the route
+
+    async def received() -> Message:
+        message = await receive()
+        chunks.append(message.get("body", b""))
+        is_last = message["type"] == "http.request" and not message.get("more_body")
+        is_raw = getattr(state, "is_raw_body", False)
+        if is_last and not is_raw and has_broken_text(request.headers.get("content-type", ""), b"".join(chunks)):
+            raise HTTPException(400)
+        return message
+
+    return received
+
+
+def _with_headers(send: Send) -> Send:
+    async def sent(message: Message) -> None:
+        if message["type"] == "http.response.start":
+            MutableHeaders(scope=message).update(_HEADERS)
+        await send(message)
+
+    return sent

@@ -1,0 +1,120 @@
+"""Logging in and out, and changing one's own password."""
+
+from __future__ import annotations
+
+import re
+from collections import deque
+from datetime import datetime, timedelta
+from typing import Annotated, Final
+
+from attrs import field, frozen
+from fastapi import APIRouter, Form, Request, Response
+from fastapi.responses import HTMLResponse, RedirectResponse
+
+from pbj_rules.app.admin.accounts import find_account, validate_account
+from pbj_rules.app.web.access import READING, WithAccount, entrance_of, key_of, let_in
+from pbj_rules.app.web.rendering import page, rendered
+from pbj_rules.errors import InputError, reraise_outage
+from pbj_rules.office.store import Person as Account
+
+__all__ = ["ROUTES", "Text", "Tries", "ask_who"]
+
+ROUTES: Final = APIRouter(include_in_schema=False)
+_SESSION: Final = timedelta(hours=12)
+_WITHIN: Final = re.compile(r"/(?![/\\]).*")
+Text = Annotated[str, Form(max_length=200, pattern=r"^[^\x00-\x1f\x7f]*$")]
+
+
+@frozen
+class Tries:
+    """Passwords that were wrong lately. Whoever guesses one hinders nobody who comes from elsewhere."""
+
+    made: deque[tuple[datetime, str, str]] = field(factory=deque)
+    most: int = 10
+    lately: timedelta = timedelta(minutes=15)
+
+    def are_over(self, address: str, login: str, now: datetime) -> bool:
+        while self.made and self.made[0][0] < now - self.lately:
+            self.made.popleft()
+        return sum(one[1:] == (address, login) for one in self.made) >= self.most
+
+
+def ask_who(request: Request, refused: InputError | None = None, to: str = "") -> Response:
+    """The page that asks who somebody is, wherever they were going; it names neither the office nor its people."""
+    with entrance_of(request).store.reading() as kept:
+        has_accounts = bool(kept.people.all())
+    wrong = refused.problems if refused else ()
+    return HTMLResponse(rendered("masuk.html", akun=has_accounts, salah=wrong, ke=to or _going(request)), 401)
+
+
+def _going(request: Request) -> str:
+    """Where somebody was going; whoever sent a form goes back to its page."""
+    address = str(request.url) if request.method in READING else request.headers.get("referer", "")
+    return "/" + address.partition("://")[2].partition("/")[2]
+
+
+@ROUTES.get("/masuk")
+def login_page(request: Request) -> Response:
+    """Asks who somebody is."""
+    return ask_who(request, to="/")
+
+
+@ROUTES.post("/masuk")
+def log_in(request: Request, nama: Text = "", sandi: Text = "", ke: Annotated[str, Form()] = "/") -> Response:
+    """Lets somebody in; a wrong password and an unknown name are the same."""
+    try:
+        account = _account_of(request, nama.strip().casefold(), sandi, "nama atau sandi tidak cocok")
+    except InputError as error:
+        reraise_outage(error)
+        return ask_who(request, error, ke)
+    return _with_session(request, account, ke if _WITHIN.fullmatch(ke) else "/")
+
+
+def _account_of(request: Request, login: str, password: str, message: str) -> Account:
+    """Whoever this is. Raises InputError with the message where the password is another, or was too often."""
+    entrance, tries = entrance_of(request), request.app.state.tries
+    now, address = entrance.now(), request.client.host if request.client else ""
+    if tries.are_over(address, login, now):
+        raise InputError.of("terlalu banyak percobaan", remedy="coba lagi seperempat jam lagi")
+    with entrance.store.reading() as kept:
+        account = kept.people.with_password(login, password)
+    if account is None:
+        tries.made.append((now, address, login))
+        raise InputError.of(message)
+    return account
+
+
+def _with_session(request: Request, account: Account, to: str) -> Response:
+    """Leads somebody on with a new key."""
+    entrance = entrance_of(request)
+    with entrance.store.writing() as kept:
+        key = kept.people.give_key(account, entrance.now(), _SESSION)
+    return let_in(request, RedirectResponse(to, 303), key)
+
+
+@ROUTES.post("/keluar")
+def log_out(request: Request) -> Response:
+    """Ends a session, here and in the store."""
+    with entrance_of(request).store.writing() as kept:
+        kept.people.void_key(key_of(request))
+    return let_in(request, RedirectResponse("/masuk", 303), "")
+
+
+@ROUTES.get("/sandi")
+def own_password(request: Request, _: WithAccount) -> Response:
+    """Where people change their own password."""
+    return page(request, "sandi.html", salah=())
+
+
+@ROUTES.post("/sandi")
+def change_own_password(request: Request, account: WithAccount, lama: Text = "", baru: Text = "") -> Response:
+    """Changes it for whoever knows the one before. Their other sessions end, this one goes on."""
+    try:
+        _account_of(request, account.login, lama, "sandi yang sekarang tidak cocok")
+        validate_account(account.name, account.login, baru)
+    except InputError as error:
+        reraise_outage(error)
+        return page(request, "sandi.html", 422, salah=error.problems)
+    with entrance_of(request).store.writing() as kept:
+        kept.people.change(find_account(kept, account.id), baru)
+    return _with_session(request, account, "/")

@@ -1,0 +1,1 @@
+"""Routes for issued papers, attachments, numbers and legal review."""

@@ -1,0 +1,197 @@
+"""The API's list, history, register, schedule, review and PDF routes. Each calls one `Desk` operation."""
+
+from __future__ import annotations
+
+from datetime import date
+from typing import Annotated, Any, Final
+
+from fastapi import APIRouter, Depends, Query, Request, Response
+from fastapi.responses import JSONResponse
+
+from pbj_rules.app.packages.listing import MAX_PAGE_SIZE, PAGE_SIZE
+from pbj_rules.app.web.access import Asking, Reviewing, desk_of
+from pbj_rules.app.web.api import Draft, Seen, parse_body, parse_revision, respond_with, sent
+from pbj_rules.app.web.describing import READING, WORD, WRITING, gives, takes
+from pbj_rules.app.web.record_schemas import CONSEQUENCES, HISTORY, PACKAGE_LIST, REGISTER, REVIEW
+from pbj_rules.app.web.workflow.schedules import MEDIA_TYPES
+from pbj_rules.inputs.shapes import Anything, Day, Field, Flag, Integer, Record, Text
+
+__all__ = ["ROUTES", "Filters", "Year"]
+
+ROUTES: Final = APIRouter(prefix="/api")
+_PDF: Final = "application/pdf"
+_NEW_ANSWER: Final = Record(
+    {
+        "fakta": Field(Text(), True, "yang sudah dijawab"),
+        "nilai": Field(Anything(), True, "jawaban barunya"),
+        "kunjungan": Field(Integer(1, 1_000_000), False, "jawaban yang keberapa; bawaan: 1"),
+    }
+)
+_MOVE: Final = Record(
+    {
+        "baris": Field(Text(), True, "baris, atau id masa tunggu"),
+        "kunjungan": Field(Integer(1, 1_000_000), False, "bawaan: 1"),
+        "mulai": Field(Day(), False, "tanggal mulai"),
+        "selesai": Field(Day(), False, "tanggal selesai"),
+    }
+)
+_COPY: Final = Record({"nama": Field(Text(), True, "nama paket baru")})
+_SIGN_OFF: Final = Record(
+    {
+        "setuju": Field(Flag(), True, "tidak: paket dikembalikan"),
+        "segel": Field(Text(), True, "segel tinjauan yang dibaca"),
+        "catatan": Field(Text(blank=True), False, "wajib bila paket dikembalikan"),
+    }
+)
+NewAnswer = Annotated[dict[str, Any], sent(_NEW_ANSWER)]
+Year = Annotated[int | None, Query(ge=1, le=9999)]
+
+
+def _describe_file(media_type: str) -> dict[str, Any]:
+    return {"responses": {200: {"content": {media_type: {}}}, **READING}, "response_class": Response}
+
+
+async def _parse_filters(
+    cari: Annotated[str, Query(description="awal kata dalam nama, kode, atau perangkat daerah")] = "",
+    perihal: str = "",
+    tahun: Year = None,
+    perangkat_daerah: str = "",
+    metode: str = "",
+    status: str = "",
+    peran: str = "",
+    tenggat: Annotated[date | None, Query(description="jatuh tempo pada atau sebelum tanggal ini")] = None,
+    tenggat_dari: Annotated[date | None, Query(description="jatuh tempo pada atau sesudah tanggal ini")] = None,
+    urut: Annotated[str, Query(description="terbaru, tenggat, pagu, atau nama")] = "",
+) -> dict[str, Any]:
+    about = {"text": cari, "perihal": perihal, "tahun": tahun, "perangkat_daerah": perangkat_daerah, "metode": metode}
+    return {**about, "status": status, "peran": peran, "tenggat": tenggat, "tenggat_dari": tenggat_dari, "urut": urut}
+
+
+Filters = Annotated[dict[str, Any], Depends(_parse_filters)]
+
+
+@ROUTES.get("/kasus", responses=gives(PACKAGE_LIST) | READING)
+def search_packages(
+    request: Request,
+    _: Asking,
+    filters: Filters,
+    batas: Annotated[int, Query(description=f"satu halaman memuat paling banyak {MAX_PAGE_SIZE}")] = PAGE_SIZE,
+    sesudah: Annotated[str, Query(description="`berikut` dari halaman sebelumnya")] = "",
+) -> JSONResponse:
+    """List packages, by default the newest first."""
+    found = desk_of(request).search(limit=batas, after=sesudah, **filters)
+    return JSONResponse(found.to_dict())
+
+
+@ROUTES.post(
+    "/kasus/{kasus}/salinan",
+    status_code=201,
+    responses=gives("paket", 201) | WRITING,
+    openapi_extra=takes(_COPY.schema()),
+)
+def copy_package(request: Request, who: Asking, kasus: int, body: Annotated[dict[str, Any], sent(_COPY)]) -> Response:
+    """Create a package today with the preparation papers of this one."""
+    return respond_with(desk_of(request).copy(kasus, who.name, body["nama"]), 201)
+
+
+@ROUTES.get("/kasus/{kasus}/riwayat", responses=gives(HISTORY) | READING)
+def list_history(request: Request, _: Asking, kasus: int) -> JSONResponse:
+    """List who changed what, the latest first."""
+    return JSONResponse({"riwayat": [change.to_dict() for change in desk_of(request).history(kasus)]})
+
+
+@ROUTES.post("/kasus/{kasus}/urung", responses=gives("paket") | WRITING)
+def undo_change(request: Request, who: Asking, kasus: int, seen: Seen = None) -> JSONResponse:
+    """Undo the caller's latest change."""
+    desk = desk_of(request)
+    return respond_with(desk.undo(kasus, who.name, parse_revision(desk, kasus, seen)))
+
+
+@ROUTES.put("/kasus/{kasus}/jawaban", responses=gives("paket") | WRITING, openapi_extra=takes(_NEW_ANSWER.schema()))
+def change_answer(request: Request, who: Asking, kasus: int, body: NewAnswer, seen: Seen = None) -> JSONResponse:
+    """Change an answer. Answers to later visits of that question are dropped."""
+    desk = desk_of(request)
+    return respond_with(desk.reconsider(kasus, who.name, *_unpack_answer(body), parse_revision(desk, kasus, seen)))
+
+
+@ROUTES.post(
+    "/kasus/{kasus}/jawaban/akibat", responses=gives(CONSEQUENCES) | WRITING, openapi_extra=takes(_NEW_ANSWER.schema())
+)
+def preview_answer(request: Request, _: Asking, kasus: int, body: NewAnswer) -> JSONResponse:
+    """Show what changing an answer would do. Nothing is stored."""
+    return JSONResponse(desk_of(request).preview_answer(kasus, *_unpack_answer(body)).to_dict())
+
+
+def _unpack_answer(body: dict[str, Any]) -> tuple[str, int, Any]:
+    return body["fakta"], body.get("kunjungan") or 1, body["nilai"]
+
+
+@ROUTES.get("/kasus/{kasus}/naskah/{paper}.pdf", **_describe_file(_PDF))
+def download_pdf(request: Request, _: Asking, kasus: int, paper: str, konsep: Draft = False) -> Response:
+    """Download the issued paper, else its draft, as PDF. The server needs LibreOffice."""
+    return Response(desk_of(request).download(kasus, paper, draft=konsep, pdf=True), media_type=_PDF)
+
+
+@ROUTES.get("/register", responses=gives(REGISTER) | READING)
+def read_register(request: Request, _: Asking, tahun: Year = None) -> JSONResponse:
+    """List the office's numbers and issued papers."""
+    return JSONResponse(desk_of(request).register(tahun))
+
+
+@ROUTES.get("/kasus/{kasus}/jadwal", responses=gives("jadwal") | READING)
+def read_schedule(request: Request, _: Asking, kasus: int) -> JSONResponse:
+    """Return the dates of each row and the legal deadlines."""
+    return JSONResponse(desk_of(request).schedule(kasus).to_dict())
+
+
+@ROUTES.post("/kasus/{kasus}/jadwal", responses=gives("paket") | WRITING, openapi_extra=takes(_MOVE.schema()))
+def move_stage(
+    request: Request, who: Asking, kasus: int, given: Annotated[dict[str, Any], sent(_MOVE)], seen: Seen = None
+) -> JSONResponse:
+    """Set the start or end of a stage; with neither, propose them again."""
+    desk, stated = desk_of(request), {key: value for key, value in given.items() if value is not None}
+    return respond_with(desk.stages.move(kasus, who.name, **stated, seen=parse_revision(desk, kasus, seen)))
+
+
+@ROUTES.get("/kasus/{kasus}/jadwal.ics", **_describe_file(MEDIA_TYPES["ics"]))
+def download_calendar(request: Request, _: Asking, kasus: int) -> Response:
+    """Download the schedule for calendar programs."""
+    return Response(desk_of(request).export_schedule(kasus, "ics"), media_type=MEDIA_TYPES["ics"])
+
+
+@ROUTES.get("/kasus/{kasus}/jadwal.xlsx", **_describe_file(MEDIA_TYPES["xlsx"]))
+def download_workbook(request: Request, _: Asking, kasus: int) -> Response:
+    """Download the schedule for Excel."""
+    return Response(desk_of(request).export_schedule(kasus, "xlsx"), media_type=MEDIA_TYPES["xlsx"])
+
+
+@ROUTES.get("/kasus/{kasus}/jadwal.svg", **_describe_file(MEDIA_TYPES["svg"]))
+def download_chart(request: Request, _: Asking, kasus: int) -> Response:
+    """Download the schedule as a chart."""
+    return Response(desk_of(request).export_schedule(kasus, "svg"), media_type=MEDIA_TYPES["svg"])
+
+
+@ROUTES.get("/kasus/{kasus}/tinjauan", responses=gives(REVIEW) | READING)
+def read_review(request: Request, _: Asking, kasus: int) -> JSONResponse:
+    """Return the legal review: its points, sign-offs, and changes since the latest one."""
+    return JSONResponse(desk_of(request).review(kasus).to_dict())
+
+
+@ROUTES.get("/kasus/{kasus}/tinjauan.docx", **_describe_file(WORD))
+def download_review_sheet(request: Request, _: Asking, kasus: int) -> Response:
+    """Download the review sheet, to sign on paper."""
+    return Response(desk_of(request).review(kasus).sheet().content, media_type=WORD)
+
+
+async def _parse_sign_off(request: Request, _: Reviewing) -> Any:
+    return await parse_body(request, _SIGN_OFF)
+
+
+@ROUTES.post("/kasus/{kasus}/tinjauan", responses=gives(REVIEW) | WRITING, openapi_extra=takes(_SIGN_OFF.schema()))
+def sign_review(
+    request: Request, who: Reviewing, kasus: int, body: Annotated[dict[str, Any], Depends(_parse_sign_off)]
+) -> JSONResponse:
+    """Approve the package, or return it with a note. 412 if it has changed since `segel` was read."""
+    note = body.get("catatan") or ""
+    review = desk_of(request).sign(kasus, who.name, body["segel"], agreed=body["setuju"], note=note)
+    return JSONResponse(review.to_dict())

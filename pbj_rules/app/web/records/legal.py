@@ -1,0 +1,60 @@
+"""Pages of the legal team: what is unusual in a package, its signature, and why a paper reads as it does."""
+
+from __future__ import annotations
+
+from typing import Annotated, Final
+
+from fastapi import APIRouter, Form, Request, Response
+from fastapi.responses import RedirectResponse
+
+from pbj_rules.app.editor.sheet import Sheet
+from pbj_rules.app.records.legal import margin_notes, review_of, sign
+from pbj_rules.app.web.access import Asking, Reviewing, desk_of
+from pbj_rules.app.web.describing import WORD
+from pbj_rules.app.web.records.issued import show_copy
+from pbj_rules.app.web.rendering import page
+from pbj_rules.errors import InputError, reraise_outage
+
+__all__ = ["ROUTES"]
+
+ROUTES: Final = APIRouter(prefix="/paket/{number}", include_in_schema=False)
+
+
+@ROUTES.get("/tinjauan")
+def review(request: Request, _: Asking, number: int) -> Response:
+    """What a lawyer agrees with, or returns."""
+    return page(request, "tinjauan.html", tinjauan=review_of(desk_of(request), number), salah=())
+
+
+@ROUTES.post("/tinjauan")
+def signed(
+    request: Request,
+    who: Reviewing,
+    number: int,
+    putusan: Annotated[str, Form()],
+    segel: Annotated[str, Form()],
+    catatan: Annotated[str, Form()] = "",
+) -> Response:
+    """Signs it, or says at its field what is missing."""
+    desk = desk_of(request)
+    try:
+        sign(desk, number, who.name, agreed=putusan == "setuju", note=catatan.strip(), seen=segel)
+    except InputError as error:
+        reraise_outage(error)
+        return page(request, "tinjauan.html", 422, tinjauan=review_of(desk, number), salah=error.problems)
+    return RedirectResponse(f"/paket/{number}/tinjauan", 303)
+
+
+@ROUTES.get("/tinjauan/lembar-tinjauan.docx")
+def sheet(request: Request, _: Asking, number: int) -> Response:
+    """The same as a Word file, for whoever signs on paper."""
+    return Response(review_of(desk_of(request), number).sheet().content, media_type=WORD)
+
+
+@ROUTES.get("/naskah/{paper}/tinjau")
+def margin(request: Request, _: Asking, number: int, paper: str) -> Response:
+    """A paper with notes in its margin."""
+    sheet = Sheet(desk_of(request).package(number), paper)
+    if sheet.copy is not None and sheet.was_left_behind:  # today's notes would explain other words
+        return show_copy(request, number, sheet.copy, outdated=True)
+    return page(request, "tinjau.html", lembar=sheet, catatan=margin_notes(sheet))

@@ -1,0 +1,146 @@
+"""The points of a legal review, on its page and in the API."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Annotated, Any, Final, Literal
+
+from fastapi import APIRouter, Depends, Form, Request, Response
+from fastapi.responses import JSONResponse, RedirectResponse
+
+from pbj_rules.app.records.points import Point
+from pbj_rules.app.web.access import Asking, SignedIn, desk_of
+from pbj_rules.app.web.api import parse_body
+from pbj_rules.app.web.describing import READING, WRITING, gives, takes
+from pbj_rules.app.web.files import FILE_BODY, Upload, read_upload, take_single
+from pbj_rules.app.web.rendering import page
+from pbj_rules.errors import InputError, Problem, reraise_outage
+from pbj_rules.inputs.shapes import Choice, Field, Record, Text
+
+__all__ = ["ROUTES"]
+
+ROUTES: Final = APIRouter()
+_NEW: Final = Record(
+    {
+        "teks": Field(Text(), True, "isi catatan"),
+        "naskah": Field(Text(blank=True), False, "naskah yang dimaksud; tanpa ini, seluruh paket"),
+        "kutipan": Field(Text(blank=True), False, "kata-kata dalam naskah itu"),
+    }
+)
+_REPLY: Final = Record(
+    {
+        "keadaan": Field(Choice(("diterima", "selesai", "ditolak")), True, "diterima: nilai usulannya dipakai"),
+        "alasan": Field(Text(blank=True), False, "wajib untuk selesai dan ditolak"),
+    }
+)
+_TEXTS: Final = ("keadaan", "jenis", "penulis", "naskah", "letak", "teks", "dahulu", "kini", "usulan", "alasan")
+_POINT: Final = {
+    "type": "object",
+    "properties": {"id": {"type": "integer"}, "sumber": {"type": "array"}}
+    | {one: {"type": "string"} for one in _TEXTS},
+}
+_POINTS: Final = {"type": "array", "items": _POINT}
+_LIST: Final = {"type": "object", "properties": {"catatan": _POINTS}}
+_UPLOADED: Final = {"type": "object", "description": "pbj-catatan/1", "properties": {"baru": _POINTS}}
+Sent = Annotated[Upload, Depends(read_upload)]
+Typed = Annotated[str, Form()]
+
+
+async def _parse_new(request: Request, _: SignedIn) -> Any:
+    return await parse_body(request, _NEW)
+
+
+async def _parse_reply(request: Request, _: SignedIn) -> Any:
+    return await parse_body(request, _REPLY)
+
+
+@ROUTES.get("/api/kasus/{kasus}/catatan", responses=gives(_LIST) | READING)
+def list_points(request: Request, _: Asking, kasus: int) -> Response:
+    """List the review's points, open and closed."""
+    return JSONResponse({"catatan": [one.to_dict() for one in desk_of(request).remarks.list(kasus)]})
+
+
+@ROUTES.post(
+    "/api/kasus/{kasus}/catatan",
+    status_code=201,
+    responses=gives(_POINT, 201) | WRITING,
+    openapi_extra=takes(_NEW.schema()),
+)
+def add_point(request: Request, who: SignedIn, kasus: int, body: Annotated[Any, Depends(_parse_new)]) -> Response:
+    """Write a remark."""
+    paper, quote = body.get("naskah") or "", body.get("kutipan") or ""
+    point = desk_of(request).remarks.add(kasus, who.name, body["teks"], paper=paper, quote=quote)
+    return JSONResponse(point.to_dict(), 201)
+
+
+@ROUTES.post("/api/kasus/{kasus}/catatan/unggah", responses=gives(_UPLOADED) | WRITING, openapi_extra=FILE_BODY)
+def upload_draft(request: Request, who: SignedIn, kasus: int, sent: Sent, nama: str = "") -> Response:
+    """Read one returned draft, sent as the body or in a multipart form. `baru` lists the points that it added."""
+    name, content = take_single(sent)
+    found, added = desk_of(request).remarks.upload(kasus, who.name, nama or name, content)
+    return JSONResponse(found.to_dict() | {"baru": [one.to_dict() for one in added]})
+
+
+@ROUTES.post(
+    "/api/kasus/{kasus}/catatan/{butir}", responses=gives(_POINT) | WRITING, openapi_extra=takes(_REPLY.schema())
+)
+def close_point(
+    request: Request, who: SignedIn, kasus: int, butir: int, body: Annotated[Any, Depends(_parse_reply)]
+) -> Response:
+    """Accept a point's value, or resolve or decline it with a reason."""
+    return JSONResponse(_close(request, kasus, who.name, butir, body["keadaan"], body.get("alasan") or "").to_dict())
+
+
+@ROUTES.post("/paket/{number}/catatan/unggah", include_in_schema=False)
+def submit_drafts(request: Request, who: SignedIn, number: int, sent: Sent) -> Response:
+    remarks, read = desk_of(request).remarks, []
+    remarks.authorize(number, who.name)
+    problems = [] if sent.files else [Problem("belum ada berkas yang dipilih")]
+    for name, content in sent.files:
+        try:
+            read.append(remarks.upload(number, who.name, name, content))
+        except InputError as error:
+            reraise_outage(error)
+            problems += error.problems
+    return _render(request, number, problems, unggahan=read)
+
+
+@ROUTES.post("/paket/{number}/catatan", include_in_schema=False)
+def submit_point(
+    request: Request, who: SignedIn, number: int, teks: Typed = "", naskah: Typed = "", kutipan: Typed = ""
+) -> Response:
+    try:
+        point = desk_of(request).remarks.add(number, who.name, teks, paper=naskah, quote=kutipan)
+    except InputError as error:
+        reraise_outage(error)
+        return _render(request, number, error.problems, ketikan={"teks": teks, "naskah": naskah, "kutipan": kutipan})
+    return RedirectResponse(f"/paket/{number}/tinjauan#butir-{point.id}", 303)
+
+
+@ROUTES.post("/paket/{number}/catatan/{butir}", include_in_schema=False)
+def submit_reply(
+    request: Request,
+    who: SignedIn,
+    number: int,
+    butir: int,
+    keadaan: Annotated[Literal["diterima", "selesai", "ditolak"], Form()],
+    alasan: Typed = "",
+) -> Response:
+    try:
+        _close(request, number, who.name, butir, keadaan, alasan)
+    except InputError as error:
+        reraise_outage(error)
+        return _render(request, number, error.problems, ketikan={butir: alasan})
+    return RedirectResponse(f"/paket/{number}/tinjauan#butir-{butir}", 303)
+
+
+def _close(request: Request, number: int, who: str, point: int, state: str, reason: str) -> Point:
+    remarks = desk_of(request).remarks
+    if state == "diterima":
+        return remarks.accept(number, who, point)
+    return (remarks.resolve if state == "selesai" else remarks.decline)(number, who, point, reason)
+
+
+def _render(request: Request, number: int, problems: Sequence[Problem], **values: Any) -> Response:
+    review, status = desk_of(request).review(number), 422 if problems else 200
+    return page(request, "tinjauan.html", status, tinjauan=review, salah=(), kendala=problems, **values)

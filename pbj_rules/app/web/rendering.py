@@ -1,0 +1,64 @@
+"""HTML of the pages: templates in ``pages/``, and how they say amounts and days."""
+
+from __future__ import annotations
+
+from datetime import datetime
+from pathlib import Path
+from typing import Any, Final
+from zlib import crc32
+
+from fastapi import Request
+from fastapi.responses import HTMLResponse
+from jinja2 import Environment, FileSystemLoader, StrictUndefined
+
+from pbj_rules.app.web.prefix import prefix_links
+from pbj_rules.errors import Problem
+from pbj_rules.values.formatting import FILTERS, rupiah_ringkas, tanggal_panjang
+
+__all__ = ["describe_problem", "moment", "page", "rendered"]
+
+_SETUP: Final = "/kantor/mulai"
+_PAGES: Final = Environment(
+    loader=FileSystemLoader(Path(__file__).parent / "pages"),
+    autoescape=True,
+    undefined=StrictUndefined,
+    trim_blocks=True,
+    lstrip_blocks=True,
+)
+
+
+def _sentence(text: str) -> str:
+    """Words that begin a line."""
+    return text[:1].upper() + text[1:]
+
+
+def describe_problem(problem: Problem) -> str:
+    """What is wrong with a value, and what to write instead."""
+    instead = f" Tulis {problem.expected}." if problem.expected else ""
+    return f"{_sentence(problem.message)}.{instead}"
+
+
+def moment(when: datetime) -> str:
+    """``1 April 2020 pukul 09.30``."""
+    return f"{tanggal_panjang(when.date())} pukul {when:%H.%M}"
+
+
+_PAGES.filters |= FILTERS | {"kalimat": _sentence, "rupiah_ringkas": rupiah_ringkas, "saat": moment}
+
+
+def page(request: Request, name: str, status: int = 200, /, **values: Any) -> HTMLResponse:
+    """A page. Every one knows the office, its own address and who reads it."""
+    office = request.app.state.desk.office()
+    known = {"kantor": office.profile.kantor.nama, "alamat": request.url.path, "saya": request.state.person}
+    profile = office.profile
+    if profile.belum_disiapkan and status == 200 and request.url.path not in (_SETUP, "/bantuan"):
+        return HTMLResponse("", 303, {"Location": _SETUP})
+    known["aturan_rusak"] = office.rule_problems
+    known["tak_dibaca"] = office.unread_rules if request.state.person else ()
+    known |= {"profil": profile, "lambang": profile.logo and f"/kantor/lambang.png?v={crc32(profile.logo)}"}
+    return HTMLResponse(rendered(name, **known, **values), status)
+
+
+def rendered(name: str, /, **values: Any) -> str:
+    """The HTML of a template that knows only what it is given."""
+    return prefix_links(_PAGES.get_template(name).render(values))

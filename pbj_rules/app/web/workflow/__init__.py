@@ -1,0 +1,1 @@
+"""Routes for the package list and for moving a package on."""

@@ -1,0 +1,55 @@
+"""The page controls and API calls that add supplementary papers and remove drafts."""
+
+from __future__ import annotations
+
+from typing import Annotated, Any, Final
+
+from attrs import asdict
+from fastapi import APIRouter, Form, Request, Response
+from fastapi.responses import JSONResponse, RedirectResponse
+
+from pbj_rules.app.web.access import Asking, desk_of
+from pbj_rules.app.web.api import Seen, parse_revision, respond_with, sent
+from pbj_rules.app.web.describing import READING, WRITING, gives, takes
+from pbj_rules.app.workflow.drafts import find_name
+from pbj_rules.inputs.shapes import Field, ListOf, Record, Text
+
+__all__ = ["ROUTES"]
+
+ROUTES: Final = APIRouter()
+_PAPER: Final = Record({"naskah": Field(Text(longest=200), True, "`ID`, atau `ID.2` untuk yang kedua")})
+_ADDABLE: Final = Record({"pelengkap": Field(ListOf(Record(dict.fromkeys(("id", "judul", "kapan"), Field(Text())))))})
+Named = Annotated[dict[str, Any], sent(_PAPER)]
+
+
+@ROUTES.get("/api/kasus/{kasus}/pelengkap", responses=gives(_ADDABLE.schema()) | READING)
+def list_addable_papers(request: Request, _: Asking, kasus: int) -> JSONResponse:
+    """The supplementary papers that can be added."""
+    return JSONResponse({"pelengkap": [asdict(one) for one in desk_of(request).drafts.list_addable(kasus)]})
+
+
+@ROUTES.post("/api/kasus/{kasus}/pelengkap", responses=gives("paket") | WRITING, openapi_extra=takes(_PAPER.schema()))
+def add_paper(request: Request, who: Asking, kasus: int, given: Named, seen: Seen = None) -> JSONResponse:
+    """Add a supplementary paper. Repeating the call changes nothing."""
+    desk = desk_of(request)
+    return respond_with(desk.drafts.add(kasus, who.name, given["naskah"], parse_revision(desk, kasus, seen)))
+
+
+@ROUTES.post("/api/kasus/{kasus}/naskah/{paper}/hapus", responses=gives("paket") | WRITING)
+def remove_draft(request: Request, who: Asking, kasus: int, paper: str, seen: Seen = None) -> JSONResponse:
+    """Remove the draft of a supplementary paper."""
+    desk = desk_of(request)
+    return respond_with(desk.drafts.remove(kasus, who.name, paper, parse_revision(desk, kasus, seen)))
+
+
+@ROUTES.post("/paket/{number}/pelengkap", include_in_schema=False)
+def submit_addition(request: Request, who: Asking, number: int, naskah: Annotated[str, Form()]) -> Response:
+    name = find_name(desk_of(request).drafts.add(number, who.name, naskah), naskah)
+    return RedirectResponse(f"/paket/{number}" + (f"/naskah/{name}" if name else ""), 303)
+
+
+@ROUTES.post("/paket/{number}/naskah/{paper}/hapus", include_in_schema=False)
+def submit_removal(request: Request, who: Asking, number: int, paper: str, revisi: Annotated[int, Form()]) -> Response:
+    # Without the revision, a second click would remove the draft that moved up.
+    desk_of(request).drafts.remove(number, who.name, paper, revisi)
+    return RedirectResponse(f"/paket/{number}", 303)

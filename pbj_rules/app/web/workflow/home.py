@@ -1,0 +1,153 @@
+"""The home page: the working day's list of packages, its export, and the totals."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from datetime import date, timedelta
+from typing import Annotated, Any, Final
+from urllib.parse import urlencode
+
+from attrs import asdict, evolve, frozen
+from fastapi import APIRouter, Depends, Query, Request, Response
+
+from pbj_rules.app.packages.listing import LONGEST_SEARCH, build_filter, list_packages, validate_filter
+from pbj_rules.app.permissions.access import Access
+from pbj_rules.app.web.access import Asking, desk_of
+from pbj_rules.app.web.rendering import page
+from pbj_rules.app.web.workflow.schedules import MEDIA_TYPES
+from pbj_rules.app.workflow.overview import export_list, name_method, name_status
+from pbj_rules.office.store.package_list.filters import ARCHIVED, CANCELLED, NEWEST, Filter
+from pbj_rules.office.store.package_list.totals import Total
+
+__all__ = ["ROUTES", "send_workbook"]
+
+ROUTES: Final = APIRouter(include_in_schema=False)
+_MINE: Final = "saya"
+_MOST_COUNTED: Final = 99  # an exact count would read the whole store
+_NAMES: Final = {"nama_keadaan": name_status, "nama_metode": name_method}
+
+
+@frozen
+class Selection:
+    """The query of the page's address."""
+
+    perihal: str
+    cari: str
+    tahun: str
+    perangkat_daerah: str
+    metode: str
+    status: str
+    giliran: str
+    tenggat: str
+    urut: str
+
+    @property
+    def is_filtered(self) -> bool:
+        """Whether a choice under "Saring dan urutkan" is made."""
+        has_turn = self.giliran not in ("", _MINE)
+        return any((self.tahun, self.perangkat_daerah, self.metode, self.status, self.urut, has_turn))
+
+    def format_query(self, **changes: str) -> str:
+        """Return the query string, with some values changed."""
+        query = urlencode({name: value for name, value in (asdict(self) | changes).items() if value})
+        return query and f"?{query}"
+
+    def build_filter(self, access: Access, roles: Collection[str], today: date) -> Filter:
+        """Return the filter for a reader. The week ends on Sunday; a search also finds closed packages."""
+        sunday, yesterday = today + timedelta(6 - today.weekday()), today - timedelta(1)
+        first, last = {"": (None, None), "minggu-ini": (today, sunday), "terlambat": (None, yesterday)}[self.tenggat]
+        wanted = build_filter(
+            access.office,
+            self.cari,
+            perihal=self.perihal or "paket",
+            tahun=int(self.tahun) if self.tahun else None,
+            perangkat_daerah=self.perangkat_daerah,
+            metode=self.metode,
+            status=self.status,
+            tenggat_dari=first,
+            tenggat=last,
+            urut=self.urut or ("tenggat" if self.tenggat else NEWEST),
+        )
+        wanted = evolve(wanted, roles=roles) if self.giliran == _MINE else evolve(wanted, giliran=self.giliran or None)
+        validate_filter(wanted)
+        return access.narrow(evolve(wanted, hidden_statuses=() if self.status or self.cari else (ARCHIVED, CANCELLED)))
+
+
+async def _parse_selection(
+    perihal: str = "",
+    cari: str = "",
+    tahun: Annotated[str, Query(pattern="^[0-9]{0,4}$")] = "",
+    perangkat_daerah: str = "",
+    metode: str = "",
+    status: str = "",
+    giliran: str = "",
+    tenggat: Annotated[str, Query(pattern="^(minggu-ini|terlambat)?$")] = "",
+    urut: str = "",
+) -> Selection:
+    return Selection(perihal, cari.strip(), tahun, perangkat_daerah, metode, status, giliran, tenggat, urut)
+
+
+Selected = Annotated[Selection, Depends(_parse_selection)]
+
+
+@ROUTES.get("/")
+def show_packages(request: Request, who: Asking, asked: Selected, sesudah: str = "") -> Response:
+    """List the packages; without a search or filter, those that wait for someone come first."""
+    desk = desk_of(request)
+    today, has_totals = desk.now().date(), not (asked.cari or asked.giliran or asked.tenggat)
+    with desk.open_access() as access:
+        wanted = asked.build_filter(access, who.roles, today)
+    is_plain = has_totals and not asked.is_filtered
+    listed = list_packages(access.office, wanted, after=sesudah, open_first=is_plain, count_on=today)
+    every = evolve(asked, tenggat="", giliran="" if asked.giliran == _MINE else asked.giliran)
+    tabs = {"Semua": every} | ({"Giliran saya": evolve(every, giliran=_MINE)} if who.roles else {})
+    tabs |= {"Tenggat minggu ini": evolve(every, tenggat="minggu-ini"), "Terlambat": evolve(every, tenggat="terlambat")}
+    with desk.open_access() as access:
+        listing = access.kept.listing
+        filters = {name: tab.build_filter(access, who.roles, today) for name, tab in tabs.items()}
+        counts = {name: listing.count(one, _MOST_COUNTED + 1) for name, one in filters.items()}
+        values: dict[str, Any] = _list_choices(access, wanted.perihal) | _NAMES
+        values["pilihan"]["giliran"] = {turn: turn for turn in listing.list_turns()}
+        values["jumlah"] = sum(listing.sum(wanted, "perihal").values(), Total()) if has_totals else None
+    values["banyak"] = {name: f"{_MOST_COUNTED}+" if count > _MOST_COUNTED else count for name, count in counts.items()}
+    values |= {"tab": tabs, "hari_ini": today, "sesudah": sesudah, "terpanjang": LONGEST_SEARCH}
+    return page(request, "daftar.html", daftar=listed, dipilih=asked, **values)
+
+
+@ROUTES.get("/daftar.xlsx")
+def export_packages(request: Request, who: Asking, asked: Selected) -> Response:
+    """Download every page of the list."""
+    desk = desk_of(request)
+    with desk.open_access() as access:
+        wanted = asked.build_filter(access, who.roles, desk.now().date())
+    return send_workbook(export_list(access.office, wanted))
+
+
+@ROUTES.get("/ringkasan")
+def show_totals(request: Request, _: Asking, asked: Selected) -> Response:
+    """Chart the packages and budgets by status, method and unit."""
+    desk, year = desk_of(request), int(asked.tahun) if asked.tahun else None
+    totals = desk.overview.totals(tahun=year, perangkat_daerah=asked.perangkat_daerah, metode=asked.metode)
+    with desk.open_access() as access:
+        values = _list_choices(access, "paket") | _NAMES
+    return page(request, "ringkasan.html", ringkasan=totals, dipilih=asked, **values)
+
+
+def send_workbook(content: bytes) -> Response:
+    """Return the exported list as a download."""
+    headers = {"Content-Disposition": 'attachment; filename="daftar-paket.xlsx"'}
+    return Response(content, media_type=MEDIA_TYPES["xlsx"], headers=headers)
+
+
+def _list_choices(access: Access, kind: str | None) -> dict[str, Any]:
+    """Offer only the values that the reader's packages have."""
+    found = access.kept.listing.list_values(access.narrow(Filter(perihal=kind)))
+    find_unit = access.office.defaults.find_unit
+    units = {(find_unit({"perangkat_daerah": name}) or name) for name in found["perangkat_daerah"]}
+    choices = {
+        "tahun": {year: year for year in reversed(found["tahun"])},
+        "perangkat_daerah": {unit: unit for unit in sorted(units)},
+        "metode": {method: name_method(method) for method in found["metode"]},
+        "status": {status: name_status(status) for status in found["status"]},
+    }
+    return {"pilihan": choices}

@@ -1,0 +1,81 @@
+"""The page and the API calls that preview and change the law of a package."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import Annotated, Any, Final
+
+from fastapi import APIRouter, Form, Request, Response
+from fastapi.responses import JSONResponse, RedirectResponse
+
+from pbj_rules.app.desk import StaleError
+from pbj_rules.app.packages import places
+from pbj_rules.app.web.access import Asking, desk_of
+from pbj_rules.app.web.api import Seen, parse_revision, respond_with, sent
+from pbj_rules.app.web.describing import READING, WRITING, gives, takes
+from pbj_rules.app.web.rendering import describe_problem, page
+from pbj_rules.app.web.workflow.pinning import IMPACT
+from pbj_rules.app.workflow.laws import name_law
+from pbj_rules.engine.regulation.in_force import IN_FORCE
+from pbj_rules.errors import InputError, reraise_outage
+from pbj_rules.inputs.shapes import Field, Record, Text
+
+__all__ = ["ROUTES"]
+
+ROUTES: Final = APIRouter()
+Typed = Annotated[str, Form()]
+_CHANGE: Final = Record(
+    {"regulasi": Field(Text(), True, "`berlaku` atau id peraturan"), "alasan": Field(Text(), True, "mengapa diganti")}
+)
+
+
+@ROUTES.get("/api/kasus/{kasus}/hukum", responses=gives(IMPACT) | READING)
+def preview_law(request: Request, _: Asking, kasus: int, regulasi: str = IN_FORCE) -> JSONResponse:
+    """What another law would change in a case."""
+    impact = desk_of(request).laws.preview(kasus, regulasi)
+    return JSONResponse(impact.to_dict(), headers={"ETag": f'"{impact.before.stored.revision}"'})
+
+
+@ROUTES.post("/api/kasus/{kasus}/hukum", responses=gives("paket") | WRITING, openapi_extra=takes(_CHANGE.schema()))
+def change_law(
+    request: Request, who: Asking, kasus: int, given: Annotated[dict[str, Any], sent(_CHANGE)], seen: Seen = None
+) -> JSONResponse:
+    """Put a case under another law and record why."""
+    desk = desk_of(request)
+    revision = parse_revision(desk, kasus, seen)
+    return respond_with(desk.laws.change(kasus, who.name, given["regulasi"], given["alasan"], revision))
+
+
+@ROUTES.get("/paket/{number}/hukum", include_in_schema=False)
+def show_law(request: Request, _: Asking, number: int) -> Response:
+    return _render(request, number)
+
+
+@ROUTES.post("/paket/{number}/hukum", include_in_schema=False)
+def submit_law(
+    request: Request, who: Asking, number: int, regulasi: Typed, revisi: Annotated[int, Form()], alasan: Typed = ""
+) -> Response:
+    try:
+        desk_of(request).laws.change(number, who.name, regulasi, alasan, revisi)
+    except StaleError:
+        return _render(request, number, 412, "Paket baru saja berubah. Periksa lagi akibatnya.", alasan)
+    except InputError as error:
+        reraise_outage(error)
+        return _render(request, number, 422, describe_problem(error.problems[0]), alasan)
+    return RedirectResponse(f"/paket/{number}", 303)
+
+
+def _render(request: Request, number: int, status: int = 200, message: str = "", reason: str = "") -> Response:
+    desk = desk_of(request)
+    package = desk.package(number)
+    current = package.stored.file.get("regulasi") or package.office.engine.regulation.id
+    other = next((law for law in desk.laws.list_choices() if law != current), None)
+    shown = {
+        "paket": package,
+        "kini": current,
+        "lain": other,
+        "dampak": desk.laws.preview(number, other) if other else None,
+        "nama": partial(name_law, package.office),
+        "sebut": str if package.faults else partial(places.called, package),
+    }
+    return page(request, "hukum_paket.html", status, salah=message, alasan=reason, **shown)

@@ -1,0 +1,234 @@
+"""The pages of packages: a new one, and one with its question, decisions and papers."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from functools import partial
+from itertools import dropwhile
+from typing import Annotated, Any, Final
+from urllib.parse import quote
+
+from fastapi import APIRouter, Form, Request, Response
+from fastapi.responses import RedirectResponse
+
+from pbj_rules.app.desk import Desk
+from pbj_rules.app.editor.proposals import list_models
+from pbj_rules.app.packages import places
+from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.places import remedy
+from pbj_rules.app.permissions.redaction import HIDDEN
+from pbj_rules.app.records.legal import signatures
+from pbj_rules.app.records.points import count_open
+from pbj_rules.app.web.access import Asking, Requested, desk_of
+from pbj_rules.app.web.rendering import describe_problem, page
+from pbj_rules.app.web.workflow.repair import show_repair
+from pbj_rules.app.web.workflow.rounds import describe_ending
+from pbj_rules.app.workflow import decided, progress
+from pbj_rules.app.workflow.beginning import example, new_package
+from pbj_rules.app.workflow.drafts import list_addable
+from pbj_rules.app.workflow.methods import describe_method
+from pbj_rules.app.workflow.questioning import Asked, asked_again, asked_now
+from pbj_rules.app.workflow.reports import describe_omitted
+from pbj_rules.app.workflow.screening import screen_package
+from pbj_rules.engine.explanation.short_names import ShortNames
+from pbj_rules.engine.language.tree import Kind
+from pbj_rules.errors import InputError, reraise_outage
+from pbj_rules.office.store.package_list.summaries import KINDS, get_kind
+from pbj_rules.values.parse import parse_value
+
+__all__ = ["ROUTES"]
+
+ROUTES: Final = APIRouter(include_in_schema=False)
+Answers = Annotated[tuple[str, ...], Form()]
+Text = Annotated[str, Form()]
+
+
+@ROUTES.post("/contoh")
+def begin_example(request: Request, who: Asking) -> Response:
+    """Open the sample package. A real office is refused, because a package can never be deleted."""
+    desk = desk_of(request)
+    if not desk.office().profile.examples.is_demo:
+        remedy = "untuk berlatih, jalankan `pbj serve` tanpa `--kantor`"
+        raise InputError.of("paket contoh hanya dibuka di kantor contoh", remedy=remedy, kode="pemakaian-salah")
+    return _to(example(desk, who.name))
+
+
+@ROUTES.get("/baru")
+def blank_package(request: Request, _: Asking, seperti: str = "", perihal: str = "") -> Response:
+    """What is needed to begin a package. ``seperti``: the earlier one that it is to be like."""
+    asked = dict.fromkeys(("nama", "perangkat_daerah", "jenis", "pagu", "sop"), "")
+    return _new(request, asked | {"seperti": seperti}, {}, perihal)
+
+
+@ROUTES.post("/baru")
+def begin(
+    request: Request,
+    who: Asking,
+    nama: Text = "",
+    perangkat_daerah: Text = "",
+    jenis: Text = "",
+    pagu: Text = "",
+    sop: Text = "",
+    seperti: Text = "",
+    metode: Text = "",
+) -> Response:
+    """Begins a package; where something is wrong, what was typed stays."""
+    given = {"nama": nama, "perangkat_daerah": perangkat_daerah, "jenis": jenis, "pagu": pagu, "sop": sop}
+    given["seperti"] = seperti if re.fullmatch("[0-9]{1,9}", seperti) else ""
+    try:
+        return _to(new_package(desk_of(request), who.name, metode=metode, **given))
+    except InputError as error:
+        reraise_outage(error)
+        wrong = {(one.path or "").rpartition(".")[2]: describe_problem(one) for one in reversed(error.problems)}
+        return _new(request, given, wrong)
+
+
+@ROUTES.get("/paket/{number}")
+def package(request: Request, found: Requested) -> Response:
+    """Where a package stands, and what to do now."""
+    return show_repair(request, found) if found.faults else _package(request, found)
+
+
+@ROUTES.post("/paket/{number}/jawaban")
+def answer(
+    request: Request, who: Asking, number: int, fakta: Text, kunjungan: Annotated[int, Form()], nilai: Answers = ()
+) -> Response:
+    """Answers the question that the page showed; one that somebody answered meanwhile is not answered again."""
+    desk = desk_of(request)
+    now = desk.package(number)
+    asked = asked_now(now)
+    if asked is None or (asked.question.fakta, asked.question.kunjungan) != (fakta, kunjungan):
+        return _package(request, now, "Pertanyaan itu baru saja dijawab. Ini yang berikut.", 409)
+    try:
+        return _to(desk.answer(number, who.name, fakta, _read(desk, asked, nilai), now.stored.revision))
+    except InputError as error:
+        reraise_outage(error)
+        return _package(request, now, describe_problem(error.problems[0]), 422)
+
+
+@ROUTES.get("/paket/{number}/ubah/{fact}/{visit}")
+def ask_again(request: Request, package: Requested, fact: str, visit: int) -> Response:
+    """Asks a question again that was answered."""
+    return page(request, "ubah.html", paket=package, tanya=asked_again(package, fact, visit), salah="")
+
+
+@ROUTES.post("/paket/{number}/ubah/{fact}/{visit}")
+def reconsider(
+    request: Request, who: Asking, number: int, fact: str, visit: int, nilai: Answers = (), pasti: Text = ""
+) -> Response:
+    """Tells what another answer would change; asked a second time, with what was told in view, changes it."""
+    desk = desk_of(request)
+    package = desk.package(number)
+    asked = asked_again(package, fact, visit)
+    try:
+        value = _read(desk, asked, nilai)
+        if pasti == str(package.stored.revision):
+            return _to(desk.reconsider(number, who.name, fact, visit, value, package.stored.revision))
+        effects = desk.preview_answer(number, fact, visit, value)
+    except InputError as error:
+        reraise_outage(error)
+        return page(request, "ubah.html", 422, paket=package, tanya=asked, salah=describe_problem(error.problems[0]))
+    told = {"akibat": effects, "jawaban": package.names.value(value, Kind(asked.question.tipe))}
+    return page(request, "akibat.html", paket=package, tanya=asked, nilai=nilai, **told)
+
+
+@ROUTES.post("/paket/{number}/alasan")
+def give_reason(request: Request, who: Asking, number: int, pemeriksaan: Text, alasan: Text = "") -> Response:
+    """Keeps why something that contradicts itself is right this time."""
+    return _to(desk_of(request).fill(number, who.name, {f"alasan.{pemeriksaan}": alasan.strip() or None}))
+
+
+@ROUTES.get("/paket/{number}/ke")
+def lead(package: Requested, p: str) -> Response:
+    """Leads to wherever the value of a place is filled in."""
+    if p == "daftar_hitam":
+        return RedirectResponse("/daftar-hitam", 303)
+    if own_page := {"paket.metode": "/metode", "lampiran": "/lampiran"}.get(p):
+        return _to(package, own_page)
+    post = re.fullmatch(r"pejabat\.(\w+)(?:\[.*)?", p)
+    if post and post[1] in package.prepared.profile.defaults.find_dated_posts(package.case):
+        return _to(package, f"/pejabat?peran={post[1]}")
+    if p.startswith("fakta."):
+        fact, _bracket, visit = p.removeprefix("fakta.").rstrip("]").partition("[")
+        return _to(package, f"/ubah/{quote(fact)}/{quote(visit) or 1}")
+    if (paper := places.paper_with(package, p)) is not None:
+        view = f"/semua?p={quote(p)}" if package.drafts[paper].compiled.needs_docxtpl else ""
+        return _to(package, "" if package.withholds(paper) else f"/naskah/{paper}{view}#{quote(p)}")
+    entry = places.entry_of(package, p)  # a table that none of its papers prints yet can be pasted all the same
+    return _to(package, f"/impor?ke={quote(p)}" if entry is not None and entry.kind == "daftar" else "")
+
+
+@ROUTES.get("/paket/{number}/lanjut")
+def go_on(package: Requested, naskah: str) -> Response:
+    """Leads from a paper to the next that has not left the office; after the last to the package."""
+    papers = [one for of_sop in progress.papers_by_sop(package).values() for one in of_sop]
+    later = dropwhile(lambda one: one.id != naskah, papers)
+    following = next((one.id for one in later if one.keadaan != "terbit" and not package.withholds(one.id)), None)
+    return _to(package, f"/naskah/{following}" if following is not None else "")
+
+
+@ROUTES.get("/paket/{number}/riwayat")
+def history(request: Request, _: Asking, number: int) -> Response:
+    """Who changed what, and when."""
+    desk = desk_of(request)
+    package = desk.package(number)
+    said = {"sebut": partial(places.called, package), "bunyi": partial(places.quoted, package)}
+    return page(request, "riwayat.html", paket=package, riwayat=desk.history(number), rahasia=HIDDEN, **said)
+
+
+@ROUTES.post("/paket/{number}/riwayat")
+def undo(request: Request, who: Asking, number: int) -> Response:
+    """Takes back the latest change of whoever asks."""
+    return _to(desk_of(request).undo(number, who.name), "/riwayat")
+
+
+def _to(package: Package, beneath: str = "") -> Response:
+    return RedirectResponse(f"/paket/{package.stored.id}{beneath}", 303)
+
+
+def _new(request: Request, given: dict[str, str], wrong: dict[str, str], subject: str = "") -> Response:
+    office = desk_of(request).office()
+    regulation = office.engine.regulation
+    names, kind = ShortNames(regulation, office.templates.fields.words), regulation.fakta.get("paket.jenis")
+    subject = get_kind(given["sop"]) if given["sop"] else subject if subject in KINDS else "paket"
+    with desk_of(request).open_access() as access:
+        earlier = list_models(access, subject, given["seperti"])
+    known: dict[str, Any] = {
+        "unit": office.profile.perangkat_daerah,
+        "sop": {sop: names.sop(sop) for sop in regulation.sop if get_kind(sop) == subject},
+        "perihal": subject,
+    }
+    known["jenis"] = {value: names.value(value) for value in (kind.nilai if kind is not None else ())}
+    return page(request, "baru.html", 422 if wrong else 200, isi=given, salah=wrong, terdahulu=earlier, **known)
+
+
+def _package(request: Request, package: Package, message: str = "", status: int = 200) -> Response:
+    """The page of a package. ``message``: what to say at its question."""
+    decisions = decided.decisions(package)
+    told: dict[str, Any] = {"tanya": asked_now(package), "pesan": message, "keputusan": decisions}
+    told["tinjauan"] = next(iter(signatures(package)), None)
+    told["catatan_terbuka"] = count_open(desk_of(request).history(package.id))
+    told |= describe_ending(desk_of(request), package)
+    told["metode"] = describe_method(package)
+    told["hitam"] = screen_package(package)
+    told["lalu"] = next((one for one in decisions if one.answered), None)
+    known = [law for one in decisions for law in one.otherwise]
+    told["hukum_lain"] = [law for law in package.result.perbedaan or () if law not in known]
+    far: dict[str, Any] = {"tahap": progress.stages(package), "kelompok": progress.papers_by_sop(package)}
+    far["dahulu"] = progress.before(package)
+    more: dict[str, Any] = {"luar": progress.from_elsewhere(package), "pelengkap": list_addable(package)}
+    more |= {"perbaikan": partial(remedy, package), "naskah_dengan": partial(places.paper_with, package)}
+    more["sebut"] = partial(places.called, package)
+    history = desk_of(request).history(package.stored.id)
+    more["tidak_dimuat"] = describe_omitted(history)
+    return page(request, "paket.html", status, paket=package, terakhir=history[0], **told, **far, **more)
+
+
+def _read(desk: Desk, asked: Asked, given: Sequence[str]) -> Any:
+    """An answer as a form sends it."""
+    question = asked.question
+    if question.tipe == "daftar-pilihan":
+        return list(given)
+    kind = "jumlah" if question.tipe == "hari" else question.tipe
+    return parse_value(kind, "".join(given[:1]), question.pilihan, desk.now().date(), question.pertanyaan)

@@ -1,0 +1,89 @@
+"""The page and the API calls that preview and make the move of a package to the office's current rules."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import Annotated, Any, Final
+
+from fastapi import APIRouter, Form, Request, Response
+from fastapi.responses import JSONResponse, RedirectResponse
+
+from pbj_rules.app.desk import StaleError
+from pbj_rules.app.packages import places
+from pbj_rules.app.web.access import Asking, desk_of
+from pbj_rules.app.web.api import Seen, parse_revision, respond_with, sent
+from pbj_rules.app.web.describing import READING, WRITING, gives, takes
+from pbj_rules.app.web.rendering import describe_problem, page
+from pbj_rules.errors import InputError, reraise_outage
+from pbj_rules.inputs.shapes import Field, Record, Text
+
+__all__ = ["IMPACT", "ROUTES"]
+
+ROUTES: Final = APIRouter()
+_MOVE: Final = Record(
+    {
+        "alasan": Field(Text(), True, "mengapa paket dipindahkan"),
+        "ke": Field(Text(), False, "`ke` dari pratinjau; ditolak bila aturan kantor berubah lagi"),
+    }
+)
+_PARTS: Final = {
+    "dari": {"type": "string"},
+    "ke": {"type": "string"},
+    "halangan": {"type": "array", "items": {"type": "object"}},
+    "dihapus": {"type": "array", "items": {"type": "string"}},
+    "akibat": {
+        "type": ["object", "null"],
+        "required": ["status", "keputusan", "jalur", "pertanyaan", "naskah", "pemeriksaan"],
+    },
+}
+IMPACT: Final = {"type": "object", "properties": _PARTS, "required": [*_PARTS]}
+
+
+@ROUTES.get("/api/kasus/{kasus}/aturan", responses=gives(IMPACT) | READING)
+def preview_rules(request: Request, _: Asking, kasus: int) -> JSONResponse:
+    """What the office's current rules would change in a case."""
+    impact = desk_of(request).preview_rules(kasus)
+    return JSONResponse(impact.to_dict(), headers={"ETag": f'"{impact.before.stored.revision}"'})
+
+
+@ROUTES.post("/api/kasus/{kasus}/aturan", responses=gives("paket") | WRITING, openapi_extra=takes(_MOVE.schema()))
+def move_rules(
+    request: Request, who: Asking, kasus: int, given: Annotated[dict[str, Any], sent(_MOVE)], seen: Seen = None
+) -> JSONResponse:
+    """Moves a case to the office's current rules and records why."""
+    desk = desk_of(request)
+    return respond_with(
+        desk.move_rules(kasus, who.name, given["alasan"], parse_revision(desk, kasus, seen), to=given["ke"])
+    )
+
+
+@ROUTES.get("/paket/{number}/aturan", include_in_schema=False)
+def show_preview(request: Request, _: Asking, number: int) -> Response:
+    """Show the consequences, with the form that confirms the move."""
+    return _render(request, number)
+
+
+@ROUTES.post("/paket/{number}/aturan", include_in_schema=False)
+def confirm_move(
+    request: Request,
+    who: Asking,
+    number: int,
+    ke: Annotated[str, Form()],
+    revisi: Annotated[int, Form()],
+    alasan: Annotated[str, Form()] = "",
+) -> Response:
+    """Move the package, unless it or the rules changed after the preview."""
+    try:
+        desk_of(request).move_rules(number, who.name, alasan, revisi, to=ke)
+    except StaleError:
+        return _render(request, number, 412, "Paket atau aturannya baru saja berubah. Periksa lagi akibatnya.", alasan)
+    except InputError as error:
+        reraise_outage(error)
+        return _render(request, number, 422, describe_problem(error.problems[0]), alasan)
+    return RedirectResponse(f"/paket/{number}", 303)
+
+
+def _render(request: Request, number: int, status: int = 200, message: str = "", reason: str = "") -> Response:
+    impact = desk_of(request).preview_rules(number)
+    name = str if impact.before.faults else partial(places.called, impact.before)
+    return page(request, "aturan.html", status, dampak=impact, sebut=name, salah=message, alasan=reason)

@@ -1,0 +1,144 @@
+"""The pages and API calls for what follows an ending: a new round, cancelling, archiving and reopening."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from datetime import datetime
+from typing import Annotated, Any, Final
+
+from fastapi import APIRouter, Form, Request, Response
+from fastapi.responses import JSONResponse, RedirectResponse
+
+from pbj_rules.app.desk import Desk
+from pbj_rules.app.packages.package import Package
+from pbj_rules.app.web.access import Asking, Requested, desk_of
+from pbj_rules.app.web.api import Seen, parse_revision, respond_with, sent
+from pbj_rules.app.web.describing import READING, WRITING, gives, takes
+from pbj_rules.app.web.rendering import describe_problem, page
+from pbj_rules.app.workflow.closing import REOPENED
+from pbj_rules.app.workflow.endings import ARCHIVED, CANCELLED, find_ending, list_due_papers
+from pbj_rules.errors import InputError, reraise_outage
+from pbj_rules.inputs import node_from_python
+from pbj_rules.inputs.shapes import Choice, Field, Record, Text, parse_shape
+
+__all__ = ["ROUTES", "describe_ending"]
+
+ROUTES: Final = APIRouter()
+Typed = Annotated[str, Form()]
+Revision = Annotated[int | None, Form()]
+_STATES: Final = Choice((CANCELLED, ARCHIVED, REOPENED))
+_STATE: Final = Record({"keadaan": Field(_STATES, True, "keadaan baru"), "alasan": Field(Text(), True, "alasan")})
+_STEP: Final = Record({"langkah": Field(Text(), True, "id langkah"), "alasan": Field(Text(), False, "alasan")})
+_ROUNDS: Final = {
+    "putaran": {"type": "integer"},
+    "akhir": {"type": ["object", "null"]},
+    "sebelumnya": {"type": "array", "items": {"type": "object"}},
+}
+_CHANGED: Final = gives("paket") | WRITING
+
+
+def describe_ending(desk: Desk, package: Package) -> dict[str, Any]:
+    """Return the values of `_akhir.html`."""
+    closed, declared = package.stored.closed, package.office.templates.fields.papers
+    return {
+        "akhir": find_ending(package.evaluated),
+        "penutup": [declared[paper] for paper in list_due_papers(package.evaluated) if paper in declared],
+        "putaran": desk.rounds.list(package.id),
+        "ditutup": next(one for one in desk.history(package.id) if one.act == closed) if closed else None,
+    }
+
+
+@ROUTES.get("/paket/{number}/putaran", include_in_schema=False)
+def show_rounds(request: Request, package: Requested) -> Response:
+    """The ended rounds, with their decisions and papers."""
+    desk = desk_of(request)
+    rounds = desk.rounds.list(package.id)
+    is_fresh = rounds and not any(one.issued and one.revision > rounds[-1].revisi for one in desk.history(package.id))
+    values = {"putaran": rounds, "semua": desk.list_issued(package.id), "dapat_ditarik": is_fresh}
+    return page(request, "putaran.html", paket=package, nomor=package.id, waktu=datetime.fromisoformat, **values)
+
+
+@ROUTES.get("/paket/{number}/putaran/baru", include_in_schema=False)
+def preview_round(request: Request, package: Requested, langkah: str = "") -> Response:
+    """What a new round keeps and what it ends."""
+    rounds = desk_of(request).rounds
+    ending = rounds.find_ending(package.id)
+    if ending is None or langkah not in ending.langkah:  # a stale link: somebody has taken the next step
+        return RedirectResponse(f"/paket/{package.id}", 303)
+    values = {"akibat": rounds.preview(package.id, langkah), "ke": len(rounds.list(package.id)) + 1}
+    return page(request, "putaran_baru.html", paket=package, langkah=langkah, **values)
+
+
+@ROUTES.post("/paket/{number}/putaran/baru", include_in_schema=False)
+def submit_round(
+    request: Request, who: Asking, number: int, langkah: Typed = "", alasan: Typed = "", revisi: Revision = None
+) -> Response:
+    """Start the next round."""
+    desk_of(request).rounds.start(number, who.name, langkah, alasan, revisi)
+    return RedirectResponse(f"/paket/{number}", 303)
+
+
+@ROUTES.post("/paket/{number}/putaran/urung", include_in_schema=False)
+def submit_withdrawal(request: Request, who: Asking, number: int, revisi: Revision = None) -> Response:
+    """Return to the previous round."""
+    desk_of(request).rounds.withdraw(number, who.name, revisi)
+    return RedirectResponse(f"/paket/{number}", 303)
+
+
+@ROUTES.get("/paket/{number}/keadaan", include_in_schema=False)
+def show_state(request: Request, package: Requested, keadaan: str = "") -> Response:
+    """Ask for the reason to close or reopen a package."""
+    return page(request, "keadaan.html", paket=package, dipilih=keadaan, alasan="", salah="")
+
+
+@ROUTES.post("/paket/{number}/keadaan", include_in_schema=False)
+def submit_state(
+    request: Request, who: Asking, package: Requested, keadaan: Typed = "", alasan: Typed = ""
+) -> Response:
+    """Close or reopen a package."""
+    try:
+        _find_action(desk_of(request), keadaan)(package.id, who.name, alasan, None)
+    except InputError as error:
+        reraise_outage(error)
+        problem = describe_problem(error.problems[0])
+        return page(request, "keadaan.html", 422, paket=package, dipilih=keadaan, alasan=alasan, salah=problem)
+    return RedirectResponse(f"/paket/{package.id}", 303)
+
+
+@ROUTES.get("/api/kasus/{kasus}/putaran", responses=gives({"type": "object", "properties": _ROUNDS}) | READING)
+def list_rounds(request: Request, _: Asking, kasus: int) -> JSONResponse:
+    """The number of the current round, its ending with the next steps, and the earlier rounds."""
+    rounds = desk_of(request).rounds
+    ending, earlier = rounds.find_ending(kasus), [one.to_dict() for one in rounds.list(kasus)]
+    return JSONResponse({"putaran": len(earlier) + 1, "akhir": ending and ending.to_dict(), "sebelumnya": earlier})
+
+
+@ROUTES.post("/api/kasus/{kasus}/putaran", responses=_CHANGED, openapi_extra=takes(_STEP.schema()))
+def start_round(
+    request: Request, who: Asking, kasus: int, given: Annotated[dict[str, Any], sent(_STEP)], seen: Seen = None
+) -> JSONResponse:
+    """Start the next round with a step that the ending offers."""
+    desk, reason = desk_of(request), given.get("alasan") or ""
+    return respond_with(desk.rounds.start(kasus, who.name, given["langkah"], reason, parse_revision(desk, kasus, seen)))
+
+
+@ROUTES.post("/api/kasus/{kasus}/putaran/urung", responses=_CHANGED)
+def withdraw_round(request: Request, who: Asking, kasus: int, seen: Seen = None) -> JSONResponse:
+    """Return to the previous round, unless this one has issued a paper."""
+    desk = desk_of(request)
+    return respond_with(desk.rounds.withdraw(kasus, who.name, parse_revision(desk, kasus, seen)))
+
+
+@ROUTES.post("/api/kasus/{kasus}/keadaan", responses=_CHANGED, openapi_extra=takes(_STATE.schema()))
+def set_state(
+    request: Request, who: Asking, kasus: int, given: Annotated[dict[str, Any], sent(_STATE)], seen: Seen = None
+) -> JSONResponse:
+    """Cancel, archive or reopen a package."""
+    desk = desk_of(request)
+    action = _find_action(desk, given["keadaan"])
+    return respond_with(action(kasus, who.name, given["alasan"], parse_revision(desk, kasus, seen)))
+
+
+def _find_action(desk: Desk, state: str) -> Callable[[int, str, str, int | None], Package]:
+    actions = {CANCELLED: desk.closing.cancel, ARCHIVED: desk.closing.archive, REOPENED: desk.closing.reopen}
+    return actions[parse_shape(_STATES, node_from_python(state), None, path="keadaan")]

@@ -1,0 +1,1 @@
+"""The acts that move a package on: beginning, answering, rounds, closing."""

@@ -1,0 +1,110 @@
+"""A new package like an earlier one: its words, people and tables stay, its days move along with the new start."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterable, Mapping
+from datetime import date
+from typing import Any, Final
+
+from attrs import frozen
+
+from pbj_rules.app.packages.package import Package
+from pbj_rules.documents.fields.declared import Entry
+from pbj_rules.engine.case.model import Case, PlannedDay, written_value
+from pbj_rules.engine.case.parts import LINE, PACKAGE
+from pbj_rules.values.formatting import MONTHS
+
+__all__ = ["like_earlier"]
+
+_KEPT: Final = ("sop", "regulasi", "pejabat")
+_OWN: Final = frozenset({"rupiah", "nip", "npwp"})  # what something cost and who somebody was
+_FISCAL_YEAR: Final = re.compile(r"(?<=Tahun Anggaran )[0-9]{4}\b")
+# A text with a day or a letter's number in it tells what happened once.
+_HAPPENED: Final = re.compile(rf"\b[0-9]{{1,2}} (?:{'|'.join(MONTHS)}) [0-9]{{4}}\b|/[0-9]{{4}}\b")
+
+
+def like_earlier(package: Package, kasus: str, start: date) -> dict[str, Any]:
+    """The file of a new case, named ``kasus``, that begins as an earlier one was prepared.
+
+    Codes, numbers, amounts, answers, outcomes and bidders belong to the earlier one alone, and so does every
+    paper since its first bid. A typed day lies as many working days after the new start as it did after the old.
+    """
+    case, office = package.case, package.office
+    typed = office.engine.read(package.file).isian
+
+    def moved(day: date) -> date:
+        passed = office.calendar.between(case.tanggal, day, working=True)
+        return office.calendar.after(start, passed, working=True)
+
+    bidders = tuple(bidder["nama"] for bidder in case.penyedia if "nama" in bidder)
+    copying, fields = _Copying(moved, start.year - case.tanggal.year, bidders), office.templates.fields
+    until = _first_bid(case, office.templates.definitions.papers.after_bids)
+    isian = {}
+    for name, paper in {**case.isian, "jadwal": typed.get("jadwal")}.items():
+        last = paper[-1] if isinstance(paper, list) and paper else paper  # as it was in the end
+        if last is not None and (name in fields.shared or (last.get("tanggal") or date.min) < until):
+            isian[name] = copying.record(fields.entries_of(name), last)
+    said = {name: copying.text(value) for name, value in case.paket.items() if _is_said_in_words(name)}
+    kept = {part: value for part, value in package.stored.file.items() if part in _KEPT}
+    file: dict[str, Any] = written_value({"kasus": kasus, **kept, "tanggal": start, "paket": said, "isian": isian})
+    return file
+
+
+def _is_said_in_words(name: str) -> bool:
+    return name in PACKAGE.fields and PACKAGE.fields[name].shape == LINE
+
+
+def _first_bid(case: Case, later_papers: Iterable[str]) -> date:
+    """The day since which papers tell of bidders; without bids, that of the first of ``later_papers``."""
+    days = [day for bidder in case.penyedia if (day := bidder.get("penawaran", {}).get("tanggal")) is not None]
+    given = (case.isian.get(paper) or {} for paper in later_papers)
+    papers = (one for each in given for one in ([each] if isinstance(each, Mapping) else each))
+    return min(days or [one["tanggal"] for one in papers if one.get("tanggal")], default=date.max)
+
+
+@frozen
+class _Copying:
+    """``moved``: the new day of an old one; ``years``: between the two starts; ``bidders``: their names."""
+
+    moved: Callable[[date], date]
+    years: int
+    bidders: tuple[str, ...]
+
+    def record(self, entries: Iterable[Entry], values: Mapping[str, Any]) -> dict[str, Any]:
+        """What of a paper, a group or a row holds for another package, too."""
+        copied = {entry.name: self.value(entry, values.get(entry.name)) for entry in entries}
+        return {name: value for name, value in copied.items() if value not in (None, {}, [])}
+
+    def value(self, entry: Entry, value: Any) -> Any:
+        if value is None or isinstance(value, PlannedDay) or self.is_own(entry, value):
+            return None
+        if entry.kind == "tanggal":
+            return self.moved(value)
+        if entry.kind == "kelompok":
+            return self.record(entry.columns, value)
+        if entry.kind == "daftar":
+            return [row for each in value if not self.tells(entry, each) and (row := self.record(entry.columns, each))]
+        return self.text(value) if isinstance(value, str) else value
+
+    def text(self, value: str) -> str:
+        """A text with the fiscal year of the new package."""
+        return _FISCAL_YEAR.sub(lambda year: str(int(year[0]) + self.years), value)
+
+    def is_own(self, entry: Entry, value: Any) -> bool:
+        """Whether a value belongs to the earlier package alone."""
+        if entry.is_outcome or entry.kind in _OWN or "nomor" in entry.title.split():
+            return True
+        if entry.kind == "kelompok":
+            return self.tells(entry, value)
+        return isinstance(value, str) and (
+            _HAPPENED.search(value) is not None or any(name in value for name in self.bidders)
+        )
+
+    def tells(self, entry: Entry, values: Mapping[str, Any]) -> bool:
+        """Whether a row or a group is about one letter, account or event: it has a number, or says what happened."""
+        return any(
+            isinstance(value, str) and self.is_own(column, value)
+            for column in entry.columns
+            if (value := values.get(column.name)) is not None
+        )

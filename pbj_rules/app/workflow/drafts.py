@@ -1,0 +1,118 @@
+"""Adds supplementary papers to a package, and removes their drafts."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from attrs import frozen
+
+from pbj_rules.app.packages.copies import paper_named
+from pbj_rules.app.packages.package import Package
+from pbj_rules.documents.papers.production import chosen
+from pbj_rules.errors import InputError
+from pbj_rules.inputs.places import value_at
+from pbj_rules.inputs.shapes import nearest
+
+if TYPE_CHECKING:
+    from pbj_rules.app.desk import Desk
+
+__all__ = ["Addable", "Drafts", "explain_kept", "find_addable", "find_name", "list_addable"]
+
+
+@frozen
+class Addable:
+    """A paper that can be added. ``id``: its name for `Drafts.add`; ``kapan``: when an office makes it."""
+
+    id: str
+    judul: str
+    kapan: str
+
+
+@frozen
+class Drafts:
+    """The supplementary papers of a package; get it from `Desk.drafts`. Arguments are as for `Desk`."""
+
+    _desk: Desk
+
+    def list_addable(self, number: int | str) -> tuple[Addable, ...]:
+        """Return the papers that can be added now."""
+        return list_addable(self._desk.package(number))
+
+    def add(self, number: int | str, who: str, paper: str, seen: int | None = None) -> Package:
+        """Add ``ID``, or ``ID.2`` for the second of its kind. One that exists is left as it is. Raises InputError."""
+        return self._desk.fill_by(number, who, lambda package: _plan_addition(package, paper), seen)
+
+    def remove(self, number: int | str, who: str, paper: str, seen: int | None = None) -> Package:
+        """Remove a draft with its values; later drafts of its kind move up. Raises InputError."""
+        return self._desk.fill_by(number, who, lambda package: _plan_removal(package, paper), seen)
+
+
+def list_addable(package: Package) -> tuple[Addable, ...]:
+    """Return the next paper of every supplementary kind that can have one."""
+    return tuple(filter(None, (find_addable(package, kind) for kind in package.office.templates.fields.papers)))
+
+
+def find_addable(package: Package, kind: str) -> Addable | None:
+    """Return the next paper of a kind, if it can be added."""
+    templates = package.office.templates
+    fields = templates.fields
+    extra = fields.papers[kind].extra if kind in fields.papers else None
+    if extra is None or kind not in templates.files:
+        return None
+    count = _count(package.case.isian.get(kind))
+    if not count:
+        return Addable(kind, extra.title, extra.when)
+    is_single = kind in fields.shared or extra.instead or kind in templates.definitions.papers.single
+    if is_single or find_name(package, f"{kind}.{count}") is None:
+        return None
+    return Addable(f"{kind}.{count + 1}", f"{extra.title} ke-{count + 1}", extra.when)
+
+
+def find_name(package: Package, paper: str) -> str | None:
+    """Return a paper's present name: ``ID`` becomes ``ID.1`` once there is a second."""
+    wanted = paper_named(paper)
+    return next((name for name, one in package.produced.items() if (one.id, one.number) == wanted), None)
+
+
+def explain_kept(package: Package, paper: str) -> str:
+    """Return why a paper cannot be removed; empty if it can."""
+    kind, number = paper_named(paper)
+    if (kind, number) in package.issued:
+        return "naskah ini sudah terbit; buat koreksinya bila ada yang salah"
+    if (name := find_name(package, paper)) is None or package.produced[name].index is not None:
+        return "naskah ini diminta oleh prosedur paket"
+    if any(other == kind and later > number for other, later in package.issued):
+        return "naskah sejenis sesudahnya sudah terbit, sehingga urutannya tidak dapat berubah"
+    return ""
+
+
+def _count(typed: Any) -> int:
+    return len(typed) if isinstance(typed, list | tuple) else int(typed is not None)
+
+
+def _plan_addition(package: Package, paper: str) -> dict[str, Any]:
+    kind, number = paper_named(paper)
+    fields = package.office.templates.fields
+    if kind not in (known := (*fields.papers, *fields.shared)):
+        message = f"naskah `{kind:.80}` tidak dikenal"
+        raise InputError.of(message, path="naskah", remedy=nearest(kind, known), kode="nilai-tidak-dikenal")
+    typed = _count(value_at(package.stored.file, f"isian.{kind}"))
+    if number <= typed:
+        return {}
+    if number == 1:
+        return {f"isian.{kind}": {}}
+    following = find_addable(package, kind)
+    if following is None or paper_named(following.id)[1] < number:
+        remedy = f"tambahkan `{following.id}` dahulu" if following else "pakai naskah yang sudah ada"
+        raise InputError.of(f"`{paper}` tidak dapat ditambahkan", path="naskah", remedy=remedy, kode="naskah-tetap")
+    return {f"isian.{kind}[{at}]": {} for at in range(typed + 1, number + 1)}
+
+
+def _plan_removal(package: Package, paper: str) -> dict[str, Any]:
+    kind, number = paper_named(paper)
+    package.require_paper(paper)
+    chosen(package.prepared.productions, [f"{kind}.{number}"], package.case.kasus)
+    if reason := explain_kept(package, paper):
+        raise InputError.of(f"tidak dapat dihapus: {reason}", path="naskah", kode="naskah-tetap")
+    is_last = _count(value_at(package.stored.file, f"isian.{kind}")) == 1
+    return {f"isian.{kind}" if is_last else f"isian.{kind}[{number}]": None}

@@ -1,0 +1,105 @@
+"""The next steps of a package whose walk has ended, from `tindak-lanjut.yaml`."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from functools import cache
+from typing import Any, Final
+
+from attrs import frozen
+
+from pbj_rules.engine.result import Result
+from pbj_rules.inputs import read_file
+from pbj_rules.inputs.declarations import Made, key
+from pbj_rules.inputs.shapes import Choice, Flag, Integer, MapOf, Text, TupleOf, parse_shape
+from pbj_rules.runtime.resources import rules_directory
+
+__all__ = ["ARCHIVED", "CANCELLED", "ROUND", "Ending", "Step", "find_ending", "list_due_papers", "load_endings"]
+
+ROUND: Final = "putaran"
+CANCELLED: Final = "dibatalkan"
+ARCHIVED: Final = "diarsipkan"
+_NAMES: Final = TupleOf(Text())
+
+
+@frozen(kw_only=True)
+class Step:
+    """Something to do next. The keys from ``dari`` on describe a new round."""
+
+    jenis: str = key(Choice((ROUND, "metode", CANCELLED, ARCHIVED)), "", ROUND)
+    judul: str = key(Text())
+    keterangan: str = key(Text())
+    dari: tuple[str, ...] = key(_NAMES, "baris pertama yang diulang; bila tidak dilalui, seluruh alur diulang", ())
+    tetap: tuple[str, ...] = key(_NAMES, "tempat yang dipertahankan meskipun barisnya diulang", ())
+    hapus: tuple[str, ...] = key(_NAMES, "tempat lain yang dikosongkan, pada setiap butir daftar", ())
+    isi: Mapping[str, str] = key(MapOf(Text()), "nilai baru, menurut tempat", {})
+    hari: Mapping[str, int] = key(MapOf(Integer(0, 365)), "usulan tanggal: hari kerja sesudah putaran lalu", {})
+    jawab: Mapping[str, bool] = key(MapOf(Flag()), "jawaban yang sudah pasti, bila kelak ditanyakan", {})
+
+
+@frozen(kw_only=True)
+class Ending:
+    """One way in which a walk ends."""
+
+    bila: tuple[str, ...] = key(_NAMES)
+    judul: str = key(Text())
+    langkah: tuple[str, ...] = key(_NAMES)
+
+    @property
+    def steps(self) -> dict[str, Step]:
+        """The steps that it offers, by id."""
+        return {name: load_endings().langkah[name] for name in self.langkah}
+
+    def to_dict(self) -> dict[str, Any]:
+        """Return the ending as JSON values."""
+        steps = [
+            {"id": name, "jenis": step.jenis, "judul": step.judul, "keterangan": step.keterangan}
+            for name, step in self.steps.items()
+        ]
+        return {"judul": self.judul, "langkah": steps}
+
+
+@frozen(kw_only=True)
+class _DuePaper:
+    id: str = key(Text())
+    bila: tuple[str, ...] = key(_NAMES)
+    isi: Mapping[str, bool] = key(MapOf(Flag()), "", {})
+
+
+@frozen(kw_only=True)
+class Endings:
+    """The whole file."""
+
+    akhir: tuple[Ending, ...] = key(TupleOf(Made(Ending)))
+    naskah: tuple[_DuePaper, ...] = key(TupleOf(Made(_DuePaper)))
+    tetap: tuple[str, ...] = key(_NAMES)
+    hapus: tuple[str, ...] = key(_NAMES)
+    disalin: tuple[str, ...] = key(_NAMES)
+    langkah: Mapping[str, Step] = key(MapOf(Made(Step)))
+
+
+@cache
+def load_endings() -> Endings:
+    """Load the shipped file. It is not pinned, so that packages under older rules get their next step too."""
+    file = rules_directory() / "tindak-lanjut.yaml"
+    endings: Endings = parse_shape(Made(Endings), read_file(file), str(file))
+    return endings
+
+
+def find_ending(result: Result) -> Ending | None:
+    """Return None while the case waits for an answer."""
+    if result.menunggu:
+        return None
+    marks = _collect_marks(result)
+    return next(one for one in load_endings().akhir if not marks.isdisjoint(one.bila))
+
+
+def list_due_papers(result: Result) -> dict[str, dict[str, bool]]:
+    """Return the supplementary papers that the decisions call for, each with the values that they imply."""
+    marks = _collect_marks(result)
+    return {one.id: dict(one.isi) for one in load_endings().naskah if not marks.isdisjoint(one.bila)}
+
+
+def _collect_marks(result: Result) -> set[str]:
+    latest = {one.id: f"{one.id}={one.nilai}" for one in result.keputusan}
+    return {result.status, *result.jalur, *latest.values()}

@@ -1,0 +1,80 @@
+"""What a stored package's answers imply: supplementary papers that fall due, and answers known from its rounds.
+
+Drafts are written into the case file, so its export makes the same papers and a removed draft stays removed.
+"""
+
+from __future__ import annotations
+
+from pbj_rules.app.packages.package import Package, evaluate_case
+from pbj_rules.app.permissions.access import Access
+from pbj_rules.app.workflow.endings import list_due_papers, load_endings
+from pbj_rules.app.workflow.reports import carry_report
+from pbj_rules.engine.case.model import Case
+from pbj_rules.errors import InputError
+from pbj_rules.inputs.places import value_at, with_values
+from pbj_rules.office.model import Office
+from pbj_rules.office.store.rounds import RoundBook
+
+__all__ = ["add_route_papers", "apply_follow_ups", "list_route_papers"]
+
+
+def apply_follow_ups(access: Access, before: Package, case: Case) -> Case:
+    """Return a changed case with the drafts that fell due, and without untouched drafts of steps taken back."""
+    office = before.office
+    if not _has_new_facts(before, case):
+        return case
+    try:
+        was_due = _list_due(office, before.typed)
+    except InputError:  # repairing a package reaches no new step
+        return case
+    if case.fakta != before.typed.fakta:
+        case = _answer_from_rounds(access, before, case)
+    due, file, values = _list_due(office, case), case.to_dict(), {}
+    for paper in sorted(due.keys() | was_due.keys()):
+        place = f"isian.{paper}"
+        is_untouched = value_at(file, place) in (None, {}, [{}], was_due.get(paper))
+        if is_untouched and due.get(paper) != was_due.get(paper) and (paper, 1) not in before.issued:
+            values[place] = due.get(paper)
+    return carry_report(before, office.engine.read(with_values(file, values)) if values else case)
+
+
+def add_route_papers(office: Office, case: Case) -> Case:
+    """Return a new case with the drafts of the steps that it has reached, unless it brings its own papers."""
+    if case.isian or not (papers := list_route_papers(office, case)):
+        return case
+    return office.engine.read(with_values(case.to_dict(), {f"isian.{paper}": {} for paper in papers}))
+
+
+def list_route_papers(office: Office, case: Case) -> dict[str, str]:
+    """Return the papers of ``naskah.dalam_alur`` in definisi.yaml that a case has reached, each with its row."""
+    templates = office.templates
+    if case.paket.get("metode") in templates.fields.methods:  # a national procedure lists them in its own rows
+        return {}
+    rows = {one.id: one.baris for one in reversed(evaluate_case(office.engine, case).dokumen)}
+    papers = templates.definitions.papers
+    stand_ins = papers.on_route_by_kind.get(str(case.paket.get("jenis")), {})
+    route = {paper: step for paper, step in stand_ins.items() if not case.isian.get(step)} | dict(papers.on_route)
+    return {paper: rows[step] for paper, step in route.items() if step in rows and paper in templates.files}
+
+
+def _has_new_facts(before: Package, case: Case) -> bool:
+    """Compares plain values, so that typing in a paper does not parse the old file again."""
+    facts = before.office.engine.ruling(case).regulation.fakta
+    old, new = before.file, case.ruled.to_dict()
+    places = ("fakta", *(fact for fact in facts if fact.startswith("paket.")))
+    return any(value_at(old, place) != value_at(new, place) for place in places)
+
+
+def _list_due(office: Office, case: Case) -> dict[str, dict[str, bool]]:
+    due = list_due_papers(evaluate_case(office.engine, case))
+    due |= {paper: {} for paper in list_route_papers(office, case)}
+    return {paper: values for paper, values in due.items() if paper in office.templates.files}
+
+
+def _answer_from_rounds(access: Access, before: Package, case: Case) -> Case:
+    engine = before.office.engine
+    for ended in RoundBook(access.kept.connection, before.id).list():
+        for fact, value in load_endings().langkah[ended.langkah].jawab.items():
+            if any(one.fakta == fact for one in evaluate_case(engine, case).menunggu):
+                case = engine.answer(case, fact, value)
+    return case

@@ -1,0 +1,88 @@
+"""Carries what a package already knows to the places that would ask for it again."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from decimal import Decimal
+from typing import Any
+
+from pbj_rules.app.packages.package import Package
+from pbj_rules.documents.papers.context import CaseValues
+from pbj_rules.documents.papers.proposed import create_lookup
+from pbj_rules.documents.schedule.spans import EDITS, list_stated_days
+from pbj_rules.engine.case.model import Case, written_value
+from pbj_rules.engine.evaluation.question import Question
+from pbj_rules.inputs.places import value_at, with_values
+from pbj_rules.office.model import Office
+from pbj_rules.office.store import Change
+from pbj_rules.values.money import round_money
+from pbj_rules.values.parse import format_value
+
+__all__ = ["carry_values", "find_source_paper", "list_presets", "propose_answer"]
+
+
+def list_presets(office: Office, file: dict[str, Any]) -> dict[str, Any]:
+    """Return what a new procurement starts with: its schedule in use, and one sheet where rows repeat a paper."""
+    fields = office.templates.fields
+    presets: dict[str, Any] = {
+        f"isian.{paper}.satu_lembar": True
+        for paper in office.templates.definitions.known.single_sheets
+        if any(entry.name == "satu_lembar" for entry in fields.entries_of(paper))
+    }
+    if "jadwal" in fields.shared and value_at(file, "isian.jadwal") is None:
+        presets["isian.jadwal"] = {}
+    return presets
+
+
+def carry_values(before: Package, file: dict[str, Any], history: Callable[[], Sequence[Change]]) -> Case:
+    """Read a package's changed file, with the totals and schedule dates that follow from the change."""
+    office = before.office
+    case = before._cache.read(office.engine, file)
+    values: dict[str, Any] = dict.fromkeys(_list_overtaken_edits(before, case) if value_at(file, EDITS) else ())
+    for place, source in office.templates.definitions.known.totals.items():
+        paper, _, name = source.partition(".")
+        own, old = f"isian.{paper}", value_at(before.stored.file, place)
+        if value_at(file, own) == value_at(before.stored.file, own) or value_at(file, place) != old:
+            continue
+        if old is not None and (not _was_carried(history(), place, own) or own in before.standing):
+            continue
+        prepared = office.prepare(case)
+        if prepared.productions:
+            look_up = create_lookup(CaseValues(prepared.case, prepared.profile, papers=prepared.productions))
+            total = look_up(paper, 1, name)
+            if isinstance(total, int | Decimal) and total > 0:
+                values[place] = written_value(round_money(Decimal(total)))
+    return office.engine.read(with_values(file, values)) if values else case
+
+
+def propose_answer(package: Package, question: Question) -> str:
+    """Return the answer that a paper already states, as people type it; else an empty text."""
+    places = package.office.templates.definitions.known.answers.get(question.fakta, ())
+    stated = (value_at(package.case.isian, place.replace(".", f"[{question.kunjungan}].", 1)) for place in places)
+    return next((format_value(question.tipe, written_value(one)) for one in stated if one is not None), "")
+
+
+def find_source_paper(package: Package, question: Question) -> str:
+    """Return the paper whose total would answer a question; else an empty text."""
+    paper = package.office.templates.definitions.known.totals.get(question.fakta, "").partition(".")[0]
+    return paper if paper and paper in package.produced and not package.withholds(paper) else ""
+
+
+def _was_carried(history: Sequence[Change], place: str, paper: str) -> bool:
+    """A total that last changed together with its paper goes on following it; one typed alone stands."""
+    change = next((one for one in history[:-1] if place in one.values), None)
+    return change is not None and any(one.startswith((f"{paper}.", f"{paper}[")) for one in change.values)
+
+
+def _list_overtaken_edits(before: Package, case: Case) -> list[str]:
+    """Return the places of schedule edits for which a paper has just been given another date."""
+    office = before.office
+    days = list_stated_days(case, office.engine.ruling(case).regulation, office.templates.definitions)
+    edits, file = [one for one in days if one.record.startswith(EDITS)], {"isian": case.isian}
+    typed = {
+        (one.name, one.visit, one.edge)
+        for one in days
+        if one not in edits
+        if str(value_at(file, place := f"{one.record}.{one.key}")) != str(value_at(before.stored.file, place))
+    }
+    return [f"{one.record}.{one.key}" for one in edits if (one.name, one.visit, one.edge) in typed]

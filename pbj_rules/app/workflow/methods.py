@@ -1,0 +1,101 @@
+"""Offers the procurement methods for a stored package, and changes its method."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from datetime import date
+from typing import TYPE_CHECKING, Any
+
+from attrs import frozen
+
+from pbj_rules.app.packages.package import Package
+from pbj_rules.app.workflow.decided import Consequences, consequences
+from pbj_rules.engine.analysis.methods import MethodOption, find_referral, judge_method, judge_methods, list_methods
+from pbj_rules.errors import InputError
+from pbj_rules.inputs import node_from_python
+from pbj_rules.inputs.places import value_at, with_values
+from pbj_rules.inputs.shapes import parse_shape
+from pbj_rules.values.spellings import find_mention
+
+if TYPE_CHECKING:
+    from pbj_rules.app.desk import Desk
+
+__all__ = ["MethodState", "Methods", "describe_method"]
+
+
+@frozen
+class Methods:
+    """`Desk.methods`. Calls raise InputError while the kind or the value of the package is missing."""
+
+    desk: Desk
+
+    def list(self, paket: Mapping[str, Any], tanggal: date | str | None = None) -> tuple[MethodOption, ...]:
+        """Judge every method for a package that is not stored yet; by default for today."""
+        return list_methods(self.desk.office().engine, tanggal or self.desk.now().date(), paket)
+
+    def list_for(self, number: int) -> tuple[MethodOption, ...]:
+        """Judge every method for a stored package, under its own rules and date."""
+        package = self.desk.package(number)
+        return judge_methods(package.office.engine, package.typed)
+
+    def preview(self, number: int, method: str) -> Consequences:
+        """Return what `choose` would change, and store nothing."""
+        package = self.desk.package(number)
+        changed = with_values(package.file, _plan_change(package, method))
+        return consequences(package, package.office.engine.read(changed))
+
+    def choose(self, number: int, who: str, method: str, seen: int | None = None) -> Package:
+        """Set the method, unless the law rules it out. Answers, typed values and issued papers are kept."""
+        return self.desk.fill_by(number, who, lambda package: _plan_change(package, method), seen)
+
+
+@frozen
+class MethodState:
+    """``name``: empty without a method. ``obstacle``: the chosen method, if it does not fit or is not covered.
+
+    ``is_due``: whether to ask for the method now. ``options``: the choices then, if kind and value are known.
+    """
+
+    name: str
+    obstacle: MethodOption | None
+    is_due: bool
+    options: tuple[MethodOption, ...]
+
+
+def describe_method(package: Package) -> MethodState | None:
+    """Return None where the method does not choose the procedure, such as for a supplier's registration."""
+    engine, case = package.office.engine, package.typed
+    referral = find_referral(engine)
+    if referral is None:
+        return None
+    method = value_at(package.stored.file, referral.fakta)
+    if not method and case.sop not in referral.sop:
+        return None
+    name = engine.regulation.fakta[referral.fakta].ejaan.get(method, (method,))[0] if method else ""
+    is_new = not (method or case.fakta or package.left) and case.sop == referral.sop[0]
+    try:
+        chosen = judge_method(engine, case, referral, method) if method else None
+        obstacle = chosen if chosen and not (chosen.boleh and chosen.dicakup) else None
+        is_due = is_new or obstacle is not None
+        return MethodState(name, obstacle, is_due, judge_methods(engine, case) if is_due else ())
+    except InputError:  # the method's own page says what is missing
+        return MethodState(name, None, is_new, ())
+
+
+def _plan_change(package: Package, method: str) -> dict[str, Any]:
+    engine = package.office.engine
+    referral = find_referral(engine)
+    if referral is None:
+        message, remedy = "aturan paket ini belum mengenal metode", "pindahkan paket ke aturan yang baru"
+        raise InputError.of(message, remedy=remedy, kode="kunci-tidak-dikenal")
+    fact = engine.regulation.fakta[referral.fakta]
+    method = parse_shape(fact.shape, node_from_python(method), None, path=fact.id)
+    option = judge_method(engine, package.typed, referral, method)
+    if option.dilarang:
+        message = f"{option.nama} tidak dapat dipilih. {option.alasan.rstrip('.')} ({option.pasal})"
+        raise InputError.of(message, path=fact.id, kode="pilihan-tidak-dikenal")
+    values: dict[str, Any] = {fact.id: method}
+    printed = value_at(package.stored.file, fact.disebut_dalam) if fact.disebut_dalam else None
+    if printed and find_mention(printed, fact.mentions) != method:
+        values[fact.disebut_dalam] = None  # or the papers would go on printing the old method
+    return values

@@ -1,0 +1,116 @@
+"""Totals of the stored packages, and the package list as a workbook."""
+
+from __future__ import annotations
+
+import io
+from collections.abc import Iterator, Mapping
+from decimal import Decimal
+from typing import TYPE_CHECKING, Any, Final
+
+from attrs import asdict, evolve, frozen
+
+from pbj_rules.app.packages.listing import build_filter, iterate_packages
+from pbj_rules.engine.case.model import written_value
+from pbj_rules.office.model import Office
+from pbj_rules.office.store.package_list.filters import CANCELLED, Filter
+from pbj_rules.office.store.package_list.totals import Total
+
+if TYPE_CHECKING:
+    from pbj_rules.app.desk import Desk
+
+__all__ = ["Overview", "Totals", "export_list", "name_method", "name_status"]
+
+_STATUS_NAMES: Final = {"": "Belum dihitung", "menunggu": "Berjalan", "kembali": "Perlu diulang"}
+# Column widths by heading.
+_IDENTITY: Final = {"Id": 8, "Kode": 20, "Nama": 46, "Tahun": 8, "Perangkat daerah": 32, "Metode": 20}
+_STATE: Final = {"Pagu": 22, "HPS": 22, "Keadaan": 15, "Langkah berikut": 46, "Giliran": 20, "Tenggat": 12}
+
+
+@frozen
+class Totals:
+    """Packages and budgets, in all and by status, method and unit, the largest first. The key "" means unknown.
+
+    Cancelled packages count only in ``status``.
+    """
+
+    jumlah: Total
+    status: Mapping[str, Total]
+    metode: Mapping[str, Total]
+    perangkat_daerah: Mapping[str, Total]
+
+    def to_dict(self) -> dict[str, Any]:
+        """Return the totals as JSON values."""
+        return dict(written_value(asdict(self, value_serializer=_drop_zero_sen)))
+
+
+@frozen
+class Overview:
+    """Figures across the packages that the caller sees; get it from `Desk.overview`."""
+
+    _desk: Desk
+
+    def totals(self, *, tahun: int | None = None, perangkat_daerah: str = "", metode: str = "") -> Totals:
+        """Return the totals of packages, without registrations and reports. Raises InputError."""
+        with self._desk.open_access() as access:
+            office, listing = access.office, access.kept.listing
+            wanted = build_filter(
+                office, perihal="paket", tahun=tahun, perangkat_daerah=perangkat_daerah, metode=metode
+            )
+            states = listing.sum(access.narrow(wanted), "status")
+            wanted = access.narrow(evolve(wanted, hidden_statuses=(CANCELLED,)))
+            methods, units = listing.sum(wanted, "metode"), listing.sum(wanted, "unit")
+        return Totals(sum(methods.values(), Total()), _rank(states), _rank(methods), _rank(_merge_units(office, units)))
+
+    def export(self, text: str = "", **filters: Any) -> bytes:
+        """Return an Excel file of everything that `Desk.search` finds with these arguments. Raises InputError."""
+        with self._desk.open_access() as access:
+            wanted = access.narrow(build_filter(access.office, text, **filters))
+        return export_list(access.office, wanted)
+
+
+def export_list(office: Office, wanted: Filter) -> bytes:
+    """Return the matching rows as an Excel file."""
+    from openpyxl import Workbook
+
+    from pbj_rules.documents.ooxml.sheets import write_sheet
+
+    book, buffer = Workbook(write_only=True), io.BytesIO()
+    book.properties.creator = "pbj-rules"
+    formats = {"Id": "0", "Tahun": "0", "Pagu": "#,##0.00_)", "HPS": "#,##0.00_)", "Tenggat": "dd/mm/yyyy"}
+    write_sheet(book, "Daftar", _IDENTITY | _STATE, _list_cells(office, wanted), formats)
+    book.save(buffer)
+    return buffer.getvalue()
+
+
+def _merge_units(office: Office, totals: Mapping[str, Total]) -> dict[str, Total]:
+    """Add up the spellings of each unit under its name in the profile."""
+    merged: dict[str, Total] = {}
+    for typed, total in totals.items():
+        name = (typed and office.defaults.find_unit({"perangkat_daerah": typed})) or typed
+        merged[name] = merged.get(name, Total()) + total
+    return merged
+
+
+def name_status(status: str | None) -> str:
+    """Return what staff call a status."""
+    return _STATUS_NAMES.get(status or "") or str(status).replace("-", " ").capitalize()
+
+
+def name_method(method: str | None) -> str:
+    """Return what staff call a method. A dash after a single letter is part of the word."""
+    return (method[:2] + method[2:].replace("-", " ")).capitalize() if method else "Belum dipilih"
+
+
+def _list_cells(office: Office, wanted: Filter) -> Iterator[tuple[Any, ...]]:
+    for one in iterate_packages(office, wanted):
+        about = (one.id, one.kode, one.nama, one.tahun, one.perangkat_daerah, one.metode and name_method(one.metode))
+        step = one.masalah or one.pertanyaan
+        yield *about, one.pagu, one.hps, name_status(one.status), step, one.giliran, one.tenggat
+
+
+def _rank(totals: Mapping[str, Total]) -> dict[str, Total]:
+    return dict(sorted(totals.items(), key=lambda item: (-item[1].pagu, -item[1].banyak, item[0])))
+
+
+def _drop_zero_sen(_owner: object, _field: object, value: Any) -> Any:
+    return int(value) if isinstance(value, Decimal) and value == int(value) else value

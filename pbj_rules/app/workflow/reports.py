@@ -1,0 +1,185 @@
+"""The SOP's periodic report, filled from the stored packages. laporan.yaml names its papers."""
+
+from __future__ import annotations
+
+from calendar import monthrange
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from datetime import date
+from functools import cache
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, Final
+
+import yaml
+from attrs import frozen
+
+from pbj_rules.app.packages.package import Package
+from pbj_rules.app.permissions.redaction import PUBLIC_SUMMARY, Redaction
+from pbj_rules.app.workflow.overview import name_method, name_status
+from pbj_rules.documents.fields.declared import MAX_ROWS
+from pbj_rules.documents.fields.scoring import score_with_usual
+from pbj_rules.engine.case.bids import choose_price, find_winner
+from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.explanation.short_names import ShortNames
+from pbj_rules.errors import InputError, reraise_outage
+from pbj_rules.inputs.places import value_at, with_values
+from pbj_rules.office.store import Change
+from pbj_rules.office.store.package_list.filters import CANCELLED, Filter
+from pbj_rules.office.store.package_list.summaries import format_method
+from pbj_rules.values.formatting import bulan, tanggal_panjang
+
+if TYPE_CHECKING:
+    from pbj_rules.app.desk import Desk
+
+__all__ = ["Reports", "carry_report", "describe_omitted", "list_periods", "load_definition"]
+
+_OMITTED: Final = "paket-tidak-dilaporkan"
+_ROMAN: Final = ("I", "II", "III", "IV")
+_GOING_WELL: Final = ("menunggu", "selesai")
+
+
+@frozen
+class Reports:
+    """The periodic report on supplier selection; get it from `Desk.reports`. Periods include both days."""
+
+    _desk: Desk
+
+    def list_rows(self, start: date, end: date, *, only_issued: bool = False) -> list[dict[str, Any]]:
+        """Return a row for each visible package that began or issued a selection paper in a period.
+
+        ``only_issued`` drops those that merely began. Methods that the report's form lacks are left out.
+        Raises InputError for more rows than a paper's table holds.
+        """
+        return self._select(start, end, only_issued)[0]
+
+    def _select(self, start: date, end: date, only_issued: bool) -> tuple[list[dict[str, Any]], Counter[str]]:
+        """Return the rows, and how many packages of each method were left out."""
+        if end < start:
+            raise InputError.of("akhir periode mendahului awalnya", path="sampai", kode="di-luar-batas")
+        report = load_definition()
+        with self._desk.open_access() as access:
+            wanted = access.narrow(Filter(perihal="paket"))
+            active = access.kept.listing.list_active(
+                wanted, start, end, report["pemilihan"], report["hasil"], only_issued
+            )
+        entries = access.office.templates.fields.entries_of(report["naskah"])
+        columns = {
+            column.name: column.choices for one in entries if one.name == "daftar_paket" for column in one.columns
+        }
+        methods = columns.get("metode", ())
+        omitted = Counter(method for _, method, _ in active if method and not _match_method(method, methods))
+        cases = [(case, status) for case, method, status in active if method not in omitted]
+        if len(cases) > MAX_ROWS:
+            message = f"periode ini memuat {len(cases)} paket, padahal satu laporan paling banyak {MAX_ROWS}"
+            remedy = "pilih periode yang lebih pendek, atau hanya paket yang menerbitkan naskah pemilihan"
+            raise InputError.of(message, remedy=remedy, kode="di-luar-batas")
+        rows = (self._build_row(case, status, end, methods) for case, status in cases)
+        return [{name: row[name] for name in columns if row.get(name) is not None} for row in rows], omitted
+
+    def create(self, who: str, start: date, end: date, *, only_issued: bool = False) -> Package:
+        """Store a new, filled-in report; its history counts what was left out. Raises InputError."""
+        from pbj_rules.app.workflow.beginning import begin_named  # it imports the desk
+
+        report, (rows, omitted) = load_definition(), self._select(start, end, only_issued)
+        named = (f"{name} {start.year}" for name, days in list_periods(start.year).items() if days == (start, end))
+        period = next(named, f"{tanggal_panjang(start)} s.d. {tanggal_panjang(end)}")
+        papers = {report["pengantar"]: {"periode": period}, report["naskah"]: {"periode": period, "daftar_paket": rows}}
+        file = {"sop": report["sop"], "tanggal": self._desk.now().date(), "isian": papers}
+        package = begin_named(self._desk, who, file, f"{report['judul']} {period}")
+        return self._record_omitted(package.id, who, omitted) if omitted else package
+
+    def _record_omitted(self, number: int, who: str, omitted: Counter[str]) -> Package:
+        counts = ", ".join(f"{name_method(method)} ({count})" for method, count in omitted.most_common())
+        text = f"{omitted.total()} paket tidak dimuat karena metodenya tidak ada dalam formulir laporan: {counts}"
+        with self._desk._edit(number, who, None) as (access, package):
+            details = {"ringkasan": text, PUBLIC_SUMMARY: text}
+            access.kept.cases.record(package.stored, access.who, self._desk.now(), _OMITTED, details=details)
+        return self._desk.package(number)
+
+    def _build_row(self, case: int, status: str | None, end: date, methods: Sequence[str]) -> dict[str, Any]:
+        with self._desk.open_access() as access:
+            stored, office = access.kept.cases.case(case), access.office
+            issued = {one.letter.paper: one.letter.day for one in access.kept.numbers.issued_in(case)}
+        assert stored is not None  # packages are never deleted
+        # Others read the report too, so it holds nothing that is still secret from anyone.
+        secrets = access.policy.rahasia.values() if access.separated else ()
+        redaction = Redaction(tuple(one for one in secrets if issued.keys().isdisjoint(one.terbuka_setelah)))
+        about = redaction.redact_case(stored).file.get("paket") or {}
+        names, kind = ShortNames(office.engine.regulation, office.templates.fields.words), about.get("jenis")
+        method = about.get("metode") or about.get("metode_pemilihan") or load_definition()["metode_bawaan"].get(kind)
+        row = {
+            **about,
+            "nama": about.get("nama") or stored.file["kasus"],
+            "kode_tender": about.get("kode_tender") or (f"RUP {about['kode_rup']}" if "kode_rup" in about else "-"),
+            "metode": _match_method(method, methods),
+            "jenis": kind and names.value(kind),
+            "keterangan": name_status(status) if status else None,
+        }
+        if stored.file.get("penyedia") and status != CANCELLED and not redaction.hides("penyedia.penawaran.harga"):
+            try:
+                row |= _find_outcome(Package(stored, office), issued, end)
+            except InputError as error:  # one broken package must not stop the report
+                reraise_outage(error)
+                row["keterangan"] = "Hasilnya tidak terbaca"
+        return row
+
+
+def carry_report(before: Package, case: Case) -> Case:
+    """Start the revised, approved and archived report from the latest draft, when an answer calls for them."""
+    paper = load_definition()["naskah"]
+    if not case.isian.get(paper) or (file := case.to_dict()).get("fakta") == before.stored.file.get("fakta"):
+        return case
+    typed = file["isian"][paper]
+    drafts = typed if isinstance(typed, list) else [typed]
+    missing = sum(one.id == paper for one in before.office.prepare(case).productions) - len(drafts)
+    if missing <= 0:
+        return case
+    content = {name: value for name, value in drafts[-1].items() if name not in ("nomor", "tanggal", "koreksi")}
+    return before.office.engine.read(with_values(file, {f"isian.{paper}": drafts + [content] * missing}))
+
+
+def describe_omitted(history: Sequence[Change]) -> str:
+    """Return which packages a report left out when it was filled in; else an empty text."""
+    return next((str(one.details["ringkasan"]) for one in history if one.act == _OMITTED and one.details), "")
+
+
+@cache
+def load_definition() -> Mapping[str, Any]:
+    """Return the report's SOP and papers."""
+    return dict(yaml.safe_load(Path(__file__).with_name("laporan.yaml").read_bytes()))
+
+
+def list_periods(year: int) -> dict[str, tuple[date, date]]:
+    """Return the first and last day of each month, quarter and half of a year, and of the year, by name."""
+    months = {bulan(date(year, month, 1)): (month, month) for month in range(1, 13)}
+    for name, size in (("Triwulan", 3), ("Semester", 6)):
+        months |= {f"{name} {_ROMAN[at]} Tahun": (at * size + 1, (at + 1) * size) for at in range(12 // size)}
+    return {
+        name: (date(year, first, 1), date(year, last, monthrange(year, last)[1]))
+        for name, (first, last) in (months | {"Tahun": (1, 12)}).items()
+    }
+
+
+def _match_method(method: str | None, choices: Sequence[str]) -> str | None:
+    """Older packages describe the method in a phrase that begins with its name."""
+    phrase = format_method(method) or ""
+    return max((one for one in choices if phrase.startswith(format_method(one) or "")), key=len, default=None)
+
+
+def _find_outcome(package: Package, issued: Mapping[str, date], end: date) -> dict[str, Any]:
+    """Return the winner and price if the selection had a result by ``end``."""
+    if package.evaluated.status not in _GOING_WELL:
+        return {"keterangan": name_status(package.evaluated.status)}
+    case, definitions = package.case, package.office.templates.definitions
+    reached = {one.id for one in package.prepared.productions}.intersection(load_definition()["hasil"])
+    days = [day for paper in reached if (day := issued.get(paper) or value_at(case.isian, f"{paper}[1].tanggal"))]
+    if not reached or min(days, default=end) > end:
+        return {"keterangan": name_status("menunggu")}
+    fields = package.office.templates.fields
+    usual = package.prepared.profile.usual(fields.scoring.paper, case.paket) if fields.scoring else {}
+    bidders = score_with_usual(case, fields, usual).case.penyedia
+    if (index := find_winner(bidders, sole_bidder=definitions.winner.sole_bidder)) is None:
+        return {}
+    bid = bidders[index].get("penawaran", {})
+    price = bid.get(choose_price(bid, definitions.prices.final))
+    return {"penyedia": bidders[index].get("nama"), "hasil": price, "keterangan": None}

@@ -1,0 +1,117 @@
+"""Plans a new round: which answers, values and papers of a package carry over."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from datetime import date
+from typing import Any
+
+from attrs import evolve, frozen
+
+from pbj_rules.app.packages.package import Package
+from pbj_rules.app.workflow.endings import Step, load_endings
+from pbj_rules.documents.schedule.spans import EDITS
+from pbj_rules.engine.case.model import Case, written_value
+from pbj_rules.inputs.places import value_at, values_at_places, with_values
+
+__all__ = ["Restart", "plan_restart"]
+
+
+@frozen
+class Restart:
+    """The case of the new round. ``kept``: how many papers of each kind stay in force."""
+
+    case: Case
+    kept: Mapping[str, int]
+
+    def keeps(self, paper: str, number: int) -> bool:
+        """Return whether a paper stays in force."""
+        return number <= self.kept.get(paper, 0)
+
+
+def plan_restart(package: Package, step: Step, today: date) -> Restart:
+    """Rewind a package to the row from which a step repeats the walk. Raises InputError."""
+    path, old = package.evaluated.jalur, package.typed.to_dict()
+    visits = Counter(path[: next((at for at, row in enumerate(path) if row in step.dari), 0)])
+    fixed = (*load_endings().tetap, *step.tetap)
+    kept = _count_kept_papers(package, visits, fixed)
+    file = evolve(package.typed, fakta=_keep_answers(package, visits), alasan={}).to_dict()
+    file["isian"] = written_value(_keep_entries(package, kept))
+    values = {place: value for place in fixed if (value := value_at(old, place)) is not None}
+    if value_at(old, "isian.jadwal") is not None:
+        edits = [one for one in value_at(old, EDITS) or () if (one.get("kunjungan") or 1) <= visits[one.get("baris")]]
+        values = {"isian.jadwal": {}, EDITS: edits or None, **values}
+        values |= _propose_dates(package, step, today)
+    file = with_values(file, {**values, **step.isi})
+    for place in (*load_endings().hapus, *step.hapus):
+        _remove(file, place.split("."))
+    prepared = package.office.prepare(file)
+    # A reason given for the old bids must not excuse the new ones.
+    remaining = {one.id for one in prepared.result.pemeriksaan or ()}
+    reasons = {check: reason for check, reason in package.typed.alasan.items() if check in remaining}
+    return Restart(evolve(prepared.typed, alasan=reasons), kept)
+
+
+def _keep_answers(package: Package, visits: Counter[str]) -> dict[str, tuple[Any, ...]]:
+    used: Counter[str] = Counter()
+    for decision in package.evaluated.keputusan:
+        used |= Counter(dict.fromkeys(decision.fakta, visits[decision.baris]))
+    return {fact: given[: used[fact]] for fact, given in package.typed.fakta.items() if used[fact]}
+
+
+def _count_kept_papers(package: Package, visits: Counter[str], fixed: Sequence[str]) -> dict[str, int]:
+    documents, kept = package.evaluated.dokumen, {}
+    for made in package.produced.values():
+        source = None if made.index is None else documents[made.index]
+        if f"isian.{made.id}" in fixed or (source is not None and source.kunjungan <= visits[source.baris]):
+            kept[made.id] = made.number
+    return kept
+
+
+def _keep_entries(package: Package, kept: Mapping[str, int]) -> dict[str, Any]:
+    fields = package.office.templates.fields
+    rows = [row for row in package.regulation.rows() if not row.panggil]
+    walked = {row.partition("/")[0] for row in package.evaluated.jalur}
+    made = {one.id for one in package.produced.values()}
+    made |= {one.id for row in rows if row.sop in walked for one in row.dokumen if not one.salinan_dari}
+    entries = {}
+    for name, given in package.typed.isian.items():
+        if given is None or name in fields.shared:
+            continue
+        if name in kept:
+            entries[name] = given if isinstance(given, Mapping) else given[: kept[name]]
+        elif name not in made or name not in package.office.templates.files:  # only cited, or not reached yet
+            entries[name] = given
+        elif name in load_endings().disalin and given:
+            entries[name] = _copy_wording(given if isinstance(given, Mapping) else given[-1])
+    return entries
+
+
+def _copy_wording(paper: Mapping[str, Any]) -> dict[str, Any]:
+    return {
+        name: value
+        for name, value in paper.items()
+        if name not in ("nomor", "koreksi") and not any(isinstance(one, date) for _, one in values_at_places(value))
+    }
+
+
+def _propose_dates(package: Package, step: Step, today: date) -> dict[str, date]:
+    """Without a new date, the schedule would lay the new round over the days of the old one."""
+    last = max([today, package.typed.tanggal, *(one.letter.day for one in package.left)])
+    present = {"jadwal", *(one.id for one in package.produced.values())}
+    return {
+        f"isian.{place}": package.office.calendar.after(last, days, working=True)
+        for place, days in step.hari.items()
+        if place.partition(".")[0] in present
+    }
+
+
+def _remove(value: Any, names: Sequence[str]) -> None:
+    if isinstance(value, list):
+        for item in value:
+            _remove(item, names)
+    elif isinstance(value, dict) and names[1:]:
+        _remove(value.get(names[0]), names[1:])
+    elif isinstance(value, dict):
+        value.pop(names[0], None)

@@ -1,5 +1,0 @@
-"""The case model: its parts, and how it is written to a file."""
-
-from pbj_rules.support.deprecation import forward_old_names
-
-__getattr__ = forward_old_names(__name__)

@@ -1,0 +1,349 @@
+"""The checks of a regulation, ready to run: what each finds in the file of a package, in a sentence with its places."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Hashable, Iterator, Mapping
+from datetime import date
+from decimal import Decimal
+from functools import partial
+from typing import TYPE_CHECKING, Any
+
+from pbj_rules.documents.checks.compiling import Compiler, Known, Row, Told, alike_in, each_of, elements_of
+from pbj_rules.documents.checks.parameters import find_parameter, find_settings
+from pbj_rules.documents.checks.trees import ReadAmount, ReadChecks, ReadFinding
+from pbj_rules.documents.checks.values import CaseValues, TrackedValues
+from pbj_rules.engine.case.model import Case, written_value
+from pbj_rules.engine.language.saying import say_value
+from pbj_rules.engine.language.tree import Kind
+from pbj_rules.engine.regulation.library import key_of_rules
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.result import Bunyi, Pemeriksaan
+from pbj_rules.runtime.cache import get_or_build, make_key
+from pbj_rules.runtime.records import cached_property, frozen
+from pbj_rules.runtime.resources import regulation_directories
+from pbj_rules.values.formatting import tanggal_panjang
+from pbj_rules.values.money import round_money
+from pbj_rules.values.number_words import find_numbers
+
+if TYPE_CHECKING:
+    from pbj_rules.documents.checks.telling import ToldCheck
+    from pbj_rules.documents.checks.undecided import Undecided
+    from pbj_rules.documents.fields.computed import PrintedName
+    from pbj_rules.documents.fields.template_folder import TemplateFolder
+    from pbj_rules.engine.regulation.calendar import Calendar
+    from pbj_rules.engine.regulation.checks import Source
+    from pbj_rules.runtime.tracking import Memo
+
+__all__ = ["Checks"]
+
+
+class Checks:
+    """The checks of a regulation over cases with these papers; read and compiled when they are first asked for."""
+
+    def __init__(
+        self,
+        regulation: Regulation,
+        templates: TemplateFolder,
+        calendar: Callable[[], Calendar],
+        laws: Mapping[str, Regulation] | None = None,
+    ) -> None:
+        self._laws = laws or {}
+        self.regulation = regulation
+        self.templates = templates
+        self._compiler = Compiler(calendar)
+        self._blocking: dict[date, set[str]] = {}
+
+    def prepare(self) -> None:
+        """Reads them now. Raises RuleError with everything that is wrong with them."""
+        _ = self._read
+
+    def told(self) -> tuple[ToldCheck, ...]:
+        """What each looks for, in sentences. Raises as above."""
+        from pbj_rules.documents.checks.telling import told
+
+        return tuple(told(self.regulation, self._read)) if self.regulation.pemeriksaan else ()
+
+    def failed(self, case: Case, known: CaseValues | None = None) -> tuple[Pemeriksaan, ...]:
+        """What is wrong or to be looked at, in the order of the rules. Raises as above."""
+        if not self.regulation.pemeriksaan:
+            return ()
+        known = self.collect_values(case) if known is None else known
+        return tuple(
+            self._result(case, found) for finder in self._finders for found in known.run(finder, finder.found_in)
+        )
+
+    @cached_property
+    def compared_entries(self) -> Mapping[str, set[str]]:
+        """The entries that checks compare by name, by their paper."""
+        found: dict[str, set[str]] = {}
+        for name in (name for finding in self._read.findings for name in finding.compared):
+            paper, _, entry = name.partition(".")
+            found.setdefault(paper, set()).add(entry)
+        return found
+
+    def find_undecided(
+        self,
+        case: Case,
+        known: CaseValues | None = None,
+        wanted: Callable[[str], bool] | None = None,
+        key: Hashable = None,
+    ) -> tuple[Undecided, ...]:
+        """Return the blocking checks that lack a value to tell whether they fail, at places ``wanted`` or all.
+
+        ``key`` identifies ``wanted`` where ``known`` keeps results.
+        """
+        if not self.regulation.pemeriksaan:
+            return ()
+        known = self.collect_values(case) if known is None else known
+        blocking = self._list_blocking(case)
+        return tuple(
+            found
+            for finder in self._finders
+            if not finder.read.asks and finder.read.check in blocking
+            for found in known.run((finder, key), partial(finder.find_gaps, wanted))
+        )
+
+    def _list_blocking(self, case: Case) -> set[str]:
+        """Return the ids of the checks that block on the case's date."""
+        if case.tanggal not in self._blocking:
+            names = {one.check for one in self._read.findings}
+            blank = (self._result(case, _Found(name, "", (), {})) for name in names)
+            self._blocking[case.tanggal] = {one.id for one in blank if one.tingkat == "salah"}
+        return self._blocking[case.tanggal]
+
+    def collect_values(
+        self,
+        case: Case,
+        printed: PrintedName | None = None,
+        typed: Case | None = None,
+        recall: Callable[[Case], Memo] | None = None,
+    ) -> CaseValues:
+        """Return the values that checks read; pass them as ``known`` to compute them once.
+
+        ``recall``: gives the earlier results that hold for the case, once its bids are scored.
+        """
+        find = partial(find_parameter, self.regulation, self._laws, case)
+        known = CaseValues(self._scored(case), self._read.names, lambda: self.templates.fields, printed, find, typed)
+        if recall is not None:
+            known = TrackedValues(known, recall(known.case))
+        for name, value in self._quantities.items():
+            known.define(name, value)
+        return known
+
+    def _scored(self, case: Case) -> Case:
+        """With what follows from its bids. Most cases have none, and need not wait for what papers declare."""
+        if not any(one.get("penawaran") for one in case.penyedia):
+            return case
+        from pbj_rules.documents.fields.scoring import scored
+
+        return scored(case, self.templates.fields).case
+
+    @cached_property
+    def _read(self) -> ReadChecks:
+        """As an earlier run kept them, else read from the rules."""
+        files = self.templates.field_files
+        # Pinned rules borrow today's roles and case fields, which their digest does not cover.
+        rules = " ".join((self.regulation.versi, *self.regulation.peran, *self.regulation.isian_kasus))
+        key = make_key([b"pemeriksaan", rules.encode(), *(str(f).encode() for f in files), *files])
+
+        def read() -> ReadChecks:
+            from pbj_rules.documents.checks.reading import read_checks
+
+            current = self.templates.beneath.fields if self.templates.is_outdated else None
+            return read_checks(self.regulation, self.templates.fields, self.templates.definitions, current)
+
+        return get_or_build(key, read)
+
+    @cached_property
+    def _sources(self) -> Mapping[str, tuple[Source, ...]]:
+        """Where the words of each ground stand, as an earlier run kept it, else as the texts of the laws have them."""
+
+        def found() -> dict[str, tuple[Source, ...]]:
+            from pbj_rules.engine.regulation.grounds import source_of
+
+            cited = {
+                name: [source_of(passage, self.regulation) for passage in ground.menurut]
+                for name, ground in self.regulation.dasar_pemeriksaan.items()
+            }
+            return {name: tuple(source for source in sources if source is not None) for name, sources in cited.items()}
+
+        return get_or_build(key_of_rules(f"dasar {self.regulation.versi}", *regulation_directories()), found)
+
+    @cached_property
+    def _quantities(self) -> dict[str, Told]:
+        return {name: _compile_quantity(read, self._compiler) for name, read in self._read.quantities.items()}
+
+    @cached_property
+    def _finders(self) -> tuple[_Finder, ...]:
+        return tuple(_Finder(read, self._compiler) for read in self._read.findings)
+
+    @cached_property
+    def _set_parameters(self) -> Mapping[str, list[str]]:
+        """The office's parameters that each check reads."""
+        names = [name for sort, name in self.regulation.setelan if sort == "parameter"]
+        if not names:
+            return {}
+        from pbj_rules.documents.checks.reading import list_read_names
+
+        return {check: [one for one in names if one in read] for check, read in list_read_names(self._read).items()}
+
+    def _result(self, case: Case, found: _Found) -> Pemeriksaan:
+        """The finding as results have it; what rests on nothing that was in force on the case's day only asks."""
+        check, words = self.regulation.pemeriksaan[found.check], found.told
+        cited = [source for ground in check.dasar for source in _select_sources(self._sources[ground], case)]
+        own = [self.regulation.dasar_pemeriksaan[ground].isi for ground in check.dasar]
+        said = [Bunyi(words, "") for words in own if words]
+        setting = self.regulation.setelan.get(("pemeriksaan", check.id))
+        valid = bool(said) or not cited or any(source.in_force(case.tanggal) for source in cited)
+        valid |= setting is not None and bool(setting.dasar_hukum)
+        words = words if valid else f"{words} {_not_in_force(cited[0], case)}"
+        if setting is not None:
+            said.append(Bunyi(setting.cite(content=f"Tingkat {check.tingkat}").penjelasan, ""))
+        for number, lawful in find_settings(
+            self.regulation, self._laws, case.tanggal, self._set_parameters.get(check.id, ())
+        ):
+            said.append(Bunyi(number.citation.penjelasan, ""))
+            if number.nilai != lawful.nilai:
+                cited = [source for source in cited if lawful.nilai not in find_numbers(source.bunyi)]
+        return Pemeriksaan(
+            id=found.check,
+            tingkat=check.tingkat.value if valid and not found.asks else "periksa",
+            pesan=words,
+            tempat=found.places,
+            dasar=(*(Bunyi(source.sumber, source.bunyi) for source in cited), *said),
+            alasan=case.alasan.get(found.check),
+            seharusnya=found.right,
+        )
+
+
+def _compile_quantity(amounts: tuple[ReadAmount, ...], compiler: Compiler) -> Told:
+    """The first alternative that applies gives the value; over a list, its last matching element does."""
+    alternatives = [
+        (one.elements, compiler.statement(one.condition) if one.condition else None, compiler.expression(one.value))
+        for one in amounts
+    ]
+
+    def evaluate(known: Known) -> Any:
+        for elements, holds, value in alternatives:
+            # An unknown value stays unknown: falling through would revive, say, a superseded deadline.
+            if found := [value(known) for _ in each_of(known, elements) if holds is None or holds(known) is True]:
+                return found[-1]
+        return None
+
+    return evaluate
+
+
+def _select_sources(sources: tuple[Source, ...], case: Case) -> tuple[Source, ...]:
+    """Keep the wordings of a ground that are in force on the case's date; all of them where none is."""
+    return tuple(source for source in sources if source.in_force(case.tanggal)) or sources
+
+
+def _not_in_force(source: Source, case: Case) -> str:
+    if source.sejak is not None and case.tanggal < source.sejak:
+        return f"(Dasarnya, {source.sumber}, baru berlaku {tanggal_panjang(source.sejak)}.)"
+    assert source.sampai is not None
+    return f"(Dasarnya, {source.sumber}, tidak berlaku lagi sejak {tanggal_panjang(source.sampai)}.)"
+
+
+@frozen(eq=False)
+class _Found:
+    """What a check tells, where that stands, and by its place what a value should be."""
+
+    check: str
+    told: str
+    places: tuple[str, ...]
+    right: Mapping[str, Any]
+    asks: bool = False
+
+
+class _Finder:
+    """A finding, compiled. ``alike``: for each element, what it must have in common with those before it."""
+
+    def __init__(self, read: ReadFinding, compiler: Compiler) -> None:
+        self.read = read
+        self.compiler = compiler
+        self._compiled: tuple[list[tuple[str, Told]], Told] | None = None
+        self.alike = tuple(alike_in(read.elements, at, read.condition) for at in range(len(read.elements)))
+
+    def found_in(self, known: CaseValues) -> Iterator[_Found]:
+        """Each thing that is found."""
+        elements = self.read.elements
+        if len(elements) != 2 or not elements[1].after:
+            for _ in each_of(known, elements, self.alike):
+                if self.decide(known):
+                    yield self.finding(known)
+            return
+        (first, second), (_, alike) = elements, self.alike
+        before: dict[str, list[Row]] = {}
+        for row in elements_of(known, first.of):
+            key = alike.of(row) if alike is not None and alike.other == f"{first.name}.{alike.key}" else ""
+            if key is None:
+                continue
+            known[second.name] = row
+            for one in before.setdefault(key, []):
+                known[first.name] = one
+                if self.decide(known):
+                    yield self.finding(known)
+                    break  # each later element is told once
+            before[key].append(row)
+
+    def find_gaps(self, wanted: Callable[[str], bool] | None, known: CaseValues) -> Iterator[Undecided]:
+        """Yield where the check lacks a value."""
+        from pbj_rules.documents.checks.undecided import GapFinder
+
+        return GapFinder(self.read, known, self.compiler, _place).find(self.decide, wanted)
+
+    def decide(self, known: CaseValues) -> bool | None:
+        """Return whether the check fails; None where it lacks a value."""
+        if self._compiled is None:  # most checks are about papers that a short case does not have
+            values = [(name, self.compiler.expression(term)) for name, term in self.read.values]
+            self._compiled = values, self.compiler.statement(self.read.condition)
+        values, holds = self._compiled
+        for name, value in values:
+            known[name] = value(known)
+        fails: bool | None = holds(known)
+        return fails
+
+    def finding(self, known: CaseValues) -> _Found:
+        write = self.compiler.written  # compiled here, as most checks never fail
+        said = [one if isinstance(one, str) else _spoken(write(one)(known), one.type.kind) for one in self.read.told]
+        places = dict.fromkeys(_place(known, name) for name in self.read.compared)
+        right = {
+            place: _written(value, term.type.kind)
+            for name, term in self.read.right
+            if (place := _place(known, name)) and (value := self.compiler.expression(term)(known)) is not None
+        }
+        return _Found(self.read.check, "".join(said), tuple(place for place in places if place), right, self.read.asks)
+
+
+def _place(known: CaseValues, path: str) -> str:
+    """Where in the case's file a name has its value; empty for what stands nowhere."""
+    first, _, rest = path.replace(".diketik.", ".").partition(".")
+    found = known[first]
+    if isinstance(found, tuple) and rest:
+        found = found[-1] if found else None
+    if isinstance(found, Row):
+        key, _, inner = rest.partition(".")
+        place = found.place(key) if key else found.path
+        return f"{place}.{inner}" if place and inner else place
+    return known.known[first].place if first in known.known else ""
+
+
+def _written(value: Any, kind: Kind) -> Any:
+    """A value as a case's file has it."""
+    if kind is Kind.RUPIAH:
+        return round_money(value)
+    return _spoken(value, kind) if isinstance(value, Decimal | float) else written_value(value)
+
+
+def _spoken(value: Any, kind: Kind) -> str:
+    """A value as a sentence says it."""
+    if value is None:
+        return "(kosong)"
+    if kind is Kind.RUPIAH:
+        return say_value(round_money(value), kind)
+    if isinstance(value, Decimal | float):
+        number = value * 100 if kind is Kind.SHARE else value
+        written = f"{number:.2f}".rstrip("0").rstrip(".").replace(".", ",")
+        return f"{written}%" if kind is Kind.SHARE else written
+    return str(value) if kind is Kind.TEXT and isinstance(value, int) else say_value(value, kind)  # a year

@@ -1,0 +1,366 @@
+"""Makes functions of what checks say. Where a value is missing, nobody knows whether a thing is so.
+
+A function takes the names of a case's file with their values, and gives None for what is not known.
+"""
+
+from __future__ import annotations
+
+import operator
+import re
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from datetime import date
+from functools import lru_cache
+from math import prod
+from typing import TYPE_CHECKING, Any, Final, TypeAlias
+
+from attrs import field
+
+from pbj_rules.engine.language.statements import (
+    Count,
+    DaysBetween,
+    Difference,
+    Elements,
+    Expression,
+    HasWords,
+    Holiday,
+    Product,
+    Some,
+    Statement,
+    Sum,
+    Total,
+)
+from pbj_rules.engine.language.tree import And, Compare, Kind, Literal, Not, OneOf, Operator, Or, Present, Symbol
+from pbj_rules.runtime.records import frozen
+from pbj_rules.values.dates import find_date
+from pbj_rules.values.npwp import canonical_npwp
+from pbj_rules.values.quantities import quantity_amount
+
+if TYPE_CHECKING:
+    from pbj_rules.engine.regulation.calendar import Calendar
+
+__all__ = [
+    "Alike",
+    "Compiler",
+    "Known",
+    "Row",
+    "Told",
+    "alike_in",
+    "each_of",
+    "elements_of",
+    "found_at",
+]
+
+_TEXTS: Final = frozenset({Kind.TEXT, Kind.PERSON, Kind.IDENTITY, Kind.CHOICE})
+_TITLES: Final = re.compile(r"((prof|dr|drs|dra|drg|drh|ir|apt|h|hj|kh) )+")
+_STATEMENTS: Final = (And, Or, Not, Compare, OneOf, Present, Some, HasWords, Holiday)
+_KEPT: Final = 1024
+_WRITTEN_NOWHERE: Final = dict.fromkeys(("id", "judul", "jawaban", "ke", "peran", "dihitung"), "")
+
+
+class Row(dict[str, Any]):
+    """A record of a case's file with its place there; a key that it does not have has no value.
+
+    ``places``: where keys stand that are not written beneath that place; those that are written nowhere are empty.
+    """
+
+    __slots__ = ("path", "places")
+
+    def __init__(self, values: Mapping[str, Any], path: str, places: Mapping[str, str] = _WRITTEN_NOWHERE) -> None:
+        super().__init__(values)
+        self.path = path
+        self.places = places
+
+    def place(self, key: str) -> str:
+        """Where a value stands, if it does."""
+        return self.places.get(key, f"{self.path}.{key}")
+
+    def __missing__(self, key: str) -> None:
+        return None
+
+
+Known: TypeAlias = "dict[str, Any]"
+Told: TypeAlias = "Callable[[Known], Any]"
+
+
+def found_at(names: Known, path: str) -> Any:
+    """The value of a path; of papers of one kind that of the latest."""
+    first, *rest = path.split(".")
+    found = names[first]
+    for part in rest:
+        if isinstance(found, tuple | list):
+            found = found[-1] if found else None
+        if found is None:
+            return None
+        found = found[part] if isinstance(found, Row) else found.get(part)
+    return found
+
+
+def elements_of(names: Known, of: tuple[str, ...]) -> Iterator[Row]:
+    """The elements of lists, each knowing its place and its number; a record is a list of one."""
+    for path in of:
+        found = found_at(names, path)
+        if isinstance(found, Row):
+            yield found
+            continue
+        where = _place(names, path) if found and not isinstance(found[0], Row) else ""
+        for number, row in enumerate(found or (), 1):
+            yield row if isinstance(row, Row) else Row({**row, "ke": number}, f"{where}[{number}]")
+
+
+def _place(names: Known, path: str) -> str:
+    """Where a list within a record stands."""
+    first, _, rest = path.partition(".")
+    holder = names[first]
+    if isinstance(holder, tuple | list):
+        holder = holder[-1]
+    return f"{holder.path}.{rest}"
+
+
+@frozen
+class Compiler:
+    """``calendar``: gives the days on which offices work, which few checks need."""
+
+    calendar: Callable[[], Calendar]
+    # By id, as hashing a tree costs as much as compiling it. Holding the tree keeps its id from being reused.
+    _compiled: dict[int, tuple[object, Told]] = field(factory=dict, init=False, eq=False)
+
+    def compile_once(self, tree: Any) -> Told:
+        """Return the cached function of a statement or an expression."""
+        if id(tree) not in self._compiled:
+            compiled = self.statement(tree) if isinstance(tree, _STATEMENTS) else self.expression(tree)
+            self._compiled[id(tree)] = tree, compiled
+        return self._compiled[id(tree)][1]
+
+    def statement(self, tree: Statement) -> Told:
+        """Whether something is so: True, False, or None."""
+        match tree:
+            case And(parts) | Or(parts):
+                return _join([self.statement(part) for part in parts], decisive=isinstance(tree, Or))
+            case Not(part):
+                inner = self.statement(part)
+                return lambda names: None if (found := inner(names)) is None else not found
+            case Compare(left, sign, right):
+                return self.compared(left, sign, right)
+            case Present(name):
+                path = name.name
+                return lambda names: found_at(names, path) not in (None, "", (), [], {})
+            case OneOf(name, values):
+                return self.one_of(name, values)
+            case HasWords(text, words):
+                return _known([self.expression(part) for part in (text, *words)], contains)
+            case Holiday(day):
+                return _known([self.expression(day)], lambda one: bool(self.calendar().closed(one)))
+            case Some(elements, condition):
+                if condition is None:
+                    return lambda names: any(True for _ in each_of(names, elements))
+                holds = self.statement(condition)
+                return lambda names: _any([holds(names) for _ in each_of(names, elements)])
+
+    def compared(self, left: Expression, sign: Operator, right: Expression) -> Told:
+        one, other, test = self.expression(left), self.expression(right), getattr(operator, sign.name.lower())
+        if left.type.kind in _TEXTS:
+            same = sameness({left.type.kind, right.type.kind})
+            return _known([one, other], lambda a, b: test(same(a), same(b)))
+        return _known([one, other], test)
+
+    def one_of(self, name: Symbol, values: tuple[Literal, ...]) -> Told:
+        if name.type.kind in _TEXTS:
+            same = sameness({name.type.kind})
+            wanted = {same(str(value.value)) for value in values}
+            return _known([self.expression(name)], lambda one: same(one) in wanted)
+        numbers = {value.value for value in values}
+        return _known([self.expression(name)], lambda one: one in numbers)
+
+    def expression(self, tree: Expression) -> Told:
+        """A value, or None."""
+        match tree:
+            case Literal(value):
+                return lambda _: value
+            case Symbol(name, _, of):
+                return _amount_at(name) if of.kind is Kind.AMOUNT else _value_at(name)
+            case Sum(parts):
+                return _known([self.expression(part) for part in parts], lambda *numbers: sum(numbers))
+            case Product(parts):
+                return _known([self.expression(part) for part in parts], lambda *numbers: prod(numbers))
+            case Difference(one, other):
+                return _known([self.expression(one), self.expression(other)], lambda a, b: abs(a - b))
+            case DaysBetween(first, last, working):
+                count = self.days if working else lambda a, b: max((b - a).days, 0)
+                return _known([self.day(first), self.day(last)], count)
+            case Total(term, elements):
+                each = self.expression(term)
+                return lambda names: _sum([each(names) for _ in each_of(names, elements)])
+            case Count(elements, condition):
+                holds = self.statement(condition) if condition is not None else lambda _: True
+                return lambda names: _sum([holds(names) for _ in each_of(names, elements)])
+
+    def day(self, tree: Expression) -> Told:
+        value = self.expression(tree)
+        return value if tree.type.kind is Kind.DAY else lambda names: find_date(value(names) or "").day
+
+    def written(self, tree: Expression) -> Told:
+        """A value as it stands in the file, where it does."""
+        return _value_at(tree.name) if isinstance(tree, Symbol) else self.expression(tree)
+
+    def days(self, first: date, last: date) -> int | None:
+        """The working days after ``first`` until ``last``; None where the holidays of these years are not known."""
+        calendar = self.calendar()
+        known = calendar.knows(first) and calendar.knows(last)
+        return max(calendar.between(first, last, working=True), 0) if known else None
+
+
+@lru_cache(_KEPT)
+def _text(written: str) -> str:
+    """A text by its letters and figures alone."""
+    return re.sub(r"[\W_]+", " ", written).strip().casefold()
+
+
+@lru_cache(_KEPT)
+def _person(written: str) -> str:
+    """A name without the titles before and behind it."""
+    return _TITLES.sub("", _text(written.partition(",")[0]))
+
+
+def sameness(kinds: set[Kind]) -> Callable[[str], str]:
+    """What two texts of these kinds have in common where they say the same."""
+    if Kind.PERSON in kinds:
+        return _person
+    return canonical_npwp if Kind.IDENTITY in kinds else _text
+
+
+def contains(text: Any, *words: Any) -> bool:
+    """Whether a text has one of these words in it, or a list of choices one of these choices."""
+    if isinstance(text, str):
+        return any(_spaced(str(word)) in _spaced(text) for word in words)
+    return any(word in text for word in words)
+
+
+@lru_cache(_KEPT)
+def _spaced(written: str) -> str:
+    return " ".join(written.casefold().split())
+
+
+def _value_at(path: str) -> Told:
+    first, _, part = path.partition(".")
+    if not part:
+        return lambda names: names[first]
+    if "." in part:
+        return lambda names: found_at(names, path)
+
+    def value(names: Known) -> Any:
+        found = names[first]
+        if found.__class__ is tuple:
+            found = found[-1] if found else None
+        return None if found is None else found[part]
+
+    return value
+
+
+def _amount_at(path: str) -> Told:
+    """A number that papers write as a text; one that was computed is a number already."""
+    value = _value_at(path)
+    return lambda names: quantity_amount(found) if isinstance(found := value(names), str) else found
+
+
+def _known(parts: list[Told], tell: Callable[..., Any]) -> Told:
+    """What follows from values, once all of them are known."""
+    if len(parts) == 2:  # nearly all are, and most time is spent here
+        one, other = parts
+
+        def of_two(names: Known) -> Any:
+            a = one(names)
+            if a is None:
+                return None
+            b = other(names)
+            return None if b is None else tell(a, b)
+
+        return of_two
+
+    def of_several(names: Known) -> Any:
+        values = [part(names) for part in parts]
+        return None if None in values else tell(*values)
+
+    return of_several
+
+
+def _join(parts: list[Told], *, decisive: bool) -> Told:
+    """Three-valued `and` (False is decisive) or `or` (True is)."""
+
+    def holds(names: Known) -> bool | None:
+        known: bool | None = not decisive
+        for part in parts:
+            told: bool | None = part(names)
+            if told is decisive:
+                return decisive
+            if told is None:
+                known = None
+        return known
+
+    return holds
+
+
+def _any(truths: list[bool | None]) -> bool | None:
+    """Whether one of the elements is so; of a list that nobody has filled in nothing is known."""
+    return True if True in truths else None if None in truths or not truths else False
+
+
+def _sum(numbers: list[Any]) -> Any:
+    return sum(numbers) if numbers and None not in numbers else None
+
+
+def each_of(names: Known, elements: Sequence[Elements], alike: Sequence[Alike | None] = ()) -> Iterator[None]:
+    """Gives the names of elements their values, one after another; a later list may be within an earlier element.
+
+    ``alike``: for each, what it must have in common with those before it; the others are passed over.
+    """
+    if not elements:
+        yield None
+        return
+    first, wanted = elements[0], alike[0] if alike else None
+    for row in elements_of(names, first.of) if wanted is None else wanted.among(names, first.of):
+        names[first.name] = row
+        if len(elements) == 1:
+            yield None
+        else:
+            yield from each_of(names, elements[1:], alike[1:])
+
+
+@frozen
+class Alike:
+    """That the ``key`` of an element says the same as ``other``, a path that is known by then."""
+
+    key: str
+    other: str
+    same: Callable[[str], str]
+
+    def of(self, row: Row) -> str | None:
+        """What a row says there, as it is compared."""
+        return None if row[self.key] is None else self.same(str(row[self.key]))
+
+    def among(self, names: Known, of: tuple[str, ...]) -> Sequence[Row]:
+        """The elements of which that is true. All of them are sorted by it once, which is kept with the names."""
+        kept = " ".join((*of, self.key, self.same.__name__))
+        if kept not in names:
+            by_key: dict[str | None, list[Row]] = {}
+            names[kept] = by_key
+            for row in elements_of(names, of):
+                by_key.setdefault(self.of(row), []).append(row)
+        value = found_at(names, self.other)
+        found: Sequence[Row] = () if value is None else names[kept].get(self.same(str(value)), ())
+        return found
+
+
+def alike_in(elements: Sequence[Elements], at: int, condition: Statement) -> Alike | None:
+    """What a condition wants an element to have in common with something before it; only such need to be looked at."""
+    if elements[at].within:
+        return None
+    later = {one.name for one in elements[at:]}
+    for part in condition.parts if isinstance(condition, And) else (condition,):
+        if not isinstance(part, Compare) or part.operator is not Operator.EQ or part.left.type.kind not in _TEXTS:
+            continue
+        for mine, other in ((part.left, part.right), (part.right, part.left)):
+            if isinstance(mine, Symbol) and isinstance(other, Symbol):
+                name, _, key = mine.name.partition(".")
+                if name == elements[at].name and "." not in key and other.name.partition(".")[0] not in later:
+                    return Alike(key, other.name, sameness({mine.type.kind, other.type.kind}))
+    return None

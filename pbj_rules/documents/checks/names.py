@@ -1,0 +1,274 @@
+"""What checks may name in the file of a package: its fields by their paths, and values that follow from them.
+
+Each name is said once, with what it stands for and how a case gives it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from functools import partial
+from itertools import chain
+from operator import attrgetter, methodcaller
+from typing import Any, Final, TypeAlias
+
+from pbj_rules.documents.checks import values
+from pbj_rules.documents.checks.parameters import list_parameters
+from pbj_rules.documents.checks.sanctions import declare_screening
+from pbj_rules.documents.checks.values import Name
+from pbj_rules.documents.fields.declared import BIDDERS, MEMBERS, OFFICIALS, Entry, Fields
+from pbj_rules.documents.fields.definitions import Definitions
+from pbj_rules.documents.fields.derived import Derived
+from pbj_rules.documents.fields.meanings import Items, Meaning, Parts, Value
+from pbj_rules.documents.fields.names import known_names, shared_names
+from pbj_rules.engine.language.statements import Subject
+from pbj_rules.engine.language.tree import Kind, Source, Type
+from pbj_rules.engine.regulation.model import Regulation
+
+__all__ = ["names_of"]
+
+_DATED: Final = {
+    "id": Subject("jenis naskah", Type(Kind.TEXT)),
+    "judul": Subject("naskah", Type(Kind.TEXT)),
+    "nomor": Subject("nomor", Type(Kind.TEXT)),
+    "tanggal": Subject("tanggal", Type(Kind.DAY)),
+}
+_NUMBERED: Final = {
+    **_DATED,
+    "hari": Subject("hari", Type(Kind.TEXT)),
+    "bulan": Subject("bulan dan tahun tanggalnya", Type(Kind.TEXT)),
+    "bulan_nomor": Subject("bulan dan tahun dalam nomornya", Type(Kind.TEXT)),
+}
+_EARLIER: Final = {"judul_terdahulu": "naskah", "nomor_terdahulu": "nomor"}
+_PERSON: Final = {"nama": Subject("nama", Type(Kind.PERSON)), "peran": Subject("peran", Type(Kind.TEXT))}
+
+_KINDS: Final = {"paragraf": Kind.TEXT, "pilihan": Kind.TEXT, "npwp": Kind.IDENTITY, "bilangan": Kind.AMOUNT}
+
+
+Names: TypeAlias = "Iterator[tuple[str, Name]]"
+Tell: TypeAlias = "Callable[[values.CaseValues], Any]"
+
+
+def names_of(regulation: Regulation, fields: Fields, definitions: Definitions) -> dict[str, Name]:
+    """Every name that checks may use under a regulation, for papers with these fields."""
+    fields = fields.under(regulation)
+    declared = (part(regulation, fields) for part in (_name_parameters, _case, _answers, _papers, _people))
+    defined = (part(regulation, fields, definitions) for part in (_bidders, _followed, _name_stages))
+    return dict(chain(*declared, *defined))
+
+
+def _value(title: str, kind: Kind) -> Subject:
+    return Subject(title, Type(kind))
+
+
+def _parts(entries: Iterable[Entry]) -> dict[str, Subject]:
+    """What declared entries stand for."""
+    return {
+        entry.name: Subject(entry.title, parts=_parts(entry.columns), many=entry.kind == "daftar")
+        if entry.columns
+        else Subject(entry.title, Type(_KINDS.get(entry.kind) or Kind(entry.kind), entry.choices))
+        for entry in entries
+    }
+
+
+def _declare_list(title: str, parts: Mapping[str, Subject], tell: Tell, place: str = "") -> Name:
+    return Name(Subject(title, parts=parts, many=True), tell, place)
+
+
+def _name_parameters(regulation: Regulation, _: Fields) -> Names:
+    for name, parameter in list_parameters(regulation).items():
+        yield name, Name(Subject(parameter.judul, parameter.type), methodcaller("find_parameter", name))
+
+
+def _case(regulation: Regulation, fields: Fields) -> Names:
+    """The package with the words that the rules have for its kind, other parts of a case, and its day."""
+    yield "tanggal", Name(_value("hari kasus", Kind.DAY), attrgetter("case.tanggal"), "tanggal")
+    for part, entries in {**fields.case_parts, "paket": fields.package}.items():
+        parts = _parts(entries)
+        if part == "paket" and (kind := regulation.fakta.get("paket.jenis")) is not None:
+            year = _value("tahun anggaran", Kind.TEXT)  # which nobody writes as 2.020
+            parts |= {"jenis": Subject(kind.judul, kind.symbol.type), "tahun_anggaran": year}
+        for fact in (regulation.fakta.get(f"{part}.{name}") for name in tuple(parts)):
+            if fact is not None and fact.disebut_dalam:
+                name, subject = fact.id.partition(".")[2], Subject(fact.judul, fact.symbol.type)
+                parts[name] = subject
+                find = partial(values.find_mentioned, fact.disebut_dalam, fact.mentions)
+                yield (
+                    f"{name}_disebut",
+                    Name(Subject(f"{fact.judul} yang disebut", subject.type), find, fact.disebut_dalam),
+                )
+        parts["diketik"] = Subject("yang diketik", parts=dict(parts))
+        yield part, Name(Subject(part, parts=parts), partial(values.part_of, part))
+    listed = {
+        "nama": _value("nama", Kind.TEXT),
+        "npwp": _value("NPWP", Kind.IDENTITY),
+        "mulai": _value("hari pertama sanksi", Kind.DAY),
+        "selesai": _value("hari terakhir sanksi", Kind.DAY),
+    }
+    yield "daftar_hitam", _declare_list("daftar hitam", listed, values.blacklist, "daftar_hitam")
+    yield "cek_daftar_hitam", declare_screening(regulation)
+
+
+def _answers(regulation: Regulation, _: Fields) -> Names:
+    """Facts: of several answers the latest counts, of lists of choices all that were ever named."""
+    for fact in regulation.fakta.values():
+        if fact.asal is Source.ANSWER:
+            subject = Subject(fact.judul, fact.symbol.type)
+            yield fact.id, Name(subject, partial(values.answer, fact.id), fact.place)
+
+
+def _papers(regulation: Regulation, fields: Fields) -> Names:
+    """Papers, each a list of those that were made of its kind, and what several papers share."""
+    written = {
+        f"{name}.{one.name}": f"isian.{name}.{one.name}" for name in fields.shared for one in fields.entries_of(name)
+    }
+    for name, shared in fields.shared.items():
+        title = _called(name, regulation, fields) if name in fields.papers else shared.title
+        parts = {**_DATED, **_parts(fields.entries_of(name))}
+        follows = _computed(shared.derived, shared_names(fields, name), parts, {})
+        made: Tell = partial(values.shared, name, title, follows, fields.stand_ins.get(name, ()))
+        yield name, Name(Subject(title, parts=parts), made, f"isian.{name}")
+    for name in (one for one in (*fields.papers, *fields.cited) if one not in fields.shared):
+        title, declared = _called(name, regulation, fields), fields.papers.get(name)
+        parts = {**_DATED, **_parts(fields.entries_of(name))}
+        follows = {}
+        if declared is not None and declared.derived:
+            follows = _computed(declared.derived, known_names(fields, name), parts, written)
+        parts |= {"ke": _value("nomor urut", Kind.COUNT), "jawaban": _value("keputusannya", Kind.FLAG)}
+        made = partial(values.papers, name, title, _answer_of(name, regulation, fields), follows)
+        yield name, _declare_list(title, parts, made, f"isian.{name}")
+
+
+def _computed(
+    derived: Iterable[Derived], names: dict[str, Meaning], parts: dict[str, Subject], written: Mapping[str, str]
+) -> dict[str, str]:
+    """Adds what a paper computes to its parts; gives where each is typed, or the first that it rests on.
+
+    ``written``: where the entries of other papers stand.
+    """
+    places = {**written, **{name: name for name in parts}}
+    parts["diketik"] = Subject("yang diketik", parts=dict(parts))
+    found: dict[str, Subject] = {}
+    for one in derived:
+        names[one.name] = names[one.name] if one.name in names else one.meaning(names)
+        if (subject := _subject(one.title, names[one.name])) is not None:
+            found[one.name] = subject
+            if one.name not in parts or one.widens:
+                parts[one.name] = subject
+        places.setdefault(one.name, next((places[other] for other in one.looks_at if places.get(other)), ""))
+    parts["dihitung"] = Subject("hitungan", parts=found)
+    return {name: places[name] for name in found}
+
+
+def _subject(title: str, meaning: Meaning) -> Subject | None:
+    """What a name of papers stands for, as checks know it; None where that is not known."""
+    match meaning:
+        case Value(kind, choices):
+            return Subject(title, Type(_KINDS.get(kind) or Kind(kind), choices)) if kind else None
+        case Items(item):
+            one = _subject(title, item)
+            return None if one is None or not one.parts else Subject(title, parts=one.parts, many=True)
+        case Parts(names):
+            parts = {name: _subject(_title_of(part, name), part) for name, part in names.items()}
+            return Subject(title, parts={name: part for name, part in parts.items() if part is not None})
+
+
+def _title_of(meaning: Meaning, name: str) -> str:
+    return meaning.title if isinstance(meaning, Value) and meaning.title else name.replace("_", " ")
+
+
+def _answer_of(paper: str, regulation: Regulation, fields: Fields) -> str:
+    """The fact whose answer a paper states, one a visit; empty where it states none."""
+    stated = fields.papers[paper].decisions if paper in fields.papers else ()
+    decisions = (decision for row in regulation.rows() for decision in row.keputusan if decision.id in stated)
+    asked = (fact for decision in decisions for fact in decision.fakta)
+    return next((fact.name for fact in asked if fact.source is Source.ANSWER and fact.type.kind is Kind.FLAG), "")
+
+
+def _called(paper: str, regulation: Regulation, fields: Fields) -> str:
+    """What people call a paper: `SPPBJ`, where its title has that in brackets, else the title without them."""
+    declared, extra = regulation.dokumen.get(paper), fields.papers[paper].extra if paper in fields.papers else None
+    title = extra.title if extra is not None else declared.judul if declared is not None else paper
+    name, _, rest = title.partition(" (")
+    short = rest.partition(")")[0]
+    return short if short.isupper() else name
+
+
+def _people(_: Regulation, fields: Fields) -> Names:
+    """Officials by their roles, the members of the Pokja, and all of them."""
+    official = {**_parts(OFFICIALS), **_PERSON}
+    for role, title in fields.roles.items():
+        parts = {**_parts(MEMBERS), **_PERSON} if role == "pokja" else official
+        subject = Subject(title, parts=parts, many=role == "pokja")
+        yield role, Name(subject, partial(values.holders, role, title), f"pejabat.{role}")
+    yield "pejabat", _declare_list("pejabat", official, partial(values.officials, tuple(fields.roles)), "pejabat")
+    tables = {
+        paper: tuple(one.name for one in fields.entries_of(paper) if any(cell.name == "nip" for cell in one.columns))
+        for paper in (*fields.papers, *fields.shared)
+    }
+    yield "orang", _declare_list("pejabat", official, partial(values.everybody, tables))
+
+
+def _bidders(_: Regulation, __: Fields, definitions: Definitions) -> Names:
+    """Those with a bid, as they stand after corrections and negotiation; by rank; the winner; those who qualified."""
+    bidder = _parts(BIDDERS)
+    bidder["wakil"] = Subject("wakil", parts={**bidder["wakil"].parts, "nama": _value("nama wakil", Kind.PERSON)})
+    offered = {**bidder["penawaran"].parts, "nilai_hitungan": _value("nilai akhir menurut hitungan", Kind.AMOUNT)}
+    final = _value("harga akhir", Kind.RUPIAH)
+    parts = {**offered, **bidder, "harga_akhir": final, "lulus_kualifikasi": _value("lulus kualifikasi", Kind.FLAG)}
+    every = Subject("penawar", parts=parts, many=True)
+    yield "penawar", Name(every, partial(values.bidders, "penawaran", tuple(offered), definitions.prices), "penyedia")
+    yield "peserta", Name(every, partial(values.bidders, "kualifikasi", tuple(offered), definitions.prices), "penyedia")
+    yield "urut_peringkat", Name(every, partial(values.ranked, tuple(offered), definitions.prices), "penyedia")
+    told = {"kalimat": _value("kalimat", Kind.TEXT)}
+    told |= {name: _value(f"jumlah {name}", Kind.COUNT) for name in ("tertulis", "tercatat")}
+    find_counts = partial(values.told_offers, definitions.offer_counts)
+    yield "penawaran_disebut", _declare_list("jumlah penawaran", told, find_counts)
+    find_winner = partial(values.winner, tuple(offered), definitions.winner, definitions.prices)
+    yield "pemenang", Name(Subject("pemenang", parts=parts), find_winner, "penyedia")
+
+
+def _followed(regulation: Regulation, fields: Fields, definitions: Definitions) -> Names:
+    """What follows from several fields."""
+    papers = (*fields.papers, *fields.cited)
+    yield "naskah", _declare_list("naskah", _NUMBERED, partial(values.numbered, papers, definitions.numbers.month))
+    cited = {f"{name}_terdahulu": _value(f"{part.title} terdahulu", Kind.DAY) for name, part in _DATED.items()}
+    cited |= {name: _value(f"{of} terdahulu", Kind.TEXT) for name, of in _EARLIER.items()}
+    declared = {*papers, *fields.shared}  # an older template folder lacks some
+    order = {
+        paper: tuple(one for one in earlier if one in declared)
+        for paper, earlier in regulation.naskah_berurutan.items()
+        if paper in declared
+    }
+    pairs = Subject("naskah dan yang dirujuknya", parts={**_DATED, **cited}, many=True)
+    yield "berurutan", Name(pairs, partial(values.in_order, order))
+    yield "menurut_nomor", Name(pairs, partial(values.by_number, definitions.numbers.order))
+    yield (
+        "akhir_tahun_anggaran",
+        Name(_value("akhir tahun anggaran", Kind.DAY), values.end_of_year, "paket.tahun_anggaran"),
+    )
+
+
+def _name_stages(regulation: Regulation, fields: Fields, definitions: Definitions) -> Names:
+    """The lines of all schedules, of the master schedule, of the announced ones, and the changes to them."""
+    names, master = definitions.build_stage_names(regulation), definitions.stages.master
+    stage = {
+        "judul": _DATED["judul"],
+        "tahap": _value("tahap", Kind.TEXT),
+        "dikenali": Subject("tahap yang dikenali", Type(Kind.CHOICES, names.ids)),
+        "selesai": _value("tanggal selesai", Kind.DAY),
+    }
+    stages = Subject("tahap", parts={**_DATED, **stage, "mulai": _value("tanggal mulai", Kind.DAY)}, many=True)
+    yield "jadwal", Name(stages, partial(values.stages, tuple(_schedules(fields)), names))
+    yield "jadwal_induk", Name(stages, partial(values.list_master_stages, master), f"isian.{master}")
+    yield "jadwal_diumumkan", Name(stages, partial(values.announced_stages, master))
+    changes = Subject("perubahan jadwal", parts={**stage, "menjadi": _value("jadwal baru", Kind.TEXT)}, many=True)
+    yield "jadwal_diubah", Name(changes, partial(values.list_changed_stages, definitions.stages.changes, names))
+
+
+def _schedules(fields: Fields) -> Iterator[tuple[str, str, str]]:
+    """Every list of stages with their first and last day: its paper, its key, and the column that names the stage."""
+    for name, paper in fields.papers.items():
+        for entry in paper.entries:
+            columns = {column.name for column in entry.columns}
+            if {"mulai", "selesai"} <= columns:
+                yield name, entry.name, "tahap" if "tahap" in columns else "tahapan"

@@ -1,0 +1,47 @@
+"""Lets checks read the dated tables that papers compute with, so that a rate is written once."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from attrs import evolve
+
+from pbj_rules.documents.fields.decision_table import Condition, DecisionTable, TableRow
+from pbj_rules.documents.fields.derived import Derived
+from pbj_rules.engine.regulation.checks import Amount, Formula
+from pbj_rules.errors import Problem
+from pbj_rules.inputs.shapes import Number, nearest
+from pbj_rules.values.quantities import quantity_amount
+
+__all__ = ["expand_rate_tables"]
+
+
+def expand_rate_tables(
+    name: str, formula: Formula, tables: Mapping[str, Derived], problems: list[Problem]
+) -> Iterator[Amount]:
+    """Yield a quantity's alternatives, with one per row in place of each that names a table."""
+    for amount in formula.nilai:
+        if not amount.pada:
+            yield amount
+            continue
+        table, _, column = str(amount.nilai).partition(".")
+        how = tables[table].how if table in tables else None
+        if not isinstance(how, DecisionTable) or not all(_is_dated_number(row, column) for row in how.lines):
+            message = f"`{amount.nilai}` bukan kolom tabel bertanggal dalam isian/bagian/"
+            expected = "kolom bilangan dari `tabel` yang syaratnya hanya `sejak`"
+            remedy = nearest(table, tables) if how is None else ""
+            problems.append(Problem(message, formula.file, formula.line, name, expected, remedy, "kondisi-salah"))
+            continue
+        for row in how.lines:
+            since = (f"{amount.pada} >= {one.since}" for one in row.conditions.values())
+            condition = " dan ".join(f"({part})" for part in (amount.bila, f"ada {amount.pada}", *since) if part)
+            cell = row.cells[column]
+            number: Any = quantity_amount(cell) if isinstance(cell, str) else cell
+            yield evolve(amount, bila=condition, nilai=number, pada="")
+
+
+def _is_dated_number(row: TableRow, column: str) -> bool:
+    cell = row.cells.get(column)
+    is_number = Number.is_one(cell) if isinstance(cell, str) else cell is not None
+    return is_number and all(one.since and one == Condition(since=one.since) for one in row.conditions.values())

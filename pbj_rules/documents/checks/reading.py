@@ -1,0 +1,205 @@
+"""Reads what the checks of a regulation say, with the names that they may use, to trees; or tells all that is wrong."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Mapping
+from decimal import Decimal
+from operator import methodcaller
+from typing import Any, Final, TypeVar
+
+import attrs
+
+from pbj_rules.documents.checks.names import names_of
+from pbj_rules.documents.checks.rate_tables import expand_rate_tables
+from pbj_rules.documents.checks.trees import ReadAmount, ReadChecks, ReadFinding
+from pbj_rules.documents.checks.values import Name
+from pbj_rules.documents.fields.declared import Fields
+from pbj_rules.documents.fields.definitions import Definitions
+from pbj_rules.documents.fields.derived import Derived
+from pbj_rules.documents.fields.loading import read_part_values
+from pbj_rules.engine.language.check_parser import parse_elements, parse_expression, parse_statement
+from pbj_rules.engine.language.lexer import ConditionError
+from pbj_rules.engine.language.statements import Elements, Expression, Subject
+from pbj_rules.engine.language.tree import Kind, Literal, Symbol, Type
+from pbj_rules.engine.regulation.checks import Amount, Check, Finding, Formula
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.errors import Problem, RuleError
+from pbj_rules.inputs.shapes import nearest
+
+__all__ = ["list_read_names", "read_checks"]
+
+_VALUE: Final = re.compile(r"\{([^{}]+)\}")
+Tree = TypeVar("Tree")
+
+
+def read_checks(
+    regulation: Regulation, fields: Fields, definitions: Definitions, current: Fields | None = None
+) -> ReadChecks:
+    """The checks of a regulation over papers with these fields. Raises RuleError with everything that is wrong.
+
+    ``current``: today's fields, where ``fields`` are an earlier release's. A finding that needs today's is left out,
+    because no case of the older folder can hold what it compares.
+    """
+    checks, problems = _parse_checks(regulation, fields, definitions)
+    if problems and current is not None:
+        faulty = set(map(_identify, _parse_checks(regulation, current, definitions)[1]))
+        problems = [one for one in problems if _identify(one) in faulty]
+    if problems:
+        raise RuleError(problems)
+    return checks
+
+
+def list_read_names(checks: ReadChecks) -> dict[str, set[str]]:
+    """Return the names that each check reads, with each quantity resolved to its own."""
+    quantities: dict[str, tuple[str, ...]] = {}
+    for name, amounts in checks.quantities.items():
+        quantities[name] = _named(amounts, quantities)
+    found: dict[str, set[str]] = {}
+    for finding in checks.findings:
+        found.setdefault(finding.check, set()).update(_named((finding.values, finding.condition), quantities))
+    return found
+
+
+def _identify(problem: Problem) -> tuple[object, ...]:
+    return problem.file, problem.path, problem.line or problem.message
+
+
+def _parse_checks(regulation: Regulation, fields: Fields, definitions: Definitions) -> tuple[ReadChecks, list[Problem]]:
+    reader = _Reader(names_of(regulation, fields, definitions), read_part_values(fields))
+    reader.order(regulation.naskah_berurutan)
+    quantities = {
+        name: read
+        for name, formula in {**definitions.quantities, **regulation.besaran}.items()
+        if (read := reader.quantity(name, formula, optional=formula.file == definitions.base)) is not None
+    }
+    findings = [reader.finding(check, finding) for check in regulation.pemeriksaan.values() for finding in check.temuan]
+    names = {name: one.found for name, one in reader.names.items()}
+    return ReadChecks(names, quantities, tuple(finding for finding in findings if finding is not None)), reader.problems
+
+
+class _Reader:
+    """``subjects``: what the names stand for, those of quantities that were read included."""
+
+    def __init__(self, names: dict[str, Name], tables: Mapping[str, Derived]) -> None:
+        self.names = names
+        self.tables = tables
+        self.subjects = {name: one.subject for name, one in names.items()}
+        self.problems: list[Problem] = []
+
+    def order(self, papers: Mapping[str, tuple[str, ...]]) -> None:
+        """Notes papers that nobody knows."""
+        for name in dict.fromkeys(one for paper, earlier in papers.items() for one in (paper, *earlier)):
+            if name not in self.names:
+                remedy = nearest(name, self.names)
+                self.problems.append(Problem(f"naskah `{name}` tidak dikenal", path="naskah_berurutan", remedy=remedy))
+
+    def quantity(self, name: str, formula: Formula, *, optional: bool) -> tuple[ReadAmount, ...] | None:
+        """Parse a quantity and declare its name. An ``optional`` one is dropped where the papers lack its fields."""
+        before = len(self.problems)
+        amounts = [
+            self.amount(name, formula, one) for one in expand_rate_tables(name, formula, self.tables, self.problems)
+        ]
+        if optional and self.problems[before:]:
+            del self.problems[before:]
+            return None
+        self.subjects[name] = Subject(formula.judul, Type(formula.tipe))
+        self.names[name] = Name(self.subjects[name], methodcaller("get", name), formula.tempat)
+        return tuple(one for one in amounts if one is not None)
+
+    def amount(self, name: str, formula: Formula, amount: Amount) -> ReadAmount | None:
+        before = len(self.problems)
+        elements, known = self.bind(amount.setiap, name, formula)
+        condition = self.read(parse_statement, amount.bila, known, name, formula) if amount.bila else None
+        if isinstance(amount.nilai, str):
+            value = self.read(parse_expression, amount.nilai, known, name, formula)
+        elif formula.tipe is Kind.SHARE:
+            value = Literal(Decimal(amount.nilai) / 100, Type(Kind.SHARE))
+        else:
+            value = Literal(amount.nilai, Type(Kind.RUPIAH))
+        if value is None or self.problems[before:]:
+            return None
+        if value.type.kind is not formula.tipe:
+            message = f"`{amount.nilai}` berjenis `{value.type.kind.value}`"
+            expected = f"nilai berjenis `{formula.tipe.value}`"
+            self.problems.append(Problem(message, formula.file, formula.line, name, expected, kode="kondisi-salah"))
+        return ReadAmount(elements, condition, value)
+
+    def finding(self, check: Check, finding: Finding) -> ReadFinding | None:
+        before = len(self.problems)
+        elements, known = self.bind(finding.setiap, check.id, finding)
+        values: dict[str, Expression] = {}
+        rests_on: dict[str, tuple[str, ...]] = {}
+        for name, words in finding.nilai.items():
+            if (term := self.read(parse_expression, words, known, check.id, finding)) is not None:
+                values[name] = term
+                known[name] = Subject(name.replace("_", " "), term.type)
+                rests_on[name] = _named(term, rests_on)
+        tree = self.read(parse_statement, finding.bila, known, check.id, finding)
+        told: list[str | Expression] = []
+        for number, words in enumerate(_VALUE.split(finding.pesan)):
+            part = self.read(parse_expression, words, known, check.id, finding) if number % 2 else words
+            if part:
+                told.append(part)
+        right = [
+            (place.name, value)
+            for name, words in finding.seharusnya.items()
+            if isinstance(place := self.read(parse_expression, name, known, check.id, finding), Symbol)
+            and (value := self.read(parse_expression, words, known, check.id, finding)) is not None
+        ]
+        if tree is None or self.problems[before:]:
+            return None
+        deciding, said = _named(tree, rests_on), _named(tuple(told), rests_on)
+        both = tuple(name for name in deciding if name in said)
+        compared = both if len(both) > 1 else deciding
+        return ReadFinding(
+            check.id, elements, tuple(values.items()), tree, tuple(told), compared, tuple(right), finding.bertanya
+        )
+
+    def bind(self, words: str, owner: str, at: Finding | Formula) -> tuple[tuple[Elements, ...], dict[str, Subject]]:
+        """Parse ``setiap``; return its elements and every name known under it."""
+        read = self.read(parse_elements, words, self.subjects, owner, at) if words else None
+        elements, bound = read or ((), {})
+        return elements, self.subjects | bound
+
+    def read(
+        self,
+        parse: Callable[[str, Mapping[str, Subject]], Tree],
+        words: str,
+        known: Mapping[str, Subject],
+        owner: str,
+        at: Finding | Formula,
+    ) -> Tree | None:
+        try:
+            return parse(words, known)
+        except ConditionError as error:
+            self.problems.append(
+                Problem(error.describe(words), at.file, at.line, owner, error.expected, error.remedy, "kondisi-salah")
+            )
+            return None
+
+
+def _named(tree: Any, rests_on: Mapping[str, tuple[str, ...]]) -> tuple[str, ...]:
+    """The names that something reads, lists included, but for those of elements that it looks at itself.
+
+    For a value with a name of its own, what it rests on.
+    """
+    found: list[str] = []
+    own: set[str] = set()
+
+    def look(part: Any) -> None:
+        if isinstance(part, Symbol):
+            found.append(part.name)
+        elif isinstance(part, Elements):
+            found.extend(part.of)
+            own.add(part.name)
+        elif isinstance(part, tuple):
+            for one in part:
+                look(one)
+        elif attrs.has(type(part)):
+            for item in attrs.fields(type(part)):
+                look(getattr(part, item.name))
+
+    look(tree)
+    outside = (name for name in found if name.partition(".")[0] not in own)
+    return tuple(dict.fromkeys(one for name in outside for one in rests_on.get(name, (name,))))

@@ -1,0 +1,82 @@
+"""`cek_daftar_hitam`: what the blacklist says about each firm of a case, as rows that checks can read."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from datetime import date
+from functools import partial
+from typing import Any, Final
+
+from pbj_rules.documents.checks.compiling import Row
+from pbj_rules.documents.checks.values import CaseValues, Name
+from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.evaluation.blacklist_excerpt import derived_facts
+from pbj_rules.engine.language.statements import Subject
+from pbj_rules.engine.language.tree import Kind, Type
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.sanctions.identity import identify
+from pbj_rules.engine.sanctions.screening import Match, screen_bidders
+
+__all__ = ["declare_screening"]
+
+_COLUMNS: Final = {
+    "nama": ("nama penyedia", Kind.TEXT),
+    "kedudukan": ("kedudukan penyedia", Kind.TEXT),  # pemenang, penawar, peserta, gugur or pemohon
+    "tercantum": ("tercantum dalam daftar hitam", Kind.FLAG),  # no value where that is not known
+    "keraguan": ("keraguan yang belum dijawab", Kind.TEXT),
+    "entri": ("entri daftar hitam", Kind.TEXT),
+    "kode": ("kode pertanyaan", Kind.TEXT),
+    "mulai": ("hari pertama sanksi", Kind.DAY),
+    "selesai": ("hari terakhir sanksi", Kind.DAY),
+}
+_NO_PLACES: Final = dict.fromkeys(_COLUMNS, "")
+
+
+def declare_screening(regulation: Regulation) -> Name:
+    """A list with a row for each sanction of a firm, and one row for each firm without any."""
+    columns = {name: Subject(title, Type(kind)) for name, (title, kind) in _COLUMNS.items()}
+    registrations = frozenset(sop for sop in regulation.sop if derived_facts(regulation, sop))
+    subject = Subject("hasil cek daftar hitam", parts=columns, many=True)
+    return Name(subject, partial(_build_rows, registrations), "penyedia")
+
+
+def _build_rows(registrations: Collection[str], known: CaseValues) -> tuple[Row, ...]:
+    case, winner = known.case, known["pemenang"]
+    matches: dict[int, list[Match]] = {}
+    for match in screen_bidders(case):
+        matches.setdefault(match.bidder, []).append(match)
+    rows = []
+    for number, firm in enumerate(case.penyedia, 1):
+        path = f"penyedia[{number}]"
+        role = "pemohon" if case.sop in registrations else "pemenang" if winner and winner.path == path else _role(firm)
+        for row in [_match_row(match, path) for match in matches.get(number, ())] or [_clear_row(case, firm, path)]:
+            row.update(nama=firm.get("nama"), kedudukan=role)
+            rows.append(row)
+    return tuple(rows)
+
+
+def _role(firm: Mapping[str, Any]) -> str:
+    passed = (firm.get("kualifikasi", {}).get("lulus"), firm.get("pembuktian", {}).get("sesuai"))
+    if bid := firm.get("penawaran"):
+        return "gugur" if bid.get("gugur") else "penawar"
+    return "gugur" if False in passed else "peserta"
+
+
+def _match_row(match: Match, path: str) -> Row:
+    listed = match.answer if match.doubt else True
+    values = {"tercantum": listed, "entri": match.description, "mulai": match.first, "selesai": match.last}
+    places = _NO_PLACES | {key: f"daftar_hitam[{match.number}].{key}" for key in ("mulai", "selesai")}
+    if listed is None:
+        values |= {"keraguan": match.doubt, "kode": match.code}
+        places |= {"keraguan": f"{path}.npwp", "tercantum": f"jawaban_daftar_hitam.{match.code}"}
+    return Row(values, path, places)
+
+
+def _clear_row(case: Case, firm: Mapping[str, Any], path: str) -> Row:
+    """A firm is cleared only by a list, and only with its whole NPWP."""
+    if case.daftar_hitam is None or case.sumber_daftar_hitam.get("jumlah") == 0:
+        lacking = "daftar_hitam"
+    else:
+        lacking = "" if identify(firm).whole else f"{path}.npwp"
+    values = {"tercantum": None if lacking else False, "mulai": date.min, "selesai": date.max}
+    return Row(values, path, _NO_PLACES | {"tercantum": lacking})

@@ -1,0 +1,122 @@
+"""Finds the missing values that leave the condition of a check neither true nor false."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from typing import Any
+
+import attrs
+from attrs import define, frozen
+
+from pbj_rules.documents.checks.compiling import Compiler, Row, each_of, elements_of, found_at
+from pbj_rules.documents.checks.trees import ReadFinding
+from pbj_rules.documents.checks.values import CaseValues
+from pbj_rules.engine.language.statements import Count, DaysBetween, Elements, Some, Total
+from pbj_rules.engine.language.tree import Kind, Or, Symbol
+
+__all__ = ["CALENDAR", "GapFinder", "Undecided"]
+
+# What a count of working days lacks in a year whose holidays are not known.
+CALENDAR = "profil.kalender"
+
+
+@frozen
+class Undecided:
+    """A check that could not tell. ``places``: what it compares; ``missing``: what has no usable value."""
+
+    check: str
+    places: tuple[str, ...]
+    missing: tuple[str, ...]
+
+
+@define
+class GapFinder:
+    """Walks the trees of one finding. ``locate``: the place of a name that has a record to stand in."""
+
+    finding: ReadFinding
+    known: CaseValues
+    compiler: Compiler
+    locate: Callable[[CaseValues, str], str]
+
+    def find(
+        self, decide: Callable[[CaseValues], bool | None], wanted: Callable[[str], bool] | None
+    ) -> Iterator[Undecided]:
+        """Yield each combination that ``decide`` leaves open; with ``wanted``, only about such places."""
+        for absent in self._bind(self.finding.elements):
+            if decide(self.known) is not None:
+                continue
+            places = _unique(map(self._place, self.finding.compared))
+            if wanted is not None and not any(map(wanted, filter(None, places))):
+                continue
+            condition = self.finding.condition
+            for part in condition.parts if isinstance(condition, Or) else (condition,):  # each would speak alone
+                if missing := _unique(self._trace(part)):
+                    yield Undecided(self.finding.check, places, _unique((*absent, *missing)))
+
+    def _bind(self, elements: Sequence[Elements]) -> Iterator[tuple[str, ...]]:
+        """Bind every combination; a list without rows gets one of which nothing is known, and its place is yielded."""
+        if not elements:
+            yield ()
+            return
+        first = elements[0]
+        # A value that a pair lacks is lacked beside the first row, too.
+        if first.after and self.known[first.after].path != next(elements_of(self.known, first.of), Row({}, "")).path:
+            return
+        rows, absent = list(elements_of(self.known, first.of)), tuple[str, ...]()
+        if first.after:
+            rows = rows[1:]
+        elif not rows:
+            absent = (self._place(first.of[0]),)
+            rows = [_AbsentRow({}, absent[0])]
+        for row in rows:
+            self.known[first.name] = row
+            if len(elements) == 1:
+                yield absent
+            else:
+                yield from ((*absent, *others) for others in self._bind(elements[1:]))
+
+    def _trace(self, tree: Any) -> Iterator[str]:
+        """Yield the places that leave a tree without a value; an empty one for what no file gives."""
+        if self.compiler.compile_once(tree)(self.known) is not None:
+            return
+        if isinstance(tree, Symbol):
+            term = dict(self.finding.values).get(tree.name)
+            yield from (self._place(tree.name),) if term is None else self._trace(term)
+        elif isinstance(tree, Some | Count | Total):
+            inner = tree.term if isinstance(tree, Total) else tree.condition
+            found = [place for _ in each_of(self.known, tree.elements) if inner for place in self._trace(inner)]
+            yield from found or [self._place(tree.elements[0].of[0])]
+        elif found := [place for part in _list_operands(tree) for place in self._trace(part)]:
+            yield from found
+        elif isinstance(tree, DaysBetween):
+            texts = [
+                one for one in (tree.first, tree.last) if isinstance(one, Symbol) and one.type.kind is not Kind.DAY
+            ]
+            yield from [self._place(one.name) for one in texts] or [CALENDAR]
+
+    def _place(self, name: str) -> str:
+        """Return where a name is typed, also in a paper or an official that the case lacks."""
+        first, _, rest = name.partition(".")
+        place = self.locate(self.known, name)
+        if rest and place == f"isian.{first}" and not found_at(self.known, first):
+            return f"{place}.{rest}"
+        return place
+
+
+class _AbsentRow(Row):
+    """Stands for the rows of a list that nobody gave."""
+
+    __slots__ = ()
+
+    def place(self, key: str) -> str:  # noqa: ARG002  # every key stands in the list
+        return self.path
+
+
+def _list_operands(tree: Any) -> Iterator[Any]:
+    for name, value in attrs.asdict(tree, recurse=False).items():
+        if name != "type":
+            yield from (one for one in (value if isinstance(value, tuple) else (value,)) if attrs.has(type(one)))
+
+
+def _unique(places: Iterable[str]) -> tuple[str, ...]:
+    return tuple(dict.fromkeys(places))

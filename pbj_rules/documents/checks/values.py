@@ -1,0 +1,463 @@
+"""The values of a case by the names that checks use: fields as they stand, and what follows from them."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Hashable, Iterable, Mapping
+from datetime import date
+from functools import partial
+from itertools import chain, pairwise
+from typing import TYPE_CHECKING, Any, Final, TypeVar
+
+from pbj_rules.documents.checks.compiling import Row, elements_of
+from pbj_rules.documents.fields.number_patterns import NumberPattern, parse_letter_number
+from pbj_rules.engine.case.bids import choose_price, find_winner, rank_bidders
+from pbj_rules.engine.case.model import Case, PlannedDay
+from pbj_rules.engine.case.terms import PLACE
+from pbj_rules.engine.language.statements import Subject
+from pbj_rules.runtime.records import cached_property, frozen
+from pbj_rules.runtime.tracking import Memo, note_read
+from pbj_rules.values.formatting import bulan_romawi, hari
+from pbj_rules.values.number_words import find_numbers
+from pbj_rules.values.periods import find_last_day
+from pbj_rules.values.spellings import find_mention
+
+if TYPE_CHECKING:  # else imported where a value is computed, which few cases need
+    from pbj_rules.documents.fields.computed import ComputedPapers, PrintedName, Said
+    from pbj_rules.documents.fields.declared import Fields
+    from pbj_rules.documents.fields.definitions import OfferCounts, Prices, StageChanges, Winner
+    from pbj_rules.engine.regulation.stage_names import StageNames
+
+__all__ = ["DATED", "CaseValues", "Found", "Name", "TrackedValues"]
+
+T = TypeVar("T")
+
+DATED: Final = ("id", "judul", "nomor", "tanggal")  # what every paper has
+_EARLIER: Final = {f"{key}_terdahulu": key for key in DATED}
+
+
+class CaseValues(dict[str, Any]):
+    """The values of a case by the names that checks use, each found when it is first asked for.
+
+    ``known``: how each name is found. ``fields``: gives what papers declare, where one computes a value.
+    ``typed``: the case before proposed values were written in.
+    """
+
+    def __init__(
+        self,
+        case: Case,
+        known: Mapping[str, Found],
+        fields: Callable[[], Fields],
+        printed: PrintedName | None = None,
+        find_parameter: Callable[[str], Any] = lambda _: None,
+        typed: Case | None = None,
+    ) -> None:
+        super().__init__()
+        self.typed = typed or case
+        self.find_parameter = find_parameter
+        self.case = case
+        self.known = known
+        self._fields = fields
+        self._printed = printed
+        self.memo = Memo()  # plain values only: it may outlive this revision of the case
+
+    @cached_property
+    def computed(self) -> ComputedPapers:
+        """What the papers say, with what follows from it."""
+        from pbj_rules.documents.fields.computed import ComputedPapers
+
+        return ComputedPapers(self.case, self._fields(), printed=self._printed)
+
+    def find_typed(self, paper: str, number: int = 1) -> dict[str, Any]:
+        """Return what a person typed in a paper, without scheduled dates."""
+        note_read(paper)
+        given = self.typed.isian.get(paper) or ()
+        copies = [given] if isinstance(given, Mapping) else given
+        entries = (copies[number - 1] if number <= len(copies) else None) or {}
+        return {name: value for name, value in entries.items() if not isinstance(value, PlannedDay)}
+
+    def said(self, paper: str, number: int) -> Said:
+        return self.computed.said(paper, number)
+
+    def __missing__(self, name: str) -> Any:
+        value = self[name] = self.known[name].tell(self)
+        return value
+
+    def define(self, name: str, compute: Callable[[CaseValues], Any]) -> None:
+        """Compute a quantity and give it a name."""
+        self[name] = compute(self)
+
+    def run(self, key: Hashable, check: Callable[[CaseValues], Iterable[T]]) -> Iterable[T]:  # noqa: ARG002
+        """Return what a check finds. ``key`` identifies it for `TrackedValues`."""
+        return check(self)
+
+
+class TrackedValues(CaseValues):
+    """Takes from ``memo`` what an earlier revision found. The dict holds only what the running check binds."""
+
+    def __init__(self, values: CaseValues, memo: Memo) -> None:
+        super().__init__(
+            values.case, values.known, values._fields, values._printed, values.find_parameter, values.typed
+        )
+        self.memo = memo
+        self._names = Memo()
+        self._quantities: dict[str, Callable[[CaseValues], Any]] = {}
+
+    def __missing__(self, name: str) -> Any:
+        if name in self._quantities:
+            return self.memo.get(name, self._quantities[name], self)
+        return self._names.get(name, self.known[name].tell, self)
+
+    def define(self, name: str, compute: Callable[[CaseValues], Any]) -> None:
+        self.memo.get(name, compute, self)  # now, as it binds names that a check may be using later
+        self._quantities[name] = compute
+
+    def run(self, key: Hashable, check: Callable[[CaseValues], Iterable[T]]) -> Iterable[T]:
+        return self.memo.get(key, self._collect, check)
+
+    def _collect(self, check: Callable[[CaseValues], Iterable[T]]) -> tuple[T, ...]:
+        self.clear()  # an index that another check left would hide what it was built from
+        return tuple(check(self))
+
+
+@frozen
+class Name:
+    """A name: what it stands for, how it is found, and where that stands in the file, if anywhere."""
+
+    subject: Subject
+    tell: Callable[[CaseValues], Any]
+    place: str = ""
+
+    @property
+    def found(self) -> Found:
+        """All that is needed of it once checks were read."""
+        return Found(self.tell, self.place)
+
+
+@frozen
+class Found:
+    """How the value of a name is found in a case, and where it stands in the file."""
+
+    tell: Callable[[CaseValues], Any]
+    place: str
+
+
+def part_of(part: str, known: CaseValues) -> Row:
+    """The package, or another part of a case."""
+    given = known.case.part(part)
+    return Row({**given, "diketik": known.typed.part(part)} if given else {}, part)
+
+
+def find_mentioned(place: str, spellings: tuple[tuple[str, str], ...], known: CaseValues) -> str | None:
+    """Return the choice that a free-text field names."""
+    part, _, name = place.partition(".")
+    text = known.case.part(part).get(name)
+    return find_mention(text, spellings) if isinstance(text, str) else None
+
+
+def blacklist(known: CaseValues) -> tuple[Row, ...]:
+    return _rows(known.case.daftar_hitam or (), "daftar_hitam")
+
+
+def answer(name: str, known: CaseValues) -> Any:
+    """The latest answer to a fact; of one that is a list of choices, all that were ever named."""
+    given = known.case.fakta.get(name)
+    if not given:
+        return None
+    return tuple(chain.from_iterable(given)) if isinstance(given[-1], tuple | list) else given[-1]
+
+
+class Paper(Row):
+    """What a paper says. Each entry is fetched when it is asked for, so that a check depends only on those it reads.
+
+    ``about``: its ``id``, title and number. ``follows``: the names of computed values, each with the place where it
+    is typed, or of something that it rests on. ``said``: gives their values, if it has any. Beneath ``dihitung`` they
+    are as they would be if nobody had typed them, beneath ``diketik`` as they were typed.
+    """
+
+    __slots__ = ("_about", "_follows", "_given", "_known", "_said")
+
+    def __init__(
+        self,
+        about: Mapping[str, Any],
+        given: Mapping[str, Any],
+        path: str,
+        follows: Mapping[str, str],
+        said: Callable[[], Said] | None,
+        known: CaseValues,
+    ) -> None:
+        super().__init__({key: value for key, value in about.items() if key not in follows}, path)
+        self._about = about
+        self._given = given
+        self._follows = follows
+        self._said = said
+        self._known = known
+
+    def place(self, key: str) -> str:
+        place = self._follows.get(key)
+        if not place:
+            return super().place(key) if place is None else ""
+        return place if place.startswith("isian.") else f"{self.path}.{place}"
+
+    def __missing__(self, key: str) -> Any:
+        note_read(self._about["id"], key)
+        if self._said is None or (key in self._given and key not in self._follows):
+            return self._given.get(key)
+        if key == "dihitung":
+            return _Computed(partial(self._compute, self._said))
+        return self._known.memo.get((self.path, key), self._read, self._said, key)
+
+    def _read(self, said: Callable[[], Said], key: str) -> Any:
+        if key == "diketik":
+            return self._known.find_typed(self._about["id"], self._about.get("ke", 1))
+        return _known(said()[key])
+
+    def _compute(self, said: Callable[[], Said], key: str) -> Any:
+        return self._known.memo.get((self.path, "dihitung", key), lambda: _known(said().computed(key)))
+
+
+class _Computed(Row):
+    """What a paper computes, whatever was typed in its place."""
+
+    __slots__ = ("_compute",)
+
+    def __init__(self, compute: Callable[[str], Any]) -> None:
+        super().__init__({}, "")
+        self._compute = compute
+
+    def __missing__(self, key: str) -> Any:
+        return self._compute(key)
+
+
+def _known(value: Any) -> Any:
+    from pbj_rules.documents.fields.computed import known_part
+
+    return known_part(value)
+
+
+def papers(name: str, title: str, fact: str, follows: Mapping[str, str], known: CaseValues) -> tuple[Row, ...]:
+    """The papers of a kind, each with the answer to a fact that it states."""
+    given, answers = known.case.isian.get(name), known.case.fakta.get(fact, ())
+    if given is None:  # of most kinds a case makes none
+        return ()
+    alone = isinstance(given, Mapping)
+    made: list[Row] = []
+    for number, one in enumerate([given] if alone else given, 1):
+        stated = answers[number - 1] if number <= len(answers) else None
+        about = {"id": name, "judul": title, "ke": number, "jawaban": stated}
+        path = f"isian.{name}" if alone else f"isian.{name}[{number}]"
+        made.append(Paper(about, one, path, follows, partial(known.said, name, number) if follows else None, known))
+    return tuple(made)
+
+
+def shared(
+    name: str, title: str, follows: Mapping[str, str], instead: tuple[str, ...], known: CaseValues
+) -> Row | None:
+    """What several papers say together. ``instead``: papers that may stand for it, and tell its number and its day."""
+    given = known.case.isian.get(name)
+    if given is None:
+        return None
+    holder = next((row for one in instead for row in known[one]), None)
+    if holder is not None:
+        title = holder["judul"]
+        follows = {**follows, **{key: holder.place(key) for key in ("nomor", "tanggal") if holder[key] is not None}}
+    about = {"id": name, "judul": title}
+    return Paper(about, given, f"isian.{name}", follows, lambda: known.computed.shared(name), known)
+
+
+def _rows(records: Iterable[Mapping[str, Any]], path: str, **more: Any) -> tuple[Row, ...]:
+    """The records of a list, which know their numbers in it."""
+    return tuple(Row({**one, "ke": number, **more}, f"{path}[{number}]") for number, one in enumerate(records, 1))
+
+
+def holders(role: str, title: str, known: CaseValues) -> Any:
+    """The official of a role, or the members of a team."""
+    given = known.case.pejabat.get(role)
+    if isinstance(given, tuple | list):
+        return tuple(Row(one, one[PLACE] or one.path) for one in _rows(given, f"pejabat.{role}", peran=title))
+    return Row({**given, "peran": title}, given.get(PLACE, f"pejabat.{role}")) if given else None
+
+
+def officials(roles: tuple[str, ...], known: CaseValues) -> tuple[Row, ...]:
+    return tuple(one for role in roles for one in _made_of(known[role]))
+
+
+def everybody(tables: Mapping[str, tuple[str, ...]], known: CaseValues) -> tuple[Row, ...]:
+    """Officials, and people with a NIP in the tables of papers. ``tables``: those with such a column, by paper."""
+    people = list(known["pejabat"])
+    for paper, given in known.case.isian.items():
+        if given is None or not tables.get(paper):
+            continue
+        several = isinstance(given, list | tuple)
+        for number, one in enumerate(given if several else [given], 1):
+            path = f"isian.{paper}[{number}]" if several else f"isian.{paper}"
+            for key in tables[paper]:
+                note_read(paper, key)
+                listed = one.get(key)
+                if isinstance(listed, list | tuple) and listed and "nip" in listed[0]:
+                    people += _rows(listed, f"{path}.{key}")
+    return tuple(people)
+
+
+def bidders(part: str, offered: tuple[str, ...], prices: Prices, known: CaseValues) -> tuple[Row, ...]:
+    """Those that have a bid, or were qualified. ``offered``: what a bid may say."""
+    indexes = (index for index, one in enumerate(known.case.penyedia) if one.get(part))
+    return tuple(_build_bidder(known.case, index, index + 1, offered, prices) for index in indexes)
+
+
+def _build_bidder(case: Case, index: int, position: int, offered: tuple[str, ...], prices: Prices) -> Row:
+    """Flatten a bidder and its bid into one row; ``position`` becomes its ``ke``."""
+    one = case.penyedia[index]
+    bid, qualified, proven = (one.get(key, {}) for key in ("penawaran", "kualifikasi", "pembuktian"))
+    valid, final = choose_price(bid, prices.evaluated), choose_price(bid, prices.final)
+    passed = qualified.get("lulus")
+    values = {**bid, **one, "ke": position, "harga": bid.get(valid), "harga_akhir": bid.get(final)}
+    values["lulus_kualifikasi"] = passed and proven.get("sesuai") is not False
+    here, refuted = f"penyedia[{index + 1}]", passed and not values["lulus_kualifikasi"]
+    places = {key: f"{here}.penawaran.{key}" for key in offered if key not in one}
+    places |= {"harga": f"{here}.penawaran.{valid}", "harga_akhir": f"{here}.penawaran.{final}"}
+    places |= {"ke": "", "nilai_hitungan": ""}
+    places["lulus_kualifikasi"] = f"{here}.pembuktian.sesuai" if refuted else f"{here}.kualifikasi.lulus"
+    return Row(values, here, places)
+
+
+def winner(offered: tuple[str, ...], rule: Winner, prices: Prices, known: CaseValues) -> Row | None:
+    index = find_winner(known.case.penyedia, sole_bidder=rule.sole_bidder)
+    return None if index is None else _build_bidder(known.case, index, 1, offered, prices)
+
+
+def ranked(offered: tuple[str, ...], prices: Prices, known: CaseValues) -> tuple[Row, ...]:
+    """The bidders that passed, by their ranks; ``ke`` is the place in this order."""
+    order = enumerate(rank_bidders(known.case.penyedia), 1)
+    return tuple(_build_bidder(known.case, index, position, offered, prices) for position, (_, index) in order)
+
+
+def told_offers(counts: OfferCounts, known: CaseValues) -> tuple[Row, ...]:
+    """Sentences of the selection's reports that say how many offers there were, beside how many the case has."""
+    if not known["penawar"]:
+        return ()
+    rows: list[Row] = []
+    failed = sum(one["gugur"] is not None for one in known["penawar"])
+    every = len(known["penawar"])
+    counted = {"lulus": every - failed, "gugur": failed, "semua": every}
+    phrases = "|".join(map(re.escape, counts.phrases))
+    for listed, _, column in (path.rpartition(".") for path in counts.columns):
+        for row in elements_of(known, (listed,)) if phrases and listed.partition(".")[0] in known.known else ():
+            for words, phrase in re.findall(rf"((?:\w+ ){{1,3}})({phrases})(?= dan |[.,;]|$)", row[column] or ""):
+                told = {"kalimat": row[column], "tercatat": counted[counts.phrases[phrase]]}
+                places = dict.fromkeys((*told, "tertulis"), row.place(column))
+                rows += (Row({**told, "tertulis": number}, row.path, places) for number in find_numbers(words))
+    return tuple(rows)
+
+
+def numbered(names: tuple[str, ...], patterns: tuple[NumberPattern, ...], known: CaseValues) -> tuple[Row, ...]:
+    """Every paper with a number or a day, by its day, and the month that its number says."""
+    made: dict[str, Row] = {}
+    for paper in (one for name in names for one in _made_of(known[name])):
+        made.setdefault(paper.place("nomor"), paper)
+    rows = []
+    for paper in sorted(made.values(), key=lambda one: one["tanggal"] or date.max):
+        day, number = paper["tanggal"], paper["nomor"] or ""
+        month = parse_letter_number(number, patterns)
+        values = {
+            **{key: paper[key] for key in DATED},
+            "hari": day and hari(day),
+            "bulan": day and f"{bulan_romawi(day)}/{day.year}",
+            "bulan_nomor": month and f"{month['bulan_romawi']}/{month['tahun']}",
+        }
+        number, day = paper.place("nomor"), paper.place("tanggal")
+        places = {"nomor": number, "bulan_nomor": number, "tanggal": day, "hari": day, "bulan": day}
+        rows.append(Row(values, paper.path, {"id": "", "judul": "", **places}))
+    return tuple(rows)
+
+
+def by_number(patterns: tuple[NumberPattern, ...], known: CaseValues) -> tuple[Row, ...]:
+    """Papers of one series, each beside the one whose number comes before its own."""
+    series: dict[str, list[tuple[int, int, date, Row]]] = {}
+    for one in known["naskah"]:
+        if one["tanggal"] and (found := parse_letter_number(one["nomor"] or "", patterns)):
+            running, _, inserted = found["urut"].partition(".")
+            place = (int(running), int(inserted or 0), one["tanggal"], one)
+            series.setdefault(f"{found.get('seri')}/{found['tahun']}", []).append(place)
+    ordered = (sorted(papers, key=lambda one: one[:3]) for papers in series.values())
+    return tuple(_Pair(later, old) for papers in ordered for (*_, old), (*_, later) in pairwise(papers))
+
+
+class _Pair(Row):
+    """A paper with what an earlier one says. Most checks read only their dates."""
+
+    __slots__ = ("_earlier", "_later")
+
+    def __init__(self, later: Row, earlier: Row) -> None:
+        super().__init__({"id": later["id"]}, later.path, {})
+        self._later = later
+        self._earlier = earlier
+
+    def place(self, key: str) -> str:
+        paper = {"tanggal": self._later, "tanggal_terdahulu": self._earlier}.get(key)
+        return super().place(key) if paper is None else paper.place("tanggal")
+
+    def __missing__(self, key: str) -> Any:
+        if key in _EARLIER:
+            return self._earlier[_EARLIER[key]]
+        return self._later[key] if key in DATED else None
+
+
+def in_order(order: Mapping[str, tuple[str, ...]], known: CaseValues) -> tuple[Row, ...]:
+    """Papers beside those that they cite or judge: the last of each kind, and of several the first beside the first."""
+    rows = []
+    for name, cited in order.items():
+        later = _made_of(known[name])
+        for before in (_made_of(known[other]) for other in cited) if later else ():
+            for at in ((0, -1) if len(later) > 1 else (-1,)) if before else ():
+                rows.append(_Pair(later[at], before[at]))
+    return tuple(rows)
+
+
+def _made_of(papers: Row | tuple[Row, ...] | None) -> tuple[Row, ...]:
+    return (papers,) if isinstance(papers, Row) else papers or ()
+
+
+def stages(schedules: tuple[tuple[str, str, str], ...], names: StageNames, known: CaseValues) -> tuple[Row, ...]:
+    """The lines of schedules. ``schedules``: paper, list, and the column that names the stage."""
+    return tuple(
+        _build_stage(row, stage, names)
+        for name, key, stage in schedules
+        for one in known[name]
+        for row in _rows(one[key] or (), f"{one.path}.{key}", id=name, judul=one["judul"])
+    )
+
+
+def _build_stage(row: Row, column: str, names: StageNames) -> Row:
+    """Add the stage's name (``tahap``) and the ids that it is recognised as (``dikenali``) to a line."""
+    values = {**row, "tahap": row[column], "dikenali": names.find_stages(row[column]) if row[column] else None}
+    return Row(values, row.path, {"tahap": row.place(column), "dikenali": row.place(column), "judul": ""})
+
+
+def announced_stages(master: str, known: CaseValues) -> tuple[Row, ...]:
+    return tuple(one for one in known["jadwal"] if one["id"] != master)
+
+
+def list_master_stages(master: str, known: CaseValues) -> tuple[Row, ...]:
+    """Return the lines of the latest master schedule."""
+    lines = (one for one in known["jadwal"] if one["id"] == master)
+    return tuple(one for one in lines if one.path.startswith(f"{known[master][-1].path}."))
+
+
+def list_changed_stages(changes: StageChanges, names: StageNames, known: CaseValues) -> tuple[Row, ...]:
+    """Return every rescheduled stage, oldest first; ``selesai`` is None where its new date cannot be read."""
+    paper, key, stage = changes.stage.split(".")
+    new = changes.new.rpartition(".")[2]
+    lines = []
+    for one in _made_of(known[paper]) if paper in known.known else ():
+        for row in _rows(one[key] or (), f"{one.path}.{key}", judul=one["judul"]):
+            line = _build_stage(row, stage, names)
+            line.update(menjadi=line[new], selesai=find_last_day(line[new] or ""))
+            line.places = {**line.places, **dict.fromkeys(("menjadi", "selesai"), line.place(new))}
+            lines.append(line)
+    return tuple(lines)
+
+
+def end_of_year(known: CaseValues) -> date | None:
+    year = known.case.paket.get("tahun_anggaran")
+    return date(year, 12, 31) if year else None

@@ -1,0 +1,191 @@
+"""The model and reader of ``definisi.yaml``: procurement terms that papers and checks share.
+
+The shipped file is always the base, so template folders and offices need to state only what differs.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from functools import lru_cache
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, Final, cast
+
+from pbj_rules.documents.fields.check_terms import PAPER, OfferCounts, Prices, Reference, StageChanges, Winner
+from pbj_rules.documents.fields.number_patterns import NumberPattern, PatternShape
+from pbj_rules.engine.regulation.checks import Formula
+from pbj_rules.engine.regulation.deadlines import Stage
+from pbj_rules.engine.regulation.known import ID
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.regulation.stage_names import StageNames
+from pbj_rules.errors import InputError, Problem
+from pbj_rules.inputs import merge_nodes, read_file
+from pbj_rules.inputs.declarations import Made, beside, key
+from pbj_rules.inputs.formats import read_versioned
+from pbj_rules.inputs.shapes import (
+    Integer,
+    MapOf,
+    Place,
+    Text,
+    TupleOf,
+    nearest,
+    read_shape,
+)
+from pbj_rules.runtime.records import frozen
+
+if TYPE_CHECKING:
+    from pbj_rules.documents.fields.declared import Fields
+
+__all__ = [
+    "Definitions",
+    "ExecutionPapers",
+    "OfferCounts",
+    "Prices",
+    "Roles",
+    "StageChanges",
+    "Stages",
+    "Winner",
+    "read_definitions",
+]
+
+
+@frozen
+class _Declared:
+    """The names that definitions may refer to, by sort. ``base``: the shipped file."""
+
+    names: Mapping[str, Collection[str]]
+    base: str
+
+    def validate(self, sort: str, name: str, place: Place) -> Any:
+        # A template folder need not have every paper and role that the shipped file mentions.
+        if name in self.names[sort] or place.file == self.base:
+            return name
+        remedy = nearest(name, self.names[sort])
+        return place.note(f"{sort} `{name}` tidak dikenal", remedy=remedy, kode="nilai-tidak-dikenal")
+
+
+_ROLE: Final = Reference(meaning="peran")
+_KEY: Final = r"[a-z][a-z0-9_]*"
+_PHRASES: Final = TupleOf(Text(longest=300))
+
+
+@frozen(kw_only=True)
+class Roles:
+    stand_ins: Mapping[str, str] = key(MapOf(_ROLE, _KEY), name="pengganti")
+    appointers: Mapping[str, str] = key(MapOf(Text(), _KEY), name="penetap")
+    default_appointer: str = key(_ROLE, name="penetap_bawaan")
+    head: str = key(_ROLE, name="pengesah")
+    conductor: str = key(ID, name="pemilih")
+    chair: tuple[str, ...] = key(_PHRASES, name="ketua")
+
+    def check(self, at: Place) -> None:
+        for name, roles in (("pengganti", self.stand_ins), ("penetap", self.appointers)):
+            for role in roles:
+                at.known.validate("peran", role, at.at(name).at(role))
+        if self.default_appointer not in self.appointers:
+            at.note("`penetap_bawaan` tidak ada di bawah `penetap`", f"salah satu dari {', '.join(self.appointers)}")
+
+
+@frozen(kw_only=True)
+class Papers:
+    dated_by_case: tuple[str, ...] = key(TupleOf(PAPER), name="bertanggal_kasus")
+    after_bids: tuple[str, ...] = key(TupleOf(PAPER), name="sesudah_penawaran")
+    on_route: Mapping[str, str] = key(MapOf(PAPER, ID.pattern), default={}, name="dalam_alur")
+    on_route_by_kind: Mapping[str, Mapping[str, str]] = key(
+        MapOf(MapOf(PAPER, ID.pattern), ID.pattern), default={}, name="pengganti_dalam_alur"
+    )
+    single: tuple[str, ...] = key(TupleOf(PAPER), default=(), name="sekali")
+
+
+@frozen(kw_only=True)
+class LetterNumbers:
+    month: tuple[NumberPattern, ...] = key(TupleOf(PatternShape(required=("bulan_romawi", "tahun"))), name="bulan")
+    order: tuple[NumberPattern, ...] = key(TupleOf(PatternShape(required=("urut", "tahun"))), name="urutan")
+    with_unit: tuple[str, ...] = key(TupleOf(PAPER), default=(), name="bertanda_unit")
+
+
+@frozen(kw_only=True)
+class ExecutionPapers:
+    """The papers and fields that move the proposed handover."""
+
+    amendment: str = key(PAPER, name="pengubah")
+    new_end: str = key(Text(), name="selesai")
+    inspection: str = key(PAPER, name="pemeriksaan")
+    payment: str = key(PAPER, name="pembayaran")
+    progress: tuple[str, ...] = key(_PHRASES, name="kemajuan")
+    instalments: str = key(Text(), name="termin")
+    retention: int = key(Integer(0, 100), name="retensi")
+
+
+@frozen(kw_only=True)
+class Stages:
+    master: str = key(PAPER, name="induk")
+    changes: StageChanges = key(Made(StageChanges), name="perubahan")
+    execution: ExecutionPapers | None = key(Made(ExecutionPapers), default=None, name="pelaksanaan")
+    ignored: tuple[str, ...] = key(_PHRASES, name="diabaikan")
+    phrases: Mapping[str, tuple[str, ...]] = key(MapOf(_PHRASES, ID.pattern), name="tahap")
+
+
+@frozen(kw_only=True)
+class Known:
+    """What a stored package is not asked for twice."""
+
+    totals: Mapping[str, str] = key(MapOf(Text()), default={}, name="jumlah")
+    answers: Mapping[str, tuple[str, ...]] = key(MapOf(_PHRASES), default={}, name="jawaban")
+    single_sheets: tuple[str, ...] = key(TupleOf(PAPER), default=(), name="satu_lembar")
+
+
+@frozen(kw_only=True)
+class Definitions:
+    """All definitions; the shipped file, ``base``, documents each key."""
+
+    base: str = beside(lambda _, place: place.known.base)
+    winner: Winner = key(Made(Winner), name="pemenang")
+    prices: Prices = key(Made(Prices), name="harga")
+    roles: Roles = key(Made(Roles), name="pejabat")
+    papers: Papers = key(Made(Papers), name="naskah")
+    short_titles: Mapping[str, str] = key(MapOf(Text(), ID.pattern), name="singkatan")
+    numbers: LetterNumbers = key(Made(LetterNumbers), name="nomor")
+    offer_counts: OfferCounts = key(Made(OfferCounts), name="penawaran_disebut")
+    stages: Stages = key(Made(Stages), name="jadwal")
+    known: Known = key(Made(Known), default=Known(), name="diketahui")
+    quantities: Mapping[str, Formula] = key(MapOf(Made(Formula), _KEY), name="besaran")
+
+    def build_stage_names(self, regulation: Regulation) -> StageNames:
+        """Combine the stage names of a regulation with the phrases defined here."""
+        phrases = tuple(self.stages.phrases.items())
+        return _build_stage_names(tuple(regulation.tahapan.values()), phrases, self.stages.ignored)
+
+    def shorten_title(self, regulation: Regulation) -> str:
+        """Return the short title of a regulation; for a national layer, that of the regulation beneath it."""
+        base = regulation.keberlakuan[-1].regulasi if regulation.keberlakuan else regulation.id
+        return self.short_titles.get(base, regulation.judul)
+
+
+@lru_cache(maxsize=16)
+def _build_stage_names(
+    stages: tuple[Stage, ...], phrases: tuple[tuple[str, tuple[str, ...]], ...], ignored: tuple[str, ...]
+) -> StageNames:
+    return StageNames(stages, dict(phrases), ignored)
+
+
+def read_definitions(files: Sequence[Path], fields: Fields) -> Definitions:
+    """Merge the files, the shipped one first, and validate them. Raises InputError with every fault."""
+    problems: list[Problem] = []
+    base, *overrides = files
+    node = read_file(base, cached=True).in_file(str(base))
+    for file in overrides:
+        node = merge_nodes(node, read_versioned(file, "templat").in_file(str(file)), str(file), problems)
+    papers = {*fields.papers, *fields.shared, *fields.cited}
+    columns = {
+        f"{paper}.{entry.name}.{column.name}"
+        for paper in papers
+        for entry in fields.entries_of(paper)
+        for column in entry.columns
+        if entry.kind == "daftar" and column.kind in ("teks", "paragraf")
+    }
+    roles = fields.roles.keys() - {"pokja"}  # a team cannot take the place of one person
+    declared = _Declared({"peran": roles, "naskah": papers, "kolom teks": columns}, str(base))
+    definitions, found = read_shape(Made(Definitions), node, str(files[-1]), declared)
+    if problems or found:
+        raise InputError([*problems, *found])
+    return cast(Definitions, definitions)

@@ -1,0 +1,87 @@
+"""Expands ``{sertakan: name}`` among derived values to the entries and derived values of ``isian/bagian/name.yaml``."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from pbj_rules.documents.fields.derived import PICKS
+from pbj_rules.errors import InputError, Problem
+from pbj_rules.inputs import Node
+from pbj_rules.inputs.shapes import nearest
+
+__all__ = ["drop_replaced", "expand_includes", "keep_decisions"]
+
+
+def expand_includes(node: Node, parts: Mapping[str, Node], file: str | None) -> Node:
+    """Return a field file with its parts written out; its own names win. Raises InputError for an unknown part."""
+    if not isinstance(node.value, dict):
+        return node
+    sections = dict(node.value)
+    if shared := _list_children(node, "bersama"):
+        expanded = {name: expand_includes(one, parts, file) for name, one in shared.items()}
+        sections["bersama"] = _with_value(sections["bersama"], expanded)
+    own, entries, derived = _list_children(node, "turunan"), dict[str, Node](), dict[str, Node]()
+    for name, one in own.items():
+        if not isinstance(one.value, dict) or one.value.keys() != {"sertakan"}:
+            derived[name] = one
+            continue
+        wanted = str(one.value["sertakan"].plain())
+        if wanted not in parts:
+            message = f"bagian `{wanted}` tidak ada dalam isian/bagian/, atau menyertakan dirinya sendiri"
+            raise InputError([Problem(message, file, one.line, f"turunan.{name}", remedy=nearest(wanted, parts))])
+        others = {key: part for key, part in parts.items() if key != wanted}
+        part = expand_includes(parts[wanted], others, parts[wanted].file)
+        entries |= _list_children(part, "isian")
+        derived |= {key: own.get(key, value) for key, value in _list_children(part, "turunan").items()}
+    if own:
+        sections["turunan"] = _with_value(sections["turunan"], derived)
+    if entries and isinstance((typed := sections.get("isian", Node({}))).value, dict):
+        sections["isian"] = _with_value(typed, typed.value | entries | typed.value)
+    return _with_value(node, sections)
+
+
+def drop_replaced(lower: Node, upper: Node) -> Node:
+    """Drop the operations that an overlay replaces by another, so that it outlives a change of the shipped formula."""
+    if not isinstance(lower.value, dict):
+        return lower
+    sections = dict(lower.value)
+    for key, update in (("bersama", drop_replaced), ("turunan", _drop_operation)):
+        if (own := _list_children(lower, key)) and (over := _list_children(upper, key)):
+            own |= {name: update(own[name], over[name]) for name in own.keys() & over.keys()}
+            sections[key] = _with_value(sections[key], own)
+    return _with_value(lower, sections)
+
+
+def keep_decisions(lower: Node, upper: Node) -> Node:
+    """Return an overlay that adds to the optional decisions beneath it, which the shipped template still reads."""
+    if not isinstance(lower.value, dict) or not isinstance(upper.value, dict):
+        return upper
+    shipped, own = (node.value.get("mungkin", Node(None)) for node in (lower, upper))
+    if not isinstance(shipped.value, list) or not isinstance(own.value, list):
+        return upper
+    both = [*own.value, *(one for one in shipped.value if one.plain() not in own.plain())]
+    return _with_value(upper, upper.value | {"mungkin": Node(both, own.line)})
+
+
+def _drop_operation(lower: Node, upper: Node) -> Node:
+    if not isinstance(lower.value, dict) or not isinstance(upper.value, dict):
+        return lower
+    if "hapus" in upper.value or upper.value.keys() <= {"judul"}:
+        return lower
+    kept = {key: one for key, one in lower.value.items() if key in ("judul", *upper.value)}
+    if "saring" in kept and (tests := PICKS.keys() & _list_children(upper, "saring")):  # a filter has one test
+        rest = {key: one for key, one in _list_children(lower, "saring").items() if key not in PICKS.keys() - tests}
+        kept["saring"] = _with_value(kept["saring"], rest)
+    return _with_value(lower, kept)
+
+
+def _list_children(node: Node, key: str) -> dict[str, Node]:
+    section = node.value.get(key) if isinstance(node.value, dict) else None
+    if section is None or not isinstance(section.value, dict):
+        return {}
+    return {name: child.in_file(section.file or node.file) for name, child in section.value.items()}
+
+
+def _with_value(node: Node, value: dict[str, Node]) -> Node:
+    lines = {name: node.key_lines.get(name, child.line) for name, child in value.items()}
+    return Node(value, node.line, lines, node.file)

@@ -1,0 +1,142 @@
+"""Reads what the papers of a folder declare of their fields, or refuses it with everything wrong.
+
+Sixty small files take as long to check as several papers to render, and change only when somebody edits them: what was
+found right is kept between runs.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from functools import lru_cache
+from pathlib import Path
+from typing import Any, Final, TypeVar
+
+from attrs import evolve
+
+from pbj_rules.documents.fields.declared import Fields, PaperFields
+from pbj_rules.documents.fields.derived import Derived
+from pbj_rules.documents.fields.includes import drop_replaced, expand_includes, keep_decisions
+from pbj_rules.errors import InputError, Problem, collect_problems
+from pbj_rules.inputs import Node, merge_nodes, read_file, shapes
+from pbj_rules.inputs.declarations import Made
+from pbj_rules.inputs.formats import KEY, old_folder, read_versioned
+from pbj_rules.runtime.cache import get_or_build, make_key
+from pbj_rules.runtime.resources import FIELDS, OWN_TEMPLATES, list_files, template_paths, templates_directory
+
+__all__ = ["is_outdated", "read_fields", "read_part_values"]
+
+_Declared = TypeVar("_Declared", Fields, PaperFields)
+_PARTS: Final = "isian/bagian"
+# Keys that only the first release wrote.
+_OBSOLETE: Final = {Fields: {"kasus"}, PaperFields: {"dari", "bersama"}}
+
+
+def read_fields(folder: Path, own: Path | None = None) -> Fields:
+    """The fields that a folder declares in ``isian.yaml``, and in ``isian/<id>.yaml`` for each paper.
+
+    ``own``: an office's folder, whose files of the same names hold what differs. A template of its own needs none.
+    Raises InputError with all faults of all files.
+    """
+    homes = (folder,) if own is None else (folder, own)
+    common = [home / FIELDS for home in homes if home is folder or (home / FIELDS).is_file()]
+    papers: dict[str, tuple[Path, ...]] = {}
+    for file in (file for home in homes for file in list_files(home / "isian", "*.yaml")):
+        papers[file.stem] = (*papers.get(file.stem, ()), file)
+    own_files = {} if own is None else template_paths(own / OWN_TEMPLATES)
+    bare = tuple(file for name, file in own_files.items() if name not in papers)
+    # An office's paper may include a part that its older template folder lacks.
+    base = folder if (folder / _PARTS).is_dir() else templates_directory()
+    parts = tuple(file for home in (base, *homes[1:]) for file in list_files(home / _PARTS, "*.yaml"))
+    files = [*common, *parts, *(file for layers in papers.values() for file in layers)]
+    key = make_key([b"isian", *files, *(str(file).encode() for file in bare)])  # empty if one cannot be read
+    kept = _kept if key else _kept.__wrapped__
+    return kept(key, tuple(common), tuple(papers.items()), bare, parts)
+
+
+def is_outdated(folder: Path) -> bool:
+    """Return whether a template folder comes from an earlier release and was not upgraded."""
+    return folder != templates_directory() and KEY not in read_file(folder / FIELDS, cached=True).value
+
+
+def read_part_values(fields: Fields) -> dict[str, Derived]:
+    """Return the derived values of ``isian/bagian/`` by name, whether or not a paper includes them."""
+    parts = _read_parts(fields.part_files)
+    expanded = (expand_includes(part, parts, part.file) for part in parts.values())
+    return {one.name: one for part in expanded for one in shapes.parse_shape(Made(PaperFields), part, None).derived}
+
+
+@lru_cache(maxsize=32)
+def _kept(
+    key: str,
+    common: tuple[Path, ...],
+    papers: tuple[tuple[str, tuple[Path, ...]], ...],
+    bare: tuple[Path, ...],
+    parts: tuple[Path, ...],
+) -> Fields:
+    """The fields of files, as the cache has them under ``key``, else read; ``bare``: templates without any."""
+    fields = get_or_build(key, lambda: _made(common, papers, bare, parts))
+    folder = common[0].parent
+    if is_outdated(folder):
+        import logging  # commands start without it
+
+        # It still loads, but lacks corrections such as printing a contract as its addenda changed it.
+        logging.getLogger("pbj_rules").warning("Peringatan: %s", old_folder(folder, "templat"))
+    return fields
+
+
+def _made(
+    common: tuple[Path, ...],
+    papers: tuple[tuple[str, tuple[Path, ...]], ...],
+    bare: tuple[Path, ...],
+    parts: tuple[Path, ...],
+) -> Fields:
+    # A program that finds the fields in the cache needs none of what checks them.
+    from pbj_rules.documents.fields.checks import unknown_names
+
+    problems: list[Problem] = []
+    included = _read_parts(parts)
+    declared = _read(Fields, common, included, problems)
+    made = {name: _read(PaperFields, files, included, problems) for name, files in papers}
+    if problems:
+        raise InputError([one for one in problems if one.kode.startswith("format-")][:1] or problems)
+    made |= {file.stem: PaperFields(id=file.stem, file=str(file)) for file in bare}
+    fields = evolve(declared, papers=made, part_files=parts)
+    if problems := unknown_names(fields):
+        raise InputError(problems)
+    return fields
+
+
+def _read_parts(files: Iterable[Path]) -> dict[str, Node]:
+    """Return the parts that field files may include, an office's merged over the shipped ones. Raises InputError."""
+    parts: dict[str, Node] = {}
+    problems: list[Problem] = []
+    for file in files:
+        node = read_versioned(file, "templat").in_file(str(file))
+        if file.stem in parts:
+            node = merge_nodes(drop_replaced(parts[file.stem], node), node, str(file), problems)
+        parts[file.stem] = node
+    for part in parts.values():  # here, so that a fault is reported once and not for every paper
+        problems += shapes.read_shape(Made(PaperFields), expand_includes(part, parts, part.file), part.file)[1]
+    if problems:
+        raise InputError(problems)
+    return parts
+
+
+def _read(of: type[_Declared], files: Iterable[Path], parts: Mapping[str, Node], problems: list[Problem]) -> _Declared:
+    """What files declare, each laid over the one before; their faults are noted."""
+    node: Node | None = None
+    value: Any = shapes.INVALID
+    with collect_problems(problems):
+        for file in files:
+            upper = read_versioned(file, "templat").in_file(str(file))
+            if isinstance(upper.value, dict) and upper.value.keys() & _OBSOLETE[of]:
+                raise InputError([old_folder(file.parent if of is Fields else file.parent.parent, "templat")])
+            upper = expand_includes(upper, parts, str(file))
+            if node is not None:
+                upper = merge_nodes(drop_replaced(node, upper), keep_decisions(node, upper), str(file), problems)
+            node = upper
+        assert node is not None  # there is at least one
+        value, found = shapes.read_shape(Made(of), node, str(file))
+        problems += found
+    made: _Declared = value
+    return made

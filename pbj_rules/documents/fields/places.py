@@ -1,0 +1,31 @@
+"""Looks up the declaration of a place in a case file."""
+
+from __future__ import annotations
+
+from functools import lru_cache
+
+from pbj_rules.documents.fields.declared import BIDDERS, MEMBERS, OFFICIALS, Entry, Fields
+from pbj_rules.inputs.places import strip_indexes
+
+__all__ = ["find_entry", "list_entries"]
+
+
+@lru_cache(maxsize=1024)  # a form asks for every value that it prints
+def find_entry(fields: Fields, place: str) -> Entry | None:
+    """Return the entry at a place; None where a case file has none."""
+    if place == "tanggal":  # of the case itself, which a paper may print
+        return Entry(name=place, title=place, kind="tanggal")
+    record, _, name = strip_indexes(place).rpartition(".")
+    return next((entry for entry in list_entries(fields, record) if entry.name == name), None)
+
+
+def list_entries(fields: Fields, place: str) -> tuple[Entry, ...]:
+    """Return the entries of the record at a place, or of each row of the list there."""
+    part, *names = strip_indexes(place).split(".")
+    entries = {"paket": fields.package, "penyedia": BIDDERS}.get(part, fields.case_parts.get(part, ()))
+    if names and part in ("isian", "pejabat"):
+        kind = names.pop(0)
+        entries = fields.entries_of(kind) if part == "isian" else MEMBERS if kind == "pokja" else OFFICIALS
+    for name in names:
+        entries = next((entry.columns for entry in entries if entry.name == name), ())
+    return entries

@@ -1,0 +1,116 @@
+"""What follows from the bids of all bidders: how they rank, who failed, whose price was never opened."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from decimal import Decimal
+from functools import lru_cache
+from typing import Any, Final
+
+from attrs import evolve, frozen
+
+from pbj_rules.documents.fields.blanks import Blanks
+from pbj_rules.documents.fields.declared import BIDS, Entry, Fields
+from pbj_rules.documents.fields.names import package_name
+from pbj_rules.documents.fields.ways import is_known
+from pbj_rules.engine.case.model import Case
+from pbj_rules.values.quantities import quantity_amount
+
+__all__ = ["Scored", "score_with_usual", "scored"]
+
+_KEPT: Final = 200  # cases
+_AMOUNTS: Final = frozenset(entry.name for entry in BIDS if entry.kind == "rupiah")
+_SCORES: Final = frozenset(entry.name for entry in BIDS if entry.kind == "ukuran")
+
+
+@frozen
+class Scored:
+    """``terms``: how the bids are scored. ``case``: the case, whose bids tell what follows where nobody typed it."""
+
+    terms: Mapping[str, Any]
+    case: Case
+
+
+def scored(case: Case, fields: Fields) -> Scored:
+    """A case with its bids scored as its papers declare it."""
+    if fields.scoring is None:
+        return Scored({}, case)
+    paper = fields.scoring.paper
+    found = _scored(evolve(case.ruled, isian={paper: case.isian.get(paper) or {}}), fields)
+    return evolve(found, case=evolve(case, penyedia=found.case.penyedia))
+
+
+def score_with_usual(case: Case, fields: Fields, usual: Mapping[str, Any]) -> Scored:
+    """Score the bids by the terms as they are printed: typed, else computed, else the ``usual`` ones of their paper."""
+    found = scored(case, fields)
+    if fields.scoring is None:
+        return found
+    paper, computed = fields.scoring.paper, [one.name for one in fields.scoring.derived]
+    given = case.isian.get(paper) or {}
+    terms = dict(given[-1] if isinstance(given, list | tuple) else given)
+    read = {name for one in fields.scoring.derived for name in one.looks_at}
+    # One at a time and in order, because a usual method decides the weights before usual weights do.
+    for name in (*(name for name in usual if name in read and name not in computed), *computed):
+        if name in usual and found.terms.get(name) is None:
+            terms = {**terms, name: usual[name]}
+            found = scored(evolve(case, isian={**case.isian, paper: terms}), fields)
+    return found
+
+
+@lru_cache(_KEPT)
+def _scored(case: Case, fields: Fields) -> Scored:
+    """Remembered, as papers and checks both ask, and few values of a case are about its bids."""
+    scoring = fields.scoring
+    assert scoring is not None
+    given = case.isian[scoring.paper]
+    latest = given[-1] if isinstance(given, list | tuple) else given
+    entries = fields.entries_of(scoring.paper)
+    package = {package_name(name): value for name, value in _known(fields.package, case.paket).items()}
+    names = {**package, **_known(entries, latest), "penawar": list(_bids(case))}
+    for one in scoring.derived:
+        names[one.name] = one.unless(names.get(one.name), names)
+    told = (*(entry.name for entry in entries), *(one.name for one in scoring.derived))
+    terms = {name: names[name] if is_known(names[name]) else None for name in told}
+    return Scored(terms, evolve(case, penyedia=_completed(case, (*names["penawar"], *names["peringkat"]))))
+
+
+def _known(entries: Sequence[Entry], given: Mapping[str, Any]) -> dict[str, Any]:
+    """Every entry, a blank where nobody gave it: nothing is computed from what is missing."""
+    values = {entry.name: _number(entry, given.get(entry.name)) for entry in entries}
+    blanks = {entry.name: Blanks().blank(entry.name, entry.title) for entry in entries if values[entry.name] is None}
+    return values | blanks
+
+
+def _number(entry: Entry, value: Any) -> Any:
+    """A number that was written as text; None where the text names none."""
+    return quantity_amount(value) if entry.kind in ("ukuran", "bilangan") and isinstance(value, str) else value
+
+
+def _bids(case: Case) -> Iterator[dict[str, Any]]:
+    """The bids, each with the number of its bidder. One that somebody ranked has passed, whatever its score."""
+    for number, one in enumerate(case.penyedia, 1):
+        if bid := one.get("penawaran"):
+            yield {**_known(BIDS, bid), "ke": number, "kekurangan": 0 if "peringkat" in bid else None}
+
+
+def _completed(case: Case, rows: Sequence[Mapping[str, Any]]) -> tuple[Mapping[str, Any], ...]:
+    """The bidders; of their bids what was typed stands. ``rows``: what follows, of which the later ones know more."""
+    followed = {row["ke"]: row for row in rows}
+    # Who ranked one bid ranked them all: a computed rank could be another's.
+    ranked = any("peringkat" in one.get("penawaran", {}) for one in case.penyedia)
+    hidden = {"ke", "peringkat"} if ranked else {"ke"}
+
+    def completed(bidder: Mapping[str, Any], row: Mapping[str, Any]) -> Mapping[str, Any]:
+        more = {name: _written(name, value) for name, value in row.items() if name not in hidden and is_known(value)}
+        return {**bidder, "penawaran": {**more, **bidder["penawaran"]}}
+
+    return tuple(
+        completed(one, followed[number]) if number in followed else one for number, one in enumerate(case.penyedia, 1)
+    )
+
+
+def _written(name: str, value: Any) -> Any:
+    """A score as people write it: ``90,31``."""
+    if name in _AMOUNTS:
+        return value
+    return f"{value:.2f}".replace(".", ",") if name in _SCORES or isinstance(value, Decimal) else value

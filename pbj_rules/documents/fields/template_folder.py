@@ -1,0 +1,191 @@
+"""Where papers, their blocks and their declared fields lie: a folder of templates, and an office's own over it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from functools import cached_property
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, Final
+
+from attrs import field, frozen
+
+from pbj_rules.inputs.formats import read_versioned
+from pbj_rules.runtime.resources import (
+    BLOCKS,
+    DEFINITIONS,
+    FIELDS,
+    OWN_TEMPLATES,
+    SHEETS,
+    list_files,
+    list_word_files,
+    template_paths,
+    templates_directory,
+)
+
+if TYPE_CHECKING:
+    from pbj_rules.documents.fields.declared import Fields
+    from pbj_rules.documents.fields.definitions import Definitions
+    from pbj_rules.documents.fields.meanings import Meaning, Value
+    from pbj_rules.engine.regulation.model import Regulation
+    from pbj_rules.inputs.shapes import Shape
+
+__all__ = ["SHIPPED", "TemplateFolder", "name_of"]
+
+# Beside the fields: what is usually written in them, whoever the office is.
+WORDINGS: Final = "lazim.yaml"
+_ABOVE: Final = 3  # folders above a template in which what it needs is looked for
+
+
+@frozen
+class TemplateFolder:
+    """A set of Word templates with their blocks and fields. Lookups are cached per instance.
+
+    Attributes:
+        place: A folder of templates, or a single template.
+        own: An office folder whose templates, blocks and fields override these.
+        rules: The office's regulation, whose roles and case sections templates may use.
+        shipped: The fallback for anything missing.
+    """
+
+    place: Path
+    own: Path | None = None
+    rules: Regulation | None = field(default=None, eq=False, repr=False)
+    shipped: Path = field(factory=templates_directory)
+
+    @cached_property
+    def files(self) -> Mapping[str, Path]:
+        """Every template by its document id; Word's lock files, hidden files and shared blocks do not count."""
+        if self.place.is_file():
+            return {self.place.stem: self.place}
+        return template_paths(self.place) | self.own_files
+
+    @property
+    def own_files(self) -> dict[str, Path]:
+        """The office's own templates."""
+        return template_paths(self.own / OWN_TEMPLATES) if self.own is not None else {}
+
+    @cached_property
+    def fields(self) -> Fields:
+        """The declared fields of the papers. Raises InputError for invalid declarations."""
+        from pbj_rules.documents.fields.loading import read_fields  # most cases give their papers nothing
+
+        fields = read_fields(self._declaring, self.own)
+        return fields if self.rules is None else fields.under(self.rules)
+
+    @cached_property
+    def definitions(self) -> Definitions:
+        """The shipped definitions with this folder's and the office's overrides. Raises InputError."""
+        from pbj_rules.documents.fields.definitions import read_definitions
+
+        return read_definitions(self._definition_files, self.fields)
+
+    @property
+    def _definition_files(self) -> tuple[Path, ...]:
+        homes = dict.fromkeys((templates_directory(), self._declaring, self.own))
+        return tuple(home / DEFINITIONS for home in homes if home is not None and (home / DEFINITIONS).is_file())
+
+    def names(self, paper: str) -> Mapping[str, Meaning]:
+        """Return the variables that a paper's template may use, with their meanings."""
+        if paper not in self._names:
+            from pbj_rules.documents.fields.names import known_names
+
+            self._names[paper] = known_names(self.fields, paper)
+        return self._names[paper]
+
+    def places(self, paper: str) -> Mapping[str, Value]:
+        """Return the values among `names`, by their path in a case file."""
+        if paper not in self._places:
+            from pbj_rules.documents.fields.meanings import values_in
+
+            self._places[paper] = {value.key: value for value in values_in(self.names(paper))}
+        return self._places[paper]
+
+    @cached_property
+    def _names(self) -> dict[str, Mapping[str, Meaning]]:
+        """Those of each paper, found once."""
+        return {}
+
+    @cached_property
+    def _places(self) -> dict[str, Mapping[str, Value]]:
+        """The same."""
+        return {}
+
+    @property
+    def is_outdated(self) -> bool:
+        """Whether the fields come from an earlier release and still need ``pbj upgrade``."""
+        from pbj_rules.documents.fields.loading import is_outdated
+
+        return is_outdated(self._declaring)
+
+    @property
+    def _declaring(self) -> Path:
+        """The folder whose files declare the fields."""
+        return next((folder for folder in _near(self.place) if (folder / FIELDS).is_file()), self.shipped)
+
+    @cached_property
+    def usual(self) -> Mapping[str, Any]:
+        """The default wordings for every office. Raises InputError for an invalid file."""
+        from pbj_rules.inputs.shapes import parse_shape
+
+        file = self._declaring / WORDINGS
+        if not file.is_file():
+            return {}
+        said: Mapping[str, Any] = parse_shape(self.fields.usual_shape(), read_versioned(file, "templat"), str(file))
+        return said
+
+    @cached_property
+    def field_files(self) -> tuple[Path, ...]:
+        """The files that declare the fields and definitions."""
+        homes = (self._declaring, *(() if self.own is None else (self.own,)))
+        patterns = (FIELDS, "isian/*.yaml", "isian/bagian/*.yaml")
+        fields = (file for home in homes for at in patterns for file in list_files(home, at))
+        # A folder without parts uses the shipped ones.
+        parts = () if self._declaring == templates_directory() else list_files(templates_directory(), patterns[-1])
+        return (*fields, *parts, *self._definition_files)
+
+    @property
+    def sheets(self) -> dict[str, Path]:
+        """The shipped templates of cover sheets, which an office cannot override."""
+        return {path.stem: path for path in sorted((self.shipped / SHEETS).glob("*.docx"))}
+
+    @property
+    def regulations(self) -> tuple[Regulation, ...]:
+        """The regulations whose decisions and facts a template may read."""
+        from pbj_rules.engine.regulation.library import shipped_regulations
+
+        return (*shipped_regulations().values(), *(() if self.rules is None else (self.rules,)))
+
+    def isian_shape(self) -> Shape:
+        """Return the shape that validates the ``isian`` of a case."""
+        return self.fields.isian_shape()
+
+    @property
+    def beneath(self) -> TemplateFolder:
+        """The shipped templates alone."""
+        return TemplateFolder(self.shipped)
+
+    def blocks_of(self, template: Path) -> dict[str, Path]:
+        """Return a template's block files by name: the office's over those near it, else the shipped ones."""
+        if self.own is not None:
+            return _blocks_in(self.place / BLOCKS) | _blocks_in(self.own / BLOCKS)
+        found = (folder / BLOCKS for folder in _near(template) if (folder / BLOCKS).is_dir())
+        return _blocks_in(next(found, self.shipped / BLOCKS))
+
+
+def _near(place: Path) -> Iterable[Path]:
+    """The folder of a template, or of templates, and those above it."""
+    home = place if place.is_dir() else place.parent
+    return (home, *home.resolve().parents[: _ABOVE - 1])
+
+
+def _blocks_in(folder: Path) -> dict[str, Path]:
+    return {name_of(path)[0]: path for path in list_word_files(folder)}
+
+
+def name_of(block: Path) -> tuple[str, tuple[str, ...]]:
+    """The name of a block and its parameters: ``tanda_tangan(pejabat).docx`` has one."""
+    name, _, rest = block.stem.partition("(")
+    return name.strip(), tuple(part.strip() for part in rest.rstrip(")").split(",") if part.strip())
+
+
+SHIPPED: Final = TemplateFolder(templates_directory())

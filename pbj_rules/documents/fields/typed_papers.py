@@ -1,0 +1,111 @@
+"""The values typed for the papers of a case, and the order of those papers. Printing and checks both read them."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping
+from datetime import date
+from functools import cached_property, partial
+from typing import Any
+
+from attrs import define, field
+
+from pbj_rules.documents.fields.declared import Fields
+from pbj_rules.engine.case.model import Case
+from pbj_rules.runtime.tracking import TrackedDict, note_read
+
+__all__ = ["Before", "TypedPapers"]
+
+
+@define
+class TypedPapers:
+    """What a case types of its papers. ``made``: how many of each kind it makes, as far as that is known."""
+
+    case: Case
+    fields: Fields
+    made: Mapping[str, int] = field(factory=dict)
+    _holders: dict[str, str] = field(factory=dict, init=False)
+
+    def holder(self, paper: str) -> str:
+        """The paper that this case makes for another, which is mostly that one."""
+        if paper not in self._holders:
+            self._holders[paper] = self.fields.standing_for(paper, self.case.isian)
+        return self._holders[paper]
+
+    @cached_property
+    def _stands_for(self) -> dict[str, str]:
+        """The name of shared entries, by the paper that this case makes in their place."""
+        return {self.holder(name): name for name in reversed(list(self.fields.shared)) if self.holder(name) != name}
+
+    def count(self, paper: str) -> int:
+        """How many of a kind are typed: one mapping is a list of one."""
+        written = self.case.isian.get(paper)
+        return len(written) if isinstance(written, list | tuple) else int(written is not None)
+
+    def given(self, paper: str, number: int, only: str = "") -> tuple[Mapping[str, Any] | None, str]:
+        """What is typed of the ``number``-th paper of its kind, and where.
+
+        Number and day of a paper that stands for shared entries may be typed there.
+        ``only``: the one entry that the caller reads, so that edits of others leave its result cached.
+        """
+        note_read(paper, only)
+        written, path = self.case.isian.get(paper), f"isian.{paper}"
+        if isinstance(written, list | tuple):
+            return (written[number - 1] if number <= len(written) else None), f"{path}[{number}]"
+        if number > 1:
+            return None, f"{path}[{number}]"
+        shared = self._stands_for.get(paper)
+        if shared is not None and written is not None:
+            note_read(shared, only)
+            own = {key: value for key, value in written.items() if value is not None}
+            written = {**self._common(self.case.isian.get(shared)), **own}
+        return written, path
+
+    def given_to_several(self, name: str, only: str = "") -> Mapping[str, Any]:
+        """What is typed of shared entries; a paper that stands for them tells their number and day."""
+        note_read(name, only)
+        given, holder = self.case.isian.get(name) or {}, self.holder(name)
+        return given if holder == name else {**given, **self._common(self.given(holder, 1, only)[0])}
+
+    def _common(self, given: Mapping[str, Any] | None) -> dict[str, Any]:
+        return {entry.name: (given or {}).get(entry.name) for entry in self.fields.common}
+
+    def before(self, paper: str, number: int, other: str) -> Iterator[tuple[str, int]]:
+        """The papers of a kind that were written before another: by their order, or by their days."""
+        other = self.holder(other)
+        order = self.list_in_order(other)
+        if other == paper:
+            yield from ((other, at) for at in (order[: order.index(number)] if number in order else range(1, number)))
+            return
+        day = self.get_date(paper, number)
+        for at in order:
+            own = self.get_date(other, at)
+            if day is None or own is None or own <= day:
+                yield other, at
+
+    def list_in_order(self, paper: str) -> list[int]:
+        """Return the numbers of the papers of a kind: as typed, but by date where they amend shared entries."""
+        numbers = list(range(1, max(self.count(paper), self.made.get(paper, 0)) + 1))
+        if not self.fields.is_amending(paper):
+            return numbers
+        days = [date.min]
+        for number in numbers:  # an undated one stays behind those typed before it
+            days.append(self.get_date(paper, number) or max(days))
+        return sorted(numbers, key=days.__getitem__)
+
+    def get_date(self, paper: str, number: int) -> date | None:
+        """Return the date typed for a paper."""
+        return (self.given(paper, number, "tanggal")[0] or {}).get("tanggal")
+
+
+class Before(TrackedDict):
+    """What the papers before one said, by the names of their kinds; found when it is asked for."""
+
+    def __init__(self, papers: TypedPapers, paper: str, number: int, said: Callable[[str, int], Any]) -> None:
+        super().__init__()
+        self._find = partial(papers.before, paper, number)
+        self._names = papers.fields.citable
+        self._said = said
+
+    def __missing__(self, name: str) -> Any:
+        found = self[name] = [self._said(*one) for one in self._find(self._names[name])]
+        return found

@@ -1,0 +1,1 @@
+"""From an evaluated case to numbered Word papers: variables, profile, rendering and issuing."""

@@ -1,0 +1,129 @@
+"""Which final papers a failed check keeps back: those that print a value which it is about. A reason frees them."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from functools import cache, lru_cache, partial
+from itertools import accumulate
+from typing import Any
+
+from attrs import frozen
+
+from pbj_rules.documents.fields.meanings import value_at
+from pbj_rules.documents.fields.template_folder import TemplateFolder
+from pbj_rules.documents.papers.production import Production
+from pbj_rules.documents.templates.compiled import CompiledTemplate
+from pbj_rules.documents.templates.jinja.reach import find_reachable
+from pbj_rules.engine.result import Pemeriksaan
+from pbj_rules.errors import Problem
+
+__all__ = ["Signers", "SkippedCheck", "kept_back", "match_printed", "reasons_of", "touching"]
+
+
+@frozen
+class SkippedCheck:
+    """A blocking check that could not run. ``kurang``: the places of the values that it lacks."""
+
+    id: str
+    kurang: tuple[str, ...]
+
+    @property
+    def pesan(self) -> str:
+        """The warning as an Indonesian sentence."""
+        return f"pemeriksaan `{self.id}` tidak dapat dijalankan tanpa {', '.join(f'`{one}`' for one in self.kurang)}"
+
+    def to_dict(self) -> dict[str, Any]:
+        """Return it as plain JSON values."""
+        return {"id": self.id, "kurang": list(self.kurang), "pesan": self.pesan}
+
+
+@frozen
+class Signers:
+    """Whom a paper names.
+
+    ``absent``: the paths of officials out of office on its date. ``stand_ins``: a template's name and its role.
+    """
+
+    absent: tuple[str, ...] = ()
+    stand_ins: tuple[tuple[str, str], ...] = ()
+
+
+def kept_back(
+    failed: Iterable[Pemeriksaan],
+    papers: Iterable[tuple[Production, CompiledTemplate, Signers]],
+    templates: TemplateFolder,
+) -> Iterator[Problem]:
+    """A problem for each check that says `salah`, touches one of the papers and has no reason in the case."""
+    unanswered = [one for one in failed if one.tingkat == "salah" and one.alasan is None]
+    printed = [(paper, match_printed(paper, template, templates, by)) for paper, template, by in papers if unanswered]
+    for one in unanswered:
+        if touched := dict.fromkeys(paper.id for paper, prints in printed if any(map(prints, one.tempat))):
+            yield Problem(
+                f"{one.pesan} Karena itu belum menjadi naskah final: {', '.join(touched)}",
+                path=next(iter(one.tempat), ""),
+                remedy=f"perbaiki yang salah; bila kali ini memang benar, tulis sebabnya: `alasan: {{{one.id}: …}}`",
+                kode="pemeriksaan-salah",
+            )
+
+
+def reasons_of(
+    failed: Iterable[Pemeriksaan],
+    paper: Production,
+    template: CompiledTemplate,
+    templates: TemplateFolder,
+    signers: Signers,
+) -> dict[str, str]:
+    """Why a paper may leave although checks that touch it failed, by their ids."""
+    answered = [one for one in failed if one.alasan is not None]
+    return {one.id: one.alasan or "" for one in touching(answered, paper, template, templates, signers)}
+
+
+def touching(
+    failed: Sequence[Pemeriksaan],
+    paper: Production,
+    template: CompiledTemplate,
+    templates: TemplateFolder,
+    signers: Signers,
+) -> tuple[Pemeriksaan, ...]:
+    """The failed checks that are about something which a paper says."""
+    prints = match_printed(paper, template, templates, signers) if failed else None
+    return tuple(one for one in failed if prints and any(map(prints, one.tempat)))
+
+
+def match_printed(
+    paper: Production, template: CompiledTemplate, templates: TemplateFolder, signers: Signers | None = None
+) -> Callable[[str], bool]:
+    """Return a test of whether a paper prints, or decides by, the value at a place of the case or a part of it."""
+    names = templates.names(paper.id)
+    read = {name for part in template.parts for site in part.sites for name in site}
+    for part in template.parts:
+        if part.code is None:
+            read.update(find_reachable(names, part.variables, part.keys))
+    found = (value_at(names, name) for name in read)
+    printed = {_plain(value.key.removeprefix("disusun dari ")) for value in found if value is not None}
+    signers = signers or Signers()
+    for alias, role in signers.stand_ins:
+        printed |= {f"pejabat.{role}{name.removeprefix(alias)}" for name in read if name.startswith(f"{alias}.")}
+    parents = {parent for key in printed for parent in _list_prefixes(key)}
+    return cache(partial(_is_printed, paper=paper, printed=printed, parents=parents, absent=signers.absent))
+
+
+@lru_cache(maxsize=4096)
+def _plain(place: str) -> str:
+    """A place without the numbers of its lines."""
+    return re.sub(r"\[[0-9]*\]", "", place).replace(" ", ".")
+
+
+@lru_cache(maxsize=4096)
+def _list_prefixes(place: str) -> tuple[str, ...]:
+    """Return ``a``, ``a.b`` and ``a.b.c`` for ``a.b[2].c``."""
+    return tuple(accumulate(_plain(place).split("."), "{}.{}".format))
+
+
+def _is_printed(place: str, paper: Production, printed: set[str], parents: set[str], absent: tuple[str, ...]) -> bool:
+    prefixes = _list_prefixes(place)
+    if prefixes[-1] not in parents and printed.isdisjoint(prefixes):
+        return False
+    another = re.match(rf"isian\.{re.escape(paper.id)}\[([0-9]+)\]", place)
+    return not place.startswith(absent) and (another is None or int(another[1]) == paper.number)

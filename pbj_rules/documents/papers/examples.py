@@ -1,0 +1,81 @@
+"""Finds the shipped example's fictitious values in a profile and on a paper."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from functools import cache
+from html import unescape
+from io import BytesIO
+from typing import TYPE_CHECKING, Any, Final
+from zipfile import ZipFile
+
+import yaml
+from attrs import frozen
+
+from pbj_rules.inputs.places import values_at_places
+from pbj_rules.runtime.resources import default_profile
+
+if TYPE_CHECKING:
+    from pbj_rules.documents.papers.profile import Profile
+
+__all__ = ["LOGO", "Examples", "list_example_values", "load_setup_data"]
+
+LOGO: Final = "lambang contoh"
+
+
+@cache
+def load_setup_data(name: str = "penyiapan.yaml") -> Mapping[str, Any]:
+    """Return a shipped file beside the example profile. The caller must not change it."""
+    loader = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
+    data: dict[str, Any] = yaml.load(default_profile().with_name(name).read_bytes(), loader)
+    return data
+
+
+@cache
+def list_example_values(*kinds: str) -> tuple[str, ...]:
+    """Return the example profile's texts of these kinds, which are keys of ``penyiapan.yaml``."""
+    marks = [mark for kind in kinds for mark in load_setup_data()[kind]]
+    texts = (one for _, one in values_at_places(load_setup_data(default_profile().name)) if isinstance(one, str))
+    return tuple(dict.fromkeys(text for text in texts if any(mark in text for mark in marks)))
+
+
+@frozen
+class Examples:
+    """What a profile still has of the example: ``places`` by path, and ``logo`` if it is the example's.
+
+    ``is_demo``: even the office's name and address are the example's.
+    """
+
+    places: Mapping[str, str]
+    logo: bytes | None
+    is_demo: bool
+
+    @classmethod
+    def find(cls, profile: Profile) -> Examples:
+        """Compare a profile with the example."""
+        example = load_setup_data(default_profile().name)
+        is_local = load_setup_data()["daerah"].upper() in " ".join((*profile.kop.induk, profile.kop.nama)).upper()
+        known = set(list_example_values("rekaan", "khas_paket", *(() if is_local else ("khas_daerah",))))
+        places = {
+            at: one for at, one in values_at_places(profile.as_written()) if isinstance(one, str) and one in known
+        }
+        has_logo = profile.logo == default_profile().with_name(example["logo"]).read_bytes()
+        is_demo = profile.kantor.nama == example["kantor"]["nama"] and "kop.alamat[1]" in places
+        return cls(places | ({"logo": LOGO} if has_logo else {}), profile.logo if has_logo else None, is_demo)
+
+    def search_markup(self, markup: str) -> tuple[str, ...]:
+        """Return the example values in a paper's HTML or XML. Fictitious people count even if the case names them."""
+        if not self.places and not any(mark in markup for mark in load_setup_data()["rekaan"]):
+            return ()  # the usual case, and it runs after every Tab
+        text = " ".join(unescape(re.sub("<[^>]+>", "", markup)).split()).casefold()
+        known = dict.fromkeys((*list_example_values("rekaan"), *self.places.values()))
+        digits = text.replace(" ", "")  # a NIP is printed in groups
+        found = tuple(one for one in known if one.casefold() in (digits if one.isdecimal() else text))
+        return (*found, LOGO) if self.logo and ("<img" in markup or "<pic:pic" in markup) else found
+
+    def search_file(self, content: bytes) -> tuple[str, ...]:
+        """Return the example values in a rendered Word file."""
+        with ZipFile(BytesIO(content)) as file:
+            parts = (name for name in file.namelist() if re.fullmatch(r"word/(document|header|footer)\d*\.xml", name))
+            return self.search_markup(" ".join(file.read(name).decode(errors="replace") for name in parts))

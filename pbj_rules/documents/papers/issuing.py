@@ -1,0 +1,157 @@
+"""Issued is issued: a final paper is kept as it leaves the office, and given again as it left.
+
+Whatever its case says by then is told beside it. To correct it is to issue another, which names it.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from typing import Any, Final
+
+from attrs import evolve, frozen
+
+from pbj_rules.documents.fields.blanks import OPEN, Blanks
+from pbj_rules.documents.fields.filling import Filler
+from pbj_rules.documents.papers.letters import IssuedPaper, KeepingSource, Letter, NumberSource, Package, SeriesSource
+from pbj_rules.documents.papers.numbering import has_running_number
+from pbj_rules.documents.papers.paper import Paper
+from pbj_rules.documents.papers.profile import Profile
+from pbj_rules.engine.case.model import Case
+from pbj_rules.errors import InputError, Problem
+
+__all__ = ["Issuing", "Original", "describe_missing_original"]
+
+# Paragraphs that are told one by one of each paper that its case has left behind.
+_TOLD: Final = 2
+
+
+@frozen
+class Issuing:
+    """The papers of a case that left before, by their places in it, and what keeps those that leave now."""
+
+    source: KeepingSource | None
+    before: dict[tuple[str, int, str], IssuedPaper]
+    profile: Profile
+    store: SeriesSource | None = None
+
+    @classmethod
+    def of(cls, case: Case, source: NumberSource | None, profile: Profile) -> Issuing:
+        """Nothing was issued, and nothing is kept, where whoever gives the numbers keeps no papers."""
+        if not isinstance(source, KeepingSource):
+            return cls(None, {}, profile)
+        if not Filler(Blanks()).printable(case.kasus, "kasus"):  # which refuses the case, so nothing will leave
+            return cls(source, {}, profile)
+        store = source if isinstance(source, SeriesSource) else None
+        if store is not None:
+            store.use_profile(profile)
+        before = {one.letter.place: one for one in source.issued_of(case.kasus, Package.of(case))}
+        return cls(source, before, profile, store)
+
+    @property
+    def numbers(self) -> dict[tuple[str, int, str], str]:
+        """The whole numbers of what left before."""
+        return {place: paper.number for place, paper in self.before.items()}
+
+    def adopt(self, originals: Sequence[Original], letter: Letter, number: str) -> bool:
+        """Keep the original of a paper as issued, if there is one. ``number``: empty for a kind that prints none."""
+        original = match_original(originals, letter.case, letter.paper, letter.production, number)
+        if original is None or letter.corrects or self.source is None:
+            return False
+        self.before[letter.place] = IssuedPaper(letter, number, original.code, {})
+        if self.store is None:
+            self.source.keep_paper(self.before[letter.place], original.content)
+        else:  # it has left the office, whichever other paper bears its number
+            self.store.keep_paper(self.before[letter.place], original.content, may_repeat=True)
+        return True
+
+    def issued(self, paper: Paper, letter: Letter, number: Any, reasons: Mapping[str, str]) -> Paper:
+        """The paper as it leaves: as it left before, or as it was made now, which is then kept.
+
+        ``number``: a string if the case states it, else the filled pattern.
+        """
+        assert self.source is not None  # else nothing leaves
+        if (standing := self.before.get(letter.place)) is None:
+            printed = "" if OPEN in str(number) else str(number)  # some papers print none
+            issued = IssuedPaper(letter, printed, paper.kode, reasons)
+            if self.store is not None:
+                return self._store_new(self.store, paper, issued, typed=isinstance(number, str))
+            self.source.keep_paper(issued, paper.content)
+            return paper
+        content = self.source.content_of(standing)
+        note = "" if content == paper.content else _left_behind(standing, content, paper)
+        return evolve(paper, content=content, kode=standing.code, nomor=standing.number, kosong=(), catatan=note)
+
+    def _store_new(self, store: SeriesSource, paper: Paper, issued: IssuedPaper, *, typed: bool) -> Paper:
+        """Refuse a number that its series has printed, and question one that another series has."""
+        letter = issued.letter
+        if store.lacks_original(letter, typed=typed):
+            # Not stored, so that the original can still be adopted.
+            problem = describe_missing_original(letter.paper)
+            note = f"Berkas ini ({issued.number}) dibuat ulang dan tidak disimpan sebagai naskah terbit"
+            return evolve(paper, catatan=f"{problem.message}. {note}; {problem.remedy}", dibuat_ulang=True)
+        other, same_series = store.find_repeat(letter, issued.number) or (None, False)
+        if other is not None:
+            message = f"nomor “{issued.number}” sudah dipakai `{other.paper}` kasus `{other.case}` ({other.office})"
+            if same_series and (typed or has_running_number(self.profile, letter.paper, letter.office)):
+                remedy = "tulis nomor lain, atau " + (
+                    "hapus isian ini supaya register memberi nomor berikutnya"
+                    if typed
+                    else "lanjutkan deretnya dari nomor yang belum dipakai (halaman Nomor, `pbj register --lanjut`)"
+                )
+                raise InputError.of(message, path=f"{letter.entry}.nomor", remedy=remedy, kode="nomor-sudah-dipakai")
+            advice = (
+                "Periksa nomor dan polanya"
+                if same_series or other.paper != letter.paper
+                else f"Itu wajar bila {letter.office} unit lain; bila sama, catat aliasnya dan koreksi naskah ini"
+            )
+            paper = evolve(paper, catatan=f"{message}. {advice}")
+        store.keep_paper(issued, paper.content, may_repeat=same_series)
+        return paper
+
+
+def describe_missing_original(paper: str) -> Problem:
+    """Say that an old register numbered a paper which the store lacks, and how to adopt it."""
+    return Problem(
+        f"`{paper}` sudah diberi nomor oleh versi lama, tetapi naskah aslinya belum tersimpan dan isinya dapat berbeda",
+        remedy="daftarkan aslinya dengan `pbj run KASUS --final --out FOLDER-LAMA` pada kantor atau register ini, atau "
+        "nyatakan hilang (halaman Nomor, `pbj register --tanpa-asli NAMA-KASUS`)",
+        kode="naskah-asli-belum-tersimpan",
+    )
+
+
+def _left_behind(paper: IssuedPaper, content: bytes, now: Paper) -> str:
+    """What the case would print now in place of a paper that stands; nothing where only the look is another."""
+    from pbj_rules.documents.ooxml.opened import open_paper  # needed only where a case changed
+    from pbj_rules.documents.ooxml.wording import likeness, paragraphs_in
+
+    written = [line.replace(paper.code, now.kode) for line in paragraphs_in(open_paper(content))]
+    like, told = likeness(list(paragraphs_in(open_paper(now.content))), written, _TOLD)
+    if like == 1:
+        return ""
+    entry = paper.letter.entry
+    return (
+        f"`{paper.letter.paper}` nomor {paper.number} sudah terbit dan tetap berlaku, sedangkan kasusnya berubah: "
+        f"{'; '.join(told)}. Naskah baru yang mengoreksinya: `{entry}.koreksi: {{nomor: {paper.number}, sebab: …}}`"
+    )
+
+
+@frozen
+class Original:
+    """A final paper of the first release: its file name, bytes, kind, case, verification code and words."""
+
+    name: str
+    content: bytes
+    paper: str
+    case: str
+    code: str
+    words: str
+
+
+def match_original(originals: Sequence[Original], case: str, paper: str, nth: int, number: str) -> Original | None:
+    """Return the original that bears a number or, for a kind that prints none, the ``nth`` of its kind."""
+    same = [one for one in originals if (one.case, one.paper) == (case, paper)]
+    if not number:
+        return same[nth - 1] if nth <= len(same) else None
+    whole = re.compile(rf"(?<![\w/]){re.escape(number)}(?![\w/])")
+    return next((one for one in (*same[nth - 1 : nth], *same) if whole.search(one.words)), None)

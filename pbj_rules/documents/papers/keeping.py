@@ -1,0 +1,81 @@
+"""What a person has changed since it was written is kept: new files go beside it, never over it."""
+
+from __future__ import annotations
+
+import hashlib
+import io
+import re
+import zipfile
+from os import PathLike
+from os.path import isfile
+from pathlib import Path, PurePosixPath
+from typing import Final
+
+from pbj_rules.errors import InputError
+
+__all__ = ["BESIDE", "avoid_original", "free_name", "sealed_page"]
+
+# What the name of a file that another had to make way for ends in, before its kind.
+BESIDE: Final = ".baru"
+_PAGE_SEAL: Final = re.compile(rb"<!-- pbj-rules ([0-9a-f]{64}) -->\n\Z")
+
+
+def free_name(folder: str | PathLike[str], name: str, *others: str) -> str:
+    """``name``, or ``NAME.baru.docx`` where a person has changed the file of that name in the folder.
+
+    ``others``: endings of files that are written beside it under the same name, and make way with it.
+    """
+    path = PurePosixPath(name)
+    while any(_is_changed(Path(folder, path.with_suffix(ending))) for ending in (path.suffix, *others)):
+        path = path.with_stem(path.stem + BESIDE)
+    return str(path)
+
+
+def avoid_original(file: Path, content: bytes) -> Path:
+    """Return the path to write to: another one where ``content`` would replace an old final paper."""
+    if file.suffix != ".docx" or not isfile(file):
+        return file
+    from pbj_rules.documents.papers.adoption import read_original
+
+    if (old := file.read_bytes()) == content or read_original(file.name, old) is None:
+        return file
+    return file.with_name(free_name(file.parent, file.name))
+
+
+def sealed_page(page: bytes) -> bytes:
+    """A page that tells whether somebody changed it."""
+    return page + f"<!-- pbj-rules {hashlib.sha256(page).hexdigest()} -->\n".encode()
+
+
+def _is_changed(file: Path) -> bool:
+    """Whether a file is there that is not, to the byte, what this program writes."""
+    return isfile(file) and not _is_as_written(file.name, file.read_bytes())
+
+
+def _is_as_written(name: str, data: bytes) -> bool:
+    # Needed only where papers are written a second time.
+    from pbj_rules.documents.papers.adoption import read_original
+    from pbj_rules.documents.papers.pdf import is_as_made
+    from pbj_rules.documents.review.sheet_reading import is_whole
+    from pbj_rules.documents.verification.verifying import verify_paper
+
+    kind = PurePosixPath(name).suffix
+    if kind == ".docx":
+        try:
+            return verify_paper(data).putusan == "asli" and read_original(name, data) is None
+        except InputError:
+            return False
+    if kind == ".zip":
+        return _holds_only_ours(data)
+    if kind == ".html":
+        seal = _PAGE_SEAL.search(data)
+        return seal is not None and sealed_page(data[: seal.start()]) == data
+    return is_as_made(data) if kind == ".pdf" else is_whole(data)
+
+
+def _holds_only_ours(data: bytes) -> bool:
+    try:
+        with zipfile.ZipFile(io.BytesIO(data)) as archive:
+            return all(_is_as_written(name, archive.read(name)) for name in archive.namelist())
+    except (zipfile.BadZipFile, RuntimeError, NotImplementedError):  # damaged, locked with a password, of another kind
+        return False

@@ -1,0 +1,106 @@
+"""The number of a paper: staff's own, or the office's pattern with a running number or a blank for it."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Sequence
+from datetime import date
+from typing import Any, Final
+
+from pbj_rules.documents.fields.blanks import Blank, PartlyBlank
+from pbj_rules.documents.papers.profile import Profile
+from pbj_rules.values.formatting import bulan_romawi
+
+__all__ = ["has_running_number", "paper_number", "running_number"]
+
+# How the pieces of a number look that differ from paper to paper.
+_LOOKS: Final = {"urut": ".+?", "bulan": "[0-9]{2}", "bulan_romawi": "[IVX]+", "tahun": "[0-9]{4}"}
+
+
+def paper_number(
+    profile: Profile, paper: str, given: Any, day: Any, running: Callable[[date], Any] | None = None, unit: str = ""
+) -> Any:
+    """``given`` where the case says the number, else the pattern of the register of ``unit`` or the office.
+
+    ``running`` gives the running number of a paper of that day; without it there is a blank in its place.
+    """
+    if not isinstance(given, Blank):
+        return given
+    pieces = [
+        _piece(text[1:-1], profile, paper, given, day, running) if text.startswith("{") else text
+        for text in _pieces(profile, paper, unit)
+    ]
+    return PartlyBlank(tuple(pieces))
+
+
+def running_number(profile: Profile, paper: str, written: str, day: Any, unit: str = "") -> tuple[int, str] | None:
+    """Year and running number in a whole number that somebody wrote, read by the office's pattern.
+
+    None where it is not of that pattern, or where neither it nor ``day`` tells the year of its series.
+    """
+    marked, plain = _pieces(profile, paper, unit), _pieces(profile, paper, unit, marked=False)
+    return _parse_number(profile, paper, marked, written, day) or _parse_number(profile, paper, plain, written, day)
+
+
+def _parse_number(profile: Profile, paper: str, pieces: list[str], written: str, day: Any) -> tuple[int, str] | None:
+    look = ""
+    for text in pieces:
+        name = text[1:-1] if text.startswith("{") else ""
+        if name not in _LOOKS:
+            look += re.escape("".join((_code(profile, paper) if name else text).split()))
+        else:
+            look += f"(?P={name})" if f"(?P<{name}>" in look else f"(?P<{name}>{_LOOKS[name]})"
+    read = re.fullmatch(look, "".join(written.split()), re.IGNORECASE)
+    found = read.groupdict() if read else {}
+    year = found.get("tahun") or (str(day.year) if isinstance(day, date) else None)
+    return (int(year), found["urut"]) if year and "urut" in found else None
+
+
+def has_running_number(profile: Profile, paper: str, unit: str = "") -> bool:
+    """Return whether the pattern of a paper counts at all."""
+    return "{urut}" in _pieces(profile, paper, unit)
+
+
+def _pieces(profile: Profile, paper: str, unit: str, *, marked: bool = True) -> list[str]:
+    """The pattern of a paper's numbers, cut into placeholders and what stands between them."""
+    owner = profile.perangkat_daerah.get(profile.defaults.find_unit({"perangkat_daerah": unit}))
+    pattern = (owner.pola_nomor if owner else None) or profile.nomor.pola_naskah.get(paper) or profile.nomor.pola
+    is_borrowed = unit not in ("", profile.kantor.nama) and not (owner and owner.pola_nomor)
+    if marked and is_borrowed and paper in profile.templates.definitions.numbers.with_unit:
+        pattern = _insert_unit(pattern, (owner.nama, *owner.alias) if owner else (unit,))
+    return [text for text in re.split(r"(\{[^{}]*\})", pattern) if text]
+
+
+def _insert_unit(pattern: str, names: Sequence[str]) -> str:
+    """Put a unit's one-word alias or its name before the closing date. Initials would not tell units apart."""
+    name = next((one for one in names if one.isalnum()), names[0])
+    mark = "-".join(re.findall(r"\w+", name.upper()))
+    return re.sub(r"(?=(/\{(bulan|bulan_romawi|tahun)\})*$)", f"/{mark}", pattern, count=1)
+
+
+def _code(profile: Profile, paper: str) -> str:
+    return profile.nomor.kode.get(paper) or paper.upper()
+
+
+def _piece(
+    name: str, profile: Profile, paper: str, number: Blank, day: Any, running: Callable[[date], Any] | None
+) -> Any:
+    """One placeholder; those of the date are blank while the paper has no date."""
+    if name == "kode":
+        return _code(profile, paper)
+    from_day: dict[str, Callable[[date], Any]] = {
+        "bulan": lambda on: f"{on.month:02}",
+        "bulan_romawi": bulan_romawi,
+        "tahun": lambda on: str(on.year),
+    }
+    if name == "urut" and running is not None:
+        from_day[name] = running
+    if name not in from_day:
+        return number
+    return from_day[name](day) if isinstance(day, date) else _short(day, name)
+
+
+def _short(day: Any, name: str) -> Any:
+    """The blank of the date under the name of the piece that is missing."""
+    title = {"tahun": "tahun", "urut": "tanggal"}.get(name, "bulan")
+    return day.named(title) if isinstance(day, Blank) else day

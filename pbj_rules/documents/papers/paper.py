@@ -1,0 +1,40 @@
+"""A rendered file."""
+
+from __future__ import annotations
+
+from attrs import field, frozen
+
+from pbj_rules.documents.papers.contradicting import SkippedCheck
+
+__all__ = ["Paper"]
+
+
+@frozen
+class Paper:
+    """A rendered file: its ``name`` and ``content``.
+
+    Attributes:
+        index: Its position in `Result.dokumen`; None if no row produces it.
+        kosong: The field paths left blank in a draft.
+        salinan: The positions of other entries that are the same sheet.
+        kode: The printed verification code.
+        catatan: For a paper issued earlier, how its case has changed since; for a new one, a doubt about its number.
+        tak_terperiksa: For a final paper, the blocking checks that could not run.
+        nilai_contoh: For a final paper, the shipped example's fictitious values that it prints.
+        nomor: The official number of a final paper.
+        dibuat_ulang: It bears an old register's number, but is not the original and was not stored.
+    """
+
+    index: int | None
+    id: str
+    name: str
+    content: bytes
+    kosong: tuple[str, ...]
+    salinan: tuple[int, ...] = ()
+    title: str = ""
+    kode: str = ""
+    catatan: str = ""
+    tak_terperiksa: tuple[SkippedCheck, ...] = field(default=(), eq=False)
+    nomor: str = field(default="", eq=False)
+    dibuat_ulang: bool = field(default=False, kw_only=True)
+    nilai_contoh: tuple[str, ...] = field(default=(), eq=False, kw_only=True)

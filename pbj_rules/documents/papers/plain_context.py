@@ -1,0 +1,46 @@
+"""A paper's variables without the marks that only our renderers understand."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from pbj_rules.documents.fields.blanks import MARKED, OPEN, Blank, PartlyBlank, Withheld
+from pbj_rules.documents.papers.context import CaseValues
+from pbj_rules.documents.papers.production import Production, chosen
+from pbj_rules.documents.papers.profile import Profile
+from pbj_rules.engine.case.model import Case
+from pbj_rules.errors import InputError
+
+__all__ = ["build_plain_context"]
+
+
+class _Missing(Withheld):
+    """The text of a blank, which our filters leave alone."""
+
+    __slots__ = ()
+
+    def __bool__(self) -> bool:
+        return False
+
+
+def build_plain_context(case: Case, profile: Profile, papers: Sequence[Production], name: str) -> dict[str, Any]:
+    """Return every variable that the paper's template could read. Raises InputError."""
+    wanted = chosen(papers, [name], case.kasus)
+    paper = next(one for one in papers if (one.id, one.number) in wanted)
+    names = profile.templates.names(paper.id)
+    context, problems = CaseValues(case, profile, None, papers).of(paper, names)
+    if problems:
+        raise InputError(dict.fromkeys(problems))
+    # Only a paper that we seal has a code.
+    return {key: _simplify(value) for key, value in context.items() if key in names} | {"kode_verifikasi": ""}
+
+
+def _simplify(value: Any) -> Any:
+    if isinstance(value, Blank):
+        return _Missing(value.text)
+    if isinstance(value, PartlyBlank) or (isinstance(value, str) and OPEN in value):
+        return MARKED.sub(r"\1", str(value))
+    if isinstance(value, Mapping):
+        return {key: _simplify(one) for key, one in value.items()}
+    return [_simplify(one) for one in value] if isinstance(value, list | tuple) else value

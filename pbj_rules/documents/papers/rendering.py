@@ -1,0 +1,312 @@
+"""Papers of a result: which, in what order, under what name, with what in them."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from contextlib import nullcontext
+from functools import cache, cached_property, partial
+from html import unescape
+from pathlib import Path
+from typing import Any
+
+from attrs import define, evolve, field, frozen
+
+from pbj_rules.documents.fields.blanks import OPEN, Blanks
+from pbj_rules.documents.fields.declared import with_entries_read
+from pbj_rules.documents.ooxml.properties import file_properties
+from pbj_rules.documents.papers.case_pictures import ATTACHMENTS, CasePictures
+from pbj_rules.documents.papers.context import CaseValues, Numbers
+from pbj_rules.documents.papers.contradicting import Signers, kept_back, reasons_of
+from pbj_rules.documents.papers.issuing import Issuing, Original
+from pbj_rules.documents.papers.letters import Letter, NotingSource, NumberSource
+from pbj_rules.documents.papers.paper import Paper
+from pbj_rules.documents.papers.parties import find_signers
+from pbj_rules.documents.papers.preflight import check_output, check_template
+from pbj_rules.documents.papers.production import Production, chosen, productions
+from pbj_rules.documents.papers.profile import Profile
+from pbj_rules.documents.templates.compiled import CompiledTemplate, Stamp, compile_template, stamps_of
+from pbj_rules.documents.templates.jinja.printing import TemplateFaultError
+from pbj_rules.documents.templates.jinja.printout import Printout
+from pbj_rules.documents.templates.jinja.sandbox import PICTURES
+from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.result import Result
+from pbj_rules.errors import InputError, Problem
+from pbj_rules.runtime.logs import log
+
+__all__ = ["Paper", "Ready", "Rendered", "ready_paper", "render_papers", "rendered_papers"]
+
+_ATTACH = "unggah di halaman Lampiran paket, sebagai “Foto atau berkas lain” yang tidak rahasia"
+
+
+@frozen
+class Rendered:
+    """A paper with what it was rendered from, for whoever looks closer at it. ``kosong``: the paths of its blanks."""
+
+    production: Production
+    compiled: CompiledTemplate
+    context: Mapping[str, Any]
+    kosong: tuple[str, ...]
+    _sealed: Callable[[], Paper]
+    parts: Mapping[str, bytes] = field(factory=dict, eq=False, repr=False)  # the rendered XML, by name
+
+    @cached_property
+    def paper(self) -> Paper:
+        """Its Word file, made for whoever asks for it."""
+        return self._sealed()
+
+    @property
+    def template(self) -> Path:
+        """The file of its template."""
+        return self.compiled.path
+
+
+@frozen
+class Ready:
+    """A draft that is to be printed in another way than as a Word file. ``blanks``: those that it met so far."""
+
+    production: Production
+    compiled: CompiledTemplate
+    context: Mapping[str, Any]
+    blanks: Blanks
+
+    def pages(self, printouts: Mapping[str, Printout]) -> dict[str, bytes]:
+        """Its pages, of which the printouts take the record. Raises InputError for a template that fails."""
+        try:
+            return self.compiled.render(self.context, printouts)
+        except TemplateFaultError as fault:
+            raise InputError([_fault(self.compiled.path, fault)]) from fault
+
+
+def ready_paper(case: Case, result: Result, profile: Profile, name: str) -> Ready:
+    """A draft by its name, as ``only`` has it. Raises InputError where the case has none, or it cannot be printed."""
+    case = with_entries_read(case, profile.templates.fields)
+    files = profile.templates.files
+    produced = productions(result, profile.templates.fields, frozenset(files), case.isian)
+    wanted = chosen(produced, [name], case.kasus)
+    production = next(one for one in produced if (one.id, one.number) in wanted)
+    file, values = files[production.id], CaseValues(case, profile, None, produced)
+    try:
+        template = compile_template(file, profile.look, stamps_of(profile.templates.blocks_of(file).values()))
+    except TemplateFaultError as fault:
+        raise InputError([_fault(file, fault)]) from fault
+    context, problems = _build_context(values, production, template)
+    if problems:
+        raise InputError(dict.fromkeys(problems))
+    return Ready(production, template, context, values.blanks)
+
+
+def render_papers(
+    case: Case,
+    result: Result,
+    profile: Profile,
+    *,
+    only: Iterable[str] | None = None,
+    final: bool = False,
+    numbers: NumberSource | None = None,
+) -> tuple[Paper, ...]:
+    """The papers that the result's rows produce, in their order; nothing is written.
+
+    ``only``: these alone, whatever the others lack: all papers of an id (``sppbj``), or the second (``sppbj.2``).
+    In a draft a missing value is a marked blank, listed in ``Paper.kosong``. With ``final`` it is an
+    error, but for running numbers that ``numbers`` gives; so is a failed check of the result that says `salah` and has
+    no reason. A paper that ``numbers`` has kept since it was issued is given as it left. Raises InputError with every
+    problem of every paper.
+    """
+    rendered = rendered_papers(case, result, profile, only=only, final=final, numbers=numbers)
+    papers = tuple(one.paper for one in rendered)
+    log("%s: %s", "final papers made" if final else "drafts made", ", ".join(paper.id for paper in papers))
+    return papers
+
+
+def rendered_papers(
+    case: Case,
+    result: Result,
+    profile: Profile,
+    *,
+    only: Iterable[str] | None = None,
+    final: bool = False,
+    numbers: NumberSource | None = None,
+    originals: Sequence[Original] = (),
+    preflight: bool = True,
+) -> tuple[Rendered, ...]:
+    """The same papers, each with its production, template and values. ``originals``: old finals to adopt.
+
+    ``preflight``: whether a faulty template or output refuses a final paper.
+    """
+    if final and result.pemeriksaan is None:
+        remedy = "terbitkan melalui `Office.prepare(kasus).render(final=True)`"
+        raise InputError.of("kasus ini belum diperiksa", remedy=remedy, kode="pemeriksaan-salah")
+    case = with_entries_read(case, profile.templates.fields)
+    files = profile.templates.files
+    produced = productions(result, profile.templates.fields, frozenset(files), case.isian)
+    wanted = chosen(produced, only, case.kasus)
+    with numbers.issue() if final and numbers is not None else nullcontext() as issued:
+        issuing = Issuing.of(case, numbers if final else None, profile)
+        known = None if numbers is None or issued is None else _numbers(numbers, issued, wanted, issuing)
+        batch = _Batch(CaseValues(case, profile, known, produced), issuing, final, preflight, originals)
+        for order, production in enumerate(produced, 1):
+            if (production.id, production.number) in wanted:
+                batch.add(order, production, files[production.id])
+        return batch.finish(result)
+
+
+@define
+class _Batch:
+    """The papers of one call. It collects the problems of all, and issues all or none."""
+
+    values: CaseValues
+    issuing: Issuing
+    final: bool
+    preflight: bool
+    originals: Sequence[Original]
+    _made: list[tuple[Rendered, Signers | None]] = field(factory=list)  # drafts need no signers
+    _unissued: list[tuple[Production, CompiledTemplate, Signers]] = field(factory=list)
+    _problems: list[Problem] = field(factory=list)
+    _blocks: dict[Path, tuple[Stamp, ...]] = field(factory=dict)  # by folder of templates
+
+    def add(self, order: int, production: Production, file: Path) -> None:
+        profile = self.values.profile
+        if file.parent not in self._blocks:
+            self._blocks[file.parent] = stamps_of(profile.templates.blocks_of(file).values())
+        try:
+            self._render(order, production, compile_template(file, profile.look, self._blocks[file.parent]))
+        except TemplateFaultError as fault:
+            self._problems.append(_fault(file, fault))
+
+    def finish(self, result: Result) -> tuple[Rendered, ...]:
+        if self.final:
+            self._problems += kept_back(result.pemeriksaan or (), self._unissued, self.values.profile.templates)
+        if self._problems:
+            raise InputError(dict.fromkeys(self._problems))
+        return tuple(self._issue(made, signers, result) for made, signers in self._made)
+
+    def _render(self, order: int, production: Production, template: CompiledTemplate) -> None:
+        values, corrects = self.values, self.values.corrects(production)
+        is_issued = (production.id, production.number, corrects) in self.issuing.before
+        is_checked = self.final and self.preflight and not is_issued
+        faults = check_template(production.id, template, values.profile.templates) if is_checked else []
+        if faults and not self.originals:  # before the values, which ask for a number
+            self._problems += faults
+            return
+        context, problems = _build_context(values, production, template)
+        if self.originals and not is_issued and not problems:
+            number = str(context["nomor"]) if "nomor" in template.variables else ""
+            is_issued = self.issuing.adopt(self.originals, values.letter(production, context["tanggal"]), number)
+        signers = find_signers(values.case, values.profile, production, context["tanggal"]) if self.final else None
+        if signers is not None and not is_issued:
+            self._unissued.append((production, template, signers))
+        if problems:
+            self._problems += problems
+            return
+        changed = template.render(context)
+        pages = {part.name: changed[part.name] for part in template.parts}
+        if self.final and not is_issued:
+            self._problems += _unfilled(production.id, values.blanks, pages)
+            self._problems += (faults or check_output(production.id, template, changed)) if is_checked else []
+        if not self._problems:
+            name = f"{order:02}-{production.id}{'-koreksi' if corrects else ''}.docx"
+            kosong, printed = values.blanks.paths(), str(context["nomor"]) if self.final else ""
+            sealed = partial(_paper, name, production, template, values, changed, kosong, printed)
+            self._made.append((Rendered(production, template, context, kosong, sealed, pages), signers))
+
+    def _issue(self, made: Rendered, signers: Signers | None, result: Result) -> Rendered:
+        if signers is None or self.issuing.source is None:
+            return made
+        letter, templates = self.values.letter(made.production, made.context["tanggal"]), self.values.profile.templates
+        reasons = reasons_of(result.pemeriksaan or (), made.production, made.compiled, templates, signers)
+        paper = self.issuing.issued(made.paper, letter, made.context["nomor"], reasons)
+        return evolve(made, sealed=lambda: paper)
+
+
+def _build_context(
+    values: CaseValues, production: Production, template: CompiledTemplate
+) -> tuple[dict[str, Any], list[Problem]]:
+    context, problems = values.of(production, template.variables)
+    if template.needs_docxtpl:
+        context = {**context, PICTURES: CasePictures(values.case.kasus, values.profile.pictures, values.blanks)}
+    return context, problems
+
+
+def _numbers(
+    source: NumberSource,
+    issued: Callable[[Letter], str | None],
+    wanted: frozenset[tuple[str, int]],
+    issuing: Issuing,
+) -> Numbers:
+    """Numbers for the papers that are wanted; one that is only cited is called by the number that it has."""
+
+    def given_to(letter: Letter) -> str | None:
+        return (issued if (letter.paper, letter.production) in wanted else source.given_before)(letter)
+
+    note = source.note if isinstance(source, NotingSource) else None
+    return Numbers(cache(given_to), source.holder, issuing.numbers, note)
+
+
+def _paper(
+    name: str,
+    production: Production,
+    template: CompiledTemplate,
+    values: CaseValues,
+    changed: dict[str, bytes],
+    kosong: tuple[str, ...],
+    number: str,
+) -> Paper:
+    """The Word file of a paper, sealed, from the parts that its values changed."""
+    case, profile = values.case, values.profile
+    properties = file_properties(
+        title=production.title, subject=case.kasus, creator=profile.kantor.nama, day=case.tanggal
+    )
+    # A part that the template does not have is not listed in its content types either.
+    changed |= {part: data for part, data in properties.items() if part in template.records}
+    content, code = template.sealed(changed, production.id)
+    return Paper(
+        index=production.index,
+        id=production.id,
+        name=name,
+        content=content,
+        kosong=kosong,
+        salinan=production.copies,
+        title=production.title,
+        kode=code,
+        nomor="" if OPEN in number else number,
+    )
+
+
+def _fault(file: Path, fault: TemplateFaultError) -> Problem:
+    return Problem(
+        f"templat tidak dapat dirender: {fault.message}",
+        file.name,
+        path=fault.place,
+        remedy="perbaiki templat; periksa dengan `pbj check`",
+        kode="templat-rusak",
+    )
+
+
+def _unfilled(paper: str, blanks: Blanks, changed: Mapping[str, bytes]) -> Iterator[Problem]:
+    """One problem per path, at the first paragraph that prints it."""
+    paragraphs = [
+        unescape(re.sub("<[^>]+>", "", paragraph))
+        for data in changed.values()
+        for paragraph in data.decode("utf-8").split("</w:p>")
+    ]
+    for path in blanks.paths():
+        blank = next(blank for blank in blanks.met if blank.path == path)
+        around = next((text for text in paragraphs if blank.text in text), "")
+        where = f" pada “{around[:100]}”" if around else ""
+        yield Problem(
+            f"naskah `{paper}` belum lengkap: {blank.reason or blank.title}{where}",
+            path=path,
+            expected="terisi",
+            remedy=_ATTACH if path == ATTACHMENTS else f"isi `{path}`" + _whereabouts(path),
+            kode="naskah-belum-lengkap",
+        )
+
+
+def _whereabouts(path: str) -> str:
+    """In which file a path is filled in."""
+    if path.startswith("profil."):
+        return " pada profil kantor"
+    if path.startswith("pejabat."):
+        return " pada berkas kasus atau profil kantor"
+    return " pada berkas kasus"

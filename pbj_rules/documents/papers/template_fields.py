@@ -1,0 +1,54 @@
+"""What a template itself reads, field by field, and where each value is given: `pbj fields`."""
+
+from __future__ import annotations
+
+from attrs import frozen
+
+from pbj_rules.documents.fields.meanings import value_at
+from pbj_rules.documents.fields.names import known_names
+from pbj_rules.documents.fields.template_folder import TemplateFolder
+from pbj_rules.documents.lint.linting import read_template
+from pbj_rules.errors import InputError
+
+__all__ = ["TemplateField", "fields_of"]
+
+
+@frozen
+class TemplateField:
+    """A value that a template prints or decides by.
+
+    ``tipe``: its kind. ``asal``: where it comes from. ``isi``: the key to fill in, or what decides it. ``wajib``:
+    whether every paper without it has a blank; ``bersyarat``: whether only one that reads it under a condition.
+    """
+
+    nama: str
+    tipe: str
+    asal: str
+    isi: str
+    wajib: bool
+    judul: str
+    bersyarat: bool = False
+
+
+def fields_of(paper: str, templates: TemplateFolder) -> tuple[TemplateField, ...]:
+    """The fields that the template of a paper reads, in the order of their names.
+
+    Raises InputError where the template is faulty.
+    """
+    read = read_template(paper, templates)
+    if read.problems:
+        raise InputError(read.problems)
+    names = known_names(templates.fields, paper)
+    return tuple(
+        TemplateField(
+            name,
+            value.kind or "menurut fakta",
+            value.origin,
+            value.key,
+            value.required and name in read.always,
+            value.title,
+            value.required and name not in read.always,
+        )
+        for name in sorted(read.used)
+        if (value := value_at(names, name)) is not None
+    )

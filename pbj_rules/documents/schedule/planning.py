@@ -1,0 +1,484 @@
+"""Lays the rows of a case on a calendar: what has happened stands, the rest follows by the times that the law gives."""
+
+from __future__ import annotations
+
+from calendar import monthrange
+from collections import Counter
+from collections.abc import Container, Iterable, Iterator, Mapping
+from datetime import date, timedelta
+from functools import lru_cache
+from itertools import takewhile
+from typing import TYPE_CHECKING, Any, Final
+
+from attrs import define, evolve, field, frozen
+
+from pbj_rules.documents.schedule.execution import AS_SIGNED, Execution, drop_interim_payments, read_execution
+from pbj_rules.documents.schedule.spans import Span, StatedDay, list_stated_days, merge_spans
+from pbj_rules.documents.schedule.stages import Dianggap, Schedule, Tahap, Tenggat, UjungLain
+from pbj_rules.documents.schedule.usual_way import carried_on
+from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.evaluation.fallbacks import trim_case
+from pbj_rules.engine.explanation.rules import activity_in_short
+from pbj_rules.engine.model import Engine
+from pbj_rules.engine.regulation.calendar import Calendar
+from pbj_rules.engine.regulation.deadlines import Count, Deadline, Edge, Limit, TimeWord
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.regulation.tables import Row
+from pbj_rules.engine.result import Dokumen, Result
+from pbj_rules.inputs.places import value_at
+
+if TYPE_CHECKING:
+    from pbj_rules.documents.fields.definitions import Definitions
+
+__all__ = ["Time", "find_dating_row", "lasts_a_contract", "papers_of", "schedule_of"]
+
+_ONE_DAY: Final = timedelta(days=1)
+_KEPT: Final = 200  # schedules
+
+
+def schedule_of(
+    engine: Engine,
+    calendar: Calendar,
+    case: Case,
+    result: Result | None = None,
+    definitions: Definitions | None = None,
+    *,
+    as_signed: bool = False,
+) -> Schedule:
+    """The schedule of a case under the law that decides it; one that waits is carried on along the usual way.
+
+    ``result``: what the engine said of it, if it was asked before. With ``definitions``, typed stages count too,
+    and unless ``as_signed`` so do addenda and instalments.
+    """
+    papers = definitions.stages.execution if definitions is not None else None
+    days = {paper: _days_in(given) for paper, given in drop_interim_payments(case, papers).items() if given is not None}
+    stated = list_stated_days(case, engine.ruling(case).regulation, definitions) if definitions is not None else ()
+    execution = AS_SIGNED if as_signed else read_execution(case, papers)
+    return _scheduled(engine, calendar, evolve(case.ruled, isian=days), result, stated, execution)
+
+
+def _days_in(given: Any) -> Any:
+    """What papers say of days, the number of a contract's among it, without their texts and tables."""
+    if isinstance(given, Mapping):
+        return {key: value for key, value in given.items() if isinstance(value, date | int)}
+    return [_days_in(one) for one in given] if isinstance(given, list | tuple) else None
+
+
+@lru_cache(_KEPT)
+def _scheduled(
+    engine: Engine,
+    calendar: Calendar,
+    case: Case,
+    result: Result | None,
+    stated: tuple[StatedDay, ...],
+    execution: Execution,
+) -> Schedule:
+    """Remembered, as people type many texts in papers for each day."""
+    ruling = engine.ruling(case)
+    regulation = ruling.regulation
+    case = evolve(case, regulasi=regulation.id)
+    if result is None or ruling.menunggu is not None:  # which law it is need not be known to go on
+        result = engine.evaluate(case)
+    done = result
+    assumed: tuple[Dianggap, ...] = ()
+    if done.menunggu:
+        whole, assumed = carried_on(engine.choose_program(case), trim_case(case, regulation))
+        result = engine.evaluate(whole)
+    known = _known_days(case, done, regulation, result.jalur if case.isian.get("jadwal") is not None else ())
+    tables, changes = (merge_spans(one for one in stated if one.is_change is kind) for kind in (False, True))
+
+    def plan_from(start: date) -> _Plan:
+        begun = evolve(case, tanggal=start)
+        before = start - _ONE_DAY
+        plan = _Plan(
+            regulation, calendar, begun, len(done.jalur), bool(done.menunggu), known, before, tables, changes, execution
+        )
+        return plan.laid(result)
+
+    plan, start = plan_from(case.tanggal), case.tanggal
+    moves = case.isian.get("jadwal") is not None
+    while moves and plan.late:  # what nobody dated lies right before the first day that is known
+        late, start = plan.late, calendar.after(start, -plan.late, working=True)
+        plan = plan_from(start)
+        moves = 0 < plan.late < abs(late)  # a contract ends on its day, whenever the case began
+    stages = tuple(_counted(calendar, stage) for stage in plan.stages)
+    return Schedule(
+        kasus=case.kasus,
+        regulasi=regulation.id,
+        mulai=min((stage.mulai for stage in stages if stage.mulai is not None), default=case.tanggal),
+        selesai=plan.before,
+        tahap=stages,
+        dianggap=assumed,
+        peringatan=tuple(_warnings(calendar, stages)) + tuple(plan.warnings),
+    )
+
+
+def _counted(calendar: Calendar, stage: Tahap) -> Tahap:
+    if stage.mulai is None or stage.selesai is None:
+        return stage
+    before = stage.mulai - _ONE_DAY
+    days, working = (calendar.between(before, stage.selesai, working=kind) for kind in (False, True))
+    return evolve(stage, hari_kalender=days, hari_kerja=working)
+
+
+def _warnings(calendar: Calendar, stages: tuple[Tahap, ...]) -> Iterator[str]:
+    unknown = sorted({stage.selesai.year for stage in stages if stage.selesai and not calendar.knows(stage.selesai)})
+    if unknown:
+        years = ", ".join(map(str, unknown))
+        yield f"hari libur nasional tahun {years} belum dikenal: hanya Sabtu dan Minggu yang tidak dihitung hari kerja"
+    for stage in stages:
+        for limit in stage.tenggat:
+            if limit.batas == Limit.MOST and stage.selesai is not None and stage.selesai > limit.selesai:
+                yield f"baris {stage.baris} berakhir sesudah batasnya: {limit.judul}"
+
+
+def papers_of(result: Result) -> Iterator[tuple[Dokumen, int]]:
+    """Each paper that rows make, with its number among those of its kind."""
+    walked, made = {row.partition("/")[0] for row in result.jalur}, Counter[str]()
+    for paper in result.dokumen:
+        if paper.salinan_dari is None or paper.salinan_dari.partition("/")[0] not in walked:
+            made[paper.id] += 1
+            yield paper, made[paper.id]
+
+
+def find_dating_row(paper: Dokumen, regulation: Regulation, rows: Container[str]) -> tuple[str, int]:
+    """Return the row and visit whose date a paper bears: its own, unless the rules name another of ``rows``."""
+    moment = regulation.hari_naskah.get(f"{paper.id}.tanggal")
+    return next((row for row in (moment.names if moment else ()) if row in rows), paper.baris), paper.kunjungan
+
+
+def _known_days(
+    case: Case, result: Result, regulation: Regulation, planned: Container[str]
+) -> Mapping[tuple[str, int], list[date]]:
+    """The days of each row and visit that the case says: those of its papers, and what else they tell of a row."""
+    found: dict[tuple[str, int], list[date]] = {}
+    for made, number in papers_of(result):
+        if made.salinan_dari is None and isinstance(day := value_at(case.isian, f"{made.id}[{number}].tanggal"), date):
+            found.setdefault(find_dating_row(made, regulation, planned), []).append(day)
+    visits = Counter(result.jalur)
+    for name, moment in regulation.hari_naskah.items():
+        paper, _, key = name.partition(".")
+        row = next((row for row in moment.names if row in visits), None)
+        if row is not None and moment.edge in (Edge.FIRST, Edge.LAST) and not lasts_a_contract(regulation, row):
+            for visit in range(1, visits[row] + 1):
+                if isinstance(day := value_at(case.isian, f"{paper}[{visit}].{key}"), date):
+                    found.setdefault((row, visit), []).append(day)
+    return found
+
+
+def lasts_a_contract(regulation: Regulation, row: str) -> bool:
+    """Whether a row ends with a contract at the latest: the day that the contract names is not when it did."""
+    word = Time.of(regulation.row(row), regulation.satuan_waktu).word
+    return word is not None and word.hitungan is Count.CONTRACT
+
+
+@frozen
+class Time:
+    """What the column Waktu of a row says: so many of a count; ``word`` None for a row that says nothing."""
+
+    amount: int
+    word: TimeWord | None
+
+    @classmethod
+    def of(cls, row: Row, words: Mapping[str, TimeWord]) -> Time:
+        number, _, unit = row.waktu.casefold().partition(" ")
+        if not number.isdigit():
+            number, unit = "1", row.waktu.casefold()
+        fitting = (
+            word for word in words.values() if word.tertulis == unit and (not word.baris or row.id in word.baris)
+        )
+        return cls(int(number), next(fitting, None))
+
+
+@define
+class _Plan:
+    """The stages so far. ``before``: the day on which what came before ended; None once that is not known.
+
+    ``walked``: how many rows the case has come to, ``waits``: whether it stands at the last of them. ``begins`` and
+    ``ends``: the first and the last day of each row and limit. ``running``: the position of the row whose SOP is being
+    run; ``own_times``: what the column Waktu gives each such row. ``contracted``: the last day of the contract.
+    ``late``: how many working days too late the rows before the first known day end for the day before it.
+    ``tables``, ``changes``: the stated spans of stages. ``slipped``: whether a stage ended later than its table says.
+    """
+
+    regulation: Regulation
+    calendar: Calendar
+    case: Case
+    walked: int
+    waits: bool
+    papers: Mapping[tuple[str, int], list[date]]
+    before: date | None
+    tables: Mapping[tuple[str, int], Span]
+    changes: Mapping[tuple[str, int], Span]
+    execution: Execution
+    slipped: bool = False
+    warnings: list[str] = field(factory=list)
+    stages: list[Tahap] = field(factory=list)
+    begins: dict[str, date | None] = field(factory=dict)
+    ends: dict[str, date | None] = field(factory=dict)
+    visits: Counter[str] = field(factory=Counter)
+    running: int | None = None
+    own_times: dict[int, Time] = field(factory=dict)
+    contracted: date | None = None
+    late: int = 0
+
+    def laid(self, result: Result) -> _Plan:
+        calling = {step.baris for step in result.jejak if step.jenis == "panggil"}
+        rows = map(self.regulation.row, result.jalur)
+        self.add(next(rows), calling)
+        for step in result.jejak:
+            if step.jenis == "panggil":
+                self.running = max(number for number, stage in enumerate(self.stages) if stage.baris == step.baris)
+            elif step.jenis in ("kembali", "putus"):
+                self.running = None
+                self.ends[step.baris] = self.before
+            if step.jenis == "panggil" or "baris" in step.kesimpulan:
+                self.add(next(rows), calling)
+        self.late = self.lateness()
+        self.settle()
+        return self
+
+    def lateness(self) -> int:
+        told = next((number for number, stage in enumerate(self.stages) if stage.tercatat), 0)
+        days = [one.selesai for at, one in enumerate(self.stages[:told]) if one.waktu and at not in self.own_times]
+        last = max((day for day in days if day is not None), default=None)
+        if last is None:
+            return 0
+        stage = self.stages[told]
+        key = stage.baris, stage.kunjungan
+        start = self.changes.get(key, Span()).first or self.tables.get(key, Span()).first
+        known = start or min(self.papers.get(key, ()), default=None)
+        late = self.calendar.between(known or stage.selesai or last, last, working=True) + 1
+        return late if known else max(late, 0)  # a later end lengthens its stage, and moves nothing before it
+
+    def find_span(self, key: tuple[str, int], since: date | None) -> Span:
+        """Return the stated dates of a stage, without those of a table that an earlier delay has overtaken."""
+        table, change = self.tables.get(key, Span()), self.changes.get(key, Span())
+        if self.slipped and since is not None and (table.first or table.last or since) < since:
+            table = Span()
+        if change.first is not None and table.last is not None and table.last < change.first:
+            table = Span()
+        return Span(change.first or table.first, change.last or table.last)
+
+    def note_delay(self, key: tuple[str, int], last: date | None) -> None:
+        self.slipped |= last is not None and last > (self.tables.get(key, Span()).last or last)
+
+    def lay_row(
+        self, since: date | None, time: Time, told: list[date], stated: Span
+    ) -> tuple[date | None, date | None]:
+        """Return a row's dates: as its papers record them, else as stated, else by its time."""
+        if stated.first is not None:
+            since = stated.first - _ONE_DAY
+        first, last = self.told(since, time, told) if told else self.span(since, time)
+        if stated == Span():
+            return first, last
+        if told and time.word is not None and time.word.sejak_naskah:
+            return first, stated.last if stated.last is not None and stated.last >= min(told) else last
+        if told:
+            end = max(told)
+            # A paper bears the last working day of a stage that ends on a day off.
+            if stated.last is not None and end < stated.last < self.calendar.open_from(end + _ONE_DAY):
+                end = stated.last
+            return min(stated.first or first or end, *told), end
+        is_one_day = first == last
+        end = stated.last or max(day for day in (stated.first, None if is_one_day else last) if day is not None)
+        return min(stated.first or (None if is_one_day else first) or end, end), end
+
+    def add(self, row: Row, calling: Container[str]) -> None:
+        """Lays a row at its next visit. One that runs a SOP takes as long as that does."""
+        self.visits[row.id] += 1
+        time = Time.of(row, self.regulation.satuan_waktu)
+        limits = [limit for limit in self.regulation.tenggat.values() if limit.baris == row.id]
+        since = self.since(limits)
+        if lasts_a_contract(self.regulation, row.id):
+            self.contracted = self.find_stated_end(row) or self.contracted
+        key = row.id, self.visits[row.id]
+        papers, stated = self.papers.get(key, []), self.find_span(key, since)
+        first, last = self.lay_row(since, time, papers, stated)
+        told = bool(papers) or stated != Span()
+        others = () if told else tuple(self.other_ends(since, last, time))
+        found = [one for limit in limits if (one := self.limited(limit, stated.first)) is not None]
+        if first is not None and last is not None and not told:
+            first, last = self.bounded(first, last, limits, found)
+        least = max((one for one in found if one.batas == Limit.LEAST), key=lambda one: one.selesai, default=None)
+        if least is not None and last is not None and last < least.selesai:
+            if stated.last is not None:
+                self.warnings.append(f"baris {row.id} lebih singkat daripada batasnya: {least.judul}")
+            elif told and not papers:
+                last = least.selesai
+        self.note_delay(key, last)
+        if row.jenis != "mulai" and row.id not in calling:
+            self.before = last if told or last is None or self.before is None else max(self.before, last)
+        if row.id not in calling and time.word is not None and time.word.hitungan is Count.CONTRACT:
+            self.contracted = self.contracted or last
+            if self.before is not None and self.execution.paid_on is not None:  # a late payment is not late work
+                self.before = max(self.before, self.execution.paid_on + _ONE_DAY)
+        self.begins[row.id], self.ends[row.id] = first, self.before if row.jenis == "mulai" else last
+        number = len(self.stages)
+        if row.id in calling:
+            self.own_times[number] = time
+        self.stages.append(
+            Tahap(
+                baris=row.id,
+                kunjungan=self.visits[row.id],
+                tingkat=int(self.running is not None),
+                judul=activity_in_short(row),
+                pelaksana=self.regulation.peran[row.pelaksana.peran].nama if row.pelaksana is not None else "",
+                waktu=row.waktu,
+                keadaan="rencana" if number >= self.walked else "terjadi",
+                tercatat=told,
+                mulai=first,
+                selesai=last,
+                ujung_lain=others,
+                tenggat=tuple(found),
+            )
+        )
+
+    def since(self, limits: Iterable[Deadline]) -> date | None:
+        """The day after which a row begins."""
+        day = self.before
+        for limit in limits:
+            if limit.batas is Limit.BESIDE:
+                begun = [first for name in limit.sejak if (first := self.begins.get(name)) is not None]
+                day = max(begun) - _ONE_DAY if begun else day
+            elif limit.batas is Limit.AFTER and day is not None and (window := self.limited(limit)) is not None:
+                day = max(day, window.selesai)
+        return day
+
+    def bounded(
+        self, first: date, last: date, limits: Iterable[Deadline], found: Iterable[Tenggat]
+    ) -> tuple[date, date]:
+        """The days that a row is planned for, within its limits."""
+        for limit in limits:
+            if limit.batas is Limit.BESIDE:
+                last = max([last, *(day for name in limit.sejak if (day := self.ends.get(name)) is not None)])
+        last = max([last, *(one.selesai for one in found if one.batas == Limit.LEAST)])
+        if any(limit.batas is Limit.LEAST and limit.hari_kerja for limit in limits):
+            last = self.calendar.open_from(last)
+        latest = min((one.selesai for one in found if one.batas == Limit.MOST and one.selesai < last), default=last)
+        while latest < last and self.calendar.closed(latest):  # an office does not wait for a day on which it is closed
+            latest -= _ONE_DAY
+        return min(first, latest), latest
+
+    def find_stated_end(self, row: Row) -> date | None:
+        """Return the first day that a paper states as the end of this visit to a row."""
+        for name, moment in self.regulation.hari_naskah.items():
+            if moment.edge is Edge.LAST and row.id in moment.names:
+                paper, _, key = name.partition(".")
+                number = self.visits[row.id] if isinstance(self.case.isian.get(paper), list | tuple) else 1
+                if isinstance(day := value_at(self.case.isian, f"{paper}[{number}].{key}"), date):
+                    return day
+        return None
+
+    def span(self, since: date | None, time: Time) -> tuple[date | None, date | None]:
+        """The first and the last day of a time after a day."""
+        if since is None:
+            return None, None
+        count = time.word.hitungan if time.word is not None else None
+        match count:
+            case Count.CALENDAR:
+                first = self.calendar.open_from(since + _ONE_DAY)
+                return first, self.calendar.open_from(self.calendar.after(first, time.amount - 1))
+            case Count.WORKING:
+                first = self.calendar.after(since, 1, working=True)
+                return first, self.calendar.after(since, time.amount, working=True)
+            case Count.MONTHS:
+                return since + _ONE_DAY, _months_after(since, time.amount)
+            case Count.CONTRACT:
+                contract = self.case.isian.get("kontrak") or {}
+                last, days = contract.get("selesai") or self.contracted, contract.get("masa_hari")
+                if last is None and days is not None:  # counted from the day on which work begins
+                    last = since + (days - 1) * _ONE_DAY
+                last = self.execution.amended_end or last
+                earliest = max(since, self.execution.unfinished_on or since) + _ONE_DAY
+                return (since + _ONE_DAY, max(last, earliest)) if last is not None else (None, None)
+            case _:
+                day = max(since, self.case.tanggal)
+                day = self.calendar.open_from(day) if count is Count.SAME_DAY else day
+                return day, day
+
+    def told(self, since: date | None, time: Time, papers: list[date]) -> tuple[date | None, date | None]:
+        """The same where its papers say when it was."""
+        if time.word is not None and time.word.sejak_naskah:
+            return self.span(min(papers) - _ONE_DAY, time)
+        begun, _ = self.span(since, time)
+        return min(begun or min(papers), *papers), max(papers)
+
+    def other_ends(self, since: date | None, last: date | None, time: Time) -> Iterator[UjungLain]:
+        """The other days on which a row can be said to end, where the text does not say what it counts."""
+        word = time.word
+        if word is not None and word.lain is not None:
+            _, other = self.span(since, evolve(time, word=evolve(word, hitungan=word.lain)))
+            if other is not None and other != last:
+                said = f"dihitung dalam {word.lain.replace('-', ' ')}"
+                yield UjungLain(selesai=other, sebab=said, anomali=word.citation.anomali)
+
+    def limited(self, limit: Deadline, start: date | None = None) -> Tenggat | None:
+        """The days of a limit; none where what it is counted from is not known. ``start``: stated for its row."""
+        known = [day for name in limit.sejak if (day := self.ends.get(name)) is not None]
+        since = max(known, default=None) if limit.sejak else self.before
+        if since is None or limit.batas is Limit.BESIDE:
+            return None
+        key = limit.id, self.visits[limit.baris]
+        stated = self.find_span(key, since + _ONE_DAY)
+        if first := stated.first or (start if limit.batas is Limit.LEAST and not limit.sejak else None):
+            since = first - _ONE_DAY
+        last = self.calendar.after(since, limit.lama, working=limit.hitungan is Count.WORKING)
+        if limit.hari_kerja:
+            last = self.calendar.open_from(last)
+        if stated.last is not None:
+            warning = f"{limit.judul} lebih singkat daripada {limit.lama} hari, atau berakhir pada hari libur"
+            if stated.last < last and warning not in self.warnings:
+                self.warnings.append(warning)
+            since, last = min(since, stated.last - _ONE_DAY), stated.last
+        self.begins[limit.id], self.ends[limit.id] = since + _ONE_DAY, last
+        cited = limit.citation
+        return Tenggat(
+            id=limit.id,
+            judul=limit.judul,
+            batas=limit.batas.value,
+            mulai=since + _ONE_DAY,
+            selesai=last,
+            bila_lewat=limit.bila_lewat,
+            dasar=cited.dasar.value,
+            menurut=cited.sumber.article(cited.kutipan).pasal if cited.sumber is not None else "",
+            kutipan=cited.kutipan,
+            anomali=cited.anomali,
+        )
+
+    def settle(self) -> None:
+        """What happened before a day that a paper bears was over by then; a row that ran a SOP lasted as long as it."""
+        latest: date | None = None
+        for number in range(len(self.stages) - 1, -1, -1):
+            stage = self.stages[number]
+            if number in self.own_times:
+                self.stages[number] = self.around(number)
+            elif stage.tercatat:
+                latest = stage.mulai
+            elif latest is not None and stage.selesai is not None and stage.selesai > latest:
+                self.stages[number] = evolve(
+                    stage, mulai=min(stage.mulai or latest, latest), selesai=latest, ujung_lain=()
+                )
+        if self.waits:
+            self.stages[self.walked - 1] = evolve(self.stages[self.walked - 1], keadaan="berjalan")
+
+    def around(self, number: int) -> Tahap:
+        """A row that ran SOPs, from the first day of theirs to the last; and where its own time would end."""
+        stage, time = self.stages[number], self.own_times[number]
+        inner = list(takewhile(lambda one: one.tingkat > stage.tingkat, self.stages[number + 1 :]))
+        first = min((one.mulai for one in inner if one.mulai is not None), default=None)
+        last = max((one.selesai for one in inner if one.selesai is not None), default=None)
+        others: tuple[UjungLain, ...] = ()
+        if first is not None and time.word is not None and time.word.hitungan is not Count.CONTRACT:
+            _, own = self.span(first - _ONE_DAY, time)
+            if own is not None and own != last:
+                said = f"menurut kolom Waktu baris ini, {stage.waktu}"
+                others = (UjungLain(selesai=own, sebab=said, anomali=time.word.citation.anomali),)
+        known = all(one.selesai is not None for one in inner)
+        return evolve(stage, mulai=first, selesai=last if known else None, ujung_lain=others)
+
+
+def _months_after(day: date, number: int) -> date:
+    """The same day of a later month, or its last."""
+    years, month = divmod(day.month - 1 + number, 12)
+    return date(day.year + years, month + 1, min(day.day, monthrange(day.year + years, month + 1)[1]))

@@ -1,0 +1,1 @@
+"""The one reader of users' CSV, Excel and Parquet tables."""

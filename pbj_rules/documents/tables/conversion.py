@@ -1,0 +1,132 @@
+"""Converts rows to values. Each column is read as a whole: its heading's unit, its date order, its separators."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Mapping
+from typing import Any, Final
+
+from attrs import Factory, evolve, frozen
+
+from pbj_rules.documents.tables.cells import BadCell, Cell, Row
+from pbj_rules.documents.tables.headings import Header
+from pbj_rules.documents.tables.layout import RAW, Field, normalize_heading
+from pbj_rules.documents.tables.vocabulary import is_blank
+from pbj_rules.errors import InputError, Problem
+from pbj_rules.values.columns import SCANNED_KINDS, ColumnScanner, find_scale, infer_conventions
+from pbj_rules.values.convention import Convention
+from pbj_rules.values.parse import parse_value
+
+__all__ = ["Converter", "Record", "restore_code"]
+
+_CACHED_CELLS: Final = 400  # per column: dates, choices and counts repeat
+_CACHED_LENGTH: Final = 100
+# Spreadsheets and pandas format a package's code as a number: `60.000.001`, `60000001.0`.
+_CODE_PLACES: Final = ("kode_rup", "kode_tender")
+
+
+@frozen
+class Record:
+    """A data row: its readable ``values`` and raw ``cells`` by place, and a problem for each unreadable one."""
+
+    sheet: str
+    line: int
+    values: Mapping[str, Any]
+    problems: tuple[Problem, ...]
+    cells: Mapping[str, Cell]
+
+
+@frozen
+class _Column:
+    index: int
+    heading: str
+    field: Field
+    convention: Convention
+    cache: dict[str, Any] = Factory(dict)
+
+    def parse(self, cell: Cell) -> Any:
+        if not isinstance(cell, str):
+            return self._parse(cell)
+        if (value := self.cache.get(cell)) is None:
+            value = self._parse(cell)
+            if len(self.cache) < _CACHED_CELLS and len(cell) <= _CACHED_LENGTH:
+                self.cache[cell] = value
+        return value
+
+    def _parse(self, cell: Cell) -> Any:
+        field = self.field
+        if field.kind == RAW:
+            return cell
+        if field.place.endswith(_CODE_PLACES) and isinstance(cell, str) and (code := restore_code(cell)) != cell:
+            return code
+        if field.choices and isinstance(cell, str):
+            if choice := field.choices.get(normalize_heading(cell)):
+                return choice
+            # SIRUP repeats a choice for each budget line: `Barang;Barang`.
+            parts = {field.choices.get(normalize_heading(part)) for part in re.split("[;,]", cell) if part}
+            if len(parts) == 1 and None not in parts:
+                return parts.pop()
+        return parse_value(field.kind, cell, [*field.choices.values()], None, field.place, convention=self.convention)
+
+
+@frozen
+class Converter:
+    """Converts the rows of one table. It can be pickled for worker processes."""
+
+    columns: tuple[_Column, ...]
+    sheet: str = ""
+    file: str | None = None
+
+    @classmethod
+    def from_rows(cls, header: Header, rows: Iterable[Row], sheet: str = "", file: str | None = None) -> Converter:
+        """Learn each column's convention from the data rows, in constant memory."""
+        used = [(at, header.headings[at], field) for at, field in enumerate(header.fields) if field]
+        scanners = {
+            at: ColumnScanner(field.kind, heading if find_scale(heading) > 1 else header.unit)
+            for at, heading, field in used
+        }
+        scanned = [(at, scanner) for at, scanner in scanners.items() if scanner.kind in SCANNED_KINDS]
+        for row in rows if scanned else ():
+            for at, scanner in () if row.problem else scanned:
+                if at < len(row.cells) and not isinstance(row.cells[at], BadCell):
+                    scanner.add(row.cells[at])
+        conventions = infer_conventions(list(scanners.values()))
+        return cls(tuple(_Column(*one, how) for one, how in zip(used, conventions, strict=True)), sheet, file)
+
+    @property
+    def notes(self) -> list[str]:
+        """What was assumed or changed, for the account."""
+        return [f"Kolom {column.heading}: {note}." for column in self.columns for note in column.convention.notes]
+
+    def convert(self, row: Row) -> Record:
+        values: dict[str, Any] = {}
+        cells: dict[str, Cell] = {}
+        problems = [row.problem] if row.problem else []
+        for column in self.columns:
+            cell = row.cells[column.index] if column.index < len(row.cells) else None
+            if is_blank(cell):
+                continue
+            place, parse = column.field.place, column.field.parse
+            cells[place] = cell
+            if row.problem:
+                continue
+            if isinstance(cell, BadCell):
+                problems.append(cell.problem(place))
+                continue
+            try:
+                if (value := parse(cell, column.parse) if parse else column.parse(cell)) is not None:
+                    values[place] = value
+            except InputError as error:
+                problems += (evolve(one, path=one.path or place) for one in error.problems)
+        located = tuple(evolve(one, file=self.file, line=row.line) for one in problems)
+        return Record(self.sheet, row.line, values, located, cells)
+
+
+def restore_code(code: object) -> str:
+    """Undo the number format that a program gave to a RUP or tender code.
+
+    >>> [restore_code(code) for code in ("60000001.0", "60,000,001", "60000001,60000002")]
+    ['60000001', '60000001', '60000001,60000002']
+    """
+    number = re.fullmatch(r"([0-9]+|[1-9][0-9]{0,2}(?:[.,\s][0-9]{3}){2,})(?:[.,]00?)?", str(code))
+    return re.sub("[^0-9]", "", number[1]) if number else str(code)

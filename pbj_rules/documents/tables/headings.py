@@ -1,0 +1,123 @@
+"""Finds the headings of a sheet: below any titles, and on up to three lines."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from itertools import zip_longest
+from typing import Final
+
+from attrs import evolve, frozen
+
+from pbj_rules.documents.tables.cells import Row, cell_text
+from pbj_rules.documents.tables.layout import Field, Layout, is_unit, normalize_heading
+from pbj_rules.values.columns import find_scale
+
+__all__ = ["SEARCHED_ROWS", "Header", "find_header"]
+
+SEARCHED_ROWS: Final = 40
+_MAX_LINES: Final = 3
+_MAX_LENGTH: Final = 200
+_TITLE_UNIT: Final = re.compile(r"\bdalam (?:rp\.? )?(ribu|juta|mil[iy]ar|triliun)(?:an)?\b", re.IGNORECASE)
+
+
+@frozen
+class Header:
+    """The heading ``rows`` of a table, and each column's heading and field.
+
+    ``unit``: the scale of amounts where a title states it, as `(dalam juta rupiah)` does.
+    """
+
+    rows: tuple[Row, ...]
+    headings: tuple[str, ...]
+    fields: tuple[Field | None, ...]
+    unit: str = ""
+
+    @property
+    def places(self) -> frozenset[str]:
+        return frozenset(field.place for field in self.fields if field)
+
+    @property
+    def last_line(self) -> int:
+        return self.rows[-1].line if self.rows else 0
+
+
+def find_header(rows: Sequence[Row], layout: Layout) -> Header | None:
+    """The first of a sheet's top rows that names the most fields; if none names any, the widest row of words."""
+    candidates = [_read_header(rows[at : at + _MAX_LINES], layout) for at, row in enumerate(rows) if _may_head(row)]
+    header = max(candidates, key=_rank, default=None)
+    if header is None or not (header.places or _count_words(header.rows[0]) > 1):
+        return None
+    titles = " ".join(text for row in rows if row.line < header.rows[0].line for text in _texts(row))
+    unit = _TITLE_UNIT.search(titles)
+    return evolve(header, unit=unit[1].lower()) if unit else header
+
+
+def _rank(header: Header) -> tuple[int, int]:
+    known = len(header.places)
+    return known, _count_words(header.rows[0]) if known < 2 else 0
+
+
+def _texts(row: Row) -> list[str]:
+    return [" ".join(cell_text(cell)[:_MAX_LENGTH].split()) for cell in row.cells]
+
+
+def _may_head(row: Row) -> bool:
+    """A title such as `Pekerjaan | : | Jalan` uses the words of headings too."""
+    return row.problem is None and not any(text.startswith(":") for text in _texts(row))
+
+
+def _count_words(row: Row) -> int:
+    """The number of filled cells, or 0 if any holds a figure."""
+    texts = [text for text in _texts(row) if text]
+    figures = any(re.search(r"\d", normalize_heading(text)) and not is_unit(text) for text in texts)
+    return 0 if figures else len(texts)
+
+
+def _read_header(rows: Sequence[Row], layout: Layout) -> Header:
+    headings = tuple(_texts(rows[0]))
+    header = Header((rows[0],), headings, tuple(layout.find_field(text) if text else None for text in headings))
+    for row in rows[1:]:
+        if len(headings) < 2 or row.line > header.last_line + _MAX_LINES or not _count_words(row):
+            break
+        names, fields = zip(*_join_line(header, _texts(row), layout), strict=True)
+        joined = Header((*header.rows, row), names, fields)
+        if not _continues(header, joined, layout):
+            break
+        header = joined
+    return header
+
+
+def _join_line(header: Header, line: Sequence[str], layout: Layout) -> Iterator[tuple[str, Field | None]]:
+    """Each column's heading and field with one more line. A merged heading covers the blank ones to its right."""
+    columns = list(zip_longest(header.headings, line, fillvalue=""))
+    group = ""
+    for (upper, lower), (next_upper, next_lower) in zip(columns, [*columns[1:], ("", "")], strict=True):
+        if not lower or lower == upper:
+            group = ""
+            yield upper, layout.find_field(upper) if upper else None
+            continue
+        grouped = upper in ("", group) or (next_upper in ("", upper) and bool(next_lower))
+        group = upper or group
+        heading = f"{group} {lower}".strip()
+        yield heading, layout.find_field(heading) or layout.find_field(lower if grouped else upper)
+
+
+def _continues(header: Header, joined: Header, layout: Layout) -> bool:
+    """Whether the last line of ``joined`` is part of the headings, rather than a first row or section."""
+    line = _texts(joined.rows[-1])
+    filled = [at for at, text in enumerate(line) if text]
+    alone = {field.place for at in filled if (field := layout.find_field(line[at]))}
+    named = [at for at in filled if normalize_heading(line[at]) and layout.find_field(joined.headings[at])]
+    completed = {field.place for at, field in enumerate(joined.fields) if field and (at in named or at not in filled)}
+    if len(alone) > len(header.places) and alone >= completed:
+        # The lower line heads the table by itself; the upper one matters only for a unit.
+        return any(find_scale(heading) > 1 for heading in header.headings)
+    if len(joined.places) > len(header.places):
+        return True
+    if all(at in named or is_unit(line[at]) for at in filled):
+        return True
+    first = next((at for at, field in enumerate(header.fields) if field), len(line))
+    uppers = [*header.headings, *[""] * len(line)]
+    splits = any(uppers[at] and not uppers[at + 1] and at + 1 in filled for at in filled)
+    return filled[0] > first and (splits or bool(named) or any(is_unit(line[at]) for at in filled))

@@ -1,0 +1,75 @@
+"""Reads Parquet files and Arrow record batches as rows of typed cells."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from datetime import datetime, time
+from typing import Any, BinaryIO, Final
+
+import pyarrow as pa
+
+from pbj_rules.documents.tables.cells import BadCell, Cell, Limits, Row, cell_name, clean_text, trim_cells
+
+__all__ = ["read_batch", "read_rows"]
+
+_BATCH_ROWS: Final = 1000
+_UNREADABLE: Final = (ValueError, KeyError, OverflowError, TypeError, pa.ArrowException)
+
+
+def read_rows(open_file: Callable[[], BinaryIO], limits: Limits) -> Iterator[Row]:
+    """The column names as line 1, then the rows."""
+    from pyarrow.parquet import ParquetFile
+
+    with open_file() as stream, ParquetFile(stream, pre_buffer=False) as file:
+        names, metadata = file.schema_arrow.names, file.metadata
+        limits.check_size(metadata.num_rows, len(names))
+        limits.check_unpacked(sum(metadata.row_group(at).total_byte_size for at in range(metadata.num_row_groups)))
+        yield Row(1, tuple(names))
+        line = 2
+        for batch in file.iter_batches(_BATCH_ROWS, use_threads=False):
+            yield from read_batch(batch, limits, line)
+            line += batch.num_rows
+
+
+def read_batch(batch: pa.RecordBatch, limits: Limits, first: int = 1) -> Iterator[Row]:
+    """Every row of a batch, blank ones too, numbered from ``first``."""
+    columns = [_read_column(array, first, at, limits) for at, array in enumerate(batch.columns)]
+    for at in range(batch.num_rows):
+        yield Row(first + at, trim_cells([column[at] for column in columns]))
+
+
+def _read_column(array: pa.Array, first: int, column: int, limits: Limits) -> list[Cell]:
+    try:
+        values = [_simplify(value) for value in array.to_pylist(maps_as_pydicts="strict")]
+    except _UNREADABLE:  # Arrow holds values that Python cannot, such as the year 20000
+        values = [_read_scalar(scalar, line, column) for line, scalar in enumerate(array, first)]
+    return [
+        clean_text(value, line, column, limits.cell) if isinstance(value, str) else value
+        for line, value in enumerate(values, first)
+    ]
+
+
+def _read_scalar(scalar: pa.Scalar, line: int, column: int) -> Any:
+    try:
+        return _simplify(scalar.as_py(maps_as_pydicts="strict"))
+    except _UNREADABLE:
+        return BadCell("?", f"isi sel {cell_name(line, column)} tidak dapat dibaca", "periksa nilai dan tipe kolomnya")
+
+
+def _simplify(value: Any) -> Any:
+    match value:
+        case str() | int() | None:
+            return value
+        case bytes():
+            return value.decode()
+        case dict():
+            return {key: simple for key, item in value.items() if (simple := _simplify(item)) is not None}
+        case list():
+            return [_simplify(item) for item in value]
+        case datetime() if value.time() == time.min:
+            return value.date()
+        case float() if value != value:  # pandas writes NaN for a missing value, and then floats for whole numbers
+            return None
+        case float() if value.is_integer() and abs(value) <= 2**53:
+            return int(value)
+    return value

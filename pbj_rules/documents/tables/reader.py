@@ -1,0 +1,157 @@
+"""The table reader that batch, import, paste and the blacklist share: from an opened source to converted rows."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from functools import cached_property
+from itertools import islice
+
+from attrs import evolve, frozen
+
+from pbj_rules.documents.tables.account import Account
+from pbj_rules.documents.tables.cells import Row, Sheet, cell_name, fill_merged
+from pbj_rules.documents.tables.conversion import Converter, Record
+from pbj_rules.documents.tables.headings import SEARCHED_ROWS, Header, find_header
+from pbj_rules.documents.tables.layout import Field, Layout
+from pbj_rules.documents.tables.rows import NUMBER_KINDS, classify_rows
+from pbj_rules.documents.tables.sources import Source
+from pbj_rules.errors import InputError, Problem
+
+__all__ = ["Record", "Table", "find_tables"]
+
+
+@frozen(slots=False)
+class Table:
+    """A sheet with its headings. Every pass over it is a stream."""
+
+    sheet: Sheet
+    header: Header
+    file: str | None = None
+
+    @property
+    def line(self) -> int:
+        return self.header.last_line
+
+    @property
+    def headings(self) -> tuple[str, ...]:
+        return self.header.headings
+
+    @property
+    def fields(self) -> tuple[Field | None, ...]:
+        return self.header.fields
+
+    @property
+    def unused(self) -> list[str]:
+        return [heading for heading, field in zip(self.headings, self.fields, strict=True) if field is None]
+
+    def with_fields(self, fields: Iterable[Field | None]) -> Table:
+        """The same table with other fields for its columns. Of two columns for one place, the first is used."""
+        unique: list[Field | None] = []
+        for field in fields:
+            unique.append(None if field and any(one and one.place == field.place for one in unique) else field)
+        return evolve(self, header=evolve(self.header, fields=tuple(unique)))
+
+    @cached_property
+    def converter(self) -> Converter:
+        """Costs one pass over the sheet, to learn how each column writes its numbers and dates."""
+        return Converter.from_rows(self.header, self.rows(Account()), self.sheet.name, self.file)
+
+    def rows(self, account: Account) -> Iterator[Row]:
+        """The data rows. All other rows are recorded in ``account``."""
+        for row, reason in classify_rows(self._body(account), self.header):
+            if reason:
+                account.skip(row.line, reason, self.sheet.name)
+                continue
+            if row.hidden:
+                account.note("Baris yang disembunyikan atau tersaring di Excel ikut dibaca.")
+            if len(row.cells) > len(self.headings) and not row.problem:
+                column = cell_name(1, len(self.headings))[:-1]
+                account.note(f"Isi mulai kolom {column} tidak dibaca, karena kolomnya tidak berjudul.")
+            yield row
+
+    def records(self, account: Account) -> Iterator[Record]:
+        """The converted data rows. The caller records each in ``account`` as taken or refused."""
+        for note in self.converter.notes:
+            account.note(note)
+        return map(self.converter.convert, self.rows(account))
+
+    def _body(self, account: Account) -> Iterator[Row]:
+        # A name merged over several rows holds for each; an amount copied down would count twice.
+        names = {at for at, one in enumerate(self.fields) if one and one.kind not in NUMBER_KINDS and not one.role}
+        merges = [merge for merge in self.sheet.merged() if merge.top > self.line and merge.left in names]
+        last = self.line
+        for row in fill_merged(self.sheet.rows(), merges) if merges else self.sheet.rows():
+            if row.line > last:
+                yield row
+            elif row.line < self.header.rows[0].line:
+                account.skip(row.line, "di atas judul kolom", self.sheet.name)
+
+
+def find_tables(source: Source, layout: Layout, account: Account) -> list[Table]:
+    """The visible sheets that hold the expected table. Raises InputError if there is none.
+
+    The other sheets and the unused columns are recorded in ``account``.
+    """
+    found = list(_find_headers(source, layout, account))
+    best = max(found, key=lambda one: (not _missing(one, layout), len(one.header.places)), default=None)
+    if best is None or not (best.header.places or layout.interactive or layout.required):
+        raise _no_headings(source, account)
+    if missing := _missing(best, layout):
+        raise InputError([_missing_column(best, place) for place in missing])
+    tables = []
+    for table in found:
+        if missing := _missing(table, layout):
+            account.skip_sheet(table.sheet.name, f"tidak ada kolom {', '.join(missing)}")
+        elif len(table.header.places) < min(2, len(best.header.places)):
+            account.skip_sheet(table.sheet.name, "judul kolomnya tidak dikenal")
+        else:
+            if not layout.interactive:
+                _check_duplicates(table)
+            tables.append(table.with_fields(table.fields))
+            account.ignore_columns(tables[-1].unused)
+    return tables
+
+
+def _find_headers(source: Source, layout: Layout, account: Account) -> Iterator[Table]:
+    for sheet in source.sheets:
+        if sheet.hidden:
+            account.skip_sheet(sheet.name, "lembar tersembunyi")
+            continue
+        top = list(islice(sheet.rows(), 1 if source.kind == "parquet" else SEARCHED_ROWS))
+        if header := find_header(top, layout):
+            yield Table(sheet, header, source.name or None)
+        elif sheet.name:
+            account.skip_sheet(sheet.name, "judul kolom tidak ditemukan" if top else "kosong")
+        elif top and top[0].problem:
+            raise InputError([top[0].problem])
+
+
+def _missing(table: Table, layout: Layout) -> Sequence[str]:
+    return [place for place in layout.required if place not in table.header.places]
+
+
+def _check_duplicates(table: Table) -> None:
+    used = [heading.lower() for heading, field in zip(table.headings, table.fields, strict=True) if field]
+    twice = [heading for heading in dict.fromkeys(used) if used.count(heading) > 1]
+    if twice:
+        remedy = "hapus salah satunya"
+        raise InputError(
+            Problem(f"kolom `{one}` ada dua", table.file, table.line, remedy=remedy, kode="tulisan-rusak")
+            for one in twice
+        )
+
+
+def _missing_column(table: Table, place: str) -> Problem:
+    remedy = f"tambahkan kolom `{place}`"
+    return Problem(f"kolom `{place}` belum ada", table.file, remedy=remedy, kode="kunci-wajib-tidak-ada")
+
+
+def _no_headings(source: Source, account: Account) -> InputError:
+    sheets = "".join(f"; lembar “{name}”: {reason}" for name, reason in account.unread.items())
+    return InputError.of(
+        f"judul kolom tidak ditemukan{sheets}",
+        source.name or None,
+        expected=f"judul kolom yang dikenal dalam {SEARCHED_ROWS} baris pertama",
+        remedy="salin tabelnya bersama baris judul kolomnya",
+        kode="bukan-tabel",
+    )

@@ -1,0 +1,128 @@
+"""Opens a file, an upload or clipboard text as sheets of rows. The content decides the format, not the name."""
+
+from __future__ import annotations
+
+import io
+import re
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from functools import partial
+from pathlib import Path
+from typing import BinaryIO, Final, Literal
+
+from attrs import evolve, frozen
+
+from pbj_rules.documents.tables import delimited
+from pbj_rules.documents.tables.cells import Limits, Merge, Row, Sheet
+from pbj_rules.errors import InputError, explain_missing_extra
+
+__all__ = ["SUFFIXES", "Source", "open_source"]
+
+Kind = Literal["text", "xlsx", "parquet"]
+SUFFIXES: Final = (".csv", ".tsv", ".txt", ".xlsx", ".xlsm", ".parquet")
+_DEFAULT_LIMITS: Final = Limits()
+_MAX_BLANK_ROWS: Final = 1 << 20  # a whole Excel sheet
+_UNSUPPORTED: Final = {
+    rb"\xd0\xcf\x11\xe0": "berkas Excel lama (.xls) atau berkas bersandi",
+    rb"%PDF-": "berkas PDF",
+    rb"(?i)(?:\xef\xbb\xbf)?\s*<(?:!doctype|html|table|\?xml)": "halaman web atau XML",
+    rb"\x1f\x8b|Rar!|7z\xbc\xaf": "arsip yang dipadatkan",
+}
+
+
+@frozen
+class Source:
+    """An opened table. It holds no file open: each pass over a sheet opens its own."""
+
+    name: str
+    kind: Kind
+    sheets: tuple[Sheet, ...]
+
+
+def open_source(
+    content: Path | bytes | str, *, name: str = "", limits: Limits = _DEFAULT_LIMITS, separator: str = ""
+) -> Source:
+    """Opens a table; a ``str`` is its text. ``separator`` overrides the detection for delimited text.
+
+    Raises InputError, now or while rows are read, if it is damaged, is no table or exceeds the limits.
+    """
+    name = name or (str(content) if isinstance(content, Path) else "")
+    open_file = partial(_open_binary, content.encode(errors="replace") if isinstance(content, str) else content)
+    head = b""
+    if not isinstance(content, str):
+        with _explain_errors(name, "text"), open_file() as file:
+            head = file.read(4096)
+    kind = _detect_kind(head)
+    with _explain_errors(name, kind):
+        sheets = _read_sheets(open_file, kind, head, limits, separator)
+    return Source(name, kind, tuple(_guard_sheet(sheet, name, kind, limits) for sheet in sheets))
+
+
+def _open_binary(content: Path | bytes) -> BinaryIO:
+    return content.open("rb") if isinstance(content, Path) else io.BytesIO(content)
+
+
+def _detect_kind(head: bytes) -> Kind:
+    if head.startswith((b"PK\3\4", b"PK\5\6")):
+        return "xlsx"
+    return "parquet" if head.startswith(b"PAR1") else "text"
+
+
+def _read_sheets(
+    open_file: Callable[[], BinaryIO], kind: Kind, head: bytes, limits: Limits, separator: str
+) -> list[Sheet]:
+    if kind == "xlsx":
+        from pbj_rules.documents.tables import workbook
+
+        return workbook.read_sheets(open_file, limits)
+    if kind == "parquet":
+        from pbj_rules.documents.tables import parquet
+
+        return [Sheet("", partial(parquet.read_rows, open_file, limits))]
+    other = next((what for signature, what in _UNSUPPORTED.items() if re.match(signature, head)), "")
+    encoding = delimited.detect_encoding(head)
+    if other or encoding is None:
+        message = f"tabel ini tidak dapat dibaca: isinya {other or 'bukan teks'}"
+        raise InputError.of(message, remedy="simpan tabelnya sebagai .xlsx atau .csv", kode="bukan-tabel")
+    return [Sheet("", partial(delimited.read_rows, open_file, encoding, limits, separator))]
+
+
+def _guard_sheet(sheet: Sheet, name: str, kind: Kind, limits: Limits) -> Sheet:
+    """Adds what all formats share: no blank rows, the limits, and errors that name the file."""
+
+    def rows() -> Iterator[Row]:
+        count = 0
+        with _explain_errors(name, kind):
+            for seen, row in enumerate(sheet.rows(), 1):
+                if row.cells or row.problem:
+                    count += 1
+                    limits.check_size(count, len(row.cells))
+                    yield row._replace(problem=evolve(row.problem, file=name or None)) if row.problem else row
+                else:
+                    limits.check_size(seen - _MAX_BLANK_ROWS, 0)
+
+    def merged() -> tuple[Merge, ...]:
+        with _explain_errors(name, kind):
+            return sheet.merged()
+
+    return evolve(sheet, rows=rows, merged=merged)
+
+
+@contextmanager
+def _explain_errors(name: str, kind: Kind) -> Iterator[None]:
+    file = name or None
+    try:
+        yield
+    except InputError as error:
+        raise InputError(evolve(problem, file=file) for problem in error.problems) from None
+    except FileNotFoundError:
+        message, remedy = "berkas tidak ditemukan", "periksa nama dan foldernya"
+        raise InputError.of(message, file, remedy=remedy, kode="berkas-tidak-ditemukan") from None
+    except ImportError as error:
+        raise explain_missing_extra(file or "berkas ini", error.name, "bulk") from None
+    except Exception as error:  # parsers raise almost anything for a damaged file
+        if kind == "text" or isinstance(error, MemoryError | PermissionError):
+            raise
+        what, kode = ("Excel", "berkas-excel-rusak") if kind == "xlsx" else ("Parquet", "bukan-tabel")
+        message = f"tabel ini tidak dapat dibaca: berkas {what} ini rusak"
+        raise InputError.of(message, file, remedy="unduh atau simpan ulang berkasnya", kode=kode) from error

@@ -1,0 +1,1 @@
+"""The Jinja that templates may use: sandboxes, filters, and the record of what a page printed."""

@@ -1,0 +1,317 @@
+"""The Jinja sandbox in which docxtpl renders: nearly the whole language, with every step paid from a `Budget`.
+
+A template reaches only listed attributes and functions. Its expressions give text, never XML: whatever they print is
+escaped by `Printout`.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager
+from contextvars import ContextVar
+from decimal import Decimal
+from functools import lru_cache, partial, wraps
+from html import unescape
+from typing import Any, Final
+
+from attrs import define, field, frozen
+from jinja2 import StrictUndefined, Template, Undefined, nodes, pass_context
+from jinja2.runtime import Context, LoopContext, Macro
+from jinja2.sandbox import ImmutableSandboxedEnvironment
+from jinja2.utils import Cycler, Joiner, Namespace
+
+from pbj_rules.documents.fields.blanks import CLOSE, OPEN, Blank, MissingList
+from pbj_rules.documents.templates.jinja.budget import Budget, check_format, check_growth
+from pbj_rules.documents.templates.jinja.inserts import Picture, StyledText
+from pbj_rules.documents.templates.jinja.metering import HOOK, add_meters, validate_tree
+from pbj_rules.documents.templates.jinja.noting import Noter
+from pbj_rules.documents.templates.jinja.operations import (
+    ATTRIBUTES,
+    FILTERS,
+    OPERATORS,
+    calculate,
+    check_filter,
+    find_unknown,
+    normalize,
+)
+from pbj_rules.documents.templates.jinja.printout import Printout
+from pbj_rules.documents.templates.jinja.sandbox import PICTURES, TESTS, refuse_unreadable
+from pbj_rules.values.formatting import FILTERS as OWN_FILTERS
+
+__all__ = ["FUNCTIONS", "INSERT", "METHODS", "Run", "full_environment", "start_run"]
+
+# Stands for rich text or a picture until the run around it is known.
+INSERT: Final = re.compile(r"<\?pbj-sisip ([0-9]+)\?>")
+_WHOLE_BLANK: Final = re.compile(f"({OPEN}[^{OPEN}{CLOSE}]*{CLOSE})|[{OPEN}{CLOSE}]")
+# docxtpl unescapes `{_{` after rendering, which must not touch a value.
+_PROTECTED: Final = str.maketrans({"_": "&#95;"})
+_TAKE_BLANKS: Final = frozenset({"capitalize", "d", "default", "lower", "title", "trim", "upper", *OWN_FILTERS})
+_ATTRIBUTES: Final[dict[type, tuple[str, ...]]] = {
+    **ATTRIBUTES,
+    StyledText: ("add",),
+    Cycler: ("current", "next"),
+    LoopContext: (
+        "changed", "cycle", "depth", "depth0", "first", "index", "index0", "last", "length", "nextitem", "previtem",
+        "revindex", "revindex0",
+    ),
+}  # fmt: skip
+METHODS: Final = tuple(sorted({name for names in _ATTRIBUTES.values() for name in names}))
+
+
+@frozen(repr=False)
+class _Function:
+    """What a template may call, besides its macros."""
+
+    call: Callable[..., Any]
+    takes_blanks: bool = True
+
+    def __repr__(self) -> str:
+        raise TypeError("fungsi dipakai tanpa tanda kurung")
+
+
+class _Namespace(Namespace):
+    def __repr__(self) -> str:
+        return "namespace"  # its content changes after it was measured
+
+
+class _Fragment(str):
+    """What a macro or a `set` block gave. Printed whole it keeps its ``xml``; any operation sees only its text."""
+
+    __slots__ = ("xml",)
+    xml: str
+
+
+@define
+class Run:
+    """One rendering. Its methods are the hooks that `metering` puts into a template."""
+
+    values: Mapping[str, Any]
+    printout: Printout = field(factory=Printout)
+    budget: Budget = field(factory=Budget)
+    inserts: list[str | Picture] = field(factory=list)
+    _pictures: dict[str, bytes | Blank] = field(factory=dict)
+
+    def note(self, method: str, *arguments: Any) -> str:
+        self.budget.spend(1)
+        return self.show(*arguments) if method == "value" else str(getattr(self.printout, method)(*arguments))
+
+    def show(self, value: Any, site: int = 0) -> str:
+        if isinstance(value, _Fragment):
+            return self.write(value.xml)
+        if isinstance(value, StyledText | Picture):
+            self.inserts.append(value if isinstance(value, Picture) else value.write(partial(self._escape, site, 200)))
+            return self.write(f"<?pbj-sisip {len(self.inserts) - 1}?>")
+        return self._escape(site, 16, value)
+
+    def _escape(self, site: int, overhead: int, value: Any) -> str:
+        if isinstance(value, str) and (OPEN in value or CLOSE in value):
+            value = _WHOLE_BLANK.sub(r"\1", value)  # a slice may have cut a blank in two
+        xml = str(self.printout.value(value, site))
+        self.budget.spend(len(xml) + overhead)
+        return xml.translate(_PROTECTED)
+
+    def write(self, xml: str) -> str:
+        self.budget.spend(3 * len(xml))  # it will be parsed too
+        self.printout.weigh(xml)
+        return xml
+
+    def capture(self, xml: str) -> str:
+        self.budget.spend(len(xml))
+        text = unescape(re.sub("<[^<>]*>", "", xml.replace("<w:br/>", "\n")))
+        if "<" not in xml:
+            return str(self.budget.charge(text))
+        fragment = _Fragment(self.budget.charge(text))
+        fragment.xml = xml
+        return fragment
+
+    def show_result(self, macro: Any) -> _Function:
+        return _Function(lambda *arguments, **named: self.show(_call(macro, arguments, named)))
+
+    def charge(self, value: Any) -> Any:
+        return self.budget.charge(value)
+
+    def tick(self, value: Any) -> Any:
+        self.budget.spend()
+        return value
+
+    def decimal(self, value: float) -> Decimal:
+        return Decimal(self.budget.charge(normalize(value)))
+
+    def slice(self, value: Any, *bounds: Any) -> Any:
+        if isinstance(value, MissingList):
+            return value
+        unknown = find_unknown([value, *bounds])
+        return self.budget.charge(value[slice(*bounds)]) if unknown is None else unknown
+
+    def iterate(self, items: Any) -> list[Any]:
+        if find_unknown([items]) is not None:
+            str(items)  # notes the blank, whatever the loop prints
+            items = [items]
+        return self.printout.rounds(list(items), 1)
+
+    def find_picture(self, name: Any, width: Any, height: Any) -> Picture | Blank:
+        if not isinstance(name, str) or PICTURES not in self.values:
+            raise TypeError("`gambar` menerima nama lampiran paket, mis. gambar('foto.jpg', lebar=80)")
+        source = self.values[PICTURES]
+        if name not in self._pictures:
+            found = self._pictures[name] = source.read(name)
+            self.budget.spend(100_000 + (len(found) // 2 if isinstance(found, bytes) else 0))
+        content = self._pictures[name]
+        if isinstance(content, Blank):
+            return content
+        made: Picture | Blank = Picture.fit(name, content, width, height) or source.reject(name)
+        return made
+
+
+_RUN: Final[ContextVar[Run]] = ContextVar("run")
+
+
+@contextmanager
+def start_run(values: Mapping[str, Any]) -> Iterator[Run]:
+    """Give this thread a fresh budget; templates of `full_environment` render only inside it."""
+    token = _RUN.set(Run(values))
+    try:
+        yield _RUN.get()
+    finally:
+        _RUN.reset(token)
+
+
+def _find_picture(nama: Any, lebar: Any = None, tinggi: Any = None) -> Picture | Blank:
+    return _RUN.get().find_picture(nama, lebar, tinggi)
+
+
+FUNCTIONS: Final = {
+    "range": _Function(range, takes_blanks=False),
+    "dict": _Function(dict),
+    "namespace": _Function(_Namespace),
+    "cycler": _Function(Cycler),
+    "joiner": _Function(lambda sep=", ": _Function(Joiner(sep))),
+    "RichText": _Function(StyledText),
+    "R": _Function(StyledText),
+    "gambar": _Function(_find_picture, takes_blanks=False),
+}
+
+
+def _call(function: Any, arguments: tuple[Any, ...], named: dict[str, Any]) -> Any:
+    run = _RUN.get()
+    given = run.budget.charge([*arguments, *named.values()])
+    if isinstance(function, Macro | LoopContext):
+        run.budget.depth += 1
+        xml = function(*arguments, **named)
+        run.budget.depth -= 1
+        return run.capture(xml)
+    if find_unknown([function]) is not None:
+        return function
+    if isinstance(function, Undefined):
+        str(function)  # raises with its name
+    if not isinstance(function, _Function):
+        raise TypeError("yang dipanggil bukan fungsi atau makro")
+    if not function.takes_blanks and (unknown := find_unknown(given)) is not None:
+        return unknown
+    return run.budget.charge(normalize(function.call(*arguments, **named)))
+
+
+def _guard_filter(name: str, function: Callable[..., Any]) -> Callable[..., Any]:
+    first = int(hasattr(function, "jinja_pass_arg"))
+
+    @wraps(function)
+    def guarded(*arguments: Any, **named: Any) -> Any:
+        value, *others = *arguments[first:], *named.values()
+        if name not in _TAKE_BLANKS and (unknown := find_unknown([value, *others])) is not None:
+            return unknown
+        check_filter(name, value, others)
+        if name == "rangkai" and isinstance(value, list) and find_unknown(value) is not None:
+            arguments = ([str(one) for one in value],)
+        return _RUN.get().budget.charge(normalize(function(*arguments, **named)))
+
+    return guarded
+
+
+@pass_context  # which also keeps Jinja from computing constants while it compiles
+def _run_hook(_: Context, value: Any, hook: str, *arguments: Any) -> Any:
+    return getattr(_RUN.get(), hook)(value, *arguments)
+
+
+class _Environment(ImmutableSandboxedEnvironment):
+    intercepted_binops = frozenset(OPERATORS)
+
+    def _parse(self, source: str, name: str | None, filename: str | None) -> nodes.Template:
+        with refuse_unreadable():
+            tree = super()._parse(source, name, filename)
+            validate_tree(tree, FILTERS, self.tests)
+        return tree
+
+    def load(self, source: str, sites: tuple[tuple[str, ...], ...] = (), *, commenting: bool = False) -> Template:
+        """Compile a part whose notes are numbered as in ``sites``."""
+        noter = Noter(commenting, {names: number for number, names in enumerate(sites)})
+        tree = self.parse(source)
+        with refuse_unreadable():
+            tree.body = noter.body(tree.body, {})
+            return self.from_string(add_meters(tree).set_environment(self))  # type: ignore[arg-type]
+
+    def getattr(self, obj: Any, attribute: str) -> Any:
+        _RUN.get().budget.spend()
+        if isinstance(obj, Undefined) or find_unknown([obj]) is not None:
+            return obj
+        if isinstance(obj, dict) and (attribute in obj or attribute not in ATTRIBUTES[dict]):
+            return self.getitem(obj, attribute)
+        if isinstance(obj, Namespace):
+            return super().getattr(obj, attribute)
+        if not any(isinstance(obj, kind) and attribute in names for kind, names in _ATTRIBUTES.items()):
+            return self.undefined(obj=obj, name=attribute)
+        value = getattr(obj, attribute)
+        if isinstance(obj, str) or attribute == "strftime":
+            return _Function(partial(self._call_text_method, obj, attribute), takes_blanks=False)
+        return _Function(value) if callable(getattr(type(obj), attribute, None)) else value
+
+    def getitem(self, obj: Any, argument: Any) -> Any:
+        _RUN.get().budget.spend()
+        if (unknown := find_unknown([obj, argument])) is not None:
+            return unknown
+        if isinstance(argument, str) and not isinstance(obj, dict):
+            return self.getattr(obj, argument)
+        if isinstance(obj, MissingList):
+            return obj.row
+        try:
+            return obj[argument]
+        except (TypeError, LookupError):
+            return self.undefined(obj=obj, name=argument)
+
+    def _call_text_method(self, obj: Any, name: str, /, *arguments: Any, **named: Any) -> Any:
+        method, given = getattr(obj, name), [*arguments, *named.values()]
+        if name == "format":
+            check_format(obj, given, braces=True)
+            method = self.wrap_str_format(method)
+        elif name == "strftime":
+            check_format("".join(given), ())
+        else:
+            check_growth(obj, given)
+        if name == "join" and arguments and find_unknown(arguments[0]) is not None:
+            arguments = ([str(one) for one in arguments[0]],)
+        return method(*arguments, **named)
+
+    def call(self, _context: Context, function: Any, /, *arguments: Any, **named: Any) -> Any:
+        own = {name: value for name, value in named.items() if name not in ("_loop_vars", "_block_vars")}
+        return _call(function, arguments, own)
+
+    def call_binop(self, context: Context, operator: str, left: Any, right: Any) -> Any:  # noqa: ARG002
+        return _RUN.get().budget.charge(calculate(operator, left, right))
+
+    def call_filter(self, name: str, *arguments: Any, **named: Any) -> Any:
+        if name not in FILTERS:  # `map` names its filter at run time, and must not reach the hooks
+            raise ValueError(f"penyaring `{name}` tidak diizinkan dalam templat")
+        return super().call_filter(name, *arguments, **named)
+
+    def call_test(self, *arguments: Any, **named: Any) -> Any:
+        return _RUN.get().tick(super().call_test(*arguments, **named))
+
+
+@lru_cache(maxsize=1)
+def full_environment() -> _Environment:
+    """Return the environment, which threads share. It has no loader, so no template can name a file."""
+    made = _Environment(undefined=StrictUndefined, optimized=False)
+    made.globals = dict(FUNCTIONS)
+    made.filters = {name: _guard_filter(name, function) for name, function in FILTERS.items()} | {HOOK: _run_hook}
+    made.tests |= TESTS
+    return made

@@ -1,0 +1,155 @@
+"""The record of one rendering of a page: what it printed, made of which names, in which item of which list.
+
+Blanks, comments, statements and forms are all read off it. It also counts, so that no template runs or grows
+without end.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from typing import Any, Final, NamedTuple
+
+from jinja2 import Undefined
+from markupsafe import Markup
+
+from pbj_rules.documents.templates.jinja.printing import find_special, told
+
+__all__ = ["BEGIN", "END", "Item", "Printed", "Printout"]
+
+# What all loops of one part may cost together, in nodes gone through: sixty bidders by twenty requirements are 1,200
+# rounds of some hundred.
+MAX_WORK: Final = 2_000_000
+# The signs of one part; a paper of a hundred pages has some hundred thousand.
+MAX_SIGNS: Final = 20_000_000
+# Where words that a rule decided begin and end, in a page that is to be commented.
+BEGIN: Final = "<?pbj-mulai {}?>"
+END: Final = "<?pbj-akhir {}?>"
+
+
+class Item(NamedTuple):
+    """A round of a loop: of which list, and the how-manieth; ``2.1`` is the first within the second of another."""
+
+    of: str
+    number: str
+
+
+class Printed(NamedTuple):
+    """A value that was printed: the names it was made of, its text, and the innermost round it stands in."""
+
+    names: tuple[str, ...]
+    text: str
+    item: Item | None
+
+
+# A round, with the one around it; its number is 0 before the first.
+_Round = tuple[str, int, Any]
+
+
+class Printout:
+    """What one rendering of a page printed, and where a rule decided it.
+
+    ``sites``: the names that each place of the page reads. ``first``: the number of the first comment, where the page
+    is to have any. ``anchors``: of each comment, by its number, the names that it is about, and whether its words were
+    chosen by them, rather than made of them.
+    """
+
+    __slots__ = ("_opened", "_round", "_signs", "_values", "_work", "anchors", "first", "sites")
+
+    def __init__(self, sites: Sequence[tuple[str, ...]] = (), first: int | None = None) -> None:
+        self.sites = sites
+        self.first = first
+        self.anchors: dict[int, tuple[tuple[str, ...], bool]] = {}
+        self._values: list[tuple[int, str, _Round | None]] = []
+        self._opened: list[int] = []
+        self._round: _Round | None = None
+        self._work = MAX_WORK
+        self._signs = MAX_SIGNS
+
+    def values(self) -> Iterator[Printed]:
+        """The values in the order of the page."""
+        for site, text, within in self._values:
+            yield Printed(self.sites[site], text, _item(within))
+
+    def value(self, value: Any, site: int) -> str:
+        """Prints a value."""
+        if type(value) is str and find_special(value) is None:
+            text = xml = value
+        elif isinstance(value, Undefined):
+            return str(value)  # raises with its name; empty for an inline `if` without `else`
+        else:
+            text, xml = told(value)
+        self._values.append((site, text, self._round))
+        self._signs -= len(xml)
+        if self._signs < 0:
+            self.weigh("")
+        return xml
+
+    def weigh(self, xml: str) -> None:
+        """Counts what is printed. Raises ValueError when it is too much."""
+        self._signs -= len(xml)
+        if self._signs < 0:
+            raise ValueError(f"naskah menjadi lebih panjang dari {MAX_SIGNS} huruf")
+
+    def rounds(self, items: Iterable[Any], weight: int) -> list[Any]:
+        """The items of a loop as a list. ``weight``: what a round of it costs.
+
+        Raises ValueError when all loops together have cost too much.
+        """
+        if not isinstance(items, list | tuple):
+            raise TypeError("`for` hanya atas daftar")
+        found = [*items]
+        self._work -= (len(found) + 1) * weight
+        if self._work < 0:
+            raise ValueError("perulangan templat terlalu banyak; kurangi `for` di dalam `for`")
+        return found
+
+    def loop(self, of: str) -> str:
+        """A loop over a list begins."""
+        self._round = (of, 0, self._round)
+        return ""
+
+    def item(self) -> str:
+        """Its next round begins."""
+        assert self._round is not None
+        of, number, outer = self._round
+        self._round = (of, number + 1, outer)
+        return ""
+
+    def loop_over(self) -> str:
+        """It has ended."""
+        assert self._round is not None
+        self._round = self._round[2]
+        return ""
+
+    def chosen(self, site: int) -> str:
+        """Words that a rule chose begin."""
+        return self._begin(self.sites[site], chosen=True)
+
+    def decided(self, site: int) -> str:
+        """A value that a rule decided begins."""
+        return self._begin(self.sites[site], chosen=False)
+
+    def end(self) -> str:
+        """They end."""
+        return "" if self.first is None else Markup(END.format(self._opened.pop()))
+
+    def _begin(self, names: tuple[str, ...], *, chosen: bool) -> str:
+        return "" if self.first is None else Markup(BEGIN.format(self.anchor(names, chosen=chosen)))
+
+    def anchor(self, names: tuple[str, ...], *, chosen: bool) -> int:
+        """The number of a new comment, which is open from now on."""
+        number = (self.first or 0) + len(self.anchors)
+        self.anchors[number] = (names, chosen)
+        self._opened.append(number)
+        return number
+
+
+def _item(within: _Round | None) -> Item | None:
+    """The innermost round; a loop over nothing has none."""
+    while within is not None and within[1] == 0:
+        within = within[2]
+    if within is None:
+        return None
+    of, number, outer = within
+    around = _item(outer)
+    return Item(of, f"{around.number}.{number}" if around else str(number))

@@ -1,0 +1,187 @@
+"""The values that the names of a question can take, and for ranges the few values that stand for all others.
+
+Conditions only compare: a name with a constant, or a name with a name. Whether one holds therefore depends on
+how its values are ordered among themselves and among the constants, and on nothing else. So a range is reduced
+to its boundaries (the constants of the question, and the least and greatest value allowed) and, between two
+neighbouring boundaries, as many values as there are names compared with each other: every possible order of
+them occurs among these values. Trying them all is a proof, not a sample. Where some of the names answer to others
+("whatever the quorum, is there a number …"), the values just below a boundary are tried as well, because there it
+counts how many values are left.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from datetime import date
+from decimal import Decimal
+from itertools import chain, combinations, pairwise
+from math import ceil, floor
+from typing import Any, Final, TypeAlias
+
+from pbj_rules.engine.case.parts import MAX_AMOUNT, MAX_COUNT
+from pbj_rules.engine.language.parser import LAST_DAY
+from pbj_rules.engine.language.tree import (
+    And,
+    Compare,
+    Condition,
+    Contains,
+    Exists,
+    Kind,
+    Literal,
+    Not,
+    Operator,
+    Or,
+    Present,
+    Source,
+    Symbol,
+    Term,
+    Type,
+    symbols_of,
+)
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.inputs.shapes import FIRST_DAY
+from pbj_rules.values.money import SEN, Money, round_money
+
+__all__ = ["ABSENT", "Assignment", "Domains", "as_value", "bounds_of", "compared", "equals", "names_of"]
+
+# An optional fact that is not given has no value at all.
+ABSENT: Final = None
+Assignment: TypeAlias = "Mapping[Symbol, Any]"
+
+_RANGED: Final = frozenset({Kind.COUNT, Kind.RUPIAH, Kind.DAYS, Kind.DAY, Kind.TEXT})
+
+
+class Domains:
+    """Domains of names under a regulation: bounds and defaults are its own."""
+
+    def __init__(self, regulation: Regulation) -> None:
+        self.regulation = regulation
+
+    def of(self, trees: Iterable[Condition], answering: bool = False) -> dict[Symbol, tuple[Any, ...]]:
+        """The values to try for each name of the conditions, the most ordinary first."""
+        trees = tuple(trees)
+        names = names_of(trees)
+        groups = _compared_groups(names, trees)
+        return {name: self._values(name, groups[name], trees, answering) for name in names}
+
+    def _values(
+        self, name: Symbol, group: frozenset[Symbol], trees: tuple[Condition, ...], answering: bool
+    ) -> tuple[Any, ...]:
+        values: tuple[Any, ...]
+        match name.type.kind:
+            case Kind.FLAG:
+                values = (True, False)
+            case Kind.CHOICE:
+                values = name.type.values
+            case Kind.CHOICES:
+                values = tuple(_subsets(name.type.values))
+            case _:
+                values = self._representatives(name, group, trees, answering)
+        return values if name.wajib else (*values, ABSENT)
+
+    def _representatives(
+        self, name: Symbol, group: frozenset[Symbol], trees: tuple[Condition, ...], answering: bool
+    ) -> tuple[Any, ...]:
+        low, high = bounds_of(self.regulation, name)
+        marks: set[Money] = {edge for member in group for edge in bounds_of(self.regulation, member)}
+        marks |= {self._ordinary(member) for member in group}
+        marks |= {_number(other) for one, other in compared(trees) if one in group and isinstance(other, Literal)}
+        between = _amounts_between if name.type.kind is Kind.RUPIAH else _between
+        inner = chain.from_iterable(
+            between(one, other, len(group), answering) for one, other in pairwise(sorted(marks))
+        )
+        ordinary = self._ordinary(name)
+        found = sorted((value for value in {*marks, *inner} if low <= value <= high), key=lambda n: (n != ordinary, n))
+        return tuple(as_value(name, value) for value in found)
+
+    def _ordinary(self, name: Symbol) -> int:
+        """The value that a name has where nothing is said of it."""
+        if name.source is Source.PARAMETER:
+            return self.regulation.parameter[name.name].nilai
+        low, _ = bounds_of(self.regulation, name)
+        return self.regulation.first_day.toordinal() if name.type.kind is Kind.DAY else low
+
+
+def names_of(trees: Iterable[Condition]) -> tuple[Symbol, ...]:
+    """Every name of the conditions, once; columns of elements are no names of their own."""
+    found = chain.from_iterable(symbols_of(tree) for tree in trees)
+    return tuple(dict.fromkeys(name for name in found if name.source is not Source.ELEMENT))
+
+
+def equals(name: Symbol, value: Any) -> Condition:
+    """The condition that the name has the value (one of those that ``Domains`` gives; no text)."""
+    if value is ABSENT:
+        return Not(Present(name))
+    if name.type.kind is Kind.CHOICES:
+        has = [Contains(name, (Literal(word, Type(Kind.CHOICE, name.type.values)),)) for word in name.type.values]
+        return And(
+            tuple(tree if word in value else Not(tree) for word, tree in zip(name.type.values, has, strict=True))
+        )
+    return Compare(name, Operator.EQ, Literal(value, name.type))
+
+
+def bounds_of(regulation: Regulation, name: Symbol) -> tuple[int, int]:
+    """The least and the greatest value of a ranged name, a day as its ordinal."""
+    if name.type.kind is Kind.DAY:
+        return FIRST_DAY.toordinal(), LAST_DAY.toordinal()
+    if name.type.kind is Kind.TEXT:
+        return 1, MAX_COUNT
+    if name.source is Source.PARAMETER:
+        most = MAX_AMOUNT if name.type.kind is Kind.RUPIAH else MAX_COUNT
+        return regulation.parameter[name.name].minimum, most
+    fact = regulation.fakta[name.name]
+    return 0, fact.maksimum
+
+
+def as_value(name: Symbol, number: Money) -> Any:
+    """A number of a ranged name as conditions compare it: a day is a day, the n-th text some text."""
+    if name.type.kind is Kind.DAY:
+        return date.fromordinal(int(number))
+    return f"teks {number}" if name.type.kind is Kind.TEXT else number
+
+
+def _between(low: Money, high: Money, count: int, both_ends: bool) -> Iterator[Money]:
+    """The first ``count`` whole numbers between two, and, if asked for, the last ones."""
+    numbers = range(floor(low) + 1, ceil(high))
+    yield from numbers[:count]
+    if both_ends:
+        yield from numbers[-count:]
+
+
+def _amounts_between(low: Money, high: Money, count: int, both_ends: bool) -> Iterator[Money]:
+    """Whole rupiah where enough of them fit, else sen: `<= 100` and `>= 101` leave a gap."""
+    if high - low > count:
+        return _between(low, high, count, both_ends)
+    return (round_money(sen * SEN) for sen in _between(low * 100, high * 100, count, both_ends))
+
+
+def _number(literal: Literal) -> Money:
+    if isinstance(literal.value, Decimal):
+        return literal.value
+    return literal.value.toordinal() if isinstance(literal.value, date) else int(literal.value)
+
+
+def _subsets(words: tuple[str, ...]) -> Iterator[tuple[str, ...]]:
+    return chain.from_iterable(combinations(words, size) for size in range(len(words) + 1))
+
+
+def _compared_groups(names: Iterable[Symbol], trees: tuple[Condition, ...]) -> dict[Symbol, frozenset[Symbol]]:
+    """For each name the ranged names that it is compared with, directly or by way of others."""
+    groups = {name: frozenset((name,)) for name in names}
+    for name, other in compared(trees):
+        if isinstance(other, Symbol) and name.type.kind in _RANGED:
+            joined = groups[name] | groups[other]
+            groups.update(dict.fromkeys(joined, joined))
+    return groups
+
+
+def compared(trees: Iterable[Condition]) -> Iterator[tuple[Symbol, Term]]:
+    """Every name that the conditions compare, columns of elements included, each time with what it is compared with."""
+    for tree in trees:
+        match tree:
+            case Compare(left, _, right):
+                yield from ((one, other) for one, other in ((left, right), (right, left)) if isinstance(one, Symbol))
+            case Not(part) | Exists(condition=part):
+                yield from compared((part,))
+            case And(parts) | Or(parts):
+                yield from compared(parts)

@@ -1,0 +1,195 @@
+"""Walks of cases seen as questions one after another, and what of a walk its rest depends on.
+
+The evaluator walks; nothing here decides anything. Two walks that stand before the same question with the same
+``Asked.rest`` go on alike with the same further answers, so a search over all ways on looks at each only once.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping
+from functools import cached_property
+from typing import Any, Final
+
+from attrs import field, frozen
+
+from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.evaluation.assembling import unanswered
+from pbj_rules.engine.evaluation.memory import Memory, memory_of
+from pbj_rules.engine.evaluation.plain import PlainEvaluator
+from pbj_rules.engine.evaluation.program import FINISHED, Program, RuleKind
+from pbj_rules.engine.evaluation.trace import Trace
+from pbj_rules.engine.language.tree import Source, Symbol, symbols_of
+from pbj_rules.engine.model import Engine
+from pbj_rules.engine.regulation.decisions import Decision
+from pbj_rules.engine.regulation.flow import find_reachable, successors
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.regulation.tables import Row
+from pbj_rules.values.money import Money
+
+__all__ = ["Asked", "Walk", "Walks", "names_read"]
+
+_PERSONAL: Final = frozenset({Source.PACKAGE, Source.APPLICANT, Source.CASE})
+# Both evaluators give the same walk; this one gives thousands of them sooner.
+_EVALUATOR: Final = PlainEvaluator()
+
+
+@frozen
+class Asked:
+    """A decision of a row at one visit; ``nilai`` is None where the walk waits for what ``kurang`` names.
+
+    ``pemanggil``: the row whose call the SOP answers, or nothing. ``rest``: what the rest of the walk depends on.
+    """
+
+    row: Row
+    decision: Decision
+    visit: int
+    pemanggil: str
+    nilai: str | None
+    kurang: tuple[Symbol, ...]
+    rest: tuple[Any, ...]
+
+    def open_facts(self, memory: Memory) -> tuple[Symbol, ...]:
+        """The facts that may be left out here, and are."""
+        return tuple(name for name in self.decision.fakta if not name.wajib and memory.value(name, self.visit) is None)
+
+
+@frozen
+class Walk:
+    """A case with all that it was asked, in order; ``selesai`` where it came to the end."""
+
+    case: Case
+    memory: Memory
+    asked: tuple[Asked, ...]
+    selesai: bool
+
+
+@frozen
+class Walks:
+    """Walks of cases that differ from ``base`` in answers alone, or in what else the rules read of a case."""
+
+    program: Program
+    base: Case
+    _ahead: dict[tuple[str, str], tuple[str, ...]] = field(factory=dict, init=False, repr=False)
+
+    @classmethod
+    def of(cls, engine: Engine, case: Case) -> Walks:
+        """Those of a case under the law that decides it."""
+        return cls(engine.choose_program(case), case)
+
+    @property
+    def regulation(self) -> Regulation:
+        return self.program.regulation
+
+    @property
+    def settings(self) -> dict[str, Money]:
+        """The parameters, as the case sets them."""
+        return {name: item.nilai for name, item in self.regulation.parameter.items()} | dict(self.base.parameter)
+
+    def rows(self) -> Iterator[Row]:
+        """Every row that a case which starts here may come to."""
+        for sop in self.program.sops:
+            yield from sop.baris.values()
+
+    def memory(self, case: Case) -> Memory:
+        """What the rules read of the case."""
+        return memory_of(case, self.regulation)
+
+    def walk(self, case: Case) -> Walk:
+        """The walk of the case. Raises EvaluationError where the rules contradict themselves."""
+        memory = self.memory(case)
+        trace = _EVALUATOR.run(self.program, memory)
+        finished = trace.stage == f"akhir:{self.program.start.id}"
+        return Walk(case, memory, tuple(self._questions(case, memory, trace)), finished)
+
+    def ahead(self, row: Row, caller: str) -> tuple[str, ...]:
+        """What the rest of a walk which stands at the row may read, but for answers that serve one decision alone."""
+        if (row.id, caller) not in self._ahead:
+            rows = map(self.regulation.row, self.reached(row, caller))
+            names = (name for one in rows for item in one.keputusan for name in names_read(self.regulation, item))
+            known = {name.name for name in names if name.source in _PERSONAL or name.name in self._shared}
+            self._ahead[row.id, caller] = tuple(sorted(known))
+        return self._ahead[row.id, caller]
+
+    def reached(self, row: Row, caller: str = "") -> set[str]:
+        """The rows, by id, that a walk which stands at the row may come to, this one included."""
+        if not caller:
+            return find_reachable([row.id], self._list_following)
+        calling, _, number = caller.partition("#")
+        ahead = self._list_following(calling)[int(number) + 1 :]  # what it called before is over
+        return {calling} | find_reachable([row.id, *ahead], self._list_following, (calling,))
+
+    def _list_following(self, row_id: str) -> list[str]:
+        row = self.regulation.row(row_id)
+        return [*(self.regulation.get_entry(call).id for call in row.panggil), *successors(row)]
+
+    def _questions(self, case: Case, memory: Memory, trace: Trace) -> Iterator[Asked]:
+        caller, status = "", FINISHED
+        visits: dict[str, int] = {}
+        decided: dict[str, str] = {}
+
+        def describe_rest(row: Row, decision: Decision) -> tuple[Any, ...]:
+            used = {name: min(visit, self._given[name] + (name == row.id)) for name, visit in visits.items()}
+            return (
+                decision.id,
+                row.id,
+                caller,
+                status,
+                tuple((name, visit) for name, visit in sorted(used.items()) if self._given[name]),
+                tuple((name, value) for name, value in sorted(decided.items()) if name in self._named),
+                tuple((name, memory.constants.get(name), case.fakta.get(name)) for name in self.ahead(row, caller)),
+                None if case.daftar_hitam is self.base.daftar_hitam else _frozen(case.daftar_hitam),
+            )
+
+        for firing in trace.firings:
+            rule = firing.rule
+            if rule.branch is not None and rule.decision is not None:
+                visits[rule.row.id] = firing.visit
+                rest = describe_rest(rule.row, rule.decision)
+                yield Asked(rule.row, rule.decision, firing.visit, caller, rule.branch.nilai, (), rest)
+                decided[rule.decision.id] = rule.branch.nilai
+            if rule.kind is RuleKind.CALL:
+                caller = rule.caller
+            elif rule.kind in (RuleKind.RETURN, RuleKind.ABORT):
+                caller = ""
+            status = rule.status or status
+        decision = self.program.decision_at.get(trace.stage)
+        if decision is not None:
+            row = self.regulation.row(trace.stage.partition(":")[2].partition("#")[0])
+            visits[row.id] = trace.visit
+            rest = describe_rest(row, decision)
+            missing = unanswered(self.program, memory, trace)
+            yield Asked(row, decision, trace.visit, caller, None, missing, rest)
+
+    @cached_property
+    def _given(self) -> dict[str, int]:
+        asked = {row.id: [name.name for one in row.keputusan for name in one.fakta] for row in self.rows()}
+        return {row: max((len(self.base.fakta.get(name, ())) for name in asked[row]), default=0) for row in asked}
+
+    @cached_property
+    def _shared(self) -> set[str]:
+        """Answers that serve more than one decision, so that what was said at one is known at the other."""
+        asked = (name for row in self.rows() for decision in row.keputusan for name in decision.fakta)
+        counts = Counter(name.name for name in asked if name.source is Source.ANSWER)
+        return {name for name, count in counts.items() if count > 1}
+
+    @cached_property
+    def _named(self) -> set[str]:
+        steering = [rule for rule in self.program.rules if rule.kind in (RuleKind.DECIDE, RuleKind.CALL)]
+        names = (name for rule in steering for name in rule.names if name.source is Source.DECISION)
+        return {name.name.removeprefix("keputusan.") for name in names}
+
+
+def names_read(regulation: Regulation, decision: Decision) -> tuple[Symbol, ...]:
+    """The names on which the value of a decision may rest, settings and other decisions aside."""
+    found: dict[Symbol, None] = {}
+    for name in decision.fakta:
+        fact = regulation.fakta[name.name]
+        found.update(dict.fromkeys((*fact.needed_to_derive, name)))
+    for branch in decision.cabang:
+        found.update(dict.fromkeys(symbols_of(branch.jika)))
+    return tuple(name for name in found if name.source in (*_PERSONAL, Source.ANSWER))
+
+
+def _frozen(entries: Iterable[Mapping[str, Any]] | None) -> tuple[Any, ...] | None:
+    return None if entries is None else tuple(tuple(sorted(entry.items())) for entry in entries)

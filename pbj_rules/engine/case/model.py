@@ -1,0 +1,115 @@
+"""A case: what a person or an application asks the rules about."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from datetime import date
+from decimal import Decimal
+from typing import Any, Final
+
+from attrs import asdict, evolve, field, frozen
+
+from pbj_rules.engine.case.blacklist_entries import ANSWERS, ENTRY, SOURCE
+from pbj_rules.engine.case.parts import BIDDER
+from pbj_rules.engine.language.tree import Source, Symbol
+from pbj_rules.inputs.declarations import key
+from pbj_rules.inputs.shapes import Anything, Day, Text, TupleOf
+from pbj_rules.runtime.deprecation import OldMember, accept_old_calls
+from pbj_rules.values.money import Money
+
+__all__ = ["Case", "PlannedDay", "written_value"]
+
+TOLD: Final = Anything()  # by the regulation, or by its papers: `case_file`
+
+
+class PlannedDay(date):
+    """A day of a case that nobody typed: its schedule gives it."""
+
+
+@accept_old_calls("model.init_case")
+@frozen(kw_only=True, slots=False)
+class Case:
+    """A validated case file; see `Engine.read`. Amounts are ``int`` or, with sen, ``Decimal``; dates are ``date``.
+
+    Attributes:
+        daftar_hitam: None if the case gives no list, which differs from an empty list.
+        fakta: The answers to each fact, one per visit.
+        bagian: Further top-level sections that the regulation declares, by name.
+    """
+
+    kasus: str = key(Text(longest=200), "nama kasus")
+    sop: str = key(TOLD, "SOP tempat kasus mulai")
+    regulasi: str = key(TOLD, "peraturan yang dipakai", "")
+    tanggal: date = key(Day(), "hari kasus mulai")
+    parameter: Mapping[str, Money] = key(TOLD, "setelan lokal", {})
+    paket: Mapping[str, Any] = key(TOLD, "paket pengadaan", {})
+    pejabat: Mapping[str, Any] = key(TOLD, "pejabat, menurut peran", {})
+    penyedia: tuple[Mapping[str, Any], ...] = key(TupleOf(BIDDER), "peserta atau penyedia, berurutan", ())
+    daftar_hitam: tuple[Mapping[str, Any], ...] | None = key(TupleOf(ENTRY), "entri daftar hitam", None)
+    sumber_daftar_hitam: Mapping[str, Any] = key(SOURCE, "daftar asal entri itu", {})
+    jawaban_daftar_hitam: Mapping[str, bool] = key(ANSWERS, "apakah entri yang diragukan mengenai peserta itu", {})
+    fakta: Mapping[str, tuple[Any, ...]] = key(TOLD, "jawaban, menurut nama fakta", {})
+    isian: Mapping[str, Any] = key(TOLD, "isian dokumen", {})
+    alasan: Mapping[str, str] = key(TOLD, "mengapa suatu pemeriksaan tidak berlaku kali ini, menurut id-nya", {})
+    bagian: Mapping[str, Mapping[str, Any]] = field(factory=dict)
+
+    from_file = OldMember("model.from_file")
+    from_mapping = OldMember("model.from_mapping")
+
+    def __hash__(self) -> int:
+        return hash((self.kasus, self.sop, self.tanggal))  # the parts are no keys; equal cases have these in common
+
+    def to_dict(self) -> dict[str, Any]:
+        """Return the case as JSON values; `Engine.read` reverses this."""
+        parts = asdict(self, recurse=False, filter=lambda item, part: part != item.default)
+        parts |= parts.pop("bagian")
+        if self.fakta:
+            parts["fakta"] = {name: given[0] if len(given) == 1 else given for name, given in self.fakta.items()}
+        file: dict[str, Any] = written_value(parts)
+        return file
+
+    @property
+    def ruled(self) -> Case:
+        """The case without the sections that no rule reads: ``isian``, ``pejabat`` and ``alasan``."""
+        return evolve(self, isian={}, pejabat={}, alasan={})
+
+    def part(self, name: str) -> Mapping[str, Any]:
+        """Return the fields of ``paket`` or of a section in ``bagian``."""
+        return self.paket if name == "paket" else self.bagian.get(name, {})
+
+    def with_field(self, name: str, value: Any) -> Case:
+        """Return a copy with ``section.field`` set, unvalidated. ``pemohon`` is the first of ``penyedia``."""
+        part, _, field_name = name.partition(".")
+        if part == "pemohon":
+            first, *others = self.penyedia or ({},)
+            return evolve(self, penyedia=({**first, field_name: value}, *others))
+        fields = {**self.part(part), field_name: value}
+        return evolve(self, paket=fields) if part == "paket" else evolve(self, bagian={**self.bagian, part: fields})
+
+    def with_answer(self, fact: Symbol, visit: int, value: Any) -> Case:
+        """Return a copy with a fact answered for ``visit`` and any unanswered earlier visit, unvalidated."""
+        if fact.source is not Source.ANSWER:
+            return self.with_field(fact.name, value)
+        given = self.fakta.get(fact.name, ())
+        return evolve(self, fakta={**self.fakta, fact.name: (*given, *(value,) * (visit - len(given)))})
+
+    def before_answer(self, fact: Symbol, visit: int) -> Case:
+        """Return a copy without the answers to a fact from ``visit`` on."""
+        if fact.source is not Source.ANSWER:
+            return self.with_field(fact.name, None)
+        earlier = self.fakta.get(fact.name, ())[: visit - 1]
+        others = {name: given for name, given in self.fakta.items() if name != fact.name}
+        return evolve(self, fakta={**others, fact.name: earlier} if earlier else others)
+
+
+def written_value(value: Any) -> Any:
+    """A value as a case file and JSON have it: a day and an amount with sen are text; what has no value is left out."""
+    if isinstance(value, (str, int)):  # most values, and the next test is slow
+        return value
+    if isinstance(value, Mapping):
+        return {key: written_value(item) for key, item in value.items() if item is not None}
+    if isinstance(value, list | tuple):
+        return [written_value(item) for item in value]
+    if isinstance(value, Decimal):
+        return f"{value:f}"
+    return value.isoformat() if isinstance(value, date) else value

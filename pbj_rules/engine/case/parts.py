@@ -1,0 +1,213 @@
+"""The parts of a case file that are the same under every regulation: package, people, bidders, blacklist."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any, Final
+
+from pbj_rules.engine.language.tree import Kind, Source
+from pbj_rules.inputs import Node
+from pbj_rules.inputs.shapes import INVALID, Choice, Day, Field, Flag, Integer, Place, Record, Shape, Text, TupleOf
+from pbj_rules.runtime.records import frozen
+
+__all__ = [
+    "AMOUNT",
+    "BID",
+    "BIDDER",
+    "BLACKLISTED",
+    "COLLECTIONS",
+    "LATER_FIELDS",
+    "LINE",
+    "MAX_AMOUNT",
+    "MAX_COUNT",
+    "MEMBER",
+    "NIP",
+    "NPWP",
+    "OFFICIAL",
+    "PACKAGE",
+    "PACKAGE_CHOICES",
+    "SCORE",
+    "Given",
+    "kinds_of",
+    "kinds_of_case",
+    "largest",
+    "shape_of",
+]
+
+MAX_AMOUNT: Final = 10**15  # rupiah
+MAX_COUNT: Final = 10**6
+
+LINE = Text(longest=1000)
+AMOUNT = Integer(0, MAX_AMOUNT, "rupiah")
+_NUMBER = Text(longest=40, meaning="nomor")
+NIP = Text(longest=40, meaning="NIP 18 angka")
+# A sign alone is no NPWP: two firms without one would be taken for the same.
+NPWP = Text(longest=64, pattern=r".*[0-9A-Za-z].*", meaning="NPWP")
+SCORE = Text(longest=1000, meaning="nilai, mis. 88,40", quantity=True)
+_STAGES = Choice(("administrasi", "teknis", "harga", "kualifikasi"), any_case=True)
+
+
+@frozen
+class Given(Record):
+    """A part of a case: what it does not give is absent from the value read, too."""
+
+    def read(self, node: Node, place: Place) -> Any:
+        values = super().read(node, place)
+        return values if values is INVALID else {key: value for key, value in values.items() if value is not None}
+
+    def absent(self) -> dict[str, Any]:
+        return {}
+
+
+def _line(title: str) -> Field:
+    return Field(LINE, False, title)
+
+
+# A title also names the blank that a draft leaves where the value is missing.
+PACKAGE: Final = Given(
+    {
+        # A consolidated package lists the RUP codes and budget accounts of all its parts.
+        "kode_rup": Field(Text(longest=2000, meaning="nomor"), False, "kode RUP"),
+        "kode_tender": Field(_NUMBER, False, "kode tender"),
+        "nama": _line("nama paket"),
+        "jenis": _line("jenis pengadaan"),  # one of the regulation's own words, where it has any
+        "metode": _line("metode pengadaan"),  # likewise
+        "pagu": Field(AMOUNT, False, "pagu anggaran"),
+        "hps": Field(AMOUNT, False, "HPS"),
+        "perangkat_daerah": _line("perangkat daerah"),
+        "alamat_perangkat_daerah": _line("alamat perangkat daerah"),  # in the letterhead of one that no profile knows
+        "metode_pemilihan": _line("metode pemilihan"),
+        "sumber_dana": _line("sumber dana"),
+        "tahun_anggaran": Field(Integer(2000, 2100), False, "tahun anggaran"),
+        "kode_rekening": Field(Text(), False, "kode rekening"),
+        "lokasi": _line("lokasi"),
+        "kelompok_kerja": _line("nama Pokja Pemilihan"),
+        "bentuk_kontrak": _line("bentuk kontrak yang dipilih"),
+        "konsultansi_konstruksi": Field(Flag(), False, "jasa konsultansi konstruksi"),
+        "tahun_jamak": Field(Flag(), False, "kontrak tahun jamak"),
+    },
+    title="Paket",
+)
+# The fields whose values a regulation lists, in the fact of the same name.
+PACKAGE_CHOICES: Final = ("jenis", "metode", "bentuk_kontrak")
+# Added after offices could declare fields of their own, so an office may already have these.
+LATER_FIELDS: Final = ("metode", "bentuk_kontrak", "konsultansi_konstruksi", "tahun_jamak")
+
+_PERSON: Final = {"nama": _line("nama"), "nip": Field(NIP, False, "NIP"), "pangkat": _line("pangkat")}
+OFFICIAL: Final = Given(
+    {
+        **_PERSON,
+        "jabatan": _line("jabatan"),
+        "sk": _line("SK pengangkatan"),
+        "alamat": _line("alamat"),
+        "instansi": _line("instansi"),
+    }
+)
+MEMBER: Final = Given({**_PERSON, "jabatan": _line("kedudukan"), "sertifikat": _line("nomor sertifikat")})
+
+_REPRESENTATIVE: Final = Given({"nama": _line("nama wakil penyedia"), "jabatan": _line("jabatan wakil penyedia")})
+_QUALIFICATION: Final = Given(
+    {"lulus": Field(Flag(), False, "hasil"), "nilai": _line("nilai"), "alasan": _line("alasan")}
+)
+_PROOF: Final = Given(
+    {
+        "wakil": _line("wakil"),
+        "dokumen": _line("dokumen"),
+        "sesuai": Field(Flag(), False, "hasil"),
+        "alasan": _line("alasan"),
+    }
+)
+BID: Final = Given(
+    {
+        "nomor": _line("nomor penawaran"),
+        "tanggal": Field(Day(), False, "tanggal penawaran"),
+        "harga": Field(AMOUNT, False, "harga penawaran"),
+        "harga_terkoreksi": Field(AMOUNT, False, "harga terkoreksi"),
+        "harga_negosiasi": Field(AMOUNT, False, "harga negosiasi"),
+        "nilai_teknis": Field(SCORE, False, "nilai teknis"),
+        "nilai_harga": Field(SCORE, False, "nilai harga"),
+        "nilai_akhir": Field(SCORE, False, "nilai akhir"),
+        "peringkat": Field(Integer(1, 1000), False, "peringkat"),
+        "gugur": _line("alasan gugur"),
+        "tahap_gugur": Field(_STAGES, False, "tahap gugur"),
+    }
+)
+BIDDER: Final = Given(
+    {
+        "nama": _line("nama penyedia"),
+        "npwp": Field(NPWP, False, "NPWP"),
+        "nib": Field(_NUMBER, False, "NIB"),
+        "alamat": _line("alamat penyedia"),
+        "email": _line("email penyedia"),
+        "skala": Field(Choice(("mikro", "kecil", "koperasi", "non-kecil"), any_case=True), False, "skala usaha"),
+        "pkp": Field(Flag(), False, "Pengusaha Kena Pajak"),
+        "perorangan": Field(Flag(), False, "penyedia perorangan"),
+        "sertifikat_konstruksi": Field(Flag(), False, "bersertifikat jasa konstruksi"),
+        "wakil": Field(_REPRESENTATIVE, False, "wakil penyedia"),
+        "kualifikasi": Field(_QUALIFICATION, False, "hasil kualifikasi"),
+        "pembuktian": Field(_PROOF, False, "hasil pembuktian"),
+        "penawaran": Field(BID, False, "penawaran"),
+    },
+    title="Penyedia",
+)
+
+BLACKLISTED: Final = Given(
+    {
+        "npwp": Field(NPWP),
+        "nama": Field(LINE),
+        "mulai": Field(Day(), title="hari pertama sanksi"),
+        "selesai": Field(Day(), title="hari terakhir sanksi, termasuk"),
+        "nomor_sk": _line("nomor surat keputusan sanksi"),
+    },
+    title="Entri daftar hitam",
+)
+
+COLLECTIONS: Final[Mapping[str, Record]] = {"daftar_hitam": BLACKLISTED}
+
+
+def shape_of(kind: Kind, words: tuple[str, ...] = (), unit: str = "") -> Shape:
+    """How a value of a kind is written in a case. ``words``: those that a choice allows."""
+    shapes: Mapping[Kind, Shape] = {
+        Kind.FLAG: Flag(),
+        Kind.DAY: Day(),
+        Kind.CHOICE: Choice(words, any_case=True),
+        Kind.CHOICES: TupleOf(Choice(words, any_case=True)),
+        Kind.TEXT: LINE,
+        Kind.RUPIAH: AMOUNT,
+    }
+    return shapes.get(kind) or Integer(0, largest(kind), unit)
+
+
+def largest(kind: Kind) -> int:
+    """The largest number of a kind; only an amount may exceed what can be added to a day."""
+    return MAX_AMOUNT if kind is Kind.RUPIAH else MAX_COUNT
+
+
+def kinds_of_case(source: Source) -> dict[str, frozenset[Kind]]:
+    """The keys of a case that facts of this source can be, each with the kinds of fact that it can hold."""
+    match source:
+        case Source.CASE:
+            return {"tanggal": frozenset({Kind.DAY})}
+        case Source.PACKAGE:
+            fields = {f"paket.{key}": kinds_of(item.shape) for key, item in PACKAGE.fields.items()}
+            return fields | {f"paket.{key}": frozenset({Kind.CHOICE}) for key in PACKAGE_CHOICES}
+        case Source.APPLICANT:
+            fields = {f"pemohon.{key}": kinds_of(item.shape) for key, item in BIDDER.fields.items()}
+            return {name: kinds for name, kinds in fields.items() if kinds}
+        case _:
+            return {}
+
+
+def kinds_of(shape: Shape) -> frozenset[Kind]:
+    """The kinds of fact that a value of this shape can be."""
+    match shape:
+        case Integer():
+            return frozenset({Kind.COUNT, Kind.RUPIAH, Kind.DAYS})
+        case Text():
+            return frozenset({Kind.TEXT})
+        case Day():
+            return frozenset({Kind.DAY})
+        case Flag():
+            return frozenset({Kind.FLAG})
+        case _:
+            return frozenset()

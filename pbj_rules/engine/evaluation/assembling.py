@@ -1,0 +1,246 @@
+"""Turns a trace into the result that people and applications read."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from functools import lru_cache
+from itertools import accumulate, count
+from typing import Any
+
+from attrs import evolve
+
+from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.evaluation.memory import Memory
+from pbj_rules.engine.evaluation.program import Program, RuleKind
+from pbj_rules.engine.evaluation.question import Question
+from pbj_rules.engine.evaluation.trace import PARTS_KEPT, Firing, Leg, Trace, said
+from pbj_rules.engine.language.tree import Symbol
+from pbj_rules.engine.regulation.citations import Basis, Citation
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.result import Dokumen, Jejak, Keputusan, Menunggu, Result, Sumber, Versi
+from pbj_rules.engine.sanctions.notices import applicant_warnings, list_warnings
+from pbj_rules.errors import EvaluationError
+from pbj_rules.runtime.records import frozen
+from pbj_rules.version import VERSION
+
+__all__ = ["assemble", "awaited", "passed_over", "unanswered"]
+
+
+def assemble(
+    case: Case, program: Program, memory: Memory, trace: Trace, templates: frozenset[str], warnings: Iterable[str]
+) -> Result:
+    """The result of a walk. ``warnings``: those that its regulation as a whole gives cause for.
+
+    Raises EvaluationError where the rules gave no answer to facts that are there.
+    """
+    regulation, settings = program.regulation, frozenset(case.parameter)
+    questions = awaited(program, memory, trace)
+    finished = not questions
+    starts = accumulate(map(len, trace.legs), initial=1)
+    told = [_told(regulation, templates, settings, *leg) for leg in zip(starts, trace.legs, strict=False)]
+    decisions = [decision for leg in told for decision in leg.decisions]
+    has_list = case.daftar_hitam is not None or case.sumber_daftar_hitam
+    return Result(
+        kasus=case.kasus,
+        regulasi=regulation.nama,
+        sop=case.sop,
+        status=trace.status if finished else "menunggu",
+        menunggu=tuple([Menunggu(question.fakta, question.baris) for question in questions]),
+        jalur=(program.start.first.id, *[row for leg in told for row in leg.rows]),
+        keputusan=tuple(decisions),
+        dokumen=tuple([paper for leg in told for paper in leg.papers]),
+        jejak=tuple([step for leg in told for step in leg.steps]),
+        peringatan=(
+            *warnings,
+            *_left_over(regulation, case, [name for leg in told for name in leg.asked], finished),
+            *_early_end(case, decisions),
+            *(_blacklist_warnings(regulation, case, told, questions) if has_list else ()),
+        ),
+        versi=_version(regulation),
+    )
+
+
+def awaited(program: Program, memory: Memory, trace: Trace) -> tuple[Question, ...]:
+    """What a walk that has not come to its end waits for. Raises EvaluationError where all is answered."""
+    if trace.stage == f"akhir:{program.start.id}":
+        return ()
+    missing = unanswered(program, memory, trace)
+    row = trace.stage.partition(":")[2].partition("#")[0]
+    if not missing:
+        raise EvaluationError(f"tidak ada cabang yang berlaku di baris {row}: lengkapi kondisi cabang-cabangnya")
+    return tuple(Question.of(program.regulation.fakta[symbol.name], row, trace.visit) for symbol in missing)
+
+
+def passed_over(program: Program, memory: Memory, trace: Trace) -> tuple[Question, ...]:
+    """What the decisions so far could have read and went on without: optional facts, each at its next visit."""
+    reached = [
+        (one.rule.decision, one.rule.row.id, one.visit) for one in trace.firings if one.rule.decision is not None
+    ]
+    if (waiting := program.decision_at.get(trace.stage)) is not None:
+        reached.append((waiting, trace.stage.partition(":")[2].partition("#")[0], trace.visit))
+    found = {
+        symbol: Question.of(program.regulation.fakta[symbol.name], row, visit)
+        for decision, row, visit in reached
+        for symbol in decision.fakta
+        if not symbol.wajib and visit == len(memory.answers.get(symbol.name, ())) + 1
+    }
+    return tuple(found.values())
+
+
+def unanswered(program: Program, memory: Memory, trace: Trace) -> tuple[Symbol, ...]:
+    """The facts for which the decision that the walk stopped at has no answer."""
+    decision = program.decision_at.get(trace.stage)
+    if trace.awaited or decision is None:
+        return trace.awaited
+    missing = dict.fromkeys(
+        program.regulation.get_asked(symbol.name).symbol
+        for symbol in decision.fakta
+        if symbol.wajib
+        and not _answers(symbol, memory.value(symbol, trace.visit))
+        and not memory.decides(program.regulation.fakta[symbol.name])
+    )
+    return tuple(one for one in missing if one.name not in decision.tanya_bila_perlu) or tuple(missing)
+
+
+def _answers(symbol: Symbol, value: Any) -> bool:
+    """Whether a value answers the question of this law; a case of another law may choose a word that only that has."""
+    words = symbol.type.values
+    return value is not None and (not words or {*((value,) if isinstance(value, str) else value)} <= {*words})
+
+
+# What follows is the same for every case in which rules fired for the same reasons, so it is made once.
+
+
+@frozen
+class _Told:
+    """What results say of a leg: the rows arrived at, its decisions, papers and steps.
+
+    ``asked``: the facts that its decisions read, one as often as they do.
+    """
+
+    rows: tuple[str, ...]
+    decisions: tuple[Keputusan, ...]
+    papers: tuple[Dokumen, ...]
+    steps: tuple[Jejak, ...]
+    asked: tuple[str, ...]
+
+
+@lru_cache(PARTS_KEPT)
+def _told(regulation: Regulation, templates: frozenset[str], settings: frozenset[str], start: int, leg: Leg) -> _Told:
+    """``settings``: the parameters that the case sets. ``start``: the number of the first step."""
+    decided = [firing for firing in leg if firing.rule.branch is not None]
+    return _Told(
+        tuple(row for firing in leg if (row := _row(firing))),
+        tuple(_decision(regulation, firing, not settings.isdisjoint(firing.premises)) for firing in decided),
+        tuple(_document(regulation, firing, templates) for firing in leg if firing.rule.document is not None),
+        tuple(map(_step, count(start), leg)),
+        tuple(symbol.name for firing in decided if firing.rule.decision for symbol in firing.rule.decision.fakta),
+    )
+
+
+def _row(firing: Firing) -> str:
+    """The row that the token arrived at, if any."""
+    target = firing.rule.target
+    if firing.rule.kind is RuleKind.MOVE and target is None:
+        return str(firing.results.get("baris", ""))  # else the branch ended the SOP
+    return target.name if target is not None and target.kind == "di" else ""
+
+
+@lru_cache
+def _version(regulation: Regulation) -> Versi:
+    return Versi(VERSION, regulation.versi)
+
+
+def _decision(regulation: Regulation, firing: Firing, own_setting: bool) -> Keputusan:
+    """``own_setting``: whether it rests on a parameter that the case sets."""
+    rule = firing.rule
+    branch, decision = rule.branch, rule.decision
+    assert branch is not None  # only deciding rules come here
+    assert decision is not None
+    known = regulation.parameter
+    parameters = {name: value for name, value in firing.premises.items() if name in known}
+    local = own_setting or any(known[name].citation.dasar is Basis.LOCAL_SETTING for name in parameters)
+    citation = branch.cite(parameters)
+    source = _source(citation)
+    changed = [evolve(known[name], nilai=value) for name, value in parameters.items() if value != known[name].nilai]
+    if changed and source is not None:  # neither the law nor the office set the case's number
+        words = f"{'; '.join(f'{one.judul} {one.amount}' for one in changed)} menurut setelan kasus ini."
+        source = Sumber("kasus", changed[0].id, "setelan kasus ini", words, words)
+    return Keputusan(
+        id=decision.id,
+        baris=rule.row.id,
+        nilai=branch.nilai,
+        lanjut=branch.lanjut,
+        dasar=(Basis.LOCAL_SETTING if local else citation.dasar).value,
+        aturan=rule.id,
+        kutipan=citation.displaced or citation.kutipan,
+        anomali=citation.anomali,
+        fakta=said({name: value for name, value in firing.premises.items() if name not in parameters}),
+        parameter=parameters,
+        hasil=said(firing.results),
+        sumber=source,
+    )
+
+
+def _source(citation: Citation) -> Sumber | None:
+    if (setting := citation.setelan) is not None:
+        return Sumber("kantor", setting.id, setting.sumber, citation.kutipan, citation.penjelasan)
+    point = citation.sumber
+    if point is None:
+        return None
+    article = point.article(citation.kutipan)
+    return Sumber(article.regulasi, point.id, article.pasal, article.kutipan, point.isi)
+
+
+def _document(regulation: Regulation, firing: Firing, templates: frozenset[str]) -> Dokumen:
+    rule = firing.rule
+    paper = rule.document
+    assert paper is not None  # only document rules come here
+    return Dokumen(
+        id=paper.id,
+        baris=rule.row.id,
+        judul=regulation.dokumen[paper.id].judul,
+        templat=paper.id in templates,
+        berkas=None,
+        dasar=paper.citation.dasar.value,
+        kutipan=paper.citation.kutipan,
+        anomali=paper.citation.anomali,
+        salinan_dari=paper.salinan_dari,
+        kunjungan=firing.visit,
+    )
+
+
+def _step(number: int, firing: Firing) -> Jejak:
+    rule = firing.rule
+    premises, conclusions = firing.said
+    return Jejak(number, rule.kind.value, rule.id, rule.row.id, firing.visit, premises, conclusions, rule.row.anomali)
+
+
+def _left_over(regulation: Regulation, case: Case, asked: list[str], finished: bool) -> Iterator[str]:
+    """Answers of which there are more than visits, or that were never asked for."""
+    asked += [point.peralihan.fakta for point in regulation.pengecualian.values() if point.peralihan]
+    for name, answers in case.fakta.items():
+        left = len(answers) - asked.count(name)
+        if left > 0 and name in regulation.fakta:  # else only another law asks for it
+            rows = regulation.fakta[name].baris
+            why = "kasus selesai tanpa menanyakannya lagi" if finished else "kasus menunggu sebelum menanyakannya"
+            place = f" ({', '.join(rows)}): {why}" if rows else f": {regulation.id} tidak menanyakannya"
+            yield f"{left} jawaban `{name}` tidak terpakai{place}"
+
+
+def _blacklist_warnings(
+    regulation: Regulation, case: Case, told: Iterable[_Told], questions: Iterable[Question]
+) -> Iterator[str]:
+    yield from list_warnings(case.sumber_daftar_hitam, case.tanggal)
+    asked = [*(name for leg in told for name in leg.asked), *(question.fakta for question in questions)]
+    derived = (name for name in asked if name in regulation.fakta and regulation.fakta[name].turunan is not None)
+    if name := next(derived, None):
+        yield from applicant_warnings(case, case.fakta.get(name, ()))
+
+
+def _early_end(case: Case, decisions: Iterable[Keputusan]) -> Iterator[str]:
+    today = case.tanggal.isoformat()
+    for decision in decisions:
+        for name, day in decision.hasil.items():
+            if day < today:
+                yield f"`{name}` ({day}) mendahului tanggal kasus ({today})"

@@ -1,0 +1,252 @@
+"""How case files are written under a regulation, and reading one to a case or to everything that is wrong with it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from contextlib import suppress
+from datetime import date
+from typing import Any, Final, cast
+
+from attrs import evolve, field
+
+from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.case.parts import (
+    BIDDER,
+    LINE,
+    MEMBER,
+    OFFICIAL,
+    PACKAGE,
+    PACKAGE_CHOICES,
+    Given,
+    largest,
+    shape_of,
+)
+from pbj_rules.engine.case.terms import member_shape, post_shape
+from pbj_rules.engine.evaluation.blacklist_excerpt import attach_excerpt
+from pbj_rules.engine.evaluation.memory import memory_of
+from pbj_rules.engine.language.tree import Kind, Source
+from pbj_rules.engine.regulation.in_force import IN_FORCE
+from pbj_rules.engine.regulation.library import in_force
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.regulation.vocabulary import Fact
+from pbj_rules.engine.sanctions.blacklist import Blacklist
+from pbj_rules.errors import RuleError
+from pbj_rules.inputs import Node
+from pbj_rules.inputs.declarations import Made
+from pbj_rules.inputs.shapes import (
+    INVALID,
+    Choice,
+    Field,
+    Flag,
+    Integer,
+    Place,
+    Record,
+    Shape,
+    TupleOf,
+    read_shape,
+)
+from pbj_rules.runtime.records import frozen
+
+__all__ = ["MAX_ANSWERS", "CaseFile", "own_parts"]
+
+MAX_ANSWERS: Final = 1000  # answers to one fact: far beyond any real loop, and bounds the walk
+
+
+@frozen
+class CaseFile(Record):
+    """The shape of case files under a regulation; made once, and read to a ``Case``.
+
+    ``own``: the parts that only cases of this regulation have. ``blacklist``: that of cases which give none.
+    """
+
+    regulation: Regulation = field(kw_only=True)
+    own: tuple[str, ...] = field(kw_only=True)
+    blacklist: Blacklist | None = field(kw_only=True)
+
+    @classmethod
+    def under(
+        cls,
+        regulation: Regulation,
+        isian: Shape,
+        regulations: Mapping[str, Regulation],
+        blacklist: Blacklist | None = None,
+        default: str = "",
+    ) -> CaseFile:
+        """``isian``: the shape of what papers add; ``regulations``: those that a case may choose, by id.
+
+        ``default``: the regulation of a case that names none, if another.
+        """
+
+        def widen(declare: Callable[[Regulation], dict[str, Field]], **more: str) -> Shape:
+            return _Widened(
+                declare(regulation), regulation=regulation, regulations=regulations, declare=declare, **more
+            )
+
+        told: dict[str, Shape] = {
+            "sop": Choice(tuple(regulation.sop), what="SOP", unknown="sop-tidak-dikenal"),
+            "regulasi": Choice((*regulations, IN_FORCE), unknown="peraturan-tidak-dikenal"),
+            "parameter": _settings(regulation),
+            "paket": _package(regulation),
+            "pejabat": widen(_officials, title="Pejabat"),
+            "fakta": widen(_answers, unknown="fakta-tidak-dikenal"),
+            "isian": isian,
+            "alasan": widen(_declare_reasons, unknown="pemeriksaan-tidak-dikenal"),
+        }
+        declared = Made(Case).record.fields
+        keys = {name: evolve(item, shape=told.get(name, item.shape)) for name, item in declared.items()}
+        own = {name: fields for name, fields in own_parts(regulation).items() if name not in keys}
+        keys |= {name: Field(Given(fields), False) for name, fields in own.items()}
+        keys["regulasi"] = evolve(keys["regulasi"], default=default or regulation.id)
+        return cls(keys, "Berkas kasus", regulation=regulation, own=tuple(own), blacklist=blacklist)
+
+    def read(self, node: Node, place: Place) -> Any:
+        if not isinstance(node.value, dict):
+            return super().read(node, place)
+        parts = {key: value for key, value in self.parts(node, place).items() if value is not INVALID}
+        if "tanggal" not in parts or "parameter" not in parts:
+            return INVALID
+        own = {name: part for name in self.own if (part := parts.pop(name, None))}
+        case = Case(**{"kasus": "", "sop": "", **parts}, bagian=own)  # with a part refused: as far as the file says it
+        case = attach_excerpt(case, self.blacklist, self.regulation)
+        if "fakta" in node.value:
+            self._check_answers(case, node.value["fakta"], place.key("fakta", None))
+        return case
+
+    def is_referred(self, parts: Mapping[str, Node]) -> bool:
+        """Return whether an unread case needs national law: for its SOP, or by a referral."""
+        sop = parts["sop"].value if "sop" in parts else None
+        for referral in (one for one in self.regulation.rujukan.values() if sop in one.sop):
+            part, _, name = referral.fakta.partition(".")
+            fields = parts[part].value if part in parts else None
+            if isinstance(fields, dict) and name in fields:
+                value = read_shape(self.answer(self.regulation.fakta[referral.fakta]), fields[name], None)[0]
+                if value in referral.nilai:
+                    return True
+        return isinstance(sop, str) and sop not in self.regulation.sop
+
+    def answer(self, fact: Fact) -> Shape:
+        """One answer to a fact, wherever in the file it stands."""
+        if fact.asal is Source.ANSWER:
+            return fact.shape
+        part, _, name = fact.id.partition(".")
+        holder = BIDDER if fact.asal is Source.APPLICANT else self.fields[part].shape
+        return cast(Record, holder).fields[name].shape
+
+    def _check_answers(self, case: Case, facts: Node, place: Place) -> None:
+        """Notes each `tidak` against a certain match in the blacklist, also where other parts are wrong."""
+        known = self.regulation.fakta
+        given = facts.value if isinstance(facts.value, dict) else {}
+        if not any(name in known and known[name].turunan is not None for name in given):
+            return
+        for name, truth in memory_of(case, self.regulation).derived(self.regulation).items():
+            answers = given[name].value if name in given else []
+            for answer in answers if isinstance(answers, list) else [given[name]]:
+                if truth and Flag.meant(answer.value) is False:
+                    place.key(name, answer.line).note(
+                        "jawaban bertentangan dengan `daftar_hitam` kasus ini",
+                        "ya menurut daftar itu",
+                        "hapus jawaban ini, atau perbaiki daftarnya",
+                        kode="jawaban-bertentangan",
+                    )
+
+
+@frozen
+class _Answers:
+    """The answers to a fact, one a visit: a scalar is a list of one; for a list-typed fact, a list of lists."""
+
+    one: Shape
+    is_list: bool
+    optional: bool
+
+    def read(self, node: Node, place: Place) -> Any:
+        several = node.value if isinstance(node.value, list) else None
+        if several is not None and len(several) > MAX_ANSWERS:
+            return place.note("jawaban terlalu banyak", f"paling banyak {MAX_ANSWERS}", kode="jawaban-terlalu-banyak")
+        if self.is_list and not any(isinstance(item.value, list) for item in several or ()):
+            several = None
+        if several is None:
+            return None if node.value is None and self.optional else (self.one.read(node, place),)
+        answers = (self.one.read(item, place.item(number, item.line)) for number, item in enumerate(several, 1))
+        return tuple(answers) or None
+
+    def schema(self) -> dict[str, Any]:
+        absent = [{"type": "null"}] if self.optional else []
+        return {"anyOf": [self.one.schema(), {"type": "array", "items": self.one.schema()}, *absent]}
+
+    def expected(self) -> str:
+        return self.one.expected()
+
+
+@frozen
+class _Widened(Given):
+    """A part of a case under a regulation; the keys that only national law over it has are taken, too."""
+
+    declare: Callable[[Regulation], dict[str, Field]] = field(kw_only=True)
+    regulation: Regulation = field(kw_only=True)
+    regulations: Mapping[str, Regulation] = field(kw_only=True)
+
+    def parts(self, node: Node, place: Place) -> dict[str, Any]:
+        return Record.parts(self if node.value.keys() <= self.fields.keys() else self.wider(), node, place)
+
+    def schema(self) -> dict[str, Any]:
+        return Record.schema(self.wider())
+
+    def wider(self) -> Record:
+        """The same with what the others ask; they are read for it."""
+        laws = in_force(self.regulations, date.max)
+        others = laws if self.regulation.id in laws else ()
+        fields = dict(self.fields)
+        for other in others:
+            with suppress(RuleError):  # an office's overlay need not fit every layer
+                fields = self.declare(self.regulations[other]) | fields
+        return evolve(self, fields=fields)
+
+
+def _answers(regulation: Regulation) -> dict[str, Field]:
+    asked = [fact for fact in regulation.fakta.values() if fact.asal is Source.ANSWER]
+    return {fact.id: Field(_answers_to(fact), False, fact.pertanyaan) for fact in asked}
+
+
+def _answers_to(fact: Fact) -> Shape:
+    return _Answers(fact.shape, fact.tipe is Kind.CHOICES, not fact.wajib)
+
+
+def _declare_reasons(regulation: Regulation) -> dict[str, Field]:
+    return dict.fromkeys(regulation.pemeriksaan, Field(LINE, False))
+
+
+def _settings(regulation: Regulation) -> Shape:
+    return Given(
+        {
+            name: Field(Integer(item.minimum, largest(item.tipe), item.satuan), False, item.judul)
+            for name, item in regulation.parameter.items()
+        },
+        unknown="parameter-tidak-dikenal",
+    )
+
+
+def _package(regulation: Regulation) -> Shape:
+    fields = dict(PACKAGE.fields)
+    for name in PACKAGE_CHOICES:
+        if (fact := regulation.fakta.get(f"paket.{name}")) is not None:
+            fields[name] = evolve(fields[name], shape=fact.shape)
+    if "paket.metode" not in regulation.fakta:  # rules that know no methods would silently walk the wrong one
+        del fields["metode"]
+    return evolve(PACKAGE, fields=fields | own_parts(regulation).get("paket", {}))
+
+
+def own_parts(regulation: Regulation) -> dict[str, dict[str, Field]]:
+    """The fields that a regulation, or an office, declares for its cases, by their part."""
+    parts: dict[str, dict[str, Field]] = {}
+    for one in regulation.isian_kasus.values():
+        part, _, name = one.id.partition(".")
+        parts.setdefault(part, {})[name] = Field(shape_of(one.tipe, one.nilai), False, one.judul)
+    return parts
+
+
+def _officials(regulation: Regulation) -> dict[str, Field]:
+    """The holders of each role; a joint role such as PA/KPA also by its parts; the Pokja is a list of members."""
+    keys = [role.replace("-", "_") for role in regulation.peran]
+    parts = [part for role in ("pa-kpa",) if role in regulation.peran for part in role.split("-")]
+    people = dict.fromkeys((*keys, *parts), Field(post_shape(OFFICIAL), False))
+    return {**people, "pokja": Field(TupleOf(member_shape(MEMBER)), False, "anggota Pokja Pemilihan")}

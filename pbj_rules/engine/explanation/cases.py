@@ -1,0 +1,145 @@
+"""What the rules made of a case: every decision with its reason, the words and the basis that it rests on."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from datetime import date
+from typing import Any, Final
+
+from attrs import frozen
+
+from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.language.python import compile_condition
+from pbj_rules.engine.language.saying import say, say_value
+from pbj_rules.engine.language.tree import Kind, Or, symbols_of
+from pbj_rules.engine.regulation.citations import Basis, Citation
+from pbj_rules.engine.regulation.decisions import Branch, Decision
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.regulation.vocabulary import Anomaly
+from pbj_rules.engine.result import Dokumen, Keputusan, Sumber
+from pbj_rules.values.money import Money
+
+__all__ = ["CaseTeller", "basis_in_short", "reading_of", "readings_used"]
+
+_BASES: Final = {
+    "tersurat": "tersurat, yaitu bunyi peraturan itu sendiri",
+    "tafsir": "tafsir {}, yaitu bacaan atas hal yang tidak diatur jelas",
+    "setelan-lokal": "setelan-lokal, yaitu angka yang ditetapkan kasus ini dan bukan peraturan",
+}
+_BY_OFFICE: Final = "setelan-lokal, yaitu yang ditetapkan kantor dan bukan peraturan"
+
+
+@frozen
+class CaseTeller:
+    """Tells the results of cases under one regulation."""
+
+    regulation: Regulation
+
+    def decision(self, decision: Keputusan) -> dict[str, str]:
+        """A decision in words, each after what it is; how its anomalies are read is told by ``reading_of``."""
+        branch = next(one for one in self.named(decision).cabang if one.aturan == decision.aturan)
+        grounds = self.grounds(decision)
+        cited = branch.cite(decision.parameter)
+        said = cited.penjelasan if decision.rumusan == cited.kutipan else ""
+        told = {
+            "karena": _reason(branch, {**decision.fakta, **decision.parameter}),
+            "fakta": "; ".join(f"{self.title(name)} = {self.value(name, one)}" for name, one in decision.fakta.items()),
+            "parameter": "; ".join(self._parameter(name, one) for name, one in decision.parameter.items()),
+            "hasil": "; ".join(
+                f"{name.replace('_', ' ')} = {say_value(one, Kind.DAY)}" for name, one in decision.hasil.items()
+            ),
+            **grounds,
+            "penjelasan": said if said != grounds.get("isinya") else "",  # a layer explains most rules by its point
+        }
+        return {what: words for what, words in told.items() if words}
+
+    def named(self, decision: Keputusan) -> Decision:
+        """The decision as the rules have it."""
+        return next(one for one in self.regulation.row(decision.baris).keputusan if one.id == decision.id)
+
+    def grounds(self, of: Keputusan | Dokumen) -> dict[str, str]:
+        """The words that a decision or a paper rests on, whose they are, and how surely they say it."""
+        source = of.sumber if isinstance(of, Keputusan) else None
+        if isinstance(of, Keputusan) and source is not None and of.rumusan != of.kutipan:
+            return {"isinya": source.isi, "dasar": _BY_OFFICE if source.regulasi == "kantor" else _BASES[of.dasar]}
+        return {
+            "bunyi peraturan": f"“{of.kutipan}”",
+            **({"menurut": _law(source, of.kutipan), "isinya": source.isi} if source is not None else {}),
+            "dasar": _BY_OFFICE if self._set_by_office(of) else _BASES[of.dasar].format(", ".join(of.anomali)),
+        }
+
+    def _set_by_office(self, of: Keputusan | Dokumen) -> bool:
+        """Whether the rule that concluded this, or a number that it read, is a local setting of every case."""
+        if of.dasar != Basis.LOCAL_SETTING.value or not isinstance(of, Keputusan):
+            return False
+        read = [self.regulation.parameter[name].citation for name in of.parameter]
+        read += [branch.cite(of.parameter) for branch in self.named(of).cabang if branch.aturan == of.aturan]
+        return any(citation.dasar is Basis.LOCAL_SETTING for citation in read)
+
+    def settings(self, case: Case) -> list[tuple[str, str, str]]:
+        """The numbers that a case set for itself: name, its value, the regulation's."""
+        own = {name: self.regulation.parameter[name] for name in case.parameter}
+        return [
+            (one.judul, self.value(name, case.parameter[name]), self.value(name, one.nilai))
+            for name, one in own.items()
+        ]
+
+    def title(self, name: str) -> str:
+        """What a fact, a parameter or an earlier decision is called."""
+        return self._called(name)[0]
+
+    def value(self, name: str, value: Any) -> str:
+        """A value of such a name, as people write its kind."""
+        return say_value(value, self._called(name)[1])
+
+    def kind(self, name: str) -> Kind:
+        """Of which kind the values of such a name are."""
+        return self._called(name)[1]
+
+    def _called(self, name: str) -> tuple[str, Kind]:
+        if name in self.regulation.parameter:
+            parameter = self.regulation.parameter[name]
+            return parameter.judul, parameter.tipe
+        if name in self.regulation.fakta:
+            fact = self.regulation.fakta[name]
+            return fact.judul, fact.tipe
+        read = (symbol for row in self.regulation.rows() for symbol in row.names if symbol.name == name)
+        return next((symbol.title, symbol.type.kind) for symbol in read)
+
+    def _parameter(self, name: str, value: Money) -> str:
+        parameter = self.regulation.parameter[name]
+        said, own = self.value(name, value), self.value(name, parameter.nilai)
+        whose = "setelan kantor" if parameter.citation.dasar is Basis.LOCAL_SETTING else "menurut peraturan"
+        source = whose if said == own else f"setelan lokal kasus ini; {whose} {own}"
+        return f"{self.title(name)} = {said} ({source})"
+
+
+def reading_of(anomaly: Anomaly) -> dict[str, str]:
+    """What the text leaves open, how it was read, and how else it could be."""
+    return {anomaly.id: anomaly.catatan, "bacaan yang diambil": anomaly.bacaan, "bacaan lain": anomaly.alternatif}
+
+
+def _law(source: Sumber, quoted: str) -> str:
+    """The article that a layer applies, with its words where the decision quotes others."""
+    return source.pasal if quoted in source.kutipan else f"{source.pasal}: “{source.kutipan}”"
+
+
+def basis_in_short(of: Keputusan | Dokumen | Citation) -> str:
+    """``tersurat``, or ``tafsir AN-23``."""
+    return " ".join((of.dasar, ", ".join(of.anomali))).rstrip()
+
+
+def readings_used(of: Iterable[Keputusan | Dokumen]) -> list[str]:
+    """The anomalies on whose reading these rest, each once."""
+    return list(dict.fromkeys(name for one in of for name in one.anomali))
+
+
+def _reason(branch: Branch, premises: Mapping[str, Any]) -> str:
+    """The part of the branch's condition that held, with the values that it read."""
+    days = {symbol.name for symbol in symbols_of(branch.jika) if symbol.type.kind is Kind.DAY}
+    values = {name: date.fromisoformat(value) if name in days else value for name, value in premises.items()}
+    for part in branch.jika.parts if isinstance(branch.jika, Or) else (branch.jika,):
+        known = all(symbol.name in values or not symbol.wajib for symbol in symbols_of(part))
+        if known and compile_condition(part)(values, {}):
+            return say(part, premises)
+    return say(branch.jika, premises)

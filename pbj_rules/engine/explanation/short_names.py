@@ -1,0 +1,100 @@
+"""What people call the parts of a regulation: the short name of its files, else what follows from the full one."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from typing import Any
+
+from attrs import frozen
+
+from pbj_rules.engine.explanation.rules import activity_in_short, short_title
+from pbj_rules.engine.language.saying import Sayer, say_value
+from pbj_rules.engine.language.tree import Condition, Kind, Literal, Source, Symbol, Term
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.regulation.tables import Row
+from pbj_rules.values.money import Money
+
+__all__ = ["ShortNames"]
+
+
+@frozen
+class ShortNames:
+    """``words``: how papers say coded values."""
+
+    regulation: Regulation
+    words: Mapping[str, str]
+
+    def role(self, role: str) -> str:
+        of = self.regulation.peran[role]
+        return of.singkat or of.nama
+
+    def doer(self, row: Row) -> str:
+        """Who does a row; empty where its table names nobody."""
+        return self.role(row.pelaksana.peran) if row.pelaksana is not None else ""
+
+    def paper(self, paper: str, title: str = "") -> str:
+        """``title``: that of a paper which the regulation does not know."""
+        of = self.regulation.dokumen.get(paper)
+        return title if of is None else of.singkat or of.judul
+
+    def sop(self, sop: str) -> str:
+        of = self.regulation.sop[sop]
+        return of.singkat or short_title(of.judul)
+
+    def row(self, row: Row) -> str:
+        return row.singkat or activity_in_short(row)
+
+    def place(self, row: str) -> str:
+        """``SOP Tender/Seleksi, baris 8``."""
+        sop, _, label = row.partition("/")
+        return f"SOP {self.sop(sop)}, baris {label}"
+
+    def value(self, value: Any, kind: Kind | None = None) -> str:
+        """A value of a fact, or the outcome of a decision."""
+        if isinstance(value, list | tuple):
+            return ", ".join(map(self.value, value)) or "tidak ada"
+        if not isinstance(value, str) or kind in (Kind.DAY, Kind.TEXT):
+            return say_value(value, kind)
+        if value in self.words:
+            return self.words[value]
+        roles = self.regulation.peran
+        parts = [value] if value in roles else value.split("-")
+        return " ".join(self.role(part) if part in roles else part for part in parts)
+
+    def plain(self, text: str) -> str:
+        """A text of the rules in which numbers, questions and rows stand as people call them."""
+
+        def said(found: re.Match[str]) -> str:
+            name, of = found[0], self.regulation
+            if "/" in name:
+                return self.place(name) if name.partition("/")[0] in of.sop else name
+            known = of.parameter.get(name) or of.fakta.get(name)
+            return known.judul[:1].lower() + known.judul[1:] if known is not None else name
+
+        return re.sub(r"[a-z]+(?:-[a-z]+)*/[0-9]+[a-z]?\b|\b[a-z]+(?:_[a-z]+)+\b", said, text)
+
+    def answer(self, condition: Condition, fact: str, numbers: Mapping[str, Money]) -> str:
+        """The answers to a question for which a condition holds: ``kurang dari 3``."""
+        return " ".join(_AnswerSayer(self, fact, numbers).say(condition).split())
+
+
+class _AnswerSayer(Sayer):
+    """Says conditions beneath the question that they are about, and of numbers only how much they are."""
+
+    def __init__(self, names: ShortNames, fact: str, numbers: Mapping[str, Money]) -> None:
+        super().__init__(numbers)
+        self.names, self.fact = names, fact
+
+    def name(self, symbol: Symbol) -> str:
+        if symbol.name == self.fact:
+            return ""
+        if symbol.source is Source.PARAMETER:
+            return say_value(self.values[symbol.name], symbol.type.kind)
+        return super().name(symbol)
+
+    def title(self, term: Term) -> str:
+        return "" if isinstance(term, Symbol) and term.name == self.fact else super().title(term)
+
+    def words(self, values: tuple[Literal, ...], joint: str) -> str:
+        return f" {joint} ".join(self.names.value(one.value) for one in values)

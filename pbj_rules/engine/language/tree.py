@@ -1,0 +1,240 @@
+"""The typed tree of a condition: what every reader of the language (engine, prover, book) reads.
+
+A tree is made by ``parse`` alone, with every name resolved and every type checked, so a reader never
+meets a name that it does not know or two values that cannot be compared.
+"""
+
+from __future__ import annotations
+
+import enum
+from datetime import date
+from decimal import Decimal
+from typing import TYPE_CHECKING, Final, Generic, TypeAlias
+
+from pbj_rules.runtime.records import frozen
+
+__all__ = [
+    "FACT_KINDS",
+    "FLIPPED",
+    "NEGATED",
+    "AddDays",
+    "And",
+    "Compare",
+    "Condition",
+    "Contains",
+    "Exists",
+    "IsEmpty",
+    "Kind",
+    "Literal",
+    "Not",
+    "OneOf",
+    "Operator",
+    "Or",
+    "Present",
+    "Scalar",
+    "Source",
+    "Symbol",
+    "Term",
+    "Type",
+    "symbols_of",
+]
+
+Scalar: TypeAlias = "bool | int | str | date | Decimal"
+
+
+class Kind(enum.Enum):
+    """What sort of value a term has; the words are those of the rule files (``tipe``)."""
+
+    COUNT = "jumlah"
+    RUPIAH = "rupiah"
+    DAYS = "hari"
+    FLAG = "ya-tidak"
+    CHOICE = "pilihan"
+    CHOICES = "daftar-pilihan"
+    DAY = "tanggal"
+    TEXT = "teks"
+    # Texts and numbers of papers, which checks compare by what they mean.
+    PERSON = "nama"
+    IDENTITY = "nip"
+    AMOUNT = "ukuran"
+    SHARE = "persen"
+
+
+FACT_KINDS: Final = (
+    Kind.COUNT, Kind.RUPIAH, Kind.DAYS, Kind.FLAG, Kind.CHOICE, Kind.CHOICES, Kind.DAY, Kind.TEXT
+)  # fmt: skip
+
+
+@frozen(cache_hash=True, repr=False)
+class Type:
+    """A kind and, for choices, the words that it allows."""
+
+    kind: Kind
+    values: tuple[str, ...] = ()
+
+
+class Source(enum.Enum):
+    """Where the value of a name comes from."""
+
+    ANSWER = "fakta"  # an answer of the case, one a visit
+    PACKAGE = "paket"  # a field of the package, or of another part of the case: the same at every visit
+    CASE = "kasus"  # the day of the case
+    APPLICANT = "pemohon"  # the first of `penyedia`
+    PARAMETER = "parameter"
+    DECISION = "keputusan"  # the value of a decision already made
+    ELEMENT = "unsur"  # a column of the element bound by `ada … dalam …`
+
+
+@frozen(cache_hash=True, repr=False)
+class Symbol:
+    """A name that conditions may use. ``wajib`` is False for a fact that may be left out."""
+
+    name: str
+    source: Source
+    type: Type
+    title: str = ""
+    wajib: bool = True
+
+
+@frozen
+class Literal:
+    """A value written in the condition itself."""
+
+    value: Scalar
+    type: Type
+
+
+@frozen
+class AddDays:
+    """A day plus a number of calendar days."""
+
+    day: Term
+    days: Term
+
+    @property
+    def type(self) -> Type:
+        return Type(Kind.DAY)
+
+
+Term: TypeAlias = "Symbol | Literal | AddDays"
+# What is compared, and what is joined: conditions of rules, unless checks, which know more forms, say otherwise.
+if TYPE_CHECKING:
+    from typing_extensions import TypeVar
+
+    Side = TypeVar("Side", default="Symbol | Literal | AddDays", covariant=True)
+    Part = TypeVar("Part", default="Condition", covariant=True)
+else:  # a start need not wait for variables with defaults, which the standard library has from Python 3.13 on
+    from typing import TypeVar
+
+    Side, Part = TypeVar("Side"), TypeVar("Part")
+
+
+class Operator(enum.Enum):
+    """A comparison, by its sign in the language."""
+
+    EQ = "="
+    NE = "!="
+    LT = "<"
+    LE = "<="
+    GT = ">"
+    GE = ">="
+
+
+# The operator that holds exactly when this one does not.
+NEGATED: Final = {
+    Operator.EQ: Operator.NE,
+    Operator.NE: Operator.EQ,
+    Operator.LT: Operator.GE,
+    Operator.GE: Operator.LT,
+    Operator.GT: Operator.LE,
+    Operator.LE: Operator.GT,
+}
+# The operator with its sides exchanged.
+FLIPPED: Final = {
+    Operator.EQ: Operator.EQ,
+    Operator.NE: Operator.NE,
+    Operator.LT: Operator.GT,
+    Operator.GT: Operator.LT,
+    Operator.LE: Operator.GE,
+    Operator.GE: Operator.LE,
+}
+
+
+@frozen
+class Compare(Generic[Side]):
+    """``left operator right``; both sides have one kind."""
+
+    left: Side
+    operator: Operator
+    right: Side
+
+
+@frozen
+class OneOf:
+    """The value of ``name`` is one of ``values``."""
+
+    name: Symbol
+    values: tuple[Literal, ...]
+
+
+@frozen
+class IsEmpty:
+    """The list of words ``name`` has no element."""
+
+    name: Symbol
+
+
+@frozen
+class Contains:
+    """The list of words ``name`` has at least one of ``values``."""
+
+    name: Symbol
+    values: tuple[Literal, ...]
+
+
+@frozen
+class Present:
+    """The optional fact ``name`` was given."""
+
+    name: Symbol
+
+
+@frozen
+class Exists:
+    """Some element of a collection, bound to ``element``, makes ``condition`` true."""
+
+    element: str
+    collection: str
+    condition: Condition
+
+
+@frozen
+class Not(Generic[Part]):
+    part: Part
+
+
+@frozen
+class And(Generic[Part]):
+    parts: tuple[Part, ...]
+
+
+@frozen
+class Or(Generic[Part]):
+    parts: tuple[Part, ...]
+
+
+Condition: TypeAlias = "Compare | OneOf | IsEmpty | Contains | Present | Exists | Not | And | Or"
+
+
+def symbols_of(tree: Condition | Term) -> tuple[Symbol, ...]:
+    """Every name that the tree uses, once each, in the order of first use."""
+    match tree:
+        case (Symbol() as name) | OneOf(name) | IsEmpty(name) | Contains(name) | Present(name):
+            return (name,)
+        case AddDays(left, right) | Compare(left, _, right):
+            return tuple(dict.fromkeys(symbols_of(left) + symbols_of(right)))
+        case Exists(condition=part) | Not(part):
+            return symbols_of(part)
+        case And(parts) | Or(parts):
+            return tuple(dict.fromkeys(name for part in parts for name in symbols_of(part)))
+    return ()  # a literal, or a condition that loading has not parsed yet

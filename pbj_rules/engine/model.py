@@ -1,0 +1,379 @@
+"""The engine: a regulation and an evaluator, asked about cases."""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Iterable, Mapping
+from contextlib import suppress
+from datetime import date
+from functools import cache
+from os import PathLike, environ, fspath
+from pathlib import Path
+from typing import Any, Literal, cast
+
+from attrs import define, evolve, field
+
+from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.evaluation.assembling import assemble, awaited, passed_over
+from pbj_rules.engine.evaluation.case_reader import CaseFile
+from pbj_rules.engine.evaluation.memory import Memory, memory_of
+from pbj_rules.engine.evaluation.program import Program, program_for
+from pbj_rules.engine.evaluation.question import Question
+from pbj_rules.engine.evaluation.routing import list_incomparable_sops, route_case
+from pbj_rules.engine.evaluation.trace import Evaluator, Trace, waiting
+from pbj_rules.engine.language.tree import Source
+from pbj_rules.engine.regulation.in_force import IN_FORCE, Ruling, law_in_force, out_of_force
+from pbj_rules.engine.regulation.library import Library, in_force
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.result import Perbedaan, Result
+from pbj_rules.engine.sanctions.blacklist import Blacklist
+from pbj_rules.engine.sanctions.vocabulary import load_vocabulary
+from pbj_rules.errors import InputError, RuleError
+from pbj_rules.inputs import Node, node_from_python, printable, read_file
+from pbj_rules.inputs.formats import allow_version, strip_version
+from pbj_rules.inputs.shapes import Anything, Day, MapOf, Shape, nearest, parse_shape, read_shape, shown
+from pbj_rules.runtime.resources import (
+    HEAD_NAME,
+    list_files,
+    regulation_directories,
+    template_paths,
+    templates_directory,
+)
+
+__all__ = ["Engine"]
+
+
+_NO_DURABLE = "durable-rules tidak dapat dimuat"
+
+
+@cache
+def _announce_fallback() -> None:
+    import logging
+    from multiprocessing import current_process
+
+    if current_process().name == "MainProcess":  # the workers of a batch would repeat it
+        logging.getLogger("pbj_rules").warning("%s; mesin Python murni dipakai, dengan hasil yang sama.", _NO_DURABLE)
+
+
+def evaluator_named(name: str | None = None) -> Evaluator:
+    """Return ``durable`` (forward chaining on durable-rules) or ``plain`` (compiled Python); results are identical.
+
+    Without a name, PBJ_EVALUATOR decides; else ``durable`` where it can be imported, which is never from Python 3.13.
+    """
+    name = name or environ.get("PBJ_EVALUATOR") or ("plain" if sys.version_info >= (3, 13) else None)
+    if name in ("durable", None):
+        try:
+            from pbj_rules.engine.evaluation.durable import DurableEvaluator
+        except ImportError as error:
+            if name:
+                remedy = "pasang durable-rules (perlu kompiler C dan Python 3.11 atau 3.12), atau pilih evaluator plain"
+                raise InputError.of(_NO_DURABLE, remedy=remedy, kode="program-lain-tidak-ada") from error
+            _announce_fallback()
+        else:
+            return DurableEvaluator()
+    if name in ("plain", None):
+        from pbj_rules.engine.evaluation.plain import PlainEvaluator
+
+        return PlainEvaluator()
+    message = f"evaluator {shown(name)} tidak dikenal"
+    raise InputError.of(message, expected="plain atau durable", kode="pilihan-tidak-dikenal")
+
+
+@define(eq=False)
+class Engine:
+    """Evaluates cases against regulations. Once the rules are loaded it uses no clock, network or file.
+
+    Attributes:
+        regulation: The default, for cases that name none; before an office's dated changes, see `on`.
+        regulations: All that a case may choose, by id.
+        isian: The shape that validates the ``isian`` of a case; by default anything passes.
+        blacklist: The list for cases without their own.
+
+    Examples:
+        >>> engine = Engine.default()
+        >>> case = {"kasus": "contoh", "sop": "analisa-pelaku-usaha", "tanggal": "2020-04-01",
+        ...         "fakta": {"jumlah_pelaku_usaha_memenuhi": 2}}
+        >>> engine.evaluate(case).keputusan[0].nilai
+        'tersedia'
+    """
+
+    regulation: Regulation = field(repr=lambda regulation: repr(regulation.id))
+    evaluator: Evaluator = field(factory=evaluator_named)
+    templates: frozenset[str] = frozenset()
+    regulations: Mapping[str, Regulation] = field(repr=False)
+    isian: Shape = field(default=MapOf(Anything()), repr=False)
+    blacklist: Blacklist | None = None
+    _programs: dict[tuple[Regulation, str], Program] = field(factory=dict, init=False, repr=False)
+    _case_files: dict[str, CaseFile] = field(factory=dict, init=False, repr=False)
+
+    def _repr_pretty_(self, printer: Any, _cycle: bool) -> None:
+        """Keep pretty printers, which ignore ``repr=False``, from listing every rule."""
+        printer.text(repr(self))
+
+    @regulations.default
+    def _alone(self) -> Mapping[str, Regulation]:
+        return {self.regulation.id: self.regulation}
+
+    @classmethod
+    def default(
+        cls, own: str | PathLike[str] | None = None, *, evaluator: Literal["plain", "durable"] | None = None
+    ) -> Engine:
+        """Return an engine with all shipped regulations and the Perbup as its default.
+
+        Args:
+            own: An office's rule folder. It overlays the shipped rules; a whole regulation becomes the default.
+            evaluator: The backend. Both give the same results.
+
+        Raises:
+            RuleError: The rule files are invalid.
+        """
+        shipped = regulation_directories()
+        if own is None or not list_files(Path(own), "*.y*ml"):
+            return cls.with_regulations(*shipped, evaluator=evaluator)
+        if (Path(own) / HEAD_NAME).is_file():
+            return cls.with_regulations(own, *shipped, evaluator=evaluator)
+        return cls.with_regulations(*shipped, over=(own,), evaluator=evaluator)
+
+    @classmethod
+    def from_directory(cls, directory: str | PathLike[str]) -> Engine:
+        """Return an engine for one rule folder and the shipped templates. Raises RuleError for invalid rules."""
+        return cls.with_regulations(directory)
+
+    @classmethod
+    def with_regulations(
+        cls,
+        directory: str | PathLike[str],
+        *others: str | PathLike[str],
+        over: Iterable[str | PathLike[str]] = (),
+        evaluator: Literal["plain", "durable"] | None = None,
+    ) -> Engine:
+        """Return an engine for several rule folders.
+
+        Args:
+            directory: The default regulation.
+            *others: Further regulations, each loaded and validated on first use.
+            over: Overlay folders applied to all of them, lowest first.
+            evaluator: As in `default`.
+
+        Raises:
+            RuleError: The first regulation is invalid, or two share an id.
+        """
+        library = Library(map(Path, (directory, *others)), map(Path, over))
+        return evolve(cls.of(library, evaluator), templates=frozenset(template_paths(templates_directory())))
+
+    @classmethod
+    def of(cls, library: Library, evaluator: Literal["plain", "durable"] | None = None) -> Engine:
+        """Return an engine without templates for a library of regulations. Raises RuleError for invalid rules."""
+        load_vocabulary()  # now, so that evaluation reads no file
+        default = next(iter(library))
+        _ = library.on(date.max)[default]  # an error in a future change must not wait for its day
+        return cls(library[default], evaluator_named(evaluator), regulations=library)
+
+    def under(self, regulation: str) -> Engine:
+        """Return this engine with another default regulation. Raises InputError for an unknown id."""
+        if regulation == self.regulation.id:
+            return self
+        if regulation not in self.regulations:
+            remedy = nearest(regulation, self.regulations)
+            expected = "salah satu dari " + ", ".join(self.regulations)
+            raise InputError.of(
+                f"peraturan `{regulation}` tidak dikenal",
+                expected=expected,
+                remedy=remedy,
+                kode="peraturan-tidak-dikenal",
+            )
+        chosen = evolve(self, regulation=self.regulations[regulation])
+        chosen._programs = self._programs
+        return chosen
+
+    def on(self, day: date) -> Engine:
+        """Return this engine with the office's rules of a day. `evaluate` chooses them itself, by the case's date."""
+        if not self.regulation.periode or not isinstance(self.regulations, Library):
+            return self
+        return self._switch(self.regulations.on(day))
+
+    @property
+    def national(self) -> Engine:
+        """This engine without an office's overlay."""
+        return self._switch(self.regulations.national) if isinstance(self.regulations, Library) else self
+
+    def _switch(self, library: Library) -> Engine:
+        if library is self.regulations or self.regulations.get(self.regulation.id) is not self.regulation:
+            return self
+        chosen = evolve(self, regulation=library[self.regulation.id], regulations=library)
+        chosen._programs = self._programs
+        return chosen
+
+    @property
+    def sops(self) -> dict[str, str]:
+        """The titles of the SOPs that a case may start in, by id."""
+        return {name: sop.sebutan for name, sop in self.regulation.sop.items()}
+
+    def schema(self) -> dict[str, Any]:
+        """Return the JSON Schema of a case file, including the fields of its papers."""
+        from pbj_rules.engine.regulation.files import file_schema  # with the shapes of all rule files
+
+        schema, laws = file_schema(self._case_file(self.regulation)), in_force(self.regulations, date.max)
+        if self.regulation.id in laws[-1:]:
+            with suppress(RuleError):  # an office's overlay need not fit every layer
+                schema["properties"]["sop"]["enum"] = list({**self.regulation.sop, **self.regulations[laws[0]].sop})
+        return allow_version(schema, "kasus")
+
+    def with_papers(self, templates: frozenset[str], isian: Shape, blacklist: Blacklist | None = None) -> Engine:
+        """Return a copy with an office's template ids, ``isian`` shape and blacklist."""
+        made = evolve(self, templates=templates, isian=isian, blacklist=blacklist)
+        made._programs = self._programs
+        return made
+
+    def evaluate(self, case: Case | Mapping[str, Any] | str | PathLike[str], *, perbedaan: bool = False) -> Result:
+        """Walk a case through its SOP and return the result. `Office.evaluate` also runs the checks.
+
+        Args:
+            case: A `Case`, a mapping with the keys of a case file, or the path of one.
+            perbedaan: Also compare with the national law in force on the date of the case.
+
+        Raises:
+            InputError: The case is invalid.
+            EvaluationError: The rules give no answer, or two.
+        """
+        case = self.read(case)
+        ruling = self.ruling(case)
+        result = assemble(case, *self._walked(case, ruling), self.templates, ruling.peringatan)
+        return evolve(result, perbedaan=self._differences(case, result)) if perbedaan else result
+
+    def find_national_law(self, case: Case, ruling: Ruling | None = None) -> Regulation:
+        """Return the unaltered law that a case is compared with; its own regulation where no law lies over that."""
+        own, laws = (ruling or self.ruling(case)).regulation, in_force(self.regulations, date.max)
+        if own.id in laws[-1:]:
+            return law_in_force(case, self.national.regulations, own).regulation
+        return self.national.regulations[own.id] if own.id in laws else own
+
+    def _differences(self, case: Case, result: Result) -> tuple[Perbedaan, ...]:
+        """What national law, without any setting of the office or the case, decides otherwise."""
+        from pbj_rules.engine.evaluation.other_law import differences  # most programs never ask
+
+        ruling = self.ruling(case)
+        own, sop, law = ruling.regulation, ruling.sop or case.sop, self.find_national_law(case, ruling)
+        if sop not in law.sop or (law.versi == own.versi and not case.parameter):
+            return ()
+        skipped = set(list_incomparable_sops(case, own))
+        found = differences(case, result, own, self._compile(law, sop))
+        return tuple(one for one in found if one.baris.partition("/")[0] not in skipped)
+
+    def questions(
+        self, case: Case | Mapping[str, Any] | str | PathLike[str], *, optional: bool = False
+    ) -> tuple[Question, ...]:
+        """Return the questions that the case waits for; none once it has ended. Raises as `evaluate` does.
+
+        Args:
+            case: As in `evaluate`.
+            optional: Include unanswered optional facts, which may change earlier decisions.
+        """
+        case = self.read(case)
+        walked = self._walked(case, self.ruling(case))
+        return (*awaited(*walked), *(passed_over(*walked) if optional else ()))
+
+    def answer(self, case: Case | Mapping[str, Any] | str | PathLike[str], fakta: str, nilai: Any) -> Case:
+        """Return a copy of the case with ``nilai`` as the answer to ``fakta`` for the current visit.
+
+        Raises:
+            InputError: The value is invalid, or the fact is not among the current `questions`.
+        """
+        case = self.read(case)
+        asked = {question.fakta: question for question in self.questions(case, optional=True)}
+        if fakta not in asked:
+            now = "yang ditanyakan sekarang: " + ", ".join(asked) if asked else "kasus yang masih menunggu jawaban"
+            raise InputError.of(
+                f"fakta {shown(fakta)} tidak ditanyakan sekarang", expected=now, kode="fakta-tidak-ditanyakan"
+            )
+        regulation = self.ruling(case).regulation
+        fact = regulation.fakta[fakta]
+        if fact.asal is Source.APPLICANT and not case.penyedia:
+            raise InputError.of(
+                "kasus belum menyebut pemohon",
+                path="penyedia",
+                expected="nama pemohonnya",
+                kode="pemohon-belum-disebut",
+            )
+        shape = self._case_file(regulation).answer(fact)
+        value = parse_shape(shape, node_from_python(nilai), None, path=fact.place)
+        return case.with_answer(fact.symbol, asked[fakta].kunjungan, value)
+
+    def ruling(self, case: Case) -> Ruling:
+        """Return the regulation that decides a case, with its warnings. Raises InputError for an unknown one."""
+        dated = self.on(case.tanggal)
+        if case.regulasi == IN_FORCE:
+            ruling = law_in_force(case, dated.regulations, dated.regulation)
+        else:
+            regulation = dated.under(case.regulasi).regulation
+            ruling = Ruling(regulation, tuple(out_of_force(regulation, case.tanggal)))
+        return route_case(case, ruling, dated.regulations)
+
+    def choose_program(self, case: Case, ruling: Ruling | None = None) -> Program:
+        """Return the compiled rules that a case is walked by."""
+        ruling = ruling or self.ruling(case)
+        return self._compile(ruling.regulation, ruling.sop or case.sop)
+
+    def _walked(self, case: Case, ruling: Ruling) -> tuple[Program, Memory, Trace]:
+        program = self.choose_program(case, ruling)
+        memory = memory_of(case, ruling.regulation)
+        if ruling.menunggu is not None:
+            return program, memory, waiting(program, ruling.menunggu.symbol)
+        return program, memory, self.evaluator.run(program, memory)
+
+    def read(self, case: Case | Mapping[str, Any] | str | PathLike[str]) -> Case:
+        """Validate a mapping or a YAML or JSON file and return its `Case`. A `Case` is returned unchanged.
+
+        Raises:
+            InputError: The case is invalid; every problem is listed.
+        """
+        if isinstance(case, Case):
+            return case
+        if isinstance(case, Mapping):
+            node, file = node_from_python(case), None
+        elif isinstance(case, str | PathLike):
+            node, file = read_file(case), printable(fspath(case))
+        else:
+            raise InputError.of(
+                f"{type(case).__name__} bukan kasus", expected="Case, mapping, atau nama berkas", kode="bukan-kasus"
+            )
+        node = strip_version(node, "kasus", file)
+        chosen = self._chosen_in(node)
+        read, problems = read_shape(self._case_file(self._find_referred(node, chosen) or chosen), node, file)
+        if problems:
+            raise InputError(sorted(problems, key=lambda problem: problem.line or 0))
+        return cast(Case, read)
+
+    def _chosen_in(self, node: Node) -> Regulation:
+        """The regulation whose names a case file may use: that which it names, else the default."""
+        parts = node.value if isinstance(node.value, dict) else {}
+        named = parts["regulasi"].value if "regulasi" in parts else None
+        if named == IN_FORCE and "tanggal" in parts:
+            day, wrong = read_shape(Day(), parts["tanggal"], None)
+            named = next(iter(in_force(self.regulations, day)), None) if not wrong else None
+        return self.regulations[named] if isinstance(named, str) and named in self.regulations else self.regulation
+
+    def _find_referred(self, node: Node, chosen: Regulation) -> Regulation | None:
+        """The national law whose names a case file may use because its own regulation has no SOP for it."""
+        if not isinstance(node.value, dict) or not self._case_file(chosen).is_referred(node.value):
+            return None
+        day, wrong = read_shape(Day(), node.value.get("tanggal", Node(None)), None)
+        laws = in_force(self.regulations, date.max if wrong else day)
+        return self.regulations[laws[0]] if chosen.id in laws[-1:] else None
+
+    def _case_file(self, regulation: Regulation) -> CaseFile:
+        """The shape of case files under a regulation, made once."""
+        if regulation.id not in self._case_files:
+            self._case_files[regulation.id] = CaseFile.under(
+                regulation, self.isian, self.regulations, self.blacklist, self.regulation.id
+            )
+        return self._case_files[regulation.id]
+
+    def program(self, sop: str) -> Program:
+        """Return the compiled rules for cases that start in ``sop``. Cached."""
+        return self._compile(self.regulation, sop)
+
+    def _compile(self, regulation: Regulation, sop: str) -> Program:
+        key = (regulation, sop)
+        # Threads that come at once must get one and the same, for which evaluators compile it.
+        return self._programs.get(key) or self._programs.setdefault(key, program_for(regulation, sop))

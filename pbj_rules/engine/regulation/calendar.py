@@ -1,0 +1,134 @@
+"""On which days offices work, and the arithmetic of deadlines, in calendar and in working days."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from datetime import date, timedelta
+from functools import cache
+from typing import Any, Final
+
+from attrs import frozen
+
+from pbj_rules.errors import RuleError
+from pbj_rules.inputs import Node, read_file
+from pbj_rules.inputs.declarations import Made, key
+from pbj_rules.inputs.shapes import INVALID, Day, Integer, Listed, MapOf, Place, Text, TupleOf, read_shape
+from pbj_rules.runtime.records import cached_property
+from pbj_rules.runtime.resources import rules_directory
+from pbj_rules.values.formatting import hari
+
+__all__ = ["HOLIDAYS", "HOLIDAY_FILE", "Calendar", "OwnDays", "national_calendar"]
+
+_SATURDAY: Final = 5
+_ONE_DAY: Final = timedelta(days=1)
+_TEXT: Final = Text(longest=500)
+
+
+class _DaysOff(MapOf):
+    """Days, each with the reason for which offices are closed."""
+
+    def read(self, node: Node, place: Place) -> Any:
+        reasons = super().read(node, place)
+        if not isinstance(reasons, dict):
+            return reasons
+        days = [Day().read(Node(day, node.key_lines[day]), place.key(day, node.key_lines[day])) for day in reasons]
+        return INVALID if INVALID in days else dict(zip(days, reasons.values(), strict=True))
+
+
+_DAYS_OFF: Final = _DaysOff(_TEXT)
+
+
+@frozen(kw_only=True)
+class Year:
+    """The holidays and the collective leave of a year, by the decision that sets them."""
+
+    tahun: int = key(Integer(1945, 2999))
+    menurut: str = key(_TEXT)
+    libur: Mapping[date, str] = key(_DAYS_OFF)
+    cuti_bersama: Mapping[date, str] = key(_DAYS_OFF, default={})
+
+
+@frozen(kw_only=True)
+class OwnDays:
+    """Where an office differs: days off of its own, and days on which it works all the same."""
+
+    libur: Mapping[date, str] = key(_DAYS_OFF, default={})
+    masuk: tuple[date, ...] = key(TupleOf(Day()), default=())
+
+
+@frozen(kw_only=True)
+class _Years:
+    tahun: Mapping[int, Year] = key(Listed(Made(Year), 1, by="tahun"))
+
+
+HOLIDAYS: Final = rules_directory() / "hari-libur.yaml"
+HOLIDAY_FILE: Final = Made(_Years, "Hari libur nasional dan cuti bersama")
+
+
+# With slots, a cached property takes no lock: a fork beside a busy thread would keep it for ever.
+@frozen(eq=False)
+class Calendar:
+    """The days of an office.
+
+    >>> calendar = national_calendar()
+    >>> calendar.closed(date(2026, 3, 20))
+    'cuti bersama Hari Raya Idulfitri'
+    >>> calendar.after(date(2026, 3, 17), 1, working=True)
+    datetime.date(2026, 3, 25)
+    """
+
+    years: Mapping[int, Year]
+    own: OwnDays = OwnDays()
+
+    @cached_property
+    def days_off(self) -> Mapping[date, str]:
+        """Every day off but the weekends, with its reason."""
+        off: dict[date, str] = {}
+        for year in self.years.values():
+            off.update(year.libur)
+            off.update({day: f"cuti bersama {reason}" for day, reason in year.cuti_bersama.items()})
+        off.update(self.own.libur)
+        return {day: reason for day, reason in off.items() if day not in self.own.masuk}
+
+    def closed(self, day: date) -> str:
+        """Why offices are closed on a day; empty on a working day."""
+        weekend = day.weekday() >= _SATURDAY and day not in self.own.masuk
+        return self.days_off.get(day) or (hari(day) if weekend else "")
+
+    def knows(self, day: date) -> bool:
+        """Whether the holidays of its year have been decided."""
+        return day.year in self.years
+
+    def after(self, day: date, number: int, *, working: bool = False) -> date:
+        """The day that many days after another, which is not counted; before it for a negative number."""
+        if not working:
+            return day + number * _ONE_DAY
+        step = _ONE_DAY if number > 0 else -_ONE_DAY
+        for _ in range(abs(number)):
+            day += step
+            while self.closed(day):
+                day += step
+        return day
+
+    def between(self, first: date, last: date, *, working: bool = False) -> int:
+        """How many days after the first the last one is: what `after` takes; negative where it is earlier."""
+        if not working:
+            return (last - first).days
+        if last < first:
+            return -sum(not self.closed(last + count * _ONE_DAY) for count in range((first - last).days))
+        return sum(not self.closed(first + count * _ONE_DAY) for count in range(1, (last - first).days + 1))
+
+    def open_from(self, day: date) -> date:
+        """The day itself, or the next on which offices work."""
+        while self.closed(day):
+            day += _ONE_DAY
+        return day
+
+
+@cache
+def national_calendar() -> Calendar:
+    """The holidays and collective leave that `rules/hari-libur.yaml` holds. Raises RuleError where it is damaged."""
+    read, problems = read_shape(HOLIDAY_FILE, read_file(HOLIDAYS), str(HOLIDAYS))
+    if problems:
+        raise RuleError(problems)
+    return Calendar(read.tahun)

@@ -1,0 +1,171 @@
+"""What the times of the tables mean, and the limits that the law sets beside them: data, each with its words."""
+
+from __future__ import annotations
+
+import enum
+from typing import Any, Final
+
+from pbj_rules.engine.regulation.citations import WORDS, Citation
+from pbj_rules.engine.regulation.known import ID, ROW, Single, note_rows
+from pbj_rules.inputs import Node
+from pbj_rules.inputs.declarations import declare_list, inline, key
+from pbj_rules.inputs.shapes import INVALID, Choice, Field, Flag, Integer, MapOf, Place, Record, Text, TupleOf, nearest
+from pbj_rules.runtime.records import frozen
+
+__all__ = ["DEADLINES", "Count", "Deadline", "Edge", "Limit", "Moment", "Stage", "TimeWord"]
+
+
+class Count(enum.StrEnum):
+    """What a length of time counts."""
+
+    CALENDAR = "hari-kalender"
+    WORKING = "hari-kerja"
+    MONTHS = "bulan"
+    SAME_DAY = "hari-yang-sama"  # done on the day on which what comes before it is
+    CONTRACT = "menurut-kontrak"  # until the day that the contract names
+
+
+class Limit(enum.StrEnum):
+    """What a limit does to the row that it is about."""
+
+    BESIDE = "bersama"  # the row begins when what `sejak` names begins, not after the row before
+    AFTER = "menunggu"  # the row begins only when it is over
+    LEAST = "paling-kurang"
+    MOST = "paling-lambat"
+
+
+COUNTED: Final = Choice(tuple(Count), Count)
+
+
+@frozen(kw_only=True)
+class TimeWord:
+    """How a word of the column Waktu is counted. ``lain``: how it can be read as well, where the text leaves it open.
+
+    ``baris``: only in these rows; the first that fits is taken.
+    """
+
+    id: str = key(Single("satuan waktu", ID, "id"))
+    tertulis: str = key(WORDS, "kata dalam kolom Waktu sesudah angkanya, huruf kecil")
+    hitungan: Count = key(COUNTED)
+    lain: Count | None = key(COUNTED, "hitungan lain yang dibiarkan terbuka oleh teks", None)
+    baris: tuple[str, ...] = key(TupleOf(ROW), "hanya di baris-baris ini", ())
+    sejak_naskah: bool = key(Flag(), "ya bila naskah baris itu mengawali waktunya; tanpa ini mengakhirinya", False)
+    citation: Citation = inline(Citation)
+
+    def check(self, at: Place) -> None:
+        note_rows(tuple(row for row in self.baris if not at.known.without(row)), at.at("baris") if self.baris else at)
+
+
+@frozen(kw_only=True)
+class Deadline:
+    """A limit of a row: so many days since the end of other rows or limits, whichever of those came last.
+
+    ``sejak`` empty: since the end of what comes before the row. ``bila_lewat``: what the law makes of silence.
+    """
+
+    id: str = key(Single("tenggat", ID, "id"))
+    judul: str = key(WORDS)
+    baris: str = key(ROW, "baris yang dibatasi, sop/label")
+    batas: Limit = key(Choice(tuple(Limit), Limit))
+    lama: int = key(Integer(0, 3650), "", 0)
+    hitungan: Count = key(COUNTED, "", Count.CALENDAR)
+    sejak: tuple[str, ...] = key(
+        TupleOf(WORDS),
+        "baris dan tenggat lain, yang terakhir berakhir di antaranya; tanpa ini: yang mendahului baris",
+        (),
+    )
+    hari_kerja: bool = key(Flag(), "ya bila harus berakhir pada hari kerja", False)
+    bila_lewat: str = key(WORDS, "akibat hukumnya bila lewat tanpa jawaban", "")
+    citation: Citation = inline(Citation)
+
+    def check(self, at: Place) -> None:
+        note_rows((self.baris,), at.at("baris"))
+        for number, name in enumerate(self.sejak):
+            _note_unknown(name, at.at("sejak", number))
+
+
+def _note_unknown(name: str, at: Place) -> None:
+    """Notes what is neither a row nor a limit."""
+    if "/" in name:
+        note_rows((name,), at)
+    elif name not in at.known.names["tenggat"]:
+        remedy = nearest(name, at.known.names["tenggat"])
+        at.note(f"tenggat `{name}` tidak dikenal", "sop/label, atau id tenggat", remedy)
+
+
+@frozen(kw_only=True)
+class Stage:
+    """A stage of the selection as papers call it: as long as a row or a limit (``selama``) takes.
+
+    ``juga``: what else staff call it. ``jam_mulai``, ``jam_selesai``: when the office usually begins and ends.
+    """
+
+    id: str = key(Single("tahapan", ID, "id"))
+    judul: str = key(WORDS)
+    selama: str = key(WORDS, "baris sop/label, atau id tenggat")
+    juga: tuple[str, ...] = key(TupleOf(WORDS), "sebutan lain yang diketik staf", ())
+    jam_mulai: str = key(WORDS, "", "")
+    jam_selesai: str = key(WORDS, "", "")
+
+    @property
+    def waktu(self) -> str:
+        """Its hours in one."""
+        if self.jam_mulai:
+            return "-".join(filter(None, (self.jam_mulai, self.jam_selesai)))
+        return self.jam_selesai and f"sampai {self.jam_selesai}"
+
+    def check(self, at: Place) -> None:
+        if not at.known.without(self.selama):
+            _note_unknown(self.selama, at.at("selama"))
+
+
+class Edge(enum.StrEnum):
+    """What of a row or a limit a value of a paper is."""
+
+    FIRST = "awal"
+    LAST = "akhir"
+    BY = "batas"  # its last working day, for a value that does not itself decide when it ends
+    STAGES = "tahapan"  # a table: of these stages, or of all
+
+
+@frozen
+class Moment:
+    """What the schedule gives a value of a paper; of several ``names`` the first that the case comes to counts."""
+
+    edge: Edge
+    names: tuple[str, ...]
+
+
+class _Moment(Text):
+    """A moment in words: `akhir tender-seleksi/12`."""
+
+    def read(self, node: Node, place: Place) -> Any:
+        said = super().read(node, place)
+        if said is INVALID:
+            return said
+        edge, _, names = said.partition(" ")
+        moment = Moment(Edge(edge), tuple(filter(None, names.split(", "))))
+        for name in moment.names if place.known is not None else ():
+            if place.known.without(name):
+                continue  # a law that ends a row leaves its papers without that day
+            if moment.edge is not Edge.STAGES:
+                _note_unknown(name, place)
+            elif name not in place.known.names["tahapan"]:
+                place.note(f"tahapan `{name}` tidak dikenal", "", nearest(name, place.known.names["tahapan"]))
+        return moment
+
+
+_MOMENT: Final = _Moment(
+    pattern=r"(awal|akhir|batas) [a-z0-9/-]+(, [a-z0-9/-]+)*|tahapan( [a-z0-9-]+(, [a-z0-9-]+)*)?",
+    meaning="`awal`, `akhir` atau `batas` dengan baris atau tenggatnya, atau `tahapan`",
+)
+
+DEADLINES: Final = Record(
+    {
+        "satuan_waktu": declare_list(TimeWord),
+        "tenggat": declare_list(Deadline),
+        "tahapan": declare_list(Stage),
+        "hari_naskah": Field(MapOf(_MOMENT, r"[a-z0-9-]+(\.[a-z0-9_]+)+"), False, default={}),
+    },
+    "Arti kolom Waktu, tenggat di sampingnya, dan hari yang diberikannya kepada naskah",
+)

@@ -1,0 +1,140 @@
+"""The decisions of rows: their branches, and what the text says to the letter where its reading differs."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from typing import Final
+
+from attrs import evolve, field
+
+from pbj_rules.engine.language.normal import alternatives, count_alternatives
+from pbj_rules.engine.language.tree import Condition, Kind, Present, Source, Symbol, Term, symbols_of
+from pbj_rules.engine.regulation.citations import ANOMALY, WORDS, Citation
+from pbj_rules.engine.regulation.known import CONDITION, ID, MOST_ALTERNATIVES, NAME, TARGET, TERM, Named, Single
+from pbj_rules.inputs.declarations import Made, beside, inline, key
+from pbj_rules.inputs.shapes import Choice, MapOf, Place, TupleOf, nearest
+from pbj_rules.runtime.records import frozen
+
+STATUSES: Final = ("gagal", "dibatalkan", "kembali", "ditolak")
+CASE_FACTS: Final = (Source.ANSWER, Source.PACKAGE, Source.APPLICANT)
+
+
+@frozen(eq=False, kw_only=True)
+class Branch:
+    """One outcome of a decision: if ``jika`` holds, the decision is ``nilai`` and ``lanjut`` follows.
+
+    ``hasil`` holds computed values by name; ``status`` is the status that the branch gives the case.
+    ``teks`` is the condition as written. ``citations``: by each parameter that an office set, and by "" for none.
+    """
+
+    aturan: str = key(Single("aturan"), "id aturan, tunggal dalam peraturan")
+    nilai: str = key(ID, "nilai keputusan")
+    jika: Condition = key(CONDITION, "kondisi cabang")
+    lanjut: str = key(TARGET, "label baris tujuan, atau `selesai` di tabel yang tidak mencetak baris Selesai")
+    citation: Citation = inline(Citation)
+    status: str | None = key(Choice(STATUSES), "status yang ditetapkan cabang", None)
+    hasil: Mapping[str, Term] = key(MapOf(TERM, NAME.pattern), "nilai yang dihitung, mis. tanggal akhir", {})
+    teks: str = beside(lambda node, _: str(node.value["jika"].value))
+    citations: Mapping[str, Citation] = field(factory=dict)
+
+    def check(self, at: Place) -> Branch:
+        """A rule that reads a number which an office or a layer has set rests on what that says of it."""
+        for name, term in self.hasil.items():
+            if term is not None and self.jika is not None:
+                self.check_computed(term, at.at("hasil", name))
+        trees = [tree for tree in (self.jika, *self.hasil.values()) if tree is not None]
+        read = [symbol.name for tree in trees for symbol in symbols_of(tree) if symbol.source is Source.PARAMETER]
+        if setting := at.known.settings.get(("aturan", self.aturan)):
+            return evolve(self, citation=setting.replace(self.citation))
+        numbers = [at.known.names["parameter"][name] for name in read]
+        said = [number.citation for number in numbers if number.citation.sumber is not None]
+        lawful = said[0] if said and self.citation.sumber is None else self.citation
+        local = {
+            number.id: setting.cite(self.citation, f"{number.judul} {number.amount}")
+            for number in numbers
+            if (setting := at.known.settings.get(("parameter", number.id)))
+            and (number.citation.setelan or lawful.sumber)
+        }
+        if local:
+            return evolve(self, citation=next(iter(local.values())), citations={**local, "": lawful})
+        return evolve(self, citation=lawful)
+
+    def cite(self, parameters: Iterable[str]) -> Citation:
+        """Return the citation for a case in which the condition held through these parameters."""
+        return next((self.citations[name] for name in (*parameters, "") if name in self.citations), self.citation)
+
+    def check_computed(self, term: Term, at: Place) -> None:
+        """What a branch computes is a day, from names that have a value whenever the branch holds."""
+        if term.type.kind is not Kind.DAY:
+            at.note(f"`hasil` berjenis `{term.type.kind.value}`", "jenis `tanggal`")
+        if count_alternatives(self.jika) > MOST_ALTERNATIVES:
+            return  # a problem of its own
+        for symbol in symbols_of(term):
+            if not symbol.wajib and any(Present(symbol) not in way for way in alternatives(self.jika)):
+                remedy = f"tambahkan `ada {symbol.name}` pada setiap kemungkinan dalam `jika`"
+                at.note(f"`{symbol.name}` boleh tidak ada, jadi belum tentu dapat dihitung", "", remedy)
+
+
+@frozen(eq=False, kw_only=True)
+class LiteralBranch:
+    """What printed words give, taken to the letter: if ``jika`` holds, ``nilai``."""
+
+    nilai: str = key(ID, "nilai keputusan, salah satu nilai cabang bacaan")
+    jika: Condition = key(CONDITION, "kondisi menurut bunyi kata-katanya")
+    kutipan: str = key(WORDS, "kata-kata peraturan, persis")
+
+
+@frozen(eq=False, kw_only=True)
+class LiteralWording:
+    """The wording of a decision where it differs from the reading taken; read by the prover, never evaluated.
+
+    ``anomali``: what the register says about the difference.
+    """
+
+    anomali: tuple[str, ...] = key(
+        TupleOf(Named("anomali", ANOMALY), 1), "anomali yang menjembatani kata-kata ini dan bacaan yang dipakai"
+    )
+    cabang: tuple[LiteralBranch, ...] = key(TupleOf(Made(LiteralBranch), 1))
+
+
+@frozen(eq=False, kw_only=True)
+class Decision:
+    """A decision of a row; exactly one of its branches holds once its facts are known.
+
+    ``fakta``: those that its branches read, in the order in which they name them; it waits for them all, but for
+    those in ``tanya_bila_perlu``, which only the branches that name them need.
+    """
+
+    id: str = key(Single("keputusan"))
+    judul: str = key(WORDS)
+    cabang: tuple[Branch, ...] = key(TupleOf(Made(Branch), 1))
+    tanya_bila_perlu: tuple[str, ...] = key(
+        TupleOf(Named("fakta", NAME)), "fakta yang baru ditanyakan bila tanpa itu tidak ada cabang yang berlaku", ()
+    )
+    fakta: tuple[Symbol, ...] = field(init=False)
+    harfiah: LiteralWording | None = key(
+        Made(
+            LiteralWording,
+            "bunyi teks apa adanya, bila berbeda dari bacaan; dibuktikan celahnya, tidak pernah dijalankan",
+        ),
+        "bunyi teks apa adanya, bila berbeda dari bacaan",
+        None,
+    )
+
+    @fakta.default
+    def _fakta(self) -> tuple[Symbol, ...]:
+        trees = [tree for branch in self.cabang for tree in (branch.jika, *branch.hasil.values())]
+        read = [symbol for tree in trees for symbol in symbols_of(tree) if symbol.source in CASE_FACTS]
+        return tuple(dict.fromkeys(read))
+
+    def check(self, at: Place) -> None:
+        """The letter of the text gives a value of the decision, from the facts that the decision asks for."""
+        values = [branch.nilai for branch in self.cabang]
+        for number, literal in enumerate(self.harfiah.cabang if self.harfiah is not None else ()):
+            here = at.at("harfiah", "cabang", number)
+            for symbol in symbols_of(literal.jika):
+                if symbol.source in CASE_FACTS and symbol not in self.fakta:
+                    here.note(f"fakta `{symbol.name}` tidak dibaca cabang keputusan ini", "fakta yang dibaca cabangnya")
+            if literal.nilai not in values:
+                remedy = nearest(literal.nilai, values) or "periksa daftar nilai"
+                here.note(f"nilai `{literal.nilai}` tidak dikenal", "", remedy)

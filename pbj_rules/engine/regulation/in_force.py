@@ -1,0 +1,85 @@
+"""Which regulation decides a case that names none itself but asks for the law in force."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from datetime import date
+from typing import Final
+
+from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.regulation.citations import Override
+from pbj_rules.engine.regulation.library import in_force
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.regulation.vocabulary import Fact
+from pbj_rules.runtime.records import frozen
+
+__all__ = ["IN_FORCE", "Ruling", "law_in_force", "out_of_force"]
+
+# What a case names in place of a regulation.
+IN_FORCE: Final = "berlaku"
+
+
+@frozen
+class Ruling:
+    """The regulation that decides a case, and what there is to warn of in that.
+
+    ``menunggu``: the date that the case has to give first, for older law may decide it. ``sop``: where the walk
+    starts, if the case was referred to national law.
+    """
+
+    regulation: Regulation
+    peringatan: tuple[str, ...]
+    menunggu: Fact | None = None
+    sop: str = ""
+
+
+def law_in_force(case: Case, regulations: Mapping[str, Regulation], default: Regulation) -> Ruling:
+    """The uppermost law in force on the case's day, or one beneath where a transitional article keeps that.
+
+    Before any national law this is the regulation that all of it lies on; where none is known, the ``default``.
+    """
+    names = in_force(regulations, case.tanggal)
+    base = regulations[names[-1]] if names else default
+    warnings = list(out_of_force(base, case.tanggal))
+    if not names[:-1]:
+        warnings.append(f"pada hari kasus belum ada hukum nasional yang dimuat; `{base.id}` saja yang memutuskan")
+    for law in (regulations[name] for name in names[:-1]):  # each is built when it is its turn
+        kept = [_kept_from(law, day, point) for point, day in _dates(law, case) if day and day < law.berlaku_sejak]
+        if not kept:
+            awaited = (point.peralihan for point, day in _dates(law, case) if day is None)
+            asked = (law.fakta[one.fakta] for one in awaited if one is not None and case.sop in one.sop)
+            return Ruling(law, tuple(warnings), next(asked, None))
+        warnings += kept
+    return Ruling(base, tuple(warnings))
+
+
+def out_of_force(regulation: Regulation, day: date) -> Iterator[str]:
+    """Warnings that a regulation is not in force on a day.
+
+    A case is walked under the regulation that it chose whatever its day, so that regulations can be compared.
+    """
+    for period in regulation.keberlakuan:
+        if day < period.sejak:
+            reason = f": {period.menurut}" if period.menurut else ""
+            yield (
+                f"tanggal kasus ({day.isoformat()}) mendahului berlakunya `{period.regulasi}`, yaitu sejak "
+                f"{period.sejak.isoformat()}{reason}"
+            )
+        elif period.sampai is not None and day > period.sampai:
+            yield (
+                f"tanggal kasus ({day.isoformat()}) melewati berlakunya `{period.regulasi}`, yaitu sampai "
+                f"{period.sampai.isoformat()}: sesudahnya berlaku `{period.pengganti}`"
+            )
+
+
+def _dates(law: Regulation, case: Case) -> Iterator[tuple[Override, date | None]]:
+    """The transitional articles of a law, each with the date that the case gives for it."""
+    for point in law.pengecualian.values():
+        if point.peralihan is not None and point.menurut[0].regulasi == law.id:
+            yield point, next(iter(case.fakta.get(point.peralihan.fakta, ())), None)
+
+
+def _kept_from(law: Regulation, day: date, point: Override) -> str:
+    """What the older law is, as the point says, belongs to it: it may be a guideline that is not here."""
+    why = f"jadi hukum sebelumnya yang memutuskan: {point.menurut[0].pasal}"
+    return f"{day.isoformat()} mendahului berlakunya `{law.id}`, {why}" + (f". {point.keterangan}".rstrip(". "))

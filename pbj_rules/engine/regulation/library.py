@@ -1,0 +1,169 @@
+"""The regulations that a program knows, by id: each comes ready from an earlier run, else is loaded from its files."""
+
+from __future__ import annotations
+
+import os
+from bisect import bisect_right
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from copy import copy
+from datetime import date
+from functools import cache
+from pathlib import Path
+from typing import TYPE_CHECKING, TypeVar
+
+from pbj_rules.runtime.cache import get_or_build, make_key
+from pbj_rules.runtime.logs import log
+from pbj_rules.runtime.resources import HEAD_NAME, LAYER_NAME, list_files, regulation_directories
+
+if TYPE_CHECKING:
+    from pbj_rules.engine.regulation.loading import Files
+    from pbj_rules.engine.regulation.model import Regulation
+
+__all__ = ["Library", "in_force", "key_of_rules", "shipped_regulations"]
+
+T = TypeVar("T")
+
+
+class Library(Mapping[str, "Regulation"]):
+    """Regulations by id, in the order of their folders, each read and built when it is first asked for.
+
+    One that held together in an earlier run comes ready from the cache. Most programs choose one only. Asking raises
+    RuleError where it does not hold together. ``over``: folders of what differs, laid over every one of them.
+    ``beside``: another library, whose files are not read again.
+
+    They are the rules before any dated change of an office; `on` gives those of a day.
+    """
+
+    def __init__(self, directories: Iterable[Path], over: Iterable[Path] = (), beside: Library | None = None) -> None:
+        self._directories, self._over = tuple(directories), tuple(over)
+        self._read: dict[Path, Files] = {}
+        self._beside = beside
+        self._built: dict[str, Regulation] = {}
+        self._laws: tuple[tuple[str, str], ...] | None = None
+        self._day = date.min
+        self._periods: dict[date, Library] = {date.min: self}
+        self._national: Library | None = None
+        self._files = self._digest()
+        self._folders = self._ready("nama", self._named)
+
+    def __getitem__(self, name: str) -> Regulation:
+        if name not in self._built:
+            folder = self._folders[name]
+            regulation = self._ready(f"peraturan {name} {self._day}", lambda: self._loaded(folder))
+            log("rules read: %s, %s", regulation.id, regulation.versi)
+            self._built.setdefault(name, regulation)
+        return self._built[name]
+
+    @property
+    def laws(self) -> tuple[tuple[str, str], ...]:
+        """The layers, each beneath the one before it, after the day of their beginning; last what they all lie on."""
+        if self._laws is None:
+            self._laws = self._ready("hukum", self._layered)
+        return self._laws
+
+    @property
+    def periods(self) -> tuple[date, ...]:
+        """The days on which an office's dated changes start, in order."""
+        return self._periods[date.min][next(iter(self))].periode
+
+    def on(self, day: date) -> Library:
+        """Return the same regulations with the dated changes that are in force on a day."""
+        starts = self.periods
+        start = (date.min, *starts)[bisect_right(starts, day)]
+        if start not in self._periods:
+            period = copy(self)
+            period._day, period._built = start, {}
+            self._periods.setdefault(start, period)
+        return self._periods[start]
+
+    def list_versions(self, since: date = date.min) -> Iterator[tuple[date, str]]:
+        """Yield the start of each period from ``since`` on, with the default regulation and each law in force in it."""
+        starts, default = (date.min, *self.periods), next(iter(self))
+        laws = self.laws if self.laws and self.laws[-1][1] == default else ()
+        for start, end in zip(starts, (*starts[1:], date.max), strict=True):
+            if end > since:
+                first = max(start, since).isoformat()
+                current = [name for day, name in laws if day <= first][:1]
+                later = [name for day, name in reversed(laws) if first < day < end.isoformat()]
+                yield from ((start, name) for name in dict.fromkeys((default, *current, *later)))
+
+    @property
+    def national(self) -> Library:
+        """The same regulations without an office's overlay: what its rules are compared with."""
+        root = self._periods[date.min]
+        if root._national is None:
+            root._national = root._strip_overlay() if self._over else root
+        return root._national
+
+    def _strip_overlay(self) -> Library:
+        is_shipped = self._directories == tuple(regulation_directories())
+        return shipped_regulations() if is_shipped else Library(self._directories, beside=self)
+
+    def _digest(self) -> str:
+        return key_of_rules("peraturan", *self._directories, *self._over)
+
+    def _ready(self, what: str, make: Callable[[], T]) -> T:
+        """What an earlier run made of the same files, else made now."""
+        key = make_key([self._files.encode(), what.encode()]) if self._files else ""
+        return get_or_build(key, make, unchanged=lambda: self._digest() == self._files)
+
+    # What only rules that are read anew need is imported where it is used.
+
+    def _named(self) -> dict[str, Path]:
+        from pbj_rules.engine.regulation.loading import named_folders
+
+        return named_folders(self._directories)
+
+    def _layered(self) -> tuple[tuple[str, str], ...]:
+        from pbj_rules.engine.regulation.layers import succession
+
+        return tuple(succession(self._folders))
+
+    def _loaded(self, folder: Path) -> Regulation:
+        from pbj_rules.engine.regulation.loading import load_regulation
+
+        shared = self._beside or self
+        read = {**shared._read, **self._read}
+        regulation = load_regulation(folder, *self._over, read=read, day=self._day)
+        for place, files in read.items():  # an office's files change, so they are never shared
+            (shared if place in shared._directories else self)._read.setdefault(place, files)
+        return regulation
+
+    def capture(self, folder: Path) -> None:
+        """Parse a folder now, so that what is built on first use ignores later edits. Raises RuleError."""
+        from pbj_rules.engine.regulation.loading import read_folder
+
+        if folder not in self._read:
+            self._read[folder] = read_folder(folder)
+
+    def __contains__(self, name: object) -> bool:
+        return name in self._folders
+
+    def __iter__(self) -> Iterator[str]:
+        return iter(self._folders)
+
+    def __len__(self) -> int:
+        return len(self._folders)
+
+
+def in_force(regulations: Mapping[str, Regulation], day: date) -> tuple[str, ...]:
+    """The layers in force on a day, the uppermost first, and last what they lie on; nothing where none are known."""
+    laws = regulations.laws if isinstance(regulations, Library) else ()
+    return tuple(name for since, name in laws if since <= day.isoformat())
+
+
+@cache
+def shipped_regulations() -> Library:
+    """The shipped regulations, each read once for all that ask."""
+    return Library(regulation_directories())
+
+
+def key_of_rules(what: str, *folders: Path) -> str:
+    """The key of ``what`` was made of the rules in these folders, of which a later one may lie over those before."""
+    # A layer may lie on any regulation or layer beside it.
+    parents = {Path(os.path.abspath(folder)).parent for folder in folders if (folder / LAYER_NAME).is_file()}
+    beside = {
+        file.parent for parent in parents for name in (HEAD_NAME, LAYER_NAME) for file in parent.glob(f"*/{name}")
+    }
+    files = sorted((file for home in beside.union(folders) for file in list_files(home, "*.*")), key=str)
+    return make_key([what.encode(), *(str(folder).encode() for folder in folders), *files])

@@ -1,0 +1,355 @@
+"""Loads a regulation's folder of rule files into the model, or refuses it with everything wrong."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterable, Iterator, Mapping
+from datetime import date
+from functools import partial
+from hashlib import sha256
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from attrs import asdict, evolve
+
+from pbj_rules.engine.language.parser import Vocabulary
+from pbj_rules.engine.language.tree import Kind, Source, Symbol, Type, symbols_of
+from pbj_rules.engine.regulation.citations import OlderLaw, Override
+from pbj_rules.engine.regulation.files import FILES, HEAD_FILE, SOP_FILE, Files, unread_files
+from pbj_rules.engine.regulation.known import Known
+from pbj_rules.engine.regulation.model import Head, Regulation
+from pbj_rules.engine.regulation.overlaying import Overlay
+from pbj_rules.engine.regulation.referrals import Referral
+from pbj_rules.engine.regulation.setting_errors import renumber_path
+from pbj_rules.engine.regulation.settings import Settings
+from pbj_rules.engine.regulation.tables import Sop
+from pbj_rules.engine.regulation.vocabulary import Fact
+from pbj_rules.errors import InputError, Problem, RuleError
+from pbj_rules.inputs import Node
+from pbj_rules.inputs.formats import old_folder, read_versioned
+from pbj_rules.inputs.shapes import INVALID, Place, Shape, nearest, read_shape
+from pbj_rules.runtime.lazy_mapping import LazyMapping
+from pbj_rules.runtime.resources import HEAD_NAME, LAYER_NAME, list_files
+
+if TYPE_CHECKING:
+    from pbj_rules.engine.regulation.layers import Layers
+
+__all__ = ["Files", "load_regulation", "named_folders", "read_folder", "survey_regulation"]
+
+# Most cases need none of these, so start-up does not unpickle them.
+_RARELY_READ = ("satuan_waktu", "tenggat", "tahapan", "hari_naskah", "besaran", "dasar_pemeriksaan", "pemeriksaan")
+
+
+def load_regulation(
+    directory: Path, *over: Path, read: dict[Path, Files] | None = None, day: date = date.min
+) -> Regulation:
+    """The regulation whose files stand in ``directory``, or that a layer there makes of the one beneath it.
+
+    ``over``: folders of what differs, laid over it in this order, as an office does with its own rules. ``read``: the
+    files of whole regulations as they were read, and where they are kept for others that lie on them. ``day``: dated
+    changes apply up to and including it.
+
+    Raises RuleError that lists, for all files at once, every syntax error, unknown key, duplicate or
+    unknown id, missing citation, wrong type in a condition, branch without a target, dangling or
+    unreachable row, each with file, line and remedy.
+    """
+    loader = _Loader(directory, over, {} if read is None else read, day)
+    regulation = loader.survey()
+    loader.stop_on_problems()
+    return regulation
+
+
+def survey_regulation(directory: Path, *over: Path, day: date = date.min) -> tuple[Regulation, tuple[Problem, ...]]:
+    """The regulation as far as its files make one, and everything that loading refuses it for.
+
+    For tools that look for defects, which must see more than the first sort of them; nothing is ever evaluated
+    for people with a regulation that has problems. A condition that cannot be read is None, and a target may
+    be a row that does not exist. Raises RuleError where the files do not even have their shape.
+    """
+    loader = _Loader(directory, over, {}, day)
+    return loader.survey(), loader.list_problems()
+
+
+def named_folders(directories: Iterable[Path]) -> dict[str, Path]:
+    """The folders of regulations by their ids. Raises RuleError for one without id, and where two have the same."""
+    folders: dict[str, Path] = {}
+    for directory in directories:
+        name = directory.name if (directory / LAYER_NAME).is_file() else _id_in(directory)
+        if name in folders:
+            message = f"dua peraturan ber-id `{name}`: {folders[name]} dan {directory}"
+            raise RuleError.of(message, remedy="beri masing-masing id sendiri")
+        folders[name] = directory
+    return folders
+
+
+def read_folder(directory: Path) -> Files:
+    """Parse the rule files of a folder. Raises RuleError."""
+    problems: list[Problem] = []
+    files = _files_in(directory, problems)
+    if problems:
+        raise RuleError(problems)
+    return files
+
+
+def _id_in(directory: Path) -> str:
+    """The id of the whole regulation in a folder."""
+    problems: list[Problem] = []
+    head = _head(directory, problems)
+    if head is None:
+        raise RuleError(problems)
+    return head.id
+
+
+def _head(directory: Path, problems: list[Problem]) -> Head | None:
+    """What a whole regulation says of itself."""
+    node = _node(directory / HEAD_NAME, problems)
+    if node is not None and isinstance(node.value, dict) and {"sop", "naskah"} <= node.value.keys():
+        raise RuleError([old_folder(directory, "aturan")])
+    if any(problem.kode == "format-lebih-baru" for problem in problems):
+        raise RuleError(problems)
+    head: Head | None = _shaped(HEAD_FILE, node, problems) if node is not None else None
+    return head
+
+
+def _node(path: Path, problems: list[Problem]) -> Node | None:
+    try:
+        return evolve(read_versioned(path, "aturan"), file=str(path))
+    except InputError as error:
+        problems.extend(error.problems)
+        return None
+
+
+def _shaped(shape: Shape, node: Node, problems: list[Problem], known: Known | None = None) -> Any:
+    """The value of a file; None where it does not have its shape."""
+    value, found = read_shape(shape, node, node.file, known)
+    problems.extend(found)
+    return None if value is INVALID else value
+
+
+def _files_in(directory: Path, problems: list[Problem]) -> Files:
+    """The rule files of a folder; none is passed over in silence."""
+    names = [path.name for path in list_files(directory, "*.yaml")]
+    problems.extend(unread_files(directory, names))
+    read = {name.removesuffix(".yaml"): _node(directory / name, problems) for name in names if name != HEAD_NAME}
+    there = {name: node for name, node in read.items() if node is not None}
+    problems.extend(_misnamed(there))
+    return Files(
+        {name: there[name] for name in FILES if name in there},
+        tuple(node for name, node in there.items() if name not in FILES),
+    )
+
+
+def _misnamed(files: Mapping[str, Node]) -> Iterator[Problem]:
+    """Parts of the vocabulary in a file of another name, which would be taken for a table."""
+    for name, node in files.items():
+        said = node.value.keys() if name not in FILES and isinstance(node.value, dict) else ()
+        for part, file in FILES.items():
+            if file.fields.keys() & said:
+                yield Problem(f"isi berkas ini milik `{part}.yaml`", node.file, node.line, remedy=f"namai {part}.yaml")
+
+
+class _Loader:
+    """Reads the files twice: for the names that they declare, then, with all names known, for what they say.
+
+    ``layers``: those over the ``base``; ``taken_out``: what they take out, each thing with the point that says so.
+    ``read`` keeps the files of whole regulations for all that lie on them.
+    """
+
+    def __init__(self, directory: Path, over: tuple[Path, ...], read: dict[Path, Files], day: date) -> None:
+        self.day = day
+        self.over = over
+        self.read = read
+        self.layers: Layers | None = None
+        self.taken_out: dict[str, Override] = {}
+        self.deferred: list[Node] = []
+        self.problems: list[Problem] = []
+        self.settings = Settings(day, self.list_other_rules, self.problems)
+        self.written: list[Node] = []
+        if (directory / LAYER_NAME).is_file():
+            from pbj_rules.engine.regulation.layers import read_layers  # most programs never choose a layer
+
+            self.layers = read_layers(directory)
+        self.base = directory if self.layers is None else self.layers.base
+
+    def survey(self) -> Regulation:
+        """The regulation as far as its files make one; what it is refused for is noted."""
+        head = _head(self.base, self.problems)
+        files, gone = self.read.get(self.base) or _files_in(self.base, self.problems), dict[str, str]()
+        if not self.problems:  # else whoever reads the folder next must be told them, too
+            self.read[self.base] = files
+        files = self.settings.split(files)
+        if self.layers is not None or self.over or self.settings.is_pending:
+            files, gone = self.laid_over(files)
+        if not files.tables:
+            wanted = "satu berkas setiap SOP"
+            self.problems.append(Problem("peraturan tanpa tabel SOP", str(self.base), expected=wanted))
+        declared: dict[str, Any] = {}
+        for name in FILES:
+            declared |= self.part(name, files)
+        tables = [_shaped(SOP_FILE, table, self.problems) for table in files.tables]
+        self.stop_on_problems()
+        assert head is not None  # a file that cannot be read is a problem, and problems have stopped us
+        known = _known(declared, tables, self.overrides(), gone)
+        return self.build(head, files, evolve(known, settings=self.settings.in_force))
+
+    def part(self, name: str, files: Files, known: Known | None = None) -> dict[str, Any]:
+        """What a file of the vocabulary declares; most regulations can do without some of them."""
+        missing = Node({}, file=str(self.base / f"{name}.yaml"))
+        return _shaped(FILES[name], files.parts.get(name, missing), self.problems, known) or {}
+
+    def laid_over(self, files: Files) -> tuple[Files, dict[str, str]]:
+        """The files with what layers and offices change, and where each name that is gone was taken out."""
+        from pbj_rules.engine.regulation.layers import list_layer_entries
+
+        self.stop_on_problems()
+        overlay = Overlay(files.parts, files.tables, self.problems)
+        if self.layers is not None:
+            self.taken_out.update(self.layers.lay(overlay))
+        overlay.list_foreign, overlay.deferred = partial(list_layer_entries, self.base), self.deferred
+        for folder in self.over:
+            upper = self.read.get(folder) or _files_in(folder, self.problems)
+            self.written += (*upper.parts.values(), *upper.tables)
+            self.settings.lay(overlay, upper)
+        self.settings.apply(overlay, is_national=self.layers is not None)
+        self.stop_on_problems()
+        return Files(overlay.parts, tuple(overlay.tables.value)), overlay.gone
+
+    def list_other_rules(self) -> Iterator[Node]:
+        """Yield the base regulation, and what each layer beside it changes."""
+        from pbj_rules.engine.regulation.layers import list_layer_changes
+
+        yield Settings(self.day, tuple, []).split(self.read[self.base]).merge()
+        yield from list_layer_changes(self.base)
+
+    def overrides(self) -> dict[str, Override]:
+        standing = self.layers.standing if self.layers is not None else {}
+        return {name: each.override for name, each in standing.items()}
+
+    def build(self, head: Head, files: Files, known: Known) -> Regulation:
+        """The model of files that have their shape; what stands in them must still hold together."""
+        for name in FILES:
+            known.names |= self.part(name, files, known)  # what cannot be read stays as far as it was
+            # An anomaly whose rows are all gone is gone with them.
+            known.names["anomali"] = {name: one for name, one in known.names["anomali"].items() if one.baris}
+        said = {name: known.names[name] for file in FILES.values() for name in file.fields}
+        known_in = (evolve(known, sop=table.value["sop"].value) for table in files.tables)
+        tables = [
+            _shaped(SOP_FILE, table, self.problems, names) for table, names in zip(files.tables, known_in, strict=True)
+        ]
+        sops = {table.id: table for table in tables if table is not None}
+        readers = _readers(sops, said["fakta"], said["rujukan"].values())
+        for part in ("fakta", "parameter"):
+            said[part] = {name: evolve(each, baris=readers.get(name, ())) for name, each in said[part].items()}
+        for each in self.layers.standing.values() if self.layers is not None else ():
+            for name in (name for name in each.override.anomali if name not in said["anomali"]):
+                here = each.place.at("anomali")
+                self.problems.append(here.problem(f"anomali `{name}` tidak dikenal", remedy="periksa daftar anomali"))
+            if each.override.peralihan is not None:
+                self.check_date(each.override.peralihan, each.place.at("peralihan"), sops, said["fakta"])
+        said |= {part: LazyMapping(said[part]) for part in _RARELY_READ}
+        layers = self.layers
+        top = (layers.top if layers is not None else None) or head
+        regulation = Regulation(
+            id=top.id,
+            nama=layers.law if layers is not None else head.id,
+            versi=_digest(
+                head,
+                layers and (top.id, top.judul, layers.berlaku, layers.ended),
+                self.overrides(),
+                files,
+                *self.deferred,
+                *((*key, one.sumber) for key, one in sorted(known.settings.items()) if one.is_formal),
+            ),
+            judul=top.judul,
+            # A later layer takes the place of those beneath.
+            keberlakuan=(*(layers.berlaku if layers is not None else ()), *head.keberlakuan),
+            pengecualian=self.overrides(),
+            ditiadakan=self.taken_out,
+            dicabut=layers.ended if layers is not None else {},
+            sop=LazyMapping(sops),  # a case needs few of them, and start-up should not pay for the rest
+            setelan=known.settings,
+            periode=tuple(sorted(self.settings.starts)),
+            sejak=max((start for start in self.settings.starts if start <= self.day), default=None),
+            **said,
+        )
+        from pbj_rules.engine.regulation.flow import flow_problems  # rules that come from the cache were checked
+
+        if not self.problems:  # the flow of tables whose targets do not exist cannot be followed
+            self.problems.extend(flow_problems(regulation))
+        return regulation
+
+    def check_date(self, older: OlderLaw, at: Place, sops: Mapping[str, Sop], facts: dict[str, Fact]) -> None:
+        """A transitional article asks for a date, at the first row of the SOPs that it names."""
+        for name in (name for name in older.sop if name not in sops):
+            self.problems.append(at.at("sop").problem(f"SOP `{name}` tidak dikenal", remedy=nearest(name, sops)))
+        fact = facts.get(older.fakta)
+        if fact is None or fact.tipe is not Kind.DAY:
+            days = [name for name, one in facts.items() if one.tipe is Kind.DAY]
+            message = f"`{older.fakta}` bukan fakta berjenis `tanggal`"
+            self.problems.append(at.at("fakta").problem(message, remedy=nearest(older.fakta, days)))
+        else:
+            asking = (sops[name].first.id for name in older.sop if name in sops)
+            facts[fact.id] = evolve(fact, baris=(*fact.baris, *asking))
+
+    def stop_on_problems(self) -> None:
+        if self.problems:
+            raise RuleError(self.list_problems())
+
+    def list_problems(self) -> tuple[Problem, ...]:
+        return tuple(dict.fromkeys(renumber_path(problem, self.written) for problem in self.problems))
+
+
+def _digest(*said: Any) -> str:
+    """One for all files that say the same, whatever their folder, their line ends and their comments."""
+    return sha256(json.dumps(said, default=_said, check_circular=False).encode()).hexdigest()
+
+
+def _said(part: Any) -> Any:
+    if isinstance(part, Node):
+        return part.value
+    return part.isoformat() if isinstance(part, date) else asdict(part, recurse=False)
+
+
+def _known(
+    part: dict[str, Any], tables: Iterable[Sop], overrides: Mapping[str, Override], gone: Mapping[str, str]
+) -> Known:
+    """Every name that the files declare."""
+    labels: dict[str, set[str]] = {}
+    for table in tables:
+        labels.setdefault(table.id, set()).update(table.baris)
+    symbols = {fact.id: fact.symbol for fact in part["fakta"].values()}
+    symbols |= {one.id: Symbol(one.id, Source.PARAMETER, one.type, one.judul) for one in part["parameter"].values()}
+    for decision in (decision for table in tables for row in table.baris.values() for decision in row.keputusan):
+        values = tuple(dict.fromkeys(branch.nilai for branch in decision.cabang))
+        name = f"keputusan.{decision.id}"
+        symbols[name] = Symbol(name, Source.DECISION, Type(Kind.CHOICE, values), decision.judul)
+    anomalies: dict[str, tuple[str, ...]] = {}
+    for anomaly in part["anomali"].values():
+        for row in anomaly.baris:
+            anomalies[row] = (*anomalies.get(row, ()), anomaly.id)
+    return Known(
+        {**part, "SOP": labels, "pengecualian": overrides},
+        Vocabulary(symbols, {each.id: each.kolom for each in part["koleksi"].values()}),
+        labels,
+        anomalies,
+        gone,
+    )
+
+
+def _readers(
+    sops: Mapping[str, Sop], facts: Mapping[str, Fact], referrals: Iterable[Referral]
+) -> dict[str, tuple[str, ...]]:
+    """The rows whose rules read a name, themselves or through a fact that is derived from it."""
+    found: dict[str, dict[str, None]] = {}
+    for referral in referrals:
+        found.setdefault(referral.fakta, {}).update(
+            {sops[name].first.id: None for name in referral.sop if name in sops}
+        )
+    for sop, row in ((table, one) for table in sops.values() for one in table.baris.values()):
+        hook = symbols_of(sop.prosedur.jika) if sop.prosedur is not None and row is sop.first else ()
+        names = [symbol.name for symbol in (*row.names, *hook)]
+        names += [source for name in names if name in facts for source in facts[name].dari]
+        derived = [tree for name in names if name in facts and (tree := facts[name].turunan) is not None]
+        for name in (*names, *(symbol.name for tree in derived for symbol in symbols_of(tree))):
+            found.setdefault(name, {})[row.id] = None
+    return {name: tuple(rows) for name, rows in found.items()}

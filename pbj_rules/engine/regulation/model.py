@@ -1,0 +1,150 @@
+"""The regulation as the rules hold it, which is as its files are written: each class declares the keys of its part.
+
+Attribute names are the words of the rule files and, through them, of the regulation. Every object here is
+immutable; ``pbj_rules.engine.regulation.loading`` is the only place that makes them.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from datetime import date
+from itertools import chain
+from typing import TYPE_CHECKING, Final
+
+from attrs import field
+
+from pbj_rules.engine.regulation.citations import WORDS, Citation, Ended, Override, Setting, Validity
+from pbj_rules.engine.regulation.known import ID
+from pbj_rules.engine.regulation.referrals import Procedure, Referral
+from pbj_rules.engine.regulation.tables import Call, Row, Sop
+from pbj_rules.engine.regulation.vocabulary import Anomaly, CaseField, Collection, DocumentType, Fact, Parameter, Role
+from pbj_rules.inputs.declarations import key
+from pbj_rules.inputs.shapes import Day
+from pbj_rules.runtime.records import frozen
+
+if TYPE_CHECKING:
+    from pbj_rules.engine.regulation.checks import Check, Ground, Quantity
+    from pbj_rules.engine.regulation.deadlines import Deadline, Moment, Stage, TimeWord
+
+
+@frozen(kw_only=True)
+class Head:
+    """The file that says which regulation this is, and since when it is in force."""
+
+    id: str = key(ID)
+    judul: str = key(WORDS)
+    berlaku_sejak: date | None = key(Day(), "hari pertama; tanpa ini berlaku pada hari apa pun", None)
+    berlaku_menurut: str = key(WORDS, "pasal yang menetapkan mulai berlakunya", "")
+
+    @property
+    def keberlakuan(self) -> tuple[Validity, ...]:
+        """The period in which it is in force; none where it says of no day that it is not."""
+        if self.berlaku_sejak is None:
+            return ()
+        return (Validity(regulasi=self.id, sejak=self.berlaku_sejak, menurut=self.berlaku_menurut),)
+
+
+_ANY_DAY: Final = date(2000, 1, 1)  # stands for the first day of a regulation that has none
+
+
+@frozen(eq=False)
+class Regulation:
+    """A whole regulation, checked: every name in it leads somewhere.
+
+    ``nama``: what results call it, which for a guideline is the law that it carries out. ``keberlakuan``: the periods
+    that a day must lie in, the regulation's own first. ``pengecualian``: where its layers depart from the regulation
+    beneath, by id, and ``dicabut`` where they no longer do; both are empty for a regulation without a layer.
+    ``ditiadakan``: the point that took out a row, or another name that is gone. ``versi``: a digest of all that its
+    files say, an office's included, but for comments and layout. ``setelan``: the office's changes in force, by sort
+    and id. ``periode``: the days on which its dated changes start, and ``sejak`` the one of these rules.
+    """
+
+    id: str
+    nama: str
+    versi: str
+    judul: str
+    keberlakuan: tuple[Validity, ...]
+    pengecualian: Mapping[str, Override]
+    ditiadakan: Mapping[str, Override]
+    dicabut: Mapping[str, Ended]
+    sop: Mapping[str, Sop]
+    parameter: Mapping[str, Parameter]
+    fakta: Mapping[str, Fact]
+    koleksi: Mapping[str, Collection]
+    isian_kasus: Mapping[str, CaseField]
+    peran: Mapping[str, Role]
+    dokumen: Mapping[str, DocumentType]
+    anomali: Mapping[str, Anomaly]
+    satuan_waktu: Mapping[str, TimeWord]
+    tenggat: Mapping[str, Deadline]
+    tahapan: Mapping[str, Stage]
+    hari_naskah: Mapping[str, Moment]
+    besaran: Mapping[str, Quantity]
+    naskah_berurutan: Mapping[str, tuple[str, ...]]
+    dasar_pemeriksaan: Mapping[str, Ground]
+    pemeriksaan: Mapping[str, Check]
+    rujukan: Mapping[str, Referral] = field(factory=dict)
+    setelan: Mapping[tuple[str, str], Setting] = field(factory=dict)
+    periode: tuple[date, ...] = ()
+    sejak: date | None = None
+    prosedur: Mapping[str, Procedure] = field(init=False, eq=False)
+
+    @prosedur.default
+    def _index_procedures(self) -> Mapping[str, Procedure]:
+        """Routing reads this index, so that it need not load every SOP from the cache."""
+        return {sop.id: sop.prosedur for sop in self.sop.values() if sop.prosedur is not None}
+
+    @property
+    def first_day(self) -> date:
+        """The first day on which it is in force together with what it lies on."""
+        return max(filter(None, (self.sejak, *(period.sejak for period in self.keberlakuan))), default=_ANY_DAY)
+
+    @property
+    def berlaku_sejak(self) -> date:
+        """The first day on which it is in force itself."""
+        return self.keberlakuan[0].sejak if self.keberlakuan else _ANY_DAY
+
+    def rows(self) -> Iterator[Row]:
+        """Every row of every SOP, in the order of the regulation."""
+        for sop in self.sop.values():
+            yield from sop.baris.values()
+
+    def grounds(self, row: Row) -> tuple[Citation, ...]:
+        """What the rules of a row rest on, themselves or through the names that they use."""
+        cited = list(row.citations)
+        for name in (symbol.name for symbol in row.names):
+            if name in self.parameter:
+                cited.append(self.parameter[name].citation)
+            elif name in self.fakta and (derived := self.fakta[name].turunan_citation) is not None:
+                cited.append(derived)
+        return tuple(cited)
+
+    def readings(self, row: Row) -> tuple[str, ...]:
+        """The anomalies that the rules of a row read."""
+        names = [citation.anomali for citation in self.grounds(row)]
+        names += [decision.harfiah.anomali for decision in row.keputusan if decision.harfiah is not None]
+        return tuple(dict.fromkeys(chain.from_iterable(names)))
+
+    def get_entry(self, call: Call) -> Row:
+        """Return the row at which a call enters its SOP."""
+        sop = self.sop[call.sop]
+        return sop.baris.get(call.mulai, sop.first)
+
+    def get_asked(self, name: str) -> Fact:
+        """Return the fact that staff are asked for when this one has no value."""
+        fact = self.fakta[name]
+        return self.fakta.get(fact.dari[-1], fact) if fact.dari else fact
+
+    def get_fact_at(self, place: str) -> Fact:
+        """Return the fact of this name, else the one that takes its value from this place."""
+        return self.fakta.get(place) or next(fact for fact in self.fakta.values() if place in fact.dari)
+
+    def row(self, row_id: str) -> Row:
+        """The row named ``sop/label``. Raises KeyError."""
+        sop, _, label = row_id.partition("/")
+        return self.sop[sop].baris[label]
+
+    def find_row(self, row_id: str) -> Row | None:
+        """The row named ``sop/label``, or None."""
+        sop, _, label = row_id.partition("/")
+        return self.sop[sop].baris.get(label) if sop in self.sop else None

@@ -1,0 +1,195 @@
+"""Lays what differs over the rule files beneath: the one way in which a layer or an office changes a regulation.
+
+The result is a set of rule files like any other, on which every check runs; each part keeps the file and line that it
+comes from.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Container, Iterable, Mapping
+from typing import Any, Final
+
+from attrs import evolve
+
+from pbj_rules.engine.regulation.citations import Basis
+from pbj_rules.engine.regulation.differences import GONE, NEIGHBOURS, RULES, Entries, entries_in, goes
+from pbj_rules.engine.regulation.files import FILES
+from pbj_rules.errors import Problem
+from pbj_rules.inputs import Node
+from pbj_rules.inputs.shapes import Field, Place, nearest
+
+__all__ = ["CITED", "NAMING", "Overlay"]
+
+# What a rule rests on: its words and how they are read belong together, so they are replaced together.
+CITED: Final = ("dasar", "kutipan", "anomali", "penjelasan", "sumber")
+# Nothing is concluded from these, so whoever changes them alone decides nothing.
+NAMING: Final = frozenset({"judul", "satuan", "minimum"})
+_UPGRADED: Final = "hapus butir ini, bila pemutakhiran program telah meniadakannya"
+
+
+class Overlay:
+    """The rule files of a regulation while what differs is laid over them; what cannot be is noted.
+
+    ``parts``: the files of the vocabulary, by name; ``tables``: those of the SOPs. ``gone``: where each name that
+    is no longer there was taken out. ``list_foreign`` gives the entries that other layers have, by sort and name;
+    a change to one of those is ``deferred`` to them rather than refused.
+    """
+
+    def __init__(self, parts: Mapping[str, Node], tables: Iterable[Node], problems: list[Problem]) -> None:
+        self.parts = dict(parts)
+        self.tables = Node(list(tables))
+        self.problems = problems
+        self.gone: dict[str, str] = {}
+        self.changed: set[tuple[str, str]] = set()
+        self.list_foreign: Callable[[], Container[tuple[str, str]]] = tuple
+        self.deferred: list[Node] = []
+
+    def lay_files(self, parts: Mapping[str, Node], tables: Iterable[Node]) -> None:
+        """Lays the files of a folder over these: each over the one of its name, a table over that of its SOP."""
+        self.changed.clear()
+        for name, node in parts.items():
+            self.lay_part(name, Place(node.file, self.problems, line=node.line, node=node))
+        for node in tables:
+            alone = Node([node], node.line, file=node.file)
+            self.lay_tables(Place(node.file, self.problems, line=node.line, node=alone))
+
+    def lay(self, at: Place) -> None:
+        """Lays changes over these files, each sort under its key."""
+        for key, child in at.written.value.items():
+            if key == "sop":
+                self.lay_tables(at.at(key))
+            else:
+                part = next(name for name, file in FILES.items() if key in file.fields)
+                self.lay_part(part, Place(at.file, at.problems, at.path, at.line, node=Node({key: child}, at.line)))
+
+    def lay_part(self, name: str, at: Place) -> None:
+        under = self.parts.get(name, Node({key: Node([]) for key in FILES[name].fields}, file=at.file))
+        self.parts[name] = self.record(under, at, FILES[name].fields, name)
+
+    def lay_tables(self, at: Place) -> None:
+        self.tables = self.listed(self.tables, at, entries_in(RULES)["sop"], "")
+
+    def listed(self, under: Node, at: Place, entries: Entries, owner: str) -> Node:
+        """A list with each entry that is named changed, taken out or added."""
+        change = at.written
+        if not isinstance(change.value, list) or not isinstance(under.value, list):
+            return change.in_file(at.file)
+        found = list(under.value)
+        for number, entry in enumerate(change.value):
+            here, name = at.at(number), entries.name(entry)
+            names = [entries.name(each) for each in found]
+            full = entries.full_name(owner, name)
+            if name is None:
+                found.append(entry.in_file(here.file))  # whoever reads it says what is missing
+            elif name not in names:
+                if self.is_new(here, entries, full, names):
+                    found.insert(self.slot(here, entries, names), _without(entry, NEIGHBOURS).in_file(here.file))
+            elif goes(entry):
+                self.take_out(found, names.index(name), full, here)
+            else:
+                position = names.index(name)
+                found[position] = self.record(found[position], here, entries.fields, full, entries.key)
+        return Node(found, under.line, file=under.file)
+
+    def record(self, under: Node, at: Place, fields: Mapping[str, Field], name: str, named: str = "") -> Node:
+        """A record with what a change gives in place of its own. ``named``: the key that names it."""
+        change = at.written
+        if not isinstance(change.value, dict) or not isinstance(under.value, dict):
+            return change.in_file(at.file)
+        record = Node(dict(under.value), under.line, dict(under.key_lines), under.file)
+        given = {key: child for key, child in change.value.items() if key not in (named, GONE, *NEIGHBOURS)}
+        if "sumber" in fields and given.keys() - NAMING:
+            _rest_anew(record.value, given)
+        if "cabang" in given:  # the letter of the text beneath decides nothing where its branches do not
+            record.value.pop("harfiah", None)
+        inner = entries_in(fields)
+        for key, child in given.items():
+            if key in inner and key in under.value:
+                record.value[key] = self.listed(under.value[key], at.at(key), inner[key], name)
+            elif key == "hari_naskah" and key in under.value:  # each procedure dates its own papers
+                record.value[key] = self.record(under.value[key], at.at(key), {}, key)
+            else:
+                self.once(name, key, at.at(key))
+                record.value[key] = child.in_file(at.file)
+                record.key_lines = {**record.key_lines, key: change.key_lines.get(key)}
+        return self.cleared(record, at.at(GONE), inner, name) if GONE in change.value else record
+
+    def cleared(self, record: Node, at: Place, inner: Mapping[str, Entries], name: str) -> Node:
+        """A record without the entries and the keys that ``hapus`` names."""
+        if not isinstance(at.written.value, list):
+            self.problems.append(at.problem("`hapus` bukan daftar", "nama yang dihapus, dalam [ ], atau `semua`"))
+            return record
+        for number, node in enumerate(at.written.value):
+            here, gone, known = at.at(number), str(node.value), [*record.value]
+            for key, entries in inner.items():
+                listed = list(record.value[key].value) if key in record.value else []
+                names = [entries.name(entry) or "" for entry in listed]
+                known += names
+                if gone in names:
+                    self.take_out(listed, names.index(gone), entries.full_name(name, gone), here)
+                    record.value[key] = evolve(record.value[key], value=listed)
+                    break
+            else:
+                if gone not in record.value:
+                    remedy = nearest(gone, known) or _UPGRADED
+                    message = f"`{gone}` tidak ada di `{name}`, jadi tidak dapat dihapus"
+                    self.problems.append(here.problem(message, remedy=remedy))
+                record = _without(record, (gone,))
+        return record
+
+    def take_out(self, listed: list[Node], position: int, name: str, at: Place) -> None:
+        del listed[position]
+        self.gone[name] = f"{at.file}, baris {at.line}"
+
+    def is_new(self, at: Place, entries: Entries, name: str, names: Iterable[str | None]) -> bool:
+        """Whether an entry that is not beneath can be a new one; else it changes something that does not exist."""
+        given = at.written.value
+        missing = [f"`{key}`" for key, item in entries.fields.items() if item.required and key not in given]
+        if (missing or GONE in given) and (entries.sort, name) in self.list_foreign():
+            self.deferred.append(at.written)
+        elif missing or GONE in given:
+            expected = f"nama yang ada di sana, atau butir baru yang lengkap: kurang {', '.join(missing)}"
+            remedy = nearest(name.rpartition("/")[2], filter(None, names)) or _UPGRADED
+            message = f"{entries.sort} `{name}` tidak ada dalam aturan yang diubah"
+            self.problems.append(at.problem(message, expected if missing else "", remedy))
+        return not missing and GONE not in given
+
+    def slot(self, at: Place, entries: Entries, names: list[str | None]) -> int:
+        """Where a new entry goes: beside the neighbour that it names; else a row by its label, others at the end."""
+        given = at.written.value
+        for after, word in enumerate(NEIGHBOURS):
+            if word in given:
+                neighbour = str(given[word].value)
+                if neighbour in names:
+                    return names.index(neighbour) + after
+                remedy = nearest(neighbour, filter(None, names)) or _UPGRADED
+                self.problems.append(at.at(word).problem(f"`{neighbour}` tidak ada di daftar ini", remedy=remedy))
+        if entries.key != "label":
+            return len(names)
+        own = _order(entries.name(at.written))
+        return max((number for number, name in enumerate(names, 1) if _order(name) < own), default=0)
+
+    def once(self, name: str, key: str, at: Place) -> None:
+        """Of several changes to one thing the last would win unseen."""
+        if (name, key) in self.changed:
+            self.problems.append(at.problem(f"`{key}` dari `{name}` diubah dua kali", remedy="gabungkan perubahannya"))
+        self.changed.add((name, key))
+
+
+def _rest_anew(record: dict[str, Any], given: Mapping[str, Node]) -> None:
+    """Takes out what a rule or a number rested on; one that is changed without words of its own is a local setting."""
+    for key in CITED if "kutipan" in given else ("dasar", "anomali", "penjelasan"):
+        record.pop(key, None)
+    if "kutipan" not in given:
+        record["dasar"] = Node(Basis.LOCAL_SETTING.value)
+
+
+def _order(label: str | None) -> tuple[int, str]:
+    found = re.fullmatch(r"([0-9]+)(.*)", label or "")
+    return (int(found[1]), found[2]) if found else (0, "")
+
+
+def _without(record: Node, keys: Iterable[str]) -> Node:
+    kept = {key: child for key, child in record.value.items() if key not in keys}
+    return Node(kept, record.line, record.key_lines, record.file)

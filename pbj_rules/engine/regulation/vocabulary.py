@@ -1,0 +1,343 @@
+"""What rules speak of: parameters, facts, fields and lists of cases, roles, papers, anomalies."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any, Final
+
+from attrs import evolve, field
+
+from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.case.parts import (
+    BID,
+    COLLECTIONS,
+    LATER_FIELDS,
+    PACKAGE,
+    kinds_of,
+    kinds_of_case,
+    largest,
+    shape_of,
+)
+from pbj_rules.engine.language.tree import FACT_KINDS, Condition, Exists, Kind, Source, Symbol, Type, symbols_of
+from pbj_rules.engine.regulation.citations import ANOMALY, WORDS, Basis, Citation
+from pbj_rules.engine.regulation.known import ID, JOIN, NAME, ROW, SHORT, Single, note_reserved, note_rows
+from pbj_rules.inputs import Node
+from pbj_rules.inputs.declarations import Made, inline, key
+from pbj_rules.inputs.shapes import (
+    Anything,
+    Choice,
+    Either,
+    Flag,
+    Integer,
+    MapOf,
+    Place,
+    Shape,
+    Text,
+    TupleOf,
+    nearest,
+    read_shape,
+)
+from pbj_rules.runtime.records import frozen
+from pbj_rules.values.formatting import angka, rupiah
+from pbj_rules.values.number_words import find_numbers
+
+AMOUNT: Final = Integer(-(10**15), 10**15)
+FIELD_NAME: Final = Text(pattern=r"[a-z][a-z0-9_]*\.[a-z][a-z0-9_]*", meaning="nama `bagian.isian`, huruf kecil")
+_SOURCE: Final = Text(pattern=r"(isian\.[a-z0-9-]+|[a-z][a-z0-9_]*)\.[a-z][a-z0-9_]*", meaning="tempat dalam kasus")
+NUMBERS: Final = Choice(("jumlah", "rupiah", "hari"), Kind)
+_RUPIAH: Final = shape_of(Kind.RUPIAH, (), "")
+
+
+def _choose_amount_shape(node: Node) -> Shape:
+    """Accept whole rupiah as people write them, such as ``Rp5.000.000,00``."""
+    has_figures = isinstance(node.value, str) and any(map(str.isdigit, node.value))
+    is_money = has_figures and isinstance(read_shape(_RUPIAH, node, None)[0], int)
+    return _RUPIAH if is_money else AMOUNT
+
+
+@frozen(kw_only=True)
+class Parameter:
+    """A number that the rules use and a case may set for itself. ``baris``: the rows whose rules read it."""
+
+    id: str = key(Single("parameter", NAME, "id"))
+    judul: str = key(WORDS)
+    nilai: int = key(Either(_choose_amount_shape, (AMOUNT, _RUPIAH)))
+    tipe: Kind = key(NUMBERS)
+    satuan: str = key(WORDS, "", "")
+    minimum: int = key(AMOUNT, "", 0)
+    citation: Citation = inline(Citation)
+    baris: tuple[str, ...] = field(default=())
+
+    @property
+    def type(self) -> Type:
+        return Type(self.tipe)
+
+    @property
+    def amount(self) -> str:
+        """Its value with its unit."""
+        return rupiah(self.nilai) if self.tipe is Kind.RUPIAH else f"{angka(self.nilai)} {self.satuan}".strip()
+
+    def check(self, at: Place) -> Parameter:
+        if not 0 <= self.minimum <= self.nilai <= largest(self.tipe):
+            at.at("nilai").note(f"nilai `{self.id}` di luar batas", f"{self.minimum} sampai {largest(self.tipe)}")
+        if self.citation.dasar is Basis.TEXT:
+            self.check_number(at.at("nilai"))
+        note_reserved(self.id, at.at("id"))
+        if (setting := at.known.settings.get(("parameter", self.id))) is None:
+            return self
+        return evolve(self, citation=setting.replace(self.citation, f"{self.judul} {self.amount}"))
+
+    def check_number(self, at: Place) -> None:
+        """The words quoted for the number name it; where those of a layer's law are a fragment, its content does."""
+        quote = self.citation.kutipan
+        named = find_numbers(quote) or (
+            find_numbers(self.citation.penjelasan) if self.citation.sumber is not None else ()
+        )
+        if self.nilai not in named:
+            at.note(
+                f"nilai `{self.id}`, {angka(self.nilai)}, tidak disebut kutipannya: “{quote:.120}”",
+                " atau ".join(map(angka, sorted(named))) or "kutipan yang menyebut angkanya",
+                "samakan nilainya dengan teks, atau kutip kata-kata yang menetapkannya",
+            )
+
+
+@frozen(kw_only=True)
+class Derivation:
+    """How a fact follows from a list of the case."""
+
+    jika: Condition = key(JOIN)
+    citation: Citation = inline(Citation)
+
+
+CASE_PARTS: Final = frozenset(Made(Case).record.fields)
+KINDS: Final = Choice(tuple(kind.value for kind in FACT_KINDS), Kind)
+SOURCES: Final = Choice(
+    tuple(source.value for source in (Source.ANSWER, Source.PACKAGE, Source.CASE, Source.APPLICANT)), Source
+)
+
+
+@frozen(kw_only=True)
+class CaseField:
+    """A field that cases have besides the usual ones: of the package, or of a part that no other regulation knows."""
+
+    id: str = key(Single("isian kasus", FIELD_NAME), "bagian dan isiannya, mis. `paket.nomor_dpa`")
+    judul: str = key(WORDS, "namanya, juga di tempat kosong sebuah naskah")
+    tipe: Kind = key(KINDS, "", Kind.TEXT)
+    nilai: tuple[str, ...] = key(TupleOf(ID, 1), "kata yang boleh dipakai", ())
+
+    def check(self, at: Place) -> None:
+        part, _, name = self.id.partition(".")
+        if part in CASE_PARTS and (part != "paket" or name in PACKAGE.fields.keys() - LATER_FIELDS):
+            wanted = "isian baru `paket`, atau bagian baru"
+            at.at("id").note(f"`{self.id}` tidak dapat ditambahkan", wanted, "pakai nama lain")
+
+
+@frozen(kw_only=True)
+class Fact:
+    """A name of the vocabulary: what it is, how staff are asked for it, and the rows whose rules read it.
+
+    ``turunan`` derives the fact from a collection, where the case holds what that needs.
+    """
+
+    id: str = key(Single("fakta", NAME, "id"))
+    judul: str = key(WORDS)
+    tipe: Kind = key(KINDS)
+    satuan: str = key(WORDS, "", "")
+    nilai: tuple[str, ...] = key(TupleOf(ID, 1), "kata yang boleh dipakai", ())
+    wajib: bool = key(Flag(), "", True)
+    told_source: Source | None = key(
+        SOURCES, "bila kasus memuatnya di luar `fakta`; nama bertitik tanpa ini adalah isian kasus", None, name="asal"
+    )
+    pertanyaan: str = key(WORDS, "pertanyaan kepada staf")
+    derivation: Derivation | None = key(Made(Derivation), "", None, name="turunan")
+    dari: tuple[str, ...] = key(TupleOf(_SOURCE, 1), "nilainya yang pertama terisi; yang terakhir ditanyakan", ())
+    bawaan: Any = key(Anything(), "nilai isian kasus yang tidak diisi", None)
+    ejaan: Mapping[str, tuple[str, ...]] = key(MapOf(TupleOf(WORDS, 1), ID.pattern), "sebutan setiap nilai", {})
+    disebut_dalam: str = key(FIELD_NAME, "isian teks bebas yang dapat memuat `ejaan` itu", "")
+    baris: tuple[str, ...] = field(default=())
+    asal: Source = field(init=False)
+    symbol: Symbol = field(init=False)
+    turunan: Exists | None = field(init=False)
+
+    @asal.default
+    def _asal(self) -> Source:
+        return self.told_source or (Source.PACKAGE if "." in self.id else Source.ANSWER)
+
+    @symbol.default
+    def _symbol(self) -> Symbol:
+        return Symbol(self.id, self.asal, Type(self.tipe, self.nilai), self.judul, self.wajib)
+
+    @turunan.default
+    def _turunan(self) -> Exists | None:
+        tree = self.derivation.jika if self.derivation is not None else None
+        return tree if isinstance(tree, Exists) else None
+
+    @property
+    def turunan_citation(self) -> Citation | None:
+        return self.derivation.citation if self.derivation is not None else None
+
+    @property
+    def mentions(self) -> tuple[tuple[str, str], ...]:
+        """Each spelling with its value."""
+        return tuple((spelling, value) for value, spellings in self.ejaan.items() for spelling in spellings)
+
+    @property
+    def shape(self) -> Shape:
+        """How a case writes one value of it."""
+        if self.ejaan and self.tipe is Kind.CHOICE:
+            spellings = tuple(pair for pair in self.mentions if pair[1] in self.nilai)
+            return Choice(self.nilai, any_case=True, spellings=spellings)
+        return shape_of(self.tipe, self.nilai, self.satuan)
+
+    @property
+    def maksimum(self) -> int:
+        return largest(self.tipe)
+
+    @property
+    def place(self) -> str:
+        """Where a case file says what it is."""
+        if self.asal is Source.APPLICANT:
+            return f"penyedia[1].{self.id.partition('.')[2]}"
+        return f"fakta.{self.id}" if self.asal is Source.ANSWER else self.id
+
+    @property
+    def needed_to_derive(self) -> tuple[Symbol, ...]:
+        """The names, beside the collection itself, that must have a value for the fact to be derived."""
+        used = symbols_of(self.turunan) if self.turunan is not None else ()
+        return tuple(symbol for symbol in used if symbol.source is not Source.ELEMENT)
+
+    def check(self, at: Place) -> Fact:
+        if self.id in at.known.names["parameter"]:
+            at.at("id").note(f"`{self.id}` sudah menjadi parameter", "", "pakai nama lain")
+        note_reserved(self.id, at.at("id"))
+        has_words = self.tipe in (Kind.CHOICE, Kind.CHOICES)
+        if has_words and not self.nilai:
+            at.note(f"fakta `{self.id}` tanpa daftar nilai", "", "tambahkan `nilai:`")
+        if self.nilai and not has_words:
+            at.at("nilai").note(f"jenis `{self.tipe.value}` tidak memakai daftar nilai", "", "hapus `nilai:`")
+        if self.dari:
+            self.check_fallbacks(at.at("dari"))
+        else:
+            self.check_source(at)
+        if self.derivation is not None:
+            self.check_derivation(self.derivation.jika, at.at("turunan"))
+        if (self.dari or self.bawaan is not None) and self.asal is Source.ANSWER:
+            at.note("jawaban tidak memakai `dari` atau `bawaan`", "nama bertitik, mis. `paket.nilai`")
+        if self.bawaan is None:
+            return self
+        return evolve(self, bawaan=self.shape.read(at.at("bawaan").written, at.at("bawaan")))
+
+    def check_fallbacks(self, at: Place) -> None:
+        """Each source is a plain fact, a field of the winning bid or a paper's entry; the last can be asked for."""
+        facts = at.known.names["fakta"].values()
+        asked = [one.id for one in facts if one.tipe is self.tipe and not one.dari and "." in one.id]
+        known = [*asked, *(f"pemenang.{name}" for name, one in BID.fields.items() if self.tipe in kinds_of(one.shape))]
+        for source in self.dari:
+            if source not in known and source.count(".") == 1:
+                at.note(f"`{source}` bukan isian berjenis `{self.tipe.value}`", "", nearest(source, known))
+        if self.bawaan is None and self.dari[-1] not in asked:
+            at.note(f"`{self.dari[-1]}` tidak dapat ditanyakan", "fakta isian kasus paling akhir, atau `bawaan:`")
+
+    def check_source(self, at: Place) -> None:
+        """A fact that does not come from an answer is a key that cases have, of a kind that the key can hold."""
+        if self.asal is Source.ANSWER:
+            if "." in self.id:
+                at.at("id").note(f"nama jawaban `{self.id}` memuat titik", "", "hubungkan katanya dengan `_`")
+            return
+        known = kinds_of_case(self.asal)
+        if self.asal is Source.PACKAGE:
+            for name, one in at.known.names["isian_kasus"].items():
+                known[name] = known.get(name, frozenset()) | {one.tipe}
+        if self.id not in known:
+            wanted = "salah satu dari " + ", ".join(known)
+            at.at("id").note(
+                f"kasus tidak memuat `{self.id}` dengan asal `{self.asal.value}`", wanted, nearest(self.id, known)
+            )
+        elif self.tipe not in known[self.id]:
+            wanted = " atau ".join(sorted(kind.value for kind in known[self.id]))
+            at.at("tipe").note(f"`{self.id}` tidak dapat berjenis `{self.tipe.value}`", wanted)
+        if not self.wajib:
+            at.at("wajib").note("hanya jawaban yang boleh tidak ada", "", "hapus `wajib: false`")
+
+    def check_derivation(self, tree: Condition | None, at: Place) -> None:
+        fits = self.tipe is Kind.FLAG and self.wajib and self.asal is Source.ANSWER
+        if tree is not None and not (isinstance(tree, Exists) and fits):
+            wanted = "fakta wajib berjenis ya-tidak, berasal dari jawaban, dengan `ada … dalam … dengan (…)`"
+            at.note("fakta ini tidak dapat diturunkan", wanted)
+        for symbol in symbols_of(tree) if tree is not None else ():
+            if symbol.source in (Source.ANSWER, Source.DECISION):
+                at.note(
+                    f"`{symbol.name}` berubah menurut kunjungan", "kolom unsur, parameter, tanggal, paket atau pemohon"
+                )
+
+
+@frozen(kw_only=True)
+class Column:
+    id: str = key(NAME)
+    tipe: Kind = key(KINDS)
+
+
+@frozen(kw_only=True)
+class Collection:
+    """A list of the case that conditions may join over; its columns by name."""
+
+    id: str = key(Single("koleksi", NAME, "id"))
+    judul: str = key(WORDS)
+    columns: tuple[Column, ...] = key(TupleOf(Made(Column), 1), name="kolom")
+
+    @property
+    def kolom(self) -> Mapping[str, Type]:
+        return {column.id: Type(column.tipe) for column in self.columns}
+
+    def check(self, at: Place) -> None:
+        if self.id not in COLLECTIONS:
+            remedy = nearest(self.id, COLLECTIONS) or "periksa daftar daftar kasus"
+            at.at("id").note(f"daftar kasus `{self.id}` tidak dikenal", "", remedy)
+            return
+        fields = COLLECTIONS[self.id].fields
+        for number, column in enumerate(self.columns):
+            here = at.at("kolom", number)
+            if column.id not in fields:
+                here.note(
+                    f"kolom `{column.id}` tidak dikenal", "", nearest(column.id, fields) or "periksa daftar kolom"
+                )
+            elif column.tipe not in kinds_of(fields[column.id].shape):
+                here.note(f"kolom `{column.id}` tidak dapat berjenis `{column.tipe.value}`", "", "perbaiki `tipe:`")
+            elif not fields[column.id].required:
+                here.note(f"kolom `{column.id}` boleh tidak ada", "", "pakai kolom yang wajib")
+
+
+@frozen(kw_only=True)
+class Role:
+    id: str = key(Single("peran", ID, "id"))
+    nama: str = key(WORDS)
+    singkat: str = key(WORDS, SHORT, "")
+
+
+@frozen(kw_only=True)
+class DocumentType:
+    """A paper that the SOPs name."""
+
+    id: str = key(Single("dokumen", ID, "id"))
+    judul: str = key(WORDS)
+    singkat: str = key(WORDS, SHORT, "")
+    jenis: str = key(WORDS)
+    templat: bool = key(Flag(), "true bila dibuatkan templat Word", False)
+
+
+@frozen(kw_only=True)
+class Anomaly:
+    """Something that the text leaves open or gets wrong, and the reading that the rules take."""
+
+    id: str = key(Single("anomali", ANOMALY, "id"))
+    jenis: str = key(WORDS)
+    baris: tuple[str, ...] = key(TupleOf(ROW, 1))
+    catatan: str = key(WORDS)
+    bacaan: str = key(WORDS)
+    alternatif: str = key(WORDS)
+
+    def check(self, at: Place) -> Anomaly:
+        """An anomaly names rows of the tables; those of the body, headings or blank rows are not rows here."""
+        left = tuple(row for row in self.baris if not at.known.without(row))
+        note_rows(tuple(row for row in left if "/" in row and "-kosong" not in row), at.at("baris"))
+        return evolve(self, baris=left)

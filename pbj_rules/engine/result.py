@@ -1,0 +1,359 @@
+"""The result of a case, field by field as the contract has it (``pbj-hasil/1``)."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterable, Mapping
+from decimal import Decimal
+from functools import cached_property
+from operator import attrgetter
+from typing import Any, Final
+
+from attrs import Attribute, evolve, field, fields, frozen
+from attrs.validators import in_
+
+from pbj_rules.errors import InputError
+from pbj_rules.inputs.formats import parse_version
+from pbj_rules.runtime.deprecation import OldMember, accept_old_calls
+
+__all__ = [
+    "LEFT_OUT",
+    "SCHEMA",
+    "Bunyi",
+    "Dokumen",
+    "Jejak",
+    "Keputusan",
+    "Menunggu",
+    "NaskahTambahan",
+    "Pemeriksaan",
+    "Perbedaan",
+    "Result",
+    "Sumber",
+    "Versi",
+]
+
+SCHEMA: Final = "pbj-hasil/1"
+
+
+def _filled(instance: object, attribute: Attribute[Any], value: object) -> None:
+    """A conclusion without its row, rule, words or basis cannot exist."""
+    if not value:
+        raise ValueError(f"{type(instance).__name__}.{attribute.name} is empty")
+
+
+def _encode_amounts(values: Mapping[str, Any]) -> dict[str, Any]:
+    """Values are compared as JSON has them, where the text `5.02` and the amount 5.02 look the same."""
+    return {name: str(value) if isinstance(value, Decimal) else value for name, value in values.items()}
+
+
+def _decode_amount(value: Any) -> Any:
+    is_amount = isinstance(value, str) and re.fullmatch(r"-?(?:0|[1-9][0-9]*)\.(?!00)[0-9]{2}", value)
+    return Decimal(value) if is_amount else value
+
+
+@frozen
+class _Part:
+    """A part that results share where they say the same."""
+
+    @cached_property
+    def text(self) -> str:
+        """Its JSON, made once for all of them."""
+        return _json(self)
+
+
+@frozen
+class Menunggu:
+    """A fact that the walk waits for, and the row that asks for it."""
+
+    fakta: str
+    baris: str
+
+
+@accept_old_calls("model.init_sumber", when=lambda args: isinstance(args[-1], bool))
+@frozen(slots=False)
+class Sumber:
+    """The national law behind a decision that a layer overrides, or the office's setting behind it.
+
+    Attributes:
+        regulasi: The id of the layer; ``kantor`` or ``kasus`` for a setting.
+        pengecualian: The id of the override.
+        pasal: The article; ``kutipan`` quotes it and ``isi`` paraphrases it.
+    """
+
+    regulasi: str
+    pengecualian: str
+    pasal: str
+    kutipan: str
+    isi: str
+
+    terverifikasi = OldMember("model.terverifikasi")
+
+
+@frozen
+class Keputusan(_Part):
+    """A decision and its grounds. In its mappings an amount with sen is a Decimal and a date is ISO text.
+
+    Attributes:
+        lanjut: The next row.
+        dasar: ``tersurat``, ``setelan-lokal``, or ``tafsir`` of the anomalies in ``anomali``.
+        kutipan: The regulation's words, verbatim.
+        hasil: The values computed from ``fakta`` and ``parameter``.
+        sumber: The override, if a layer or the office changed the rule.
+    """
+
+    id: str = field(validator=_filled)
+    baris: str = field(validator=_filled)
+    nilai: str = field(validator=_filled)
+    lanjut: str = field(validator=_filled)
+    dasar: str = field(validator=_filled)
+    aturan: str = field(validator=_filled)
+    kutipan: str = field(validator=_filled)
+    anomali: tuple[str, ...]
+    fakta: Mapping[str, Any] = field(eq=_encode_amounts)
+    parameter: Mapping[str, int | Decimal]
+    hasil: Mapping[str, Any]
+    sumber: Sumber | None = None
+
+    def __attrs_post_init__(self) -> None:
+        if self.dasar == "tafsir" and not self.anomali:
+            raise ValueError(f"keputusan {self.id}: an interpretation names its anomaly")
+
+    @property
+    def rumusan(self) -> str:
+        """The words to show as its ground: ``kutipan``, unless a local setting displaces them."""
+        return self.sumber.kutipan if self.sumber and self.sumber.regulasi in ("kantor", "kasus") else self.kutipan
+
+
+@frozen
+class Dokumen(_Part):
+    """A document that a visited row produces.
+
+    Attributes:
+        templat: Whether it has a Word template.
+        berkas: The rendered file, relative to the output folder.
+        salinan_dari: The earlier row that produced the same sheet.
+        kunjungan: The visit of the row, from 1.
+        kosong: The field paths left blank in the draft.
+    """
+
+    id: str
+    baris: str
+    judul: str
+    templat: bool
+    berkas: str | None
+    dasar: str
+    kutipan: str
+    anomali: tuple[str, ...]
+    salinan_dari: str | None
+    kunjungan: int
+    kosong: tuple[str, ...] = ()
+
+
+@frozen
+class NaskahTambahan:
+    """An extra paper that the case requested and that no row produces."""
+
+    id: str
+    judul: str
+    berkas: str
+    kosong: tuple[str, ...] = ()
+
+
+@frozen
+class Jejak(_Part):
+    """One rule firing, with its premises and conclusion. ``catatan`` lists the anomalies of its row."""
+
+    langkah: int
+    jenis: str
+    aturan: str
+    baris: str
+    kunjungan: int
+    premis: Mapping[str, Any] = field(eq=_encode_amounts)
+    kesimpulan: Mapping[str, Any]
+    catatan: tuple[str, ...]
+
+
+@frozen
+class Bunyi:
+    """What a check rests on: where it stands, and its words; empty where it needs none."""
+
+    sumber: str
+    bunyi: str
+
+
+@frozen
+class Pemeriksaan:
+    """A failed check.
+
+    Attributes:
+        tingkat: ``salah`` blocks final papers; ``periksa`` only warns.
+        tempat: The paths of the conflicting fields.
+        alasan: The justification given in the case, which lifts the block.
+        seharusnya: The correct values by path, where only one is possible.
+    """
+
+    id: str
+    tingkat: str
+    pesan: str
+    tempat: tuple[str, ...]
+    dasar: tuple[Bunyi, ...]
+    alasan: str | None
+    seharusnya: Mapping[str, Any] = field(factory=dict, eq=_encode_amounts)
+
+
+@frozen
+class Perbedaan:
+    """A visited row that the national law in force decides differently.
+
+    Attributes:
+        keputusan: The decision id; None for an abolished row without a decision.
+        nilai: The value decided; None where only national law asks.
+        nilai_berlaku: The national value; None where that law no longer asks, empty while a fact is missing.
+        regulasi: The Perpres in force; ``pasal`` and ``kutipan`` cite it.
+    """
+
+    keputusan: str | None
+    judul: str | None
+    baris: str
+    kunjungan: int
+    nilai: str | None
+    nilai_berlaku: str | None = field(default="", kw_only=True)
+    regulasi: str
+    pasal: str
+    kutipan: str
+
+
+@frozen
+class Versi(_Part):
+    """The program version and the digest of the rules that produced a result."""
+
+    program: str
+    aturan: str
+
+
+@accept_old_calls("model.init_result")
+@frozen(kw_only=True)
+class Result:
+    """The outcome of evaluating a case (``pbj-hasil/1``). Equal cases give equal results.
+
+    Attributes:
+        status: ``selesai``, ``menunggu``, ``gagal``, ``dibatalkan``, ``kembali`` or ``ditolak``.
+        jalur: Every visited row, in order.
+        perbedaan: Differences from national law; None unless requested.
+        naskah_tambahan: Extra papers; empty until they are rendered.
+        pemeriksaan: Failed checks; None unless requested.
+    """
+
+    skema: str = field(default=SCHEMA, validator=in_((SCHEMA,)))
+    kasus: str
+    regulasi: str
+    sop: str
+    status: str
+    menunggu: tuple[Menunggu, ...]
+    jalur: tuple[str, ...]
+    keputusan: tuple[Keputusan, ...]
+    dokumen: tuple[Dokumen, ...]
+    jejak: tuple[Jejak, ...]
+    peringatan: tuple[str, ...]
+    perbedaan: tuple[Perbedaan, ...] | None = None
+    naskah_tambahan: tuple[NaskahTambahan, ...] = ()
+    pemeriksaan: tuple[Pemeriksaan, ...] | None = None
+    versi: Versi
+
+    def __hash__(self) -> int:
+        return hash(self.kasus)  # the other parts are no keys
+
+    def to_dict(self) -> dict[str, Any]:
+        """Return the result as JSON values."""
+        plain: dict[str, Any] = json.loads(self.to_json())
+        return plain
+
+    def to_json(self) -> str:
+        """Return the result as one line of JSON, without ASCII escapes."""
+        return "{" + ", ".join([f'"{key}": {_text(value)}' for key, value in _plain(self).items()]) + "}"
+
+    @classmethod
+    def from_dict(cls, plain: Mapping[str, Any]) -> Result:
+        """Rebuild a result from the output of `to_dict`, of any release. Raises InputError for other data."""
+        parse_version(plain.get("skema") if isinstance(plain, Mapping) else None, "hasil")
+        try:
+            if "versi" not in plain:
+                from pbj_rules.inputs.migrations.results import migrate_result
+
+                plain = migrate_result(plain)
+            return cls(**{key: _made(key, value) for key, value in plain.items()})
+        except (AttributeError, KeyError, TypeError, ValueError) as error:
+            raise InputError.of("ini bukan hasil evaluasi yang utuh", expected=SCHEMA, kode="bukan-hasil") from error
+
+    def with_files(
+        self, files: Mapping[int, tuple[str, tuple[str, ...]]], extras: Iterable[NaskahTambahan] = ()
+    ) -> Result:
+        """Return a copy with file names and blanks, given by index of ``dokumen``, and with the extra papers."""
+        papers = tuple(
+            evolve(paper, berkas=files[i][0], kosong=files[i][1]) if i in files else paper
+            for i, paper in enumerate(self.dokumen)
+        )
+        return evolve(self, dokumen=papers, naskah_tambahan=tuple(extras))
+
+
+_PARTS: Final[Mapping[str, type]] = {
+    "menunggu": Menunggu,
+    "keputusan": Keputusan,
+    "sumber": Sumber,
+    "dokumen": Dokumen,
+    "jejak": Jejak,
+    "naskah_tambahan": NaskahTambahan,
+    "pemeriksaan": Pemeriksaan,
+    "dasar": Bunyi,
+    "perbedaan": Perbedaan,
+    "versi": Versi,
+}
+
+
+def _made(key: str, value: Any) -> Any:
+    """What plain values under a key were made of: every list was a tuple."""
+    if isinstance(value, list):
+        return tuple(_made(key, item) for item in value)
+    if isinstance(value, Mapping):
+        parts = {name: _made(name, item) for name, item in value.items()}
+        return _PARTS[key](**parts) if key in _PARTS else {name: _decode_amount(item) for name, item in parts.items()}
+    return value
+
+
+_KEYS: Final = {part: tuple(item.name for item in fields(part)) for part in (*_PARTS.values(), Result)}
+# Keys that are absent where they have this value.
+LEFT_OUT: Final[Mapping[type, Mapping[str, Any]]] = {
+    Result: {"perbedaan": None, "naskah_tambahan": (), "pemeriksaan": None},
+    Keputusan: {"sumber": None},
+    Perbedaan: {"nilai_berlaku": ""},
+    Pemeriksaan: {"seharusnya": {}},
+}
+_VALUES: Final = {part: attrgetter(*names) for part, names in _KEYS.items()}
+
+
+def _plain(part: Any) -> dict[str, Any]:
+    """A part of a result by its keys; a case that uses none of those in ``LEFT_OUT`` gives a result without them."""
+    of = type(part)
+    keys = dict(zip(_KEYS[of], _VALUES[of](part), strict=True))
+    if of in LEFT_OUT:
+        for key, value in LEFT_OUT[of].items():
+            if keys[key] == value:
+                del keys[key]
+    return keys
+
+
+def _encode(value: Any) -> Any:
+    return str(value) if isinstance(value, Decimal) else _plain(value)
+
+
+_json: Final = json.JSONEncoder(ensure_ascii=False, allow_nan=False, check_circular=False, default=_encode).encode
+
+
+def _text(value: Any) -> str:
+    """The JSON of what a result has under a key."""
+    if isinstance(value, _Part):
+        return value.text
+    if isinstance(value, tuple) and (not value or isinstance(value[0], _Part)):
+        return "[" + ", ".join([part.text for part in value]) + "]"
+    return _json(value)

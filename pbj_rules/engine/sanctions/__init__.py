@@ -1,0 +1,1 @@
+"""Matches firms against the blacklist."""

@@ -1,0 +1,45 @@
+"""A blacklist that many cases share: read once, and each case gets the entries about its own bidders."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from datetime import date
+from functools import cached_property
+from typing import Any
+
+from attrs import field, frozen
+
+from pbj_rules.engine.case.blacklist_entries import Entry
+from pbj_rules.engine.sanctions.identity import Index
+
+__all__ = ["Blacklist"]
+
+
+@frozen
+class Blacklist:
+    """``day``: when the list was taken from its source, if known. ``unread``: how many of its rows gave no entry."""
+
+    entries: tuple[Entry, ...] = field(hash=False)
+    day: date | None = None
+    unread: int = 0
+
+    @classmethod
+    def of(cls, entries: Iterable[Entry], day: date | None = None, unread: int = 0) -> Blacklist:
+        """``entries``: as a case has them."""
+        return cls(tuple(entries), day, unread)
+
+    def about(self, bidders: Iterable[Mapping[str, Any]]) -> tuple[Entry, ...]:
+        """The entries that are, or may be, about these bidders."""
+        positions = dict.fromkeys(position for bidder in bidders for position in self._index.find(bidder))
+        return tuple(self.entries[position] for position in positions)
+
+    @cached_property
+    def source(self) -> Mapping[str, Any]:
+        """What a case says about this list, as its `sumber_daftar_hitam`."""
+        newest = None if self.day else max((entry["mulai"] for entry in self.entries if "mulai" in entry), default=None)
+        known = {"tanggal": self.day, "entri_terakhir": newest, "tak_terbaca": self.unread}
+        return {"jumlah": len(self.entries), **{key: value for key, value in known.items() if value}}
+
+    @cached_property
+    def _index(self) -> Index:
+        return Index(self.entries)

@@ -1,0 +1,69 @@
+"""Names of firms, compared without case, punctuation and legal form."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+from functools import cache
+from typing import Final
+from unicodedata import category, normalize
+
+from pbj_rules.engine.sanctions.vocabulary import load_vocabulary
+
+__all__ = ["are_similar", "name_ends", "normalize_name"]
+
+_WORD: Final = re.compile(r"[^\W_]+")
+_PARTS: Final = re.compile(r"[(),/;]| [-\u2013] ")
+_MARKUP: Final = re.compile(r"</?[a-z]+/?>|&(?:amp|nbsp|quot|#[0-9]+);")  # left by copying from the portal
+_END: Final = 3  # letters
+_SHORTEST_SIMILAR: Final = 2 * _END + 1  # so one change leaves an end of the name intact
+
+
+def normalize_name(written: str) -> tuple[str, ...]:
+    """The keys of a name: the whole name first, then each firm of a joint venture or former name in it.
+
+    >>> normalize_name("P.T. Tjontoh Satu (Persero), Tbk. Cabang Paringin")
+    ('contohsatu',)
+    >>> normalize_name("KSO PT Contoh Satu - CV Contoh Dua")
+    ('contohsatucontohdua', 'contohsatu', 'contohdua')
+    """
+    text = _MARKUP.sub(" ", written.casefold())
+    if not text.isascii():
+        text = "".join(letter for letter in normalize("NFKD", text) if category(letter) not in ("Mn", "Cf"))
+    forms, branch = _patterns()
+    bare = branch.sub("", forms.sub(",", text.replace("_", " ")).lstrip(",. "))
+    for old, new in load_vocabulary()["ejaan"].items():
+        bare = bare.replace(old, new)
+    parts = [_WORD.findall(part) for part in _PARTS.split(bare)]
+    whole = "".join(word for words in parts for word in words) or "".join(_WORD.findall(text))
+    return tuple(dict.fromkeys([whole, *("".join(words) for words in parts if len(words) > 1)]))
+
+
+def name_ends(key: str) -> tuple[str, str]:
+    """The first and last letters of a key; similar keys share one of the two, so an index can find them."""
+    return f"{key[:_END]}-", f"-{key[-_END:]}"
+
+
+def are_similar(one: str, other: str) -> bool:
+    """Whether two keys differ by one typing error, or by one piece that was left out."""
+    if min(len(one), len(other)) < _SHORTEST_SIMILAR or set(name_ends(one)).isdisjoint(name_ends(other)):
+        return False
+    for _ in ("start", "end"):
+        shared = [*map(str.__eq__, one, other), False].index(False)
+        one, other = one[shared:][::-1], other[shared:][::-1]
+    if (one + other).isdecimal():  # "Karya 1" and "Karya 2" are two firms
+        return False
+    return not one or not other or len(one) == len(other) == 1 or (len(one) == 2 and one == other[::-1])
+
+
+@cache
+def _patterns() -> tuple[re.Pattern[str], re.Pattern[str]]:
+    words = load_vocabulary()
+    forms = _any_of([*words["bentuk_usaha"], *words["gelar"]])
+    return re.compile(rf"\b(?:{forms})\b"), re.compile(rf"\W(?:{_any_of(words['kantor_cabang'])})\b.*")
+
+
+def _any_of(words: Iterable[str]) -> str:
+    """A pattern for these words, also with dots or spaces between their letters."""
+    longest_first = sorted(words, key=len, reverse=True)
+    return "|".join(r"[.\s]{0,2}".join(map(re.escape, word.replace(" ", ""))) for word in longest_first)

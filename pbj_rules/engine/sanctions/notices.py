@@ -1,0 +1,65 @@
+"""What results, papers and pages say about a blacklist: its date, its gaps, and the entries in doubt."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from datetime import date
+from typing import Any
+
+from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.sanctions.identity import identify
+from pbj_rules.engine.sanctions.screening import screen_applicant
+from pbj_rules.engine.sanctions.vocabulary import load_vocabulary
+from pbj_rules.values.formatting import angka, tanggal_panjang
+
+__all__ = ["applicant_warnings", "describe_source", "list_warnings"]
+
+
+def describe_source(source: Mapping[str, Any], day: date) -> str | None:
+    """The date of a list as a paper names it, with its age on ``day`` if it is stale; None where it has no date."""
+    if "tanggal" in source:
+        dated = f"data per {tanggal_panjang(source['tanggal'])}"
+    elif "entri_terakhir" in source:
+        dated = f"data dengan entri terbaru {tanggal_panjang(source['entri_terakhir'])}"
+    else:
+        return None
+    age = _stale_days(source, day)
+    return f"{dated}, sudah berumur {angka(age)} hari" if age else dated
+
+
+def list_warnings(source: Mapping[str, Any], day: date) -> Iterator[str]:
+    """Why a list may lack a sanction of that day."""
+    if source.get("jumlah") == 0:
+        yield "daftar hitam kosong: tidak ada entri yang dibandingkan"
+    if _stale_days(source, day):
+        yield f"daftar hitam usang ({describe_source(source, day)}): sanksi sesudahnya tidak terperiksa"
+    if source.get("tak_terbaca"):
+        yield f"{angka(source['tak_terbaca'])} baris daftar hitam tidak terbaca dan tidak ikut dibandingkan"
+    yield from source.get("perubahan", ())
+
+
+def applicant_warnings(case: Case, answers: tuple[bool, ...]) -> Iterator[str]:
+    """What the list leaves open about the applicant. ``answers``: the officer's, to whether the firm is listed."""
+    if case.daftar_hitam is None or not case.penyedia:
+        return
+    firm, matches = case.penyedia[0], screen_applicant(case)
+    if not case.daftar_hitam and "jumlah" not in case.sumber_daftar_hitam:
+        yield from list_warnings({"jumlah": 0}, case.tanggal)
+    if "npwp" in firm and not identify(firm).whole:
+        yield f"`penyedia[1].npwp` ({firm['npwp']}) bukan NPWP utuh 15 atau 16 angka: periksa dulu penulisannya"
+    name = firm.get("nama", "Pemohon")
+    if not matches and True in answers:
+        yield f"{name} dijawab masuk daftar hitam, padahal tidak ada entrinya yang berlaku: jawaban itu dipakai"
+    if all(match.doubt for match in matches):
+        step = f"Petugas menjawab {'ya' if answers[-1] else 'tidak'}" if answers else "Pastikan di portal, lalu jawab"
+        for match in matches:
+            entry = f"Entri `daftar_hitam[{match.number}]`: {match.description}"
+            yield f"{name} mungkin masuk daftar hitam ({match.doubt}). {entry}. {step}"
+
+
+def _stale_days(source: Mapping[str, Any], day: date) -> int:
+    for key, limit in (("tanggal", "usang_setelah_hari"), ("entri_terakhir", "usang_tanpa_tanggal_setelah_hari")):
+        if key in source:
+            age: int = (day - source[key]).days
+            return age if age > load_vocabulary()[limit] else 0
+    return 0

@@ -1,0 +1,137 @@
+"""The sanctions that concern the firms of a case. Rules, checks, papers and pages all ask here."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from datetime import date
+from hashlib import sha256
+from typing import Any
+
+from attrs import evolve
+
+from pbj_rules.engine.case.blacklist_entries import Entry
+from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.sanctions.identity import Index, compare_identities, identify
+from pbj_rules.engine.sanctions.vocabulary import parse_status
+from pbj_rules.runtime.records import frozen
+from pbj_rules.values.formatting import tanggal_panjang
+from pbj_rules.values.npwp import canonical_npwp
+
+__all__ = ["Match", "applicant_sanctions", "entries_for_rules", "screen_applicant", "screen_bidders"]
+
+
+@frozen
+class Match:
+    """A sanction that is, or may be, that of a firm.
+
+    ``bidder``, ``number``: where the two stand in the case, from 1. ``first``, ``last``: the days between which it may
+    be in force. ``doubt``: why an officer must decide; empty for a certain match. ``answer``: what the officer said.
+    """
+
+    firm: Mapping[str, Any]
+    bidder: int
+    entry: Entry
+    number: int
+    first: date
+    last: date
+    doubt: str
+    answer: bool | None = None
+
+    @property
+    def description(self) -> str:
+        """The entry in one line, with all that helps to recognise the firm."""
+        entry = self.entry
+        days = (tanggal_panjang(entry[key]) if key in entry else "(tidak diketahui)" for key in ("mulai", "selesai"))
+        labels = {"status": "status", "nomor_sk": "SK", "penetap": "oleh", "alamat": "alamat"}
+        more = [f"{label} {entry[key]}" for key, label in labels.items() if key in entry]
+        return ", ".join([entry["nama"], f"NPWP {entry.get('npwp', 'tidak ada')}", " sampai ".join(days), *more])
+
+    @property
+    def code(self) -> str:
+        """Its key in `jawaban_daftar_hitam`. It outlasts a new list; another firm, sanction or status is asked anew."""
+        firm, entry = identify(self.firm), identify(self.entry)
+        suspended = parse_status(self.entry.get("status")) == "ditunda"
+        parts = (firm.names[0], firm.digits, entry.names[0], entry.digits, self.entry.get("mulai"), suspended)
+        return "k" + sha256("|".join(map(str, parts)).encode()).hexdigest()[:8]
+
+
+def screen_applicant(case: Case) -> tuple[Match, ...]:
+    """The sanctions that the first of `penyedia` is or may be under on the day of the case."""
+    return tuple(match for match in _applicant_matches(case) if match.first <= case.tanggal <= match.last)
+
+
+def applicant_sanctions(case: Case) -> list[Entry]:
+    """The entries that a rejection of the applicant can cite. Among several doubtful ones the officer must choose."""
+    matches = screen_applicant(case)
+    cited = (match.entry for match in matches if not match.doubt or len(matches) == 1)
+    return [entry for entry in cited if entry.get("mulai", date.min) <= entry.get("selesai", date.max)]
+
+
+def screen_bidders(case: Case) -> Iterator[Match]:
+    """The sanctions of every firm of a case, on any day, with the officer's answer to each doubtful one."""
+    if not case.daftar_hitam:
+        return
+    index = Index(case.daftar_hitam)
+    for bidder, firm in enumerate(case.penyedia, 1):
+        for position, doubt in index.find(firm).items():
+            if match := _match(case, bidder, position + 1, doubt):
+                yield evolve(match, answer=case.jawaban_daftar_hitam.get(match.code)) if match.doubt else match
+
+
+def entries_for_rules(case: Case) -> tuple[Entry, ...] | None:
+    """The list as the rules read it; None where it cannot answer for the applicant, so that the case asks.
+
+    Every entry has every column, and only a certain match has the applicant's NPWP.
+    """
+    if case.daftar_hitam is None or case.sumber_daftar_hitam.get("jumlah") == 0:
+        return None
+    matches = list(_applicant_matches(case))
+    today = [match for match in matches if match.first <= case.tanggal <= match.last]
+    npwp = case.penyedia[0].get("npwp") if case.penyedia else None
+    has_entries = case.daftar_hitam or case.sumber_daftar_hitam.get("jumlah")
+    unreadable = npwp and has_entries and not identify(case.penyedia[0]).whole
+    if (today or unreadable) and all(match.doubt for match in today):
+        return None
+    own, certain = canonical_npwp(npwp or ""), {match.number for match in matches if not match.doubt}
+    entries = []
+    for number, entry in enumerate(case.daftar_hitam, 1):
+        listed = identify(entry).number
+        key = listed if listed and (listed != own or number in certain) else "-"
+        entries.append({"mulai": case.tanggal, "selesai": case.tanggal, **entry, "npwp": key})
+    return tuple(entries)
+
+
+def _applicant_matches(case: Case) -> Iterator[Match]:
+    if not case.penyedia or not case.daftar_hitam:
+        return
+    firm = identify(case.penyedia[0])
+    for number, entry in enumerate(case.daftar_hitam, 1):
+        doubt = compare_identities(firm, identify(entry))
+        if doubt is not None and (match := _match(case, 1, number, doubt)):
+            yield match
+
+
+def _match(case: Case, bidder: int, number: int, identity_doubt: str) -> Match | None:
+    """Adds what the status and the days of an entry say; None for a cancelled sanction."""
+    entry, source = (case.daftar_hitam or ())[number - 1], case.sumber_daftar_hitam
+    status = parse_status(entry.get("status"))
+    if status == "dibatalkan":
+        return None
+    first, last, doubt = entry.get("mulai", date.min), entry.get("selesai", date.max), ""
+    if last < first:
+        first, last, doubt = date.min, date.max, "sanksinya selesai sebelum mulai"
+    elif "mulai" not in entry or "selesai" not in entry:
+        doubt = "masa sanksinya tidak lengkap"
+    if status == "berakhir":
+        days = (entry.get("tanggal_status"), source.get("tanggal"), source.get("entri_terakhir"))
+        ended_by = next((day for day in days if day is not None and day > first), None)
+        if doubt:
+            last = min(last, ended_by or last)
+        elif ended_by is None or ended_by < last:
+            doubt = "menurut statusnya sanksi sudah berakhir, menurut tanggalnya belum"
+    elif status == "ditunda":
+        doubt = "sanksinya ditunda"
+    elif status is None:
+        doubt = "status sanksinya tidak dikenal"
+    doubts = "; ".join(filter(None, (identity_doubt, doubt)))
+    return Match(case.penyedia[bidder - 1], bidder, entry, number, first, last, doubts)

@@ -1,0 +1,54 @@
+"""The legal forms, sanction statuses and age limits of `rules/daftar-hitam.yaml`."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from functools import cache
+from typing import Any, Final
+from unicodedata import normalize
+
+from pbj_rules.errors import RuleError
+from pbj_rules.inputs import read_file
+from pbj_rules.inputs.shapes import Field, Integer, MapOf, Record, Text, TupleOf, read_shape
+from pbj_rules.runtime.cache import get_or_build, make_key
+from pbj_rules.runtime.resources import rules_directory
+
+__all__ = ["VOCABULARY_FILE", "load_vocabulary", "parse_status"]
+
+_WORDS: Final = Field(TupleOf(Text(), 1))
+VOCABULARY_FILE: Final = Record(
+    {
+        **dict.fromkeys(("bentuk_usaha", "gelar", "kantor_cabang"), _WORDS),
+        "ejaan": Field(MapOf(Text(blank=True))),
+        "status": Field(Record(dict.fromkeys(("berlaku", "berakhir", "dibatalkan", "ditunda"), _WORDS))),
+        **dict.fromkeys(("usang_setelah_hari", "usang_tanpa_tanggal_setelah_hari"), Field(Integer(0, 10_000))),
+    }
+)
+
+
+@cache
+def load_vocabulary() -> Mapping[str, Any]:
+    """The file's values by key. Raises RuleError."""
+    file = rules_directory() / "daftar-hitam.yaml"
+
+    def parse() -> dict[str, Any]:
+        values, problems = read_shape(VOCABULARY_FILE, read_file(file), str(file))
+        if problems:
+            raise RuleError(problems)
+        return dict(values)
+
+    return get_or_build(make_key([b"daftar-hitam", file]), parse)
+
+
+def parse_status(written: str | None) -> str | None:
+    """`berlaku` (also where none is given), `berakhir`, `dibatalkan` or `ditunda`; None for an unknown word."""
+    return "berlaku" if written is None else _statuses().get(_letters(written))
+
+
+@cache
+def _statuses() -> dict[str, str]:
+    return {_letters(word): status for status, words in load_vocabulary()["status"].items() for word in words}
+
+
+def _letters(text: str) -> str:
+    return "".join(filter(str.isalpha, normalize("NFKC", text).casefold()))

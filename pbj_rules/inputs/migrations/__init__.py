@@ -1,0 +1,1 @@
+"""Upgrades of the rule folders, templates, results and review sheets of earlier releases."""

@@ -1,0 +1,90 @@
+"""What the helper columns of SIRUP and SPSE exports mean for a row. Their places begin with `_` and are not stored."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from functools import lru_cache
+from typing import Any, Final
+
+from pbj_rules.documents.tables.layout import Field
+from pbj_rules.documents.tables.vocabulary import get_implied_methods, matches
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.values.npwp import parse_npwp, restore_npwp
+from pbj_rules.values.spellings import match_spelling
+
+__all__ = [
+    "BIDDER_HELPERS",
+    "PACKAGE_HELPERS",
+    "TENDER",
+    "Spellings",
+    "adjust_bidder",
+    "adjust_package",
+    "is_cancelled",
+    "list_method_spellings",
+    "parse_method",
+]
+
+Spellings = tuple[tuple[str, str], ...]
+_METHOD_WORDS: Final = 5  # in the longest name of a method
+
+TENDER: Final = "_kode_tender"
+PACKAGE_HELPERS: Final = (
+    Field("_dihapus", title="dihapus dari RUP"),
+    Field("_swakelola", title="tipe swakelola"),
+    Field("_cara", title="cara pengadaan"),
+    Field("_status", title="status tender"),
+)
+BIDDER_HELPERS: Final = (
+    Field(TENDER, title="kode tender (penyaring)"),
+    Field("_npwp_16", title="NPWP 16 angka"),
+    Field("_pemenang", title="pemenang (peringkat 1)"),
+)
+
+
+def list_method_spellings(regulation: Regulation) -> Spellings:
+    """Each spelling with its value of `paket.metode`; none under rules that know no methods."""
+    fact = regulation.fakta.get("paket.metode")
+    return (*((value, value) for value in fact.nilai), *fact.mentions) if fact else ()
+
+
+@lru_cache(maxsize=256)
+def parse_method(text: str, methods: Spellings) -> str | None:
+    """The method that a cell begins with, unless it lists another too. A mention is not enough: `Non Tender`."""
+    found = []
+    for part in dict.fromkeys(re.split(r"[;,/]| dan | atau ", text)):
+        words = part.split()[:_METHOD_WORDS]
+        starts = (match_spelling(" ".join(words[:end]), methods) for end in range(len(words), 0, -1))
+        found.append(next(filter(None, starts), None))
+    return found[0] if len(set(found) - {None}) == 1 else None
+
+
+def adjust_package(values: Mapping[str, Any], prefix: str = "", methods: Spellings = ()) -> tuple[dict[str, Any], str]:
+    """A package row without its helper columns, and the reason to skip it, if any. ``prefix`` leads each place."""
+    package = {place: value for place, value in values.items() if not place.startswith(f"{prefix}_")}
+    printed = f"{prefix}metode_pemilihan"
+    for helper, name in get_implied_methods().items():
+        if prefix + helper in values or str(values.get(f"{prefix}_cara")).casefold() == name.casefold():
+            package.setdefault(printed, name)
+    if printed in package and (method := parse_method(str(package[printed]), methods)):
+        package.setdefault(f"{prefix}metode", method)
+    return package, "sudah dihapus dari RUP" if matches("benar", values.get(f"{prefix}_dihapus", "")) else ""
+
+
+def is_cancelled(values: Mapping[str, Any]) -> bool:
+    """Whether a package row is a tender that failed or was cancelled."""
+    return "_status" in values and matches("batal", values["_status"])
+
+
+def adjust_bidder(values: Mapping[str, Any]) -> dict[str, Any]:
+    """A bidder row without its helper columns. SPSE gives a price of 0 to firms that only registered."""
+    bidder = {
+        place: value
+        for place, value in values.items()
+        if not place.startswith("_") and not (place.startswith("penawaran.") and value == 0)
+    }
+    if parse_npwp(values.get("_npwp_16", "")):
+        bidder.setdefault("npwp", restore_npwp(values["_npwp_16"]))
+    if matches("benar", values.get("_pemenang", "")):
+        bidder.setdefault("penawaran.peringkat", 1)
+    return bidder

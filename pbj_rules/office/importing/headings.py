@@ -1,0 +1,113 @@
+"""Maps the columns of a table to a target's fields, and remembers what an office chose."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+from typing import Final
+
+from attrs import frozen
+
+from pbj_rules.documents.tables.account import Account
+from pbj_rules.documents.tables.layout import Field, Layout, Role, find_alias, normalize_heading
+from pbj_rules.documents.tables.reader import Table, find_tables
+from pbj_rules.documents.tables.sources import Source
+from pbj_rules.documents.tables.vocabulary import ALIAS_FILE, UNUSED, load_aliases, matches, read_alias_file
+from pbj_rules.engine.case.writer import case_text
+from pbj_rules.office.importing.bills import bill_aliases, correct_fields, guess_description
+from pbj_rules.office.importing.targets import PACKAGES_PLACE, Target, target_named
+from pbj_rules.office.model import Office
+from pbj_rules.runtime.files import write_files
+
+__all__ = ["Headings", "choose_places", "headings_of_packages", "list_places"]
+
+_ABOUT: Final = "# Arti judul kolom tabel yang diimpor, seperti dipilih terakhir kali; `-` bila tidak dipakai.\n"
+
+
+@frozen
+class Headings:
+    """``folder``: the office's; the shipped example has none and remembers nothing."""
+
+    folder: Path | None
+    target: Target
+
+    def aliases(self) -> dict[str, str]:
+        """Places by normalized heading; the office's own choices win."""
+        columns = self.target.columns
+        names = {normalize_heading(name): one.place for one in columns for name in (one.place, one.title)}
+        bill = bill_aliases(columns, load_aliases("rab", self.folder))
+        return bill | names | load_aliases(self.target.place, self.folder)
+
+    def find_tables(self, source: Source, account: Account) -> list[Table]:
+        """The tables of a source with a field proposed for each column, the best match first. Raises InputError."""
+        aliases = self.aliases()
+        layout = Layout.from_fields(self.target.columns, aliases, interactive=True)
+        tables = find_tables(source, layout, account)
+        account.unused.clear()  # known only once the sheets and columns are chosen
+        if self.target.in_paper:
+            tables = [self._complete(table, layout, aliases) for table in tables]
+        return sorted(tables, key=lambda table: -len(table.header.places))
+
+    def remember(self, proposed: Table, places: Sequence[str]) -> None:
+        """Save the choices that differ from the proposal in the office's `impor.yaml`."""
+        changed = {
+            heading: place or UNUSED
+            for heading, place, before in zip(proposed.headings, places, list_places(proposed), strict=True)
+            if normalize_heading(heading) and place != before
+        }
+        if self.folder is None or not changed:
+            return
+        file, section = self.folder / ALIAS_FILE, self.target.place
+        own = read_alias_file(file)
+        kept = {heading: place for heading, place in own.get(section, {}).items() if heading not in changed}
+        write_files([(file, (_ABOUT + case_text({**own, section: kept | changed})).encode())])
+
+    def _complete(self, table: Table, layout: Layout, aliases: Mapping[str, str]) -> Table:
+        """The tables of papers have no standard headings, so a free field may go to a similar heading."""
+        fields = [one or layout.find_field(text) for text, one in zip(table.headings, table.fields, strict=True)]
+        if self.target.is_bill:
+            fields = correct_fields(table.headings, fields, self.target.columns)
+        for at, heading in enumerate(table.headings):
+            if not (fields[at] or find_alias(aliases, heading) or matches("nomor_urut", heading)):
+                # `Harga Satuan Upah` is only a part of the price: the figures of a bill are never guessed.
+                free = [one for one in self.target.columns if one not in fields]
+                fields[at] = _find_similar(heading, [one for one in free if one.role in (None, Role.DESCRIPTION)])
+        table = table.with_fields(fields)
+        unknown = [at for at, heading in enumerate(table.headings) if heading and not find_alias(aliases, heading)]
+        return guess_description(table, self.target.columns, unknown)
+
+
+def list_places(table: Table) -> tuple[str, ...]:
+    """The place of each column, empty for an unused one."""
+    return tuple(field.place if field else "" for field in table.fields)
+
+
+def choose_places(tables: Sequence[Table], target: Target, places: Sequence[str]) -> list[Table]:
+    """Apply a choice for the first table's columns, and for the same headings on other sheets, if it is valid."""
+    first, *others = tables
+    fields = {column.place: column for column in target.columns}
+    if len(places) != len(first.headings) or not fields.keys() >= set(filter(None, places)):
+        return list(tables)
+    first = first.with_fields(map(fields.get, places))
+    chosen = {heading: field for heading, field in zip(first.headings, first.fields, strict=True) if heading}
+    for at, table in enumerate(others):
+        same = table.headings == first.headings
+        others[at] = table.with_fields(first.fields if same else map(chosen.get, table.headings, table.fields))
+    return [first, *others]
+
+
+def headings_of_packages(office: Office) -> dict[str, str]:
+    """Places in a case file by normalized heading, empty for those that are not stored."""
+    target = target_named(office, PACKAGES_PLACE)
+    places = {one.place for one in target.columns if not one.place.startswith("_")}
+    aliases = Headings(office.folder, target).aliases()
+    return {heading: f"{target.place}.{place}" if place in places else "" for heading, place in aliases.items()}
+
+
+def _find_similar(heading: str, fields: Sequence[Field]) -> Field | None:
+    """The one field whose title shares the most words with the heading."""
+    words = set(normalize_heading(heading).split())
+    titles = [set(normalize_heading(field.title).split()) for field in fields]
+    scores = [len(words & title) / len(words | title) for title in titles]
+    best = max(scores, default=0)
+    return fields[scores.index(best)] if best and scores.count(best) == 1 else None

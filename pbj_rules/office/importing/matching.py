@@ -1,0 +1,123 @@
+"""Tells new packages and bidders from those that are already stored."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Container, Mapping, Sequence
+from typing import Any, NamedTuple
+
+from attrs import frozen
+
+from pbj_rules.errors import Problem
+from pbj_rules.inputs.places import values_at_places, with_values
+from pbj_rules.office.importing.incoming import Fault, Record
+from pbj_rules.values.npwp import canonical_npwp
+
+__all__ = ["Arrival", "Row", "identify_bidder", "identify_package", "match_rows"]
+
+Row = Mapping[str, Any]
+
+
+@frozen
+class Arrival:
+    """``changed``: stored rows by position, updated from the table. ``replaced``: rows of a paper that give way."""
+
+    new: tuple[Row, ...]
+    changed: Mapping[int, Row]
+    same: int
+    faults: tuple[Fault, ...]
+    replaced: int = 0
+
+
+class Identity(NamedTuple):
+    """The first of the ``keys`` that two rows both have decides. The last, a name, counts only within its ``scope``."""
+
+    keys: tuple[str, ...]
+    scope: tuple[str, ...] = ()
+
+
+def identify_package(package: Row) -> Identity:
+    """One RUP entry may be tendered several times, and units reuse each other's package names every year."""
+    keys = _fold(package, "kode_tender", "kode_rup", "nama")
+    return Identity(keys, _fold(package, "perangkat_daerah", "tahun_anggaran"))
+
+
+def identify_bidder(bidder: Row) -> Identity:
+    """By NPWP, else by name."""
+    return Identity((canonical_npwp(bidder.get("npwp", "")), *_fold(bidder, "nama")))
+
+
+def match_rows(
+    records: Sequence[Record],
+    stored: Sequence[Row],
+    identify: Callable[[Row], Identity],
+    closed: Mapping[int, str] | None = None,
+) -> Arrival:
+    """Match each record to at most one stored row, and each stored row to at most one record.
+
+    ``closed``: the states, by position, of packages that cannot change. A record that would change one is refused.
+    """
+    closed = closed or {}
+    known, seen = _Index(), _Index()
+    for position, row in enumerate(stored):
+        known.add(identify(row), position)
+    unique: dict[int, Identity] = {}
+    faults = []
+    for at, record in enumerate(records):
+        identity = identify(record.value)
+        twins = (seen.find(identity, level) for level in range(len(identity.keys)))
+        if (twin := next((one for one in twins if one is not None), None)) is None:
+            seen.add(identity, at)
+            unique[at] = identity
+        else:
+            faults.append(_duplicate(record, records[twin]))
+    # Stronger keys match first, and a repeated tender before the one that failed.
+    attempts = [(level, records[at].cancelled, at) for at, one in unique.items() for level in range(len(one.keys))]
+    matched: dict[int, Row] = {}
+    for level, _, at in sorted(attempts):
+        if at in unique and (found := known.find(unique[at], level, matched)) is not None:
+            matched[found] = with_values(stored[found], dict(values_at_places(records[at].value)))
+            del unique[at]
+            if found in closed and matched[found] != stored[found]:
+                faults.append(_refuse_closed(records[at], closed[found]))
+    changed = {position: row for position, row in matched.items() if row != stored[position]}
+    updates = {position: row for position, row in changed.items() if position not in closed}
+    return Arrival(tuple(records[at].value for at in unique), updates, len(matched) - len(changed), tuple(faults))
+
+
+class _Index:
+    """Positions by key, grouped by which stronger keys they have, so that a common name needs no scan."""
+
+    def __init__(self) -> None:
+        self.groups: dict[tuple[int, str], dict[tuple[bool, ...], list[tuple[int, Identity]]]] = {}
+
+    def add(self, identity: Identity, position: int) -> None:
+        for level, key in enumerate(identity.keys):
+            if key:
+                stronger = tuple(map(bool, identity.keys[:level]))
+                self.groups.setdefault((level, key), {}).setdefault(stronger, []).append((position, identity))
+
+    def find(self, identity: Identity, level: int, taken: Container[int] = ()) -> int | None:
+        scope = identity.scope if level == len(identity.keys) - 1 else ()
+        for stronger, rows in self.groups.get((level, identity.keys[level]), {}).items():
+            if any(map(all, zip(stronger, identity.keys, strict=False))):
+                continue
+            for position, other in rows:
+                differs = any(a and b and a != b for a, b in zip(scope, other.scope, strict=False))
+                if not differs and position not in taken:
+                    return position
+        return None
+
+
+def _fold(row: Row, *keys: str) -> tuple[str, ...]:
+    return tuple(" ".join(str(row.get(key) or "").casefold().split()) for key in keys)
+
+
+def _refuse_closed(record: Record, state: str) -> Fault:
+    message, remedy = f"paketnya sudah {state}, jadi tidak diperbarui", "buka kembali paket itu, lalu ulangi impornya"
+    return Fault(record.row, "", Problem(message, remedy=remedy, kode="paket-ditutup"), record.sheet)
+
+
+def _duplicate(record: Record, first: Record) -> Fault:
+    where = f" di lembar “{first.sheet}”" if first.sheet != record.sheet else ""
+    problem = Problem(f"sama dengan baris {first.row}{where}", remedy="hapus salah satunya", kode="baris-ganda")
+    return Fault(record.row, "", problem, record.sheet)

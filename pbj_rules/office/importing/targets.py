@@ -1,0 +1,92 @@
+"""What a table can become: packages, bidders, or the rows of a paper's table."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping
+from typing import Final
+
+from attrs import evolve, frozen
+
+from pbj_rules.documents.fields.declared import BIDDERS, Entry, entry_at
+from pbj_rules.documents.tables.layout import Field
+from pbj_rules.documents.tables.vocabulary import choice_spellings
+from pbj_rules.errors import InputError
+from pbj_rules.inputs.places import strip_indexes
+from pbj_rules.office.importing.bills import assign_roles
+from pbj_rules.office.importing.exports import BIDDER_HELPERS, PACKAGE_HELPERS, Spellings, list_method_spellings
+from pbj_rules.office.model import Office
+
+__all__ = ["BIDDERS_PLACE", "PACKAGES_PLACE", "Target", "build_target", "target_named"]
+
+PACKAGES_PLACE: Final = "paket"
+BIDDERS_PLACE: Final = "penyedia"
+
+
+@frozen
+class Target:
+    """``place``: where in a case file its rows go. ``optional``: the places that a row may leave empty."""
+
+    place: str
+    title: str
+    columns: tuple[Field, ...]
+    optional: frozenset[str] = frozenset()
+    methods: Spellings = ()
+
+    @property
+    def is_bill(self) -> bool:
+        return any(column.role for column in self.columns)
+
+    @property
+    def in_paper(self) -> bool:
+        return self.place not in (PACKAGES_PLACE, BIDDERS_PLACE)
+
+
+def target_named(office: Office, place: str) -> Target:
+    """The target at a place of a case file. Raises InputError where no table can go."""
+    place = strip_indexes(place)
+    fields = office.templates.fields
+    if place == PACKAGES_PLACE:
+        facts = office.engine.regulation.fakta
+        entries = [
+            evolve(one, kind="pilihan", choices=tuple(fact.nilai))
+            if (fact := facts.get(f"{place}.{one.name}")) and fact.nilai
+            else one
+            for one in fields.package
+        ]
+        target = build_target(place, "Paket", entries, fields.words)
+        return evolve(target, methods=list_method_spellings(office.engine.regulation))
+    if place == BIDDERS_PLACE:
+        return build_target(place, "Penyedia", BIDDERS, fields.words)
+    _, _, name = place.partition("isian.")
+    paper, _, table = name.partition(".")
+    entry = entry_at(fields.entries_of(paper), table)
+    if entry is None or entry.kind != "daftar":
+        raise InputError.of("di sini tidak ada tabel yang dapat diisi", path=place, kode="kunci-tidak-dikenal")
+    return build_target(place, entry.title[0].upper() + entry.title[1:], entry.columns, fields.words)
+
+
+def build_target(place: str, title: str, entries: Iterable[Entry], words: Mapping[str, str]) -> Target:
+    """A target with one column per value of a row. Columns with the same title get their group's title too."""
+    leaves = list(_flatten(entries, "", ""))
+    titles = Counter(entry.title for _, _, entry in leaves)
+    columns = [
+        Field(
+            name,
+            entry.kind,
+            choice_spellings(entry.choices, words),
+            title=f"{entry.title} ({group})" if titles[entry.title] > 1 and group else entry.title,
+        )
+        for name, group, entry in leaves
+    ]
+    helpers = {PACKAGES_PLACE: PACKAGE_HELPERS, BIDDERS_PLACE: BIDDER_HELPERS}.get(place, ())
+    optional = frozenset(name for name, _, entry in leaves if not entry.required)
+    return Target(strip_indexes(place), title, (*assign_roles(columns), *helpers), optional)
+
+
+def _flatten(entries: Iterable[Entry], prefix: str, group: str) -> Iterator[tuple[str, str, Entry]]:
+    for entry in entries:
+        if entry.kind == "kelompok":
+            yield from _flatten(entry.columns, f"{prefix}{entry.name}.", entry.title)
+        elif entry.kind != "daftar":
+            yield prefix + entry.name, group, entry

@@ -1,0 +1,146 @@
+"""The backup format: an SQLite store with two more tables, the office's files and a checksum of every table."""
+
+from __future__ import annotations
+
+import sqlite3
+import zlib
+from collections.abc import Iterable, Iterator
+from contextlib import closing, contextmanager
+from hashlib import sha256
+from io import BytesIO
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import Final
+from zipfile import BadZipFile, ZipFile
+
+from sqlalchemy.exc import DBAPIError
+
+from pbj_rules.errors import InputError
+from pbj_rules.office.store.copying import copy_tables, sum_rows
+from pbj_rules.office.store.faults import saying
+from pbj_rules.office.store.opening import CHECKSUMS, Store
+from pbj_rules.office.store.tables import ISSUED, VERSION
+
+__all__ = ["open_backup", "refuse_backup", "write_backup"]
+
+_FILES: Final = "cadangan_berkas"
+
+
+def write_backup(store: Store, files: Iterable[tuple[str, bytes]], file: Path) -> None:
+    """Write a new backup and verify it. An SQLite source is left as it is, even one of an earlier version."""
+    copy = Store(file)
+    if store.is_file and store.exists():
+        with _explain_errors(store):
+            _copy_pages(Path(store.name), file, store.timeout)
+        copy.create()
+    else:
+        with store.reading() as source, copy.writing() as target:
+            copy_tables(source.connection, target.connection)
+    with _explain_errors(copy), closing(sqlite3.connect(file)) as database, database:
+        database.execute(f"DROP TABLE IF EXISTS {_FILES}")  # the source may itself have been a backup
+        database.execute(f"DROP TABLE IF EXISTS {CHECKSUMS}")
+        database.execute(f"CREATE TABLE {_FILES} (nama TEXT PRIMARY KEY, isi BLOB NOT NULL, sidik TEXT NOT NULL)")
+        rows = ((name, content, sha256(content).hexdigest()) for name, content in files)
+        database.executemany(f"INSERT INTO {_FILES} VALUES (?, ?, ?)", rows)
+        database.execute(f"CREATE TABLE {CHECKSUMS} (tabel TEXT PRIMARY KEY, sidik TEXT NOT NULL)")
+        database.executemany(f"INSERT INTO {CHECKSUMS} VALUES (?, ?)", _sum_tables(database).items())
+    with _explain_errors(store), _connect(file) as database:
+        if damage := _find_damage(database):
+            remedy = "periksa disknya; jangan hapus cadangan yang lama"
+            raise InputError.of(f"salinannya tidak utuh: {damage}", store.name, remedy=remedy, kode="cadangan-rusak")
+
+
+@contextmanager
+def open_backup(file: Path) -> Iterator[tuple[Store, dict[str, bytes]]]:
+    """Verify a backup and yield its store and office files. An earlier version is migrated in a temporary copy."""
+    if not file.is_file():
+        raise InputError.of("salinan cadangan tidak ditemukan", str(file), kode="berkas-tidak-ditemukan")
+    file.open("rb").close()  # a missing permission must not be reported as damage
+    try:
+        with _connect(file) as database:
+            if damage := _find_damage(database):
+                raise refuse_backup(file, damage)
+            (version,) = database.execute("PRAGMA user_version").fetchone()
+            files = {name: content for name, content, _ in _read_files(database)}
+    except sqlite3.DatabaseError as error:
+        raise refuse_backup(file, "terpotong, rusak, atau bukan buatan `pbj backup`") from error
+    store = Store(file)
+    store.exists()  # refuses another program's database, or a newer version's, under its own name
+    with TemporaryDirectory() as folder:
+        if version != VERSION:
+            store = Store(Path(folder, file.name))
+            with _explain_errors(store):
+                _copy_pages(file, Path(store.name), store.timeout)
+        yield store, files
+
+
+def refuse_backup(file: Path, reason: str) -> InputError:
+    """Return the error for a backup that must not be restored."""
+    message, remedy = f"cadangan ini tidak dapat dipulihkan: {reason}", "salin ulang, atau pakai cadangan lain"
+    return InputError.of(message, str(file), remedy=remedy, kode="cadangan-rusak")
+
+
+def _connect(file: Path, timeout: float = 30) -> closing[sqlite3.Connection]:
+    return closing(sqlite3.connect(f"{file.absolute().as_uri()}?mode=ro", timeout, uri=True))
+
+
+@contextmanager
+def _explain_errors(store: Store) -> Iterator[None]:
+    with saying(store.address):
+        try:
+            yield
+        except sqlite3.Error as error:
+            raise DBAPIError(None, None, error) from error
+
+
+def _copy_pages(source: Path, target: Path, timeout: float) -> None:
+    """Copy with SQLite's own backup, which blocks writers for a far shorter time than copying rows would."""
+    with _connect(source, timeout) as original, closing(sqlite3.connect(target)) as copy:
+        original.execute("BEGIN")
+        _list_tables(original)  # takes the read lock, which `backup` would wait for without limit
+        original.backup(copy)
+
+
+def _list_tables(database: sqlite3.Connection) -> set[str]:
+    query = "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%'"
+    return {name for (name,) in database.execute(query)}
+
+
+def _sum_tables(database: sqlite3.Connection) -> dict[str, str]:
+    """Sum the raw rows, so that any later version can verify them before it migrates."""
+    quoted = {name: name.replace('"', '""') for name in sorted(_list_tables(database) - {CHECKSUMS})}
+    return {name: sum_rows(database.execute(f'SELECT * FROM "{table}"')) for name, table in quoted.items()}
+
+
+def _read_files(database: sqlite3.Connection) -> Iterator[tuple[str, bytes, str]]:
+    if _FILES in _list_tables(database):
+        yield from database.execute(f"SELECT CAST(nama AS TEXT), CAST(isi AS BLOB), sidik FROM {_FILES}")
+
+
+def _find_damage(database: sqlite3.Connection) -> str:
+    tables = _list_tables(database)
+    if not tables:
+        return "berkasnya kosong"
+    if database.execute("PRAGMA integrity_check(1)").fetchone() != ("ok",):
+        return "susunan berkasnya rusak"
+    for name, content, digest in _read_files(database):
+        if sha256(content).hexdigest() != digest:
+            return f"isi berkas {name!r} berubah"
+    if CHECKSUMS in tables:
+        actual = _sum_tables(database)
+        for name, digest in database.execute(f"SELECT tabel, sidik FROM {CHECKSUMS}"):
+            if actual.get(name) != digest:
+                return f"isi tabel `{name}` berubah"
+    elif ISSUED.name in tables:  # an earlier backup has no checksums, but Word files carry their own
+        for number, content in database.execute(f"SELECT nomor, CAST(isi AS BLOB) FROM {ISSUED.name}"):
+            if not _is_intact(content):
+                return f"naskah terbit {number} rusak"
+    return ""
+
+
+def _is_intact(content: bytes) -> bool:
+    try:
+        with ZipFile(BytesIO(content)) as archive:
+            return archive.testzip() is None
+    except (BadZipFile, zlib.error, EOFError, RuntimeError, ValueError):
+        return False

@@ -1,0 +1,259 @@
+"""Cases that people work on, with all that ever changed in them: who changed what, and when."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import datetime
+from typing import Any, Final
+
+from attrs import evolve, field, frozen
+from sqlalchemy import Connection, Select, bindparam, delete, func, insert, select, update
+
+from pbj_rules.documents.papers.letters import Package
+from pbj_rules.engine.case.model import Case
+from pbj_rules.errors import DuplicatePackageError, InputError, Problem
+from pbj_rules.inputs.places import values_at_places
+from pbj_rules.office.store.numbers import Numbering
+from pbj_rules.office.store.package_list.listing import Listing
+from pbj_rules.office.store.tables import ACTS, CASES, CLOSED, FILES, HISTORY, PINS
+from pbj_rules.runtime.differences import differing
+
+__all__ = ["CaseFiles", "CaseHead", "Change", "StoredCase"]
+
+
+@frozen
+class StoredCase:
+    """A case as it stands. ``revision``: how often it was changed, its beginning included.
+
+    ``rules``: the digest of the snapshot that it is pinned to; empty for a package of a release until it is pinned.
+    ``closed``: ``dibatalkan`` or ``diarsipkan``; empty while it is open.
+    """
+
+    id: int
+    file: Mapping[str, Any]
+    revision: int
+    rules: str = ""
+    closed: str = ""
+
+
+@frozen
+class CaseHead:
+    """A stored case's name and ``paket``, without its answers and papers."""
+
+    id: int
+    revision: int
+    name: str
+    package: Mapping[str, Any]
+    closed: str
+
+
+@frozen
+class Change:
+    """What somebody changed: by place, what stood there and what stands there since; None is nothing.
+
+    ``issued``: the paper that left with it, as `--only` names it; ``undoes``: the revision that it took back.
+    ``act``: the id of a recorded act, with its ``details``, of which ``ringkasan`` is a sentence for people.
+    """
+
+    revision: int
+    who: str
+    when: datetime
+    values: Mapping[str, tuple[Any, Any]]
+    issued: str = ""
+    undoes: int | None = None
+    act: str = ""
+    reason: str = ""
+    acting_for: str = ""
+    details: Mapping[str, Any] = field(factory=dict)
+
+    def to_dict(self) -> dict[str, Any]:
+        """Return the change as JSON values."""
+        return {
+            "revisi": self.revision,
+            "oleh": self.who,
+            "kapan": self.when.isoformat(),
+            "perubahan": [{"tempat": place, "dahulu": old, "kini": new} for place, (old, new) in self.values.items()],
+            "terbit": self.issued or None,
+            "membatalkan": self.undoes,
+            "tindakan": self.act or None,
+            "alasan": self.reason or None,
+            "atas_nama": self.acting_for or None,
+            "rincian": dict(self.details),
+        }
+
+
+_BEYOND: Final = 2**31  # the first id that no column holds; anybody may type one into an address
+# Built once: every edit runs them, and building a statement costs more than running it.
+_ALL: Final = (
+    select(FILES, PINS.c.aturan, CLOSED.c.keadaan)
+    .outerjoin(PINS, PINS.c.kasus == FILES.c.kasus)
+    .outerjoin(CLOSED, CLOSED.c.kasus == FILES.c.kasus)
+    .order_by(FILES.c.kasus.desc())
+)
+_BY_ID: Final = _ALL.where(FILES.c.kasus == bindparam("id"))
+_UPDATE: Final = update(FILES).where(FILES.c.kasus == bindparam("id"))
+_ADD_HISTORY: Final = insert(HISTORY)
+
+
+@frozen
+class CaseFiles:
+    """The cases of one transaction; whoever writes has the turn of `Store.writing`."""
+
+    connection: Connection
+
+    def begin(self, case: Case, who: str, when: datetime, rules: str = "") -> StoredCase:
+        """Takes a case in, with the papers that it issued before. Raises InputError for a name that another has."""
+        return self.begin_all([case], who, when, rules)[0]
+
+    def begin_all(self, cases: Sequence[Case], who: str, when: datetime, rules: str = "") -> tuple[StoredCase, ...]:
+        """The same for many at once, whose names differ."""
+        if not cases:
+            return ()
+        self._refuse_duplicates([case.kasus for case in cases])
+        rows = Numbering(self.connection).rows_of({case.kasus: Package.of(case) for case in cases})
+        begun = tuple(StoredCase(rows[case.kasus], case.to_dict(), 1, rules) for case in cases)
+        files = [{"kasus": one.id, "revisi": 1, "isi": one.file} for one in begun]
+        values = [{place: (None, new) for place, new in values_at_places(one.file)} for one in begun]
+        history = [_changed(one, new, who, when) for one, new in zip(begun, values, strict=True)]
+        self.connection.execute(insert(FILES), files)
+        self.connection.execute(_ADD_HISTORY, history)
+        if rules:
+            self.connection.execute(insert(PINS), [{"kasus": one.id, "aturan": rules} for one in begun])
+        Listing(self.connection).add({one.id: one.file for one in begun})
+        return begun
+
+    def change(
+        self,
+        stored: StoredCase,
+        case: Case,
+        who: str,
+        when: datetime,
+        *,
+        issued: str = "",
+        undoes: int | None = None,
+        act: str = "",
+        reason: str = "",
+        acting_for: str = "",
+        details: Mapping[str, Any] | None = None,
+    ) -> StoredCase:
+        """Writes down what a case is from now on, or that a paper left; nothing where all stays as it was."""
+        file = case.to_dict()
+        before = dict(values_at_places(stored.file, beside=file))
+        after = dict(values_at_places(file, beside=stored.file))
+        values = {place: (old, new) for place, old, new in differing(before, after)}
+        if not values and not issued and not act:
+            return stored
+        if not all(place.startswith("isian.") for place in values):  # no paper says what a case is called
+            self._name(stored.id, case)
+            Listing(self.connection).change(stored.id, file)
+        else:
+            Listing(self.connection).mark_stale(stored.id)
+        now = evolve(stored, file=file, revision=stored.revision + 1)
+        self.connection.execute(_ADD_HISTORY, _changed(now, values, who, when, issued, undoes))
+        self._write_act(now, act, reason, acting_for, details)
+        self.connection.execute(_UPDATE, {"id": now.id, "revisi": now.revision, "isi": file})
+        return now
+
+    def record(
+        self,
+        stored: StoredCase,
+        who: str,
+        when: datetime,
+        act: str,
+        reason: str = "",
+        acting_for: str = "",
+        details: Mapping[str, Any] | None = None,
+    ) -> StoredCase:
+        """Record an act that changes no value, as a revision of its own."""
+        now = evolve(stored, revision=stored.revision + 1)
+        self.connection.execute(_ADD_HISTORY, _changed(now, {}, who, when))
+        self._write_act(now, act, reason, acting_for, details)
+        self.connection.execute(_UPDATE, {"id": now.id, "revisi": now.revision})
+        return now
+
+    def set_closed(self, stored: StoredCase, state: str) -> StoredCase:
+        """Close a case, or reopen it with an empty state."""
+        self.connection.execute(delete(CLOSED).where(CLOSED.c.kasus == stored.id))
+        if state:
+            self.connection.execute(insert(CLOSED), {"kasus": stored.id, "keadaan": state})
+        return evolve(stored, closed=state)
+
+    def annotate(self, stored: StoredCase, reason: str = "", acting_for: str = "") -> None:
+        """Add a reason, and whom its author acted for, to the revision just written."""
+        self._write_act(stored, "", reason, acting_for, None)
+
+    def _write_act(
+        self, now: StoredCase, act: str, reason: str, acting_for: str, details: Mapping[str, Any] | None
+    ) -> None:
+        row = {"jenis": act, "alasan": reason, "atas_nama": acting_for, "rincian": dict(details or {})}
+        if any(row.values()):
+            self.connection.execute(insert(ACTS), {"kasus": now.id, "revisi": now.revision, **row})
+
+    def case(self, case: int) -> StoredCase | None:
+        """A case by its id."""
+        return next(self._cases(_BY_ID, id=case), None) if 0 < case < _BEYOND else None
+
+    def all(self) -> tuple[StoredCase, ...]:
+        """Every case, the latest first."""
+        return tuple(self._cases(_ALL))
+
+    def list_heads(self) -> tuple[CaseHead, ...]:
+        """Return the head of every case, the latest first. Only one whole file is parsed at a time."""
+        return tuple(
+            CaseHead(one.id, one.revision, one.file["kasus"], one.file.get("paket", {}), one.closed)
+            for one in self._cases(_ALL)
+        )
+
+    def count(self) -> int:
+        """Return the number of cases."""
+        return self.connection.scalar(select(func.count()).select_from(FILES)) or 0
+
+    def history(self, case: int) -> tuple[Change, ...]:
+        """All that changed in a case, the latest first."""
+        of = HISTORY.c
+        wanted = select(HISTORY).where(of.kasus == case).order_by(of.revisi.desc())
+        rows = self.connection.execute(select(ACTS).where(ACTS.c.kasus == case))
+        acts = {row.revisi: (row.jenis, row.alasan, row.atas_nama, row.rincian) for row in rows}
+        return tuple(
+            Change(
+                row.revisi,
+                row.oleh,
+                datetime.fromisoformat(row.kapan),
+                {place: (old, new) for place, (old, new) in row.perubahan.items()},
+                row.terbit,
+                row.membatalkan,
+                *acts.get(row.revisi, ("", "", "", {})),
+            )
+            for row in self.connection.execute(wanted)
+        )
+
+    def _cases(self, query: Select[Any], **values: Any) -> Iterator[StoredCase]:
+        rows = self.connection.execute(query, values)
+        return (StoredCase(row.kasus, row.isi, row.revisi, row.aturan or "", row.keadaan or "") for row in rows)
+
+    def _refuse_duplicates(self, names: Sequence[str]) -> None:
+        query = select(CASES.c.id, CASES.c.nama).join(FILES).where(CASES.c.nama.in_(names))
+        if taken := self.connection.execute(query).all():
+            raise DuplicatePackageError((_name_taken(row.nama) for row in taken), taken[0].id)
+
+    def _name(self, row: int, case: Case) -> None:
+        """A case may be renamed, and what it is about put right: its numbers and papers stay its own."""
+        taken = select(CASES.c.id).where(CASES.c.nama == case.kasus, CASES.c.id != row)
+        if self.connection.scalar(taken) is not None:
+            self._refuse_duplicates([case.kasus])
+            raise InputError([_name_taken(case.kasus)])  # a case that only has numbers here
+        about = Package.of(case)
+        values = {"nama": case.kasus, "perihal": about.kind, "kode": about.code, "sebutan": about.name}
+        self.connection.execute(update(CASES).where(CASES.c.id == row).values(values))
+
+
+def _changed(
+    now: StoredCase, values: Mapping[str, Any], who: str, when: datetime, issued: str = "", undoes: int | None = None
+) -> dict[str, Any]:
+    """What the history says of a change."""
+    change = {"kasus": now.id, "revisi": now.revision, "oleh": who, "kapan": when.isoformat(), "perubahan": values}
+    return change | {"terbit": issued, "membatalkan": undoes}
+
+
+def _name_taken(name: str) -> Problem:
+    return Problem(f"sudah ada kasus `{name}`", path="kasus", remedy="beri nama lain", kode="nama-kasus-sudah-dipakai")

@@ -1,0 +1,257 @@
+"""Official numbers, and the papers that left with them.
+
+Each series (unit, kind of paper, year) runs without gaps, and nothing is given or issued twice.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from typing import TYPE_CHECKING, Any, Final
+
+from attrs import frozen
+from sqlalchemy import (
+    ColumnElement,
+    Connection,
+    RowMapping,
+    Select,
+    Table,
+    and_,
+    bindparam,
+    func,
+    insert,
+    select,
+    update,
+)
+
+from pbj_rules.documents.papers.letters import IssuedPaper, Letter, Package
+from pbj_rules.errors import InputError
+from pbj_rules.office.store.faults import not_a_store
+from pbj_rules.office.store.series import MISSING_ORIGINAL, describe_printed, find_next, match_series
+from pbj_rules.office.store.tables import CASES, ISSUED, NUMBERS, PRINTED
+from pbj_rules.office.store.units import ensure_unit, find_unit, sync_profile
+
+if TYPE_CHECKING:
+    from pbj_rules.documents.papers.profile import Profile
+
+__all__ = ["GivenNumber", "Numbering"]
+
+# Beyond this, what somebody typed where a running number stands is none, and nobody counts up to it.
+LARGEST: Final = 1_000_000
+_ISSUED: Final = select(*(one for one in ISSUED.c if one is not ISSUED.c.isi), CASES).join(CASES).order_by(ISSUED.c.id)
+_ISSUED_IN_CASE: Final = _ISSUED.where(CASES.c.id == bindparam("case"))
+_ISSUED_IN_ROUND: Final = _ISSUED_IN_CASE.where(ISSUED.c.putaran == 0)
+
+
+@frozen
+class GivenNumber:
+    """A number and the paper that has it; ``year`` is that of its series."""
+
+    letter: Letter
+    year: int
+    number: int
+
+
+@frozen
+class Numbering:
+    """The numbers and papers of one transaction, a `SeriesSource`; nobody else gets any until it is over.
+
+    A paper is known by case name, paper id, how-manieth of its kind and what it corrects: to render it again gives
+    the number it has. So a name belongs to one package or applicant: with another it is refused. Renaming a case
+    makes its papers new ones.
+    """
+
+    connection: Connection
+
+    def keep(self) -> None:
+        """Ends the transaction: what was given is given for good, whatever happens to the process."""
+        if not self.connection.closed:
+            self.connection.commit()
+            self.connection.close()
+
+    @contextmanager
+    def issue(self) -> Iterator[Callable[[Letter], str | None]]:
+        """See `NumberSource`."""
+        with self.connection.begin_nested():
+            yield self._number_of
+
+    def given_before(self, letter: Letter) -> str | None:
+        """See `NumberSource`."""
+        series = match_series(find_unit(self.connection, letter.office), letter.paper, letter.day.year)
+        had = self.given(series, CASES.c.nama == letter.case, _is_of(NUMBERS, letter))
+        return str(min(had, key=lambda one: one.letter.office != letter.office).number) if had else None
+
+    def holder(self, office: str, paper: str, year: int, number: str) -> Letter | None:
+        """See `NumberSource`."""
+        urut, series = _counted(number), match_series(find_unit(self.connection, office), paper, year)
+        given = self.given(series, NUMBERS.c.urut == urut) if urut else ()
+        return given[0].letter if given else None
+
+    def note(self, letter: Letter, year: int, number: str) -> None:
+        """See `NotingSource`. The series goes on after it; a number that is put right later is free again."""
+        if urut := _counted(number):
+            self.write(letter, year, urut)
+
+    def issued_of(self, case: str, package: Package) -> tuple[IssuedPaper, ...]:
+        """See `KeepingSource`."""
+        self._known(case, package)
+        return self.issued(CASES.c.nama == case, ISSUED.c.putaran == 0)
+
+    def content_of(self, paper: IssuedPaper) -> bytes:
+        """See `KeepingSource`."""
+        same = (CASES.c.nama == paper.letter.case, _is_of(ISSUED, paper.letter))
+        content: bytes = self.connection.scalars(select(ISSUED.c.isi).join(CASES).where(*same)).one()
+        return content
+
+    def use_profile(self, profile: Profile) -> None:
+        """See `SeriesSource`."""
+        sync_profile(self.connection, profile)
+
+    def lacks_original(self, letter: Letter, *, typed: bool) -> bool:
+        """See `SeriesSource`."""
+        own = select(NUMBERS.c.asal).join(CASES).where(CASES.c.nama == letter.case, _is_of(NUMBERS, letter))
+        origin = self.connection.scalar(own.where(MISSING_ORIGINAL))
+        return origin is not None and (origin == "register" or not typed)
+
+    def find_repeat(self, letter: Letter, number: str) -> tuple[Letter, bool] | None:
+        """See `SeriesSource`."""
+        printed = describe_printed(letter.office, letter.paper, letter.day, number)
+        same = select(PRINTED.c.terbit).filter_by(kunci=printed["kunci"], tahun=printed["tahun"])
+        other = ~and_(CASES.c.nama == letter.case, _is_of(ISSUED, letter))
+        if not (papers := self.issued(ISSUED.c.id.in_(same), other)):
+            return None
+        series = same.filter_by(unit=find_unit(self.connection, letter.office), naskah=letter.paper)
+        if in_series := self.issued(ISSUED.c.id.in_(series), other):
+            return in_series[0].letter, True
+        # Within a case, an annex may bear the number of its contract.
+        return next(((one.letter, False) for one in papers if one.letter.case != letter.case), None)
+
+    def keep_paper(self, paper: IssuedPaper, content: bytes, *, may_repeat: bool = False) -> None:
+        """See `SeriesSource`."""
+        letter = paper.letter
+        case = self.row_of(letter.case, letter.package)
+        values = {"kasus": case, "kantor": letter.office, "naskah": letter.paper, "isi": content}
+        values |= {"pembuatan": letter.production, "koreksi": letter.corrects, "tanggal": letter.day}
+        values |= {"nomor": paper.number, "kode": paper.code, "alasan": dict(paper.reasons)}
+        row = self.connection.scalars(insert(ISSUED).values(values).returning(ISSUED.c.id)).one()
+        printed = describe_printed(letter.office, letter.paper, letter.day, paper.number)
+        if printed["kunci"]:
+            printed["unit"] = ensure_unit(self.connection, letter.office)
+            if may_repeat:
+                same = (PRINTED.c[name] == printed[name] for name in ("kunci", "tahun", "unit", "naskah"))
+                printed["ganda"] = self.connection.scalar(select(func.count()).where(*same))
+            self.connection.execute(insert(PRINTED), printed | {"terbit": row})
+
+    def issued_in(self, case: int, *, all_rounds: bool = False) -> tuple[IssuedPaper, ...]:
+        """The papers that left from a stored case; by default without those of ended rounds."""
+        return self._load_issued(_ISSUED_IN_CASE if all_rounds else _ISSUED_IN_ROUND, case=case)
+
+    def issued(self, *conditions: ColumnElement[bool]) -> tuple[IssuedPaper, ...]:
+        """The papers that left of which all this holds, in the order in which they did."""
+        return self._load_issued(_ISSUED.where(*conditions))
+
+    def _load_issued(self, query: Select[Any], **values: Any) -> tuple[IssuedPaper, ...]:
+        rows, of = self._rows(query, **values), ISSUED.c
+        return tuple(IssuedPaper(_letter(row, ISSUED), row[of.nomor], row[of.kode], row[of.alasan]) for row in rows)
+
+    def given(self, *conditions: ColumnElement[bool]) -> tuple[GivenNumber, ...]:
+        """The numbers of which all this holds, by office, paper, year and number."""
+        rows = self._rows(select(NUMBERS, CASES).join(CASES).where(*conditions).order_by(*NUMBERS.primary_key))
+        return tuple(GivenNumber(_letter(row, NUMBERS), row[NUMBERS.c.tahun], row[NUMBERS.c.urut]) for row in rows)
+
+    def _rows(self, statement: Select[Any], **values: Any) -> Sequence[RowMapping]:
+        try:
+            return self.connection.execute(statement, values).mappings().all()
+        except ValueError as error:  # a day that is none
+            raise not_a_store(self.connection.engine.url) from error
+
+    def rows_of(self, cases: Mapping[str, Package]) -> dict[str, int]:
+        """The rows of cases by their names; those that are new are written at once."""
+        named = CASES.c.nama.in_(cases)
+        known = set(self.connection.scalars(select(CASES.c.nama).where(named)))
+        for name in known:
+            self.row_of(name, cases[name])
+        if new := [{"nama": name, **_said(about)} for name, about in cases.items() if name not in known]:
+            self.connection.execute(insert(CASES), new)
+        return {row.nama: row.id for row in self.connection.execute(select(CASES.c.nama, CASES.c.id).where(named))}
+
+    def row_of(self, case: str, now: Package) -> int:
+        """The row of a case, with what is now known of it."""
+        known = self._known(case, now)
+        about = now if known is None else _joined(known, now)
+        written = insert(CASES).values(nama=case) if known is None else update(CASES).where(CASES.c.nama == case)
+        row: int = self.connection.scalars(written.values(_said(about)).returning(CASES.c.id)).one()
+        return row
+
+    def write(self, letter: Letter, year: int, number: int | None = None) -> int:
+        """Writes down the number of a paper: this one, else the one it has, else the next of its series."""
+        unit, case = ensure_unit(self.connection, letter.office), self.row_of(letter.case, letter.package)
+        same = and_(match_series(unit, letter.paper, year), NUMBERS.c.kasus == case, _is_of(NUMBERS, letter))
+        # An old register may have numbered one paper under two spellings.
+        best = (NUMBERS.c.urut != (number or 0), NUMBERS.c.kantor != letter.office, NUMBERS.c.kantor)
+        had = self.connection.execute(select(NUMBERS).where(same).order_by(*best)).first()
+        if had is not None:
+            number = number or int(had.urut)
+            if number != had.urut and had.asal == "register":
+                message = f"`{letter.paper}` ini sudah terbit di versi lama dengan nomor urut {had.urut}"
+                remedy = "hapus nomor yang diketik, atau terbitkan sebagai koreksi"
+                raise InputError.of(message, path=f"{letter.entry}.nomor", remedy=remedy, kode="nomor-sudah-dipakai")
+            changed = {"urut": number, "tanggal": letter.day, "ganda": had.ganda if number == had.urut else 0}
+            self.connection.execute(update(NUMBERS).where(same, NUMBERS.c.kantor == had.kantor).values(changed))
+            return number
+        number = number or find_next(self.connection, unit, letter.paper, year)
+        paper = {"kantor": letter.office, "unit": unit, "naskah": letter.paper, "tahun": year, "urut": number}
+        made_by = {"kasus": case, "pembuatan": letter.production, "koreksi": letter.corrects, "tanggal": letter.day}
+        self.connection.execute(insert(NUMBERS).values(**paper, **made_by))
+        return number
+
+    def _number_of(self, letter: Letter) -> str:
+        return str(self.write(letter, letter.day.year))
+
+    def _known(self, case: str, package: Package) -> Package | None:
+        """What is known of a case by its name. Refuses a copied case that kept the name of the other."""
+        row = self.connection.execute(select(CASES).where(CASES.c.nama == case)).mappings().one_or_none()
+        known = None if row is None else _about(row)
+        if known is None or not known.differs_from(package):
+            return known
+        raise InputError.of(
+            f"nama kasus `{case}` sudah dipakai {known.kind} lain: naskahnya sudah diberi nomor untuk {known.kind}"
+            f" {known}, sedangkan kasus ini {package.kind} {package}",
+            path="kasus",
+            expected=f"satu nama kasus untuk satu {known.kind}",
+            remedy=f"beri kasus ini nama lain; bila {known.kind}nya memang sama, tulis seperti yang tercatat itu",
+            kode="nama-kasus-sudah-dipakai",
+        )
+
+
+def _is_of(table: Table, letter: Letter) -> ColumnElement[bool]:
+    """Whether a row of a case is that of a paper, whatever its day and letterhead."""
+    paper, production, corrects = letter.place
+    same_round = table.c.putaran == letter.ended_round
+    return and_(same_round, table.c.naskah == paper, table.c.pembuatan == production, table.c.koreksi == corrects)
+
+
+def _letter(row: RowMapping, table: Table) -> Letter:
+    of = table.c
+    paper, day, office, case = row[of.naskah], row[of.tanggal], row[of.kantor], row[CASES.c.nama]
+    return Letter(
+        paper, day, office, case, row[of.pembuatan], _about(row), row[of.koreksi], ended_round=row[of.putaran]
+    )
+
+
+def _joined(known: Package, now: Package) -> Package:
+    return Package(now.code or known.code, now.name or known.name, now.kind if str(now) else known.kind)
+
+
+def _said(about: Package) -> dict[str, Any]:
+    return {"perihal": about.kind, "kode": about.code, "sebutan": about.name}
+
+
+def _about(row: RowMapping) -> Package:
+    return Package(row[CASES.c.kode], row[CASES.c.sebutan], row[CASES.c.perihal])
+
+
+def _counted(written: str) -> int | None:
+    """The running number that somebody wrote, where it is one that a series comes to."""
+    digits = written.lstrip("0")
+    return int(digits) if digits.isdecimal() and len(digits) < 8 and int(digits) <= LARGEST else None

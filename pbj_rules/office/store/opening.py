@@ -1,0 +1,267 @@
+"""Opens the store: creates it at the first write, migrates an earlier version, and allows one writer at a time."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager, nullcontext
+from functools import cache
+from os import getpid, lstat
+from threading import RLock
+from typing import Any, Final
+
+from attrs import field, frozen
+from sqlalchemy import URL, Connection, Engine, NullPool, create_engine, inspect
+
+from pbj_rules.documents.papers.letters import IssuedPaper
+from pbj_rules.errors import explain_missing_extra
+from pbj_rules.office.store.access import AccessRecords
+from pbj_rules.office.store.addresses import describe_address, parse_address
+from pbj_rules.office.store.attachments import AttachmentRecords
+from pbj_rules.office.store.cases import CaseFiles
+from pbj_rules.office.store.connections import connect
+from pbj_rules.office.store.faults import busy, missing_store, saying
+from pbj_rules.office.store.numbers import GivenNumber, Numbering
+from pbj_rules.office.store.package_list.listing import Listing
+from pbj_rules.office.store.people import People
+from pbj_rules.office.store.rule_changes import RuleChangeRecords
+from pbj_rules.office.store.signoffs import SignOffs
+from pbj_rules.office.store.snapshots import Snapshots
+from pbj_rules.office.store.upgrading import is_current, upgrade
+
+__all__ = ["CHECKSUMS", "Kept", "Store"]
+
+CHECKSUMS: Final = "cadangan_sidik"  # a table that only backups have
+_TURN: Final = 0x70626A72  # "pbjr": the advisory lock that a writer holds in PostgreSQL
+
+
+_MEMORY: Final = URL.create("sqlite")
+
+
+@frozen
+class Kept:
+    """What is read together is of one moment; what is written together is kept together, or not at all."""
+
+    connection: Connection
+
+    @property
+    def cases(self) -> CaseFiles:
+        return CaseFiles(self.connection)
+
+    @property
+    def numbers(self) -> Numbering:
+        return Numbering(self.connection)
+
+    @property
+    def listing(self) -> Listing:
+        return Listing(self.connection)
+
+    @property
+    def access(self) -> AccessRecords:
+        return AccessRecords(self.connection)
+
+    @property
+    def attachments(self) -> AttachmentRecords:
+        return AttachmentRecords(self.connection)
+
+    @property
+    def people(self) -> People:
+        return People(self.connection)
+
+    @property
+    def rule_changes(self) -> RuleChangeRecords:
+        return RuleChangeRecords(self.connection)
+
+    @property
+    def signoffs(self) -> SignOffs:
+        return SignOffs(self.connection)
+
+    @property
+    def snapshots(self) -> Snapshots:
+        return Snapshots(self.connection)
+
+
+@frozen
+class Store:
+    """A store, made at its first write: a file on a disk of this machine, or a PostgreSQL database by its address.
+
+    ``timeout``: how many seconds to wait for another writer. ``must_exist``: if it is gone, fail instead of
+    starting an empty one, which would give the same numbers again.
+    """
+
+    address: URL = field(converter=parse_address, repr=describe_address)
+    timeout: float = 30.0
+    must_exist: bool = field(default=False, kw_only=True)
+
+    @classmethod
+    def passing(cls) -> Store:
+        """A store that forgets everything when a numbering ends."""
+        return cls(_MEMORY)
+
+    @property
+    def is_file(self) -> bool:
+        """Whether it is a file on this machine."""
+        return self.address.drivername == "sqlite"
+
+    @property
+    def name(self) -> str:
+        """Its path or address, without credentials."""
+        return describe_address(self.address)
+
+    def exists(self) -> bool:
+        """Whether it was created; changes nothing. Raises StoreUnavailableError if it cannot be used."""
+        with self._connect(migrate=False) as connection:
+            return connection is not None
+
+    def needs_migration(self) -> bool:
+        """Whether an earlier version wrote it; changes nothing."""
+        with self._connect(migrate=False) as connection:
+            return connection is not None and not is_current(connection)
+
+    def create(self) -> None:
+        """Create or migrate it now instead of at the first write."""
+        with self._opened(to_write=True):
+            pass
+
+    @contextmanager
+    def numbering(self) -> Iterator[Numbering]:
+        """Gives numbers to papers, while others wait their turn::
+
+            with store.numbering() as numbers:
+                papers = office.render(case, final=True, numbers=numbers)
+                write_papers(papers, folder, when_staged=numbers.keep)
+
+        Left normally, the numbers are given; left with an error, or killed, none was. So they are kept after all
+        that may fail and before the first paper lies in its place: a process that is killed in between finds the
+        same numbers for the same papers.
+        """
+        with self._opened(to_write=True) as connection:
+            self._take_turn(connection)
+            numbers = Numbering(connection)
+            yield numbers
+            numbers.keep()
+
+    @contextmanager
+    def writing(self) -> Iterator[Kept]:
+        """All of it, for one writer at a time: left normally, what was changed is kept; with an error, nothing."""
+        with self._queue(), self._opened(to_write=True) as connection:
+            self._take_turn(connection)
+            yield Kept(connection)
+            connection.commit()
+
+    @contextmanager
+    def reading(self) -> Iterator[Kept]:
+        """All of it as it is at one moment, for whoever changes nothing."""
+        with self._opened() as connection:
+            connection.exec_driver_sql(
+                "BEGIN"
+                if connection.dialect.name == "sqlite"
+                else "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY"
+            )
+            yield Kept(connection)
+
+    def numbers(self) -> tuple[GivenNumber, ...]:
+        """Every number that was given, by office, paper, year and number."""
+        with self._read() as kept:
+            return kept.given() if kept else ()
+
+    def issued(self) -> tuple[IssuedPaper, ...]:
+        """Every final paper that left, in that order."""
+        with self._read() as kept:
+            return kept.issued() if kept else ()
+
+    def contents(self, papers: Iterable[IssuedPaper]) -> tuple[bytes, ...]:
+        """The files of papers that left, to the byte."""
+        with self._read() as kept:
+            return tuple(kept.content_of(paper) for paper in papers) if kept else ()
+
+    @contextmanager
+    def _read(self) -> Iterator[Numbering | None]:
+        """What is kept; None where there is no store yet."""
+        with self._connect() as connection:
+            yield Numbering(connection) if connection else None
+
+    @contextmanager
+    def _connect(self, *, to_write: bool = False, migrate: bool = True) -> Iterator[Connection | None]:
+        """Yield a connection, or None to a reader of a store that does not exist yet."""
+        creates = to_write and not self.must_exist
+        if creates or not self._lacks_file():
+            with saying(self.address), connect(self._get_engine(to_write=to_write)) as connection:
+                # A file's connection lasts one request, whose readers ask once. A writer always asks.
+                is_known = self.is_file and not to_write and connection.info.get("current")
+                current = connection.info["current"] = is_known or is_current(connection)
+                if current or creates or inspect(connection).get_table_names():
+                    if migrate and not current:
+                        self._take_turn(connection)
+                        upgrade(connection)
+                    connection.commit()
+                    yield connection
+                    return
+        if self.must_exist:
+            raise missing_store(self.address)
+        yield None
+
+    @contextmanager
+    def _opened(self, *, to_write: bool = False) -> Iterator[Connection]:
+        """A connection to tables of this version: empty ones in memory, for a reader of a store not yet made."""
+        with (
+            self._connect(to_write=to_write) as own,
+            nullcontext(own) if own else Store.passing()._opened(to_write=True) as connection,
+        ):
+            yield connection
+
+    def _get_engine(self, *, to_write: bool) -> Engine:
+        return _engine(self, getpid(), to_write=to_write and not self.is_file)
+
+    @contextmanager
+    def _queue(self) -> Iterator[None]:
+        """Wait for this process's other writers to a file. SQLite would poll, and oversleep by up to 100 ms."""
+        lock = _get_write_lock(self.address, getpid()) if self.is_file and self.address.database else RLock()
+        if not lock.acquire(timeout=self.timeout):
+            raise busy(self.address)
+        try:
+            yield
+        finally:
+            lock.release()
+
+    def _lacks_file(self) -> bool:
+        try:
+            if self.is_file:
+                lstat(self.name)
+        except OSError as error:  # any other trouble is an outage, which opening it reports
+            return isinstance(error, FileNotFoundError)
+        return False
+
+    def _take_turn(self, connection: Connection) -> None:
+        """Begins a transaction that others, who would write too, wait for."""
+        if self.is_file:
+            connection.exec_driver_sql("PRAGMA synchronous = EXTRA")  # what is kept survives a power cut
+            connection.exec_driver_sql("BEGIN IMMEDIATE")
+            connection.exec_driver_sql(f"DROP TABLE IF EXISTS {CHECKSUMS}")  # a backup in use is a plain store
+        else:
+            connection.exec_driver_sql(f"SET LOCAL lock_timeout = {int(self.timeout * 1000)}")
+            connection.exec_driver_sql(f"SELECT pg_advisory_xact_lock({_TURN})")
+
+
+@cache
+def _get_write_lock(_address: URL, _process: int) -> RLock:
+    return RLock()
+
+
+@cache
+def _engine(store: Store, _process: int, *, to_write: bool) -> Engine:
+    """One for each process, which remembers how statements are said; forks make their own.
+
+    A file has no pool, so that one that was replaced is seen at once. To a server, connections are dear
+    and few: those of a process who write wait for one.
+    """
+    if store.is_file:  # Python's module for SQLite is to begin no transactions of its own
+        file = {"timeout": store.timeout, "isolation_level": None, "check_same_thread": False}
+        return create_engine(store.address, poolclass=NullPool, connect_args=file)
+    most: dict[str, Any] = (
+        {"pool_size": 1, "max_overflow": 0, "pool_timeout": store.timeout} if to_write else {"max_overflow": -1}
+    )
+    server = {"connect_timeout": 10, "client_encoding": "utf8"}  # from SQL_ASCII, psycopg would return bytes
+    try:
+        return create_engine(store.address, pool_pre_ping=True, connect_args=server, **most)
+    except ModuleNotFoundError:
+        raise explain_missing_extra("PostgreSQL", "psycopg", "postgresql") from None

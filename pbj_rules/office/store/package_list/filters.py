@@ -1,0 +1,89 @@
+"""Filters and sort orders of the package list, as SQL."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from datetime import date
+from typing import Final
+
+from attrs import frozen
+from sqlalchemy import ColumnElement, Connection, Table, false, func, select
+
+from pbj_rules.office.store.access import Membership
+from pbj_rules.office.store.package_list.listing_tables import LISTING
+from pbj_rules.office.store.package_list.search import is_rare, match_text
+from pbj_rules.office.store.package_list.summaries import make_key
+
+__all__ = ["ARCHIVED", "CANCELLED", "NEWEST", "ORDERS", "Filter", "match_columns", "plan_conditions"]
+
+ARCHIVED: Final = "diarsipkan"
+CANCELLED: Final = "dibatalkan"
+NEWEST: Final = "terbaru"
+# The column of each order, and whether it descends.
+ORDERS: Final = {
+    NEWEST: ("kasus", True),
+    "tenggat": ("tenggat", False),
+    "pagu": ("pagu_sen", True),
+    "nama": ("abjad", False),
+}
+# The most selective first.
+_INDEXED: Final = ("tenggat", "unit", "lingkup", "giliran", "peran", "status", "metode", "tahun", "diketik", "berjalan")
+
+
+@frozen(kw_only=True)
+class Filter:
+    """Which rows to list, in which order; None allows any value. ``units`` holds every spelling of one unit."""
+
+    text: str = ""
+    perihal: str | None = None
+    tahun: int | None = None
+    metode: str | None = None
+    status: str | None = None
+    giliran: str | None = None
+    berjalan: bool | None = None
+    diketik: bool | None = None
+    roles: Collection[str] | None = None
+    units: Collection[str] | None = None
+    due_from: date | None = None
+    due_by: date | None = None
+    scope: Membership | None = None  # in any of these units or groups
+    hides_problems: bool = False  # their messages quote values
+    hidden_statuses: Collection[str] = ()
+    order: str = NEWEST
+
+
+def match_columns(wanted: Filter, table: Table = LISTING) -> dict[str, ColumnElement[bool]]:
+    """Return a filter's conditions by name, without its text."""
+    names = ("perihal", "tahun", "metode", "status", "giliran", "berjalan", "diketik")
+    found = {name: table.c[name] == value for name in names if (value := getattr(wanted, name)) is not None}
+    if wanted.roles is not None:
+        found["peran"] = table.c.peran.in_(wanted.roles)
+    if wanted.units is not None:
+        found["unit"] = table.c.unit.in_({make_key(unit) for unit in wanted.units})
+    if wanted.scope is not None:
+        units, groups = (set(map(make_key, names)) for names in (wanted.scope.units, wanted.scope.groups))
+        found["lingkup"] = table.c.unit.in_(units) | table.c.kelompok.in_(groups)
+    if wanted.due_from or wanted.due_by:
+        found["tenggat"] = table.c.tenggat.between(wanted.due_from or date.min, wanted.due_by or date.max)
+    if wanted.hidden_statuses:
+        found["tampil"] = func.coalesce(table.c.status, "").not_in(wanted.hidden_statuses)
+    return found
+
+
+def plan_conditions(connection: Connection, wanted: Filter, order: str = NEWEST) -> list[ColumnElement[bool]]:
+    """Return conditions of which only the most selective can use an index.
+
+    SQLite has no statistics here. Left to choose, it reads and sorts a whole year to show one page.
+    """
+    (text, candidates), found = match_text(connection, wanted.text), match_columns(wanted)
+    if candidates is not None:
+        return [*text, candidates, *map(_skip_index, found.values())]
+    ranked = _INDEXED if wanted.perihal == "paket" else ("perihal", *_INDEXED)
+    first = next((name for name in ranked if name in found), None)
+    if first and order not in (NEWEST, first) and not is_rare(connection, select(LISTING.c.kasus).where(found[first])):
+        first = None  # the order's own index soon fills a page
+    return [*text, *(one if name == first else _skip_index(one) for name, one in found.items())]
+
+
+def _skip_index(condition: ColumnElement[bool]) -> ColumnElement[bool]:
+    return func.coalesce(condition, false())

@@ -1,0 +1,196 @@
+"""The package list: an indexed row per case, written with each change and read a page at a time."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from datetime import date
+from typing import Any, Final
+
+from attrs import frozen
+from sqlalchemy import Connection, RowMapping, Select, bindparam, delete, func, insert, select, tuple_, union, update
+
+from pbj_rules.office.store.package_list.filters import NEWEST, ORDERS, Filter, match_columns, plan_conditions
+from pbj_rules.office.store.package_list.listing_tables import LISTING, TOTALS, WORDS
+from pbj_rules.office.store.package_list.parties import PartyIndex
+from pbj_rules.office.store.package_list.summaries import Summary, extract_columns, load_summary
+from pbj_rules.office.store.package_list.totals import Total, sum_totals, update_totals
+from pbj_rules.office.store.tables import FILES, ISSUED
+
+__all__ = ["Entry", "Filter", "Listing"]
+
+_BATCH: Final = 200  # case files in memory at once
+_MARK_STALE: Final = update(LISTING).where(LISTING.c.kasus == bindparam("case"), ~LISTING.c.usang | ~LISTING.c.diketik)
+
+
+@frozen
+class Entry:
+    """A row with its bookkeeping. ``issued`` counts the papers in the store now, ``counts`` is as last saved."""
+
+    summary: Summary
+    is_open: bool
+    is_stale: bool
+    issued: int
+    counts: Mapping[str, Any] | None
+    sort_key: Any
+
+
+@frozen
+class Listing:
+    """The package list within one transaction."""
+
+    connection: Connection
+
+    def add(self, files: Mapping[int, Mapping[str, Any]]) -> None:
+        """List new cases, by id. They are searchable at once and evaluated later."""
+        rows = [{"kasus": case, **extract_columns(file)} for case, file in files.items()]
+        self.connection.execute(insert(LISTING), rows)
+        self._add_words((word, row["kasus"]) for row in rows for word in set(row["teks"].split()))
+        update_totals(self.connection, (), rows)
+        PartyIndex(self.connection).add(files)
+
+    def add_missing(self) -> None:
+        """List the cases of a store from before the list."""
+        last = self.connection.scalar(select(func.max(LISTING.c.kasus))) or 0
+        batch = select(FILES.c.kasus, FILES.c.isi).order_by(FILES.c.kasus).limit(_BATCH)
+        while files := {row.kasus: row.isi for row in self.connection.execute(batch.where(FILES.c.kasus > last))}:
+            self.add(files)
+            last = max(files)
+
+    def change(self, case: int, file: Mapping[str, Any]) -> None:
+        """Copy a changed case file to its row."""
+        row, columns = self._load_row(case), extract_columns(file)
+        old = set(row["teks"].split())
+        new = set(columns["teks"].split())
+        if old - new:
+            self.connection.execute(delete(WORDS).where(WORDS.c.kasus == case, WORDS.c.kata.in_(old - new)))
+        self._add_words((word, case) for word in new - old)
+        self.connection.execute(update(LISTING).where(LISTING.c.kasus == case), {**columns, "usang": True})
+        update_totals(self.connection, [row], [row | columns])
+        PartyIndex(self.connection).change(case, file)
+
+    def mark_stale(self, case: int) -> None:
+        """Ask for a case to be evaluated again after work on its papers."""
+        self.connection.execute(_MARK_STALE, {"case": case, "usang": True, "diketik": True})
+
+    def get_position(self, case: int) -> str | None:
+        """Return where a case's walk had stopped when its row was last saved."""
+        position: str | None = self.connection.scalar(select(LISTING.c.posisi).where(LISTING.c.kasus == case))
+        return position
+
+    def save(self, case: int, revision: int, columns: Mapping[str, Any]) -> None:
+        """Save the evaluated columns of a revision, unless the case has changed since."""
+        if self.connection.scalar(select(FILES.c.revisi).where(FILES.c.kasus == case)) == revision:
+            row = self._load_row(case)
+            self.connection.execute(update(LISTING).where(LISTING.c.kasus == case), {**columns, "usang": False})
+            update_totals(self.connection, [row], [{**row, **columns}])
+
+    def find(self, wanted: Filter, limit: int, before: int | None = None, key: Any = None) -> list[Entry]:
+        """Return the matching rows that follow the one with the id ``before`` and the sort key ``key``."""
+        revision = select(FILES.c.revisi).where(FILES.c.kasus == LISTING.c.kasus).label("revisi")
+        issued = (
+            select(func.count()).where(ISSUED.c.kasus == LISTING.c.kasus, ISSUED.c.putaran == 0).label("jumlah_terbit")
+        )
+        query = select(LISTING, revision, issued).where(*plan_conditions(self.connection, wanted, wanted.order))
+        rows: list[RowMapping] = []
+        for part in _sort(query, wanted, before, key):
+            if len(rows) < limit:
+                rows += self.connection.execute(part.limit(limit - len(rows))).mappings()
+        masked = {"masalah": "ada nilai yang perlu diperbaiki"} if wanted.hides_problems else {}
+        return [
+            Entry(
+                load_summary({**row, **masked} if row["masalah"] else row),
+                row["berjalan"],
+                row["usang"],
+                row["jumlah_terbit"],
+                row["hitungan"],
+                None if wanted.order == NEWEST else row[ORDERS[wanted.order][0]],
+            )
+            for row in rows
+        ]
+
+    def count(self, wanted: Filter, limit: int) -> int:
+        """Count matching rows, up to ``limit``."""
+        rows = select(LISTING.c.kasus).where(*plan_conditions(self.connection, wanted)).limit(limit).subquery()
+        return self.connection.scalars(select(func.count()).select_from(rows)).one()
+
+    def sum(self, wanted: Filter, by: str) -> dict[str, Total]:
+        """Return the totals by a column. They know no text, turn or due date to filter on."""
+        return sum_totals(self.connection, list(match_columns(wanted, TOTALS).values()), by)
+
+    def list_values(self, wanted: Filter) -> dict[str, list[str]]:
+        """Return the years, units, methods and statuses in use, sorted. The filter is as for `sum`."""
+        conditions, found = match_columns(wanted, TOTALS).values(), {}
+        for name in ("tahun", "perangkat_daerah", "metode", "status"):
+            values = self.connection.scalars(select(TOTALS.c[name]).where(*conditions).distinct())
+            found[name] = sorted(str(value) for value in values if value)
+        return found
+
+    def list_active(
+        self,
+        wanted: Filter,
+        start: date,
+        end: date,
+        papers: Collection[str],
+        results: Collection[str],
+        only_issued: bool,
+    ) -> list[tuple[int, str | None, str | None]]:
+        """Return id, method and status of cases that began, issued one of ``papers`` or a first result in a period."""
+        issued, day = select(ISSUED.c.kasus), ISSUED.c.tanggal
+        cases = union(
+            *(() if only_issued else (select(LISTING.c.kasus).where(LISTING.c.mulai.between(start, end)),)),
+            issued.where(ISSUED.c.naskah.in_(papers), day.between(start, end)),
+            issued.where(ISSUED.c.naskah.in_(results))
+            .group_by(ISSUED.c.kasus)
+            .having(func.min(day).between(start, end)),
+        )
+        query = select(LISTING.c.kasus, LISTING.c.metode, LISTING.c.status).where(*match_columns(wanted).values())
+        rows = self.connection.execute(query.where(LISTING.c.kasus.in_(cases)).order_by(LISTING.c.kasus))
+        return [(row.kasus, row.metode, row.status) for row in rows]
+
+    def list_names(self, wanted: Filter) -> set[str]:
+        """Return the case names of the matching rows."""
+        return set(self.connection.scalars(select(LISTING.c.nama).where(*plan_conditions(self.connection, wanted))))
+
+    def list_units(self) -> list[str]:
+        """Return one spelling of each unit that has a package."""
+        names = select(func.min(TOTALS.c.perangkat_daerah)).where(TOTALS.c.unit != "").group_by(TOTALS.c.unit)
+        return sorted(self.connection.scalars(names))
+
+    def list_turns(self) -> list[str]:
+        """Return the names of all whose turn it is, with one index lookup each; DISTINCT would read every row."""
+        turns = [""]
+        while turn := self.connection.scalar(select(func.min(LISTING.c.giliran)).where(LISTING.c.giliran > turns[-1])):
+            turns.append(turn)
+        return turns[1:]
+
+    def list_stale(self, limit: int, *, only_unevaluated: bool = False) -> list[int]:
+        """Return the newest cases that need evaluating."""
+        stale = LISTING.c.status.is_(None) if only_unevaluated else LISTING.c.usang
+        query = select(LISTING.c.kasus).where(stale).order_by(LISTING.c.kasus.desc()).limit(limit)
+        return list(self.connection.scalars(query))
+
+    def _load_row(self, case: int) -> dict[str, Any]:
+        return dict(self.connection.execute(select(LISTING).where(LISTING.c.kasus == case)).mappings().one())
+
+    def _add_words(self, words: Iterable[tuple[str, int]]) -> None:
+        if rows := [{"kata": word, "kasus": case} for word, case in words]:
+            self.connection.execute(insert(WORDS), rows)
+
+
+def _sort(
+    query: Select[*tuple[Any, ...]], wanted: Filter, before: int | None, key: Any
+) -> Iterator[Select[*tuple[Any, ...]]]:
+    """Yield the query for rows with a sort key, then for those without, the newest first. Each follows an index."""
+    name, descends = ORDERS[wanted.order]
+    column, case = LISTING.c[name], LISTING.c.kasus
+    if wanted.order != NEWEST:
+        ordered = query.order_by(column.desc(), case.desc()) if descends else query.order_by(column, case)
+        if before is None:
+            yield ordered.where(column.is_not(None))
+        elif key is not None:
+            pair, last, before = tuple_(column, case), (key, before), None
+            yield ordered.where(pair < last if descends else pair > last)
+        if not column.nullable or (name == "tenggat" and (wanted.due_by or wanted.due_from)):
+            return
+        query = query.where(column.is_(None))
+    yield (query if before is None else query.where(case < before)).order_by(case.desc())

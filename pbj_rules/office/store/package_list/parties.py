@@ -1,0 +1,91 @@
+"""An index of the suppliers and officials that packages name. It holds who they are, never their bids."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+from typing import Any, Final
+
+from attrs import frozen
+from sqlalchemy import Connection, Select, delete, insert, select
+
+from pbj_rules.office.store.access import Membership
+from pbj_rules.office.store.package_list.filters import Filter, match_columns
+from pbj_rules.office.store.package_list.listing_tables import LISTING, PARTIES, PARTY_WORDS
+from pbj_rules.office.store.package_list.search import fold_words, match_prefix
+
+__all__ = ["FIELDS", "PartyIndex"]
+
+FIELDS: Final = {
+    "penyedia": ("nama", "npwp", "nib", "alamat", "email", "wakil"),
+    "pejabat": ("nama", "nip", "pangkat", "sertifikat", "jabatan", "sk", "alamat", "instansi"),
+}
+_LONGEST_NAME: Final = 200  # PostgreSQL limits the size of an index entry
+_RECENT: Final = 40  # rows
+
+
+@frozen
+class PartyIndex:
+    """The index within one transaction. A party's key is its kind, its folded name and its NPWP or NIP."""
+
+    connection: Connection
+    scope: Membership | None = None
+
+    def add(self, files: Mapping[int, Mapping[str, Any]]) -> None:
+        """Index new cases, by id."""
+        rows = [
+            {"kasus": case, "tempat": place, "kunci": key, "isi": record}
+            for case, file in files.items()
+            for (place, key), record in dict(_extract_parties(file)).items()
+        ]
+        if rows:
+            self.connection.execute(insert(PARTIES), rows)
+        for key in dict.fromkeys(str(row["kunci"]) for row in rows):
+            kind, *words = key.split()
+            entries = [{"kata": f"{kind} {word}", "kunci": key} for word in dict.fromkeys(words)]
+            if self.connection.execute(select(PARTY_WORDS).filter_by(**entries[0])).first() is None:
+                self.connection.execute(insert(PARTY_WORDS), entries)
+
+    def change(self, case: int, file: Mapping[str, Any]) -> None:
+        """Index a changed case. Words that no package uses any more stay, and match nothing."""
+        rows = self.connection.execute(select(PARTIES).where(PARTIES.c.kasus == case))
+        if {(row.tempat, row.kunci): row.isi for row in rows} != dict(_extract_parties(file)):
+            self.connection.execute(delete(PARTIES).where(PARTIES.c.kasus == case))
+            self.add({case: file})
+
+    def find_keys(self, place: str, text: str, limit: int) -> list[str]:
+        """Return the parties with words that begin as those of ``text``; without it, the latest at ``place``."""
+        words = fold_words(re.sub(r"(?<=\d)[ .-](?=\d)", "", text)).split()
+        if not words:
+            latest = self._select_visible().where(PARTIES.c.tempat == place).order_by(PARTIES.c.kasus.desc())
+            keys = [row.kunci for row in self.connection.execute(latest.limit(_RECENT))]
+        else:
+            query = select(PARTY_WORDS.c.kunci).where(
+                match_prefix(PARTY_WORDS.c.kata, f"{place.partition('.')[0]} {max(reversed(words), key=len)}"),
+                *(PARTY_WORDS.c.kunci.contains(f" {word}") for word in words),
+                self._select_visible().where(PARTIES.c.kunci == PARTY_WORDS.c.kunci).exists(),
+            )
+            keys = list(self.connection.scalars(query.order_by(*PARTY_WORDS.primary_key).limit(_RECENT)))
+        return list(dict.fromkeys(keys))[:limit]
+
+    def load_records(self, key: str, limit: int) -> list[tuple[str, Mapping[str, Any]]]:
+        """Return the place and record of a party in its latest packages, the newest first."""
+        query = self._select_visible().where(PARTIES.c.kunci == key).order_by(PARTIES.c.kasus.desc())
+        return [(row.tempat, row.isi) for row in self.connection.execute(query.limit(limit))]
+
+    def _select_visible(self) -> Select[*tuple[Any, ...]]:
+        if self.scope is None:
+            return select(PARTIES)
+        visible = match_columns(Filter(scope=self.scope)).values()
+        return select(PARTIES).where(select(LISTING).where(LISTING.c.kasus == PARTIES.c.kasus, *visible).exists())
+
+
+def _extract_parties(file: Mapping[str, Any]) -> Iterator[tuple[tuple[str, str], dict[str, Any]]]:
+    officials = {f"pejabat.{role}": given for role, given in (file.get("pejabat") or {}).items()}
+    for place, given in {"penyedia": file.get("penyedia"), **officials}.items():
+        kind = place.partition(".")[0]
+        for one in given if isinstance(given, list) else [given]:
+            if isinstance(one, Mapping) and (name := fold_words(str(one.get("nama") or ""))[:_LONGEST_NAME]):
+                number = re.sub(r"\D", "", str(one.get("npwp") or one.get("nip") or ""))
+                record = {field: one[field] for field in FIELDS[kind] if one.get(field)}
+                yield (place, f"{kind}{name} {number}".strip()), record

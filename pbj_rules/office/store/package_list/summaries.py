@@ -1,0 +1,141 @@
+"""A row of the package list, and the part of it that is read from a case file without rules."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from datetime import date
+from decimal import Decimal
+from functools import cache
+from pathlib import Path
+from typing import Any, Final
+
+import yaml
+from attrs import asdict, frozen
+
+from pbj_rules.documents.papers.letters import find_applicant
+from pbj_rules.engine.case.model import written_value
+from pbj_rules.inputs.places import value_at, values_at_places
+from pbj_rules.office.store.package_list.search import join_words
+from pbj_rules.values.names import fold_name
+from pbj_rules.values.text import normalize_text
+
+__all__ = ["KINDS", "Summary", "extract_columns", "format_method", "from_sen", "get_kind", "load_summary", "make_key"]
+
+KINDS: Final = ("paket", "pendaftaran", "laporan")
+_LONGEST_KEY: Final = 300  # PostgreSQL limits the size of an index entry
+
+
+@frozen(kw_only=True)
+class Summary:
+    """A package in a list. What is unknown or does not apply is None.
+
+    Attributes:
+        kasus: The case name; ``nama`` is that of its package or applicant.
+        kode: The RUP code, or the applicant's NPWP or NIP.
+        perihal: ``paket``, ``pendaftaran`` or ``laporan``.
+        tahun: The budget year, else the year in which the case starts.
+        status: As in `Result`; ``tidak-terbaca`` with the cause in ``masalah``; None until it is evaluated.
+        peran: The id of the role whose turn it is; ``giliran`` is its name.
+        tenggat: The day on which the waiting row is due by the schedule.
+    """
+
+    id: int
+    revisi: int
+    kasus: str
+    nama: str
+    kode: str | None
+    perihal: str
+    tahun: int
+    perangkat_daerah: str | None
+    metode: str | None
+    pagu: int | Decimal | None
+    hps: int | Decimal | None
+    status: str | None
+    pertanyaan: str | None
+    peran: str | None
+    giliran: str | None
+    tenggat: date | None
+    masalah: str | None
+
+    def to_dict(self) -> dict[str, Any]:
+        """Return the summary as JSON values."""
+        return {key: written_value(value) for key, value in asdict(self).items()} | {"id": str(self.id)}
+
+
+def load_summary(row: Mapping[Any, Any]) -> Summary:
+    """Return the summary in a row of the list."""
+    copied = ("revisi", "kode", "perihal", "tahun", "perangkat_daerah", "metode")
+    evaluated = ("status", "pertanyaan", "peran", "giliran", "tenggat", "masalah")
+    return Summary(
+        id=row["kasus"],
+        kasus=row["nama"],
+        nama=row["judul"],
+        pagu=from_sen(row["pagu_sen"]),
+        hps=from_sen(row["hps_sen"]),
+        **{name: row[name] for name in (*copied, *evaluated)},
+    )
+
+
+def extract_columns(file: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the columns that a stored case file states, even one that the rules refuse."""
+    package, kind = file.get("paket") or {}, get_kind(file["sop"])
+    name, code, unit = package.get("nama"), package.get("kode_rup"), package.get("perangkat_daerah")
+    applicant: Mapping[str, Any] = {}
+    if kind == "pendaftaran":
+        applicant = find_applicant(file.get("penyedia") or (), file.get("pejabat") or {})
+        code = code or applicant.get("npwp") or applicant.get("nip")
+    title = name or applicant.get("nama") or file["kasus"]
+    return {
+        "nama": file["kasus"],
+        "judul": title,
+        "abjad": make_key(title),
+        "mulai": date.fromisoformat(file["tanggal"]),
+        "diketik": _has_typed_papers(file),
+        "kode": code,
+        "perihal": kind,
+        "tahun": package.get("tahun_anggaran") or int(file["tanggal"][:4]),
+        "perangkat_daerah": unit,
+        "unit": make_key(unit),
+        "kelompok": make_key(package.get("kelompok_kerja")),
+        "metode": format_method(package.get("metode") or package.get("metode_pemilihan")),
+        "pagu_sen": _to_sen(value_at(file, "paket.pagu")),
+        "hps_sen": _to_sen(value_at(file, "paket.hps")),
+        "teks": join_words((file["kasus"], name, applicant.get("nama"), code, package.get("kode_tender"), unit)),
+    }
+
+
+def get_kind(sop: str) -> str:
+    """Return which of `KINDS` the cases of an SOP are."""
+    return _load_kinds().get(sop, "paket")
+
+
+def make_key(name: str | None) -> str:
+    """Return the form in which the list compares a name."""
+    return fold_name(name or "")[:_LONGEST_KEY]
+
+
+def format_method(method: str | None) -> str | None:
+    """Return a procurement method as an id: lower case, with dashes, without the details after a comma."""
+    return normalize_text((method or "").partition(",")[0]).replace(" ", "-")[:_LONGEST_KEY] or None
+
+
+def _has_typed_papers(file: Mapping[str, Any]) -> bool:
+    """Every new package has empty drafts and switches. They must not crowd real work out of the suggestions."""
+    return any(value and not isinstance(value, bool) for _, value in values_at_places(file.get("isian")))
+
+
+@cache
+def _load_kinds() -> dict[str, str]:
+    listed = yaml.safe_load(Path(__file__).with_name("perihal.yaml").read_bytes())
+    return {sop: kind for kind, sops in listed.items() for sop in sops}
+
+
+def _to_sen(amount: int | str | None) -> int | None:
+    return None if amount is None else int(Decimal(amount) * 100)
+
+
+def from_sen(sen: int | None) -> int | Decimal | None:
+    """Return an amount in rupiah."""
+    if sen is None:
+        return None
+    return Decimal(sen).scaleb(-2) if sen % 100 else sen // 100

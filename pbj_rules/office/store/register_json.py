@@ -1,0 +1,56 @@
+"""The number register as JSON (``pbj-register/1``)."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import Any
+
+from pbj_rules.documents.papers.letters import IssuedPaper, Letter
+from pbj_rules.office.store.numbers import GivenNumber
+
+__all__ = ["format_register"]
+
+
+def format_register(numbers: Iterable[GivenNumber], issued: Iterable[IssuedPaper]) -> dict[str, Any]:
+    """Return numbers and issued papers as JSON values."""
+    return {
+        "skema": "pbj-register/1",
+        "nomor": [*map(_format_number, numbers)],
+        "terbit": [*map(_format_paper, issued)],
+    }
+
+
+def _format_number(given: GivenNumber) -> dict[str, object]:
+    return {
+        **_format_letter(given.letter),
+        "tahun": given.year,
+        "nomor": given.number,
+        "pasti": True,  # every number is, once given; readers of pbj-register/1 may ask
+    }
+
+
+def _format_paper(paper: IssuedPaper) -> dict[str, object]:
+    return {
+        **_format_letter(paper.letter),
+        "nomor": paper.number,
+        "kode": paper.code,
+        "mengoreksi": paper.letter.corrects or None,
+        "alasan": dict(paper.reasons),
+    }
+
+
+def _format_letter(letter: Letter) -> dict[str, object]:
+    about = letter.package
+    if about.kind == "paket":
+        case = {"paket": {"kode_rup": about.code, "nama": about.name}}
+    else:
+        case = {"pemohon": {"nomor": about.code, "nama": about.name}}
+    return {
+        "kantor": letter.office,
+        "naskah": letter.paper,
+        "tanggal": letter.day.isoformat(),
+        "kasus": letter.case,
+        **case,
+        "ke": letter.production,
+        **({"putaran": letter.ended_round} if letter.ended_round else {}),
+    }

@@ -1,0 +1,95 @@
+"""Which version's tables a database has, and how it comes to have those of this one."""
+
+from __future__ import annotations
+
+from datetime import date
+from typing import Any, Final
+
+from sqlalchemy import Connection, delete, insert, inspect, select
+
+from pbj_rules.documents.papers.letters import Package
+from pbj_rules.office.store.copying import advance_sequence
+from pbj_rules.office.store.faults import newer_store, not_a_store
+from pbj_rules.office.store.numbers import Numbering
+from pbj_rules.office.store.package_list.listing import Listing
+from pbj_rules.office.store.tables import ISSUED, LAYOUT, NUMBERS, TABLES, VERSION
+
+__all__ = ["is_current", "upgrade"]
+
+_STORED_VERSION: Final = select(LAYOUT.c.versi)
+APPLICATION: Final = 0x70626A72  # "pbjr", so that a database of another program is never written to
+
+
+def is_current(connection: Connection) -> bool:
+    """Whether the tables are those of this version. Refuses the database of another program or a later version."""
+    return _version(connection) == VERSION
+
+
+def upgrade(connection: Connection) -> None:
+    """Makes the tables that are missing and brings over what an earlier version wrote. Nobody else may be writing."""
+    version = _version(connection)
+    if version == VERSION:  # another process was first
+        return
+    try:
+        rows = _take_numbers(connection) if version else []
+        if connection.dialect.has_table(connection, ISSUED.name):
+            _rebuild_issued(connection)
+        TABLES.create_all(connection)
+        if version:
+            from pbj_rules.office.store.series_migration import migrate_series  # loads the Word reader
+
+            migrate_series(connection, [_link_case(connection, row) for row in rows] if version < 3 else rows, version)
+            connection.exec_driver_sql("DROP TABLE IF EXISTS ringkasan")  # the cache that the list replaces
+            Listing(connection).add_missing()
+    except ValueError as error:  # a damaged date
+        raise not_a_store(connection.engine.url) from error
+    connection.execute(delete(LAYOUT))
+    connection.execute(insert(LAYOUT).values(versi=VERSION))
+    if connection.dialect.name == "sqlite":
+        connection.exec_driver_sql(f"PRAGMA application_id = {APPLICATION}")
+        connection.exec_driver_sql(f"PRAGMA user_version = {VERSION}")  # what programs before version 3 look at
+
+
+def _version(connection: Connection) -> int:
+    """0 for an empty database; 1 and 2 are those of the register, which was a file of numbers alone."""
+    if connection.dialect.has_table(connection, LAYOUT.name):  # this is asked each time that the store is opened
+        version: int = connection.scalars(_STORED_VERSION).one()
+        if version > VERSION:
+            raise newer_store(connection.engine.url)
+        return version
+    tables = inspect(connection).get_table_names()
+    if LAYOUT.name in tables:  # another process has made them since that look
+        return _version(connection)
+    application = register = 0
+    if connection.dialect.name == "sqlite":
+        application = connection.exec_driver_sql("PRAGMA application_id").scalar_one()
+        register = connection.exec_driver_sql("PRAGMA user_version").scalar_one()
+    if application != (APPLICATION if tables else 0):
+        raise not_a_store(connection.engine.url)
+    return register if tables else 0
+
+
+def _take_numbers(connection: Connection) -> list[dict[str, Any]]:
+    """Return the rows of the old table of numbers and drop it; corrections came with version 4."""
+    old = connection.exec_driver_sql(f"SELECT * FROM {NUMBERS.name} ORDER BY kantor, naskah, tahun, urut").mappings()
+    rows = [{"koreksi": "", **row, "tanggal": date.fromisoformat(str(row["tanggal"]))} for row in old]
+    NUMBERS.drop(connection)
+    return rows
+
+
+def _rebuild_issued(connection: Connection) -> None:
+    """Version 7 adds the round to a paper's unique key, and SQLite cannot alter a constraint."""
+    columns = ", ".join(column.name for column in ISSUED.c if column is not ISSUED.c.putaran)
+    connection.exec_driver_sql(f"CREATE TABLE terbit_lama AS SELECT {columns} FROM {ISSUED.name}")
+    ISSUED.drop(connection)
+    ISSUED.create(connection)
+    connection.exec_driver_sql(f"INSERT INTO {ISSUED.name} ({columns}) SELECT {columns} FROM terbit_lama")
+    connection.exec_driver_sql("DROP TABLE terbit_lama")
+    if connection.dialect.name == "postgresql":
+        advance_sequence(ISSUED, connection)
+
+
+def _link_case(connection: Connection, row: dict[str, Any]) -> dict[str, Any]:
+    """Versions 1 and 2 named the case in every row, and only 2 knew its package."""
+    case = Numbering(connection).row_of(row["kasus"], Package(row.get("kode_rup"), row.get("paket")))
+    return {name: value for name, value in row.items() if name in NUMBERS.c} | {"kasus": case}

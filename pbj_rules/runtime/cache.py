@@ -1,0 +1,160 @@
+"""Disk cache for regulations, checks, field declarations and compiled templates.
+
+A key is the digest of an entry's inputs, of this package and of the installed libraries, so entries never go stale.
+Entries are written atomically; a damaged or foreign one is rebuilt. Without a writable folder nothing is cached.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import marshal
+import os
+import pickle
+import re
+import stat
+import sys
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import suppress
+from functools import cache
+from pathlib import Path
+from typing import Any, Final, TypeVar, cast
+
+from pbj_rules.runtime.resources import PACKAGE
+
+__all__ = ["get", "get_or_build", "make_key", "put"]
+
+MAX_ENTRIES: Final = 1000  # the shipped templates take about 250
+_DIGEST: Final = 32
+_SWITCH: Final = "PBJ_CACHE"
+# PBJ_CACHE may name a folder that holds other files, so entries have a subfolder and a suffix of their own.
+_SUBFOLDER: Final = "pbj-rules-cache"
+_SUFFIX: Final = ".pbjcache"
+
+T = TypeVar("T")
+
+
+def make_key(pieces: Iterable[bytes | Path]) -> str:
+    """Return the key for an entry built from these inputs; a file counts by its name and content.
+
+    An unreadable file gives the empty key, which is never cached, so that the builder reports the error.
+    """
+    digest = hashlib.sha256(_fingerprint_program())
+    for piece in pieces:
+        try:
+            parts = (piece,) if isinstance(piece, bytes) else (os.fsencode(piece), _read_file(piece))
+        except OSError:
+            return ""
+        for part in parts:
+            digest.update(len(part).to_bytes(8) + part)
+    return digest.hexdigest()
+
+
+def _read_file(path: Path) -> bytes:
+    with open(path, "rb", buffering=0) as file:  # a buffer costs as much as reading these small files
+        return file.readall()
+
+
+@cache
+def _fingerprint_program() -> bytes:
+    """Digest the interpreter, every file of the package, and the versions of all installed libraries."""
+    libraries: set[str] = set()
+    for folder in sys.path:
+        # The folder names carry the versions; importlib.metadata would slow every start.
+        with suppress(OSError):
+            libraries.update(name for name in os.listdir(folder) if name.endswith(".dist-info"))
+    files = sorted(_stat_files(str(PACKAGE)))
+    return hashlib.sha256(ascii((sys.version, files, sorted(libraries))).encode()).digest()
+
+
+def _stat_files(folder: str) -> Iterator[tuple[str, int, int]]:
+    for entry in os.scandir(folder):
+        if entry.is_file():
+            yield entry.path, entry.stat().st_mtime_ns, entry.stat().st_size
+        # Shipped rules and templates enter keys by their content.
+        elif entry.is_dir() and entry.name not in ("__pycache__", "data"):
+            yield from _stat_files(entry.path)
+
+
+def get_or_build(key: str, build: Callable[[], T], unchanged: Callable[[], bool] = lambda: True) -> T:
+    """Return the cached object, or build it; it is cached only if its inputs are still ``unchanged`` afterwards."""
+    if (cached := get(key)) is not None:
+        return cast(T, pickle.loads(cached))
+    built = build()
+    if key and unchanged():
+        put(key, pickle.dumps(built))
+    return built
+
+
+def get(key: str) -> Any:
+    """Return the entry, or None. Entries hold code, so only those that no other user can write are read."""
+    folder = _folder()
+    if folder is None or not key:
+        return None
+    try:
+        with (folder / (key + _SUFFIX)).open("rb") as file:
+            if not _own(os.fstat(file.fileno())):
+                return None
+            data = file.read()
+    except OSError:
+        return None
+    if hashlib.sha256(data[_DIGEST:]).digest() != data[:_DIGEST]:
+        return None
+    with suppress(OSError):
+        os.utime(folder / (key + _SUFFIX))  # eviction takes the least recently used
+    return marshal.loads(data[_DIGEST:])
+
+
+def put(key: str, entry: Any) -> None:
+    """Store an entry; failure to do so is no error."""
+    folder = _folder()
+    if folder is None or not key:
+        return
+    import tempfile
+
+    data = marshal.dumps(entry)
+    with suppress(OSError):
+        folder.mkdir(mode=0o700, parents=True, exist_ok=True)
+        if not _own(folder.stat()):
+            return
+        handle, temporary = tempfile.mkstemp(dir=folder)
+        try:
+            with os.fdopen(handle, "wb") as file:
+                file.write(hashlib.sha256(data).digest() + data)
+            os.replace(temporary, folder / (key + _SUFFIX))
+        except BaseException:
+            with suppress(OSError):
+                os.unlink(temporary)
+            raise
+        _evict_oldest(folder)
+
+
+def _evict_oldest(folder: Path) -> None:
+    if len(os.listdir(folder)) <= MAX_ENTRIES:
+        return
+    pattern = re.compile(rf"[0-9a-f]{{64}}{re.escape(_SUFFIX)}")
+    ours = (entry for entry in os.scandir(folder) if pattern.fullmatch(entry.name))
+    entries = sorted(ours, key=lambda entry: entry.stat().st_mtime)
+    for entry in entries[:-MAX_ENTRIES]:
+        Path(entry).unlink(missing_ok=True)
+
+
+def _folder() -> Path | None:
+    """Return the cache folder: inside PBJ_CACHE (empty disables it), else inside the user's cache folder."""
+    named = os.environ.get(_SWITCH)
+    if named is not None:
+        return Path(named, _SUBFOLDER) if named else None
+    # Spelt out here: the library for it takes as long to import as a paper takes to render.
+    home = os.path.expanduser("~")
+    if sys.platform == "win32":
+        base = os.environ.get("LOCALAPPDATA", "")
+    elif sys.platform == "darwin":
+        base = os.path.join(home, "Library", "Caches")
+    else:
+        base = os.environ.get("XDG_CACHE_HOME") or os.path.join(home, ".cache")
+    return Path(base, "pbj-rules", _SUBFOLDER) if os.path.isabs(base) else None
+
+
+def _own(status: os.stat_result) -> bool:
+    if sys.platform == "win32":
+        return True
+    return status.st_uid == os.getuid() and not status.st_mode & (stat.S_IWGRP | stat.S_IWOTH)

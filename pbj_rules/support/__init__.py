@@ -1,1 +1,0 @@
-"""Helpers that know nothing of procurement: cache, files, logging, shipped resources."""

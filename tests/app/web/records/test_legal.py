@@ -1,0 +1,88 @@
+"""The legal review: what is unusual in a package, a signature that lapses, and why a paper reads as it does."""
+
+from __future__ import annotations
+
+import re
+from io import BytesIO
+
+import pytest
+from docx import Document
+from lxml.html import fromstring
+from starlette.testclient import TestClient
+
+from pbj_rules.runtime.resources import samples_directory
+from tests.app.web.pages import words_of
+from tests.yaml_files import load_yaml
+
+SAMPLE = samples_directory() / "tender-seleksi" / "barang-di-atas-100-miliar-ditetapkan-pa.yaml"
+
+
+@pytest.fixture
+def package(program: TestClient) -> str:
+    """The address of a package whose winner the PA appoints."""
+    case = load_yaml(SAMPLE.read_text(encoding="utf-8"))
+    begun = program.post("/api/kasus", json={**case, "tanggal": str(case["tanggal"])})
+    assert begun.status_code == 201, begun.text
+    return f"/paket/{begun.json()['id']}"
+
+
+def signed(program: TestClient, package: str, **said: str) -> str:
+    """What stands in the box of the signature after somebody has signed what they saw."""
+    seal = fromstring(program.get(f"{package}/tinjauan").text).xpath("//input[@name='segel']/@value")[0]
+    answer = program.post(f"{package}/tinjauan", data={"segel": seal, **said})
+    assert answer.status_code == 200, answer.text
+    return box(program, package)
+
+
+def box(program: TestClient, package: str) -> str:
+    return words_of(program.get(f"{package}/tinjauan").text, "persetujuan-hukum")
+
+
+def test_what_is_unusual_in_a_package_comes_first(program: TestClient, package: str) -> None:
+    page = words_of(program.get(f"{package}/tinjauan").text, "main")
+    law, readings, papers = (
+        page.index(title) for title in ("Hukum nasional berkata lain", "Yang tidak dijawab jelas", "Naskah yang kata")
+    )
+    assert law < readings < papers
+    assert "Dapat juga dibaca" in page
+
+
+def test_a_signature_lapses_when_an_answer_changes_and_says_what_did(program: TestClient, package: str) -> None:
+    assert "Disetujui Staf Contoh" in signed(program, package, putusan="setuju")
+    address = f"/api/kasus/{package.rpartition('/')[2]}"
+    assert program.patch(address, json={"fakta.jumlah_penawaran": 7}).status_code == 200
+    lapsed = box(program, package)
+    assert "Persetujuan Staf Contoh gugur" in lapsed
+    assert re.search(r"Jumlah penawaran: \d 7 ", lapsed)
+    assert re.search(r"[1-9]\d* naskah karena itu berbunyi lain", lapsed)
+    assert "Disetujui" in signed(program, package, putusan="setuju")
+
+
+def test_a_package_is_returned_with_a_note_and_not_without(program: TestClient, package: str) -> None:
+    seal = {"segel": "apa saja", "putusan": "kembali", "catatan": " "}
+    refused = program.post(f"{package}/tinjauan", data=seal)
+    assert (refused.status_code, words_of(refused.text, "salah")) == (422, "Tulis apa yang perlu diperbaiki.")
+    returned = signed(program, package, putusan="kembali", catatan="HPS belum bertanggal")
+    assert "Dikembalikan Staf Contoh" in returned
+    assert "HPS belum bertanggal" in returned
+    assert "HPS belum bertanggal" in program.get(package).text
+
+
+def test_nobody_signs_what_has_changed_since_they_read_it(program: TestClient, package: str) -> None:
+    seal = fromstring(program.get(f"{package}/tinjauan").text).xpath("//input[@name='segel']/@value")[0]
+    program.patch(f"/api/kasus/{package.rpartition('/')[2]}", json={"fakta.jumlah_penawaran": 7})
+    assert program.post(f"{package}/tinjauan", data={"segel": seal, "putusan": "setuju"}).status_code == 412
+    assert "Disetujui" not in box(program, package)
+
+
+def test_the_review_is_a_word_file_too(program: TestClient, package: str) -> None:
+    sheet = program.get(f"{package}/tinjauan/lembar-tinjauan.docx").content
+    assert "LEMBAR TINJAUAN" in "\n".join(one.text.upper() for one in Document(BytesIO(sheet)).paragraphs)
+
+
+def test_a_sentence_that_a_rule_chose_leads_to_its_row(program: TestClient, package: str) -> None:
+    page = fromstring(program.get(f"{package}/naskah/bahp/tinjau").text)
+    (number, *_) = page.xpath("//span[contains(., 'Pagu anggaran paket') and @class='aturan']/@data-a")
+    (note,) = page.xpath("//section[contains(concat(' ', @data-a, ' '), $number)]", number=f" {number} ")
+    assert "Pejabat yang menetapkan pemenang" in note.text_content()
+    assert note.xpath(".//a/@href") == ["/peraturan/tender-seleksi#b11"]

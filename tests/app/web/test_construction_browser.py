@@ -1,0 +1,225 @@
+"""In Chromium: a construction package with a re-tender, two addenda and three instalments, in a new district."""
+
+import re
+
+import pytest
+from attrs import evolve
+from axe_playwright_python.sync_playwright import Axe
+from playwright.sync_api import expect
+
+from pbj_rules import Desk
+from pbj_rules.app.editor.sheet import Sheet
+from pbj_rules.office.setup import create_blank_office
+from tests.app.web import test_tender_browser as tender
+from tests.app.web.clerk import Clerk
+from tests.app.web.conftest import KEY
+from tests.app.web.new_office import UNIT, set_up_office
+from tests.app.web.test_browser import browser  # noqa: F401
+
+pytestmark = pytest.mark.needs("Chromium")
+
+PACKAGE = {"Nama paket": "Pagar Puskesmas", "Perangkat daerah": UNIT, "Pagu": "850 juta"}
+ANSWERS = tender.ANSWERS | {
+    "penyedia_terdekat": "kabupaten-kota",
+    "jumlah_penawaran_perpanjangan": "0",
+    "penawaran_ulang": "tidak",
+    "tender_ulang": "tidak",
+}
+VALUES = tender.VALUES | {
+    "*.rincian[1].uraian": "Panel pagar beton",
+    "*.uraian_singkat": "Pembangunan pagar puskesmas",
+    "*.syarat_peserta[1].uraian": "memiliki sertifikat badan usaha konstruksi",
+    "*.pertanyaan": "Apakah pengecatan termasuk?",
+    "*.waktu_penggunaan": "Oktober 2027",
+    "*.ba-tender-gagal.tanggal": "22/2/2027",
+    "*.tindak_lanjut[1].uraian": "Tender ulang",
+    "*.tempat": "Sukarimba",
+    "penyedia[1].nama": "CV Aruna",
+    "*.penawaran.harga": "799.200.000",
+    "*.penawaran.tanggal": "4/3/2027",
+    "*.alasan_tanpa_negosiasi": "harga sudah wajar",
+    "*.masa_hari": "120",
+    "*.justifikasi": "Batas tanah bergeser",
+    "*.hasil_periksa[1].uraian": "Panel pagar beton",
+    "*.catatan_mutu": "Baik",
+    "*.sertifikat_konstruksi": "ya",
+    "*.cacat_kecil[1].uraian": "Cat mengelupas",
+    "*.cacat_kecil[1].batas": "17/9/2027",
+    "*.cara_retensi": "retensi 5% ditahan",
+    "*.skala": "kecil",
+}
+BOND = {
+    "jenis": "pelaksanaan",
+    "penerbit": "Bank Rimba",
+    "nomor": "BG-7/2027",
+    "nilai": "42 juta",
+    "mulai": "1/4/2027",
+    "selesai": "31/8/2027",
+}
+ITEM = {"uraian": "Panel pagar beton", "satuan": "unit", "harga_satuan": "15.984.000"}
+
+
+class SiteClerk(Clerk):
+    def answer_until(self, stop="", **answers):
+        page = self.page
+        page.goto(self.package_url)
+        while (form := page.locator('form[action$="/jawaban"]')).count():
+            expect(form.get_by_role("alert")).to_have_count(0)
+            if (fact := form.locator('[name="fakta"]').input_value()) == stop:
+                return
+            if form.locator("[data-sumber]").count():
+                self.follow(form.locator("[data-sumber]"))
+                self.fill_paper()
+                page.goto(self.package_url)
+                expect(page.locator("[data-sumber]")).to_have_count(0)
+                continue
+            answer, button = (ANSWERS | answers).get(fact), form.locator("button.utama")
+            self.entered.append(fact)
+            if answer in ("ya", "tidak"):
+                button = form.locator(f'button[value="{answer}" i]')
+            elif answer and form.locator(".pilihan").count():
+                form.locator(f'input[value="{answer}"]').check()
+            elif answer:
+                form.locator('[name="nilai"]').fill(answer)
+            self.follow(button)
+
+    def fill_paper(self):
+        super().fill_paper()
+        tender.TenderClerk.press_offers(self, ".temuan .tulis button")
+        super().fill_paper()
+
+    def click(self, role, name):
+        self.follow(self.page.get_by_role(role, name=name, exact=True))
+
+    def list_fields(self, place, fields):
+        """Enter values on the open paper's list of all fields. A list is the rows of a table."""
+        page, paper = self.page, self.page.url
+        self.follow(page.locator('a[href$="/semua"]').first)
+        for name, given in fields.items():
+            cells = {f"{place}.{name}": given}
+            for at, row in enumerate(given if isinstance(given, list) else [None], 1):
+                if row:
+                    cells = {f"{place}.{name}[{at}].{column}": text for column, text in row.items()}
+                    if (add := page.locator(f'[name="tambah"][value="{place}.{name}[{at}]"]')).count():
+                        self.follow(add)
+                for cell, text in cells.items():
+                    self.enter(page.locator(f'[name="{cell}"]'), cell, text)
+        self.click("button", "Simpan")
+        expect(page.locator("main")).to_contain_text("Tersimpan.")
+        page.goto(paper)
+
+    def add_paper(self, name, **fields):
+        """Add a supplementary paper and issue it."""
+        kind, _, number = name.partition(".")
+        self.page.goto(self.package_url)
+        self.page.get_by_text("Tambah naskah pelengkap").click()
+        self.follow(self.page.locator(f'button[name="naskah"][value="{name}"]'))
+        self.list_fields(f"isian.{kind}[{number}]" if number else f"isian.{kind}", fields)
+        self.fill_paper()
+        self.issue_paper()
+
+    def pay(self, suffix, day, progress):
+        request = f"{progress}/ARUNA/2027"
+        work = [{"kini": progress}]
+        self.add_paper(
+            f"ba-pemeriksaan-termin{suffix}", tanggal=day, permohonan=request, rencana=progress, pekerjaan=work
+        )
+        self.add_paper(f"ba-pembayaran{suffix}", tanggal=day, tagihan=request)
+
+    def check_screen(self):
+        for width in (360, 768, 1280):
+            self.page.set_viewport_size({"width": width, "height": 900})
+            assert self.page.evaluate("document.documentElement.scrollWidth") <= width
+        found = Axe().run(self.page).response["violations"]
+        assert [one for one in found if one["impact"] in ("serious", "critical")] == []
+
+
+def fail_and_retender(clerk):
+    clerk.begin(PACKAGE | {re.compile("konstruksi", re.IGNORECASE): True})
+    clerk.choose_method("tender")
+    clerk.answer_until(jumlah_penawaran="0")
+    expect(clerk.page.locator(".akhir.berhenti h2")).to_have_text("Tender/seleksi gagal")
+    clerk.check_screen()
+    clerk.issue_papers()
+    clerk.page.goto(clerk.package_url)
+    clerk.click("link", "Tender/seleksi ulang")
+    clerk.check_screen()
+    clerk.click("button", "Mulai putaran 2")
+    clerk.click("link", "Putaran sebelumnya")
+    clerk.check_screen()
+
+
+def sign_contract(clerk):
+    clerk.answer_until("hasil_sesuai", jumlah_penawaran="1")
+    clerk.page.goto(f"{clerk.package_url}/naskah/kontrak")
+    stages = [{"tahapan": f"Kemajuan {done}%", "persen": part} for done, part in ((30, "30"), (60, "30"), (100, "40"))]
+    clerk.list_fields("isian.kontrak", {"barang": [ITEM | {"kuantitas": "50"}], "termin": stages, "jaminan": [BOND]})
+    clerk.issue_papers()
+
+
+def build_and_pay(clerk):
+    clerk.pay("", "24/5/2027", "30")
+    more = [ITEM | {"semula": "50", "menjadi": "52"}]
+    clerk.add_paper("adendum-kontrak", tanggal="7/6/2027", sebab="kondisi lapangan", volume=more)
+    clerk.add_paper(
+        "adendum-kontrak.2",
+        tanggal="21/6/2027",
+        sebab="perubahan jadwal",
+        selesai_baru="31/8/2027",
+        jaminan_baru="30/9/2027",
+    )
+    clerk.pay(".2", "5/7/2027", "60")
+    clerk.values = VALUES | {"*.volume*": "52 unit"}
+    clerk.answer_until()
+    clerk.issue_papers()
+    clerk.add_paper("ba-pembayaran.3", tanggal="20/9/2027", tagihan="130/ARUNA/2027")
+
+
+def release_retention(clerk):
+    clerk.add_paper("bast-akhir", tanggal="6/3/2028", permohonan="5/ARUNA/2028", perbaikan=[{"selesai": "ya"}])
+    clerk.add_paper("ba-pembayaran.4", tanggal="13/3/2028", tagihan="6/ARUNA/2028")
+
+
+def archive(clerk):
+    clerk.page.goto(clerk.package_url)
+    clerk.click("link", "Arsipkan")
+    clerk.check_screen()
+    clerk.enter(clerk.page.get_by_label("Alasan"), "alasan", "Tiga termin sudah dibayar")
+    clerk.click("button", "Tutup paket")
+    expect(clerk.page.locator(".akhir h2")).to_have_text("Paket diarsipkan")
+    clerk.check_screen()
+
+
+@pytest.mark.lama
+def test_a_retendered_building_is_amended_twice_and_paid_in_three_instalments(browser, tmp_path):  # noqa: F811
+    create_blank_office(tmp_path / "kantor")
+    desk = evolve(Desk.open(tmp_path / "kantor"), now=lambda: tender.NOW)
+    with tender.serve(desk) as address, browser.new_context(base_url=address) as context:
+        page = context.new_page()
+        page.set_default_timeout(60_000)
+        page.goto(f"/?kunci={KEY}")
+        set_up_office(page)
+        clerk = SiteClerk(page, VALUES, {})
+        for stage in (fail_and_retender, sign_contract, build_and_pay, release_retention, archive):
+            stage(clerk)
+    print(f"{len(clerk.entered)} values, {len(clerk.issued)} papers")
+    copies = desk.list_issued(1)
+    papers = {(one.name, one.ended_round): one.paper for one in copies}
+    assert len(papers) == len(clerk.issued)
+    assert {("hps", 0), ("ba-tender-gagal", 1), ("adendum-kontrak.2", 0)} <= papers.keys()
+    for ended, number in ((1, "147"), (0, "148")):
+        assert number in papers["pengumuman-tender", ended].nomor
+        assert desk.verify(papers["pengumuman-tender", ended].content).catatan_kantor == "terbit"
+    texts = {key: tender.read_text(paper.content) for key, paper in papers.items()}
+    for key, text in texts.items():
+        assert not re.findall(r"(?i)(?<!Peraturan Bupati )balangan|paringin|contoh|\.example", text), key
+    # 30% of Rp799.200.000, then up to 60% and 100% of the amended Rp831.168.000.
+    for number, amount in enumerate(("Rp239.760.000", "Rp258.940.800", "Rp332.467.200"), 1):
+        assert amount in texts[f"ba-pembayaran.{number}", 0]
+        assert "Eka Kenari" in texts[f"ba-pembayaran.{number}", 0]
+    # The handover follows the second addendum, and starts the maintenance period.
+    assert "13 Agustus 2027" in texts["kontrak", 0]
+    assert "(03/09/2027)" in texts["bast-pertama", 0]
+    assert all("Rp41.558.400" in texts[name, 0] for name in ("bast-pertama", "bast-akhir", "ba-pembayaran.4"))
+    assert [one.id for one in desk.package(1).result.pemeriksaan if one.tingkat == "salah"] == []
+    assert "nomor-urut-mundur" not in {one.id for one in Sheet(desk.package(1), "hps").shown.result.pemeriksaan}

@@ -1,0 +1,45 @@
+"""In Chromium: what a direct procurement by SPK costs the clerk, from the new-package form to payment."""
+
+from datetime import UTC, datetime, timedelta
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.app.web.clerk import Clerk
+from tests.app.web.test_browser import browser, serving  # noqa: F401
+
+pytestmark = pytest.mark.needs("Chromium")
+
+PACKAGE = {"Nama paket": "Kursi Tunggu", "Perangkat daerah": "Dinas Kesehatan", "Barang": True, "Pagu": "140 juta"}
+ANSWERS = {"katalog elektronik": "tidak-tersedia", "yang diundang": "disepakati", "?": "ya"}
+VALUES = {
+    "*.penawaran.tanggal": "hari ini",
+    "paket.hps": "133.200.000",
+    "paket.tahun_anggaran": str((datetime.now(UTC) + timedelta(days=90)).year),  # the contract must end in it
+    "*.volume*": "40 unit",
+    "*.harga_satuan": "3 juta",
+    "*.harga": "132 juta",
+    "*.harga_negosiasi": "128.760.000",
+    "penyedia[1].nama": "CV Contoh Mebel",
+    "*.npwp": "00.212.313.5-735.000",
+    "*.perpajakan": "patuh",
+    "*.masa_hari": "30",
+    "*.sesuai": "ya",
+    "*.pkp": "ya",
+    "*": "Contoh",
+}
+
+
+def test_a_procurement_by_spk_reaches_payment_with_at_most_45_typed_values(browser, tmp_path):  # noqa: F811
+    with serving(tmp_path) as address, browser.new_context(base_url=address.partition("?")[0]) as context:
+        page = context.new_page()
+        page.set_default_timeout(60_000)
+        page.goto(address)
+        clerk = Clerk(page, VALUES, ANSWERS)
+        clerk.begin(PACKAGE)
+        clerk.choose_method("pengadaan-langsung")
+        clerk.work()
+        assert {"survei-harga", "undangan-langsung", "ba-hasil-langsung", "spk", "bast"} <= set(clerk.issued)
+        assert clerk.issued[-1] == "ba-pembayaran"
+        assert len(clerk.typed) <= 45, " ".join(clerk.typed)
+        expect(page.locator("#lembar")).to_contain_text("Rp128.760.000,00")

@@ -1,0 +1,123 @@
+"""Every check speaks of the mistake that it is about, and is silent about what only looks odd."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from pbj_rules import Case, with_values
+from pbj_rules.documents.templates.compiled import compile_template, stamps_of
+from pbj_rules.runtime.resources import cases_in, samples_directory
+from tests.documents.checks.packages import OFFICE, PACKAGES, at, changed, left_out, steps
+from tests.trials import sizes
+from tests.yaml_files import load_yaml
+
+EXAMPLES = load_yaml((Path(__file__).parent / "contoh.yaml").read_text(encoding="utf-8"))
+ODD = load_yaml((Path(__file__).parent / "ganjil.yaml").read_text(encoding="utf-8"))
+CHECKS = OFFICE.engine.regulation.pemeriksaan
+
+
+def case_of(example: dict[str, Any]) -> Case:
+    return changed(example["kasus"], example.get("ubah", {}), tuple(example.get("hapus", ())))
+
+
+def said(example: dict[str, Any], check: str) -> list[str]:
+    case = case_of(example)
+    found = [one for one in OFFICE.check(case) if one.id == check]
+    for one in found:
+        assert "(kosong)" not in one.pesan
+        assert one.tempat
+        file = case.to_dict()
+        for place in one.tempat:
+            at(file, steps(place)[:-1])
+    return [one.pesan for one in found]
+
+
+@pytest.mark.parametrize("example", EXAMPLES, ids=lambda one: one.get("pokok", one["pemeriksaan"]))
+def test_a_check_speaks_of_a_mistake_and_is_silent_about_what_is_lawful(example: dict[str, Any]) -> None:
+    assert said(example["salah"], example["pemeriksaan"])
+    assert said(example["boleh"], example["pemeriksaan"]) == []
+
+
+def test_what_a_check_calls_right_mends_what_it_speaks_of() -> None:
+    mended = set()
+    mending = {check.id for check in CHECKS.values() if any(finding.seharusnya for finding in check.temuan)}
+    for example in (one for one in EXAMPLES if one["pemeriksaan"] in mending):
+        case = case_of(example["salah"])
+        for one in OFFICE.check(case):
+            if one.id == example["pemeriksaan"] and one.seharusnya:
+                again = OFFICE.check(with_values(case.to_dict(), one.seharusnya))
+                assert (one.id, one.tempat) not in [(other.id, other.tempat) for other in again], one.seharusnya
+                mended.add(one.id)
+    assert mended == mending
+
+
+@pytest.mark.parametrize("odd", ODD, ids=lambda one: next(iter(one["ubah"])))
+def test_no_check_speaks_of_what_only_looks_odd(odd: dict[str, Any]) -> None:
+    before = {one.id for one in OFFICE.check(changed(odd["kasus"], {}))}
+    assert [one.pesan for one in OFFICE.check(changed(odd["kasus"], odd["ubah"])) if one.id not in before] == []
+
+
+def test_every_check_has_an_example() -> None:
+    assert {example["pemeriksaan"] for example in EXAMPLES} == set(CHECKS)
+
+
+def test_no_sample_is_wrong() -> None:
+    cases = [OFFICE.engine.read(file) for file in cases_in(samples_directory())]
+    wrong = {(case.kasus, one.id) for case in cases for one in OFFICE.check(case) if one.tingkat == "salah"}
+    unfit = (  # they show just that
+        "rencana-seleksi-barang-500-juta",
+        "rencana-tender-konsultansi-500-juta",
+        "rencana-tender-cepat-konsultansi-10-juta",
+    )
+    assert wrong == {(name, "metode-bukan-untuk-jenis-ini") for name in unfit}
+
+
+# Without them another price of the same bid counts, what is left to pay, or the day that the SPPBJ then computes.
+REPLACED = {
+    ("penyedia", 1, "penawaran", "harga_terkoreksi"),
+    ("penyedia", 0, "penawaran", "harga_negosiasi"),
+    ("isian", "kontrak", "termin", 0, "persen"),
+    ("isian", "sppbj", "batas_tanda_tangan"),
+}
+
+
+@pytest.mark.parametrize("name", PACKAGES)
+@sizes("step", 40, 1)
+def test_a_missing_value_makes_no_check_speak_but_those_that_ask_whether_it_is_there(step, name: str) -> None:
+    asking = {check.id for check in CHECKS.values() if any("ada " in finding.bila for finding in check.temuan)}
+    before = {one.id for one in OFFICE.check(changed(name, {}))}
+    spoke = [
+        (way, one.id)
+        for number, (way, case) in enumerate(left_out(name))
+        if number % step == 0 or way == ("penyedia", 0, "nama")
+        for one in OFFICE.check(case)
+        if one.id not in before | asking
+    ]
+    # An offer without a reason to fail has passed.
+    assert [(way, check) for way, check in spoke if way not in REPLACED and way[-1] != "gugur"] == []
+
+
+# What a paper cites may be younger here: a Pokja may stand all year, and who checks may begin before being told to.
+LATER = {("sk-pokja", "permohonan-pemilihan"), ("hasil-periksa-administratif", "sp-pemeriksaan-administratif")}
+# A bond is verified before the contract is signed; its letter cites only the addenda, where there are any.
+LATER |= {("surat-jaminan", "kontrak")}
+# The SPPBJ names only the coming contract's form. Instalments precede the handover; the last has its own check.
+LATER |= {("sppbj", "kontrak"), ("pembayaran-swakelola", "bast-swakelola")}
+# A failure record precedes the negotiation with the next firm; the last record has its own check.
+LATER |= {("ba-hasil-langsung", "ba-klarifikasi-negosiasi")}
+
+
+def test_no_paper_cites_another_that_the_order_of_papers_forgets() -> None:
+    fields, look, files = OFFICE.templates.fields, OFFICE.profile.look, OFFICE.templates.files
+    blocks = stamps_of(OFFICE.templates.blocks_of(files["hps"]).values())
+    own = {entry.name for entry in fields.package}  # `hps` in a template is the amount, not the paper
+    cited = {
+        (paper, fields.citable[name])
+        for paper, file in files.items()
+        for name in compile_template(file, look, blocks).variables & fields.citable.keys() - own
+    }
+    order = {(paper, one) for paper, earlier in OFFICE.engine.regulation.naskah_berurutan.items() for one in earlier}
+    assert {(paper, one) for paper, one in cited if paper != one} - LATER <= order

@@ -1,0 +1,81 @@
+"""Saving a paper or review draft in a word processor is no change."""
+
+import json
+import re
+from hashlib import sha256
+from pathlib import Path
+
+import pytest
+
+from pbj_rules import Office
+from pbj_rules.cli.main import main
+from pbj_rules.documents import verify_paper
+from pbj_rules.documents.ooxml.packing import BODY, pack, unpack
+from pbj_rules.documents.ooxml.page_text import PageText
+from pbj_rules.documents.ooxml.seal import have_same_words, list_digests
+from pbj_rules.documents.ooxml.wording import likeness
+from pbj_rules.documents.papers.keeping import free_name
+from pbj_rules.documents.review.parts import COMMENTS, WATERMARK
+
+FILES = Path(__file__).parents[1] / "resaved"
+TEXT_BOX = "<w:drawing><w:txbxContent><w:p><w:r><w:t>DRAF</w:t></w:r></w:p></w:txbxContent></w:drawing>"
+HIDDEN_STYLE = '<w:style w:styleId="z-TopofForm"><w:rPr><w:vanish/></w:rPr></w:style>'
+
+
+@pytest.fixture(scope="module")
+def draft():
+    case = {"kasus": "a", "sop": "prakualifikasi", "tanggal": "2020-04-01"}
+    return Office.open().prepare(case).review()[0].draft.content
+
+
+@pytest.mark.parametrize(
+    ("part", "old", "new", "verdict"),
+    [
+        (WATERMARK, "<w:pict>.*</w:pict>", r"\g<0>\g<0>", "tulisan-sama"),
+        (WATERMARK, "<w:r>.*</w:r>", r"\g<0>\g<0>", "tulisan-sama"),
+        (WATERMARK, "<w:pict>.*</w:pict>", TEXT_BOX, "tulisan-sama"),
+        (WATERMARK, "<w:p>.*</w:p>", "<w:p/>", "tulisan-sama"),
+        (BODY, "(?<=<w:body>)|(?=<w:sectPr)", "<w:p/>", "tulisan-sama"),
+        (COMMENTS, '"pbj-rules"', '"Author"', "tulisan-sama"),
+        (BODY, "</w:p>", '<w:r><w:t xml:space="preserve">  </w:t></w:r></w:p>', "tulisan-sama"),
+        ("word/styles.xml", "(?=</w:styles>)", HIDDEN_STYLE, "tulisan-sama"),
+        ("word/styles.xml", "(?=</w:styles>)", HIDDEN_STYLE.replace("z-TopofForm", "Isi"), "berubah"),
+        (WATERMARK, "</w:pict>", "</w:pict><w:t>Disetujui</w:t>", "berubah"),
+        (WATERMARK, 'string="DRAF"', 'string="SAH"', "berubah"),
+    ],
+)
+def test_saved_draft(draft, part, old, new, verdict):
+    parts = unpack(draft)
+    parts[part] = re.sub(old, new, parts[part].decode()).encode()
+    assert verify_paper(pack(parts)).putusan == verdict
+
+
+def test_bad_file_stops_no_other_verdict(draft, tmp_path, capsys):
+    (bad := tmp_path / "rusak.docx").write_bytes(pack({**unpack(draft), COMMENTS: b"<a"}))
+    assert main(["verify", "--json", str(bad), str(FILES / "draft-resaved.docx")]) == 2
+    out, err = capsys.readouterr()
+    assert json.loads(out.splitlines()[0])["putusan"] == "tulisan-sama"
+    assert "rusak.docx" in out + err
+
+
+def test_new_draft_goes_beside_a_returned_one():
+    assert free_name(FILES, "draft-resaved.docx") == "draft-resaved.baru.docx"
+
+
+def test_value_moved_to_another_column_is_a_change():
+    assert not have_same_words([PageText("", "\x1e\x1f\nv\x1f\n")], [PageText("", "\x1e\x1f\n\x1f\nv")])
+
+
+def test_addition_to_a_long_paragraph_is_quoted():
+    assert "tambahan" in likeness(["kata " * 60], ["kata " * 60 + "tambahan"])[1][0]
+
+
+def test_old_seal_that_counts_trailing_spaces_and_no_notes_still_matches():
+    sealed = sha256(b"document\0\nParingin, \0hdr\0\n\0").hexdigest()
+    assert sealed in list_digests(
+        [PageText("document", "\nParingin, "), PageText("hdr", "\n"), PageText("footnotes", "a")]
+    )
+
+
+def test_lost_tab_and_padded_row_are_no_change():
+    assert have_same_words([PageText("", "\x1e\x1f\na\t\x1e\x1f\nb")], [PageText("", "\x1e\x1f\na\x1f\n\x1e\x1f\nb")])

@@ -1,0 +1,72 @@
+"""Bidders and winners against the blacklist."""
+
+import json
+import re
+
+import pytest
+
+from tests.engine.sanctions.firms import ENTRY, FIRM, INPUTS, MASK, OFFICE, OTHER, registration, tender
+
+WINNER, BIDDER = "pemenang-dalam-daftar-hitam", "peserta-dalam-daftar-hitam-tidak-gugur"
+
+
+def findings(case):
+    return [one for one in OFFICE.check(case) if "hitam" in one.id]
+
+
+def levels(case):
+    return [(one.id, one.tingkat) for one in findings(case)]
+
+
+def test_no_listed_winner_passes():
+    cases = map(json.loads, (INPUTS / "pemenang.jsonl").read_text().splitlines())
+    assert {case["kasus"]: levels(case) for case in cases} == {
+        **{name: [(WINNER, "salah")] for name in ("benar", "benar-16", "nol-hilang")},
+        **{name: [(WINNER, "periksa")] for name in ("tersamar", "pemenang-tanpa-npwp", "tanpa-tanggal-naskah")},
+    }
+
+
+@pytest.mark.parametrize(("firms", "check"), [((FIRM, OTHER), WINNER), ((OTHER, FIRM), BIDDER)])
+def test_officer_settles_a_doubt_for_that_sanction_alone(firms, check):
+    masked = {**ENTRY, "npwp": MASK}
+    case = tender(*firms, daftar_hitam=[masked])
+    (doubt,) = findings(case)
+    assert (doubt.id, doubt.tingkat, MASK in doubt.pesan) == (check, "periksa", True)
+    code = re.search(r"jawaban_daftar_hitam\.(\w+)", doubt.pesan)[1]
+    assert levels({**case, "jawaban_daftar_hitam": {code: "ya"}}) == [(check, "salah")]
+    denied = {**case, "jawaban_daftar_hitam": {code: "tidak"}}
+    assert levels(denied) == []
+    assert levels({**denied, "daftar_hitam": [{**masked, "mulai": "2026-06-01"}]}) == [(check, "periksa")]
+    assert levels({**denied, "daftar_hitam": [ENTRY]}) == [(check, "salah")]
+
+
+def test_bidder_is_found_before_there_is_a_bid_or_a_winner():
+    assert levels(tender(penyedia=[OTHER, FIRM], isian={}, daftar_hitam=[ENTRY])) == [(BIDDER, "periksa")]
+
+
+@pytest.mark.parametrize("change", [{"status": "CANCELED"}, {"npwp": MASK, "selesai": "2026-06-14"}])
+def test_cancelled_or_past_sanction_is_no_finding(change):
+    assert levels(tender(FIRM, OTHER, daftar_hitam=[{**ENTRY, **change}])) == []
+
+
+@pytest.mark.parametrize("year", ["2020", "2023", "2026"])
+def test_listed_firms_block_under_every_perpres(year):
+    case = json.dumps(tender(FIRM, OTHER, daftar_hitam=[ENTRY, {**ENTRY, **OTHER}])).replace("2026", year)
+    assert levels(json.loads(case)) == [(WINNER, "salah"), (BIDDER, "salah")]
+
+
+def test_applicant_is_no_winner():
+    assert levels(registration(daftar_hitam=[ENTRY])) == []
+
+
+@pytest.mark.parametrize(
+    ("firm", "parts", "lacking"),
+    [
+        (OTHER, {"daftar_hitam": [ENTRY]}, set()),
+        (OTHER, {}, {"daftar_hitam"}),
+        ({"nama": OTHER["nama"]}, {"daftar_hitam": [ENTRY]}, {"penyedia[1].npwp"}),
+    ],
+)
+def test_check_that_cannot_compare_says_what_it_lacks(firm, parts, lacking):
+    undecided = OFFICE.checks(OFFICE.engine.regulation).find_undecided(OFFICE.engine.read(tender(firm, **parts)))
+    assert {place for one in undecided if one.check == WINNER for place in one.missing} == lacking

@@ -1,0 +1,145 @@
+"""An imported list serves every route, and a newer one leaves decided packages alone."""
+
+import json
+import re
+from datetime import UTC, datetime
+from io import BytesIO
+
+import docx
+import pytest
+from starlette.testclient import TestClient
+
+from pbj_rules import InputError, Office
+from pbj_rules.app.desk import Desk
+from pbj_rules.app.web.app import application
+from pbj_rules.cli.main import main
+from pbj_rules.office.model import BLACKLIST, Offices
+from tests.engine.sanctions.firms import FIRM, INPUTS, MASK, OFFICE, OTHER, registration, tender, verdict
+
+
+@pytest.fixture
+def folder(tmp_path):
+    assert main(["init", str(tmp_path / "kantor")]) == 0
+    return tmp_path / "kantor"
+
+
+@pytest.fixture
+def client(folder):
+    offices = Offices(folder.parent)
+    desk = Desk(lambda: offices["kantor"], lambda: datetime(2026, 6, 20, tzinfo=UTC))
+    return TestClient(application(desk, "k", "Staf"), "http://127.0.0.1:8731", headers={"Authorization": "Bearer k"})
+
+
+def upload(client, day, *firms):
+    rows = "".join(f"{firm['nama']},{firm['npwp']},2026-02-10,2027-02-09,7/SK/2026\n" for firm in firms)
+    table = f"penyedia,npwp_penyedia,tanggal_berlaku,tanggal_selesai,nomor_sk\n{rows}"
+    return client.post("/daftar-hitam", data={"tanggal": day}, files={"berkas": ("hitam.csv", table.encode())})
+
+
+def result_of(client):
+    return client.get("/api/kasus/1").json()["hasil"]
+
+
+def paper_of(client):
+    content = client.get("/api/kasus/1/naskah/hasil-daftar-hitam.docx").content
+    return "".join(text.text or "" for text in docx.Document(BytesIO(content)).element.iter("{*}t"))
+
+
+def test_command_imports_for_library_run_and_batch(folder, tmp_path, capsys):
+    office = ["--kantor", str(folder)]
+    assert main(["blacklist", str(INPUTS / "hitam.csv"), "--tanggal", "1 Juni 2020", *office]) == 0
+    assert main(["blacklist", str(INPUTS / "hitam-tanpa-baris.csv"), *office]) == 2
+    assert main(["blacklist", *office]) == 0
+    assert capsys.readouterr().out.count("10 entri, data per 1 Juni 2020") == 2
+    case, out = tmp_path / "kasus.json", tmp_path / "h.jsonl"
+    case.write_text(json.dumps(registration()))
+    assert main(["run", str(case), "--json", *office]) == 0
+    results = [json.loads(capsys.readouterr().out), Office.open(folder).evaluate(case).to_dict()]
+    assert main(["batch", str(INPUTS / "pemohon-satu.csv"), "--out", str(out), "--proses", "1", *office]) == 0
+    for result in (*results, json.loads(out.read_text())):
+        assert verdict(result) == "masuk"
+        assert "usang" in result["peringatan"][0]
+
+
+def test_damaged_list_clears_nobody(folder):
+    (folder / BLACKLIST).write_text('{"skema": "pbj-daftar-hitam/1", "entri": [')
+    with pytest.raises(InputError, match="daftar hitam kantor tidak terbaca"):
+        Office.open(folder).evaluate(registration())
+    assert main(["blacklist", str(INPUTS / "hitam.csv"), "--kantor", str(folder)]) == 0
+
+
+def test_page_shows_the_entry_and_the_paper_names_the_list(client):
+    assert "Belum ada daftar" in client.get("/daftar-hitam").text
+    assert "1 baris diambil" in upload(client, "1/6/2026", {**FIRM, "npwp": MASK}).text
+    assert upload(client, "2/6/2026").status_code == upload(client, "besok", OTHER).status_code == 422
+    client.post("/api/kasus", json=registration())
+    assert MASK in client.get("/paket/1").text
+    client.post("/paket/1/jawaban", data={"fakta": "masuk_daftar_hitam", "kunjungan": 1, "nilai": "ya"})
+    assert verdict(result_of(client)) == "masuk"
+    for words in ("data per 1 Juni 2026", "7/SK/2026", "10 Februari 2026 sampai dengan 9 Februari 2027"):
+        assert words in paper_of(client).replace("\u00a0", " ")
+    assert client.post("/paket/1/riwayat").status_code == 200
+    assert verdict(result_of(client)) == "tanya"
+
+
+@pytest.mark.parametrize(
+    ("old", "answer", "new", "before", "after"),
+    [
+        (OTHER, None, FIRM, "tidak-masuk", "masuk"),
+        (FIRM, None, OTHER, "masuk", "tidak-masuk"),
+        ({**FIRM, "npwp": MASK}, False, FIRM, "tidak-masuk", "masuk"),
+        (None, False, FIRM, "tidak-masuk", "masuk"),
+    ],
+)
+def test_newer_list_warns_and_decides_anew_only_on_request(client, old, answer, new, before, after):
+    if old:
+        upload(client, "1/6/2026", old)
+    client.post("/api/kasus", json=registration(fakta={} if answer is None else {"masuk_daftar_hitam": answer}))
+    paper = paper_of(client)
+    upload(client, "18/6/2026", new)
+    assert client.patch("/api/kasus/1", json={"penyedia[1].email": "a@contoh.example"}).status_code == 200
+    assert client.post("/paket/1/riwayat").status_code == 200
+    assert (verdict(result_of(client)), paper_of(client)) == (before, paper)
+    assert "Keputusan tidak diubah" in result_of(client)["peringatan"][0]
+    assert "Periksa ulang" in client.get("/paket/1").text
+    assert "Periksa ulang" not in client.post("/paket/1/daftar-hitam/ulang").text
+    assert verdict(result_of(client)) == after
+
+
+def test_waiting_package_keeps_what_the_first_list_decided(client):
+    client.post("/api/kasus", json=registration())
+    upload(client, "1/6/2026", OTHER)
+    assert verdict(result_of(client)) == "tidak-masuk"
+    upload(client, "18/6/2026", FIRM)
+    assert verdict(result_of(client)) == "tidak-masuk"
+    assert "Keputusan tidak diubah" in result_of(client)["peringatan"][0]
+
+
+def test_excerpt_never_clears_a_firm_that_it_was_not_taken_for(client):
+    upload(client, "1/6/2026", FIRM)
+    exported = client.post("/api/kasus", json=registration(OTHER)).json()["kasus"]
+    assert verdict(OFFICE.evaluate(exported).to_dict()) == "tidak-masuk"
+    assert verdict(OFFICE.evaluate({**exported, "penyedia": [FIRM]}).to_dict()) == "tanya"
+    client.patch("/api/kasus/1", json={"penyedia[1].npwp": FIRM["npwp"]})
+    assert verdict(result_of(client)) == "masuk"
+
+
+def test_running_tender_is_checked_with_the_newest_list(client):
+    def levels():
+        return [one["tingkat"] for one in result_of(client)["pemeriksaan"] if "hitam" in one["id"]]
+
+    upload(client, "1/6/2026", OTHER)
+    client.post("/api/kasus", json=tender(FIRM))
+    assert levels() == []
+    upload(client, "18/6/2026", {**FIRM, "npwp": MASK})
+    code = re.search(r'name="kode" value="(\w+)"', client.get("/paket/1").text)[1]
+    for answer, expected in (("tidak", []), ("", ["periksa"]), ("ya", ["salah"])):
+        assert client.post("/paket/1/daftar-hitam", data={"kode": code, "nilai": answer}).status_code == 200
+        assert levels() == expected
+    upload(client, "19/6/2026", OTHER, {**FIRM, "npwp": MASK})
+    assert levels() == ["salah"]
+
+
+def test_first_format_of_the_stored_list_opens(folder):
+    (folder / BLACKLIST).write_bytes((INPUTS / "daftar-hitam-1.json").read_bytes())
+    assert Office.open(folder).evaluate(registration()).status == "ditolak"

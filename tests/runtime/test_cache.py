@@ -1,0 +1,42 @@
+"""The disk cache evicts only its own entries, and its keys follow the package and its libraries."""
+
+import os
+
+import pytest
+
+from pbj_rules.runtime import cache
+
+
+def test_eviction_spares_files_that_the_cache_did_not_write(tmp_path, monkeypatch):
+    monkeypatch.setenv("PBJ_CACHE", str(tmp_path))
+    monkeypatch.setattr(cache, "MAX_ENTRIES", 3)
+    cache.put(cache.make_key([b"first"]), 0)
+    (folder,) = tmp_path.iterdir()
+    foreign = [home / name for home in (tmp_path, folder) for name in ("surat.docx", "a" * 64, "catatan.pbjcache")]
+    for file in foreign:
+        file.write_text("milik orang lain")
+        os.utime(file, (0, 0))
+    for number in range(10):
+        cache.put(cache.make_key([bytes([number])]), number)
+    assert [file.read_text() for file in foreign] == ["milik orang lain"] * 6
+    assert len(set(folder.iterdir()) - set(foreign)) == 3
+
+
+@pytest.mark.parametrize(
+    ("added", "changes"),
+    [
+        ("package/any/depth/module.py", True),
+        ("package/tables/headings.yaml", True),
+        ("site/attrs-99.0.dist-info/METADATA", True),
+        ("package/__pycache__/module.pyc", False),
+    ],
+)
+def test_key_follows_the_package_and_its_libraries(tmp_path, monkeypatch, added, changes):
+    (tmp_path / "package").mkdir()
+    monkeypatch.setattr(cache, "PACKAGE", tmp_path / "package")
+    monkeypatch.setattr(cache, "_fingerprint_program", cache._fingerprint_program.__wrapped__)
+    monkeypatch.syspath_prepend(tmp_path / "site")
+    before = cache.make_key([b"entry"])
+    (tmp_path / added).parent.mkdir(parents=True)
+    (tmp_path / added).touch()
+    assert (cache.make_key([b"entry"]) != before) is changes
