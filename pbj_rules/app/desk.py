@@ -2,35 +2,33 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
-from contextlib import contextmanager, suppress
+from collections.abc import Callable, Iterable, Mapping
 from datetime import date, datetime
 from os import PathLike
 from os.path import abspath
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Final
 
-from attrs import evolve, field, frozen
+from attrs import evolve, frozen
 
 from pbj_rules.app.admin.accounts import Accounts, parse_group
 from pbj_rules.app.editor.parties import Parties
 from pbj_rules.app.packages.copies import copy_of, draft_of
-from pbj_rules.app.packages.issued import IssuedCopy, load_copies
+from pbj_rules.app.packages.issued import IssuedCopy
 from pbj_rules.app.packages.listing import PAGE_SIZE, PackageList, build_filter, list_packages
 from pbj_rules.app.packages.package import Package
-from pbj_rules.app.packages.summaries import save_summary
-from pbj_rules.app.permissions.access import GROUP, Access, Reasons
-from pbj_rules.app.permissions.loading import StaleError, UnknownPackageError, load_case, load_visible, read_history
+from pbj_rules.app.permissions.access import GROUP, Access
+from pbj_rules.app.permissions.loading import StaleError, UnknownPackageError, load_case
 from pbj_rules.app.permissions.redaction import hide_reasons
+from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.records.attachments import Attachments
 from pbj_rules.app.records.numbers import Numbers
-from pbj_rules.app.workflow.changes import issue_paper, move_to_current_rules, save_change, undo_change
+from pbj_rules.app.workflow.beginning import begin_package, new_package
+from pbj_rules.app.workflow.changes import fill_package, issue_paper, move_to_current_rules, save_change, undo_change
 from pbj_rules.app.workflow.closing import Closing
 from pbj_rules.app.workflow.decided import Consequences, consequences
 from pbj_rules.app.workflow.drafts import Drafts
-from pbj_rules.app.workflow.follow_ups import add_route_papers
 from pbj_rules.app.workflow.impact import Impact, preview_impact
-from pbj_rules.app.workflow.known_values import carry_values
 from pbj_rules.app.workflow.laws import Laws
 from pbj_rules.app.workflow.methods import Methods
 from pbj_rules.app.workflow.officials import plan_handover
@@ -38,7 +36,7 @@ from pbj_rules.app.workflow.overview import Overview
 from pbj_rules.app.workflow.questioning import asked_again
 from pbj_rules.app.workflow.reports import Reports
 from pbj_rules.app.workflow.rescheduling import Stages
-from pbj_rules.app.workflow.rounds import Rounds, filter_readable
+from pbj_rules.app.workflow.rounds import Rounds, filter_readable, list_issued
 from pbj_rules.documents.papers.pdf import to_pdf
 from pbj_rules.documents.papers.rendering import Paper
 from pbj_rules.documents.schedule import Schedule
@@ -47,13 +45,10 @@ from pbj_rules.documents.schedule.export import export_schedule
 from pbj_rules.documents.verification.verifying import Verification
 from pbj_rules.engine.case.model import Case
 from pbj_rules.errors import InputError
-from pbj_rules.inputs import node_from_python
 from pbj_rules.inputs.places import with_values
-from pbj_rules.inputs.shapes import Text, parse_shape
 from pbj_rules.office.backup import Inventory, back_up
 from pbj_rules.office.model import Office, Offices
 from pbj_rules.office.series import SeriesReport, add_unit_name, continue_series, report_series, waive_originals
-from pbj_rules.office.store import Change
 from pbj_rules.office.store.access import Membership
 from pbj_rules.office.store.lookup import Match
 from pbj_rules.office.store.package_list.listing import Filter
@@ -73,25 +68,7 @@ _PDF_SECONDS: Final = 60
 
 
 @frozen
-class _OfficeSource:
-    """Gives the office after pinning the packages that a release left in its store."""
-
-    get: Callable[[], Office]
-
-    def __call__(self) -> Office:
-        office = self.get()
-        with suppress(InputError):  # tried again next time; whatever needs the store or the rules reports it
-            office.pins.pin_release_packages()
-            _ = office.former_names  # read now: during a long write, SQLite locks a second connection out
-        return office
-
-
-def _wrap_source(get: Callable[[], Office]) -> Callable[[], Office]:
-    return get if isinstance(get, _OfficeSource) else _OfficeSource(get)
-
-
-@frozen
-class Desk:
+class Desk(Session):
     """An office's stored packages: the service behind the web page and the HTTP API. Create one with `open`.
 
     In every method, ``number`` is a package's id, ``12`` or the HTTP API's ``"12"`` (else UnknownPackageError),
@@ -99,11 +76,6 @@ class Desk:
     ``seen`` is the revision that the caller read; if the package has changed since, StaleError is raised.
     An act that the caller may not do raises NotAllowedError; see `as_account`.
     """
-
-    office: Callable[[], Office] = field(converter=_wrap_source)
-    now: Callable[[], datetime]
-    login: str | None = field(default=None, kw_only=True)  # empty for the holder of the server's own key
-    reasons: Reasons = field(factory=Reasons, kw_only=True)
 
     @classmethod
     def open(cls, folder: str | PathLike[str], *, database: str | None = None) -> Desk:
@@ -221,16 +193,6 @@ class Desk:
 
         return Letters(self)
 
-    @contextmanager
-    def open_access(self, who: str = "", right: str = "", *, write: bool = False) -> Iterator[Access]:
-        """Open a transaction for the caller. Raises NotAllowedError if they lack ``right``."""
-        office = self.office()
-        with office.store.writing() if write else office.store.reading() as kept:
-            access = Access.load(office, kept, self.login, who, self.reasons)
-            if right:
-                access.require(right)
-            yield access
-
     def assign_group(self, number: int | str, who: str, group: str | None) -> str | None:
         """Assign a package to a working group, or to none. Return the group as the profile spells it."""
         with self.open_access(who, "menugaskan", write=True) as access:
@@ -281,37 +243,13 @@ class Desk:
             visible = (stored for stored in access.kept.cases.all() if access.sees(stored.file))
             return tuple(access.view(Package(stored, access.office)) for stored in visible)
 
-    def package(self, number: int | str) -> Package:
-        """Load a package by id."""
-        with self.open_access() as access:
-            return access.view(Package(load_visible(access, number), access.office))
-
-    def history(self, number: int | str) -> tuple[Change, ...]:
-        """Return a package's changes, the latest first."""
-        with self.open_access() as access:
-            return read_history(access, load_visible(access, number))
-
     def back_up(self, file: str | PathLike[str]) -> Inventory:
         """Write a verified backup of the whole office to a new file; see `pbj_rules.back_up`."""
         return back_up(self._require_manager().office, file)
 
     def begin(self, file: Case | Mapping[str, Any] | str | PathLike[str], who: str) -> Package:
         """Store a case, mapping or case file. Raises InputError; DuplicatePackageError if its name is taken."""
-        office = self.office()
-        office.profile.require_set_up()
-        if office.profile.regulasi and isinstance(file, Mapping) and not file.get("regulasi"):
-            file = {**file, "regulasi": office.profile.regulasi}
-        rules, case = office.pins.validate_current(), office.engine.read(file)
-        with self.open_access(who, "mengisi", write=True) as access:
-            kept = access.kept
-            routed = add_route_papers(office, case)
-            package = Package(kept.cases.begin(routed, access.who, self.now(), kept.snapshots.save(rules)), office)
-            package.prepared.validate()
-            if not office.is_example:
-                kept.numbers.use_profile(office.profile)  # so that a rename before the first issue is noticed
-            given = file if isinstance(file, Mapping) else case.to_dict()
-            kept.cases.annotate(package.stored, **access.authorize_creation(package, given))
-            return access.view(save_summary(kept, package))
+        return begin_package(self, file, who)
 
     def fill(self, number: int | str, who: str, values: Mapping[str, Any], seen: int | None = None) -> Package:
         """Set values by their path in the case file; None removes one. Raises InputError."""
@@ -321,18 +259,11 @@ class Desk:
         self, number: int | str, who: str, values: Callable[[Package], Mapping[str, Any]], seen: int | None = None
     ) -> Package:
         """The same with values that follow from the package, which nobody else changes meanwhile."""
-
-        with self._edit(number, who, seen) as (access, package):
-            given = values(access.view(package))
-            access.refuse_secrets(package.stored, given)
-            case = carry_values(
-                package, with_values(package.file, given), lambda: access.kept.cases.history(int(number))
-            )
-            return save_change(access, package, self.now(), case)
+        return fill_package(self, number, who, values, seen)
 
     def answer(self, number: int | str, who: str, fact: str, value: Any, seen: int | None = None) -> Package:
         """Answer a question that the package waits for. Raises InputError."""
-        with self._edit(number, who, seen) as (access, package):
+        with self.edit(number, who, seen) as (access, package):
             return save_change(access, package, self.now(), package.office.engine.answer(package.file, fact, value))
 
     def reconsider(
@@ -340,7 +271,7 @@ class Desk:
     ) -> Package:
         """Change the answer of a visit, counted from 1, and drop those of later visits. Raises InputError."""
 
-        with self._edit(number, who, seen) as (access, package):
+        with self.edit(number, who, seen) as (access, package):
             case = package.office.engine.answer(asked_again(package, fact, visit).before, fact, value)
             return save_change(access, package, self.now(), case)
 
@@ -349,13 +280,11 @@ class Desk:
 
         Raises InputError where there is none, or where it was changed again since.
         """
-        with self._edit(number, who, seen) as (access, package):
-            return undo_change(access, package, self.now())
+        return undo_change(self, number, who, seen)
 
     def issue(self, number: int | str, who: str, paper: str, seen: int | None = None) -> Paper:
         """Number and store a final paper. One issued before is returned unchanged. Raises InputError."""
-        with self._edit(number, who, seen) as (access, package):
-            return issue_paper(access, package, self.now(), paper)
+        return issue_paper(self, number, who, paper, seen)
 
     def preview_rules(self, number: int | str) -> Impact:
         """Return what the office's current rules would change in a package. Raises RuleError if they are invalid."""
@@ -372,14 +301,10 @@ class Desk:
             InputError: The reason is empty, or the rules cannot take the package.
             StaleError: The rules are no longer ``to``, the digest of the preview.
         """
-        reason = parse_shape(Text(longest=1_000), node_from_python(reason.strip()), None, path="alasan")
-        with self._edit(number, who, seen) as (access, package):
-            return move_to_current_rules(access, package, self.now(), reason, to)
+        return move_to_current_rules(self, number, who, reason, seen, to)
 
     def copy(self, number: int | str, who: str, name: str) -> Package:
         """Create a package today with the officials and preparation papers of another. Raises InputError."""
-        from pbj_rules.app.workflow.beginning import new_package
-
         return new_package(self, who, nama=name, seperti=str(number))
 
     def preview_answer(self, number: int | str, fact: str, visit: int, value: Any) -> Consequences:
@@ -437,12 +362,7 @@ class Desk:
 
     def list_issued(self, number: int | str) -> tuple[IssuedCopy, ...]:
         """Return the issued papers of all rounds, superseded ones too, even if the package is broken."""
-        package = self.package(number)
-        with package.home.store.reading() as kept:
-            issued = kept.numbers.issued_in(int(number), all_rounds=True)
-        if package.withheld:
-            issued = tuple(map(hide_reasons, issued))
-        return load_copies(package.home.store, list(filter_readable(self, package, issued)), issued)
+        return list_issued(self, number)
 
     def verify(self, file: str | PathLike[str] | bytes, name: str = "naskah") -> Verification:
         """Compare a Word file, called ``name`` if it is bytes, with what was issued. Raises InputError."""
@@ -507,16 +427,3 @@ class Desk:
     def _require_manager(self, who: str = "") -> Access:
         with self.open_access(who, "mengelola") as access:
             return access
-
-    @contextmanager
-    def _edit(
-        self, number: int | str, who: str, seen: int | None, *, even_closed: bool = False, right: str = "mengisi"
-    ) -> Iterator[tuple[Access, Package]]:
-        """Take the write lock and yield the whole package. An error rolls everything back."""
-        with self.open_access(who, right, write=True) as access:
-            package = Package(load_visible(access, number, seen), access.office)
-            if package.stored.closed and not even_closed:
-                message = f"paket ini sudah {package.stored.closed}"
-                raise InputError.of(message, remedy="buka kembali paketnya dahulu", kode="paket-ditutup")
-            with access.redact_errors(package):
-                yield access, package

@@ -5,20 +5,18 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable
 from contextlib import AbstractContextManager
 from datetime import timedelta
-from typing import TYPE_CHECKING, Any, Final
+from typing import Any, Final
 
 from attrs import evolve, frozen
 
 from pbj_rules.app.permissions.access import Access
+from pbj_rules.app.permissions.session import Session
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.inputs.shapes import nearest
 from pbj_rules.office.model import Office
 from pbj_rules.office.store import Kept, Person
 from pbj_rules.office.store.access import Membership, Switch
 from pbj_rules.values.names import fold_name
-
-if TYPE_CHECKING:
-    from pbj_rules.app.desk import Desk
 
 __all__ = ["Account", "Accounts", "find_account", "parse_group", "validate_account"]
 
@@ -49,7 +47,7 @@ class Account:
 class Accounts:
     """The administrator's operations. Each raises NotAllowedError for anyone else, and InputError for bad values."""
 
-    _desk: Desk
+    _session: Session
 
     def all(self) -> tuple[Account, ...]:
         """Return every account, by name."""
@@ -96,7 +94,7 @@ class Accounts:
             person = find_account(access.kept, account)
             if not person.active:
                 raise InputError.of("akun ini tidak aktif", remedy="aktifkan dulu", kode="akun-tidak-dikenal")
-            return access.kept.people.give_key(person, self._desk.now(), _KEY_LIFE)
+            return access.kept.people.give_key(person, self._session.now(), _KEY_LIFE)
 
     def list_units(self) -> list[str]:
         """Return the units that an account can join: those of the profile, then those that only packages name."""
@@ -105,17 +103,17 @@ class Accounts:
 
     def list_switches(self) -> tuple[Switch, ...]:
         """Return who turned the separation of duties on or off, the latest first. Anyone may read this."""
-        with self._desk.office().store.reading() as kept:
+        with self._session.office().store.reading() as kept:
             return kept.access.list_switches()
 
     def separate_duties(self, who: str, enabled: bool = True) -> None:
         """Turn the separation of duties on or off, and record who did."""
         with self._manage(who) as access:
             if enabled != access.separated or not access.kept.access.list_switches():
-                access.kept.access.add_switch(Switch(enabled, access.who, self._desk.now()))
+                access.kept.access.add_switch(Switch(enabled, access.who, self._session.now()))
 
     def _manage(self, who: str = "", *, write: bool = True) -> AbstractContextManager[Access]:
-        return self._desk.open_access(who, "mengelola", write=write)
+        return self._session.open_access(who, "mengelola", write=write)
 
 
 def find_account(kept: Kept, account: int) -> Person:

@@ -9,9 +9,9 @@ from typing import Any, Final
 
 from attrs import frozen
 
-from pbj_rules.app.desk import Desk
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.permissions.access import Access
+from pbj_rules.app.permissions.session import Session
 from pbj_rules.engine.case.model import Case
 from pbj_rules.office.importing.exports import list_method_spellings
 from pbj_rules.office.importing.incoming import Record
@@ -43,7 +43,7 @@ class _Update:
 class BatchWriter:
     """One import. ``head``: what each new case file begins with."""
 
-    desk: Desk
+    session: Session
     who: str
     head: Mapping[str, Any]
     report: Report
@@ -57,7 +57,7 @@ class BatchWriter:
         is_rehearsed = False
         first: Arrival | None = None
         while True:
-            with self.desk.open_access(self.who, "mengisi") as access:
+            with self.session.open_access(self.who, "mengisi") as access:
                 stored = access.kept.cases.list_heads()
             arrival = match_packages(records, stored)
             first = first or arrival
@@ -73,7 +73,7 @@ class BatchWriter:
 
     def _write_all(self, work: Sequence[Row | _Update], total: int, *, keep: bool) -> bool:
         """Return False as soon as the store is no longer as expected. ``total``: its number of packages."""
-        office = self.desk.office()
+        office = self.session.office()
         rules = office.pins.validate_current()
         for start in range(0, len(work), _BATCH):
             self.report("Menyimpan paket" if keep else "Memeriksa perubahan", start, len(work))
@@ -83,7 +83,7 @@ class BatchWriter:
             updates = self._load_updates([one for one in batch if isinstance(one, _Update)])
             if updates is None:
                 return False
-            with self.desk.open_access(self.who, "mengisi", write=True) as access:
+            with self.session.open_access(self.who, "mengisi", write=True) as access:
                 cases = access.kept.cases
                 if cases.count() != total or any(cases.case(stored.id) != stored for stored, _ in updates):
                     return False
@@ -97,7 +97,7 @@ class BatchWriter:
     def _write(
         self, access: Access, new: Sequence[Case], updates: Sequence[tuple[StoredCase, Case]], rules: str
     ) -> None:
-        cases, office, now = access.kept.cases, access.office, self.desk.now()
+        cases, office, now = access.kept.cases, access.office, self.session.now()
         for begun in cases.begin_all(new, access.who, now, rules):
             cases.annotate(begun, **access.authorize_creation(Package(begun, office), ["paket"]))
         for stored, case in updates:
@@ -107,7 +107,7 @@ class BatchWriter:
     def _load_updates(self, updates: Sequence[_Update]) -> list[tuple[StoredCase, Case]] | None:
         """Return each case before and after its update; None if one has changed since it was matched."""
         loaded = []
-        with self.desk.office().store.reading() as kept:
+        with self.session.office().store.reading() as kept:
             for update in updates:
                 stored = kept.cases.case(update.head.id)
                 if stored is None or stored.revision != update.head.revision or stored.closed:
@@ -117,7 +117,7 @@ class BatchWriter:
 
     def _read_update(self, stored: StoredCase, row: Row) -> Case:
         file, values = stored.file, dict(row)
-        engine = self.desk.office().pins.resolve(stored.rules).engine
+        engine = self.session.office().pins.resolve(stored.rules).engine
         if not list_method_spellings(engine.regulation) and "metode" not in file.get("paket", {}):
             values.pop("metode", None)  # the rules that it is pinned to would refuse the whole import
         return engine.read({**file, "paket": values})

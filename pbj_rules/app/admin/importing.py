@@ -8,7 +8,8 @@ from typing import Any
 from attrs import frozen
 
 from pbj_rules.app.admin.import_batches import BatchWriter, match_packages
-from pbj_rules.app.desk import Desk
+from pbj_rules.app.permissions.session import Session
+from pbj_rules.app.workflow.changes import fill_package
 from pbj_rules.app.workflow.known_values import list_presets
 from pbj_rules.documents.tables.account import Account
 from pbj_rules.errors import InputError
@@ -27,27 +28,27 @@ __all__ = ["Arrival", "Importing", "import_packages", "settle_account"]
 class Importing:
     """Somebody who brings a table. ``place``: what it becomes; ``package``: whose, else it holds packages itself."""
 
-    desk: Desk
+    session: Session
     place: str
     package: int | None = None
 
     def office(self) -> Office:
         """Return the office under the rules that its rows must fit."""
-        return self.desk.office() if self.package is None else self.desk.package(self.package).office
+        return self.session.office() if self.package is None else self.session.package(self.package).office
 
     def beginning(self) -> Mapping[str, Any]:
         """The file that its rows are for; a package from a table begins today, at the first SOP."""
         if self.package is not None:
-            return self.desk.package(self.package).stored.file
-        office = self.desk.office()
+            return self.session.package(self.package).stored.file
+        office = self.session.office()
         law = {"regulasi": office.profile.regulasi} if office.profile.regulasi else {}
-        file = {"kasus": "baru", "sop": next(iter(office.engine.sops)), "tanggal": self.desk.now().date(), **law}
+        file = {"kasus": "baru", "sop": next(iter(office.engine.sops)), "tanggal": self.session.now().date(), **law}
         return with_values(file, list_presets(office, file))
 
     def arrival(self, records: Sequence[Record]) -> Arrival:
         """What the table would bring."""
         if self.package is None:
-            with self.desk.open_access(right="mengisi") as access:  # another unit's package must not come twice either
+            with self.session.open_access(right="mengisi") as access:  # other units' packages count too
                 heads = access.kept.cases.list_heads()
             return match_packages(records, heads)
         if self.place == BIDDERS_PLACE:
@@ -65,21 +66,21 @@ class Importing:
     ) -> Arrival:
         """Store what is new, and return the match. With ``known_too``, also update what is already there."""
         if self.package is None:
-            return BatchWriter(self.desk, who, self.beginning(), report).store(records, known_too=known_too)
-        now, arrival = self.desk.package(self.package).stored, self.arrival(records)
+            return BatchWriter(self.session, who, self.beginning(), report).store(records, known_too=known_too)
+        now, arrival = self.session.package(self.package).stored, self.arrival(records)
         there = now.file.get(self.place, ()) if self.place == BIDDERS_PLACE else ()  # a paper's table is a new one
         joined = [arrival.changed.get(at, one) if known_too else one for at, one in enumerate(there)]
-        self.desk.fill(self.package, who, {self.place: [*joined, *arrival.new]}, now.revision)
+        fill_package(self.session, self.package, who, lambda _: {self.place: [*joined, *arrival.new]}, now.revision)
         return arrival
 
 
-def import_packages(desk: Desk, content: bytes, who: str, take: str, report: Report) -> dict[str, Any]:
+def import_packages(session: Session, content: bytes, who: str, take: str, report: Report) -> dict[str, Any]:
     """Import a table by its recognised columns, and return counts and refused rows as JSON values.
 
     ``take``: ``baru``, ``semua`` to update known packages too, or ``tidak`` to store nothing. Raises InputError.
     """
     report("Membaca tabel", 0, 0)
-    into, office, account = Importing(desk, PACKAGES_PLACE), desk.office(), Account()
+    into, office, account = Importing(session, PACKAGES_PLACE), session.office(), Account()
     office.profile.require_set_up()
     target = target_named(office, PACKAGES_PLACE)
     records = read_rows(target, Headings(office.folder, target).find_tables(load_source(content), account), account, "")

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from attrs import asdict, evolve, frozen
 
 from pbj_rules.app.admin.letter_files import Conversion, LetterPlan
 from pbj_rules.app.packages.package import Package
+from pbj_rules.app.permissions.session import Session
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import node_from_python
 from pbj_rules.inputs.declarations import Made
@@ -16,9 +17,6 @@ from pbj_rules.inputs.places import with_values
 from pbj_rules.inputs.shapes import parse_shape
 from pbj_rules.office.model import stamps_of
 from pbj_rules.runtime.files import write_files
-
-if TYPE_CHECKING:
-    from pbj_rules.app.desk import Desk
 
 __all__ = ["Letters"]
 
@@ -30,7 +28,7 @@ class Letters:
     ``content`` is a Word file and ``plan`` has the keys of `LetterPlan`. Every method raises InputError.
     """
 
-    _desk: Desk
+    _session: Session
 
     def read(self, content: bytes, plan: Mapping[str, Any]) -> dict[str, Any]:
         """Return as JSON values the marks (``tanda``), the fields on offer (``isian``) and other ``perubahan``."""
@@ -47,7 +45,7 @@ class Letters:
     def preview(self, content: bytes, plan: Mapping[str, Any], number: int | str) -> bytes:
         """Return the draft for a package as the caller may read it. Nothing is stored."""
         conversion = self._convert(content, plan)
-        package, paper = self._desk.package(number), conversion.paper
+        package, paper = self._session.package(number), conversion.paper
         package.require_paper(paper)
         with conversion.stage() as office:
             stored = package.stored
@@ -68,14 +66,14 @@ class Letters:
             message = "kantor sudah mempunyai templat sendiri untuk naskah ini"
             raise InputError.of(message, remedy="pilih `arsipkan` untuk tetap menggantinya", kode="berkas-sudah-ada")
         # The check is slow, so it runs before the store's lock, which also guards the files.
-        with conversion.stage(), self._desk.open_access(right="mengelola", write=True):
+        with conversion.stage(), self._session.open_access(right="mengelola", write=True):
             if stamps != stamps_of(conversion.folder):
                 raise InputError.of("berkas kantor baru saja berubah", remedy="simpan lagi", kode="sudah-berubah")
             write_files(conversion.plan_files().items())
         return conversion.paper
 
     def _convert(self, content: bytes, plan: Mapping[str, Any]) -> Conversion:
-        with self._desk.open_access(right="mengelola") as access:
+        with self._session.open_access(right="mengelola") as access:
             office = access.office
         if office.folder is None:
             message, remedy = "templat sendiri memerlukan folder kantor", "buat dengan `pbj init`"

@@ -6,13 +6,14 @@ import re
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, suppress
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Final
+from typing import Any, Final
 
 from attrs import frozen
 
 from pbj_rules.app.admin.rule_targets import Target, list_targets, parse_change
 from pbj_rules.app.packages.refusals import NotAllowedError
 from pbj_rules.app.permissions.access import Access, require_reason
+from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.impact import Impact, preview_impact
 from pbj_rules.engine.regulation.snapshot import read_rule_files
 from pbj_rules.errors import InputError, RuleError
@@ -21,9 +22,6 @@ from pbj_rules.office.model import Office
 from pbj_rules.office.rule_edits import DECISION, RuleChange, add_change, has_change, remove_change
 from pbj_rules.runtime.files import write_files
 from pbj_rules.runtime.jobs import Report, ignore_progress
-
-if TYPE_CHECKING:
-    from pbj_rules.app.desk import Desk
 
 __all__ = ["PROPOSED", "RuleChanges"]
 
@@ -40,17 +38,17 @@ class RuleChanges:
     A preview names any package, so only roles that see the whole office read one, and only its reviewers write.
     """
 
-    _desk: Desk
+    _session: Session
 
     def list_targets(self) -> list[Target]:
         """Return the parameters, checks and decisions that can be changed, as they are today."""
-        with self._desk.open_access() as access:
+        with self._session.open_access() as access:
             office = access.office
-        return list_targets(office, self._desk.now().date())
+        return list_targets(office, self._session.now().date())
 
     def all(self) -> list[dict[str, Any]]:
         """Return every proposal without its preview, the newest first."""
-        with self._desk.open_access() as access:
+        with self._session.open_access() as access:
             return [_describe(one) for one in access.kept.rule_changes.all()]
 
     def read(self, number: int | str) -> dict[str, Any]:
@@ -80,7 +78,7 @@ class RuleChanges:
             if number is not None:
                 _load(access, number, PROPOSED)
         _require_current(office)
-        parsed = parse_change(office, change, self._desk.now().date())
+        parsed = parse_change(office, change, self._session.now().date())
         preview, sheet = build_preview(office, parsed, report)
         values = {"perubahan": parsed.to_dict(), "akibat": preview, "lembar": sheet}
         with self._open(who, _RIGHT, write=True) as access:
@@ -100,7 +98,7 @@ class RuleChanges:
         _require_current(office, record["akibat"]["dari"])
         change = RuleChange.from_dict(record["perubahan"])
         proposed = load_proposed(office, add_change(office.own_rule_files, change), change)
-        return preview_impact(self._desk.package(package), proposed)
+        return preview_impact(self._session.package(package), proposed)
 
     def download(self, number: int | str) -> bytes:
         """Return the Word sheet to sign, as it was previewed."""
@@ -141,13 +139,18 @@ class RuleChanges:
 
     @contextmanager
     def _open(self, who: str = "", right: str = "", *, write: bool = False) -> Iterator[Access]:
-        with self._desk.open_access(who, right, write=write) as access:
+        with self._session.open_access(who, right, write=write) as access:
             if access.scope is not None:
                 raise NotAllowedError.of("usulan aturan hanya untuk peran yang melihat semua paket")
             yield access
 
     def _record(self, access: Access, record: Mapping[str, Any], state: str, reason: str = "") -> None:
-        event = {"keadaan": state, "oleh": access.who, "kapan": self._desk.now().isoformat(), "alasan": reason or None}
+        event = {
+            "keadaan": state,
+            "oleh": access.who,
+            "kapan": self._session.now().isoformat(),
+            "alasan": reason or None,
+        }
         access.kept.rule_changes.update(record["id"], {"riwayat": [*record["riwayat"], event]})
 
 

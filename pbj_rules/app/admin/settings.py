@@ -7,10 +7,13 @@ from collections.abc import Callable, Mapping
 from hashlib import sha256
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import TYPE_CHECKING, Any, Final
+from typing import Any, Final
 
 from attrs import evolve, frozen
 
+from pbj_rules.app.admin.accounts import Accounts
+from pbj_rules.app.permissions.session import Session
+from pbj_rules.app.workflow.laws import Laws
 from pbj_rules.documents.ooxml.pictures import picture_fault
 from pbj_rules.documents.papers.examples import load_setup_data
 from pbj_rules.documents.papers.parties import describe_vacancy
@@ -25,15 +28,12 @@ from pbj_rules.inputs.shapes import Choice, Field, Flag, Integer, Record, TupleO
 from pbj_rules.office.layout import PROFILE
 from pbj_rules.office.model import Office
 from pbj_rules.office.profile_file import apply_patch, parse_profile, rewrite_profile
-from pbj_rules.office.series import YEARS
+from pbj_rules.office.series import YEARS, continue_series
 from pbj_rules.office.setup import apply_setup, follow_district, remove_examples
 from pbj_rules.office.store.numbers import LARGEST
 from pbj_rules.office.store.units import sync_profile
 from pbj_rules.runtime.files import write_files
 from pbj_rules.runtime.resources import default_profile
-
-if TYPE_CHECKING:
-    from pbj_rules.app.desk import Desk
 
 __all__ = ["SETUP", "Settings"]
 
@@ -63,22 +63,22 @@ class Settings:
     ``seen`` is the ``revisi`` that the caller read. ``logo`` is a PNG file; empty bytes remove the logo.
     """
 
-    _desk: Desk
+    _session: Session
 
     def read(self) -> dict[str, Any]:
         """Return ``profil`` (the file as JSON values), its ``revisi``, and ``nilai_contoh`` by path."""
-        with self._desk.open_access(right="mengelola") as access:
+        with self._session.open_access(right="mengelola") as access:
             content, examples = _read(access.office), dict(access.office.profile.examples.places)
         return {"profil": parse_profile(content), "revisi": _digest(content), "nilai_contoh": examples}
 
     def set_up(self, who: str, answers: Mapping[str, Any], *, logo: bytes | None = None) -> None:
         """Make a new or example office a real one. ``answers``: as for ``POST /api/kantor/mulai``."""
-        given, desk = parse_shape(SETUP, node_from_python(answers), None), self._desk
-        seen, office = self.read()["revisi"], desk.office()
+        given, session = parse_shape(SETUP, node_from_python(answers), None), self._session
+        seen, office = self.read()["revisi"], session.office()
         if not (office.profile.belum_disiapkan or office.profile.examples.is_demo):
             raise InputError.of("kantor ini sudah disiapkan", remedy="ubah di halaman Kantor", kode="sudah-berubah")
 
-        law = given["regulasi"] or next(iter(desk.laws.list_choices()))
+        law = given["regulasi"] or next(iter(Laws(session).list_choices()))
 
         def change(profile: dict[str, Any]) -> None:
             apply_setup(profile, given)
@@ -89,9 +89,11 @@ class Settings:
         own_logo = b"" if office.profile.examples.logo else office.profile.logo or b""
         self._write(change, seen, logo or own_logo, base)
         if given["berikut"]:
-            desk.continue_series(given["berikut"], who, year=given["tahun"])
+            with session.open_access(who, "mengelola") as access:
+                office, who = access.office, access.who
+            continue_series(office, given["berikut"], who, session.now(), given["tahun"], None, None)
         if given["pemisahan"]:
-            desk.accounts.separate_duties(who)
+            Accounts(session).separate_duties(who)
 
     def change(self, patch: Mapping[str, Any], seen: str | None = None, *, logo: bytes | None = None) -> None:
         """Apply a JSON merge patch: mappings merge, None removes a key, a list replaces the list."""
@@ -103,12 +105,12 @@ class Settings:
 
     def remove_examples(self, seen: str | None = None) -> None:
         """Remove what is left of the example's units, people, wordings and logo."""
-        self._write(remove_examples, seen, b"" if self._desk.office().profile.examples.logo else None)
+        self._write(remove_examples, seen, b"" if self._session.office().profile.examples.logo else None)
 
     def _write(
         self, change: Callable[[dict[str, Any]], object], seen: str | None, logo: bytes | None, base: bytes = b""
     ) -> None:
-        with self._desk.open_access(right="mengelola", write=True) as access:  # the store's lock also guards the file
+        with self._session.open_access(right="mengelola", write=True) as access:  # the lock also guards the file
             office = access.office
             file, content = _locate(office), _read(office)
             if not base:

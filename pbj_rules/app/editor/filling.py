@@ -8,14 +8,17 @@ from typing import Any, Final
 
 from attrs import evolve, frozen
 
-from pbj_rules.app.desk import Desk, StaleError
 from pbj_rules.app.editor.failed_bids import complete_failed_bids
 from pbj_rules.app.editor.field_list import FieldList
+from pbj_rules.app.editor.parties import Parties
 from pbj_rules.app.editor.pasting import parse_clipboard
 from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.app.packages.copies import one_paper
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import entries_in, entry_of
+from pbj_rules.app.permissions.loading import StaleError
+from pbj_rules.app.permissions.session import Session
+from pbj_rules.app.workflow.changes import fill_package, issue_paper, undo_change
 from pbj_rules.app.workflow.officials import copy_terms
 from pbj_rules.documents.fields.declared import Entry
 from pbj_rules.errors import InputError, Problem, collect_problems
@@ -44,7 +47,7 @@ class OvertakenError(StaleError):
 class Filling:
     """Somebody who fills in a paper of a package. ``plain``: on the list of all fields, not on the sheet."""
 
-    desk: Desk
+    session: Session
     package: int
     paper: str
     who: str
@@ -125,11 +128,11 @@ class Filling:
 
     def pick(self, place: str, key: str) -> Sheet:
         """Copy the whole record of a known supplier or official to a place."""
-        return self._fill(lambda package: self.desk.parties.get(place, key).plan_values(package, place))
+        return self._fill(lambda package: Parties(self.session).get(place, key).plan_values(package, place))
 
     def undo(self) -> Sheet:
         """Takes back the latest change that this person made. Raises InputError where somebody changed it since."""
-        return Sheet(self.desk.undo(self.package, self.who), self.paper)
+        return Sheet(undo_change(self.session, self.package, self.who), self.paper)
 
     def correct(self, reason: str) -> Sheet:
         """Begins a new paper that corrects the one which left."""
@@ -147,7 +150,7 @@ class Filling:
         """Issues the paper. ``reasons``: why it is right although checks failed, by their ids."""
         if reasons:
             self._fill(lambda _: {f"alasan.{check}": reason for check, reason in reasons.items()})
-        self.desk.issue(self.package, self.who, self.paper)
+        issue_paper(self.session, self.package, self.who, self.paper)
 
     def plan(self, package: Package, texts: Mapping[str, str]) -> dict[str, Any]:
         """Return the values that `type` would store, for a caller with its own transaction."""
@@ -160,7 +163,7 @@ class Filling:
             package.require_paper(self.paper)
             return self._complete(package, values(package))
 
-        return Sheet(self.desk.fill_by(self.package, self.who, given), self.paper)
+        return Sheet(fill_package(self.session, self.package, self.who, given), self.paper)
 
     def _complete(self, package: Package, values: Mapping[str, Any]) -> dict[str, Any]:
         found = complete_failed_bids(package, values)
@@ -170,7 +173,7 @@ class Filling:
         """The values of what was typed. Raises InputError with all that cannot be read."""
         found: dict[str, Any] = {}
         problems: list[Problem] = []
-        today = self.desk.now().date()
+        today = self.session.now().date()
         for place, text in texts.items():
             entry = _declared(package, place)
             with collect_problems(problems):
@@ -183,7 +186,7 @@ class Filling:
         for place, text in seen.items():
             now = format_value(_declared(package, place).kind, value_at(package.stored.file, place))
             if now != text:
-                changes = [one for one in self.desk.history(self.package) if place in one.values]
+                changes = [one for one in self.session.history(self.package) if place in one.values]
                 if not changes:  # no page of ours ever said so
                     raise StaleError
                 raise OvertakenError(place, now, changes[0])

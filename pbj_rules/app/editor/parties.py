@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any, Final
+from typing import Any, Final
 
 from attrs import asdict, frozen
 
@@ -12,14 +12,13 @@ from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import entry_of
 from pbj_rules.app.permissions.access import Access
 from pbj_rules.app.permissions.redaction import Redaction
+from pbj_rules.app.permissions.session import Session
+from pbj_rules.app.workflow.changes import fill_package
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import node_from_python
 from pbj_rules.inputs.places import strip_indexes, value_at, values_at_places
 from pbj_rules.inputs.shapes import Text, parse_shape
 from pbj_rules.office.store.package_list.parties import FIELDS, PartyIndex
-
-if TYPE_CHECKING:
-    from pbj_rules.app.desk import Desk
 
 __all__ = ["Parties", "Party"]
 
@@ -56,12 +55,12 @@ class Parties:
     ``place`` is where the record goes: ``penyedia[2]``, ``pejabat.ppk``. All methods raise InputError.
     """
 
-    _desk: Desk
+    _session: Session
 
     def search(self, place: str, text: str = "") -> tuple[Party, ...]:
         """Return up to five whose name, NPWP or NIP has words beginning with ``text``; without it, the latest."""
         _validate(place, text, "cari")
-        with self._desk.open_access() as access:
+        with self._session.open_access() as access:
             index = PartyIndex(access.kept.connection, access.scope)
             keys = index.find_keys(strip_indexes(place), text, _SHOWN)
             return tuple(party for key in keys if (party := _load_party(access, index, place, key)))
@@ -69,7 +68,7 @@ class Parties:
     def get(self, place: str, key: str) -> Party:
         """Return the party with a ``kunci``."""
         _validate(place, key, "kunci")
-        with self._desk.open_access() as access:
+        with self._session.open_access() as access:
             party = _load_party(access, PartyIndex(access.kept.connection, access.scope), place, key)
         if party is None or not place.startswith(key.split()[0]):
             message, remedy = "nama ini tidak ada dalam paket terdahulu", "cari lagi, atau ketik sendiri"
@@ -78,7 +77,9 @@ class Parties:
 
     def pick(self, number: int, who: str, place: str, key: str, seen: int | None = None) -> Package:
         """Copy a party's record into a package. Bids and terms of office at that place stay."""
-        return self._desk.fill_by(number, who, lambda package: self.get(place, key).plan_values(package, place), seen)
+        return fill_package(
+            self._session, number, who, lambda package: self.get(place, key).plan_values(package, place), seen
+        )
 
 
 def _load_party(access: Access, index: PartyIndex, place: str, key: str) -> Party | None:

@@ -10,10 +10,11 @@ from typing import Any
 
 from attrs import evolve
 
-from pbj_rules.app.desk import Desk, StaleError
 from pbj_rules.app.packages import places
 from pbj_rules.app.packages.issued import IssuedCopy
 from pbj_rules.app.packages.package import Package
+from pbj_rules.app.permissions.loading import StaleError
+from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.records.attachments import load_files
 from pbj_rules.app.records.points import read_points
 from pbj_rules.app.workflow.rounds import describe_decisions
@@ -27,12 +28,12 @@ from pbj_rules.values.parse import format_value
 __all__ = ["build_archive"]
 
 
-def build_archive(desk: Desk, number: int | str) -> bytes:
+def build_archive(session: Session, number: int | str) -> bytes:
     """Return the ZIP, even of a package that cannot be evaluated. Raises StaleError if it changes meanwhile."""
-    loaded = load_files(desk, number)
-    package, history = loaded.package, desk.history(number)
+    loaded = load_files(session, number)
+    package, history = loaded.package, session.history(number)
     copies, attachments = loaded.copies, loaded.attachments
-    rounds, files = _load_rounds(desk, package)
+    rounds, files = _load_rounds(session, package)
     round_of = {copy.paper.kode: copy.ended_round or len(rounds) for copy in copies}
     names = {}
     for position, copy in enumerate(copies, 1):
@@ -43,23 +44,23 @@ def build_archive(desk: Desk, number: int | str) -> bytes:
     for one in attachments:
         own = rounds[round_of.get(one.kode, one.putaran) - 1]
         path = f"putaran-{own['nomor']}/lampiran/{one.id}-{one.nama}"
-        files[path], own["lampiran"][path] = _read_content(desk, number, one), one
+        files[path], own["lampiran"][path] = _read_content(session, number, one), one
     if not package.faults:
         files[f"putaran-{len(rounds)}/rincian.html"] = _render_details(package, copies, names)
         files[f"putaran-{len(rounds)}/hasil.json"] = package.result.to_json().encode()
     files["riwayat.json"] = json.dumps([one.to_dict() for one in history], ensure_ascii=False, indent=1).encode()
     files[INDEX] = _render_index(
-        desk, package, kurang=loaded.missing, putaran=rounds, riwayat=history[::-1], butir=read_points(history)
+        session, package, kurang=loaded.missing, putaran=rounds, riwayat=history[::-1], butir=read_points(history)
     )
-    if desk.package(number).revision != package.revision:
+    if session.package(number).revision != package.revision:
         raise StaleError
     files["SHA256SUMS"] = "".join(f"{sha256(files[name]).hexdigest()}  {name}\n" for name in sorted(files)).encode()
     return bundle(files)
 
 
-def _load_rounds(desk: Desk, package: Package) -> tuple[list[dict[str, Any]], dict[str, bytes]]:
+def _load_rounds(session: Session, package: Package) -> tuple[list[dict[str, Any]], dict[str, bytes]]:
     """Return every round, the current one last, and their case files by path."""
-    with desk.open_access() as access:
+    with session.open_access() as access:
         book, redaction = RoundBook(access.kept.connection, package.id), access.find_redaction(package.stored)
         rounds = [one.to_dict() for one in book.list()]
         cases = [redaction.redact_case(evolve(package.stored, file=book.load_file(one["nomor"])[0])) for one in rounds]
@@ -70,8 +71,8 @@ def _load_rounds(desk: Desk, package: Package) -> tuple[list[dict[str, Any]], di
     return [{**one, "naskah": {}, "lampiran": {}} for one in rounds], files
 
 
-def _read_content(desk: Desk, number: int | str, attachment: Attachment) -> bytes:
-    with desk.office().store.reading() as kept:  # one transaction a file, so that writers need not wait for all
+def _read_content(session: Session, number: int | str, attachment: Attachment) -> bytes:
+    with session.office().store.reading() as kept:  # one transaction a file, so that writers need not wait for all
         content = kept.attachments.read(int(number), attachment.id)
     if content is None:
         raise StaleError
@@ -89,8 +90,8 @@ def _render_details(package: Package, copies: Sequence[IssuedCopy], names: dict[
     return index_page(package.case, package.result, papers, package.regulation, package.office.templates)
 
 
-def _render_index(desk: Desk, package: Package, **values: Any) -> bytes:
-    with desk.open_access() as access:
+def _render_index(session: Session, package: Package, **values: Any) -> bytes:
+    with session.open_access() as access:
         reviews = () if package.withheld else access.kept.signoffs.of(package.id)
     text = load_page(package.home.templates.shipped, "arsip.html").render(
         values,
@@ -98,7 +99,7 @@ def _render_index(desk: Desk, package: Package, **values: Any) -> bytes:
         kasus=package.stored.file["kasus"] if package.faults else package.title,
         status=package.stored.closed or ("tidak terbaca" if package.faults else package.result.status),
         tinjauan=reviews,
-        kini=desk.now(),
+        kini=session.now(),
         hari=tanggal_panjang,
         sebut=str if package.faults else partial(places.called, package),
         bunyi=partial(format_value, ""),

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from functools import cached_property
 from hashlib import sha256
-from typing import TYPE_CHECKING, Any, Final
+from typing import Any, Final
 
 from attrs import frozen
 
@@ -13,14 +13,13 @@ from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.issued import IssuedCopy
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.refusals import NotAllowedError
-from pbj_rules.app.permissions.access import Note, add_reason, require_reason
+from pbj_rules.app.permissions.access import require_reason
 from pbj_rules.app.permissions.redaction import PUBLIC_SUMMARY, Redaction
+from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.records.file_types import clean_name, validate_file
+from pbj_rules.app.workflow.rounds import list_issued
 from pbj_rules.errors import InputError
 from pbj_rules.office.store.attachments import Attachment, find_named
-
-if TYPE_CHECKING:
-    from pbj_rules.app.desk import Desk
 
 __all__ = ["MAX_PACKAGE_MB", "Attachments", "PackageFiles", "Slot", "load_files"]
 
@@ -44,7 +43,7 @@ class Slot:
 class PackageFiles:
     """The attachments and slots of one loaded package, which is evaluated at most once."""
 
-    desk: Desk
+    session: Session
     package: Package
 
     @cached_property
@@ -58,7 +57,7 @@ class PackageFiles:
 
     @cached_property
     def copies(self) -> tuple[IssuedCopy, ...]:
-        return self.desk.list_issued(self.package.id)
+        return list_issued(self.session, self.package.id)
 
     @cached_property
     def rounds(self) -> int:
@@ -68,7 +67,7 @@ class PackageFiles:
     @cached_property
     def slots(self) -> tuple[Slot, ...]:
         package = self.package
-        with self.desk.open_access() as access:
+        with self.session.open_access() as access:
             redaction = access.find_redaction(package.stored)
         slots = [] if package.faults else [*_list_documents(package, redaction)]
         for copy in self.copies:
@@ -88,28 +87,28 @@ class PackageFiles:
         return missing
 
 
-def load_files(desk: Desk, number: int | str) -> PackageFiles:
+def load_files(session: Session, number: int | str) -> PackageFiles:
     """Load a package as the caller sees it, with its files."""
-    return PackageFiles(desk, desk.package(number))
+    return PackageFiles(session, session.package(number))
 
 
 @frozen
 class Attachments:
     """`Desk.attachments`. What is secret for the caller is neither listed nor found."""
 
-    desk: Desk
+    session: Session
 
     def list(self, number: int | str) -> tuple[Attachment, ...]:
         """Return the attachments of all rounds, the oldest first."""
-        return load_files(self.desk, number).attachments
+        return load_files(self.session, number).attachments
 
     def list_slots(self, number: int | str) -> tuple[Slot, ...]:
         """Return the documents and issued papers that take files."""
-        return load_files(self.desk, number).slots
+        return load_files(self.session, number).slots
 
     def list_missing(self, number: int | str) -> dict[Slot, str]:
         """Return the expected slots without a file, each with a remark if only an earlier round has one."""
-        return load_files(self.desk, number).missing
+        return load_files(self.session, number).missing
 
     def find(self, number: int | str, name: str) -> Attachment | None:
         """Return the newest attachment of a name, whatever its capitals. The suffix may be left out."""
@@ -118,7 +117,7 @@ class Attachments:
     def read(self, number: int | str, attachment: int) -> tuple[Attachment, bytes]:
         """Return an attachment and its content. Raises InputError."""
         found = self._get(number, attachment)
-        with self.desk.open_access() as access:
+        with self.session.open_access() as access:
             content = access.kept.attachments.read(int(number), attachment)
         if content is None:
             raise _describe_unknown()
@@ -142,11 +141,11 @@ class Attachments:
         """
         name, media_type = validate_file(name, content)
         slot, digest = self._find_slot(number, to), sha256(content).hexdigest()
-        with self.desk._edit(number, who, seen) as (access, package):
+        with self.session.edit(number, who, seen) as (access, package):
             access.require("mengisi", package.stored.file)
             if secret and access.find_redaction(package.stored).secrets:
                 raise NotAllowedError.of("lampiran rahasia hanya diunggah oleh yang boleh membacanya")
-            records, now = access.kept.attachments, self.desk.now()
+            records, now = access.kept.attachments, self.session.now()
             stored, current = records.all(int(number)), records.count_rounds(int(number))
             for one in stored:
                 if slot.holds(one) and (one.nama, one.sha256, one.rahasia, one.putaran) == (
@@ -172,28 +171,28 @@ class Attachments:
                 kapan=now.isoformat(),
             )
             records.add(int(number), added, content)
-            details = _describe_act(added, "diunggah")
-            access.kept.cases.record(package.stored, access.who, now, "lampiran-diunggah", details=details)
+            self.session.record_act(access, package, "lampiran-diunggah", _describe_act(added, "diunggah"))
             return added
 
     def remove(self, number: int | str, who: str, attachment: int, reason: str, seen: int | None = None) -> None:
         """Delete a file. The history keeps its name, its checksum and the reason. Raises InputError."""
         found = self._get(number, attachment)
-        with self.desk._edit(number, who, seen) as (access, package):
+        with self.session.edit(number, who, seen) as (access, package):
             access.require("mengisi", package.stored.file)
-            is_own = found.oleh == access.who
-            note = Note() if is_own else access.authorize_act(package, "menghapus lampiran orang lain")
-            note, details = add_reason(note, require_reason(reason)), _describe_act(found, "dihapus")
             access.kept.attachments.remove(int(number), attachment)
-            access.kept.cases.record(
-                package.stored, access.who, self.desk.now(), "lampiran-dihapus", details=details, **note
+            details, duty = (
+                _describe_act(found, "dihapus"),
+                "" if found.oleh == access.who else "menghapus lampiran orang lain",
+            )
+            self.session.record_act(
+                access, package, "lampiran-dihapus", details, duty=duty, reason=require_reason(reason)
             )
 
     def export(self, number: int | str) -> bytes:
         """Return the auditor's ZIP, with all that the caller may read of every round."""
         from pbj_rules.app.records.archive import build_archive
 
-        return build_archive(self.desk, number)
+        return build_archive(self.session, number)
 
     def _get(self, number: int | str, attachment: int) -> Attachment:
         found = next((one for one in self.list(number) if one.id == attachment), None)
@@ -204,7 +203,7 @@ class Attachments:
     def _find_slot(self, number: int | str, to: str) -> Slot:
         if not to:
             return Slot("", "Foto atau berkas lain")
-        files = load_files(self.desk, number)
+        files = load_files(self.session, number)
         package, slots = files.package, files.slots
         package.require_paper(to)
         wanted = {one.letter.place[:2]: one.code for one in package.left}.get(paper_named(to), to)

@@ -11,12 +11,13 @@ from typing import Any, Final
 
 from attrs import evolve, frozen
 
-from pbj_rules.app.desk import Desk, StaleError
 from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.app.packages.package import Package, PaperState
 from pbj_rules.app.packages.places import called
 from pbj_rules.app.packages.refusals import NotAllowedError
+from pbj_rules.app.permissions.loading import StaleError
 from pbj_rules.app.permissions.redaction import HIDDEN
+from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.records.points import Point, count_open, read_points
 from pbj_rules.app.workflow.decided import Decided, decisions
 from pbj_rules.documents import ReviewSheet
@@ -172,10 +173,10 @@ def signatures(package: Package) -> tuple[SignOff, ...]:
     return tuple(evolve(one, note=HIDDEN, basis={}) for one in signed) if package.withheld else signed
 
 
-def review_of(desk: Desk, number: int | str) -> LegalReview:
+def review_of(session: Session, number: int | str) -> LegalReview:
     """The review of a package. Raises UnknownPackageError."""
-    package = require_whole(desk.package(number))
-    return LegalReview(package, signatures(package), read_points(desk.history(number)))
+    package = require_whole(session.package(number))
+    return LegalReview(package, signatures(package), read_points(session.history(number)))
 
 
 def require_whole(package: Package) -> Package:
@@ -185,7 +186,7 @@ def require_whole(package: Package) -> Package:
     return package
 
 
-def sign(desk: Desk, number: int | str, who: str, *, agreed: bool, note: str, seen: str) -> None:
+def sign(session: Session, number: int | str, who: str, *, agreed: bool, note: str, seen: str) -> None:
     """Signs a review, or returns the package with a note.
 
     ``seen``: the seal of what was read. Raises StaleError if that is no longer so, and InputError for a missing note
@@ -194,8 +195,8 @@ def sign(desk: Desk, number: int | str, who: str, *, agreed: bool, note: str, se
     if not agreed and not note:
         remedy = "tulis apa yang perlu diperbaiki"
         raise InputError.of("paket dikembalikan tanpa catatan", path="catatan", remedy=remedy)
-    review = review_of(desk, number)
-    with desk.open_access(who, write=True) as access:
+    review = review_of(session, number)
+    with session.open_access(who, write=True) as access:
         access.require("meninjau", review.package.stored.file)
         now = access.kept.cases.case(int(number))
         if now is None or now.revision != review.package.stored.revision or review.seal != seen:
@@ -203,7 +204,7 @@ def sign(desk: Desk, number: int | str, who: str, *, agreed: bool, note: str, se
         if agreed and (count := count_open(access.kept.cases.history(now.id))):
             remedy = "selesaikan atau tolak dahulu setiap catatan yang masih terbuka"
             raise InputError.of(f"{count} catatan masih terbuka", remedy=remedy, kode="catatan-masih-terbuka")
-        access.kept.signoffs.add(int(number), SignOff(access.who, desk.now(), agreed, note, review.basis))
+        access.kept.signoffs.add(int(number), SignOff(access.who, session.now(), agreed, note, review.basis))
 
 
 def margin_notes(sheet: Sheet) -> tuple[MarginNote, ...]:

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from attrs import frozen
 
+from pbj_rules.app.permissions.session import Session
 from pbj_rules.engine.explanation.short_names import ShortNames
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import UNPRINTABLE, node_from_python
@@ -13,9 +14,6 @@ from pbj_rules.inputs.shapes import Integer, Text, parse_shape
 from pbj_rules.office.model import Office
 from pbj_rules.office.store.register_search import RegisterEntry, RegisterQuery, search_register
 from pbj_rules.values.formatting import angka
-
-if TYPE_CHECKING:
-    from pbj_rules.app.desk import Desk
 
 __all__ = ["Numbers", "name_papers"]
 
@@ -28,7 +26,7 @@ _COLUMNS: Final = {"Nomor": 36, "Tanggal": 13, "Naskah": 32, "Paket": 48, "Unit"
 class Numbers:
     """`Desk.numbers`. Each word of ``text`` must occur in the number, paper, package, unit or verification code."""
 
-    desk: Desk
+    session: Session
 
     def search(
         self, text: str = "", year: int | None = None, after: int | None = None
@@ -54,7 +52,7 @@ class Numbers:
         )
         book = Workbook(write_only=True)
         write_sheet(book, "Register", _COLUMNS, rows, {"Tanggal": "dd/mm/yyyy"})
-        return packed_workbook(book, "Register nomor", self.desk.now().date())
+        return packed_workbook(book, "Register nomor", self.session.now().date())
 
     def _find(self, text: str, year: int | None, after: int | None, limit: int) -> list[RegisterEntry]:
         text = parse_shape(
@@ -63,8 +61,8 @@ class Numbers:
         for name, value, largest in (("tahun", year, 9999), ("sesudah", after, 2**31 - 1)):
             if value is not None:
                 parse_shape(Integer(1, largest), node_from_python(value), None, path=name)
-        wanted, titles = RegisterQuery(tuple(text.split()), year, after, limit), name_papers(self.desk.office())
-        with self.desk.open_access() as access:
+        wanted, titles = RegisterQuery(tuple(text.split()), year, after, limit), name_papers(self.session.office())
+        with self.session.open_access() as access:
             return search_register(access.kept.connection, wanted, titles, access.match_visible())
 
 

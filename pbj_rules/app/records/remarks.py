@@ -9,12 +9,12 @@ from typing import Final
 
 from attrs import evolve, frozen
 
-from pbj_rules.app.desk import Desk
 from pbj_rules.app.editor.filling import Filling
 from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.package import Package
-from pbj_rules.app.permissions.access import Access, Note, add_reason, require_reason
+from pbj_rules.app.permissions.access import Access, Note, require_reason
+from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.records.file_types import clean_name
 from pbj_rules.app.records.legal import require_whole
 from pbj_rules.app.records.points import ACT, Point, describe_act, read_points
@@ -44,17 +44,17 @@ _BY_HAND: Final = "ubah di naskahnya bila masih perlu, lalu tutup catatan ini de
 class Remarks:
     """`Desk.remarks`. Remarks quote any paper, so they are only for those who may read the whole package."""
 
-    desk: Desk
+    session: Session
 
     def list(self, number: int | str) -> tuple[Point, ...]:
         """Return the open and closed points, the oldest first."""
-        require_whole(self.desk.package(number))
-        return read_points(self.desk.history(number))
+        require_whole(self.session.package(number))
+        return read_points(self.session.history(number))
 
     def read(self, number: int | str, name: str, content: bytes) -> Returned:
         """Return the remarks in a Word file, and store nothing. Raises InputError."""
-        package = require_whole(self.desk.package(number))
-        return read_returned(open_paper(content, name), list_versions(package, self.desk.history(number)))
+        package = require_whole(self.session.package(number))
+        return read_returned(open_paper(content, name), list_versions(package, self.session.history(number)))
 
     def upload(self, number: int | str, who: str, name: str, content: bytes) -> tuple[Returned, tuple[Point, ...]]:
         """Return what a file holds, and the points that are new. Raises InputError, also for another package's."""
@@ -74,7 +74,7 @@ class Remarks:
             )
             if added:
                 details = describe_act(f"{len(added)} catatan dari “{found.berkas}”", added) | {"sha256": digest}
-                access.kept.cases.record(package.stored, access.who, self.desk.now(), ACT, details=details)
+                self.session.record_act(access, package, ACT, details)
             return found, added
 
     def add(self, number: int | str, who: str, text: str, *, paper: str = "", quote: str = "") -> Point:
@@ -92,15 +92,15 @@ class Remarks:
 
     def accept(self, number: int | str, who: str, point: int) -> Point:
         """Put a proposed value into the case, and so into every unissued paper. Raises InputError."""
-        with self.desk._edit(number, who, None) as (access, package):
+        with self.session.edit(number, who, None) as (access, package):
             require_whole(access.view(package))
             access.require("mengisi", package.stored.file)
             history = access.kept.cases.history(package.id)
             found = _find_open(read_points(history), point)
             remark, place = found.remark, _validate_proposal(package, found.remark)
-            values = Filling(self.desk, package.id, remark.formulir, who).plan(package, {place: remark.usulan})
+            values = Filling(self.session, package.id, remark.formulir, who).plan(package, {place: remark.usulan})
             case = carry_values(package, with_values(package.file, values), lambda: history)
-            after = save_change(access, package, self.desk.now(), case)
+            after = save_change(access, package, self.session.now(), case)
             changes = (one.revision for one in access.kept.cases.history(package.id) if place in one.values)
             closed = evolve(found, keadaan="diterima", ditutup_oleh=access.who, revisi=next(changes, None))
             return self._record(access, after, closed, "diterima", {})
@@ -124,18 +124,18 @@ class Remarks:
             closed = evolve(found, keadaan=state, ditutup_oleh=access.who, alasan=require_reason(reason))
             places = [one.tempat for one in found.remark.sumber if one.jenis == "nilai"]
             note = access.authorize_reply(package, find_name(package, found.remark.naskah), places)
-            return self._record(access, package, closed, state, add_reason(note, closed.alasan))
+            return self._record(access, package, closed, state, note)
 
     def _record(self, access: Access, package: Package, point: Point, verb: str, note: Note) -> Point:
         details = describe_act(f"Catatan {point.id} {verb}", [point])
-        access.kept.cases.record(package.stored, access.who, self.desk.now(), ACT, details=details, **note)
+        self.session.record_act(access, package, ACT, details, duty=note, reason=point.alasan)
         return point
 
     @contextmanager
     def _edit(self, number: int | str, who: str) -> Iterator[tuple[Access, Package]]:
-        with self.desk.open_access(who) as access:
+        with self.session.open_access(who) as access:
             right = "meninjau" if "meninjau" in access.rights else "mengisi"
-        with self.desk._edit(number, who, None, right=right) as (access, package):
+        with self.session.edit(number, who, None, right=right) as (access, package):
             access.require(right, package.stored.file)
             yield access, require_whole(access.view(package))
 

@@ -2,38 +2,62 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from itertools import count, islice
+from os import PathLike
 from typing import Any, Final
 
 from attrs import evolve
 
-from pbj_rules.app.desk import Desk
 from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.summaries import save_summary
+from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.copying import like_earlier
 from pbj_rules.app.workflow.known_values import list_presets
+from pbj_rules.app.workflow.route_papers import add_route_papers
+from pbj_rules.engine.case.model import Case
 from pbj_rules.errors import DuplicatePackageError, InputError, Problem, collect_problems
 from pbj_rules.inputs.places import with_values
 from pbj_rules.runtime.resources import samples_directory
 from pbj_rules.values.parse import parse_value
 
-__all__ = ["begin_named", "example", "new_package"]
+__all__ = ["begin_named", "begin_package", "example", "new_package"]
 
 _SAMPLE: Final = "proses-utama/pengadaan-lengkap-barang.yaml"
 _ANSWERED: Final = 7  # of its questions: so that the winner is announced, and the next question waits
 
 
-def example(desk: Desk, who: str) -> Package:
+def begin_package(session: Session, file: Case | Mapping[str, Any] | str | PathLike[str], who: str) -> Package:
+    """Store a new package; see `Desk.begin`."""
+    office = session.office()
+    office.profile.require_set_up()
+    if office.profile.regulasi and isinstance(file, Mapping) and not file.get("regulasi"):
+        file = {**file, "regulasi": office.profile.regulasi}
+    rules, case = office.pins.validate_current(), office.engine.read(file)
+    with session.open_access(who, "mengisi", write=True) as access:
+        kept = access.kept
+        routed = add_route_papers(office, case)
+        package = Package(kept.cases.begin(routed, access.who, session.now(), kept.snapshots.save(rules)), office)
+        package.prepared.validate()
+        if not office.is_example:
+            kept.numbers.use_profile(office.profile)  # so that a rename before the first issue is noticed
+        given = file if isinstance(file, Mapping) else case.to_dict()
+        kept.cases.annotate(package.stored, **access.authorize_creation(package, given))
+        return access.view(save_summary(kept, package))
+
+
+def example(session: Session, who: str) -> Package:
     """Takes in a complete sample as it stood in the middle of its way; whoever clicks twice sees the same."""
-    case = desk.office().engine.read(samples_directory() / _SAMPLE)
+    case = session.office().engine.read(samples_directory() / _SAMPLE)
     answered = dict(islice(case.fakta.items(), _ANSWERED))
     try:
-        return desk.begin(evolve(case, fakta=answered).to_dict(), who)
+        return begin_package(session, evolve(case, fakta=answered).to_dict(), who)
     except DuplicatePackageError as error:
-        return desk.package(error.id)
+        return session.package(error.id)
 
 
 def new_package(
-    desk: Desk,
+    session: Session,
     who: str,
     *,
     nama: str,
@@ -50,35 +74,35 @@ def new_package(
     problems = (
         [] if nama.strip() else [Problem("nama paket belum ditulis", path="paket.nama", kode="kunci-wajib-tidak-ada")]
     )
-    today, budget = desk.now().date(), None
+    today, budget = session.now().date(), None
     with collect_problems(problems):
         budget = parse_value("rupiah", pagu, (), today, "paket.pagu")
     if problems:
         raise InputError(problems)
     name = nama.strip()
     # The profile's spelling of a unit finds its letterhead and its officials; another unit stays as typed.
-    unit = desk.office().defaults.find_unit({"perangkat_daerah": " ".join(perangkat_daerah.split())})
+    unit = session.office().defaults.find_unit({"perangkat_daerah": " ".join(perangkat_daerah.split())})
     told = {"nama": name, "pagu": budget, "perangkat_daerah": unit, **about}
-    file: dict[str, Any] = {"sop": sop or next(iter(desk.office().engine.sops)), "tanggal": today}
+    file: dict[str, Any] = {"sop": sop or next(iter(session.office().engine.sops)), "tanggal": today}
     if seperti:
-        with desk.open_access(who, "mengisi") as access:
-            reader = desk.as_account(access.account.login) if access.account else desk
+        with session.open_access(who, "mengisi") as access:
+            reader = evolve(session, login=access.account.login) if access.account else session
         file = like_earlier(reader.package(int(seperti)), name, today)
         if law := access.office.profile.regulasi:
             file["regulasi"] = law
         if access.separated:  # assigning is an act of its own
             file["paket"].pop("kelompok_kerja", None)
     file["paket"] = file.get("paket", {}) | {key: value for key, value in told.items() if value not in ("", None)}
-    if file["sop"] == next(iter(desk.office().engine.sops)):
-        file = with_values(file, list_presets(desk.office(), file))
-    return begin_named(desk, who, file, name)
+    if file["sop"] == next(iter(session.office().engine.sops)):
+        file = with_values(file, list_presets(session.office(), file))
+    return begin_named(session, who, file, name)
 
 
-def begin_named(desk: Desk, who: str, file: dict[str, Any], name: str) -> Package:
+def begin_named(session: Session, who: str, file: dict[str, Any], name: str) -> Package:
     """Store a case under a name, numbered if it is taken. Raises InputError."""
     for number in count(1):
         try:
-            return desk.begin(file | {"kasus": f"{name} ({number})" if number > 1 else name}, who)
+            return begin_package(session, file | {"kasus": f"{name} ({number})" if number > 1 else name}, who)
         except InputError as error:
             if error.problems[0].kode != "nama-kasus-sudah-dipakai":
                 raise

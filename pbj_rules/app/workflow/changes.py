@@ -1,8 +1,8 @@
-"""Writes a change to a package. `Desk` opens the transaction; an error rolls it back."""
+"""Writes a change to a package. An error rolls the whole change back."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from datetime import datetime
 from typing import Any, Final
 
@@ -11,10 +11,12 @@ from attrs import evolve
 from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.summaries import save_summary
-from pbj_rules.app.permissions.access import Access, add_reason
+from pbj_rules.app.permissions.access import Access, require_reason
 from pbj_rules.app.permissions.loading import StaleError
+from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.follow_ups import apply_follow_ups
 from pbj_rules.app.workflow.impact import preview_impact
+from pbj_rules.app.workflow.known_values import carry_values
 from pbj_rules.app.workflow.planned_days import fix_planned_days
 from pbj_rules.app.workflow.rounds import ROUND_ACTS
 from pbj_rules.documents.papers.issuing import describe_missing_original
@@ -24,9 +26,24 @@ from pbj_rules.errors import InputError, Problem
 from pbj_rules.inputs.places import values_at_places, with_values
 from pbj_rules.office.store import Change
 
-__all__ = ["MOVED", "issue_paper", "move_to_current_rules", "save_change", "undo_change"]
+__all__ = ["MOVED", "fill_package", "issue_paper", "move_to_current_rules", "save_change", "undo_change"]
 
 MOVED: Final = "pindah-aturan"
+
+
+def fill_package(
+    session: Session,
+    number: int | str,
+    who: str,
+    values: Callable[[Package], Mapping[str, Any]],
+    seen: int | None = None,
+) -> Package:
+    """Set the values that a function derives from the package, which nobody else changes meanwhile."""
+    with session.edit(number, who, seen) as (access, package):
+        given = values(access.view(package))
+        access.refuse_secrets(package.stored, given)
+        case = carry_values(package, with_values(package.file, given), lambda: access.kept.cases.history(package.id))
+        return save_change(access, package, session.now(), case)
 
 
 def save_change(access: Access, before: Package, now: datetime, case: Case, undoes: int | None = None) -> Package:
@@ -47,46 +64,55 @@ def save_change(access: Access, before: Package, now: datetime, case: Case, undo
     return access.view(after if is_typing else save_summary(kept, after))
 
 
-def undo_change(access: Access, package: Package, now: datetime) -> Package:
+def undo_change(session: Session, number: int | str, who: str, seen: int | None = None) -> Package:
     """Undo the caller's latest change that still stands."""
-    stored, history = package.stored, access.kept.cases.history(package.id)
-    change = _to_undo(history, access.who)
-    places = dict(values_at_places(stored.file))
-    _refuse_changed_again(change, places, history)
-    places |= {place: old for place, (old, _) in change.values.items()}
-    before = with_values({}, {place: value for place, value in places.items() if value is not None})
-    case = Package(evolve(stored, file=before), access.office).typed
-    return save_change(access, package, now, case, undoes=change.revision)
+    with session.edit(number, who, seen) as (access, package):
+        stored, history = package.stored, access.kept.cases.history(package.id)
+        change = _to_undo(history, access.who)
+        places = dict(values_at_places(stored.file))
+        _refuse_changed_again(change, places, history)
+        places |= {place: old for place, (old, _) in change.values.items()}
+        before = with_values({}, {place: value for place, value in places.items() if value is not None})
+        case = Package(evolve(stored, file=before), access.office).typed
+        return save_change(access, package, session.now(), case, undoes=change.revision)
 
 
-def issue_paper(access: Access, package: Package, now: datetime, paper: str) -> Paper:
+def issue_paper(session: Session, number: int | str, who: str, paper: str, seen: int | None = None) -> Paper:
     """Issue a paper, and record it unless it was issued before."""
-    kept, note = access.kept, access.authorize_issue(package, paper)
-    left = kept.numbers.issued_in(package.id)
-    (made,) = package.prepared.issue(["{}.{}".format(*paper_named(paper))], kept.numbers)
-    if made.dibuat_ulang:
-        raise InputError([describe_missing_original(made.id)])
-    if kept.numbers.issued_in(package.id) != left:
-        dated = fix_planned_days(package, *paper_named(paper))
-        kept.cases.change(package.stored, dated, access.who, now, issued=paper, **note)
-    return made
+    with session.edit(number, who, seen) as (access, package):
+        kept, note = access.kept, access.authorize_issue(package, paper)
+        left = kept.numbers.issued_in(package.id)
+        (made,) = package.prepared.issue(["{}.{}".format(*paper_named(paper))], kept.numbers)
+        if made.dibuat_ulang:
+            raise InputError([describe_missing_original(made.id)])
+        if kept.numbers.issued_in(package.id) != left:
+            dated = fix_planned_days(package, *paper_named(paper))
+            kept.cases.change(package.stored, dated, access.who, session.now(), issued=paper, **note)
+        return made
 
 
-def move_to_current_rules(access: Access, package: Package, now: datetime, reason: str, to: str | None) -> Package:
+def move_to_current_rules(
+    session: Session, number: int | str, who: str, reason: str, seen: int | None, to: str | None
+) -> Package:
     """Pin a package to the office's current rules, which must still have the digest ``to``."""
-    office, kept, stored = access.office, access.kept, package.stored
-    rules = office.pins.validate_current()
-    if to not in (None, rules.digest):
-        raise StaleError
-    if stored.rules != rules.digest:
-        note = add_reason(access.authorize_act(package, "memindahkan paket ke aturan baru"), reason)
-        impact = preview_impact(package, office)
+    reason = require_reason(reason)
+    with session.edit(number, who, seen) as (access, package):
+        rules = access.office.pins.validate_current()
+        if to not in (None, rules.digest):
+            raise StaleError
+        if package.stored.rules == rules.digest:
+            return access.view(package)
+        impact = preview_impact(package, access.office)
         if impact.obstacles:
             raise InputError(impact.obstacles)
-        kept.snapshots.pin(package.id, rules)
-        moved, case, details = evolve(stored, rules=rules.digest), impact.after.typed, impact.summarize()
-        stored = kept.cases.change(moved, case, access.who, now, act=MOVED, details=details, **note)
-    return access.view(save_summary(kept, Package(stored, office)))
+        access.kept.snapshots.pin(package.id, rules)
+        moved, duty = (
+            Package(evolve(package.stored, rules=rules.digest), access.office),
+            "memindahkan paket ke aturan baru",
+        )
+        return session.record_act(
+            access, moved, MOVED, impact.summarize(), duty=duty, reason=reason, case=impact.after.typed
+        )
 
 
 def _to_undo(history: Sequence[Change], who: str) -> Change:

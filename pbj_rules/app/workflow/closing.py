@@ -2,18 +2,15 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from attrs import frozen
 
 from pbj_rules.app.packages.package import Package
-from pbj_rules.app.packages.summaries import save_summary
-from pbj_rules.app.permissions.access import add_reason, require_reason
+from pbj_rules.app.permissions.access import require_reason
+from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.endings import ARCHIVED, CANCELLED
 from pbj_rules.errors import InputError
-
-if TYPE_CHECKING:
-    from pbj_rules.app.desk import Desk
 
 __all__ = ["REOPENED", "Closing"]
 
@@ -25,7 +22,7 @@ _VERBS: Final = {CANCELLED: "membatalkan", ARCHIVED: "mengarsipkan", REOPENED: "
 class Closing:
     """`Desk.closing`. Each call records its reason in the history, and raises InputError without one."""
 
-    desk: Desk
+    session: Session
 
     def cancel(self, number: int, who: str, reason: str, seen: int | None = None) -> Package:
         """Close a package that will not be procured."""
@@ -41,14 +38,12 @@ class Closing:
 
     def _set_state(self, number: int, who: str, act: str, reason: str, seen: int | None) -> Package:
         state = "" if act == REOPENED else act
-        with self.desk._edit(number, who, seen, even_closed=not state) as (access, package):
-            cases, stored = access.kept.cases, package.stored
-            if not (state or stored.closed):
+        with self.session.edit(number, who, seen, even_closed=not state) as (access, package):
+            was = package.stored.closed
+            if not (state or was):
                 raise InputError.of("paket ini masih terbuka", path="keadaan", kode="pilihan-tidak-dikenal")
-            reason = require_reason(reason)
-            note = add_reason(access.authorize_act(package, f"{_VERBS[act]} paket", state or stored.closed), reason)
-            details = {"ringkasan": f"Paket {state or 'dibuka kembali'}"}
-            stored = cases.record(
-                cases.set_closed(stored, state), access.who, self.desk.now(), act, details=details, **note
+            closed = Package(access.kept.cases.set_closed(package.stored, state), access.office)
+            details, duty = {"ringkasan": f"Paket {state or 'dibuka kembali'}"}, f"{_VERBS[act]} paket"
+            return self.session.record_act(
+                access, closed, act, details, duty=duty, kind=state or was, reason=require_reason(reason)
             )
-            return access.view(save_summary(access.kept, Package(stored, access.office)))

@@ -2,19 +2,18 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from attrs import frozen
 
 from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.package import Package
+from pbj_rules.app.permissions.session import Session
+from pbj_rules.app.workflow.changes import fill_package
 from pbj_rules.documents.papers.production import chosen
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import value_at
 from pbj_rules.inputs.shapes import nearest
-
-if TYPE_CHECKING:
-    from pbj_rules.app.desk import Desk
 
 __all__ = ["Addable", "Drafts", "explain_kept", "find_addable", "find_name", "list_addable"]
 
@@ -32,19 +31,19 @@ class Addable:
 class Drafts:
     """The supplementary papers of a package; get it from `Desk.drafts`. Arguments are as for `Desk`."""
 
-    _desk: Desk
+    _session: Session
 
     def list_addable(self, number: int | str) -> tuple[Addable, ...]:
         """Return the papers that can be added now."""
-        return list_addable(self._desk.package(number))
+        return list_addable(self._session.package(number))
 
     def add(self, number: int | str, who: str, paper: str, seen: int | None = None) -> Package:
         """Add ``ID``, or ``ID.2`` for the second of its kind. One that exists is left as it is. Raises InputError."""
-        return self._desk.fill_by(number, who, lambda package: _plan_addition(package, paper), seen)
+        return fill_package(self._session, number, who, lambda package: _plan_addition(package, paper), seen)
 
     def remove(self, number: int | str, who: str, paper: str, seen: int | None = None) -> Package:
         """Remove a draft with its values; later drafts of its kind move up. Raises InputError."""
-        return self._desk.fill_by(number, who, lambda package: _plan_removal(package, paper), seen)
+        return fill_package(self._session, number, who, lambda package: _plan_removal(package, paper), seen)
 
 
 def list_addable(package: Package) -> tuple[Addable, ...]:

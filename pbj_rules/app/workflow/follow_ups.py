@@ -9,13 +9,14 @@ from pbj_rules.app.packages.package import Package, evaluate_case
 from pbj_rules.app.permissions.access import Access
 from pbj_rules.app.workflow.endings import list_due_papers, load_endings
 from pbj_rules.app.workflow.reports import carry_report
+from pbj_rules.app.workflow.route_papers import list_route_papers
 from pbj_rules.engine.case.model import Case
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import value_at, with_values
 from pbj_rules.office.model import Office
 from pbj_rules.office.store.rounds import RoundBook
 
-__all__ = ["add_route_papers", "apply_follow_ups", "list_route_papers"]
+__all__ = ["apply_follow_ups"]
 
 
 def apply_follow_ups(access: Access, before: Package, case: Case) -> Case:
@@ -36,25 +37,6 @@ def apply_follow_ups(access: Access, before: Package, case: Case) -> Case:
         if is_untouched and due.get(paper) != was_due.get(paper) and (paper, 1) not in before.issued:
             values[place] = due.get(paper)
     return carry_report(before, office.engine.read(with_values(file, values)) if values else case)
-
-
-def add_route_papers(office: Office, case: Case) -> Case:
-    """Return a new case with the drafts of the steps that it has reached, unless it brings its own papers."""
-    if case.isian or not (papers := list_route_papers(office, case)):
-        return case
-    return office.engine.read(with_values(case.to_dict(), {f"isian.{paper}": {} for paper in papers}))
-
-
-def list_route_papers(office: Office, case: Case) -> dict[str, str]:
-    """Return the papers of ``naskah.dalam_alur`` in definisi.yaml that a case has reached, each with its row."""
-    templates = office.templates
-    if case.paket.get("metode") in templates.fields.methods:  # a national procedure lists them in its own rows
-        return {}
-    rows = {one.id: one.baris for one in reversed(evaluate_case(office.engine, case).dokumen)}
-    papers = templates.definitions.papers
-    stand_ins = papers.on_route_by_kind.get(str(case.paket.get("jenis")), {})
-    route = {paper: step for paper, step in stand_ins.items() if not case.isian.get(step)} | dict(papers.on_route)
-    return {paper: rows[step] for paper, step in route.items() if step in rows and paper in templates.files}
 
 
 def _has_new_facts(before: Package, case: Case) -> bool:

@@ -2,21 +2,17 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from attrs import frozen
 
 from pbj_rules.app.packages.package import Package
-from pbj_rules.app.packages.summaries import save_summary
+from pbj_rules.app.permissions.access import require_reason
+from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.impact import Impact, preview_impact
 from pbj_rules.engine.regulation.in_force import IN_FORCE
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import node_from_python
-from pbj_rules.inputs.shapes import Choice, Text, parse_shape
+from pbj_rules.inputs.shapes import Choice, parse_shape
 from pbj_rules.office.model import Office
-
-if TYPE_CHECKING:
-    from pbj_rules.app.desk import Desk
 
 __all__ = ["Laws", "name_law"]
 
@@ -25,35 +21,37 @@ __all__ = ["Laws", "name_law"]
 class Laws:
     """The choice of a package's ``regulasi``; get it from `Desk.laws`. Arguments are as for `Desk`."""
 
-    _desk: Desk
+    _session: Session
 
     def list_choices(self) -> dict[str, str]:
         """Return the names, by id, of the laws to choose from; the proposed one comes first."""
-        office = self._desk.office()
+        office = self._session.office()
         laws = (*(() if office.stands_alone else (IN_FORCE,)), office.engine.regulation.id, office.profile.regulasi)
         return {law: name_law(office, law) for law in laws if law}
 
     def preview(self, number: int, law: str) -> Impact:
         """Return what another law would change in a package, and store nothing. Raises InputError."""
-        return _preview(self._desk.package(number), law)
+        return _preview(self._session.package(number), law)
 
     def change(self, number: int, who: str, law: str, reason: str, seen: int | None = None) -> Package:
         """Put a package under another law and record why. Issued papers stay. Raises InputError."""
-        reason = parse_shape(Text(longest=1_000), node_from_python(reason.strip()), None, path="alasan")
-        with self._desk._edit(number, who, seen) as (access, package):
+        reason = require_reason(reason)
+        with self._session.edit(number, who, seen) as (access, package):
             impact = _preview(package, law)
             if impact.obstacles:
                 raise InputError(impact.obstacles)
             if law == (package.stored.file.get("regulasi") or package.office.engine.regulation.id):
                 return access.view(package)
-            note = access.authorize_act(package, "mengganti hukum paket")
-            note["reason"] = " · ".join(filter(None, (reason, note.get("reason"))))
             details = impact.summarize() | {"ringkasan": f"Kini mengikuti: {name_law(package.office, law)}"}
-            case, now = impact.after.typed, self._desk.now()
-            stored = access.kept.cases.change(
-                package.stored, case, access.who, now, act="ganti-hukum", details=details, **note
+            return self._session.record_act(
+                access,
+                package,
+                "ganti-hukum",
+                details,
+                duty="mengganti hukum paket",
+                reason=reason,
+                case=impact.after.typed,
             )
-            return access.view(save_summary(access.kept, Package(stored, access.office)))
 
 
 def name_law(office: Office, law: str) -> str:

@@ -4,11 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from attrs import frozen
 
 from pbj_rules.app.packages.package import Package
+from pbj_rules.app.permissions.session import Session
+from pbj_rules.app.workflow.changes import fill_package
 from pbj_rules.app.workflow.decided import Consequences, consequences
 from pbj_rules.engine.analysis.methods import MethodOption, find_referral, judge_method, judge_methods, list_methods
 from pbj_rules.errors import InputError
@@ -17,9 +19,6 @@ from pbj_rules.inputs.places import value_at, with_values
 from pbj_rules.inputs.shapes import parse_shape
 from pbj_rules.values.spellings import find_mention
 
-if TYPE_CHECKING:
-    from pbj_rules.app.desk import Desk
-
 __all__ = ["MethodState", "Methods", "describe_method"]
 
 
@@ -27,26 +26,26 @@ __all__ = ["MethodState", "Methods", "describe_method"]
 class Methods:
     """`Desk.methods`. Calls raise InputError while the kind or the value of the package is missing."""
 
-    desk: Desk
+    session: Session
 
     def list(self, paket: Mapping[str, Any], tanggal: date | str | None = None) -> tuple[MethodOption, ...]:
         """Judge every method for a package that is not stored yet; by default for today."""
-        return list_methods(self.desk.office().engine, tanggal or self.desk.now().date(), paket)
+        return list_methods(self.session.office().engine, tanggal or self.session.now().date(), paket)
 
     def list_for(self, number: int) -> tuple[MethodOption, ...]:
         """Judge every method for a stored package, under its own rules and date."""
-        package = self.desk.package(number)
+        package = self.session.package(number)
         return judge_methods(package.office.engine, package.typed)
 
     def preview(self, number: int, method: str) -> Consequences:
         """Return what `choose` would change, and store nothing."""
-        package = self.desk.package(number)
+        package = self.session.package(number)
         changed = with_values(package.file, _plan_change(package, method))
         return consequences(package, package.office.engine.read(changed))
 
     def choose(self, number: int, who: str, method: str, seen: int | None = None) -> Package:
         """Set the method, unless the law rules it out. Answers, typed values and issued papers are kept."""
-        return self.desk.fill_by(number, who, lambda package: _plan_change(package, method), seen)
+        return fill_package(self.session, number, who, lambda package: _plan_change(package, method), seen)
 
 
 @frozen

@@ -5,18 +5,16 @@ from __future__ import annotations
 import io
 from collections.abc import Iterator, Mapping
 from decimal import Decimal
-from typing import TYPE_CHECKING, Any, Final
+from typing import Any, Final
 
 from attrs import asdict, evolve, frozen
 
 from pbj_rules.app.packages.listing import build_filter, iterate_packages
+from pbj_rules.app.permissions.session import Session
 from pbj_rules.engine.case.model import written_value
 from pbj_rules.office.model import Office
 from pbj_rules.office.store.package_list.filters import CANCELLED, Filter
 from pbj_rules.office.store.package_list.totals import Total
-
-if TYPE_CHECKING:
-    from pbj_rules.app.desk import Desk
 
 __all__ = ["Overview", "Totals", "export_list", "name_method", "name_status"]
 
@@ -47,11 +45,11 @@ class Totals:
 class Overview:
     """Figures across the packages that the caller sees; get it from `Desk.overview`."""
 
-    _desk: Desk
+    _session: Session
 
     def totals(self, *, tahun: int | None = None, perangkat_daerah: str = "", metode: str = "") -> Totals:
         """Return the totals of packages, without registrations and reports. Raises InputError."""
-        with self._desk.open_access() as access:
+        with self._session.open_access() as access:
             office, listing = access.office, access.kept.listing
             wanted = build_filter(
                 office, perihal="paket", tahun=tahun, perangkat_daerah=perangkat_daerah, metode=metode
@@ -63,7 +61,7 @@ class Overview:
 
     def export(self, text: str = "", **filters: Any) -> bytes:
         """Return an Excel file of everything that `Desk.search` finds with these arguments. Raises InputError."""
-        with self._desk.open_access() as access:
+        with self._session.open_access() as access:
             wanted = access.narrow(build_filter(access.office, text, **filters))
         return export_list(access.office, wanted)
 

@@ -8,7 +8,7 @@ from attrs import frozen
 
 from pbj_rules.app.packages.package import Package, PaperState
 from pbj_rules.app.workflow.drafts import Addable, find_addable
-from pbj_rules.app.workflow.follow_ups import list_route_papers
+from pbj_rules.app.workflow.route_papers import list_route_papers
 
 __all__ = ["Before", "Stage", "before", "from_elsewhere", "papers_by_sop", "stages"]
 

@@ -8,13 +8,14 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 from functools import cache
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Final
+from typing import Any, Final
 
-import yaml
 from attrs import frozen
 
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.permissions.redaction import PUBLIC_SUMMARY, Redaction
+from pbj_rules.app.permissions.session import Session
+from pbj_rules.app.workflow.beginning import begin_named
 from pbj_rules.app.workflow.overview import name_method, name_status
 from pbj_rules.documents.fields.declared import MAX_ROWS
 from pbj_rules.documents.fields.scoring import score_with_usual
@@ -22,14 +23,12 @@ from pbj_rules.engine.case.bids import choose_price, find_winner
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.explanation.short_names import ShortNames
 from pbj_rules.errors import InputError, reraise_outage
+from pbj_rules.inputs import read_file
 from pbj_rules.inputs.places import value_at, with_values
 from pbj_rules.office.store import Change
 from pbj_rules.office.store.package_list.filters import CANCELLED, Filter
 from pbj_rules.office.store.package_list.summaries import format_method
 from pbj_rules.values.formatting import bulan, tanggal_panjang
-
-if TYPE_CHECKING:
-    from pbj_rules.app.desk import Desk
 
 __all__ = ["Reports", "carry_report", "describe_omitted", "list_periods", "load_definition"]
 
@@ -42,7 +41,7 @@ _GOING_WELL: Final = ("menunggu", "selesai")
 class Reports:
     """The periodic report on supplier selection; get it from `Desk.reports`. Periods include both days."""
 
-    _desk: Desk
+    _session: Session
 
     def list_rows(self, start: date, end: date, *, only_issued: bool = False) -> list[dict[str, Any]]:
         """Return a row for each visible package that began or issued a selection paper in a period.
@@ -57,7 +56,7 @@ class Reports:
         if end < start:
             raise InputError.of("akhir periode mendahului awalnya", path="sampai", kode="di-luar-batas")
         report = load_definition()
-        with self._desk.open_access() as access:
+        with self._session.open_access() as access:
             wanted = access.narrow(Filter(perihal="paket"))
             active = access.kept.listing.list_active(
                 wanted, start, end, report["pemilihan"], report["hasil"], only_issued
@@ -78,26 +77,22 @@ class Reports:
 
     def create(self, who: str, start: date, end: date, *, only_issued: bool = False) -> Package:
         """Store a new, filled-in report; its history counts what was left out. Raises InputError."""
-        from pbj_rules.app.workflow.beginning import begin_named  # it imports the desk
-
         report, (rows, omitted) = load_definition(), self._select(start, end, only_issued)
         named = (f"{name} {start.year}" for name, days in list_periods(start.year).items() if days == (start, end))
         period = next(named, f"{tanggal_panjang(start)} s.d. {tanggal_panjang(end)}")
         papers = {report["pengantar"]: {"periode": period}, report["naskah"]: {"periode": period, "daftar_paket": rows}}
-        file = {"sop": report["sop"], "tanggal": self._desk.now().date(), "isian": papers}
-        package = begin_named(self._desk, who, file, f"{report['judul']} {period}")
+        file = {"sop": report["sop"], "tanggal": self._session.now().date(), "isian": papers}
+        package = begin_named(self._session, who, file, f"{report['judul']} {period}")
         return self._record_omitted(package.id, who, omitted) if omitted else package
 
     def _record_omitted(self, number: int, who: str, omitted: Counter[str]) -> Package:
         counts = ", ".join(f"{name_method(method)} ({count})" for method, count in omitted.most_common())
         text = f"{omitted.total()} paket tidak dimuat karena metodenya tidak ada dalam formulir laporan: {counts}"
-        with self._desk._edit(number, who, None) as (access, package):
-            details = {"ringkasan": text, PUBLIC_SUMMARY: text}
-            access.kept.cases.record(package.stored, access.who, self._desk.now(), _OMITTED, details=details)
-        return self._desk.package(number)
+        with self._session.edit(number, who, None) as (access, package):
+            return self._session.record_act(access, package, _OMITTED, {"ringkasan": text, PUBLIC_SUMMARY: text})
 
     def _build_row(self, case: int, status: str | None, end: date, methods: Sequence[str]) -> dict[str, Any]:
-        with self._desk.open_access() as access:
+        with self._session.open_access() as access:
             stored, office = access.kept.cases.case(case), access.office
             issued = {one.letter.paper: one.letter.day for one in access.kept.numbers.issued_in(case)}
         assert stored is not None  # packages are never deleted
@@ -146,7 +141,7 @@ def describe_omitted(history: Sequence[Change]) -> str:
 @cache
 def load_definition() -> Mapping[str, Any]:
     """Return the report's SOP and papers."""
-    return dict(yaml.safe_load(Path(__file__).with_name("laporan.yaml").read_bytes()))
+    return dict(read_file(Path(__file__).with_name("laporan.yaml")).plain())
 
 
 def list_periods(year: int) -> dict[str, tuple[date, date]]:

@@ -4,11 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from attrs import frozen
 
 from pbj_rules.app.packages.package import Package
+from pbj_rules.app.permissions.session import Session
+from pbj_rules.app.workflow.changes import fill_package
 from pbj_rules.documents.schedule.planning import find_dating_row, papers_of
 from pbj_rules.documents.schedule.spans import EDGES, EDITS, list_stated_days
 from pbj_rules.documents.schedule.stages import Schedule, Tahap, Tenggat
@@ -17,9 +19,6 @@ from pbj_rules.inputs.places import value_at, with_values
 from pbj_rules.inputs.shapes import nearest
 from pbj_rules.values.formatting import tanggal_panjang
 
-if TYPE_CHECKING:
-    from pbj_rules.app.desk import Desk
-
 __all__ = ["Stages", "list_editable"]
 
 
@@ -27,7 +26,7 @@ __all__ = ["Stages", "list_editable"]
 class Stages:
     """`Desk.stages`."""
 
-    desk: Desk
+    session: Session
 
     def move(
         self,
@@ -45,7 +44,9 @@ class Stages:
         Raises InputError for dates out of order, or where an issued paper records another date.
         """
         days = {edge: day for edge, day in (("mulai", mulai), ("selesai", selesai)) if day is not None}
-        return self.desk.fill_by(number, who, lambda package: _plan_move(package, baris, kunjungan, days), seen)
+        return fill_package(
+            self.session, number, who, lambda package: _plan_move(package, baris, kunjungan, days), seen
+        )
 
 
 def list_editable(package: Package, schedule: Schedule) -> dict[tuple[str, int], Tahap | Tenggat]:

@@ -3,15 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from attrs import evolve, frozen
 
 from pbj_rules.app.packages.copies import paper_named
+from pbj_rules.app.packages.issued import IssuedCopy, load_copies
 from pbj_rules.app.packages.package import Package, PaperState
-from pbj_rules.app.packages.summaries import save_summary
-from pbj_rules.app.permissions.access import GROUP, UNIT, Access, add_reason, require_reason
+from pbj_rules.app.permissions.access import GROUP, UNIT, Access, require_reason
 from pbj_rules.app.permissions.policy import load_policy
+from pbj_rules.app.permissions.redaction import hide_reasons
+from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.decided import decisions
 from pbj_rules.app.workflow.endings import ROUND, Ending, Step, find_ending
 from pbj_rules.app.workflow.restart import Restart, plan_restart
@@ -20,10 +22,7 @@ from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import value_at, with_values
 from pbj_rules.office.store.rounds import Round, RoundBook
 
-if TYPE_CHECKING:
-    from pbj_rules.app.desk import Desk
-
-__all__ = ["ROUND_ACTS", "RoundPreview", "Rounds", "describe_decisions", "filter_readable"]
+__all__ = ["ROUND_ACTS", "RoundPreview", "Rounds", "describe_decisions", "filter_readable", "list_issued"]
 
 _STARTED: Final = "putaran-baru"
 _WITHDRAWN: Final = "putaran-ditarik"
@@ -44,37 +43,36 @@ class RoundPreview:
 class Rounds:
     """`Desk.rounds`. A ``step`` is the id of one that the package's ending offers; any other raises InputError."""
 
-    desk: Desk
+    session: Session
 
     def find_ending(self, number: int | str) -> Ending | None:
         """Return how the walk ended, with the next steps; None while the package waits or is closed."""
-        package = self.desk.package(number)
+        package = self.session.package(number)
         return None if package.stored.closed else find_ending(package.evaluated)
 
     def list(self, number: int | str) -> tuple[Round, ...]:
         """Return the ended rounds in order. `Desk.list_issued` has their papers."""
-        with self.desk.package(number).home.store.reading() as kept:
+        with self.session.package(number).home.store.reading() as kept:
             return RoundBook(kept.connection, int(number)).list()
 
     def load_package(self, number: int | str, ended: int) -> Package:
         """Return the case and result with which one of `list` ended. Its papers are in `Desk.list_issued`."""
-        current = self.desk.package(number).stored
-        with self.desk.open_access() as access:
+        current = self.session.package(number).stored
+        with self.session.open_access() as access:
             file, rules = RoundBook(access.kept.connection, int(number)).load_file(ended)
             earlier = Package(evolve(current, file=file, rules=rules), access.office)
             return access.find_redaction(current).redact_package(earlier)
 
     def preview(self, number: int | str, step: str) -> RoundPreview:
         """Return what `start` would do to the papers, and store nothing."""
-        package = self.desk.package(number)
+        package = self.session.package(number)
         _, chosen = _find_step(package, step)
-        return _sort_papers(package, chosen, plan_restart(package, chosen, self.desk.now().date()))
+        return _sort_papers(package, chosen, plan_restart(package, chosen, self.session.now().date()))
 
     def start(self, number: int | str, who: str, step: str, reason: str = "", seen: int | None = None) -> Package:
         """End the current round and begin the next. The reason defaults to how the round ended."""
-        with self.desk._edit(number, who, seen) as (access, package):
-            note = access.authorize_act(package, "memulai putaran baru", ROUND)
-            (ending, chosen), now, stored = _find_step(package, step), self.desk.now(), package.stored
+        with self.session.edit(number, who, seen) as (access, package):
+            (ending, chosen), now, stored = _find_step(package, step), self.session.now(), package.stored
             restart, book = plan_restart(package, chosen, now.date()), RoundBook(access.kept.connection, int(number))
             ended = Round(
                 nomor=len(book.list()) + 1,
@@ -90,17 +88,21 @@ class Rounds:
             )
             book.end(ended, stored.file, stored.rules, restart.kept)
             details = {"ringkasan": f"Putaran {ended.nomor + 1} dimulai: {chosen.judul}"}
-            note = add_reason(note, ended.alasan)
-            stored = access.kept.cases.change(
-                stored, restart.case, access.who, now, act=_STARTED, details=details, **note
+            return self.session.record_act(
+                access,
+                package,
+                _STARTED,
+                details,
+                duty="memulai putaran baru",
+                kind=ROUND,
+                reason=ended.alasan,
+                case=restart.case,
             )
-            return access.view(save_summary(access.kept, Package(stored, access.office)))
 
     def withdraw(self, number: int | str, who: str, seen: int | None = None) -> Package:
         """Return to the previous round as it ended. Raises InputError once the new round has issued a paper."""
-        with self.desk._edit(number, who, seen) as (access, package):
-            note = access.authorize_act(package, "kembali ke putaran sebelumnya", ROUND)
-            kept, book = access.kept, RoundBook(access.kept.connection, int(number))
+        with self.session.edit(number, who, seen) as (access, package):
+            book = RoundBook(access.kept.connection, int(number))
             last = next(reversed(book.list()), None)
             if last is None or _has_issued_since(access, package.id, last):
                 message = "putaran ini sudah menerbitkan naskah" if last else "paket ini masih pada putaran pertama"
@@ -117,20 +119,27 @@ class Rounds:
             )
             case = Package(evolve(package.stored, file=file), access.office).typed
             book.resume(last.nomor)
-            details = {"ringkasan": f"Kembali ke putaran {last.nomor}"}
-            stored = kept.cases.change(
-                package.stored, case, access.who, self.desk.now(), act=_WITHDRAWN, details=details, **note
-            )
-            return access.view(save_summary(kept, Package(stored, access.office)))
+            details, duty = {"ringkasan": f"Kembali ke putaran {last.nomor}"}, "kembali ke putaran sebelumnya"
+            return self.session.record_act(access, package, _WITHDRAWN, details, duty=duty, kind=ROUND, case=case)
 
 
-def filter_readable(desk: Desk, package: Package, papers: Iterable[IssuedPaper]) -> Iterator[IssuedPaper]:
+def list_issued(session: Session, number: int | str) -> tuple[IssuedCopy, ...]:
+    """Return the issued papers of all rounds that the caller may read."""
+    package = session.package(number)
+    with package.home.store.reading() as kept:
+        issued = kept.numbers.issued_in(int(number), all_rounds=True)
+    if package.withheld:
+        issued = tuple(map(hide_reasons, issued))
+    return load_copies(package.home.store, list(filter_readable(session, package, issued)), issued)
+
+
+def filter_readable(session: Session, package: Package, papers: Iterable[IssuedPaper]) -> Iterator[IssuedPaper]:
     """Yield the papers that are no secret for the reader. Each is judged by the case file of its own round."""
     views = {0: package}
     for paper in papers:
         number = paper.letter.ended_round if package.withheld else 0
         if number not in views:
-            views[number] = desk.rounds.load_package(package.id, number)
+            views[number] = Rounds(session).load_package(package.id, number)
         compare = number > 0 and paper.letter.paper not in load_policy(package.home).naskah_terbuka
         name = "{}.{}".format(*paper.letter.place)
         is_dropped = compare and (

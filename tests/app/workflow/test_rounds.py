@@ -183,3 +183,13 @@ def test_rounds_and_closing_respect_duties_and_secrets(desk):
     with pytest.raises(ReasonRequiredError):
         head.closing.cancel(1, WHO, "Dana dialihkan")
     assert head.acting_for("pa-kpa", "Surat PA").closing.cancel(1, WHO, "Dana dialihkan").stored.closed
+
+
+@pytest.mark.parametrize(("reason", "code"), [(" - ", "teks-kosong"), ("a" * 1001, "teks-terlalu-panjang")])
+def test_every_act_refuses_the_same_reasons(desk, reason, code):
+    number = desk.begin({"kasus": "a", "sop": "prakualifikasi", "tanggal": "2026-04-13"}, WHO).id
+    for act in (desk.closing.cancel, desk.move_rules, lambda *given: desk.laws.change(*given[:2], "berlaku", given[2])):
+        with pytest.raises(InputError) as refused:
+            act(number, WHO, reason)
+        assert refused.value.problems[0].kode == code
+    assert desk.package(number).revision == 1

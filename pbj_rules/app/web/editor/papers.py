@@ -154,7 +154,7 @@ def issue(request: Request, by: By, pemeriksaan: SomeTexts = (), alasan: SomeTex
         by.issue(_paired(pemeriksaan, alasan))
     except InputError as error:
         reraise_outage(error)
-        return _page(request, Sheet(by.desk.package(by.package), by.paper), 422, error)
+        return _page(request, Sheet(by.session.package(by.package), by.paper), 422, error)
     return _back(request)
 
 

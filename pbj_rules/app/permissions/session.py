@@ -1,0 +1,109 @@
+"""The context of every service: one caller's transactions on one office."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager, suppress
+from datetime import datetime
+from typing import Any
+
+from attrs import field, frozen
+
+from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.summaries import save_summary
+from pbj_rules.app.permissions.access import Access, Note, Reasons, add_reason
+from pbj_rules.app.permissions.loading import load_visible, read_history
+from pbj_rules.engine.case.model import Case
+from pbj_rules.errors import InputError
+from pbj_rules.office.model import Office
+from pbj_rules.office.store import Change
+
+__all__ = ["Session"]
+
+
+@frozen
+class _OfficeSource:
+    """Gives the office after pinning the packages that a release left in its store."""
+
+    get: Callable[[], Office]
+
+    def __call__(self) -> Office:
+        office = self.get()
+        with suppress(InputError):  # tried again next time; whatever needs the store or the rules reports it
+            office.pins.pin_release_packages()
+            _ = office.former_names  # read now: during a long write, SQLite locks a second connection out
+        return office
+
+
+def _wrap_source(get: Callable[[], Office]) -> Callable[[], Office]:
+    return get if isinstance(get, _OfficeSource) else _OfficeSource(get)
+
+
+@frozen
+class Session:
+    """An office, a clock and a caller. Services know only this; `Desk` adds the public operations."""
+
+    office: Callable[[], Office] = field(converter=_wrap_source)
+    now: Callable[[], datetime]
+    login: str | None = field(default=None, kw_only=True)  # empty for the holder of the server's own key
+    reasons: Reasons = field(factory=Reasons, kw_only=True)
+
+    @contextmanager
+    def open_access(self, who: str = "", right: str = "", *, write: bool = False) -> Iterator[Access]:
+        """Open a transaction for the caller. Raises NotAllowedError if they lack ``right``."""
+        office = self.office()
+        with office.store.writing() if write else office.store.reading() as kept:
+            access = Access.load(office, kept, self.login, who, self.reasons)
+            if right:
+                access.require(right)
+            yield access
+
+    def package(self, number: int | str) -> Package:
+        """Load a package by id."""
+        with self.open_access() as access:
+            return access.view(Package(load_visible(access, number), access.office))
+
+    def history(self, number: int | str) -> tuple[Change, ...]:
+        """Return a package's changes, the latest first."""
+        with self.open_access() as access:
+            return read_history(access, load_visible(access, number))
+
+    @contextmanager
+    def edit(
+        self, number: int | str, who: str, seen: int | None, *, even_closed: bool = False, right: str = "mengisi"
+    ) -> Iterator[tuple[Access, Package]]:
+        """Take the write lock and yield the whole package. An error rolls everything back."""
+        with self.open_access(who, right, write=True) as access:
+            package = Package(load_visible(access, number, seen), access.office)
+            if package.stored.closed and not even_closed:
+                message = f"paket ini sudah {package.stored.closed}"
+                raise InputError.of(message, remedy="buka kembali paketnya dahulu", kode="paket-ditutup")
+            with access.redact_errors(package):
+                yield access, package
+
+    def record_act(
+        self,
+        access: Access,
+        package: Package,
+        act: str,
+        details: Mapping[str, Any],
+        *,
+        duty: str | Note = "",
+        kind: str = "",
+        reason: str = "",
+        case: Case | None = None,
+    ) -> Package:
+        """Authorize an act inside `edit`, record it and update the list. Return the package as the caller sees it.
+
+        Args:
+            duty: The act in words, if the policy's key ``kind`` reserves it to an actor; or the note of an
+                authorization already made. Empty for an act that `edit`'s right allows.
+            case: The new case, if the act changes it.
+        """
+        note = duty if not isinstance(duty, str) else access.authorize_act(package, duty, kind) if duty else Note()
+        cases, note = access.kept.cases, add_reason(note, reason)
+        if case is None:
+            stored = cases.record(package.stored, access.who, self.now(), act, details=details, **note)
+        else:
+            stored = cases.change(package.stored, case, access.who, self.now(), act=act, details=details, **note)
+        return access.view(save_summary(access.kept, Package(stored, access.office)))
