@@ -48,7 +48,19 @@ def measure(one: Measurement, max_rounds: int) -> Result:
 
 def check_target(must: Must, figure: float) -> tuple[str, str, str]:
     limit = f"at least {must.least:g}" if must.most == inf else f"at most {must.most:g}"
-    return must.said.format(format_figure(figure)), limit, "met" if must.least <= figure <= must.most else "**missed**"
+    if must.least <= figure <= must.most:
+        return must.said.format(format_figure(figure)), limit, "met"
+    return must.said.format(format_miss(figure, must)), limit, "**missed**"
+
+
+def format_miss(figure: float, must: Must) -> str:
+    """Add digits until the printed figure misses the target too."""
+    text = format_figure(figure)
+    decimals = len(text.partition(".")[2])
+    while must.least <= float(text.replace(",", "")) <= must.most:
+        decimals += 1
+        text = f"{figure:,.{decimals}f}"
+    return text
 
 
 def format_figure(figure: float) -> str:

@@ -1,8 +1,7 @@
-"""What the measurements mean for a province or a nation: fills in `skala.md` beside this file."""
+"""The capacity of one computer, from the measurements: fills in `skala.md` beside this file."""
 
 from __future__ import annotations
 
-from decimal import Decimal
 from pathlib import Path
 from typing import Final
 
@@ -12,7 +11,6 @@ from pbj_rules.values.formatting import angka
 PAGE: Final = Path(__file__).resolve().parents[1] / "docs" / "kantor/skala.md"
 DAY: Final = 24 * 3600
 MILLION: Final = 1_000_000
-RENT: Final = 0.0816  # USD for an hour of two cores; its source is named in the text
 
 
 def write_scale(results: Results) -> None:
@@ -29,16 +27,10 @@ def write_scale(results: Results) -> None:
         "orang": 2 / took["CPU time"],
     }
     for work, name in {"kasus": "1 process", "berkas": "decisions and checks", "naskah": "all papers"}.items():
-        hours = MILLION * took[name] / 3600
-        figures |= {
-            f"{work}_sehari": DAY / took[name],
-            f"{work}_sehari_semua": DAY / took[name] * speedup,
-            f"jam_{work}": hours,
-            f"biaya_{work}": hours * RENT / speedup,
-        }
+        figures |= {f"{work}_sehari": DAY / took[name], f"{work}_sehari_semua": DAY / took[name] * speedup}
     template = Path(__file__).with_name("skala.md").read_text()
     said = {name: rounded(figure) for name, figure in figures.items()}
-    PAGE.write_text(template.format(sewa=angka(Decimal(f"{RENT}")), **said))
+    PAGE.write_text(template.format(**said))
 
 
 def rounded(figure: float) -> str:

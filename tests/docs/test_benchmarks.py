@@ -1,0 +1,31 @@
+"""The benchmark pages say what was measured."""
+
+import pytest
+
+from benchmarks import report, scale
+from benchmarks.measuring import costs, faster
+from benchmarks.results import check_target, load_results
+
+
+@pytest.mark.parametrize(
+    ("must", "figure", "printed", "verdict"),
+    [
+        (costs("a", "b", most=1.3), 1.3, "1.3", "met"),
+        (costs("a", "b", most=1.3), 1.3024, "1.302", "**missed**"),
+        (costs("a", "b", most=3), 3.0912, "3.09", "**missed**"),
+        (costs("a", "b", most=1500), 1500.3, "1,500.3", "**missed**"),
+        (faster("a", "b", least=3), 2.9996, "2.9996", "**missed**"),
+    ],
+)
+def test_a_missed_figure_never_reads_as_its_limit(must, figure, printed, verdict):
+    said, _, found = check_target(must, figure)
+    assert (said.split()[1], found) == (printed, verdict)
+
+
+@pytest.mark.parametrize(("module", "write"), [(report, report.write_report), (scale, scale.write_scale)])
+def test_page_matches_the_stored_results(module, write, tmp_path, monkeypatch):
+    published = module.PAGE.read_text(encoding="utf-8")
+    monkeypatch.setattr(module, "PAGE", tmp_path / "page.md")
+    monkeypatch.setattr(report, "CHART", tmp_path / "chart.svg")
+    write(load_results())
+    assert module.PAGE.read_text(encoding="utf-8") == published
