@@ -6,14 +6,13 @@ import ast
 import json
 import pickle
 import re
-import textwrap
 from pathlib import Path
 from typing import Any
 
 import pytest
 
 import pbj_rules
-from pbj_rules import Engine, InputError, Office
+from pbj_rules import Engine, InputError, Office, Problem
 from pbj_rules.cli.main import main
 
 PACKAGE = Path(pbj_rules.__file__).parent
@@ -21,8 +20,8 @@ PAGE = PACKAGE.parent / "docs" / "reference/errors.md"
 
 
 def codes() -> list[str]:
-    """Every `kode` that the program gives: where a problem is made, or as the one that a shape has by itself."""
-    found = set()
+    """Every `kode` that the program gives: the default, those given to a problem, and those of shapes."""
+    found = {Problem("").kode}
     for file in PACKAGE.rglob("*.py"):
         for node in ast.walk(ast.parse(file.read_text(encoding="utf-8"))):
             given = [one.value for one in getattr(node, "keywords", ()) if one.arg in ("kode", "unknown")]
@@ -32,13 +31,9 @@ def codes() -> list[str]:
     return sorted(found)
 
 
-def listed() -> str:
-    """The end of the page."""
-    return textwrap.fill(" · ".join(f"`{code}`" for code in codes()), 120, break_on_hyphens=False) + "\n"
-
-
-def test_the_page_lists_every_code() -> None:
-    assert PAGE.read_text(encoding="utf-8").endswith(f"\n\n{listed()}"), "write it anew: python -m tests.test_errors"
+def test_the_page_explains_every_code_once() -> None:
+    tables = PAGE.read_text(encoding="utf-8").partition("\n## Codes\n")[2]
+    assert sorted(re.findall(r"^\| `([\w-]+)` \| \S.* \|$", tables, re.MULTILINE)) == codes()
     assert all(re.fullmatch(r"[a-z0-9]+(-[a-z0-9]+)+|dihentikan", code) for code in codes())
 
 
@@ -107,8 +102,3 @@ def test_every_command_refuses_in_json(
 ) -> None:
     assert main(arguments) == status
     assert [problem["kode"] for problem in json.loads(capsys.readouterr().out)["kesalahan"]] == [kode]
-
-
-if __name__ == "__main__":
-    head, _, _ = PAGE.read_text(encoding="utf-8").rpartition("\n\n")
-    PAGE.write_text(f"{head}\n\n{listed()}", encoding="utf-8")
