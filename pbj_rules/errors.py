@@ -18,6 +18,7 @@ __all__ = [
     "InputError",
     "PbjError",
     "Problem",
+    "Refusal",
     "RuleError",
     "StoreUnavailableError",
     "collect_problems",
@@ -150,6 +151,24 @@ def reraise_outage(error: Exception) -> None:
     """Raise a caught store failure again, so that it is not shown as a fault of a form or a package."""
     if isinstance(error, StoreUnavailableError):
         raise error
+
+
+class Refusal:
+    """Catch the InputError of a ``with`` block, to show it on the form. A store failure is raised on.
+
+    ``problems`` is empty if the block was not refused.
+    """
+
+    problems: tuple[Problem, ...] = ()
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, _kind: object, error: BaseException | None, _traceback: object) -> bool:
+        if isinstance(error, InputError) and not isinstance(error, StoreUnavailableError):
+            self.problems = error.problems
+            return True
+        return False
 
 
 def explain_missing_extra(feature: str, library: str | None, extra: str) -> InputError:

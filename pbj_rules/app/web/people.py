@@ -14,7 +14,7 @@ from fastapi.responses import HTMLResponse, RedirectResponse
 from pbj_rules.app.admin.accounts import find_account, validate_account
 from pbj_rules.app.web.access import READING, WithAccount, entrance_of, key_of, let_in
 from pbj_rules.app.web.rendering import page, rendered
-from pbj_rules.errors import InputError, reraise_outage
+from pbj_rules.errors import InputError, Refusal
 from pbj_rules.office.store import Person as Account
 
 __all__ = ["ROUTES", "Text", "Tries", "ask_who"]
@@ -62,12 +62,10 @@ def login_page(request: Request) -> Response:
 @ROUTES.post("/masuk")
 def log_in(request: Request, nama: Text = "", sandi: Text = "", ke: Annotated[str, Form()] = "/") -> Response:
     """Lets somebody in; a wrong password and an unknown name are the same."""
-    try:
+    with Refusal() as refusal:
         account = _account_of(request, nama.strip().casefold(), sandi, "nama atau sandi tidak cocok")
-    except InputError as error:
-        reraise_outage(error)
-        return ask_who(request, error, ke)
-    return _with_session(request, account, ke if _WITHIN.fullmatch(ke) else "/")
+        return _with_session(request, account, ke if _WITHIN.fullmatch(ke) else "/")
+    return ask_who(request, InputError(refusal.problems), ke)
 
 
 def _account_of(request: Request, login: str, password: str, message: str) -> Account:
@@ -109,12 +107,11 @@ def own_password(request: Request, _: WithAccount) -> Response:
 @ROUTES.post("/sandi")
 def change_own_password(request: Request, account: WithAccount, lama: Text = "", baru: Text = "") -> Response:
     """Changes it for whoever knows the one before. Their other sessions end, this one goes on."""
-    try:
+    with Refusal() as refusal:
         _account_of(request, account.login, lama, "sandi yang sekarang tidak cocok")
         validate_account(account.name, account.login, baru)
-    except InputError as error:
-        reraise_outage(error)
-        return page(request, "sandi.html", 422, salah=error.problems)
+    if refusal.problems:
+        return page(request, "sandi.html", 422, salah=refusal.problems)
     with entrance_of(request).store.writing() as kept:
         kept.people.change(find_account(kept, account.id), baru)
     return _with_session(request, account, "/")

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Annotated, Any, Final
 
 from attrs import frozen
@@ -13,7 +13,7 @@ from pbj_rules.app.permissions.policy import load_policy
 from pbj_rules.app.web.access import Assigning, Managing, desk_of
 from pbj_rules.app.web.people import Text
 from pbj_rules.app.web.rendering import page
-from pbj_rules.errors import InputError, reraise_outage
+from pbj_rules.errors import InputError, Problem, Refusal
 
 __all__ = ["ROUTES"]
 
@@ -28,7 +28,7 @@ class Refused:
 
     account: int
     given: Mapping[str, Any]
-    error: InputError
+    problems: Sequence[Problem]
 
 
 @ROUTES.get("/orang")
@@ -49,13 +49,11 @@ def add_account(
     sandi: Text = "",
 ) -> Response:
     """Create an account."""
-    try:
+    with Refusal() as refusal:
         desk_of(request).accounts.add(masuk, nama, sandi, peran, unit, kelompok)
-    except InputError as error:
-        reraise_outage(error)
-        given = {"nama": nama, "masuk": masuk, "roles": peran, "units": unit, "groups": kelompok}
-        return _render(request, Refused(0, given, error))
-    return RedirectResponse("/orang", 303)
+        return RedirectResponse("/orang", 303)
+    given = {"nama": nama, "masuk": masuk, "roles": peran, "units": unit, "groups": kelompok}
+    return _render(request, Refused(0, given, refusal.problems))
 
 
 @ROUTES.post("/orang/{number}")
@@ -71,14 +69,12 @@ def change_account(
 ) -> Response:
     """Change an account."""
     given: dict[str, Any] = {"roles": peran, "units": unit, "groups": kelompok, "active": aktif}
-    try:
+    with Refusal() as refusal:
         desk_of(request).accounts.change(number, password=sandi or None, **given)
-    except InputError as error:
-        reraise_outage(error)
-        if error.problems[0].kode == "akun-tidak-dikenal":
-            raise
-        return _render(request, Refused(number, given, error))
-    return RedirectResponse("/orang", 303)
+        return RedirectResponse("/orang", 303)
+    if refusal.problems[0].kode == "akun-tidak-dikenal":
+        raise InputError(refusal.problems)
+    return _render(request, Refused(number, given, refusal.problems))
 
 
 @ROUTES.post("/orang/{number}/kunci")

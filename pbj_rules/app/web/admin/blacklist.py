@@ -15,7 +15,7 @@ from pbj_rules.documents.tables.cells import Limits
 from pbj_rules.documents.tables.sources import open_source
 from pbj_rules.engine.sanctions.blacklist import Blacklist
 from pbj_rules.engine.sanctions.notices import list_warnings
-from pbj_rules.errors import InputError, reraise_outage
+from pbj_rules.errors import Refusal
 from pbj_rules.values.parse import parse_value
 
 __all__ = ["ROUTES"]
@@ -36,13 +36,12 @@ def upload_list(request: Request, _: Managing, berkas: UploadFile, tanggal: Text
     """Imports a list and shows the account; a refused one leaves the old list in use."""
     desk = desk_of(request)
     office, today = desk.office(), desk.now().date()
-    try:
+    with Refusal() as refusal:
         day = parse_value("tanggal", tanggal, today=today)
         source = open_source(berkas.file.read(), name=berkas.filename or "", limits=_LIMITS)
         blacklist, account = import_blacklist(office, source, day, today)
-    except InputError as error:
-        reraise_outage(error)
-        return _render(request, office.current_blacklist, 422, salah=error.problems, tanggal=tanggal)
+    if refusal.problems:
+        return _render(request, office.current_blacklist, 422, salah=refusal.problems, tanggal=tanggal)
     return _render(request, blacklist, laporan=account.lines())
 
 

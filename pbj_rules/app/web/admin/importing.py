@@ -27,7 +27,7 @@ from pbj_rules.documents.tables.cells import cell_text
 from pbj_rules.documents.tables.reader import Table
 from pbj_rules.documents.tables.sources import SUFFIXES
 from pbj_rules.engine.case.writer import case_text
-from pbj_rules.errors import InputError, reraise_outage
+from pbj_rules.errors import InputError, Problem, Refusal
 from pbj_rules.inputs import read_text
 from pbj_rules.inputs.places import value_at
 from pbj_rules.office.importing.exports import TENDER
@@ -125,22 +125,19 @@ def undo(request: Request, who: Asking, number: int) -> Response:
 
 
 def _case_file(request: Request, who: str, desk: Desk, name: str, content: bytes) -> Response:
-    try:
+    with Refusal() as refusal:
         file = read_text(content.decode("utf-8-sig", "replace"), name, is_json=name.lower().endswith(".json")).plain()
         begun = desk.begin(file if isinstance(file, dict) else {}, who)
-    except InputError as error:
-        reraise_outage(error)
-        return _choosing(request, Importing(desk, PACKAGES_PLACE), error)
-    return RedirectResponse(f"/paket/{begun.stored.id}", 303)
+        return RedirectResponse(f"/paket/{begun.stored.id}", 303)
+    return _choosing(request, Importing(desk, PACKAGES_PLACE), refusal.problems)
 
 
-def _choosing(request: Request, into: Importing, error: InputError | None = None, came: int = 0) -> Response:
+def _choosing(request: Request, into: Importing, problems: Sequence[Problem] = (), came: int = 0) -> Response:
     target = target_named(into.office(), into.place)
-    wrong = error.problems if error is not None else ()
     limits = f"{angka(row_limit(target))} baris dan {_MEGABYTES} MB"
     suffixes = [suffix for suffix in SUFFIXES if suffix != ".parquet" or find_spec("pyarrow")]
-    values = {"ke": target, "paket": into.package, "salah": wrong, "masuk": came, "batas": limits, "jenis": suffixes}
-    return page(request, "impor.html", 422 if wrong else 200, tujuan=_get_address(request), **values)
+    values = {"ke": target, "paket": into.package, "masuk": came, "batas": limits, "jenis": suffixes}
+    return page(request, "impor.html", 422 if problems else 200, tujuan=_get_address(request), salah=problems, **values)
 
 
 def _get_address(request: Request) -> str:
@@ -166,7 +163,7 @@ def _brought(request: Request, who: str, into: Importing, sent: Sent, report: Re
         check_size(sent.content)
         found = headings.find_tables(load_source(sent.content), account)
     except InputError as error:
-        return _choosing(request, into, error)
+        return _choosing(request, into, error.problems)
     proposed = _choose_sheets(found, target, sent.sheets, account)
     sheets = "".join(f"{table.sheet.name}/" for table in proposed) if len(found) > 1 else ""
     # Columns that were chosen for another sheet do not carry over.
@@ -178,17 +175,15 @@ def _brought(request: Request, who: str, into: Importing, sent: Sent, report: Re
         records, problems = read_rows(target, tables, account, tender), []
     except InputError as error:
         if len(found) == 1:
-            return _choosing(request, into, error)
+            return _choosing(request, into, error.problems)
         records, problems = [], list(error.problems)  # another sheet can still be chosen
     brought = validate_rows(office, file, target, records, report)
     seen = sheets + " ".join(places) + (tender if TENDER in places else "")
     if sent.take and sent.seen == seen and brought.records:
-        try:
+        with Refusal() as refusal:  # valid rows may still clash with the package, as a second winner does
             into.take(brought.records, who, known_too=sent.take == "semua", report=report)
-        except InputError as error:  # valid rows may still clash with the package, as a second winner does
-            reraise_outage(error)
-            problems += error.problems
-        else:
+        problems += refusal.problems
+        if not refusal.problems:
             headings.remember(proposed[0], places)
             told = f"/paket/{into.package}/impor?ke={quote(into.place)}&masuk={len(brought.records)}"
             return RedirectResponse("/" if into.package is None else told, 303)

@@ -18,7 +18,7 @@ from pbj_rules.app.web.files import Upload, read_upload, send_download, take_sin
 from pbj_rules.app.web.rendering import page
 from pbj_rules.documents.conversion.formats import FORMATS, NEW_KINDS
 from pbj_rules.documents.forms.stored_page import render_stored
-from pbj_rules.errors import InputError, Problem, reraise_outage
+from pbj_rules.errors import InputError, Problem, Refusal
 
 __all__ = ["ROUTES"]
 
@@ -74,19 +74,18 @@ def match_marks(request: Request, _: Managing, sent: _Sent) -> Response:
     desk, typed = desk_of(request), {name: " ".join(value.split()) for name, value in sent.fields.items()}
     plan: dict[str, Any] = {name: typed[name] for name in _PLAN_KEYS if typed.get(name)}
     content = b""
-    try:
+    with Refusal() as refusal:
         content = _read_content(sent)
         letter = desk.letters.read(content, plan)
-    except InputError as error:
-        reraise_outage(error)
-        is_name = all(one.path in _PLAN_KEYS for one in error.problems)
-        return _render_upload(request, typed, error.problems, content if is_name else b"")
+    if refusal.problems:
+        is_name = all(one.path in _PLAN_KEYS for one in refusal.problems)
+        return _render_upload(request, typed, refusal.problems, content if is_name else b"")
     plan["cocok"] = {one["tanda"]: one["usul"] | _parse_match(typed, at) for at, one in enumerate(letter["tanda"])}
     plan["arsipkan"] = "arsipkan" in typed
     packages = {str(one.id): one.nama for one in desk.search(limit=100).kasus}
     number = typed.get("paket") or next(iter(packages), "")
-    sheet, problems = None, []
-    try:
+    sheet = None
+    with Refusal() as refusal:
         if typed.get("buat") == "simpan":
             return RedirectResponse(f"/templat/{desk.letters.save(content, plan)}", 303)
         if number:
@@ -94,21 +93,18 @@ def match_marks(request: Request, _: Managing, sent: _Sent) -> Response:
             if typed.get("buat") == "unduh":
                 return send_download(f"pratinjau-{letter['id']}.docx", draft, WORD)
             sheet = render_stored(draft)
-    except InputError as error:
-        reraise_outage(error)
-        problems = list(error.problems)
     office = desk.office()
     return page(
         request,
         "surat_cocok.html",
-        422 if problems and "buat" in typed else 200,
+        422 if refusal.problems and "buat" in typed else 200,
         surat=letter,
         rencana=plan,
         potongan=_split_content(content),
         paket=packages,
         dipilih=number,
         lembar=sheet,
-        salah=problems,
+        salah=refusal.problems,
         bentuk=FORMATS,
         jenis=NEW_KINDS,
         peran={name: role.nama for name, role in load_policy(office).peran.items() if role.pelaku},

@@ -15,7 +15,7 @@ from pbj_rules.app.web.access import Asking, Reviewing, desk_of
 from pbj_rules.app.web.jobs import run_page
 from pbj_rules.app.web.rendering import page
 from pbj_rules.engine.explanation.marking import marked
-from pbj_rules.errors import InputError, Problem, reraise_outage
+from pbj_rules.errors import Problem, Refusal
 from pbj_rules.office.rule_edits import CHECK, DECISION, PARAMETER, RuleChange
 from pbj_rules.runtime.jobs import Report
 from pbj_rules.values.formatting import angka, tanggal_panjang
@@ -60,14 +60,12 @@ def submit_form(request: Request, who: Reviewing, fields: Annotated[dict[str, st
         change["nilai"] = {key.removeprefix(_BRANCH): one for key, one in fields.items() if key.startswith(_BRANCH)}
 
     def work(report: Report) -> Response:
-        try:
+        with Refusal() as refusal:
             stored = desk_of(request).rule_changes.propose(
                 who.name, change, fields.get("usulan") or None, report=report
             )
-        except InputError as error:
-            reraise_outage(error)
-            return _render_form(request, fields, error.problems)
-        return RedirectResponse(f"/usulan/{stored['id']}", 303)
+            return RedirectResponse(f"/usulan/{stored['id']}", 303)
+        return _render_form(request, fields, refusal.problems)
 
     return run_page(request, "Menghitung akibat perubahan", work)
 
@@ -89,12 +87,10 @@ def withdraw(request: Request, who: Reviewing, usulan: int, alasan: _Text = "") 
 
 
 def _act(request: Request, number: int, reason: str, act: Callable[[], object]) -> Response:
-    try:
+    with Refusal() as refusal:
         act()
-    except InputError as error:
-        reraise_outage(error)
-        return _render_proposal(request, number, None, error.problems, reason)
-    return RedirectResponse(f"/usulan/{number}", 303)
+        return RedirectResponse(f"/usulan/{number}", 303)
+    return _render_proposal(request, number, None, refusal.problems, reason)
 
 
 def _list_fields(proposal: Mapping[str, Any]) -> dict[str, str]:

@@ -16,7 +16,7 @@ from pbj_rules.documents.fields.declared import MEMBERS, OFFICIALS
 from pbj_rules.documents.papers.examples import load_setup_data
 from pbj_rules.documents.papers.profile import MAX_LOGO_BYTES
 from pbj_rules.engine.case.terms import TEAM, Post, list_people
-from pbj_rules.errors import InputError, reraise_outage
+from pbj_rules.errors import InputError, Refusal
 from pbj_rules.inputs.places import strip_indexes, value_at, values_at_places, with_values
 from pbj_rules.office.profile_file import apply_patch
 from pbj_rules.office.setup import find_unit, locate_post, put_official, put_unit
@@ -228,12 +228,10 @@ def _edit(request: Request, name: str, form: _Form, change: Callable[[dict[str, 
 
 
 def _submit(request: Request, name: str, form: _Form, save: Callable[[], None], **shown: Any) -> Response:
-    try:
+    with Refusal() as refusal:
         save()
-    except InputError as error:
-        reraise_outage(error)
-        return _render(request, name, form, 422, salah=error.problems, **shown)
-    return RedirectResponse("/kantor?tersimpan", 303)
+        return RedirectResponse("/kantor?tersimpan", 303)
+    return _render(request, name, form, 422, salah=refusal.problems, **shown)
 
 
 def _render(request: Request, name: str, form: _Form, status: int = 200, **shown: Any) -> Response:

@@ -12,7 +12,7 @@ from markupsafe import Markup, escape
 from pbj_rules.app.admin.templates import Template, put_back, take_in, templates_of
 from pbj_rules.app.web.access import Asking, Managing, desk_of
 from pbj_rules.app.web.rendering import page
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import Problem, Refusal
 
 __all__ = ["ROUTES"]
 
@@ -43,11 +43,10 @@ def template(request: Request, _: Asking, name: str) -> Response:
 def upload(request: Request, _: Managing, name: str, berkas: Annotated[bytes, File()]) -> Response:
     """Takes in a template, or shows where it is wrong."""
     template = _found(request, name)
-    try:
+    with Refusal() as refusal:
         take_in(desk_of(request).office(), template, berkas)
-    except InputError as error:
-        return page(request, "satu_templat.html", 422, templat=template, salah=[*map(_in_place, error.problems)])
-    return RedirectResponse(f"/templat/{name}", 303)
+        return RedirectResponse(f"/templat/{name}", 303)
+    return page(request, "satu_templat.html", 422, templat=template, salah=[*map(_in_place, refusal.problems)])
 
 
 @ROUTES.post("/{name}/bawaan")

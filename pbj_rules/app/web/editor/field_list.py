@@ -16,7 +16,7 @@ from pbj_rules.app.editor.filling import Filling, OvertakenError
 from pbj_rules.app.web.access import Asking, desk_of
 from pbj_rules.app.web.rendering import describe_problem, page
 from pbj_rules.app.workflow.drafts import find_name
-from pbj_rules.errors import InputError, reraise_outage
+from pbj_rules.errors import Refusal
 
 __all__ = ["ROUTES"]
 
@@ -48,17 +48,16 @@ def save_fields(
     texts = {at: form[at] for at, before in seen.items() if at in form and form[at].strip() != before.strip()}
     add, remove = form.get("tambah", ""), form.get("hapus", "")
     try:
-        Filling(desk_of(request), number, paper, who.name, plain=True).save(
-            texts, seen, add, remove, form.get("revisi", "")
-        )
+        with Refusal() as refusal:
+            filling = Filling(desk_of(request), number, paper, who.name, plain=True)
+            filling.save(texts, seen, add, remove, form.get("revisi", ""))
     except OvertakenError as error:
         message = f"{error.change.who} baru mengubahnya menjadi “{error.now}”. Simpan lagi untuk memakai isian Anda."
         return _render(request, number, paper, p, texts, dict.fromkeys(error.changes[0].values, message))
     except StaleError:
         return _render(request, number, paper, p, texts, {"": "Paket baru saja berubah. Periksa lagi, lalu ulangi."})
-    except InputError as error:
-        reraise_outage(error)
-        return _render(request, number, paper, p, texts, {one.path: describe_problem(one) for one in error.problems})
+    if refusal.problems:
+        return _render(request, number, paper, p, texts, {one.path: describe_problem(one) for one in refusal.problems})
     target = quote(add or remove.rpartition("[")[0] or form.get("buka", ""))
     return RedirectResponse(f"{request.url.path}?tersimpan=1&p={target or quote(p)}#{target}", 303)
 

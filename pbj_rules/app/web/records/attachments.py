@@ -17,7 +17,7 @@ from pbj_rules.app.web.api import Seen, parse_revision
 from pbj_rules.app.web.describing import READING, WRITING, gives
 from pbj_rules.app.web.files import FILE_BODY, Upload, describe_download, read_upload, send_download, take_single
 from pbj_rules.app.web.rendering import page
-from pbj_rules.errors import InputError, Problem, reraise_outage
+from pbj_rules.errors import Problem, Refusal
 
 __all__ = ["ROUTES"]
 
@@ -99,11 +99,9 @@ def submit_attachments(request: Request, who: Asking, number: int, sent: Sent) -
     to, secret = sent.fields.get("untuk", ""), _is_marked(sent)
     problems = [] if sent.files else [Problem("belum ada berkas yang dipilih")]
     for name, content in sent.files:
-        try:
+        with Refusal() as refusal:
             desk_of(request).attachments.add(number, who.name, name, content, to=to, secret=secret)
-        except InputError as error:
-            reraise_outage(error)
-            problems += error.problems
+        problems += refusal.problems
     if problems:
         return _render(request, number, to, problems, secret=secret)
     # The choice stays, or the next bid would go in as a free file that everyone may read.

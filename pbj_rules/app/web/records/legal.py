@@ -13,7 +13,7 @@ from pbj_rules.app.web.access import Asking, Reviewing, desk_of
 from pbj_rules.app.web.describing import WORD
 from pbj_rules.app.web.records.issued import show_copy
 from pbj_rules.app.web.rendering import page
-from pbj_rules.errors import InputError, reraise_outage
+from pbj_rules.errors import Refusal
 
 __all__ = ["ROUTES"]
 
@@ -37,12 +37,10 @@ def signed(
 ) -> Response:
     """Signs it, or says at its field what is missing."""
     desk = desk_of(request)
-    try:
+    with Refusal() as refusal:
         sign(desk, number, who.name, agreed=putusan == "setuju", note=catatan.strip(), seen=segel)
-    except InputError as error:
-        reraise_outage(error)
-        return page(request, "tinjauan.html", 422, tinjauan=review_of(desk, number), salah=error.problems)
-    return RedirectResponse(f"/paket/{number}/tinjauan", 303)
+        return RedirectResponse(f"/paket/{number}/tinjauan", 303)
+    return page(request, "tinjauan.html", 422, tinjauan=review_of(desk, number), salah=refusal.problems)
 
 
 @ROUTES.get("/tinjauan/lembar-tinjauan.docx")

@@ -14,7 +14,7 @@ from pbj_rules.app.web.api import parse_body
 from pbj_rules.app.web.describing import READING, WRITING, gives, takes
 from pbj_rules.app.web.files import FILE_BODY, Upload, read_upload, take_single
 from pbj_rules.app.web.rendering import page
-from pbj_rules.errors import InputError, Problem, reraise_outage
+from pbj_rules.errors import Problem, Refusal
 from pbj_rules.inputs.shapes import Choice, Field, Record, Text
 
 __all__ = ["ROUTES"]
@@ -97,11 +97,9 @@ def submit_drafts(request: Request, who: SignedIn, number: int, sent: Sent) -> R
     remarks.authorize(number, who.name)
     problems = [] if sent.files else [Problem("belum ada berkas yang dipilih")]
     for name, content in sent.files:
-        try:
+        with Refusal() as refusal:
             read.append(remarks.upload(number, who.name, name, content))
-        except InputError as error:
-            reraise_outage(error)
-            problems += error.problems
+        problems += refusal.problems
     return _render(request, number, problems, unggahan=read)
 
 
@@ -109,12 +107,10 @@ def submit_drafts(request: Request, who: SignedIn, number: int, sent: Sent) -> R
 def submit_point(
     request: Request, who: SignedIn, number: int, teks: Typed = "", naskah: Typed = "", kutipan: Typed = ""
 ) -> Response:
-    try:
+    with Refusal() as refusal:
         point = desk_of(request).remarks.add(number, who.name, teks, paper=naskah, quote=kutipan)
-    except InputError as error:
-        reraise_outage(error)
-        return _render(request, number, error.problems, ketikan={"teks": teks, "naskah": naskah, "kutipan": kutipan})
-    return RedirectResponse(f"/paket/{number}/tinjauan#butir-{point.id}", 303)
+        return RedirectResponse(f"/paket/{number}/tinjauan#butir-{point.id}", 303)
+    return _render(request, number, refusal.problems, ketikan={"teks": teks, "naskah": naskah, "kutipan": kutipan})
 
 
 @ROUTES.post("/paket/{number}/catatan/{butir}", include_in_schema=False)
@@ -126,12 +122,10 @@ def submit_reply(
     keadaan: Annotated[Literal["diterima", "selesai", "ditolak"], Form()],
     alasan: Typed = "",
 ) -> Response:
-    try:
+    with Refusal() as refusal:
         _close(request, number, who.name, butir, keadaan, alasan)
-    except InputError as error:
-        reraise_outage(error)
-        return _render(request, number, error.problems, ketikan={butir: alasan})
-    return RedirectResponse(f"/paket/{number}/tinjauan#butir-{butir}", 303)
+        return RedirectResponse(f"/paket/{number}/tinjauan#butir-{butir}", 303)
+    return _render(request, number, refusal.problems, ketikan={butir: alasan})
 
 
 def _close(request: Request, number: int, who: str, point: int, state: str, reason: str) -> Point:

@@ -16,7 +16,7 @@ from pbj_rules.app.web.describing import READING, WRITING, gives, takes
 from pbj_rules.app.web.files import describe_download, send_download
 from pbj_rules.app.web.record_schemas import describe_list, describe_object
 from pbj_rules.app.web.rendering import page
-from pbj_rules.errors import InputError, reraise_outage
+from pbj_rules.errors import Refusal
 from pbj_rules.inputs import Node
 from pbj_rules.inputs.shapes import Field, Integer, Record, Text, parse_shape
 from pbj_rules.office.series import YEARS
@@ -136,12 +136,10 @@ def _continue(request: Request, who: str, given: dict[str, Any]) -> None:
 
 
 def _submit(request: Request, change: Callable[[], None], typed: dict[str, str]) -> Response:
-    try:
+    with Refusal() as refusal:
         change()
-    except InputError as error:
-        reraise_outage(error)
-        return _render(request, 422, salah=error.problems, diketik=typed)
-    return RedirectResponse("/nomor", 303)
+        return RedirectResponse("/nomor", 303)
+    return _render(request, 422, salah=refusal.problems, diketik=typed)
 
 
 def _render(request: Request, status: int = 200, **values: Any) -> Response:

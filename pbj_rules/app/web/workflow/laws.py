@@ -17,7 +17,7 @@ from pbj_rules.app.web.rendering import describe_problem, page
 from pbj_rules.app.web.workflow.pinning import IMPACT
 from pbj_rules.app.workflow.laws import name_law
 from pbj_rules.engine.regulation.in_force import IN_FORCE
-from pbj_rules.errors import InputError, reraise_outage
+from pbj_rules.errors import Refusal
 from pbj_rules.inputs.shapes import Field, Record, Text
 
 __all__ = ["ROUTES"]
@@ -56,13 +56,12 @@ def submit_law(
     request: Request, who: Asking, number: int, regulasi: Typed, revisi: Annotated[int, Form()], alasan: Typed = ""
 ) -> Response:
     try:
-        desk_of(request).laws.change(number, who.name, regulasi, alasan, revisi)
+        with Refusal() as refusal:
+            desk_of(request).laws.change(number, who.name, regulasi, alasan, revisi)
+            return RedirectResponse(f"/paket/{number}", 303)
     except StaleError:
         return _render(request, number, 412, "Paket baru saja berubah. Periksa lagi akibatnya.", alasan)
-    except InputError as error:
-        reraise_outage(error)
-        return _render(request, number, 422, describe_problem(error.problems[0]), alasan)
-    return RedirectResponse(f"/paket/{number}", 303)
+    return _render(request, number, 422, describe_problem(refusal.problems[0]), alasan)
 
 
 def _render(request: Request, number: int, status: int = 200, message: str = "", reason: str = "") -> Response:

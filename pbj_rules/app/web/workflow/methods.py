@@ -15,7 +15,7 @@ from pbj_rules.app.web.describing import READING, WRITING, gives, takes
 from pbj_rules.app.web.rendering import describe_problem, page
 from pbj_rules.app.workflow.known_values import list_presets
 from pbj_rules.engine.analysis.methods import MethodOption
-from pbj_rules.errors import InputError
+from pbj_rules.errors import Refusal
 from pbj_rules.inputs.places import with_values
 from pbj_rules.inputs.shapes import Field, Record, Text
 from pbj_rules.values.parse import parse_value
@@ -44,23 +44,21 @@ def show_methods(request: Request, package: Requested) -> Response:
 def submit_method(request: Request, who: Asking, package: Requested, metode: Typed = "", pasti: Typed = "") -> Response:
     """Set the method. For a package with work in it, show the consequences first."""
     methods, case = desk_of(request).methods, package.typed
-    try:
+    with Refusal() as refusal:
         if (case.fakta or _has_typed_papers(package) or package.left) and pasti != str(package.revision):
             return _render(request, package, dipilih=metode, akibat=methods.preview(package.id, metode))
         methods.choose(package.id, who.name, metode, package.revision)
-    except InputError as error:
-        return _render(request, package, describe_problem(error.problems[0]))
-    return RedirectResponse(f"/paket/{package.id}", 303)
+        return RedirectResponse(f"/paket/{package.id}", 303)
+    return _render(request, package, describe_problem(refusal.problems[0]))
 
 
 @ROUTES.post("/paket/{number}/metode/dasar", include_in_schema=False)
 def submit_basis(request: Request, who: Asking, package: Requested, jenis: Typed = "", pagu: Typed = "") -> Response:
     """Set the kind and the budget."""
-    try:
+    with Refusal() as refusal:
         desk_of(request).fill(package.id, who.name, _parse_basis(jenis, pagu=pagu))
-    except InputError as error:
-        return _render(request, package, describe_problem(error.problems[0]), diketik={"jenis": jenis, "pagu": pagu})
-    return RedirectResponse(f"/paket/{package.id}/metode", 303)
+        return RedirectResponse(f"/paket/{package.id}/metode", 303)
+    return _render(request, package, describe_problem(refusal.problems[0]), diketik={"jenis": jenis, "pagu": pagu})
 
 
 @ROUTES.get("/api/metode", responses=_OPTIONS)
@@ -103,9 +101,9 @@ def _format_options(options: Iterable[MethodOption]) -> JSONResponse:
 
 
 def _render(request: Request, package: Package, error: str = "", **shown: Any) -> Response:
-    try:
-        options, missing = desk_of(request).methods.list_for(package.id), []
-    except InputError as refusal:
-        options, missing = (), [describe_problem(one) for one in refusal.problems]
+    options: Iterable[MethodOption] = ()
+    with Refusal() as refusal:
+        options = desk_of(request).methods.list_for(package.id)
+    missing = [describe_problem(one) for one in refusal.problems]
     values = {"pilihan": options, "kurang": missing, "salah": error, "diketik": None, "akibat": None} | shown
     return page(request, "metode.html", 422 if error else 200, paket=package, **values)

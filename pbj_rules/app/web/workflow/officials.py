@@ -17,7 +17,7 @@ from pbj_rules.app.web.rendering import describe_problem, page
 from pbj_rules.app.workflow.officials import find_post, plan_term
 from pbj_rules.documents.papers.parties import describe_vacancy
 from pbj_rules.engine.case.terms import TEAM
-from pbj_rules.errors import InputError, Problem, reraise_outage
+from pbj_rules.errors import InputError, Problem, Refusal
 from pbj_rules.inputs.shapes import Anything, Day, Field, Integer, MapOf, Record, Text
 from pbj_rules.values.parse import parse_value
 
@@ -66,14 +66,12 @@ def hand_over(
 ) -> Response:
     """Stores a successor; what was typed stays if it is refused."""
     person = {key: text.strip() for key, text in zip(kolom, nilai, strict=False) if text.strip()}
-    try:
+    with Refusal() as refusal:
         if (since := _parse_day(request, mulai)) is None:
             raise InputError.of("hari pertama menjabat belum diisi", kode="kunci-wajib-tidak-ada")
         desk_of(request).replace_official(number, who.name, peran, person, since, anggota or None)
-    except InputError as error:
-        reraise_outage(error)
-        return _render(request, number, peran, error.problems, {**person, "mulai": mulai, "anggota": anggota})
-    return RedirectResponse(f"/paket/{number}/pejabat?peran={peran}", 303)
+        return RedirectResponse(f"/paket/{number}/pejabat?peran={peran}", 303)
+    return _render(request, number, peran, refusal.problems, {**person, "mulai": mulai, "anggota": anggota})
 
 
 @ROUTES.post("/paket/{number}/pejabat/masa", include_in_schema=False)
@@ -81,13 +79,11 @@ def set_term(
     request: Request, who: Asking, number: int, peran: Typed, ke: Position, mulai: Typed = "", selesai: Typed = ""
 ) -> Response:
     """Corrects the dates of one holder."""
-    try:
+    with Refusal() as refusal:
         first, last = _parse_day(request, mulai), _parse_day(request, selesai)
         desk_of(request).fill_by(number, who.name, lambda now: plan_term(now, peran, ke, first, last))
-    except InputError as error:
-        reraise_outage(error)
-        return _render(request, number, peran, error.problems)
-    return RedirectResponse(f"/paket/{number}/pejabat?peran={peran}", 303)
+        return RedirectResponse(f"/paket/{number}/pejabat?peran={peran}", 303)
+    return _render(request, number, peran, refusal.problems)
 
 
 def _parse_day(request: Request, text: str) -> date | None:

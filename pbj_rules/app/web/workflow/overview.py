@@ -16,7 +16,7 @@ from pbj_rules.app.web.rendering import page
 from pbj_rules.app.web.workflow.home import send_workbook
 from pbj_rules.app.web.workflow.schedules import MEDIA_TYPES
 from pbj_rules.app.workflow.reports import list_periods, load_definition
-from pbj_rules.errors import InputError, reraise_outage
+from pbj_rules.errors import Problem, Refusal
 from pbj_rules.inputs import node_from_python
 from pbj_rules.inputs.shapes import Choice, Day, Field, Flag, Record, Text, parse_shape
 from pbj_rules.values.formatting import bulan
@@ -108,21 +108,16 @@ def submit_report(
 ) -> Response:
     desk, periods = desk_of(request), list_periods(tahun)
     today = desk.now().date()
-    try:
+    with Refusal() as refusal:
         start, end = periods[parse_shape(Choice(tuple(periods)), node_from_python(periode), None, path="periode")]
         start = parse_value("tanggal", dari, (), today, "dari") or start
         end = parse_value("tanggal", sampai, (), today, "sampai") or end
         report = desk.reports.create(who.name, start, end, only_issued=bool(terbit_saja))
         return RedirectResponse(f"/paket/{report.id}", 303)
-    except InputError as error:
-        reraise_outage(error)
-        return _render(
-            request,
-            {"periode": periode, "tahun": tahun, "dari": dari, "sampai": sampai, "terbit_saja": terbit_saja},
-            error,
-        )
+    given = {"periode": periode, "tahun": tahun, "dari": dari, "sampai": sampai, "terbit_saja": terbit_saja}
+    return _render(request, given, refusal.problems[0])
 
 
-def _render(request: Request, given: dict[str, Any], error: InputError | None = None) -> Response:
+def _render(request: Request, given: dict[str, Any], problem: Problem | None = None) -> Response:
     values = {"judul": load_definition()["judul"], "periode": list_periods(given["tahun"]), "isi": given}
-    return page(request, "laporan.html", 422 if error else 200, salah=error.problems[0] if error else None, **values)
+    return page(request, "laporan.html", 422 if problem else 200, salah=problem, **values)

@@ -33,7 +33,7 @@ from pbj_rules.app.workflow.reports import describe_omitted
 from pbj_rules.app.workflow.screening import screen_package
 from pbj_rules.engine.explanation.short_names import ShortNames
 from pbj_rules.engine.language.tree import Kind
-from pbj_rules.errors import InputError, reraise_outage
+from pbj_rules.errors import InputError, Refusal
 from pbj_rules.office.store.package_list.summaries import KINDS, get_kind
 from pbj_rules.values.parse import parse_value
 
@@ -76,12 +76,10 @@ def begin(
     """Begins a package; where something is wrong, what was typed stays."""
     given = {"nama": nama, "perangkat_daerah": perangkat_daerah, "jenis": jenis, "pagu": pagu, "sop": sop}
     given["seperti"] = seperti if re.fullmatch("[0-9]{1,9}", seperti) else ""
-    try:
+    with Refusal() as refusal:
         return _to(new_package(desk_of(request), who.name, metode=metode, **given))
-    except InputError as error:
-        reraise_outage(error)
-        wrong = {(one.path or "").rpartition(".")[2]: describe_problem(one) for one in reversed(error.problems)}
-        return _new(request, given, wrong)
+    wrong = {(one.path or "").rpartition(".")[2]: describe_problem(one) for one in reversed(refusal.problems)}
+    return _new(request, given, wrong)
 
 
 @ROUTES.get("/paket/{number}")
@@ -100,11 +98,9 @@ def answer(
     asked = asked_now(now)
     if asked is None or (asked.question.fakta, asked.question.kunjungan) != (fakta, kunjungan):
         return _package(request, now, "Pertanyaan itu baru saja dijawab. Ini yang berikut.", 409)
-    try:
+    with Refusal() as refusal:
         return _to(desk.answer(number, who.name, fakta, _read(desk, asked, nilai), now.stored.revision))
-    except InputError as error:
-        reraise_outage(error)
-        return _package(request, now, describe_problem(error.problems[0]), 422)
+    return _package(request, now, describe_problem(refusal.problems[0]), 422)
 
 
 @ROUTES.get("/paket/{number}/ubah/{fact}/{visit}")
@@ -121,14 +117,13 @@ def reconsider(
     desk = desk_of(request)
     package = desk.package(number)
     asked = asked_again(package, fact, visit)
-    try:
+    with Refusal() as refusal:
         value = _read(desk, asked, nilai)
         if pasti == str(package.stored.revision):
             return _to(desk.reconsider(number, who.name, fact, visit, value, package.stored.revision))
         effects = desk.preview_answer(number, fact, visit, value)
-    except InputError as error:
-        reraise_outage(error)
-        return page(request, "ubah.html", 422, paket=package, tanya=asked, salah=describe_problem(error.problems[0]))
+    if refusal.problems:
+        return page(request, "ubah.html", 422, paket=package, tanya=asked, salah=describe_problem(refusal.problems[0]))
     told = {"akibat": effects, "jawaban": package.names.value(value, Kind(asked.question.tipe))}
     return page(request, "akibat.html", paket=package, tanya=asked, nilai=nilai, **told)
 

@@ -14,7 +14,7 @@ from pbj_rules.app.web.access import Asking, desk_of
 from pbj_rules.app.web.api import Seen, parse_revision, respond_with, sent
 from pbj_rules.app.web.describing import READING, WRITING, gives, takes
 from pbj_rules.app.web.rendering import describe_problem, page
-from pbj_rules.errors import InputError, reraise_outage
+from pbj_rules.errors import Refusal
 from pbj_rules.inputs.shapes import Field, Record, Text
 
 __all__ = ["IMPACT", "ROUTES"]
@@ -74,13 +74,12 @@ def confirm_move(
 ) -> Response:
     """Move the package, unless it or the rules changed after the preview."""
     try:
-        desk_of(request).move_rules(number, who.name, alasan, revisi, to=ke)
+        with Refusal() as refusal:
+            desk_of(request).move_rules(number, who.name, alasan, revisi, to=ke)
+            return RedirectResponse(f"/paket/{number}", 303)
     except StaleError:
         return _render(request, number, 412, "Paket atau aturannya baru saja berubah. Periksa lagi akibatnya.", alasan)
-    except InputError as error:
-        reraise_outage(error)
-        return _render(request, number, 422, describe_problem(error.problems[0]), alasan)
-    return RedirectResponse(f"/paket/{number}", 303)
+    return _render(request, number, 422, describe_problem(refusal.problems[0]), alasan)
 
 
 def _render(request: Request, number: int, status: int = 200, message: str = "", reason: str = "") -> Response:

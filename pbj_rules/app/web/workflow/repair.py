@@ -13,7 +13,7 @@ from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.repair import list_suspects, parse_corrections
 from pbj_rules.app.web.access import Asking, desk_of
 from pbj_rules.app.web.rendering import page
-from pbj_rules.errors import InputError, Problem, reraise_outage
+from pbj_rules.errors import Problem, Refusal
 from pbj_rules.inputs.places import value_at
 
 __all__ = ["ROUTES", "show_repair"]
@@ -56,9 +56,7 @@ def repair(
         raise HTTPException(400)
     desk: Desk = desk_of(request)
     texts = dict(zip(tempat, nilai, strict=True))
-    try:
+    with Refusal() as refusal:
         desk.fill_by(number, who.name, lambda now: parse_corrections(now.stored.file, texts, hapus))
-    except InputError as error:
-        reraise_outage(error)
-        return show_repair(request, desk.package(number), error.problems, texts)
-    return RedirectResponse(f"/paket/{number}", 303)
+        return RedirectResponse(f"/paket/{number}", 303)
+    return show_repair(request, desk.package(number), refusal.problems, texts)

@@ -17,7 +17,7 @@ from pbj_rules.app.web.describing import READING, WRITING, gives, takes
 from pbj_rules.app.web.rendering import describe_problem, page
 from pbj_rules.app.workflow.closing import REOPENED
 from pbj_rules.app.workflow.endings import ARCHIVED, CANCELLED, find_ending, list_due_papers
-from pbj_rules.errors import InputError, reraise_outage
+from pbj_rules.errors import Refusal
 from pbj_rules.inputs import node_from_python
 from pbj_rules.inputs.shapes import Choice, Field, Record, Text, parse_shape
 
@@ -96,13 +96,11 @@ def submit_state(
     request: Request, who: Asking, package: Requested, keadaan: Typed = "", alasan: Typed = ""
 ) -> Response:
     """Close or reopen a package."""
-    try:
+    with Refusal() as refusal:
         _find_action(desk_of(request), keadaan)(package.id, who.name, alasan, None)
-    except InputError as error:
-        reraise_outage(error)
-        problem = describe_problem(error.problems[0])
-        return page(request, "keadaan.html", 422, paket=package, dipilih=keadaan, alasan=alasan, salah=problem)
-    return RedirectResponse(f"/paket/{package.id}", 303)
+        return RedirectResponse(f"/paket/{package.id}", 303)
+    problem = describe_problem(refusal.problems[0])
+    return page(request, "keadaan.html", 422, paket=package, dipilih=keadaan, alasan=alasan, salah=problem)
 
 
 @ROUTES.get("/api/kasus/{kasus}/putaran", responses=gives({"type": "object", "properties": _ROUNDS}) | READING)

@@ -14,7 +14,7 @@ from pbj_rules.app.web.access import Asking, Requested, desk_of
 from pbj_rules.app.web.rendering import describe_problem, page
 from pbj_rules.app.workflow.rescheduling import list_editable
 from pbj_rules.documents.schedule.wording import days_said, limit_said, other_end_said, shown_stages
-from pbj_rules.errors import InputError, reraise_outage
+from pbj_rules.errors import InputError, Refusal
 from pbj_rules.values.parse import parse_value
 
 __all__ = ["MEDIA_TYPES", "ROUTES"]
@@ -53,19 +53,17 @@ def move_stage(
         today = desk.now().date()
     package = desk.package(number)
     stage = list_editable(package, desk.schedule(number)).get((baris, kunjungan))
-    try:
+    with Refusal() as refusal:
         parsed = {edge: parse_value("tanggal", text, (), today, edge) for edge, text in typed.items() if not usulkan}
         days = {edge: date.fromisoformat(str(day)) for edge, day in parsed.items() if day}
         days = {edge: day for edge, day in days.items() if day != getattr(stage, edge, None)} or days
         desk.stages.move(
             number, who.name, baris, days.get("mulai"), days.get("selesai"), kunjungan=kunjungan, seen=revisi
         )
-    except InputError as error:
-        reraise_outage(error)
-        if stage is None:
-            raise
-        return _render(request, package, {(baris, kunjungan): {**typed, "pesan": describe_problem(error.problems[0])}})
-    return RedirectResponse(f"/paket/{number}/jadwal#{quote(baris)}-{kunjungan}", 303)
+        return RedirectResponse(f"/paket/{number}/jadwal#{quote(baris)}-{kunjungan}", 303)
+    if stage is None:
+        raise InputError(refusal.problems)
+    return _render(request, package, {(baris, kunjungan): {**typed, "pesan": describe_problem(refusal.problems[0])}})
 
 
 @ROUTES.get("/jadwal.svg")

@@ -5,7 +5,9 @@ import re
 import pytest
 
 from pbj_rules.app.admin.importing import Importing
+from pbj_rules.app.desk import Desk
 from pbj_rules.documents.tables.account import Account
+from pbj_rules.errors import StoreUnavailableError
 from pbj_rules.office.importing.exports import list_method_spellings, parse_method
 from pbj_rules.office.importing.headings import Headings
 from pbj_rules.office.importing.incoming import load_source, read_rows
@@ -47,6 +49,17 @@ def test_kind_and_budget_are_asked_first(program):
     assert 'value="banyak"' in program.post("/paket/1/metode/dasar", data={"pagu": "banyak"}).text
     methods = offered(program.post("/paket/1/metode/dasar", data={"jenis": "konsultansi", "pagu": "150 juta"}))
     assert methods & {"seleksi", "tender", "pengadaan-langsung"} == {"seleksi"}
+
+
+def test_store_failure_is_not_shown_on_the_form(program, monkeypatch):
+    def fail(*_):
+        raise StoreUnavailableError.of("kantor.sqlite penuh")
+
+    program.post("/baru", data={"nama": "Kajian"})
+    monkeypatch.setattr(Desk, "fill", fail)
+    answer = program.post("/paket/1/metode/dasar", data={"pagu": "150 juta"})
+    assert answer.status_code == 503
+    assert "kantor.sqlite" not in answer.text.lower()
 
 
 def test_running_package_previews_the_change_and_can_return(program, desk):
