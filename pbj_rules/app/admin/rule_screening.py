@@ -14,11 +14,11 @@ from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.repair import describe_fault
 from pbj_rules.app.workflow.impact import preview_impact, summarize_outcome
 from pbj_rules.documents.papers.effects import describe_effect
-from pbj_rules.engine.analysis.comparing import compared
+from pbj_rules.engine.analysis.comparing import compared, subtract_findings
 from pbj_rules.engine.evaluation.plain import PlainEvaluator
 from pbj_rules.engine.model import Engine
 from pbj_rules.engine.regulation.model import Regulation
-from pbj_rules.engine.result import Result
+from pbj_rules.engine.result import Pemeriksaan, Result
 from pbj_rules.errors import EvaluationError, InputError, reraise_outage
 from pbj_rules.inputs.places import value_at
 from pbj_rules.office.model import Office
@@ -74,7 +74,7 @@ def _read_cases(office: Office, ids: list[int]) -> Iterator[StoredCase]:
 class _Outcome:
     regulation: Regulation
     result: Result
-    findings: frozenset[tuple[str, str, tuple[str, ...]]]
+    findings: tuple[Pemeriksaan, ...]
 
 
 class _Screening:
@@ -115,8 +115,8 @@ class _Screening:
             case = (package if office is package.office else preview_impact(package, office).after).typed
         result = engine.evaluate(case)
         failed = office.prepare(case, result).findings if is_checked else ()
-        findings = ((one.id, one.tingkat, one.tempat) for one in failed if change.jenis != CHECK or one.id == change.id)
-        return _Outcome(engine.ruling(case).regulation, result, frozenset(findings))
+        findings = tuple(one for one in failed if change.jenis != CHECK or one.id == change.id)
+        return _Outcome(engine.ruling(case).regulation, result, findings)
 
     def _is_read_by_checks(self) -> bool:
         """Checks cost far more than decisions, so they run only if their text names the parameter."""
@@ -148,8 +148,8 @@ def _compare(before: _Outcome, after: _Outcome) -> tuple[str, str]:
 def _describe_findings(before: _Outcome, after: _Outcome) -> list[str]:
     """Without their messages, which may quote confidential values."""
     old, new = (
-        {name: level for name, level, _ in sorted(one.findings - other.findings)}
-        for one, other in ((before, after), (after, before))
+        dict(sorted((one.id, one.tingkat) for one in subtract_findings(side.findings, other.findings)))
+        for side, other in ((before, after), (after, before))
     )
     return [
         f"temuan “{name.replace('-', ' ')}”: dahulu {old.get(name, 'tidak ada')}, kini {new.get(name, 'tidak ada')}"

@@ -14,7 +14,7 @@ from pbj_rules.app.workflow.decided import Consequences, compare_packages
 from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.documents.ooxml.wording import paragraphs_in
 from pbj_rules.documents.papers.paper import Paper
-from pbj_rules.engine.analysis.comparing import Comparison, compared
+from pbj_rules.engine.analysis.comparing import Comparison, compared, subtract_findings
 from pbj_rules.engine.result import Pemeriksaan, Result
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.inputs.places import value_at, with_values
@@ -105,12 +105,12 @@ class Impact:
     @property
     def new_findings(self) -> tuple[Pemeriksaan, ...]:
         """The checks that fail only under the other rules, or at another level."""
-        return _subtract_findings(self.after, self.before)
+        return subtract_findings(self.after.prepared.findings, self.before.prepared.findings)
 
     @property
     def cleared_findings(self) -> tuple[Pemeriksaan, ...]:
         """The reverse of `new_findings`."""
-        return _subtract_findings(self.before, self.after)
+        return subtract_findings(self.before.prepared.findings, self.after.prepared.findings)
 
     def to_dict(self) -> dict[str, Any]:
         """Return the preview as JSON values. Pairs are [now, afterwards]; ``akibat`` is None if not comparable."""
@@ -182,8 +182,3 @@ def _list_changed_passages(before: Paper, after: Paper) -> list[list[str]]:
     )
     changes = (one for one in SequenceMatcher(None, old, new).get_opcodes() if one[0] != "equal")
     return [["\n".join(old[start:end]), "\n".join(new[begin:stop])] for _, start, end, begin, stop in changes]
-
-
-def _subtract_findings(package: Package, other: Package) -> tuple[Pemeriksaan, ...]:
-    known = {(one.id, one.tingkat, one.tempat) for one in other.prepared.findings}
-    return tuple(one for one in package.prepared.findings if (one.id, one.tingkat, one.tempat) not in known)

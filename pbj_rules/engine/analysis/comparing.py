@@ -10,10 +10,10 @@ from attrs import evolve, frozen
 
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.model import Engine
-from pbj_rules.engine.result import Dokumen, Keputusan, Result
+from pbj_rules.engine.result import Dokumen, Keputusan, Pemeriksaan, Result
 from pbj_rules.runtime.differences import differing
 
-__all__ = ["Comparison", "DecisionPair", "Stretch", "compare", "compared"]
+__all__ = ["Comparison", "DecisionPair", "Stretch", "compare", "compared", "subtract_findings"]
 
 _SAID: Final = ("nilai", "lanjut", "dasar", "kutipan", "parameter", "hasil", "sumber")
 
@@ -101,6 +101,12 @@ def compared(first: Result, second: Result) -> Comparison:
         tuple(_stretches(first.jalur, second.jalur)),
         (_only(first, second), _only(second, first)),
     )
+
+
+def subtract_findings(findings: Sequence[Pemeriksaan], others: Sequence[Pemeriksaan]) -> tuple[Pemeriksaan, ...]:
+    """Return the findings that the others lack or have at another level. Their wording may differ."""
+    known = {(one.id, one.tingkat, one.tempat) for one in others}
+    return tuple(one for one in findings if (one.id, one.tingkat, one.tempat) not in known)
 
 
 def _decisions(left: Result, right: Result) -> Iterator[DecisionPair]:
