@@ -6,24 +6,20 @@ from collections.abc import Iterable, Sequence
 from typing import Final
 
 from openpyxl import Workbook
-from openpyxl.styles import Alignment, Border, Font, PatternFill, Side
+from openpyxl.styles import Alignment, Font, PatternFill
 from openpyxl.utils import get_column_letter
 from openpyxl.worksheet.header_footer import HeaderFooterItem
-from openpyxl.worksheet.properties import PageSetupProperties
 from openpyxl.worksheet.worksheet import Worksheet
 
 from pbj_rules.audit.matrix.contents import Matrix, actor_of, summary_of
+from pbj_rules.documents.ooxml.sheets import BORDER, HEAD_FILL, INK, add_sheet
 from pbj_rules.documents.ooxml.workbooks import packed_workbook
 from pbj_rules.inputs import UNPRINTABLE
 
 __all__ = ["matrix_workbook"]
 
 _TITLE: Final = "Matriks ketertelusuran"
-_INK: Final = "1E3C5A"
-_HEAD: Final = PatternFill("solid", fgColor=_INK)
 _BAND: Final = PatternFill("solid", fgColor="F3F6F9")
-_SIDE: Final = Side("thin", color="C5CCD3")
-_LINE: Final = Border(left=_SIDE, right=_SIDE, top=_SIDE, bottom=_SIDE)
 _FONT: Final = "Arial"
 _FIRST: Final = 4  # title, summary, head; then the rows
 _LONGEST: Final = 32_000  # characters that a cell may hold
@@ -55,13 +51,12 @@ _Rows = Iterable[Sequence["str | int"]]
 def matrix_workbook(matrix: Matrix) -> bytes:
     """The workbook."""
     book = Workbook()
-    first = book.active
-    assert isinstance(first, Worksheet)  # a new workbook has one
-    _sheet(first, "Matriks", _MATRIX, matrix, _matrix_rows(matrix))
-    _sheet(book.create_sheet(), "Yatim", _ORPHANS, matrix, _orphan_rows(matrix), "Tidak ada yang yatim.")
-    _sheet(book.create_sheet(), "Skenario", _SCENARIOS, matrix, _scenario_rows(matrix))
-    _sheet(book.create_sheet(), "Dokumen", _DOCUMENTS, matrix, _document_rows(matrix))
-    _sheet(book.create_sheet(), "Anomali", _ANOMALIES, matrix, _anomaly_rows(matrix))
+    del book["Sheet"]  # a new workbook has one
+    _sheet(book, "Matriks", _MATRIX, matrix, _matrix_rows(matrix))
+    _sheet(book, "Yatim", _ORPHANS, matrix, _orphan_rows(matrix), "Tidak ada yang yatim.")
+    _sheet(book, "Skenario", _SCENARIOS, matrix, _scenario_rows(matrix))
+    _sheet(book, "Dokumen", _DOCUMENTS, matrix, _document_rows(matrix))
+    _sheet(book, "Anomali", _ANOMALIES, matrix, _anomaly_rows(matrix))
     return packed_workbook(book, f"{_TITLE} {matrix.regulation.id}", matrix.regulation.berlaku_sejak)
 
 
@@ -125,10 +120,10 @@ def _lines(items: Iterable[str]) -> str:
 
 
 def _sheet(
-    sheet: Worksheet, title: str, columns: Sequence[tuple[str, int]], matrix: Matrix, rows: _Rows, empty: str = ""
+    book: Workbook, title: str, columns: Sequence[tuple[str, int]], matrix: Matrix, rows: _Rows, empty: str = ""
 ) -> None:
     """A table with a frozen head, filters and widths. ``empty``: said where it has no rows."""
-    sheet.title = title
+    sheet = add_sheet(book, title, (width for _, width in columns), head_row=_FIRST - 1)
     sheet.append([_TITLE if title == "Matriks" else f"{_TITLE}: {title}"])
     sheet.append([f"{matrix.regulation.judul}. {summary_of(matrix)}."])
     sheet.append([name for name, _ in columns])
@@ -145,11 +140,7 @@ def _sheet(
 
 def _lay_out(sheet: Worksheet, title: str) -> None:
     """Printed across one page of A3, landscape, on which ten columns can still be read."""
-    sheet.page_setup.orientation = "landscape"
-    sheet.page_setup.paperSize = 8
-    sheet.page_setup.fitToWidth, sheet.page_setup.fitToHeight = 1, 0
-    sheet.sheet_properties.pageSetUpPr = PageSetupProperties(fitToPage=True)
-    sheet.print_title_rows = f"{_FIRST - 1}:{_FIRST - 1}"
+    sheet.page_setup.paperSize, sheet.page_setup.fitToWidth = 8, 1
     sheet.page_margins.left = sheet.page_margins.right = 0.4
     sheet.page_margins.top = sheet.page_margins.bottom = 0.6
     sheet.page_margins.footer = 0.3
@@ -164,12 +155,10 @@ def _cell(value: str | int) -> str | int | None:
 
 
 def _dress(sheet: Worksheet, columns: Sequence[tuple[str, int]]) -> None:
-    for number, (_, width) in enumerate(columns, 1):
-        sheet.column_dimensions[get_column_letter(number)].width = width
-    sheet["A1"].font = Font(_FONT, 14, bold=True, color=_INK)
+    sheet["A1"].font = Font(_FONT, 14, bold=True, color=INK)
     sheet["A2"].font = Font(_FONT, 10, color="555555")
     for cell in sheet[_FIRST - 1]:
-        cell.font, cell.fill, cell.border = Font(_FONT, 10, bold=True, color="FFFFFF"), _HEAD, _LINE
+        cell.font, cell.fill, cell.border = Font(_FONT, 10, bold=True, color="FFFFFF"), HEAD_FILL, BORDER
         cell.alignment = Alignment(vertical="center", wrap_text=True)
     sheet.row_dimensions[_FIRST - 1].height = 30
     for number in range(_FIRST, sheet.max_row + 1):
@@ -177,7 +166,7 @@ def _dress(sheet: Worksheet, columns: Sequence[tuple[str, int]]) -> None:
         for cell, (_, width) in zip(sheet[number], columns, strict=False):
             cell.font = Font(_FONT, 10, bold=cell.column == 1)
             cell.alignment = Alignment(vertical="top", wrap_text=True)
-            cell.border = _LINE
+            cell.border = BORDER
             if isinstance(cell.value, int):
                 cell.alignment = Alignment(horizontal="center", vertical="top")
             if isinstance(cell.value, str):

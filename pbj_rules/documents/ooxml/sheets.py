@@ -1,4 +1,4 @@
-"""A table as an Excel sheet, written row by row. Text stays text."""
+"""Tables as Excel sheets: their common layout, and one written row by row. Text stays text."""
 
 from __future__ import annotations
 
@@ -7,14 +7,30 @@ from typing import Any, Final
 
 from openpyxl import Workbook
 from openpyxl.cell.cell import ILLEGAL_CHARACTERS_RE, WriteOnlyCell
-from openpyxl.styles import Alignment, Font, PatternFill
+from openpyxl.styles import Alignment, Border, Font, PatternFill, Side
 from openpyxl.utils import get_column_letter
 from openpyxl.worksheet.properties import PageSetupProperties
+from openpyxl.worksheet.worksheet import Worksheet
 
-__all__ = ["write_sheet"]
+__all__ = ["BORDER", "HEAD_FILL", "INK", "add_sheet", "write_sheet"]
 
+INK: Final = "1E3C5A"
+HEAD_FILL: Final = PatternFill("solid", fgColor=INK)
+_SIDE: Final = Side("thin", color="C5CCD3")
+BORDER: Final = Border(left=_SIDE, right=_SIDE, top=_SIDE, bottom=_SIDE)
 _LINE_HEIGHT: Final = 15
 _MAX_LINES: Final = 12
+
+
+def add_sheet(book: Workbook, title: str, widths: Iterable[int], head_row: int = 1) -> Worksheet:
+    """Add an empty sheet that prints one landscape A4 page wide, with its head row on every page."""
+    sheet: Worksheet = book.create_sheet(title)
+    for number, width in enumerate(widths, 1):
+        sheet.column_dimensions[get_column_letter(number)].width = width
+    sheet.print_title_rows = f"{head_row}:{head_row}"
+    sheet.page_setup.orientation, sheet.page_setup.paperSize, sheet.page_setup.fitToHeight = "landscape", 9, 0
+    sheet.sheet_properties.pageSetUpPr = PageSetupProperties(fitToPage=True)
+    return sheet
 
 
 def write_sheet(
@@ -25,15 +41,12 @@ def write_sheet(
     formats: Mapping[str, str] | None = None,
 ) -> None:
     """Add a sheet to a write-only workbook. ``columns`` holds widths and ``formats`` number formats, by heading."""
-    sheet = book.create_sheet(title)
-    sheet.freeze_panes, sheet.print_title_rows = "A2", "1:1"
-    sheet.page_setup.orientation, sheet.page_setup.paperSize, sheet.page_setup.fitToHeight = "landscape", 9, 0
-    sheet.sheet_properties.pageSetUpPr = PageSetupProperties(fitToPage=True)
+    sheet = add_sheet(book, title, columns.values())
+    sheet.freeze_panes = "A2"
     # Styling a cell is slow, so every row reuses the same ones.
     heads, cells = [WriteOnlyCell(sheet, heading) for heading in columns], [WriteOnlyCell(sheet) for _ in columns]
-    for number, (head, cell, width) in enumerate(zip(heads, cells, columns.values(), strict=True), 1):
-        sheet.column_dimensions[get_column_letter(number)].width = width
-        head.font, head.fill = Font("Calibri", 11, bold=True, color="FFFFFF"), PatternFill("solid", fgColor="1E3C5A")
+    for head, cell in zip(heads, cells, strict=True):
+        head.font, head.fill = Font("Calibri", 11, bold=True, color="FFFFFF"), HEAD_FILL
         head.alignment = cell.alignment = Alignment(vertical="top", wrap_text=True)
         cell.number_format = (formats or {}).get(str(head.value), "#,##0_)")
     sheet.row_dimensions[1].height = 2 * _LINE_HEIGHT

@@ -7,20 +7,15 @@ from datetime import date
 from typing import Final, TypeAlias
 
 from openpyxl import Workbook
-from openpyxl.styles import Alignment, Border, Font, PatternFill, Side
-from openpyxl.utils import get_column_letter
-from openpyxl.worksheet.properties import PageSetupProperties
-from openpyxl.worksheet.worksheet import Worksheet
+from openpyxl.styles import Alignment, Font
 
+from pbj_rules.documents.ooxml.sheets import BORDER, HEAD_FILL, add_sheet
 from pbj_rules.documents.ooxml.workbooks import packed_workbook
 from pbj_rules.documents.schedule.stages import Schedule
 from pbj_rules.documents.schedule.wording import limit_said, other_end_cited, shown_stages
 
 __all__ = ["schedule_workbook"]
 
-_INK: Final = "1E3C5A"
-_SIDE: Final = Side("thin", color="C5CCD3")
-_LINE: Final = Border(left=_SIDE, right=_SIDE, top=_SIDE, bottom=_SIDE)
 _DAY: Final = "ddd, d mmm yyyy"
 _STAGES: Final = (
     ("Baris", 26), ("Kegiatan", 48), ("Pelaksana", 24), ("Waktu menurut SOP", 14), ("Mulai", 17), ("Selesai", 17),
@@ -36,8 +31,7 @@ _Cell: TypeAlias = "str | int | date | None"
 def schedule_workbook(schedule: Schedule) -> bytes:
     """The workbook."""
     book = Workbook()
-    first = book.active
-    assert isinstance(first, Worksheet)  # a new workbook has one
+    del book["Sheet"]  # a new workbook has one
     shown = shown_stages(schedule)
     stages = (
         (
@@ -55,27 +49,25 @@ def schedule_workbook(schedule: Schedule) -> bytes:
         for stage in shown
         for limit in stage.tenggat
     )  # fmt: skip
-    _sheet(first, "Jadwal", _STAGES, stages)
-    _sheet(book.create_sheet(), "Tenggat", _LIMITS, limits)
+    _sheet(book, "Jadwal", _STAGES, stages)
+    _sheet(book, "Tenggat", _LIMITS, limits)
     return packed_workbook(book, f"Jadwal {schedule.kasus}", schedule.mulai)
 
 
-def _sheet(sheet: Worksheet, title: str, columns: Sequence[tuple[str, int]], rows: Iterable[Sequence[_Cell]]) -> None:
-    sheet.title = title
+def _sheet(book: Workbook, title: str, columns: Sequence[tuple[str, int]], rows: Iterable[Sequence[_Cell]]) -> None:
+    sheet = add_sheet(book, title, (width for _, width in columns))
     sheet.append([heading for heading, _ in columns])
     for row in rows:
         sheet.append([None if cell == "" else cell for cell in row])
-    for number, (_, width) in enumerate(columns, 1):
-        sheet.column_dimensions[get_column_letter(number)].width = width
     for line in sheet.iter_rows():
         head = line[0].row == 1
         lines = 1
         for cell, (_, width) in zip(line, columns, strict=True):
-            cell.border = _LINE
+            cell.border = BORDER
             cell.font = Font("Arial", 10, bold=head, color="FFFFFF" if head else "000000")
             cell.alignment = Alignment(vertical="center" if head else "top", wrap_text=True)
             if head:
-                cell.fill = PatternFill("solid", fgColor=_INK)
+                cell.fill = HEAD_FILL
             if isinstance(cell.value, date):
                 cell.number_format = _DAY
             elif isinstance(cell.value, str):
@@ -84,8 +76,3 @@ def _sheet(sheet: Worksheet, title: str, columns: Sequence[tuple[str, int]], row
         sheet.row_dimensions[line[0].row or 1].height = 30 if head else 4 + 13 * lines
     sheet.freeze_panes = "C2" if title == "Jadwal" else "B2"
     sheet.auto_filter.ref = sheet.dimensions
-    sheet.print_title_rows = "1:1"
-    sheet.page_setup.orientation = "landscape"
-    sheet.page_setup.paperSize = 9
-    sheet.page_setup.fitToHeight = 0
-    sheet.sheet_properties.pageSetUpPr = PageSetupProperties(fitToPage=True)
