@@ -11,7 +11,7 @@ from typing import Final
 from attrs import evolve, frozen
 from lxml import etree
 
-from pbj_rules.documents.ooxml.markup import STRAIGHT_QUOTES, Element, parse, w
+from pbj_rules.documents.ooxml.markup import SPACE, STRAIGHT_QUOTES, Element, parse, w
 from pbj_rules.documents.ooxml.package import Package, write
 from pbj_rules.documents.ooxml.packing import BODY, pack, read_archive
 from pbj_rules.documents.ooxml.part_names import standardise_names
@@ -38,7 +38,6 @@ _MERGE_NAME: Final = re.compile(r'\s*MERGEFIELD\s+(?:"([^"]+)"|([^\s\\]+))', re.
 _SWITCH: Final = re.compile(r'\\([*@#bf])\s*(?:"([^"]*)"|([^\s\\]+))')
 # Two of these in one letter seldom mean the same: each signer has a [nama].
 _GENERIC: Final = re.compile(r"\[\W*(nama( lengkap)?|nip|jabatan|pangkat|alamat|nomor|tanggal|terbilang|diisi)\W*\]")
-_SPACE: Final = "{http://www.w3.org/XML/1998/namespace}space"
 
 
 @frozen
@@ -185,7 +184,7 @@ def _splice(nodes: list[Element], start: int, end: int, text: str) -> None:
         old = _read_text(node)
         if node.tag == w("t") and offset < end and offset + len(old) > start:
             node.text = old[: max(0, start - offset)] + text + old[end - offset :]
-            node.set(_SPACE, "preserve")
+            node.set(SPACE, "preserve")
             if text and node.text.strip() == text:  # a highlight that said "fill me in" would now look like a blank
                 etree.strip_elements(node.getparent(), w("highlight"))
             text = ""

@@ -1,7 +1,7 @@
 """The words of a rendered page, read quickly: what the verification code vouches for.
 
-`words.words_of` says what the words of any Word file are. This gives the same for a page of which its template
-says that it is plain (`words.are_plain`), at a fraction of the time and without an XML parser.
+`shown_words.words_of` says what the words of any Word file are. This gives the same for a page of which its template
+says that it is plain (`shown_words.are_plain`), at a fraction of the time and without an XML parser.
 """
 
 from __future__ import annotations

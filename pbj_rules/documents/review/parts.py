@@ -9,7 +9,7 @@ from typing import Final
 from xml.sax.saxutils import escape
 
 from pbj_rules.documents.ooxml.markup import R, W
-from pbj_rules.documents.ooxml.package import STYLES, Package
+from pbj_rules.documents.ooxml.package import STYLES, WORD_TYPE, Package
 from pbj_rules.documents.ooxml.packing import BODY, XML_HEAD
 from pbj_rules.documents.templates.jinja.printing import printable
 
@@ -18,7 +18,6 @@ __all__ = ["commented", "first_number"]
 COMMENTS: Final = "word/comments.xml"
 WATERMARK: Final = "word/header-draf.xml"
 _AUTHOR: Final = 'w:author="pbj-rules" w:date="{}T00:00:00Z" w:initials="PBJ"'
-_MAIN: Final = "application/vnd.openxmlformats-officedocument.wordprocessingml"
 _VML: Final = 'xmlns:v="urn:schemas-microsoft-com:vml" xmlns:o="urn:schemas-microsoft-com:office:office"'
 _NAMESPACES: Final = f'xmlns:w="{W}" xmlns:r="{R}" {_VML}'
 COMMENT_STYLES: Final = (
@@ -65,7 +64,8 @@ def commented(parts: Mapping[str, bytes], comments: Sequence[Sequence[str]], fir
         if kind == "header" and name in made:
             made[name] = _END_OF_HEADER.sub(_with_watermark, made[name], count=1)
     if COMMENTS not in made:
-        package.add(COMMENTS, f"{XML_HEAD}<w:comments {_NAMESPACES}></w:comments>".encode(), f"{_MAIN}.comments+xml")
+        empty = f"{XML_HEAD}<w:comments {_NAMESPACES}></w:comments>"
+        package.add(COMMENTS, empty.encode(), WORD_TYPE.format("comments"))
         package.relate(BODY, "comments", COMMENTS)
     made[COMMENTS] = _inserted(made[COMMENTS], b"w:comments", _comments(comments, first, day))
     _give_header(package)
@@ -99,7 +99,7 @@ def _give_header(package: Package) -> None:
     held = section[2] or "</w:sectPr>"
     lacking = [kind for kind in _KINDS_OF_PAGE if not re.search(f'<w:headerReference [^>]*w:type="{kind}"', held)]
     if lacking:
-        package.add(WATERMARK, _HEADER, f"{_MAIN}.header+xml")
+        package.add(WATERMARK, _HEADER, WORD_TYPE.format("header"))
         reference = f'<w:headerReference xmlns:r="{R}" r:id="{package.relate(BODY, "header", WATERMARK)}"'
         headers = "".join(f'{reference} w:type="{kind}"/>' for kind in lacking)
         changed = f"{body[: section.start()]}<w:sectPr{section[1]}>{headers}{held}{body[section.end() :]}"
