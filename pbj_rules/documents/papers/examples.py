@@ -10,9 +10,9 @@ from io import BytesIO
 from typing import TYPE_CHECKING, Any, Final
 from zipfile import ZipFile
 
-import yaml
 from attrs import frozen
 
+from pbj_rules.inputs import read_file
 from pbj_rules.inputs.places import values_at_places
 from pbj_rules.runtime.resources import default_profile
 
@@ -27,8 +27,7 @@ LOGO: Final = "lambang contoh"
 @cache
 def load_setup_data(name: str = "penyiapan.yaml") -> Mapping[str, Any]:
     """Return a shipped file beside the example profile. The caller must not change it."""
-    loader = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
-    data: dict[str, Any] = yaml.load(default_profile().with_name(name).read_bytes(), loader)
+    data: dict[str, Any] = read_file(default_profile().with_name(name)).plain()
     return data
 
 
