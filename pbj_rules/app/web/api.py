@@ -12,18 +12,18 @@ from pbj_rules.app.packages.copies import one_paper
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.web.access import Asking, SignedIn, desk_of, entrance_of
 from pbj_rules.app.web.describing import OUTAGE, READING, WORD, WRITING, description, gives, takes
+from pbj_rules.app.web.files import describe_download
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import read_text
 from pbj_rules.inputs.shapes import Anything, Field, MapOf, Record, Shape, Text, parse_shape
 
-__all__ = ["ROUTES", "Draft", "Seen", "parse_body", "parse_revision", "respond_with", "sent"]
+__all__ = ["ROUTES", "Draft", "Seen", "SeenRevision", "parse_body", "parse_revision", "respond_with", "sent"]
 
 ROUTES: Final = APIRouter(prefix="/api")
 _VALUES: Final = MapOf(Anything())
 _ANSWER: Final = Record(
     {"fakta": Field(Text(), True, "yang ditanyakan"), "nilai": Field(Anything(), True, "jawabannya")}
 )
-_PAPER: Final[dict[int | str, Any]] = {200: {"content": {WORD: {}}}}
 Seen = Annotated[str | None, Header(alias="If-Match", description="ETag yang terakhir dilihat")]
 Draft = Annotated[bool, Query(description="konsepnya, juga bila naskah itu sudah terbit: konsep koreksinya")]
 
@@ -44,6 +44,13 @@ def sent(shape: Shape) -> Any:
         return await parse_body(request, shape)
 
     return Depends(received)
+
+
+def _read_revision(request: Request, _: Asking, kasus: int, seen: Seen = None) -> int | None:
+    return parse_revision(desk_of(request), kasus, seen)
+
+
+SeenRevision = Annotated[int | None, Depends(_read_revision)]  # a route's last parameter, so a bad body is told first
 
 
 @ROUTES.get("/sehat", responses=gives({"type": "object"}) | OUTAGE)
@@ -73,31 +80,21 @@ def state(request: Request, _: Asking, kasus: int) -> JSONResponse:
 
 @ROUTES.patch("/kasus/{kasus}", responses=gives("paket") | WRITING, openapi_extra=takes(_VALUES.schema()))
 def fill(
-    request: Request,
-    who: Asking,
-    kasus: int,
-    values: Annotated[dict[str, Any], sent(_VALUES)],
-    seen: Seen = None,
+    request: Request, who: Asking, kasus: int, values: Annotated[dict[str, Any], sent(_VALUES)], seen: SeenRevision
 ) -> JSONResponse:
     """Puts values in their places in the case file; null takes away what stands there."""
-    desk = desk_of(request)
-    return respond_with(desk.fill(kasus, who.name, values, parse_revision(desk, kasus, seen)))
+    return respond_with(desk_of(request).fill(kasus, who.name, values, seen))
 
 
 @ROUTES.post("/kasus/{kasus}/jawaban", responses=gives("paket") | WRITING, openapi_extra=takes(_ANSWER.schema()))
 def answer(
-    request: Request,
-    who: Asking,
-    kasus: int,
-    given: Annotated[dict[str, Any], sent(_ANSWER)],
-    seen: Seen = None,
+    request: Request, who: Asking, kasus: int, given: Annotated[dict[str, Any], sent(_ANSWER)], seen: SeenRevision
 ) -> JSONResponse:
     """Answers a question."""
-    desk = desk_of(request)
-    return respond_with(desk.answer(kasus, who.name, given["fakta"], given["nilai"], parse_revision(desk, kasus, seen)))
+    return respond_with(desk_of(request).answer(kasus, who.name, given["fakta"], given["nilai"], seen))
 
 
-@ROUTES.get("/kasus/{kasus}/naskah/{paper}.docx", responses=_PAPER | READING, response_class=Response)
+@ROUTES.get("/kasus/{kasus}/naskah/{paper}.docx", **describe_download(WORD))
 def paper(request: Request, _: Asking, kasus: int, paper: str, konsep: Draft = False) -> Response:
     """A paper: the draft, or for ever what was issued."""
     return Response(desk_of(request).download(kasus, paper, draft=konsep), media_type=WORD)

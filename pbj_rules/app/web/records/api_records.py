@@ -10,8 +10,9 @@ from fastapi.responses import JSONResponse
 
 from pbj_rules.app.packages.listing import MAX_PAGE_SIZE, PAGE_SIZE
 from pbj_rules.app.web.access import Asking, Reviewing, desk_of
-from pbj_rules.app.web.api import Draft, Seen, parse_body, parse_revision, respond_with, sent
+from pbj_rules.app.web.api import Draft, SeenRevision, parse_body, respond_with, sent
 from pbj_rules.app.web.describing import READING, WORD, WRITING, gives, takes
+from pbj_rules.app.web.files import describe_download
 from pbj_rules.app.web.record_schemas import CONSEQUENCES, HISTORY, PACKAGE_LIST, REGISTER, REVIEW
 from pbj_rules.app.web.workflow.schedules import MEDIA_TYPES
 from pbj_rules.inputs.shapes import Anything, Day, Field, Flag, Integer, Record, Text
@@ -45,10 +46,6 @@ _SIGN_OFF: Final = Record(
 )
 NewAnswer = Annotated[dict[str, Any], sent(_NEW_ANSWER)]
 Year = Annotated[int | None, Query(ge=1, le=9999)]
-
-
-def _describe_file(media_type: str) -> dict[str, Any]:
-    return {"responses": {200: {"content": {media_type: {}}}, **READING}, "response_class": Response}
 
 
 async def _parse_filters(
@@ -101,17 +98,15 @@ def list_history(request: Request, _: Asking, kasus: int) -> JSONResponse:
 
 
 @ROUTES.post("/kasus/{kasus}/urung", responses=gives("paket") | WRITING)
-def undo_change(request: Request, who: Asking, kasus: int, seen: Seen = None) -> JSONResponse:
+def undo_change(request: Request, who: Asking, kasus: int, seen: SeenRevision) -> JSONResponse:
     """Undo the caller's latest change."""
-    desk = desk_of(request)
-    return respond_with(desk.undo(kasus, who.name, parse_revision(desk, kasus, seen)))
+    return respond_with(desk_of(request).undo(kasus, who.name, seen))
 
 
 @ROUTES.put("/kasus/{kasus}/jawaban", responses=gives("paket") | WRITING, openapi_extra=takes(_NEW_ANSWER.schema()))
-def change_answer(request: Request, who: Asking, kasus: int, body: NewAnswer, seen: Seen = None) -> JSONResponse:
+def change_answer(request: Request, who: Asking, kasus: int, body: NewAnswer, seen: SeenRevision) -> JSONResponse:
     """Change an answer. Answers to later visits of that question are dropped."""
-    desk = desk_of(request)
-    return respond_with(desk.reconsider(kasus, who.name, *_unpack_answer(body), parse_revision(desk, kasus, seen)))
+    return respond_with(desk_of(request).reconsider(kasus, who.name, *_unpack_answer(body), seen))
 
 
 @ROUTES.post(
@@ -126,7 +121,7 @@ def _unpack_answer(body: dict[str, Any]) -> tuple[str, int, Any]:
     return body["fakta"], body.get("kunjungan") or 1, body["nilai"]
 
 
-@ROUTES.get("/kasus/{kasus}/naskah/{paper}.pdf", **_describe_file(_PDF))
+@ROUTES.get("/kasus/{kasus}/naskah/{paper}.pdf", **describe_download(_PDF))
 def download_pdf(request: Request, _: Asking, kasus: int, paper: str, konsep: Draft = False) -> Response:
     """Download the issued paper, else its draft, as PDF. The server needs LibreOffice."""
     return Response(desk_of(request).download(kasus, paper, draft=konsep, pdf=True), media_type=_PDF)
@@ -146,26 +141,26 @@ def read_schedule(request: Request, _: Asking, kasus: int) -> JSONResponse:
 
 @ROUTES.post("/kasus/{kasus}/jadwal", responses=gives("paket") | WRITING, openapi_extra=takes(_MOVE.schema()))
 def move_stage(
-    request: Request, who: Asking, kasus: int, given: Annotated[dict[str, Any], sent(_MOVE)], seen: Seen = None
+    request: Request, who: Asking, kasus: int, given: Annotated[dict[str, Any], sent(_MOVE)], seen: SeenRevision
 ) -> JSONResponse:
     """Set the start or end of a stage; with neither, propose them again."""
-    desk, stated = desk_of(request), {key: value for key, value in given.items() if value is not None}
-    return respond_with(desk.stages.move(kasus, who.name, **stated, seen=parse_revision(desk, kasus, seen)))
+    stated = {key: value for key, value in given.items() if value is not None}
+    return respond_with(desk_of(request).stages.move(kasus, who.name, **stated, seen=seen))
 
 
-@ROUTES.get("/kasus/{kasus}/jadwal.ics", **_describe_file(MEDIA_TYPES["ics"]))
+@ROUTES.get("/kasus/{kasus}/jadwal.ics", **describe_download(MEDIA_TYPES["ics"]))
 def download_calendar(request: Request, _: Asking, kasus: int) -> Response:
     """Download the schedule for calendar programs."""
     return Response(desk_of(request).export_schedule(kasus, "ics"), media_type=MEDIA_TYPES["ics"])
 
 
-@ROUTES.get("/kasus/{kasus}/jadwal.xlsx", **_describe_file(MEDIA_TYPES["xlsx"]))
+@ROUTES.get("/kasus/{kasus}/jadwal.xlsx", **describe_download(MEDIA_TYPES["xlsx"]))
 def download_workbook(request: Request, _: Asking, kasus: int) -> Response:
     """Download the schedule for Excel."""
     return Response(desk_of(request).export_schedule(kasus, "xlsx"), media_type=MEDIA_TYPES["xlsx"])
 
 
-@ROUTES.get("/kasus/{kasus}/jadwal.svg", **_describe_file(MEDIA_TYPES["svg"]))
+@ROUTES.get("/kasus/{kasus}/jadwal.svg", **describe_download(MEDIA_TYPES["svg"]))
 def download_chart(request: Request, _: Asking, kasus: int) -> Response:
     """Download the schedule as a chart."""
     return Response(desk_of(request).export_schedule(kasus, "svg"), media_type=MEDIA_TYPES["svg"])
@@ -177,7 +172,7 @@ def read_review(request: Request, _: Asking, kasus: int) -> JSONResponse:
     return JSONResponse(desk_of(request).review(kasus).to_dict())
 
 
-@ROUTES.get("/kasus/{kasus}/tinjauan.docx", **_describe_file(WORD))
+@ROUTES.get("/kasus/{kasus}/tinjauan.docx", **describe_download(WORD))
 def download_review_sheet(request: Request, _: Asking, kasus: int) -> Response:
     """Download the review sheet, to sign on paper."""
     return Response(desk_of(request).review(kasus).sheet().content, media_type=WORD)

@@ -10,7 +10,7 @@ from fastapi.responses import JSONResponse, RedirectResponse
 
 from pbj_rules.app.records.points import Point
 from pbj_rules.app.web.access import Asking, SignedIn, desk_of
-from pbj_rules.app.web.api import parse_body
+from pbj_rules.app.web.api import sent
 from pbj_rules.app.web.describing import READING, WRITING, gives, takes
 from pbj_rules.app.web.files import FILE_BODY, Upload, read_upload, take_single
 from pbj_rules.app.web.rendering import page
@@ -46,14 +46,6 @@ Sent = Annotated[Upload, Depends(read_upload)]
 Typed = Annotated[str, Form()]
 
 
-async def _parse_new(request: Request, _: SignedIn) -> Any:
-    return await parse_body(request, _NEW)
-
-
-async def _parse_reply(request: Request, _: SignedIn) -> Any:
-    return await parse_body(request, _REPLY)
-
-
 @ROUTES.get("/api/kasus/{kasus}/catatan", responses=gives(_LIST) | READING)
 def list_points(request: Request, _: Asking, kasus: int) -> Response:
     """List the review's points, open and closed."""
@@ -66,7 +58,7 @@ def list_points(request: Request, _: Asking, kasus: int) -> Response:
     responses=gives(_POINT, 201) | WRITING,
     openapi_extra=takes(_NEW.schema()),
 )
-def add_point(request: Request, who: SignedIn, kasus: int, body: Annotated[Any, Depends(_parse_new)]) -> Response:
+def add_point(request: Request, who: SignedIn, kasus: int, body: Annotated[Any, sent(_NEW)]) -> Response:
     """Write a remark."""
     paper, quote = body.get("naskah") or "", body.get("kutipan") or ""
     point = desk_of(request).remarks.add(kasus, who.name, body["teks"], paper=paper, quote=quote)
@@ -74,9 +66,9 @@ def add_point(request: Request, who: SignedIn, kasus: int, body: Annotated[Any, 
 
 
 @ROUTES.post("/api/kasus/{kasus}/catatan/unggah", responses=gives(_UPLOADED) | WRITING, openapi_extra=FILE_BODY)
-def upload_draft(request: Request, who: SignedIn, kasus: int, sent: Sent, nama: str = "") -> Response:
+def upload_draft(request: Request, who: SignedIn, kasus: int, upload: Sent, nama: str = "") -> Response:
     """Read one returned draft, sent as the body or in a multipart form. `baru` lists the points that it added."""
-    name, content = take_single(sent)
+    name, content = take_single(upload)
     found, added = desk_of(request).remarks.upload(kasus, who.name, nama or name, content)
     return JSONResponse(found.to_dict() | {"baru": [one.to_dict() for one in added]})
 
@@ -85,18 +77,18 @@ def upload_draft(request: Request, who: SignedIn, kasus: int, sent: Sent, nama: 
     "/api/kasus/{kasus}/catatan/{butir}", responses=gives(_POINT) | WRITING, openapi_extra=takes(_REPLY.schema())
 )
 def close_point(
-    request: Request, who: SignedIn, kasus: int, butir: int, body: Annotated[Any, Depends(_parse_reply)]
+    request: Request, who: SignedIn, kasus: int, butir: int, body: Annotated[Any, sent(_REPLY)]
 ) -> Response:
     """Accept a point's value, or resolve or decline it with a reason."""
     return JSONResponse(_close(request, kasus, who.name, butir, body["keadaan"], body.get("alasan") or "").to_dict())
 
 
 @ROUTES.post("/paket/{number}/catatan/unggah", include_in_schema=False)
-def submit_drafts(request: Request, who: SignedIn, number: int, sent: Sent) -> Response:
+def submit_drafts(request: Request, who: SignedIn, number: int, upload: Sent) -> Response:
     remarks, read = desk_of(request).remarks, []
     remarks.authorize(number, who.name)
-    problems = [] if sent.files else [Problem("belum ada berkas yang dipilih")]
-    for name, content in sent.files:
+    problems = [] if upload.files else [Problem("belum ada berkas yang dipilih")]
+    for name, content in upload.files:
         with Refusal() as refusal:
             read.append(remarks.upload(number, who.name, name, content))
         problems += refusal.problems

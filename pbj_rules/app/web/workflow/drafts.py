@@ -9,7 +9,7 @@ from fastapi import APIRouter, Form, Request, Response
 from fastapi.responses import JSONResponse, RedirectResponse
 
 from pbj_rules.app.web.access import Asking, desk_of
-from pbj_rules.app.web.api import Seen, parse_revision, respond_with, sent
+from pbj_rules.app.web.api import SeenRevision, respond_with, sent
 from pbj_rules.app.web.describing import READING, WRITING, gives, takes
 from pbj_rules.app.workflow.drafts import find_name
 from pbj_rules.inputs.shapes import Field, ListOf, Record, Text
@@ -29,17 +29,15 @@ def list_addable_papers(request: Request, _: Asking, kasus: int) -> JSONResponse
 
 
 @ROUTES.post("/api/kasus/{kasus}/pelengkap", responses=gives("paket") | WRITING, openapi_extra=takes(_PAPER.schema()))
-def add_paper(request: Request, who: Asking, kasus: int, given: Named, seen: Seen = None) -> JSONResponse:
+def add_paper(request: Request, who: Asking, kasus: int, given: Named, seen: SeenRevision) -> JSONResponse:
     """Add a supplementary paper. Repeating the call changes nothing."""
-    desk = desk_of(request)
-    return respond_with(desk.drafts.add(kasus, who.name, given["naskah"], parse_revision(desk, kasus, seen)))
+    return respond_with(desk_of(request).drafts.add(kasus, who.name, given["naskah"], seen))
 
 
 @ROUTES.post("/api/kasus/{kasus}/naskah/{paper}/hapus", responses=gives("paket") | WRITING)
-def remove_draft(request: Request, who: Asking, kasus: int, paper: str, seen: Seen = None) -> JSONResponse:
+def remove_draft(request: Request, who: Asking, kasus: int, paper: str, seen: SeenRevision) -> JSONResponse:
     """Remove the draft of a supplementary paper."""
-    desk = desk_of(request)
-    return respond_with(desk.drafts.remove(kasus, who.name, paper, parse_revision(desk, kasus, seen)))
+    return respond_with(desk_of(request).drafts.remove(kasus, who.name, paper, seen))
 
 
 @ROUTES.post("/paket/{number}/pelengkap", include_in_schema=False)

@@ -11,7 +11,7 @@ from fastapi.responses import JSONResponse, RedirectResponse
 from pbj_rules.app.desk import StaleError
 from pbj_rules.app.packages import places
 from pbj_rules.app.web.access import Asking, desk_of
-from pbj_rules.app.web.api import Seen, parse_revision, respond_with, sent
+from pbj_rules.app.web.api import SeenRevision, respond_with, sent
 from pbj_rules.app.web.describing import READING, WRITING, gives, takes
 from pbj_rules.app.web.rendering import describe_problem, page
 from pbj_rules.app.web.workflow.pinning import IMPACT
@@ -38,12 +38,10 @@ def preview_law(request: Request, _: Asking, kasus: int, regulasi: str = IN_FORC
 
 @ROUTES.post("/api/kasus/{kasus}/hukum", responses=gives("paket") | WRITING, openapi_extra=takes(_CHANGE.schema()))
 def change_law(
-    request: Request, who: Asking, kasus: int, given: Annotated[dict[str, Any], sent(_CHANGE)], seen: Seen = None
+    request: Request, who: Asking, kasus: int, given: Annotated[dict[str, Any], sent(_CHANGE)], seen: SeenRevision
 ) -> JSONResponse:
     """Put a case under another law and record why."""
-    desk = desk_of(request)
-    revision = parse_revision(desk, kasus, seen)
-    return respond_with(desk.laws.change(kasus, who.name, given["regulasi"], given["alasan"], revision))
+    return respond_with(desk_of(request).laws.change(kasus, who.name, given["regulasi"], given["alasan"], seen))
 
 
 @ROUTES.get("/paket/{number}/hukum", include_in_schema=False)

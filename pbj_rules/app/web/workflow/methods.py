@@ -10,7 +10,7 @@ from fastapi.responses import JSONResponse, RedirectResponse
 
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.web.access import Asking, Requested, desk_of
-from pbj_rules.app.web.api import Seen, parse_revision, respond_with, sent
+from pbj_rules.app.web.api import SeenRevision, respond_with, sent
 from pbj_rules.app.web.describing import READING, WRITING, gives, takes
 from pbj_rules.app.web.rendering import describe_problem, page
 from pbj_rules.app.workflow.known_values import list_presets
@@ -78,11 +78,10 @@ def list_package_methods(request: Request, _: Asking, kasus: int) -> JSONRespons
 
 @ROUTES.post("/api/kasus/{kasus}/metode", responses=gives("paket") | WRITING, openapi_extra=takes(_CHOICE.schema()))
 def choose_method(
-    request: Request, who: Asking, kasus: int, given: Annotated[dict[str, Any], sent(_CHOICE)], seen: Seen = None
+    request: Request, who: Asking, kasus: int, given: Annotated[dict[str, Any], sent(_CHOICE)], seen: SeenRevision
 ) -> JSONResponse:
     """Set the method. One that the law rules out is refused."""
-    desk = desk_of(request)
-    return respond_with(desk.methods.choose(kasus, who.name, given["metode"], parse_revision(desk, kasus, seen)))
+    return respond_with(desk_of(request).methods.choose(kasus, who.name, given["metode"], seen))
 
 
 def _has_typed_papers(package: Package) -> bool:

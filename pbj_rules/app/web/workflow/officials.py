@@ -11,7 +11,7 @@ from fastapi.responses import JSONResponse, RedirectResponse
 
 from pbj_rules.app.packages.places import entries_in
 from pbj_rules.app.web.access import Asking, desk_of
-from pbj_rules.app.web.api import sent
+from pbj_rules.app.web.api import respond_with, sent
 from pbj_rules.app.web.describing import WRITING, gives, takes
 from pbj_rules.app.web.rendering import describe_problem, page
 from pbj_rules.app.workflow.officials import find_post, plan_term
@@ -44,7 +44,7 @@ def replace_official(
     """Hands a post to a successor from a date on."""
     desk = desk_of(request)
     package = desk.replace_official(kasus, who.name, given["peran"], given["pejabat"], given["mulai"], given["anggota"])
-    return JSONResponse(package.to_dict(), headers={"ETag": f'"{package.stored.revision}"'})
+    return respond_with(package)
 
 
 @ROUTES.get("/paket/{number}/pejabat", include_in_schema=False)

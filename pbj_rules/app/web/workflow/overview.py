@@ -9,8 +9,9 @@ from fastapi.responses import JSONResponse, RedirectResponse
 
 from pbj_rules.app.packages.copies import one_paper
 from pbj_rules.app.web.access import Asking, desk_of
-from pbj_rules.app.web.api import Seen, parse_revision, respond_with, sent
+from pbj_rules.app.web.api import SeenRevision, respond_with, sent
 from pbj_rules.app.web.describing import READING, WRITING, gives, takes
+from pbj_rules.app.web.files import describe_download
 from pbj_rules.app.web.records.api_records import Filters, Year
 from pbj_rules.app.web.rendering import page
 from pbj_rules.app.web.workflow.home import send_workbook
@@ -52,9 +53,7 @@ def get_totals(
     return JSONResponse(totals.to_dict())
 
 
-@ROUTES.get(
-    "/api/daftar.xlsx", responses={200: {"content": {MEDIA_TYPES["xlsx"]: {}}}, **READING}, response_class=Response
-)
+@ROUTES.get("/api/daftar.xlsx", **describe_download(MEDIA_TYPES["xlsx"]))
 def export_search(request: Request, _: Asking, filters: Filters) -> Response:
     """All pages of a search as an Excel file."""
     return send_workbook(desk_of(request).overview.export(**filters))
@@ -73,12 +72,10 @@ def search_parties(request: Request, _: Asking, tempat: str = "penyedia", cari: 
 
 @ROUTES.post("/api/kasus/{kasus}/pihak", responses=gives("paket") | WRITING, openapi_extra=takes(_PICK.schema()))
 def pick_party(
-    request: Request, who: Asking, kasus: int, given: Annotated[dict[str, Any], sent(_PICK)], seen: Seen = None
+    request: Request, who: Asking, kasus: int, given: Annotated[dict[str, Any], sent(_PICK)], seen: SeenRevision
 ) -> JSONResponse:
     """Copy a supplier or official into a case."""
-    desk = desk_of(request)
-    revision = parse_revision(desk, kasus, seen)
-    return respond_with(desk.parties.pick(kasus, who.name, given["tempat"], given["kunci"], revision))
+    return respond_with(desk_of(request).parties.pick(kasus, who.name, given["tempat"], given["kunci"], seen))
 
 
 @ROUTES.post(

@@ -11,7 +11,7 @@ from fastapi.responses import JSONResponse, RedirectResponse
 from pbj_rules.app.desk import StaleError
 from pbj_rules.app.packages import places
 from pbj_rules.app.web.access import Asking, desk_of
-from pbj_rules.app.web.api import Seen, parse_revision, respond_with, sent
+from pbj_rules.app.web.api import SeenRevision, respond_with, sent
 from pbj_rules.app.web.describing import READING, WRITING, gives, takes
 from pbj_rules.app.web.rendering import describe_problem, page
 from pbj_rules.errors import Refusal
@@ -48,13 +48,10 @@ def preview_rules(request: Request, _: Asking, kasus: int) -> JSONResponse:
 
 @ROUTES.post("/api/kasus/{kasus}/aturan", responses=gives("paket") | WRITING, openapi_extra=takes(_MOVE.schema()))
 def move_rules(
-    request: Request, who: Asking, kasus: int, given: Annotated[dict[str, Any], sent(_MOVE)], seen: Seen = None
+    request: Request, who: Asking, kasus: int, given: Annotated[dict[str, Any], sent(_MOVE)], seen: SeenRevision
 ) -> JSONResponse:
     """Moves a case to the office's current rules and records why."""
-    desk = desk_of(request)
-    return respond_with(
-        desk.move_rules(kasus, who.name, given["alasan"], parse_revision(desk, kasus, seen), to=given["ke"])
-    )
+    return respond_with(desk_of(request).move_rules(kasus, who.name, given["alasan"], seen, to=given["ke"]))
 
 
 @ROUTES.get("/paket/{number}/aturan", include_in_schema=False)

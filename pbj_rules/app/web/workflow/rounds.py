@@ -12,7 +12,7 @@ from fastapi.responses import JSONResponse, RedirectResponse
 from pbj_rules.app.desk import Desk
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.web.access import Asking, Requested, desk_of
-from pbj_rules.app.web.api import Seen, parse_revision, respond_with, sent
+from pbj_rules.app.web.api import SeenRevision, respond_with, sent
 from pbj_rules.app.web.describing import READING, WRITING, gives, takes
 from pbj_rules.app.web.rendering import describe_problem, page
 from pbj_rules.app.workflow.closing import REOPENED
@@ -113,28 +113,26 @@ def list_rounds(request: Request, _: Asking, kasus: int) -> JSONResponse:
 
 @ROUTES.post("/api/kasus/{kasus}/putaran", responses=_CHANGED, openapi_extra=takes(_STEP.schema()))
 def start_round(
-    request: Request, who: Asking, kasus: int, given: Annotated[dict[str, Any], sent(_STEP)], seen: Seen = None
+    request: Request, who: Asking, kasus: int, given: Annotated[dict[str, Any], sent(_STEP)], seen: SeenRevision
 ) -> JSONResponse:
     """Start the next round with a step that the ending offers."""
-    desk, reason = desk_of(request), given.get("alasan") or ""
-    return respond_with(desk.rounds.start(kasus, who.name, given["langkah"], reason, parse_revision(desk, kasus, seen)))
+    reason = given.get("alasan") or ""
+    return respond_with(desk_of(request).rounds.start(kasus, who.name, given["langkah"], reason, seen))
 
 
 @ROUTES.post("/api/kasus/{kasus}/putaran/urung", responses=_CHANGED)
-def withdraw_round(request: Request, who: Asking, kasus: int, seen: Seen = None) -> JSONResponse:
+def withdraw_round(request: Request, who: Asking, kasus: int, seen: SeenRevision) -> JSONResponse:
     """Return to the previous round, unless this one has issued a paper."""
-    desk = desk_of(request)
-    return respond_with(desk.rounds.withdraw(kasus, who.name, parse_revision(desk, kasus, seen)))
+    return respond_with(desk_of(request).rounds.withdraw(kasus, who.name, seen))
 
 
 @ROUTES.post("/api/kasus/{kasus}/keadaan", responses=_CHANGED, openapi_extra=takes(_STATE.schema()))
 def set_state(
-    request: Request, who: Asking, kasus: int, given: Annotated[dict[str, Any], sent(_STATE)], seen: Seen = None
+    request: Request, who: Asking, kasus: int, given: Annotated[dict[str, Any], sent(_STATE)], seen: SeenRevision
 ) -> JSONResponse:
     """Cancel, archive or reopen a package."""
-    desk = desk_of(request)
-    action = _find_action(desk, given["keadaan"])
-    return respond_with(action(kasus, who.name, given["alasan"], parse_revision(desk, kasus, seen)))
+    action = _find_action(desk_of(request), given["keadaan"])
+    return respond_with(action(kasus, who.name, given["alasan"], seen))
 
 
 def _find_action(desk: Desk, state: str) -> Callable[[int, str, str, int | None], Package]:
