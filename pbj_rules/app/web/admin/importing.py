@@ -107,7 +107,7 @@ def of_package(request: Request, into: OfPackage, masuk: int = 0) -> Response:
 def bring_packages(request: Request, who: Asking, into: Packages, sent: Form) -> Response:
     """Shows what a table would bring, and takes it in once somebody has seen it; a case file comes in at once."""
     if isinstance(sent.content, bytes) and sent.name.lower().endswith((".yaml", ".yml", ".json")):
-        return _case_file(request, who.name, into.desk, sent.name, sent.content)
+        return _case_file(request, who.name, desk_of(request), sent.name, sent.content)
     return _run_import(request, who.name, into, sent)
 
 
