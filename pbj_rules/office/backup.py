@@ -23,6 +23,7 @@ from pbj_rules.office.store.faults import missing_store
 from pbj_rules.office.store.tables import FILES, HISTORY, ISSUED, NUMBERS, PEOPLE, SIGNOFFS
 from pbj_rules.runtime.files import write_files
 from pbj_rules.runtime.resources import default_profile
+from pbj_rules.runtime.sqlite_files import strip_sidecar
 
 __all__ = ["Inventory", "back_up", "restore", "take_inventory"]
 
@@ -154,11 +155,12 @@ def _select_files(office: Office) -> tuple[dict[str, Path], list[str]]:
     if folder is None:
         return {}, ["Profil, templat, dan aturan tidak ikut: sebutkan juga --kantor FOLDER."]
     files: dict[str, Path] = {}
+    store = os.path.realpath(office.store.name)
     skipped = [f"{one.name}/" for one in sorted(folder.glob("[!.]*")) if one.is_dir() and one.name not in FOLDERS]
     for path in walk_office(folder):
         name = path.relative_to(folder).as_posix()
         # Closing any handle on an SQLite file would release the locks that this process holds on it.
-        if name.startswith((STORE, LOCATION)) or os.path.realpath(path) == os.path.realpath(office.store.name):
+        if name.startswith((STORE, LOCATION)) or strip_sidecar(os.path.realpath(path)) == store:
             continue
         if is_portable(name, _read(path, 4) if path.is_file() and os.access(path, os.R_OK) else b""):
             files[name] = path

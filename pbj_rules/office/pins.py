@@ -37,7 +37,7 @@ class Pins:
     def resolve(self, digest: str, snapshots: Snapshots | None = None) -> Office:
         """Return the office under a stored snapshot: itself for its current rules. Raises InputError.
 
-        A long write passes its own ``snapshots``, because SQLite may lock a second connection out.
+        ``snapshots``: where to load it from, if not from the office's own store.
         """
         with suppress(RuleError):  # today's files need not be readable
             if digest == self._home.snapshot.digest:

@@ -21,6 +21,7 @@ from pbj_rules.documents.papers.contradicting import SkippedCheck
 from pbj_rules.engine.result import Dokumen, Pemeriksaan
 from pbj_rules.errors import InputError, reraise_outage
 from pbj_rules.inputs.places import value_at, with_values
+from pbj_rules.office.store.numbers import NumberingPreview
 
 __all__ = ["Sheet"]
 
@@ -205,7 +206,8 @@ class Sheet:
             return False
         paper, number = paper_named(self.name)
         try:
-            (made,) = self.package.prepared.render(only=[f"{paper}.{number}"], final=True)
+            with self.package.home.store.reading() as kept:
+                (made,) = self.package.prepared.issue([f"{paper}.{number}"], NumberingPreview(kept.connection))
         except InputError as error:  # it could not leave now
             reraise_outage(error)
             return True

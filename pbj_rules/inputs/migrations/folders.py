@@ -21,6 +21,7 @@ from pbj_rules.inputs.migrations.rules import migrate_checks, migrate_regulation
 from pbj_rules.inputs.migrations.templates import migrate_overlay, migrate_templates
 from pbj_rules.runtime.files import write_files
 from pbj_rules.runtime.resources import HEAD_NAME, LAYER_NAME, rules_directory
+from pbj_rules.runtime.sqlite_files import copy_file
 from pbj_rules.version import VERSION
 
 __all__ = ["Kind", "Upgrade", "find_rule_folders", "upgrade_folder"]
@@ -123,7 +124,9 @@ def _try_out(plan: Plan, roots: Sequence[Path], validate: Callable[[Path], None]
 def _copy_folders(folders: Sequence[Path], target: Path, *ignored: str) -> None:
     for folder in folders:
         ignore = shutil.ignore_patterns(*ignored)
-        shutil.copytree(folder, target / folder.name, ignore=ignore, ignore_dangling_symlinks=True)
+        shutil.copytree(
+            folder, target / folder.name, ignore=ignore, copy_function=copy_file, ignore_dangling_symlinks=True
+        )
 
 
 @contextmanager

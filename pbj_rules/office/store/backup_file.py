@@ -19,7 +19,8 @@ from pbj_rules.errors import InputError
 from pbj_rules.office.store.copying import copy_tables, sum_rows
 from pbj_rules.office.store.faults import saying
 from pbj_rules.office.store.opening import CHECKSUMS, Store
-from pbj_rules.office.store.tables import ISSUED, VERSION
+from pbj_rules.office.store.tables import ISSUED
+from pbj_rules.runtime.sqlite_files import copy_pages, open_database
 
 __all__ = ["open_backup", "refuse_backup", "write_backup"]
 
@@ -31,8 +32,9 @@ def write_backup(store: Store, files: Iterable[tuple[str, bytes]], file: Path) -
     copy = Store(file)
     if store.is_file and store.exists():
         with _explain_errors(store):
-            _copy_pages(Path(store.name), file, store.timeout)
-        copy.create()
+            copy_pages(store.name, file, store.timeout)
+        if copy.needs_migration():
+            copy.create()
     else:
         with store.reading() as source, copy.writing() as target:
             copy_tables(source.connection, target.connection)
@@ -44,7 +46,7 @@ def write_backup(store: Store, files: Iterable[tuple[str, bytes]], file: Path) -
         database.executemany(f"INSERT INTO {_FILES} VALUES (?, ?, ?)", rows)
         database.execute(f"CREATE TABLE {CHECKSUMS} (tabel TEXT PRIMARY KEY, sidik TEXT NOT NULL)")
         database.executemany(f"INSERT INTO {CHECKSUMS} VALUES (?, ?)", _sum_tables(database).items())
-    with _explain_errors(store), _connect(file) as database:
+    with _explain_errors(store), open_database(file) as database:
         if damage := _find_damage(database):
             remedy = "periksa disknya; jangan hapus cadangan yang lama"
             raise InputError.of(f"salinannya tidak utuh: {damage}", store.name, remedy=remedy, kode="cadangan-rusak")
@@ -57,20 +59,18 @@ def open_backup(file: Path) -> Iterator[tuple[Store, dict[str, bytes]]]:
         raise InputError.of("salinan cadangan tidak ditemukan", str(file), kode="berkas-tidak-ditemukan")
     file.open("rb").close()  # a missing permission must not be reported as damage
     try:
-        with _connect(file) as database:
+        with open_database(file) as database:
             if damage := _find_damage(database):
                 raise refuse_backup(file, damage)
-            (version,) = database.execute("PRAGMA user_version").fetchone()
             files = {name: content for name, content, _ in _read_files(database)}
     except sqlite3.DatabaseError as error:
         raise refuse_backup(file, "terpotong, rusak, atau bukan buatan `pbj backup`") from error
     store = Store(file)
-    store.exists()  # refuses another program's database, or a newer version's, under its own name
     with TemporaryDirectory() as folder:
-        if version != VERSION:
+        if store.needs_migration():  # refuses another program's database, or a newer version's, under its own name
             store = Store(Path(folder, file.name))
             with _explain_errors(store):
-                _copy_pages(file, Path(store.name), store.timeout)
+                copy_pages(file, store.name, store.timeout)
         yield store, files
 
 
@@ -80,10 +80,6 @@ def refuse_backup(file: Path, reason: str) -> InputError:
     return InputError.of(message, str(file), remedy=remedy, kode="cadangan-rusak")
 
 
-def _connect(file: Path, timeout: float = 30) -> closing[sqlite3.Connection]:
-    return closing(sqlite3.connect(f"{file.absolute().as_uri()}?mode=ro", timeout, uri=True))
-
-
 @contextmanager
 def _explain_errors(store: Store) -> Iterator[None]:
     with saying(store.address):
@@ -91,14 +87,6 @@ def _explain_errors(store: Store) -> Iterator[None]:
             yield
         except sqlite3.Error as error:
             raise DBAPIError(None, None, error) from error
-
-
-def _copy_pages(source: Path, target: Path, timeout: float) -> None:
-    """Copy with SQLite's own backup, which blocks writers for a far shorter time than copying rows would."""
-    with _connect(source, timeout) as original, closing(sqlite3.connect(target)) as copy:
-        original.execute("BEGIN")
-        _list_tables(original)  # takes the read lock, which `backup` would wait for without limit
-        original.backup(copy)
 
 
 def _list_tables(database: sqlite3.Connection) -> set[str]:

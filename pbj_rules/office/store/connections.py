@@ -1,6 +1,6 @@
 """Lets the transactions of one request share a SQLite connection, as each new one parses the whole schema.
 
-No connection outlives its request, so the file can be moved or replaced while the server runs, also on Windows.
+No connection outlives its request, so the last one folds the WAL into the file, which is whole while nobody works.
 """
 
 from __future__ import annotations
@@ -8,13 +8,14 @@ from __future__ import annotations
 from collections.abc import Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
+from os import getpid
 from pathlib import Path
-from threading import Lock
+from threading import Lock, get_ident
 from typing import Final
 
-from sqlalchemy import Connection, Engine
+from sqlalchemy import URL, Connection, Engine
 
-__all__ = ["connect", "share_connections"]
+__all__ = ["connect", "find_held", "hold", "share_connections"]
 
 
 class _Idle:
@@ -47,6 +48,24 @@ class _Idle:
 
 
 _IDLE: Final[ContextVar[_Idle | None]] = ContextVar("idle_connections", default=None)
+_HELD: Final[ContextVar[tuple[dict[object, Connection], ...]]] = ContextVar("held_connections", default=())
+
+
+@contextmanager
+def hold(connection: Connection) -> Iterator[Connection]:
+    """Offer a connection to the reads that this thread starts within the block."""
+    entry: dict[object, Connection] = {(connection.engine.url, getpid(), get_ident()): connection}
+    _HELD.set((entry, *filter(None, _HELD.get())))
+    try:
+        yield connection
+    finally:
+        entry.clear()  # not `reset`: a web framework may leave the block in another context
+
+
+def find_held(address: URL) -> Connection | None:
+    """Return the connection of the innermost transaction that the caller has open on a store."""
+    held = (entry.get((address, getpid(), get_ident())) for entry in _HELD.get())
+    return next((one for one in held if one is not None and one.in_transaction()), None)
 
 
 @contextmanager
@@ -76,7 +95,8 @@ def connect(engine: Engine) -> Iterator[Connection]:
     except BaseException:
         connection.close()
         raise
-    idle.put(key, connection)
+    if not connection.closed:  # by `Numbering.keep`
+        idle.put(key, connection)
 
 
 def _identify_file(engine: Engine) -> object:

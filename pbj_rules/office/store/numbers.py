@@ -34,7 +34,7 @@ from pbj_rules.office.store.units import ensure_unit, find_unit, sync_profile
 if TYPE_CHECKING:
     from pbj_rules.documents.papers.profile import Profile
 
-__all__ = ["GivenNumber", "Numbering"]
+__all__ = ["GivenNumber", "Numbering", "NumberingPreview"]
 
 # Beyond this, what somebody typed where a running number stands is none, and nobody counts up to it.
 LARGEST: Final = 1_000_000
@@ -222,6 +222,20 @@ class Numbering:
             remedy=f"beri kasus ini nama lain; bila {known.kind}nya memang sama, tulis seperti yang tercatat itu",
             kode="nama-kasus-sudah-dipakai",
         )
+
+
+class NumberingPreview(Numbering):
+    """Renders an issued paper again within a read, to compare the two. It writes nothing."""
+
+    def use_profile(self, profile: Profile) -> None:
+        """Leave the names of units as they are stored."""
+
+    def keep_paper(self, paper: IssuedPaper, content: bytes, *, may_repeat: bool = False) -> None:
+        """Keep nothing."""
+
+    def write(self, letter: Letter, year: int, number: int | None = None) -> int:  # noqa: ARG002
+        """Return the number that a paper has, else 0."""
+        return number or int(self.given_before(letter) or 0)
 
 
 def _is_of(table: Table, letter: Letter) -> ColumnElement[bool]:

@@ -2,15 +2,18 @@
 
 from __future__ import annotations
 
+import logging
+import sqlite3
 from collections.abc import Iterable, Iterator
-from contextlib import contextmanager, nullcontext
-from functools import cache
+from contextlib import contextmanager, nullcontext, suppress
+from functools import cache, partial
 from os import getpid, lstat
 from threading import RLock
 from typing import Any, Final
 
 from attrs import field, frozen
 from sqlalchemy import URL, Connection, Engine, NullPool, create_engine, inspect
+from sqlalchemy.exc import OperationalError
 
 from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.errors import explain_missing_extra
@@ -18,7 +21,7 @@ from pbj_rules.office.store.access import AccessRecords
 from pbj_rules.office.store.addresses import describe_address, parse_address
 from pbj_rules.office.store.attachments import AttachmentRecords
 from pbj_rules.office.store.cases import CaseFiles
-from pbj_rules.office.store.connections import connect
+from pbj_rules.office.store.connections import connect, find_held, hold
 from pbj_rules.office.store.faults import busy, missing_store, saying
 from pbj_rules.office.store.numbers import GivenNumber, Numbering
 from pbj_rules.office.store.package_list.listing import Listing
@@ -27,6 +30,7 @@ from pbj_rules.office.store.rule_changes import RuleChangeRecords
 from pbj_rules.office.store.signoffs import SignOffs
 from pbj_rules.office.store.snapshots import Snapshots
 from pbj_rules.office.store.upgrading import is_current, upgrade
+from pbj_rules.runtime.sqlite_files import build_uri, guard_file, is_on_network
 
 __all__ = ["CHECKSUMS", "Kept", "Store"]
 
@@ -150,13 +154,11 @@ class Store:
 
     @contextmanager
     def reading(self) -> Iterator[Kept]:
-        """All of it as it is at one moment, for whoever changes nothing."""
+        """All of it at one moment, to read. Within another transaction it joins that one, and sees its changes."""
         with self._opened() as connection:
-            connection.exec_driver_sql(
-                "BEGIN"
-                if connection.dialect.name == "sqlite"
-                else "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY"
-            )
+            if not connection.in_transaction():
+                snapshot = "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY"
+                connection.exec_driver_sql("BEGIN" if connection.dialect.name == "sqlite" else snapshot)
             yield Kept(connection)
 
     def numbers(self) -> tuple[GivenNumber, ...]:
@@ -183,9 +185,13 @@ class Store:
     @contextmanager
     def _connect(self, *, to_write: bool = False, migrate: bool = True) -> Iterator[Connection | None]:
         """Yield a connection, or None to a reader of a store that does not exist yet."""
+        if not to_write and (held := find_held(self.address)):
+            with saying(self.address), held.begin_nested():  # or a failed read would abort PostgreSQL's transaction
+                yield held
+            return
         creates = to_write and not self.must_exist
         if creates or not self._lacks_file():
-            with saying(self.address), connect(self._get_engine(to_write=to_write)) as connection:
+            with saying(self.address), self._open_connection(to_write=to_write) as connection:
                 # A file's connection lasts one request, whose readers ask once. A writer always asks.
                 is_known = self.is_file and not to_write and connection.info.get("current")
                 current = connection.info["current"] = is_known or is_current(connection)
@@ -193,8 +199,12 @@ class Store:
                     if migrate and not current:
                         self._take_turn(connection)
                         upgrade(connection)
+                    # Not at once in a new store: a restore would need room for all of it twice.
+                    elif to_write and self.is_file:
+                        _set_journal(connection, self.name)
                     connection.commit()
-                    yield connection
+                    with hold(connection):
+                        yield connection
                     return
         if self.must_exist:
             raise missing_store(self.address)
@@ -209,8 +219,13 @@ class Store:
         ):
             yield connection
 
-    def _get_engine(self, *, to_write: bool) -> Engine:
-        return _engine(self, getpid(), to_write=to_write and not self.is_file)
+    @contextmanager
+    def _open_connection(self, *, to_write: bool) -> Iterator[Connection]:
+        is_on_disk = self.is_file and self.address.database
+        with guard_file(self.name, to_write=to_write) if is_on_disk else nullcontext(False) as immutable:
+            engine = _engine(self, getpid(), to_write=to_write and not self.is_file, immutable=immutable)
+            with engine.connect() if immutable else connect(engine) as connection:  # its cached pages would go stale
+                yield connection
 
     @contextmanager
     def _queue(self) -> Iterator[None]:
@@ -242,18 +257,45 @@ class Store:
             connection.exec_driver_sql(f"SELECT pg_advisory_xact_lock({_TURN})")
 
 
+def _set_journal(connection: Connection, file: str) -> None:
+    """Use WAL, so that readers and the writer never wait for each other. The file remembers the mode."""
+    wanted = _choose_journal(file)
+    with suppress(OperationalError):  # busy or read-only: the write reports that, and the next one tries again
+        if connection.exec_driver_sql(f"PRAGMA journal_mode = {wanted}").scalar() != wanted:
+            _warn_without_wal(file, "ditolak SQLite")
+
+
+@cache
+def _choose_journal(file: str) -> str:
+    if not is_on_network(file):
+        return "wal"
+    _warn_without_wal(file, "berkasnya di folder jaringan")
+    return "delete"
+
+
+@cache  # once in a process
+def _warn_without_wal(file: str, reason: str) -> None:
+    logging.getLogger("pbj_rules").warning(
+        "Simpanan %s berjalan tanpa WAL (%s): membaca dan menyimpan saling menunggu, dan berkasnya dapat rusak bila "
+        "dibuka dari dua komputer. Pindahkan ke disk komputer ini, atau pakai PostgreSQL.", file, reason
+    )  # fmt: skip
+
+
 @cache
 def _get_write_lock(_address: URL, _process: int) -> RLock:
     return RLock()
 
 
 @cache
-def _engine(store: Store, _process: int, *, to_write: bool) -> Engine:
+def _engine(store: Store, _process: int, *, to_write: bool, immutable: bool) -> Engine:
     """One for each process, which remembers how statements are said; forks make their own.
 
     A file has no pool, so that one that was replaced is seen at once. To a server, connections are dear
     and few: those of a process who write wait for one.
     """
+    if immutable:
+        creator = partial(sqlite3.connect, build_uri(store.name, immutable=True), isolation_level=None, uri=True)
+        return create_engine(store.address, poolclass=NullPool, creator=partial(creator, check_same_thread=False))
     if store.is_file:  # Python's module for SQLite is to begin no transactions of its own
         file = {"timeout": store.timeout, "isolation_level": None, "check_same_thread": False}
         return create_engine(store.address, poolclass=NullPool, connect_args=file)

@@ -42,7 +42,7 @@ __all__ = [
     "VERSION",
 ]
 
-# Raised when a table is added or changed; `upgrading` then brings a store that exists to the new layout.
+# The number of the last of `upgrading.STEPS`.
 VERSION: Final = 7
 
 TABLES: Final = MetaData()

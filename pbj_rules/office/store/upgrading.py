@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from datetime import date
 from typing import Any, Final
 
 from sqlalchemy import Connection, delete, insert, inspect, select
+from sqlalchemy.schema import CreateColumn
 
 from pbj_rules.documents.papers.letters import Package
 from pbj_rules.office.store.copying import advance_sequence
@@ -14,7 +16,7 @@ from pbj_rules.office.store.numbers import Numbering
 from pbj_rules.office.store.package_list.listing import Listing
 from pbj_rules.office.store.tables import ISSUED, LAYOUT, NUMBERS, TABLES, VERSION
 
-__all__ = ["is_current", "upgrade"]
+__all__ = ["STEPS", "extend_tables", "is_current", "upgrade"]
 
 _STORED_VERSION: Final = select(LAYOUT.c.versi)
 APPLICATION: Final = 0x70626A72  # "pbjr", so that a database of another program is never written to
@@ -26,21 +28,17 @@ def is_current(connection: Connection) -> bool:
 
 
 def upgrade(connection: Connection) -> None:
-    """Makes the tables that are missing and brings over what an earlier version wrote. Nobody else may be writing."""
+    """Create an empty store, or run the steps that an older one lacks. Nobody else may be writing."""
     version = _version(connection)
     if version == VERSION:  # another process was first
         return
     try:
-        rows = _take_numbers(connection) if version else []
-        if connection.dialect.has_table(connection, ISSUED.name):
-            _rebuild_issued(connection)
-        TABLES.create_all(connection)
-        if version:
-            from pbj_rules.office.store.series_migration import migrate_series  # loads the Word reader
-
-            migrate_series(connection, [_link_case(connection, row) for row in rows] if version < 3 else rows, version)
-            connection.exec_driver_sql("DROP TABLE IF EXISTS ringkasan")  # the cache that the list replaces
-            Listing(connection).add_missing()
+        if not version:
+            TABLES.create_all(connection)
+        else:
+            for step in (step for number, step in STEPS.items() if number > version):
+                step(connection)
+            Listing(connection).add_missing()  # today's code, so only once the tables are today's
     except ValueError as error:  # a damaged date
         raise not_a_store(connection.engine.url) from error
     connection.execute(delete(LAYOUT))
@@ -48,6 +46,21 @@ def upgrade(connection: Connection) -> None:
     if connection.dialect.name == "sqlite":
         connection.exec_driver_sql(f"PRAGMA application_id = {APPLICATION}")
         connection.exec_driver_sql(f"PRAGMA user_version = {VERSION}")  # what programs before version 3 look at
+
+
+def extend_tables(connection: Connection) -> None:
+    """Add today's missing tables, columns and indexes. A new column must be nullable or have a server default."""
+    TABLES.create_all(connection)
+    for table in TABLES.sorted_tables:
+        present = _list_columns(connection, table.name)
+        for column in (one for one in table.c if one.name not in present):
+            connection.exec_driver_sql(f"ALTER TABLE {table.name} ADD {CreateColumn(column).compile(connection)}")
+        for index in table.indexes:
+            index.create(connection, checkfirst=True)
+
+
+def _list_columns(connection: Connection, table: str) -> list[str]:
+    return [column["name"] for column in inspect(connection).get_columns(table)]
 
 
 def _version(connection: Connection) -> int:
@@ -69,6 +82,18 @@ def _version(connection: Connection) -> int:
     return register if tables else 0
 
 
+def _migrate_to_7(connection: Connection) -> None:
+    """Take any of versions 1 to 6: key the series by unit, and add rounds."""
+    from pbj_rules.office.store.series_migration import migrate_series  # loads the Word reader
+
+    version, rows = _version(connection), _take_numbers(connection)
+    if connection.dialect.has_table(connection, ISSUED.name):
+        _rebuild_issued(connection)
+    extend_tables(connection)
+    migrate_series(connection, [_link_case(connection, row) for row in rows] if version < 3 else rows, version)
+    connection.exec_driver_sql("DROP TABLE IF EXISTS ringkasan")  # the cache that the list replaces
+
+
 def _take_numbers(connection: Connection) -> list[dict[str, Any]]:
     """Return the rows of the old table of numbers and drop it; corrections came with version 4."""
     old = connection.exec_driver_sql(f"SELECT * FROM {NUMBERS.name} ORDER BY kantor, naskah, tahun, urut").mappings()
@@ -79,7 +104,7 @@ def _take_numbers(connection: Connection) -> list[dict[str, Any]]:
 
 def _rebuild_issued(connection: Connection) -> None:
     """Version 7 adds the round to a paper's unique key, and SQLite cannot alter a constraint."""
-    columns = ", ".join(column.name for column in ISSUED.c if column is not ISSUED.c.putaran)
+    columns = ", ".join(_list_columns(connection, ISSUED.name))
     connection.exec_driver_sql(f"CREATE TABLE terbit_lama AS SELECT {columns} FROM {ISSUED.name}")
     ISSUED.drop(connection)
     ISSUED.create(connection)
@@ -93,3 +118,10 @@ def _link_case(connection: Connection, row: dict[str, Any]) -> dict[str, Any]:
     """Versions 1 and 2 named the case in every row, and only 2 knew its package."""
     case = Numbering(connection).row_of(row["kasus"], Package(row.get("kode_rup"), row.get("paket")))
     return {name: value for name, value in row.items() if name in NUMBERS.c} | {"kasus": case}
+
+
+# By the version that each leads to. An earlier step may already have added a later one's tables and columns.
+STEPS: Final[dict[int, Callable[[Connection], None]]] = {
+    7: _migrate_to_7,
+}
+assert list(STEPS) == list(range(7, VERSION + 1))
