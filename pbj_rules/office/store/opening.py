@@ -200,7 +200,7 @@ class Store:
                         self._take_turn(connection)
                         upgrade(connection)
                     # Not at once in a new store: a restore would need room for all of it twice.
-                    elif to_write and self.is_file:
+                    elif to_write and self.is_file and not connection.info["immutable"]:
                         _set_journal(connection, self.name)
                     connection.commit()
                     with hold(connection):
@@ -225,6 +225,7 @@ class Store:
         with guard_file(self.name, to_write=to_write) if is_on_disk else nullcontext(False) as immutable:
             engine = _engine(self, getpid(), to_write=to_write and not self.is_file, immutable=immutable)
             with engine.connect() if immutable else connect(engine) as connection:  # its cached pages would go stale
+                connection.info["immutable"] = immutable
                 yield connection
 
     @contextmanager
@@ -260,7 +261,7 @@ class Store:
 def _set_journal(connection: Connection, file: str) -> None:
     """Use WAL, so that readers and the writer never wait for each other. The file remembers the mode."""
     wanted = _choose_journal(file)
-    with suppress(OperationalError):  # busy or read-only: the write reports that, and the next one tries again
+    with suppress(OperationalError):  # busy: the write reports that, and the next one tries again
         if connection.exec_driver_sql(f"PRAGMA journal_mode = {wanted}").scalar() != wanted:
             _warn_without_wal(file, "ditolak SQLite")
 
