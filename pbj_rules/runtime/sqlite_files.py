@@ -24,8 +24,8 @@ def is_on_network(file: str) -> bool:
     """Whether a file is on a shared file system, where SQLite may accept WAL and then corrupt the database."""
     path, kinds = Path(file).resolve(), {}
     with suppress(OSError):  # only Linux has the list
-        for _, point, kind, *_ in map(bytes.split, _MOUNTS.read_bytes().splitlines()):
-            kinds[Path(os.fsdecode(point).replace(r"\040", " "))] = kind.decode()
+        for _, point, system, *_ in map(bytes.split, _MOUNTS.read_bytes().splitlines()):
+            kinds[Path(os.fsdecode(point).replace(r"\040", " "))] = system.decode()
     kind = next((kinds[parent] for parent in (path, *path.parents) if parent in kinds), "")
     return path.drive.startswith("\\\\") or bool(_NETWORK.match(kind))
 
