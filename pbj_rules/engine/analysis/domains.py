@@ -47,6 +47,7 @@ __all__ = ["ABSENT", "Assignment", "Domains", "as_value", "bounds_of", "compared
 # An optional fact that is not given has no value at all.
 ABSENT: Final = None
 Assignment: TypeAlias = "Mapping[Symbol, Any]"
+_Pairs: TypeAlias = "tuple[tuple[Symbol, Term], ...]"
 
 _RANGED: Final = frozenset({Kind.COUNT, Kind.RUPIAH, Kind.DAYS, Kind.DAY, Kind.TEXT})
 
@@ -61,12 +62,11 @@ class Domains:
         """The values to try for each name of the conditions, the most ordinary first."""
         trees = tuple(trees)
         names = names_of(trees)
-        groups = _compared_groups(names, trees)
-        return {name: self._values(name, groups[name], trees, answering) for name in names}
+        pairs = tuple(compared(trees))
+        groups = _compared_groups(names, pairs)
+        return {name: self._values(name, groups[name], pairs, answering) for name in names}
 
-    def _values(
-        self, name: Symbol, group: frozenset[Symbol], trees: tuple[Condition, ...], answering: bool
-    ) -> tuple[Any, ...]:
+    def _values(self, name: Symbol, group: frozenset[Symbol], pairs: _Pairs, answering: bool) -> tuple[Any, ...]:
         values: tuple[Any, ...]
         match name.type.kind:
             case Kind.FLAG:
@@ -76,16 +76,16 @@ class Domains:
             case Kind.CHOICES:
                 values = tuple(_subsets(name.type.values))
             case _:
-                values = self._representatives(name, group, trees, answering)
+                values = self._representatives(name, group, pairs, answering)
         return values if name.wajib else (*values, ABSENT)
 
     def _representatives(
-        self, name: Symbol, group: frozenset[Symbol], trees: tuple[Condition, ...], answering: bool
+        self, name: Symbol, group: frozenset[Symbol], pairs: _Pairs, answering: bool
     ) -> tuple[Any, ...]:
         low, high = bounds_of(self.regulation, name)
         marks: set[Money] = {edge for member in group for edge in bounds_of(self.regulation, member)}
         marks |= {self._ordinary(member) for member in group}
-        marks |= {_number(other) for one, other in compared(trees) if one in group and isinstance(other, Literal)}
+        marks |= {_number(other) for one, other in pairs if one in group and isinstance(other, Literal)}
         between = _amounts_between if name.type.kind is Kind.RUPIAH else _between
         inner = chain.from_iterable(
             between(one, other, len(group), answering) for one, other in pairwise(sorted(marks))
@@ -165,10 +165,10 @@ def _subsets(words: tuple[str, ...]) -> Iterator[tuple[str, ...]]:
     return chain.from_iterable(combinations(words, size) for size in range(len(words) + 1))
 
 
-def _compared_groups(names: Iterable[Symbol], trees: tuple[Condition, ...]) -> dict[Symbol, frozenset[Symbol]]:
+def _compared_groups(names: Iterable[Symbol], pairs: _Pairs) -> dict[Symbol, frozenset[Symbol]]:
     """For each name the ranged names that it is compared with, directly or by way of others."""
     groups = {name: frozenset((name,)) for name in names}
-    for name, other in compared(trees):
+    for name, other in pairs:
         if isinstance(other, Symbol) and name.type.kind in _RANGED:
             joined = groups[name] | groups[other]
             groups.update(dict.fromkeys(joined, joined))
