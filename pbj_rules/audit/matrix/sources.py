@@ -108,14 +108,13 @@ class Sources:
         regulation, refused = survey_regulation(*folders)
         beneath = (*(layer.id for layer in layers.layers), *(each.regulasi for each in regulation.keberlakuan))
         known = dict.fromkeys((regulation.id, *beneath), regulation)
-        laws = {path: _find_law(path) for path in cases_in(samples)}
+        cases = {path: _read_keys(path) for path in cases_in(samples)}
+        laws = {path: _find_law(keys) for path, keys in cases.items()}
         # A scenario that asks for the law in force serves every layer, whatever its date.
         later = {
             path
-            for path in laws
-            if layers.layers
-            and _read_key(path, "regulasi") == IN_FORCE
-            and _read_key(path, "sop") in (*regulation.sop,)
+            for path, keys in cases.items()
+            if layers.layers and keys.get("regulasi") == IN_FORCE and keys.get("sop") in (*regulation.sop,)
         }
         files = {_name(path, samples): path for path, law in laws.items() if law in (None, *known) or path in later}
         results: dict[str, Result] = {}
@@ -184,26 +183,30 @@ def _json(path: Path) -> Any:
         return None
 
 
-def _read_key(path: Path, key: str) -> Any:
-    """Return the value of a top-level key; None where the file lacks it, or cannot be read."""
+def _read_keys(path: Path, cached: bool = False) -> dict[str, Any]:
+    """Return the values of the top-level keys; none where the file cannot be read.
+
+    Scenarios are not ``cached``: there are so many that they would evict the rule files.
+    """
     with suppress(InputError):
-        node = read_file(path, cached=True)
-        return node.value[key].value if isinstance(node.value, dict) and key in node.value else None
-    return None
+        node = read_file(path, cached=cached)
+        if isinstance(node.value, dict):
+            return {key: one.value for key, one in node.value.items()}
+    return {}
 
 
-def _find_law(path: Path) -> Any:
+def _find_law(keys: Mapping[str, Any]) -> Any:
     """Return the regulation that a scenario names, or the law on its date where it asks for that."""
-    named = _read_key(path, "regulasi")
+    named = keys.get("regulasi")
     if named != IN_FORCE:
         return named
-    day, wrong = read_shape(Day(), Node(_read_key(path, "tanggal")), None)
+    day, wrong = read_shape(Day(), Node(keys.get("tanggal")), None)
     return named if wrong else in_force(shipped_regulations(), day)[0]
 
 
 def _find_line(path: Path, key: str, name: str) -> int | None:
     """The line of the entry with this id."""
-    entries = _read_key(path, key)
+    entries = _read_keys(path, cached=True).get(key)
     for entry in entries if isinstance(entries, list) else ():
         named: Node | None = entry.value.get("id") if isinstance(entry.value, dict) else None
         if named is not None and named.value == name:
