@@ -121,7 +121,7 @@ def _quotations_of_entries(sources: Sources, words: dict[str, str]) -> Iterator[
     entries = [("parameter", one.id, one.citation, one.baris) for one in parameters] + [
         ("fakta", one.id, one.turunan_citation, one.baris)
         for one in sources.regulation.fakta.values()
-        if one.turunan_citation is not None
+        if one.turunan_citation is not None and one.baris
     ]
     for part, name, citation, rows in entries:
         law = law_of(citation)
