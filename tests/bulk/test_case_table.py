@@ -101,10 +101,14 @@ def test_a_rup_export_leaves_out_deleted_packages(read, write, batch):
     assert "Baris 3 dilewati: sudah dihapus dari RUP" in batch(write(table), *OPTIONS)[1]
 
 
-def test_a_consolidated_package_keeps_all_its_codes(write, batch):
-    codes, accounts = ";".join(["60000001"] * 20), ";".join(["5.02.01.2.06.0002.5.1.02.01.01.0024"] * 120)
-    (line,), _ = batch(write(f"kd_nontender,kd_rup,nama_paket,mak\n1001,{codes},Kertas,{accounts}\n"), *OPTIONS)
-    assert line["kasus"] == "1001"
+def test_a_consolidated_package_keeps_all_its_codes(read, write, batch):
+    codes = ";".join(f"600000{number:02}" for number in range(20))
+    accounts = ";".join(f"5.02.01.2.06.0002.5.1.02.01.01.{number:04}" for number in range(120))
+    table = f"kd_nontender,kd_rup,nama_paket,mak\n1001,{codes},Kertas,{accounts}\n"
+    (case,) = read(table)
+    assert (case["paket"]["kode_rup"], case["paket"]["kode_rekening"]) == (codes, accounts)
+    (line,), _ = batch(write(table), *OPTIONS)
+    assert (line["kasus"], line["status"]) == ("1001", "menunggu")
 
 
 def test_a_bidder_export_is_checked_against_the_blacklist(write, batch):

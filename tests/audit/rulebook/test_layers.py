@@ -66,13 +66,13 @@ def test_a_rule_that_a_layer_set_is_cited_from_it(page: str) -> None:
 
 
 def test_every_link_leads_somewhere(page: str) -> None:
-    assert set(re.findall(r'href="#([^"]*)"', page)) <= set(re.findall(r'id="([^"]*)"', page))
+    links = set(re.findall(r'href="#([^"]*)"', page))
+    assert {"baris", "pengecualian", "hukum", "anomali"} <= {link.partition("_")[0] for link in links}
+    assert links <= set(re.findall(r'\sid="([^"]*)"', page))
 
 
-def test_the_period_ends_where_the_next_law_begins() -> None:
-    folder = rules_directory() / "perpres-16-2018"
-    page = page_of(rule_book(beside(load_regulation(folder), folder), folder))
-    assert "Berlaku sejak 22 Maret 2018 sampai 1 Februari 2021." in words(page)
+def test_the_period_ends_where_the_next_law_begins(page: str) -> None:
+    assert "Berlaku sejak 2 Februari 2021 sampai 29 April 2025." in words(page)
 
 
 def test_the_head_of_the_tables_is_that_of_the_text_beneath(amended: Regulation, book: RuleBook) -> None:

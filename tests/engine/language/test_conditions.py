@@ -6,7 +6,7 @@ from datetime import date
 from typing import Any
 
 import pytest
-from hypothesis import HealthCheck, given
+from hypothesis import HealthCheck, assume, given
 
 from pbj_rules.engine.language.normal import alternatives, count_alternatives
 from pbj_rules.engine.language.parser import parse_condition, parse_term
@@ -54,8 +54,13 @@ def test_alternatives_are_counted_without_making_them(tree: Condition) -> None:
 @RARELY_SMALL
 @given(CONDITIONS, VALUES, ELEMENTS)
 def test_a_condition_and_its_negation_never_agree(tree: Condition, values: Any, elements: Any) -> None:
-    collections = {"daftar": elements}
-    assert compile_condition(tree)(values, collections) is not compile_condition(Not(tree))(values, collections)
+    """The normal form negates by De Morgan's laws and opposite operators, not by Python's `not`."""
+    assume(max(count_alternatives(tree), count_alternatives(Not(tree))) <= 200)
+    held, denied = (
+        any(compile_condition(And(way))(values, {"daftar": elements}) for way in alternatives(condition))
+        for condition in (tree, Not(tree))
+    )
+    assert held is not denied
 
 
 @pytest.mark.parametrize(
