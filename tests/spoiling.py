@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import shutil
 from collections.abc import Iterable
+from functools import cache
 from pathlib import Path
 
 from attrs import evolve
@@ -12,6 +13,7 @@ from pbj_rules.engine.regulation.decisions import Branch, Decision
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Row
 from pbj_rules.runtime.resources import DEFAULT_REGULATION, rules_directory
+from tests.yaml_files import dump_yaml, load_yaml
 
 SHIPPED = rules_directory() / DEFAULT_REGULATION
 
@@ -21,6 +23,33 @@ def spoilt(folder: Path, file: str, *changes: tuple[str, str]) -> Path:
     rules = Path(shutil.copytree(SHIPPED, folder))
     reword(rules / file, *changes)
     return rules
+
+
+def excerpt(folder: Path, *tables: str) -> Path:
+    """A copy of the rules with only these tables and no checks or deadlines: it loads and proves much faster."""
+    folder.mkdir(parents=True)
+    for name, text in read_excerpt(tables).items():
+        (folder / name).write_text(text, encoding="utf-8")
+    return folder
+
+
+@cache
+def read_excerpt(tables: tuple[str, ...]) -> dict[str, str]:
+    names = (*tables, "regulasi.yaml", "naskah.txt", "peran.yaml", "dokumen.yaml", "fakta.yaml", "parameter.yaml")
+    files = {name: (SHIPPED / name).read_text(encoding="utf-8") for name in names}
+    sops = [table.removesuffix(".yaml").partition("-")[2] for table in tables]
+    anomalies = []
+    for anomaly in load_yaml((SHIPPED / "anomali.yaml").read_bytes())["anomali"]:
+        rows = [row for row in anomaly["baris"] if row.partition("/")[0] in sops]
+        if rows or any(anomaly["id"] in text for text in files.values()):
+            anomalies.append(anomaly | {"baris": rows or [f"{sops[0]}/1"]})
+    return files | {"anomali.yaml": dump_yaml({"anomali": anomalies})}
+
+
+def spoilt_table(folder: Path, table: str, *changes: tuple[str, str], beside: Iterable[str] = ()) -> Path:
+    """As `spoilt`, with only this table and those ``beside`` it, such as one that it copies a paper from."""
+    reword(excerpt(folder, table, *beside) / table, *changes)
+    return folder
 
 
 def reword(file: Path, *changes: tuple[str, str]) -> None:

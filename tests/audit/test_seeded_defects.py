@@ -24,7 +24,7 @@ from pbj_rules.audit.mutation.mutants import Mutant
 from pbj_rules.audit.mutation.scenarios import Scenarios
 from pbj_rules.cli.main import main
 from pbj_rules.engine.regulation.loading import load_regulation
-from tests.spoiling import spoilt
+from tests.spoiling import spoilt, spoilt_table
 
 QUORUM = "05-prakualifikasi.yaml"
 TENDER = "06-tender-seleksi.yaml"
@@ -94,7 +94,7 @@ def test_loading_finds_names_and_targets(
     row: str,
     said: str,
 ) -> None:
-    rules = spoilt(tmp_path / "aturan", file, *changes)
+    rules = spoilt_table(tmp_path / "aturan", file, *changes)
     status, _, problems = run(capsys, "check", str(rules))
     assert status == 2
     assert row in problems
@@ -106,7 +106,7 @@ def test_loading_finds_names_and_targets(
 
 
 def test_a_dangling_target_is_told_with_the_row_that_has_it(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    rules = spoilt(tmp_path / "aturan", QUORUM, ('lanjut: "7"', 'lanjut: "77"'))
+    rules = spoilt_table(tmp_path / "aturan", QUORUM, ('lanjut: "7"', 'lanjut: "77"'))
     _, found, _ = run(capsys, "prove", "--rules", str(rules), "--json")
     assert any("baris prakualifikasi/6.keputusan[1].cabang[2].lanjut" in problem for problem in found["kesalahan"])
 
@@ -118,7 +118,7 @@ def test_a_wording_that_no_longer_differs_from_the_reading_is_told(
             - nilai: terpenuhi
               jika: jumlah_peserta_perpanjangan > kuorum_peserta
 """
-    rules = spoilt(tmp_path / "aturan", QUORUM, (wording, wording.replace(" > ", " >= ")))
+    rules = spoilt_table(tmp_path / "aturan", QUORUM, (wording, wording.replace(" > ", " >= ")))
     status, found, _ = run(capsys, "prove", "--rules", str(rules), "--json")
     assert (status, found["tuntas"], found["celah"]) == (1, False, [])
     (problem,) = found["kesalahan"]
@@ -198,7 +198,7 @@ def test_the_prover_finds_conditions_that_do_not_fit_each_other(
     row: str,
     facts: dict[str, Any] | None,
 ) -> None:
-    rules = spoilt(tmp_path / "aturan", file, *changes)
+    rules = spoilt_table(tmp_path / "aturan", file, *changes, beside=["04-persiapan-pemilihan.yaml"])
     status, found, _ = run(capsys, "prove", "--rules", str(rules), "--json")
     assert (status, found["tuntas"]) == (1, False)
     assert [finding["baris"] for finding in found[kind]] == [row]

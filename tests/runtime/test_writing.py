@@ -18,6 +18,8 @@ from pbj_rules.runtime.resources import samples_directory
 from tests.trials import subset
 
 CASE = samples_directory() / "prakualifikasi" / "gagal-hanya-dua-yang-lulus.yaml"
+SMALL = Path(__file__).parents[2] / "docs" / "contoh" / "kecamatan-misal"
+MATRIX = ["matrix", "--orphans", "--kantor", str(SMALL), "--samples", str(SMALL / "kasus")]
 WHY_NOT = ["why-not", str(CASE), "prakualifikasi/9=terpenuhi"]
 
 
@@ -128,7 +130,7 @@ def test_every_command_refuses_a_place_that_takes_no_files(
 
 @pytest.mark.skipif(not Path("/proc/self").exists(), reason="there is no /proc")
 def test_a_refusal_names_the_path_that_was_given(capsys: pytest.CaptureFixture[str]) -> None:
-    assert main(["matrix", "--orphans", "--html", "/proc/m.html"]) == 2
+    assert main([*MATRIX, "--html", "/proc/m.html"]) == 2
     assert main(["schema", "--out", "/proc"]) == 2
     said = capsys.readouterr().err.splitlines()
     assert said[0].startswith("/proc/m.html: berkas tidak dapat ditulis: di sana tidak dapat dibuat berkas")
@@ -139,7 +141,7 @@ def test_a_refusal_names_the_path_that_was_given(capsys: pytest.CaptureFixture[s
 def test_two_files_of_one_command_are_written_both_or_none(tmp_path: Path) -> None:
     (tmp_path / "berkas").write_bytes(b"")
     files = ["--xlsx", str(tmp_path / "m.xlsx"), "--html", str(tmp_path / "berkas" / "m.html")]
-    assert main(["matrix", "--orphans", *files]) == 2
+    assert main([*MATRIX, *files]) == 2
     assert tree(tmp_path) == {"berkas": b""}
 
 

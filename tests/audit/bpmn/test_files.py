@@ -147,7 +147,7 @@ def test_altered_rules_are_exported_as_they_are(tmp_path: Path) -> None:
         ('baris: "20", kutipan: membatalkan', 'baris: "19", kutipan: membatalkan'),
     )
     regulation = load_regulation(rules)
-    spiff = Spiff({file.name: file.content for file in bpmn_files(regulation, regulation.sop)})
+    spiff = Spiff({file.name: file.content for file in bpmn_files(regulation, ["pelaksanaan-kontrak"])})
     engine = Engine(regulation, PlainEvaluator())
     facts = {"hasil_disetujui": True, "anggaran_tersedia": False}
     case = engine.read({"kasus": "batal", "sop": "pelaksanaan-kontrak", "tanggal": "2020-04-01", "fakta": facts})

@@ -15,9 +15,10 @@ from pbj_rules import Engine, InputError, Office, Perbedaan, Result
 from pbj_rules.cli.main import main
 from pbj_rules.engine.analysis.nearest import why_not
 from pbj_rules.engine.analysis.needs import missing
-from pbj_rules.runtime.resources import DEFAULT_REGULATION, cases_in, rules_directory, samples_directory
+from pbj_rules.runtime.resources import DEFAULT_REGULATION, rules_directory
 from tests.documents.reading_review import comments_of
 from tests.documents.reading_word import whole_text
+from tests.perbup_samples import PERBUP_SAMPLES
 
 # A law, and a guideline that carries it out, made up so that each kind of difference is there.
 LAW = """
@@ -256,9 +257,9 @@ def test_differences_are_in_a_result_only_where_they_were_asked_for(future: Engi
 
 
 def test_where_a_case_takes_the_same_way_only_other_decisions_are_differences(engine: Engine) -> None:
-    """Of every sample on three days: nothing is told without a cause, and nothing is passed over."""
+    """Of every sample of the Perbup on three days: nothing is told without a cause, and nothing is passed over."""
     compared = 0
-    for file in cases_in(samples_directory()):
+    for file in PERBUP_SAMPLES:
         sample = engine.read(file)
         for day in ("2020-04-01", "2023-04-01", "2026-12-01"):
             given = evolve(sample, tanggal=date.fromisoformat(day), parameter={})

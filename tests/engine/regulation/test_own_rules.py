@@ -72,12 +72,16 @@ def refusal(own: Path) -> tuple[Problem, ...]:
 # Over a shipped regulation.
 
 
+@pytest.fixture(scope="module")
+def lowered(tmp_path_factory: pytest.TempPathFactory) -> Engine:
+    return Engine.default(office(tmp_path_factory.mktemp("aturan"), **{"parameter.yaml": QUORUM}))
+
+
 @pytest.mark.parametrize("regulation", [folder.name for folder in regulation_directories()])
 def test_a_number_of_the_office_decides_under_whatever_regulation_a_case_chooses(
-    tmp_path: Path, regulation: str
+    lowered: Engine, regulation: str
 ) -> None:
-    engine = Engine.default(office(tmp_path, **{"parameter.yaml": QUORUM}))
-    decision = tender(engine, FEW, regulasi=regulation).keputusan[1]
+    decision = tender(lowered, FEW, regulasi=regulation).keputusan[1]
     assert (decision.nilai, decision.parameter) == ("terpenuhi", {"kuorum_penawaran": 2})
     assert decision.dasar == "setelan-lokal"
 

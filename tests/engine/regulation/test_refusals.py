@@ -2,21 +2,21 @@
 
 from __future__ import annotations
 
-import shutil
 from pathlib import Path
 
 import pytest
 
 from pbj_rules import Problem, RuleError
 from pbj_rules.engine.regulation.loading import load_regulation
-from pbj_rules.runtime.resources import DEFAULT_REGULATION, rules_directory
+from tests.spoiling import SHIPPED, excerpt
 
-SHIPPED = rules_directory() / DEFAULT_REGULATION
 REPORT = "11-laporan-pemilihan.yaml"
 AUDIT = "12-registrasi-auditor.yaml"
 QUORUM = "05-prakualifikasi.yaml"
 TENDER = "06-tender-seleksi.yaml"
 MAIN = "01-proses-utama.yaml"
+USUAL = ("04-persiapan-pemilihan.yaml", QUORUM, REPORT, AUDIT)
+CALLED = tuple(sorted(file.name for file in SHIPPED.glob("0[1-7]-*.yaml")))
 APPROVED = '            lanjut: "5"\n'
 ARCHIVE = "    waktu: N/A\n"
 REQUEST = "    waktu: 30 Menit\n"
@@ -37,8 +37,10 @@ def onward(label: str) -> str:
 
 
 @pytest.fixture
-def rules(tmp_path: Path) -> Path:
-    return Path(shutil.copytree(SHIPPED, tmp_path / "peraturan"))
+def rules(tmp_path: Path, request: pytest.FixtureRequest) -> Path:
+    """The tables that the test's ``file`` needs."""
+    file = request.getfixturevalue("file") if "file" in request.fixturenames else REPORT
+    return excerpt(tmp_path / "peraturan", *(CALLED if file in (MAIN, TENDER) else USUAL))
 
 
 def spoil(rules: Path, file: str, old: str, new: str) -> int:
@@ -58,8 +60,9 @@ def refusal(rules: Path) -> tuple[Problem, ...]:
     return refused.value.problems
 
 
-def test_the_copy_that_the_tests_spoil_is_good(rules: Path) -> None:
-    assert len(load_regulation(rules).sop) == 13
+@pytest.mark.parametrize("tables", [USUAL, CALLED])
+def test_the_copy_that_the_tests_spoil_is_good(tmp_path: Path, tables: tuple[str, ...]) -> None:
+    assert len(load_regulation(excerpt(tmp_path / "peraturan", *tables)).sop) == len(tables)
 
 
 @pytest.mark.parametrize(
@@ -96,7 +99,7 @@ def test_the_copy_that_the_tests_spoil_is_good(rules: Path) -> None:
             "baris `tender-seleksi/99` tidak ada",
         ),
         ("fakta.yaml", "- id: perlu_asistensi", "- id: sepakat", "id `sepakat` tertulis dua kali"),
-        ("anomali.yaml", "baris: [persiapan-pemilihan/10]", "baris: [persiapan-pemilihan/9]", "pemilihan/9` tidak ada"),
+        ("anomali.yaml", "- persiapan-pemilihan/10", "- persiapan-pemilihan/9", "pemilihan/9` tidak ada"),
         ("parameter.yaml", "id: kuorum_lulus", "id: kuorum_peserta", "id `kuorum_peserta` tertulis dua kali"),
         ("parameter.yaml", "id: kuorum_lulus", "id: sepakat", "`sepakat` sudah menjadi parameter"),
         ("anomali.yaml", "- id: AN-02", "- id: AN-01", "id `AN-01` tertulis dua kali"),
