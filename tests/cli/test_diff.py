@@ -9,7 +9,6 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-import yaml
 
 from pbj_rules.cli.main import main
 from pbj_rules.documents.ooxml.packing import pack, unpack
@@ -18,6 +17,7 @@ from tests.documents.cases import full_case, minimal_case
 from tests.documents.reading_word import parts_of, whole_text
 from tests.documents.tracked import accept_all, changes_in, reject_all, story
 from tests.trials import sizes
+from tests.yaml_files import dump_yaml
 
 Capture = pytest.CaptureFixture[str]
 DATE = "{http://schemas.openxmlformats.org/wordprocessingml/2006/main}date"
@@ -25,7 +25,7 @@ DATE = "{http://schemas.openxmlformats.org/wordprocessingml/2006/main}date"
 
 def saved(folder: Path, name: str, case: dict[str, Any]) -> str:
     file = folder / name
-    written = json.dumps(case, default=str) if name.endswith(".json") else yaml.safe_dump(case, allow_unicode=True)
+    written = json.dumps(case, default=str) if name.endswith(".json") else dump_yaml(case)
     file.write_text(written, encoding="utf-8")
     return str(file)
 
@@ -76,15 +76,11 @@ def test_two_cases_give_a_redline_for_each_paper_that_differs(
     assert story(reject_all(made)) == story(a)
     assert story(accept_all(made)) == story(b)
     assert {change.get(DATE) for change in changes_in(made)} == {"2020-04-02T00:00:00Z"}
-
-
-def test_the_same_two_cases_give_the_same_bytes(old: str, new: str, tmp_path: Path, capsys: Capture) -> None:
-    for out in ("satu", "dua"):
-        assert main(["diff", old, new, "--out", str(tmp_path / out)]) == 0
-    one, two = ((tmp_path / out / "03-surat-info-akun-redline.docx").read_bytes() for out in ("satu", "dua"))
-    assert one == two
-    assert main(["diff", old, new, "--out", str(tmp_path / "dua")]) == 0
+    # A second run replaces the file, says so, and gives the same bytes.
+    (out / "03-surat-info-akun-redline.docx").write_bytes(a)
+    assert main(["diff", old, new, "--out", str(out)]) == 0
     assert "1 berkas yang sudah ada" in capsys.readouterr().err
+    assert redline_of(out, "surat-info-akun") == made
 
 
 def test_papers_without_a_difference_are_named_and_not_written(old: str, tmp_path: Path, capsys: Capture) -> None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import shutil
 from pathlib import Path
 from typing import Any
 
@@ -26,6 +27,22 @@ def told(arguments: list[str], capsys: Capture) -> dict[str, Any]:
 
 
 @pytest.fixture
+def tenders(tmp_path: Path) -> str:
+    """Tenders that fail, wait and end, under the Perbup and under a law of their own."""
+    (folder := tmp_path / "kasus").mkdir()
+    for name in (
+        TWO_OFFERS.stem,
+        "tanpa-perubahan-tiga-penawaran",
+        "barang-di-atas-100-miliar-ditetapkan-pa",
+        "jumlah-penawaran-ditunggu",
+        "setelan-lokal-satu-penawaran-cukup",
+        "negosiasi-2021-seleksi-ulang",
+    ):
+        shutil.copy(TENDERS / f"{name}.yaml", folder)
+    return str(folder)
+
+
+@pytest.fixture
 def own(tmp_path: Path) -> str:
     """The rules of an office that lets two bids suffice."""
     folder = tmp_path / "kantor" / "aturan"
@@ -41,8 +58,8 @@ def test_equal_versions_are_said_to_be_equal_and_nothing_is_written(tmp_path: Pa
     assert not (tmp_path / "beda").exists()
 
 
-def test_a_threshold_that_an_office_changed_is_all_that_is_told(own: str, capsys: Capture) -> None:
-    found = told([DEFAULT_REGULATION, own, "--kasus", str(TENDERS)], capsys)
+def test_a_threshold_that_an_office_changed_is_all_that_is_told(own: str, tenders: str, capsys: Capture) -> None:
+    found = told([DEFAULT_REGULATION, own, "--kasus", tenders], capsys)
     assert (found["skema"], found["b"]["nama"]) == ("pbj-beda/2", "kantor/aturan")
     (change,) = found["perubahan"]
     assert (change["jenis"], change["id"], change["baris"]) == ("parameter", "kuorum_penawaran", ["tender-seleksi/8"])
@@ -57,8 +74,8 @@ def test_a_threshold_that_an_office_changed_is_all_that_is_told(own: str, capsys
     assert (worded["akibat"], len(worded["berbunyi_lain"])) == ("", 1)
 
 
-def test_a_head_of_division_gets_a_paper_to_sign(tmp_path: Path, capsys: Capture) -> None:
-    arguments = ["diff", DEFAULT_REGULATION, "perpres-12-2021", "--kasus", str(TENDERS), "--out", str(tmp_path)]
+def test_a_head_of_division_gets_a_paper_to_sign(tenders: str, tmp_path: Path, capsys: Capture) -> None:
+    arguments = ["diff", DEFAULT_REGULATION, "perpres-12-2021", "--kasus", tenders, "--out", str(tmp_path)]
     assert main(arguments) == 0
     screen = capsys.readouterr().out
     assert "Baris 15 sampai dengan 19" in screen

@@ -33,14 +33,14 @@ COMMANDS: Final = (
     "review CASE --out tinjauan",
     "sop SOP",
     "facts",
-    "prove",
+    "prove --regulasi LAW",
     "matrix --samples kantor/kasus --orphans",
     "rulebook --out buku",
     "export --format bpmn --out bpmn",
 )
 
 
-@pytest.fixture(params=SHOWN, ids=lambda folder: folder.name)
+@pytest.fixture
 def home(
     request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch
 ) -> Path:
@@ -56,10 +56,20 @@ def home(
     return folder
 
 
-@pytest.mark.parametrize("command", COMMANDS, ids=lambda command: command.partition(" ")[0])
+@pytest.mark.parametrize(
+    ("home", "command"),
+    [
+        pytest.param(home, command, id=f"{home.name}-{command.partition(' ')[0]}")
+        for home in SHOWN
+        for command in COMMANDS
+        if (home, command) != (DISTRICT, "check")  # docs/kantor/profil.md runs it
+    ],
+    indirect=["home"],
+)
 def test_every_command_runs_on_it(home: Path, command: str) -> None:
     case, sop, value = SHOWN[home]
     told = command.replace("CASE", f"kantor/kasus/{case}.yaml").replace("SOP", sop).replace("VALUE", value)
+    told = told.replace("LAW", Office.open("kantor").engine.regulation.id)
     # The cases of the district show its own SOP alone, so the matrix names every row that they leave out.
     assert main(told.split()) == int(home == DISTRICT and told.startswith("matrix"))
 

@@ -7,19 +7,21 @@ import zipfile
 from pathlib import Path
 
 import pytest
-import yaml
 
 from pbj_rules.cli.main import main
 from tests.documents.cases import full_case
 from tests.documents.tampering import BODY, edited, with_part, zipped
+from tests.yaml_files import dump_yaml
 
 Screen = pytest.CaptureFixture[str]
 
 
 @pytest.fixture
 def case_file(tmp_path: Path) -> str:
-    file = tmp_path / "kasus.yaml"
-    file.write_text(yaml.safe_dump(full_case("tender"), allow_unicode=True, sort_keys=False), encoding="utf-8")
+    """A tender as far as its addendum."""
+    case, file = full_case("tender"), tmp_path / "kasus.yaml"
+    del case["fakta"]["jumlah_penawaran"], case["fakta"]["ada_sanggah"]
+    file.write_text(dump_yaml(case), encoding="utf-8")
     return str(file)
 
 

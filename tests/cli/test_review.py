@@ -8,19 +8,19 @@ import shutil
 from pathlib import Path
 
 import pytest
-import yaml
 
 from pbj_rules.cli.main import main
 from pbj_rules.documents import find_soffice
 from pbj_rules.runtime.resources import default_profile
 from tests.documents.cases import full_case, minimal_case
 from tests.documents.review.test_cover_sheet import convert
+from tests.yaml_files import dump_yaml
 
 Screen = pytest.CaptureFixture[str]
 
 
 def written(file: Path, case: dict[str, object]) -> Path:
-    file.write_text(yaml.safe_dump(case, allow_unicode=True, sort_keys=False), encoding="utf-8")
+    file.write_text(dump_yaml(case), encoding="utf-8")
     return file
 
 
@@ -30,10 +30,18 @@ def case_file(tmp_path: Path) -> Path:
 
 
 @pytest.fixture
-def folder(case_file: Path, tmp_path: Path, capsys: Screen) -> Path:
+def short_case(tmp_path: Path) -> Path:
+    """The tender as far as its addendum, for tests that do not count the papers."""
+    case = full_case("tender")
+    del case["fakta"]["jumlah_penawaran"], case["fakta"]["ada_sanggah"]
+    return written(tmp_path / "kasus.yaml", case)
+
+
+@pytest.fixture
+def folder(short_case: Path, tmp_path: Path, capsys: Screen) -> Path:
     """A review of the case, written beside it."""
     out = tmp_path / "tinjauan"
-    assert main(["review", str(case_file), "--out", str(out)]) == 0
+    assert main(["review", str(short_case), "--out", str(out)]) == 0
     capsys.readouterr()
     return out
 
@@ -59,11 +67,11 @@ def test_review_writes_a_draft_a_paper_and_the_sheet_as_word_and_json(
     assert f"Segel tinjauan {segel[:4]}-{segel[4:8]}" in shown
 
 
-def test_review_beside_the_papers_of_the_same_case_replaces_none(case_file: Path, tmp_path: Path) -> None:
+def test_review_beside_the_papers_of_the_same_case_replaces_none(short_case: Path, tmp_path: Path) -> None:
     out = tmp_path / "keluaran"
-    assert main(["run", str(case_file), "--out", str(out)]) == 0
+    assert main(["run", str(short_case), "--out", str(out)]) == 0
     papers = {path: path.read_bytes() for path in out.iterdir()}
-    assert main(["review", str(case_file), "--out", str(out)]) == 0
+    assert main(["review", str(short_case), "--out", str(out)]) == 0
     assert {path: path.read_bytes() for path in papers} == papers
 
 
@@ -105,10 +113,10 @@ def test_a_decision_that_rests_on_an_earlier_one_can_be_reviewed(tmp_path: Path,
     assert main(["review", sample, "--out", str(tmp_path)]) == 0, capsys.readouterr().err
 
 
-def test_a_sheet_holds_while_nothing_changes(folder: Path, case_file: Path, capsys: Screen) -> None:
+def test_a_sheet_holds_while_nothing_changes(folder: Path, short_case: Path, capsys: Screen) -> None:
     for arguments in (
-        [str(case_file), "--verify", "--out", str(folder)],
-        [str(case_file), "--verify", str(folder / "lembar-tinjauan.docx")],
+        [str(short_case), "--verify", "--out", str(folder)],
+        [str(short_case), "--verify", str(folder / "lembar-tinjauan.docx")],
         ["--verify", str(folder / "lembar-tinjauan.docx")],
         ["--verify", str(folder / "lembar-tinjauan.json")],
         ["--verify", str(folder)],
@@ -118,8 +126,8 @@ def test_a_sheet_holds_while_nothing_changes(folder: Path, case_file: Path, caps
         assert "Tinjauan tender masih berlaku" in capsys.readouterr().out
 
 
-def test_a_changed_fact_ends_it_and_is_named(folder: Path, case_file: Path, capsys: Screen) -> None:
-    changed(case_file, "pagu: 12000000000", "pagu: 12000000001")
+def test_a_changed_fact_ends_it_and_is_named(folder: Path, short_case: Path, capsys: Screen) -> None:
+    changed(short_case, "pagu: 12000000000", "pagu: 12000000001")
     assert main(["review", "--verify", "--out", str(folder)]) == 1
     shown = capsys.readouterr().out
     assert "Tinjauan tender tidak berlaku lagi" in shown
@@ -130,8 +138,8 @@ def test_a_changed_fact_ends_it_and_is_named(folder: Path, case_file: Path, caps
     assert {row[0] for row in rows} == {"fakta", "naskah"}
 
 
-def test_json_of_a_verification_has_the_values_before_and_after(folder: Path, case_file: Path, capsys: Screen) -> None:
-    changed(case_file, "pagu: 12000000000", "pagu: 12000000001")
+def test_json_of_a_verification_has_the_values_before_and_after(folder: Path, short_case: Path, capsys: Screen) -> None:
+    changed(short_case, "pagu: 12000000000", "pagu: 12000000001")
     assert main(["review", "--verify", str(folder), "--json"]) == 1
     said = json.loads(capsys.readouterr().out)
     assert said["berlaku"] is False
@@ -167,7 +175,7 @@ def test_a_sheet_far_from_its_case_asks_for_it(
 
 
 def test_a_review_under_an_office_s_own_profile_is_verified_under_it(
-    case_file: Path, tmp_path: Path, capsys: Screen
+    short_case: Path, tmp_path: Path, capsys: Screen
 ) -> None:
     shutil.copytree(default_profile().parent, tmp_path / "kantor")
     profile = tmp_path / "kantor" / "contoh.yaml"
@@ -175,13 +183,13 @@ def test_a_review_under_an_office_s_own_profile_is_verified_under_it(
     profile = profile.with_name("profil-kantor.yaml")
     changed(profile, "tempat: Paringin", "tempat: Batumandi")
     out = tmp_path / "kantor" / "tinjauan"
-    assert main(["review", str(case_file), "--out", str(out), "--profile", str(profile)]) == 0
-    assert main(["review", str(case_file), "--verify", "--out", str(out)]) == 0, "found beside the sheet"
+    assert main(["review", str(short_case), "--out", str(out), "--profile", str(profile)]) == 0
+    assert main(["review", str(short_case), "--verify", "--out", str(out)]) == 0, "found beside the sheet"
     changed(profile, "tempat: Batumandi", "tempat: Juai")
-    assert main(["review", str(case_file), "--verify", "--out", str(out)]) == 1
+    assert main(["review", str(short_case), "--verify", "--out", str(out)]) == 1
     assert '"Batumandi" menjadi "Juai"' in " ".join(capsys.readouterr().out.split())
     profile.rename(tmp_path / "lain.yaml")
-    assert main(["review", str(case_file), "--verify", "--out", str(out)]) == 2
+    assert main(["review", str(short_case), "--verify", "--out", str(out)]) == 2
     shown = capsys.readouterr().err
     assert "profil kantornya (profil-kantor.yaml) tidak ada di dekat lembar itu; sebutkan dengan --profile" in shown
 

@@ -39,7 +39,9 @@ def tender(day, bids, law=DEFAULT_REGULATION, hps=900_000_000, **more):
     facts = {"perubahan_dokumen": [], "jumlah_penawaran": bids, "jumlah_penawaran_perpanjangan": bids}
     package = {"nama": "Paket Contoh", "jenis": "barang", "pagu": 900_000_000, "hps": hps}
     case = {"kasus": "x", "sop": "tender-seleksi", "tanggal": day, "regulasi": law, "paket": package}
-    return case | {"fakta": facts | {"sebab_gagal": "tidak-ada", "ada_sanggah": False}} | more
+    if law != DEFAULT_REGULATION:  # under the Perbup, an answer that only national law asks for loads every law
+        facts["sebab_gagal"] = "tidak-ada"
+    return case | {"fakta": facts | {"ada_sanggah": False}} | more
 
 
 def quorum(result):
@@ -64,17 +66,23 @@ def dated(tmp_path_factory):
     )
 
 
+@pytest.fixture(scope="module")
+def undated(tmp_path_factory):
+    return open_office(tmp_path_factory.mktemp("kantor"), parameter="parameter: [{id: kuorum_penawaran, nilai: 2}]")
+
+
 @pytest.mark.parametrize("law", LAWS)
 def test_the_case_date_chooses_the_rules(dated, engine, law):
     pinned = PinnedOffice.of(dated, dated.snapshot)
     versions, walks = set(), WalkCache(dated.engine)
+    plain = Engine.of(dated.library, "plain")
     for day, least in {"2027-01-01": 2, "2028-07-01": 5, "2028-06-30": 2}.items():
         for bids, value in {least - 1: "kurang", least: "terpenuhi"}.items():
             case = dated.engine.read(tender(day, bids, law))
             result = dated.engine.evaluate(case)
             assert (quorum(result).nilai, quorum(result).dasar) == (value, "setelan-lokal")
             assert result == pinned.engine.evaluate(case) == walks.evaluate(case)[0].result
-            assert result.keputusan == Engine.of(dated.library, "plain").evaluate(case).keputusan
+            assert result.keputusan == plain.evaluate(case).keputusan
             versions.add(result.versi.aturan)
     before = dated.engine.evaluate(tender("2026-12-31", 2, law))
     assert before == engine.evaluate(tender("2026-12-31", 2, law))
@@ -95,8 +103,8 @@ def test_a_setting_cites_its_own_basis(dated, law):
 
 @pytest.mark.parametrize("law", LAWS)
 @pytest.mark.parametrize("by_case", [False, True])
-def test_a_setting_does_not_alter_national_law(tmp_path, engine, law, by_case):
-    own = engine if by_case else open_office(tmp_path, parameter="parameter: [{id: kuorum_penawaran, nilai: 2}]").engine
+def test_a_setting_does_not_alter_national_law(undated, engine, law, by_case):
+    own = engine if by_case else undated.engine
     case = tender("2022-07-04", 1, law, parameter={"kuorum_penawaran": 2} if by_case else {})
     result = own.evaluate(case, perbedaan=True)
     (found,) = (one for one in result.perbedaan if one.keputusan == "kuorum-penawaran")
