@@ -20,9 +20,10 @@ from pbj_rules import Engine
 from pbj_rules.cli.main import main
 from pbj_rules.runtime.resources import rules_directory, samples_directory, templates_directory
 from tests.perbup_samples import PERBUP_SAMPLES
-from tests.spoiling import SHIPPED, reword, spoilt
+from tests.spoiling import SHIPPED, excerpt, reword, spoilt, spoilt_table
 from tests.trials import subset
 
+FEW_SAMPLES = samples_directory() / "laporan-pemilihan"
 PREPARATION = "03-persiapan-pengadaan.yaml"
 PREQUALIFICATION = "05-prakualifikasi.yaml"
 
@@ -41,16 +42,20 @@ def shared_matrix(*options: str | Path, status: int = 0) -> dict[str, Any]:
     return json.loads(out.getvalue())
 
 
+def write_matrix(samples: Path, folder: Path) -> None:
+    files = ["--xlsx", str(folder / "m.xlsx"), "--html", str(folder / "m.html")]
+    assert main(["matrix", "--orphans", "--samples", str(samples), *files]) == 0
+
+
 def found_in(matrix: dict[str, Any]) -> list[tuple[str, str, str | None]]:
     return sorted(((one["jenis"], one["id"], one["baris"]) for one in matrix["yatim"]), key=str)
 
 
 @pytest.fixture(scope="module")
-def written(tmp_path_factory: pytest.TempPathFactory) -> Path:
+def written(own_samples: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
     """The shipped matrix in both its files."""
     folder = tmp_path_factory.mktemp("matriks")
-    status = main(["matrix", "--orphans", "--xlsx", str(folder / "m.xlsx"), "--html", str(folder / "m.html")])
-    assert status == 0
+    write_matrix(own_samples, folder)
     return folder
 
 
@@ -64,13 +69,25 @@ def accepted(oracle: Engine, tmp_path_factory: pytest.TempPathFactory) -> Path:
     return folder
 
 
+@pytest.fixture(scope="module")
+def own_samples(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """The samples of the Perbup alone: its matrix reads those of national law only to pass them over."""
+    folder = tmp_path_factory.mktemp("perbup")
+    for path in PERBUP_SAMPLES:
+        (folder / path.parent.name).mkdir(exist_ok=True)
+        shutil.copy(path, folder / path.parent.name)
+    return folder
+
+
+@pytest.fixture(scope="module")
+def matrix(accepted: Path) -> dict[str, Any]:
+    return shared_matrix("--accepted", accepted)
+
+
 # The shipped matrix
 
 
-def test_the_matrix_holds_the_160_rows_in_order_and_no_orphan(
-    accepted: Path, capsys: pytest.CaptureFixture[str], engine: Engine
-) -> None:
-    matrix = matrix_of(capsys, "--accepted", accepted)
+def test_the_matrix_holds_the_160_rows_in_order_and_no_orphan(matrix: dict[str, Any], engine: Engine) -> None:
     assert list(matrix) == ["baris", "yatim"]
     assert matrix["yatim"] == []
     assert [row["baris"] for row in matrix["baris"]] == [row.id for row in engine.regulation.rows()]
@@ -81,16 +98,15 @@ def test_the_matrix_holds_the_160_rows_in_order_and_no_orphan(
         assert row["skenario"]
 
 
-def test_the_path_of_every_sample_is_in_it_and_nothing_else(oracle: Engine) -> None:
+def test_the_path_of_every_sample_is_in_it_and_nothing_else(matrix: dict[str, Any], oracle: Engine) -> None:
     visits = {
         (row_id, f"{path.parent.name}/{path.stem}") for path in PERBUP_SAMPLES for row_id in oracle.evaluate(path).jalur
     }
-    matrix = shared_matrix()
     assert {(row["baris"], name) for row in matrix["baris"] for name in row["skenario"]} == visits
 
 
-def test_a_row_names_its_rules_what_they_read_its_papers_and_who_does_it() -> None:
-    rows = {row["baris"]: row for row in shared_matrix()["baris"]}
+def test_a_row_names_its_rules_what_they_read_its_papers_and_who_does_it(matrix: dict[str, Any]) -> None:
+    rows = {row["baris"]: row for row in matrix["baris"]}
     row = rows["prakualifikasi/7"]
     assert row["keputusan"] == ["kuorum-peserta-perpanjangan"]
     assert {"kuorum-peserta-perpanjangan-gagal", "prakualifikasi/7:lanjut"} < set(row["aturan"])
@@ -108,16 +124,13 @@ def test_a_row_names_its_rules_what_they_read_its_papers_and_who_does_it() -> No
     assert "AN-34" in rows["tender-seleksi/8"]["anomali"], "the parameter that the row uses is an interpretation"
 
 
-def test_every_actor_of_the_shipped_rules_is_inferred() -> None:
-    matrix = shared_matrix()
+def test_every_actor_of_the_shipped_rules_is_inferred(matrix: dict[str, Any]) -> None:
     assert all(row["pelaku_disimpulkan"] == (row["pelaku"] is not None) for row in matrix["baris"])
     assert sum(row["pelaku_disimpulkan"] for row in matrix["baris"]) == 141
 
 
-def test_an_actor_that_the_text_marks_is_not_inferred(capsys: pytest.CaptureFixture[str], tmp_path: Path) -> None:
-    change = ("{peran: peserta, keyakinan: tinggi", "{peran: peserta, keyakinan: tersurat")
-    rows = matrix_of(capsys, "--rules", spoilt(tmp_path / "aturan", PREQUALIFICATION, change))["baris"]
-    [row] = [row for row in rows if row["baris"] == "prakualifikasi/3"]
+def test_an_actor_that_the_text_marks_is_not_inferred(faulty: dict[str, Any]) -> None:
+    [row] = [row for row in faulty["baris"] if row["baris"] == "prakualifikasi/3"]
     assert (row["pelaku"], row["pelaku_disimpulkan"]) == ("peserta", False)
 
 
@@ -131,6 +144,7 @@ def altered(tmp_path_factory: pytest.TempPathFactory) -> Path:
         tmp_path_factory.mktemp("aturan") / "ubah",
         PREQUALIFICATION,
         ("    pelaksana: {peran: peserta, keyakinan: tinggi, alasan: Mengunggah isian kualifikasi.}\n", ""),
+        ("{peran: peserta, keyakinan: tinggi", "{peran: peserta, keyakinan: tersurat"),
         ("{peran: pokja, keyakinan: tinggi, alasan: Peng", "{peran: kepala-ukpbj, keyakinan: tinggi, alasan: Peng"),
         ("kutipan: Jika peserta yang dinyatakan lulus kurang", "kutipan: Jika peserta kurang"),
         ("maka prakualifikasi dinyatakan gagal\n\n", "maka dilakukan perpanjangan waktu\n\n"),
@@ -170,6 +184,12 @@ def altered(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return rules
 
 
+@pytest.fixture(scope="module")
+def faulty(altered: Path, own_samples: Path) -> dict[str, Any]:
+    """The matrix of the altered rules; its workbook lies beside them."""
+    return shared_matrix("--rules", altered, "--samples", own_samples, "--xlsx", altered.parent / "m.xlsx", status=1)
+
+
 RULE_ORPHANS = [
     ("baris-tanpa-naskah", "prakualifikasi/4", "prakualifikasi/4"),
     ("baris-tanpa-pelaku", "prakualifikasi/5", "prakualifikasi/5"),
@@ -190,13 +210,12 @@ RULE_ORPHANS = [
 ]
 
 
-def test_every_sort_of_orphan_of_rules_is_found_and_none_besides(altered: Path) -> None:
-    assert found_in(shared_matrix("--rules", altered, status=1)) == RULE_ORPHANS
+def test_every_sort_of_orphan_of_rules_is_found_and_none_besides(faulty: dict[str, Any]) -> None:
+    assert found_in(faulty) == RULE_ORPHANS
 
 
-def test_an_orphan_says_where_it_is_what_is_expected_and_how_to_mend_it(altered: Path) -> None:
-    orphans = shared_matrix("--rules", altered, status=1)["yatim"]
-    for one in orphans:
+def test_an_orphan_says_where_it_is_what_is_expected_and_how_to_mend_it(altered: Path, faulty: dict[str, Any]) -> None:
+    for one in faulty["yatim"]:
         assert list(one) == ["jenis", "id", "baris", "berkas", "baris_berkas", "pesan", "seharusnya", "perbaikan"]
         assert all(one[key] for key in ("jenis", "id", "berkas", "pesan", "seharusnya", "perbaikan"))
         assert str(altered.parent) not in json.dumps(one), "the same words in whatever folder the rules lie"
@@ -209,9 +228,15 @@ def test_a_list_that_no_fact_is_derived_from_is_an_orphan(capsys: pytest.Capture
     text = (SHIPPED / "fakta.yaml").read_text(encoding="utf-8")
     [derived] = re.findall(r"    turunan:\n(?:      .*\n|        .*\n)+", text)
     rules = spoilt(tmp_path / "aturan", "fakta.yaml", (derived, ""))
-    found = found_in(matrix_of(capsys, "--rules", rules, status=1))
+    found = found_in(matrix_of(capsys, "--rules", rules, "--samples", FEW_SAMPLES, status=1))
     assert ("koleksi-tak-terpakai", "daftar_hitam", None) in found
     assert ("fakta-tak-terpakai", "pemohon.npwp", None) in found
+
+
+def test_a_derived_fact_that_no_row_reads_is_an_orphan(capsys: pytest.CaptureFixture[str], tmp_path: Path) -> None:
+    rules = excerpt(tmp_path / "aturan", "11-laporan-pemilihan.yaml")
+    found = found_in(matrix_of(capsys, "--rules", rules, "--samples", FEW_SAMPLES, status=1))
+    assert ("fakta-tak-terpakai", "masuk_daftar_hitam", None) in found
 
 
 @pytest.mark.parametrize(
@@ -233,7 +258,8 @@ def test_a_list_that_no_fact_is_derived_from_is_an_orphan(capsys: pytest.Capture
 def test_what_loading_refuses_is_an_orphan_at_its_row(
     file: str, change: tuple[str, str], row: str, words: str, capsys: pytest.CaptureFixture[str], tmp_path: Path
 ) -> None:
-    orphans = matrix_of(capsys, "--rules", spoilt(tmp_path / "aturan", file, change), status=1)["yatim"]
+    rules = spoilt_table(tmp_path / "aturan", file, change, beside=["02-perencanaan-pengadaan.yaml"])
+    orphans = matrix_of(capsys, "--rules", rules, "--samples", FEW_SAMPLES, status=1)["yatim"]
     [one] = [one for one in orphans if one["jenis"] == "berkas-aturan"]
     assert one["baris"] == row
     assert words in one["pesan"]
@@ -244,10 +270,10 @@ def test_what_loading_refuses_is_an_orphan_at_its_row(
 
 
 @pytest.fixture(scope="module")
-def samples(tmp_path_factory: pytest.TempPathFactory) -> Path:
+def samples(own_samples: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Samples without the only one that shows a branch, and with one that no rule can take."""
     folder = tmp_path_factory.mktemp("contoh") / "kasus"
-    shutil.copytree(samples_directory(), folder, ignore=shutil.ignore_patterns("__*"))
+    shutil.copytree(own_samples, folder)
     (folder / "registrasi-penyedia" / "sudah-terdaftar-di-lpse-lain.yaml").unlink()
     (folder / "salah.yaml").write_text(
         "kasus: salah\nsop: prakualifikasi\ntanggal: 2020-04-01\nfakta: {jumlah_tamu: 3}\n", encoding="utf-8"
@@ -286,7 +312,7 @@ def test_what_accepted_results_expect_must_exist(
 
 
 def test_a_document_without_template_and_a_template_without_document_or_row_are_orphans(
-    capsys: pytest.CaptureFixture[str], tmp_path: Path
+    own_samples: Path, capsys: pytest.CaptureFixture[str], tmp_path: Path
 ) -> None:
     templates = Path(shutil.copytree(templates_directory(), tmp_path / "templat"))
     (templates / "bast.docx").rename(templates / "bast-lama.docx")
@@ -297,7 +323,7 @@ def test_a_document_without_template_and_a_template_without_document_or_row_are_
         ("keputusan: [adendum]", "keputusan: [adendum-lama]"),
         ("fakta: [perubahan_dokumen]", "fakta: [perubahan_lama]\nparameter: [ambang_lama]"),
     )
-    assert found_in(matrix_of(capsys, "--templates", templates, status=1)) == [
+    assert found_in(matrix_of(capsys, "--templates", templates, "--samples", own_samples, status=1)) == [
         ("dokumen-tanpa-templat", "bast", "proses-utama/6"),
         ("pelengkap-tanpa-baris", "jawaban-sanggah", "tender-seleksi/44"),
         ("pelengkap-tanpa-templat", "pakta-integritas", None),
@@ -312,9 +338,9 @@ def test_a_document_without_template_and_a_template_without_document_or_row_are_
 
 
 def test_the_terminal_shows_every_row_within_a_hundred_columns(
-    capsys: pytest.CaptureFixture[str], engine: Engine
+    own_samples: Path, capsys: pytest.CaptureFixture[str], engine: Engine
 ) -> None:
-    assert main(["matrix"]) == 0
+    assert main(["matrix", "--samples", str(own_samples)]) == 0
     lines = capsys.readouterr().out.splitlines()
     assert max(map(len, lines)) <= 110
     assert max(len(line.rstrip()) for line in lines[:-6]) <= 100
@@ -323,8 +349,8 @@ def test_the_terminal_shows_every_row_within_a_hundred_columns(
     assert "Tidak ada yang yatim" in lines[-2]
 
 
-def test_the_terminal_shows_orphans_last(altered: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    assert main(["matrix", "--rules", str(altered)]) == 1
+def test_the_terminal_shows_orphans_last(altered: Path, own_samples: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    assert main(["matrix", "--rules", str(altered), "--samples", str(own_samples)]) == 1
     shown = capsys.readouterr().out
     assert shown.index("registrasi-penyedia") < shown.index("PELAKU-TANPA-KOLOM  kepala-ukpbj  prakualifikasi/2")
     assert f"{len(RULE_ORPHANS)} yatim: 160 baris" in shown
@@ -341,22 +367,21 @@ def test_the_workbook_can_be_filtered_and_holds_each_row_and_its_scenarios(writt
     assert book["Yatim"]["A4"].value == "Tidak ada yang yatim."
 
 
-def test_the_workbook_lists_orphans_and_holds_no_formula(altered: Path, tmp_path: Path) -> None:
-    assert main(["matrix", "--rules", str(altered), "--xlsx", str(tmp_path / "m.xlsx")]) == 1
-    book = openpyxl.load_workbook(tmp_path / "m.xlsx")
+@pytest.mark.usefixtures("faulty")
+def test_the_workbook_lists_orphans_and_holds_no_formula(altered: Path) -> None:
+    book = openpyxl.load_workbook(altered.parent / "m.xlsx")
     listed = [tuple(cell.value for cell in cells[:3]) for cells in book["Yatim"].iter_rows(min_row=4)]
     assert sorted(listed, key=str) == RULE_ORPHANS
     title = book["Dokumen"]["B4"]
     assert (title.value, title.data_type) == ("=1+1", "s"), "what the rules say is text, never a formula"
 
 
-def test_neither_file_holds_the_clock(written: Path, tmp_path: Path) -> None:
+def test_neither_file_holds_the_clock(written: Path, own_samples: Path, tmp_path: Path) -> None:
     with zipfile.ZipFile(io.BytesIO((written / "m.xlsx").read_bytes())) as archive:
         core = archive.read("docProps/core.xml").decode()
         assert {item.date_time for item in archive.infolist()} == {(1980, 1, 1, 0, 0, 0)}
     assert set(re.findall(r"\d{4}-\d\d-\d\dT[\d:]+Z", core)) == {"2020-03-18T00:00:00Z"}
-    again = ["matrix", "--orphans", "--xlsx", str(tmp_path / "m.xlsx"), "--html", str(tmp_path / "m.html")]
-    assert main(again) == 0
+    write_matrix(own_samples, tmp_path)
     for name in ("m.xlsx", "m.html"):
         assert (tmp_path / name).read_bytes() == (written / name).read_bytes()
 
@@ -371,17 +396,7 @@ def test_the_page_needs_no_network_and_every_link_leads_somewhere(written: Path,
     assert len(page.encode()) < 500_000
 
 
-# Bad input
-
-
 # Of a layer
-
-
-def layers_in(folder: Path, *changes: tuple[str, str]) -> Path:
-    """A copy of all shipped rules, with words of the upper layer replaced; its folder."""
-    rules = Path(shutil.copytree(rules_directory(), folder)) / "perpres-12-2021"
-    reword(rules / "lapisan.yaml", *changes)
-    return rules
 
 
 @pytest.mark.parametrize(
@@ -408,15 +423,6 @@ def test_the_samples_are_run_by_the_layered_rules() -> None:
     assert "pelaksanaan-kontrak/administrasi-diperbaiki-dua-kali" in through
 
 
-def test_a_sample_that_names_the_regulation_beneath_is_run_by_the_layer_all_the_same(
-    capsys: pytest.CaptureFixture[str], tmp_path: Path
-) -> None:
-    samples = Path(shutil.copytree(samples_directory(), tmp_path / "samples"))
-    named = samples / "pelaksanaan-kontrak" / "administrasi-diperbaiki-dua-kali.yaml"
-    named.write_text(f"regulasi: {SHIPPED.name}\n" + named.read_text(encoding="utf-8"), encoding="utf-8")
-    assert matrix_of(capsys, "--regulasi", "perpres-12-2021", "--samples", samples)["yatim"] == []
-
-
 def test_what_only_dropped_rows_used_is_told_apart_from_orphans(capsys: pytest.CaptureFixture[str]) -> None:
     left = shared_matrix("--regulasi", "perpres-12-2021")["peninggalan"]
     found = {(one["jenis"], one["id"]) for one in left}
@@ -425,38 +431,28 @@ def test_what_only_dropped_rows_used_is_told_apart_from_orphans(capsys: pytest.C
     assert ("templat-tanpa-baris", "ba-periksa-administratif") in found
     beneath = ("perbup-balangan-21-2020/", "perpres-16-2018/", "doc_templates/")
     assert all(one["berkas"].startswith(beneath) for one in left)
-    assert main(["matrix", "--orphans", "--regulasi", "perpres-12-2021"]) == 0
-    assert "sp-pemeriksaan-administratif" in capsys.readouterr().out
+    assert main(["matrix", "--orphans", "--regulasi", "perpres-12-2021", "--samples", str(FEW_SAMPLES)]) == 1
+    assert "sp-pemeriksaan-administratif" in " ".join(capsys.readouterr().out.split()).partition("bukan yatim:")[2]
 
 
-def test_what_nothing_used_before_the_layer_is_an_orphan_under_it_too(
-    capsys: pytest.CaptureFixture[str], tmp_path: Path
-) -> None:
-    layer = layers_in(tmp_path / "aturan")
-    roles = layer.parent / SHIPPED.name / "peran.yaml"
-    reword(roles, ("peran:\n", "peran:\n  - {id: juru-parkir, nama: Juru parkir}\n"))
-    matrix = matrix_of(capsys, "--rules", layer, status=1)
-    assert found_in(matrix) == [("peran-tak-terpakai", "juru-parkir", None)]
-
-
-def test_a_role_that_the_layer_brings_for_nobody_is_an_orphan(
-    capsys: pytest.CaptureFixture[str], tmp_path: Path
-) -> None:
-    layer = layers_in(
-        tmp_path / "aturan", ("      peran:\n", "      peran:\n        - {id: juru-parkir, nama: Juru parkir}\n")
-    )
-    assert found_in(matrix_of(capsys, "--rules", layer, status=1)) == [("peran-tak-terpakai", "juru-parkir", None)]
-
-
-def test_what_a_rule_of_a_layer_quotes_stands_in_its_law_or_its_row(
-    capsys: pytest.CaptureFixture[str], tmp_path: Path
-) -> None:
-    layer = layers_in(tmp_path / "aturan")
+def test_orphans_are_found_in_every_layer_and_beneath_them(capsys: pytest.CaptureFixture[str], tmp_path: Path) -> None:
+    rules = Path(shutil.copytree(rules_directory(), tmp_path / "aturan"))
+    layer = rules / "perpres-12-2021"
+    reword(rules / SHIPPED.name / "peran.yaml", ("peran:\n", "peran:\n  - {id: juru-parkir, nama: Juru parkir}\n"))
+    reword(layer / "lapisan.yaml", ("      peran:\n", "      peran:\n        - {id: juru-masak, nama: Juru masak}\n"))
     rule = "- aturan: kuorum-penawaran-terpenuhi\n"
-    quote = f"{' ' * 22}kutipan: satu penawaran cukup\n"
-    reword(layer.parent / "perpres-16-2018" / "lapisan.yaml", (rule, rule + quote))
-    found = found_in(matrix_of(capsys, "--rules", layer, status=1))
-    assert found == [("kutipan-tanpa-baris", "kuorum-penawaran-terpenuhi", "tender-seleksi/8")]
+    reword(rules / "perpres-16-2018" / "lapisan.yaml", (rule, f"{rule}{' ' * 22}kutipan: satu penawaran cukup\n"))
+    # A sample that names the regulation beneath is run by the layer all the same, so it adds no orphan.
+    samples = Path(shutil.copytree(samples_directory(), tmp_path / "samples"))
+    named = samples / "pelaksanaan-kontrak" / "administrasi-diperbaiki-dua-kali.yaml"
+    named.write_text(f"regulasi: {SHIPPED.name}\n" + named.read_text(encoding="utf-8"), encoding="utf-8")
+    matrix = matrix_of(capsys, "--rules", layer, "--samples", samples, status=1)
+    assert found_in(matrix) == [
+        ("kutipan-tanpa-baris", "kuorum-penawaran-terpenuhi", "tender-seleksi/8"),
+        ("peran-tak-terpakai", "juru-masak", None),
+        ("peran-tak-terpakai", "juru-parkir", None),
+    ]
+    assert any(f"{named.parent.name}/{named.stem}" in row["skenario"] for row in matrix["baris"])
 
 
 @pytest.mark.lama
@@ -497,5 +493,5 @@ def test_without_its_extra_the_workbook_says_how_to_install_it(
 ) -> None:
     monkeypatch.delitem(sys.modules, "pbj_rules.audit.matrix.workbook", raising=False)
     monkeypatch.setitem(sys.modules, "openpyxl", None)
-    assert main(["matrix", "--xlsx", str(tmp_path / "m.xlsx")]) == 2
+    assert main(["matrix", "--samples", str(FEW_SAMPLES), "--xlsx", str(tmp_path / "m.xlsx")]) == 2
     assert 'pip install ".[xlsx]"' in capsys.readouterr().err
