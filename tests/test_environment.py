@@ -46,9 +46,3 @@ def test_cache_that_others_can_write_is_not_used(monkeypatch, tmp_path):
         path.chmod(0o770)
     cache.put("b", 2)
     assert (cache.get("a"), cache.get("b")) == (None, None)
-
-
-def test_value_whose_inputs_changed_meanwhile_is_not_cached(monkeypatch, tmp_path):
-    monkeypatch.setenv("PBJ_CACHE", str(tmp_path))
-    assert cache.get_or_build("a", lambda: "old", unchanged=lambda: False) == "old"
-    assert cache.get_or_build("a", lambda: "new") == "new"

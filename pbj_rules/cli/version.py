@@ -7,7 +7,6 @@ import os
 import platform
 from typing import TYPE_CHECKING
 
-from pbj_rules.engine.regulation.library import key_of_rules
 from pbj_rules.runtime import cache
 from pbj_rules.version import VERSION
 
@@ -26,9 +25,7 @@ def arguments(_command: Parser) -> None:
 def run(_options: argparse.Namespace, office: Office) -> int:
     """Prints the versions of the program, the regulation and what evaluates."""
     # What was said stays true until the rules, this Python or its evaluator change: no rules are read to say it again.
-    key = key_of_rules(
-        f"versi {os.environ.get('PBJ_EVALUATOR')}", *(folder for folders in office.regulations for folder in folders)
-    )
+    key = cache.make_key([f"versi {os.environ.get('PBJ_EVALUATOR')}".encode(), office.library.key])
     told = cache.get(key)
     if told is None:
         told = [*_regulations(office.engine), _evaluator(office.engine)]

@@ -14,6 +14,7 @@ from pbj_rules.inputs.characters import UNPRINTABLE, printable, sign
 from pbj_rules.inputs.json_text import read_json
 from pbj_rules.inputs.nodes import MAX_BYTES, MAX_PROBLEMS, Node, too_many_problems
 from pbj_rules.inputs.yaml_text import read_yaml
+from pbj_rules.runtime.file_views import read_bytes
 
 __all__ = ["clean_pasted", "read_file", "read_text", "text_in"]
 
@@ -118,8 +119,7 @@ def text_in(data: bytes, name: str | None) -> str:
 
 def _bytes_of(path: Path, name: str) -> bytes:
     try:
-        with path.open("rb") as stream:
-            return stream.read(MAX_BYTES + 1)
+        return read_bytes(path, MAX_BYTES + 1)
     except FileNotFoundError:
         remedy = "periksa nama dan foldernya"
         raise InputError.of("berkas tidak ditemukan", name, remedy=remedy, kode="berkas-tidak-ditemukan") from None

@@ -13,7 +13,7 @@ from os import PathLike
 from os.path import isdir
 from pathlib import Path
 from threading import Lock
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Any, Final, cast
 
 from attrs import evolve, field, frozen
 
@@ -142,13 +142,20 @@ class Office:
 
     @cached_property
     def defaults(self) -> Defaults:
-        """The officials and wordings that its profile proposes; the example's come from the cache."""
-        from pbj_rules.documents.fields.template_folder import WORDINGS
+        """The officials and wordings that its profile proposes."""
+        return cast("Defaults", self._read_profile_part("defaults"))
 
+    def _read_profile_part(self, name: str) -> Any:
+        """The example's come from the cache, so that a case without an office needs no profile and no fields."""
         if not self.is_example:
-            return self.profile.defaults
-        files = (self._profile_file, templates_directory() / WORDINGS, *self.templates.field_files)
-        return get_or_build(make_key([b"lazim", *files]), lambda: self.profile.defaults)
+            return getattr(self.profile, name)
+
+        def read() -> Any:
+            from pbj_rules.documents.papers.profile import Profile
+
+            return getattr(Profile.from_file(default_profile(), self.templates), name)  # `profile` may be older
+
+        return get_or_build(make_key([name.encode(), self.templates.key, default_profile()]), read)
 
     @cached_property
     def former_names(self) -> Mapping[str, str]:
@@ -167,16 +174,10 @@ class Office:
     @cached_property
     def calendar(self) -> Calendar:
         """The national holidays, with the office's exceptions."""
-        from pbj_rules.engine.regulation.calendar import HOLIDAYS, national_calendar
+        from pbj_rules.engine.regulation.calendar import national_calendar
 
-        def made() -> Calendar:
-            own = self.profile.kalender
-            return evolve(national_calendar(), own=own) if own is not None else national_calendar()
-
-        if self._given_profile is not None:
-            return made()
-        files = (self._profile_file, *self.templates.field_files, HOLIDAYS)
-        return get_or_build(make_key([b"kalender", *files]), made)
+        own = self._read_profile_part("kalender")
+        return evolve(national_calendar(), own=own) if own is not None else national_calendar()
 
     @cached_property
     def engine(self) -> Engine:
@@ -266,7 +267,7 @@ class Office:
         """A digest that changes with the program, the rules and templates that it ships, and the office's files."""
         shipped = (file for home in (rules_directory(), templates_directory()) for file in sorted(home.rglob("*.*")))
         own = list_sources(self.folder) if self.folder is not None else ()
-        return make_key([self._profile_file, *filter(Path.is_file, shipped), *own])
+        return str(make_key([self._profile_file, *filter(Path.is_file, shipped), *own]))
 
     @property
     def rules(self) -> Path | None:
@@ -525,8 +526,6 @@ def _read_whole(office: Office) -> None:
     """Reads now what an office would else read later, when its files may be others."""
     _ = office.profile, office.snapshot
     _ = office.engine
-    if office.rules is not None:
-        office.library.capture(office.rules)
 
 
 _Stamps = tuple[tuple[str, int, int, int], ...]

@@ -30,10 +30,12 @@ from pbj_rules.engine.regulation.snapshot import SHIPPED_FOLDER, RuleSnapshot, S
 from pbj_rules.engine.result import Pemeriksaan
 from pbj_rules.errors import InputError, Problem, RuleError
 from pbj_rules.office.model import Office
-from pbj_rules.runtime.cache import get_or_build, make_key
+from pbj_rules.runtime.cache import Key, get_or_build, make_key
 from pbj_rules.runtime.resources import default_profile, templates_directory
 
 if TYPE_CHECKING:
+    from pathlib import Path
+
     from pbj_rules.engine.sanctions.blacklist import Blacklist
     from pbj_rules.office.store import Store
 
@@ -100,7 +102,8 @@ class PinnedOffice(Office):
         is_extended = self.pinned.has_own or base.rules is not None or rules.isian_kasus
         fields = base.fields.under(rules) if is_extended else base.fields
         adapted = _adapt_fields(fields, self.library, self._today)
-        return _PinnedTemplates(base.place, base.own, rules, base.shipped, adapted=adapted)
+        key = make_key([base.key, f"{self.pinned.digest} {next(iter(self._today.values())).versi}".encode()])
+        return _PinnedTemplates(base.place, base.own, rules, base.shipped, adapted=adapted, adapted_key=key)
 
     @cached_property
     def profile(self) -> Profile:
@@ -118,6 +121,11 @@ class PinnedOffice(Office):
 @frozen
 class _PinnedTemplates(TemplateFolder):
     adapted: Fields = field(kw_only=True, repr=False)
+    adapted_key: Key = field(kw_only=True, repr=False)
+
+    def _list_inputs(self) -> Iterator[bytes | Path | Key]:
+        yield self.adapted_key
+        yield from super()._list_inputs()
 
     @property
     def fields(self) -> Fields:

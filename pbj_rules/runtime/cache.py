@@ -1,6 +1,8 @@
 """Disk cache for regulations, checks, field declarations and compiled templates.
 
-A key is the digest of an entry's inputs, of this package and of the installed libraries, so entries never go stale.
+A key is the digest of an entry's inputs, of this package and of the installed libraries. It keeps the files and folder
+listings that it was made from, and the entry is built from those, whatever is on the disk by then. An object that was
+loaded earlier enters a key by the key that it was loaded under, never by its files.
 Entries are written atomically; a damaged or foreign one is rebuilt. Without a writable folder nothing is cached.
 """
 
@@ -14,14 +16,15 @@ import re
 import stat
 import sys
 from collections.abc import Callable, Iterable, Iterator
-from contextlib import suppress
+from contextlib import AbstractContextManager, suppress
 from functools import cache
 from pathlib import Path
 from typing import Any, Final, TypeVar, cast
 
+from pbj_rules.runtime.file_views import View, get_views, open_views, read_bytes
 from pbj_rules.runtime.resources import PACKAGE
 
-__all__ = ["get", "get_or_build", "make_key", "put"]
+__all__ = ["Key", "get", "get_or_build", "make_key", "pin", "put"]
 
 MAX_ENTRIES: Final = 1000  # the shipped templates take about 250
 _DIGEST: Final = 32
@@ -33,25 +36,36 @@ _SUFFIX: Final = ".pbjcache"
 T = TypeVar("T")
 
 
-def make_key(pieces: Iterable[bytes | Path]) -> str:
+class Key(str):
+    """A digest, with the ``view`` of what was read to make it."""
+
+    view: View
+
+
+def make_key(pieces: Iterable[bytes | Path | Key]) -> Key:
     """Return the key for an entry built from these inputs; a file counts by its name and content.
 
+    Where the builder lists folders, pass a generator that lists them too, so that the key keeps those listings.
     An unreadable file gives the empty key, which is never cached, so that the builder reports the error.
     """
-    digest = hashlib.sha256(_fingerprint_program())
-    for piece in pieces:
-        try:
-            parts = (piece,) if isinstance(piece, bytes) else (os.fsencode(piece), _read_file(piece))
-        except OSError:
-            return ""
-        for part in parts:
-            digest.update(len(part).to_bytes(8) + part)
-    return digest.hexdigest()
+    digest, view, key = hashlib.sha256(_fingerprint_program()), View(), Key()
+    with suppress(OSError), open_views(view, *get_views()):
+        for piece in pieces:
+            if isinstance(piece, Key):
+                view.update(piece.view)
+                if not piece:
+                    break
+            for part in (os.fsencode(piece), read_bytes(piece)) if isinstance(piece, Path) else (os.fsencode(piece),):
+                digest.update(len(part).to_bytes(8) + part)
+        else:
+            key = Key(digest.hexdigest())
+    key.view = view
+    return key
 
 
-def _read_file(path: Path) -> bytes:
-    with open(path, "rb", buffering=0) as file:  # a buffer costs as much as reading these small files
-        return file.readall()
+def pin(key: str) -> AbstractContextManager[None]:
+    """Within this block, files and listings are those that the key was made from."""
+    return open_views(dict(key.view)) if isinstance(key, Key) and key.view else open_views()
 
 
 @cache
@@ -75,12 +89,12 @@ def _stat_files(folder: str) -> Iterator[tuple[str, int, int]]:
             yield from _stat_files(entry.path)
 
 
-def get_or_build(key: str, build: Callable[[], T], unchanged: Callable[[], bool] = lambda: True) -> T:
-    """Return the cached object, or build it; it is cached only if its inputs are still ``unchanged`` afterwards."""
+def get_or_build(key: str, build: Callable[[], T]) -> T:
+    """Return the cached object, or build it from the files that the key was made from."""
     if (cached := get(key)) is not None:
         return cast(T, pickle.loads(cached))
-    built = build()
-    if key and unchanged():
+    with pin(key):
+        built = build()
         put(key, pickle.dumps(built))
     return built
 
@@ -105,9 +119,9 @@ def get(key: str) -> Any:
 
 
 def put(key: str, entry: Any) -> None:
-    """Store an entry; failure to do so is no error."""
-    folder = _folder()
-    if folder is None or not key:
+    """Store an entry, unless the enclosing `pin` read something that the key lacks. Failure is no error."""
+    folder, covered = _folder(), key.view if isinstance(key, Key) else {}
+    if folder is None or not key or (covered and any(view.keys() - covered for view in get_views())):
         return
     import tempfile
 

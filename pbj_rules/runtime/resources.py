@@ -7,6 +7,8 @@ import os
 from pathlib import Path
 from typing import Final
 
+from pbj_rules.runtime.file_views import get_views, recall
+
 __all__ = [
     "BLOCKS",
     "DEFAULT_REGULATION",
@@ -20,6 +22,7 @@ __all__ = [
     "SHEETS",
     "cases_in",
     "default_profile",
+    "is_file",
     "list_files",
     "list_word_files",
     "regulation_directories",
@@ -71,21 +74,30 @@ def templates_directory() -> Path:
 
 def list_files(directory: Path, pattern: str) -> list[Path]:
     """Return the matching files, sorted, without hidden ones and the lock files that editors leave."""
-    if not os.path.isdir(directory):
-        return []
     first, _, rest = pattern.partition("/")
-    try:  # every start lists hundreds of files, for which Path.glob, is_dir and sorting paths are slow
-        with os.scandir(directory) as listing:
-            entries = [one for one in listing if not one.name.startswith(("~", "."))]
-    except PermissionError:
-        return []
+    entries = recall("listing", directory, lambda: _scan(directory))
     if first == "**":
-        folders = [one for one in entries if one.is_dir(follow_symlinks=False)]
-        found = list_files(directory, rest) + [path for one in folders for path in list_files(Path(one), pattern)]
+        folders = [directory / name for name, is_folder, is_link in entries if is_folder and not is_link]
+        found = list_files(directory, rest) + [path for one in folders for path in list_files(one, pattern)]
         return sorted(found, key=lambda path: os.path.normcase(path).split(os.sep))
-    names = fnmatch.filter([one.name for one in entries if _is_folder(one) == bool(rest)], first)
+    names = fnmatch.filter([name for name, is_folder, _ in entries if is_folder == bool(rest)], first)
     paths = [directory / name for name in sorted(names, key=os.path.normcase)]
     return [file for path in paths for file in list_files(path, rest)] if rest else paths
+
+
+def is_file(path: Path) -> bool:
+    """Like `Path.is_file`, but in an open file view it agrees with `list_files`."""
+    return bool(list_files(path.parent, path.name)) if get_views() else path.is_file()
+
+
+def _scan(directory: Path) -> list[tuple[str, bool, bool]]:
+    if not os.path.isdir(directory):
+        return []
+    try:  # every start lists hundreds of files, for which Path.glob, is_dir and sorting paths are slow
+        with os.scandir(directory) as listing:
+            return [(one.name, _is_folder(one), one.is_symlink()) for one in listing if one.name[0] not in "~."]
+    except PermissionError:
+        return []
 
 
 def _is_folder(entry: os.DirEntry[str]) -> bool:

@@ -5,6 +5,8 @@ import os
 import pytest
 
 from pbj_rules.runtime import cache
+from pbj_rules.runtime.file_views import read_bytes
+from pbj_rules.runtime.resources import list_files
 
 
 def test_eviction_spares_files_that_the_cache_did_not_write(tmp_path, monkeypatch):
@@ -40,3 +42,33 @@ def test_key_follows_the_package_and_its_libraries(tmp_path, monkeypatch, added,
     (tmp_path / added).parent.mkdir(parents=True)
     (tmp_path / added).touch()
     assert (cache.make_key([b"entry"]) != before) is changes
+
+
+@pytest.fixture
+def folder(tmp_path, monkeypatch):
+    monkeypatch.setenv("PBJ_CACHE", str(tmp_path / "cache"))
+    (tmp_path / "a.txt").write_text("old")
+    return tmp_path
+
+
+@pytest.mark.parametrize(
+    "change",
+    [lambda file: file.write_text("new"), lambda file: file.unlink(), lambda file: file.with_name("b.txt").touch()],
+    ids=["edited", "removed", "added"],
+)
+def test_entry_is_built_from_what_its_key_read(folder, change):
+    key = cache.make_key(file for home in [folder] for file in list_files(home, "*.txt"))
+    change(folder / "a.txt")
+    assert cache.get_or_build(key, lambda: [read_bytes(file) for file in list_files(folder, "*.txt")]) == [b"old"]
+    assert cache.get_or_build(key, list) == [b"old"]
+
+
+def test_entry_that_read_more_than_its_key_is_not_stored(folder):
+    (folder / "b.txt").write_text("other")
+    key = cache.make_key([folder / "a.txt"])
+    assert cache.get_or_build(key, lambda: read_bytes(folder / "b.txt")) == b"other"
+    assert cache.get(key) is None
+
+
+def test_unreadable_file_empties_every_key_made_from_it(folder):
+    assert cache.make_key([b"outer", cache.make_key([folder / "missing.txt"])]) == ""

@@ -15,12 +15,11 @@ from pbj_rules.documents.checks.values import CaseValues, TrackedValues
 from pbj_rules.engine.case.model import Case, written_value
 from pbj_rules.engine.language.saying import say_value
 from pbj_rules.engine.language.tree import Kind
-from pbj_rules.engine.regulation.library import key_of_rules
+from pbj_rules.engine.regulation.library import shipped_regulations
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import Bunyi, Pemeriksaan
 from pbj_rules.runtime.cache import get_or_build, make_key
 from pbj_rules.runtime.records import cached_property, frozen
-from pbj_rules.runtime.resources import regulation_directories
 from pbj_rules.values.formatting import tanggal_panjang
 from pbj_rules.values.money import round_money
 from pbj_rules.values.number_words import find_numbers
@@ -141,10 +140,9 @@ class Checks:
     @cached_property
     def _read(self) -> ReadChecks:
         """As an earlier run kept them, else read from the rules."""
-        files = self.templates.field_files
         # Pinned rules borrow today's roles and case fields, which their digest does not cover.
         rules = " ".join((self.regulation.versi, *self.regulation.peran, *self.regulation.isian_kasus))
-        key = make_key([b"pemeriksaan", rules.encode(), *(str(f).encode() for f in files), *files])
+        key = make_key([b"pemeriksaan", rules.encode(), self.templates.key])
 
         def read() -> ReadChecks:
             from pbj_rules.documents.checks.reading import read_checks
@@ -167,7 +165,7 @@ class Checks:
             }
             return {name: tuple(source for source in sources if source is not None) for name, sources in cited.items()}
 
-        return get_or_build(key_of_rules(f"dasar {self.regulation.versi}", *regulation_directories()), found)
+        return get_or_build(make_key([f"dasar {self.regulation.versi}".encode(), shipped_regulations().key]), found)
 
     @cached_property
     def _quantities(self) -> dict[str, Told]:

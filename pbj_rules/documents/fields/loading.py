@@ -21,7 +21,7 @@ from pbj_rules.inputs import Node, merge_nodes, read_file, shapes
 from pbj_rules.inputs.declarations import Made
 from pbj_rules.inputs.formats import KEY, old_folder, read_versioned
 from pbj_rules.runtime.cache import get_or_build, make_key
-from pbj_rules.runtime.resources import FIELDS, OWN_TEMPLATES, list_files, template_paths, templates_directory
+from pbj_rules.runtime.resources import FIELDS, OWN_TEMPLATES, is_file, list_files, template_paths, templates_directory
 
 __all__ = ["is_outdated", "read_fields", "read_part_values"]
 
@@ -38,14 +38,14 @@ def read_fields(folder: Path, own: Path | None = None) -> Fields:
     Raises InputError with all faults of all files.
     """
     homes = (folder,) if own is None else (folder, own)
-    common = [home / FIELDS for home in homes if home is folder or (home / FIELDS).is_file()]
+    common = [home / FIELDS for home in homes if home is folder or is_file(home / FIELDS)]
     papers: dict[str, tuple[Path, ...]] = {}
     for file in (file for home in homes for file in list_files(home / "isian", "*.yaml")):
         papers[file.stem] = (*papers.get(file.stem, ()), file)
     own_files = {} if own is None else template_paths(own / OWN_TEMPLATES)
     bare = tuple(file for name, file in own_files.items() if name not in papers)
     # An office's paper may include a part that its older template folder lacks.
-    base = folder if (folder / _PARTS).is_dir() else templates_directory()
+    base = folder if list_files(folder / _PARTS, "*.yaml") else templates_directory()
     parts = tuple(file for home in (base, *homes[1:]) for file in list_files(home / _PARTS, "*.yaml"))
     files = [*common, *parts, *(file for layers in papers.values() for file in layers)]
     key = make_key([b"isian", *files, *(str(file).encode() for file in bare)])  # empty if one cannot be read

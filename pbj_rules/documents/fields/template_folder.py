@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Final
@@ -10,12 +10,14 @@ from typing import TYPE_CHECKING, Any, Final
 from attrs import field, frozen
 
 from pbj_rules.inputs.formats import read_versioned
+from pbj_rules.runtime.cache import Key, make_key, pin
 from pbj_rules.runtime.resources import (
     BLOCKS,
     DEFINITIONS,
     FIELDS,
     OWN_TEMPLATES,
     SHEETS,
+    is_file,
     list_files,
     list_word_files,
     template_paths,
@@ -51,6 +53,18 @@ class TemplateFolder:
     own: Path | None = None
     rules: Regulation | None = field(default=None, eq=False, repr=False)
     shipped: Path = field(factory=templates_directory)
+    _keys: list[Key] = field(factory=list, init=False, eq=False, repr=False)
+
+    @property
+    def key(self) -> Key:
+        """The cache key of `fields`, `definitions` and `usual`, which all come from the files as it first read them."""
+        if not self._keys:  # not a cached property: threads that race must end with the same key
+            self._keys.append(make_key(self._list_inputs()))
+        return self._keys[0]
+
+    def _list_inputs(self) -> Iterator[bytes | Path | Key]:
+        yield ascii((self._declaring, self.own_files, self.rules and self.rules.versi)).encode()
+        yield from (*self.field_files, *list_files(self._declaring, WORDINGS))
 
     @cached_property
     def files(self) -> Mapping[str, Path]:
@@ -69,7 +83,8 @@ class TemplateFolder:
         """The declared fields of the papers. Raises InputError for invalid declarations."""
         from pbj_rules.documents.fields.loading import read_fields  # most cases give their papers nothing
 
-        fields = read_fields(self._declaring, self.own)
+        with pin(self.key):
+            fields = read_fields(self._declaring, self.own)
         return fields if self.rules is None else fields.under(self.rules)
 
     @cached_property
@@ -77,12 +92,9 @@ class TemplateFolder:
         """The shipped definitions with this folder's and the office's overrides. Raises InputError."""
         from pbj_rules.documents.fields.definitions import read_definitions
 
-        return read_definitions(self._definition_files, self.fields)
-
-    @property
-    def _definition_files(self) -> tuple[Path, ...]:
-        homes = dict.fromkeys((templates_directory(), self._declaring, self.own))
-        return tuple(home / DEFINITIONS for home in homes if home is not None and (home / DEFINITIONS).is_file())
+        with pin(self.key):
+            homes = dict.fromkeys(filter(None, (templates_directory(), self._declaring, self.own)))
+            return read_definitions([file for home in homes for file in list_files(home, DEFINITIONS)], self.fields)
 
     def names(self, paper: str) -> Mapping[str, Meaning]:
         """Return the variables that a paper's template may use, with their meanings."""
@@ -120,33 +132,31 @@ class TemplateFolder:
     @property
     def _declaring(self) -> Path:
         """The folder whose files declare the fields."""
-        return next((folder for folder in _near(self.place) if (folder / FIELDS).is_file()), self.shipped)
+        return next((folder for folder in _near(self.place) if is_file(folder / FIELDS)), self.shipped)
 
     @cached_property
     def usual(self) -> Mapping[str, Any]:
         """The default wordings for every office. Raises InputError for an invalid file."""
         from pbj_rules.inputs.shapes import parse_shape
 
-        file = self._declaring / WORDINGS
-        if not file.is_file():
-            return {}
-        said: Mapping[str, Any] = parse_shape(self.fields.usual_shape(), read_versioned(file, "templat"), str(file))
+        with pin(self.key):
+            if not is_file(file := self._declaring / WORDINGS):
+                return {}
+            node = read_versioned(file, "templat")
+        said: Mapping[str, Any] = parse_shape(self.fields.usual_shape(), node, str(file))
         return said
 
-    @cached_property
+    @property
     def field_files(self) -> tuple[Path, ...]:
-        """The files that declare the fields and definitions."""
-        homes = (self._declaring, *(() if self.own is None else (self.own,)))
-        patterns = (FIELDS, "isian/*.yaml", "isian/bagian/*.yaml")
-        fields = (file for home in homes for at in patterns for file in list_files(home, at))
-        # A folder without parts uses the shipped ones.
-        parts = () if self._declaring == templates_directory() else list_files(templates_directory(), patterns[-1])
-        return (*fields, *parts, *self._definition_files)
+        """The files that declare the fields and definitions, and the shipped ones that they may fall back on."""
+        homes = dict.fromkeys(filter(None, (templates_directory(), self.shipped, self._declaring, self.own)))
+        patterns = (FIELDS, "isian/*.yaml", "isian/bagian/*.yaml", DEFINITIONS)
+        return tuple(file for home in homes for at in patterns for file in list_files(home, at))
 
     @property
     def sheets(self) -> dict[str, Path]:
         """The shipped templates of cover sheets, which an office cannot override."""
-        return {path.stem: path for path in sorted((self.shipped / SHEETS).glob("*.docx"))}
+        return {path.stem: path for path in list_files(self.shipped / SHEETS, "*.docx")}
 
     @property
     def regulations(self) -> tuple[Regulation, ...]:

@@ -21,6 +21,7 @@ from pbj_rules.documents.lint.page_reading import (
 from pbj_rules.documents.ooxml.markup import w
 from pbj_rules.documents.ooxml.packing import BODY
 from pbj_rules.documents.templates.blocks import Call, lists_fault, rename_tags, renamed
+from pbj_rules.documents.templates.compiled import make_file_key
 from pbj_rules.documents.templates.jinja.printing import TemplateFaultError
 from pbj_rules.documents.templates.jinja.tags import tags_of
 from pbj_rules.documents.templates.mending import typed_text
@@ -81,11 +82,9 @@ class Shelf:
 
 def read_shelf(files: Mapping[str, Path]) -> Shelf:
     """Read the blocks in these files, or reuse the shelf while none of them has changed."""
-    try:
-        key = cache.make_key(part for file in files.values() for part in (ascii(file.name).encode(), file.read_bytes()))
-    except OSError:
-        return _build_shelf.__wrapped__(tuple(files.items()), "")
-    return _build_shelf(tuple(files.items()), key)
+    key = cache.make_key(map(make_file_key, files.values()))
+    with cache.pin(key):
+        return (_build_shelf if key else _build_shelf.__wrapped__)(tuple(files.items()), key)
 
 
 @lru_cache(maxsize=4)

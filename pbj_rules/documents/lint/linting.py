@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from os import PathLike
 from pathlib import Path
 from types import MappingProxyType
@@ -18,6 +18,7 @@ from pbj_rules.documents.lint.block_reading import read_shelf
 from pbj_rules.documents.lint.closed_values import checked_names, closed_values
 from pbj_rules.documents.lint.template_reading import ReadTemplate, read_parts
 from pbj_rules.documents.ooxml.packing import unpack
+from pbj_rules.engine.regulation.library import shipped_regulations
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.runtime import cache
 from pbj_rules.runtime.deprecation import accept_old_calls
@@ -68,22 +69,21 @@ def _check_whole(templates: TemplateFolder) -> list[Problem]:
         fields = templates.fields
     except InputError as error:
         return list(error.problems)
-    key = _key(templates)
-    if key and cache.get(key):
+    key = cache.make_key(_list_inputs(templates))
+    if cache.get(key):
         return []
-    problems = [*_missing(templates, fields), *_check(templates, fields)]
-    if key and not problems:
-        cache.put(key, True)
+    with cache.pin(key):
+        problems = [*_missing(templates, fields), *_check(templates, fields)]
+        if not problems:
+            cache.put(key, True)
     return problems
 
 
-def _key(templates: TemplateFolder) -> str:
-    """Under what the cache has these templates; empty where a file cannot be read, which checking it then tells."""
+def _list_inputs(templates: TemplateFolder) -> Iterator[bytes | Path | cache.Key]:
     pages = [*templates.files.values(), *templates.sheets.values()]
     blocks = (block for page in pages for block in templates.blocks_of(page).values())
-    files = dict.fromkeys([*templates.field_files, *pages, *blocks])
-    known = repr([regulation.versi for regulation in templates.regulations])
-    return cache.make_key([b"periksa", known.encode(), *files])
+    yield f"periksa {templates == templates.beneath}".encode()  # only then are the sheets checked
+    yield from (shipped_regulations().key, SHIPPED.key, templates.key, *dict.fromkeys([*pages, *blocks]))
 
 
 def _is_block(file: Path, templates: TemplateFolder) -> bool:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from contextlib import suppress
 from functools import partial
 from pathlib import Path
 
@@ -16,8 +15,9 @@ from pbj_rules.documents.lint.page_reading import Source, problem_at, read_page,
 from pbj_rules.documents.lint.tracing import Tracer
 from pbj_rules.documents.ooxml.markup import parse
 from pbj_rules.documents.ooxml.package import Package
-from pbj_rules.documents.ooxml.packing import BODY, MAX_TEMPLATE_BYTES
+from pbj_rules.documents.ooxml.packing import BODY
 from pbj_rules.documents.templates.blocks import BlockError, Call, Room
+from pbj_rules.documents.templates.compiled import make_file_key
 from pbj_rules.documents.templates.dressing import PAGES
 from pbj_rules.documents.templates.jinja.printing import TemplateFaultError
 from pbj_rules.documents.templates.mending import list_tagged_notes
@@ -48,13 +48,14 @@ class ReadTemplate:
 def read_parts(path: Path, vocabulary: Mapping[str, Meaning] | None, faults: BlockFaults) -> ReadTemplate:
     """A template; what shows in its blocks goes to ``faults``. ``vocabulary``: None where any name may be used."""
     shelf = faults.shelf
-    key = shelf.key and cache.make_key([b"baca", shelf.key.encode(), ascii(vocabulary).encode(), _read_content(path)])
+    key = shelf.key and cache.make_key([b"baca", shelf.key.encode(), ascii(vocabulary).encode(), make_file_key(path)])
     if entry := cache.get(key):
         used, always, blocks, calls = entry
         faults.calls.update(calls)
         return ReadTemplate([], used, always, blocks)
     try:
-        parts = open_template(path)
+        with cache.pin(key):
+            parts = open_template(path)
     except TemplateFaultError as fault:
         expected = "templat Word (.docx) yang aman"
         return ReadTemplate([Problem(fault.message, str(path), path=fault.place, expected=expected)], whole=False)
@@ -63,15 +64,9 @@ def read_parts(path: Path, vocabulary: Mapping[str, Meaning] | None, faults: Blo
     faults.merge(own)
     # Problems name their files, so only a faultless reading holds for a copy elsewhere.
     if read.whole and not read.problems and not own.found:
-        cache.put(key, (read.used, read.always, read.blocks, dict(own.calls)))
+        with cache.pin(key):
+            cache.put(key, (read.used, read.always, read.blocks, dict(own.calls)))
     return read
-
-
-def _read_content(path: Path) -> bytes:
-    """Empty for a file that cannot be read; opening it as a template then says why."""
-    with suppress(OSError), path.open("rb") as file:
-        return file.read(MAX_TEMPLATE_BYTES + 1)
-    return b""
 
 
 @define

@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from functools import lru_cache
 from pathlib import Path
 
 from attrs import evolve
 
-from pbj_rules.documents.fields.declared import Fields
 from pbj_rules.documents.fields.template_folder import TemplateFolder
 from pbj_rules.documents.templates.compiled import CompiledTemplate, Stamp, stamps_of
+from pbj_rules.engine.regulation.library import shipped_regulations
 from pbj_rules.errors import Problem
 from pbj_rules.runtime import cache
 from pbj_rules.runtime.resources import templates_directory
@@ -22,8 +22,7 @@ def check_template(paper: str, template: CompiledTemplate, templates: TemplateFo
     """Return what ``pbj check`` finds in a template and the blocks it uses. An unused field harms no paper."""
     if _is_shipped(template.path, template.blocks):
         return []
-    version = "" if templates.rules is None else templates.rules.versi
-    return list(_lint(paper, templates, templates.fields, version, stamps_of([template.path, *template.blocks])))
+    return list(_lint(paper, templates, templates.key, stamps_of([template.path, *template.blocks])))
 
 
 def check_output(paper: str, template: CompiledTemplate, changed: Mapping[str, bytes]) -> list[Problem]:
@@ -48,18 +47,22 @@ def _is_shipped(path: Path, blocks: tuple[Path, ...]) -> bool:
 
 
 @lru_cache(maxsize=512)
-def _lint(
-    paper: str, templates: TemplateFolder, _fields: Fields, version: str, stamps: tuple[Stamp, ...]
-) -> tuple[Problem, ...]:
+def _lint(paper: str, templates: TemplateFolder, _key: str, _stamps: tuple[Stamp, ...]) -> tuple[Problem, ...]:
     """Every argument is part of the memory cache's key. A pass is also cached on disk."""
-    key = cache.make_key([b"terbit", version.encode(), *templates.field_files, *(Path(one.file) for one in stamps)])
+
+    def list_inputs() -> Iterator[bytes | Path | cache.Key]:
+        path = templates.files[paper]
+        yield from (b"terbit", shipped_regulations().key, templates.key, path, *templates.blocks_of(path).values())
+
+    key = cache.make_key(list_inputs())
     if cache.get(key):
         return ()
     from pbj_rules.documents.lint.linting import read_template
 
-    problems = read_template(paper, templates).problems
-    if not problems:
-        cache.put(key, True)
+    with cache.pin(key):
+        problems = read_template(paper, templates).problems
+        if not problems:
+            cache.put(key, True)
     return tuple(_refuse(paper, problem) for problem in problems)
 
 

@@ -18,6 +18,7 @@ from pbj_rules.documents.templates.look import Look
 from pbj_rules.documents.templates.mending import list_tagged_notes, mend_tags
 from pbj_rules.documents.templates.opening import open_template
 from pbj_rules.documents.templates.signposts import Signs, part_words
+from pbj_rules.runtime.cache import make_key, pin
 
 __all__ = ["compose_template", "dressed_template"]
 
@@ -49,17 +50,17 @@ def _blocks(paths: Sequence[Path], signs: Signs | None) -> Blocks:
     files = {name_of(path)[0]: path for path in paths}
 
     def opened(name: str) -> Mapping[str, bytes]:
-        status = files[name].stat()
-        return _opened(files[name], name, status.st_mtime_ns, status.st_size)
+        return _opened(files[name], name, make_key([files[name]]))
 
     signed = cache(lambda name: _open(files[name], name, signs))
     return Blocks({name: name_of(file)[1] for name, file in files.items()}, opened if signs is None else signed)
 
 
 @lru_cache(maxsize=256)
-def _opened(file: Path, name: str, *_: int) -> Mapping[str, bytes]:
-    """A block, opened once a process while its time and size stay the same: sixty templates share a few."""
-    return _open(file, name, None)
+def _opened(file: Path, name: str, key: str) -> Mapping[str, bytes]:
+    """A block, opened once for each content: sixty templates share a few."""
+    with pin(key):
+        return _open(file, name, None)
 
 
 def _open(file: Path, name: str, signs: Signs | None) -> Mapping[str, bytes]:

@@ -9,6 +9,7 @@ from pbj_rules.documents.ooxml.packing import MAX_TEMPLATE_BYTES
 from pbj_rules.documents.templates.jinja.printing import TemplateFaultError
 from pbj_rules.documents.templates.normalising import Change, Normalised, normalise_template
 from pbj_rules.errors import reason_of
+from pbj_rules.runtime.file_views import read_bytes
 from pbj_rules.runtime.resources import BLOCKS
 
 __all__ = ["list_changes", "open_template"]
@@ -29,8 +30,7 @@ def list_changes(path: Path) -> tuple[Change, ...]:
 
 def _load(path: Path, block: str) -> Normalised:
     try:
-        with path.open("rb") as file:
-            data = file.read(MAX_TEMPLATE_BYTES + 1)
+        data = read_bytes(path, MAX_TEMPLATE_BYTES + 1)
     except OSError as error:
         raise TemplateFaultError(reason_of(error), "") from error
     return normalise_template(data, block=block or (name_of(path)[0] if path.absolute().parent.name == BLOCKS else ""))

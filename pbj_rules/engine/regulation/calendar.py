@@ -13,6 +13,7 @@ from pbj_rules.errors import RuleError
 from pbj_rules.inputs import Node, read_file
 from pbj_rules.inputs.declarations import Made, key
 from pbj_rules.inputs.shapes import INVALID, Day, Integer, Listed, MapOf, Place, Text, TupleOf, read_shape
+from pbj_rules.runtime.cache import get_or_build, make_key
 from pbj_rules.runtime.records import cached_property
 from pbj_rules.runtime.resources import rules_directory
 from pbj_rules.values.formatting import hari
@@ -128,6 +129,10 @@ class Calendar:
 @cache
 def national_calendar() -> Calendar:
     """The holidays and collective leave that `rules/hari-libur.yaml` holds. Raises RuleError where it is damaged."""
+    return get_or_build(make_key([b"kalender", HOLIDAYS]), _read_holidays)
+
+
+def _read_holidays() -> Calendar:
     read, problems = read_shape(HOLIDAY_FILE, read_file(HOLIDAYS), str(HOLIDAYS))
     if problems:
         raise RuleError(problems)

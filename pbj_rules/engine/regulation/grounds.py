@@ -12,9 +12,11 @@ from pbj_rules.engine.regulation.citations import Passage
 from pbj_rules.engine.regulation.files import TEXT_NAME
 from pbj_rules.engine.regulation.laws import Law, read_law
 from pbj_rules.engine.regulation.layers import read_layer
+from pbj_rules.engine.regulation.library import shipped_regulations
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.errors import Problem
-from pbj_rules.runtime.resources import LAYER_NAME, rules_directory
+from pbj_rules.runtime.cache import pin
+from pbj_rules.runtime.resources import LAYER_NAME, list_files, rules_directory
 
 __all__ = ["ground_problems", "read_national_laws", "source_of"]
 
@@ -42,11 +44,12 @@ def source_of(passage: Passage, regulation: Regulation, home: Path | None = None
 @lru_cache(4)
 def read_national_laws(home: Path) -> tuple[tuple[date, Law], ...]:
     """The texts of national law, the oldest first, each with its first day."""
-    layers = [read_layer(file.parent) for file in home.glob(f"*/{LAYER_NAME}")]
-    return tuple(
-        (layer.berlaku.sejak, read_law(home / layer.id / TEXT_NAME, layer.id, layer.sebutan, layer.pedoman))
-        for layer in sorted(layers, key=lambda one: one.berlaku.sejak)
-    )
+    with pin(shipped_regulations().key):  # the result outlives edits, so it must be that of this key
+        layers = [read_layer(file.parent) for file in list_files(home, f"*/{LAYER_NAME}")]
+        return tuple(
+            (layer.berlaku.sejak, read_law(home / layer.id / TEXT_NAME, layer.id, layer.sebutan, layer.pedoman))
+            for layer in sorted(layers, key=lambda one: one.berlaku.sejak)
+        )
 
 
 def ground_problems(regulation: Regulation) -> Iterator[Problem]:

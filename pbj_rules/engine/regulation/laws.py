@@ -15,6 +15,8 @@ from typing import Final
 from attrs import frozen
 
 from pbj_rules.errors import RuleError
+from pbj_rules.runtime.file_views import read_bytes
+from pbj_rules.runtime.resources import is_file
 
 __all__ = ["Law", "newest", "read_law", "same_words", "text_in"]
 
@@ -108,7 +110,7 @@ def read_law(file: Path, name: str, sebutan: str, pedoman: bool) -> Law:
 def _read_amendments(file: Path) -> dict[str, str]:
     """Return what a law does to each place that it amends. The list is optional."""
     amendments: dict[str, str] = {}
-    for number, line in enumerate(text_in(file).splitlines() if file.exists() else (), 1):
+    for number, line in enumerate(text_in(file).splitlines() if is_file(file) else (), 1):
         entry = same_words(line.partition("#")[0])
         if found := _AMENDMENT.fullmatch(entry):
             amendments[found[1]] = found[2]
@@ -122,7 +124,7 @@ def _read_amendments(file: Path) -> dict[str, str]:
 def text_in(file: Path) -> str:
     """The text of a regulation or a law. Raises RuleError where it cannot be read."""
     try:
-        return file.read_text(encoding="utf-8-sig")
+        return read_bytes(file).decode("utf-8-sig").replace("\r\n", "\n").replace("\r", "\n")
     except (OSError, UnicodeDecodeError) as error:
         remedy = "salin naskah peraturan itu ke sana"
         raise RuleError.of("naskah tidak dapat dibaca", str(file), None, "", "teks UTF-8", remedy) from error

@@ -23,7 +23,8 @@ from pbj_rules.inputs import Node
 from pbj_rules.inputs.declarations import Made, inline, key
 from pbj_rules.inputs.formats import old_folder, read_versioned
 from pbj_rules.inputs.shapes import Day, Flag, ListOf, Place, Record, Shape, TupleOf, nearest, read_shape
-from pbj_rules.runtime.resources import LAYER_NAME
+from pbj_rules.runtime.cache import make_key, pin
+from pbj_rules.runtime.resources import LAYER_NAME, is_file, list_files
 
 __all__ = [
     "LAYER_FILE",
@@ -141,7 +142,7 @@ def read_layers(directory: Path) -> Layers:
     directory = _named(directory)
     found: list[tuple[Layer, Place]] = []
     seen: set[Path] = set()
-    while (path := directory / LAYER_NAME).is_file():
+    while is_file(path := directory / LAYER_NAME):
         layer, place = _read(path)
         found.insert(0, (layer, place))
         seen.add(directory)
@@ -180,7 +181,7 @@ def read_layers(directory: Path) -> Layers:
 def base_of(directory: Path) -> Path:
     """The folder of the regulation at the bottom of the layers whose uppermost stands in ``directory``."""
     directory = _named(directory)
-    while (directory / LAYER_NAME).is_file():
+    while is_file(directory / LAYER_NAME):
         directory = directory.parent / read_layer(directory).dasar
     return directory
 
@@ -200,7 +201,7 @@ def succession(folders: Mapping[str, Path]) -> Iterator[tuple[str, str]]:
 
     Last comes what they all lie on.
     """
-    layers = {name: read_layer(folder) for name, folder in folders.items() if (folder / LAYER_NAME).is_file()}
+    layers = {name: read_layer(folder) for name, folder in folders.items() if is_file(folder / LAYER_NAME)}
     over = {layer.dasar: name for name, layer in layers.items()}
     chain = [name for name in over if name not in layers][:1]
     while chain and chain[-1] in over:
@@ -221,7 +222,7 @@ def list_layer_entries(base: Path) -> set[tuple[str, str]]:
 
 def list_layer_changes(base: Path) -> Iterator[Node]:
     """Yield what each point of the layers beside a regulation changes."""
-    for path in _named(base).parent.glob(f"*/{LAYER_NAME}"):
+    for path in list_files(_named(base).parent, f"*/{LAYER_NAME}"):
         with suppress(RuleError):  # a broken layer stops only who chooses it
             points = [
                 point.value for file, _ in (_read(path), *_read_topics(path.parent)) for point in file.pengecualian
@@ -230,18 +231,16 @@ def list_layer_changes(base: Path) -> Iterator[Node]:
 
 
 def _read_topics(folder: Path) -> Iterator[tuple[Topic, Place]]:
-    for path in sorted(one for one in folder.glob("*.yaml") if one.name != LAYER_NAME):
-        status = path.stat()
-        node, topic, problems = _shaped(path, status.st_mtime_ns, status.st_size)
+    for path in (one for one in list_files(folder, "*.yaml") if one.name != LAYER_NAME):
+        node, topic, problems = _shaped(path, make_key([path]))
         if problems:
             raise RuleError(problems)
         yield topic, Place(str(path), [], line=node.line, node=node)
 
 
 def _read(path: Path) -> tuple[Layer, Place]:
-    status = path.stat()
-    node, layer, problems = _shaped(path, status.st_mtime_ns, status.st_size)
-    problems = [*problems, *unread_files(path.parent, [one.name for one in path.parent.glob("*.yaml")])]
+    node, layer, problems = _shaped(path, make_key([path]))
+    problems = [*problems, *unread_files(path.parent, [one.name for one in list_files(path.parent, "*.yaml")])]
     if problems:
         raise RuleError(problems)
     place = Place(str(path), [], line=node.line, node=node)
@@ -252,10 +251,11 @@ def _read(path: Path) -> tuple[Layer, Place]:
 
 
 @lru_cache(maxsize=128)
-def _shaped(path: Path, *_: int) -> tuple[Node, Any, list[Problem]]:
-    """A file, read once while its time and size stay the same: each layer looks at those beneath and over it."""
+def _shaped(path: Path, key: str) -> tuple[Node, Any, list[Problem]]:
+    """A file, parsed once for each content: each layer looks at those beneath and over it."""
     try:
-        node = read_versioned(path, "aturan")
+        with pin(key):
+            node = read_versioned(path, "aturan")
     except InputError as error:
         raise RuleError(error.problems) from error
     if isinstance(node.value, dict) and "naskah" in node.value and "sebutan" not in node.value:
@@ -277,7 +277,7 @@ def _validity(layer: Layer, home: Path) -> Validity:
 
 def _following(name: str, home: Path) -> Layer | None:
     """The next law over a layer, if there is one; a guideline carries out the law beneath and does not end it."""
-    for path in sorted(home.glob(f"*/{LAYER_NAME}")):
+    for path in list_files(home, f"*/{LAYER_NAME}"):
         with suppress(RuleError):  # a broken layer stops only who chooses it
             layer, _ = _read(path)
             if layer.dasar == name:

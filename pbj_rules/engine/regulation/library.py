@@ -11,12 +11,11 @@ from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, TypeVar
 
-from pbj_rules.runtime.cache import get_or_build, make_key
+from pbj_rules.runtime.cache import Key, get_or_build, make_key, pin
 from pbj_rules.runtime.logs import log
-from pbj_rules.runtime.resources import HEAD_NAME, LAYER_NAME, list_files, regulation_directories
+from pbj_rules.runtime.resources import HEAD_NAME, LAYER_NAME, is_file, list_files, regulation_directories
 
 if TYPE_CHECKING:
-    from pbj_rules.engine.regulation.loading import Files
     from pbj_rules.engine.regulation.model import Regulation
 
 __all__ = ["Library", "in_force", "key_of_rules", "shipped_regulations"]
@@ -25,25 +24,24 @@ T = TypeVar("T")
 
 
 class Library(Mapping[str, "Regulation"]):
-    """Regulations by id, in the order of their folders, each read and built when it is first asked for.
+    """Regulations by id, in the order of their folders, each built on first use from the files as they were at first.
 
     One that held together in an earlier run comes ready from the cache. Most programs choose one only. Asking raises
     RuleError where it does not hold together. ``over``: folders of what differs, laid over every one of them.
-    ``beside``: another library, whose files are not read again.
+    ``beside``: another library, whose files are not read again. ``key``: the cache key of all the files.
 
     They are the rules before any dated change of an office; `on` gives those of a day.
     """
 
     def __init__(self, directories: Iterable[Path], over: Iterable[Path] = (), beside: Library | None = None) -> None:
         self._directories, self._over = tuple(directories), tuple(over)
-        self._read: dict[Path, Files] = {}
-        self._beside = beside
         self._built: dict[str, Regulation] = {}
         self._laws: tuple[tuple[str, str], ...] | None = None
         self._day = date.min
         self._periods: dict[date, Library] = {date.min: self}
         self._national: Library | None = None
-        self._files = self._digest()
+        with pin("" if beside is None else beside.key):
+            self.key = self._digest()
         self._folders = self._ready("nama", self._named)
 
     def __getitem__(self, name: str) -> Regulation:
@@ -99,13 +97,12 @@ class Library(Mapping[str, "Regulation"]):
         is_shipped = self._directories == tuple(regulation_directories())
         return shipped_regulations() if is_shipped else Library(self._directories, beside=self)
 
-    def _digest(self) -> str:
+    def _digest(self) -> Key:
         return key_of_rules("peraturan", *self._directories, *self._over)
 
     def _ready(self, what: str, make: Callable[[], T]) -> T:
         """What an earlier run made of the same files, else made now."""
-        key = make_key([self._files.encode(), what.encode()]) if self._files else ""
-        return get_or_build(key, make, unchanged=lambda: self._digest() == self._files)
+        return get_or_build(make_key([self.key, what.encode()]), make)
 
     # What only rules that are read anew need is imported where it is used.
 
@@ -122,19 +119,14 @@ class Library(Mapping[str, "Regulation"]):
     def _loaded(self, folder: Path) -> Regulation:
         from pbj_rules.engine.regulation.loading import load_regulation
 
-        shared = self._beside or self
-        read = {**shared._read, **self._read}
-        regulation = load_regulation(folder, *self._over, read=read, day=self._day)
-        for place, files in read.items():  # an office's files change, so they are never shared
-            (shared if place in shared._directories else self)._read.setdefault(place, files)
-        return regulation
+        return load_regulation(folder, *self._over, day=self._day)
 
     def capture(self, folder: Path) -> None:
-        """Parse a folder now, so that what is built on first use ignores later edits. Raises RuleError."""
+        """Parse a folder now. Raises RuleError."""
         from pbj_rules.engine.regulation.loading import read_folder
 
-        if folder not in self._read:
-            self._read[folder] = read_folder(folder)
+        with pin(self.key):
+            read_folder(folder)
 
     def __contains__(self, name: object) -> bool:
         return name in self._folders
@@ -158,12 +150,15 @@ def shipped_regulations() -> Library:
     return Library(regulation_directories())
 
 
-def key_of_rules(what: str, *folders: Path) -> str:
+def key_of_rules(what: str, *folders: Path) -> Key:
     """The key of ``what`` was made of the rules in these folders, of which a later one may lie over those before."""
-    # A layer may lie on any regulation or layer beside it.
-    parents = {Path(os.path.abspath(folder)).parent for folder in folders if (folder / LAYER_NAME).is_file()}
-    beside = {
-        file.parent for parent in parents for name in (HEAD_NAME, LAYER_NAME) for file in parent.glob(f"*/{name}")
-    }
-    files = sorted((file for home in beside.union(folders) for file in list_files(home, "*.*")), key=str)
-    return make_key([what.encode(), *(str(folder).encode() for folder in folders), *files])
+
+    def list_inputs() -> Iterator[bytes | Path]:
+        # A layer may lie on any regulation or layer beside it.
+        parents = {Path(os.path.abspath(folder)).parent for folder in folders if is_file(folder / LAYER_NAME)}
+        heads = (file for home in parents for name in (HEAD_NAME, LAYER_NAME) for file in list_files(home, f"*/{name}"))
+        yield from (what.encode(), *map(os.fsencode, folders))
+        for home in sorted({*folders, *(file.parent for file in heads)}):
+            yield from list_files(home, "*.*")
+
+    return make_key(list_inputs())

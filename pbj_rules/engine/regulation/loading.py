@@ -29,7 +29,7 @@ from pbj_rules.inputs import Node
 from pbj_rules.inputs.formats import old_folder, read_versioned
 from pbj_rules.inputs.shapes import INVALID, Place, Shape, nearest, read_shape
 from pbj_rules.runtime.lazy_mapping import LazyMapping
-from pbj_rules.runtime.resources import HEAD_NAME, LAYER_NAME, list_files
+from pbj_rules.runtime.resources import HEAD_NAME, LAYER_NAME, is_file, list_files
 
 if TYPE_CHECKING:
     from pbj_rules.engine.regulation.layers import Layers
@@ -74,7 +74,7 @@ def named_folders(directories: Iterable[Path]) -> dict[str, Path]:
     """The folders of regulations by their ids. Raises RuleError for one without id, and where two have the same."""
     folders: dict[str, Path] = {}
     for directory in directories:
-        name = directory.name if (directory / LAYER_NAME).is_file() else _id_in(directory)
+        name = directory.name if is_file(directory / LAYER_NAME) else _id_in(directory)
         if name in folders:
             message = f"dua peraturan ber-id `{name}`: {folders[name]} dan {directory}"
             raise RuleError.of(message, remedy="beri masing-masing id sendiri")
@@ -165,7 +165,7 @@ class _Loader:
         self.problems: list[Problem] = []
         self.settings = Settings(day, self.list_other_rules, self.problems)
         self.written: list[Node] = []
-        if (directory / LAYER_NAME).is_file():
+        if is_file(directory / LAYER_NAME):
             from pbj_rules.engine.regulation.layers import read_layers  # most programs never choose a layer
 
             self.layers = read_layers(directory)

@@ -17,6 +17,7 @@ from pbj_rules.engine.regulation.library import Library, shipped_regulations
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.errors import RuleError, reason_of
 from pbj_rules.inputs.formats import current_tag, parse_version
+from pbj_rules.runtime.cache import Key, make_key
 from pbj_rules.runtime.records import cached_property
 from pbj_rules.runtime.resources import DEFAULT_REGULATION, HEAD_NAME, list_files, regulation_directories
 
@@ -110,8 +111,8 @@ class SnapshotLibrary(Library):
             return shipped_regulations()
         return SnapshotLibrary(RuleSnapshot(files, self._snapshot.skema))
 
-    def _digest(self) -> str:
-        return self._snapshot.digest
+    def _digest(self) -> Key:
+        return make_key([self._snapshot.digest.encode()])
 
     def _named(self) -> dict[str, Path]:
         from pbj_rules.engine.regulation.loading import named_folders
