@@ -83,7 +83,8 @@ def _list_inputs(templates: TemplateFolder) -> Iterator[bytes | Path | cache.Key
     pages = [*templates.files.values(), *templates.sheets.values()]
     blocks = (block for page in pages for block in templates.blocks_of(page).values())
     yield f"periksa {templates == templates.beneath}".encode()  # only then are the sheets checked
-    yield from (shipped_regulations().key, SHIPPED.key, templates.key, *dict.fromkeys([*pages, *blocks]))
+    yield from (shipped_regulations().key, SHIPPED.key, templates.key)
+    yield from dict.fromkeys([*pages, *blocks])
 
 
 def _is_block(file: Path, templates: TemplateFolder) -> bool:

@@ -52,7 +52,9 @@ def _lint(paper: str, templates: TemplateFolder, _key: str, _stamps: tuple[Stamp
 
     def list_inputs() -> Iterator[bytes | Path | cache.Key]:
         path = templates.files[paper]
-        yield from (b"terbit", shipped_regulations().key, templates.key, path, *templates.blocks_of(path).values())
+        yield b"terbit"
+        yield from (shipped_regulations().key, templates.key)
+        yield from (path, *templates.blocks_of(path).values())
 
     key = cache.make_key(list_inputs())
     if cache.get(key):

@@ -41,7 +41,7 @@ class Library(Mapping[str, "Regulation"]):
         self._periods: dict[date, Library] = {date.min: self}
         self._national: Library | None = None
         with pin("" if beside is None else beside.key):
-            self.key = self._digest()
+            self.key: Key = self._digest()
         self._folders = self._ready("nama", self._named)
 
     def __getitem__(self, name: str) -> Regulation:
