@@ -461,8 +461,8 @@ def test_a_layer_asks_what_the_tables_beneath_forgot_and_decides_by_it(rules: Pa
 
 
 def test_a_fault_of_the_base_is_told_to_every_layer_on_it(rules: Path) -> None:
-    library = Library([rules / PERBUP, rules / NATIONAL, rules / AMENDED])
     (rules / PERBUP / "parameter.yaml").write_text("parameter: [", encoding="utf-8")
+    library = Library([rules / PERBUP, rules / NATIONAL, rules / AMENDED])
     for name in library:
         with pytest.raises(RuleError, match=r"parameter\.yaml"):
             library[name]
