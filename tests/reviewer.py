@@ -1,6 +1,5 @@
 """Edits a draft with the markup of a word processor, and saves it in LibreOffice."""
 
-import subprocess
 from copy import deepcopy
 from io import BytesIO
 
@@ -9,7 +8,7 @@ from docx.oxml import OxmlElement
 from docx.text.paragraph import Paragraph
 
 from pbj_rules.documents.ooxml.markup import w
-from pbj_rules.documents.papers.pdf import find_soffice
+from tests.documents.libreoffice import convert
 from tests.staff import load_tender
 
 
@@ -76,8 +75,5 @@ def save_in_libreoffice(folder, files):
     """Open and save these contents, by name, and return the new files."""
     for name, content in files.items():
         (folder / name).write_bytes(content)
-    command = [find_soffice(), f"-env:UserInstallation={(folder / 'libreoffice').as_uri()}", "--headless"]
-    subprocess.run(
-        [*command, "--convert-to", "docx", "--outdir", "kembali", *files], cwd=folder, check=True, timeout=400
-    )
+    convert([folder / name for name in files], "docx", folder / "kembali")
     return [folder / "kembali" / name for name in files]

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import subprocess
 from pathlib import Path
 
 import pytest
@@ -15,8 +14,8 @@ from pbj_rules.documents.ooxml.page_text import page_text
 from pbj_rules.documents.ooxml.shown_words import are_plain, marks_of, paragraphs_of, words_of
 from tests.documents.cases import CASES, TYPICAL, full_case, minimal_case
 from tests.documents.conftest import Render, bearing_qr
+from tests.documents.libreoffice import convert
 from tests.documents.reading_word import parts_of
-from tests.programs import require
 from tests.trials import sizes, subset
 
 NAMES = (
@@ -210,14 +209,7 @@ def test_libreoffice_may_save_any_paper_and_its_words_stay(
     for paper in papers.values():
         (tmp_path / f"{paper.id}.docx").write_bytes(paper.content)
     saved = tmp_path / "disimpan"
-    command = [
-        require("LibreOffice"),
-        f"-env:UserInstallation={(tmp_path / 'profil').as_uri()}",
-        "--headless",
-        "--convert-to",
-    ]
-    files = [str(file) for file in tmp_path.glob("*.docx")]
-    subprocess.run([*command, "docx:MS Word 2007 XML", "--outdir", saved, *files], check=True, capture_output=True)
+    convert(tmp_path.glob("*.docx"), "docx:MS Word 2007 XML", saved)
     assert {file.stem for file in saved.iterdir()} == set(papers)
     for file in saved.iterdir():
         found = verify_paper(file)

@@ -16,13 +16,14 @@ import pytest
 from attrs import evolve
 
 from pbj_rules import Engine
-from pbj_rules.documents import Profile, ReviewSheet, find_soffice, read_sheet, review_sheet
+from pbj_rules.documents import Profile, ReviewSheet, read_sheet, review_sheet
 from pbj_rules.documents.fields.template_folder import TemplateFolder
 from pbj_rules.documents.ooxml.packing import pack, unpack
 from pbj_rules.documents.ooxml.seal import short_code
 from pbj_rules.documents.review import cover_sheet
 from pbj_rules.values.formatting import rupiah, tanggal_panjang
 from tests.documents.cases import CASES, TYPICAL, every_case, full_case
+from tests.documents.libreoffice import convert
 from tests.documents.papers.test_validity import faults
 from tests.documents.reading_review import review_of, reviewed
 from tests.documents.reading_word import whole_text
@@ -72,11 +73,12 @@ def test_every_value_that_a_paper_prints_is_stated_with_its_origin(
     name: str, make: Any, engine: Engine, office: Profile
 ) -> None:
     """Independent of how drafts are made: what the paper could print is looked for in what it says."""
+    blocks = "".join(whole_text(file.read_bytes()) for file in BLOCKS)
     for review in reviewed(engine, office, make(name))[2]:
         said = bare(whole_text(review.paper.content))
         # What stands side by side, such as a number and its unit, may be one value elsewhere in the case.
         stated = "".join(bare(one.isi) for one in review.statements)
-        fixed = "".join(whole_text(file.read_bytes()) for file in (review.rendered.template, *BLOCKS))
+        fixed = whole_text(review.rendered.template.read_bytes()) + blocks
         context = {key: value for key, value in review.rendered.context.items() if key != "kode_verifikasi"}
         for form in {form for value in leaves(context) for form in forms(value)}:
             # Words of fixed text, such as the paper's own title, may be those of a value by chance.
@@ -163,9 +165,9 @@ def test_the_pages_hold_every_statement(name: str, make: Any, engine: Engine, of
 
 
 def test_what_several_papers_say_alike_is_listed_once(engine: Engine, office: Profile) -> None:
-    shown = whole_text(sheet_of(engine, office, full_case("tender")).content)
-    assert shown.count("kode tender: 9876543") == 1
-    tables = docx.Document(io.BytesIO(sheet_of(engine, office, full_case("tender")).content)).tables
+    content = sheet_of(engine, office, full_case("tender")).content
+    assert whole_text(content).count("kode tender: 9876543") == 1
+    tables = docx.Document(io.BytesIO(content)).tables
     rows = {row.cells[1].text: row.cells[3].text for table in tables for row in table.rows if len(row.cells) == 5}
     assert rows["kop surat"] == "1–10"
     assert rows["sk-pokja"] == "2, 4–8, 10"
@@ -174,8 +176,8 @@ def test_what_several_papers_say_alike_is_listed_once(engine: Engine, office: Pr
 def test_a_local_setting_and_a_reading_are_told_on_the_sheet(engine: Engine, office: Profile) -> None:
     shown = whole_text(sheet_of(engine, office, LOCAL).content)
     assert "Setelan Lokal Kasus Ini" in shown
-    assert "Setelan Lokal" not in whole_text(sheet_of(engine, office, full_case("tender")).content)
     tender = whole_text(sheet_of(engine, office, full_case("tender")).content)
+    assert "Setelan Lokal" not in tender
     assert engine.regulation.anomali["AN-23"].alternatif in tender
 
 
@@ -214,14 +216,6 @@ def test_libreoffice_lays_a_draft_out_like_its_paper(engine: Engine, office: Pro
     pages = [file.with_suffix(".pdf").read_bytes().count(b"/Type/Page/") for file, _ in files]
     for ordinary, draft in zip(pages[::2], pages[1::2], strict=True):
         assert 0 < ordinary <= draft <= ordinary + 1
-
-
-def convert(files: list[Path], kind: str, folder: Path) -> None:
-    soffice = find_soffice()
-    assert soffice is not None
-    profile = f"-env:UserInstallation={(folder / 'profil').as_uri()}"
-    command = [str(soffice), profile, "--headless", "--convert-to", kind, "--outdir", str(folder), *map(str, files)]
-    subprocess.run(command, check=True, capture_output=True, timeout=120)
 
 
 # The seal.
