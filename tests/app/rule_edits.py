@@ -2,14 +2,14 @@
 
 from datetime import UTC, datetime
 
-import yaml
 from docx import Document
 
 from pbj_rules import Offices
 from pbj_rules.app.desk import Desk
-from pbj_rules.runtime.resources import samples_directory, templates_directory
+from pbj_rules.runtime.resources import templates_directory
 
 WHO = "Staf Contoh"
+NOW = datetime(2020, 4, 1, 9, 30, tzinfo=UTC)
 QUORUM = {"parameter.yaml": "parameter: [{id: kuorum_penawaran, nilai: 5}]"}
 BROKEN = {"parameter.yaml": "parameter: [{id: kuorum_penawaran"}
 SEKDA = {
@@ -31,11 +31,7 @@ baris:
 
 def open_desk(folder, database=None):
     offices = Offices(folder.parent, register=database, recover=True)
-    return Desk(lambda: offices[folder.name], lambda: datetime(2020, 4, 1, 9, 30, tzinfo=UTC))
-
-
-def load_tender():
-    return yaml.safe_load((samples_directory() / "proses-utama/tender-yang-diketik.yaml").read_text(encoding="utf-8"))
+    return Desk(lambda: offices[folder.name], lambda: NOW)
 
 
 def set_rules(folder, files):

@@ -5,14 +5,15 @@ from datetime import date
 import pytest
 from sqlalchemy import update
 
-from pbj_rules import InputError, Office
+from pbj_rules import Desk, InputError, Office
 from pbj_rules.app.admin.rule_targets import parse_change
 from pbj_rules.cli.init import write_office
 from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.documents.ooxml.wording import paragraphs_in
 from pbj_rules.errors import PbjError
 from pbj_rules.office.store.tables import FILES
-from tests.app.rule_edits import WHO, open_desk, set_rules
+from tests.app.offices import borrow_office
+from tests.app.rule_edits import NOW, WHO, open_desk, set_rules
 
 TERMS = {"sejak": "1 Januari 2027", "dasar_hukum": "Perbup 5/2026 Pasal 3"}
 QUORUM = {"jenis": "parameter", "id": "kuorum_penawaran", "nilai": "2", **TERMS}
@@ -165,8 +166,10 @@ def test_amounts_are_read_as_typed(typed):
         (change_signs(terpenuhi="=>"), "nilai"),
     ],
 )
-def test_bad_input_is_refused_at_its_field(desk, given, place):
-    with pytest.raises(InputError) as refused:
-        desk.rule_changes.propose(WHO, QUORUM | given)
-    assert {(one.path, one.file) for one in refused.value.problems} == {(place, None)}
-    assert desk.rule_changes.all() == []
+def test_bad_input_is_refused_at_its_field(tmp_path_factory, given, place):
+    with borrow_office(tmp_path_factory) as office:
+        changes = Desk(lambda: office, lambda: NOW).rule_changes
+        with pytest.raises(InputError) as refused:
+            changes.propose(WHO, QUORUM | given)
+        assert {(one.path, one.file) for one in refused.value.problems} == {(place, None)}
+        assert changes.all() == []

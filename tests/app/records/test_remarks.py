@@ -12,16 +12,18 @@ from pbj_rules import Desk, InputError
 from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.app.packages.refusals import NotAllowedError, ReasonRequiredError
 from pbj_rules.cli.main import main
+from tests.app.offices import borrow_office
 from tests.app.web.conftest import ADDRESS, KEY, create_app
 from tests.reviewer import Draft, load_short_case
-from tests.staff import create_staffed_desk
+from tests.staff import staff_office
 
 
 @pytest.fixture
-def desk(tmp_path, monkeypatch):
-    desk = create_staffed_desk(tmp_path / "kantor", monkeypatch)
-    desk.begin(load_short_case(), "Staf")
-    return desk
+def desk(tmp_path_factory, monkeypatch):
+    with borrow_office(tmp_path_factory) as office:
+        desk = staff_office(office, monkeypatch)
+        desk.begin(load_short_case(), "Staf")
+        yield desk
 
 
 @pytest.fixture

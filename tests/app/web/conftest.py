@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+from contextlib import nullcontext
 from datetime import UTC, datetime
 from pathlib import Path
+from typing import Any
 
 import pytest
 from fastapi import FastAPI
@@ -13,8 +16,9 @@ from starlette.testclient import TestClient
 from pbj_rules import Office
 from pbj_rules.app.desk import Desk
 from pbj_rules.app.web.app import application
-from pbj_rules.cli.main import main
+from pbj_rules.cli.init import write_office
 from pbj_rules.office.store import people
+from tests.app.offices import borrow_office
 
 NOW = datetime(2020, 4, 1, 9, 30, tzinfo=UTC)
 KEY = "kunci-untuk-uji"
@@ -22,9 +26,9 @@ ADDRESS = "http://127.0.0.1:8731"
 _ROUTES: list[BaseRoute] = []
 
 
-def create_app(desk: Desk) -> FastAPI:
+def create_app(desk: Desk, owner: str = "Staf Contoh", **options: Any) -> FastAPI:
     """Create an application with its own state and shared routes, which FastAPI is slow to compile."""
-    app = application(desk, KEY, "Staf Contoh")
+    app = application(desk, KEY, owner, **options)
     if not _ROUTES:
         _ROUTES.extend(app.router.routes)
     app.router.routes[:] = _ROUTES
@@ -38,10 +42,18 @@ def cheap_passwords(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.fixture
-def desk(tmp_path: Path) -> Desk:
-    assert main(["init", str(tmp_path / "kantor")]) == 0
-    office = Office.open(tmp_path / "kantor")
-    return Desk(lambda: office, lambda: NOW)
+def own_folder(tmp_path: Path) -> Path:
+    """A new office without a store, for a test that changes its files; `desk` then opens this one."""
+    write_office(tmp_path / "kantor")
+    return tmp_path / "kantor"
+
+
+@pytest.fixture
+def desk(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Desk]:
+    is_own = "own_folder" in request.fixturenames
+    own = nullcontext(Office.open(request.getfixturevalue("own_folder"))) if is_own else None
+    with own or borrow_office(tmp_path_factory) as office:
+        yield Desk(lambda: office, lambda: NOW)
 
 
 @pytest.fixture

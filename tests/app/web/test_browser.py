@@ -14,6 +14,7 @@ import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, Locator, Page, expect, sync_playwright
 
+from pbj_rules.cli.init import write_office
 from tests.programs import require
 from tests.trials import subset
 
@@ -51,10 +52,16 @@ def browser() -> Iterator[Browser]:
         yield playwright.chromium.launch(executable_path=require("Chromium"), args=WITHOUT_SANDBOX)
 
 
+def photograph(page: Page, path: Path | str) -> None:
+    """Save a picture of the whole page for a person to look at, if PBJ_TEST_PICTURES is set. No test reads it."""
+    if os.environ.get("PBJ_TEST_PICTURES"):
+        page.screenshot(path=path, full_page=True)
+
+
 @contextmanager
 def serving(home: Path) -> Iterator[str]:
     """What `pbj serve` prints for a new office; its first package is the example."""
-    subprocess.run([PBJ, "init", home / "kantor"], check=True, capture_output=True)
+    write_office(home / "kantor")
     command = [PBJ, "serve", "--kantor", home / "kantor", "--port", "0", "--contoh"]
     owner = {**os.environ, "LOGNAME": "Staf Contoh"}
     with subprocess.Popen(command, stdout=subprocess.PIPE, text=True, env=owner) as server:

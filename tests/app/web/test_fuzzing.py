@@ -12,8 +12,7 @@ from schemathesis.specs.openapi.checks import positive_data_acceptance
 from starlette.testclient import TestClient
 
 from pbj_rules.app.desk import Desk
-from pbj_rules.app.web.app import application
-from tests.app.web.conftest import ADDRESS, KEY
+from tests.app.web.conftest import ADDRESS, KEY, create_app
 
 BEGUN = {"kasus": "prakualifikasi-1", "sop": "prakualifikasi", "tanggal": "2020-04-01", "fakta": {"jumlah_peserta": 5}}
 TEXT = {"type": "string", "pattern": "^[A-Za-z ]{1,40}$"}
@@ -56,7 +55,7 @@ def aimed(described: dict[str, Any]) -> dict[str, Any]:
 @pytest.mark.parametrize("key", [KEY, ""], ids=["with a key", "without"])
 @pytest.mark.parametrize("requests", [60, pytest.param(10_000, marks=pytest.mark.lama)])
 def test_no_request_breaks_the_server(desk: Desk, key: str, requests: int) -> None:
-    app = application(desk, KEY, "Staf Contoh", names=["testserver"])  # where calls are repeated without their key
+    app = create_app(desk, names=["testserver"])  # where calls are repeated without their key
     program = TestClient(app, ADDRESS, headers={"Authorization": f"Bearer {KEY}"})
     program.post("/api/kasus", json=BEGUN)
     described = program.get("/api/openapi.json").json()

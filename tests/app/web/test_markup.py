@@ -11,13 +11,12 @@ from starlette.testclient import TestClient
 
 from pbj_rules.app.desk import Desk
 from pbj_rules.app.records.legal import review_of, sign
-from pbj_rules.app.web.app import application
 from pbj_rules.documents import index_page
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import read_file
 from pbj_rules.inputs.places import values_at_places, with_values
 from pbj_rules.runtime.resources import samples_directory
-from tests.app.web.conftest import ADDRESS, KEY
+from tests.app.web.conftest import ADDRESS, KEY, create_app
 from tests.trials import subset
 
 # Leaves an attribute in any quotes, or a text that is none of the page's, and then is an element with an attribute.
@@ -66,7 +65,7 @@ def pages(package: str, papers: list[str]) -> Iterator[str]:
 def test_nothing_that_a_package_says_becomes_markup(sample: str, step: int, desk: Desk) -> None:
     file = with_values(read_file(SAMPLES / f"{sample}.yaml").plain(), {"paket.pagu": 1})  # which checks call wrong
     hostile = made_hostile(desk, file)
-    app = application(desk, KEY, f"Staf {HOSTILE}")  # whoever changes it is named, too
+    app = create_app(desk, f"Staf {HOSTILE}")  # whoever changes it is named, too
     program = TestClient(app, ADDRESS, headers={"Authorization": f"Bearer {KEY}"})
     begun = program.post("/api/kasus", json=hostile)
     assert begun.status_code == 201, begun.text

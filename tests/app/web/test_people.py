@@ -10,7 +10,6 @@ from lxml.html import fromstring
 from starlette.testclient import TestClient
 
 from pbj_rules.app.desk import Desk
-from pbj_rules.app.web.app import application
 from tests.app.web.conftest import ADDRESS, KEY, NOW, create_app
 
 CASE = {"kasus": "prakualifikasi-1", "sop": "prakualifikasi", "tanggal": "2020-04-01"}
@@ -86,7 +85,7 @@ def test_staff_sign_no_review(office: TestClient) -> None:
 
 def test_a_session_ends_by_itself(office: TestClient, desk: Desk) -> None:
     assert log_in(office, "pokja") == 303
-    tomorrow = TestClient(application(evolve(desk, now=lambda: NOW + timedelta(days=1)), KEY, "Staf Contoh"), ADDRESS)
+    tomorrow = TestClient(create_app(evolve(desk, now=lambda: NOW + timedelta(days=1))), ADDRESS)
     tomorrow.cookies.update(office.cookies)
     assert tomorrow.get("/").status_code == 401
 
@@ -99,7 +98,7 @@ def test_nobody_is_led_elsewhere_after_the_login(office: TestClient) -> None:
 
 @pytest.mark.usefixtures("office")
 def test_the_offices_own_login_is_believed_from_its_proxy_alone(desk: Desk) -> None:
-    app = application(desk, KEY, "Staf Contoh", login="X-Remote-User", proxy="10.0.0.1")
+    app = create_app(desk, login="X-Remote-User", proxy="10.0.0.1")
     through, beside = (TestClient(app, ADDRESS, client=(address, 50000)) for address in ("10.0.0.1", "10.0.0.2"))
     assert through.get("/", headers={"X-Remote-User": "Pokja"}).status_code == 200
     assert through.get("/", headers={"X-Remote-User": "siapa"}).status_code == 401

@@ -328,7 +328,7 @@ def test_no_route_takes_the_unrestricted_desk():
 @pytest.mark.parametrize("entry", MATRIX, ids=lambda entry: entry[0])
 def test_a_route_lets_through_exactly_its_roles(site, entry, monkeypatch):
     route, allowed, body = (*entry, {})[:3]
-    for module in ("desk.desk", "web.papers"):  # LibreOffice takes seconds a call
+    for module in ("app.desk", "app.web.editor.papers"):  # LibreOffice takes seconds a call
         monkeypatch.setattr(f"pbj_rules.{module}.to_pdf", lambda papers, **_: papers)
     answers = {who: call(site, who, route, body) for who in sorted(PUBLIC)}
     statuses = {who: answer.status_code for who, answer in answers.items()}

@@ -8,7 +8,7 @@ from lxml import html
 from starlette.testclient import TestClient
 
 from pbj_rules import InputError
-from pbj_rules.app.web.app import HERE, application, validate_prefix
+from pbj_rules.app.web.app import HERE, validate_prefix
 from tests.app.web.conftest import ADDRESS, KEY, create_app
 from tests.office.store.letters import unnumbered
 
@@ -84,7 +84,7 @@ def test_error_pages_keep_the_prefix_even_if_the_proxy_strips_it(client):
 
 
 def test_openapi_names_the_prefix(desk):
-    client = TestClient(application(desk, KEY, "Staf", prefix="pbj/"), ADDRESS)
+    client = TestClient(create_app(desk, "Staf", prefix="pbj/"), ADDRESS)
     described = client.get("/pbj/api/openapi.json", headers={"Authorization": f"Bearer {KEY}"}).json()
     assert described["servers"] == [{"url": "/pbj"}]
 

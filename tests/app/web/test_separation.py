@@ -8,7 +8,7 @@ from starlette.testclient import TestClient
 
 from tests.app.web.conftest import ADDRESS, create_app
 from tests.app.web.pages import words_of
-from tests.staff import GROUP, UNIT, create_staffed_desk, load_tender
+from tests.staff import GROUP, UNIT, load_tender, staff_office
 
 DISPUTE = {
     "kasus": "selisih",
@@ -21,8 +21,8 @@ PROMPT = "Atur pemisahan tugas"
 
 
 @pytest.fixture
-def staffed(tmp_path, monkeypatch):
-    return create_staffed_desk(tmp_path / "berakun", monkeypatch)
+def staffed(desk, monkeypatch):
+    return staff_office(desk.office(), monkeypatch)
 
 
 def connect(desk, login):

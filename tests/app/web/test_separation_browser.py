@@ -4,14 +4,14 @@ import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
-from tests.app.web.test_browser import browser, serving  # noqa: F401
+from tests.app.web.test_browser import browser, photograph, serving  # noqa: F401
 from tests.staff import GROUP, PASSWORD
 
 pytestmark = pytest.mark.needs("Chromium")
 
 
 def check_screen(page, picture):
-    page.screenshot(path=picture, full_page=True)
+    photograph(page, picture)
     assert [one["id"] for one in Axe().run(page).response["violations"]] == []
 
 

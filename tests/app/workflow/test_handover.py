@@ -1,13 +1,13 @@
 """A tendered building is handed over twice, and its receipts name the treasurer."""
 
 import pytest
-import yaml
 
 from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.documents.ooxml.wording import paragraphs_in
 from pbj_rules.runtime.resources import samples_directory
 from tests.app.web.conftest import desk  # noqa: F401
+from tests.yaml_files import load_yaml
 
 # ruff: noqa: F811
 
@@ -35,7 +35,7 @@ def test_the_receipt_names_a_known_treasurer(desk):
 
 
 def test_the_final_handover_cites_the_number_that_the_register_gave_the_first(desk):
-    case = yaml.safe_load((samples_directory() / "proses-utama/pengadaan-lengkap-jalan.yaml").read_bytes())
+    case = load_yaml((samples_directory() / "proses-utama/pengadaan-lengkap-jalan.yaml").read_bytes())
     del case["isian"]["bast-pertama"]["nomor"]
     desk.begin(case, "Staf")
     first, last = (desk.issue(1, "Staf", name) for name in ("bast-pertama", "bast-akhir"))

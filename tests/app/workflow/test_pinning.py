@@ -23,8 +23,9 @@ from pbj_rules.office import model, pins
 from pbj_rules.office.pinned import PinnedOffice
 from pbj_rules.office.store.tables import RULE_FILES
 from pbj_rules.runtime import resources
-from tests.app.rule_edits import BROKEN, QUORUM, SEKDA, WHO, extend_template, load_tender, open_desk, set_rules
+from tests.app.rule_edits import BROKEN, QUORUM, SEKDA, WHO, extend_template, open_desk, set_rules
 from tests.app.web.conftest import ADDRESS, KEY, create_app
+from tests.staff import load_tender
 
 ROOT = Path(__file__).parents[3]
 ANDAI = ROOT / "docs/contoh/kabupaten-andai"

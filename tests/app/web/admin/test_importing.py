@@ -152,6 +152,7 @@ def test_one_paper_of_several_is_named_by_its_number(program: TestClient, desk: 
     ]
 
 
+@pytest.mark.usefixtures("own_folder")
 def test_the_office_says_once_what_a_column_is(program: TestClient, desk: Desk) -> None:
     table = "Pekerjaan\tUang\nMeja Contoh\t1.500.000\n"
     sent = fields(shown(program, "/impor", table)) | {"kolom": ["nama", "pagu"], "ambil": "baru"}

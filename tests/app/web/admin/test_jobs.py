@@ -9,7 +9,7 @@ from pbj_rules.app.admin.importing import import_packages
 from pbj_rules.app.packages.refusals import NotAllowedError
 from pbj_rules.runtime.jobs import MAX_RUNNING, Jobs, ignore_progress
 from tests.app.web.admin.test_importing import CASE, SIRUP, fields
-from tests.staff import UNIT, create_staffed_desk
+from tests.staff import UNIT, staff_office
 
 
 @pytest.fixture(autouse=True)
@@ -56,8 +56,8 @@ def test_a_program_follows_its_import(desk, program):
     assert (failed["keadaan"], len(failed["kesalahan"])) == ("gagal", 1)
 
 
-def test_a_refusal_in_a_later_batch_stores_nothing(tmp_path, monkeypatch):
-    desk = create_staffed_desk(tmp_path / "kantor", monkeypatch)
+def test_a_refusal_in_a_later_batch_stores_nothing(desk, monkeypatch):
+    desk = staff_office(desk.office(), monkeypatch)
     desk.accounts.separate_duties("administrator")
     own = f"Nama Paket;Satuan Kerja\nMeja;{UNIT}\nKursi;{UNIT}\n".encode()
     with pytest.raises(NotAllowedError):

@@ -21,7 +21,7 @@ from tests.documents.cases import COVERING, full_case, minimal_case
 
 ANSWERS = {"daerah": "pemerintah kota rimba", "alamat": ["Jalan Ulin 1"], "tempat": "Rimba", "laman_spse": "rimba.test"}
 FOREIGN = re.compile(
-    r"(?i).{0,20}(?:balangan(?! Nomor 21 Tahun 2020| 21/2020)|paringin|contoh|ambulans|bermotor|\bWITA\b)"
+    r"(?i)(?:balangan(?! Nomor 21 Tahun 2020| 21/2020)|paringin|contoh|ambulans|bermotor|\bWITA\b).{0,20}"
 )
 STREET = "Jalan Contoh Nomor 1, Paringin, Kode Pos 00000"
 FAILED = {
@@ -137,6 +137,7 @@ def test_a_refused_change_writes_nothing(real, tmp_path):
     assert client.get("/kantor/lambang.png").content.startswith(logo)
 
 
+@pytest.mark.usefixtures("own_folder")
 def test_every_route_names_example_values_before_a_final_paper(desk, program, tmp_path, capsys, caplog):
     case, paper = full_case("auditor"), "surat-info-akun"
     assert {STREET, "lambang contoh"} <= set(desk.office().prepare(case).find_examples(paper))
@@ -153,6 +154,7 @@ def test_every_route_names_example_values_before_a_final_paper(desk, program, tm
 
 
 @pytest.mark.parametrize("by_setup", [True, False])
+@pytest.mark.usefixtures("own_folder")
 def test_cleaning_the_example_keeps_the_users_own_values(desk, by_setup):
     desk = Desk.open(desk.office().folder)
     units = desk.settings.read()["profil"]["perangkat_daerah"]

@@ -6,7 +6,7 @@ from playwright.sync_api import expect
 
 from pbj_rules import Office
 from tests.app.web.new_office import GROUP, UNIT, serve_empty_folder, set_up_office
-from tests.app.web.test_browser import browser  # noqa: F401
+from tests.app.web.test_browser import browser, photograph  # noqa: F401
 
 pytestmark = pytest.mark.needs("Chromium")
 SCREENS = ("/kantor", "/kantor/kop", "/kantor/unit", "/kantor/pejabat?peran=ppk", "/kantor/pola", "/bantuan")
@@ -17,7 +17,7 @@ def inspect(page, picture):
         page.set_viewport_size({"width": width, "height": 700})
         assert page.evaluate("document.documentElement.scrollWidth") <= width, page.url
         assert width == 360 or page.locator(".atas").bounding_box()["height"] < 60
-        page.screenshot(path=f"{picture}-{width}.png", full_page=True)
+        photograph(page, f"{picture}-{width}.png")
     violations = Axe().run(page).response["violations"]
     assert [one for one in violations if one["impact"] in ("serious", "critical")] == []
 

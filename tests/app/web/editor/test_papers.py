@@ -14,6 +14,7 @@ from attrs import frozen
 from lxml import html
 from starlette.testclient import TestClient
 
+from pbj_rules.app.desk import Desk
 from pbj_rules.runtime.resources import samples_directory
 from tests.yaml_files import load_yaml
 
@@ -49,19 +50,11 @@ class Clerk:
 
 
 @pytest.fixture
-def clerk(program: TestClient) -> Clerk:
+def clerk(desk: Desk, program: TestClient) -> Clerk:
     """At the minutes of the selection's result, of which nothing is typed yet."""
     file = load_yaml(SAMPLE.read_text("utf-8"))
     del file["isian"]["bahp"]
-    begun = program.post("/api/kasus", json=loads(yaml_as_json(file)))
-    assert begun.status_code == 201, begun.text
-    return Clerk(program, f"/paket/{begun.json()['id']}/naskah/bahp")
-
-
-def yaml_as_json(file: Any) -> str:
-    from json import dumps
-
-    return dumps(file, default=str)
+    return Clerk(program, f"/paket/{desk.begin(file, 'Staf Contoh').id}/naskah/bahp")
 
 
 def test_a_blank_is_typed_as_people_write_and_the_sheet_comes_back(clerk: Clerk) -> None:

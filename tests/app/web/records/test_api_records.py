@@ -116,6 +116,7 @@ def test_a_lawyer_signs_what_they_read(program, desk):
     assert program.get(f"{address}.docx").content.startswith(b"PK")
 
 
+@pytest.mark.usefixtures("own_folder")
 def test_register_equals_the_command(program, desk, capsys):
     ready = [one.id for one in desk.begin(SAMPLE, "Staf").papers if one.keadaan == "siap"]
     paper = desk.issue(1, "Staf", ready[-1])

@@ -17,7 +17,7 @@ from pbj_rules.documents.ooxml.packing import pack
 from pbj_rules.office.backup import restore
 from pbj_rules.runtime.resources import samples_directory
 from tests.app.web.pages import words_of
-from tests.staff import create_staffed_desk, load_tender
+from tests.staff import load_tender, staff_office
 
 PDF, PNG, WHO = b"%PDF-1.4\n\xff\x00\n%%EOF", b"\x89PNG\r\n\x1a\n0", "Staf"
 WORD = {"[Content_Types].xml": b"", "word/document.xml": b""}
@@ -138,8 +138,8 @@ def test_a_broken_package_still_gives_its_files(desk, program):
     assert "a.pdf" in program.get("/paket/1/lampiran").text
 
 
-def test_bids_and_the_hps_stay_secret_in_lists_history_and_zip(tmp_path, monkeypatch):
-    desk = create_staffed_desk(tmp_path / "kantor", monkeypatch)
+def test_bids_and_the_hps_stay_secret_in_lists_history_and_zip(desk, monkeypatch):
+    desk = staff_office(desk.office(), monkeypatch)
     desk.begin(load_tender(), WHO)
     for target in ({"to": "dok-penawaran"}, {"to": "hps"}, {"secret": True}):
         hidden = desk.attachments.add(1, WHO, "tersegel.pdf", PDF + b"tersegel", **target)

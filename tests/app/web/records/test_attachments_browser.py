@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.app.web.admin.test_settings_browser import inspect
-from tests.app.web.test_browser import browser, serving  # noqa: F401
+from tests.app.web.test_browser import browser, photograph, serving  # noqa: F401
 
 pytestmark = [pytest.mark.needs("Chromium"), pytest.mark.lama]
 
@@ -46,4 +46,4 @@ def test_the_whole_file_is_kept_and_handed_over(browser, tmp_path):  # noqa: F81
         inspect(page, tmp_path / "proses")
         page.set_content(index)
         expect(page.get_by_role("link", name="HPS – asli.pdf")).to_be_visible()
-        page.screenshot(path=tmp_path / "indeks.png", full_page=True)
+        photograph(page, tmp_path / "indeks.png")

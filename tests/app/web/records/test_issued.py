@@ -74,6 +74,7 @@ def test_an_issued_paper_outlasts_every_change_to_its_package(desk, program, iss
     assert_unchanged()
 
 
+@pytest.mark.usefixtures("own_folder")
 def test_a_superseded_paper_stays_listed_and_names_its_correction(desk, program, issued, capsys):
     Filling(desk, 1, "hps", "Ani").correct("salah ketik")
     assert desk.verify(issued.content).is_valid
@@ -111,6 +112,7 @@ def test_the_store_gives_the_verdict(desk, program, issued):
         assert "Ambulans" not in str(hidden)
 
 
+@pytest.mark.usefixtures("own_folder")
 def test_the_command_asks_the_store_before_the_case(desk, issued, tmp_path, monkeypatch, capsys):
     change = {"pejabat.ppk": NEW}
     monkeypatch.chdir(tmp_path)

@@ -13,7 +13,7 @@ from pbj_rules.office.store.faults import busy
 from pbj_rules.runtime.resources import samples_directory
 from tests.app.web.test_separation import connect
 from tests.office.store.test_series import HEALTH, LETTERHEAD, NAME, REQUEST, edit_profile, make_case
-from tests.staff import create_staffed_desk, load_tender
+from tests.staff import load_tender, staff_office
 
 
 def test_upgrade_reports_the_migration_and_no_cited_number(tmp_path, capsys):
@@ -26,6 +26,7 @@ def test_upgrade_reports_the_migration_and_no_cited_number(tmp_path, capsys):
         assert "tidak ada yang diubah" not in said
 
 
+@pytest.mark.usefixtures("own_folder")
 def test_backup_without_a_store_warns(desk, tmp_path, capsys):
     assert main(["backup", str(tmp_path / "b"), "--kantor", str(desk.office().folder)]) == 0
     said = capsys.readouterr()
@@ -49,6 +50,7 @@ def test_repeated_number_is_announced_before_issuing(program, desk):
 
 
 @pytest.mark.parametrize("moved", [False, True])
+@pytest.mark.usefixtures("own_folder")
 def test_renamed_unit_keeps_letterhead_and_officials_unless_nothing_confirms_it(desk, moved):
     folder, case = desk.office().folder, load_tender()
     before = desk.begin(case, "Ani").drafts["hps"].context
@@ -87,8 +89,8 @@ def test_api_verifies_a_file_however_curl_sends_it(program, desk):
     assert program.post("/api/verifikasi", files=[file, file]).status_code == 422
 
 
-def test_withheld_papers_are_listed_without_a_link(tmp_path, monkeypatch):
-    desk = create_staffed_desk(tmp_path / "k", monkeypatch)
+def test_withheld_papers_are_listed_without_a_link(desk, monkeypatch):
+    desk = staff_office(desk.office(), monkeypatch)
     desk.begin(load_tender(), "Staf")
     reader = connect(desk, "ukpbj")
     connect(desk, "administrator").post("/pemisahan-tugas", data={"aktif": "true"})

@@ -1,11 +1,14 @@
 """Units and series on the page and in the API."""
 
+import pytest
+
 from pbj_rules import Office
 from tests.office.store.test_series import HEALTH, REQUEST, make_case
 from tests.releases.fixtures import read_archive
 from tests.releases.test_folders import CASE, load
 
 
+@pytest.mark.usefixtures("own_folder")
 def test_series_are_continued_and_units_named(program, desk):
     assert program.post("/api/deret/lanjut", json={"berikut": 147}).json()["deret"][0]["berikut"] == 147
     assert program.post("/api/deret/alias", json={"unit": HEALTH, "nama": "Dinkes"}).status_code == 200
@@ -28,6 +31,7 @@ def test_series_are_continued_and_units_named(program, desk):
     )
 
 
+@pytest.mark.usefixtures("own_folder")
 def test_old_number_is_not_issued_until_its_original_is_declared_lost(program, desk):
     (desk.office().folder / "berkas.sqlite").write_bytes(read_archive("ca2de4e/files.tar.xz")["register.sqlite"])
     route = f"/api/kasus/{desk.begin(load(CASE), 'Ani').stored.id}/naskah/sk-pokja/terbit"

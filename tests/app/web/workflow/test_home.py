@@ -3,6 +3,7 @@
 from datetime import date
 from io import BytesIO
 
+import pytest
 from lxml.html import fromstring
 from openpyxl import load_workbook
 from starlette.testclient import TestClient
@@ -75,6 +76,7 @@ def test_imported_packages_start_like_new_ones_and_feed_no_suggestions(desk):
         assert access.kept.listing.count(Filter(diketik=True), 9) == 0
 
 
+@pytest.mark.usefixtures("own_folder")
 def test_a_real_office_refuses_the_sample(desk):
     real = Desk.open(desk.office().folder)
     real.settings.change({"kop": {"alamat": ["Jalan Meranti 8"]}})

@@ -82,6 +82,7 @@ def test_packages_that_wait_come_first_and_are_found_by_whose_turn_it_is(
     assert "lulus pembuktian kualifikasi" in words(program.get("/").text)
 
 
+@pytest.mark.usefixtures("own_folder")
 def test_the_list_follows_a_package_to_new_rules(desk: Desk) -> None:
     desk.begin({**QUALIFYING, "fakta": {"jumlah_peserta": 2}}, "Staf Contoh")
     (before,) = desk.search().kasus
