@@ -41,11 +41,19 @@ def office() -> Profile:
 
 @pytest.fixture(scope="session")
 def render(office: Profile) -> Render:
-    """Renders the papers of a case given as a mapping."""
-    shipped = Office.open()
+    """Renders the papers of a case given as a mapping; the shipped office's only once, unless ``afresh``."""
+    shipped, cached = Office.open(), {}
 
-    def rendered(case: Mapping[str, Any], *, final: bool = False, by: Profile = office) -> tuple[Paper, ...]:
+    def rendered(
+        case: Mapping[str, Any], *, final: bool = False, by: Profile = office, afresh: bool = False
+    ) -> tuple[Paper, ...]:
+        key, is_cached = repr((case, final)), by is office and not afresh
+        if is_cached and key in cached:
+            return cached[key]
         prepared = (shipped if by is office else shipped.using(profile=by)).prepare(case)
-        return prepared.issue(None, None) if final else prepared.render()
+        papers = prepared.issue(None, None) if final else prepared.render()
+        if is_cached:
+            cached[key] = papers
+        return papers
 
     return rendered

@@ -15,10 +15,12 @@ import pytest
 from pbj_rules import InputError, Office
 from pbj_rules.cli.main import main
 from pbj_rules.documents import Letter, Paper
+from pbj_rules.documents.lint import linting
+from pbj_rules.documents.lint.template_reading import ReadTemplate
 from pbj_rules.office.store import Store
 from pbj_rules.runtime.resources import samples_directory, templates_directory
 from tests.documents.conftest import text_of_paper
-from tests.documents.reading_word import parts_of, whole_text
+from tests.documents.reading_word import every_text, parts_of, whole_text
 from tests.documents.writing_word import line, word_file
 from tests.office.store.letters import unnumbered
 
@@ -41,6 +43,19 @@ def case_file(tmp_path: Path) -> Path:
     file = tmp_path / "kasus.yaml"
     file.write_text(text, encoding="utf-8")
     return file
+
+
+@pytest.fixture
+def narrow_check(monkeypatch: pytest.MonkeyPatch) -> None:
+    """`pbj check` skips what a test's attendance list cannot affect: shipped rules, and papers that never cite it."""
+    read = linting._read
+
+    def read_affected(path: Path, *rest: Any) -> ReadTemplate:
+        is_affected = not path.is_relative_to(templates_directory()) or "daftar_hadir" in every_text(path.read_bytes())
+        return read(path, *rest) if is_affected else ReadTemplate([])
+
+    monkeypatch.setattr(linting, "_read", read_affected)
+    monkeypatch.setattr("pbj_rules.cli.check._rule_problems", lambda *_: [])
 
 
 def write(file: Path, text: str) -> None:
@@ -144,6 +159,7 @@ def test_a_folder_that_is_no_office_is_refused(tmp_path: Path) -> None:
             Office.open(name)
 
 
+@pytest.mark.usefixtures("narrow_check")
 def test_its_own_template_and_field_take_the_place_of_the_shipped_ones(folder: Path) -> None:
     word_file(folder / "naskah" / "daftar-hadir.docx", line("Ruang {{ ruang }}, acara {{ acara }}") + FOOTER)
     gone = "[waktu, tempat, sebut_paket, hadirin]"
@@ -184,6 +200,7 @@ def test_a_template_needs_no_fields_of_its_own_where_the_rules_make_its_paper(fo
     assert "027/1/ARSIP/PBJ/IX/2020" in whole_text(papers[0].content)
 
 
+@pytest.mark.usefixtures("narrow_check")
 def test_a_template_that_nothing_asks_for_is_told_with_its_remedy(
     folder: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
+import pickle
 import re
 from collections.abc import Iterator, Mapping
-from copy import deepcopy
 from functools import cache
 from typing import Any
 
@@ -26,7 +26,7 @@ def package(name: str) -> dict[str, Any]:
 
 def changed(name: str, change: Mapping[str, Any], without: tuple[str, ...] = (), **parts: Any) -> Case:
     """A package with other values at places of its file (``penyedia[2].npwp``), without others, or with other parts."""
-    case = deepcopy(package(name))
+    case = pickle.loads(pickle.dumps(package(name)))  # several times as fast as `deepcopy`
     for place, value in change.items():
         *way, last = steps(place)
         holder = at(case, way)

@@ -8,6 +8,7 @@ from typing import Any
 import pytest
 
 from pbj_rules import Case, with_values
+from pbj_rules.documents.checks.checking import _Finder
 from pbj_rules.documents.templates.compiled import compile_template, stamps_of
 from pbj_rules.runtime.resources import cases_in, samples_directory
 from tests.documents.checks.packages import OFFICE, PACKAGES, at, changed, left_out, steps
@@ -24,8 +25,10 @@ def case_of(example: dict[str, Any]) -> Case:
 
 
 def said(example: dict[str, Any], check: str) -> list[str]:
-    case = case_of(example)
-    found = [one for one in OFFICE.check(case) if one.id == check]
+    case, run = case_of(example), _Finder.found_in
+    with pytest.MonkeyPatch.context() as patch:  # the other checks have their own examples
+        patch.setattr(_Finder, "found_in", lambda one, known: run(one, known) if one.read.check == check else iter(()))
+        found = OFFICE.check(case)
     for one in found:
         assert "(kosong)" not in one.pesan
         assert one.tempat

@@ -416,7 +416,9 @@ def refused(tmp_path: Path) -> Refused:
     """The one problem of the declared fields when a piece of a paper's declaration is replaced."""
 
     def refuse(name: str, old: str, new: str) -> Problem:
-        shutil.copytree(Path(SHIPPED.fields.file).parent, tmp_path, dirs_exist_ok=True)
+        shutil.copytree(
+            Path(SHIPPED.fields.file).parent, tmp_path, ignore=shutil.ignore_patterns("*.docx"), dirs_exist_ok=True
+        )
         file = tmp_path / "isian" / f"{name}.yaml"
         text = file.read_text(encoding="utf-8")
         assert text.count(old) == 1
@@ -486,6 +488,7 @@ def test_checking_tells_of_a_wrong_declaration_once(
     problem = refused("hps", "{dari: rincian, kolom: jumlah}", "{dari: rincan, kolom: jumlah}")
     monkeypatch.setattr(TemplateFolder, "fields", property(lambda _: read_fields(tmp_path)))
     assert check_templates(SHIPPED) == [problem]
+    monkeypatch.setattr("pbj_rules.cli.check._rule_problems", lambda *_: [])  # the shipped rules are not at issue
     assert main(["check"]) == 2
     assert capsys.readouterr().err.splitlines() == [str(problem), "1 kesalahan."]
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from functools import cache
 from typing import Any
 
 import pytest
@@ -42,12 +41,6 @@ def national(engine: Engine) -> set[str]:
     return {paper.id for paper in papers if paper.templat and paper.id not in engine.regulation.dokumen}
 
 
-@pytest.fixture(scope="module")
-def issue(render: Render):
-    """Issue the final papers of a full case, once for all tests."""
-    return cache(lambda name: render(full_case(name), final=True))
-
-
 def test_every_template_belongs_to_the_perbup_national_law_or_practice(ranked: set[str], national: set[str]) -> None:
     extras = {paper.id for paper in SHIPPED.fields.papers.values() if paper.extra is not None}
     assert (len(ranked), len(extras), len(national - ranked - extras)) == (52, 27, 16)
@@ -67,15 +60,17 @@ def test_every_paper_that_the_rules_rank_is_made_by_a_row_in_some_case(
 
 
 @pytest.mark.parametrize("name", CASES)
-def test_a_full_case_leaves_no_blank(name: str, issue) -> None:
-    for made in issue(name):
+def test_a_full_case_leaves_no_blank(name: str, render: Render) -> None:
+    for made in render(full_case(name), final=True):
         assert made.kosong == ()
         assert highlighted(made.content) == []
 
 
 @pytest.mark.parametrize("name", CASES)
-def test_papers_of_a_full_case_read_as_they_were_last_read(name: str, issue, paper_snapshot: SnapshotAssertion) -> None:
-    for made in issue(name):
+def test_papers_of_a_full_case_read_as_they_were_last_read(
+    name: str, render: Render, paper_snapshot: SnapshotAssertion
+) -> None:
+    for made in render(full_case(name), final=True):
         assert outline(made.content) == paper_snapshot(name=f"{name}-{made.name.removesuffix('.docx')}")
 
 
@@ -104,7 +99,7 @@ def test_no_trace_of_the_machinery_is_left_in_a_paper(name: str, make: Any, rend
 
 @pytest.mark.parametrize("name", subset(CASES, ["tender", "auditor"]))
 def test_the_same_case_gives_the_same_bytes(name: str, render: Render) -> None:
-    first, second = render(full_case(name)), render(full_case(name))
+    first, second = render(full_case(name)), render(full_case(name), afresh=True)
     assert [paper.content for paper in first] == [paper.content for paper in second]
 
 

@@ -227,8 +227,9 @@ def test_where_a_rule_stands_in_its_file_does_not_matter(engine: Engine, office:
 # Templates.
 
 
-def templates(folder: Path) -> Path:
-    shutil.copytree(templates_directory(), folder / "templat")
+def templates(folder: Path, *without: str) -> Path:
+    """A copy of the shipped templates. Without its own declarations it uses the shipped ones, which are cached."""
+    shutil.copytree(templates_directory(), folder / "templat", ignore=shutil.ignore_patterns(*without))
     return folder / "templat"
 
 
@@ -252,7 +253,7 @@ def test_a_changed_template_is_named_with_its_paper(engine: Engine, office: Prof
 
 
 def test_a_changed_block_is_named_with_the_papers_that_use_it(engine: Engine, office: Profile, tmp_path: Path) -> None:
-    folder = templates(tmp_path)
+    folder = templates(tmp_path, "*.yaml")
     own = evolve(office, templates=TemplateFolder(folder))
     sheet = signed(engine, own)
     touched(folder / "blok" / "ketua_pokja.docx", b"{{ kelompok_kerja }}", b"Pokja {{ kelompok_kerja }}")
@@ -264,7 +265,7 @@ def test_a_changed_block_is_named_with_the_papers_that_use_it(engine: Engine, of
 def test_a_block_and_a_template_that_no_paper_uses_do_not_matter(
     engine: Engine, office: Profile, tmp_path: Path
 ) -> None:
-    folder = templates(tmp_path)
+    folder = templates(tmp_path, "*.yaml")
     own = evolve(office, templates=TemplateFolder(folder))
     sheet = signed(engine, own)
     (folder / "blok" / "para_pihak(penyedia, pejabat).docx").unlink()

@@ -104,10 +104,10 @@ PAPERS = ("bapp", "ba-pembuktian", "bast", "sppbj", "surat-info-akun")
 USED = ("kaki", "kop", "tanda_tangan_pelaksana", "tanda_tangan_peserta", "tanda_tangan_pokja", "tembusan")
 
 
-@pytest.fixture
-def shipped(tmp_path: Path) -> Path:
-    """A copy of some shipped templates, with the blocks that they use."""
-    folder = tmp_path / "templat"
+@pytest.fixture(scope="module")
+def faultless(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """Some shipped templates, with the blocks that they use."""
+    folder = tmp_path_factory.mktemp("templat")
     (folder / BLOCKS).mkdir(parents=True)
     for path in (templates_directory() / BLOCKS).glob("*.docx"):
         if path.stem in USED or path.name.startswith(("para_pihak(", "tanda_tangan(", "tanda_tangan_lampiran(")):
@@ -116,6 +116,11 @@ def shipped(tmp_path: Path) -> Path:
         shutil.copy(SHIPPED.files[paper], folder / f"{paper}.docx")
     assert check_templates(folder) == []
     return folder
+
+
+@pytest.fixture
+def shipped(faultless: Path, tmp_path: Path) -> Path:
+    return shutil.copytree(faultless, tmp_path / "templat")
 
 
 def retype(path: Path, old: str, new: str) -> None:
@@ -264,16 +269,16 @@ def test_a_block_can_be_checked_by_itself(shipped: Path) -> None:
 
 
 def test_a_changed_copy_of_a_shipped_block_is_checked_in_the_shipped_papers(tmp_path: Path) -> None:
-    block = tmp_path / "tanda_tangan(pejabat).docx"
+    block = tmp_path / "pengawas_pekerjaan(pengawas).docx"  # few papers use these two blocks
     shutil.copy(templates_directory() / BLOCKS / block.name, block)
     assert check_templates(block) == []
-    retype(block, "{{ pejabat.nama }}", "{{ pejabat.namaa }}")
+    retype(block, "{{ pengawas.nama }}", "{{ pengawas.namaa }}")
     assert [(problem.file, problem.message) for problem in check_templates(block)] == [
-        (str(block), "`pejabat.namaa` tidak dikenal")
+        (str(block), "`pengawas.namaa` tidak dikenal")
     ]
-    copy = tmp_path / "kop.docx"
-    shutil.copy(templates_directory() / BLOCKS / "kop.docx", copy)
-    retype(copy, "{{ kop.nama }}", "{{ kop.nama }} {{ tempat }}")
+    copy = tmp_path / "ditetapkan(pejabat).docx"
+    shutil.copy(templates_directory() / BLOCKS / copy.name, copy)
+    retype(copy, "{{ kantor.tempat }}", "{{ kantor.tempat }} {{ tempat }}")
     (problem,) = check_templates(copy)
     assert "naskah, antara lain " in problem.message
 

@@ -253,7 +253,7 @@ def test_a_file_without_a_seal_is_not_looked_for_in_the_case(made: Made) -> None
 )
 def test_a_paper_is_proven_whose_template_is_one(added: str, engine: Engine, office: Profile, tmp_path: Path) -> None:
     folder = tmp_path / "templat"
-    shutil.copytree(templates_directory(), folder)
+    shutil.copytree(templates_directory(), folder, ignore=shutil.ignore_patterns("*.yaml"))  # the shipped fields serve
     template = folder / "bapp.docx"
     template.write_bytes(edited(template.read_bytes(), BODY, "<w:sectPr", f"{added}<w:sectPr"))
     case = engine.read(full_case("tender"))
