@@ -21,7 +21,7 @@ from tests.documents.cases import COVERING, full_case, minimal_case
 
 ANSWERS = {"daerah": "pemerintah kota rimba", "alamat": ["Jalan Ulin 1"], "tempat": "Rimba", "laman_spse": "rimba.test"}
 FOREIGN = re.compile(
-    r"(?i)(?:balangan(?! Nomor 21 Tahun 2020| 21/2020)|paringin|contoh|ambulans|bermotor|\bWITA\b).{0,20}"
+    r"(?i).{0,20}(?:balangan(?! Nomor 21 Tahun 2020| 21/2020)|paringin|contoh|ambulans|bermotor|\bWITA\b)"
 )
 STREET = "Jalan Contoh Nomor 1, Paringin, Kode Pos 00000"
 FAILED = {
