@@ -100,6 +100,7 @@ nav:
       - reference/matrix.md
   - Development:
       - development/design.md
+      - development/one-save.md
       - development/caches.md
       - development/benchmarks.md
       - CONTRIBUTING.md

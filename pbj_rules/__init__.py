@@ -1,4 +1,8 @@
-"""pbj-rules: procurement SOPs as cited rules, and the official papers that their conclusions call for."""
+"""pbj-rules: procurement SOPs as cited rules, and the official papers that their conclusions call for.
+
+`engine` and `documents` are the library. `office` joins them to one office's files and store, and `app` and `cli`
+are the application built on that.
+"""
 
 from __future__ import annotations
 
