@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import argparse
-import shutil
 import tempfile
 from pathlib import Path
 from typing import Final
@@ -13,6 +12,7 @@ from pbj_rules.errors import InputError
 from pbj_rules.office.model import PROFILE, STORE, Office
 from pbj_rules.runtime.files import write_files
 from pbj_rules.runtime.resources import default_profile
+from pbj_rules.runtime.sqlite_files import copy_file
 
 __all__ = ["arguments", "run", "write_office"]
 
@@ -82,6 +82,9 @@ def _brought_over(register: str) -> bytes:
     with tempfile.TemporaryDirectory() as aside:
         copy = Path(aside, STORE)
         if Path(register).is_file():
-            shutil.copyfile(register, copy)
-        Office(register=register if not copy.exists() else str(copy)).numbers()
+            copy_file(register, copy)
+        if copy.exists():
+            copy.chmod(0o600)  # the copy is migrated, even if the register is read-only
+            register = str(copy)
+        Office(register=register).numbers()
         return copy.read_bytes()

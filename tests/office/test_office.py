@@ -5,7 +5,9 @@ from __future__ import annotations
 import json
 import re
 import shutil
+import sqlite3
 import struct
+from contextlib import closing
 from datetime import date
 from pathlib import Path
 from typing import Any
@@ -144,6 +146,16 @@ def test_an_old_register_is_brought_over_and_stays_as_it_was(folder: Path, case_
     assert main(["init", str(tmp_path / "baru"), "--register", str(old)]) == 0
     assert Store(tmp_path / "baru" / "berkas.sqlite").numbers() == Store(old).numbers() != ()
     assert old.read_bytes() == before
+
+
+def test_a_register_in_use_is_brought_over_with_its_wal(tmp_path: Path) -> None:
+    old = tmp_path / "lama.sqlite"
+    Store(old).create()
+    with closing(sqlite3.connect(old)) as writer:
+        writer.executescript("PRAGMA journal_mode = WAL; CREATE TABLE terbaru AS SELECT 7")
+        assert main(["init", str(tmp_path / "baru"), "--register", str(old)]) == 0
+    with closing(sqlite3.connect(tmp_path / "baru" / "berkas.sqlite")) as copy:
+        assert copy.execute("SELECT * FROM terbaru").fetchall() == [(7,)]
 
 
 def test_a_folder_that_holds_something_is_never_written_over(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:
