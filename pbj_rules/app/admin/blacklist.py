@@ -49,7 +49,7 @@ def _store_excerpts(office: Office) -> None:
     with office.store.writing() as kept:
         for stored in kept.cases.all():
             with suppress(InputError):  # a package that cannot be read has no decision to keep
-                pinned = office.pins.resolve(stored.rules, kept.snapshots)
+                pinned = office.pins.resolve(stored.rules)
                 if derived_facts(pinned.engine.regulation, stored.file.get("sop", "")):
                     case = Package(stored, office).typed
                     kept.cases.change(stored, case, "Impor daftar hitam", datetime.now().astimezone())

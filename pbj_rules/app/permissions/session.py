@@ -31,7 +31,6 @@ class _OfficeSource:
         office = self.get()
         with suppress(InputError):  # tried again next time; whatever needs the store or the rules reports it
             office.pins.pin_release_packages()
-            _ = office.former_names  # read now: during a long write, SQLite locks a second connection out
         return office
 
 
