@@ -9,11 +9,11 @@ from functools import cache
 from pathlib import Path
 from typing import Any, Final
 
-import yaml
 from attrs import asdict, frozen
 
 from pbj_rules.documents.papers.letters import find_applicant
 from pbj_rules.engine.case.model import written_value
+from pbj_rules.inputs import read_file
 from pbj_rules.inputs.places import value_at, values_at_places
 from pbj_rules.office.store.package_list.search import join_words
 from pbj_rules.values.names import fold_name
@@ -126,7 +126,7 @@ def _has_typed_papers(file: Mapping[str, Any]) -> bool:
 
 @cache
 def _load_kinds() -> dict[str, str]:
-    listed = yaml.safe_load(Path(__file__).with_name("perihal.yaml").read_bytes())
+    listed = read_file(Path(__file__).with_name("perihal.yaml")).plain()
     return {sop: kind for kind, sops in listed.items() for sop in sops}
 
 
