@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 from bisect import bisect_right
 from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import AbstractContextManager, nullcontext
 from copy import copy
 from datetime import date
 from functools import cache
@@ -100,6 +101,10 @@ class Library(Mapping[str, "Regulation"]):
     def _digest(self) -> Key:
         return key_of_rules("peraturan", *self._directories, *self._over)
 
+    def _open(self) -> AbstractContextManager[Path]:
+        """Provide the folder that the library's relative paths start from."""
+        return nullcontext(Path())
+
     def _ready(self, what: str, make: Callable[[], T]) -> T:
         """What an earlier run made of the same files, else made now."""
         return get_or_build(make_key([self.key, what.encode()]), make)
@@ -109,17 +114,21 @@ class Library(Mapping[str, "Regulation"]):
     def _named(self) -> dict[str, Path]:
         from pbj_rules.engine.regulation.loading import named_folders
 
-        return named_folders(self._directories)
+        with self._open() as home:
+            names = named_folders(home / folder for folder in self._directories)
+        return dict(zip(names, self._directories, strict=True))
 
     def _layered(self) -> tuple[tuple[str, str], ...]:
         from pbj_rules.engine.regulation.layers import succession
 
-        return tuple(succession(self._folders))
+        with self._open() as home:
+            return tuple(succession({name: home / folder for name, folder in self._folders.items()}))
 
     def _loaded(self, folder: Path) -> Regulation:
         from pbj_rules.engine.regulation.loading import load_regulation
 
-        return load_regulation(folder, *self._over, day=self._day)
+        with self._open() as home:
+            return load_regulation(home / folder, *(home / one for one in self._over), day=self._day)
 
     def capture(self, folder: Path) -> None:
         """Parse a folder now. Raises RuleError."""

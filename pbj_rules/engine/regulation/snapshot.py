@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator, Mapping
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager
 from functools import cache
 from hashlib import sha256
 from pathlib import Path
@@ -14,7 +14,6 @@ from typing import Final
 from attrs import field, frozen
 
 from pbj_rules.engine.regulation.library import Library, shipped_regulations
-from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.errors import RuleError, reason_of
 from pbj_rules.inputs.formats import current_tag, parse_version
 from pbj_rules.runtime.cache import Key, make_key
@@ -114,21 +113,5 @@ class SnapshotLibrary(Library):
     def _digest(self) -> Key:
         return make_key([self._snapshot.digest.encode()])
 
-    def _named(self) -> dict[str, Path]:
-        from pbj_rules.engine.regulation.loading import named_folders
-
-        with self._snapshot.unpack() as home:
-            named = named_folders(home / folder for folder in self._directories)
-            return {name: folder.relative_to(home) for name, folder in named.items()}
-
-    def _layered(self) -> tuple[tuple[str, str], ...]:
-        from pbj_rules.engine.regulation.layers import succession
-
-        with self._snapshot.unpack() as home:
-            return tuple(succession({name: home / folder for name, folder in self._folders.items()}))
-
-    def _loaded(self, folder: Path) -> Regulation:
-        from pbj_rules.engine.regulation.loading import load_regulation
-
-        with self._snapshot.unpack() as home:
-            return load_regulation(home / folder, *(home / one for one in self._over), day=self._day)
+    def _open(self) -> AbstractContextManager[Path]:
+        return self._snapshot.unpack()
