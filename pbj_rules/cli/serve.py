@@ -61,9 +61,9 @@ def run(options: argparse.Namespace, office: Office) -> int:
     except ModuleNotFoundError as error:
         raise explain_missing_extra("halaman kantor", error.name, "web") from None
     prefix = validate_prefix(options.awalan)
-    folder = (office.folder or _own_office()).absolute()
+    folder = (office.folder or Path.home() / _HOME).absolute()
     if not is_office(folder):
-        (write_office if options.contoh else create_blank_office)(folder)
+        (write_office if options.contoh or office.folder is None else create_blank_office)(folder)
     desk = Desk.open(folder, database=options.register)
     _check_entrance(options, desk.office())  # an office that is refused is refused here, not to whoever opens the page
     if options.contoh and not desk.search(limit=1).kasus:
@@ -131,14 +131,6 @@ def _owner() -> str:
     with suppress(KeyError, OSError):
         return getuser()
     return "pemilik"
-
-
-def _own_office() -> Path:
-    """The office of whoever names none: the example, in a folder that keeps what they do with it."""
-    folder = Path.home() / _HOME
-    if not is_office(folder):
-        write_office(folder)
-    return folder
 
 
 def _listening(address: str, port: int | None) -> socket:
