@@ -251,8 +251,7 @@ class _Maker:
             name = f"{host}-{status}"
             told = f"SOP yang dijalankan berstatus {status}; alur ini berakhir dengan status yang sama."
             self.add(row, Node(name, Kind.CAUGHT, status, self.lanes[row.id], told, status=status, host=host))
-            closing = self.sop.closing
-            last = next(reversed(tuple(self.sop.baris.values())))
+            closing, last = self.sop.closing, self.sop.last
             self.flow(name, self.arrive(closing.id, status) if closing is not None else self.close(last, status))
 
 

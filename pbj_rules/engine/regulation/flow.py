@@ -64,10 +64,6 @@ def _problem(row: Row, message: str, remedy: str) -> Problem:
     return Problem(message, row.file, row.line, f"baris {row.id}", "", remedy)
 
 
-def _last(sop: Sop) -> Row:
-    return tuple(sop.baris.values())[-1]
-
-
 def _ends(sop: Sop) -> set[str]:
     """The rows after which the SOP can be over."""
     return {row.id for row in sop.baris.values() if row.ends or not successors(row)}
@@ -92,7 +88,7 @@ def _unreachable(sop: Sop) -> Iterator[Problem]:
 
 
 def _misplaced_ends(sop: Sop) -> Iterator[Problem]:
-    last = _last(sop)
+    last = sop.last
     for row in sop.baris.values():
         if row.jenis == "selesai" and row is not last:
             yield _problem(row, "baris Selesai bukan baris terakhir", "letakkan di akhir tabel")
@@ -105,7 +101,7 @@ def _endless(sop: Sop) -> Iterator[Problem]:
     ends = _ends(sop)
     if not ends:
         yield _problem(
-            _last(sop),
+            sop.last,
             f"SOP `{sop.id}` tidak pernah selesai: baris terakhirnya berlanjut",
             "jadikan baris terakhir penutup alur, tanpa `lanjut:`, atau beri suatu cabang `lanjut: selesai`",
         )
@@ -130,8 +126,6 @@ def _loops_without_question(regulation: Regulation, sop: Sop) -> Iterator[Proble
 
 def _asks(regulation: Regulation, row: Row) -> bool:
     """Whether the branch that the row takes rests on an answer of the visit."""
-    if not row.keputusan:
-        return False
     return any(
         symbol.source is Source.ANSWER and symbol.wajib and regulation.fakta[symbol.name].turunan is None
         for decision in row.keputusan

@@ -267,7 +267,10 @@ class Sop:
         return next(iter(self.baris.values()))
 
     @property
+    def last(self) -> Row:
+        return tuple(self.baris.values())[-1]
+
+    @property
     def closing(self) -> Row | None:
         """The ``Selesai`` row, where the SOP has one: it closes every path, failed ones too."""
-        last = next(reversed([*self.baris.values()]))
-        return last if last.jenis == "selesai" else None
+        return self.last if self.last.jenis == "selesai" else None
