@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
 from typing import Final
 
 from pbj_rules.values.convention import DAY_FIRST, MONTH_FIRST, Convention, ParseError
@@ -15,7 +15,7 @@ from pbj_rules.values.numbers import OTHER_SIGN, find_decimal_sign, is_ambiguous
 from pbj_rules.values.quantities import find_figures
 from pbj_rules.values.text import MAX_LENGTH, normalize_text
 
-__all__ = ["SCANNED_KINDS", "ColumnScanner", "find_scale", "infer_conventions"]
+__all__ = ["SCANNED_KINDS", "ColumnScanner", "find_scale"]
 
 SCANNED_KINDS: Final = frozenset({"rupiah", "jumlah", "bilangan", "ukuran", "tanggal"})
 _SCALES: Final = {**SCALES, "thousand": 10**3, "million": 10**6, "billion": 10**9}
@@ -135,8 +135,3 @@ class ColumnScanner:
             return
         if (rounded := round_money(exact)) != exact:
             self._notes["sen"] = f"jumlah uang dibulatkan ke sen, mis. Rp{angka(exact)} menjadi {rupiah(rounded)}"
-
-
-def infer_conventions(columns: Sequence[ColumnScanner]) -> list[Convention]:
-    """Return the convention of each scanned column of one table."""
-    return [column.convention(columns) for column in columns]

@@ -6,7 +6,7 @@ from decimal import Decimal
 import pytest
 
 from pbj_rules.errors import InputError
-from pbj_rules.values.columns import ColumnScanner, infer_conventions
+from pbj_rules.values.columns import ColumnScanner
 from pbj_rules.values.parse import parse_value
 from tests.values.conventions import infer_convention
 
@@ -56,4 +56,4 @@ def test_a_column_without_evidence_follows_its_neighbours():
     volume, price = ColumnScanner("ukuran"), ColumnScanner("rupiah")
     volume.add("1,200")
     price.add("1,500,000")
-    assert parse_value("ukuran", "1,200", convention=infer_conventions([volume, price])[0]) == "1200"
+    assert parse_value("ukuran", "1,200", convention=volume.convention([volume, price])) == "1200"

@@ -13,7 +13,7 @@ from pbj_rules.documents.tables.headings import Header
 from pbj_rules.documents.tables.layout import RAW, Field, normalize_heading
 from pbj_rules.documents.tables.vocabulary import is_blank
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.values.columns import SCANNED_KINDS, ColumnScanner, find_scale, infer_conventions
+from pbj_rules.values.columns import SCANNED_KINDS, ColumnScanner, find_scale
 from pbj_rules.values.convention import Convention
 from pbj_rules.values.parse import parse_value
 
@@ -90,7 +90,7 @@ class Converter:
             for at, scanner in () if row.problem else scanned:
                 if at < len(row.cells) and not isinstance(row.cells[at], BadCell):
                     scanner.add(row.cells[at])
-        conventions = infer_conventions(list(scanners.values()))
+        conventions = [one.convention(scanners.values()) for one in scanners.values()]
         return cls(tuple(_Column(*one, how) for one, how in zip(used, conventions, strict=True)), sheet, file)
 
     @property

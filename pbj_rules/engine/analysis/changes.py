@@ -12,6 +12,7 @@ from pbj_rules.engine.analysis.guesses import Guesses
 from pbj_rules.engine.analysis.walks import Asked, Walk, Walks, names_read
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.evaluation.fallbacks import find_place, trim_case
+from pbj_rules.engine.evaluation.memory import memory_of
 from pbj_rules.engine.language.tree import Exists, Kind, Source, Symbol
 from pbj_rules.engine.regulation.model import Regulation
 
@@ -203,7 +204,7 @@ def _of_list(
 
 def _corrections(walks: Walks, before: Walk, case: Case, row: str) -> Iterator[Change]:
     """The answers that the case's own lists now contradict; a `ya` that never rested on them may stay."""
-    for name, truth in walks.memory(evolve(case, fakta={})).derived(walks.regulation).items():
+    for name, truth in memory_of(evolve(case, fakta={}), walks.regulation).derived(walks.regulation).items():
         answers = case.fakta.get(name, ())
         for visit, answer in enumerate(answers, 1):
             if answer is not truth and (truth or before.memory.derived(walks.regulation).get(name)):

@@ -185,6 +185,6 @@ class _Search:
         """What the case lacks of all that the fact is derived from."""
         if fact.turunan is None:
             return ()
-        memory = self.walks.memory(self.walks.base)
+        memory = memory_of(self.walks.base, self.walks.regulation)
         names = [symbol.name for symbol in fact.needed_to_derive if symbol.name not in memory.constants]
         return (*names, fact.turunan.collection) if self.walks.base.daftar_hitam is None else tuple(names)

@@ -91,13 +91,9 @@ class Walks:
         for sop in self.program.sops:
             yield from sop.baris.values()
 
-    def memory(self, case: Case) -> Memory:
-        """What the rules read of the case."""
-        return memory_of(case, self.regulation)
-
     def walk(self, case: Case) -> Walk:
         """The walk of the case. Raises EvaluationError where the rules contradict themselves."""
-        memory = self.memory(case)
+        memory = memory_of(case, self.regulation)
         trace = _EVALUATOR.run(self.program, memory)
         finished = trace.stage == f"akhir:{self.program.start.id}"
         return Walk(case, memory, tuple(self._questions(case, memory, trace)), finished)
