@@ -154,13 +154,11 @@ class Package:
     def drop(self, target: str) -> None:
         """Takes a part out, with every relation to it."""
         del self.parts[target]
-        for name in [name for name in self.parts if name.endswith(".rels")]:
-            part = name.replace("_rels/", "", 1).removesuffix(".rels")
+        for part in self.list_sources():
             gone = {identifier for identifier, (_, where) in self.related(part).items() if where == target}
             if gone:
-                root = parse(self.parts[name])
-                for item in [item for item in root if item.get("Id") in gone]:
-                    root.remove(item)
+                name, root = relations_of(part), self._relations(part)
+                root[:] = [item for item in root if item.get("Id") not in gone]
                 if len(root):
                     self.parts[name] = write(root)
                 else:

@@ -102,8 +102,7 @@ def _hidden_pictures(package: Package) -> set[str]:
     """The engine copies the pictures of the body and leaves the originals behind."""
     shown: set[str] = set()
     hidden: set[str] = set()
-    for listed in [name for name in package.parts if name.endswith(".rels")]:
-        source = listed.replace("_rels/", "", 1).removesuffix(".rels")
+    for source in package.list_sources():
         for identifier, (kind, target) in package.related(source).items():
             if kind == "image" and target in package.parts:
                 named = f'"{identifier}"'.encode() in package.parts.get(source, b"")
