@@ -17,17 +17,7 @@ from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.quotes import normal_text, printed_lines
 from pbj_rules.engine.regulation.tables import Item, Row, Sop
 
-__all__ = [
-    "Aside",
-    "Head",
-    "HeadCell",
-    "Line",
-    "PlacedRow",
-    "PrintedRow",
-    "PrintedTable",
-    "naskah_lines",
-    "printed_table",
-]
+__all__ = ["Aside", "Line", "PlacedRow", "PrintedRow", "PrintedTable", "naskah_lines", "printed_table"]
 
 # A marker inside running text opens a new line: "… : a. Jika lengkap … b. Jika tidak …".
 _MARKER: Final = re.compile(r"\s(?=(?:[a-g]|\d{1,2})[.)]\s)")

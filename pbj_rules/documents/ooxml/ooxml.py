@@ -15,7 +15,6 @@ from pbj_rules.documents.ooxml.shown_words import words_of
 
 __all__ = [
     "EMU_PER_MM",
-    "FONT",
     "NAMESPACES",
     "TAB",
     "Style",

@@ -10,10 +10,7 @@ from pbj_rules.documents.ooxml.package import Package
 from pbj_rules.documents.ooxml.packing import BODY
 from pbj_rules.documents.ooxml.revisions import CHANGED, DELETED, INSERTED, goes, mark_goes
 
-__all__ = [
-    "CHANGED", "DELETED", "INSERTED", "accepted_text", "changes_of", "goes", "mark_goes", "pages_of",
-    "rejected_text",
-]  # fmt: skip
+__all__ = ["CHANGED", "DELETED", "INSERTED", "accepted_text", "changes_of", "pages_of", "rejected_text"]
 
 _BESIDE: Final = ("header", "footer", "footnotes", "endnotes")
 _TEXT: Final = frozenset(map(w, ("t", "delText", "instrText", "delInstrText")))

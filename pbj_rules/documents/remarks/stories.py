@@ -15,18 +15,7 @@ from pbj_rules.documents.redlines.versions import CHANGED, DELETED, INSERTED
 from pbj_rules.documents.review.clean_copy import is_watermark
 from pbj_rules.errors import InputError
 
-__all__ = [
-    "BREAK",
-    "Char",
-    "Place",
-    "Revision",
-    "Story",
-    "join_new",
-    "join_old",
-    "list_parts",
-    "read_comment",
-    "read_stories",
-]
+__all__ = ["Char", "Place", "Revision", "Story", "join_new", "join_old", "list_parts", "read_comment", "read_stories"]
 
 MAX_CHARS: Final = 1_000_000
 BREAK: Final = "\v"  # within a paragraph, which ends with "\n"

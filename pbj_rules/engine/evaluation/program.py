@@ -30,17 +30,7 @@ from pbj_rules.engine.regulation.tables import Call, Row, RowDocument, Sop
 from pbj_rules.engine.regulation.vocabulary import Fact
 from pbj_rules.runtime.records import frozen
 
-__all__ = [
-    "FINISHED",
-    "Program",
-    "Rule",
-    "RuleKind",
-    "Stage",
-    "arrival",
-    "find_regulation",
-    "program_for",
-    "stage_after",
-]
+__all__ = ["FINISHED", "Program", "Rule", "RuleKind", "arrival", "find_regulation", "program_for", "stage_after"]
 
 FINISHED = "selesai"
 

@@ -46,10 +46,7 @@ from pbj_rules.engine.language.tree import (
 from pbj_rules.inputs.shapes import LAST_DAY
 from pbj_rules.runtime.records import frozen
 
-__all__ = [
-    "LAST_DAY", "MAX_DAYS", "MAX_NUMBER", "OPERATORS", "RESERVED", "Parser", "Vocabulary", "parse_condition",
-    "parse_term",
-]  # fmt: skip
+__all__ = ["LAST_DAY", "OPERATORS", "RESERVED", "Parser", "Vocabulary", "parse_condition", "parse_term"]
 
 Tree = TypeVar("Tree")
 Part = TypeVar("Part")

@@ -31,7 +31,6 @@ __all__ = [
     "Operator",
     "Or",
     "Present",
-    "Scalar",
     "Source",
     "Symbol",
     "Term",

@@ -28,7 +28,6 @@ from pbj_rules.runtime.resources import LAYER_NAME, is_file, list_files
 
 __all__ = [
     "LAYER_FILE",
-    "Layer",
     "Layers",
     "base_of",
     "list_layer_changes",

@@ -13,9 +13,15 @@ from pbj_rules.documents.fields.blanks import CLOSE, OPEN
 from pbj_rules.values.formatting import angka
 
 __all__ = [
-    "RESTART", "TemplateFaultError", "checked", "find_special", "printable", "properties_at", "told",
-    "with_runs", "without_empty_runs",
-]  # fmt: skip
+    "RESTART",
+    "TemplateFaultError",
+    "find_special",
+    "printable",
+    "properties_at",
+    "told",
+    "with_runs",
+    "without_empty_runs",
+]
 
 # What XML 1.0 cannot hold, and control signs that no text needs. Written as what is refused: a class of all that is
 # allowed takes ten times as long to compile.
