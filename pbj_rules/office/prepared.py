@@ -1,4 +1,4 @@
-"""The one preparation of a case, on every route to a paper: evaluate, plan its days, add proposed values, check."""
+"""The one preparation of a case, on every route to a paper: evaluate, plan its days, check."""
 
 from __future__ import annotations
 
@@ -17,9 +17,8 @@ from pbj_rules.runtime.tracking import Memo
 
 if TYPE_CHECKING:  # imported where they are used: a command that only evaluates needs none of them
     from pbj_rules.documents.checks.values import CaseValues as CheckedValues
-    from pbj_rules.documents.fields.computed import PrintedName
     from pbj_rules.documents.forms.form import Form
-    from pbj_rules.documents.papers.context import CaseValues
+    from pbj_rules.documents.papers.checked_values import CheckedGraph
     from pbj_rules.documents.papers.contradicting import SkippedCheck
     from pbj_rules.documents.papers.issuing import Original
     from pbj_rules.documents.papers.letters import NumberFunction, NumberSource
@@ -81,11 +80,11 @@ class PreparedCase:
         if not self.regulation.pemeriksaan:
             return (), None
         checks = self.office.checks(self.regulation)
-        lookup, known = self._create_lookup(), None
+        known = None
         found: list[Pemeriksaan] = []
         for roster, case in enumerate(self._staffed):
             recall = None if self._cache is None or self._is_bare else partial(self._recall, ("checks", roster))
-            known = checks.collect_values(case, lookup, self.case, recall)
+            known = checks.collect_values(case, self._reader, self.case, recall)
             found += [one for one in checks.failed(case, known) if one not in found]
         return tuple(found), known
 
@@ -137,8 +136,7 @@ class PreparedCase:
     def validate(self) -> None:
         """Raise InputError for what would stop every paper, such as two bidders of one rank. Nothing is rendered."""
         _ = self.result
-        values, papers = self._values.fork(), self.productions
-        if papers and (problems := self._proposals.get("problems", lambda: values.of(papers[0], ())[1])):
+        if self.productions and (problems := self._graph.graph.build_context(self.productions[0], ())[1]):
             raise InputError(dict.fromkeys(problems))
 
     def render(
@@ -264,9 +262,7 @@ class PreparedCase:
         checks, (*earlier, latest) = self.office.checks(self.regulation), self._staffed
         undecided = checks.find_undecided(latest, copy(self._checked[1]), wanted, key)
         for case in earlier:
-            undecided += checks.find_undecided(
-                case, checks.collect_values(case, self._create_lookup(), self.case), wanted
-            )
+            undecided += checks.find_undecided(case, checks.collect_values(case, self._reader, self.case), wanted)
         return SkippedChecks(undecided, self.case, self._evaluated, self.profile, self.regulation, self.productions)
 
     @cached_property
@@ -291,26 +287,17 @@ class PreparedCase:
             return self
         return PreparedCase(self.office, self.typed, current)
 
-    def _create_lookup(self) -> PrintedName | None:
-        """Return what gives checks the bidders, officials and decisions that computed values rest on."""
-        if self._is_bare or not self._printed.isian or not self.productions:
-            return None
-        from pbj_rules.documents.papers.proposed import create_lookup
-
-        return create_lookup(self._values.fork())
+    @property
+    def _reader(self) -> CheckedGraph | None:
+        return None if self._is_bare or not self._printed.isian else self._graph
 
     @cached_property
-    def _values(self) -> CaseValues:
-        """Forked by proposals, checks and validation. Rendering has its own, as it counts the blanks that it meets."""
-        from pbj_rules.documents.papers.context import CaseValues
+    def _graph(self) -> CheckedGraph:
+        """For checks and validation. Rendering has a graph of its own, as it counts the blanks that it meets."""
+        from pbj_rules.documents.papers.checked_values import CheckedGraph
+        from pbj_rules.documents.papers.graph import ValueGraph
 
-        values = CaseValues(self.case, self.profile, None, self.productions)
-        values.keep_inputs_in(self._proposals)
-        return values
-
-    @cached_property
-    def _proposals(self) -> Memo:
-        return self._recall("proposals")
+        return CheckedGraph(ValueGraph(self.case, self.profile, None, self.productions, memo=self._recall("parties")))
 
     @property
     def _is_bare(self) -> bool:
@@ -320,17 +307,14 @@ class PreparedCase:
 
     @cached_property
     def _printed(self) -> Case:
-        """The case with every value that its papers propose written in."""
+        """The case as checks see it: with all its papers, and the profile's officials."""
         case = self.case
         has_papers = any(paper.templat for paper in self._evaluated.dokumen)
-        if not has_papers and not case.isian:
+        if not has_papers and not case.isian and not any(one.get("penawaran") for one in case.penyedia):
             return case
         defaults, reached = self.office.defaults, {paper.id for paper in self._evaluated.dokumen}
         if not self._is_bare:
-            from pbj_rules.documents.papers.proposed import fill_proposed_entries
-
-            filled = fill_proposed_entries(self._values.fork(), reached, self._proposals)
-            return self.profile.defaults.complete_case(filled)
+            return self._graph.outline(reached)
         # A case that only asks for decisions gives the shipped papers nothing to compute with. Taking the wordings as
         # they stand spares start-up and batches the profile and a context for every paper.
         compared = self.office.checks(self.regulation).compared_entries

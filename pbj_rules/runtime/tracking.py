@@ -6,22 +6,39 @@ Code that reads an input calls `note_read`. A cache between that code and a reus
 
 from __future__ import annotations
 
-from collections.abc import Callable, Hashable, Set
+from collections.abc import Callable, Collection, Hashable, Set
 from contextvars import ContextVar
 from typing import Any, Final, TypeVar
 
-__all__ = ["Memo", "TrackedDict", "note_read"]
+__all__ = ["Memo", "TrackedDict", "note_mark", "note_read", "track"]
 
 T = TypeVar("T")
 
-_READS: Final[ContextVar[set[str] | None]] = ContextVar("reads", default=None)
+_Reads = dict[Hashable, None]  # a set that keeps its order
+_READS: Final[ContextVar[_Reads | None]] = ContextVar("reads", default=None)
 _MOST_RESULTS: Final = 3_000  # a larger memo starts again
 
 
 def note_read(name: str, part: str = "") -> None:
     """Make the running computation depend on the input ``name``, or only on ``name.part``."""
     if (reads := _READS.get()) is not None:
-        reads.add(f"{name}.{part}" if part else name)
+        reads[f"{name}.{part}" if part else name] = None
+
+
+def note_mark(*marks: Hashable) -> None:
+    """Attach objects to the running computation. Like its inputs, they reach all that use its result."""
+    if marks and (reads := _READS.get()) is not None:
+        reads |= dict.fromkeys(marks)
+
+
+def track(compute: Callable[..., T], *arguments: Any) -> tuple[T, Collection[Hashable]]:
+    """Return a result with its inputs and marks, in order. They do not reach the running computation."""
+    reads: _Reads = {}
+    token = _READS.set(reads)
+    try:
+        return compute(*arguments), reads
+    finally:
+        _READS.reset(token)
 
 
 class Memo:
@@ -30,13 +47,13 @@ class Memo:
     __slots__ = ("_results",)
 
     def __init__(self) -> None:
-        self._results: dict[Hashable, tuple[Any, set[str]]] = {}
+        self._results: dict[Hashable, tuple[Any, _Reads]] = {}
 
     def get(self, key: Hashable, compute: Callable[..., T], *arguments: Any) -> T:
         """Return the result under ``key``, computing it if there is none."""
         outer, found = _READS.get(), self._results.get(key)
         if found is None:
-            reads: set[str] = set()
+            reads: _Reads = {}
             token = _READS.set(reads)
             try:
                 found = self._results[key] = compute(*arguments), reads

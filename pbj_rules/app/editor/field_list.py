@@ -16,7 +16,6 @@ from pbj_rules.app.packages.places import called, entry_of
 from pbj_rules.documents.fields.blanks import Blank, MissingList, PartlyBlank, Withheld
 from pbj_rules.documents.fields.declared import BIDDERS, MEMBERS, OFFICIALS, Entry
 from pbj_rules.documents.fields.names import package_name
-from pbj_rules.documents.papers.context import CaseValues
 from pbj_rules.documents.papers.contradicting import match_printed
 from pbj_rules.documents.papers.parties import find_signers
 from pbj_rules.documents.papers.rendering import Ready, ready_paper
@@ -119,17 +118,15 @@ class FieldList:
     def _list_papers(self) -> Iterator[ListedField]:
         package, ready = self.package, self._ready
         fields, paper = package.office.templates.fields, ready.production
-        values = CaseValues(package.case, package.prepared.profile, None, package.prepared.productions)
-        values.of(paper, ())
         common = [one for one in fields.common if one.name != _CORRECTION]
         place = package.place_of(paper.id, paper.number)
         is_correction = value_at(package.stored.file, f"{place}.{_CORRECTION}") is not None
         entries = [one for one in fields.entries_of(paper.id) if is_correction or one.name != _CORRECTION]
-        own = values.get_signed(paper.id) if paper.id in fields.shared else ready.context
+        own = self._read_signed(paper.id) if paper.id in fields.shared else ready.context
         yield self._build_section(place, "naskah ini", entries, own)
         for name, shared in fields.shared.items():
             if name != paper.id and name in ready.context:
-                yield self._build_section(f"isian.{name}", shared.title, shared.entries, values.get_signed(name))
+                yield self._build_section(f"isian.{name}", shared.title, shared.entries, self._read_signed(name))
         taken = {*fields.shared, *(one.name for one in entries), *(one.name for one in fields.papers[paper.id].derived)}
         for variable, cited in fields.citable.items():
             holder = fields.standing_for(cited, package.case.isian)
@@ -138,6 +135,10 @@ class FieldList:
                 if place not in package.standing:
                     title = package.names.paper(holder, holder.replace("-", " "))
                     yield self._build_section(place, title, common, ready.context[variable])
+
+    def _read_signed(self, name: str) -> dict[str, Any]:
+        node = self._ready.values.get_shared(name)
+        return {entry: node.read(entry) for entry in node.entries}
 
     def _list_case(self) -> Iterator[ListedField]:
         fields, context = self.package.office.templates.fields, self._ready.context

@@ -8,7 +8,7 @@ from datetime import date
 from attrs import frozen
 
 from pbj_rules.documents.fields.blanks import Blanks
-from pbj_rules.documents.papers.context import CaseValues
+from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.letters import Letter
 from pbj_rules.documents.papers.numbering import paper_number
 from pbj_rules.documents.papers.profile import Profile
@@ -42,7 +42,7 @@ def predict_repeats(prepared: PreparedCase, drafts: Mapping[str, Rendered | Read
     if not drafts:
         return {}
     profile, planned = prepared.profile, {}
-    values = CaseValues(prepared.case, profile, None, prepared.productions)
+    values = ValueGraph(prepared.case, profile, None, prepared.productions)
     with prepared.office.store.reading() as kept:
         if not has_printed(kept.connection):
             return {}
@@ -54,7 +54,7 @@ def predict_repeats(prepared: PreparedCase, drafts: Mapping[str, Rendered | Read
             if not one.letter.ended_round
         }
         for name, draft in drafts.items():
-            letter, number = values.letter(draft.production, draft.context["tanggal"]), draft.context["nomor"]
+            letter, number = values.register.letter(draft.production, draft.context["tanggal"]), draft.context["nomor"]
             if not isinstance(number, str):
                 unit = roster.add(letter.office)
                 number = _predict_number(kept.numbers, profile, letter, unit, is_numbered=letter.place in numbered)

@@ -7,8 +7,7 @@ from decimal import Decimal
 from typing import Any
 
 from pbj_rules.app.packages.package import Package
-from pbj_rules.documents.papers.context import CaseValues
-from pbj_rules.documents.papers.proposed import create_lookup
+from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.schedule.spans import EDITS, list_stated_days
 from pbj_rules.engine.case.model import Case, written_value
 from pbj_rules.engine.evaluation.question import Question
@@ -48,8 +47,8 @@ def carry_values(before: Package, file: dict[str, Any], history: Callable[[], Se
             continue
         prepared = office.prepare(case)
         if prepared.productions:
-            look_up = create_lookup(CaseValues(prepared.case, prepared.profile, papers=prepared.productions))
-            total = look_up(paper, 1, name)
+            node = ValueGraph(prepared.case, prepared.profile, papers=prepared.productions).get_paper(paper)
+            total = node.read(name) if name in node.names else None
             if isinstance(total, int | Decimal) and total > 0:
                 values[place] = written_value(round_money(Decimal(total)))
     return office.engine.read(with_values(file, values)) if values else case

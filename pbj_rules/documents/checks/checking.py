@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 from pbj_rules.documents.checks.compiling import Compiler, Known, Row, Told, alike_in, each_of, elements_of
 from pbj_rules.documents.checks.parameters import find_parameter, find_settings
 from pbj_rules.documents.checks.trees import ReadAmount, ReadChecks, ReadFinding
-from pbj_rules.documents.checks.values import CaseValues, TrackedValues
+from pbj_rules.documents.checks.values import CaseValues, PaperReader, TrackedValues
 from pbj_rules.engine.case.model import Case, written_value
 from pbj_rules.engine.language.saying import say_value
 from pbj_rules.engine.language.tree import Kind
@@ -27,7 +27,6 @@ from pbj_rules.values.number_words import find_numbers
 if TYPE_CHECKING:
     from pbj_rules.documents.checks.telling import ToldCheck
     from pbj_rules.documents.checks.undecided import Undecided
-    from pbj_rules.documents.fields.computed import PrintedName
     from pbj_rules.documents.fields.template_folder import TemplateFolder
     from pbj_rules.engine.regulation.calendar import Calendar
     from pbj_rules.engine.regulation.checks import Source
@@ -113,29 +112,21 @@ class Checks:
     def collect_values(
         self,
         case: Case,
-        printed: PrintedName | None = None,
+        printed: PaperReader | None = None,
         typed: Case | None = None,
         recall: Callable[[Case], Memo] | None = None,
     ) -> CaseValues:
         """Return the values that checks read; pass them as ``known`` to compute them once.
 
-        ``recall``: gives the earlier results that hold for the case, once its bids are scored.
+        ``recall``: gives the earlier results that hold for the case.
         """
         find = partial(find_parameter, self.regulation, self._laws, case)
-        known = CaseValues(self._scored(case), self._read.names, lambda: self.templates.fields, printed, find, typed)
+        known = CaseValues(case, self._read.names, printed, find, typed)
         if recall is not None:
             known = TrackedValues(known, recall(known.case))
         for name, value in self._quantities.items():
             known.define(name, value)
         return known
-
-    def _scored(self, case: Case) -> Case:
-        """With what follows from its bids. Most cases have none, and need not wait for what papers declare."""
-        if not any(one.get("penawaran") for one in case.penyedia):
-            return case
-        from pbj_rules.documents.fields.scoring import scored
-
-        return scored(case, self.templates.fields).case
 
     @cached_property
     def _read(self) -> ReadChecks:

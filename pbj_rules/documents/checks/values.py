@@ -5,9 +5,8 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Hashable, Iterable, Mapping
 from datetime import date
-from functools import partial
 from itertools import chain, pairwise
-from typing import TYPE_CHECKING, Any, Final, TypeVar
+from typing import TYPE_CHECKING, Any, Final, Protocol, TypeVar
 
 from pbj_rules.documents.checks.compiling import Row, elements_of
 from pbj_rules.documents.fields.number_patterns import NumberPattern, parse_letter_number
@@ -15,20 +14,18 @@ from pbj_rules.engine.case.bids import choose_price, find_winner, rank_bidders
 from pbj_rules.engine.case.model import Case, PlannedDay
 from pbj_rules.engine.case.terms import PLACE
 from pbj_rules.engine.language.statements import Subject
-from pbj_rules.runtime.records import cached_property, frozen
+from pbj_rules.runtime.records import frozen
 from pbj_rules.runtime.tracking import Memo, note_read
 from pbj_rules.values.formatting import bulan_romawi, hari
 from pbj_rules.values.number_words import find_numbers
 from pbj_rules.values.periods import find_last_day
 from pbj_rules.values.spellings import find_mention
 
-if TYPE_CHECKING:  # else imported where a value is computed, which few cases need
-    from pbj_rules.documents.fields.computed import ComputedPapers, PrintedName, Said
-    from pbj_rules.documents.fields.declared import Fields
+if TYPE_CHECKING:
     from pbj_rules.documents.fields.definitions import OfferCounts, Prices, StageChanges, Winner
     from pbj_rules.engine.regulation.stage_names import StageNames
 
-__all__ = ["DATED", "CaseValues", "Found", "Name", "TrackedValues"]
+__all__ = ["DATED", "CaseValues", "Found", "Name", "PaperReader", "TrackedValues"]
 
 T = TypeVar("T")
 
@@ -36,19 +33,28 @@ DATED: Final = ("id", "judul", "nomor", "tanggal")  # what every paper has
 _EARLIER: Final = {f"{key}_terdahulu": key for key in DATED}
 
 
+class PaperReader(Protocol):
+    """Gives what papers print. ``number`` counts the papers of a kind from 1, and is 0 for shared entries."""
+
+    def read(self, paper: str, number: int, name: str) -> Any: ...
+
+    def calculate(self, paper: str, number: int, name: str) -> Any: ...
+
+    def complete(self, paper: str, number: int, name: str, stated: Any) -> Any: ...
+
+
 class CaseValues(dict[str, Any]):
     """The values of a case by the names that checks use, each found when it is first asked for.
 
-    ``known``: how each name is found. ``fields``: gives what papers declare, where one computes a value.
-    ``typed``: the case before proposed values were written in.
+    ``known``: how each name is found. ``printed``: the case's papers; without it only stated entries are known.
+    ``typed``: the case without the profile's values.
     """
 
     def __init__(
         self,
         case: Case,
         known: Mapping[str, Found],
-        fields: Callable[[], Fields],
-        printed: PrintedName | None = None,
+        printed: PaperReader | None = None,
         find_parameter: Callable[[str], Any] = lambda _: None,
         typed: Case | None = None,
     ) -> None:
@@ -57,16 +63,8 @@ class CaseValues(dict[str, Any]):
         self.find_parameter = find_parameter
         self.case = case
         self.known = known
-        self._fields = fields
-        self._printed = printed
+        self.printed = printed
         self.memo = Memo()  # plain values only: it may outlive this revision of the case
-
-    @cached_property
-    def computed(self) -> ComputedPapers:
-        """What the papers say, with what follows from it."""
-        from pbj_rules.documents.fields.computed import ComputedPapers
-
-        return ComputedPapers(self.case, self._fields(), printed=self._printed)
 
     def find_typed(self, paper: str, number: int = 1) -> dict[str, Any]:
         """Return what a person typed in a paper, without scheduled dates."""
@@ -75,9 +73,6 @@ class CaseValues(dict[str, Any]):
         copies = [given] if isinstance(given, Mapping) else given
         entries = (copies[number - 1] if number <= len(copies) else None) or {}
         return {name: value for name, value in entries.items() if not isinstance(value, PlannedDay)}
-
-    def said(self, paper: str, number: int) -> Said:
-        return self.computed.said(paper, number)
 
     def __missing__(self, name: str) -> Any:
         value = self[name] = self.known[name].tell(self)
@@ -96,9 +91,7 @@ class TrackedValues(CaseValues):
     """Takes from ``memo`` what an earlier revision found. The dict holds only what the running check binds."""
 
     def __init__(self, values: CaseValues, memo: Memo) -> None:
-        super().__init__(
-            values.case, values.known, values._fields, values._printed, values.find_parameter, values.typed
-        )
+        super().__init__(values.case, values.known, values.printed, values.find_parameter, values.typed)
         self.memo = memo
         self._names = Memo()
         self._quantities: dict[str, Callable[[CaseValues], Any]] = {}
@@ -171,11 +164,11 @@ class Paper(Row):
     """What a paper says. Each entry is fetched when it is asked for, so that a check depends only on those it reads.
 
     ``about``: its ``id``, title and number. ``follows``: the names of computed values, each with the place where it
-    is typed, or of something that it rests on. ``said``: gives their values, if it has any. Beneath ``dihitung`` they
+    is typed, or of something that it rests on. Beneath ``dihitung`` they
     are as they would be if nobody had typed them, beneath ``diketik`` as they were typed.
     """
 
-    __slots__ = ("_about", "_follows", "_given", "_known", "_said")
+    __slots__ = ("_about", "_follows", "_given", "_known")
 
     def __init__(
         self,
@@ -183,14 +176,12 @@ class Paper(Row):
         given: Mapping[str, Any],
         path: str,
         follows: Mapping[str, str],
-        said: Callable[[], Said] | None,
         known: CaseValues,
     ) -> None:
         super().__init__({key: value for key, value in about.items() if key not in follows}, path)
         self._about = about
         self._given = given
         self._follows = follows
-        self._said = said
         self._known = known
 
     def place(self, key: str) -> str:
@@ -200,20 +191,26 @@ class Paper(Row):
         return place if place.startswith("isian.") else f"{self.path}.{place}"
 
     def __missing__(self, key: str) -> Any:
-        note_read(self._about["id"], key)
-        if self._said is None or (key in self._given and key not in self._follows):
-            return self._given.get(key)
         if key == "dihitung":
-            return _Computed(partial(self._compute, self._said))
-        return self._known.memo.get((self.path, key), self._read, self._said, key)
+            return _Computed(self._calculate)
+        return self._known.memo.get((self.path, key), self._read, key)
 
-    def _read(self, said: Callable[[], Said], key: str) -> Any:
+    def _read(self, key: str) -> Any:
+        paper, number, printed = self._about["id"], self._about.get("ke", 0), self._known.printed
+        note_read(paper, key)
         if key == "diketik":
-            return self._known.find_typed(self._about["id"], self._about.get("ke", 1))
-        return _known(said()[key])
+            return self._known.find_typed(paper, number or 1)
+        if printed is None:
+            return self._given.get(key)
+        if key in self._follows:
+            return printed.read(paper, number, key)
+        return printed.complete(paper, number, key, self._given.get(key))
 
-    def _compute(self, said: Callable[[], Said], key: str) -> Any:
-        return self._known.memo.get((self.path, "dihitung", key), lambda: _known(said().computed(key)))
+    def _calculate(self, key: str) -> Any:
+        if (printed := self._known.printed) is None:
+            return None
+        paper, number = self._about["id"], self._about.get("ke", 0)
+        return self._known.memo.get((self.path, "dihitung", key), printed.calculate, paper, number, key)
 
 
 class _Computed(Row):
@@ -229,12 +226,6 @@ class _Computed(Row):
         return self._compute(key)
 
 
-def _known(value: Any) -> Any:
-    from pbj_rules.documents.fields.computed import known_part
-
-    return known_part(value)
-
-
 def papers(name: str, title: str, fact: str, follows: Mapping[str, str], known: CaseValues) -> tuple[Row, ...]:
     """The papers of a kind, each with the answer to a fact that it states."""
     given, answers = known.case.isian.get(name), known.case.fakta.get(fact, ())
@@ -246,7 +237,7 @@ def papers(name: str, title: str, fact: str, follows: Mapping[str, str], known: 
         stated = answers[number - 1] if number <= len(answers) else None
         about = {"id": name, "judul": title, "ke": number, "jawaban": stated}
         path = f"isian.{name}" if alone else f"isian.{name}[{number}]"
-        made.append(Paper(about, one, path, follows, partial(known.said, name, number) if follows else None, known))
+        made.append(Paper(about, one, path, follows, known))
     return tuple(made)
 
 
@@ -262,7 +253,7 @@ def shared(
         title = holder["judul"]
         follows = {**follows, **{key: holder.place(key) for key in ("nomor", "tanggal") if holder[key] is not None}}
     about = {"id": name, "judul": title}
-    return Paper(about, given, f"isian.{name}", follows, lambda: known.computed.shared(name), known)
+    return Paper(about, given, f"isian.{name}", follows, known)
 
 
 def _rows(records: Iterable[Mapping[str, Any]], path: str, **more: Any) -> tuple[Row, ...]:
@@ -285,17 +276,11 @@ def officials(roles: tuple[str, ...], known: CaseValues) -> tuple[Row, ...]:
 def everybody(tables: Mapping[str, tuple[str, ...]], known: CaseValues) -> tuple[Row, ...]:
     """Officials, and people with a NIP in the tables of papers. ``tables``: those with such a column, by paper."""
     people = list(known["pejabat"])
-    for paper, given in known.case.isian.items():
-        if given is None or not tables.get(paper):
-            continue
-        several = isinstance(given, list | tuple)
-        for number, one in enumerate(given if several else [given], 1):
-            path = f"isian.{paper}[{number}]" if several else f"isian.{paper}"
+    for paper in (name for name, given in known.case.isian.items() if given is not None and tables.get(name)):
+        for one in _made_of(known[paper]):
             for key in tables[paper]:
-                note_read(paper, key)
-                listed = one.get(key)
-                if isinstance(listed, list | tuple) and listed and "nip" in listed[0]:
-                    people += _rows(listed, f"{path}.{key}")
+                if listed := one[key]:
+                    people += _rows(listed if isinstance(listed, list | tuple) else (), f"{one.path}.{key}")
     return tuple(people)
 
 

@@ -41,6 +41,19 @@ class TypedPapers:
         written = self.case.isian.get(paper)
         return len(written) if isinstance(written, list | tuple) else int(written is not None)
 
+    def locate(self, paper: str, number: int) -> str:
+        """Return the place of the ``number``-th paper of its kind."""
+        is_listed = number > 1 or isinstance(self.case.isian.get(paper), list | tuple)
+        return f"isian.{paper}[{number}]" if is_listed else f"isian.{paper}"
+
+    def locate_entry(self, paper: str, number: int, name: str) -> str:
+        """Return the place of an entry. A paper that stands for shared entries may be numbered and dated there."""
+        shared, own = self._stands_for.get(paper), self.case.isian.get(paper)
+        is_inherited = shared is not None and isinstance(own, Mapping) and own.get(name) is None and number == 1
+        if is_inherited and self._common(self.case.isian.get(shared or "")).get(name) is not None:
+            return f"isian.{shared}.{name}"
+        return f"{self.locate(paper, number)}.{name}"
+
     def given(self, paper: str, number: int, only: str = "") -> tuple[Mapping[str, Any] | None, str]:
         """What is typed of the ``number``-th paper of its kind, and where.
 

@@ -310,11 +310,12 @@ class First(Way):
     terms: tuple[Term, ...] = key(_TERMS, name="yang_ada", looks_at="")
 
     def value(self, known: Values) -> Any:
-        values = [look_up(known, term) for term in self.terms]
-        for value in values:
-            if is_known(value):
+        first = None
+        for term in self.terms:  # one at a time: the result must not rest on what it does not use
+            if is_known(value := look_up(known, term)):
                 return value
-        return next((value for value in values if value is not None), None)
+            first = value if first is None else first
+        return first
 
     def meaning(self, names: Mapping[str, Meaning]) -> Meaning:
         return next((meaning_at(names, one.name) for one in self.uses()), _COUNT)

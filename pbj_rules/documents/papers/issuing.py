@@ -80,7 +80,9 @@ class Issuing:
             return paper
         content = self.source.content_of(standing)
         note = "" if content == paper.content else _left_behind(standing, content, paper)
-        return evolve(paper, content=content, kode=standing.code, nomor=standing.number, kosong=(), catatan=note)
+        return evolve(
+            paper, content=content, kode=standing.code, nomor=standing.number, kosong=(), usulan=(), catatan=note
+        )
 
     def _store_new(self, store: SeriesSource, paper: Paper, issued: IssuedPaper, *, typed: bool) -> Paper:
         """Refuse a number that its series has printed, and question one that another series has."""

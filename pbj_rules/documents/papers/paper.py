@@ -16,6 +16,7 @@ class Paper:
     Attributes:
         index: Its position in `Result.dokumen`; None if no row produces it.
         kosong: The field paths left blank in a draft.
+        usulan: The paths of the proposed values that it prints or computes from. Issuing it confirms them.
         salinan: The positions of other entries that are the same sheet.
         kode: The printed verification code.
         catatan: For a paper issued earlier, how its case has changed since; for a new one, a doubt about its number.
@@ -38,3 +39,4 @@ class Paper:
     nomor: str = field(default="", eq=False)
     dibuat_ulang: bool = field(default=False, kw_only=True)
     nilai_contoh: tuple[str, ...] = field(default=(), eq=False, kw_only=True)
+    usulan: tuple[str, ...] = field(default=(), eq=False, kw_only=True)

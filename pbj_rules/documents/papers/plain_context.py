@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from pbj_rules.documents.fields.blanks import MARKED, OPEN, Blank, PartlyBlank, Withheld
-from pbj_rules.documents.papers.context import CaseValues
+from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.production import Production, chosen
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.engine.case.model import Case
@@ -29,7 +29,7 @@ def build_plain_context(case: Case, profile: Profile, papers: Sequence[Productio
     wanted = chosen(papers, [name], case.kasus)
     paper = next(one for one in papers if (one.id, one.number) in wanted)
     names = profile.templates.names(paper.id)
-    context, problems = CaseValues(case, profile, None, papers).of(paper, names)
+    context, problems = ValueGraph(case, profile, None, papers).build_context(paper, names)
     if problems:
         raise InputError(dict.fromkeys(problems))
     # Only a paper that we seal has a code.

@@ -16,23 +16,26 @@ from pbj_rules.documents.fields.blanks import OPEN, Blanks
 from pbj_rules.documents.fields.declared import with_entries_read
 from pbj_rules.documents.ooxml.properties import file_properties
 from pbj_rules.documents.papers.case_pictures import ATTACHMENTS, CasePictures
-from pbj_rules.documents.papers.context import CaseValues, Numbers
-from pbj_rules.documents.papers.contradicting import Signers, kept_back, reasons_of
+from pbj_rules.documents.papers.contradicting import Signers, kept_back, match_printed, reasons_of
+from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.issuing import Issuing, Original
 from pbj_rules.documents.papers.letters import Letter, NotingSource, NumberSource
 from pbj_rules.documents.papers.paper import Paper
+from pbj_rules.documents.papers.paper_numbers import Numbers
 from pbj_rules.documents.papers.parties import find_signers
 from pbj_rules.documents.papers.preflight import check_output, check_template
 from pbj_rules.documents.papers.production import Production, chosen, productions
 from pbj_rules.documents.papers.profile import Profile
+from pbj_rules.documents.papers.sources import ValueSource, list_proposals
 from pbj_rules.documents.templates.compiled import CompiledTemplate, Stamp, compile_template, stamps_of
 from pbj_rules.documents.templates.jinja.printing import TemplateFaultError
 from pbj_rules.documents.templates.jinja.printout import Printout
 from pbj_rules.documents.templates.jinja.sandbox import PICTURES
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.result import Result
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError, Problem, reraise_outage
 from pbj_rules.runtime.logs import log
+from pbj_rules.runtime.tracking import track
 
 __all__ = ["Paper", "Ready", "Rendered", "ready_paper", "render_papers", "rendered_papers"]
 
@@ -41,7 +44,10 @@ _ATTACH = "unggah di halaman Lampiran paket, sebagai “Foto atau berkas lain”
 
 @frozen
 class Rendered:
-    """A paper with what it was rendered from, for whoever looks closer at it. ``kosong``: the paths of its blanks."""
+    """A paper with what it was rendered from, for whoever looks closer at it. ``kosong``: the paths of its blanks.
+
+    ``sources``: the values of the case that it prints or computes from. ``usulan``: the proposals among them.
+    """
 
     production: Production
     compiled: CompiledTemplate
@@ -49,6 +55,8 @@ class Rendered:
     kosong: tuple[str, ...]
     _sealed: Callable[[], Paper]
     parts: Mapping[str, bytes] = field(factory=dict, eq=False, repr=False)  # the rendered XML, by name
+    sources: Sequence[ValueSource] = field(default=(), eq=False, repr=False)
+    usulan: Mapping[str, Any] = field(factory=dict, eq=False, repr=False)
 
     @cached_property
     def paper(self) -> Paper:
@@ -63,19 +71,43 @@ class Rendered:
 
 @frozen
 class Ready:
-    """A draft that is to be printed in another way than as a Word file. ``blanks``: those that it met so far."""
+    """A draft that is to be printed in another way than as a Word file."""
 
     production: Production
     compiled: CompiledTemplate
     context: Mapping[str, Any]
-    blanks: Blanks
+    values: ValueGraph
+
+    @property
+    def blanks(self) -> Blanks:
+        """The blanks that it met so far."""
+        return self.values.blanks
 
     def pages(self, printouts: Mapping[str, Printout]) -> dict[str, bytes]:
         """Its pages, of which the printouts take the record. Raises InputError for a template that fails."""
+        return self.trace(printouts)[0]
+
+    def trace(self, printouts: Mapping[str, Printout] | None = None) -> tuple[dict[str, bytes], list[ValueSource]]:
+        """Return the parts that its values change, and the values of the case that they rest on. Raises InputError."""
         try:
-            return self.compiled.render(self.context, printouts)
+            changed, marks = track(self._render, printouts)
         except TemplateFaultError as fault:
             raise InputError([_fault(self.compiled.path, fault)]) from fault
+        return changed, [one for one in marks if isinstance(one, ValueSource)]
+
+    def _render(self, printouts: Mapping[str, Printout] | None) -> dict[str, bytes]:
+        self.values.mark_variables(self.production, ("tanggal", *sorted(self.compiled.variables)))
+        return self.compiled.render(self.context, printouts)
+
+    def select_proposals(self, sources: Iterable[ValueSource]) -> dict[str, Any]:
+        """Return the proposed values by place, its own first. Of a bidder only those count that it prints."""
+        found, own = list_proposals(sources), f"isian.{self.production.id}"
+        if any(place.startswith("penyedia") for place in found):
+            is_printed = match_printed(self.production, self.compiled, self.values.profile.templates)
+            found = {
+                place: one for place, one in found.items() if not place.startswith("penyedia") or is_printed(place)
+            }
+        return dict(sorted(found.items(), key=lambda one: not one[0].startswith((f"{own}.", f"{own}["))))
 
 
 def ready_paper(case: Case, result: Result, profile: Profile, name: str) -> Ready:
@@ -85,7 +117,7 @@ def ready_paper(case: Case, result: Result, profile: Profile, name: str) -> Read
     produced = productions(result, profile.templates.fields, frozenset(files), case.isian)
     wanted = chosen(produced, [name], case.kasus)
     production = next(one for one in produced if (one.id, one.number) in wanted)
-    file, values = files[production.id], CaseValues(case, profile, None, produced)
+    file, values = files[production.id], ValueGraph(case, profile, None, produced)
     try:
         template = compile_template(file, profile.look, stamps_of(profile.templates.blocks_of(file).values()))
     except TemplateFaultError as fault:
@@ -93,7 +125,7 @@ def ready_paper(case: Case, result: Result, profile: Profile, name: str) -> Read
     context, problems = _build_context(values, production, template)
     if problems:
         raise InputError(dict.fromkeys(problems))
-    return Ready(production, template, context, values.blanks)
+    return Ready(production, template, context, values)
 
 
 def render_papers(
@@ -144,7 +176,7 @@ def rendered_papers(
     with numbers.issue() if final and numbers is not None else nullcontext() as issued:
         issuing = Issuing.of(case, numbers if final else None, profile)
         known = None if numbers is None or issued is None else _numbers(numbers, issued, wanted, issuing)
-        batch = _Batch(CaseValues(case, profile, known, produced), issuing, final, preflight, originals)
+        batch = _Batch(ValueGraph(case, profile, known, produced), issuing, final, preflight, originals)
         for order, production in enumerate(produced, 1):
             if (production.id, production.number) in wanted:
                 batch.add(order, production, files[production.id])
@@ -155,7 +187,7 @@ def rendered_papers(
 class _Batch:
     """The papers of one call. It collects the problems of all, and issues all or none."""
 
-    values: CaseValues
+    values: ValueGraph
     issuing: Issuing
     final: bool
     preflight: bool
@@ -182,7 +214,7 @@ class _Batch:
         return tuple(self._issue(made, signers, result) for made, signers in self._made)
 
     def _render(self, order: int, production: Production, template: CompiledTemplate) -> None:
-        values, corrects = self.values, self.values.corrects(production)
+        values, corrects = self.values, self.values.register.corrects(production)
         is_issued = (production.id, production.number, corrects) in self.issuing.before
         is_checked = self.final and self.preflight and not is_issued
         faults = check_template(production.id, template, values.profile.templates) if is_checked else []
@@ -192,14 +224,22 @@ class _Batch:
         context, problems = _build_context(values, production, template)
         if self.originals and not is_issued and not problems:
             number = str(context["nomor"]) if "nomor" in template.variables else ""
-            is_issued = self.issuing.adopt(self.originals, values.letter(production, context["tanggal"]), number)
+            is_issued = self.issuing.adopt(
+                self.originals, values.register.letter(production, context["tanggal"]), number
+            )
         signers = find_signers(values.case, values.profile, production, context["tanggal"]) if self.final else None
         if signers is not None and not is_issued:
             self._unissued.append((production, template, signers))
         if problems:
             self._problems += problems
             return
-        changed = template.render(context)
+        ready = Ready(production, template, context, values)
+        try:
+            changed, sources = ready.trace()
+        except InputError as error:
+            reraise_outage(error)
+            self._problems += error.problems
+            return
         pages = {part.name: changed[part.name] for part in template.parts}
         if self.final and not is_issued:
             self._problems += _unfilled(production.id, values.blanks, pages)
@@ -207,22 +247,28 @@ class _Batch:
         if not self._problems:
             name = f"{order:02}-{production.id}{'-koreksi' if corrects else ''}.docx"
             kosong, printed = values.blanks.paths(), str(context["nomor"]) if self.final else ""
-            sealed = partial(_paper, name, production, template, values, changed, kosong, printed)
-            self._made.append((Rendered(production, template, context, kosong, sealed, pages), signers))
+            proposed = ready.select_proposals(sources)
+            sealed = partial(_paper, name, ready, changed, kosong, printed, tuple(proposed))
+            self._made.append(
+                (Rendered(production, template, context, kosong, sealed, pages, sources, proposed), signers)
+            )
 
     def _issue(self, made: Rendered, signers: Signers | None, result: Result) -> Rendered:
         if signers is None or self.issuing.source is None:
             return made
-        letter, templates = self.values.letter(made.production, made.context["tanggal"]), self.values.profile.templates
+        letter, templates = (
+            self.values.register.letter(made.production, made.context["tanggal"]),
+            self.values.profile.templates,
+        )
         reasons = reasons_of(result.pemeriksaan or (), made.production, made.compiled, templates, signers)
         paper = self.issuing.issued(made.paper, letter, made.context["nomor"], reasons)
         return evolve(made, sealed=lambda: paper)
 
 
 def _build_context(
-    values: CaseValues, production: Production, template: CompiledTemplate
+    values: ValueGraph, production: Production, template: CompiledTemplate
 ) -> tuple[dict[str, Any], list[Problem]]:
-    context, problems = values.of(production, template.variables)
+    context, problems = values.build_context(production, template.variables)
     if template.needs_docxtpl:
         context = {**context, PICTURES: CasePictures(values.case.kasus, values.profile.pictures, values.blanks)}
     return context, problems
@@ -244,16 +290,10 @@ def _numbers(
 
 
 def _paper(
-    name: str,
-    production: Production,
-    template: CompiledTemplate,
-    values: CaseValues,
-    changed: dict[str, bytes],
-    kosong: tuple[str, ...],
-    number: str,
+    name: str, ready: Ready, changed: dict[str, bytes], kosong: tuple[str, ...], number: str, proposed: tuple[str, ...]
 ) -> Paper:
     """The Word file of a paper, sealed, from the parts that its values changed."""
-    case, profile = values.case, values.profile
+    production, template, case, profile = ready.production, ready.compiled, ready.values.case, ready.values.profile
     properties = file_properties(
         title=production.title, subject=case.kasus, creator=profile.kantor.nama, day=case.tanggal
     )
@@ -270,6 +310,7 @@ def _paper(
         title=production.title,
         kode=code,
         nomor="" if OPEN in number else number,
+        usulan=proposed,
     )
 
 

@@ -119,7 +119,7 @@ class _Environment(ImmutableSandboxedEnvironment):
 
     def getattr(self, obj: Any, attribute: str) -> Any:
         """A part of a record is looked up where it stands; Jinja would first ask what else a dictionary can do."""
-        if type(obj) is dict and attribute in obj:
+        if isinstance(obj, dict) and attribute in obj:
             return obj[attribute]
         if attribute in _DATE_PARTS and isinstance(obj, Blank):
             return obj

@@ -1,0 +1,263 @@
+"""The variables that a paper gets from outside its own entries: package, parties, conclusions and letterhead."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Hashable, Mapping
+from datetime import date
+from functools import cached_property
+from typing import Any, Final
+
+from attrs import asdict, define, field
+
+from pbj_rules.documents.fields.blanks import Blank, Blanks
+from pbj_rules.documents.fields.declared import BIDDERS, Fields, key_of
+from pbj_rules.documents.fields.filling import Filler
+from pbj_rules.documents.fields.names import package_name
+from pbj_rules.documents.fields.scoring import score_with_usual
+from pbj_rules.documents.fields.typed_papers import TypedPapers
+from pbj_rules.documents.fields.ways import Sparse
+from pbj_rules.documents.ooxml.seal import VerificationCode
+from pbj_rules.documents.papers.parties import appointed, bidders, blank_bidder, holder_of, narrow_bidders, officials
+from pbj_rules.documents.papers.production import Production
+from pbj_rules.documents.papers.profile import Profile
+from pbj_rules.documents.papers.sources import ValueSource
+from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.case.terms import TEAM
+from pbj_rules.engine.result import Keputusan
+from pbj_rules.engine.sanctions.notices import describe_source
+from pbj_rules.engine.sanctions.screening import applicant_sanctions
+from pbj_rules.runtime.tracking import Memo, note_mark, note_read, track
+
+__all__ = ["CaseVariables"]
+
+_OF_BIDDERS: Final = frozenset(
+    {"peserta", "peserta_pembuktian", "penawar", "cadangan", "pemenang", "pemohon", "peserta_ini", "penilaian"}
+)
+_SIGNERS: Final = ("penetap", "pengesah", "ketua_pokja")
+_ALIASES: Final = {"jenis_pengadaan": "jenis_paket", "kop": "perangkat_daerah"}
+
+
+@define(eq=False)
+class CaseVariables:
+    """``memo`` holds only plain values, so it may come from an earlier revision of the case."""
+
+    case: Case
+    profile: Profile
+    typed: TypedPapers
+    memo: Memo
+    blanks: Blanks = field(init=False)
+
+    @blanks.default
+    def _get_blanks(self) -> Blanks:
+        return self.memo.get(Blanks, Blanks)
+
+    @property
+    def fields(self) -> Fields:
+        return self.typed.fields
+
+    def get_usual(self, part: str) -> Mapping[str, Any]:
+        """Return what the office usually writes in a paper, or in another part of such a case."""
+        return self.memo.get(("lazim", part), self._find_usual, part)
+
+    def _find_usual(self, part: str) -> dict[str, Any]:
+        return dict(self.profile.usual(part, self.case.paket))
+
+    def collect(self, production: Production, day: date | Blank) -> dict[str, Any]:
+        """Return the variables of a paper of this date."""
+        definitions, paper = self.profile.templates.definitions, production.id
+        declared, decisions = self.fields.papers[paper], production.conclusions.decisions
+        made = {**self._get_common(), **self._find_officials(day)}
+        conductor = decisions.get(definitions.roles.conductor)
+        copies, fits = self.profile.tembusan.get(paper) or (), self.profile.defaults.fits_method
+        made |= {
+            "penetap": appointed(self.case, self.profile, made, declared.stated(decisions)),
+            **self._build_conclusions(production),
+            "judul": production.title,
+            "kop": self._build_letterhead(production),
+            "dasar_hukum": list(self.profile.basis_on(day if isinstance(day, date) else self.case.tanggal, paper)),
+            "pemilih": conductor,
+            "tembusan": [one for one in copies if conductor == TEAM or fits(one, self.case.paket)],
+            "pengesah": made[self._name_approver(paper)],
+            "pelengkap": declared.extra is not None and not declared.extra.named,
+            "dasar_pelengkap": declared.extra.ground if declared.extra is not None else "",
+            "naskah_ke": production.number,
+            "peserta_ini": self._find_bidder(production.number),
+        }
+        if (invited := production.earlier.get(definitions.winner.invitations.get(paper, ""), 0)) > 1:
+            made |= narrow_bidders(self._find_bidder(invited))
+        return made
+
+    def collect_shared(self, day: date | Blank) -> dict[str, Any]:
+        """Return the variables of shared entries of this date."""
+        return {**self._get_common(), **self._find_officials(day)}
+
+    def is_common(self, name: str) -> bool:
+        """Return whether every paper has a variable of this name."""
+        return name in self._names
+
+    @cached_property
+    def _names(self) -> frozenset[str]:
+        return frozenset(track(self._get_common)[0])
+
+    def list_sources(self, name: str, production: Production | None) -> list[ValueSource]:
+        """Return the values of the case that a variable stands for."""
+        case, name = self.case, _ALIASES.get(name, name)
+        if entry := self._package.get(name):
+            return [ValueSource(f"paket.{entry.name}", case.paket.get(entry.name), self._get_common()[name], entry)]
+        if name in _OF_BIDDERS:
+            return self._list_bidders() + self._list_terms(is_printed=name == "penilaian")
+        if name in self.fields.roles or name in _SIGNERS:
+            role = self._find_role(name, production)
+            return [
+                ValueSource(
+                    f"pejabat.{role}", case.pejabat.get(role), self.profile.defaults.resolve_official(case, role)
+                )
+            ]
+        if name in self.fields.case_parts:
+            return [ValueSource(name, case.part(name), case.part(name))]
+        return [ValueSource("tanggal", case.tanggal, case.tanggal)] if name == "hari_akun" else []
+
+    @cached_property
+    def _package(self) -> dict[str, Any]:
+        return {package_name(entry.name): entry for entry in self.fields.package}
+
+    def _list_bidders(self) -> list[ValueSource]:
+        found, usual = [ValueSource("penyedia", self.case.penyedia, self.case.penyedia)], self.get_usual("penyedia")
+        for number, one in enumerate(self.case.penyedia, 1):
+            row = self._get_common()["peserta"][number - 1]
+            entries = (entry for entry in BIDDERS if entry.name in usual)
+            found += (
+                ValueSource(f"penyedia[{number}].{of.name}", one.get(of.name), _keep(row[of.name], usual[of.name]), of)
+                for of in entries
+            )
+        return found
+
+    def _list_terms(self, *, is_printed: bool) -> list[ValueSource]:
+        """Return the terms by which bids are ranked, unless ranks are typed and the terms are not printed."""
+        scoring, bids = self.fields.scoring, [one["penawaran"] for one in self.case.penyedia if one.get("penawaran")]
+        if scoring is None or not (is_printed or (bids and not any("peringkat" in bid for bid in bids))):
+            return []
+        given, path = self.typed.given(scoring.paper, self.typed.count(scoring.paper) or 1)
+        terms, read = self._get_common()["penilaian"], {name for one in scoring.derived for name in one.looks_at}
+        entries = (one for one in self.fields.entries_of(scoring.paper) if one.name in read)
+        return [ValueSource(f"{path}.{one.name}", (given or {}).get(one.name), terms[one.name], one) for one in entries]
+
+    def _find_role(self, name: str, production: Production | None) -> str:
+        if production is None:
+            return holder_of(self.case, self.profile, TEAM if name == "ketua_pokja" else name, ())
+        role = {"ketua_pokja": TEAM, "pengesah": self._name_approver(production.id)}.get(name, name)
+        decided = self.fields.papers[production.id].stated(production.conclusions.decisions)
+        return holder_of(self.case, self.profile, role, decided)
+
+    def _name_approver(self, paper: str) -> str:
+        return self.profile.pengesah.get(paper) or self.profile.templates.definitions.roles.head
+
+    def _fill(self, key: Hashable, build: Callable[[Filler], Any]) -> Any:
+        """Return what ``build`` gives, built once. Each reader gets its unprintable values as marks."""
+
+        def run() -> Any:
+            filler = Filler(self.blanks)
+            built = build(filler)
+            note_mark(*filler.problems)
+            return built
+
+        return self.memo.get(key, run)
+
+    def _get_common(self) -> dict[str, Any]:
+        common: dict[str, Any] = self._fill("kasus", self._build_common)
+        return common
+
+    def _build_common(self, filler: Filler) -> dict[str, Any]:
+        """What every paper of the case is given."""
+        filler.printable(self.case.kasus, "kasus")
+        package = filler.record(self.fields.package, self.case.paket, "paket")
+        package = filler.completed(self.fields.package, package, self.case.paket, self.get_usual("paket"), "paket")
+        terms = self.fields.scoring.paper if self.fields.scoring is not None else ""
+        note_read(terms)
+        bids = score_with_usual(self.case, self.fields, self.get_usual(terms) if terms in self.typed.made else {})
+        parts = {part: entries for part, entries in self.fields.case_parts.items() if part != "paket"}
+        return {
+            **{part: filler.record(entries, self.case.part(part), part) for part, entries in parts.items()},
+            **officials(self.case, self.profile, filler, self.case.tanggal),
+            **{package_name(key): value for key, value in package.items()},
+            **bidders(bids.case, filler, self.get_usual("penyedia"), self.profile.templates.definitions),
+            "penilaian": bids.terms,
+            "jenis_pengadaan": self._word(package["jenis"]),
+            "hari_akun": self.case.tanggal,
+            "tanggal_daftar_hitam": describe_source(self.case.sumber_daftar_hitam, self.case.tanggal),
+            "sanksi_pemohon": [Sparse(entry) for entry in applicant_sanctions(self.case)],
+            "kantor": asdict(self.profile.kantor),
+            "kode_verifikasi": VerificationCode(),
+        }
+
+    def _find_officials(self, day: date | Blank) -> Any:
+        """Return the officials on a paper's date; nothing if they are the same on every date."""
+        if not self.memo.get("masa jabatan", self.profile.defaults.find_dated_posts, self.case):
+            return {}
+        key = ("pejabat", (day.path, day.title) if isinstance(day, Blank) else day)
+        return self._fill(key, lambda filler: officials(self.case, self.profile, filler, day))
+
+    def _find_bidder(self, number: int) -> Any:
+        """Return the n-th firm for the n-th paper of a kind, so that a later firm changes no earlier paper."""
+        if number <= len(self.case.penyedia):
+            return self._get_common()["peserta"][number - 1]
+        prices = self.profile.templates.definitions.prices
+        return self._fill(("peserta", number), lambda filler: blank_bidder(filler, prices, number))
+
+    def _build_conclusions(self, production: Production) -> dict[str, Any]:
+        """Decisions by id; an optional one that was not taken is None."""
+        stood, declared = production.conclusions, self.fields.papers[production.id]
+        return {
+            "keputusan": {key_of(one): stood.decisions.get(one) for one in (*declared.decisions, *declared.possible)},
+            "pasal": {
+                key_of(one): _cite_article(stood.standing.get(one)) for one in (*declared.decisions, *declared.possible)
+            },
+            "fakta": self._known("fakta", declared.facts, stood.facts),
+            "parameter": self._known("parameter", declared.parameters, stood.parameters),
+            "dasar_setelan": {name: stood.cite_setting(name) for name in declared.parameters},
+            "hasil": self._known("hasil", declared.outcomes, stood.outcomes),
+        }
+
+    def _known(self, of: str, names: tuple[str, ...], values: Mapping[str, Any]) -> dict[str, Any]:
+        found: dict[str, Any] = {}
+        for name in names:
+            value = values.get(name, self.fields.substitutes.get((of, name)))
+            if value is None:
+                value = self.blanks.blank(f"{of}.{name}", name.replace("_", " "))
+            elif isinstance(value, tuple | list):
+                value = [self._word(item) for item in value]
+            found[name] = value
+        return found
+
+    def _word(self, code: Any) -> Any:
+        """A coded value as papers say it."""
+        return self.fields.words.get(code, code) if isinstance(code, str) else code
+
+    def _build_letterhead(self, production: Production) -> dict[str, Any]:
+        """The office's letterhead, or that of the package's own unit for papers that it signs.
+
+        Of a unit that no profile knows, the case tells the address.
+        """
+        if self.fields.papers[production.id].letterhead_for(production.conclusions.decisions) == "kantor":
+            return asdict(self.profile.kop)
+        unit = self.profile.defaults.find_unit(self.case.paket)
+        if unit in self.profile.perangkat_daerah:
+            return asdict(self.profile.perangkat_daerah[unit].kop)
+        known, nobodys = self._get_common(), self.blanks.blank("paket.perangkat_daerah", "alamat perangkat daerah")
+        return {
+            "induk": list(self.profile.kop.induk[:1]),
+            "nama": unit.upper() if unit else known["perangkat_daerah"],
+            "alamat": [known["alamat_perangkat_daerah"] if unit else nobodys],
+        }
+
+
+def _keep(value: Any, usual: Any) -> Any:
+    """Return the parts of a value for which there is a usual wording."""
+    return {name: _keep(value[name], part) for name, part in usual.items()} if isinstance(usual, Mapping) else value
+
+
+def _cite_article(decision: Keputusan | None) -> str | None:
+    """Return the article of national law behind a decision, else its row."""
+    if decision is None:
+        return None
+    return decision.sumber.pasal if decision.sumber is not None else decision.baris

@@ -1,0 +1,80 @@
+"""The value graph as checks read it: plain values, with None for what nobody knows."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from typing import Any
+
+from attrs import define, evolve
+
+from pbj_rules.documents.fields.scoring import score_with_usual
+from pbj_rules.documents.papers.graph import ValueGraph
+from pbj_rules.documents.papers.nodes import Node
+from pbj_rules.documents.papers.sources import drop_blanks, merge_typed, read_unmarked
+from pbj_rules.engine.case.model import Case
+
+__all__ = ["CheckedGraph"]
+
+
+@define
+class CheckedGraph:
+    """A `checks.values.PaperReader`. ``number`` is 0 for shared entries."""
+
+    graph: ValueGraph
+
+    def read(self, paper: str, number: int, name: str) -> Any:
+        """Return a value that has a formula."""
+        return drop_blanks(read_unmarked(self._get_node(paper, number).read, name))
+
+    def calculate(self, paper: str, number: int, name: str) -> Any:
+        """Return what a formula gives, whatever is stated in its place."""
+        return drop_blanks(read_unmarked(self._get_node(paper, number).calculate, name))
+
+    def complete(self, paper: str, number: int, name: str, stated: Any) -> Any:
+        """Return an entry without a formula: as stated, with the usual wording in its gaps if the paper is made."""
+        graph = self.graph
+        is_open = name in graph.variables.get_usual(paper) or (name == "tanggal" and stated is None)
+        if not is_open or (number and (paper, number) not in graph.produced):
+            return stated
+        node = self._get_node(paper, number)
+        printed = drop_blanks(read_unmarked(node.read, name)) if name in node.entries else None
+        return stated if printed == () else merge_typed(stated, printed)
+
+    def outline(self, reached: Collection[str]) -> Case:
+        """Return the case with an entry for each paper that it makes, and with the profile's officials and bidders.
+
+        ``reached``: the documents of the rows walked. Their shared entries are printed on other papers, too.
+        """
+        graph, case, fields = self.graph, self.graph.case, self.graph.fields
+        # What is typed for a paper that another one replaces is printed nowhere.
+        replaced = (one for one in fields.stand_ins if graph.typed.holder(one) != one and one not in fields.shared)
+        isian = {**case.isian, **dict.fromkeys(replaced)}
+        for paper, count in graph.typed.made.items():
+            typed = isian.get(paper)
+            copies = list(typed) if isinstance(typed, list | tuple) else [typed or {}]
+            copies += [{}] * (count - len(copies))
+            isian[paper] = copies if isinstance(typed, list | tuple) or count > 1 else copies[0]
+        for name in fields.shared if graph.papers else ():
+            if isian.get(name) is None and (graph.typed.holder(name) in graph.typed.made or name in reached):
+                isian[name] = {}
+        usual, terms = graph.variables.get_usual("penyedia"), fields.scoring.paper if fields.scoring else ""
+        if any(one.get("penawaran") for one in case.penyedia):
+            case = score_with_usual(
+                case, fields, graph.variables.get_usual(terms) if terms in graph.typed.made else {}
+            ).case
+        bidders = tuple(_complete_bidder(one, usual) for one in case.penyedia)
+        return graph.profile.defaults.complete_case(evolve(case, isian=isian, penyedia=bidders))
+
+    def _get_node(self, paper: str, number: int) -> Node:
+        return self.graph.get_paper(paper, number) if number else self.graph.get_shared(paper)
+
+
+def _complete_bidder(typed: Mapping[str, Any], usual: Mapping[str, Any]) -> dict[str, Any]:
+    """A section that a bidder lacks stays absent: a usual wording does not make it a firm that has bid."""
+    merged = dict(typed)
+    for name, value in usual.items():
+        if not isinstance(value, Mapping):
+            merged.setdefault(name, value)
+        elif typed.get(name):
+            merged[name] = _complete_bidder(typed[name], value)
+    return merged

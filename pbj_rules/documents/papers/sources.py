@@ -1,0 +1,135 @@
+"""Where a value of the graph comes from, and which parts of it are only proposed."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Mapping, Sequence
+from functools import cached_property
+from itertools import takewhile
+from typing import Any
+
+from attrs import frozen
+
+from pbj_rules.documents.fields.blanks import Blank, MissingList, PartlyBlank
+from pbj_rules.documents.fields.declared import Entry
+from pbj_rules.documents.fields.derived import Derived, Each
+from pbj_rules.documents.fields.ways import Calculated, Counted, Days, First, Later, Summed
+from pbj_rules.engine.case.model import PlannedDay
+from pbj_rules.runtime.tracking import note_mark, track
+
+__all__ = ["ValueSource", "drop_blanks", "list_proposals", "merge_typed", "read_unmarked"]
+
+
+@frozen(eq=False)
+class ValueSource:
+    """A value of a case at its place, which is stated, computed or proposed.
+
+    Attributes:
+        stated: What the case says: typed, imported, confirmed, or taken from an issued paper.
+        value: What papers print.
+        entry: Its declaration; None for a value that is never proposed.
+        formula: The one of ``formulas`` that gave the value, or its missing cells.
+        reads: The marks of what it was computed from.
+    """
+
+    place: str
+    stated: Any
+    value: Any
+    entry: Entry | None = None
+    formula: Derived | None = None
+    formulas: Sequence[Derived] = ()
+    reads: Collection[Hashable] = ()
+
+    @property
+    def known(self) -> Any:
+        """The value as a case would hold it, without blanks and helper columns."""
+        return drop_blanks(self.value) if self.entry is None else _select(self.entry, drop_blanks(self.value))
+
+    @property
+    def can_be_stated(self) -> bool:
+        """False if an earlier formula asks whether the value was typed, so that stating it would change others."""
+        earlier = takewhile(lambda one: one is not self.formula, self.formulas)
+        return self.formula is None or not any(self.formula.name in one.looks_at for one in earlier)
+
+    @cached_property
+    def proposals(self) -> Mapping[str, Any]:
+        """Its proposed values by place. A table that nobody typed is one proposal."""
+        entry, formula = self.entry, self.formula
+        if entry is None or (not entry.columns and self.stated is not None and not isinstance(self.stated, PlannedDay)):
+            return {}
+        if formula is not None and _is_exact(formula, self.formulas):
+            inputs = (one for one in self.reads if isinstance(one, ValueSource))
+            if not any(one.proposals for one in inputs):
+                return {}
+        columns = formula.how.derived if formula is not None and isinstance(formula.how, Each) else ()
+        exact = {one.name for one in columns if _is_exact(one, columns)}
+        return dict(_find_proposals(entry, self.place, self.stated, self.known, exact))
+
+
+def list_proposals(sources: Iterable[ValueSource]) -> dict[str, Any]:
+    """Return the proposed values, by place, among those that a computation read."""
+    return {place: value for one in sources for place, value in one.proposals.items()}
+
+
+def read_unmarked(read: Callable[..., Any], *arguments: Any) -> Any:
+    """Return a value without making the reader rest on its sources. Edits of it still invalidate the reader."""
+    value, marks = track(read, *arguments)
+    note_mark(*(one for one in marks if not isinstance(one, ValueSource)))
+    return value
+
+
+def _is_exact(formula: Derived, siblings: Sequence[Derived]) -> bool:
+    """A formula that calculates is exact. One that copies or chooses a value only proposes it."""
+    how = formula.how
+    if formula.proposes is not None:
+        return not formula.proposes
+    if isinstance(how, First):  # another name for a calculation, such as a total
+        earlier = list(takewhile(lambda one: one is not formula, siblings))
+        return all(any(one.name == term and _is_exact(one, earlier) for one in earlier) for term in how.terms)
+    if isinstance(how, Later):
+        return isinstance(how.days, str)
+    return isinstance(how, Calculated | Summed | Counted | Days)
+
+
+def drop_blanks(value: Any) -> Any:
+    """Return a value with None for each part that nobody knows, and tuples for lists."""
+    if isinstance(value, (Blank, PartlyBlank, MissingList)):
+        return None
+    if isinstance(value, dict):
+        return {key: drop_blanks(part) for key, part in value.items()}
+    return tuple(map(drop_blanks, value)) if isinstance(value, list) else value
+
+
+def merge_typed(typed: Any, other: Any) -> Any:
+    """Return ``typed`` with its gaps filled from ``other``. A table with another number of rows stays as typed."""
+    if isinstance(typed, Mapping) and isinstance(other, Mapping):
+        return {name: merge_typed(typed.get(name), other.get(name)) for name in (*other, *typed)}
+    if isinstance(typed, list | tuple) and isinstance(other, list | tuple) and len(typed) == len(other):
+        return [merge_typed(row, more) for row, more in zip(typed, other, strict=True)]
+    return other if typed is None else typed
+
+
+def _select(entry: Entry, value: Any) -> Any:
+    if value is None or not entry.columns:
+        return value
+    if entry.kind == "daftar":
+        return [_select_cells(entry, row) or {} for row in value] or None
+    return _select_cells(entry, value)
+
+
+def _select_cells(entry: Entry, record: Mapping[str, Any]) -> dict[str, Any] | None:
+    cells = {one.name: _select(one, record.get(one.name)) for one in entry.columns}
+    return cells if any(cell is not None for cell in cells.values()) else None
+
+
+def _find_proposals(entry: Entry, place: str, stated: Any, value: Any, exact: set[str]) -> Iterator[tuple[str, Any]]:
+    if not value and (value is None or entry.columns):
+        return
+    if not entry.columns or (entry.kind == "daftar" and not stated):
+        if stated is None or isinstance(stated, PlannedDay):
+            yield place, value
+        return
+    rows = enumerate(zip(stated, value, strict=False), 1) if entry.kind == "daftar" else [(0, (stated or {}, value))]
+    for number, (typed, row) in rows:
+        for one in (column for column in entry.columns if column.name not in exact):
+            cell = f"{place}[{number}].{one.name}" if number else f"{place}.{one.name}"
+            yield from _find_proposals(one, cell, typed.get(one.name), row.get(one.name), set())
