@@ -26,6 +26,7 @@ from pbj_rules.app.records.numbers import Numbers
 from pbj_rules.app.workflow.beginning import begin_package, new_package
 from pbj_rules.app.workflow.changes import fill_package, issue_paper, move_to_current_rules, save_change, undo_change
 from pbj_rules.app.workflow.closing import Closing
+from pbj_rules.app.workflow.corrections import Corrections
 from pbj_rules.app.workflow.decided import Consequences, consequences
 from pbj_rules.app.workflow.drafts import Drafts
 from pbj_rules.app.workflow.impact import Impact, preview_impact
@@ -134,6 +135,11 @@ class Desk(Session):
     def closing(self) -> Closing:
         """Cancelling, archiving and reopening."""
         return Closing(self)
+
+    @property
+    def corrections(self) -> Corrections:
+        """Correcting an issued paper together with those that repeat it."""
+        return Corrections(self)
 
     @property
     def stages(self) -> Stages:

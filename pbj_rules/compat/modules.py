@@ -31,9 +31,9 @@ _REGROUPED: Final = {
         "officials overview planned_days progress questioning reports rescheduling restart rounds screening"
     ),
     ("documents", "documents.papers"): (
-        "adoption amendment_sheet bundling case_pictures context contradicting defaults effects examples "
+        "adoption amendment_sheet bundling case_pictures contradicting defaults effects examples "
         "issuing keeping letters numbering paper parties pdf plain_context preflight production profile "
-        "proposed rendering template_fields"
+        "rendering template_fields"
     ),
     ("documents.templates", "documents.templates.jinja"): (
         "budget full_sandbox inserts metering noting operations printing printout reach sandbox sayings "

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Iterator, Mapping
+from collections.abc import Callable, Hashable, Iterator, Mapping
 from contextlib import suppress
 from operator import is_
-from typing import Any
+from typing import Any, Final, TypeVar
 
 from attrs import define, evolve, field
 
@@ -17,6 +17,10 @@ from pbj_rules.runtime.tracking import Memo
 
 __all__ = ["EditCache"]
 
+T = TypeVar("T")
+
+_MOST_ANSWERS: Final = 200
+
 
 @define(eq=False)
 class EditCache:
@@ -27,6 +31,16 @@ class EditCache:
 
     _steps: dict[Hashable, tuple[object, tuple[Case, ...], Memo]] = field(factory=dict, init=False)
     _parsed: Mapping[tuple[str, str], Any] = field(factory=dict, init=False)
+    _answers: dict[Hashable, Any] = field(factory=dict, init=False)
+
+    def remember(self, question: Hashable, answer: Callable[..., T], *arguments: Any) -> T:
+        """Return the answer to a question that names all that it depends on."""
+        if len(answers := self._answers) > _MOST_ANSWERS:
+            answers = self._answers = {}
+        if question not in answers:
+            answers[question] = answer(*arguments)
+        found: T = answers[question]
+        return found
 
     def advance(self, step: Hashable, context: object, *cases: Case) -> Memo:
         """Return the results of a step that still hold for ``cases``. Its inputs are their papers and entries.

@@ -7,7 +7,7 @@ from contextlib import nullcontext
 from copy import copy
 from functools import cached_property, partial
 from os import PathLike
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from attrs import evolve, field, frozen
 
@@ -20,6 +20,7 @@ if TYPE_CHECKING:  # imported where they are used: a command that only evaluates
     from pbj_rules.documents.forms.form import Form
     from pbj_rules.documents.papers.checked_values import CheckedGraph
     from pbj_rules.documents.papers.contradicting import SkippedCheck
+    from pbj_rules.documents.papers.draft_states import DraftState
     from pbj_rules.documents.papers.issuing import Original
     from pbj_rules.documents.papers.letters import NumberFunction, NumberSource
     from pbj_rules.documents.papers.production import Production
@@ -37,6 +38,8 @@ if TYPE_CHECKING:  # imported where they are used: a command that only evaluates
 
 __all__ = ["PreparedCase"]
 
+T = TypeVar("T")
+
 
 @frozen(eq=False)
 class PreparedCase:
@@ -46,6 +49,37 @@ class PreparedCase:
     typed: Case
     _evaluated: Result = field(repr=False)
     _cache: EditCache | None = field(default=None, kw_only=True, repr=False)
+    _view: str = field(default="", kw_only=True, repr=False)
+    _entered: Case | None = field(default=None, kw_only=True, repr=False)
+
+    @property
+    def evaluated(self) -> Result:
+        """The result without the checks."""
+        return self._evaluated
+
+    def with_values(
+        self, case: Case, view: str, *, entered: Case | None = None, may_decide: bool = False
+    ) -> PreparedCase:
+        """Return a view of the case with issued values written in. ``entered``: what of it was stated.
+
+        It keeps the decisions of the case as entered; ``may_decide``: rules may read a value that differs.
+        """
+        result = self._evaluated
+        if may_decide and self.decides_like(case):
+            result = self.office.engine.evaluate(case, perbedaan=True)
+        return PreparedCase(self.office, case, result, cache=self._cache, view=view, entered=entered)
+
+    def decides_like(self, case: Case) -> bool:
+        """Return whether another state of the case takes the same way with the same decisions."""
+        own, other = self._evaluated, self.office.engine.evaluate(case)
+        return (own.jalur, [one.nilai for one in own.keputusan]) == (
+            other.jalur,
+            [one.nilai for one in other.keputusan],
+        )
+
+    def remember(self, question: Hashable, answer: Callable[..., T], *arguments: Any) -> T:
+        """Return an answer that depends on nothing but ``question``, from an earlier revision if that had it."""
+        return answer(*arguments) if self._cache is None else self._cache.remember(question, answer, *arguments)
 
     @cached_property
     def profile(self) -> Profile:
@@ -94,7 +128,7 @@ class PreparedCase:
             return Memo()
         papers = [(one.id, one.number) for one in self.productions]
         context = (self.profile, self.office.templates.fields, self._evaluated, papers)
-        return self._cache.advance(step, context, self.case, *derived)
+        return self._cache.advance((self._view, step), context, self.case, *derived)
 
     @cached_property
     def _staffed(self) -> tuple[Case, ...]:
@@ -129,9 +163,20 @@ class PreparedCase:
     @cached_property
     def drafts(self) -> tuple[Rendered, ...]:
         """Every draft with its template and values. Raises InputError."""
+        return self.render_drafts(None)
+
+    def render_drafts(self, only: Iterable[str] | None) -> tuple[Rendered, ...]:
+        """Return some drafts, named as in `render`, with their templates and values. Raises InputError."""
         from pbj_rules.documents.papers.rendering import rendered_papers
 
-        return rendered_papers(self.case, self._evaluated, self.profile)
+        return rendered_papers(self.case, self._evaluated, self.profile, only=only)
+
+    @cached_property
+    def draft_states(self) -> tuple[DraftState, ...]:
+        """What each draft lacks and proposes. Raises InputError."""
+        from pbj_rules.documents.papers.draft_states import list_draft_states
+
+        return list_draft_states(self.case, self.profile, self.productions, self._recall("drafts"))
 
     def validate(self) -> None:
         """Raise InputError for what would stop every paper, such as two bidders of one rank. Nothing is rendered."""
@@ -174,36 +219,44 @@ class PreparedCase:
         self, only: Iterable[str] | None, numbers: NumberSource | None, originals: Sequence[Original] = ()
     ) -> tuple[Paper, ...]:
         """Return final papers numbered by a register that is already open; without one the case states the numbers."""
-        from pbj_rules.documents.papers.rendering import rendered_papers
+        from pbj_rules.office.bound_issuing import issue_bound
 
         self.profile.require_set_up()
         fresh = self if self._cache is None else evolve(self, cache=None)  # no final paper rests on a cached check
-        now = fresh._apply_pin(numbers)._refresh()
+        return issue_bound(fresh._apply_pin(numbers)._refresh(), only, numbers, originals)
+
+    def issue_as_is(
+        self, only: Iterable[str] | None, numbers: NumberSource | None, originals: Sequence[Original]
+    ) -> tuple[Paper, ...]:
+        """Return final papers of exactly this view of the case. Only `issue` knows which view a paper needs."""
+        from pbj_rules.documents.papers.rendering import rendered_papers
+
         made = rendered_papers(
-            now.case, now.result, now.profile, only=only, final=True, numbers=numbers, originals=originals
+            self.case,
+            self.result,
+            self.profile,
+            only=only,
+            final=True,
+            numbers=numbers,
+            originals=originals,
+            entered=self._entered or self.typed,
         )
         log("final papers made: %s", ", ".join(one.production.id for one in made))
         search = self.profile.examples.search_file
         return tuple(
-            evolve(one.paper, tak_terperiksa=now.find_skipped(one), nilai_contoh=search(one.paper.content))
+            evolve(one.paper, tak_terperiksa=self.find_skipped(one), nilai_contoh=search(one.paper.content))
             for one in made
         )
 
     def find_examples(self, paper: str | Rendered) -> tuple[str, ...]:
         """Return the shipped example's fictitious values that a paper would print. Ask before issuing it."""
-        from pbj_rules.documents.papers.rendering import rendered_papers
-
-        drafts = (
-            rendered_papers(self.case, self._evaluated, self.profile, only=[paper])
-            if isinstance(paper, str)
-            else (paper,)
-        )
+        drafts = self.render_drafts([paper]) if isinstance(paper, str) else (paper,)
         return self.profile.examples.search_markup(
             " ".join(xml.decode() for one in drafts for xml in one.parts.values())
         )
 
     def find_skipped(
-        self, paper: str | Rendered | Ready, blanks: tuple[str, ...] | None = None
+        self, paper: str | Rendered | Ready | DraftState, blanks: tuple[str, ...] | None = None
     ) -> tuple[SkippedCheck, ...]:
         """Return the blocking checks on a paper that cannot run, as issuing it now would report them.
 

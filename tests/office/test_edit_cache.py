@@ -9,7 +9,7 @@ from attrs import evolve
 
 from pbj_rules import Office
 from pbj_rules.documents.checks.checking import _Finder
-from pbj_rules.documents.papers import proposed
+from pbj_rules.documents.papers import draft_states
 from pbj_rules.documents.papers.rendering import ready_paper
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import value_at, values_at_places, with_values
@@ -37,7 +37,7 @@ def describe(file, cache=None):
         return {"refused": error.problems}
     return {
         "typed": repr(prepared.typed),
-        **{name: repr(one) for name, one in prepared._printed.isian.items()},
+        "drafts": [(one.kosong, one.usulan, one.examples, repr(one.context)) for one in prepared.draft_states],
         "failed": prepared.findings,
         "undecided": prepared._skipped.undecided,
     }
@@ -68,8 +68,9 @@ def choose_edit(random, file, printed):
 
 
 def list_printed(file):
-    case = OFFICE.prepare(file)._printed
-    places = values_at_places({**file, "isian": case.isian})
+    proposed = {place: value for draft in OFFICE.prepare(file).drafts for place, value in draft.usulan.items()}
+    places = [*values_at_places({**file, "isian": OFFICE.engine.read(file).isian})]
+    places += (cell for place, value in proposed.items() for cell in values_at_places(value, place))
     return [(place, value) for place, value in places if value not in (None, [], {}, ())]
 
 
@@ -128,17 +129,15 @@ def test_checks_over_all_papers_depend_on_single_entries(place, value, expected,
     assert ran & {"nomor-ganda", "hps-sebelum-persetujuan-rab", "satu-nip-dua-nama"} == expected
 
 
-@pytest.mark.parametrize(
-    ("sample", "follows"), [("pengadaan-lengkap-jalan", False), ("pengadaan-lengkap-barang", True)]
-)
-def test_only_a_contract_that_lists_goods_follows_the_hps(sample, follows, monkeypatch):
-    file, cache, ran, run = load(sample), EditCache(), set(), proposed._propose_shared
-    edited = with_values(file, {"isian.hps.rincian[1].uraian": "Lain"})
-    expected = describe(edited)
-    prepare(file, cache).validate()
-    monkeypatch.setattr(proposed, "_propose_shared", lambda *given: ran.add(given[1]) or run(*given))
-    assert describe(edited, cache) == expected
-    assert ("kontrak" in ran) is follows
+@pytest.mark.parametrize(("place", "expected"), [("sppbj.sifat", ["sppbj"]), ("pakta-integritas.koreksi", [])])
+def test_an_edit_renders_only_the_drafts_that_read_it(place, expected, monkeypatch):
+    file, cache, ran, run = load(SAMPLES[0]), EditCache(), [], draft_states._describe
+    edited = with_values(file, {f"isian.{place}": "Rahasia" if expected else None})
+    fresh = describe(edited)
+    describe(file, cache)
+    monkeypatch.setattr(draft_states, "_describe", lambda *given: ran.append(given[1].id) or run(*given))
+    assert describe(edited, cache) == fresh
+    assert ran == expected
 
 
 def test_each_form_has_its_own_skipped_checks():

@@ -151,7 +151,7 @@ def test_writing_proposed_values_into_the_case_changes_no_finding(name, seed):
 def test_every_value_that_a_check_compares_is_the_printed_one(name):
     prepared = OFFICE.prepare(damage(name, 0))
     checks = OFFICE.checks(prepared.regulation)
-    known, different, compared = checks.collect_values(prepared._printed, prepared._create_lookup()), [], 0
+    known, different, compared = checks.collect_values(prepared._printed, prepared._reader), [], 0
     for draft in prepared.drafts:
         paper = OFFICE.templates.fields.papers[draft.production.id]
         if paper.id in OFFICE.templates.fields.shared:

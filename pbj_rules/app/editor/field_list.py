@@ -111,9 +111,9 @@ class FieldList:
 
     @cached_property
     def _ready(self) -> Ready:
-        prepared = self.package.prepared
+        prepared = self.package.get_prepared(paper_named(self.name))
         name = "{}.{}".format(*paper_named(self.name))
-        return ready_paper(prepared.case, self.package.evaluated, prepared.profile, name)
+        return ready_paper(prepared.case, prepared.evaluated, prepared.profile, name)
 
     def _list_papers(self) -> Iterator[ListedField]:
         package, ready = self.package, self._ready

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Collection, Mapping
 from typing import Any, Final
 
 from attrs import evolve, frozen
@@ -16,9 +16,11 @@ from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.app.packages.copies import one_paper
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import entries_in, entry_of
+from pbj_rules.app.permissions.access import require_reason
 from pbj_rules.app.permissions.loading import StaleError
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.changes import fill_package, issue_paper, undo_change
+from pbj_rules.app.workflow.corrections import Corrections
 from pbj_rules.app.workflow.officials import copy_terms
 from pbj_rules.documents.fields.declared import Entry
 from pbj_rules.errors import InputError, Problem, collect_problems
@@ -134,23 +136,25 @@ class Filling:
         """Takes back the latest change that this person made. Raises InputError where somebody changed it since."""
         return Sheet(undo_change(self.session, self.package, self.who), self.paper)
 
-    def correct(self, reason: str) -> Sheet:
-        """Begins a new paper that corrects the one which left."""
+    def correct(self, reason: str, others: Collection[str] = ()) -> Sheet:
+        """Begin the correction of the issued paper, and of ``others``."""
+        return Sheet(Corrections(self.session).begin(self.package, self.who, self.paper, reason, others), self.paper)
 
-        def values(package: Package) -> dict[str, Any]:
-            sheet = Sheet(package, self.paper)
-            if sheet.issued is None:  # somebody has begun already, or clicked twice
-                return {}
-            correction = {"nomor": sheet.issued.number, "sebab": reason}
-            return {f"{sheet.place}.koreksi": correction, f"{sheet.place}.nomor": None}
-
-        return self._fill(values)
-
-    def issue(self, reasons: Mapping[str, str]) -> None:
-        """Issues the paper. ``reasons``: why it is right although checks failed, by their ids."""
+    def issue(self, reasons: Mapping[str, str], shown: str | None = None) -> None:
+        """Issue the paper. ``reasons``: by the ids of failed checks. ``shown``: a `Sheet.proposals_digest`."""
         if reasons:
-            self._fill(lambda _: {f"alasan.{check}": reason for check, reason in reasons.items()})
-        issue_paper(self.session, self.package, self.who, self.paper)
+            self._fill(lambda _: {f"alasan.{check}": require_reason(reason) for check, reason in reasons.items()})
+        sheet = Sheet(self.session.package(self.package), self.paper)
+        if shown is not None and sheet.issued is None and shown != sheet.proposals_digest:
+            message = "usulan pada naskah ini berubah sejak halamannya dibuka; periksa lagi, lalu terbitkan"
+            raise InputError.of(message, kode="sudah-berubah")
+        issue_paper(
+            self.session,
+            self.package,
+            self.who,
+            self.paper,
+            None if shown is None or sheet.issued else sheet.package.revision,
+        )
 
     def plan(self, package: Package, texts: Mapping[str, str]) -> dict[str, Any]:
         """Return the values that `type` would store, for a caller with its own transaction."""

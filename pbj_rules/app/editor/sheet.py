@@ -4,24 +4,26 @@ from __future__ import annotations
 
 import re
 from functools import cached_property
+from hashlib import sha256
 from typing import Final
 
-from attrs import evolve, frozen
+from attrs import frozen
 from markupsafe import Markup
 
+from pbj_rules.app.editor.confirmations import Proposal, list_shown_proposals
 from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.issued import IssuedCopy, load_copies
-from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.package import Package, PaperState
 from pbj_rules.app.packages.places import entries_in, entry_of
 from pbj_rules.app.packages.repeats import Repeat, predict_repeats
+from pbj_rules.app.workflow.corrections import list_repeating
 from pbj_rules.documents import IssuedPaper, Paper
 from pbj_rules.documents.forms.form import Form, FormValue
 from pbj_rules.documents.forms.stored_page import render_stored
 from pbj_rules.documents.papers.contradicting import SkippedCheck
 from pbj_rules.engine.result import Dokumen, Pemeriksaan
-from pbj_rules.errors import InputError, reraise_outage
-from pbj_rules.inputs.places import value_at, with_values
-from pbj_rules.office.store.numbers import NumberingPreview
+from pbj_rules.inputs.places import value_at
+from pbj_rules.office.prepared import PreparedCase
 
 __all__ = ["Sheet"]
 
@@ -87,22 +89,19 @@ class Sheet:
         if self.issued is None:
             if self.blanks or self.elsewhere or self.form.draft is None:
                 return None
-            return predict_repeats(self.shown.prepared, {self.name: self.form.draft}).get(self.name)
+            return predict_repeats(self.prepared, {self.name: self.form.draft}).get(self.name)
         with self.package.office.store.reading() as kept:
             return Repeat.find(kept.numbers, self.issued.letter, self.issued.number)
 
     @cached_property
-    def shown(self) -> Package:
-        """The package with the numbers that its issued papers were given."""
-        if not self.numbers:
-            return self.package
-        stored, view = self.package.stored, ("numbered", *self.package.withheld)
-        return Package(evolve(stored, file=with_values(stored.file, self.numbers)), self.package.office, view=view)
+    def prepared(self) -> PreparedCase:
+        """The case as this paper reads it."""
+        return self.package.get_prepared(paper_named(self.name))
 
     @cached_property
     def form(self) -> Form:
         """Its page. Raises InputError where the package has no such paper."""
-        return self.shown.prepared.form(self.name)
+        return self.prepared.form(self.name)
 
     @cached_property
     def blanks(self) -> tuple[str, ...]:
@@ -132,7 +131,7 @@ class Sheet:
     def lists_field(self, place: str) -> bool:
         """Return whether a place is among its own or shared entries, or those of one firm or official."""
         if post := re.match(r"pejabat\.(\w+)", place):
-            return post[1] not in self.shown.prepared.profile.defaults.find_dated_posts(self.shown.case)
+            return post[1] not in self.prepared.profile.defaults.find_dated_posts(self.prepared.case)
         read = self.form.draft.context if self.form.draft is not None else ()
         shared = (f"isian.{name}." for name in self.package.office.templates.fields.shared if name in read)
         return place.startswith((f"{self.place}.", "penyedia[", *shared))
@@ -151,7 +150,7 @@ class Sheet:
         fields = self.package.office.templates.fields
         records = {self.place: draft.context}
         for name in fields.shared.keys() & draft.context.keys():
-            if fields.standing_for(name, self.shown.case.isian) == self.form.id:
+            if fields.standing_for(name, self.prepared.case.isian) == self.form.id:
                 records[f"isian.{name}"] = draft.context[name]
         for place, values in records.items():
             for entry in entries_in(self.package, place):
@@ -180,13 +179,13 @@ class Sheet:
     def skipped(self) -> tuple[SkippedCheck, ...]:
         """The blocking checks on it that cannot run, once it is complete."""
         incomplete = self.issued is None and (self.blanks or self.elsewhere)
-        return () if incomplete else self.shown.prepared.find_skipped(self.form.draft or self.name, self.form.lacks)
+        return () if incomplete else self.prepared.find_skipped(self.form.draft or self.name, self.form.lacks)
 
     @cached_property
     def entry(self) -> Dokumen | None:
         """Why the package has it: the row that makes it. None for a paper that no row makes."""
         paper, number = paper_named(self.name)
-        made = [one for one in self.shown.result.dokumen if one.id == paper]
+        made = [one for one in self.package.evaluated.dokumen if one.id == paper]
         return made[min(number, len(made)) - 1] if made else None
 
     @cached_property
@@ -194,21 +193,29 @@ class Sheet:
         """Its Word file: as it left, or as it would be printed now."""
         if self.copy is not None:
             return self.copy.paper
-        (made,) = self.shown.prepared.render(only=[self.name])
+        (made,) = self.prepared.render(only=[self.name])
         return made
 
     @cached_property
+    def proposals(self) -> tuple[Proposal, ...]:
+        """What issuing it would confirm."""
+        return () if self.issued is not None else list_shown_proposals(self.package, self.form.proposals)
+
+    @property
+    def proposals_digest(self) -> str:
+        """Changes with any proposal, so that nobody confirms one that they did not see."""
+        return sha256(repr(self.proposals).encode()).hexdigest()[:16]
+
+    @cached_property
+    def repeating(self) -> tuple[PaperState, ...]:
+        """The issued papers to correct together with this one."""
+        return list_repeating(self.package, self.name) if self.has_form else ()
+
+    @cached_property
     def was_left_behind(self) -> bool:
-        """Whether the package now says something else than the paper that left."""
-        if not self.has_form:
-            return True
+        """Whether the package would now print other words than the issued paper has."""
+        if not self.has_form or self.issued is None:
+            return not self.has_form
         if self.package.withheld:  # it would differ by the secrets alone
             return False
-        paper, number = paper_named(self.name)
-        try:
-            with self.package.home.store.reading() as kept:
-                (made,) = self.package.prepared.issue([f"{paper}.{number}"], NumberingPreview(kept.connection))
-        except InputError as error:  # it could not leave now
-            reraise_outage(error)
-            return True
-        return bool(made.catatan)
+        return self.prepared.render(only=["{}.{}".format(*paper_named(self.name))])[0].kode != self.issued.code

@@ -10,7 +10,7 @@ from typing import Any, Final
 
 from attrs import evolve, field, frozen
 
-from pbj_rules.app.packages.summaries import UNREADABLE, refresh_summaries
+from pbj_rules.app.packages.summaries import CORRECTING, UNREADABLE, refresh_summaries
 from pbj_rules.engine.regulation.decisions import STATUSES
 from pbj_rules.errors import InputError
 from pbj_rules.office.model import Office
@@ -36,7 +36,7 @@ MAX_PAGE_SIZE: Final = 1000
 LONGEST_SEARCH: Final = 500
 # Whether the last row was open (berjalan) or ended (selesai), its id, and its sort key in hexadecimal.
 CURSOR: Final = r"([bs])([0-9]{1,9})(?:\.([0-9a-f]*))?"
-_STATUSES: Final = ("menunggu", "selesai", *STATUSES, ARCHIVED, UNREADABLE)
+_STATUSES: Final = ("menunggu", "selesai", *STATUSES, ARCHIVED, UNREADABLE, CORRECTING)
 # Per request. Counting a package's papers costs about one view of it, evaluating it a fraction.
 _COUNTED: Final = 2
 _EVALUATED: Final = 5

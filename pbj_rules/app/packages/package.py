@@ -4,17 +4,21 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from functools import cached_property, lru_cache
-from typing import Any, Final
+from operator import attrgetter
+from typing import Any, Final, TypeVar
 
 from attrs import asdict, evolve, field, frozen
 
 from pbj_rules.app.packages.issued import IssuedCopy, load_copies
+from pbj_rules.app.packages.pending import Pending, describe_pending
+from pbj_rules.app.packages.recovery import recover_values
 from pbj_rules.app.packages.refusals import NotAllowedError
 from pbj_rules.app.packages.repair import describe_fault
 from pbj_rules.app.packages.repeats import Repeat, predict_repeats
 from pbj_rules.documents import IssuedPaper
+from pbj_rules.documents.papers.draft_states import DraftState
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.rendering import Rendered
 from pbj_rules.engine.case.model import Case
@@ -28,6 +32,7 @@ from pbj_rules.engine.regulation.tables import Row
 from pbj_rules.engine.result import Result
 from pbj_rules.errors import InputError, Problem, reraise_outage
 from pbj_rules.inputs.places import value_at
+from pbj_rules.office.binding import Binding
 from pbj_rules.office.edit_cache import EditCache
 from pbj_rules.office.model import Office
 from pbj_rules.office.prepared import PreparedCase
@@ -36,6 +41,7 @@ from pbj_rules.office.store import StoredCase
 __all__ = ["Package", "PaperState", "evaluate_case"]
 
 _KEPT: Final = 200  # results
+_Draft = TypeVar("_Draft", Rendered, DraftState)
 
 
 @frozen
@@ -45,6 +51,7 @@ class PaperState:
     ``sebutan``: what people call it. ``baris``: the row that makes it, empty for a paper that none does.
     ``menunggu``: those of its blanks that are days and numbers of other papers, and fill themselves with these.
     ``nomor``, ``kode``: the number and verification code of an issued paper.
+    ``usulan``: the places of its proposed values; of an issued paper, those that issuing confirmed.
     """
 
     id: str
@@ -56,6 +63,7 @@ class PaperState:
     menunggu: frozenset[str]
     nomor: str = ""
     kode: str = ""
+    usulan: tuple[str, ...] = ()
 
     @property
     def own_blanks(self) -> tuple[str, ...]:
@@ -74,6 +82,7 @@ class Package:
     home: Office = field(alias="office")
     _read: Case | None = field(default=None, eq=False, repr=False)
     _view: tuple[str, ...] = field(default=(), eq=False, repr=False, kw_only=True)  # names a copy with an altered file
+    _left: tuple[IssuedPaper, ...] | None = field(default=None, eq=False, repr=False, kw_only=True)
 
     @cached_property
     def office(self) -> Office:
@@ -108,8 +117,50 @@ class Package:
 
     @cached_property
     def prepared(self) -> PreparedCase:
-        """Its case, ready for papers. Raises InputError where the rules no longer take its file."""
+        """Its case as entered, without the issued values. Raises InputError where the rules no longer take its file."""
         return evolve(self.office.prepare(self.typed, self.evaluated), cache=self._cache)
+
+    @cached_property
+    def binding(self) -> Binding:
+        """What its issued papers settle. Raises as `prepared` does."""
+        return Binding(self.prepared, self.recover_left())
+
+    @property
+    def bound(self) -> PreparedCase:
+        """Its case with the values of its issued papers, as new papers and checks read it."""
+        return self.binding.bound
+
+    @property
+    def corrected(self) -> PreparedCase:
+        """Its case as corrections read it."""
+        return self.binding.corrected
+
+    def get_prepared(self, paper: tuple[str, int]) -> PreparedCase:
+        """Return the view of its case that a paper's draft is made from."""
+        return self.corrected if paper in self.binding.pending else self.bound
+
+    @cached_property
+    def pending(self) -> tuple[Pending, ...]:
+        """The issued papers that wait for a correction, oldest first."""
+        if not self.left or self.stored.closed:
+            return ()
+        names = {(one.id, one.number): name for name, one in self.produced.items()}
+        found = self.binding.pending.values()
+        return tuple(describe_pending(self, one, names.get(one.key, "{}.{}".format(*one.key))) for one in found)
+
+    def recover_left(self) -> tuple[IssuedPaper, ...]:
+        """Return `left`, with the values of earlier releases' papers recovered from the history."""
+        if all(one.values is not None for one in self.left):
+            return self.left
+        return self._cache.remember(tuple(one.code for one in self.left), self._recover)
+
+    def _recover(self) -> tuple[IssuedPaper, ...]:
+        with self.home.store.reading() as kept:
+            stored, history = kept.cases.case(self.id), kept.cases.history(self.id)
+        assert stored is not None  # packages are never deleted
+        return recover_values(
+            stored, history, self.left, lambda then: Package(then, self.home, view=("earlier",)).prepared
+        )
 
     @property
     def _cache(self) -> EditCache:
@@ -129,7 +180,7 @@ class Package:
     def faults(self) -> tuple[Problem, ...]:
         """Why it cannot be shown; empty for nearly every package."""
         try:
-            _ = self.result, self.questions, self.drafts
+            _ = self.result, self.questions, self._states
         except Exception as error:  # whatever one package does, the others must stay in reach
             reraise_outage(error)
             return describe_fault(error)
@@ -140,10 +191,13 @@ class Package:
         """Its file, with the days that its schedule gives."""
         return self.prepared.case
 
-    @property
+    @cached_property
     def result(self) -> Result:
         """What the rules say, with what today's law says otherwise, and the checks that failed."""
-        return self.prepared.result
+        found = self.bound.findings
+        if any(one.is_begun for one in self.binding.pending.values()):
+            found += tuple(one for one in self.corrected.findings if one not in found)
+        return evolve(self.evaluated, pemeriksaan=found)
 
     @property
     def regulation(self) -> Regulation:
@@ -173,17 +227,29 @@ class Package:
     @cached_property
     def produced(self) -> Mapping[str, Production]:
         """Its papers, by the names that `--only` has for them."""
-        return _named(self.prepared.productions)
+        return _named(self.bound.productions)
 
     @cached_property
     def drafts(self) -> Mapping[str, Rendered]:
         """The same as they would be printed now."""
-        made = self.prepared.drafts
-        return dict(zip(_named(one.production for one in made), made, strict=True))
+        return self._collect(attrgetter("drafts"))
+
+    @cached_property
+    def _states(self) -> Mapping[str, DraftState]:
+        return self._collect(attrgetter("draft_states"))
+
+    def _collect(self, list_drafts: Callable[[PreparedCase], Iterable[_Draft]]) -> dict[str, _Draft]:
+        found = {(one.production.id, one.production.number): one for one in list_drafts(self.bound)}
+        if pending := self.binding.pending:
+            drafts = {(one.production.id, one.production.number): one for one in list_drafts(self.corrected)}
+            found |= {key: drafts[key] for key in pending if key in drafts}
+        return {name: found[one.id, one.number] for name, one in self.produced.items()}
 
     @cached_property
     def left(self) -> tuple[IssuedPaper, ...]:
-        """The papers that left, in that order."""
+        """The issued papers of its current round, oldest first."""
+        if self._left is not None:
+            return self._left
         with self.home.store.reading() as kept:
             return kept.numbers.issued_in(self.stored.id)
 
@@ -226,13 +292,13 @@ class Package:
     @cached_property
     def papers(self) -> tuple[PaperState, ...]:
         """How far each paper is. Issued ones that the package no longer makes come last, even if it is broken."""
-        drafts = {} if self.faults else self.drafts
+        drafts = {} if self.faults else self._states
         made = {(one.production.id, one.production.number) for one in drafts.values()}
         dropped = {one.letter.place[:2]: one for one in self.left if one.letter.place[:2] not in made}
         copies = load_copies(self.home.store, list(dropped.values()), self.left)
         return (*(self._paper(name, one) for name, one in drafts.items()), *map(_describe_copy, copies))
 
-    def _paper(self, name: str, draft: Rendered) -> PaperState:
+    def _paper(self, name: str, draft: DraftState) -> PaperState:
         of = draft.production
         own = (f"isian.{of.id}.nomor", f"isian.{of.id}[{of.number}].nomor")  # which the register gives as it leaves
         blanks = tuple(place for place in draft.kosong if place not in own)
@@ -240,10 +306,19 @@ class Package:
         row = self.result.dokumen[of.index].baris if of.index is not None else ""
         if issued := self.standing.get(self.place_of(of.id, of.number)):
             return PaperState(
-                name, of.title, "terbit", (), self.called(name), row, frozenset(), issued.number, issued.code
+                name,
+                of.title,
+                "terbit",
+                (),
+                self.called(name),
+                row,
+                frozenset(),
+                issued.number,
+                issued.code,
+                issued.usulan,
             )
         state = "konsep" if blanks else "siap"
-        return PaperState(name, of.title, state, blanks, self.called(name), row, others)
+        return PaperState(name, of.title, state, blanks, self.called(name), row, others, usulan=draft.usulan)
 
     def called(self, paper: str) -> str:
         """What people call one of its papers; the second of a kind says that it is."""
@@ -256,9 +331,8 @@ class Package:
 
     @cached_property
     def _repeats(self) -> Mapping[str, Repeat]:
-        # The numbers of cited papers stay blanks in a draft even after those were issued.
         ready = (one.id for one in self.papers if one.keadaan != "terbit" and not one.own_blanks)
-        return predict_repeats(self.prepared, {name: self.drafts[name] for name in ready})
+        return predict_repeats(self.prepared, {name: self._states[name] for name in ready})
 
     def _describe_paper(self, paper: PaperState) -> dict[str, Any]:
         described: dict[str, Any] = {
@@ -266,21 +340,24 @@ class Package:
             "judul": paper.judul,
             "keadaan": paper.keadaan,
             "kosong": list(paper.kosong),
+            "usulan": list(paper.usulan),
         }
         if paper.keadaan == "terbit":
             described |= {"nomor": paper.nomor, "kode": paper.kode}
         elif repeat := self._repeats.get(paper.id):
             described["nomor_ganda"] = asdict(repeat)
-        draft = self.drafts.get(paper.id)
+        draft = self._states.get(paper.id)
         is_due = paper.keadaan != "terbit" and not paper.own_blanks
-        if draft is not None and is_due and (examples := self.prepared.find_examples(draft)):
-            described["nilai_contoh"] = list(examples)
-        skipped = self.prepared.find_skipped(draft) if draft is not None and paper.keadaan != "konsep" else ()
+        if draft is not None and is_due and draft.examples:
+            described["nilai_contoh"] = list(draft.examples)
+        if draft is None or paper.keadaan == "konsep":
+            return described
+        skipped = self.get_prepared((draft.production.id, draft.production.number)).find_skipped(draft)
         return {**described, "tak_terperiksa": [one.to_dict() for one in skipped]} if skipped else described
 
     def to_dict(self) -> dict[str, Any]:
         """Its state as the HTTP API gives it."""
-        _ = self.drafts  # a broken template is refused, not shown as a package without drafts
+        _ = self._states  # a broken template is refused, not shown as a package without drafts
         return {
             "id": str(self.stored.id),
             "kasus": dict(self.stored.file),
@@ -288,6 +365,8 @@ class Package:
             "pertanyaan": [question.to_dict() for question in self.questions],
             "naskah": [self._describe_paper(one) for one in self.papers],
             "revisi": self.stored.revision,
+            **({"koreksi_tertunda": [one.to_dict() for one in self.pending]} if self.pending else {}),
+            **({"peringatan": warnings} if (warnings := [one.pesan for one in self.pending if one.perubahan]) else {}),
             **({"ditutup": self.stored.closed} if self.stored.closed else {}),
             **({"dirahasiakan": list(self.withheld)} if self.withheld else {}),
             "aturan": {"sidik": self.stored.rules, "ada_yang_baru": self.has_newer_rules},

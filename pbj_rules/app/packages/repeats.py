@@ -8,11 +8,12 @@ from datetime import date
 from attrs import frozen
 
 from pbj_rules.documents.fields.blanks import Blanks
+from pbj_rules.documents.papers.draft_states import DraftState
 from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.letters import Letter
 from pbj_rules.documents.papers.numbering import paper_number
 from pbj_rules.documents.papers.profile import Profile
-from pbj_rules.documents.papers.rendering import Ready, Rendered
+from pbj_rules.documents.papers.rendering import Ready
 from pbj_rules.office.prepared import PreparedCase
 from pbj_rules.office.store import Numbering
 from pbj_rules.office.store.series import find_next, has_printed, select_printed
@@ -37,7 +38,7 @@ class Repeat:
         return None if found is None else cls(number, found[0].office, found[1])
 
 
-def predict_repeats(prepared: PreparedCase, drafts: Mapping[str, Rendered | Ready]) -> dict[str, Repeat]:
+def predict_repeats(prepared: PreparedCase, drafts: Mapping[str, DraftState | Ready]) -> dict[str, Repeat]:
     """Return, by the names of complete drafts, the repeat that each would be if it were issued next."""
     if not drafts:
         return {}

@@ -19,10 +19,11 @@ from pbj_rules.errors import InputError, PbjError, Problem, StoreUnavailableErro
 from pbj_rules.office.model import Office
 from pbj_rules.office.store import Kept
 
-__all__ = ["UNREADABLE", "evaluate_in_background", "refresh_summaries", "save_summary"]
+__all__ = ["CORRECTING", "UNREADABLE", "evaluate_in_background", "refresh_summaries", "save_summary"]
 
 UNREADABLE: Final = "tidak-terbaca"
-_NOT_WAITING: Final = dict.fromkeys(("posisi", "pertanyaan", "peran", "giliran", "tenggat", "masalah"))
+CORRECTING: Final = "perlu-koreksi"
+_NOT_WAITING: Final = dict.fromkeys(("posisi", "pertanyaan", "peran", "giliran", "tenggat", "masalah", "koreksi"))
 _LOCK_TIMEOUT: Final = 0.2  # seconds
 _BATCH: Final = 5
 _IDLE: Final = 5.0  # seconds
@@ -94,7 +95,8 @@ def _format_position(package: Package) -> str:
     result = package.evaluated
     if package.stored.closed:
         return f"{package.stored.closed} {result.status}"
-    return " ".join([result.status, str(len(result.jalur)), *(f"{one.baris}:{one.fakta}" for one in result.menunggu)])
+    waiting = (f"{one.baris}:{one.fakta}" for one in result.menunggu)
+    return " ".join([result.status, str(len(result.jalur)), *waiting, *(one.naskah for one in package.pending)])
 
 
 def _summarize(package: Package) -> dict[str, Any]:
@@ -106,9 +108,10 @@ def _summarize(package: Package) -> dict[str, Any]:
         questions = package.office.engine.questions(package.typed) if result.menunggu else ()
         columns = {
             **_NOT_WAITING,
-            "status": result.status,
+            "status": CORRECTING if package.pending and not questions else result.status,
+            "koreksi": len(package.pending) or None,
             "posisi": _format_position(package),
-            "berjalan": bool(questions),
+            "berjalan": bool(questions or package.pending),
         }
         if not questions:
             return columns

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
+from datetime import date
+from functools import cached_property
 from typing import Any, Final
 
 from attrs import evolve, field, frozen
@@ -15,6 +17,8 @@ from pbj_rules.documents.ooxml.seal import content_digest
 from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.errors import Problem
 from pbj_rules.inputs.places import strip_indexes
+from pbj_rules.office.binding import Binding
+from pbj_rules.office.prepared import PreparedCase
 from pbj_rules.office.store import Change, StoredCase
 
 __all__ = ["HIDDEN", "PUBLIC_SUMMARY", "RedactedPackage", "Redaction", "hide_reasons"]
@@ -102,6 +106,28 @@ class RedactedPackage(Package):
         """The issued papers, in order."""
         return tuple(map(hide_reasons, self._whole.left))
 
+    @property
+    def binding(self) -> Binding:
+        """That of the whole package: here every secret would look like a removed value."""
+        return self._whole.binding
+
+    @cached_property
+    def bound(self) -> PreparedCase:
+        """Its case with the issued values that this reader may see."""
+        return self.binding.bind(self.prepared, self._may_show)
+
+    @cached_property
+    def corrected(self) -> PreparedCase:
+        """The same for corrections."""
+        return self.binding.release(self.prepared, self._may_show)
+
+    def _may_show(self, place: str, value: Any) -> bool:
+        """An issued amount or table may have been computed from a secret; numbers, dates and names are not."""
+        if place.endswith(".koreksi"):
+            return value is None or not self._redaction.names_paper(strip_indexes(place).split(".")[1])
+        is_name = isinstance(value, str) and not place.startswith("isian.")
+        return not self._redaction.hides(place) and (is_name or isinstance(value, date) or place.endswith(".nomor"))
+
     def _describe_paper(self, paper: PaperState) -> dict[str, Any]:
         return self._whole._describe_paper(paper)  # checks run on the whole case; this names only places
 
@@ -131,10 +157,10 @@ class RedactedPackage(Package):
 
 
 def hide_reasons(paper: IssuedPaper) -> IssuedPaper:
-    """Return an issued paper without the reasons given for its failed checks."""
-    return evolve(paper, reasons=dict.fromkeys(paper.reasons, HIDDEN))
+    """Return an issued paper without its values and the reasons given for its failed checks."""
+    return evolve(paper, reasons=dict.fromkeys(paper.reasons, HIDDEN), values=None)
 
 
 def _find_draft(package: Package, paper: tuple[str, int]) -> bytes | None:
-    drafts = (one.paper for one in package.drafts.values() if (one.production.id, one.production.number) == paper)
+    drafts = (one.paper for one in package.prepared.drafts if (one.production.id, one.production.number) == paper)
     return next((one.content for one in drafts), None)

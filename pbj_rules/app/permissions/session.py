@@ -78,6 +78,7 @@ class Session:
                 message = f"paket ini sudah {package.stored.closed}"
                 raise InputError.of(message, remedy="buka kembali paketnya dahulu", kode="paket-ditutup")
             with access.redact_errors(package):
+                _store_recovered(access, package)
                 yield access, package
 
     def record_act(
@@ -106,3 +107,11 @@ class Session:
         else:
             stored = cases.change(package.stored, case, access.who, self.now(), act=act, details=details, **note)
         return access.view(save_summary(access.kept, Package(stored, access.office)))
+
+
+def _store_recovered(access: Access, package: Package) -> None:
+    """Keep the values of earlier releases' papers now, before a change of profile or template hides them."""
+    if access.kept.numbers.lacks_values(package.id):
+        for paper, recovered in zip(package.left, package.recover_left(), strict=True):
+            if paper.values is None and recovered.values is not None:
+                access.kept.numbers.save_values(paper, recovered.values)

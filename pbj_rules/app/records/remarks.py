@@ -195,7 +195,7 @@ def _name_paper(package: Package, paper: str, otherwise: str) -> str:
 
 
 def _render(package: Package, paper: str) -> Original:
-    state, name = Sheet(package, paper).shown.prepared.reference, "{}.{}".format(*paper_named(paper))
+    state, name = Sheet(package, paper).prepared.reference, "{}.{}".format(*paper_named(paper))
     return render_original(state, ready_paper(state.case, state.result, state.profile, name))
 
 

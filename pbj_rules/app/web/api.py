@@ -110,8 +110,10 @@ def issue(request: Request, who: Asking, kasus: int, paper: str, seen: Seen = No
 
 def respond_with(package: Package, status: int = 200, warning: str = "") -> JSONResponse:
     """Return a package's state, with its revision as the ETag."""
-    extra = {"peringatan": [warning]} if warning else {}
-    return JSONResponse(package.to_dict() | extra, status, {"ETag": f'"{package.stored.revision}"'})
+    state = package.to_dict()
+    if warning:
+        state["peringatan"] = [warning, *state.get("peringatan", ())]
+    return JSONResponse(state, status, {"ETag": f'"{package.stored.revision}"'})
 
 
 def parse_revision(desk: Desk, case: int, seen: str | None) -> int | None:

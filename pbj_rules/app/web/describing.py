@@ -38,6 +38,11 @@ _SKIPPED: Final = {
     "items": _object({"id": _TEXT, "kurang": {"type": "array", "items": _TEXT}, "pesan": _TEXT}),
 }
 _REPEAT: Final = _object({"nomor": _TEXT, "unit": _TEXT, "sederet": {"type": "boolean"}})
+_CHANGED: Final = _object(dict.fromkeys(("tempat", "judul", "terbit", "kini"), _TEXT))
+_PENDING: Final = _object(
+    dict.fromkeys(("naskah", "sebutan", "nomor"), _TEXT)
+    | {"dimulai": {"type": "boolean"}, "perubahan": {"type": "array", "items": _CHANGED}}
+)
 _PACKAGE: Final = _object(
     {
         "id": _TEXT,
@@ -49,6 +54,7 @@ _PACKAGE: Final = _object(
             "items": _object(
                 _PAPER,
                 nomor=_TEXT,
+                usulan={"type": "array", "items": _TEXT},
                 kode=_TEXT,
                 tak_terperiksa=_SKIPPED,
                 nomor_ganda=_REPEAT,
@@ -60,6 +66,8 @@ _PACKAGE: Final = _object(
     },
     dirahasiakan={"type": "array", "items": _TEXT},
     ditutup=_TEXT,
+    koreksi_tertunda={"type": "array", "items": _PENDING},
+    peringatan={"type": "array", "items": _TEXT},
 )
 
 

@@ -31,6 +31,7 @@ PACKAGE_LIST: Final = describe_object(
         hps=_AMOUNT,
         **dict.fromkeys(("kode", "perangkat_daerah", "metode", "status", "pertanyaan"), _OPTIONAL_TEXT),
         **dict.fromkeys(("peran", "giliran", "tenggat", "masalah"), _OPTIONAL_TEXT),
+        koreksi={"type": ["integer", "null"]},
     ),
     berikut=_OPTIONAL_TEXT,
     belum_dinilai=_FLAG,

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from datetime import datetime
-from typing import Any, Final
+from typing import Any
 
 from attrs import evolve
 
 from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.recovery import MOVED
 from pbj_rules.app.packages.summaries import save_summary
 from pbj_rules.app.permissions.access import Access, require_reason
 from pbj_rules.app.permissions.loading import StaleError
@@ -26,9 +27,7 @@ from pbj_rules.errors import InputError, Problem
 from pbj_rules.inputs.places import values_at_places, with_values
 from pbj_rules.office.store import Change
 
-__all__ = ["MOVED", "fill_package", "issue_paper", "move_to_current_rules", "save_change", "undo_change"]
-
-MOVED: Final = "pindah-aturan"
+__all__ = ["fill_package", "issue_paper", "move_to_current_rules", "save_change", "undo_change"]
 
 
 def fill_package(
@@ -52,7 +51,8 @@ def save_change(access: Access, before: Package, now: datetime, case: Case, undo
     entered, case = case, case if undoes else apply_follow_ups(access, before, case)
     after = Package(kept.cases.change(stored, case, access.who, now, undoes=undoes), access.office, case)
     try:
-        after.prepared.validate()
+        after.bound.validate()
+        after.corrected.validate()
     except Exception:
         if undoes is None and not before.faults:  # a broken package is repaired step by step
             raise

@@ -42,6 +42,10 @@ class Closing:
             was = package.stored.closed
             if not (state or was):
                 raise InputError.of("paket ini masih terbuka", path="keadaan", kode="pilihan-tidak-dikenal")
+            if state == ARCHIVED and not package.faults and package.pending:
+                names = ", ".join(one.sebutan for one in package.pending)
+                remedy = "terbitkan koreksinya, atau kembalikan nilainya"
+                raise InputError.of(f"masih ada koreksi tertunda: {names}", remedy=remedy, kode="koreksi-tertunda")
             closed = Package(access.kept.cases.set_closed(package.stored, state), access.office)
             details, duty = {"ringkasan": f"Paket {state or 'dibuka kembali'}"}, f"{_VERBS[act]} paket"
             return self.session.record_act(

@@ -22,13 +22,13 @@ def find_post(package: Package, role: str) -> Post:
     if role not in defaults.roles:
         remedy = nearest(role, defaults.roles)
         raise InputError.of(f"peran `{role:.80}` tidak dikenal", remedy=remedy, kode="pilihan-tidak-dikenal")
-    return Post.parse(role, defaults.resolve_official(package.case, role))
+    return Post.parse(role, defaults.resolve_official(package.bound.case, role))
 
 
 def copy_terms(package: Package, place: str) -> list[Any]:
     """Return the dated holders at ``pejabat.ROLE`` as a case file has them; nothing for any other place."""
     part, _, role = place.partition(".")
-    given = package.prepared.profile.defaults.resolve_official(package.case, role) if part == "pejabat" else None
+    given = package.prepared.profile.defaults.resolve_official(package.bound.case, role) if part == "pejabat" else None
     return [written_value(one) for one in list_people(given)] if has_terms(role, given) else []
 
 
@@ -41,7 +41,7 @@ def plan_handover(
     """
     post = find_post(package, role)
     if role != TEAM:  # earlier papers must keep naming whoever stood in
-        post = find_post(package, holder_of(package.case, package.prepared.profile, role, ()))
+        post = find_post(package, holder_of(package.bound.case, package.prepared.profile, role, ()))
     if not person.get("nama"):
         raise InputError.of("nama penggantinya belum diisi", path="nama", kode="kunci-wajib-tidak-ada")
     leaving = post.list_serving(since)

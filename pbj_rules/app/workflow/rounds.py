@@ -60,7 +60,7 @@ class Rounds:
         current = self.session.package(number).stored
         with self.session.open_access() as access:
             file, rules = RoundBook(access.kept.connection, int(number)).load_file(ended)
-            earlier = Package(evolve(current, file=file, rules=rules), access.office)
+            earlier = Package(evolve(current, file=file, rules=rules), access.office, left=())
             return access.find_redaction(current).redact_package(earlier)
 
     def preview(self, number: int | str, step: str) -> RoundPreview:

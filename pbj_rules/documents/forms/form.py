@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from decimal import Decimal
 from functools import cached_property
 from typing import Any
@@ -77,6 +77,7 @@ class Form:
         lacks: The paths of all missing values, printed or not.
         lists: The paths of lists that accept more rows.
         findings: The failed checks that concern it.
+        proposals: The proposed values that it prints or computes from, by path.
     """
 
     id: str
@@ -89,6 +90,7 @@ class Form:
     findings: tuple[Pemeriksaan, ...]
     _notes: Callable[[], tuple[FormNote, ...]] = field(eq=False, repr=False)
     draft: Ready | None = field(default=None, eq=False, repr=False)  # what the page was printed from
+    proposals: Mapping[str, Any] = field(factory=dict, kw_only=True)
 
     @property
     def in_place(self) -> bool:
@@ -111,10 +113,11 @@ def form_of(case: Case, result: Result, profile: Profile, regulation: Regulation
         printouts = made.compiled.printouts(first=0)
     else:
         printouts = {part.name: FormPrintout(part.sites, binder, printed) for part in made.compiled.parts}
-    pages = made.pages(printouts)
+    pages, sources = made.trace(printouts)
+    proposals = made.select_proposals(sources)
     lacks = made.blanks.paths()
     digest = made.compiled.digest({name: unmarked(data) for name, data in pages.items()})
-    values = _Values(origins)
+    values = _Values(origins, proposals)
     shown = [(one.place, values.state(one)) for one in printed]
     anchors = {number: names for one in printouts.values() for number, (names, _) in one.anchors.items()}
     foreign = find_foreign(anchors, regulation, result, made.production)
@@ -135,6 +138,7 @@ def form_of(case: Case, result: Result, profile: Profile, regulation: Regulation
         touching(result.pemeriksaan or (), made.production, made.compiled, profile.templates, signers),
         lambda: tuple(_notes(noted, result, profile, regulation, made)),
         made,
+        proposals=proposals,
     )
 
 
@@ -155,6 +159,7 @@ class _Values:
     """Tells what the values of a form are."""
 
     origins: Origins
+    proposals: Collection[str]
     _file: Mapping[str, Any] = field(init=False)
 
     @_file.default
@@ -175,7 +180,9 @@ class _Values:
         source = self._source(one)
         if source == "kosong":
             return source if isinstance(one.shown, Blank) else ""
-        return {"register": "menunggu", "ketik": "", "profil": ""}.get(source, "usul")
+        table = one.place.rpartition("[")[0]
+        is_proposed = one.place in self.proposals or table in self.proposals
+        return "menunggu" if source == "register" else "usul" if is_proposed else ""
 
     def _source(self, one: Bound) -> str:
         typed = value_at(self._file, one.place)

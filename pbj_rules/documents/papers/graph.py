@@ -92,6 +92,7 @@ class ValueGraph:
         self.blanks.met.clear()
         node = self.get_paper(production.id, production.number, production)
         context, marks = track(node.build_context, read)
+        note_mark(*marks)
         return context, [one for one in marks if isinstance(one, Problem)]
 
     def mark_variables(self, production: Production, names: Iterable[str]) -> None:

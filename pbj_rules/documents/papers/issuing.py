@@ -16,6 +16,7 @@ from pbj_rules.documents.fields.filling import Filler
 from pbj_rules.documents.papers.letters import IssuedPaper, KeepingSource, Letter, NumberSource, Package, SeriesSource
 from pbj_rules.documents.papers.numbering import has_running_number
 from pbj_rules.documents.papers.paper import Paper
+from pbj_rules.documents.papers.printed_values import PrintedValues
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.engine.case.model import Case
 from pbj_rules.errors import InputError, Problem
@@ -65,7 +66,9 @@ class Issuing:
             self.store.keep_paper(self.before[letter.place], original.content, may_repeat=True)
         return True
 
-    def issued(self, paper: Paper, letter: Letter, number: Any, reasons: Mapping[str, str]) -> Paper:
+    def issued(
+        self, paper: Paper, letter: Letter, number: Any, reasons: Mapping[str, str], values: PrintedValues
+    ) -> Paper:
         """The paper as it leaves: as it left before, or as it was made now, which is then kept.
 
         ``number``: a string if the case states it, else the filled pattern.
@@ -73,7 +76,7 @@ class Issuing:
         assert self.source is not None  # else nothing leaves
         if (standing := self.before.get(letter.place)) is None:
             printed = "" if OPEN in str(number) else str(number)  # some papers print none
-            issued = IssuedPaper(letter, printed, paper.kode, reasons)
+            issued = IssuedPaper(letter, printed, paper.kode, reasons, values=values)
             if self.store is not None:
                 return self._store_new(self.store, paper, issued, typed=isinstance(number, str))
             self.source.keep_paper(issued, paper.content)
@@ -81,7 +84,13 @@ class Issuing:
         content = self.source.content_of(standing)
         note = "" if content == paper.content else _left_behind(standing, content, paper)
         return evolve(
-            paper, content=content, kode=standing.code, nomor=standing.number, kosong=(), usulan=(), catatan=note
+            paper,
+            content=content,
+            kode=standing.code,
+            nomor=standing.number,
+            kosong=(),
+            usulan=standing.usulan,
+            catatan=note,
         )
 
     def _store_new(self, store: SeriesSource, paper: Paper, issued: IssuedPaper, *, typed: bool) -> Paper:

@@ -15,6 +15,7 @@ from pbj_rules.runtime.deprecation import accept_old_calls
 from pbj_rules.values.npwp import canonical_npwp
 
 if TYPE_CHECKING:
+    from pbj_rules.documents.papers.printed_values import PrintedValues
     from pbj_rules.documents.papers.profile import Profile
 
 __all__ = [
@@ -111,12 +112,21 @@ class Letter:
 
 @frozen
 class IssuedPaper:
-    """An issued paper: its full number, verification code, and the justifications of failed checks by id."""
+    """An issued paper: its full number, verification code, and the justifications of failed checks by id.
+
+    ``values``: what it printed, which binds later papers; None if they are not stored, or were not loaded.
+    """
 
     letter: Letter
     number: str
     code: str
     reasons: Mapping[str, str]
+    values: PrintedValues | None = field(default=None, kw_only=True, eq=False, repr=False)
+
+    @property
+    def usulan(self) -> tuple[str, ...]:
+        """The places of the proposals that issuing it confirmed."""
+        return self.values.usulan if self.values is not None else ()
 
 
 def find_successor(paper: IssuedPaper, issued: Sequence[IssuedPaper]) -> IssuedPaper | None:

@@ -65,7 +65,7 @@ class Production:
     number: int
     earlier: Mapping[str, int]
     copies: tuple[int, ...]
-    before: tuple[Production, ...]
+    before: tuple[Production, ...] = field(repr=False)  # each would repeat all before it
     conclusions: Conclusions
 
 

@@ -5,6 +5,8 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import nullcontext
+from datetime import date
+from decimal import Decimal
 from functools import cache, cached_property, partial
 from html import unescape
 from pathlib import Path
@@ -24,6 +26,7 @@ from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.documents.papers.paper_numbers import Numbers
 from pbj_rules.documents.papers.parties import find_signers
 from pbj_rules.documents.papers.preflight import check_output, check_template
+from pbj_rules.documents.papers.printed_values import collect_printed
 from pbj_rules.documents.papers.production import Production, chosen, productions
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.documents.papers.sources import ValueSource, list_proposals
@@ -35,9 +38,18 @@ from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.result import Result
 from pbj_rules.errors import InputError, Problem, reraise_outage
 from pbj_rules.runtime.logs import log
-from pbj_rules.runtime.tracking import track
+from pbj_rules.runtime.tracking import note_mark, track
 
-__all__ = ["Paper", "Ready", "Rendered", "ready_paper", "render_papers", "rendered_papers"]
+__all__ = [
+    "Paper",
+    "Ready",
+    "Rendered",
+    "load_templates",
+    "prepare_draft",
+    "ready_paper",
+    "render_papers",
+    "rendered_papers",
+]
 
 _ATTACH = "unggah di halaman Lampiran paket, sebagai “Foto atau berkas lain” yang tidak rahasia"
 
@@ -57,11 +69,17 @@ class Rendered:
     parts: Mapping[str, bytes] = field(factory=dict, eq=False, repr=False)  # the rendered XML, by name
     sources: Sequence[ValueSource] = field(default=(), eq=False, repr=False)
     usulan: Mapping[str, Any] = field(factory=dict, eq=False, repr=False)
+    computed: Sequence[str] = field(default=(), eq=False, repr=False)
 
     @cached_property
     def paper(self) -> Paper:
         """Its Word file, made for whoever asks for it."""
         return self._sealed()
+
+    @property
+    def amounts(self) -> list[str]:
+        """The names of the numbers and dates that it computes and prints, and that nobody can type."""
+        return [name for name in self.computed if type(self.context[name]) in (int, Decimal, date)]
 
     @property
     def template(self) -> Path:
@@ -93,6 +111,7 @@ class Ready:
             changed, marks = track(self._render, printouts)
         except TemplateFaultError as fault:
             raise InputError([_fault(self.compiled.path, fault)]) from fault
+        note_mark(*marks)
         return changed, [one for one in marks if isinstance(one, ValueSource)]
 
     def _render(self, printouts: Mapping[str, Printout] | None) -> dict[str, bytes]:
@@ -117,11 +136,24 @@ def ready_paper(case: Case, result: Result, profile: Profile, name: str) -> Read
     produced = productions(result, profile.templates.fields, frozenset(files), case.isian)
     wanted = chosen(produced, [name], case.kasus)
     production = next(one for one in produced if (one.id, one.number) in wanted)
-    file, values = files[production.id], ValueGraph(case, profile, None, produced)
-    try:
-        template = compile_template(file, profile.look, stamps_of(profile.templates.blocks_of(file).values()))
-    except TemplateFaultError as fault:
-        raise InputError([_fault(file, fault)]) from fault
+    (template,) = load_templates(profile, [production])
+    return prepare_draft(ValueGraph(case, profile, None, produced), production, template)
+
+
+def load_templates(profile: Profile, papers: Iterable[Production]) -> Iterator[CompiledTemplate]:
+    """Yield the template of each paper. Raises InputError."""
+    blocks: dict[Path, tuple[Stamp, ...]] = {}
+    for file in (profile.templates.files[one.id] for one in papers):
+        if file.parent not in blocks:
+            blocks[file.parent] = stamps_of(profile.templates.blocks_of(file).values())
+        try:
+            yield compile_template(file, profile.look, blocks[file.parent])
+        except TemplateFaultError as fault:
+            raise InputError([_fault(file, fault)]) from fault
+
+
+def prepare_draft(values: ValueGraph, production: Production, template: CompiledTemplate) -> Ready:
+    """Return a draft with its variables. Raises InputError for values that cannot be printed."""
     context, problems = _build_context(values, production, template)
     if problems:
         raise InputError(dict.fromkeys(problems))
@@ -161,10 +193,12 @@ def rendered_papers(
     numbers: NumberSource | None = None,
     originals: Sequence[Original] = (),
     preflight: bool = True,
+    entered: Case | None = None,
 ) -> tuple[Rendered, ...]:
     """The same papers, each with its production, template and values. ``originals``: old finals to adopt.
 
     ``preflight``: whether a faulty template or output refuses a final paper.
+    ``entered``: the case without what its schedule and issued papers add; it is stored with a final paper.
     """
     if final and result.pemeriksaan is None:
         remedy = "terbitkan melalui `Office.prepare(kasus).render(final=True)`"
@@ -176,7 +210,9 @@ def rendered_papers(
     with numbers.issue() if final and numbers is not None else nullcontext() as issued:
         issuing = Issuing.of(case, numbers if final else None, profile)
         known = None if numbers is None or issued is None else _numbers(numbers, issued, wanted, issuing)
-        batch = _Batch(ValueGraph(case, profile, known, produced), issuing, final, preflight, originals)
+        batch = _Batch(
+            ValueGraph(case, profile, known, produced), issuing, final, preflight, originals, entered or case
+        )
         for order, production in enumerate(produced, 1):
             if (production.id, production.number) in wanted:
                 batch.add(order, production, files[production.id])
@@ -192,6 +228,7 @@ class _Batch:
     final: bool
     preflight: bool
     originals: Sequence[Original]
+    entered: Case
     _made: list[tuple[Rendered, Signers | None]] = field(factory=list)  # drafts need no signers
     _unissued: list[tuple[Production, CompiledTemplate, Signers]] = field(factory=list)
     _problems: list[Problem] = field(factory=list)
@@ -249,9 +286,10 @@ class _Batch:
             kosong, printed = values.blanks.paths(), str(context["nomor"]) if self.final else ""
             proposed = ready.select_proposals(sources)
             sealed = partial(_paper, name, ready, changed, kosong, printed, tuple(proposed))
-            self._made.append(
-                (Rendered(production, template, context, kosong, sealed, pages, sources, proposed), signers)
-            )
+            node = values.get_paper(production.id, production.number)
+            computed = [name for name in node.names if name in template.variables and name not in node.entries]
+            made = Rendered(production, template, context, kosong, sealed, pages, sources, proposed, computed)
+            self._made.append((made, signers))
 
     def _issue(self, made: Rendered, signers: Signers | None, result: Result) -> Rendered:
         if signers is None or self.issuing.source is None:
@@ -261,7 +299,9 @@ class _Batch:
             self.values.profile.templates,
         )
         reasons = reasons_of(result.pemeriksaan or (), made.production, made.compiled, templates, signers)
-        paper = self.issuing.issued(made.paper, letter, made.context["nomor"], reasons)
+        paper = self.issuing.issued(
+            made.paper, letter, made.context["nomor"], reasons, collect_printed(made, self.entered)
+        )
         return evolve(made, sealed=lambda: paper)
 
 

@@ -25,22 +25,25 @@ from sqlalchemy import (
 )
 
 from pbj_rules.documents.papers.letters import IssuedPaper, Letter, Package
+from pbj_rules.documents.papers.printed_values import PrintedValues
 from pbj_rules.errors import InputError
 from pbj_rules.office.store.faults import not_a_store
 from pbj_rules.office.store.series import MISSING_ORIGINAL, describe_printed, find_next, match_series
-from pbj_rules.office.store.tables import CASES, ISSUED, NUMBERS, PRINTED
+from pbj_rules.office.store.tables import CASES, ISSUED, ISSUED_VALUES, NUMBERS, PRINTED
 from pbj_rules.office.store.units import ensure_unit, find_unit, sync_profile
 
 if TYPE_CHECKING:
     from pbj_rules.documents.papers.profile import Profile
 
-__all__ = ["GivenNumber", "Numbering", "NumberingPreview"]
+__all__ = ["GivenNumber", "Numbering"]
 
 # Beyond this, what somebody typed where a running number stands is none, and nobody counts up to it.
 LARGEST: Final = 1_000_000
 _ISSUED: Final = select(*(one for one in ISSUED.c if one is not ISSUED.c.isi), CASES).join(CASES).order_by(ISSUED.c.id)
 _ISSUED_IN_CASE: Final = _ISSUED.where(CASES.c.id == bindparam("case"))
-_ISSUED_IN_ROUND: Final = _ISSUED_IN_CASE.where(ISSUED.c.putaran == 0)
+_IN_FORCE: Final = _ISSUED.add_columns(ISSUED_VALUES.c.nilai).outerjoin(ISSUED_VALUES).where(ISSUED.c.putaran == 0)
+_ISSUED_IN_ROUND: Final = _IN_FORCE.where(CASES.c.id == bindparam("case"))
+_WITHOUT_VALUES: Final = _ISSUED_IN_ROUND.where(ISSUED_VALUES.c.nilai.is_(None)).with_only_columns(ISSUED.c.id).limit(1)
 
 
 @frozen
@@ -95,7 +98,7 @@ class Numbering:
     def issued_of(self, case: str, package: Package) -> tuple[IssuedPaper, ...]:
         """See `KeepingSource`."""
         self._known(case, package)
-        return self.issued(CASES.c.nama == case, ISSUED.c.putaran == 0)
+        return self._load_issued(_IN_FORCE.where(CASES.c.nama == case))
 
     def content_of(self, paper: IssuedPaper) -> bytes:
         """See `KeepingSource`."""
@@ -134,6 +137,8 @@ class Numbering:
         values |= {"pembuatan": letter.production, "koreksi": letter.corrects, "tanggal": letter.day}
         values |= {"nomor": paper.number, "kode": paper.code, "alasan": dict(paper.reasons)}
         row = self.connection.scalars(insert(ISSUED).values(values).returning(ISSUED.c.id)).one()
+        if paper.values is not None:
+            self.connection.execute(insert(ISSUED_VALUES), {"terbit": row, "nilai": paper.values.to_json()})
         printed = describe_printed(letter.office, letter.paper, letter.day, paper.number)
         if printed["kunci"]:
             printed["unit"] = ensure_unit(self.connection, letter.office)
@@ -141,6 +146,16 @@ class Numbering:
                 same = (PRINTED.c[name] == printed[name] for name in ("kunci", "tahun", "unit", "naskah"))
                 printed["ganda"] = self.connection.scalar(select(func.count()).where(*same))
             self.connection.execute(insert(PRINTED), printed | {"terbit": row})
+
+    def lacks_values(self, case: int) -> bool:
+        """Return whether an earlier release issued a paper of a case's current round."""
+        return self.connection.scalar(_WITHOUT_VALUES, {"case": case}) is not None
+
+    def save_values(self, paper: IssuedPaper, values: PrintedValues) -> None:
+        """Store the recovered values of a paper that has none."""
+        same = (CASES.c.nama == paper.letter.case, _is_of(ISSUED, paper.letter))
+        row = self.connection.scalars(select(ISSUED.c.id).join(CASES).where(*same)).one()
+        self.connection.execute(insert(ISSUED_VALUES), {"terbit": row, "nilai": values.to_json()})
 
     def issued_in(self, case: int, *, all_rounds: bool = False) -> tuple[IssuedPaper, ...]:
         """The papers that left from a stored case; by default without those of ended rounds."""
@@ -151,8 +166,7 @@ class Numbering:
         return self._load_issued(_ISSUED.where(*conditions))
 
     def _load_issued(self, query: Select[Any], **values: Any) -> tuple[IssuedPaper, ...]:
-        rows, of = self._rows(query, **values), ISSUED.c
-        return tuple(IssuedPaper(_letter(row, ISSUED), row[of.nomor], row[of.kode], row[of.alasan]) for row in rows)
+        return tuple(map(_load_paper, self._rows(query, **values)))
 
     def given(self, *conditions: ColumnElement[bool]) -> tuple[GivenNumber, ...]:
         """The numbers of which all this holds, by office, paper, year and number."""
@@ -224,25 +238,17 @@ class Numbering:
         )
 
 
-class NumberingPreview(Numbering):
-    """Renders an issued paper again within a read, to compare the two. It writes nothing."""
-
-    def use_profile(self, profile: Profile) -> None:
-        """Leave the names of units as they are stored."""
-
-    def keep_paper(self, paper: IssuedPaper, content: bytes, *, may_repeat: bool = False) -> None:
-        """Keep nothing."""
-
-    def write(self, letter: Letter, year: int, number: int | None = None) -> int:  # noqa: ARG002
-        """Return the number that a paper has, else 0."""
-        return number or int(self.given_before(letter) or 0)
-
-
 def _is_of(table: Table, letter: Letter) -> ColumnElement[bool]:
     """Whether a row of a case is that of a paper, whatever its day and letterhead."""
     paper, production, corrects = letter.place
     same_round = table.c.putaran == letter.ended_round
     return and_(same_round, table.c.naskah == paper, table.c.pembuatan == production, table.c.koreksi == corrects)
+
+
+def _load_paper(row: RowMapping) -> IssuedPaper:
+    of, text = ISSUED.c, row.get(ISSUED_VALUES.c.nilai)
+    values = PrintedValues.from_json(text) if text else None
+    return IssuedPaper(_letter(row, ISSUED), row[of.nomor], row[of.kode], row[of.alasan], values=values)
 
 
 def _letter(row: RowMapping, table: Table) -> Letter:

@@ -26,6 +26,7 @@ __all__ = [
     "FILES",
     "HISTORY",
     "ISSUED",
+    "ISSUED_VALUES",
     "KEYS",
     "LAYOUT",
     "NUMBERS",
@@ -43,7 +44,7 @@ __all__ = [
 ]
 
 # The number of the last of `upgrading.STEPS`.
-VERSION: Final = 7
+VERSION: Final = 8
 
 TABLES: Final = MetaData()
 LAYOUT: Final = Table("pbj_rules", TABLES, Column("versi", Integer, nullable=False))
@@ -123,6 +124,13 @@ ISSUED: Final = Table(
     Column("isi", LargeBinary, nullable=False),
     Column("putaran", Integer, nullable=False, server_default="0"),
     UniqueConstraint("kasus", "naskah", "pembuatan", "koreksi", "putaran"),
+)
+# What an issued paper printed (`PrintedValues`). A paper of an earlier release gets its row at its package's next edit.
+ISSUED_VALUES: Final = Table(
+    "terbit_nilai",
+    TABLES,
+    Column("terbit", ForeignKey(ISSUED.c.id), primary_key=True),
+    Column("nilai", Text, nullable=False),
 )
 # The folded number of each issued paper, so that a typed number outside the pattern cannot repeat either.
 PRINTED: Final = Table(

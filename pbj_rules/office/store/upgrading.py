@@ -123,5 +123,6 @@ def _link_case(connection: Connection, row: dict[str, Any]) -> dict[str, Any]:
 # By the version that each leads to. An earlier step may already have added a later one's tables and columns.
 STEPS: Final[dict[int, Callable[[Connection], None]]] = {
     7: _migrate_to_7,
+    8: extend_tables,
 }
 assert list(STEPS) == list(range(7, VERSION + 1))

@@ -8,7 +8,6 @@ from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
 from pbj_rules import Desk
-from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.office.setup import create_blank_office
 from tests.app.web import test_tender_browser as tender
 from tests.app.web.clerk import Clerk
@@ -222,4 +221,4 @@ def test_a_retendered_building_is_amended_twice_and_paid_in_three_instalments(br
     assert "(03/09/2027)" in texts["bast-pertama", 0]
     assert all("Rp41.558.400" in texts[name, 0] for name in ("bast-pertama", "bast-akhir", "ba-pembayaran.4"))
     assert [one.id for one in desk.package(1).result.pemeriksaan if one.tingkat == "salah"] == []
-    assert "nomor-urut-mundur" not in {one.id for one in Sheet(desk.package(1), "hps").shown.result.pemeriksaan}
+    assert "nomor-urut-mundur" not in {one.id for one in desk.package(1).result.pemeriksaan}

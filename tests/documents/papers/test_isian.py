@@ -13,7 +13,7 @@ from pbj_rules.documents.fields.blanks import Blanks
 from pbj_rules.documents.fields.filling import Filler
 from pbj_rules.documents.fields.names import known_names
 from pbj_rules.documents.fields.template_folder import SHIPPED
-from pbj_rules.documents.papers.context import CaseValues
+from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.production import productions
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import node_from_python, read_text
@@ -59,10 +59,10 @@ def test_the_vocabulary_for_linting_is_what_papers_are_given(engine: Engine) -> 
     office, fields = Profile.from_file(default_profile(), SHIPPED), SHIPPED.fields
     for name in CASES:
         case = engine.read(full_case(name))
-        values = CaseValues(case, office)
+        values = ValueGraph(case, office)
         for made in productions(engine.evaluate(case), fields, frozenset(fields.papers), case.isian):
             vocabulary = known_names(fields, made.id)
-            context, problems = values.of(made, vocabulary)
+            context, problems = values.build_context(made, vocabulary)
             assert problems == []
             assert set(context) == set(vocabulary)
 

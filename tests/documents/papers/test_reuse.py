@@ -5,10 +5,7 @@ from random import Random
 import pytest
 
 from pbj_rules import Office, with_values
-from pbj_rules.documents.fields import computed
 from pbj_rules.documents.forms.page import Page
-from pbj_rules.documents.papers import proposed
-from pbj_rules.documents.papers.context import CaseValues
 from pbj_rules.office.skipped_checks import SkippedChecks
 from pbj_rules.runtime.resources import samples_directory
 
@@ -16,20 +13,12 @@ from pbj_rules.runtime.resources import samples_directory
 def describe(office, file, paper):
     prepared = office.prepare(file)
     form = prepared.form(paper)
-    return form, form.notes, prepared._printed, prepared.findings, prepared.find_skipped(form.draft, form.lacks)
+    return form, form.notes, prepared.findings, prepared.find_skipped(form.draft, form.lacks)
 
 
 def disable_reuse(patch):
-    find_gaps = proposed._find_gaps
-
-    def list_all(entries, *rest):
-        return [one.name for one in entries] if any(find_gaps(entries, *rest)) else []
-
-    patch.setattr(proposed, "_find_gaps", list_all)
-    patch.setattr(computed, "select_used", lambda fields, name: fields.shared[name].derived)
     patch.setattr(Page, "_render_cached", lambda page, node, kind="": page._render(node, kind))
     patch.setattr(SkippedChecks, "set_blanks", lambda *_: None)
-    patch.setattr(CaseValues, "fork", lambda one: CaseValues(one.case, one.profile, None, one.papers))
 
 
 @pytest.mark.parametrize(

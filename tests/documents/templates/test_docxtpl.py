@@ -18,7 +18,7 @@ from pbj_rules.documents import Profile
 from pbj_rules.documents.fields.template_folder import SHIPPED, TemplateFolder
 from pbj_rules.documents.ooxml.packing import pack, unpack
 from pbj_rules.documents.ooxml.pictures import with_emblem
-from pbj_rules.documents.papers.context import CaseValues
+from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.production import productions
 from pbj_rules.documents.templates.compiled import CompiledTemplate, compile_template
 from pbj_rules.documents.templates.composing import dressed_template
@@ -77,10 +77,10 @@ def test_every_paper_of_every_case_is_what_docxtpl_makes(name: str, engine: Engi
     case = engine.read(full_case(name))
     fields, files = SHIPPED.fields, SHIPPED.files
     produced = productions(engine.evaluate(case), fields, frozenset(files), case.isian)
-    look, values = office.look, CaseValues(case, office, None, produced)
+    look, values = office.look, ValueGraph(case, office, None, produced)
     for made in produced:
         template = compile_template(files[made.id], look)
-        context, _ = values.of(made, template.variables)
+        context, _ = values.build_context(made, template.variables)
         context["kode_verifikasi"] = "0000-0000-0000-0000"
         assert comparable(by_code(template, context)) == comparable(by_docxtpl(files[made.id], look, context))
 
@@ -91,12 +91,14 @@ def test_drafts_hold_the_same_words_and_blanks(name: str, engine: Engine, office
     case = engine.read(minimal_case(name))
     fields, files = SHIPPED.fields, SHIPPED.files
     produced = productions(engine.evaluate(case), fields, frozenset(files), case.isian)
-    values = CaseValues(case, office, None, produced)
+    values = ValueGraph(case, office, None, produced)
     for made in produced:
         template = compile_template(files[made.id])
-        ours = template.render(values.of(made, template.variables)[0] | {"kode_verifikasi": "x"})
+        ours = template.render(values.build_context(made, template.variables)[0] | {"kode_verifikasi": "x"})
         blanks = set(values.blanks.paths())
-        theirs = by_docxtpl(files[made.id], Look(), values.of(made, template.variables)[0] | {"kode_verifikasi": "x"})
+        theirs = by_docxtpl(
+            files[made.id], Look(), values.build_context(made, template.variables)[0] | {"kode_verifikasi": "x"}
+        )
         assert words(ours["word/document.xml"]) == words(theirs["word/document.xml"])
         assert blanks == set(values.blanks.paths())
         assert highlighted(pack(ours)) != []

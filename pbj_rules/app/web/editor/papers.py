@@ -25,7 +25,8 @@ from pbj_rules.app.workflow.drafts import explain_kept, find_addable, find_name
 from pbj_rules.app.workflow.progress import papers_by_sop
 from pbj_rules.documents import to_pdf
 from pbj_rules.documents.forms.form import FormValue
-from pbj_rules.errors import InputError, reraise_outage
+from pbj_rules.documents.papers.printed_values import index_place
+from pbj_rules.errors import InputError, Refusal, reraise_outage
 from pbj_rules.inputs.places import value_at
 from pbj_rules.values.parse import format_value
 
@@ -142,20 +143,24 @@ def undo(request: Request, by: By) -> Response:
 
 
 @ROUTES.post("/koreksi")
-def correct(request: Request, by: By, sebab: Text) -> Response:
-    """Begins a new paper in place of one that left."""
-    return _changed(request, lambda: (by.correct(sebab), ""))
+def correct(request: Request, by: By, sebab: Text, juga: SomeTexts = ()) -> Response:
+    """Begin the correction of an issued paper, and of those in ``juga``."""
+    return _changed(request, lambda: (by.correct(sebab, juga), ""))
 
 
 @ROUTES.post("/terbit")
-def issue(request: Request, by: By, pemeriksaan: SomeTexts = (), alasan: SomeTexts = ()) -> Response:
-    """Issues the paper, with the reasons for what a check calls wrong."""
-    try:
-        by.issue(_paired(pemeriksaan, alasan))
-    except InputError as error:
-        reraise_outage(error)
-        return _page(request, Sheet(by.session.package(by.package), by.paper), 422, error)
-    return _back(request)
+def issue(
+    request: Request,
+    by: By,
+    pemeriksaan: SomeTexts = (),
+    alasan: SomeTexts = (),
+    usulan: Annotated[str | None, Form()] = None,
+) -> Response:
+    """Issue the paper, with the reasons for what a check calls wrong. ``usulan``: the digest of the proposals shown."""
+    with Refusal() as refusal:
+        by.issue(_paired(pemeriksaan, alasan), usulan)
+        return _back(request)
+    return _page(request, Sheet(by.session.package(by.package), by.paper), 422, InputError(refusal.problems))
 
 
 def _paired(names: Sequence[str], values: Sequence[str]) -> dict[str, str]:
@@ -187,7 +192,7 @@ def _told(
         "perbaikan": partial(remedy, sheet.package),
         "tanggal_jauh": find_far_date(sheet, desk_of(request).now().date()),
         "sekolom": group_open_ticks(sheet),
-        "berikutnya": find_addable(sheet.shown, form.id),
+        "berikutnya": find_addable(sheet.package, form.id),
         "dapat_dihapus": sheet.is_supplementary and not explain_kept(sheet.package, sheet.name),
         "kabar": news,
         "baru": changed,
@@ -199,7 +204,11 @@ def _described(sheet: Sheet, one: FormValue) -> dict[str, Any]:
     given = value_at(sheet.package.stored.file, one.place)
     elsewhere = one.place.startswith("isian.") and not one.place.startswith(f"{sheet.place}.")
     shared = one.place.startswith(("paket.", "penyedia[", "pejabat."))
-    about = (_SOURCES.get(one.source, ""), "sama di semua naskah" if shared else "")
+    is_issued = index_place(one.place) in sheet.package.binding.places and sheet.prepared is sheet.package.bound
+    about = (
+        "dari naskah yang sudah terbit" if is_issued else _SOURCES.get(one.source, ""),
+        "sama di semua naskah" if shared else "",
+    )
     return {
         "judul": called(sheet.package, one.place) if elsewhere else one.title,
         "jenis": one.kind,

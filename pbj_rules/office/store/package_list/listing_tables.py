@@ -44,6 +44,7 @@ LISTING: Final = Table(
     Column("giliran", Text),
     Column("tenggat", Date),
     Column("masalah", Text),
+    Column("koreksi", Integer),
     Column("usang", Boolean, nullable=False, default=True),
     # Counts that need every paper rendered, so only the rows that someone looks at have them.
     Column("hitungan", JSON(none_as_null=True)),

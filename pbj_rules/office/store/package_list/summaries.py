@@ -35,6 +35,8 @@ class Summary:
         perihal: ``paket``, ``pendaftaran`` or ``laporan``.
         tahun: The budget year, else the year in which the case starts.
         status: As in `Result`; ``tidak-terbaca`` with the cause in ``masalah``; None until it is evaluated.
+            A package that asks nothing more but has a pending correction is ``perlu-koreksi``.
+        koreksi: How many issued papers wait for a correction.
         peran: The id of the role whose turn it is; ``giliran`` is its name.
         tenggat: The day on which the waiting row is due by the schedule.
     """
@@ -56,6 +58,7 @@ class Summary:
     giliran: str | None
     tenggat: date | None
     masalah: str | None
+    koreksi: int | None = None
 
     def to_dict(self) -> dict[str, Any]:
         """Return the summary as JSON values."""
@@ -65,7 +68,7 @@ class Summary:
 def load_summary(row: Mapping[Any, Any]) -> Summary:
     """Return the summary in a row of the list."""
     copied = ("revisi", "kode", "perihal", "tahun", "perangkat_daerah", "metode")
-    evaluated = ("status", "pertanyaan", "peran", "giliran", "tenggat", "masalah")
+    evaluated = ("status", "pertanyaan", "peran", "giliran", "tenggat", "masalah", "koreksi")
     return Summary(
         id=row["kasus"],
         kasus=row["nama"],

@@ -1,0 +1,107 @@
+"""A pending correction in words: which issued paper, and which of its values the package now contradicts."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import islice
+from typing import TYPE_CHECKING, Any, Final
+
+from attrs import asdict, frozen
+
+from pbj_rules.engine.case.model import written_value
+from pbj_rules.office.binding import PendingCorrection
+
+if TYPE_CHECKING:
+    from pbj_rules.app.packages.package import Package
+
+__all__ = ["ChangedValue", "Pending", "describe_pending"]
+
+_MOST_SHOWN: Final = 5  # values of one paper
+
+
+@frozen
+class ChangedValue:
+    """A value as it was issued and as it is now, in the words that people type. Both are empty if it is secret."""
+
+    tempat: str
+    judul: str
+    terbit: str
+    kini: str
+
+
+@frozen
+class Pending:
+    """An issued paper that waits for a correction. ``dimulai``: the correction exists as a draft."""
+
+    naskah: str
+    sebutan: str
+    nomor: str
+    dimulai: bool
+    perubahan: tuple[ChangedValue, ...]
+
+    @property
+    def pesan(self) -> str:
+        """The warning as an Indonesian sentence."""
+        paper = self.sebutan + (f" nomor {self.nomor}" if self.nomor else "")
+        values = "; ".join(
+            f"{one.judul}: “{one.terbit}”, kini “{one.kini}”" if one.terbit else one.judul for one in self.perubahan
+        )
+        step = "Terbitkan koreksinya" if self.dimulai else "Buat koreksinya, atau kembalikan nilainya"
+        return (
+            f"{paper} sudah terbit dengan nilai lain ({values}). {step}; sampai itu naskah lain mengikuti yang terbit."
+        )
+
+    def to_dict(self) -> dict[str, Any]:
+        """Return it as JSON values."""
+        return {**asdict(self), "perubahan": list(map(asdict, self.perubahan))}
+
+
+def describe_pending(package: Package, pending: PendingCorrection, name: str) -> Pending:
+    """Return a pending correction as a reader of the package may see it."""
+    from pbj_rules.app.packages.places import called, quoted  # they need the package's class
+
+    def say(place: str, value: Any) -> str:
+        if isinstance(value, dict | list):
+            return str(value.get("nama", "ada")) if isinstance(value, dict) else f"{len(value)} baris"
+        if value is None and place.endswith(".nomor") and place.startswith("isian."):
+            return "nomor koreksinya"
+        return "kosong" if value is None else quoted(package, place, written_value(value))
+
+    own_number = "isian.{}[{}].nomor".format(*pending.key)
+    differences = {
+        place: one for place, one in pending.differences.items() if not pending.is_begun or place != own_number
+    }
+    cells = (cell for place, one in differences.items() for cell in _list_cells(_spell(package, place), *one))
+    changed = tuple(
+        ChangedValue(
+            place, called(package, place), *(("", "") if package.withheld else (say(place, old), say(place, new)))
+        )
+        for place, old, new in islice(cells, _MOST_SHOWN)
+    )
+    title = package.called(name) if name in package.produced else package.names.paper(pending.key[0])
+    return Pending(name, title, pending.paper.number, pending.is_begun, changed)
+
+
+def _spell(package: Package, place: str) -> str:
+    """Return a place as the package's file has it: a single paper has no position."""
+    paper, found, rest = place.removeprefix("isian.").partition("[1].")
+    return (
+        f"{package.place_of(paper, 1)}.{rest}" if found and place.startswith("isian.") and "." not in paper else place
+    )
+
+
+def _list_cells(place: str, issued: Any, now: Any) -> Iterator[tuple[str, Any, Any]]:
+    """A cell that is only left to its proposal is no change, unless nothing else differs."""
+    found: list[tuple[str, Any, Any]] = []
+    if isinstance(issued, dict) and isinstance(now, dict):
+        found = [cell for name in now for cell in _list_cells(f"{place}.{name}", issued.get(name), now[name])]
+    elif isinstance(issued, list) and isinstance(now, list) and len(issued) == len(now):
+        rows = enumerate(zip(issued, now, strict=True), 1)
+        found = [
+            cell
+            for at, (old, new) in rows
+            if any(old.get(key) != new[key] for key in new)
+            for cell in _list_cells(f"{place}[{at}]", old, new)
+        ]
+    if issued != now:
+        yield from found or [(place, issued, now)]

@@ -1,0 +1,88 @@
+"""Recovers what papers of earlier releases printed from the history of their package."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from typing import Any, Final
+
+from attrs import evolve
+
+from pbj_rules.documents.papers.letters import IssuedPaper
+from pbj_rules.documents.papers.printed_values import PrintedValues, collect_printed, write_places
+from pbj_rules.documents.papers.rendering import rendered_papers
+from pbj_rules.errors import Refusal
+from pbj_rules.inputs.places import steps_to, values_at_places, with_values
+from pbj_rules.office.prepared import PreparedCase
+from pbj_rules.office.store import Change, StoredCase
+
+__all__ = ["MOVED", "build_earlier", "list_earlier", "recover_values"]
+
+MOVED: Final = "pindah-aturan"
+
+
+def list_earlier(stored: StoredCase, history: Sequence[Change]) -> Iterator[tuple[Change, StoredCase]]:
+    """Yield each change, the latest first, with the case after it. Its file is by place until `build_earlier`."""
+    stored = evolve(stored, file=dict(values_at_places(stored.file)))
+    for change in history:
+        yield change, stored
+        rules = change.details["dari"] if change.act == MOVED else stored.rules
+        stored = evolve(
+            stored, file={**stored.file, **{place: old for place, (old, _) in change.values.items()}}, rules=rules
+        )
+
+
+def build_earlier(stored: StoredCase) -> StoredCase:
+    """Return a case of `list_earlier` with an ordinary file. Raises InputError."""
+    places: Mapping[str, Any] = stored.file
+    # A list takes its rows only in order.
+    order = sorted(places, key=lambda place: [step for step in steps_to(place) if isinstance(step, int)])
+    return evolve(stored, file=with_values({}, {place: places[place] for place in order if places[place] is not None}))
+
+
+def recover_values(
+    stored: StoredCase,
+    history: Sequence[Change],
+    issued: Sequence[IssuedPaper],
+    prepare: Callable[[StoredCase], PreparedCase],
+) -> tuple[IssuedPaper, ...]:
+    """Return the papers, each with its values. They are empty where the history does not show its issue."""
+    acts: dict[str, list[StoredCase]] = {}
+    for change, then in list_earlier(stored, history):
+        if change.issued:
+            acts.setdefault(change.issued if "." in change.issued else f"{change.issued}.1", []).append(then)
+    recovered = []
+    for at, paper in enumerate(issued):
+        values, name = paper.values, "{}.{}".format(*paper.letter.place)
+        later = sum(one.letter.place[:2] == paper.letter.place[:2] for one in issued[at + 1 :])
+        if values is None and later < len(acts.get(name, ())):
+            with Refusal():
+                values = _render_again(prepare(build_earlier(acts[name][later])), issued[: at + 1])
+        recovered.append(evolve(paper, values=values or PrintedValues()))
+    return tuple(recovered)
+
+
+def _render_again(then: PreparedCase, issued: Sequence[IssuedPaper]) -> PrintedValues | None:
+    """Return the values of the last of ``issued``; None if this state of the case did not make it."""
+    paper = issued[-1]
+    made = {(one.id, one.number) for one in then.productions}
+    numbers = {
+        "isian.{}[{}].nomor".format(*one.letter.place): one.number
+        for one in issued
+        if one.number and one.letter.place[:2] in made
+    }
+    numbered = then.with_values(write_places(then.typed, numbers), "pulih")
+    (draft,) = rendered_papers(
+        numbered.case, numbered.evaluated, then.profile, only=["{}.{}".format(*paper.letter.place)]
+    )
+    values = collect_printed(draft, then.typed)
+    if draft.paper.kode == paper.code:
+        return evolve(values, usulan=())
+    # The template or the profile has changed since: what was typed is certain, what was proposed is not.
+    own = "isian.{}[{}]".format(*paper.letter.place)
+    corrects = (values.stated.get(f"{own}.koreksi") or {}).get("nomor", "")
+    if corrects != paper.letter.corrects or values.stated.get(f"{own}.tanggal") not in (None, paper.letter.day):
+        return None
+    cited = {place: number for place, number in numbers.items() if place in values.settled}
+    return PrintedValues(
+        {place: one for place, one in values.stated.items() if one is not None or place in cited}, cited
+    )

@@ -1,0 +1,66 @@
+"""Corrects an issued paper together with those that repeat it."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from typing import Any
+
+from attrs import frozen
+
+from pbj_rules.app.packages.copies import paper_named
+from pbj_rules.app.packages.package import Package, PaperState
+from pbj_rules.app.permissions.access import require_reason
+from pbj_rules.app.permissions.session import Session
+from pbj_rules.app.workflow.changes import fill_package
+from pbj_rules.errors import InputError
+
+__all__ = ["Corrections", "list_repeating"]
+
+
+@frozen
+class Corrections:
+    """`Desk.corrections`. A correction is a new draft, which `Desk.issue` numbers."""
+
+    session: Session
+
+    def list_affected(self, number: int | str, paper: str) -> tuple[PaperState, ...]:
+        """Return the other issued papers that a correction of this one leaves wrong, oldest first."""
+        return list_repeating(self.session.package(number), paper)
+
+    def begin(
+        self,
+        number: int | str,
+        who: str,
+        paper: str,
+        reason: str,
+        others: Collection[str] | None = None,
+        seen: int | None = None,
+    ) -> Package:
+        """Begin the correction of a paper and of ``others``, by default all of `list_affected`. Raises InputError."""
+
+        def plan(package: Package) -> dict[str, Any]:
+            names = [one.id for one in list_repeating(package, paper)] if others is None else others
+            values: dict[str, Any] = {}
+            for name in (paper, *names):
+                package.require_paper(name)
+                key, place = paper_named(name), package.place_of(*paper_named(name))
+                if key not in package.binding.in_force:
+                    raise InputError.of(
+                        f"`{name}` belum terbit, jadi cukup diubah", path=place, kode="naskah-belum-terbit"
+                    )
+                if not package.binding.is_begun(key):  # else somebody began already, or clicked twice
+                    issued = package.binding.in_force[key]
+                    correction = {"nomor": issued.number or issued.code, "sebab": require_reason(reason)}
+                    values |= {f"{place}.koreksi": correction, f"{place}.nomor": None}
+            return values
+
+        return fill_package(self.session, number, who, plan, seen)
+
+
+def list_repeating(package: Package, paper: str) -> tuple[PaperState, ...]:
+    """Return the issued papers, other than this one, that disagree with the case or will after its correction."""
+    binding, key = package.binding, paper_named(paper)
+    states = {
+        paper_named(one.id): one for one in package.papers if one.keadaan == "terbit" and one.id in package.produced
+    }
+    return tuple(states[one] for one in binding.find_affected([key, *binding.pending]) if one != key and one in states)

@@ -1,0 +1,147 @@
+"""The values that an issued paper printed or computed from, by their places in the case."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from datetime import date
+from decimal import Decimal
+from typing import TYPE_CHECKING, Any, Final
+
+from attrs import evolve, field, frozen
+
+from pbj_rules.documents.fields.blanks import PartlyBlank
+from pbj_rules.documents.papers.sources import merge_typed
+from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.case.terms import has_terms
+from pbj_rules.inputs.places import steps_to, value_at
+
+if TYPE_CHECKING:
+    from pbj_rules.documents.papers.rendering import Rendered
+
+__all__ = ["PrintedValues", "collect_printed", "index_place", "read_place", "write_places"]
+
+_UNINDEXED: Final = re.compile(r"^(isian\.[^.\[]+)(?=\.)")
+_DECODERS: Final[dict[str, Callable[[str], Any]]] = {"$tanggal": date.fromisoformat, "$desimal": Decimal}
+
+
+@frozen
+class PrintedValues:
+    """Places name every paper with its position, as in ``isian.hps[1].tanggal``.
+
+    Attributes:
+        stated: What the case said at each place that the paper read; None where it said nothing.
+        settled: The value that the paper used, where that is more: confirmed, computed, or from another paper.
+        usulan: The places of the proposals that issuing confirmed.
+    """
+
+    stated: Mapping[str, Any] = field(factory=dict)
+    settled: Mapping[str, Any] = field(factory=dict)
+    usulan: tuple[str, ...] = ()
+
+    def get(self, place: str) -> Any:
+        """Return the value that the paper used at a place."""
+        return self.settled.get(place, self.stated.get(place))
+
+    def to_json(self) -> str:
+        parts = {"tertulis": self.stated, "ditetapkan": self.settled, "usulan": self.usulan}
+        return json.dumps(parts, default=_encode, ensure_ascii=False, separators=(",", ":"))
+
+    @classmethod
+    def from_json(cls, text: str) -> PrintedValues:
+        parts = json.loads(text, object_hook=_decode)
+        return cls(parts["tertulis"], parts["ditetapkan"], tuple(parts["usulan"]))
+
+
+def collect_printed(paper: Rendered, case: Case) -> PrintedValues:
+    """Return what a paper rests on. ``case``: as it was entered, without what the schedule or other papers add."""
+    own = f"isian.{paper.production.id}[{paper.production.number}]"
+    used: dict[str, Any] = {}
+    for source in sorted(paper.sources, key=lambda one: one.formula is not None):  # a formula's result comes last
+        value = _join(source.value) if source.place.endswith(".nomor") else source.known
+        is_dated_post = source.place.startswith("pejabat.") and has_terms(source.place.partition(".")[2], value)
+        is_settled = source.can_be_stated and not is_dated_post
+        used[index_place(source.place)] = merge_typed(source.stated, value) if is_settled else None
+    used[f"{own}.nomor"] = _join(paper.context["nomor"])
+    for name in paper.amounts:  # so that later papers keep them when a tax table changes
+        used[f"{own}.{name}"] = paper.context[name]
+    stated = {place: read_place(case, place) for place in used}
+    settled = {
+        place: plain for place, value in used.items() if (plain := _simplify(value)) not in (None, stated[place])
+    }
+    return PrintedValues(stated, settled, tuple(paper.usulan))
+
+
+def index_place(place: str) -> str:
+    """Return a place with its paper's position, which stays valid when a second paper makes a list of them."""
+    return _UNINDEXED.sub(r"\1[1]", place)
+
+
+def read_place(case: Case, place: str) -> Any:
+    """Return what a case says at a place, without its empty entries."""
+    return _simplify(value_at(_list_parts(case), place))
+
+
+def write_places(case: Case, values: Mapping[str, Any]) -> Case:
+    """Return a case with values set, and removed for None. They come from a valid case, so nothing is parsed."""
+    parts: Any = _list_parts(case)
+    for place, value in values.items():
+        parts = _put(parts, steps_to(place), value)
+    return evolve(
+        case,
+        tanggal=parts.pop("tanggal"),
+        paket=parts.pop("paket", {}),
+        pejabat=parts.pop("pejabat", {}),
+        penyedia=tuple(filter(None, parts.pop("penyedia", ()))),
+        isian={**dict.fromkeys(case.isian), **parts.pop("isian", {})},
+        bagian=parts,
+    )
+
+
+def _list_parts(case: Case) -> dict[str, Any]:
+    people = {"pejabat": case.pejabat, "penyedia": case.penyedia}
+    return {**case.bagian, **people, "tanggal": case.tanggal, "paket": case.paket, "isian": case.isian}
+
+
+def _put(holder: Any, steps: Sequence[str | int], value: Any) -> Any:
+    """Copies only the records on the way, so that the edit cache sees the others as unchanged."""
+    if not steps or (holder is None and value is None):
+        return value
+    step, rest = steps[0], steps[1:]
+    if isinstance(step, str):
+        inner = _put((holder or {}).get(step), rest, value)
+        record = {**(holder or {}), step: inner}
+        if inner is None:
+            del record[step]
+        return record
+    if step == 0 and not isinstance(holder, list | tuple):
+        return _put(holder, rest, value)
+    rows = list(holder) if isinstance(holder, list | tuple) else [holder or {}]
+    if step >= len(rows) and value is None:
+        return holder
+    rows += [{}] * (step + 1 - len(rows))
+    rows[step] = _put(rows[step], rest, value) or {}
+    return rows
+
+
+def _simplify(value: Any) -> Any:
+    if isinstance(value, (dict, Mapping)):
+        return {name: plain for name, part in value.items() if (plain := _simplify(part)) is not None} or None
+    if isinstance(value, (list, tuple)):
+        return [_simplify(row) or {} if isinstance(row, dict) else row for row in value]
+    return date(value.year, value.month, value.day) if isinstance(value, date) else value
+
+
+def _join(number: Any) -> str | None:
+    pieces: Iterable[Any] = number.pieces if isinstance(number, PartlyBlank) else (number,)
+    return "".join(pieces) if all(isinstance(one, str) for one in pieces) else None
+
+
+def _encode(value: date | Decimal) -> dict[str, str]:
+    return {"$tanggal" if isinstance(value, date) else "$desimal": str(value)}
+
+
+def _decode(record: dict[str, Any]) -> Any:
+    tag = next(iter(record), "")
+    return _DECODERS[tag](record[tag]) if tag in _DECODERS else record

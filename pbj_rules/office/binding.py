@@ -1,0 +1,281 @@
+"""What was issued binds: a case as its papers in force have it, and the corrections that its edits call for."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from functools import cached_property
+from typing import TYPE_CHECKING, Any
+
+from attrs import define, evolve, field, frozen
+
+from pbj_rules.documents.papers.letters import IssuedPaper
+from pbj_rules.documents.papers.printed_values import PrintedValues, index_place, read_place, write_places
+from pbj_rules.documents.papers.sources import ValueSource, merge_typed
+from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.case.terms import has_terms
+from pbj_rules.errors import Problem
+from pbj_rules.inputs.places import value_at
+from pbj_rules.office.disagreements import Difference, agrees, select_printed, split_difference
+
+if TYPE_CHECKING:
+    from pbj_rules.office.prepared import PreparedCase
+
+__all__ = ["Binding", "PaperKey", "PendingCorrection", "describe_issued"]
+
+PaperKey = tuple[str, int]  # a paper's id, and its position among those of that id
+
+
+@frozen
+class PendingCorrection:
+    """An issued paper that its case disagrees with, or whose correction was begun and not yet issued."""
+
+    paper: IssuedPaper
+    differences: Mapping[str, Difference]
+    is_begun: bool
+
+    @property
+    def key(self) -> PaperKey:
+        return self.paper.letter.place[:2]
+
+
+@define(eq=False)
+class Binding:
+    """``prepared``: the case as it was entered. ``issued``: its papers of the current round, oldest first."""
+
+    prepared: PreparedCase
+    issued: Sequence[IssuedPaper]
+    _entered: dict[str, Any] = field(factory=dict, init=False)
+
+    @cached_property
+    def in_force(self) -> dict[PaperKey, IssuedPaper]:
+        """The latest issue of each paper, in the order of issue."""
+        latest = {one.letter.place[:2]: one for one in self.issued}
+        return {key: one for one in self.issued if latest[key := one.letter.place[:2]] is one}
+
+    @cached_property
+    def pending(self) -> dict[PaperKey, PendingCorrection]:
+        """The papers that wait for a correction."""
+        found = (PendingCorrection(one, self._compare(key), self.is_begun(key)) for key, one in self.in_force.items())
+        return {one.key: one for one in found if one.differences or one.is_begun}
+
+    def is_begun(self, key: PaperKey) -> bool:
+        """Return whether the case asks for a correction of a paper that was not issued yet."""
+        corrects = self._read(f"{_locate(key)}.koreksi.nomor") or ""
+        return (
+            key in self.in_force and bool(corrects) and all(one.letter.place != (*key, corrects) for one in self.issued)
+        )
+
+    def find_affected(self, corrected: Iterable[PaperKey]) -> list[PaperKey]:
+        """Return these papers and all that repeat what their corrections replace, such as a number, oldest first."""
+        found = set(corrected)
+        while more := {key for key in self.in_force.keys() - found if self._compare(key, found)}:
+            found |= more
+        return [key for key in self.in_force if key in found]
+
+    @cached_property
+    def bound(self) -> PreparedCase:
+        """The case that new papers and checks read: with the issued values, whatever was entered since."""
+        return self.bind(self.prepared)
+
+    @cached_property
+    def corrected(self) -> PreparedCase:
+        """The case that corrections read: as entered, with the values of the papers that need no correction."""
+        return self.release(self.prepared) if self.pending else self.bound
+
+    @cached_property
+    def places(self) -> frozenset[str]:
+        """The places at which `bound` has an issued paper's value."""
+        return frozenset((*self._restored, *self._settle(self._holders)))
+
+    def bind(self, prepared: PreparedCase, allows: Callable[[str, Any], bool] | None = None) -> PreparedCase:
+        """Return a view of the case with the issued values; ``allows`` limits them for a reader who may not see all."""
+        restored = dict(self._restored)
+        for key, paper in self.in_force.items():  # a correction that is only begun replaces nothing
+            place = f"{_locate(key)}.koreksi"
+            if (self._read(f"{place}.nomor") or "") != paper.letter.corrects:
+                restored[place] = (self._values[key].stated[place],) * 2
+        return self._apply(prepared, restored, self._settle(self._holders), allows, "terbit")
+
+    def release(self, prepared: PreparedCase, allows: Callable[[str, Any], bool] | None = None) -> PreparedCase:
+        """Return a view of the case as it will be once every pending correction is made."""
+        released = self.find_affected(self.pending)
+        own = tuple(f"{_locate(key)}." for key in released)
+        holders = self._find_holders([key for key in self.in_force if key not in released])
+        settled = self._settle({place: key for place, key in holders.items() if not place.startswith(own)})
+        cited: dict[str, tuple[Any, Any]] = {}
+        for key in released:
+            values, number, day = self._values[key], f"{_locate(key)}.nomor", f"{_locate(key)}.tanggal"
+            if not self.is_begun(key):  # until then others cite it as it was issued
+                cited |= {
+                    place: (values.stated[place], values.get(place)) for place in (number, day) if values.get(place)
+                }
+            elif self._read(day) is None and values.get(day):
+                settled[day] = values.get(day)
+        return self._apply(prepared, cited, settled, allows, "koreksi")
+
+    def list_conflicts(self, sources: Collection[ValueSource]) -> Iterator[Problem]:
+        """Yield why a new paper that rests on these values cannot be issued before a correction."""
+        read, remedy = (
+            {index_place(one.place) for one in sources},
+            "terbitkan koreksinya dahulu, atau kembalikan nilainya",
+        )
+        is_decided_otherwise = not self.prepared.decides_like(self.bound.typed)
+        for pending in self.pending.values():
+            disputed = (place for place, one in pending.differences.items() if one.issued != self._restored[place][1])
+            if is_decided_otherwise or any(_find_root(place) in read for place in disputed):
+                message = f"naskah ini akan bertentangan dengan {describe_issued(pending.paper)}, yang belum dikoreksi"
+                yield Problem(message, path=pending.paper.letter.entry, remedy=remedy, kode="koreksi-tertunda")
+
+    def describe_overruled(self, sources: Collection[ValueSource]) -> str:
+        """Return a warning if a new paper prints an issued value in place of an entered one; else an empty text."""
+        read = {index_place(one.place) for one in sources}
+        papers = [
+            one.paper
+            for one in self.pending.values()
+            if one.differences
+            and not read.isdisjoint((*map(_find_root, one.differences), *self._values[one.key].settled))
+        ]
+        names = " dan ".join(map(describe_issued, papers))
+        return f"Naskah ini mengikuti {names} seperti ketika terbit, bukan perubahan sesudahnya" if papers else ""
+
+    @cached_property
+    def _values(self) -> dict[PaperKey, PrintedValues]:
+        """Of a paper whose values were not stored, only its number is known."""
+        found = {}
+        for key, paper in self.in_force.items():
+            number, correction = f"{_locate(key)}.nomor", f"{_locate(key)}.koreksi"
+            stated = {number: None, correction: {"nomor": paper.letter.corrects} if paper.letter.corrects else None}
+            values = paper.values or PrintedValues()
+            settled = {number: paper.number} if paper.number else {}
+            found[key] = evolve(values, stated={**stated, **values.stated}, settled={**settled, **values.settled})
+        return found
+
+    @cached_property
+    def _holders(self) -> dict[str, PaperKey]:
+        return self._find_holders(self.in_force)
+
+    @cached_property
+    def _origins(self) -> dict[str, PaperKey]:
+        """The paper that others took each settled value from: the one that it belongs to, else the first."""
+        first = {place: key for key in reversed(self.in_force) for place in self._values[key].settled}
+        return first | {place: key for place, key in self._holders.items() if place.startswith(f"{_locate(key)}.")}
+
+    def _find_holders(self, papers: Collection[PaperKey]) -> dict[str, PaperKey]:
+        """Return the paper whose value counts at each place: the one that it belongs to, else the latest."""
+        holders = {place: key for key in papers for place in self._values[key].stated}
+        for key in papers:
+            holders |= {place: key for place in self._values[key].stated if place.startswith(f"{_locate(key)}.")}
+        return {place: key for place, key in holders.items() if not place.endswith(".koreksi")}
+
+    @cached_property
+    def _restored(self) -> dict[str, tuple[Any, Any]]:
+        """What was stated and what was issued, at the places of pending corrections."""
+        restored = {}
+        for place in (place for one in self.pending.values() for place in one.differences):
+            values = self._values[self._holders[root := _find_root(place)]]
+            part = value_at({root: values.get(root)}, place)
+            restored[place] = (values.stated[root], values.get(root)) if root == place else (part, part)
+        return restored
+
+    def _settle(self, holders: Mapping[str, PaperKey]) -> dict[str, Any]:
+        """Return what papers confirmed or computed, at the places where the case still agrees with them."""
+        settled = {}
+        for place, key in holders.items():
+            values, now = self._values[key], self._read(place)
+            issued = values.settled.get(place)
+            if issued is None or issued == now or not agrees(values.stated[place], now, issued):
+                continue
+            if not self._is_left_open(place, key, issued):
+                settled[place] = merge_typed(now, issued)
+        return settled
+
+    def _is_left_open(self, place: str, key: PaperKey, issued: Any) -> bool:
+        """Terms of office are a lawful change, and what the profile still says stays the profile's."""
+        part, _, name = place.partition(".")
+        case, defaults = self.prepared.typed, self.prepared.profile.defaults
+        if part == "pejabat":
+            holder = defaults.resolve_official(case, name)
+            return has_terms(name, holder) or read_place(evolve(case, pejabat={name: holder}), place) == issued
+        if part == "paket":
+            return bool(defaults.find_usual(part, case.paket).get(name) == issued)
+        return name.count(".") == 1 and name.endswith(".nomor") and not place.startswith(f"{_locate(key)}.")
+
+    def _apply(
+        self,
+        prepared: PreparedCase,
+        restored: Mapping[str, tuple[Any, Any]],
+        settled: Mapping[str, Any],
+        allows: Callable[[str, Any], bool] | None,
+        view: str,
+    ) -> PreparedCase:
+        if not restored and not settled:
+            return prepared
+        if allows is not None:
+            restored = {place: pair for place, pair in restored.items() if allows(place, pair[1])}
+            settled = {place: value for place, value in settled.items() if allows(place, value)}
+        stated = {place: pair[0] for place, pair in restored.items()}
+        case = write_places(prepared.typed, stated)
+        issued = {**settled, **{place: pair[1] for place, pair in restored.items() if pair[1] is not None}}
+        kept = {place: value for place, value in issued.items() if self._has_record(case, place)}
+        may_decide = any(not place.startswith(("isian.", "pejabat.")) for place in stated)
+        return prepared.with_values(write_places(case, kept), view, entered=case, may_decide=may_decide)
+
+    def _has_record(self, case: Case, place: str) -> bool:
+        """A settled value must not bring back a supplementary paper or a bidder that was removed."""
+        record, fields = place.rpartition(".")[0], self.prepared.profile.templates.fields
+        if not place.startswith("isian."):
+            return not record.startswith("penyedia") or read_place(case, record) is not None
+        paper = record.removeprefix("isian.").partition("[")[0]
+        if paper in fields.shared or paper in fields.cited:
+            return True
+        return paper in fields.papers and (
+            fields.papers[paper].extra is None or value_at({"isian": case.isian}, record) is not None
+        )
+
+    def _read(self, place: str) -> Any:
+        if place not in self._entered:
+            self._entered[place] = read_place(self.prepared.typed, place)
+        return self._entered[place]
+
+    def _compare(self, key: PaperKey, released: Collection[PaperKey] = ()) -> dict[str, Difference]:
+        """Return where a paper says something else than its case, were the papers ``released`` corrected."""
+        values, paper = self._values[key], self.in_force[key]
+        differences: dict[str, Difference] = {}
+        for place, stated in values.stated.items():
+            if place not in self._holders:
+                continue
+            issued, now, holder = values.get(place), self._read(place), self._holders[place]
+            origin = self._origins.get(place, holder)
+            if not agrees(stated, now, issued):
+                differences.update(split_difference(place, issued, now))
+            elif origin in released and place == f"{_locate(origin)}.nomor":
+                differences.update(split_difference(place, issued, None))
+            elif place in values.settled and now != issued:
+                if origin in released and place != f"{_locate(origin)}.tanggal":
+                    differences[place] = Difference(issued, now)
+                elif (latest := self._values[holder].get(place)) not in (None, issued):
+                    differences[place] = Difference(issued, latest)
+        if not differences:
+            return {}
+        dates = {
+            place: day
+            for place, day in values.settled.items()
+            if place.endswith(".tanggal") and self._has_record(self.prepared.typed, place)
+        }
+        question = (paper.code, repr(differences))
+        printed = self.prepared.remember(question, select_printed, self.prepared, paper.letter, differences, dates)
+        return {place: differences[place] for place in printed}
+
+
+def describe_issued(paper: IssuedPaper) -> str:
+    """Name an issued paper in a message."""
+    return f"`{paper.letter.paper}`" + (f" nomor {paper.number}" if paper.number else "")
+
+
+def _locate(key: PaperKey) -> str:
+    return "isian.{}[{}]".format(*key)
+
+
+def _find_root(place: str) -> str:
+    """Papers store the bidders whole."""
+    return "penyedia" if place.startswith("penyedia[") else place

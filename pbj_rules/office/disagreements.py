@@ -1,0 +1,118 @@
+"""Finds the edits that make a case disagree with an issued paper."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from functools import cache
+from itertools import zip_longest
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from pbj_rules.documents.papers.letters import Letter
+from pbj_rules.documents.papers.printed_values import write_places
+from pbj_rules.documents.papers.rendering import ready_paper
+from pbj_rules.errors import Refusal
+
+if TYPE_CHECKING:
+    from pbj_rules.office.prepared import PreparedCase
+
+__all__ = ["Difference", "agrees", "select_printed", "split_difference"]
+
+
+class Difference(NamedTuple):
+    """A value as a paper was issued with it, and as the case has it now."""
+
+    issued: Any
+    now: Any
+
+
+class _Print(NamedTuple):
+    pages: Mapping[str, bytes] | None
+    values: Counter[str]
+
+
+def agrees(stated: Any, now: Any, issued: Any) -> bool:
+    """Return whether the case says what it said, and nothing more than the paper settled."""
+    return bool(now == stated) or (_is_within(stated, now) and _is_within(now, issued))
+
+
+def split_difference(place: str, issued: Any, now: Any) -> Iterator[tuple[str, Difference]]:
+    """Yield a difference in the bidders value by value, as they are entered over weeks. A firm is replaced whole."""
+    if issued == now:
+        return
+    if place == "penyedia":
+        for number, (old, new) in enumerate(zip_longest(issued or (), now or ()), 1):
+            yield from split_difference(f"{place}[{number}]", old, new)
+    elif place.startswith("penyedia[") and _is_same_record(place, issued, now):
+        old, new = issued or {}, now or {}
+        for name in {**old, **new}:
+            yield from split_difference(f"{place}.{name}", old.get(name), new.get(name))
+    else:
+        yield place, Difference(issued, now)
+
+
+def select_printed(
+    prepared: PreparedCase, letter: Letter, differences: Mapping[str, Difference], fixed: Mapping[str, Any]
+) -> tuple[str, ...]:
+    """Return the places at which a difference changes what a paper says. ``fixed``: values that both sides get.
+
+    Both sides are rendered today, so that a change of template or profile counts for nothing. A value that was only
+    added elsewhere, such as a later guarantee, counts if it takes the place of something that the paper printed.
+    """
+
+    @cache
+    def render(restored: frozenset[str]) -> _Print:
+        values = {place: one.issued if place in restored else one.now for place, one in differences.items()}
+        return _render(prepared, letter, {**fixed, **values})
+
+    as_issued, own = render(frozenset(differences)), f"isian.{letter.paper}[{letter.production}]."
+    if as_issued.pages == render(frozenset()).pages:
+        return ()
+    added = [
+        place
+        for place, one in differences.items()
+        if not place.startswith(own) and _is_within(one.issued, one.now, may_grow=True)
+    ]
+    changed = [place for place in differences if place not in added]
+    added = _minimize(added, lambda kept: not as_issued.values - render(frozenset((*changed, *kept))).values)
+    pages = render(frozenset((*changed, *added))).pages
+    return (*_minimize(changed, lambda kept: render(frozenset((*kept, *added))).pages == pages), *added)
+
+
+def _render(prepared: PreparedCase, letter: Letter, values: Mapping[str, Any]) -> _Print:
+    office, case = prepared.office, write_places(prepared.typed, values)
+    with Refusal():
+        result = office.engine.evaluate(case)
+        name = f"{letter.paper}.{letter.production}"
+        ready = ready_paper(office.planned(case, result), result, prepared.profile, name)
+        printouts = ready.compiled.printouts()
+        pages = ready.pages(printouts)
+        texts = (one.text for printout in printouts.values() for one in printout.values())
+        return _Print(pages, Counter(text for text in texts if any(map(str.isalnum, text))))
+    return _Print(None, Counter())  # such a case does not make the paper
+
+
+def _minimize(places: Sequence[str], suffices: Callable[[Sequence[str]], bool]) -> list[str]:
+    """Return a subset that suffices and has no needless member, in few trials: each is a rendering."""
+    if suffices(()):
+        return []
+    if len(places) <= 1:
+        return list(places)
+    first, second = places[: len(places) // 2], places[len(places) // 2 :]
+    late = _minimize(second, lambda kept: suffices((*first, *kept)))
+    return [*_minimize(first, lambda kept: suffices((*kept, *late))), *late]
+
+
+def _is_within(part: Any, whole: Any, *, may_grow: bool = False) -> bool:
+    if isinstance(part, dict) and isinstance(whole, dict):
+        return all(_is_within(value, whole.get(name), may_grow=may_grow) for name, value in part.items())
+    if isinstance(part, list) and isinstance(whole, list):
+        fits = len(part) == len(whole) or (may_grow and len(part) < len(whole))
+        return fits and all(_is_within(row, other, may_grow=may_grow) for row, other in zip(part, whole, strict=False))
+    return part is None or bool(part == whole)
+
+
+def _is_same_record(place: str, issued: Any, now: Any) -> bool:
+    if place.endswith("]"):
+        return bool(issued and now) and issued.get("nama") == now.get("nama")
+    return isinstance(issued or {}, dict) and isinstance(now or {}, dict) and bool(issued or now)

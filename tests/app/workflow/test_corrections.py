@@ -1,0 +1,201 @@
+"""An issued paper binds later ones; an edit against it waits for a correction of the whole set."""
+
+import re
+
+import pytest
+
+from pbj_rules import Desk, InputError, Office
+from tests.app.packages_in_work import (
+    PURCHASE,
+    SPK,
+    TENDER,
+    WHO,
+    issue_all,
+    list_pending,
+    load_unnumbered,
+    read_words,
+)
+from tests.app.web.conftest import desk, own_folder, program  # noqa: F401
+from tests.app.web.pages import words_of
+from tests.documents.reading_word import whole_text
+from tests.releases.fixtures import unpack
+from tests.releases.full_office import open_desk
+
+# ruff: noqa: F811
+PRICE = "isian.nota-pesanan.rincian[1].harga_satuan"
+SET = ["nota-pesanan", "bast-pembelian", "kuitansi"]
+
+
+def begin(desk, sample, *papers):
+    number = desk.begin(load_unnumbered(sample), WHO).id
+    for paper in papers:
+        desk.issue(number, WHO, paper)
+    return number
+
+
+def begin_order(desk):
+    return begin(desk, PURCHASE, "penilaian-katalog", "hps", "nota-pesanan")
+
+
+def test_a_receipt_pays_the_order_as_it_was_issued(desk, program):
+    number = begin_order(desk)
+    state = program.patch(f"/api/kasus/{number}", json={PRICE: 2_300_000}).json()
+    assert state["kasus"]["isian"]["nota-pesanan"]["rincian"] == [{"harga_satuan": 2_300_000}]
+    assert re.search("2.220.000.*2.300.000", state["peringatan"][0])
+    assert [(one["naskah"], one["perubahan"][0]["tempat"]) for one in state["koreksi_tertunda"]] == [(SET[0], PRICE)]
+    for paper in SET[1:]:
+        issued = program.post(f"/api/kasus/{number}/naskah/{paper}/terbit").json()
+        assert "mengikuti `nota-pesanan`" in issued["peringatan"][0]
+    assert set(re.findall(r"2[23]\.\d00\.000", read_words(desk, number, "kuitansi"))) == {"22.200.000"}
+    assert list_pending(desk, number) == SET[:1]
+    assert [one.id for one in desk.corrections.list_affected(number, SET[0])] == SET[1:]
+    assert "peringatan" not in program.patch(f"/api/kasus/{number}", json={PRICE: 2_220_000}).json()
+
+
+def test_a_later_paper_cites_the_issued_number_and_date(desk):
+    number = begin(desk, TENDER, "hps")
+    edits = {"isian.hps.nomor": "027/77/HPS/2020", "isian.hps.tanggal": "2020-07-08", "paket.hps": 2_378_400_000}
+    desk.fill(number, WHO, edits | {"isian.hps.rincian[1].harga_satuan": 520_000_000})
+    words = whole_text(desk.issue(number, WHO, "dok-persiapan-pengadaan").content)
+    assert re.search(r"027/1/HPS/2020\s+10 Juli 2020", words)
+    assert set(re.findall(r"Rp2\.3[\d.]+", words)) == {"Rp2.352.000.000"}
+
+
+def test_a_moved_schedule_keeps_what_was_issued(desk):
+    number = begin(desk, TENDER, "hps")
+    desk.fill(
+        number, WHO, {"tanggal": "2020-08-03", "isian.jadwal.pengumuman": "2020-08-20", "isian.hps.tanggal": None}
+    )
+    assert re.search(r"027/1/HPS/2020\s+10 Juli 2020", read_words(desk, number, "dok-persiapan-pengadaan"))
+
+
+def test_removing_an_issued_correction_withdraws_nothing(desk):
+    number = begin(desk, TENDER, "hps")
+    desk.corrections.begin(number, WHO, "hps", "salah ketik")
+    assert "027/1/HPS/2020" in read_words(desk, number, "dok-persiapan-pengadaan")
+    assert desk.issue(number, WHO, "hps").nomor == "027/2/HPS/2020"
+    assert not desk.fill(number, WHO, {"isian.hps.koreksi": None}).pending
+    assert "027/2/HPS/2020" in whole_text(desk.issue(number, WHO, "dok-persiapan-pengadaan").content)
+
+
+def test_a_second_tab_is_told_of_its_pending_correction(desk, program):
+    number = begin_order(desk)
+    form = {"tempat": PRICE, "nilai": "2.300.000", "dulu": "2.220.000"}
+    saved = program.post(f"/paket/{number}/naskah/nota-pesanan/isi", data=form, headers={"Accept": "application/json"})
+    assert "Koreksi tertunda" in saved.json()["samping"]
+    assert "22.200.000" in saved.json()["lembar"]
+
+
+@pytest.mark.parametrize(
+    ("place", "value", "old"), [(PRICE, 2_200_000, "22.200.000"), ("penyedia[1].nama", "CV Lain", "Contoh Mebel")]
+)
+def test_a_correction_covers_the_set(desk, program, place, value, old):
+    number = begin(desk, PURCHASE)
+    assert issue_all(desk, number) == []
+    page = f"/paket/{number}/naskah/nota-pesanan"
+    assert re.findall(r'name="juga" value="(\S+)" checked', program.get(page).text) == SET[1:]
+    program.post(f"{page}/koreksi", data={"sebab": "salah pesan", "juga": SET[1:]})
+    desk.fill(number, WHO, {place: value})
+    assert list_pending(desk, number) == SET
+    assert issue_all(desk, number) == []
+    assert list_pending(desk, number) == []
+    for paper in SET:
+        assert old not in read_words(desk, number, paper)
+    assert desk.package(number).papers[2].nomor in read_words(desk, number, "kuitansi")
+    assert desk.search().kasus[0].status == "selesai"
+
+
+def test_a_partly_corrected_package_is_not_finished(desk, program):
+    number = begin(desk, PURCHASE)
+    issue_all(desk, number)
+    desk.corrections.begin(number, WHO, "kuitansi", "toko lain", others=())
+    desk.fill(number, WHO, {"penyedia[1].nama": "CV Lain"})
+    assert "CV Lain" in whole_text(desk.issue(number, WHO, "kuitansi").content)
+    assert list_pending(desk, number) == SET[:2]
+    (entry,) = program.get("/api/kasus").json()["kasus"]
+    assert (entry["status"], entry["koreksi"]) == ("perlu-koreksi", 2)
+    assert "2 naskah terbit menunggu koreksi" in program.get("/").text
+    ending = words_of(program.get(f"/paket/{number}").text, "judul-akhir")
+    assert ending == "Belum selesai: ada koreksi tertunda"
+    with pytest.raises(InputError, match="koreksi tertunda"):
+        desk.closing.archive(number, WHO, "sudah dibayar")
+
+
+def test_no_new_paper_chooses_between_papers_that_disagree(desk):
+    number = begin_order(desk)
+    desk.issue(number, WHO, "bast-pembelian")
+    desk.corrections.begin(number, WHO, "nota-pesanan", "salah harga", others=())
+    desk.fill(number, WHO, {PRICE: 2_200_000})
+    desk.issue(number, WHO, "nota-pesanan")
+    with pytest.raises(InputError, match="bertentangan dengan `bast-pembelian`"):
+        desk.issue(number, WHO, "kuitansi")
+
+
+def test_another_firm_does_not_lend_its_details_to_the_issued_one(desk):
+    number = begin(desk, SPK, "sppbj")
+    firm = desk.package(number).typed.penyedia[0]
+    desk.fill(number, WHO, {"penyedia[1].nama": "CV Rekaan Lain", "penyedia[1].wakil.nama": "Direktur Lain"})
+    words = whole_text(desk.issue(number, WHO, "spk").content)
+    assert (firm["nama"] in words, firm["wakil"]["nama"] in words, "Lain" in words) == (True, True, False)
+
+
+def test_a_new_official_in_the_profile_signs_only_after_a_handover(own_folder):
+    desk = Desk.open(own_folder)
+    number = begin_order(desk)
+    unit, before = "Dinas Kesehatan", read_words(desk, number, "kuitansi")
+    desk.settings.edit(lambda profile: find_unit(profile, unit)["pejabat"]["ppk"].update(nama="PPK Baru"))
+    assert (list_pending(desk, number), read_words(desk, number, "kuitansi")) == ([], before)
+    day = desk.package(number).typed.isian["kuitansi"]["tanggal"]
+    assert not desk.replace_official(number, WHO, "ppk", {"nama": "PPK Pengganti", "nip": "1" * 18}, day).pending
+    assert "PPK Pengganti" in read_words(desk, number, "kuitansi")
+    assert "PPK Baru" not in read_words(desk, number, "bast-pembelian")
+
+
+def find_unit(profile, name):
+    units = profile["perangkat_daerah"]
+    return units[name] if isinstance(units, dict) else next(one for one in units if one["nama"] == name)
+
+
+def test_a_case_file_is_bound_without_being_stored(tmp_path):
+    office, file = Office.open(register=str(tmp_path / "register.sqlite")), load_unnumbered(PURCHASE)
+    office.render(file, only=["penilaian-katalog", "hps", "nota-pesanan"], final=True)
+    file["isian"]["nota-pesanan"]["rincian"][0]["harga_satuan"] = 2_300_000
+    *_, order, _, receipt = office.render(file, final=True)
+    assert "kasusnya berubah" in order.catatan
+    assert "mengikuti `nota-pesanan`" in receipt.catatan
+    assert "23.000.000" not in whole_text(receipt.content)
+
+
+def test_issuing_confirms_the_proposals_that_the_page_showed(desk, program):
+    number = begin(desk, PURCHASE, "penilaian-katalog", "hps")
+    page, place = f"/paket/{number}/naskah/nota-pesanan", "isian.nota-pesanan.tempat"
+    html, proposed = program.get(page).text, desk.package(number).papers[2].usulan
+    assert place in proposed
+    assert " ".join(re.findall(r'data-usulan="([^"]+)"', html)).split() == list(proposed)
+    (digest,) = re.findall(r'name="usulan" value="(\w+)"', html)
+    desk.fill(number, WHO, {"paket.lokasi": "Gudang Baru"})
+    refused = program.post(f"{page}/terbit", data={"usulan": digest})
+    assert (refused.status_code, len(desk.list_issued(number))) == (422, 2)
+    program.post(f"{page}/terbit", data={"usulan": re.findall(r'name="usulan" value="(\w+)"', refused.text)[0]})
+    *_, order, _, receipt = program.get(f"/api/kasus/{number}").json()["naskah"]
+    assert (order["keadaan"], place in order["usulan"]) == ("terbit", True)
+    assert not [one for one in receipt["usulan"] if one.startswith("isian.nota-pesanan")]
+
+
+def test_papers_of_an_earlier_release_bind_where_the_history_shows_them(tmp_path):
+    desk = open_desk(unpack("e8163de/office.tar.xz", tmp_path) / "kantor")
+    assert [list_pending(desk, number) for number in (1, 2, 3)] == [[], [], []]
+    desk.closing.reopen(3, WHO, "ada yang salah")
+    assert all(one.values.settled for one in desk.package(3).left)
+    desk.fill(3, WHO, {PRICE: 2_300_000})
+    assert list_pending(desk, 3) == ["nota-pesanan", "kuitansi"]
+
+
+def test_nothing_is_claimed_of_a_paper_without_history(desk):
+    file = load_unnumbered(PURCHASE)
+    desk.office().render(file, only=["penilaian-katalog", "hps", "nota-pesanan"], final=True)
+    with desk.office().store.writing() as kept:
+        kept.connection.exec_driver_sql("DELETE FROM terbit_nilai")
+    number = desk.begin(file, WHO).id
+    assert not desk.fill(number, WHO, {PRICE: 2_300_000}).pending
+    assert desk.package(number).papers[2].nomor in read_words(desk, number, "kuitansi")
