@@ -327,6 +327,7 @@ pengecualian:
                 - {teks: Berita acara pembayaran, dokumen: ba-pembayaran}
             - {label: "15", jenis: selesai, kegiatan: Selesai}
       hari_naskah:
+        kontrak.tanggal: akhir pelaksanaan-kontrak/9, kontrak-nasional/6
         kontrak.mulai: akhir pelaksanaan-kontrak/10, kontrak-nasional/7, kontrak-nasional/6
         kontrak.selesai: akhir pelaksanaan-kontrak/11, kontrak-nasional/8
         ba-pemeriksaan-hasil.permohonan_tanggal: batas pelaksanaan-kontrak/11, kontrak-nasional/8

@@ -387,3 +387,16 @@ pengecualian:
             - setiap: u dalam undangan-langsung
               bila: u.tanggal_negosiasi < u.batas_penawaran
               pesan: Jadwal negosiasi {u.tanggal_negosiasi} mendahului batas penawaran {u.batas_penawaran}.
+        - id: penawaran-sebelum-undangan
+          tingkat: salah
+          dasar: [naskah]
+          temuan:
+            - setiap: p dalam penawar, u dalam undangan-langsung
+              # Yang diundang lebih dahulu mungkin tidak menawar; berita acaranya menyebut siapa yang diundang.
+              bila: >-
+                p.tanggal < u.tanggal dan
+                (p.ke = u.ke atau ada h dalam ba-hasil-langsung dengan (h.ke = u.ke dan h.diundang = p.nama))
+              pesan: Surat penawaran {p.nama} bertanggal {p.tanggal}, sebelum undangannya {u.tanggal}.
+            - setiap: p dalam penawar
+              bila: p.tanggal < undangan-tender-cepat.tanggal
+              pesan: Surat penawaran {p.nama} bertanggal {p.tanggal}, sebelum undangannya {undangan-tender-cepat.tanggal}.

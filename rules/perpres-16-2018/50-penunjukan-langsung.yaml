@@ -413,6 +413,7 @@ pengecualian:
             pun nilainya; setelah pemutusan kontrak, PPK sendiri menunjuk pemenang cadangan.
       hari_naskah:
         undangan-langsung.batas_penawaran: akhir pengadaan-langsung/10, penunjukan-langsung/15
+        penyedia.penawaran.tanggal: batas pengadaan-langsung/10, penunjukan-langsung/15
         undangan-langsung.tanggal_penjelasan: akhir penunjukan-langsung/14
       dasar_pemeriksaan:
         - id: penunjukan-satu-undangan

@@ -262,6 +262,9 @@ pengecualian:
       hari_naskah:
         laporan-swakelola.mulai: awal swakelola/10
         laporan-swakelola.selesai: akhir swakelola/10
+        kontrak-swakelola.mulai: awal swakelola/10
+        kontrak-swakelola.selesai: akhir swakelola/10
+        kak-swakelola.mulai: awal swakelola/10
         kak-swakelola.selesai: akhir swakelola/10
       anomali:
         - id: AN-170

@@ -115,6 +115,8 @@ class _Giving:
         written = self.isian.get(paper)
         if written is None and (paper not in self.fields.cited or paper not in self.isian):
             return
+        if self.is_only_read(paper, key, moment):
+            return
         for number in range(1, len(written) + 1 if isinstance(written, list) else 2):
             if moment.edge is Edge.STAGES:
                 self.give_table(paper, number, key, moment.names)
@@ -123,6 +125,17 @@ class _Giving:
                 rows, _, column = key.rpartition(".")
                 for entry in (self.entry(paper, number).get(rows) or ()) if rows else (self.entry(paper, number),):
                     _give(entry, column, days[moment.edge])
+
+    def is_only_read(self, paper: str, key: str, moment: Moment) -> bool:
+        """Whether a value moves the schedule when typed, but otherwise comes from elsewhere."""
+        if paper in self.fields.shared:
+            return key == "tanggal"  # from the paper that is made for these entries
+        declared = self.fields.papers.get(paper)
+        if declared is None or all(one.name != key for one in declared.derived):
+            return False
+        # A period that is copied from an earlier paper must not follow the reports on the work.
+        rows = (one for name in moment.names for _, one in self.by_name.get(name, ()))
+        return any(self.count_of(one) is Count.CONTRACT for one in rows)
 
     def entry(self, paper: str, number: int) -> dict[str, Any]:
         """What the case says of the paper of a kind with this number: one mapping is a list of one."""

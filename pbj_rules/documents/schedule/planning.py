@@ -12,10 +12,11 @@ from typing import TYPE_CHECKING, Any, Final
 
 from attrs import define, evolve, field, frozen
 
+from pbj_rules.documents.schedule.anchors import Anchor, find_start
 from pbj_rules.documents.schedule.execution import AS_SIGNED, Execution, drop_interim_payments, read_execution
 from pbj_rules.documents.schedule.spans import Span, StatedDay, list_stated_days, merge_spans
 from pbj_rules.documents.schedule.stages import Dianggap, Schedule, Tahap, Tenggat, UjungLain
-from pbj_rules.documents.schedule.usual_way import carried_on
+from pbj_rules.documents.schedule.usual_way import carried_on, evaluate_under
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.evaluation.fallbacks import trim_case
 from pbj_rules.engine.explanation.rules import activity_in_short
@@ -33,7 +34,9 @@ if TYPE_CHECKING:
 __all__ = ["Time", "find_dating_row", "lasts_a_contract", "papers_of", "schedule_of"]
 
 _ONE_DAY: Final = timedelta(days=1)
+_MET: Final = Anchor(0, fits=True)
 _KEPT: Final = 200  # schedules
+_BID_DATE: Final = "penyedia.penawaran.tanggal"  # in `hari_naskah`: the row whose nth visit receives the nth bid
 
 
 def schedule_of(
@@ -82,25 +85,30 @@ def _scheduled(
     done = result
     assumed: tuple[Dianggap, ...] = ()
     if done.menunggu:
-        whole, assumed = carried_on(engine.choose_program(case), trim_case(case, regulation))
-        result = engine.evaluate(whole)
-    known = _known_days(case, done, regulation, result.jalur if case.isian.get("jadwal") is not None else ())
+        program = engine.choose_program(case)
+        whole, assumed = carried_on(program, trim_case(case, regulation))
+        result = evaluate_under(engine, program, whole)
+    proposes = case.isian.get("jadwal") is not None
+    # Proposals must not jump when an answer reaches a paper that was dated in advance.
+    known = _known_days(case, result if proposes else done, regulation, result.jalur if proposes else ())
     tables, changes = (merge_spans(one for one in stated if one.is_change is kind) for kind in (False, True))
 
     def plan_from(start: date) -> _Plan:
-        begun = evolve(case, tanggal=start)
+        begun, walked, waits = evolve(case, tanggal=start), len(done.jalur), bool(done.menunggu)
         before = start - _ONE_DAY
-        plan = _Plan(
-            regulation, calendar, begun, len(done.jalur), bool(done.menunggu), known, before, tables, changes, execution
-        )
+        plan = _Plan(regulation, calendar, begun, walked, waits, known, before, tables, changes, execution, start)
         return plan.laid(result)
 
-    plan, start = plan_from(case.tanggal), case.tanggal
-    moves = case.isian.get("jadwal") is not None
-    while moves and plan.late:  # what nobody dated lies right before the first day that is known
-        late, start = plan.late, calendar.after(start, -plan.late, working=True)
-        plan = plan_from(start)
-        moves = 0 < plan.late < abs(late)  # a contract ends on its day, whenever the case began
+    plan, year = plan_from(case.tanggal), case.paket.get("tahun_anggaran") if proposes else None
+    if proposes and plan.anchor is not None and not plan.anchor.fits:
+        plan = plan_from(find_start(calendar, case.tanggal, lambda day: (plan_from(day).anchor or _MET).late))
+    elif year and plan.anchor is None and case.tanggal.year < year:
+        plan = plan_from(calendar.open_from(date(year, 1, 1)))
+        plan.warnings.append(
+            f"jadwal dimulai pada awal Tahun Anggaran {year}; bila lebih dini, ketik tanggal naskah pertamanya"
+        )
+    if year and plan.case.tanggal.year > year:
+        plan.warnings.append(f"jadwal dimulai sesudah Tahun Anggaran {year}; ketik tanggal naskah pertamanya")
     stages = tuple(_counted(calendar, stage) for stage in plan.stages)
     return Schedule(
         kasus=case.kasus,
@@ -197,7 +205,8 @@ class _Plan:
     ``walked``: how many rows the case has come to, ``waits``: whether it stands at the last of them. ``begins`` and
     ``ends``: the first and the last day of each row and limit. ``running``: the position of the row whose SOP is being
     run; ``own_times``: what the column Waktu gives each such row. ``contracted``: the last day of the contract.
-    ``late``: how many working days too late the rows before the first known day end for the day before it.
+    ``floor``: the day of the case, until a row is stated to be earlier. ``anchor``: the first stated date, once met.
+    ``ceilings``: by position, a stated day that no earlier row passes.
     ``tables``, ``changes``: the stated spans of stages. ``slipped``: whether a stage ended later than its table says.
     """
 
@@ -211,6 +220,7 @@ class _Plan:
     tables: Mapping[tuple[str, int], Span]
     changes: Mapping[tuple[str, int], Span]
     execution: Execution
+    floor: date
     slipped: bool = False
     warnings: list[str] = field(factory=list)
     stages: list[Tahap] = field(factory=list)
@@ -220,7 +230,8 @@ class _Plan:
     running: int | None = None
     own_times: dict[int, Time] = field(factory=dict)
     contracted: date | None = None
-    late: int = 0
+    anchor: Anchor | None = None
+    ceilings: dict[int, date] = field(factory=dict)
 
     def laid(self, result: Result) -> _Plan:
         calling = {step.baris for step in result.jejak if step.jenis == "panggil"}
@@ -234,22 +245,47 @@ class _Plan:
                 self.ends[step.baris] = self.before
             if step.jenis == "panggil" or "baris" in step.kesimpulan:
                 self.add(next(rows), calling)
-        self.late = self.lateness()
         self.settle()
         return self
 
-    def lateness(self) -> int:
-        told = next((number for number, stage in enumerate(self.stages) if stage.tercatat), 0)
-        days = [one.selesai for at, one in enumerate(self.stages[:told]) if one.waktu and at not in self.own_times]
-        last = max((day for day in days if day is not None), default=None)
-        if last is None:
-            return 0
-        stage = self.stages[told]
-        key = stage.baris, stage.kunjungan
-        start = self.changes.get(key, Span()).first or self.tables.get(key, Span()).first
-        known = start or min(self.papers.get(key, ()), default=None)
-        late = self.calendar.between(known or stage.selesai or last, last, working=True) + 1
-        return late if known else max(late, 0)  # a later end lengthens its stage, and moves nothing before it
+    def measure_anchor(
+        self, row: Row, proposed: tuple[date | None, date | None], stated: Span, bid: date | None
+    ) -> Anchor | None:
+        """Compare what the case states of a row with the days proposed for it; None if it states nothing."""
+        time, papers = Time.of(row, self.regulation.satuan_waktu), self.papers.get((row.id, self.visits[row.id]), [])
+        # After a contract of unknown length, all that is known is that the row follows the last dated one.
+        latest = max((one.selesai for one in self.stages if one.selesai), default=self.case.tanggal)
+        first = proposed[0] or (self.before + _ONE_DAY if self.before else latest)
+        last = proposed[1] or first
+
+        def count_late(day: date, planned: date) -> int:
+            return self.calendar.between(day, planned, working=True)
+
+        if bid is not None:  # it may come on any day from its invitation on
+            return Anchor(count_late(bid, last), fits=(self.before or first) <= bid <= last)
+        start = stated.first or self.find_stated(row, Edge.FIRST)
+        if papers and (len(set(papers)) > 1 or (time.word is not None and time.word.sejak_naskah)):
+            start = start or min(papers)
+        if start is not None or papers:
+            late = count_late(start, first) if start is not None else count_late(papers[0], last)
+            return Anchor(late, fits=not late)
+        end = stated.last
+        if end is None and lasts_a_contract(self.regulation, row.id):
+            contract = self.case.isian.get("kontrak") or {}
+            end, last = contract.get("selesai") or self.find_stated(row, Edge.LAST), first
+            if end is not None and (days := contract.get("masa_hari")):
+                late = count_late(end - (days - 1) * _ONE_DAY, first - _ONE_DAY)
+                return Anchor(late, fits=not late)
+        # Another end only changes the length of its stage.
+        return None if end is None else Anchor(count_late(end, last), fits=first <= end)
+
+    def find_bid_date(self, row: Row) -> date | None:
+        """Return the date of the bid that this visit to a row receives."""
+        moment = self.regulation.hari_naskah.get(_BID_DATE)
+        if moment is None or row.id not in moment.names:
+            return None
+        day = value_at({"penyedia": self.case.penyedia}, _BID_DATE.replace(".", f"[{self.visits[row.id]}].", 1))
+        return day if isinstance(day, date) else None
 
     def find_span(self, key: tuple[str, int], since: date | None) -> Span:
         """Return the stated dates of a stage, without those of a table that an earlier delay has overtaken."""
@@ -290,16 +326,25 @@ class _Plan:
         time = Time.of(row, self.regulation.satuan_waktu)
         limits = [limit for limit in self.regulation.tenggat.values() if limit.baris == row.id]
         since = self.since(limits)
-        if lasts_a_contract(self.regulation, row.id):
-            self.contracted = self.find_stated_end(row) or self.contracted
+        is_contract, bid = lasts_a_contract(self.regulation, row.id), self.find_bid_date(row)
+        start = self.find_stated(row, Edge.FIRST) if is_contract else None
+        if is_contract:
+            self.contracted = self.find_stated(row, Edge.LAST) or self.contracted
         key = row.id, self.visits[row.id]
         papers, stated = self.papers.get(key, []), self.find_span(key, since)
-        first, last = self.lay_row(since, time, papers, stated)
+        found = [one for limit in limits if (one := self.limited(limit, stated.first)) is not None]
+        if self.anchor is None:
+            first, last = self.span(since, time)
+            proposed = self.bounded(first, last, limits, found) if first and last else (first, last)
+            self.anchor = self.measure_anchor(row, proposed, stated, bid)
+        if ceiling := start or bid:
+            self.ceilings[len(self.stages)] = ceiling
+        first, last = self.lay_row(start - _ONE_DAY if start else since, time, papers, stated)
         told = bool(papers) or stated != Span()
         others = () if told else tuple(self.other_ends(since, last, time))
-        found = [one for limit in limits if (one := self.limited(limit, stated.first)) is not None]
         if first is not None and last is not None and not told:
             first, last = self.bounded(first, last, limits, found)
+            first, last = min(first, bid or first), max(last, bid or last)
         least = max((one for one in found if one.batas == Limit.LEAST), key=lambda one: one.selesai, default=None)
         if least is not None and last is not None and last < least.selesai:
             if stated.last is not None:
@@ -307,10 +352,13 @@ class _Plan:
             elif told and not papers:
                 last = least.selesai
         self.note_delay(key, last)
+        self.floor = min(self.floor, first or self.floor)
         if row.jenis != "mulai" and row.id not in calling:
-            self.before = last if told or last is None or self.before is None else max(self.before, last)
-        if row.id not in calling and time.word is not None and time.word.hitungan is Count.CONTRACT:
+            self.before = last if told or start or last is None or self.before is None else max(self.before, last)
+        if row.id not in calling and is_contract:
             self.contracted = self.contracted or last
+            if (reported := self.find_stated(row, Edge.BY)) is not None:  # what follows answers that letter
+                self.before = max(self.before or reported, reported)
             if self.before is not None and self.execution.paid_on is not None:  # a late payment is not late work
                 self.before = max(self.before, self.execution.paid_on + _ONE_DAY)
         self.begins[row.id], self.ends[row.id] = first, self.before if row.jenis == "mulai" else last
@@ -360,13 +408,14 @@ class _Plan:
             latest -= _ONE_DAY
         return min(first, latest), latest
 
-    def find_stated_end(self, row: Row) -> date | None:
-        """Return the first day that a paper states as the end of this visit to a row."""
+    def find_stated(self, row: Row, edge: Edge) -> date | None:
+        """Return the first day that a paper states as an edge of this visit to a row. One end serves all visits."""
         for name, moment in self.regulation.hari_naskah.items():
-            if moment.edge is Edge.LAST and row.id in moment.names:
+            if moment.edge is edge and row.id in moment.names:
                 paper, _, key = name.partition(".")
-                number = self.visits[row.id] if isinstance(self.case.isian.get(paper), list | tuple) else 1
-                if isinstance(day := value_at(self.case.isian, f"{paper}[{number}].{key}"), date):
+                is_shared = edge is Edge.LAST and not isinstance(self.case.isian.get(paper), list | tuple)
+                day = value_at(self.case.isian, f"{paper}[{1 if is_shared else self.visits[row.id]}].{key}")
+                if isinstance(day, date):
                     return day
         return None
 
@@ -393,7 +442,7 @@ class _Plan:
                 earliest = max(since, self.execution.unfinished_on or since) + _ONE_DAY
                 return (since + _ONE_DAY, max(last, earliest)) if last is not None else (None, None)
             case _:
-                day = max(since, self.case.tanggal)
+                day = max(since, self.floor)
                 day = self.calendar.open_from(day) if count is Count.SAME_DAY else day
                 return day, day
 
@@ -459,6 +508,8 @@ class _Plan:
                 self.stages[number] = evolve(
                     stage, mulai=min(stage.mulai or latest, latest), selesai=latest, ujung_lain=()
                 )
+            if number in self.ceilings:
+                latest = min(latest or date.max, self.ceilings[number])
         if self.waits:
             self.stages[self.walked - 1] = evolve(self.stages[self.walked - 1], keadaan="berjalan")
 
