@@ -13,6 +13,7 @@ from pbj_rules.app.editor.filling import Filling
 from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.places import entry_of
 from pbj_rules.app.permissions.access import Access, Note, require_reason
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.records.file_types import clean_name
@@ -20,6 +21,7 @@ from pbj_rules.app.records.legal import require_whole
 from pbj_rules.app.records.points import ACT, Point, describe_act, read_points
 from pbj_rules.app.records.versions import list_versions
 from pbj_rules.app.workflow.changes import save_change
+from pbj_rules.app.workflow.date_warnings import list_date_warnings
 from pbj_rules.app.workflow.drafts import find_name
 from pbj_rules.app.workflow.known_values import carry_values
 from pbj_rules.documents.ooxml.opened import open_paper
@@ -27,7 +29,7 @@ from pbj_rules.documents.papers.rendering import ready_paper
 from pbj_rules.documents.remarks.model import Remark, Returned, shorten
 from pbj_rules.documents.remarks.originals import Original, render_original
 from pbj_rules.documents.remarks.reader import read_returned
-from pbj_rules.errors import InputError
+from pbj_rules.errors import InputError, Refusal
 from pbj_rules.inputs import node_from_python
 from pbj_rules.inputs.places import with_values
 from pbj_rules.inputs.shapes import Text, parse_shape
@@ -37,6 +39,7 @@ __all__ = ["MAX_TEXT", "Remarks"]
 MAX_TEXT: Final = 4000
 MAX_PER_FILE: Final = 500
 MAX_FILE_TEXT: Final = 200_000  # every page of the package reads its history
+_MOVES_DATES: Final = ("tanggal", "jumlah")  # a day, a number of days or a year
 _BY_HAND: Final = "ubah di naskahnya bila masih perlu, lalu tutup catatan ini dengan alasan"
 
 
@@ -89,6 +92,24 @@ class Remarks:
                 return same[0]
             point = Point(len(points) + 1, remark, _name_paper(package, paper, "Seluruh paket"), access.who)
             return self._record(access, package, point, "ditulis", {})
+
+    def preview(self, number: int | str) -> dict[int, tuple[str, ...]]:
+        """Return, by open point, the warnings that accepting its value would give. Nothing is stored."""
+        package, found = require_whole(self.session.package(number)), {}
+        for point in read_points(self.session.history(number)):
+            remark = point.remark
+            if not (point.is_open and remark.usulan):
+                continue
+            with Refusal():  # accepting says why a value cannot be used
+                place = remark.sumber[0].tempat
+                if (entry := entry_of(package, place)) is not None and entry.kind in _MOVES_DATES:
+                    values = Filling(self.session, package.id, remark.formulir, "").plan(
+                        package, {place: remark.usulan}
+                    )
+                    stored = evolve(package.stored, file=with_values(package.file, values))
+                    if warnings := list_date_warnings(package, Package(stored, package.home, view=("usulan",))):
+                        found[point.id] = warnings
+        return found
 
     def accept(self, number: int | str, who: str, point: int) -> Point:
         """Put a proposed value into the case, and so into every unissued paper. Raises InputError."""

@@ -12,6 +12,7 @@ from pbj_rules.app.records.legal import margin_notes, review_of, sign
 from pbj_rules.app.web.access import Asking, Reviewing, desk_of
 from pbj_rules.app.web.describing import WORD
 from pbj_rules.app.web.records.issued import show_copy
+from pbj_rules.app.web.records.remarks import show_review
 from pbj_rules.app.web.rendering import page
 from pbj_rules.errors import Refusal
 
@@ -23,7 +24,7 @@ ROUTES: Final = APIRouter(prefix="/paket/{number}", include_in_schema=False)
 @ROUTES.get("/tinjauan")
 def review(request: Request, _: Asking, number: int) -> Response:
     """What a lawyer agrees with, or returns."""
-    return page(request, "tinjauan.html", tinjauan=review_of(desk_of(request), number), salah=())
+    return show_review(request, number)
 
 
 @ROUTES.post("/tinjauan")
@@ -40,7 +41,7 @@ def signed(
     with Refusal() as refusal:
         sign(desk, number, who.name, agreed=putusan == "setuju", note=catatan.strip(), seen=segel)
         return RedirectResponse(f"/paket/{number}/tinjauan", 303)
-    return page(request, "tinjauan.html", 422, tinjauan=review_of(desk, number), salah=refusal.problems)
+    return show_review(request, number, 422, salah=refusal.problems)
 
 
 @ROUTES.get("/tinjauan/lembar-tinjauan.docx")

@@ -17,7 +17,7 @@ from pbj_rules.app.web.rendering import page
 from pbj_rules.errors import Problem, Refusal
 from pbj_rules.inputs.shapes import Choice, Field, Record, Text
 
-__all__ = ["ROUTES"]
+__all__ = ["ROUTES", "show_review"]
 
 ROUTES: Final = APIRouter()
 _NEW: Final = Record(
@@ -36,7 +36,7 @@ _REPLY: Final = Record(
 _TEXTS: Final = ("keadaan", "jenis", "penulis", "naskah", "letak", "teks", "dahulu", "kini", "usulan", "alasan")
 _POINT: Final = {
     "type": "object",
-    "properties": {"id": {"type": "integer"}, "sumber": {"type": "array"}}
+    "properties": {"id": {"type": "integer"}, "sumber": {"type": "array"}, "peringatan": {"type": "array"}}
     | {one: {"type": "string"} for one in _TEXTS},
 }
 _POINTS: Final = {"type": "array", "items": _POINT}
@@ -48,8 +48,8 @@ Typed = Annotated[str, Form()]
 
 @ROUTES.get("/api/kasus/{kasus}/catatan", responses=gives(_LIST) | READING)
 def list_points(request: Request, _: Asking, kasus: int) -> Response:
-    """List the review's points, open and closed."""
-    return JSONResponse({"catatan": [one.to_dict() for one in desk_of(request).remarks.list(kasus)]})
+    """List the review's points, open and closed. `peringatan`: what accepting a point would change besides."""
+    return JSONResponse({"catatan": _describe_points(request, kasus, desk_of(request).remarks.list(kasus))})
 
 
 @ROUTES.post(
@@ -70,7 +70,7 @@ def upload_draft(request: Request, who: SignedIn, kasus: int, upload: Sent, nama
     """Read one returned draft, sent as the body or in a multipart form. `baru` lists the points that it added."""
     name, content = take_single(upload)
     found, added = desk_of(request).remarks.upload(kasus, who.name, nama or name, content)
-    return JSONResponse(found.to_dict() | {"baru": [one.to_dict() for one in added]})
+    return JSONResponse(found.to_dict() | {"baru": _describe_points(request, kasus, added)})
 
 
 @ROUTES.post(
@@ -120,6 +120,11 @@ def submit_reply(
     return _render(request, number, refusal.problems, ketikan={butir: alasan})
 
 
+def _describe_points(request: Request, number: int, points: Sequence[Point]) -> list[dict[str, Any]]:
+    warnings = desk_of(request).remarks.preview(number)
+    return [one.to_dict() | ({"peringatan": warnings[one.id]} if one.id in warnings else {}) for one in points]
+
+
 def _close(request: Request, number: int, who: str, point: int, state: str, reason: str) -> Point:
     remarks = desk_of(request).remarks
     if state == "diterima":
@@ -127,6 +132,12 @@ def _close(request: Request, number: int, who: str, point: int, state: str, reas
     return (remarks.resolve if state == "selesai" else remarks.decline)(number, who, point, reason)
 
 
+def show_review(request: Request, number: int, status: int = 200, **values: Any) -> Response:
+    """Return the review page, with the warnings of its open points."""
+    desk = desk_of(request)
+    values = {"salah": (), "tinjauan": desk.review(number), "akibat": desk.remarks.preview(number), **values}
+    return page(request, "tinjauan.html", status, **values)
+
+
 def _render(request: Request, number: int, problems: Sequence[Problem], **values: Any) -> Response:
-    review, status = desk_of(request).review(number), 422 if problems else 200
-    return page(request, "tinjauan.html", status, tinjauan=review, salah=(), kendala=problems, **values)
+    return show_review(request, number, 422 if problems else 200, kendala=problems, **values)
