@@ -71,6 +71,14 @@ paket: # SIRUP, SPSE, INAPROC
   mtd_pemilihan: metode_pemilihan
   Metode Pemilihan Penyedia: metode_pemilihan
   TA: tahun_anggaran
+  Pemilihan: _mulai
+  Waktu Pemilihan: _mulai
+  Waktu Pemilihan Penyedia: _mulai
+  Jadwal Pemilihan: _mulai
+  Awal Pemilihan: _mulai
+  tgl_awal_pemilihan: _mulai
+  Bulan: _mulai
+  Tanggal Mulai: _mulai
   status_delete_rup: _dihapus
   tipe_swakelola: _swakelola
   Cara Pengadaan: _cara

@@ -309,9 +309,12 @@ class Desk(Session):
         """
         return move_to_current_rules(self, number, who, reason, seen, to)
 
-    def copy(self, number: int | str, who: str, name: str) -> Package:
-        """Create a package today with the officials and preparation papers of another. Raises InputError."""
-        return new_package(self, who, nama=name, seperti=str(number))
+    def copy(self, number: int | str, who: str, name: str, start: date | None = None) -> Package:
+        """Create a package with the officials and preparation papers of another. Raises InputError.
+
+        Their dates shift to ``start``, by default today.
+        """
+        return new_package(self, who, nama=name, seperti=str(number), tanggal=start)
 
     def preview_answer(self, number: int | str, fact: str, visit: int, value: Any) -> Consequences:
         """Return what `reconsider` would change, and store nothing. Raises InputError."""

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from datetime import date
 from itertools import chain, count
 from time import sleep
 from typing import Any, Final
@@ -16,6 +17,7 @@ from pbj_rules.engine.case.model import Case
 from pbj_rules.office.importing.exports import list_method_spellings
 from pbj_rules.office.importing.incoming import Record
 from pbj_rules.office.importing.matching import Arrival, Row, identify_package, match_rows
+from pbj_rules.office.importing.starts import Starts
 from pbj_rules.office.store import StoredCase
 from pbj_rules.office.store.cases import CaseHead
 from pbj_rules.runtime.jobs import Report
@@ -56,13 +58,14 @@ class BatchWriter:
         """
         is_rehearsed = False
         first: Arrival | None = None
+        starts = Starts(self.session.office().calendar, date.fromisoformat(str(self.head["tanggal"])))
         while True:
             with self.session.open_access(self.who, "mengisi") as access:
                 stored = access.kept.cases.list_heads()
             arrival = match_packages(records, stored)
             first = first or arrival
             updates = [_Update(stored[at], row) for at, row in arrival.changed.items() if known_too]
-            new = [*_name_cases(arrival.new, {one.name for one in stored})]
+            new = [*_build_cases(arrival.sources, starts, {one.name for one in stored})]
             work: list[Row | _Update] = [*new, *updates]
             if not is_rehearsed and len(work) > _BATCH and (access.separated or updates):
                 is_rehearsed = self._write_all(work, len(stored), keep=False)
@@ -123,14 +126,14 @@ class BatchWriter:
         return engine.read({**file, "paket": values})
 
 
-def _name_cases(packages: Sequence[Row], taken: set[str]) -> Iterator[Row]:
-    """Give each new package a case name of its own."""
+def _build_cases(records: Sequence[Record], starts: Starts, taken: set[str]) -> Iterator[Row]:
+    """Give each new package its start and a case name of its own."""
     names: dict[str, Iterator[str]] = {}
-    for package in packages:
-        title = str(package["nama"])[:_LONGEST_NAME].strip()
+    for record in records:
+        title = str(record.value["nama"])[:_LONGEST_NAME].strip()
         name = next(one for one in names.setdefault(title, _list_names(title)) if one not in taken)
         taken.add(name)
-        yield {"kasus": name, "paket": package}
+        yield {"kasus": name, "tanggal": starts.choose(record), "paket": record.value}
 
 
 def _list_names(name: str) -> Iterator[str]:

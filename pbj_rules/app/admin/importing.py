@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from datetime import date
 from typing import Any
 
 from attrs import frozen
@@ -17,6 +18,7 @@ from pbj_rules.inputs.places import value_at, with_values
 from pbj_rules.office.importing.headings import Headings
 from pbj_rules.office.importing.incoming import Fault, Record, load_source, read_rows, validate_rows
 from pbj_rules.office.importing.matching import Arrival, identify_bidder, match_rows
+from pbj_rules.office.importing.starts import Starts
 from pbj_rules.office.importing.targets import BIDDERS_PLACE, PACKAGES_PLACE, target_named
 from pbj_rules.office.model import Office
 from pbj_rules.runtime.jobs import Report, ignore_progress
@@ -26,24 +28,37 @@ __all__ = ["Arrival", "Importing", "import_packages", "settle_account"]
 
 @frozen
 class Importing:
-    """Somebody who brings a table. ``place``: what it becomes; ``package``: whose, else it holds packages itself."""
+    """Somebody who brings a table. ``place``: what it becomes; ``package``: whose, else it holds packages itself.
+
+    ``start``: when new packages start unless their rows say so; by default today.
+    """
 
     session: Session
     place: str
     package: int | None = None
+    start: date | None = None
 
     def office(self) -> Office:
         """Return the office under the rules that its rows must fit."""
         return self.session.office() if self.package is None else self.session.package(self.package).office
 
     def beginning(self) -> Mapping[str, Any]:
-        """The file that its rows are for; a package from a table begins today, at the first SOP."""
+        """The file that its rows are for; a package from a table begins at the first SOP."""
         if self.package is not None:
             return self.session.package(self.package).stored.file
         office = self.session.office()
         law = {"regulasi": office.profile.regulasi} if office.profile.regulasi else {}
-        file = {"kasus": "baru", "sop": next(iter(office.engine.sops)), "tanggal": self.session.now().date(), **law}
+        file = {"kasus": "baru", "sop": next(iter(office.engine.sops)), "tanggal": self._starts.day, **law}
         return with_values(file, list_presets(office, file))
+
+    def explain_starts(self, arrival: Arrival, account: Account) -> None:
+        """Note in the account when new packages start."""
+        if self.package is None:
+            self._starts.explain(arrival.sources, account)
+
+    @property
+    def _starts(self) -> Starts:
+        return Starts(self.session.office().calendar, self.start or self.session.now().date())
 
     def arrival(self, records: Sequence[Record]) -> Arrival:
         """What the table would bring."""
@@ -74,13 +89,16 @@ class Importing:
         return arrival
 
 
-def import_packages(session: Session, content: bytes, who: str, take: str, report: Report) -> dict[str, Any]:
+def import_packages(
+    session: Session, content: bytes, who: str, take: str, report: Report, start: date | None = None
+) -> dict[str, Any]:
     """Import a table by its recognised columns, and return counts and refused rows as JSON values.
 
-    ``take``: ``baru``, ``semua`` to update known packages too, or ``tidak`` to store nothing. Raises InputError.
+    ``take``: ``baru``, ``semua`` to update known packages too, or ``tidak`` to store nothing.
+    ``start``: as in `Importing`. Raises InputError.
     """
     report("Membaca tabel", 0, 0)
-    into, office, account = Importing(session, PACKAGES_PLACE), session.office(), Account()
+    into, office, account = Importing(session, PACKAGES_PLACE, start=start), session.office(), Account()
     office.profile.require_set_up()
     target = target_named(office, PACKAGES_PLACE)
     records = read_rows(target, Headings(office.folder, target).find_tables(load_source(content), account), account, "")
@@ -91,6 +109,7 @@ def import_packages(session: Session, content: bytes, who: str, take: str, repor
         arrival = into.take(valid.records, who, known_too=take == "semua", report=report)
     faults = (*valid.faults, *arrival.faults)
     settle_account(account, records, faults)
+    into.explain_starts(arrival, account)
     refused = [
         {"lembar": one.sheet, "baris": one.row, "kolom": one.heading, "pesan": str(one.problem)} for one in faults
     ]

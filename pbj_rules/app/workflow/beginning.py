@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from datetime import date
 from itertools import count, islice
 from os import PathLike
 from typing import Any, Final
@@ -65,29 +66,32 @@ def new_package(
     sop: str = "",
     pagu: str = "",
     seperti: str = "",
+    tanggal: date | str | None = None,
     **about: str,
 ) -> Package:
-    """Begins a package today, ``seperti``: prepared as an earlier one was, by its number.
+    """Begin a package on ``tanggal``, by default today. ``seperti``: prepared as an earlier one was, by its number.
 
     Raises InputError with all that is wrong, each at its field.
     """
     problems = (
         [] if nama.strip() else [Problem("nama paket belum ditulis", path="paket.nama", kode="kunci-wajib-tidak-ada")]
     )
-    today, budget = session.now().date(), None
+    start, budget = session.now().date(), None
     with collect_problems(problems):
-        budget = parse_value("rupiah", pagu, (), today, "paket.pagu")
+        budget = parse_value("rupiah", pagu, (), start, "paket.pagu")
+    with collect_problems(problems):
+        start = parse_value("tanggal", tanggal, (), start, "tanggal") or start
     if problems:
         raise InputError(problems)
     name = nama.strip()
     # The profile's spelling of a unit finds its letterhead and its officials; another unit stays as typed.
     unit = session.office().defaults.find_unit({"perangkat_daerah": " ".join(perangkat_daerah.split())})
     told = {"nama": name, "pagu": budget, "perangkat_daerah": unit, **about}
-    file: dict[str, Any] = {"sop": sop or next(iter(session.office().engine.sops)), "tanggal": today}
+    file: dict[str, Any] = {"sop": sop or next(iter(session.office().engine.sops)), "tanggal": start}
     if seperti:
         with session.open_access(who, "mengisi") as access:
             reader = evolve(session, login=access.account.login) if access.account else session
-        file = like_earlier(reader.package(int(seperti)), name, today)
+        file = like_earlier(reader.package(int(seperti)), name, start)
         if law := access.office.profile.regulasi:
             file["regulasi"] = law
         if access.separated:  # assigning is an act of its own

@@ -28,17 +28,23 @@ def like_earlier(package: Package, kasus: str, start: date) -> dict[str, Any]:
     """The file of a new case, named ``kasus``, that begins as an earlier one was prepared.
 
     Codes, numbers, amounts, answers, outcomes and bidders belong to the earlier one alone, and so does every
-    paper since its first bid. A typed day lies as many working days after the new start as it did after the old.
+    paper since its first bid. A typed day lies as many working days after the new start as it did after the old;
+    one before the old start is left out.
     """
     case, office = package.case, package.office
     typed = office.engine.read(package.file).isian
 
-    def moved(day: date) -> date:
-        passed = office.calendar.between(case.tanggal, day, working=True)
-        return office.calendar.after(start, passed, working=True)
+    origin = office.schedule(package.typed).mulai  # the day of the case may only be when it was entered
+    if typed.get("jadwal") is not None:
+        origin = office.calendar.open_from(origin)
 
+    def moved(day: date) -> date | None:
+        passed = office.calendar.between(origin, day, working=True)
+        return office.calendar.after(office.calendar.open_from(start), passed, working=True) if passed >= 0 else None
+
+    years = start.year - (case.paket.get("tahun_anggaran") or origin.year)
     bidders = tuple(bidder["nama"] for bidder in case.penyedia if "nama" in bidder)
-    copying, fields = _Copying(moved, start.year - case.tanggal.year, bidders), office.templates.fields
+    copying, fields = _Copying(moved, years, bidders), office.templates.fields
     until = _first_bid(case, office.templates.definitions.papers.after_bids)
     isian = {}
     for name, paper in {**case.isian, "jadwal": typed.get("jadwal")}.items():
@@ -67,7 +73,7 @@ def _first_bid(case: Case, later_papers: Iterable[str]) -> date:
 class _Copying:
     """``moved``: the new day of an old one; ``years``: between the two starts; ``bidders``: their names."""
 
-    moved: Callable[[date], date]
+    moved: Callable[[date], date | None]
     years: int
     bidders: tuple[str, ...]
 

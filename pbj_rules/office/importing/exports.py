@@ -16,6 +16,7 @@ from pbj_rules.values.spellings import match_spelling
 __all__ = [
     "BIDDER_HELPERS",
     "PACKAGE_HELPERS",
+    "START",
     "TENDER",
     "Spellings",
     "adjust_bidder",
@@ -29,7 +30,9 @@ Spellings = tuple[tuple[str, str], ...]
 _METHOD_WORDS: Final = 5  # in the longest name of a method
 
 TENDER: Final = "_kode_tender"
+START: Final = "_mulai"
 PACKAGE_HELPERS: Final = (
+    Field(START, title="waktu pemilihan (tanggal mulai paket)"),
     Field("_dihapus", title="dihapus dari RUP"),
     Field("_swakelola", title="tipe swakelola"),
     Field("_cara", title="cara pengadaan"),

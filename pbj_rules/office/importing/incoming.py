@@ -21,7 +21,7 @@ from pbj_rules.engine.case.model import written_value
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.inputs.places import with_values
 from pbj_rules.office.importing.bills import read_items
-from pbj_rules.office.importing.exports import TENDER, adjust_bidder, adjust_package, is_cancelled
+from pbj_rules.office.importing.exports import START, TENDER, adjust_bidder, adjust_package, is_cancelled
 from pbj_rules.office.importing.targets import BIDDERS_PLACE, PACKAGES_PLACE, Target
 from pbj_rules.office.model import Office
 from pbj_rules.runtime.jobs import Report, ignore_progress
@@ -46,13 +46,17 @@ class Fault:
 
 @frozen
 class Record:
-    """A row as a case file holds it, without the cells that have ``faults``. ``cancelled``: a failed tender."""
+    """A row as a case file holds it, without the cells that have ``faults``. ``cancelled``: a failed tender.
+
+    ``when``: the date or month in which a package starts, as the table writes it.
+    """
 
     row: int
     value: Mapping[str, Any]
     sheet: str = ""
     faults: tuple[Fault, ...] = ()
     cancelled: bool = False
+    when: str = ""
 
 
 @frozen
@@ -100,7 +104,7 @@ def read_rows(target: Target, tables: Sequence[Table], account: Account, tender:
             account.note("Harga 0 dibaca sebagai tidak menawar.")
         faults = tuple(Fault(row.line, _heading(table, one.path), one, row.sheet) for one in row.problems)
         value = written_value(with_values({}, values))
-        records.append(Record(row.line, value, row.sheet, faults, is_cancelled(row.values)))
+        records.append(Record(row.line, value, row.sheet, faults, is_cancelled(row.values), row.values.get(START, "")))
     if target.methods and (unknown := _list_unknown_methods(records)):
         account.note(f"Metode yang tidak dikenal: {', '.join(unknown)[:300]}. Pilih metodenya di halaman tiap paket.")
     if cancelled := sum(record.cancelled for record in records):

@@ -19,13 +19,17 @@ Row = Mapping[str, Any]
 
 @frozen
 class Arrival:
-    """``changed``: stored rows by position, updated from the table. ``replaced``: rows of a paper that give way."""
+    """``changed``: stored rows by position, updated from the table. ``replaced``: rows of a paper that give way.
+
+    ``sources``: the records of the ``new`` rows, where they were matched.
+    """
 
     new: tuple[Row, ...]
     changed: Mapping[int, Row]
     same: int
     faults: tuple[Fault, ...]
     replaced: int = 0
+    sources: tuple[Record, ...] = ()
 
 
 class Identity(NamedTuple):
@@ -81,7 +85,8 @@ def match_rows(
                 faults.append(_refuse_closed(records[at], closed[found]))
     changed = {position: row for position, row in matched.items() if row != stored[position]}
     updates = {position: row for position, row in changed.items() if position not in closed}
-    return Arrival(tuple(records[at].value for at in unique), updates, len(matched) - len(changed), tuple(faults))
+    new = tuple(records[at] for at in unique)
+    return Arrival(tuple(one.value for one in new), updates, len(matched) - len(changed), tuple(faults), sources=new)
 
 
 class _Index:

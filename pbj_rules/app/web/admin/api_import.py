@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+from datetime import date
 from typing import Annotated, Final, Literal
 
-from fastapi import APIRouter, Depends, Request, Response
+from fastapi import APIRouter, Depends, Query, Request, Response
 
 from pbj_rules.app.admin.importing import import_packages
 from pbj_rules.app.web.access import Asking, desk_of
@@ -24,8 +25,9 @@ def start_import(
     who: Asking,
     sent: Annotated[Upload, Depends(read_upload)],
     ambil: Literal["tidak", "baru", "semua"] = "baru",
+    tanggal: Annotated[date | None, Query(description="mulai paket yang waktunya tidak ada dalam tabel")] = None,
 ) -> Response:
     """Import packages from Excel or CSV. `ambil`: `tidak` only counts, `semua` also updates known packages."""
     desk, (_, content) = desk_of(request), take_single(sent)
     check_size(content)
-    return start_job(request, lambda report: import_packages(desk, content, who.name, ambil, report))
+    return start_job(request, lambda report: import_packages(desk, content, who.name, ambil, report, tanggal))

@@ -8,7 +8,7 @@ from itertools import islice
 from typing import Annotated, Final
 from urllib.parse import quote
 
-from attrs import frozen
+from attrs import evolve, frozen
 from fastapi import APIRouter, Depends, Request, Response
 from fastapi.responses import RedirectResponse
 from starlette.datastructures import FormData, UploadFile
@@ -20,7 +20,7 @@ from pbj_rules.app.packages.refusals import ReasonRequiredError
 from pbj_rules.app.web.access import Asking, desk_of
 from pbj_rules.app.web.jobs import run_page
 from pbj_rules.app.web.reasons import ask_reason
-from pbj_rules.app.web.rendering import page
+from pbj_rules.app.web.rendering import describe_problem, page
 from pbj_rules.app.web.uploads import MAX_TABLE_BYTES, MAX_TABLE_REQUEST, pack_upload, unpack_upload
 from pbj_rules.documents.tables.account import Account
 from pbj_rules.documents.tables.cells import cell_text
@@ -36,7 +36,7 @@ from pbj_rules.office.importing.incoming import Record, load_source, read_rows, 
 from pbj_rules.office.importing.targets import BIDDERS_PLACE, PACKAGES_PLACE, Target, target_named
 from pbj_rules.runtime.jobs import Report
 from pbj_rules.values.formatting import angka
-from pbj_rules.values.parse import format_value
+from pbj_rules.values.parse import format_value, parse_value
 
 __all__ = ["ROUTES", "check_size"]
 
@@ -156,6 +156,9 @@ def _run_import(request: Request, who: str, into: Importing, sent: Sent) -> Resp
 
 def _brought(request: Request, who: str, into: Importing, sent: Sent, report: Report) -> Response:
     report("Membaca tabel", 0, 0)
+    start = str(sent.form.get("tanggal", "")).strip()
+    with Refusal() as unreadable:
+        into = evolve(into, start=parse_value("tanggal", start, (), into.session.now().date(), "tanggal"))
     office, file, account = into.office(), into.beginning(), Account()
     target = target_named(office, into.place)
     headings = Headings(office.folder, target)
@@ -179,7 +182,7 @@ def _brought(request: Request, who: str, into: Importing, sent: Sent, report: Re
         records, problems = [], list(error.problems)  # another sheet can still be chosen
     brought = validate_rows(office, file, target, records, report)
     seen = sheets + " ".join(places) + (tender if TENDER in places else "")
-    if sent.take and sent.seen == seen and brought.records:
+    if sent.take and sent.seen == seen and brought.records and not unreadable.problems:
         with Refusal() as refusal:  # valid rows may still clash with the package, as a second winner does
             into.take(brought.records, who, known_too=sent.take == "semua", report=report)
         problems += refusal.problems
@@ -190,10 +193,11 @@ def _brought(request: Request, who: str, into: Importing, sent: Sent, report: Re
     arrival = into.arrival(brought.records)
     faults = sorted((*brought.faults, *arrival.faults), key=lambda fault: (fault.sheet, fault.row))
     settle_account(account, records, faults)
+    into.explain_starts(arrival, account)
     return page(
         request,
         "impor_tabel.html",
-        422 if problems else 200,
+        422 if problems or unreadable.problems else 200,
         tujuan=_get_address(request),
         ke=target,
         paket=into.package,
@@ -205,6 +209,8 @@ def _brought(request: Request, who: str, into: Importing, sent: Sent, report: Re
         tender=tender if TENDER in places else None,
         contoh=_examples(tables[0], brought.records),
         datang=arrival,
+        tanggal=start or format_value("tanggal", file["tanggal"]),
+        tanggal_salah=[describe_problem(one) for one in unreadable.problems],
         salah=faults,
         masalah=problems,
         laporan=account,

@@ -36,7 +36,12 @@ _MOVE: Final = Record(
         "selesai": Field(Day(), False, "tanggal selesai"),
     }
 )
-_COPY: Final = Record({"nama": Field(Text(), True, "nama paket baru")})
+_COPY: Final = Record(
+    {
+        "nama": Field(Text(), True, "nama paket baru"),
+        "tanggal": Field(Day(), False, "tanggal mulai; tanpa ini, hari ini"),
+    }
+)
 _SIGN_OFF: Final = Record(
     {
         "setuju": Field(Flag(), True, "tidak: paket dikembalikan"),
@@ -87,8 +92,8 @@ def search_packages(
     openapi_extra=takes(_COPY.schema()),
 )
 def copy_package(request: Request, who: Asking, kasus: int, body: Annotated[dict[str, Any], sent(_COPY)]) -> Response:
-    """Create a package today with the preparation papers of this one."""
-    return respond_with(desk_of(request).copy(kasus, who.name, body["nama"]), 201)
+    """Create a package with the preparation papers of this one, their dates shifted to its start."""
+    return respond_with(desk_of(request).copy(kasus, who.name, body["nama"], body.get("tanggal")), 201)
 
 
 @ROUTES.get("/kasus/{kasus}/riwayat", responses=gives(HISTORY) | READING)

@@ -35,7 +35,7 @@ from pbj_rules.engine.explanation.short_names import ShortNames
 from pbj_rules.engine.language.tree import Kind
 from pbj_rules.errors import InputError, Refusal
 from pbj_rules.office.store.package_list.summaries import KINDS, get_kind
-from pbj_rules.values.parse import parse_value
+from pbj_rules.values.parse import format_value, parse_value
 
 __all__ = ["ROUTES"]
 
@@ -58,7 +58,8 @@ def begin_example(request: Request, who: Asking) -> Response:
 def blank_package(request: Request, _: Asking, seperti: str = "", perihal: str = "") -> Response:
     """What is needed to begin a package. ``seperti``: the earlier one that it is to be like."""
     asked = dict.fromkeys(("nama", "perangkat_daerah", "jenis", "pagu", "sop"), "")
-    return _new(request, asked | {"seperti": seperti}, {}, perihal)
+    today = format_value("tanggal", desk_of(request).now().date())
+    return _new(request, asked | {"seperti": seperti, "tanggal": today}, {}, perihal)
 
 
 @ROUTES.post("/baru")
@@ -72,10 +73,12 @@ def begin(
     sop: Text = "",
     seperti: Text = "",
     metode: Text = "",
+    tanggal: Text = "",
 ) -> Response:
     """Begins a package; where something is wrong, what was typed stays."""
     given = {"nama": nama, "perangkat_daerah": perangkat_daerah, "jenis": jenis, "pagu": pagu, "sop": sop}
     given["seperti"] = seperti if re.fullmatch("[0-9]{1,9}", seperti) else ""
+    given["tanggal"] = tanggal
     with Refusal() as refusal:
         return _to(new_package(desk_of(request), who.name, metode=metode, **given))
     wrong = {(one.path or "").rpartition(".")[2]: describe_problem(one) for one in reversed(refusal.problems)}
