@@ -58,7 +58,7 @@ class BatchWriter:
         """
         is_rehearsed = False
         first: Arrival | None = None
-        starts = Starts(self.session.office().calendar, date.fromisoformat(str(self.head["tanggal"])))
+        starts = Starts(self.session.office(), date.fromisoformat(str(self.head["tanggal"])))
         while True:
             with self.session.open_access(self.who, "mengisi") as access:
                 stored = access.kept.cases.list_heads()
@@ -133,7 +133,7 @@ def _build_cases(records: Sequence[Record], starts: Starts, taken: set[str]) -> 
         title = str(record.value["nama"])[:_LONGEST_NAME].strip()
         name = next(one for one in names.setdefault(title, _list_names(title)) if one not in taken)
         taken.add(name)
-        yield {"kasus": name, "tanggal": starts.choose(record), "paket": record.value}
+        yield {"kasus": name, "tanggal": starts.choose(record)[0], "paket": record.value}
 
 
 def _list_names(name: str) -> Iterator[str]:

@@ -18,7 +18,7 @@ from pbj_rules.inputs.places import value_at, with_values
 from pbj_rules.office.importing.headings import Headings
 from pbj_rules.office.importing.incoming import Fault, Record, load_source, read_rows, validate_rows
 from pbj_rules.office.importing.matching import Arrival, identify_bidder, match_rows
-from pbj_rules.office.importing.starts import Starts
+from pbj_rules.office.importing.starts import Starts, parse_start
 from pbj_rules.office.importing.targets import BIDDERS_PLACE, PACKAGES_PLACE, target_named
 from pbj_rules.office.model import Office
 from pbj_rules.runtime.jobs import Report, ignore_progress
@@ -58,7 +58,8 @@ class Importing:
 
     @property
     def _starts(self) -> Starts:
-        return Starts(self.session.office().calendar, self.start or self.session.now().date())
+        office = self.session.office()
+        return Starts(office, parse_start(office, self.start, self.session.now().date()))
 
     def arrival(self, records: Sequence[Record]) -> Arrival:
         """What the table would bring."""

@@ -107,7 +107,8 @@ class Remarks:
                         package, {place: remark.usulan}
                     )
                     stored = evolve(package.stored, file=with_values(package.file, values))
-                    if warnings := list_date_warnings(package, Package(stored, package.home, view=("usulan",))):
+                    after = Package(stored, package.home, view=("usulan",), left=package.left)
+                    if warnings := list_date_warnings(package, after):
                         found[point.id] = warnings
         return found
 

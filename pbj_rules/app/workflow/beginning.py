@@ -19,6 +19,7 @@ from pbj_rules.app.workflow.route_papers import add_route_papers
 from pbj_rules.engine.case.model import Case
 from pbj_rules.errors import DuplicatePackageError, InputError, Problem, collect_problems
 from pbj_rules.inputs.places import with_values
+from pbj_rules.office.importing.starts import parse_start
 from pbj_rules.runtime.resources import samples_directory
 from pbj_rules.values.parse import parse_value
 
@@ -80,7 +81,7 @@ def new_package(
     with collect_problems(problems):
         budget = parse_value("rupiah", pagu, (), start, "paket.pagu")
     with collect_problems(problems):
-        start = parse_value("tanggal", tanggal, (), start, "tanggal") or start
+        start = parse_start(session.office(), tanggal, start)
     if problems:
         raise InputError(problems)
     name = nama.strip()

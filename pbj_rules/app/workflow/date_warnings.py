@@ -43,12 +43,12 @@ def list_date_warnings(before: Package, after: Package) -> tuple[str, ...]:
 
 
 def _starts_in(package: Package, year: int) -> bool:
-    return package.office.schedule(package.typed).mulai.year == year
+    return package.office.schedule(package.bound.typed).mulai.year == year
 
 
 def _list_days(package: Package) -> _Days:
     """Return the date of each paper that has one, in the order of the papers."""
-    typed = TypedPapers(package.case, package.office.templates.fields)
+    typed = TypedPapers(package.bound.case, package.office.templates.fields)
     return {name: day for name, one in package.produced.items() if (day := typed.get_date(one.id, one.number))}
 
 
@@ -75,7 +75,7 @@ def _list_moved_earlier(before: Package, after: Package, old: _Days, new: _Days)
 def _find_first_change(before: Package, after: Package) -> tuple[set[tuple[str, int]], Tahap | None]:
     """Return the visits that precede the first stage whose stated dates differ, and that stage as it was."""
     rows: set[tuple[str, int]] = set()
-    for old, new in zip(*(one.office.schedule(one.typed).tahap for one in (before, after)), strict=False):
+    for old, new in zip(*(one.office.schedule(one.bound.typed).tahap for one in (before, after)), strict=False):
         if (old.baris, old.kunjungan) != (new.baris, new.kunjungan):
             return rows, old
         # A contract that only slides along with the rows before it is not the cause.

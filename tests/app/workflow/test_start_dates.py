@@ -82,6 +82,7 @@ def test_a_row_is_dated_by_what_it_states(desk):
         ";2027-02": "2027-02-01",
         ";2027-02-09 00:00:00": "2027-02-09",
         ";Juli - Agustus 2026": "2026-07-01",
+        "2017;": "2027-01-11",
         ";Triwulan depan": "2027-01-11",
     }
     table = "Nama Paket;Tahun;Pemilihan\n" + "".join(f"Paket {at};{row}\n" for at, row in enumerate(rows))
@@ -107,6 +108,7 @@ def test_a_copy_shifts_from_the_day_on_which_its_model_began(desk, clock, progra
     assert re.search(r'name="tanggal"[^>]* value="11[^"]*2027"', program.get("/baru?seperti=1").text)
     form = {"nama": "Lagi", "seperti": "1", "pagu": "8 juta"}
     assert program.post("/baru", data=form | {"tanggal": "nanti"}).status_code == 422
+    assert "11 Januari 2017 tidak dimuat" in program.post("/baru", data=form | {"tanggal": "11/1/2017"}).text
     program.post("/baru", data=form)
     program.post("/baru", data=form | {"tanggal": "1/2/2027"})
     program.post("/api/kasus/1/salinan", json={"nama": "Lagi", "tanggal": "2027-02-06"})
@@ -142,6 +144,14 @@ def test_only_earlier_papers_that_move_are_named(desk, values, named, unnamed):
     warning = " ".join(list_date_warnings(before, desk.fill(1, WHO, values)))
     assert bool(warning) == bool(named)
     assert [one for one in (*named, *unnamed) if f"{before.called(one)} dari" in warning] == named
+
+
+def test_the_schedule_page_names_the_earlier_papers_that_moved(desk, program):
+    form = {"baris": "kontrak-nasional/6", "kunjungan": 1, "revisi": begin_spk(desk, {BID: None}).revision}
+    assert (
+        "dari 8 Oktober 2026 ke 16 Oktober 2026"
+        in program.post("/paket/1/jadwal", data=form | {"mulai": "26/10/2026"}).text
+    )
 
 
 def upload_spk_date(desk):

@@ -33,10 +33,11 @@ from pbj_rules.inputs.places import value_at
 from pbj_rules.office.importing.exports import TENDER
 from pbj_rules.office.importing.headings import Headings, choose_places, list_places
 from pbj_rules.office.importing.incoming import Record, load_source, read_rows, row_limit, validate_rows
+from pbj_rules.office.importing.starts import parse_start
 from pbj_rules.office.importing.targets import BIDDERS_PLACE, PACKAGES_PLACE, Target, target_named
 from pbj_rules.runtime.jobs import Report
 from pbj_rules.values.formatting import angka
-from pbj_rules.values.parse import format_value, parse_value
+from pbj_rules.values.parse import format_value
 
 __all__ = ["ROUTES", "check_size"]
 
@@ -158,7 +159,7 @@ def _brought(request: Request, who: str, into: Importing, sent: Sent, report: Re
     report("Membaca tabel", 0, 0)
     start = str(sent.form.get("tanggal", "")).strip()
     with Refusal() as unreadable:
-        into = evolve(into, start=parse_value("tanggal", start, (), into.session.now().date(), "tanggal"))
+        into = evolve(into, start=parse_start(into.office(), start, into.session.now().date()))
     office, file, account = into.office(), into.beginning(), Account()
     target = target_named(office, into.place)
     headings = Headings(office.folder, target)

@@ -12,6 +12,7 @@ from fastapi.responses import RedirectResponse
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.web.access import Asking, Requested, desk_of
 from pbj_rules.app.web.rendering import describe_problem, page
+from pbj_rules.app.workflow.date_warnings import list_date_warnings
 from pbj_rules.app.workflow.rescheduling import list_editable
 from pbj_rules.documents.schedule.wording import days_said, limit_said, other_end_said, shown_stages
 from pbj_rules.errors import InputError, Refusal
@@ -57,9 +58,11 @@ def move_stage(
         parsed = {edge: parse_value("tanggal", text, (), today, edge) for edge, text in typed.items() if not usulkan}
         days = {edge: date.fromisoformat(str(day)) for edge, day in parsed.items() if day}
         days = {edge: day for edge, day in days.items() if day != getattr(stage, edge, None)} or days
-        desk.stages.move(
+        moved = desk.stages.move(
             number, who.name, baris, days.get("mulai"), days.get("selesai"), kunjungan=kunjungan, seen=revisi
         )
+        if warnings := list_date_warnings(package, moved):
+            return _render(request, moved, warnings=warnings)
         return RedirectResponse(f"/paket/{number}/jadwal#{quote(baris)}-{kunjungan}", 303)
     if stage is None:
         raise InputError(refusal.problems)
@@ -85,7 +88,10 @@ def workbook(request: Request, _: Asking, number: int) -> Response:
 
 
 def _render(
-    request: Request, package: Package, refused: dict[tuple[str, int], dict[str, str]] | None = None
+    request: Request,
+    package: Package,
+    refused: dict[tuple[str, int], dict[str, str]] | None = None,
+    warnings: tuple[str, ...] = (),
 ) -> Response:
     planned = package.office.schedule(package.typed)
     return page(
@@ -97,6 +103,7 @@ def _render(
         tahap=shown_stages(planned),
         dapat_diubah=list_editable(package, planned),
         sebutan={one.selama: one.judul for one in package.regulation.tahapan.values()},
+        peringatan=warnings,
         ditolak=refused or {},
         hari=days_said,
         tenggat=limit_said,

@@ -188,7 +188,7 @@ def test_a_package_begins_like_an_earlier_one(desk: Desk) -> None:
     assert not {"fakta", "penyedia", "alasan"} & file.keys()
     assert file["paket"]["sumber_dana"].endswith("Tahun Anggaran 2021")
     assert file["isian"]["hps"]["rincian"][1] == {"uraian": "Galian untuk selokan drainase", "volume": "1.200 m³"}
-    assert file["isian"]["sk-pokja"]["tanggal"] == "2021-03-03"  # 27 March 2020 was the second working day, too
+    assert file["isian"]["sk-pokja"]["tanggal"] == "2021-03-08"  # five working days after the first paper, as in 2020
     assert desk.begin(file, "Staf Contoh").case.tanggal == date(2021, 3, 1)
 
 
