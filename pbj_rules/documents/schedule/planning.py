@@ -279,6 +279,14 @@ class _Plan:
         # Another end only changes the length of its stage.
         return None if end is None else Anchor(count_late(end, last), fits=first <= end)
 
+    def find_papers(self, key: tuple[str, int]) -> list[date]:
+        """Return the dates of a row's papers. Those typed ahead of the case lapse once an earlier row passes them."""
+        days = self.papers.get(key, [])
+        if days and len(self.stages) >= self.walked:
+            passed = max((one.selesai for one in self.stages if one.tercatat and one.selesai), default=date.min)
+            return [day for day in days if day >= passed]
+        return days
+
     def find_bid_date(self, row: Row) -> date | None:
         """Return the date of the bid that this visit to a row receives."""
         moment = self.regulation.hari_naskah.get(_BID_DATE)
@@ -331,7 +339,7 @@ class _Plan:
         if is_contract:
             self.contracted = self.find_stated(row, Edge.LAST) or self.contracted
         key = row.id, self.visits[row.id]
-        papers, stated = self.papers.get(key, []), self.find_span(key, since)
+        papers, stated = self.find_papers(key), self.find_span(key, since)
         found = [one for limit in limits if (one := self.limited(limit, stated.first)) is not None]
         if self.anchor is None:
             first, last = self.span(since, time)
