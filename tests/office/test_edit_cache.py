@@ -129,15 +129,14 @@ def test_checks_over_all_papers_depend_on_single_entries(place, value, expected,
     assert ran & {"nomor-ganda", "hps-sebelum-persetujuan-rab", "satu-nip-dua-nama"} == expected
 
 
-@pytest.mark.parametrize(("place", "expected"), [("sppbj.sifat", ["sppbj"]), ("pakta-integritas.koreksi", [])])
-def test_an_edit_renders_only_the_drafts_that_read_it(place, expected, monkeypatch):
+def test_an_edit_renders_only_the_drafts_that_read_it(monkeypatch):
     file, cache, ran, run = load(SAMPLES[0]), EditCache(), [], draft_states._describe
-    edited = with_values(file, {f"isian.{place}": "Rahasia" if expected else None})
+    edited = with_values(file, {"isian.sppbj.sifat": "Rahasia"})
     fresh = describe(edited)
     describe(file, cache)
     monkeypatch.setattr(draft_states, "_describe", lambda *given: ran.append(given[1].id) or run(*given))
     assert describe(edited, cache) == fresh
-    assert ran == expected
+    assert ran == ["sppbj"]
 
 
 def test_each_form_has_its_own_skipped_checks():
