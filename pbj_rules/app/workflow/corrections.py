@@ -7,7 +7,7 @@ from typing import Any
 
 from attrs import frozen
 
-from pbj_rules.app.packages.copies import paper_named
+from pbj_rules.app.packages.copies import one_paper, paper_named
 from pbj_rules.app.packages.package import Package, PaperState
 from pbj_rules.app.permissions.access import require_reason
 from pbj_rules.app.permissions.session import Session
@@ -25,7 +25,9 @@ class Corrections:
 
     def list_affected(self, number: int | str, paper: str) -> tuple[PaperState, ...]:
         """Return the other issued papers that a correction of this one leaves wrong, oldest first."""
-        return list_repeating(self.session.package(number), paper)
+        package = self.session.package(number)
+        package.require_paper(paper)
+        return list_repeating(package, one_paper(package, paper))
 
     def begin(
         self,

@@ -105,6 +105,16 @@ def test_a_correction_covers_the_set(desk, program, place, value, old):
     assert desk.search().kasus[0].status == "selesai"
 
 
+def test_a_program_corrects_the_set(desk, program):
+    number = begin(desk, PURCHASE)
+    issue_all(desk, number)
+    url = f"/api/kasus/{number}/naskah/nota-pesanan/koreksi"
+    assert program.get(url).json() == {"juga": SET[1:]}
+    state = program.post(url, json={"sebab": "salah pesan"}).json()
+    assert [(one["naskah"], one["dimulai"]) for one in state["koreksi_tertunda"]] == [(one, True) for one in SET]
+    assert program.get(url.replace("nota-pesanan", "tiada")).status_code == 404
+
+
 def test_a_partly_corrected_package_is_not_finished(desk, program):
     number = begin(desk, PURCHASE)
     issue_all(desk, number)

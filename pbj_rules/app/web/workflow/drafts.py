@@ -1,4 +1,4 @@
-"""The page controls and API calls that add supplementary papers and remove drafts."""
+"""The page controls and API calls that add and remove drafts: supplementary papers and corrections."""
 
 from __future__ import annotations
 
@@ -19,7 +19,16 @@ __all__ = ["ROUTES"]
 ROUTES: Final = APIRouter()
 _PAPER: Final = Record({"naskah": Field(Text(longest=200), True, "`ID`, atau `ID.2` untuk yang kedua")})
 _ADDABLE: Final = Record({"pelengkap": Field(ListOf(Record(dict.fromkeys(("id", "judul", "kapan"), Field(Text())))))})
+_NAMES: Final = ListOf(Text(longest=200))
+_AFFECTED: Final = Record({"juga": Field(_NAMES)})
+_CORRECTION: Final = Record(
+    {
+        "sebab": Field(Text(), True, "apa yang salah"),
+        "juga": Field(_NAMES, False, "naskah yang dikoreksi sekaligus; bawaan: semua yang mengulang nilainya"),
+    }
+)
 Named = Annotated[dict[str, Any], sent(_PAPER)]
+Correction = Annotated[dict[str, Any], sent(_CORRECTION)]
 
 
 @ROUTES.get("/api/kasus/{kasus}/pelengkap", responses=gives(_ADDABLE.schema()) | READING)
@@ -38,6 +47,25 @@ def add_paper(request: Request, who: Asking, kasus: int, given: Named, seen: See
 def remove_draft(request: Request, who: Asking, kasus: int, paper: str, seen: SeenRevision) -> JSONResponse:
     """Remove the draft of a supplementary paper."""
     return respond_with(desk_of(request).drafts.remove(kasus, who.name, paper, seen))
+
+
+@ROUTES.get("/api/kasus/{kasus}/naskah/{paper}/koreksi", responses=gives(_AFFECTED.schema()) | READING)
+def list_affected_papers(request: Request, _: Asking, kasus: int, paper: str) -> JSONResponse:
+    """The other issued papers that a correction of this one would leave wrong."""
+    return JSONResponse({"juga": [one.id for one in desk_of(request).corrections.list_affected(kasus, paper)]})
+
+
+@ROUTES.post(
+    "/api/kasus/{kasus}/naskah/{paper}/koreksi",
+    responses=gives("paket") | WRITING,
+    openapi_extra=takes(_CORRECTION.schema()),
+)
+def begin_correction(
+    request: Request, who: Asking, kasus: int, paper: str, given: Correction, seen: SeenRevision
+) -> JSONResponse:
+    """Begin the correction of an issued paper and of `juga`. Each becomes a draft to issue."""
+    corrections = desk_of(request).corrections
+    return respond_with(corrections.begin(kasus, who.name, paper, given["sebab"], given.get("juga"), seen))
 
 
 @ROUTES.post("/paket/{number}/pelengkap", include_in_schema=False)
