@@ -51,7 +51,7 @@ from pbj_rules.office.backup import Inventory, back_up
 from pbj_rules.office.model import Office, Offices
 from pbj_rules.office.series import SeriesReport, add_unit_name, continue_series, report_series, waive_originals
 from pbj_rules.office.store.access import Membership
-from pbj_rules.office.store.lookup import Match
+from pbj_rules.office.store.lookup import Match, list_cancelled
 from pbj_rules.office.store.package_list.listing import Filter
 from pbj_rules.office.store.register_json import format_register
 from pbj_rules.office.verification import Verifier
@@ -200,9 +200,12 @@ class Desk(Session):
         return Letters(self)
 
     def assign_group(self, number: int | str, who: str, group: str | None) -> str | None:
-        """Assign a package to a working group, or to none. Return the group as the profile spells it."""
+        """Assign an open package to a working group, or to none. Return the group as the profile spells it."""
         with self.open_access(who, "menugaskan", write=True) as access:
             stored = load_case(access.kept, number)
+            if stored.closed:
+                remedy = "buka kembali paketnya dahulu"
+                raise InputError.of(f"paket ini sudah {stored.closed}", remedy=remedy, kode="paket-ditutup")
             name = parse_group(access.office, group) if group else None
             package = Package(evolve(stored, file=with_values(stored.file, {GROUP: name})), access.office)
             with access.redact_errors(package):
@@ -342,7 +345,7 @@ class Desk(Session):
             issued = [one for one in book.issued() if year in (None, one.letter.day.year) and sees(one.letter.case)]
             if not access.reads_all_secrets:
                 issued = list(map(hide_reasons, issued))
-            return format_register(numbers, issued)
+            return format_register(numbers, issued, list_cancelled(access.kept.connection))
 
     def schedule(self, number: int | str) -> Schedule:
         """Return the dates of a package's rows and its legal deadlines."""

@@ -110,6 +110,11 @@ class Verifier:
         replacement = (successor.number or successor.code) if successor else ""
         if replacement:
             reasons.insert(0, f"tidak berlaku lagi: diganti oleh naskah koreksi {replacement}")
+        status = _STATUS[found.verdict]
+        if found.match.is_cancelled:
+            reasons.insert(0, "tidak berlaku lagi: paketnya dibatalkan")
+        if found.verdict != "berubah":
+            status = "dibatalkan" if found.match.is_cancelled else "diganti" if replacement else status
         return Verification(
             berkas=name,
             putusan=found.verdict,
@@ -117,7 +122,7 @@ class Verifier:
             kode=paper.code,
             terbukti=found.verdict == "asli",
             alasan=tuple(reasons),
-            catatan_kantor="diganti" if replacement and found.verdict != "berubah" else _STATUS[found.verdict],
+            catatan_kantor=status,
             nomor=paper.number,
             tanggal=paper.letter.day.isoformat(),
             kasus=paper.letter.case if readable else "",

@@ -189,17 +189,16 @@ def require_whole(package: Package) -> Package:
 def sign(session: Session, number: int | str, who: str, *, agreed: bool, note: str, seen: str) -> None:
     """Signs a review, or returns the package with a note.
 
-    ``seen``: the seal of what was read. Raises StaleError if that is no longer so, and InputError for a missing note
-    or an approval with open points.
+    ``seen``: the seal of what was read. Raises StaleError if that is no longer so, and InputError for a missing note,
+    an approval with open points, or a closed package.
     """
     if not agreed and not note:
         remedy = "tulis apa yang perlu diperbaiki"
         raise InputError.of("paket dikembalikan tanpa catatan", path="catatan", remedy=remedy)
     review = review_of(session, number)
-    with session.open_access(who, write=True) as access:
-        access.require("meninjau", review.package.stored.file)
-        now = access.kept.cases.case(int(number))
-        if now is None or now.revision != review.package.stored.revision or review.seal != seen:
+    with session.edit(number, who, None, right="meninjau") as (access, now):
+        access.require("meninjau", now.stored.file)
+        if now.revision != review.package.revision or review.seal != seen:
             raise StaleError
         if agreed and (count := count_open(access.kept.cases.history(now.id))):
             remedy = "selesaikan atau tolak dahulu setiap catatan yang masih terbuka"

@@ -19,7 +19,9 @@ __all__ = ["Numbers", "name_papers"]
 
 _PAGE_SIZE: Final = 50
 _MAX_EXPORT: Final = 50_000
-_COLUMNS: Final = {"Nomor": 36, "Tanggal": 13, "Naskah": 32, "Paket": 48, "Unit": 32, "Kode": 24, "Diganti oleh": 36}
+_COLUMNS: Final = {
+    "Nomor": 36, "Tanggal": 13, "Naskah": 32, "Paket": 48, "Unit": 32, "Kode": 24, "Diganti oleh": 36, "Keterangan": 20
+}  # fmt: skip
 
 
 @frozen
@@ -46,12 +48,8 @@ class Numbers:
         if len(found) > _MAX_EXPORT:
             message, remedy = f"ada lebih dari {angka(_MAX_EXPORT)} nomor", "pilih tahun, atau cari nama unitnya"
             raise InputError.of(message, remedy=remedy, kode="berkas-terlalu-besar")
-        rows = (
-            (one.nomor, one.tanggal, one.judul, one.paket, one.kantor, one.kode, one.pengganti)
-            for one in reversed(found)
-        )
         book = Workbook(write_only=True)
-        write_sheet(book, "Register", _COLUMNS, rows, {"Tanggal": "dd/mm/yyyy"})
+        write_sheet(book, "Register", _COLUMNS, map(_list_cells, reversed(found)), {"Tanggal": "dd/mm/yyyy"})
         return packed_workbook(book, "Register nomor", self.session.now().date())
 
     def _find(self, text: str, year: int | None, after: int | None, limit: int) -> list[RegisterEntry]:
@@ -64,6 +62,11 @@ class Numbers:
         wanted, titles = RegisterQuery(tuple(text.split()), year, after, limit), name_papers(self.session.office())
         with self.session.open_access() as access:
             return search_register(access.kept.connection, wanted, titles, access.match_visible())
+
+
+def _list_cells(one: RegisterEntry) -> tuple[object, ...]:
+    remark = "Paket dibatalkan" if one.dibatalkan else None
+    return one.nomor, one.tanggal, one.judul, one.paket, one.kantor, one.kode, one.pengganti, remark
 
 
 def name_papers(office: Office) -> dict[str, str]:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any, Final
 
-__all__ = ["CONSEQUENCES", "HISTORY", "PACKAGE_LIST", "REGISTER", "REVIEW", "describe_list", "describe_object"]
+__all__ = ["CONSEQUENCES", "HISTORY", "PACKAGE_LIST", "REGISTER", "REVIEW", "describe_list", "describe_object", "describe_papers",]
 
 _TEXT: Final = {"type": "string"}
 _OPTIONAL_TEXT: Final = {"type": ["string", "null"]}
@@ -21,6 +21,13 @@ def describe_object(*texts: str, **others: Any) -> dict[str, Any]:
 
 def describe_list(*texts: str, **others: Any) -> dict[str, Any]:
     return {"type": "array", "items": describe_object(*texts, **others)}
+
+
+def describe_papers(*texts: str, **others: Any) -> dict[str, Any]:
+    """Return a list of issued papers or numbers, which may be marked as cancelled."""
+    papers = describe_list(*texts, **others)
+    papers["items"]["properties"]["dibatalkan"] = _FLAG | {"description": "paketnya dibatalkan; bawaan: tidak"}
+    return papers
 
 
 PACKAGE_LIST: Final = describe_object(
@@ -55,8 +62,8 @@ CONSEQUENCES: Final = describe_object(
 )
 REGISTER: Final = describe_object(
     skema={"const": "pbj-register/1"},
-    nomor=describe_list("kantor", "naskah", "tanggal", "kasus", ke=_INTEGER, tahun=_INTEGER, nomor=_INTEGER),
-    terbit=describe_list("kantor", "naskah", "tanggal", "kasus", "nomor", "kode", mengoreksi=_OPTIONAL_TEXT),
+    nomor=describe_papers("kantor", "naskah", "tanggal", "kasus", ke=_INTEGER, tahun=_INTEGER, nomor=_INTEGER),
+    terbit=describe_papers("kantor", "naskah", "tanggal", "kasus", "nomor", "kode", mengoreksi=_OPTIONAL_TEXT),
 )
 REVIEW: Final = describe_object(
     "segel",

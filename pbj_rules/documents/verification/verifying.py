@@ -27,7 +27,9 @@ from pbj_rules.inputs import printable
 
 __all__ = ["RecordStatus", "Verification", "mention_remarks", "verify_opened", "verify_paper"]
 
-RecordStatus = Literal["", "terbit", "tulisan-sama", "diubah", "diganti", "tidak-pernah-terbit", "tidak-tersimpan"]
+RecordStatus = Literal[
+    "", "terbit", "tulisan-sama", "diubah", "diganti", "dibatalkan", "tidak-pernah-terbit", "tidak-tersimpan"
+]
 _TRACKED: Final = frozenset({"ins", "del", "moveFrom", "moveTo"})
 _RECORD_KEYS: Final = ("catatan_kantor", "nomor", "tanggal", "kasus", "pengganti")
 
@@ -59,8 +61,8 @@ class Verification:
 
     @property
     def is_valid(self) -> bool:
-        """Whether it is genuine and not superseded."""
-        return self.putusan == "asli" and not self.pengganti
+        """Whether it is genuine, not superseded, and not of a cancelled package."""
+        return self.putusan == "asli" and not self.pengganti and self.catatan_kantor != "dibatalkan"
 
     def to_dict(self) -> dict[str, Any]:
         """Return it as ``pbj-verifikasi/1``, with the keys of the office's record only if it was asked."""

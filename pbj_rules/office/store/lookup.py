@@ -10,11 +10,14 @@ from sqlalchemy import ColumnElement, Connection, select
 
 from pbj_rules.documents.papers.letters import IssuedPaper, find_successor
 from pbj_rules.office.store.numbers import Numbering
-from pbj_rules.office.store.tables import CASES, FILES, ISSUED
+from pbj_rules.office.store.package_list.filters import CANCELLED
+from pbj_rules.office.store.tables import CASES, CLOSED, FILES, ISSUED
 
-__all__ = ["Lookup", "Match", "find_package"]
+__all__ = ["IS_CANCELLED", "Lookup", "Match", "find_package", "list_cancelled"]
 
 _MAX_MATCHES: Final = 50
+# Whether a row of `CASES` is a cancelled package.
+IS_CANCELLED: Final = CASES.c.id.in_(select(CLOSED.c.kasus).where(CLOSED.c.keadaan == CANCELLED))
 
 
 @frozen
@@ -25,6 +28,7 @@ class Match:
     paper: IssuedPaper
     content: bytes
     successor: IssuedPaper | None
+    is_cancelled: bool = False
 
 
 @frozen
@@ -52,14 +56,19 @@ class Lookup:
         return any(one.letter.place not in kept for one in self.numbers.given(CASES.c.nama == self.case))
 
     def _find(self, *conditions: ColumnElement[bool]) -> list[Match]:
-        query = select(ISSUED.c.id, ISSUED.c.kasus).join(CASES).where(*conditions)
+        query = select(ISSUED.c.id, ISSUED.c.kasus, IS_CANCELLED).join(CASES).where(*conditions)
         query = query.order_by((CASES.c.nama == self.case).desc(), ISSUED.c.id.desc()).limit(_MAX_MATCHES)
         found = []
-        for row, case in self.numbers.connection.execute(query).all():
+        for row, case, is_cancelled in self.numbers.connection.execute(query).all():
             (paper,) = self.numbers.issued(ISSUED.c.id == row)
             successor = find_successor(paper, self.numbers.issued_in(case, all_rounds=True))
-            found.append(Match(case, paper, self.numbers.content_of(paper), successor))
+            found.append(Match(case, paper, self.numbers.content_of(paper), successor, is_cancelled))
         return found
+
+
+def list_cancelled(connection: Connection, *conditions: ColumnElement[bool]) -> frozenset[str]:
+    """Return the case names of the cancelled packages, whose papers are no longer in force."""
+    return frozenset(connection.scalars(select(CASES.c.nama).where(IS_CANCELLED, *conditions)))
 
 
 def find_package(connection: Connection, case: str) -> int | None:

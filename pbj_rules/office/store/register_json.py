@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from typing import Any
 
 from pbj_rules.documents.papers.letters import IssuedPaper, Letter
@@ -11,12 +11,18 @@ from pbj_rules.office.store.numbers import GivenNumber
 __all__ = ["format_register"]
 
 
-def format_register(numbers: Iterable[GivenNumber], issued: Iterable[IssuedPaper]) -> dict[str, Any]:
-    """Return numbers and issued papers as JSON values."""
+def format_register(
+    numbers: Iterable[GivenNumber], issued: Iterable[IssuedPaper], cancelled: Collection[str] = ()
+) -> dict[str, Any]:
+    """Return numbers and issued papers as JSON values. ``cancelled``: the case names of cancelled packages."""
+
+    def mark(entry: dict[str, object]) -> dict[str, object]:
+        return entry | {"dibatalkan": True} if entry["kasus"] in cancelled else entry
+
     return {
         "skema": "pbj-register/1",
-        "nomor": [*map(_format_number, numbers)],
-        "terbit": [*map(_format_paper, issued)],
+        "nomor": [mark(_format_number(one)) for one in numbers],
+        "terbit": [mark(_format_paper(one)) for one in issued],
     }
 
 

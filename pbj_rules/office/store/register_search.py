@@ -10,6 +10,7 @@ from typing import Any
 from attrs import asdict, frozen
 from sqlalchemy import Connection, func, or_, select
 
+from pbj_rules.office.store.lookup import IS_CANCELLED
 from pbj_rules.office.store.tables import CASES, FILES, ISSUED
 
 __all__ = ["RegisterEntry", "RegisterQuery", "search_register"]
@@ -17,7 +18,10 @@ __all__ = ["RegisterEntry", "RegisterQuery", "search_register"]
 
 @frozen
 class RegisterEntry:
-    """An issued paper. ``id_paket`` is None if it came from a case file; ``pengganti`` names its correction."""
+    """An issued paper. ``id_paket`` is None if it came from a case file; ``pengganti`` names its correction.
+
+    ``dibatalkan``: its package is cancelled.
+    """
 
     id: int
     nomor: str
@@ -30,6 +34,7 @@ class RegisterEntry:
     paket: str
     id_paket: int | None
     pengganti: str | None
+    dibatalkan: bool = False
 
     def to_dict(self) -> dict[str, Any]:
         """Return it as JSON values."""
@@ -59,6 +64,7 @@ def search_register(
         func.coalesce(CASES.c.sebutan, CASES.c.nama).label("paket"),
         FILES.c.kasus.label("id_paket"),
         successor.order_by(later.id.desc()).limit(1).scalar_subquery().label("pengganti"),
+        IS_CANCELLED.label("dibatalkan"),
     ).select_from(ISSUED.join(CASES).outerjoin(FILES))
     searched = (own.nomor, own.naskah, own.kantor, own.kode, CASES.c.nama, CASES.c.sebutan, CASES.c.kode)
     for word in wanted.words:

@@ -10,6 +10,7 @@ from fastapi.responses import JSONResponse
 from pbj_rules.app.packages.issued import IssuedCopy
 from pbj_rules.app.web.access import Asking, desk_of
 from pbj_rules.app.web.describing import READING, WORD, gives
+from pbj_rules.app.web.record_schemas import describe_papers
 from pbj_rules.app.web.rendering import page
 from pbj_rules.documents.forms.stored_page import render_stored
 from pbj_rules.documents.verification.codes import read_code
@@ -18,8 +19,7 @@ __all__ = ["ROUTES", "show_copy"]
 
 ROUTES: Final = APIRouter()
 _KEYS: Final = ("id", "judul", "nomor", "kode", "tanggal", "pengganti")
-_COPY: Final = {"type": "object", "properties": {key: {"type": "string"} for key in _KEYS}, "required": [*_KEYS]}
-_COPIES: Final = {"type": "object", "properties": {"terbit": {"type": "array", "items": _COPY}}}
+_COPIES: Final = {"type": "object", "properties": {"terbit": describe_papers(*_KEYS)}}
 _FILE: Final[dict[int | str, Any]] = {200: {"content": {WORD: {}}}}
 
 

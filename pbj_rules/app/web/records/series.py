@@ -14,7 +14,7 @@ from pbj_rules.app.web.access import Asking, Managing, desk_of
 from pbj_rules.app.web.api import sent
 from pbj_rules.app.web.describing import READING, WRITING, gives, takes
 from pbj_rules.app.web.files import describe_download, send_download
-from pbj_rules.app.web.record_schemas import describe_list, describe_object
+from pbj_rules.app.web.record_schemas import describe_list, describe_object, describe_papers
 from pbj_rules.app.web.rendering import page
 from pbj_rules.errors import Refusal
 from pbj_rules.inputs import Node
@@ -45,7 +45,7 @@ _PARTS: Final = {
     "ganda": describe_list("unit", "naskah", tahun=_COUNT, nomor=_ARRAY, kasus=_ARRAY, dikoreksi={"type": "boolean"}),
     "tanpa_naskah": {"type": "object", "additionalProperties": _COUNT},
 }
-_ENTRIES: Final = describe_list("nomor", "tanggal", "naskah", "paket", "kode")
+_ENTRIES: Final = describe_papers("nomor", "tanggal", "naskah", "paket", "kode")
 _NUMBERS: Final = gives({"type": "object", "properties": {"nomor": _ENTRIES, "berikut": {"type": ["integer", "null"]}}})
 _REPORT: Final = gives(describe_object(**_PARTS))
 
