@@ -7,6 +7,7 @@ from io import BytesIO
 from pathlib import Path
 
 import pytest
+from attrs import evolve
 from docx import Document
 
 from pbj_rules import Result
@@ -56,6 +57,24 @@ def test_signed_review_and_account_remain(opened):
     with desk.office().store.reading() as store:
         assert [(one.who, one.agreed) for one in store.signoffs.of(1)] == [("Staf Contoh", True)]
         assert store.people.with_password(LOGIN, PASSWORD).name == "Hukum Contoh"
+
+
+def test_approval_lapses_only_for_the_dates_that_its_papers_now_print(opened):
+    """That release planned a deadline on Idul Adha; today's schedule avoids it."""
+    review = opened[0].review(1)
+    changes = [(one.title, one.then, one.now) for one in review.differences()]
+    assert any(one[0].startswith("HPS") and one[1] == "3 Agustus 2020" for one in changes)
+    assert [one for one in changes if not one[1].endswith(" 2020") or not one[2].endswith(" 2020")] == []
+    assert 0 < review.otherwise < len(review.package.papers)
+
+
+def test_approval_holds_while_the_same_values_are_printed(opened):
+    review = opened[0].review(1)
+    old = review.signed[0].basis
+    dates = {place: value for place, value in review.basis["fakta"].items() if place.startswith("isian.")}
+    same = evolve(review.signed[0], basis={**old, "fakta": {**old["fakta"], **dates}})
+    told = evolve(review, signed=(same,)).to_dict()
+    assert (told["berubah"], told["perubahan"], len(told["tak_terbandingkan"])) == (False, [], 36)
 
 
 def test_numbers_continue(opened):

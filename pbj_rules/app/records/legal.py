@@ -12,6 +12,7 @@ from typing import Any, Final
 from attrs import evolve, frozen
 
 from pbj_rules.app.editor.sheet import Sheet
+from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.package import Package, PaperState
 from pbj_rules.app.packages.places import called
 from pbj_rules.app.packages.refusals import NotAllowedError
@@ -21,13 +22,15 @@ from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.records.points import Point, count_open, read_points
 from pbj_rules.app.workflow.decided import Decided, decisions
 from pbj_rules.documents import ReviewSheet
-from pbj_rules.documents.review.basis import Basis, basis_of, changes, digest_of_data
+from pbj_rules.documents.review.basis import Basis, Change, digest_of_data
+from pbj_rules.documents.review.lapses import Comparison, ReviewedCase, key_papers
 from pbj_rules.engine.explanation.cases import CaseTeller
 from pbj_rules.engine.explanation.national import by_visit
 from pbj_rules.engine.language.saying import say_value
 from pbj_rules.engine.regulation.vocabulary import Anomaly
 from pbj_rules.engine.result import Perbedaan
 from pbj_rules.errors import InputError
+from pbj_rules.inputs.places import strip_indexes
 from pbj_rules.office.store import SignOff
 
 __all__ = [
@@ -64,11 +67,15 @@ class MarginNote:
 
 @frozen
 class LegalReview:
-    """A package as the legal team sees it. ``signed``: its reviews, the latest first."""
+    """A package as the legal team sees it. ``signed``: its reviews, the latest first.
+
+    ``confirmed``: the places of its file that were last written by issuing a paper.
+    """
 
     package: Package
     signed: tuple[SignOff, ...]
     points: tuple[Point, ...] = ()
+    confirmed: frozenset[str] = frozenset()
 
     @property
     def open_count(self) -> int:
@@ -101,36 +108,75 @@ class LegalReview:
         return found
 
     @cached_property
+    def _now(self) -> ReviewedCase:
+        """The case as typed, so that the numbers and values of issued papers change nothing."""
+        typed = self.package.prepared
+        return ReviewedCase(typed.case, typed.result, typed.profile, typed.regulation, typed.drafts)
+
+    @cached_property
+    def _since(self) -> Comparison:
+        return self._now.compare(self.signed[0].basis, confirmed=self.confirmed) if self.signed else Comparison(())
+
+    @property
     def basis(self) -> Basis:
         """What a signature would rest on now."""
-        package = self.package
-        drafts = tuple(package.drafts.values())
-        return basis_of(package.case, package.result, package.prepared.profile, package.regulation, drafts)
+        return self._now.basis
 
     @property
     def seal(self) -> str:
         """The digest of the same: whoever signs says by it what they have seen."""
         return digest_of_data(self.basis)
 
-    @cached_property
+    @property
     def has_changed(self) -> bool:
-        """Whether anything is no longer as it was at the latest signature."""
-        return bool(self.signed) and self.signed[0].basis != self.basis
+        """Whether its decisions or words have changed since the latest signature."""
+        return bool(self._since.changes)
+
+    @property
+    def unchecked(self) -> list[str]:
+        """The papers whose words cannot be compared, as the signature is an earlier release's."""
+        return [self._call_paper(one.paper.name) for one in self._since.unchecked]
 
     @property
     def otherwise(self) -> int:
         """How many papers read differently since."""
-        return sum(one.jenis == "naskah" for one in changes(self.signed[0].basis, self.basis))
+        return sum(one.jenis == "naskah" for one in self._since.changes)
 
     def differences(self) -> Iterator[Difference]:
-        """What people changed since; that other rules apply to other answers goes without saying."""
-        for one in changes(self.signed[0].basis, self.basis):
-            if one.jenis in ("fakta", "profil"):
-                yield Difference(called(self.package, one.nama), _said(one.dahulu), _said(one.kini))
-            elif one.jenis == "templat":
-                yield Difference(f"templat {one.nama}", "", one.how)
-            elif one.jenis == "aturan" and "dipakai" not in (one.dahulu, one.kini):
-                yield Difference(f"aturan, {one.nama.partition(': ')[2]}", _said(one.dahulu), _said(one.kini))
+        """Yield the changed values, decisions, rules and templates. Rows that came or went only if nothing else did."""
+        found = [one for one in self._since.changes if one.jenis != "naskah"]
+        return map(self._describe, [one for one in found if "dipakai" not in (one.dahulu, one.kini)] or found)
+
+    def list_reworded(self) -> list[Difference]:
+        """Return the papers that came, went or read differently, with the first changed passage if it is known."""
+        found = []
+        for one in (one for one in self._since.changes if one.jenis == "naskah"):
+            if one.dahulu is None or one.kini is None or "kata" not in self.signed[0].basis:
+                found.append(Difference(self._call_paper(one.nama, is_gone=one.kini is None), "", one.how))
+            else:
+                found.append(Difference(self._call_paper(one.nama), one.dahulu, one.kini))
+        return found
+
+    def _call_paper(self, file: str, *, is_gone: bool = False) -> str:
+        files = key_papers((self.signed[0].basis if is_gone else self.basis)["naskah"])
+        paper = next(key for key, name in files.items() if name == file)
+        name = next((name for name in self.package.produced if paper_named(name) == paper), None)
+        return self.package.called(name) if name else self.package.names.paper(paper[0], paper[0].replace("-", " "))
+
+    def _describe(self, change: Change) -> Difference:
+        package, values = self.package, (change.dahulu, change.kini)
+        if change.jenis in ("fakta", "profil"):
+            return Difference(called(package, change.nama), *map(_said, values))
+        if change.jenis == "keputusan":
+            name, rows = strip_indexes(change.nama), map(package.regulation.row, package.prepared.result.jalur)
+            title = next((one.judul for row in rows for one in row.keputusan if one.id == name), name.replace("-", " "))
+            then, now = (package.names.value(json.loads(one)) if one else "" for one in values)
+            return Difference(title, then, now or "tidak lagi diputuskan")
+        if change.jenis == "templat":
+            return Difference(f"templat {change.nama}", "", change.how)
+        if "dipakai" in values:
+            return Difference(change.nama, "", change.how)
+        return Difference(change.nama.replace(": ", ", "), *map(_said, values))
 
     def sheet(self) -> ReviewSheet:
         """All of it as a Word file, to be signed on paper."""
@@ -139,7 +185,7 @@ class LegalReview:
     def to_dict(self) -> dict[str, Any]:
         """Return the review as JSON values."""
         result = self.package.result.to_dict()
-        changed = self.differences() if self.has_changed else ()
+        changed = (*self.differences(), *self.list_reworded())
         state = "belum-ditinjau" if not self.signed else "disetujui" if self.signed[0].agreed else "dikembalikan"
         return {
             "segel": self.seal,
@@ -147,6 +193,7 @@ class LegalReview:
             "catatan_terbuka": self.open_count,
             "berubah": self.has_changed,
             "perubahan": [{"judul": one.title, "dahulu": one.then, "kini": one.now} for one in changed],
+            "tak_terbandingkan": self.unchecked,
             "tanda_tangan": [
                 {"oleh": one.who, "kapan": one.when.isoformat(), "setuju": one.agreed, "catatan": one.note}
                 for one in self.signed
@@ -175,8 +222,10 @@ def signatures(package: Package) -> tuple[SignOff, ...]:
 
 def review_of(session: Session, number: int | str) -> LegalReview:
     """The review of a package. Raises UnknownPackageError."""
-    package = require_whole(session.package(number))
-    return LegalReview(package, signatures(package), read_points(session.history(number)))
+    package, history = require_whole(session.package(number)), session.history(number)
+    by_issue = {place: bool(change.issued) for change in reversed(history) for place in change.values}
+    confirmed = frozenset(place for place, is_confirmed in by_issue.items() if is_confirmed)
+    return LegalReview(package, signatures(package), read_points(history), confirmed)
 
 
 def require_whole(package: Package) -> Package:
@@ -221,7 +270,7 @@ def margin_notes(sheet: Sheet) -> tuple[MarginNote, ...]:
 
 def _said(value: str | None) -> str:
     """A value of a signature's basis, which is JSON, as people write it."""
-    if value is None or value.startswith("sha256"):
+    if value is None:
         return ""
     read = json.loads(value)
     if isinstance(read, str) and re.fullmatch(r"\d{4}-\d\d-\d\d", read):

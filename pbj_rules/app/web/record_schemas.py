@@ -4,7 +4,16 @@ from __future__ import annotations
 
 from typing import Any, Final
 
-__all__ = ["CONSEQUENCES", "HISTORY", "PACKAGE_LIST", "REGISTER", "REVIEW", "describe_list", "describe_object", "describe_papers",]
+__all__ = [
+    "CONSEQUENCES",
+    "HISTORY",
+    "PACKAGE_LIST",
+    "REGISTER",
+    "REVIEW",
+    "describe_list",
+    "describe_object",
+    "describe_papers",
+]
 
 _TEXT: Final = {"type": "string"}
 _OPTIONAL_TEXT: Final = {"type": ["string", "null"]}
@@ -71,6 +80,7 @@ REVIEW: Final = describe_object(
     catatan_terbuka={"type": "integer"},
     berubah=_FLAG,
     perubahan=describe_list("judul", "dahulu", "kini"),
+    tak_terbandingkan=_TEXTS | {"description": "naskah yang tulisannya tidak dicatat oleh persetujuan versi lama"},
     tanda_tangan=describe_list("oleh", "kapan", "catatan", setuju=_FLAG),
     tafsir=describe_list("anomali", "catatan", "bacaan", "alternatif", keputusan=_TEXTS),
     perbedaan={"type": "array", "description": "seperti dalam pbj-hasil/1"},

@@ -11,14 +11,12 @@ _Basis: TypeAlias = Mapping[str, Mapping[str, str]]
 
 
 def align_bases(signed: _Basis, now: _Basis) -> tuple[_Basis, _Basis]:
-    """Leave out what only one format records of rules and profile, and conditions, which they spell differently.
+    """Return both bases with the same keys of rules and profile: what only one format records counts as unchanged.
 
     Facts and the papers themselves are compared whole, so whatever changes a paper still shows.
     """
-    old, new = dict(signed), dict(now)
-    for kind in ("aturan", "profil"):
-        shared = [key for key in signed.get(kind, {}) if key in now[kind] and not key.endswith("jika")]
-        old[kind], new[kind] = ({key: side[kind][key] for key in shared} for side in (signed, now))
-    facts = signed.get("fakta", {})
-    new["fakta"] = {key: value for key, value in now["fakta"].items() if key in facts or "." in key or value != "{}"}
-    return old, new
+    aligned = {
+        kind: {key: signed.get(kind, {}).get(key, value) for key, value in now[kind].items()}
+        for kind in ("aturan", "profil")
+    }
+    return {**signed, **aligned}, now

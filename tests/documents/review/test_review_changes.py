@@ -1,12 +1,8 @@
-"""What has changed beneath a signed sheet: exactly that is named, and nothing else."""
+"""A signed sheet lapses for a change in its decisions or words, which is named, and for nothing else."""
 
 from __future__ import annotations
 
-import json
-import os
 import shutil
-import subprocess
-import sys
 from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Any
@@ -24,7 +20,6 @@ from pbj_rules.runtime.resources import rules_directory, templates_directory
 from tests.documents.cases import full_case
 from tests.documents.reading_review import reviewed
 
-HOME = Path(__file__).resolve().parents[3]
 CASE = full_case("tender")
 _SHEETS: dict[tuple[int, int], ReviewSheet] = {}
 
@@ -99,15 +94,11 @@ def test_an_answer_that_leads_elsewhere_is_named_with_the_rows_that_came_and_wen
     changed = beneath(found(signed(engine, office), engine, office, case))
     assert changed.pop(("fakta", "fakta.perubahan_dokumen[1][1]")) == ('"kak-spesifikasi"', '"lainnya"')
     assert changed.pop(("fakta", "fakta.perubahan_dokumen[1][2]")) == ('"rancangan-kontrak"', None)
-    # Other answers lead past row 5: its rules are not changed, they are not used any more.
-    assert set(changed) == {
-        ("aturan", "baris tender-seleksi/5"),
-        ("aturan", "keputusan persetujuan-adendum"),
-        ("aturan", "aturan persetujuan-adendum-disetujui"),
-        ("aturan", "aturan persetujuan-adendum-ditolak"),
-        ("aturan", "fakta ppk_setuju_perubahan"),
+    assert changed == {
+        ("keputusan", "persetujuan-perubahan[1]"): ('"perlu"', '"tidak-perlu"'),
+        ("keputusan", "persetujuan-adendum[1]"): ('"disetujui"', None),
+        ("aturan", "baris tender-seleksi/5"): ("dipakai", None),
     }
-    assert set(changed.values()) == {("dipakai", None)}
 
 
 def test_an_empty_answer_differs_from_none(engine: Engine, office: Profile) -> None:
@@ -132,16 +123,11 @@ RULES: dict[str, tuple[str, str, str, dict[tuple[str, str], tuple[str | None, st
             )
         },
     ),
-    "a condition": (
+    "a condition with the same outcome": (
         "06-tender-seleksi.yaml",
         "jika: perubahan_dokumen memuat salah satu dari [hps, kak-spesifikasi, rancangan-kontrak]",
         "jika: perubahan_dokumen memuat salah satu dari [rancangan-kontrak, kak-spesifikasi, hps]",
-        {
-            ("aturan", "aturan adendum-persetujuan-ppk: jika"): (
-                '"perubahan dokumen pemilihan memuat hps, kak-spesifikasi atau rancangan-kontrak"',
-                '"perubahan dokumen pemilihan memuat rancangan-kontrak, kak-spesifikasi atau hps"',
-            )
-        },
+        {},
     ),
     "a threshold": (
         "parameter.yaml",
@@ -150,7 +136,6 @@ RULES: dict[str, tuple[str, str, str, dict[tuple[str, str], tuple[str | None, st
         {
             ("aturan", "parameter ambang_pa_umum: nilai"): ("100000000000", "100000000001"),
             ("aturan", "parameter ambang_pa_umum: dasar"): ('"tersurat"', '"tafsir"'),
-            ("aturan", "parameter ambang_pa_umum: anomali[1]"): (None, '"AN-35"'),
         },
     ),
     "a reading": (
@@ -193,7 +178,7 @@ def test_a_changed_part_of_a_rule_is_named_before_and_after(
     assert beneath(changes) == expected
 
 
-def test_a_changed_basis_is_named_with_what_it_adds(engine: Engine, office: Profile, tmp_path: Path) -> None:
+def test_a_changed_basis_is_named(engine: Engine, office: Profile, tmp_path: Path) -> None:
     old = "            kutipan: Jika PPK menyetujui"
     read = ("dasar: tafsir", "anomali: [AN-23]", "penjelasan: Dibaca begitu.")
     new = "".join(f"            {line}\n" for line in read) + old
@@ -201,8 +186,6 @@ def test_a_changed_basis_is_named_with_what_it_adds(engine: Engine, office: Prof
     rule = "aturan persetujuan-adendum-disetujui"
     assert changed == {
         ("aturan", f"{rule}: dasar"): ('"tersurat"', '"tafsir"'),
-        ("aturan", f"{rule}: anomali[1]"): (None, '"AN-23"'),
-        ("aturan", f"{rule}: penjelasan"): (None, '"Dibaca begitu."'),
     }
 
 
@@ -212,11 +195,9 @@ def test_a_rule_that_the_case_never_met_does_not_matter(engine: Engine, office: 
     assert found(signed(engine, office), other, office) == []
 
 
-def test_another_first_day_of_the_regulation_is_named(engine: Engine, office: Profile, tmp_path: Path) -> None:
+def test_another_first_day_of_the_regulation_does_not_matter(engine: Engine, office: Profile, tmp_path: Path) -> None:
     later = with_rules(tmp_path, "regulasi.yaml", 'berlaku_sejak: "2020-03-18"', 'berlaku_sejak: "2020-03-25"')
-    assert beneath(found(signed(engine, office), later, office)) == {
-        ("aturan", "peraturan perbup-balangan-21-2020: berlaku sejak"): ('"2020-03-18"', '"2020-03-25"')
-    }
+    assert found(signed(engine, office), later, office) == []
 
 
 def test_where_a_rule_stands_in_its_file_does_not_matter(engine: Engine, office: Profile, tmp_path: Path) -> None:
@@ -273,35 +254,12 @@ def test_a_block_and_a_template_that_no_paper_uses_do_not_matter(
     assert found(sheet, engine, own) == []
 
 
-def test_a_changed_declaration_of_an_own_folder_is_named(engine: Engine, office: Profile, tmp_path: Path) -> None:
+def test_template_edits_that_change_no_word_do_not_matter(engine: Engine, office: Profile, tmp_path: Path) -> None:
     folder = templates(tmp_path)
-    own = evolve(office, templates=TemplateFolder(folder))
-    sheet = signed(engine, own)
     with (folder / "isian" / "bapp.yaml").open("a", encoding="utf-8") as declared:
         declared.write("# diubah kantor\n")
-    assert set(beneath(found(sheet, engine, own))) == {("templat", "isian/bapp.yaml")}
-
-
-@pytest.mark.lama
-def test_a_changed_declaration_of_a_paper_is_named(tmp_path: Path) -> None:
-    """By the command in a copy of the program: declarations are those of the installation."""
-    for name in ("pbj_rules", "rules", "doc_templates"):
-        shutil.copytree(HOME / name, tmp_path / name, ignore=shutil.ignore_patterns("__pycache__"))
-    (tmp_path / "kasus.json").write_text(json.dumps(CASE, default=str, ensure_ascii=False), encoding="utf-8")
-
-    def pbj(*arguments: str) -> subprocess.CompletedProcess[str]:
-        command = [sys.executable, "-m", "pbj_rules.cli.main", *arguments]
-        environment = {**os.environ, "PYTHONPATH": str(tmp_path)}
-        return subprocess.run(command, cwd=tmp_path, env=environment, capture_output=True, text=True, check=False)
-
-    assert pbj("review", "kasus.json", "--out", "tinjauan").returncode == 0
-    assert pbj("review", "--verify", "--out", "tinjauan").returncode == 0
-    file = tmp_path / "doc_templates" / "isian" / "bapp.yaml"
-    file.write_text(file.read_text(encoding="utf-8") + "# lain\n", encoding="utf-8")
-    done = pbj("review", "--verify", "--out", "tinjauan")
-    assert done.returncode == 1
-    (line,) = [row for row in done.stdout.splitlines() if row.startswith(("templat", "aturan", "fakta", "naskah"))]
-    assert line.split() == ["templat", "isian/bapp.yaml", "berubah"]
+    touched(folder / "bapp.docx", b"<w:body>", b"<w:body><w:p/>")
+    assert found(signed(engine, office), engine, evolve(office, templates=TemplateFolder(folder))) == []
 
 
 # The office.
@@ -326,9 +284,11 @@ OFFICES: dict[str, tuple[Callable[[Profile], Profile], dict[tuple[str, str], tup
         lambda office: evolve(office, kop=evolve(office.kop, nama="BAGIAN LAIN")),
         {("profil", "kop.nama"): ('"BAGIAN PENGADAAN BARANG DAN JASA"', '"BAGIAN LAIN"')},
     ),
-    "a margin": (
-        lambda office: evolve(office, halaman=evolve(office.halaman, tepi_mm=evolve(office.halaman.tepi_mm, kiri=30))),
-        {("profil", "halaman.tepi_mm.kiri"): ("25", "30")},
+    "a margin and the emblem": (
+        lambda office: evolve(
+            office, logo=None, halaman=evolve(office.halaman, tepi_mm=evolve(office.halaman.tepi_mm, kiri=30))
+        ),
+        {},
     ),
 }
 
@@ -340,13 +300,5 @@ def test_a_changed_part_of_the_profile_is_named_as_its_file_has_it(
     engine: Engine,
     office: Profile,
 ) -> None:
-    assert beneath(found(signed(engine, office), engine, change(office))) == expected
-
-
-def test_a_changed_emblem_is_named(engine: Engine, office: Profile) -> None:
-    assert office.logo is not None
-    other = evolve(office, logo=office.logo + b"\0")
-    changes = found(signed(engine, office), engine, other)
-    assert set(beneath(changes)) == {("profil", "logo")}
-    assert len(papers(changes)) == 10
-    assert set(beneath(found(signed(engine, office), engine, evolve(office, logo=None)))) == {("profil", "logo")}
+    changes = found(signed(engine, office), engine, change(office))
+    assert (beneath(changes), bool(changes)) == (expected, bool(expected))

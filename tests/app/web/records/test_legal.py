@@ -10,8 +10,10 @@ from docx import Document
 from lxml.html import fromstring
 from starlette.testclient import TestClient
 
+from pbj_rules.app.desk import Desk
 from pbj_rules.runtime.resources import samples_directory
 from tests.app.web.pages import words_of
+from tests.app.web.records.test_issued import CASE
 from tests.yaml_files import load_yaml
 
 SAMPLE = samples_directory() / "tender-seleksi" / "barang-di-atas-100-miliar-ditetapkan-pa.yaml"
@@ -56,6 +58,30 @@ def test_a_signature_lapses_when_an_answer_changes_and_says_what_did(program: Te
     assert re.search(r"Jumlah penawaran: \d 7 ", lapsed)
     assert re.search(r"[1-9]\d* naskah karena itu berbunyi lain", lapsed)
     assert "Disetujui" in signed(program, package, putusan="setuju")
+
+
+def test_approval_lapses_only_for_its_own_words_and_keeps_its_note(desk, program):
+    desk.begin(CASE, "Ani")
+    desk.sign(1, "Sari", desk.review(1).seal, agreed=True, note="Sudah sesuai")
+    desk.issue(1, "Ani", "hps")
+    health, *others = desk.settings.read()["profil"]["perangkat_daerah"]
+    others = [{**one, "nama": f"{one['nama']} Baru"} for one in others]
+    unused = {"tembusan": {"kuitansi": ["Arsip"]}, "halaman": {"tepi_mm": {"kiri": 30}}}
+    desk = Desk.open(desk.office().folder)
+    desk.settings.change({"perangkat_daerah": [health, *others], **unused})
+    desk.fill(1, "Ani", {"isian.kuitansi.tanggal": "2020-08-03", "kasus": "nama-lain"})
+    assert not desk.review(1).has_changed
+
+    health["pejabat"]["ppk"]["nama"] = "Budi Baru"
+    desk.settings.change({"perangkat_daerah": [health, *others]})
+    review = desk.review(1)
+    assert [(one.then, one.now) for one in review.differences()] == [("Nama PPK Contoh", "Budi Baru")]
+    assert any("Nama PPK Contoh" in one.then and "Budi Baru" in one.now for one in review.list_reworded())
+
+    desk.fill(1, "Ani", {"fakta.perlu_pendampingan": True})
+    lapsed = box(program, "/paket/1")
+    assert "Persetujuan Sari gugur Catatannya: Sudah sesuai" in lapsed
+    assert "XX" in lapsed
 
 
 def test_a_package_is_returned_with_a_note_and_not_without(program: TestClient, package: str) -> None:
