@@ -75,7 +75,7 @@ class SeriesReport:
         warnings = [str(one) for one in self.ganda]
         warnings += [
             f"“{name}” dianggap nama lama {unit.nama}, dan deretnya dilanjutkan. Catat sebagai `alias` supaya "
-            "kop, pejabat, dan akunnya pasti ikut; bila unit lain, cantumkan keduanya dalam profil"
+            "kop, pejabat, dan akunnya ikut; bila unit lain, cantumkan keduanya dalam profil"
             for unit in self.unit
             for name in unit.dugaan
         ]
@@ -103,7 +103,7 @@ def report_series(office: Office, *, use_profile: bool = True) -> SeriesReport:
 
 
 def find_former_names(office: Office) -> dict[str, str]:
-    """Return the current name, by folded former name, of the units that were renamed by editing the profile."""
+    """Return the current name, by folded former name, of the units whose letterhead shows them to be renamed."""
     with office.store.reading() as kept:
         roster = Roster.load(kept.connection)
     roster.apply_profile(office.profile)
@@ -132,7 +132,8 @@ def continue_series(
         last = max((one.terakhir for one in book.list_series() if astuple(one)[:3] == (name, paper, year)), default=0)
         if number <= last:
             message, expected = f"deret ini sudah sampai nomor {last}", f"paling kecil {last + 1}"
-            raise InputError.of(message, path="berikut", expected=expected, kode="nomor-sudah-dipakai")
+            remedy = "bila nomor itu salah ketik, koreksi naskahnya dengan nomor yang benar"
+            raise InputError.of(message, path="berikut", expected=expected, remedy=remedy, kode="nomor-sudah-dipakai")
         book.set_start(name, paper, year, number, who, when)
 
 

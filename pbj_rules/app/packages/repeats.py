@@ -1,4 +1,4 @@
-"""Finds, before issuing, the papers whose number another paper already prints. Nothing is reserved."""
+"""Finds, before issuing, the numbers that another paper prints or that move a series far. Nothing is reserved."""
 
 from __future__ import annotations
 
@@ -11,16 +11,18 @@ from pbj_rules.documents.fields.blanks import Blanks
 from pbj_rules.documents.papers.draft_states import DraftState
 from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.letters import Letter
-from pbj_rules.documents.papers.numbering import paper_number
+from pbj_rules.documents.papers.numbering import has_running_number, paper_number, running_number
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.documents.papers.rendering import Ready
 from pbj_rules.office.prepared import PreparedCase
 from pbj_rules.office.store import Numbering
+from pbj_rules.office.store.number_doubts import describe_doubts
+from pbj_rules.office.store.numbers import parse_running
 from pbj_rules.office.store.series import find_next, has_printed, select_printed
 from pbj_rules.office.store.tables import CASES
 from pbj_rules.office.store.units import Roster
 
-__all__ = ["Repeat", "predict_repeats"]
+__all__ = ["Repeat", "predict_repeats", "question_number"]
 
 
 @frozen
@@ -65,10 +67,28 @@ def predict_repeats(prepared: PreparedCase, drafts: Mapping[str, DraftState | Re
     return {name: repeat for name, repeat in found.items() if repeat}
 
 
+def question_number(prepared: PreparedCase, draft: Rendered | Ready) -> str:
+    """Return what to ask before a complete draft is issued, as `Paper.catatan` would then say it; else nothing."""
+    profile, number, day = prepared.profile, draft.context["nomor"], draft.context["tanggal"]
+    letter = ValueGraph(prepared.case, profile, None, prepared.productions).register.letter(draft.production, day)
+    with prepared.office.store.reading() as kept:
+        year, running = letter.day.year, None
+        if isinstance(number, str):
+            year, written = running_number(profile, letter.paper, number, day, letter.office) or (year, "")
+            running = parse_running(written)
+        elif "nomor" in draft.compiled.variables and has_running_number(profile, letter.paper, letter.office):
+            roster = Roster.load(kept.connection)
+            roster.apply_profile(profile)
+            running = find_next(kept.connection, roster.add(letter.office), letter.paper, year, letter)
+        if running is None:
+            return ""
+        return describe_doubts(kept.connection, profile, letter, year, running, typed=isinstance(number, str))
+
+
 def _predict_number(numbers: Numbering, profile: Profile, letter: Letter, unit: int, *, is_numbered: bool) -> str:
     def find_running(day: date) -> str:
         had = numbers.given_before(letter) if is_numbered else None
-        return had or str(find_next(numbers.connection, unit, letter.paper, day.year))
+        return had or str(find_next(numbers.connection, unit, letter.paper, day.year, letter))
 
     return str(
         paper_number(profile, letter.paper, Blanks().blank("nomor", "nomor"), letter.day, find_running, letter.office)

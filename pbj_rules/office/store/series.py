@@ -10,6 +10,8 @@ from typing import Any, Final
 from attrs import asdict, frozen
 from sqlalchemy import ColumnElement, Connection, Row, Table, and_, exists, func, insert, select, update
 
+from pbj_rules.documents.papers.letters import Letter
+from pbj_rules.office.store.positions import REPLACED, SAME_PAPER, find_corrected, find_position
 from pbj_rules.office.store.tables import CASES, ISSUED, NUMBERS, PRINTED, STARTS, UNIT_NAMES
 from pbj_rules.office.store.units import Roster
 from pbj_rules.values.names import fold_name, fold_number
@@ -21,17 +23,15 @@ __all__ = [
     "SeriesBook",
     "describe_printed",
     "find_next",
+    "find_start",
     "has_printed",
     "match_series",
     "select_printed",
 ]
 
 _ANY_PRINTED: Final = select(PRINTED.c.terbit).limit(1)
-_SAME_PAPER: Final = and_(
-    *(ISSUED.c[name] == NUMBERS.c[name] for name in ("kasus", "naskah", "pembuatan", "koreksi", "putaran"))
-)
 # The numbers of an old register whose paper was neither adopted nor declared lost.
-MISSING_ORIGINAL: Final = and_(NUMBERS.c.asal != "", NUMBERS.c.tanpa_asli == "", ~exists().where(_SAME_PAPER))
+MISSING_ORIGINAL: Final = and_(NUMBERS.c.asal != "", NUMBERS.c.tanpa_asli == "", ~exists().where(SAME_PAPER))
 
 
 @frozen
@@ -86,14 +86,23 @@ class SeriesBook:
         starts = self.connection.execute(select(STARTS).order_by(STARTS.c.id)).all()
         last = {(None if one.unit is None else names[one.unit].unit, one.naskah, one.tahun): 0 for one in starts}
         highest = select(of.kantor, of.naskah, of.tahun, func.max(of.urut)).group_by(of.kantor, of.naskah, of.tahun)
+        written = defaultdict(list)
         for name, paper, year, number in self.connection.execute(highest):
             key = self.roster.find(name), paper, year
             last[key] = max(number, last.get(key, 0))
+            written[key].append(name)
+        replaced = select(of.kantor, of.naskah, of.tahun).join_from(NUMBERS, ISSUED, SAME_PAPER).where(REPLACED)
+        corrected = {(self.roster.find(name), paper, year) for name, paper, year in self.connection.execute(replaced)}
         found = []
         for (unit, paper, year), number in last.items():
             own = (one for one in starts if one.tahun == year and (one.unit is None or names[one.unit].unit == unit))
             name = None if unit is None else self.roster.list_names(unit)[0]
-            found.append(Series(name, paper, year, number, _choose_next(number, own, paper)))
+            start = _choose_start(own, paper)
+            position = number, max(number + 1, start)
+            if (unit, paper, year) in corrected:
+                series = and_(of.kantor.in_(written[unit, paper, year]), of.naskah == paper, of.tahun == year)
+                position = find_position(self.connection, series, start)
+            found.append(Series(name, paper, year, *position))
         return tuple(sorted(found, key=lambda one: (-one.tahun, one.unit or "", one.naskah or "")))
 
     def set_start(self, unit: str | None, paper: str | None, year: int, number: int, who: str, when: datetime) -> None:
@@ -123,10 +132,8 @@ class SeriesBook:
         of, other, key = table.c, table.alias(), "urut" if table is NUMBERS else "kunci"
         same = (other.c[name] == of[name] for name in ("unit", "naskah", "tahun", key))
         paper = NUMBERS if table is NUMBERS else ISSUED
-        joined = NUMBERS.outerjoin(ISSUED, _SAME_PAPER) if table is NUMBERS else PRINTED.join(ISSUED)
-        later = ISSUED.alias()
-        own = (later.c[name] == ISSUED.c[name] for name in ("kasus", "naskah", "pembuatan", "putaran"))
-        replaced = exists().where(*own, later.c.id > ISSUED.c.id).label("diganti")
+        joined = NUMBERS.outerjoin(ISSUED, SAME_PAPER) if table is NUMBERS else PRINTED.join(ISSUED)
+        replaced = REPLACED.label("diganti")
         statement = (
             select(of.kantor, of.naskah, of.tahun, of[key].label("kunci"))
             .add_columns(CASES.c.nama, paper.c.pembuatan, paper.c.koreksi, paper.c.putaran, ISSUED.c.nomor, replaced)
@@ -152,18 +159,24 @@ def match_series(unit: int | None, paper: str, year: int) -> ColumnElement[bool]
     return and_(NUMBERS.c.unit == unit, NUMBERS.c.naskah == paper, NUMBERS.c.tahun == year)
 
 
-def find_next(connection: Connection, unit: int, paper: str, year: int) -> int:
-    """Return the next running number of a series."""
-    last = connection.scalar(select(func.max(NUMBERS.c.urut)).where(match_series(unit, paper, year))) or 0
+def find_next(connection: Connection, unit: int, paper: str, year: int, letter: Letter | None = None) -> int:
+    """Return the next running number of a series; for ``letter``, which may correct a mistyped one."""
+    series = match_series(unit, paper, year)
+    corrected = None if letter is None else find_corrected(connection, series, letter)
+    return find_position(connection, series, find_start(connection, unit, paper, year), corrected)[1]
+
+
+def find_start(connection: Connection, unit: int, paper: str, year: int) -> int:
+    """Return the number from which a series was told to continue, else 1."""
     own = STARTS.c.unit.is_(None) | STARTS.c.unit.in_(select(UNIT_NAMES.c.kunci).where(UNIT_NAMES.c.unit == unit))
-    return _choose_next(last, connection.execute(select(STARTS).where(own, STARTS.c.tahun == year)), paper)
+    return _choose_start(connection.execute(select(STARTS).where(own, STARTS.c.tahun == year)), paper)
 
 
-def _choose_next(last: int, starts: Iterable[Row[Any]], paper: str | None) -> int:
-    """The most specific setting counts, then the latest; a series never goes back."""
+def _choose_start(starts: Iterable[Row[Any]], paper: str | None) -> int:
+    """The most specific setting counts, then the latest."""
     own = [one for one in starts if one.naskah in (None, paper)]
     start = max(own, key=lambda one: (one.naskah is not None, one.unit is not None, one.id), default=None)
-    return max(last + 1, int(start.berikut) if start else 1)
+    return int(start.berikut) if start else 1
 
 
 def has_printed(connection: Connection) -> bool:

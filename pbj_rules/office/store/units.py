@@ -42,7 +42,8 @@ class UnitName:
     urutan: str = ""
 
 
-# How a unit that was renamed in the profile is recognised, the best evidence first. The last is only a guess.
+# How a unit that was renamed in the profile is recognised, the best evidence first. The others only guess:
+# another unit may have moved into the same building, or the same place in the list.
 _EVIDENCE: Final[tuple[Callable[[UnitName, UnitName], bool], ...]] = (
     lambda old, new: new.kop in (old.kop, old.kunci),
     lambda old, new: bool(new.alamat) and new.alamat in old.alamat,
@@ -84,13 +85,22 @@ class Roster:
         return [name.nama for name in sorted(own, key=lambda name: not name.utama)]
 
     def map_former_names(self) -> dict[str, str]:
-        """Return the current name by folded former name, where the letterhead or address confirms the rename."""
+        """Return the current name by folded former name, where the name on the letterhead confirms the rename."""
         listed = {name.unit: name for name in self.names.values() if name.urutan}
+        letterheads = Counter(name.kop for name in listed.values())  # the sections of a secretariat share one
         return {
             old.kunci: new.nama
             for old in self.names.values()
-            if not old.utama and (new := listed.get(old.unit)) and any(same(old, new) for same in _EVIDENCE[:-1])
+            if not old.utama and (new := listed.get(old.unit)) and _EVIDENCE[0](old, new) and letterheads[new.kop] == 1
         }
+
+    def list_guesses(self, unit: int, profile: Profile) -> list[str]:
+        """Return the former names of a listed unit that neither an alias nor its letterhead confirms."""
+        current, *former = self.list_names(unit)
+        if not former or current not in profile.perangkat_daerah:
+            return []
+        key, confirmed = profile.defaults.unit_key, self.map_former_names()
+        return [name for name in former if key(name) != key(current) and fold_name(name) not in confirmed]
 
     def merge(self, unit: int, into: int) -> None:
         """Make all names of a unit aliases of another."""
@@ -125,9 +135,10 @@ class Roster:
                 elif other != unit:
                     self.names[key] = UnitName(key, alias, unit, utama=False)
         gone = [name for name in self.names.values() if name.utama and name.unit not in taken]
-        self.names |= {name.kunci: evolve(name, urutan="") for name in gone}
         listed = {name.unit for name in before.values() if name.urutan}
         self._follow_renames(gone, [self.names[key] for key in entries if self.names[key].unit not in listed], before)
+        # These were removed, not renamed: a unit that is added later at their address is another one.
+        self.names |= {name.kunci: UnitName(name.kunci, name.nama, name.unit) for name in gone if name.urutan}
 
     def _place_office(self, profile: Profile) -> int:
         name = profile.kantor.nama

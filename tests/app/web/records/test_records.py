@@ -49,16 +49,16 @@ def test_repeated_number_is_announced_before_issuing(program, desk):
     assert len(desk.office().numbers()) == 1
 
 
-@pytest.mark.parametrize("moved", [False, True])
 @pytest.mark.usefixtures("own_folder")
-def test_renamed_unit_keeps_letterhead_and_officials_unless_nothing_confirms_it(desk, moved):
+@pytest.mark.parametrize("guessed", [False, True])
+def test_renamed_unit_keeps_its_officials_only_if_the_letterhead_confirms_it(desk, guessed):
     folder, case = desk.office().folder, load_tender()
     before = desk.begin(case, "Ani").drafts["hps"].context
-    edit_profile(folder, NAME, LETTERHEAD, *([("Contoh Nomor 2", "Baru")] if moved else []))
+    edit_profile(folder, NAME, *([LETTERHEAD] if guessed else []))
     after = Desk.open(folder).package(1).drafts["hps"].context
-    assert after["kop"]["nama"] == ("DINAS KESEHATAN" if moved else "DINAS BARU")
-    if not moved:
-        assert after["ppk"]["nama"] == before["ppk"]["nama"]
+    assert after["kop"]["nama"] == "DINAS KESEHATAN"
+    assert (after["ppk"]["nama"] == before["ppk"]["nama"]) != guessed
+    if not guessed:
         assert Desk.open(folder).issue(1, "Ani", "hps").nomor == "027/1/HPS/2020"
         assert Office.open(folder).prepare(case).drafts[0].context["ppk"]["nama"] == before["ppk"]["nama"]
         assert Office.open(folder).former_names == {"dinaskesehatan": "Dinas Baru"}

@@ -1,0 +1,72 @@
+"""Questions a running number that moves its series far, or that rests on a guessed rename of its unit."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from sqlalchemy import ColumnElement, Connection, exists, select
+
+from pbj_rules.documents.papers.letters import Letter
+from pbj_rules.office.store.positions import FAR, SAME_PAPER, find_corrected, find_position
+from pbj_rules.office.store.series import find_start, match_series
+from pbj_rules.office.store.tables import CASES, NUMBERS
+from pbj_rules.office.store.units import Roster
+from pbj_rules.values.names import fold_name
+
+if TYPE_CHECKING:
+    from pbj_rules.documents.papers.profile import Profile
+
+__all__ = ["describe_doubts"]
+
+
+def describe_doubts(
+    connection: Connection, profile: Profile, letter: Letter, year: int, number: int, *, typed: bool
+) -> str:
+    """Return what is doubtful about the running number of a paper that is not stored yet; empty if nothing is."""
+    roster = Roster.load(connection)
+    roster.apply_profile(profile)
+    unit = roster.add(letter.office)
+    own = NUMBERS.c.kasus.in_(select(CASES.c.id).where(CASES.c.nama == letter.case))
+    being_issued = own & (NUMBERS.c.asal == "") & ~exists().where(SAME_PAPER).correlate(NUMBERS)
+    series, start = (
+        match_series(unit, letter.paper, year) & ~being_issued,
+        find_start(connection, unit, letter.paper, year),
+    )
+    doubts = (
+        *_describe_jump(connection, series, start, letter, number, typed=typed),
+        *_describe_guess(connection, series, roster.list_guesses(unit, profile), letter, roster.list_names(unit)[0]),
+    )
+    return ". ".join(doubts)
+
+
+def _describe_jump(
+    connection: Connection, series: ColumnElement[bool], start: int, letter: Letter, number: int, *, typed: bool
+) -> Iterator[str]:
+    last, expected = find_position(connection, series, start)
+    if number - expected >= FAR:
+        yield (
+            f"Nomor urut {number} jauh melampaui nomor berikutnya, {expected}, sehingga deret berlanjut dari "
+            f"{number + 1}. Bila salah ketik, ganti nomornya (sesudah terbit: dengan koreksi) supaya deret kembali"
+        )
+    corrected = find_corrected(connection, series, letter) if last - number >= FAR else None
+    # Whoever types the very number that was due has already said that the jump was a mistake.
+    if corrected and not (typed and number == find_position(connection, series, start, corrected)[1]):
+        yield (
+            f"Nomor urut {corrected} dianggap salah ketik, sehingga deret kembali ke {number}. Bila deret memang "
+            f"sudah sampai {last}, beri koreksi ini nomor urut {expected} atau lanjutkan deretnya di halaman Nomor"
+        )
+
+
+def _describe_guess(
+    connection: Connection, series: ColumnElement[bool], guesses: list[str], letter: Letter, current: str
+) -> Iterator[str]:
+    if not guesses:
+        return
+    names = {fold_name(name) for name in (letter.office, *connection.scalars(select(NUMBERS.c.kantor).where(series)))}
+    shared = [name for name in guesses if fold_name(name) in names]
+    if shared and len(names) > 1:
+        yield (
+            f"“{shared[0]}” diduga nama lama {current}, sehingga keduanya memakai satu deret. Bila benar, catat "
+            "sebagai alias di halaman Nomor; bila unit lain, cantumkan keduanya dalam profil"
+        )

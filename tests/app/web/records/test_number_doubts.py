@@ -1,0 +1,81 @@
+"""A mistyped number and a guessed rename are questioned, and neither moves a series for good."""
+
+from pbj_rules.app.desk import Desk
+from pbj_rules.app.packages.repeats import question_number
+from tests.app.web.records.test_issued import CASE
+from tests.office.store.test_series import HEALTH, LETTERHEAD, NAME, edit_profile
+
+
+def issue(desk, package, number=None, corrects=None):
+    """Issue a new or corrected HPS. Return its running number and warning, which the page asks beforehand."""
+    if corrects is None:
+        assert desk.begin(CASE | {"kasus": f"k{package}"}, "Ani").id == package
+    correction = corrects and {"nomor": f"027/{corrects}/HPS/2020", "sebab": "salah ketik"}
+    values = {"isian.hps.nomor": number and f"027/{number}/HPS/2020", "isian.hps.koreksi": correction}
+    ready = desk.fill(package, "Ani", values)
+    question, paper = question_number(ready.prepared, ready.drafts["hps"]), desk.issue(package, "Ani", "hps")
+    assert paper.catatan.endswith(question)
+    assert bool(question) == bool(paper.catatan)
+    return int(paper.nomor.split("/")[1]), question
+
+
+def get_position(desk):
+    return next((one.terakhir, one.berikut) for one in desk.series().deret if one.unit == HEALTH)
+
+
+def test_mistyped_number_warns_and_its_correction_brings_the_series_back(desk, program):
+    issue(desk, 1)
+    desk.fill(desk.begin(CASE, "Ani").id, "Ani", {"isian.hps.nomor": "027/2026/HPS/2020"})
+    warning = program.post("/api/kasus/2/naskah/hps/terbit").json()["peringatan"]
+    assert "2026 jauh melampaui nomor berikutnya, 2," in warning
+    start = {"berikut": 3, "tahun": 2020, "unit": HEALTH, "naskah": "hps"}
+    assert "oreksi naskahnya" in program.post("/api/deret/lanjut", json=start).text
+    assert issue(desk, 2, 2, corrects=2026) == (2, "")
+    assert get_position(desk) == (2, 3)
+    assert program.post("/api/deret/lanjut", json=start).status_code == 200
+    assert issue(desk, 3) == (3, "")
+
+
+def test_correction_without_a_number_goes_back_and_says_so(desk):
+    assert "jauh melampaui" in issue(desk, 1, 2026)[1]
+    number, warning = issue(desk, 1, corrects=2026)
+    assert (number, get_position(desk)) == (1, (1, 2))
+    assert "2026 dianggap salah ketik" in warning
+
+
+def test_series_goes_back_past_later_papers_and_then_skips_their_numbers(address, desk):
+    desk = Desk.open(desk.office().folder, database=address)
+    assert [issue(desk, 1, 3), issue(desk, 2), issue(desk, 1, 1, corrects=3)] == [(3, ""), (4, ""), (1, "")]
+    assert [issue(desk, 3), issue(desk, 4), get_position(desk)] == [(2, ""), (5, ""), (5, 6)]
+
+
+def test_meant_jump_survives_an_ordinary_correction(desk):
+    issue(desk, 1, 147)
+    assert [issue(desk, 2), issue(desk, 1, corrects=147)] == [(148, ""), (149, "")]
+    desk.continue_series(500, "Ani")
+    assert [issue(desk, 3, 500), issue(desk, 3, corrects=500)] == [(500, ""), (501, "")]
+
+
+def test_unit_added_at_a_removed_units_address_is_another_unit(desk):
+    desk = Desk.open(desk.office().folder)
+    issue(desk, 1)
+    gone, *units = desk.settings.read()["profil"]["perangkat_daerah"]
+    desk.settings.change({"perangkat_daerah": units})
+    new = gone | {"nama": "Dinas Perikanan", "kop": gone["kop"] | {"nama": "DINAS PERIKANAN"}}
+    desk.settings.change({"perangkat_daerah": [*units, new]})
+    assert desk.package(1).drafts["hps"].context["kop"]["nama"] == "DINAS KESEHATAN"
+    desk.begin(CASE | {"paket": CASE["paket"] | {"perangkat_daerah": "Dinas Perikanan"}}, "Ani")
+    assert desk.issue(2, "Ani", "hps").nomor == "027/1/HPS/2020"
+    assert [one.alias for one in desk.series().unit if one.alias] == []
+
+
+def test_guessed_rename_keeps_the_series_and_is_questioned_until_confirmed(desk, monkeypatch):
+    desk = Desk.open(desk.office().folder)
+    issue(desk, 1)
+    edit_profile(desk.office().folder, NAME, LETTERHEAD)
+    monkeypatch.setitem(CASE, "paket", CASE["paket"] | {"perangkat_daerah": "Dinas Baru"})
+    number, warning = issue(desk, 2)
+    assert (number, warning.partition(",")[0]) == (2, "“Dinas Kesehatan” diduga nama lama Dinas Baru")
+    desk.alias_unit("Dinas Baru", HEALTH)
+    assert issue(desk, 3) == (3, "")
+    assert desk.package(1).drafts["hps"].context["kop"]["nama"] == "DINAS BARU"
