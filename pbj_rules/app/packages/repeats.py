@@ -13,7 +13,7 @@ from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.letters import Letter
 from pbj_rules.documents.papers.numbering import has_running_number, paper_number, running_number
 from pbj_rules.documents.papers.profile import Profile
-from pbj_rules.documents.papers.rendering import Ready
+from pbj_rules.documents.papers.rendering import Ready, Rendered
 from pbj_rules.office.prepared import PreparedCase
 from pbj_rules.office.store import Numbering
 from pbj_rules.office.store.number_doubts import describe_doubts

@@ -191,6 +191,9 @@ class SeriesSource(KeepingSource, Protocol):
     def find_repeat(self, letter: Letter, number: str, /) -> tuple[Letter, bool] | None:
         """Return an issued paper that prints this number, and whether it is of the same series."""
 
+    def question_number(self, letter: Letter, profile: Profile, /, *, typed: bool) -> str:
+        """Return what is doubtful about the running number just given to a paper; empty if nothing is."""
+
     def keep_paper(self, paper: IssuedPaper, content: bytes, /, *, may_repeat: bool = False) -> None:
         """Store a paper. Without ``may_repeat`` the database refuses a number that its series has printed."""
 

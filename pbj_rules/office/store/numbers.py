@@ -28,6 +28,7 @@ from pbj_rules.documents.papers.letters import IssuedPaper, Letter, Package
 from pbj_rules.documents.papers.printed_values import PrintedValues
 from pbj_rules.errors import InputError
 from pbj_rules.office.store.faults import not_a_store
+from pbj_rules.office.store.number_doubts import describe_doubts
 from pbj_rules.office.store.series import MISSING_ORIGINAL, describe_printed, find_next, match_series
 from pbj_rules.office.store.tables import CASES, ISSUED, ISSUED_VALUES, NUMBERS, PRINTED
 from pbj_rules.office.store.units import ensure_unit, find_unit, sync_profile
@@ -35,7 +36,7 @@ from pbj_rules.office.store.units import ensure_unit, find_unit, sync_profile
 if TYPE_CHECKING:
     from pbj_rules.documents.papers.profile import Profile
 
-__all__ = ["GivenNumber", "Numbering"]
+__all__ = ["GivenNumber", "Numbering", "parse_running"]
 
 # Beyond this, what somebody typed where a running number stands is none, and nobody counts up to it.
 LARGEST: Final = 1_000_000
@@ -86,13 +87,13 @@ class Numbering:
 
     def holder(self, office: str, paper: str, year: int, number: str) -> Letter | None:
         """See `NumberSource`."""
-        urut, series = _counted(number), match_series(find_unit(self.connection, office), paper, year)
+        urut, series = parse_running(number), match_series(find_unit(self.connection, office), paper, year)
         given = self.given(series, NUMBERS.c.urut == urut) if urut else ()
         return given[0].letter if given else None
 
     def note(self, letter: Letter, year: int, number: str) -> None:
         """See `NotingSource`. The series goes on after it; a number that is put right later is free again."""
-        if urut := _counted(number):
+        if urut := parse_running(number):
             self.write(letter, year, urut)
 
     def issued_of(self, case: str, package: Package) -> tuple[IssuedPaper, ...]:
@@ -128,6 +129,13 @@ class Numbering:
             return in_series[0].letter, True
         # Within a case, an annex may bear the number of its contract.
         return next(((one.letter, False) for one in papers if one.letter.case != letter.case), None)
+
+    def question_number(self, letter: Letter, profile: Profile, *, typed: bool) -> str:
+        """See `SeriesSource`."""
+        given = self.given(CASES.c.nama == letter.case, _is_of(NUMBERS, letter))[:1]
+        return "".join(
+            describe_doubts(self.connection, profile, letter, one.year, one.number, typed=typed) for one in given
+        )
 
     def keep_paper(self, paper: IssuedPaper, content: bytes, *, may_repeat: bool = False) -> None:
         """See `SeriesSource`."""
@@ -213,7 +221,7 @@ class Numbering:
             changed = {"urut": number, "tanggal": letter.day, "ganda": had.ganda if number == had.urut else 0}
             self.connection.execute(update(NUMBERS).where(same, NUMBERS.c.kantor == had.kantor).values(changed))
             return number
-        number = number or find_next(self.connection, unit, letter.paper, year)
+        number = number or find_next(self.connection, unit, letter.paper, year, letter)
         paper = {"kantor": letter.office, "unit": unit, "naskah": letter.paper, "tahun": year, "urut": number}
         made_by = {"kasus": case, "pembuatan": letter.production, "koreksi": letter.corrects, "tanggal": letter.day}
         self.connection.execute(insert(NUMBERS).values(**paper, **made_by))
@@ -271,7 +279,7 @@ def _about(row: RowMapping) -> Package:
     return Package(row[CASES.c.kode], row[CASES.c.sebutan], row[CASES.c.perihal])
 
 
-def _counted(written: str) -> int | None:
+def parse_running(written: str) -> int | None:
     """The running number that somebody wrote, where it is one that a series comes to."""
     digits = written.lstrip("0")
     return int(digits) if digits.isdecimal() and len(digits) < 8 and int(digits) <= LARGEST else None

@@ -10,6 +10,7 @@ from sqlalchemy import insert, select
 from pbj_rules import InputError, Office
 from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
+from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.office.series import add_unit_name, continue_series, report_series
 from pbj_rules.office.store.tables import NUMBERS
 from pbj_rules.values.names import fold_name, fold_number
@@ -154,6 +155,19 @@ def test_series_continue_where_they_are_told(address):
     ):
         with pytest.raises(InputError, match=told):
             continue_series(office, number, "Ani", NOW, None, unit, paper)
+
+
+def test_series_returns_from_a_corrected_number_and_later_skips_it(store):
+    def keep(case, number=None, corrects=""):
+        paper = evolve(letter(case), corrects=corrects)
+        with store.numbering() as numbers:
+            number = numbers.write(paper, 2020, number)
+            numbers.keep_paper(IssuedPaper(paper, f"{number}/X", f"kode{number}", {}), b"")
+        return number
+
+    assert [keep("a", 3), keep("b"), keep("a", 1, "3/X"), keep("c"), keep("d")] == [3, 4, 1, 2, 5]
+    assert [keep("e", 2026), keep("e", corrects="2026/X"), keep("f")] == [2026, 6, 7]
+    assert [keep("g", 2025), keep("h")] == [2025, 2027]  # a later jump beside the mistyped number counts
 
 
 def test_register_fits_its_columns_and_sets_series(folder, capsys):

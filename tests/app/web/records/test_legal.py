@@ -60,14 +60,15 @@ def test_a_signature_lapses_when_an_answer_changes_and_says_what_did(program: Te
     assert "Disetujui" in signed(program, package, putusan="setuju")
 
 
-def test_approval_lapses_only_for_its_own_words_and_keeps_its_note(desk, program):
+@pytest.mark.slow
+def test_approval_lapses_only_for_its_own_words_and_keeps_its_note(own_folder, program):
+    desk = Desk.open(own_folder)
     desk.begin(CASE, "Ani")
     desk.sign(1, "Sari", desk.review(1).seal, agreed=True, note="Sudah sesuai")
     desk.issue(1, "Ani", "hps")
     health, *others = desk.settings.read()["profil"]["perangkat_daerah"]
     others = [{**one, "nama": f"{one['nama']} Baru"} for one in others]
     unused = {"tembusan": {"kuitansi": ["Arsip"]}, "halaman": {"tepi_mm": {"kiri": 30}}}
-    desk = Desk.open(desk.office().folder)
     desk.settings.change({"perangkat_daerah": [health, *others], **unused})
     desk.fill(1, "Ani", {"isian.kuitansi.tanggal": "2020-08-03", "kasus": "nama-lain"})
     assert not desk.review(1).has_changed

@@ -1,9 +1,13 @@
 """A mistyped number and a guessed rename are questioned, and neither moves a series for good."""
 
+import pytest
+
 from pbj_rules.app.desk import Desk
 from pbj_rules.app.packages.repeats import question_number
 from tests.app.web.records.test_issued import CASE
 from tests.office.store.test_series import HEALTH, LETTERHEAD, NAME, edit_profile
+
+pytestmark = pytest.mark.slow
 
 
 def issue(desk, package, number=None, corrects=None):
@@ -13,9 +17,11 @@ def issue(desk, package, number=None, corrects=None):
     correction = corrects and {"nomor": f"027/{corrects}/HPS/2020", "sebab": "salah ketik"}
     values = {"isian.hps.nomor": number and f"027/{number}/HPS/2020", "isian.hps.koreksi": correction}
     ready = desk.fill(package, "Ani", values)
-    question, paper = question_number(ready.prepared, ready.drafts["hps"]), desk.issue(package, "Ani", "hps")
-    assert paper.catatan.endswith(question)
-    assert bool(question) == bool(paper.catatan)
+    question, paper = (
+        question_number(ready.get_prepared(("hps", 1)), ready.drafts["hps"]),
+        desk.issue(package, "Ani", "hps"),
+    )
+    assert paper.catatan == question
     return int(paper.nomor.split("/")[1]), question
 
 
@@ -43,12 +49,6 @@ def test_correction_without_a_number_goes_back_and_says_so(desk):
     assert "2026 dianggap salah ketik" in warning
 
 
-def test_series_goes_back_past_later_papers_and_then_skips_their_numbers(address, desk):
-    desk = Desk.open(desk.office().folder, database=address)
-    assert [issue(desk, 1, 3), issue(desk, 2), issue(desk, 1, 1, corrects=3)] == [(3, ""), (4, ""), (1, "")]
-    assert [issue(desk, 3), issue(desk, 4), get_position(desk)] == [(2, ""), (5, ""), (5, 6)]
-
-
 def test_meant_jump_survives_an_ordinary_correction(desk):
     issue(desk, 1, 147)
     assert [issue(desk, 2), issue(desk, 1, corrects=147)] == [(148, ""), (149, "")]
@@ -56,8 +56,8 @@ def test_meant_jump_survives_an_ordinary_correction(desk):
     assert [issue(desk, 3, 500), issue(desk, 3, corrects=500)] == [(500, ""), (501, "")]
 
 
-def test_unit_added_at_a_removed_units_address_is_another_unit(desk):
-    desk = Desk.open(desk.office().folder)
+def test_unit_added_at_a_removed_units_address_is_another_unit(own_folder):
+    desk = Desk.open(own_folder)
     issue(desk, 1)
     gone, *units = desk.settings.read()["profil"]["perangkat_daerah"]
     desk.settings.change({"perangkat_daerah": units})
@@ -69,10 +69,10 @@ def test_unit_added_at_a_removed_units_address_is_another_unit(desk):
     assert [one.alias for one in desk.series().unit if one.alias] == []
 
 
-def test_guessed_rename_keeps_the_series_and_is_questioned_until_confirmed(desk, monkeypatch):
-    desk = Desk.open(desk.office().folder)
+def test_guessed_rename_keeps_the_series_and_is_questioned_until_confirmed(own_folder, monkeypatch):
+    desk = Desk.open(own_folder)
     issue(desk, 1)
-    edit_profile(desk.office().folder, NAME, LETTERHEAD)
+    edit_profile(own_folder, NAME, LETTERHEAD)
     monkeypatch.setitem(CASE, "paket", CASE["paket"] | {"perangkat_daerah": "Dinas Baru"})
     number, warning = issue(desk, 2)
     assert (number, warning.partition(",")[0]) == (2, "“Dinas Kesehatan” diduga nama lama Dinas Baru")
