@@ -59,15 +59,17 @@ def test_signed_review_and_account_remain(opened):
         assert store.people.with_password(LOGIN, PASSWORD).name == "Hukum Contoh"
 
 
+@pytest.mark.slow
 def test_approval_lapses_only_for_the_dates_that_its_papers_now_print(opened):
     """That release planned a deadline on Idul Adha; today's schedule avoids it."""
     review = opened[0].review(1)
     changes = [(one.title, one.then, one.now) for one in review.differences()]
-    assert any(one[0].startswith("HPS") and one[1] == "3 Agustus 2020" for one in changes)
+    assert changes[0][:2] == ("Harga Perkiraan Sendiri (HPS): batas akhir pemasukan", "3 Agustus 2020")
     assert [one for one in changes if not one[1].endswith(" 2020") or not one[2].endswith(" 2020")] == []
     assert 0 < review.otherwise < len(review.package.papers)
 
 
+@pytest.mark.slow
 def test_approval_holds_while_the_same_values_are_printed(opened):
     review = opened[0].review(1)
     old = review.signed[0].basis

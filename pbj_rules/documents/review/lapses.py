@@ -117,7 +117,8 @@ class ReviewedCase:
     def _match_facts(self, paper: Rendered) -> Callable[[str], bool]:
         prints = match_printed(paper.production, paper.compiled, self.profile.templates)
         sources = tuple(f"{one.place}{end}" for one in paper.sources for end in ".[")
-        return lambda place: prints(place) or f"{place}.".startswith(sources)
+        # Rendering traced the fields that it read; of other values only the template tells what it may print.
+        return lambda place: f"{place}.".startswith(sources) or (prints(place) and not place.startswith("isian."))
 
     def _concerns(self, paper: Rendered, place: str) -> bool:
         """Whether a place of the profile is not that of another unit, working group or paper."""

@@ -95,7 +95,7 @@ def test_an_answer_that_leads_elsewhere_is_named_with_the_rows_that_came_and_wen
     assert changed.pop(("fakta", "fakta.perubahan_dokumen[1][1]")) == ('"kak-spesifikasi"', '"lainnya"')
     assert changed.pop(("fakta", "fakta.perubahan_dokumen[1][2]")) == ('"rancangan-kontrak"', None)
     assert changed == {
-        ("keputusan", "persetujuan-perubahan[1]"): ('"perlu"', '"tidak-perlu"'),
+        ("keputusan", "adendum[1]"): ('"persetujuan-ppk"', '"adendum"'),
         ("keputusan", "persetujuan-adendum[1]"): ('"disetujui"', None),
         ("aturan", "baris tender-seleksi/5"): ("dipakai", None),
     }
