@@ -12,6 +12,7 @@ from typing import Final
 
 from attrs import frozen
 
+from pbj_rules.documents.fields.blanks import DOTS
 from pbj_rules.documents.ooxml.wording import quote_difference
 from pbj_rules.documents.papers.contradicting import match_printed
 from pbj_rules.documents.papers.profile import Profile
@@ -25,6 +26,7 @@ from pbj_rules.inputs.places import strip_indexes
 __all__ = ["Comparison", "ReviewedCase", "key_papers"]
 
 _EMPTY: Final = (None, "{}", "[]", '""')
+_BLANK: Final = re.compile(rf"\[[^\[\]\n]* {re.escape(DOTS)}\]")
 
 
 @frozen
@@ -105,6 +107,8 @@ class ReviewedCase:
         causes = [one for one in inputs if one.jenis == "fakta" and prints(one.nama.removeprefix("bagian."))]
         own = (one for one in inputs if one.jenis == "profil" and self._concerns(paper, one.nama))
         causes += [one for one in own if _shows(one, *texts)]
+        if causes:
+            return causes
         templates = self.profile.templates
         # Nearly every release changes the bytes of shipped templates, so these prove nothing about unknown words.
         names = {
@@ -112,7 +116,7 @@ class ReviewedCase:
             for name, file in list_templates(paper, templates.fields)
             if old is not None or not file.is_relative_to(templates.shipped)
         }
-        return causes or [one for one in inputs if one.jenis == "templat" and one.nama in names]
+        return [one for one in inputs if one.jenis == "templat" and one.nama in names]
 
     def _match_facts(self, paper: Rendered) -> Callable[[str], bool]:
         prints = match_printed(paper.production, paper.compiled, self.profile.templates)
@@ -154,8 +158,8 @@ def _strip(place: str) -> str:
 
 
 def _squeeze(text: str) -> str:
-    """Where lines, cells and paragraphs break is layout."""
-    return "".join(text.split())
+    """Leave out what nobody approves: where lines and cells break, and what a blank is called."""
+    return "".join(_BLANK.sub("[]", text).split())
 
 
 def _shows(change: Change, old: str | None, new: str) -> bool:

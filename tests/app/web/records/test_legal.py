@@ -82,7 +82,7 @@ def test_approval_lapses_only_for_its_own_words_and_keeps_its_note(own_folder, p
     desk.fill(1, "Ani", {"fakta.perlu_pendampingan": True})
     lapsed = box(program, "/paket/1")
     assert "Persetujuan Sari gugur Catatannya: Sudah sesuai" in lapsed
-    assert "XX" in lapsed
+    assert "Pendampingan penyusunan HPS dan rancangan kontrak: tidak diperlukan diperlukan" in lapsed
 
 
 def test_a_package_is_returned_with_a_note_and_not_without(program: TestClient, package: str) -> None:
