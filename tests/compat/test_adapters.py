@@ -94,6 +94,7 @@ def test_directory_chooses_the_templates(engine, office, case, result, tmp_path)
     assert sheet.data["profil"] == "kantor.yaml"
     assert documents.sheet_changes(sheet.data, case, result, office, engine.regulation, reviews) == []
     moved = evolve(office, place="Misalsari")
+    reviews = documents.review_papers(case, result, moved, engine.regulation, directory=tmp_path)
     changes = documents.sheet_changes(sheet.data, case, result, moved, engine.regulation, reviews)
     assert '"Misalsari"' in [change.kini for change in changes]
     assert made.name.encode() in documents.index_page(case, result, [made], engine.regulation)

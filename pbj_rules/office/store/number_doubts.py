@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy import ColumnElement, Connection, exists, select
 
 from pbj_rules.documents.papers.letters import Letter
-from pbj_rules.office.store.positions import FAR, SAME_PAPER, find_corrected, find_position
+from pbj_rules.office.store.positions import SAME_PAPER, find_corrected, find_position, is_far
 from pbj_rules.office.store.series import find_start, match_series
 from pbj_rules.office.store.tables import CASES, NUMBERS
 from pbj_rules.office.store.units import Roster
@@ -44,12 +44,12 @@ def _describe_jump(
     connection: Connection, series: ColumnElement[bool], start: int, letter: Letter, number: int, *, typed: bool
 ) -> Iterator[str]:
     last, expected = find_position(connection, series, start)
-    if number - expected >= FAR:
+    if is_far(expected, number):
         yield (
             f"Nomor urut {number} jauh melampaui nomor berikutnya, {expected}, sehingga deret berlanjut dari "
             f"{number + 1}. Bila salah ketik, ganti nomornya (sesudah terbit: dengan koreksi) supaya deret kembali"
         )
-    corrected = find_corrected(connection, series, letter) if last - number >= FAR else None
+    corrected = find_corrected(connection, series, letter) if is_far(number, last) else None
     # Whoever types the very number that was due has already said that the jump was a mistake.
     if corrected and not (typed and number == find_position(connection, series, start, corrected)[1]):
         yield (

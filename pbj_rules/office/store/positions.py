@@ -11,9 +11,10 @@ from sqlalchemy import ColumnElement, Connection, and_, exists, func, select
 from pbj_rules.documents.papers.letters import Letter
 from pbj_rules.office.store.tables import CASES, ISSUED, NUMBERS
 
-__all__ = ["FAR", "REPLACED", "SAME_PAPER", "find_corrected", "find_position"]
+__all__ = ["REPLACED", "SAME_PAPER", "find_corrected", "find_position", "is_far"]
 
-FAR: Final = 100  # skipped numbers; offices that share a paper book skip a few dozen on purpose
+_FAR: Final = 100  # skipped numbers; offices that share a paper book skip a few dozen on purpose
+_FAR_AT_FIRST: Final = 200  # the first number of a series often continues such a book
 SAME_PAPER: Final = and_(
     *(ISSUED.c[name] == NUMBERS.c[name] for name in ("kasus", "naskah", "pembuatan", "koreksi", "putaran"))
 )
@@ -30,6 +31,11 @@ _CORRECTIONS: Final = (
 )
 
 
+def is_far(due: int, number: int) -> bool:
+    """Return whether a number lies so far beyond the one that is due that it may be mistyped."""
+    return number - due >= (_FAR_AT_FIRST if due == 1 else _FAR)
+
+
 def find_position(
     connection: Connection, series: ColumnElement[bool], start: int, corrected: int | None = None
 ) -> tuple[int, int]:
@@ -43,7 +49,7 @@ def find_position(
         return last, max(last + 1, start)
     used = set(connection.scalars(select(NUMBERS.c.urut).where(series)))
     last, before = (*sorted(used - mistyped, reverse=True), 0, 0)[:2]
-    if last == corrected and last - max(before + 1, start) >= FAR:
+    if last == corrected and is_far(max(before + 1, start), last):
         last = before
     return last, next(one for one in count(max(last + 1, start)) if one not in used)
 

@@ -50,7 +50,7 @@ def test_correction_without_a_number_goes_back_and_says_so(desk):
 
 
 def test_meant_jump_survives_an_ordinary_correction(desk):
-    issue(desk, 1, 147)
+    assert issue(desk, 1, 147) == (147, "")
     assert [issue(desk, 2), issue(desk, 1, corrects=147)] == [(148, ""), (149, "")]
     desk.continue_series(500, "Ani")
     assert [issue(desk, 3, 500), issue(desk, 3, corrects=500)] == [(500, ""), (501, "")]
