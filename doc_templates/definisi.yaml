@@ -39,6 +39,12 @@ diketahui: # yang tidak ditanyakan dua kali di halaman
   jawaban: {tanggal_pengumuman: [pengumuman-prakualifikasi.tanggal, pengumuman-tender.tanggal]} # diusulkan pada pertanyaannya
   satu_lembar: [dok-persiapan-pengadaan] # dalam paket baru
 
+peristiwa_luar: # tanggal surat pihak lain dan penyerahan, yang tidak dapat diketahui dari jadwal
+  ditanyakan: [ba-pemeriksaan-hasil.permohonan_tanggal] # menentukan uang, jadi tidak pernah diusulkan
+  # Selama masih usulan, pemeriksaan yang lolos hanya karenanya dilaporkan belum dapat diperiksa.
+  diusulkan: [bast.tanggal, bast-pertama.tanggal, bast-pembelian.tanggal, bast-swakelola.tanggal]
+  pemeriksaan_uang: [terlambat-tanpa-denda] # dilaporkan demikian juga, meskipun tidak menahan naskah
+
 singkatan: # nama pendek peraturan; tanpa ini dipakai judulnya
   perbup-balangan-21-2020: Perbup 21/2020
 

@@ -313,10 +313,16 @@ class PreparedCase:
         from pbj_rules.office.skipped_checks import SkippedChecks
 
         checks, (*earlier, latest) = self.office.checks(self.regulation), self._staffed
-        undecided = checks.find_undecided(latest, copy(self._checked[1]), wanted, key)
+        reader, known = self._reader, copy(self._checked[1])
+        if reader is not None and (unproposed := reader.hide_proposed_events()) is not None:
+            reader = unproposed
+            known = checks.collect_values(latest, reader, self.case, partial(self._recall, "events"))
+        undecided = checks.find_undecided(latest, known, wanted, key)
         for case in earlier:
-            undecided += checks.find_undecided(case, checks.collect_values(case, self._reader, self.case), wanted)
-        return SkippedChecks(undecided, self.case, self._evaluated, self.profile, self.regulation, self.productions)
+            undecided += checks.find_undecided(case, checks.collect_values(case, reader, self.case), wanted)
+        return SkippedChecks(
+            undecided, self.case, self._evaluated, self.profile, self.regulation, self.productions, self.findings
+        )
 
     @cached_property
     def _current(self) -> Result:

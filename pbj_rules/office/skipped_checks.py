@@ -1,31 +1,32 @@
-"""Which blocking checks on a paper could not run, and what they lack.
+"""Which blocking and money checks on a paper could not run, and what they lack.
 
 Most open conditions are no news: they concern a later paper, a branch that the case did not take, or an optional
-value. A check is reported only when every value that it lacks is due by the time of this paper.
+value. A check is reported only when every value that it lacks is due by the time of this paper. The proposed
+date of an outside event counts as lacking.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import date
 from functools import cached_property
 from typing import Any, Final
 
-from attrs import define, field
+from attrs import define, field, frozen
 
 from pbj_rules.documents.checks.undecided import CALENDAR, Undecided
 from pbj_rules.documents.papers.contradicting import SkippedCheck
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.documents.papers.rendering import rendered_papers
-from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.case.model import Case, PlannedDay
 from pbj_rules.engine.regulation.model import Regulation
-from pbj_rules.engine.result import Result
+from pbj_rules.engine.result import Pemeriksaan, Result
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import value_at
 
-__all__ = ["SkippedChecks"]
+__all__ = ["SkippedChecks", "StoredChecks"]
 
 _ENTRY: Final = re.compile(r"isian\.([^.\[]+)(?:\[([0-9]+)\])?(?:\.(.+))?")
 # A field of an official whom the case names, who a bidder is, or its price. Scores and verdicts are optional.
@@ -34,9 +35,17 @@ _PARTY: Final = re.compile(
 )
 
 
+@frozen
+class StoredChecks:
+    """What the checks of a case found once, to be given in place of running them. ``skipped``: by `paper.number`."""
+
+    failed: tuple[Pemeriksaan, ...]
+    skipped: Mapping[str, tuple[SkippedCheck, ...]]
+
+
 @define
 class SkippedChecks:
-    """Assigns the undecided checks of a case to its papers."""
+    """Assigns the undecided checks of a case to its papers. ``failed``: findings, which are not reported again."""
 
     undecided: Sequence[Undecided]
     case: Case
@@ -44,6 +53,7 @@ class SkippedChecks:
     profile: Profile
     regulation: Regulation
     papers: Sequence[Production]
+    failed: Sequence[Pemeriksaan] = ()
     _blanks: dict[int, tuple[str, ...]] = field(factory=dict, init=False)
 
     def set_blanks(self, paper: Production, blanks: tuple[str, ...]) -> None:
@@ -61,21 +71,30 @@ class SkippedChecks:
             of_bidders = [place for place in one.missing if place.startswith("penyedia")]
             if of_bidders and not printed.intersection(of_bidders) and here not in map(self._locate, one.places):
                 continue
-            if printed.intersection(one.places) and (lacks := self._resolve(one.missing)):
+            if printed.intersection(one.places) and (lacks := self._resolve(one.missing, here)):
                 missing.setdefault(one.check, {}).update(dict.fromkeys(lacks))
         return tuple(SkippedCheck(check, tuple(lacks)) for check, lacks in missing.items())
 
     @cached_property
     def _candidates(self) -> tuple[Undecided, ...]:
-        unanswered = (one for one in dict.fromkeys(self.undecided) if one.check not in self.case.alasan)
+        failed = {(one.id, one.tempat) for one in self.failed}  # a check that fails on a proposal still fails
+        undecided = (one for one in dict.fromkeys(self.undecided) if (one.check, one.places) not in failed)
+        unanswered = (one for one in undecided if one.check not in self.case.alasan)
         return tuple(one for one in unanswered if all(map(self._is_expected, one.missing)))
+
+    def _is_proposed_event(self, place: str) -> bool:
+        entry, events = _ENTRY.fullmatch(place), self.profile.templates.definitions.events.proposed
+        if entry is None or f"{entry[1]}.{entry[3]}" not in events:
+            return False
+        return isinstance(value_at(self.case.isian, f"{entry[1]}[{entry[2] or 1}].{entry[3]}"), PlannedDay)
 
     def _is_expected(self, place: str) -> bool:
         """Return whether a complete file of this case could be expected to have a value."""
         if entry := _ENTRY.fullmatch(place):
             if not entry[3] or entry[3] == "nomor":  # a paper that is not there, or what the register will give
                 return False
-            return self._locate(place) is not None or entry[1] in self._from_earlier_sops
+            is_made = self._locate(place) is not None or entry[1] in self._from_earlier_sops
+            return is_made or self._is_proposed_event(place)
         if place == "daftar_hitam":
             return self.case.daftar_hitam is None
         part = place.partition(".")[0]
@@ -88,11 +107,14 @@ class SkippedChecks:
             return False
         return here in papers or not any(place.startswith("isian.") for place in check.places)
 
-    def _resolve(self, missing: Iterable[str]) -> list[str]:
+    def _resolve(self, missing: Iterable[str], here: int) -> list[str]:
         """Return what to fill in; nothing where an entry is missing that its own paper does without."""
         found: list[str] = []
         for place in missing:
             at = self._locate(place)
+            if self._is_proposed_event(place):
+                found += [] if at == here and place.endswith(".tanggal") else [place]  # issuing settles its own date
+                continue
             blanks = [place] if at is None else [one for one in self._list_blanks(at) if _overlap(one, place)]
             if not blanks and isinstance(value_at({"isian": self.case.isian}, place), str):
                 blanks = [place]  # typed, but no number or day

@@ -1118,13 +1118,27 @@ pemeriksaan:
     temuan:
       - nilai:
           lama: hari dari kontrak.selesai sampai ba-pemeriksaan-hasil.permohonan_tanggal
-          denda: 0,1% dari kontrak.nilai kali lama
-        bila: lama > 0 dan kontrak.selesai >= kontrak.mulai dan tidak ada kontrak.perubahan dan tidak ada adendum-kontrak dan tidak ada perhitungan-denda
+          denda: 0,1% dari kontrak.nilai_sebelum_ppn kali lama
+        bila: >-
+          lama > 0 dan kontrak.selesai >= kontrak.mulai dan tidak ada kontrak.perubahan dan tidak ada adendum-kontrak
+          dan tidak ada perhitungan-denda dan tidak ada ba-pembayaran
         pesan: "Serah terima diajukan {ba-pemeriksaan-hasil.permohonan_tanggal}, {lama} hari setelah masa kontrak berakhir {kontrak.selesai}. Perkiraan dendanya {denda}; catat denda atau adendum perpanjangannya."
       - setiap: a dalam adendum-kontrak
         nilai: {lama: hari dari a.tanpa_denda_sampai sampai ba-pemeriksaan-hasil.permohonan_tanggal}
-        bila: lama > 0 dan tidak ada perhitungan-denda dan (tidak ada b dalam adendum-kontrak dengan b.ke > a.ke)
+        bila: lama > 0 dan tidak ada perhitungan-denda dan tidak ada ba-pembayaran dan (tidak ada b dalam adendum-kontrak dengan b.ke > a.ke)
         pesan: "Serah terima diajukan {ba-pemeriksaan-hasil.permohonan_tanggal}, {lama} hari setelah {a.tanpa_denda_sampai}, akhir masa kontrak menurut adendumnya; catat dendanya."
+      # Keduanya lagi bila sudah ada pembayaran, supaya temuannya tampil pada naskah itu juga.
+      - nilai:
+          lama: hari dari kontrak.selesai sampai ba-pemeriksaan-hasil.permohonan_tanggal
+          denda: 0,1% dari kontrak.nilai_sebelum_ppn kali lama
+        bila: >-
+          lama > 0 dan kontrak.selesai >= kontrak.mulai dan tidak ada kontrak.perubahan dan tidak ada adendum-kontrak
+          dan tidak ada perhitungan-denda dan ada ba-pembayaran dan ba-pembayaran.denda = 0
+        pesan: "Serah terima diajukan {ba-pemeriksaan-hasil.permohonan_tanggal}, {lama} hari setelah masa kontrak berakhir {kontrak.selesai}. Perkiraan dendanya {denda}, tetapi pembayaran memotong {ba-pembayaran.denda}; tambahkan naskah perhitungan denda atau adendum perpanjangannya."
+      - setiap: a dalam adendum-kontrak
+        nilai: {lama: hari dari a.tanpa_denda_sampai sampai ba-pemeriksaan-hasil.permohonan_tanggal}
+        bila: lama > 0 dan tidak ada perhitungan-denda dan ada ba-pembayaran dan ba-pembayaran.denda = 0 dan (tidak ada b dalam adendum-kontrak dengan b.ke > a.ke)
+        pesan: "Serah terima diajukan {ba-pemeriksaan-hasil.permohonan_tanggal}, {lama} hari setelah {a.tanpa_denda_sampai}, akhir masa kontrak menurut adendumnya, tetapi pembayaran memotong denda {ba-pembayaran.denda}; tambahkan naskah perhitungan denda."
   - id: naskah-bertanggal-hari-libur
     tingkat: periksa
     dasar: [naskah]

@@ -49,6 +49,7 @@ isian:
     rekening: {bank: Bank Contoh Cabang Paringin, nomor: "0000000212"}
   ba-pemeriksaan-hasil:
     permohonan_nomor: 14/ST/2026
+    permohonan_tanggal: 2026-11-13
     hasil_periksa:
       - uraian: Kursi tunggu empat dudukan
         volume_kontrak: 40 unit

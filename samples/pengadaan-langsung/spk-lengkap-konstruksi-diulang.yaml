@@ -71,6 +71,7 @@ isian:
         selesai: 2027-01-15
   ba-pemeriksaan-hasil:
     permohonan_nomor: 14/ST/2026
+    permohonan_tanggal: 2026-11-20
     hasil_periksa:
       - uraian: Pagar pasangan bata
         volume_kontrak: 200 m

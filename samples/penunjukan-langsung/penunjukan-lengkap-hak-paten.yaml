@@ -59,6 +59,7 @@ isian:
     lingkup: pengadaan dan pemasangan modul pemeriksa darah
   ba-pemeriksaan-hasil:
     permohonan_nomor: 14/ST/2026
+    permohonan_tanggal: 2026-11-13
     hasil_periksa:
       - uraian: Modul pemeriksa darah
         volume_kontrak: 4 unit

@@ -140,6 +140,7 @@ isian:
     masa_hari: 90
   ba-pemeriksaan-hasil:
     permohonan_nomor: 061/CSK/XI/2020
+    permohonan_tanggal: 2020-12-02
     laporan_penyedia: 060/CSK/XI/2020 tanggal 27 November 2020
     hasil_periksa:
       - volume_kontrak: masing-masing 5 eksemplar

@@ -72,5 +72,6 @@ isian:
     rekening: {bank: Bank Contoh, nomor: "0000000016"}
   ba-pemeriksaan-hasil:
     permohonan_nomor: 640/PCE/2026
+    permohonan_tanggal: 2026-11-19
     hasil_periksa: [{volume_diterima: 4 unit, mutu: Sesuai dengan spesifikasi, sesuai: ya}]
   ba-pembayaran: {tagihan: 651/PCE/2026}

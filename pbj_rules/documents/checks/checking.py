@@ -86,18 +86,18 @@ class Checks:
         wanted: Callable[[str], bool] | None = None,
         key: Hashable = None,
     ) -> tuple[Undecided, ...]:
-        """Return the blocking checks that lack a value to tell whether they fail, at places ``wanted`` or all.
+        """Return the blocking and money checks that lack a value, at places ``wanted`` or all.
 
         ``key`` identifies ``wanted`` where ``known`` keeps results.
         """
         if not self.regulation.pemeriksaan:
             return ()
         known = self.collect_values(case) if known is None else known
-        blocking = self._list_blocking(case)
+        reported = self._list_blocking(case).union(self.templates.definitions.events.money_checks)
         return tuple(
             found
             for finder in self._finders
-            if not finder.read.asks and finder.read.check in blocking
+            if not finder.read.asks and finder.read.check in reported
             for found in known.run((finder, key), partial(finder.find_gaps, wanted))
         )
 

@@ -134,6 +134,18 @@ class Known:
     single_sheets: tuple[str, ...] = key(TupleOf(PAPER), default=(), name="satu_lembar")
 
 
+_DATES: Final = TupleOf(Reference(meaning="isian tanggal"))
+
+
+@frozen(kw_only=True)
+class OutsideEvents:
+    """The dates, as `paper.name`, of what happens outside the office. ``asked`` ones are never proposed."""
+
+    asked: tuple[str, ...] = key(_DATES, default=(), name="ditanyakan")
+    proposed: tuple[str, ...] = key(_DATES, default=(), name="diusulkan")
+    money_checks: tuple[str, ...] = key(TupleOf(ID), default=(), name="pemeriksaan_uang")
+
+
 @frozen(kw_only=True)
 class Definitions:
     """All definitions; the shipped file, ``base``, documents each key."""
@@ -148,6 +160,7 @@ class Definitions:
     offer_counts: OfferCounts = key(Made(OfferCounts), name="penawaran_disebut")
     stages: Stages = key(Made(Stages), name="jadwal")
     known: Known = key(Made(Known), default=Known(), name="diketahui")
+    events: OutsideEvents = key(Made(OutsideEvents), default=OutsideEvents(), name="peristiwa_luar")
     quantities: Mapping[str, Formula] = key(MapOf(Made(Formula), _KEY), name="besaran")
 
     def build_stage_names(self, regulation: Regulation) -> StageNames:
@@ -183,8 +196,9 @@ def read_definitions(files: Sequence[Path], fields: Fields) -> Definitions:
         for column in entry.columns
         if entry.kind == "daftar" and column.kind in ("teks", "paragraf")
     }
+    dates = {f"{paper}.{one.name}" for paper in papers for one in fields.entries_of(paper) if one.kind == "tanggal"}
     roles = fields.roles.keys() - {"pokja"}  # a team cannot take the place of one person
-    declared = _Declared({"peran": roles, "naskah": papers, "kolom teks": columns}, str(base))
+    declared = _Declared({"peran": roles, "naskah": papers, "kolom teks": columns, "isian tanggal": dates}, str(base))
     definitions, found = read_shape(Made(Definitions), node, str(files[-1]), declared)
     if problems or found:
         raise InputError([*problems, *found])

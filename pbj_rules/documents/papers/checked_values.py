@@ -11,16 +11,29 @@ from pbj_rules.documents.fields.scoring import score_with_usual
 from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.nodes import Node
 from pbj_rules.documents.papers.sources import drop_blanks, merge_typed, read_unmarked
-from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.case.model import Case, PlannedDay
 
 __all__ = ["CheckedGraph"]
 
 
 @define
 class CheckedGraph:
-    """A `checks.values.PaperReader`. ``number`` is 0 for shared entries."""
+    """A `checks.values.PaperReader`. ``number`` is 0 for shared entries.
+
+    ``events``: entries, as `paper.name`, that are unknown while only the schedule gives them.
+    """
 
     graph: ValueGraph
+    events: Collection[str] = ()
+
+    def hide_proposed_events(self) -> CheckedGraph | None:
+        """Return a reader that does not know the proposed dates of outside events; None if the case has none."""
+        events = self.graph.profile.templates.definitions.events.proposed
+        for paper, _, name in (one.partition(".") for one in events):
+            given = self.graph.case.isian.get(paper) or ()
+            if any(isinstance(one.get(name), PlannedDay) for one in ([given] if isinstance(given, Mapping) else given)):
+                return CheckedGraph(self.graph, events)
+        return None
 
     def read(self, paper: str, number: int, name: str) -> Any:
         """Return a value that has a formula."""
@@ -33,6 +46,8 @@ class CheckedGraph:
     def complete(self, paper: str, number: int, name: str, stated: Any) -> Any:
         """Return an entry without a formula: as stated, with the usual wording in its gaps if the paper is made."""
         graph = self.graph
+        if isinstance(stated, PlannedDay) and f"{paper}.{name}" in self.events:
+            return None
         is_open = name in graph.variables.get_usual(paper) or (name == "tanggal" and stated is None)
         if not is_open or (number and (paper, number) not in graph.produced):
             return stated

@@ -52,6 +52,8 @@ def with_planned_days(
     for paper, step in templates.definitions.papers.on_route.items():
         if paper != step and any(each.id == step for each, _ in made):
             giving.date_follower(paper, step)
+    for name in templates.definitions.events.asked:  # last, whichever rule proposed it; pinned rules may still do so
+        giving.withdraw(*name.split("."))
     return evolve(case, isian=giving.isian)
 
 
@@ -101,6 +103,13 @@ class _Giving:
         written, before = self.isian.get(paper), self.isian.get(self.fields.standing_for(step, self.isian))
         if isinstance(written, dict) and isinstance(before, dict):
             _give(written, "tanggal", before.get("tanggal"))
+
+    def withdraw(self, paper: str, key: str) -> None:
+        """Leave an entry blank unless it was typed."""
+        written = self.isian.get(paper) or []
+        for entry in written if isinstance(written, list) else [written]:
+            if isinstance(entry.get(key), PlannedDay):
+                del entry[key]
 
     def give_contract_ends(self) -> None:
         """Fill in the end that a contract itself states, which later events must not move."""

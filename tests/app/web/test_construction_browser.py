@@ -40,6 +40,7 @@ VALUES = tender.VALUES | {
     "*.masa_hari": "120",
     "*.justifikasi": "Batas tanah bergeser",
     "*.hasil_periksa[1].uraian": "Panel pagar beton",
+    "*.permohonan_tanggal": "31/8/2027",
     "*.catatan_mutu": "Baik",
     "*.sertifikat_konstruksi": "ya",
     "*.cacat_kecil[1].uraian": "Cat mengelupas",

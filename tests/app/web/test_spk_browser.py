@@ -24,6 +24,7 @@ VALUES = {
     "*.npwp": "00.212.313.5-735.000",
     "*.perpajakan": "patuh",
     "*.masa_hari": "30",
+    "*.permohonan_tanggal": f"{datetime.now(UTC) + timedelta(days=35):%d/%m/%Y}",
     "*.sesuai": "ya",
     "*.pkp": "ya",
     "*": "Contoh",

@@ -21,7 +21,7 @@ SAMPLES: Final = samples_directory() / "proses-utama"
 # What is typed of a complete sample, and how many values that may be.
 TYPED: Final = {
     "seleksi-yang-diketik": ("pengadaan-lengkap-konsultansi", 170),
-    "tender-yang-diketik": ("pengadaan-lengkap-barang", 170),
+    "tender-yang-diketik": ("pengadaan-lengkap-barang", 172),  # two are dates of the supplier's letters
 }
 _MONTH: Final = "|".join(MONTHS)
 _DAY: Final = re.compile(

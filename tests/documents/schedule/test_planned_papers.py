@@ -57,7 +57,7 @@ def test_one_day_dates_the_papers_of_a_whole_package(office: Office) -> None:
     papers = office.render(case)
     blank = {path for paper in papers for path in paper.kosong if not path.startswith("penyedia")}
     assert len(papers) == 39
-    assert not blank, "only the bidders say when they wrote their offers"
+    assert blank == {"isian.ba-pemeriksaan-hasil.permohonan_tanggal"}, "only suppliers say when they wrote"
     planned = office.planned(case).isian
     assert planned["pengumuman-prakualifikasi"]["tanggal"] == date(2020, 6, 22)
     assert planned["jadwal-pemilihan"]["tanggal"] == date(2020, 6, 19), "what precedes it lies right before it"
