@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Hashable, Iterable, Sequence
 from contextlib import nullcontext
 from copy import copy
+from datetime import date, datetime
 from functools import cached_property, partial
 from os import PathLike
 from typing import TYPE_CHECKING, Any, TypeVar
@@ -216,14 +217,24 @@ class PreparedCase:
             return papers
 
     def issue(
-        self, only: Iterable[str] | None, numbers: NumberSource | None, originals: Sequence[Original] = ()
+        self,
+        only: Iterable[str] | None,
+        numbers: NumberSource | None,
+        originals: Sequence[Original] = (),
+        *,
+        today: date | None = None,
     ) -> tuple[Paper, ...]:
-        """Return final papers numbered by a register that is already open; without one the case states the numbers."""
+        """Return final papers numbered by a register that is already open; without one the case states the numbers.
+
+        ``today``, by default the system's, decides only whether ``catatan`` warns of a date in the future.
+        """
         from pbj_rules.office.bound_issuing import issue_bound
+        from pbj_rules.office.date_doubts import add_date_doubts
 
         self.profile.require_set_up()
         fresh = self if self._cache is None else evolve(self, cache=None)  # no final paper rests on a cached check
-        return issue_bound(fresh._apply_pin(numbers)._refresh(), only, numbers, originals)
+        papers = issue_bound(fresh._apply_pin(numbers)._refresh(), only, numbers, originals)
+        return add_date_doubts(papers, self.typed, today or datetime.now().astimezone().date())
 
     def issue_as_is(
         self, only: Iterable[str] | None, numbers: NumberSource | None, originals: Sequence[Original]
@@ -244,7 +255,12 @@ class PreparedCase:
         log("final papers made: %s", ", ".join(one.production.id for one in made))
         search = self.profile.examples.search_file
         return tuple(
-            evolve(one.paper, tak_terperiksa=self.find_skipped(one), nilai_contoh=search(one.paper.content))
+            evolve(
+                one.paper,
+                tanggal=one.day,
+                tak_terperiksa=self.find_skipped(one),
+                nilai_contoh=search(one.paper.content),
+            )
             for one in made
         )
 

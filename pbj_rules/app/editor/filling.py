@@ -140,7 +140,7 @@ class Filling:
         """Begin the correction of the issued paper, and of ``others``."""
         return Sheet(Corrections(self.session).begin(self.package, self.who, self.paper, reason, others), self.paper)
 
-    def issue(self, reasons: Mapping[str, str], shown: str | None = None) -> None:
+    def issue(self, reasons: Mapping[str, str], shown: str | None = None, confirmed_date: str | None = None) -> None:
         """Issue the paper. ``reasons``: by the ids of failed checks. ``shown``: a `Sheet.proposals_digest`."""
         if reasons:
             self._fill(lambda _: {f"alasan.{check}": require_reason(reason) for check, reason in reasons.items()})
@@ -154,6 +154,7 @@ class Filling:
             self.who,
             self.paper,
             None if shown is None or sheet.issued else sheet.package.revision,
+            confirmed_date=confirmed_date,
         )
 
     def plan(self, package: Package, texts: Mapping[str, str]) -> dict[str, Any]:

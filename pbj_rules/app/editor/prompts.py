@@ -3,20 +3,19 @@
 from __future__ import annotations
 
 from datetime import date
-from typing import Final
 
 from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.inputs.places import strip_indexes
+from pbj_rules.office.date_doubts import describe_date
 
-__all__ = ["find_far_date", "group_open_ticks"]
-
-_NEAR_DAYS: Final = 14
+__all__ = ["find_date_doubt", "group_open_ticks"]
 
 
-def find_far_date(sheet: Sheet, today: date) -> date | None:
-    """Return a draft's date if it lies so far ahead that issuing it now may be a mistake."""
+def find_date_doubt(sheet: Sheet, today: date) -> tuple[str, str] | None:
+    """Return a draft's date in ISO form and what is doubtful about it, if it must be confirmed."""
     day = sheet.form.draft.context["tanggal"] if sheet.form.draft is not None else None
-    return day if isinstance(day, date) and (day - today).days > _NEAR_DAYS else None
+    doubt = describe_date(day, sheet.prepared.case, today)
+    return (str(day), doubt) if doubt else None
 
 
 def group_open_ticks(sheet: Sheet) -> list[list[str]]:

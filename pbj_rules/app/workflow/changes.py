@@ -25,6 +25,7 @@ from pbj_rules.documents.papers.rendering import Paper
 from pbj_rules.engine.case.model import Case
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.inputs.places import values_at_places, with_values
+from pbj_rules.office.date_doubts import require_confirmed_date
 from pbj_rules.office.store import Change
 
 __all__ = ["fill_package", "issue_paper", "move_to_current_rules", "save_change", "undo_change"]
@@ -77,15 +78,28 @@ def undo_change(session: Session, number: int | str, who: str, seen: int | None 
         return save_change(access, package, session.now(), case, undoes=change.revision)
 
 
-def issue_paper(session: Session, number: int | str, who: str, paper: str, seen: int | None = None) -> Paper:
-    """Issue a paper, and record it unless it was issued before."""
+def issue_paper(
+    session: Session,
+    number: int | str,
+    who: str,
+    paper: str,
+    seen: int | None = None,
+    *,
+    confirmed_date: str | None = None,
+) -> Paper:
+    """Issue a paper, and record it unless it was issued before.
+
+    A doubtful date is refused unless it is ``confirmed_date``; with None it only gets a warning.
+    """
     with session.edit(number, who, seen) as (access, package):
         kept, note = access.kept, access.authorize_issue(package, paper)
-        left = kept.numbers.issued_in(package.id)
-        (made,) = package.prepared.issue(["{}.{}".format(*paper_named(paper))], kept.numbers)
+        left, today = kept.numbers.issued_in(package.id), session.now().date()
+        (made,) = package.prepared.issue(["{}.{}".format(*paper_named(paper))], kept.numbers, today=today)
         if made.dibuat_ulang:
             raise InputError([describe_missing_original(made.id)])
         if kept.numbers.issued_in(package.id) != left:
+            if confirmed_date is not None:
+                require_confirmed_date(made, package.typed, today, confirmed_date)
             dated = fix_planned_days(package, *paper_named(paper))
             kept.cases.change(package.stored, dated, access.who, session.now(), issued=paper, **note)
         return made

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from datetime import date
+
 from attrs import field, frozen
 
 from pbj_rules.documents.papers.contradicting import SkippedCheck
@@ -20,9 +22,11 @@ class Paper:
         salinan: The positions of other entries that are the same sheet.
         kode: The printed verification code.
         catatan: For a paper issued earlier, how its case has changed since; for a new one, a doubt about its number.
-        tak_terperiksa: For a final paper, the blocking checks that could not run.
+            For either, a warning if it is dated in the future or outside the budget year.
+        tak_terperiksa: For a final paper, the blocking and money checks that could not run.
         nilai_contoh: For a final paper, the shipped example's fictitious values that it prints.
         nomor: The official number of a final paper.
+        tanggal: The date that the case gives a final paper.
         dibuat_ulang: It bears an old register's number, but is not the original and was not stored.
     """
 
@@ -40,3 +44,4 @@ class Paper:
     dibuat_ulang: bool = field(default=False, kw_only=True)
     nilai_contoh: tuple[str, ...] = field(default=(), eq=False, kw_only=True)
     usulan: tuple[str, ...] = field(default=(), eq=False, kw_only=True)
+    tanggal: date | None = field(default=None, eq=False, kw_only=True)

@@ -82,6 +82,12 @@ class Rendered:
         return [name for name in self.computed if type(self.context[name]) in (int, Decimal, date)]
 
     @property
+    def day(self) -> date | None:
+        """Its date, unless that is blank."""
+        day = self.context["tanggal"]
+        return date.fromordinal(day.toordinal()) if isinstance(day, date) else None
+
+    @property
     def template(self) -> Path:
         """The file of its template."""
         return self.compiled.path

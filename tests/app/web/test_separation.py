@@ -78,7 +78,8 @@ def test_the_page_asks_for_both_reasons_and_the_history_shows_them(staffed):
     staffed.sign(1, "hukum", staffed.review(1).seal, agreed=False, note="Harga 512 juta")
     staffed.accounts.separate_duties("administrator")
     pokja = connect(staffed, "pokja")
-    asked = submit(pokja, pokja.post("/paket/1/naskah/hps/terbit"), alasan_wakil="PPK cuti")
+    confirmed = {"tanggal": str(staffed.package(1).case.isian["hps"]["tanggal"])}
+    asked = submit(pokja, pokja.post("/paket/1/naskah/hps/terbit", data=confirmed), alasan_wakil="PPK cuti")
     assert (asked.status_code, staffed.package(1).left) == (403, ())
     assert submit(pokja, asked, alasan_terbit="Mendesak").status_code == 200
     history = words_of(pokja.get("/paket/1/riwayat").text, "ol")

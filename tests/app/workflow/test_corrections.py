@@ -184,9 +184,12 @@ def test_issuing_confirms_the_proposals_that_the_page_showed(desk, program):
     assert " ".join(re.findall(r'data-usulan="([^"]+)"', html)).split() == list(proposed)
     (digest,) = re.findall(r'name="usulan" value="(\w+)"', html)
     desk.fill(number, WHO, {"paket.lokasi": "Gudang Baru"})
-    refused = program.post(f"{page}/terbit", data={"usulan": digest})
+    refused = program.post(f"{page}/terbit", data={"usulan": digest, "tanggal": "2026-10-06"})
     assert (refused.status_code, len(desk.list_issued(number))) == (422, 2)
-    program.post(f"{page}/terbit", data={"usulan": re.findall(r'name="usulan" value="(\w+)"', refused.text)[0]})
+    program.post(
+        f"{page}/terbit",
+        data={"usulan": re.findall(r'name="usulan" value="(\w+)"', refused.text)[0], "tanggal": "2026-10-06"},
+    )
     *_, order, _, receipt = program.get(f"/api/kasus/{number}").json()["naskah"]
     assert (order["keadaan"], place in order["usulan"]) == ("terbit", True)
     assert not [one for one in receipt["usulan"] if one.startswith("isian.nota-pesanan")]

@@ -13,7 +13,7 @@ from fastapi import APIRouter, Depends, Form, HTTPException, Request, Response
 from fastapi.responses import JSONResponse, RedirectResponse
 
 from pbj_rules.app.editor.filling import Filling, OvertakenError
-from pbj_rules.app.editor.prompts import find_far_date, group_open_ticks
+from pbj_rules.app.editor.prompts import find_date_doubt, group_open_ticks
 from pbj_rules.app.editor.proposals import load_earlier, proposals
 from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.app.packages.places import called, remedy
@@ -155,10 +155,11 @@ def issue(
     pemeriksaan: SomeTexts = (),
     alasan: SomeTexts = (),
     usulan: Annotated[str | None, Form()] = None,
+    tanggal: Text = "",
 ) -> Response:
     """Issue the paper, with the reasons for what a check calls wrong. ``usulan``: the digest of the proposals shown."""
     with Refusal() as refusal:
-        by.issue(_paired(pemeriksaan, alasan), usulan)
+        by.issue(_paired(pemeriksaan, alasan), usulan, tanggal)
         return _back(request)
     return _page(request, Sheet(by.session.package(by.package), by.paper), 422, InputError(refusal.problems))
 
@@ -190,7 +191,7 @@ def _told(
         "salah": refused.problems if refused else (),
         "sebut": partial(called, sheet.package),
         "perbaikan": partial(remedy, sheet.package),
-        "tanggal_jauh": find_far_date(sheet, desk_of(request).now().date()),
+        "tanggal_ragu": find_date_doubt(sheet, desk_of(request).now().date()),
         "sekolom": group_open_ticks(sheet),
         "berikutnya": find_addable(sheet.package, form.id),
         "dapat_dihapus": sheet.is_supplementary and not explain_kept(sheet.package, sheet.name),

@@ -45,5 +45,6 @@ def test_old_number_is_not_issued_until_its_original_is_declared_lost(program, d
 def test_number_that_another_unit_printed_is_questioned(program, desk):
     for name, unit, questioned in (("a", HEALTH, False), ("b", "Dinkes", True)):
         number = desk.begin(make_case(name, unit), "Ani").stored.id
-        page = program.post(f"/paket/{number}/naskah/{REQUEST}/terbit")
+        day = desk.package(number).case.isian[REQUEST]["tanggal"]
+        page = program.post(f"/paket/{number}/naskah/{REQUEST}/terbit", data={"tanggal": str(day)})
         assert (page.status_code, "juga dipakai naskah lain" in page.text) == (200, questioned)

@@ -49,8 +49,8 @@ def test_the_latest_date_wins_whether_typed_in_a_table_or_on_the_schedule(desk):
     assert list_closing_days(desk) == ["2020-06-18"] * 3
 
 
-@pytest.mark.parametrize(("day", "asks"), [("2020-04-15", False), ("2020-04-16", True)])
-def test_the_page_asks_before_issuing_far_ahead(desk, program, day, asks):
+@pytest.mark.parametrize(("day", "asks"), [("2020-04-01", False), ("2020-04-02", True)])
+def test_the_page_asks_before_issuing_ahead(desk, program, day, asks):
     review = {"tanggal": day, "nilai_rab": 1, "kesimpulan": "Baik", "butir_reviu": [{"uraian": "RAB", "sesuai": True}]}
     desk.fill(1, "A", {"isian.laporan-reviu-spek-rab": review})
     assert ("Tetap terbitkan sekarang?" in program.get("/paket/1/naskah/laporan-reviu-spek-rab").text) == asks
