@@ -35,7 +35,7 @@ if TYPE_CHECKING:  # imported where they are used: a command that only evaluates
     from pbj_rules.engine.result import Pemeriksaan, Result
     from pbj_rules.office.edit_cache import EditCache
     from pbj_rules.office.model import Office
-    from pbj_rules.office.skipped_checks import SkippedChecks
+    from pbj_rules.office.skipped_checks import SkippedChecks, StoredChecks
 
 __all__ = ["PreparedCase"]
 
@@ -52,6 +52,7 @@ class PreparedCase:
     _cache: EditCache | None = field(default=None, kw_only=True, repr=False)
     _view: str = field(default="", kw_only=True, repr=False)
     _entered: Case | None = field(default=None, kw_only=True, repr=False)
+    _stored: StoredChecks | None = field(default=None, kw_only=True, repr=False)  # of a closed package
 
     @property
     def evaluated(self) -> Result:
@@ -68,7 +69,9 @@ class PreparedCase:
         result = self._evaluated
         if may_decide and self.decides_like(case):
             result = self.office.engine.evaluate(case, perbedaan=True)
-        return PreparedCase(self.office, case, result, cache=self._cache, view=view, entered=entered)
+        return PreparedCase(
+            self.office, case, result, cache=self._cache, view=view, entered=entered, stored=self._stored
+        )
 
     def decides_like(self, case: Case) -> bool:
         """Return whether another state of the case takes the same way with the same decisions."""
@@ -108,7 +111,7 @@ class PreparedCase:
     @property
     def findings(self) -> tuple[Pemeriksaan, ...]:
         """The checks that fail on the values that the papers print."""
-        return self._checked[0]
+        return self._checked[0] if self._stored is None else self._stored.failed
 
     @cached_property
     def _checked(self) -> tuple[tuple[Pemeriksaan, ...], CheckedValues | None]:
@@ -282,6 +285,8 @@ class PreparedCase:
         from pbj_rules.documents.papers.rendering import Ready, ready_paper
 
         made = ready_paper(self.case, self._evaluated, self.profile, paper) if isinstance(paper, str) else paper
+        if self._stored is not None:
+            return self._stored.skipped.get(f"{made.production.id}.{made.production.number}", ())
         is_printed = match_printed(made.production, made.compiled, self.profile.templates)
         if not isinstance(paper, Ready):
             return self._skipped.find(made.production, is_printed)

@@ -10,7 +10,7 @@ from typing import Any, Final
 
 from attrs import evolve, field, frozen
 
-from pbj_rules.app.packages.summaries import CORRECTING, UNREADABLE, refresh_summaries
+from pbj_rules.app.packages.summaries import CORRECTING, UNREADABLE, list_outdated, refresh_summaries
 from pbj_rules.engine.regulation.decisions import STATUSES
 from pbj_rules.errors import InputError
 from pbj_rules.office.model import Office
@@ -40,6 +40,7 @@ _STATUSES: Final = ("menunggu", "selesai", *STATUSES, ARCHIVED, UNREADABLE, CORR
 # Per request. Counting a package's papers costs about one view of it, evaluating it a fraction.
 _COUNTED: Final = 2
 _EVALUATED: Final = 5
+_RESCHEDULED: Final = 100  # only after the holidays changed
 
 
 @frozen
@@ -124,14 +125,15 @@ def list_packages(
         is_by_date = wanted.due_by or wanted.due_from or wanted.order == "tenggat"
         if wanted.status or wanted.roles or wanted.giliran or is_by_date:  # a stale row may belong on this page
             stale += kept.listing.list_stale(_EVALUATED)
+        outdated = list_outdated(office, kept, _RESCHEDULED)
         is_pending = bool(kept.listing.list_stale(1, only_unevaluated=True))
     ages = {one.summary.id: _get_counts(one).get("tanggal", "") for one in entries[:limit]}
     counted = sorted((case for case, day in ages.items() if day < today), key=ages.__getitem__)[:_COUNTED]
-    if cases := list(dict.fromkeys((*counted, *stale)))[:_EVALUATED]:
-        refresh_summaries(office, cases, counted, today)
+    if cases := {*list(dict.fromkeys((*counted, *stale)))[:_EVALUATED], *outdated}:
+        refresh_summaries(office, sorted(cases), counted, today)
         with office.store.reading() as kept:
             entries = _find(kept.listing, wanted, limit + 1, after, open_first)
-            is_pending = bool(kept.listing.list_stale(1, only_unevaluated=True))
+            is_pending = bool(kept.listing.list_stale(1, only_unevaluated=True) or list_outdated(office, kept, 1))
     shown = entries[:limit]
     cursor = _format_cursor(shown[-1]) if len(entries) > limit else None
     counts = {one.summary.id: _get_counts(one) for one in shown}

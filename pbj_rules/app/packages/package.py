@@ -5,12 +5,14 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Callable, Iterable, Mapping
+from datetime import date
 from functools import cached_property, lru_cache
 from operator import attrgetter
 from typing import Any, Final, TypeVar
 
 from attrs import asdict, evolve, field, frozen
 
+from pbj_rules.app.packages.closed_findings import load_findings
 from pbj_rules.app.packages.issued import IssuedCopy, load_copies
 from pbj_rules.app.packages.pending import Pending, describe_pending
 from pbj_rules.app.packages.recovery import recover_values
@@ -18,6 +20,7 @@ from pbj_rules.app.packages.refusals import NotAllowedError
 from pbj_rules.app.packages.repair import describe_fault
 from pbj_rules.app.packages.repeats import Repeat, predict_repeats
 from pbj_rules.documents import IssuedPaper
+from pbj_rules.documents.papers.contradicting import SkippedCheck
 from pbj_rules.documents.papers.draft_states import DraftState
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.rendering import Rendered
@@ -118,7 +121,8 @@ class Package:
     @cached_property
     def prepared(self) -> PreparedCase:
         """Its case as entered, without the issued values. Raises InputError where the rules no longer take its file."""
-        return evolve(self.office.prepare(self.typed, self.evaluated), cache=self._cache)
+        stored = load_findings(self.stored.findings, self.evaluated)
+        return evolve(self.office.prepare(self.typed, self.evaluated), cache=self._cache, stored=stored)
 
     @cached_property
     def binding(self) -> Binding:
@@ -198,6 +202,17 @@ class Package:
         if any(one.is_begun for one in self.binding.pending.values()):
             found += tuple(one for one in self.corrected.findings if one not in found)
         return evolve(self.evaluated, pemeriksaan=found)
+
+    @property
+    def checked_late(self) -> date | None:
+        """When its stored findings were computed, if that was after it was closed."""
+        day = self.stored.findings and self.stored.findings["dihitung"]
+        return date.fromisoformat(day) if day else None
+
+    def find_skipped(self) -> dict[tuple[str, int], tuple[SkippedCheck, ...]]:
+        """Return the checks that cannot run, by the id and number of each paper."""
+        drafts = {(one.production.id, one.production.number): one for one in self._states.values()}
+        return {key: self.get_prepared(key).find_skipped(draft) for key, draft in drafts.items()}
 
     @property
     def regulation(self) -> Regulation:
@@ -368,6 +383,7 @@ class Package:
             **({"koreksi_tertunda": [one.to_dict() for one in self.pending]} if self.pending else {}),
             **({"peringatan": warnings} if (warnings := [one.pesan for one in self.pending if one.perubahan]) else {}),
             **({"ditutup": self.stored.closed} if self.stored.closed else {}),
+            **({"temuan_dihitung": self.checked_late.isoformat()} if self.checked_late else {}),
             **({"dirahasiakan": list(self.withheld)} if self.withheld else {}),
             "aturan": {"sidik": self.stored.rules, "ada_yang_baru": self.has_newer_rules},
         }

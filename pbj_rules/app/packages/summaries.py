@@ -6,6 +6,7 @@ import logging
 from collections.abc import Callable, Collection, Iterable, Iterator
 from contextlib import contextmanager, suppress
 from datetime import date
+from hashlib import sha256
 from threading import Event, Thread
 from time import monotonic
 from typing import Any, Final
@@ -14,16 +15,19 @@ from attrs import evolve
 
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.repair import describe_fault
+from pbj_rules.engine.regulation.calendar import Calendar
 from pbj_rules.engine.regulation.deadlines import Limit
 from pbj_rules.errors import InputError, PbjError, Problem, StoreUnavailableError, reraise_outage
 from pbj_rules.office.model import Office
 from pbj_rules.office.store import Kept
 
-__all__ = ["CORRECTING", "UNREADABLE", "evaluate_in_background", "refresh_summaries", "save_summary"]
+__all__ = ["CORRECTING", "UNREADABLE", "evaluate_in_background", "list_outdated", "refresh_summaries", "save_summary"]
 
 UNREADABLE: Final = "tidak-terbaca"
 CORRECTING: Final = "perlu-koreksi"
-_NOT_WAITING: Final = dict.fromkeys(("posisi", "pertanyaan", "peran", "giliran", "tenggat", "masalah", "koreksi"))
+_NOT_WAITING: Final = dict.fromkeys(
+    ("posisi", "pertanyaan", "peran", "giliran", "tenggat", "kalender", "masalah", "koreksi")
+)
 _LOCK_TIMEOUT: Final = 0.2  # seconds
 _BATCH: Final = 5
 _IDLE: Final = 5.0  # seconds
@@ -59,9 +63,22 @@ def refresh_summaries(office: Office, cases: Iterable[int], counted: Collection[
                 kept.listing.save(*row)
 
 
+def list_outdated(office: Office, kept: Kept, limit: int) -> list[int]:
+    """Return cases whose due dates were counted with other holidays than the office has now."""
+    try:
+        calendar = office.calendar
+    except InputError:  # the list stays readable while the profile is broken
+        return []
+    return kept.listing.list_outdated(_digest_calendar(calendar), limit)
+
+
+def _digest_calendar(calendar: Calendar) -> str:
+    return sha256(" ".join(map(str, (*sorted(calendar.days_off), "|", *calendar.own.masuk))).encode()).hexdigest()[:16]
+
+
 @contextmanager
 def evaluate_in_background(get_office: Callable[[], Office]) -> Iterator[None]:
-    """Evaluate imported and migrated packages in a thread while the block runs."""
+    """Evaluate imported and migrated packages, and outdated due dates, in a thread while the block runs."""
     stop = Event()
 
     def work() -> None:
@@ -83,7 +100,7 @@ def _evaluate_batch(get_office: Callable[[], Office]) -> bool:
     try:
         office = get_office()
         with office.store.reading() as kept:
-            cases = kept.listing.list_stale(_BATCH, only_unevaluated=True)
+            cases = list_outdated(office, kept, _BATCH) or kept.listing.list_stale(_BATCH, only_unevaluated=True)
         refresh_summaries(office, cases)
     except (PbjError, OSError) as error:  # requests report an outage or a broken profile; this only retries
         logging.getLogger("pbj_rules").debug("package list not refreshed: %s", type(error).__name__)
@@ -116,11 +133,13 @@ def _summarize(package: Package) -> dict[str, Any]:
         if not questions:
             return columns
         row = package.regulation.row(questions[0].baris)
+        due = _find_due_date(package, row.id)
         return columns | {
             "pertanyaan": questions[0].pertanyaan,
             "peran": row.pelaksana.peran if row.pelaksana is not None else None,
             "giliran": package.names.doer(row) or None,
-            "tenggat": _find_due_date(package, row.id),
+            "tenggat": due,
+            "kalender": due and _digest_calendar(package.home.calendar),
         }
     except StoreUnavailableError:
         raise

@@ -9,6 +9,7 @@ from typing import Any, Final
 
 from attrs import evolve, field, frozen
 
+from pbj_rules.app.packages.closed_findings import select_findings
 from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.package import Package, PaperState
 from pbj_rules.app.permissions.policy import Secret
@@ -35,6 +36,11 @@ class Redaction:
     secrets: tuple[Secret, ...] = ()
     open_papers: tuple[str, ...] = ()
 
+    @property
+    def hidden(self) -> frozenset[str]:
+        """The secret places, and the secret papers as `naskah id`."""
+        return frozenset(name for one in self.secrets for name in (*one.tempat, *map("naskah {}".format, one.naskah)))
+
     def hides(self, place: str) -> bool:
         """Return whether the value at a place is secret."""
         plain = strip_indexes(place)
@@ -49,7 +55,11 @@ class Redaction:
 
     def redact_case(self, stored: StoredCase) -> StoredCase:
         """Return a stored case without the secret values."""
-        return evolve(stored, file=self._redact(stored.file, "")) if self.secrets else stored
+        if not self.secrets:
+            return stored
+        return evolve(
+            stored, file=self._redact(stored.file, ""), findings=select_findings(stored.findings, self.hidden)
+        )
 
     def redact_package(self, package: Package) -> Package:
         """Return a package as this reader sees it."""

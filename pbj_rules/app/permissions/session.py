@@ -12,6 +12,7 @@ from attrs import field, frozen
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.summaries import save_summary
 from pbj_rules.app.permissions.access import Access, Note, Reasons, add_reason
+from pbj_rules.app.permissions.closed_views import store_missing_findings
 from pbj_rules.app.permissions.loading import load_visible, read_history
 from pbj_rules.engine.case.model import Case
 from pbj_rules.errors import InputError
@@ -60,7 +61,11 @@ class Session:
     def package(self, number: int | str) -> Package:
         """Load a package by id."""
         with self.open_access() as access:
-            return access.view(Package(load_visible(access, number), access.office))
+            package = Package(load_visible(access, number), access.office)
+            redaction = access.find_redaction(package.stored)
+        if package.stored.closed and package.stored.findings is None:
+            package = store_missing_findings(package, self.now().date())
+        return redaction.redact_package(package)
 
     def history(self, number: int | str) -> tuple[Change, ...]:
         """Return a package's changes, the latest first."""

@@ -66,6 +66,7 @@ _PACKAGE: Final = _object(
     },
     dirahasiakan={"type": "array", "items": _TEXT},
     ditutup=_TEXT,
+    temuan_dihitung=_TEXT,
     koreksi_tertunda={"type": "array", "items": _PENDING},
     peringatan={"type": "array", "items": _TEXT},
 )

@@ -8,6 +8,7 @@ from attrs import frozen
 
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.permissions.access import require_reason
+from pbj_rules.app.permissions.closed_views import collect_findings
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.endings import ARCHIVED, CANCELLED
 from pbj_rules.errors import InputError
@@ -46,7 +47,8 @@ class Closing:
                 names = ", ".join(one.sebutan for one in package.pending)
                 remedy = "terbitkan koreksinya, atau kembalikan nilainya"
                 raise InputError.of(f"masih ada koreksi tertunda: {names}", remedy=remedy, kode="koreksi-tertunda")
-            closed = Package(access.kept.cases.set_closed(package.stored, state), access.office)
+            findings = collect_findings(package) if state else None
+            closed = Package(access.kept.cases.set_closed(package.stored, state, findings), access.office)
             details, duty = {"ringkasan": f"Paket {state or 'dibuka kembali'}"}, f"{_VERBS[act]} paket"
             return self.session.record_act(
                 access, closed, act, details, duty=duty, kind=state or was, reason=require_reason(reason)

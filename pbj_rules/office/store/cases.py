@@ -26,7 +26,7 @@ class StoredCase:
     """A case as it stands. ``revision``: how often it was changed, its beginning included.
 
     ``rules``: the digest of the snapshot that it is pinned to; empty for a package of a release until it is pinned.
-    ``closed``: ``dibatalkan`` or ``diarsipkan``; empty while it is open.
+    ``closed``: ``dibatalkan`` or ``diarsipkan``; empty while it is open. ``findings``: as stored at closing.
     """
 
     id: int
@@ -34,6 +34,7 @@ class StoredCase:
     revision: int
     rules: str = ""
     closed: str = ""
+    findings: Mapping[str, Any] | None = field(default=None, repr=False, kw_only=True)
 
 
 @frozen
@@ -85,7 +86,7 @@ class Change:
 _BEYOND: Final = 2**31  # the first id that no column holds; anybody may type one into an address
 # Built once: every edit runs them, and building a statement costs more than running it.
 _ALL: Final = (
-    select(FILES, PINS.c.aturan, CLOSED.c.keadaan)
+    select(FILES, PINS.c.aturan, CLOSED.c.keadaan, CLOSED.c.temuan)
     .outerjoin(PINS, PINS.c.kasus == FILES.c.kasus)
     .outerjoin(CLOSED, CLOSED.c.kasus == FILES.c.kasus)
     .order_by(FILES.c.kasus.desc())
@@ -171,12 +172,18 @@ class CaseFiles:
         self.connection.execute(_UPDATE, {"id": now.id, "revisi": now.revision})
         return now
 
-    def set_closed(self, stored: StoredCase, state: str) -> StoredCase:
+    def set_closed(self, stored: StoredCase, state: str, findings: Mapping[str, Any] | None = None) -> StoredCase:
         """Close a case, or reopen it with an empty state."""
         self.connection.execute(delete(CLOSED).where(CLOSED.c.kasus == stored.id))
         if state:
-            self.connection.execute(insert(CLOSED), {"kasus": stored.id, "keadaan": state})
-        return evolve(stored, closed=state)
+            self.connection.execute(insert(CLOSED), {"kasus": stored.id, "keadaan": state, "temuan": findings})
+        return evolve(stored, closed=state, findings=findings)
+
+    def add_findings(self, stored: StoredCase, findings: Mapping[str, Any]) -> None:
+        """Give a closed case findings, unless it has some or has changed since."""
+        if self.connection.scalar(select(FILES.c.revisi).where(FILES.c.kasus == stored.id)) == stored.revision:
+            lacking = update(CLOSED).where(CLOSED.c.kasus == stored.id, CLOSED.c.temuan.is_(None))
+            self.connection.execute(lacking, {"temuan": findings})
 
     def annotate(self, stored: StoredCase, reason: str = "", acting_for: str = "") -> None:
         """Add a reason, and whom its author acted for, to the revision just written."""
@@ -229,7 +236,10 @@ class CaseFiles:
 
     def _cases(self, query: Select[Any], **values: Any) -> Iterator[StoredCase]:
         rows = self.connection.execute(query, values)
-        return (StoredCase(row.kasus, row.isi, row.revisi, row.aturan or "", row.keadaan or "") for row in rows)
+        return (
+            StoredCase(row.kasus, row.isi, row.revisi, row.aturan or "", row.keadaan or "", findings=row.temuan)
+            for row in rows
+        )
 
     def _refuse_duplicates(self, names: Sequence[str]) -> None:
         query = select(CASES.c.id, CASES.c.nama).join(FILES).where(CASES.c.nama.in_(names))

@@ -193,6 +193,8 @@ CLOSED: Final = Table(
     TABLES,
     Column("kasus", ForeignKey(CASES.c.id), primary_key=True),
     Column("keadaan", Text, nullable=False),
+    # Its findings at closing. A package that an earlier release closed gets them when it is first read.
+    Column("temuan", JSON(none_as_null=True)),
 )
 # Rule files, compressed with zlib, by their SHA-256; snapshots, which list them by name; and each package's snapshot.
 RULE_FILES: Final = Table(

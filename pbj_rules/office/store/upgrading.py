@@ -39,6 +39,7 @@ def upgrade(connection: Connection) -> None:
             for step in (step for number, step in STEPS.items() if number > version):
                 step(connection)
             Listing(connection).add_missing()  # today's code, so only once the tables are today's
+            Listing(connection).outdate_due_dates()
     except ValueError as error:  # a damaged date
         raise not_a_store(connection.engine.url) from error
     connection.execute(delete(LAYOUT))

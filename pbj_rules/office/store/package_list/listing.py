@@ -169,6 +169,15 @@ class Listing:
         query = select(LISTING.c.kasus).where(stale).order_by(LISTING.c.kasus.desc()).limit(limit)
         return list(self.connection.scalars(query))
 
+    def list_outdated(self, calendar: str, limit: int) -> list[int]:
+        """Return cases whose due dates were counted with another calendar than the one with this digest."""
+        differs = (LISTING.c.kalender < calendar) | (LISTING.c.kalender > calendar)  # `!=` would read every row
+        return list(self.connection.scalars(select(LISTING.c.kasus).where(differs).limit(limit)))
+
+    def outdate_due_dates(self) -> None:
+        """Ask for every due date to be counted again."""
+        self.connection.execute(update(LISTING).where(LISTING.c.tenggat.is_not(None)), {"kalender": ""})
+
     def _load_row(self, case: int) -> dict[str, Any]:
         return dict(self.connection.execute(select(LISTING).where(LISTING.c.kasus == case)).mappings().one())
 

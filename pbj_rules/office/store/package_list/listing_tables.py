@@ -43,12 +43,13 @@ LISTING: Final = Table(
     Column("peran", Text),
     Column("giliran", Text),
     Column("tenggat", Date),
+    Column("kalender", Text),  # a digest of the holidays that `tenggat` was counted with
     Column("masalah", Text),
     Column("koreksi", Integer),
     Column("usang", Boolean, nullable=False, default=True),
     # Counts that need every paper rendered, so only the rows that someone looks at have them.
     Column("hitungan", JSON(none_as_null=True)),
-    *(Index(f"daftar_{name}", name, "kasus") for name in (*_FILTERED, *_SORTED, "diketik", "usang")),
+    *(Index(f"daftar_{name}", name, "kasus") for name in (*_FILTERED, *_SORTED, "diketik", "usang", "kalender")),
 )
 WORDS: Final = Table(
     "daftar_kata",

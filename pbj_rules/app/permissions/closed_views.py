@@ -1,0 +1,39 @@
+"""Stores the findings of a closed package for each kind of reader."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from datetime import date
+from typing import Any, Final
+
+from attrs import evolve
+
+from pbj_rules.app.packages.closed_findings import dump_findings
+from pbj_rules.app.packages.package import Package
+from pbj_rules.app.permissions.policy import load_policy
+from pbj_rules.app.permissions.redaction import Redaction
+from pbj_rules.errors import InputError
+
+__all__ = ["collect_findings", "store_missing_findings"]
+
+_LOCK_TIMEOUT: Final = 0.2  # seconds
+
+
+def collect_findings(package: Package, late: date | None = None) -> dict[str, Any] | None:
+    """Return the findings to store for a whole package; None if it cannot be checked."""
+    if package.faults:
+        return None
+    policy, issued = load_policy(package.home), {paper for paper, _ in package.issued}
+    every = tuple(policy.rahasia.values())
+    in_force = tuple(one for one in every if issued.isdisjoint(one.terbuka_setelah))
+    readers = (Redaction(secrets, policy.naskah_terbuka) for secrets in ((), in_force, every))
+    return dump_findings(package, {one.hidden: one.redact_package(package) for one in readers}, late)
+
+
+def store_missing_findings(package: Package, today: date) -> Package:
+    """Return a package that was closed without findings with today's, marked as computed later, and store them."""
+    if (findings := collect_findings(package, today)) is not None:
+        # Reading must not wait for a writer, nor fail on a read-only store. The next reader tries again.
+        with suppress(InputError), evolve(package.home.store, timeout=_LOCK_TIMEOUT).writing() as kept:
+            kept.cases.add_findings(package.stored, findings)
+    return Package(evolve(package.stored, findings=findings), package.home)
