@@ -14,7 +14,7 @@ from pbj_rules.office.store.tables import CASES, ISSUED, NUMBERS
 __all__ = ["REPLACED", "SAME_PAPER", "find_corrected", "find_position", "is_far"]
 
 _FAR: Final = 100  # skipped numbers; offices that share a paper book skip a few dozen on purpose
-_FAR_AT_FIRST: Final = 200  # the first number of a series often continues such a book
+_FAR_AT_FIRST: Final = 1000  # the first number of a series often continues such a book
 SAME_PAPER: Final = and_(
     *(ISSUED.c[name] == NUMBERS.c[name] for name in ("kasus", "naskah", "pembuatan", "koreksi", "putaran"))
 )
