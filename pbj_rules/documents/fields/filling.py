@@ -10,6 +10,7 @@ from attrs import define, evolve, field
 
 from pbj_rules.documents.fields.blanks import Blanks, MissingList
 from pbj_rules.documents.fields.declared import Entry
+from pbj_rules.documents.fields.proposed_rows import list_followed
 from pbj_rules.documents.fields.ways import is_known
 from pbj_rules.errors import Problem
 from pbj_rules.inputs import told_unprintable
@@ -94,7 +95,7 @@ class Filler:
         }
 
     def _or_usual(self, entry: Entry, value: Any, given: Any, usual: Any, path: str) -> Any:
-        """The value, or the usual one; a row that does not name itself is the usual one at its place."""
+        """The value, or the usual one; a row that follows a usual one takes the cells that it lacks."""
         if entry.kind == "kelompok":
             return self.completed(entry.columns, value, given, usual, path)
         if given is None and not is_known(value):
@@ -102,9 +103,11 @@ class Filler:
         if entry.kind != "daftar":
             return value
         rows, named = list(value), entry.columns[0].name
-        for at, (row, said, other) in enumerate(zip(rows, given or rows, usual, strict=False)):
-            if not is_known(row[named]):
-                rows[at] = self.completed(entry.columns, row, said, other, f"{path}[{at + 1}]")
+        stated = given or [{}] * len(rows)
+        for at, (row, said, other) in enumerate(zip(rows, stated, list_followed(stated, named), strict=False)):
+            is_named_by_formula = said.get(named) is None and is_known(row[named])
+            if other is not None and other < len(usual) and not is_named_by_formula:
+                rows[at] = self.completed(entry.columns, row, said, usual[other], f"{path}[{at + 1}]")
         return rows
 
     def printable(self, text: str, path: str) -> str:

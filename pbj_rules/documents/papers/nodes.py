@@ -49,8 +49,16 @@ class Node(ABC):
 
     def calculate(self, name: str) -> Any:
         """Return what a formula gives, whatever is stated in its place."""
-        at = self._order[name]
-        return self._derived[at].how.value(self._get_scope(at))
+        formula = self._derived[at := self._order[name]]
+        rows = self._complete_table(name, None) if formula.widens else None
+        return formula.how.value(self._get_scope(at)) if rows is None else rows
+
+    def _complete_table(self, name: str, given: Any) -> Any:
+        """Return a stated table with the cells that its formula adds; None where it adds none."""
+        entry, at = self.entries.get(name), self._order[name]
+        if entry is None or entry.kind != "daftar" or not (stated := self._find_stated(name).get(name)):
+            return None
+        return self._derived[at].complete_table(given, stated, entry.columns[0].name, self._get_scope(at))
 
     def _get_scope(self, at: int) -> Mapping[str, Any]:
         """A formula sees the results of those before it, and the others' entries as they were given."""
@@ -78,8 +86,9 @@ class Node(ABC):
         if name not in self._order:
             return given, None
         formula, entry = self._derived[self._order[name]], self.entries.get(name)
-        value = formula.unless(given, self._get_scope(self._order[name]))
-        is_used = (formula.widens or not is_known(given)) and is_known(value)
+        rows = self._complete_table(name, given)
+        value = formula.unless(given, self._get_scope(self._order[name])) if rows is None else rows
+        is_used = (formula.widens or rows is not None or not is_known(given)) and is_known(value)
         return self._complete(entry, value) if entry and name in self.usual else value, formula if is_used else None
 
     def _fill(self, name: str) -> Any:

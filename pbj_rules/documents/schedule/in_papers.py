@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 from attrs import define, evolve, field
 
+from pbj_rules.documents.fields.proposed_rows import FOLLOWS, name_stage
 from pbj_rules.documents.fields.single_sheet import is_single_sheet
 from pbj_rules.documents.schedule.execution import AS_SIGNED, read_execution
 from pbj_rules.documents.schedule.planning import Time, lasts_a_contract, papers_of, schedule_of
@@ -166,11 +167,12 @@ class _Giving:
             entry[key] = [row for row in rows if row] or None
             return
         for row in entry[key]:
-            name = row.get("tahap") or row.get("tahapan") or ""
-            stage = stages.get(self.stage_names.match_stage(name) or "")
+            stage = stages.get(self.stage_names.match_stage(name_stage(row)) or "")
             for column, value in self.row(stage, paper, number, columns).items() if stage is not None else ():
                 if isinstance(value, date):
                     _give(row, column, value)
+                elif row.get(FOLLOWS) and row.get(column) is None:
+                    row[column] = value
 
     def row(self, stage: Stage, paper: str, number: int, columns: Iterable[Entry]) -> dict[str, Any]:
         """A stage in the columns of a paper's table; empty where the case does not come to it."""

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any, Final
 
 from attrs import frozen
 
+from pbj_rules.documents.fields.proposed_rows import name_stage
 from pbj_rules.engine.case.model import Case, PlannedDay
 from pbj_rules.engine.regulation.deadlines import Edge
 from pbj_rules.engine.regulation.model import Regulation
@@ -67,7 +68,7 @@ def list_stated_days(case: Case, regulation: Regulation, definitions: Definition
             if moment.edge is Edge.STAGES:
                 for _, record, row in _list_records(case, f"{place}.{key}"):
                     for edge in EDGES.values():
-                        add(find_name(row.get("tahap") or row.get("tahapan")), visit, edge, row.get(edge), record, edge)
+                        add(find_name(name_stage(row)), visit, edge, row.get(edge), record, edge)
             elif moment.edge in EDGES:
                 deadline = next((name for name in moment.names if name in regulation.tenggat), None)
                 add(deadline, visit, EDGES[moment.edge], typed.get(key), place, key)
