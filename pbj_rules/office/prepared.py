@@ -36,6 +36,7 @@ if TYPE_CHECKING:  # imported where they are used: a command that only evaluates
     from pbj_rules.office.edit_cache import EditCache
     from pbj_rules.office.model import Office
     from pbj_rules.office.skipped_checks import SkippedChecks, StoredChecks
+    from pbj_rules.office.stored_issuing import Authorize
 
 __all__ = ["PreparedCase"]
 
@@ -226,18 +227,28 @@ class PreparedCase:
         originals: Sequence[Original] = (),
         *,
         today: date | None = None,
+        authorize: Authorize | None = None,
     ) -> tuple[Paper, ...]:
         """Return final papers numbered by a register that is already open; without one the case states the numbers.
 
         ``today``, by default the system's, decides only whether ``catatan`` warns of a date in the future.
+        A package of that store issues its own papers, and records them as ``authorize`` says.
         """
         from pbj_rules.office.bound_issuing import issue_bound
         from pbj_rules.office.date_doubts import add_date_doubts
 
         self.profile.require_set_up()
         fresh = self if self._cache is None else evolve(self, cache=None)  # no final paper rests on a cached check
-        papers = issue_bound(fresh._apply_pin(numbers)._refresh(), only, numbers, originals)
-        return add_date_doubts(papers, self.typed, today or datetime.now().astimezone().date())
+        today = today or datetime.now().astimezone().date()
+        if hasattr(numbers, "connection"):  # else no store, so spare its imports
+            from pbj_rules.office.store import Kept, Numbering
+            from pbj_rules.office.stored_issuing import issue_stored
+
+            if isinstance(numbers, Numbering) and (stored := Kept(numbers.connection).cases.find(self.typed.kasus)):
+                pinned = fresh._apply_pin(numbers)._refresh()
+                case, papers = issue_stored(pinned, stored, only, numbers, originals, authorize)
+                return add_date_doubts(papers, case, today)
+        return add_date_doubts(issue_bound(fresh._refresh(), only, numbers, originals), self.typed, today)
 
     def issue_as_is(
         self, only: Iterable[str] | None, numbers: NumberSource | None, originals: Sequence[Original]
@@ -351,8 +362,6 @@ class PreparedCase:
 
     def _apply_pin(self, numbers: NumberSource | None) -> PreparedCase:
         """A stored package is issued under its own rules, whichever route brings its file."""
-        if not hasattr(numbers, "connection"):  # no store, so spare its imports
-            return self
         office = self.office.pins.resolve_issuing(self.typed.kasus, numbers)
         return self if office is self.office else office.prepare(self.typed.to_dict())
 

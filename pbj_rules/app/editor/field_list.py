@@ -64,15 +64,6 @@ class ListedField:
         for part in self.parts:
             yield from part.walk()
 
-    def collect_proposed(self) -> Any:
-        """Return the proposed values as a case file holds them."""
-        if self.entry.kind == "daftar":
-            return [row.collect_proposed() for row in self.parts]
-        if self.entry.kind == "kelompok":
-            values = {part.entry.name: part.collect_proposed() for part in self.parts}
-            return {name: value for name, value in values.items() if value not in (None, "", {}, [])}
-        return written_value(self.proposed)
-
 
 @frozen
 class FieldList:

@@ -11,7 +11,7 @@ from attrs import evolve, frozen
 from pbj_rules.app.editor.failed_bids import complete_failed_bids
 from pbj_rules.app.editor.field_list import FieldList
 from pbj_rules.app.editor.parties import Parties
-from pbj_rules.app.editor.pasting import parse_clipboard
+from pbj_rules.app.editor.pasting import Pasted, parse_clipboard
 from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.app.packages.copies import one_paper
 from pbj_rules.app.packages.package import Package
@@ -21,10 +21,11 @@ from pbj_rules.app.permissions.loading import StaleError
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.changes import fill_package, issue_paper, undo_change
 from pbj_rules.app.workflow.corrections import Corrections
-from pbj_rules.app.workflow.officials import copy_terms
+from pbj_rules.app.workflow.tables import describe_table, insert_row, list_rows
 from pbj_rules.documents.fields.declared import Entry
+from pbj_rules.documents.fields.proposed_rows import FOLLOWS
 from pbj_rules.errors import InputError, Problem, collect_problems
-from pbj_rules.inputs.places import steps_to, value_at, with_values
+from pbj_rules.inputs.places import value_at, with_values
 from pbj_rules.office.importing.headings import Headings
 from pbj_rules.office.importing.targets import build_target
 from pbj_rules.office.store import Change
@@ -33,7 +34,7 @@ from pbj_rules.values.parse import format_value, parse_value
 __all__ = ["Filling", "OvertakenError"]
 
 _ROW: Final = re.compile(r"(.+)\[([1-9][0-9]{0,3})\]")
-_PAPERS: Final = re.compile(r"isian\.[^.]+")  # a list of papers, not one that a paper prints
+_SUM: Final = "Jumlah semua butir"
 
 
 class OvertakenError(StaleError):
@@ -47,13 +48,13 @@ class OvertakenError(StaleError):
 
 @frozen
 class Filling:
-    """Somebody who fills in a paper of a package. ``plain``: on the list of all fields, not on the sheet."""
+    """Somebody who fills in a paper of a package."""
 
     session: Session
     package: int
     paper: str
     who: str
-    plain: bool = False
+    plain: bool = False  # released; the sheet and the list of all fields now write alike
 
     def type(self, texts: Mapping[str, str], seen: Mapping[str, str]) -> Sheet:
         """Takes what was typed at these places. ``seen``: what stood there when the page was shown.
@@ -96,20 +97,22 @@ class Filling:
         of, number = _row(row)
 
         def values(package: Package) -> dict[str, Any]:
-            rows = self._rows(package, of)
             if change == "tambah":
                 said = self._read(package, {f"{of}[1].{column}": text for column, text in first.items()})
-                rows.insert(number, value_at(with_values({}, said), f"{of}[1]") or {})
-            elif change == "hapus":
-                del rows[number - 1 : number]
-            else:
-                rows = []
-            return {of: rows}
+                return {of: insert_row(package, of, number, value_at(with_values({}, said), f"{of}[1]") or {})}
+            count = len(list_rows(package, of))
+            if change == "hapus" and count:
+                return {row: None} if number <= count else {}
+            return {of: []}
 
         return self._fill(values)
 
-    def paste(self, cell: str, text: str) -> tuple[Sheet, str]:
-        """Lays copied cells into the table of a cell, from its row on; tells what became of them."""
+    def paste(self, cell: str, text: str, mode: str = "") -> tuple[Sheet, str]:
+        """Paste into the table of a cell, and say what the table is now.
+
+        ``mode``: ``ganti`` replaces the table and ``timpa`` overwrites from the cell's row on. Without it, a paste
+        that would mix new rows with old ones raises InputError with the code ``tempelan-perlu-dipilih``.
+        """
         row, _, cursor = cell.rpartition("].")
         of, number = _row(f"{row}]")
         told: list[str] = []
@@ -123,10 +126,14 @@ class Filling:
             shown = [place.removeprefix(f"{row}].") for place in printed if place.startswith(f"{row}].")]
             pasted = parse_clipboard(text, Headings(package.office.folder, target), cursor, tender, shown)
             told[:] = [pasted.message]
-            rows = enumerate(pasted.rows, number)
-            return {f"{of}[{at}].{column}": value for at, cells in rows for column, value in cells.items()}
+            return _place_pasted(package, of, number, pasted, mode)
 
-        return self._fill(values), " ".join(told)
+        sheet = self._fill(values)
+        result, (account,) = describe_table(sheet.package, of), told
+        total = result[result.find(_SUM) :] if _SUM in result else ""
+        # The sum of what was pasted is not always the table's.
+        account = account.replace(f" {total}", "") if total and account.endswith(total) else account
+        return sheet, f"{result} {account.replace(_SUM, 'Jumlah butir yang ditempel')}"
 
     def pick(self, place: str, key: str) -> Sheet:
         """Copy the whole record of a known supplier or official to a place."""
@@ -159,20 +166,16 @@ class Filling:
 
     def plan(self, package: Package, texts: Mapping[str, str]) -> dict[str, Any]:
         """Return the values that `type` would store, for a caller with its own transaction."""
-        return self._complete(package, self._read(package, texts))
+        return complete_failed_bids(package, self._read(package, texts))
 
     def _fill(self, values: Callable[[Package], Mapping[str, Any]]) -> Sheet:
         """Changes the package as it stands."""
 
         def given(package: Package) -> dict[str, Any]:
             package.require_paper(self.paper)
-            return self._complete(package, values(package))
+            return complete_failed_bids(package, values(package))
 
         return Sheet(fill_package(self.session, self.package, self.who, given), self.paper)
-
-    def _complete(self, package: Package, values: Mapping[str, Any]) -> dict[str, Any]:
-        found = complete_failed_bids(package, values)
-        return {**self._taken_over(package, found), **found}
 
     def _read(self, package: Package, texts: Mapping[str, str]) -> dict[str, Any]:
         """The values of what was typed. Raises InputError with all that cannot be read."""
@@ -196,35 +199,22 @@ class Filling:
                     raise StaleError
                 raise OvertakenError(place, now, changes[0])
 
-    def _taken_over(self, package: Package, places: Mapping[str, Any]) -> dict[str, Any]:
-        """Tables that follow from elsewhere become the package's own, as they are, where one value is changed."""
-        found: dict[str, list[Any]] = {}
-        for place in filter(steps_to, places):  # others are refused: a billionth row would need all before it
-            for row in re.finditer(r"\[([0-9]+)\]", place):
-                of, before = place[: row.start()], int(row[1]) - 1
-                # A third paper may be filled in before the second.
-                needed = f"{of}[{before}]" if before and _PAPERS.fullmatch(of) else of
-                if of not in found and (value_at(package.stored.file, needed) is None or copy_terms(package, of)):
-                    rows = self._rows(package, of)
-                    found[of] = [*rows, *({} for _ in range(before - len(rows)))]
-        return {of: rows for of, rows in found.items() if rows}
 
-    def _rows(self, package: Package, of: str) -> list[Any]:
-        """The rows of a table as the package types them, else as the paper shows them."""
-        typed_rows = copy_terms(package, of) or value_at(package.stored.file, of)
-        if typed_rows is not None:
-            return list(typed_rows) if isinstance(typed_rows, list) else [typed_rows]
-        if self.plain:
-            table = FieldList(package, self.paper, of).by_place.get(of)
-            return table.collect_proposed() if table is not None and table.entry.kind == "daftar" else []
-        rows: list[Any] = []
-        for place, one in Sheet(package, self.paper).form.values.items():
-            found = re.fullmatch(rf"{re.escape(of)}\[([0-9]+)\]\.(.+)", place)
-            # Scheduled dates go on following the schedule.
-            if found and one.value != "" and one.source != "jadwal" and not _PAPERS.fullmatch(of):
-                rows += ({} for _ in range(int(found[1]) - len(rows)))
-                rows[int(found[1]) - 1] = with_values(rows[int(found[1]) - 1], {found[2]: one.value})
-        return rows
+def _place_pasted(package: Package, of: str, number: int, pasted: Pasted, mode: str) -> dict[str, Any]:
+    """Return the values of a paste at row ``number``. Raises InputError where the person has to choose."""
+    old, count, in_paper = list_rows(package, of), len(pasted.rows), of.startswith("isian.")
+    if pasted.is_table and not mode and (count > 1 or pasted.has_headings):
+        if pasted.has_headings and number == 1 and in_paper:  # a bidder has more to lose than a table shows
+            mode = "ganti"
+        elif any(old[number - 1 + count :]) or (pasted.has_headings and number > 1 and any(old[number - 1 :])):
+            message = f"tabel ini sudah berisi {len(old)} baris, dan tempelannya {count} baris"
+            remedy = f"pilih: ganti seluruh tabel, atau timpa mulai baris {number} dan biarkan baris lain"
+            raise InputError.of(message, path=of, remedy=remedy, kode="tempelan-perlu-dipilih")
+    if mode == "ganti":
+        return {of: [with_values({}, cells) for cells in pasted.rows]}
+    unlinked = {FOLLOWS: None} if pasted.is_table and in_paper else {}  # other items than the proposed ones
+    rows = enumerate(pasted.rows, number)
+    return {f"{of}[{at}].{column}": value for at, cells in rows for column, value in {**cells, **unlinked}.items()}
 
 
 def _row(place: str) -> tuple[str, int]:

@@ -34,10 +34,15 @@ _TEXT_KINDS: Final = ("teks", "paragraf")
 
 @frozen
 class Pasted:
-    """``rows``: values by column, None for an empty or unreadable cell. ``message``: the account of the read."""
+    """``rows``: values by column, None for an empty or unreadable cell. ``message``: the account of the read.
+
+    ``is_table``: the rows are whole ones, with their names; else they are cells for existing rows.
+    """
 
     rows: tuple[dict[str, Any], ...]
     message: str
+    is_table: bool = False
+    has_headings: bool = False
 
 
 def parse_clipboard(text: str, headings: Headings, cursor: str, tender: str = "", shown: Sequence[str] = ()) -> Pasted:
@@ -67,7 +72,8 @@ def parse_clipboard(text: str, headings: Headings, cursor: str, tender: str = ""
     message = " ".join(_describe(records, account))
     if not rows:
         raise InputError.of(message.rstrip("."), kode="bukan-tabel")
-    return Pasted(tuple(rows), message)
+    is_table = target.columns[0].place in places and len(places) > 1
+    return Pasted(tuple(rows), message, is_table, bool(table.header.rows))
 
 
 def _find_headed_table(source: Source, headings: Headings) -> Table | None:

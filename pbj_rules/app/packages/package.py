@@ -25,7 +25,6 @@ from pbj_rules.documents.papers.draft_states import DraftState
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.rendering import Rendered
 from pbj_rules.engine.case.model import Case
-from pbj_rules.engine.evaluation.blacklist_excerpt import protect_answer
 from pbj_rules.engine.evaluation.fallbacks import trim_case
 from pbj_rules.engine.evaluation.question import Question
 from pbj_rules.engine.explanation.short_names import ShortNames
@@ -40,6 +39,7 @@ from pbj_rules.office.edit_cache import EditCache
 from pbj_rules.office.model import Office
 from pbj_rules.office.prepared import PreparedCase
 from pbj_rules.office.store import StoredCase
+from pbj_rules.office.stored_issuing import read_stored
 
 __all__ = ["Package", "PaperState", "evaluate_case"]
 
@@ -115,8 +115,7 @@ class Package:
     @property
     def file(self) -> Mapping[str, Any]:
         """Its stored file for the engine to read: an answer given before the office had a blacklist stands."""
-        engine = self.office.engine
-        return self.stored.file if engine.blacklist is None else protect_answer(self.stored.file, engine.regulation)
+        return read_stored(self.office, self.stored)
 
     @cached_property
     def prepared(self) -> PreparedCase:

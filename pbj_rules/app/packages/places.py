@@ -11,6 +11,7 @@ from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.package import Package
 from pbj_rules.documents.fields.declared import Entry
 from pbj_rules.documents.fields.places import find_entry, list_entries
+from pbj_rules.documents.fields.proposed_rows import FOLLOWS
 from pbj_rules.documents.papers.contradicting import match_printed
 from pbj_rules.engine.result import Pemeriksaan
 from pbj_rules.inputs.places import strip_indexes, value_at
@@ -29,6 +30,8 @@ def called(package: Package, place: str) -> str:
         paper = rest.partition(".")[0]
         shared = package.office.templates.fields.shared.get(paper)
         title = package.names.paper(paper, shared.title if shared is not None else paper.replace("-", " "))
+        if place.endswith(f".{FOLLOWS}"):
+            return f"{title}: baris usulan"
         return f"{title}: {entry.title}" if entry is not None else title
     said = entry.title if entry is not None else (rest or part).replace("_", " ").replace(".", ", ")
     if part.endswith("daftar_hitam") and rest:

@@ -17,9 +17,10 @@ from pbj_rules.app.permissions.loading import load_visible, read_history
 from pbj_rules.engine.case.model import Case
 from pbj_rules.errors import InputError
 from pbj_rules.office.model import Office
-from pbj_rules.office.store import Change
+from pbj_rules.office.store import Change, Kept
+from pbj_rules.office.stored_issuing import require_open
 
-__all__ = ["Session"]
+__all__ = ["Session", "store_recovered"]
 
 
 @frozen
@@ -79,11 +80,10 @@ class Session:
         """Take the write lock and yield the whole package. An error rolls everything back."""
         with self.open_access(who, right, write=True) as access:
             package = Package(load_visible(access, number, seen), access.office)
-            if package.stored.closed and not even_closed:
-                message = f"paket ini sudah {package.stored.closed}"
-                raise InputError.of(message, remedy="buka kembali paketnya dahulu", kode="paket-ditutup")
+            if not even_closed:
+                require_open(package.stored)
             with access.redact_errors(package):
-                _store_recovered(access, package)
+                store_recovered(access.kept, package)
                 yield access, package
 
     def record_act(
@@ -114,9 +114,9 @@ class Session:
         return access.view(save_summary(access.kept, Package(stored, access.office)))
 
 
-def _store_recovered(access: Access, package: Package) -> None:
+def store_recovered(kept: Kept, package: Package) -> None:
     """Keep the values of earlier releases' papers now, before a change of profile or template hides them."""
-    if access.kept.numbers.lacks_values(package.id):
+    if kept.numbers.lacks_values(package.id):
         for paper, recovered in zip(package.left, package.recover_left(), strict=True):
             if paper.values is None and recovered.values is not None:
-                access.kept.numbers.save_values(paper, recovered.values)
+                kept.numbers.save_values(paper, recovered.values)

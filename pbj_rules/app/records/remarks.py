@@ -20,10 +20,10 @@ from pbj_rules.app.records.file_types import clean_name
 from pbj_rules.app.records.legal import require_whole
 from pbj_rules.app.records.points import ACT, Point, describe_act, read_points
 from pbj_rules.app.records.versions import list_versions
-from pbj_rules.app.workflow.changes import save_change
+from pbj_rules.app.workflow.changes import save_values
 from pbj_rules.app.workflow.date_warnings import list_date_warnings
 from pbj_rules.app.workflow.drafts import find_name
-from pbj_rules.app.workflow.known_values import carry_values
+from pbj_rules.app.workflow.tables import keep_other_rows
 from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.documents.papers.rendering import ready_paper
 from pbj_rules.documents.remarks.model import Remark, Returned, shorten
@@ -106,7 +106,7 @@ class Remarks:
                     values = Filling(self.session, package.id, remark.formulir, "").plan(
                         package, {place: remark.usulan}
                     )
-                    stored = evolve(package.stored, file=with_values(package.file, values))
+                    stored = evolve(package.stored, file=with_values(package.file, keep_other_rows(package, values)))
                     after = Package(stored, package.home, view=("usulan",), left=package.left)
                     if warnings := list_date_warnings(package, after):
                         found[point.id] = warnings
@@ -121,8 +121,7 @@ class Remarks:
             found = _find_open(read_points(history), point)
             remark, place = found.remark, _validate_proposal(package, found.remark)
             values = Filling(self.session, package.id, remark.formulir, who).plan(package, {place: remark.usulan})
-            case = carry_values(package, with_values(package.file, values), lambda: history)
-            after = save_change(access, package, self.session.now(), case)
+            after = save_values(access, package, self.session.now(), values)
             changes = (one.revision for one in access.kept.cases.history(package.id) if place in one.values)
             closed = evolve(found, keadaan="diterima", ditutup_oleh=access.who, revisi=next(changes, None))
             return self._record(access, after, closed, "diterima", {})

@@ -11,24 +11,35 @@ from attrs import evolve
 from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.recovery import MOVED
+from pbj_rules.app.packages.refusals import NotAllowedError
 from pbj_rules.app.packages.summaries import save_summary
-from pbj_rules.app.permissions.access import Access, require_reason
+from pbj_rules.app.permissions.access import Access, Reasons, require_reason
 from pbj_rules.app.permissions.loading import StaleError
-from pbj_rules.app.permissions.session import Session
+from pbj_rules.app.permissions.session import Session, store_recovered
 from pbj_rules.app.workflow.follow_ups import apply_follow_ups
 from pbj_rules.app.workflow.impact import preview_impact
 from pbj_rules.app.workflow.known_values import carry_values
-from pbj_rules.app.workflow.planned_days import fix_planned_days
 from pbj_rules.app.workflow.rounds import ROUND_ACTS
+from pbj_rules.app.workflow.tables import keep_other_rows
 from pbj_rules.documents.papers.issuing import describe_missing_original
 from pbj_rules.documents.papers.rendering import Paper
 from pbj_rules.engine.case.model import Case
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.inputs.places import values_at_places, with_values
 from pbj_rules.office.date_doubts import require_confirmed_date
-from pbj_rules.office.store import Change
+from pbj_rules.office.model import Office
+from pbj_rules.office.store import Change, Kept, StoredCase
+from pbj_rules.office.stored_issuing import Authorize, IssueRecord
 
-__all__ = ["fill_package", "issue_paper", "move_to_current_rules", "save_change", "undo_change"]
+__all__ = [
+    "fill_package",
+    "issue_paper",
+    "move_to_current_rules",
+    "open_for_command",
+    "save_change",
+    "save_values",
+    "undo_change",
+]
 
 
 def fill_package(
@@ -40,10 +51,14 @@ def fill_package(
 ) -> Package:
     """Set the values that a function derives from the package, which nobody else changes meanwhile."""
     with session.edit(number, who, seen) as (access, package):
-        given = values(access.view(package))
-        access.refuse_secrets(package.stored, given)
-        case = carry_values(package, with_values(package.file, given), lambda: access.kept.cases.history(package.id))
-        return save_change(access, package, session.now(), case)
+        return save_values(access, package, session.now(), values(access.view(package)))
+
+
+def save_values(access: Access, package: Package, now: datetime, values: Mapping[str, Any]) -> Package:
+    """Set values by their places, inside `Session.edit`. The rest of a proposed table stays."""
+    access.refuse_secrets(package.stored, values)
+    file = with_values(package.file, keep_other_rows(package, values))
+    return save_change(access, package, now, carry_values(package, file, lambda: access.kept.cases.history(package.id)))
 
 
 def save_change(access: Access, before: Package, now: datetime, case: Case, undoes: int | None = None) -> Package:
@@ -92,17 +107,35 @@ def issue_paper(
     A doubtful date is refused unless it is ``confirmed_date``; with None it only gets a warning.
     """
     with session.edit(number, who, seen) as (access, package):
-        kept, note = access.kept, access.authorize_issue(package, paper)
-        left, today = kept.numbers.issued_in(package.id), session.now().date()
-        (made,) = package.prepared.issue(["{}.{}".format(*paper_named(paper))], kept.numbers, today=today)
+        record = IssueRecord(paper, access.who, session.now(), **access.authorize_issue(package, paper))
+        only, numbers, today = ["{}.{}".format(*paper_named(paper))], access.kept.numbers, record.when.date()
+        left = package.left
+        (made,) = package.prepared.issue(only, numbers, today=today, authorize=lambda _: record)
         if made.dibuat_ulang:
             raise InputError([describe_missing_original(made.id)])
-        if kept.numbers.issued_in(package.id) != left:
-            if confirmed_date is not None:
-                require_confirmed_date(made, package.typed, today, confirmed_date)
-            dated = fix_planned_days(package, *paper_named(paper))
-            kept.cases.change(package.stored, dated, access.who, session.now(), issued=paper, **note)
+        if confirmed_date is not None and len(numbers.issued_in(package.id)) > len(left):
+            require_confirmed_date(made, package.typed, today, confirmed_date)
         return made
+
+
+def open_for_command(office: Office, kept: Kept, stored: StoredCase, who: str) -> tuple[Package, Authorize]:
+    """Return a package, and the page's guard for issuing it, to a command that holds the write lock.
+
+    Once duties are separated, ``who`` must be the name of an account. Raises InputError.
+    """
+    package = Package(stored, office)
+
+    def authorize(paper: str) -> IssueRecord:
+        try:
+            access = Access.load(office, kept, None, who, Reasons())
+            note = access.authorize_issue(package, paper)
+        except NotAllowedError as error:
+            remedy = "tugas di kantor ini dipisahkan: sebutkan nama akun penerbitnya dengan --oleh, atau pakai halaman"
+            raise InputError(evolve(one, expected="", remedy=remedy) for one in error.problems) from None
+        return IssueRecord(paper, access.who, datetime.now().astimezone(), **note)
+
+    store_recovered(kept, package)
+    return package, authorize
 
 
 def move_to_current_rules(
@@ -130,11 +163,17 @@ def move_to_current_rules(
 
 
 def _to_undo(history: Sequence[Change], who: str) -> Change:
-    """How a package began, a paper that left, and all before a new round or other rules are not taken back."""
+    """Undo stops at the package's beginning, an issue, a new round and a move to other rules."""
     undone = {change.undoes for change in history}
     for change in history[:-1]:
         if change.act in (MOVED, *ROUND_ACTS):
             break
+        if change.issued:
+            message = (
+                f"`{change.issued}` sudah terbit, jadi penerbitannya dan perubahan sebelumnya tidak dapat diurungkan"
+            )
+            remedy = "ubah nilainya; bila tercetak dalam naskah yang sudah terbit, buat koreksinya"
+            raise InputError.of(message, remedy=remedy, kode="tidak-ada-yang-diurungkan")
         if change.who == who and change.values and change.undoes is None and change.revision not in undone:
             return change
     raise InputError.of("belum ada yang dapat diurungkan", kode="tidak-ada-yang-diurungkan")

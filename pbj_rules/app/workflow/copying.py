@@ -11,6 +11,7 @@ from attrs import frozen
 
 from pbj_rules.app.packages.package import Package
 from pbj_rules.documents.fields.declared import Entry
+from pbj_rules.documents.fields.proposed_rows import FOLLOWS
 from pbj_rules.engine.case.model import Case, PlannedDay, written_value
 from pbj_rules.engine.case.parts import LINE, PACKAGE
 from pbj_rules.values.formatting import MONTHS
@@ -82,6 +83,10 @@ class _Copying:
         copied = {entry.name: self.value(entry, values.get(entry.name)) for entry in entries}
         return {name: value for name, value in copied.items() if value not in (None, {}, [])}
 
+    def row(self, entry: Entry, values: Mapping[str, Any]) -> dict[str, Any]:
+        """Copy a row, with its link to the proposed row that completes it."""
+        return self.record(entry.columns, values) | ({FOLLOWS: values[FOLLOWS]} if values.get(FOLLOWS) else {})
+
     def value(self, entry: Entry, value: Any) -> Any:
         if value is None or isinstance(value, PlannedDay) or self.is_own(entry, value):
             return None
@@ -90,7 +95,7 @@ class _Copying:
         if entry.kind == "kelompok":
             return self.record(entry.columns, value)
         if entry.kind == "daftar":
-            return [row for each in value if not self.tells(entry, each) and (row := self.record(entry.columns, each))]
+            return [row for each in value if not self.tells(entry, each) and (row := self.row(entry, each))]
         return self.text(value) if isinstance(value, str) else value
 
     def text(self, value: str) -> str:

@@ -12,6 +12,7 @@ from sqlalchemy import Connection, Select, bindparam, delete, func, insert, sele
 from pbj_rules.documents.papers.letters import Package
 from pbj_rules.engine.case.model import Case
 from pbj_rules.errors import DuplicatePackageError, InputError, Problem
+from pbj_rules.inputs import UNPRINTABLE
 from pbj_rules.inputs.places import values_at_places
 from pbj_rules.office.store.numbers import Numbering
 from pbj_rules.office.store.package_list.listing import Listing
@@ -92,6 +93,7 @@ _ALL: Final = (
     .order_by(FILES.c.kasus.desc())
 )
 _BY_ID: Final = _ALL.where(FILES.c.kasus == bindparam("id"))
+_BY_NAME: Final = _ALL.join(CASES, CASES.c.id == FILES.c.kasus).where(CASES.c.nama == bindparam("name"))
 _UPDATE: Final = update(FILES).where(FILES.c.kasus == bindparam("id"))
 _ADD_HISTORY: Final = insert(HISTORY)
 
@@ -199,6 +201,12 @@ class CaseFiles:
     def case(self, case: int) -> StoredCase | None:
         """A case by its id."""
         return next(self._cases(_BY_ID, id=case), None) if 0 < case < _BEYOND else None
+
+    def find(self, name: str) -> StoredCase | None:
+        """Return the package with a case name."""
+        if UNPRINTABLE.search(name):  # never stored, and the database may not even take it
+            return None
+        return next(self._cases(_BY_NAME, name=name), None)
 
     def all(self) -> tuple[StoredCase, ...]:
         """Every case, the latest first."""

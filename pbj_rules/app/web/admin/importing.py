@@ -22,6 +22,7 @@ from pbj_rules.app.web.jobs import run_page
 from pbj_rules.app.web.reasons import ask_reason
 from pbj_rules.app.web.rendering import describe_problem, page
 from pbj_rules.app.web.uploads import MAX_TABLE_BYTES, MAX_TABLE_REQUEST, pack_upload, unpack_upload
+from pbj_rules.app.workflow.tables import describe_table
 from pbj_rules.documents.tables.account import Account
 from pbj_rules.documents.tables.cells import cell_text
 from pbj_rules.documents.tables.reader import Table
@@ -137,7 +138,9 @@ def _choosing(request: Request, into: Importing, problems: Sequence[Problem] = (
     target = target_named(into.office(), into.place)
     limits = f"{angka(row_limit(target))} baris dan {_MEGABYTES} MB"
     suffixes = [suffix for suffix in SUFFIXES if suffix != ".parquet" or find_spec("pyarrow")]
-    values = {"ke": target, "paket": into.package, "masuk": came, "batas": limits, "jenis": suffixes}
+    values = {"ke": target, "paket": into.package, "masuk": came, "batas": limits, "jenis": suffixes, "hasil": ""}
+    if came and into.package is not None:
+        values["hasil"] = describe_table(into.session.package(into.package), into.place)
     return page(request, "impor.html", 422 if problems else 200, tujuan=_get_address(request), salah=problems, **values)
 
 

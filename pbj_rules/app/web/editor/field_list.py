@@ -49,7 +49,7 @@ def save_fields(
     add, remove = form.get("tambah", ""), form.get("hapus", "")
     try:
         with Refusal() as refusal:
-            filling = Filling(desk_of(request), number, paper, who.name, plain=True)
+            filling = Filling(desk_of(request), number, paper, who.name)
             filling.save(texts, seen, add, remove, form.get("revisi", ""))
     except OvertakenError as error:
         message = f"{error.change.who} baru mengubahnya menjadi “{error.now}”. Simpan lagi untuk memakai isian Anda."

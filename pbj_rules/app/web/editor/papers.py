@@ -64,6 +64,7 @@ Text = Annotated[str, Form()]
 Texts = Annotated[list[str], Form()]
 SomeTexts = Annotated[tuple[str, ...], Form()]
 Change = Annotated[Literal["tambah", "hapus", "kosongkan"], Form()]
+PasteMode = Annotated[Literal["", "ganti", "timpa"], Form()]
 
 
 @ROUTES.get("")
@@ -131,9 +132,9 @@ def pick_party(request: Request, by: By, tempat: Text, kunci: Text) -> Response:
 
 
 @ROUTES.post("/tempel")
-def paste(request: Request, by: By, tempat: Text, teks: Text) -> Response:
+def paste(request: Request, by: By, tempat: Text, teks: Text, cara: PasteMode = "") -> Response:
     """Takes rows from a spreadsheet."""
-    return _changed(request, lambda: by.paste(tempat, teks))
+    return _changed(request, lambda: by.paste(tempat, teks, cara))
 
 
 @ROUTES.post("/urung")

@@ -6,6 +6,7 @@ from urllib.parse import unquote
 import lxml.html
 import pytest
 
+from pbj_rules.app.editor.field_list import FieldList
 from pbj_rules.app.editor.filling import Filling
 from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.app.packages.places import entry_of
@@ -144,8 +145,9 @@ def test_proposed_rows_stay_when_one_cell_is_changed(desk, program):
     rows = [{"uraian": name, "volume": "2,5 ton", "harga_satuan": 1000} for name in "AB"]
     desk.fill(1, WHO, {"paket.jenis": "barang", "isian.hps.rincian": rows})
     parse(submit(program, parse(program.get(CONTRACT)), {"isian.kontrak.barang[1].harga_satuan": "900"}))
-    stored = desk.package(1).stored.file["isian"]["kontrak"]["barang"]
-    assert [(row["uraian"], row["kuantitas"]) for row in stored] == [("A", "2,50"), ("B", "2,50")]
+    rows = FieldList(desk.package(1), "kontrak").by_place
+    cells = [rows[f"isian.kontrak.barang[{at}].{name}"] for at in (1, 2) for name in ("uraian", "kuantitas")]
+    assert [(one.text, one.proposal) for one in cells] == [("", "A"), ("", "2,50"), ("", "B"), ("", "2,50")]
 
 
 def test_a_contract_paid_in_instalments_needs_their_table(desk):

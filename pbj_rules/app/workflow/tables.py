@@ -1,0 +1,141 @@
+"""Edits the cells and rows of a table without losing the rest of it, or turning its proposals into typed values."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from decimal import Decimal
+from typing import Any, Final
+
+from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.places import entries_in, entry_of
+from pbj_rules.app.workflow.officials import copy_terms
+from pbj_rules.documents.fields.blanks import MissingList
+from pbj_rules.documents.fields.proposed_rows import FOLLOWS, is_linked
+from pbj_rules.documents.fields.ways import is_known
+from pbj_rules.documents.papers.graph import ValueGraph
+from pbj_rules.documents.papers.printed_values import write_places
+from pbj_rules.documents.tables.layout import Role
+from pbj_rules.engine.case.model import Case, written_value
+from pbj_rules.engine.case.terms import TEAM, list_people
+from pbj_rules.errors import Refusal
+from pbj_rules.inputs.places import steps_to, value_at
+from pbj_rules.values.formatting import angka, rupiah
+from pbj_rules.values.money import round_money
+
+__all__ = ["describe_table", "insert_row", "keep_other_rows", "list_rows"]
+
+_INDEX: Final = re.compile(r"\[([0-9]+)\]")
+_PAPERS: Final = re.compile(r"isian\.[^.\[]+")
+_TABLE: Final = re.compile(r"isian\.([^.\[]+)(?:\[([0-9]+)\])?\.((\w+).*)")
+
+
+def keep_other_rows(package: Package, values: Mapping[str, Any]) -> dict[str, Any]:
+    """Return values by place, after the rows that must be in the file for them to change nothing else."""
+    tables: dict[str, list[Any]] = {}
+    for place in filter(steps_to, values):  # others are refused when they are set
+        for index in _INDEX.finditer(place):
+            of = place[: index.start()]
+            if any(of[: step.start()] in values for step in re.finditer(r"[.\[]|$", of)):
+                break  # it is replaced as a whole
+            if _PAPERS.fullmatch(of):
+                tables[of] = max(tables.get(of, []), _list_papers(package, of, int(index[1])), key=len)
+            elif index.end() == len(place) and values[place] is None:
+                tables[of] = _link_rows(package, of)
+            elif of not in tables:
+                tables[of] = list_rows(package, of)
+    file = package.stored.file
+    return {**{of: rows for of, rows in tables.items() if rows and rows != _wrap(value_at(file, of))}, **values}
+
+
+def list_rows(package: Package, of: str) -> list[Any]:
+    """Return a list as the file must have it before a row changes. Of a proposed row it holds only the link."""
+    typed = copy_terms(package, of) or value_at(package.stored.file, of)
+    if typed is not None:
+        return _wrap(typed)
+    with Refusal():  # a broken package proposes nothing, and can still be repaired
+        if of == f"pejabat.{TEAM}":  # the profile states its members
+            team = package.prepared.profile.defaults.resolve_official(package.bound.case, TEAM)
+            return [written_value(one) for one in list_people(team)]
+        if found := _match_table(package, of):
+            prepared, first = package.get_prepared((found[1], int(found[2] or 1))), entries_in(package, of)[0].name
+            if value_at({"isian": prepared.typed.isian}, of) is None and (
+                stages := value_at({"isian": prepared.case.isian}, of)
+            ):
+                return [{FOLLOWS: row[first]} for row in stages]
+            return [{FOLLOWS: at} for at, _ in enumerate(_compute(package, of), 1)]
+    return []
+
+
+def insert_row(package: Package, of: str, after: int, cells: Mapping[str, Any]) -> list[Any]:
+    """Return a table with a new row below row ``after``. The new row takes no other row's proposal."""
+    rows = _link_rows(package, of)
+    if after < len(rows) and not is_linked(rows) and _compute(package, of, untyped=True):
+        cells = {**cells, FOLLOWS: 0}
+    return [*rows[:after], dict(cells), *rows[after:]]
+
+
+def describe_table(package: Package, of: str) -> str:
+    """Say how many rows a table has, and their total as its paper computes it."""
+    rows, amount = _compute(package, of) or list_rows(package, of), Role.AMOUNT.value
+    column, told = entry_of(package, f"{of}.{amount}"), f"Tabel kini berisi {angka(len(rows))} baris."
+    amounts = [row[amount] for row in rows if amount in row]
+    if not amounts or (column is not None and column.kind != "rupiah"):
+        return told
+    if not all(isinstance(one, int | Decimal) for one in amounts):
+        return f"{told} Jumlahnya belum dapat dihitung."
+    return f"{told} Jumlah semua butir {rupiah(round_money(Decimal(sum(amounts))))}."
+
+
+def _list_papers(package: Package, of: str, number: int) -> list[Any]:
+    """A third paper may be filled in before the second."""
+    papers = _wrap(value_at(package.stored.file, of))
+    with Refusal():
+        if number - 1 > len(papers) and number <= sum(f"isian.{one.id}" == of for one in package.prepared.productions):
+            papers += ({} for _ in range(number - 1 - len(papers)))
+    return papers
+
+
+def _link_rows(package: Package, of: str) -> list[Any]:
+    """Return `list_rows`, in which the rows that follow a proposal by their position can move."""
+    rows = list_rows(package, of)
+    proposed = _compute(package, of, untyped=True) if rows and not is_linked(rows) else []
+    if not proposed:
+        return rows
+    first = entries_in(package, of)[0].name
+    linked = []
+    for at, (row, shown, other) in enumerate(zip(rows, _compute(package, of), proposed, strict=False), 1):
+        is_same = row.get(first) is None or row[first] == other.get(first)
+        takes_cell = any(row.get(name) is None and is_known(shown.get(name)) for name in other if is_known(other[name]))
+        linked.append({**row, FOLLOWS: at} if is_same and takes_cell else row)
+    # An empty row below the proposed ones must not move up into one.
+    rest = (row if row.get(first) is not None else {**row, FOLLOWS: 0} for row in rows[len(linked) :])
+    return [*linked, *rest]
+
+
+def _compute(package: Package, of: str, *, untyped: bool = False) -> list[Any]:
+    """Return the rows that a paper has; with ``untyped``, those that it would have if nobody had given any."""
+    with Refusal():
+        if found := _match_table(package, of):
+            paper, number = found[1], int(found[2] or 1)
+            prepared = package.get_prepared((paper, number))
+            case: Case = write_places(prepared.case, {_locate(found): None}) if untyped else prepared.case
+            graph = ValueGraph(case, prepared.profile, papers=prepared.productions)
+            node = graph.get_shared(paper) if paper in graph.fields.shared else graph.get_paper(paper, number)
+            rows = value_at({found[4]: node.read(found[4])}, found[3])
+            return rows if isinstance(rows, list) and not isinstance(rows, MissingList) else []
+    return []
+
+
+def _match_table(package: Package, of: str) -> re.Match[str] | None:
+    entry = entry_of(package, of)
+    return _TABLE.fullmatch(of) if entry is not None and entry.kind == "daftar" else None
+
+
+def _locate(table: re.Match[str]) -> str:
+    return f"isian.{table[1]}[{table[2] or 1}].{table[3]}"
+
+
+def _wrap(typed: Any) -> list[Any]:
+    """One record is a list of one."""
+    return [] if typed is None else list(typed) if isinstance(typed, list) else [typed]

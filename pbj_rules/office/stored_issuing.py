@@ -1,0 +1,197 @@
+"""Issues the papers of a stored package, whichever route brings its case: from the store, and into its history."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from datetime import datetime
+from typing import TYPE_CHECKING, Any, Final, TypeAlias
+
+from attrs import evolve, frozen
+
+from pbj_rules.documents.papers.issuing import Original
+from pbj_rules.documents.papers.letters import IssuedPaper
+from pbj_rules.documents.papers.paper import Paper
+from pbj_rules.documents.papers.production import chosen
+from pbj_rules.engine.case.model import Case, PlannedDay, written_value
+from pbj_rules.engine.evaluation.blacklist_excerpt import protect_answer
+from pbj_rules.errors import InputError, Problem
+from pbj_rules.inputs.places import value_at, values_at_places, with_values
+from pbj_rules.office.binding import Binding, PaperKey
+from pbj_rules.office.bound_issuing import issue_bound
+from pbj_rules.office.store import Change, Numbering, StoredCase
+from pbj_rules.office.store.cases import CaseFiles
+
+if TYPE_CHECKING:
+    from pbj_rules.office.model import Office
+    from pbj_rules.office.prepared import PreparedCase
+
+__all__ = ["Authorize", "IssueRecord", "fix_days", "issue_stored", "read_stored", "require_open"]
+
+_ADOPTED: Final = "naskah-lama"
+_SHOWN: Final = 10  # differences
+_LIBRARY: Final = "program (pustaka Python)"
+
+
+@frozen
+class IssueRecord:
+    """What the history says of an issue."""
+
+    paper: str
+    who: str
+    when: datetime
+    reason: str = ""
+    acting_for: str = ""
+
+
+# Takes a paper's name, as `--only` has it. Raises if the caller may not issue that paper.
+Authorize: TypeAlias = Callable[[str], IssueRecord]
+
+
+def require_open(stored: StoredCase) -> None:
+    """Raise InputError for a cancelled or archived package."""
+    if stored.closed:
+        message = f"paket ini sudah {stored.closed}"
+        raise InputError.of(message, remedy="buka kembali paketnya dahulu", kode="paket-ditutup")
+
+
+def read_stored(office: Office, stored: StoredCase) -> Mapping[str, Any]:
+    """Return a stored file for the engine to read: an answer given before the office had a blacklist stands."""
+    engine = office.engine
+    return stored.file if engine.blacklist is None else protect_answer(stored.file, engine.regulation)
+
+
+def issue_stored(
+    given: PreparedCase,
+    stored: StoredCase,
+    only: Iterable[str] | None,
+    numbers: Numbering,
+    originals: Sequence[Original],
+    authorize: Authorize | None,
+) -> tuple[Case, tuple[Paper, ...]]:
+    """Issue all the papers or none, and return them with the stored case. Raises InputError.
+
+    ``given``: the caller's copy of the package.
+    """
+    require_open(stored)
+    only = None if only is None else tuple(only)
+    cases, before = CaseFiles(numbers.connection), numbers.issued_in(stored.id)
+    own, problems, added = given, list[Problem](), list[str]()
+    if given.typed.to_dict() != stored.file:
+        own = given.office.prepare(read_stored(given.office, stored))
+        problems, added = _compare(given.typed, Binding(own, before), cases.history(stored.id))
+    if problems and any(_asks_new(view, only, before, originals) for view in (given, own)):
+        raise InputError(problems)
+    wanted, made = chosen(own.productions, only, own.typed.kasus), {(one.id, one.number) for one in own.productions}
+    names = {key: "{}.{}".format(*key) if (key[0], 2) in made else key[0] for key in sorted(wanted)}
+    records = {key: (authorize or _record_library)(name) for key, name in names.items()}
+    with numbers.connection.begin_nested():  # a caller may catch an error and go on with its transaction
+        papers = issue_bound(own, only, numbers, originals)
+        adopted, new = {one.code for one in originals}, numbers.issued_in(stored.id)[len(before) :]
+        codes = {one.code for one in new} - adopted
+        if problems and (codes or any(one.dibuat_ulang for one in papers)):
+            raise InputError(problems)
+        for paper in new:
+            key = paper.letter.place[:2]
+            stored = _record(cases, stored, own, paper, records[key], is_adopted=paper.code in adopted)
+    if problems:
+        places = _list_places([one.path for one in problems if one.path])
+        note = f"Berkas kasus berbeda dari paket yang tersimpan ({places}); naskah terbit tetap berlaku"
+        return own.typed, _add_note(papers, note)
+    note = f"Naskah mengikuti paket yang tersimpan, yang juga memuat {_list_places(added)}"
+    return own.typed, _add_note(papers, note) if added and codes else papers
+
+
+def fix_days(prepared: PreparedCase, file: Mapping[str, Any], paper: str, number: int) -> Case:
+    """Return a file with a paper's scheduled dates and tables written in, so that nothing can move them."""
+    entries = value_at(prepared.case.isian, f"{paper}[{number}]") or {}
+    is_listed = number > 1 or isinstance(value_at(file, f"isian.{paper}"), list)
+    place = f"isian.{paper}" + (f"[{number}]" if is_listed else "")
+    days = {
+        f"{place}.{key}": written_value(value)
+        for key, value in entries.items()
+        if any(isinstance(one, PlannedDay) for _, one in values_at_places(value))
+    }
+    # A third paper may be issued before the second.
+    missing = (f"isian.{paper}[{at}]" for at in range(1, number) if days)
+    earlier: dict[str, Any] = {one: {} for one in missing if value_at(file, one) is None}
+    return prepared.office.engine.read(with_values(file, {**earlier, **days}))
+
+
+def _record(
+    cases: CaseFiles, stored: StoredCase, own: PreparedCase, paper: IssuedPaper, by: IssueRecord, *, is_adopted: bool
+) -> StoredCase:
+    if is_adopted:  # it was issued long ago, so the package as it is now says nothing of its values
+        details = {"ringkasan": f"Naskah asli `{by.paper}` dari versi lama didaftarkan"}
+        return cases.record(stored, by.who, by.when, _ADOPTED, by.reason, by.acting_for, details)
+    dated = fix_days(own, read_stored(own.office, stored), *paper.letter.place[:2])
+    return cases.change(stored, dated, by.who, by.when, issued=by.paper, reason=by.reason, acting_for=by.acting_for)
+
+
+def _record_library(paper: str) -> IssueRecord:
+    return IssueRecord(paper, _LIBRARY, datetime.now().astimezone())
+
+
+def _asks_new(
+    prepared: PreparedCase, only: Collection[str] | None, issued: Sequence[IssuedPaper], originals: Sequence[Original]
+) -> bool:
+    """Return whether a case asks for a paper that was neither issued nor left an original."""
+    binding, old = Binding(prepared, issued), {one.paper for one in originals if one.case == prepared.typed.kasus}
+    made: list[PaperKey] = [(one.id, one.number) for one in prepared.productions]
+    wanted = (key for key in made if only is None or key[0] in only or "{}.{}".format(*key) in only)
+    return any(binding.is_begun(key) or (key not in binding.in_force and key[0] not in old) for key in wanted)
+
+
+def _compare(given: Case, binding: Binding, history: Sequence[Change]) -> tuple[list[Problem], list[str]]:
+    """Return where a file says something else than its package, and what people added to the package since."""
+    file, package = _flatten(given), _flatten(binding.prepared.typed)
+    settled = _flatten(binding.bound.case)  # a file may state an issued number, or a date that the schedule gives
+    differing = [
+        place
+        for key, (place, value) in file.items()
+        if value not in (package.get(key, (key, None))[1], settled.get(key, (key, None))[1])
+    ]
+    changes = {
+        _unindex(place): one for one in reversed(history) for place, (old, _) in one.values.items() if old is None
+    }
+    first = {_unindex(place) for place in history[-1].values} - {"regulasi"}  # the office's law is added on arrival
+    lacking = {key: place for key, (place, _) in package.items() if key not in file}
+    differing += (place for key, place in lacking.items() if key in first)
+    problems = [
+        Problem(
+            f"berkas menulis {_quote(file, place)}, sedangkan paket yang tersimpan {_quote(package, place)}",
+            path=place,
+            kode="berkas-berbeda-dari-paket",
+        )
+        for place in differing[:_SHOWN]
+    ]
+    if problems:
+        message = f"berkas ini berbeda di {len(differing)} tempat dari paket `{given.kasus}` yang tersimpan di kantor"
+        remedy = "ubah paketnya di halaman atau lewat API, atau unduh berkasnya lagi; untuk paket lain, ganti `kasus`"
+        problems.insert(0, Problem(message, remedy=remedy, kode="berkas-berbeda-dari-paket"))
+    return problems, [place for key, place in lacking.items() if key in changes and not changes[key].issued]
+
+
+def _flatten(case: Case) -> dict[str, tuple[str, Any]]:
+    """Return each value with its place. Reading a file takes the excerpt of the office's blacklist anew."""
+    file = case.to_dict()
+    if file.pop("sumber_daftar_hitam", {}).get("sidik_penyedia"):
+        file.pop("daftar_hitam", None)
+    return {_unindex(place): (place, value) for place, value in values_at_places(file) if value not in (None, {})}
+
+
+def _unindex(place: str) -> str:
+    """One record is a list of one."""
+    return place.replace("[1]", "")
+
+
+def _quote(values: Mapping[str, tuple[str, Any]], place: str) -> str:
+    found = values.get(_unindex(place))
+    return "(kosong)" if found is None else f"“{found[1]!s:.60}”"
+
+
+def _list_places(places: Sequence[str]) -> str:
+    return ", ".join(places[:3]) + (", dan lain-lain" if len(places) > 3 else "")
+
+
+def _add_note(papers: Sequence[Paper], note: str) -> tuple[Paper, ...]:
+    return tuple(evolve(one, catatan=". ".join(filter(None, (one.catatan, note)))) for one in papers)
