@@ -174,15 +174,23 @@ function buka(e) {
     masuk.addEventListener("pointerdown", () => { diketik = false; });
     masuk.addEventListener("change", () => { if (!diketik) simpan(lanjut()); });
   }
-  masuk.addEventListener("paste", async (k) => {
+  const tempel = async (teks, cara = "") => {
+    selesai = true;
+    const hasil = await kirim("tempel", { tempat, teks, cara });
+    if (hasil.salah) tolak(hasil);
+    if (hasil.kode === "tempelan-perlu-dipilih") {
+      salah.append(tombol("Ganti seluruh tabel", () => tempel(teks, "ganti")), tombol(`Timpa mulai baris ${barisDari(tempat)}`, () => tempel(teks, "timpa")));
+      tampakkan(kotak);
+    }
+    if (hasil.salah) return;
+    terbuka = null;
+    buka(berikut(tempat));
+  };
+  masuk.addEventListener("paste", (k) => {
     const teks = k.clipboardData.getData("text/plain");
     if (!barisDari(tempat) || !/\t|\n./.test(teks)) return;
     k.preventDefault();
-    selesai = true;
-    const hasil = await kirim("tempel", { tempat, teks });
-    if (hasil.salah) return tolak(hasil);
-    terbuka = null;
-    buka(berikut(tempat));
+    tempel(teks);
   });
   kotak.addEventListener("focusout", (k) => { if (!kotak.contains(k.relatedTarget)) setTimeout(() => { if (kotak.isConnected && !kotak.contains(document.activeElement)) simpan(); }, 0); });
 
