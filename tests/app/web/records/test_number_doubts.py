@@ -1,6 +1,9 @@
 """A mistyped number and a guessed rename are questioned, and neither moves a series for good."""
 
+from datetime import UTC, datetime
+
 import pytest
+from attrs import evolve
 
 from pbj_rules.app.desk import Desk
 from pbj_rules.app.packages.repeats import question_number
@@ -8,6 +11,12 @@ from tests.app.web.records.test_issued import CASE
 from tests.office.store.test_series import HEALTH, LETTERHEAD, NAME, edit_profile
 
 pytestmark = pytest.mark.slow
+
+
+@pytest.fixture
+def desk(desk):
+    """On the day of the HPS, so that its date draws no warning."""
+    return evolve(desk, now=lambda: datetime(2020, 7, 1, tzinfo=UTC))
 
 
 def issue(desk, package, number=None, corrects=None):
