@@ -69,12 +69,13 @@ class MarginNote:
 class LegalReview:
     """A package as the legal team sees it. ``signed``: its reviews, the latest first.
 
-    ``confirmed``: the places of its file that were last written by issuing a paper.
+    ``entered``: every place that its file ever held; ``confirmed``: those last written by issuing a paper.
     """
 
     package: Package
     signed: tuple[SignOff, ...]
     points: tuple[Point, ...] = ()
+    entered: frozenset[str] = frozenset()
     confirmed: frozenset[str] = frozenset()
 
     @property
@@ -115,7 +116,15 @@ class LegalReview:
 
     @cached_property
     def _since(self) -> Comparison:
-        return self._now.compare(self.signed[0].basis, confirmed=self.confirmed) if self.signed else Comparison(())
+        if not self.signed:
+            return Comparison(())
+        basis = self.signed[0].basis
+        if "kata" not in basis:
+            # Earlier releases guessed dates that are now asked for. A blank cannot be issued; the answer is compared.
+            now, facts = self.basis["fakta"], basis.get("fakta", {})
+            guessed = {one for one in facts if one.startswith("isian.") and one not in now and one not in self.entered}
+            basis = {**basis, "fakta": {place: value for place, value in facts.items() if place not in guessed}}
+        return self._now.compare(basis, confirmed=self.confirmed)
 
     @property
     def basis(self) -> Basis:
@@ -225,7 +234,7 @@ def review_of(session: Session, number: int | str) -> LegalReview:
     package, history = require_whole(session.package(number)), session.history(number)
     by_issue = {place: bool(change.issued) for change in reversed(history) for place in change.values}
     confirmed = frozenset(place for place, is_confirmed in by_issue.items() if is_confirmed)
-    return LegalReview(package, signatures(package), read_points(history), confirmed)
+    return LegalReview(package, signatures(package), read_points(history), frozenset(by_issue), confirmed)
 
 
 def require_whole(package: Package) -> Package:
