@@ -15,7 +15,7 @@ FINE = "terlambat-tanpa-denda"
 LATE = {
     "penyedia[2].penawaran.harga_negosiasi": 178_000_000,
     "isian.kontrak.barang[1].harga_satuan": 890_000,
-    "isian.kontrak.masa_hari": None,
+    "isian.kontrak.masa_hari": 42,
     "isian.kontrak.selesai": "2026-12-02",
     "isian.ba-pemeriksaan-hasil.tanggal": "2026-12-14",
     HANDOVER: "2026-12-14",
