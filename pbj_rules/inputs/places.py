@@ -46,7 +46,7 @@ def _copy(value: Any, copies: dict[int, Any]) -> Any:
     return made
 
 
-@lru_cache(maxsize=1024)  # rows of a table name the same places
+@lru_cache(maxsize=4096)  # rows of a table, and issued papers, name the same places
 def steps_to(place: str) -> tuple[str | int, ...]:
     """The keys, and positions from 0, that lead to a place; none where it cannot be one."""
     if not _PLACE.fullmatch(place):

@@ -242,9 +242,12 @@ class Binding:
         values, paper = self._values[key], self.in_force[key]
         differences: dict[str, Difference] = {}
         for place, stated in values.stated.items():
-            if place not in self._holders:
+            if (holder := self._holders.get(place)) is None:
                 continue
-            issued, now, holder = values.get(place), self._read(place), self._holders[place]
+            now = self._read(place)
+            if now == stated and place not in values.settled and not released:  # nearly every place
+                continue
+            issued = values.get(place)
             origin = self._origins.get(place, holder)
             if not agrees(stated, now, issued):
                 differences.update(split_difference(place, issued, now))

@@ -181,12 +181,22 @@ class PreparedCase:
         """What each draft lacks and proposes. Raises InputError."""
         from pbj_rules.documents.papers.draft_states import list_draft_states
 
-        return list_draft_states(self.case, self.profile, self.productions, self._recall("drafts"))
+        states = list_draft_states(self.case, self.profile, self.productions, self._recall("drafts"))
+        self._blanks.update({at: one.kosong for at, one in enumerate(states)})
+        return states
+
+    @cached_property
+    def _blanks(self) -> dict[int, tuple[str, ...]]:
+        """The blanks of the papers that were printed so far, by position."""
+        return {}
 
     def validate(self) -> None:
         """Raise InputError for what would stop every paper, such as two bidders of one rank. Nothing is rendered."""
         _ = self.result
-        if self.productions and (problems := self._graph.graph.build_context(self.productions[0], ())[1]):
+        papers = self.productions
+        if papers and (
+            problems := self._parties.get("problems", lambda: self._graph.graph.build_context(papers[0], ())[1])
+        ):
             raise InputError(dict.fromkeys(problems))
 
     def render(
@@ -293,12 +303,15 @@ class PreparedCase:
         ``blanks``: the `Form.lacks` of a form whose draft is given, which spares printing it again.
         """
         from pbj_rules.documents.papers.contradicting import match_printed
-        from pbj_rules.documents.papers.rendering import Ready, ready_paper
+        from pbj_rules.documents.papers.rendering import Ready, Rendered, ready_paper
 
         made = ready_paper(self.case, self._evaluated, self.profile, paper) if isinstance(paper, str) else paper
         if self._stored is not None:
             return self._stored.skipped.get(f"{made.production.id}.{made.production.number}", ())
-        is_printed = match_printed(made.production, made.compiled, self.profile.templates)
+        templates = self.profile.templates
+        is_printed = (
+            match_printed(made.production, made.compiled, templates) if isinstance(made, Rendered) else made.is_printed
+        )
         if not isinstance(paper, Ready):
             return self._skipped.find(made.production, is_printed)
         # A form asks about its paper alone, after every change. An edited template may print other names.
@@ -352,8 +365,9 @@ class PreparedCase:
         undecided = checks.find_undecided(latest, known, wanted, key)
         for case in earlier:
             undecided += checks.find_undecided(case, checks.collect_values(case, reader, self.case), wanted)
+        papers, failed = self.productions, self.findings
         return SkippedChecks(
-            undecided, self.case, self._evaluated, self.profile, self.regulation, self.productions, self.findings
+            undecided, self.case, self._evaluated, self.profile, self.regulation, papers, failed, self._blanks
         )
 
     @cached_property
@@ -386,7 +400,11 @@ class PreparedCase:
         from pbj_rules.documents.papers.checked_values import CheckedGraph
         from pbj_rules.documents.papers.graph import ValueGraph
 
-        return CheckedGraph(ValueGraph(self.case, self.profile, None, self.productions, memo=self._recall("parties")))
+        return CheckedGraph(ValueGraph(self.case, self.profile, None, self.productions, memo=self._parties))
+
+    @cached_property
+    def _parties(self) -> Memo:
+        return self._recall("parties")
 
     @property
     def _is_bare(self) -> bool:

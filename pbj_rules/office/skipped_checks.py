@@ -54,7 +54,7 @@ class SkippedChecks:
     regulation: Regulation
     papers: Sequence[Production]
     failed: Sequence[Pemeriksaan] = ()
-    _blanks: dict[int, tuple[str, ...]] = field(factory=dict, init=False)
+    _blanks: dict[int, tuple[str, ...]] = field(factory=dict)
 
     def set_blanks(self, paper: Production, blanks: tuple[str, ...]) -> None:
         """Take the blanks of a paper that was just printed, so that it is not printed again."""

@@ -102,10 +102,12 @@ class CaseVariables:
     def list_sources(self, name: str, production: Production | None) -> list[ValueSource]:
         """Return the values of the case that a variable stands for."""
         case, name = self.case, _ALIASES.get(name, name)
-        if entry := self._package.get(name):
-            return [ValueSource(f"paket.{entry.name}", case.paket.get(entry.name), self._get_common()[name], entry)]
+        if name in self._package:
+            return [self.memo.get(("sumber", name), self._describe_package, name)]
         if name in _OF_BIDDERS:
-            return self._list_bidders() + self._list_terms(is_printed=name == "penilaian")
+            is_printed = name == "penilaian"
+            terms = self.memo.get(("sumber", is_printed), lambda: self._list_terms(is_printed=is_printed))
+            return self.memo.get("sumber", self._list_bidders) + terms
         if name in self.fields.roles or name in _SIGNERS:
             role = self._find_role(name, production)
             return [
@@ -120,6 +122,10 @@ class CaseVariables:
     @cached_property
     def _package(self) -> dict[str, Any]:
         return {package_name(entry.name): entry for entry in self.fields.package}
+
+    def _describe_package(self, name: str) -> ValueSource:
+        entry = self._package[name]
+        return ValueSource(f"paket.{entry.name}", self.case.paket.get(entry.name), self._get_common()[name], entry)
 
     def _list_bidders(self) -> list[ValueSource]:
         found, usual = [ValueSource("penyedia", self.case.penyedia, self.case.penyedia)], self.get_usual("penyedia")

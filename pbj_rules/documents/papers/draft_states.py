@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from attrs import frozen
@@ -29,6 +29,7 @@ class DraftState:
     kosong: tuple[str, ...]
     usulan: tuple[str, ...]
     examples: tuple[str, ...]
+    is_printed: Callable[[str], bool]
 
 
 def list_draft_states(case: Case, profile: Profile, papers: Sequence[Production], memo: Memo) -> tuple[DraftState, ...]:
@@ -46,4 +47,5 @@ def _describe(graph: ValueGraph, paper: Production, template: CompiledTemplate) 
     changed, sources = ready.trace()
     examples = graph.profile.examples.search_markup(" ".join(changed[part.name].decode() for part in template.parts))
     context = {name: ready.context[name] for name in ("nomor", "tanggal")}
-    return DraftState(paper, template, context, ready.blanks.paths(), tuple(ready.select_proposals(sources)), examples)
+    proposed = tuple(ready.select_proposals(sources))
+    return DraftState(paper, template, context, ready.blanks.paths(), proposed, examples, ready.is_printed)

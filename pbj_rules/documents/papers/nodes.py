@@ -148,8 +148,8 @@ class PaperNode(Node):
         for name in sorted({*read, *(name for one in self._derived for name in one.variables)} - context.keys()):
             if name in fields.shared or name in fields.citable:
                 context[name] = self.read_printed(name)
-                for _ in context[name].values():  # now, so that what cannot be printed is reported
-                    pass
+                for key in ("nomor", "tanggal"):  # now, as numbers are taken in order
+                    context[name].get(key)
         return context
 
     def read_printed(self, name: str) -> Any:

@@ -7,6 +7,7 @@ import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import date
 from decimal import Decimal
+from functools import lru_cache
 from typing import TYPE_CHECKING, Any, Final
 
 from attrs import evolve, field, frozen
@@ -23,6 +24,7 @@ if TYPE_CHECKING:
 __all__ = ["PrintedValues", "collect_printed", "index_place", "read_place", "write_places"]
 
 _UNINDEXED: Final = re.compile(r"^(isian\.[^.\[]+)(?=\.)")
+_PLAIN: Final = frozenset({str, int, bool, date, Decimal})
 _DECODERS: Final[dict[str, Callable[[str], Any]]] = {"$tanggal": date.fromisoformat, "$desimal": Decimal}
 
 
@@ -48,10 +50,11 @@ class PrintedValues:
         parts = {"tertulis": self.stated, "ditetapkan": self.settled, "usulan": self.usulan}
         return json.dumps(parts, default=_encode, ensure_ascii=False, separators=(",", ":"))
 
-    @classmethod
-    def from_json(cls, text: str) -> PrintedValues:
+    @staticmethod
+    @lru_cache(maxsize=512)  # every save loads all papers of its package; decoding 21 took 4% of it
+    def from_json(text: str) -> PrintedValues:
         parts = json.loads(text, object_hook=_decode)
-        return cls(parts["tertulis"], parts["ditetapkan"], tuple(parts["usulan"]))
+        return PrintedValues(parts["tertulis"], parts["ditetapkan"], tuple(parts["usulan"]))
 
 
 def collect_printed(paper: Rendered, case: Case) -> PrintedValues:
@@ -126,6 +129,8 @@ def _put(holder: Any, steps: Sequence[str | int], value: Any) -> Any:
 
 
 def _simplify(value: Any) -> Any:
+    if value is None or type(value) in _PLAIN:  # first, as asking for a Mapping is slow
+        return value
     if isinstance(value, (dict, Mapping)):
         return {name: plain for name, part in value.items() if (plain := _simplify(part)) is not None} or None
     if isinstance(value, (list, tuple)):

@@ -107,6 +107,11 @@ class Ready:
         """The blanks that it met so far."""
         return self.values.blanks
 
+    @cached_property
+    def is_printed(self) -> Callable[[str], bool]:
+        """A test of whether it prints the value at a place."""
+        return match_printed(self.production, self.compiled, self.values.profile.templates)
+
     def pages(self, printouts: Mapping[str, Printout]) -> dict[str, bytes]:
         """Its pages, of which the printouts take the record. Raises InputError for a template that fails."""
         return self.trace(printouts)[0]
@@ -118,6 +123,10 @@ class Ready:
         except TemplateFaultError as fault:
             raise InputError([_fault(self.compiled.path, fault)]) from fault
         note_mark(*marks)
+        if problems := [
+            one for one in marks if isinstance(one, Problem)
+        ]:  # in a shared value that it computed only now
+            raise InputError(problems)
         return changed, [one for one in marks if isinstance(one, ValueSource)]
 
     def _render(self, printouts: Mapping[str, Printout] | None) -> dict[str, bytes]:
@@ -127,11 +136,7 @@ class Ready:
     def select_proposals(self, sources: Iterable[ValueSource]) -> dict[str, Any]:
         """Return the proposed values by place, its own first. Of a bidder only those count that it prints."""
         found, own = list_proposals(sources), f"isian.{self.production.id}"
-        if any(place.startswith("penyedia") for place in found):
-            is_printed = match_printed(self.production, self.compiled, self.values.profile.templates)
-            found = {
-                place: one for place, one in found.items() if not place.startswith("penyedia") or is_printed(place)
-            }
+        found = {at: one for at, one in found.items() if not at.startswith("penyedia") or self.is_printed(at)}
         return dict(sorted(found.items(), key=lambda one: not one[0].startswith((f"{own}.", f"{own}["))))
 
 

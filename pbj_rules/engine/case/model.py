@@ -106,10 +106,10 @@ def written_value(value: Any) -> Any:
     """A value as a case file and JSON have it: a day and an amount with sen are text; what has no value is left out."""
     if isinstance(value, (str, int)):  # most values, and the next test is slow
         return value
-    if isinstance(value, Mapping):
-        return {key: written_value(item) for key, item in value.items() if item is not None}
-    if isinstance(value, list | tuple):
+    if isinstance(value, date):
+        return value.isoformat()
+    if isinstance(value, (list, tuple)):
         return [written_value(item) for item in value]
-    if isinstance(value, Decimal):
-        return f"{value:f}"
-    return value.isoformat() if isinstance(value, date) else value
+    if isinstance(value, (dict, Mapping)):
+        return {key: one if type(one) is str else written_value(one) for key, one in value.items() if one is not None}
+    return f"{value:f}" if isinstance(value, Decimal) else value
