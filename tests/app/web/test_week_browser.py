@@ -1,0 +1,158 @@
+"""In Chromium: three small purchases, one corrected and one copied. No proposal is issued unseen."""
+
+from datetime import UTC, datetime, timedelta
+
+import pytest
+from playwright.sync_api import expect
+
+from pbj_rules.values.formatting import tanggal_panjang
+from tests.app.web.clerk import Clerk
+from tests.app.web.test_browser import browser, photograph, serving  # noqa: F401
+from tests.app.web.test_tender_browser import PASTE
+
+pytestmark = pytest.mark.needs("Chromium")
+
+SET = ["nota-pesanan", "bast-pembelian", "kuitansi"]
+ROWS = "isian.nota-pesanan.rincian"
+STATIONERY = """\
+No\tNama Barang\tJumlah\tSatuan\tHarga Satuan\tTotal
+1\tKertas HVS A4 80 gr\t40\trim\t62.000\t2.480.000
+2\tKertas HVS F4 80 gr\t25\trim\t68.000\t1.700.000
+3\tTinta printer hitam 003\t10\tbotol\t95.000\t950.000
+4\tTinta printer warna 003\t9\tbotol\t95.000\t855.000
+5\tMap snelhecter plastik\t100\tbuah\t4.500\t450.000
+6\tOrdner folio\t24\tbuah\t27.500\t660.000
+7\tPulpen gel 0,5 mm\t6\tlusin\t42.000\t252.000
+8\tSpidol whiteboard\t2\tlusin\t108.000\t216.000
+9\tStapler HD-10\t5\tbuah\t18.500\t92.500
+10\tIsi staples No. 10\t20\tkotak\t2.750\t55.000
+11\tLakban bening 2"\t12\trol\t13.000\t156.000
+12\tAmplop coklat folio\t3\tpak\t55.000\t165.000
+\tJUMLAH\t\t\t\t8.031.500
+"""
+SNACKS = "Nama Barang\tJumlah\tSatuan\tHarga Satuan\nKudapan\t75\tkotak\t20.000\nAir mineral\t25\tdus\t45.000\n"
+
+
+class WatchfulClerk(Clerk):
+    """Compares the proposals that the page shows with those that the issued paper rests on."""
+
+    def __init__(self, page, key, values):
+        common = {
+            "*tanggal": "hari ini",
+            "*.pkp": "ya",
+            "*.perorangan": "tidak",
+            "paket.kode_rekening": "5.1.02.01.01.0025",
+        }
+        super().__init__(page, values | common, {"katalog elektronik": "tidak-tersedia"})
+        self.headers, self.shown = {"Authorization": f"Bearer {key}"}, []
+
+    def order(self, name, kind, budget):
+        self.begin({"Nama paket": name, "Perangkat daerah": "Dinas Kesehatan", kind: True, "Pagu": budget})
+        self.choose_method("pengadaan-langsung")
+        self.answer_questions()
+        self.open(SET[0])
+
+    def open(self, paper):
+        self.page.goto(f"{self.package_url}/naskah/{paper}")
+
+    def paste(self, table, last_words):
+        self.page.locator(f'#lembar [data-p="{ROWS}[1].uraian"]').click()
+        self.page.locator(".sunting > :is(input, textarea)").evaluate(PASTE, table)
+        expect(self.page.locator("#lembar")).to_contain_text(last_words)
+        self.page.reload()
+
+    def overtype(self, place, text):
+        self.page.locator(f'#lembar [data-p="{place}"]').first.click()
+        field = self.page.locator(".sunting > :is(input, textarea)").element_handle()
+        field.fill(text)
+        field.press("Enter")
+        self.page.wait_for_function("field => !field.isConnected", arg=field)
+        self.page.reload()
+
+    def issue_paper(self):
+        items = self.page.locator("[data-usulan]:visible").all()
+        shown = [place for item in items for place in item.get_attribute("data-usulan").split()]
+        super().issue_paper()
+        assert next(one["usulan"] for one in self.read_state()["naskah"] if one["id"] == self.issued[-1]) == shown
+        self.shown += shown
+
+    def read_state(self):
+        return self.page.request.get(self.package_url.replace("/paket/", "/api/kasus/"), headers=self.headers).json()
+
+    def read(self, paper):
+        self.open(paper)
+        return self.page.locator("#lembar").inner_text()
+
+
+@pytest.fixture(scope="module")
+def hire(browser, tmp_path_factory):  # noqa: F811
+    with serving(tmp_path_factory.mktemp("pekan")) as address:
+        base, _, key = address.partition("?kunci=")
+        with browser.new_context(base_url=base, viewport={"width": 1366, "height": 900}) as context:
+            page = context.new_page()
+            page.set_default_timeout(60_000)
+            page.goto(address)
+            yield lambda values: WatchfulClerk(page, key, values)
+
+
+def test_stationery_is_corrected_as_a_set_and_copied_for_snacks(hire, tmp_path):
+    clerk = hire({"penyedia[1].nama": "Toko Pena"})
+    page = clerk.page
+    clerk.order("Alat tulis kantor", "Barang", "8,5 juta")
+    clerk.paste(STATIONERY, "Amplop coklat")
+    clerk.fill_paper()
+    photograph(page, tmp_path / "usulan.png")
+    clerk.issue_papers()
+    assert (clerk.issued, bool(clerk.shown)) == (SET, True)
+    assert "Rp8.031.500,00" in clerk.read("kuitansi")
+
+    clerk.open(SET[0])
+    page.get_by_text("Ada yang salah pada naskah ini?").click()
+    page.get_by_label("Apa yang salah?").fill("Kertas A4 hanya 35 rim")
+    expect(page.locator('[name="juga"]:checked')).to_have_count(2)
+    photograph(page, tmp_path / "koreksi.png")
+    clerk.follow(page.get_by_role("button", name="Buat koreksi"))
+    clerk.overtype(f"{ROWS}[1].volume", "35 rim")
+    page.get_by_role("button", name="Tulis 2.170.000").click()  # the pasted row stated its total too
+    expect(page.locator("#lembar")).to_contain_text("7.721.500")
+    clerk.issue_paper()
+    page.goto(clerk.package_url)
+    expect(page.locator("main")).to_contain_text("Belum selesai: ada koreksi tertunda")
+    photograph(page, tmp_path / "tertunda.png")
+    clerk.issue_papers()
+    state, receipt = clerk.read_state(), clerk.read("kuitansi")
+    assert not state.get("koreksi_tertunda")
+    assert ("Rp7.721.500,00" in receipt, "8.031.500" in receipt) == (True, False)
+    assert next(one["nomor"] for one in state["naskah"] if one["id"] == SET[0]) in receipt
+
+    start, copier = datetime.now(UTC).date() + timedelta(40), hire({"penyedia[1].nama": "Warung Sedap"})
+    page.goto(clerk.package_url)
+    copier.follow(page.get_by_role("link", name="Paket baru seperti ini"))
+    for label, text in {"Nama paket": "Kudapan rapat", "Pagu": "3 juta", "Tanggal mulai": start.isoformat()}.items():
+        page.get_by_label(label).first.fill(text)
+    copier.follow(page.get_by_role("button", name="Mulai"))
+    copier.package_url = page.url.partition("?")[0]
+    copier.answer_questions()
+    copier.open(SET[0])
+    copier.paste(SNACKS, "Air mineral")
+    copier.fill_paper()
+    order = page.locator("#lembar").inner_text()
+    assert ("2.625.000" in order, "Kertas" in order) == (True, False)
+    assert any(tanggal_panjang(start + timedelta(days)) in order for days in range(7))
+    expect(page.locator("form.tindakan [data-tanggal-jauh]").first).not_to_be_checked()
+    copier.issue_papers()
+    assert "Rp2.625.000,00" in copier.read("kuitansi")
+
+
+def test_a_vehicle_service_is_typed_row_by_row(hire):
+    rows = {"[1].uraian": "Ganti oli", "[1].volume": "1 paket", "[1].harga_satuan": "850.000"}
+    rows |= {"[2].uraian": "Ganti ban", "[2].volume": "4 buah", "[2].harga_satuan": "875.000"}
+    clerk = hire({"penyedia[1].nama": "Bengkel Maju", **{ROWS + cell: text for cell, text in rows.items()}})
+    clerk.order("Servis kendaraan dinas", "Jasa Lainnya", "5 juta")
+    clerk.fill_paper()
+    clerk.page.reload()
+    clerk.page.get_by_label("Tambah baris (baris 1)").dispatch_event("click")
+    expect(clerk.page.locator(f'[data-p="{ROWS}[2].uraian"]')).to_have_count(1)
+    clerk.issue_papers()
+    assert (clerk.issued, bool(clerk.shown)) == (SET, True)
+    assert all("4.350.000" in clerk.read(paper) for paper in ("nota-pesanan", "kuitansi"))
