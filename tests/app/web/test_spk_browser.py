@@ -13,7 +13,7 @@ pytestmark = pytest.mark.needs("Chromium")
 PACKAGE = {"Nama paket": "Kursi Tunggu", "Perangkat daerah": "Dinas Kesehatan", "Barang": True, "Pagu": "140 juta"}
 ANSWERS = {"katalog elektronik": "tidak-tersedia", "yang diundang": "disepakati", "?": "ya"}
 VALUES = {
-    "*.penawaran.tanggal": "hari ini",
+    "*.penawaran.tanggal": f"{datetime.now(UTC) + timedelta(days=25):%d/%m/%Y}",
     "paket.hps": "133.200.000",
     "paket.tahun_anggaran": str((datetime.now(UTC) + timedelta(days=90)).year),  # the contract must end in it
     "*.volume*": "40 unit",
@@ -24,7 +24,7 @@ VALUES = {
     "*.npwp": "00.212.313.5-735.000",
     "*.perpajakan": "patuh",
     "*.masa_hari": "30",
-    "*.permohonan_tanggal": f"{datetime.now(UTC) + timedelta(days=35):%d/%m/%Y}",
+    "*.permohonan_tanggal": f"{datetime.now(UTC) + timedelta(days=50):%d/%m/%Y}",
     "*.sesuai": "ya",
     "*.pkp": "ya",
     "*": "Contoh",
