@@ -4,12 +4,13 @@ import json
 import shutil
 import sqlite3
 from contextlib import closing
+from datetime import datetime
 from zipfile import ZipFile
 
 import pytest
 from docx import Document
 
-from pbj_rules import Engine, InputError, Office, Result
+from pbj_rules import Desk, Engine, InputError, Office, Result
 from pbj_rules.cli.main import main
 from pbj_rules.documents import read_sheet, verify_paper, write_papers
 from pbj_rules.documents.tables.vocabulary import read_alias_file
@@ -72,6 +73,16 @@ def test_final_papers_are_adopted(old):
         issue("terbit")
         assert read_tree(old / "terbit") == before
     assert list_issued() == set(before.values())
+
+
+@pytest.mark.slow
+def test_a_stored_package_adopts_its_old_finals_although_it_changed(old):
+    office = Office.open(register="register.sqlite")
+    desk = Desk(lambda: office, lambda: datetime.now().astimezone())
+    number = desk.fill(desk.begin(CASE, "Staf").id, "Staf", {"paket.lokasi": "Pindah"}).id
+    issue("terbit")
+    assert list_issued() == set(read_tree(old / "terbit").values())
+    assert {one.act for one in desk.history(number)[:-2]} == {"naskah-lama"}
 
 
 def test_an_old_final_is_not_called_unissued_before_it_is_adopted(old):
