@@ -13,7 +13,6 @@ from pbj_rules.app.editor.filling import Filling
 from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.package import Package
-from pbj_rules.app.packages.places import entry_of
 from pbj_rules.app.permissions.access import Access, Note, require_reason
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.records.file_types import clean_name
@@ -39,7 +38,7 @@ __all__ = ["MAX_TEXT", "Remarks"]
 MAX_TEXT: Final = 4000
 MAX_PER_FILE: Final = 500
 MAX_FILE_TEXT: Final = 200_000  # every page of the package reads its history
-_MOVES_DATES: Final = ("tanggal", "jumlah")  # a day, a number of days or a year
+
 _BY_HAND: Final = "ubah di naskahnya bila masih perlu, lalu tutup catatan ini dengan alasan"
 
 
@@ -102,14 +101,12 @@ class Remarks:
                 continue
             with Refusal():  # accepting says why a value cannot be used
                 place = remark.sumber[0].tempat
-                if (entry := entry_of(package, place)) is not None and entry.kind in _MOVES_DATES:
-                    values = Filling(self.session, package.id, remark.formulir, "").plan(
-                        package, {place: remark.usulan}
-                    )
-                    stored = evolve(package.stored, file=with_values(package.file, keep_other_rows(package, values)))
-                    after = Package(stored, package.home, view=("usulan",), left=package.left)
-                    if warnings := list_date_warnings(package, after):
-                        found[point.id] = warnings
+                values = Filling(self.session, package.id, remark.formulir, "").plan(package, {place: remark.usulan})
+                stored = evolve(package.stored, file=with_values(package.file, keep_other_rows(package, values)))
+                after = Package(stored, package.home, view=("usulan",), left=package.left)
+                contradicted = [one.pesan for one in after.pending if one.perubahan and one not in package.pending]
+                if warnings := (*contradicted, *list_date_warnings(package, after)):
+                    found[point.id] = warnings
         return found
 
     def accept(self, number: int | str, who: str, point: int) -> Point:

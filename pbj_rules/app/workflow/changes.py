@@ -16,6 +16,7 @@ from pbj_rules.app.packages.summaries import save_summary
 from pbj_rules.app.permissions.access import Access, Reasons, require_reason
 from pbj_rules.app.permissions.loading import StaleError
 from pbj_rules.app.permissions.session import Session, store_recovered
+from pbj_rules.app.workflow.date_warnings import list_date_warnings
 from pbj_rules.app.workflow.follow_ups import apply_follow_ups
 from pbj_rules.app.workflow.impact import preview_impact
 from pbj_rules.app.workflow.known_values import carry_values
@@ -77,7 +78,8 @@ def save_change(access: Access, before: Package, now: datetime, case: Case, undo
     kept.cases.annotate(after.stored, **access.authorize_change(before, own))
     # Typing in a paper must stay fast and cannot move the turn; the next list updates the due date.
     is_typing = {**stored.file, "isian": None} == {**after.stored.file, "isian": None}
-    return access.view(after if is_typing else save_summary(kept, after))
+    shown = access.view(after if is_typing else save_summary(kept, after))
+    return evolve(shown, warnings=warnings) if (warnings := list_date_warnings(before, after)) else shown
 
 
 def undo_change(session: Session, number: int | str, who: str, seen: int | None = None) -> Package:

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+import re
+from collections.abc import Iterator, Mapping
 from datetime import date
-from typing import Final
+from itertools import chain
+from typing import Any, Final
 
 from pbj_rules.app.packages.package import Package
 from pbj_rules.documents.fields.typed_papers import TypedPapers
@@ -12,24 +14,28 @@ from pbj_rules.documents.schedule.planning import lasts_a_contract
 from pbj_rules.documents.schedule.stages import Tahap
 from pbj_rules.engine.case.model import PlannedDay
 from pbj_rules.errors import InputError
+from pbj_rules.inputs.places import values_at_places
 from pbj_rules.values.formatting import tanggal_panjang
 
 __all__ = ["list_date_warnings"]
 
 _YEAR: Final = "tahun_anggaran"
+_TIME: Final = re.compile(r"[0-9]{1,4}(-[0-9]{2}-[0-9]{2})?")
 _Days = dict[str, date]
 
 
 def list_date_warnings(before: Package, after: Package) -> tuple[str, ...]:
     """Return sentences on the earlier drafts that a change moves, and on dates outside a changed budget year.
 
-    Later drafts follow a date as a matter of course, so they are not mentioned. A package that was broken gives none.
+    Later drafts follow a date as a matter of course, so they are not mentioned. A package that is broken gives none.
     """
+    if not _changes_time(before.stored.file, after.stored.file):
+        return ()
     try:
-        old = _list_days(before)
+        old, new = _list_days(before), _list_days(after)
     except InputError:
         return ()
-    new, warnings = _list_days(after), []
+    warnings = []
     if moved := list(_list_moved_earlier(before, after, old, new)):
         told = (f"{after.called(one)} dari {tanggal_panjang(old[one])} ke {tanggal_panjang(new[one])}" for one in moved)
         warnings.append(f"Tanggal usulan naskah lain ikut bergeser: {'; '.join(told)}. Ketik tanggal yang harus tetap.")
@@ -40,6 +46,12 @@ def list_date_warnings(before: Package, after: Package) -> tuple[str, ...]:
         if day.year != year and (first or not _starts_in(after, year)):
             warnings.append(f"Tahun anggarannya {year}, tetapi {name} bertanggal {tanggal_panjang(day)}.")
     return tuple(warnings)
+
+
+def _changes_time(old: Mapping[str, Any], new: Mapping[str, Any]) -> bool:
+    """Whether a date, a number of days or a year may have changed. Other edits are spared a second schedule."""
+    changed = chain(values_at_places(old, beside=new), values_at_places(new, beside=old))
+    return any(_TIME.fullmatch(str(value)) for _, value in changed)
 
 
 def _starts_in(package: Package, year: int) -> bool:

@@ -189,7 +189,7 @@ class PaperNode(Node):
         day = self.read_given("tanggal") if isinstance(stated, Blank) else read_unmarked(self.read_given, "tanggal")
         filler = Filler(graph.blanks)
         number = graph.register.assign(self.paper, made, stated, day, graph.get_numbers(), filler)
-        graph.report(filler.problems)
+        note_mark(*filler.problems)  # other papers' numbers are still checked
         return number
 
     def _find_stated(self, name: str) -> Mapping[str, Any]:

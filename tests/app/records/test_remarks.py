@@ -56,8 +56,11 @@ def test_open_points_block_approval_only(desk, draft):
 def test_accepting_spares_issued_papers_and_can_be_undone(desk, draft):
     issued = desk.issue(1, "Staf", "hps").content
     upload(desk, draft.edit("transpor", "darat"))
+    assert "sudah terbit dengan nilai lain" in desk.remarks.preview(1)[1][0]
     desk.remarks.accept(1, "Staf", 1)
-    assert "dua miliar lima ratus juta" in Sheet(desk.package(1), "laporan-reviu-spek-rab").html
+    package = desk.package(1)
+    assert (package.typed.paket["pagu"], [one.naskah for one in package.pending]) == (2_500_000_000, ["hps"])
+    assert "dua miliar empat ratus juta" in Sheet(package, "laporan-reviu-spek-rab").html
     assert desk.download(1, "hps") == issued
     assert refuse(desk.remarks.accept, 1, "Staf", 2) == "usulan-naskah-terbit"
     assert desk.undo(1, "Staf").case.paket["pagu"] == 2_400_000_000

@@ -11,7 +11,6 @@ from starlette.testclient import TestClient
 from pbj_rules import Desk, Office
 from pbj_rules.app.admin.importing import import_packages
 from pbj_rules.app.workflow.beginning import new_package
-from pbj_rules.app.workflow.date_warnings import list_date_warnings
 from pbj_rules.cli.main import main
 from pbj_rules.inputs.places import with_values
 from pbj_rules.runtime.jobs import ignore_progress
@@ -122,10 +121,10 @@ def test_a_copy_shifts_from_the_day_on_which_its_model_began(desk, clock, progra
 
 
 def test_a_typed_budget_year_moves_the_proposals_or_warns(desk):
-    before = begin_purchase(desk)
+    begin_purchase(desk)
     after = desk.fill(1, WHO, {"paket.tahun_anggaran": 2027})
-    assert "pesanan dari 28 Desember 2026 ke 4 Januari 2027" in list_date_warnings(before, after)[0]
-    (warning,) = list_date_warnings(before, desk.fill(1, WHO, {"paket.tahun_anggaran": 2025}))
+    assert "pesanan dari 28 Desember 2026 ke 4 Januari 2027" in after.warnings[0]
+    (warning,) = desk.fill(1, WHO, {"paket.tahun_anggaran": 2025}).warnings
     assert re.fullmatch("Tahun anggarannya 2025, tetapi .* bertanggal 28 Desember 2026.", warning)
 
 
@@ -141,9 +140,16 @@ def test_a_typed_budget_year_moves_the_proposals_or_warns(desk):
 )
 def test_only_earlier_papers_that_move_are_named(desk, values, named, unnamed):
     before = begin_spk(desk, {BID: None})
-    warning = " ".join(list_date_warnings(before, desk.fill(1, WHO, values)))
+    warning = " ".join(desk.fill(1, WHO, values).to_dict().get("peringatan", ()))
     assert bool(warning) == bool(named)
     assert [one for one in (*named, *unnamed) if f"{before.called(one)} dari" in warning] == named
+
+
+def test_the_paper_names_the_earlier_papers_that_moved(desk, program):
+    begin_spk(desk, {BID: None})
+    form = {"tempat": "isian.undangan-langsung.tanggal", "nilai": "5 Oktober 2026", "dulu": ""}
+    saved = program.post("/paket/1/naskah/undangan-langsung/isi", data=form, headers={"Accept": "application/json"})
+    assert "naskah lain ikut bergeser" in saved.json()["samping"]
 
 
 def test_the_schedule_page_names_the_earlier_papers_that_moved(desk, program):

@@ -12,7 +12,6 @@ from fastapi.responses import RedirectResponse
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.web.access import Asking, Requested, desk_of
 from pbj_rules.app.web.rendering import describe_problem, page
-from pbj_rules.app.workflow.date_warnings import list_date_warnings
 from pbj_rules.app.workflow.rescheduling import list_editable
 from pbj_rules.documents.schedule.wording import days_said, limit_said, other_end_said, shown_stages
 from pbj_rules.errors import InputError, Refusal
@@ -61,8 +60,8 @@ def move_stage(
         moved = desk.stages.move(
             number, who.name, baris, days.get("mulai"), days.get("selesai"), kunjungan=kunjungan, seen=revisi
         )
-        if warnings := list_date_warnings(package, moved):
-            return _render(request, moved, warnings=warnings)
+        if moved.warnings:
+            return _render(request, moved, warnings=moved.warnings)
         return RedirectResponse(f"/paket/{number}/jadwal#{quote(baris)}-{kunjungan}", 303)
     if stage is None:
         raise InputError(refusal.problems)

@@ -41,6 +41,7 @@ def get_position(desk):
 def test_mistyped_number_warns_and_its_correction_brings_the_series_back(desk, program):
     issue(desk, 1)
     desk.fill(desk.begin(CASE, "Ani").id, "Ani", {"isian.hps.nomor": "027/2026/HPS/2020"})
+    assert "data-nomor-ragu" in program.get("/paket/2/naskah/hps").text
     (warning,) = program.post("/api/kasus/2/naskah/hps/terbit").json()["peringatan"]
     assert "2026 jauh melampaui nomor berikutnya, 2," in warning
     start = {"berikut": 3, "tahun": 2020, "unit": HEALTH, "naskah": "hps"}
