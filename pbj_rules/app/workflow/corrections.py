@@ -47,6 +47,7 @@ class Corrections:
                 package.require_paper(name)
                 key, place = paper_named(name), package.place_of(*paper_named(name))
                 if key not in package.binding.in_force:
+                    one_paper(package, name)
                     raise InputError.of(
                         f"`{name}` belum terbit, jadi cukup diubah", path=place, kode="naskah-belum-terbit"
                     )

@@ -12,13 +12,19 @@ from pbj_rules.runtime.resources import cases_in, samples_directory
 from tests.trials import subset
 
 SAMPLES = {path.stem: path for path in cases_in(samples_directory())}
-# Optional values whose absence has words of its own: no advance, no correction, no negotiation, no result yet.
+# Optional values whose absence has words of its own: no advance, no correction, no negotiation, no score, no title.
 OPTIONAL = {
     "isian.kontrak.uang_muka_persen",
     "isian.hps.batas_akhir",
     "isian.laporan-pelaksanaan-pemilihan.daftar_paket.hasil",
     "penyedia.penawaran.harga_terkoreksi",
     "penyedia.penawaran.harga_negosiasi",
+    "penyedia.penawaran.nilai_teknis",
+    "paket.bentuk_kontrak",  # the rules then decide it
+    *(
+        f"isian.ba-{one}.pengawas.jabatan"
+        for one in ("pemeriksaan-bersama", "pemeriksaan-termin", "persiapan-pelaksanaan")
+    ),
 }
 ANY_CONTRACT = "Kontrak"  # the law's word for every form, which papers use while the form is unknown
 

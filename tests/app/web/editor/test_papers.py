@@ -161,15 +161,15 @@ def test_a_complete_paper_leaves_is_locked_and_can_be_corrected(clerk: Clerk) ->
     at = clerk.at("bapp")
     assert "Menunggu naskah lain" in at.sees()
     at.types("isian.sk-pokja.nomor", "47 Tahun 2020")
-    issued = at.does("terbit")
+    issued = at.does("terbit", tanggal="2020-07-27")
     assert issued.status_code == 200, issued.text
     page = at.sees()
     assert "Terbit" in page
     assert "Kode verifikasi" in page
     assert at.values() == {}
-    assert "Data paket berubah" not in page
+    assert "Koreksi tertunda" not in page
     clerk.types("paket.nama", "Pengadaan Mobil Ambulans", before="Pengadaan Mobil Ambulans Puskesmas")
-    assert "Data paket berubah sejak naskah ini terbit" in at.sees()
+    assert "Pengadaan Mobil Ambulans Puskesmas → Pengadaan Mobil Ambulans" in at.sees()
     for _ in range(2):  # clicked twice
         assert at.does("koreksi", sebab="nama paket salah ditulis").status_code == 200
     assert at.values()
@@ -186,7 +186,8 @@ def test_what_a_check_calls_wrong_leaves_with_a_reason_alone(clerk: Clerk) -> No
     assert refused.status_code == 422
     assert "Belum dapat diterbitkan" in refused.text
     checks = findall(r'name="pemeriksaan" value="([^"]+)"', page)
-    issued = at.does("terbit", pemeriksaan=checks, alasan=["SK lama masih berlaku"] * len(checks))
+    reasons = ["SK lama masih berlaku"] * len(checks)
+    issued = at.does("terbit", pemeriksaan=checks, alasan=reasons, tanggal="2020-07-07")  # after the clerk's today
     assert issued.status_code == 200, issued.text
     assert "Terbit dengan alasan: SK lama masih berlaku" in at.sees()
 
