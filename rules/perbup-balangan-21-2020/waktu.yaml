@@ -221,6 +221,7 @@ hari_naskah:
   kontrak.selesai: akhir pelaksanaan-kontrak/11
   ba-persiapan-pelaksanaan.tanggal: batas pelaksanaan-kontrak/10
   ba-pemeriksaan-bersama.tanggal: batas pelaksanaan-kontrak/10
+  ba-pemeriksaan-hasil.permohonan_tanggal: batas pelaksanaan-kontrak/11
   bast-pertama.tanggal: akhir pelaksanaan-kontrak/13
   penilaian-kinerja-penyedia.tanggal: batas pelaksanaan-kontrak/13
   sp-pemeriksaan-administratif.tanggal: akhir pelaksanaan-kontrak/15

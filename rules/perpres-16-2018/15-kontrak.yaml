@@ -330,6 +330,7 @@ pengecualian:
         kontrak.tanggal: akhir pelaksanaan-kontrak/9, kontrak-nasional/6
         kontrak.mulai: akhir pelaksanaan-kontrak/10, kontrak-nasional/7, kontrak-nasional/6
         kontrak.selesai: akhir pelaksanaan-kontrak/11, kontrak-nasional/8
+        ba-pemeriksaan-hasil.permohonan_tanggal: batas pelaksanaan-kontrak/11, kontrak-nasional/8
         sp-pemeriksaan-administratif.tanggal: akhir pelaksanaan-kontrak/15, kontrak-nasional/11
       anomali:
         - id: AN-110
