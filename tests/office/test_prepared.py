@@ -207,3 +207,7 @@ def test_the_command_reports_a_skipped_check(tmp_path, capsys):
     assert main(["run", str(file), "--json", "--final", "--only", "sppbj", "--out", str(tmp_path / "naskah")]) == 0
     expected = "`sppbj-dalam-masa-sanggah` tidak dapat dijalankan tanpa `isian.pengumuman-pemenang.sanggah_akhir`"
     assert expected in capsys.readouterr().err
+
+
+def test_one_name_selects_one_paper():
+    assert [one.id for one in OFFICE.render(SCHEDULED, only="hps")] == ["hps"]

@@ -134,6 +134,7 @@ def chosen(made: Sequence[Production], only: Iterable[str] | None, case: str) ->
     every = frozenset((one.id, one.number) for one in made)
     if only is None:
         return every
+    only = [only] if isinstance(only, str) else only
     names = [one.id if (one.id, 2) not in every else f"{one.id}.{one.number}" for one in made]
     wanted = {name: {one for one in every if name in (one[0], f"{one[0]}.{one[1]}")} for name in only}
     expected = f"salah satu dari {', '.join(names)}" if names else "tidak satu pun: kasus ini belum menghasilkan naskah"
