@@ -15,7 +15,7 @@ from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.case.terms import has_terms
 from pbj_rules.errors import Problem
 from pbj_rules.inputs.places import value_at
-from pbj_rules.office.disagreements import Difference, agrees, select_printed, split_difference
+from pbj_rules.office.disagreements import Difference, agrees, is_within, select_printed, split_difference
 
 if TYPE_CHECKING:
     from pbj_rules.office.prepared import PreparedCase
@@ -64,6 +64,13 @@ class Binding:
         return (
             key in self.in_force and bool(corrects) and all(one.letter.place != (*key, corrects) for one in self.issued)
         )
+
+    def list_withdrawn(self) -> dict[PaperKey, dict[str, Any]]:
+        """Return, for each begun correction, the entries that its paper had before it."""
+        stated = {key: self._values[key].stated for key in self.in_force if self.is_begun(key)}
+        return {
+            key: {name: one[f"{_locate(key)}.{name}"] for name in ("koreksi", "nomor")} for key, one in stated.items()
+        }
 
     def find_affected(self, corrected: Iterable[PaperKey]) -> list[PaperKey]:
         """Return these papers and all that repeat what their corrections replace, such as a number, oldest first."""
@@ -121,7 +128,12 @@ class Binding:
         )
         is_decided_otherwise = not self.prepared.decides_like(self.bound.typed)
         for pending in self.pending.values():
-            disputed = (place for place, one in pending.differences.items() if one.issued != self._restored[place][1])
+            # An earlier paper may know less of a firm than a later one, and still agree with it.
+            disputed = (
+                place
+                for place, one in pending.differences.items()
+                if not is_within(one.issued, self._restored[place][1])
+            )
             if is_decided_otherwise or any(_find_root(place) in read for place in disputed):
                 message = f"naskah ini akan bertentangan dengan {describe_issued(pending.paper)}, yang belum dikoreksi"
                 yield Problem(message, path=pending.paper.letter.entry, remedy=remedy, kode="koreksi-tertunda")

@@ -16,7 +16,7 @@ from pbj_rules.errors import Refusal
 if TYPE_CHECKING:
     from pbj_rules.office.prepared import PreparedCase
 
-__all__ = ["Difference", "agrees", "select_printed", "split_difference"]
+__all__ = ["Difference", "agrees", "is_within", "select_printed", "split_difference"]
 
 
 class Difference(NamedTuple):
@@ -33,7 +33,7 @@ class _Print(NamedTuple):
 
 def agrees(stated: Any, now: Any, issued: Any) -> bool:
     """Return whether the case says what it said, and nothing more than the paper settled."""
-    return bool(now == stated) or (_is_within(stated, now) and _is_within(now, issued))
+    return bool(now == stated) or (is_within(stated, now) and is_within(now, issued))
 
 
 def split_difference(place: str, issued: Any, now: Any) -> Iterator[tuple[str, Difference]]:
@@ -65,13 +65,15 @@ def select_printed(
         values = {place: one.issued if place in restored else one.now for place, one in differences.items()}
         return _render(prepared, letter, {**fixed, **values})
 
-    as_issued, own = render(frozenset(differences)), f"isian.{letter.paper}[{letter.production}]."
+    as_issued = render(frozenset(differences))
+    is_shared = letter.paper in prepared.profile.templates.fields.shared  # later papers go on adding to such entries
+    own = () if is_shared else (f"isian.{letter.paper}[{letter.production}].",)
     if as_issued.pages == render(frozenset()).pages:
         return ()
     added = [
         place
         for place, one in differences.items()
-        if not place.startswith(own) and _is_within(one.issued, one.now, may_grow=True)
+        if not place.startswith(own) and is_within(one.issued, one.now, may_grow=True)
     ]
     changed = [place for place in differences if place not in added]
     added = _minimize(added, lambda kept: not as_issued.values - render(frozenset((*changed, *kept))).values)
@@ -103,12 +105,13 @@ def _minimize(places: Sequence[str], suffices: Callable[[Sequence[str]], bool]) 
     return [*_minimize(first, lambda kept: suffices((*kept, *late))), *late]
 
 
-def _is_within(part: Any, whole: Any, *, may_grow: bool = False) -> bool:
+def is_within(part: Any, whole: Any, *, may_grow: bool = False) -> bool:
+    """Return whether ``whole`` says all that ``part`` says. With ``may_grow`` it may have more rows."""
     if isinstance(part, dict) and isinstance(whole, dict):
-        return all(_is_within(value, whole.get(name), may_grow=may_grow) for name, value in part.items())
+        return all(is_within(value, whole.get(name), may_grow=may_grow) for name, value in part.items())
     if isinstance(part, list) and isinstance(whole, list):
         fits = len(part) == len(whole) or (may_grow and len(part) < len(whole))
-        return fits and all(_is_within(row, other, may_grow=may_grow) for row, other in zip(part, whole, strict=False))
+        return fits and all(is_within(row, other, may_grow=may_grow) for row, other in zip(part, whole, strict=False))
     return part is None or bool(part == whole)
 
 

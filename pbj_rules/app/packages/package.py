@@ -79,7 +79,7 @@ class Package:
     """A stored case, read under the rules that it is pinned to.
 
     ``home``: its office with today's rules. ``read``: what its file says, for whoever has just read it.
-    ``warnings``: what else the change that returned it has moved.
+    ``moved``: warnings on the dates that the change which returned it has moved.
     """
 
     stored: StoredCase
@@ -87,7 +87,7 @@ class Package:
     _read: Case | None = field(default=None, eq=False, repr=False)
     _view: tuple[str, ...] = field(default=(), eq=False, repr=False, kw_only=True)  # names a copy with an altered file
     _left: tuple[IssuedPaper, ...] | None = field(default=None, eq=False, repr=False, kw_only=True)
-    warnings: tuple[str, ...] = field(default=(), eq=False, kw_only=True)
+    moved: tuple[str, ...] = field(default=(), eq=False, kw_only=True)
 
     @cached_property
     def office(self) -> Office:
@@ -371,9 +371,10 @@ class Package:
         skipped = self.get_prepared((draft.production.id, draft.production.number)).find_skipped(draft)
         return {**described, "tak_terperiksa": [one.to_dict() for one in skipped]} if skipped else described
 
-    def list_warnings(self) -> list[str]:
-        """Return a sentence for each issued paper that it contradicts, then `warnings`."""
-        return [*(one.pesan for one in self.pending if one.perubahan), *self.warnings]
+    @property
+    def warnings(self) -> tuple[str, ...]:
+        """A sentence for each issued paper that it contradicts, then `moved`."""
+        return (*(one.pesan for one in self.pending if one.perubahan), *self.moved)
 
     def to_dict(self) -> dict[str, Any]:
         """Its state as the HTTP API gives it."""
@@ -386,7 +387,7 @@ class Package:
             "naskah": [self._describe_paper(one) for one in self.papers],
             "revisi": self.stored.revision,
             **({"koreksi_tertunda": [one.to_dict() for one in self.pending]} if self.pending else {}),
-            **({"peringatan": warnings} if (warnings := self.list_warnings()) else {}),
+            **({"peringatan": warnings} if (warnings := list(self.warnings)) else {}),
             **({"ditutup": self.stored.closed} if self.stored.closed else {}),
             **({"temuan_dihitung": self.checked_late.isoformat()} if self.checked_late else {}),
             **({"dirahasiakan": list(self.withheld)} if self.withheld else {}),

@@ -79,7 +79,7 @@ def save_change(access: Access, before: Package, now: datetime, case: Case, undo
     # Typing in a paper must stay fast and cannot move the turn; the next list updates the due date.
     is_typing = {**stored.file, "isian": None} == {**after.stored.file, "isian": None}
     shown = access.view(after if is_typing else save_summary(kept, after))
-    return evolve(shown, warnings=warnings) if (warnings := list_date_warnings(before, after)) else shown
+    return evolve(shown, moved=moved) if (moved := list_date_warnings(before, after)) else shown
 
 
 def undo_change(session: Session, number: int | str, who: str, seen: int | None = None) -> Package:

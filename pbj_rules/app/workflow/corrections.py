@@ -59,6 +59,15 @@ class Corrections:
 
         return fill_package(self.session, number, who, plan, seen)
 
+    def withdraw(self, number: int | str, who: str, seen: int | None = None) -> Package:
+        """Drop the corrections that are begun and not issued. Values that were edited meanwhile stay."""
+
+        def plan(package: Package) -> dict[str, Any]:
+            before = package.binding.list_withdrawn().items()
+            return {f"{package.place_of(*key)}.{name}": value for key, one in before for name, value in one.items()}
+
+        return fill_package(self.session, number, who, plan, seen)
+
 
 def list_repeating(package: Package, paper: str) -> tuple[PaperState, ...]:
     """Return the issued papers, other than this one, that disagree with the case or will after its correction."""

@@ -251,6 +251,8 @@ MATRIX = [
     ("POST /paket/{number}/naskah/{paper}/urung", EDITORS),
     ("GET /api/kasus/{kasus}/naskah/{paper}/koreksi", SECRET_READERS),
     ("POST /api/kasus/{kasus}/naskah/{paper}/koreksi", SECRET_EDITORS, {"sebab": "a"}),
+    ("POST /api/kasus/{kasus}/koreksi/urung", EDITORS),
+    ("POST /paket/{number}/koreksi/urung", EDITORS),
     ("POST /paket/{number}/naskah/{paper}/terbit", SECRET_EDITORS),
     ("POST /api/kasus/{kasus}/naskah/{paper}/terbit", SECRET_EDITORS),
     ("GET /api/kasus/{kasus}/catatan", SECRET_READERS),

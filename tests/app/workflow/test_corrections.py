@@ -40,6 +40,7 @@ def begin_order(desk):
 def test_a_receipt_pays_the_order_as_it_was_issued(desk, program):
     number = begin_order(desk)
     state = program.patch(f"/api/kasus/{number}", json={PRICE: 2_300_000}).json()
+    assert list(desk.package(number).warnings) == state["peringatan"]
     assert state["kasus"]["isian"]["nota-pesanan"]["rincian"] == [{"harga_satuan": 2_300_000}]
     assert re.search("2.220.000.*2.300.000", state["peringatan"][0])
     assert [(one["naskah"], one["perubahan"][0]["tempat"]) for one in state["koreksi_tertunda"]] == [(SET[0], PRICE)]
@@ -113,6 +114,40 @@ def test_a_program_corrects_the_set(desk, program):
     state = program.post(url, json={"sebab": "salah pesan"}).json()
     assert [(one["naskah"], one["dimulai"]) for one in state["koreksi_tertunda"]] == [(one, True) for one in SET]
     assert program.get(url.replace("nota-pesanan", "tiada")).status_code == 404
+
+
+def test_a_regretted_correction_is_withdrawn(desk, program):
+    number = begin_order(desk)
+    desk.corrections.begin(number, WHO, "hps", "salah ketik", others=())
+    desk.issue(number, WHO, "hps")
+    before = desk.package(number).stored.file
+    desk.corrections.begin(number, WHO, "hps", "salah lagi", others=SET[:1])
+    assert f'action="/paket/{number}/koreksi/urung"' in program.get(f"/paket/{number}").text
+    program.post(f"/paket/{number}/koreksi/urung")
+    package = desk.package(number)
+    assert (package.stored.file, [one for one in package.pending if one.dimulai]) == (before, [])
+
+
+def test_a_guarantee_may_arrive_after_the_contract(desk):
+    number = begin(desk, TENDER)
+    for paper in desk.package(number).papers:
+        desk.issue(number, WHO, paper.id)
+        if paper.id == "sppbj":
+            break
+    desk.issue(number, WHO, "kontrak")
+    guarantee = {"jenis": "uang muka", "penerbit": "Bank Contoh", "nomor": "J1", "nilai": 1_000_000}
+    assert not desk.fill(number, WHO, {"isian.kontrak.jaminan": [guarantee]}).pending
+    assert "kontrak" in [one.naskah for one in desk.fill(number, WHO, {"isian.kontrak.masa_hari": 60}).pending]
+
+
+def test_papers_that_knew_less_of_a_firm_do_not_hold_up_the_next(desk):
+    number, firm = begin(desk, SPK), load_unnumbered(SPK)["penyedia"][0]
+    desk.fill(number, WHO, {"penyedia[1].email": None})
+    desk.issue(number, WHO, "sppbj")
+    desk.fill(number, WHO, {"penyedia[1].email": firm["email"]})
+    desk.issue(number, WHO, "spk")
+    desk.fill(number, WHO, {"penyedia[1].nama": "CV Rekaan Lain"})
+    assert firm["nama"] in whole_text(desk.issue(number, WHO, "spp").content)
 
 
 def test_a_partly_corrected_package_is_not_finished(desk, program):

@@ -68,6 +68,18 @@ def begin_correction(
     return respond_with(corrections.begin(kasus, who.name, paper, given["sebab"], given.get("juga"), seen))
 
 
+@ROUTES.post("/api/kasus/{kasus}/koreksi/urung", responses=gives("paket") | WRITING)
+def withdraw_corrections(request: Request, who: Asking, kasus: int, seen: SeenRevision) -> JSONResponse:
+    """Drop the corrections that are begun and not issued."""
+    return respond_with(desk_of(request).corrections.withdraw(kasus, who.name, seen))
+
+
+@ROUTES.post("/paket/{number}/koreksi/urung", include_in_schema=False)
+def submit_withdrawal(request: Request, who: Asking, number: int) -> Response:
+    desk_of(request).corrections.withdraw(number, who.name)
+    return RedirectResponse(f"/paket/{number}", 303)
+
+
 @ROUTES.post("/paket/{number}/pelengkap", include_in_schema=False)
 def submit_addition(request: Request, who: Asking, number: int, naskah: Annotated[str, Form()]) -> Response:
     name = find_name(desk_of(request).drafts.add(number, who.name, naskah), naskah)

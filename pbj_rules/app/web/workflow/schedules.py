@@ -57,11 +57,11 @@ def move_stage(
         parsed = {edge: parse_value("tanggal", text, (), today, edge) for edge, text in typed.items() if not usulkan}
         days = {edge: date.fromisoformat(str(day)) for edge, day in parsed.items() if day}
         days = {edge: day for edge, day in days.items() if day != getattr(stage, edge, None)} or days
-        moved = desk.stages.move(
+        after = desk.stages.move(
             number, who.name, baris, days.get("mulai"), days.get("selesai"), kunjungan=kunjungan, seen=revisi
         )
-        if moved.warnings:
-            return _render(request, moved, warnings=moved.warnings)
+        if after.moved:
+            return _render(request, after, warnings=after.moved)
         return RedirectResponse(f"/paket/{number}/jadwal#{quote(baris)}-{kunjungan}", 303)
     if stage is None:
         raise InputError(refusal.problems)
