@@ -54,6 +54,7 @@ def aimed(described: dict[str, Any]) -> dict[str, Any]:
 
 @pytest.mark.parametrize("key", [KEY, ""], ids=["with a key", "without"])
 @pytest.mark.parametrize("requests", [60, pytest.param(10_000, marks=pytest.mark.lama)])
+@pytest.mark.usefixtures("own_folder")
 def test_no_request_breaks_the_server(desk: Desk, key: str, requests: int) -> None:
     app = create_app(desk, names=["testserver"])  # where calls are repeated without their key
     program = TestClient(app, ADDRESS, headers={"Authorization": f"Bearer {KEY}"})

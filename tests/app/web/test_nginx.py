@@ -53,6 +53,12 @@ def start_nginx(site, folder):
             yield client
 
 
+@pytest.fixture
+def cheap_passwords():
+    """The server is another process, which checks passwords at the real cost."""
+
+
+@pytest.mark.usefixtures("own_folder")
 @pytest.mark.parametrize("prefix", ["", "/pbj"])
 def test_manual_configuration(prefix, desk, tmp_path):
     command, site, sub_command, location = (block.code for block in find_blocks("docs/kantor/nginx.md"))

@@ -105,7 +105,7 @@ def test_a_large_order_needs_a_guarantee_since_2025(day, needed):
 def test_the_schedule_dates_every_paper(name):
     case = load_sample(name, {"isian.jadwal": {}, "tanggal": "2026-10-07"})
     for entries in case["isian"].values():
-        for key in ("tanggal", "mulai", "permohonan_tanggal"):
+        for key in ("tanggal", "mulai"):  # the supplier's letter keeps its date, which is never proposed
             entries.pop(key, None)
     prepared = OFFICE.prepare(case)
     assert not prepared.findings
