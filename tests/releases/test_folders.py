@@ -36,7 +36,15 @@ def read_records(office):
 
 
 def read_tree(folder):
-    return {file.relative_to(folder): file.read_bytes() for file in folder.rglob("*") if file.is_file()}
+    return {file.relative_to(folder): read_content(file) for file in folder.rglob("*") if file.is_file()}
+
+
+def read_content(file):
+    """SQLite copies a store in WAL mode itself, and gives the copy another change counter."""
+    if file.suffix != ".sqlite":
+        return file.read_bytes()
+    with closing(sqlite3.connect(f"{file.as_uri()}?immutable=1", uri=True)) as connection:
+        return list(connection.iterdump())
 
 
 def load(file):

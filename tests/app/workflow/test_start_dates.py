@@ -124,7 +124,8 @@ def test_a_typed_budget_year_moves_the_proposals_or_warns(desk):
     begin_purchase(desk)
     after = desk.fill(1, WHO, {"paket.tahun_anggaran": 2027})
     assert "pesanan dari 28 Desember 2026 ke 4 Januari 2027" in after.warnings[0]
-    (warning,) = desk.fill(1, WHO, {"paket.tahun_anggaran": 2025}).warnings
+    moved_back, warning = desk.fill(1, WHO, {"paket.tahun_anggaran": 2025}).warnings
+    assert "pesanan dari 4 Januari 2027 ke 28 Desember 2026" in moved_back
     assert re.fullmatch("Tahun anggarannya 2025, tetapi .* bertanggal 28 Desember 2026.", warning)
 
 
