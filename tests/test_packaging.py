@@ -18,6 +18,8 @@ from pbj_rules.runtime.resources import cases_in
 from tests.programs import require
 from tests.trials import sizes, subset
 
+pytestmark = pytest.mark.slow
+
 HOME = Path(__file__).resolve().parent.parent
 SOURCES = ("pbj_rules", "rules", "doc_templates", "samples", "setup.cfg", "pyproject.toml", "README.md")
 

@@ -87,6 +87,7 @@ def matrix(accepted: Path) -> dict[str, Any]:
 # The shipped matrix
 
 
+@pytest.mark.slow
 def test_the_matrix_holds_the_160_rows_in_order_and_no_orphan(matrix: dict[str, Any], engine: Engine) -> None:
     assert list(matrix) == ["baris", "yatim"]
     assert matrix["yatim"] == []
@@ -129,6 +130,7 @@ def test_every_actor_of_the_shipped_rules_is_inferred(matrix: dict[str, Any]) ->
     assert sum(row["pelaku_disimpulkan"] for row in matrix["baris"]) == 141
 
 
+@pytest.mark.slow
 def test_an_actor_that_the_text_marks_is_not_inferred(faulty: dict[str, Any]) -> None:
     [row] = [row for row in faulty["baris"] if row["baris"] == "prakualifikasi/3"]
     assert (row["pelaku"], row["pelaku_disimpulkan"]) == ("peserta", False)
@@ -281,6 +283,7 @@ def samples(own_samples: Path, tmp_path_factory: pytest.TempPathFactory) -> Path
     return folder
 
 
+@pytest.mark.slow
 def test_a_row_or_branch_that_no_sample_shows_and_a_sample_that_visits_no_row_are_orphans(
     samples: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -291,6 +294,7 @@ def test_a_row_or_branch_that_no_sample_shows_and_a_sample_that_visits_no_row_ar
     ]
 
 
+@pytest.mark.slow
 def test_what_accepted_results_expect_must_exist(
     samples: Path, accepted: Path, capsys: pytest.CaptureFixture[str], tmp_path: Path
 ) -> None:
@@ -311,6 +315,7 @@ def test_what_accepted_results_expect_must_exist(
     ]
 
 
+@pytest.mark.slow
 def test_a_document_without_template_and_a_template_without_document_or_row_are_orphans(
     own_samples: Path, capsys: pytest.CaptureFixture[str], tmp_path: Path
 ) -> None:
@@ -337,6 +342,7 @@ def test_a_document_without_template_and_a_template_without_document_or_row_are_
 # What people see
 
 
+@pytest.mark.slow
 def test_the_terminal_shows_every_row_within_a_hundred_columns(
     own_samples: Path, capsys: pytest.CaptureFixture[str], engine: Engine
 ) -> None:
@@ -349,6 +355,7 @@ def test_the_terminal_shows_every_row_within_a_hundred_columns(
     assert "Tidak ada yang yatim" in lines[-2]
 
 
+@pytest.mark.slow
 def test_the_terminal_shows_orphans_last(altered: Path, own_samples: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["matrix", "--rules", str(altered), "--samples", str(own_samples)]) == 1
     shown = capsys.readouterr().out
@@ -356,6 +363,7 @@ def test_the_terminal_shows_orphans_last(altered: Path, own_samples: Path, capsy
     assert f"{len(RULE_ORPHANS)} yatim: 160 baris" in shown
 
 
+@pytest.mark.slow
 def test_the_workbook_can_be_filtered_and_holds_each_row_and_its_scenarios(written: Path) -> None:
     book = openpyxl.load_workbook(written / "m.xlsx")
     assert book.sheetnames == ["Matriks", "Yatim", "Skenario", "Dokumen", "Anomali"]
@@ -376,6 +384,7 @@ def test_the_workbook_lists_orphans_and_holds_no_formula(altered: Path) -> None:
     assert (title.value, title.data_type) == ("=1+1", "s"), "what the rules say is text, never a formula"
 
 
+@pytest.mark.slow
 def test_neither_file_holds_the_clock(written: Path, own_samples: Path, tmp_path: Path) -> None:
     with zipfile.ZipFile(io.BytesIO((written / "m.xlsx").read_bytes())) as archive:
         core = archive.read("docProps/core.xml").decode()
@@ -399,6 +408,7 @@ def test_the_page_needs_no_network_and_every_link_leads_somewhere(written: Path,
 # Of a layer
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "layer", subset(["perpres-16-2018", "perpres-12-2021", "peraturan-lkpp-3-2026"], ["perpres-12-2021"])
 )
@@ -410,6 +420,7 @@ def test_a_shipped_layer_has_no_orphan_by_its_id_or_by_its_folder(
     assert matrix_of(capsys, "--rules", rules_directory() / layer) == by_id
 
 
+@pytest.mark.slow
 def test_the_newest_layer_has_no_orphan() -> None:
     assert shared_matrix("--regulasi", "peraturan-lkpp-3-2026")["yatim"] == []
 
@@ -423,6 +434,7 @@ def test_the_samples_are_run_by_the_layered_rules() -> None:
     assert "pelaksanaan-kontrak/administrasi-diperbaiki-dua-kali" in through
 
 
+@pytest.mark.slow
 def test_what_only_dropped_rows_used_is_told_apart_from_orphans(capsys: pytest.CaptureFixture[str]) -> None:
     left = shared_matrix("--regulasi", "perpres-12-2021")["peninggalan"]
     found = {(one["jenis"], one["id"]) for one in left}
@@ -435,6 +447,7 @@ def test_what_only_dropped_rows_used_is_told_apart_from_orphans(capsys: pytest.C
     assert "sp-pemeriksaan-administratif" in " ".join(capsys.readouterr().out.split()).partition("bukan yatim:")[2]
 
 
+@pytest.mark.slow
 def test_orphans_are_found_in_every_layer_and_beneath_them(capsys: pytest.CaptureFixture[str], tmp_path: Path) -> None:
     rules = Path(shutil.copytree(rules_directory(), tmp_path / "aturan"))
     layer = rules / "perpres-12-2021"
@@ -488,6 +501,7 @@ def test_a_folder_or_file_that_cannot_be_is_refused(options: list[str], capsys: 
     assert capsys.readouterr().err
 
 
+@pytest.mark.slow
 def test_without_its_extra_the_workbook_says_how_to_install_it(
     capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:

@@ -31,6 +31,7 @@ def unexplained(regulation: Regulation, surviving: Iterable[Mutant]) -> list[tup
     return [(mutant.tempat, mutant.ubahan) for mutant in surviving if not explain_survivor(mutant, enumeration)]
 
 
+@pytest.mark.slow
 def test_the_scenarios_notice_altered_rules(engine: Engine, scenarios: Scenarios, altered: tuple[Mutant, ...]) -> None:
     assert unexplained(engine.regulation, survivors(scenarios, altered[::FEW])) == []
 
@@ -90,6 +91,7 @@ def test_a_condition_is_altered_in_every_place(engine: Engine) -> None:
     } <= said
 
 
+@pytest.mark.slow
 def test_a_scenario_less_lets_through_what_it_alone_noticed(scenarios: Scenarios, altered: tuple[Mutant, ...]) -> None:
     alone = "tender-seleksi/adendum-hps-dan-lainnya-disetujui-ppk"
     accepted = {name: result for name, result in scenarios.accepted.items() if name != alone}

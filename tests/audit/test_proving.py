@@ -55,6 +55,7 @@ def shipped() -> dict[str, Any]:
     return {"proof": proof, "regulation": regulation}
 
 
+@pytest.mark.slow
 def test_the_shipped_rules_leave_nothing_open(shipped: dict[str, Any]) -> None:
     proof = shipped["proof"]
     assert (proof.celah, proof.tumpang_tindih, proof.tak_terjangkau, proof.buntu, proof.muatan) == ((),) * 5
@@ -62,6 +63,7 @@ def test_the_shipped_rules_leave_nothing_open(shipped: dict[str, Any]) -> None:
     assert (proof.keputusan, proof.baris) == (35, 160)
 
 
+@pytest.mark.slow
 def test_the_four_keys_of_the_contract_are_there(capsys: pytest.CaptureFixture[str]) -> None:
     found = proof_of(SHIPPED, capsys, status=0)
     assert found["tuntas"] is True
@@ -330,6 +332,7 @@ def test_rules_that_cannot_be_chosen_are_refused(
     assert said in capsys.readouterr().err
 
 
+@pytest.mark.slow
 def test_plain_prove_covers_the_national_procedures(capsys) -> None:
     assert main(["prove", "--tanggal", "2025-06-02"]) == 0
     shown = " ".join(capsys.readouterr().out.split())

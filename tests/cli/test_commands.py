@@ -162,6 +162,7 @@ def test_a_pipe_gets_no_colours_and_no_trailing_spaces(case_file: Path, capsys: 
 SAMPLES = cases_in(samples_directory())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "sample",
     subset(SAMPLES, SAMPLES[::5]),
@@ -174,6 +175,7 @@ def test_every_sample_can_be_explained(sample: Path, capsys: pytest.CaptureFixtu
     assert "Status: " in shown
 
 
+@pytest.mark.slow
 def test_check_without_a_file_checks_what_is_shipped(capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["check"]) == 0
     shown = " ".join(capsys.readouterr().out.split())
@@ -306,6 +308,7 @@ def test_an_output_folder_that_is_a_file_is_an_error_in_words(
     assert "Traceback" not in shown
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("closed", [">&-", "2>&-", ">&- 2>&-"])
 def test_a_closed_stream_is_no_error_of_the_program(case_file: Path, closed: str) -> None:
     command = f"{sys.executable} -m pbj_rules.cli.main run {case_file} --json {closed}"

@@ -11,6 +11,7 @@ from tests.engine.regulation.test_settings import CITED, TERMS, branches, open_o
 QUORUM = f"parameter: [{{id: kuorum_penawaran, nilai: 2, {TERMS}}}]"
 
 
+@pytest.mark.slow
 def test_prove_finds_the_gap_of_a_later_period(tmp_path, capsys):
     entry = f"aturan: kuorum-penawaran-terpenuhi, jika: jumlah_penawaran > kuorum_penawaran, {TERMS}"
     office = open_office(tmp_path, tender=branches(entry))
@@ -46,6 +47,7 @@ def test_run_names_unread_files(tmp_path, capsys):
     assert named == {f"aturan/{name}" for name in unread}
 
 
+@pytest.mark.slow
 def test_check_names_conflicts_and_fails_on_a_missaved_file(tmp_path, capsys, monkeypatch):
     monkeypatch.setattr("pbj_rules.cli.check.check_templates", lambda _: [])  # slow, and not the subject
     monkeypatch.setenv("PBJ_EVALUATOR", "plain")

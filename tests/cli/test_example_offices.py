@@ -56,6 +56,7 @@ def home(
     return folder
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("home", "command"),
     [

@@ -52,6 +52,7 @@ def test_a_stranger_needs_nothing_that_is_not_promised() -> None:
     assert "ignore" not in APPLICATION.read_text(encoding="utf-8")
 
 
+@pytest.mark.slow
 def test_a_type_checker_has_nothing_to_say_of_a_strangers_application() -> None:
     from mypy import api as mypy
 

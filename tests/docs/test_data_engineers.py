@@ -51,6 +51,7 @@ def rows(results: pa.Table) -> list[str]:
     return sorted(map(str, results.to_pylist()))
 
 
+@pytest.mark.slow
 def test_arrow_alone(engine: Engine, tmp_path: Path) -> None:
     run_beside(engine, tmp_path, "Arrow", 200)
 

@@ -23,6 +23,7 @@ def _empty_folder(tmp_path, monkeypatch):
     monkeypatch.delenv("PBJ_KANTOR", raising=False)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("page", "case"),
     [(page, case) for page in PAGES if page != GUIDE and find_runnable(page) for case in list_cases(page)],
@@ -31,6 +32,7 @@ def test_page_runs(page, case):
     PageRunner(page, case).run()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", CASES)
 def test_guide_issues_papers_unless_a_check_fails(case):
     runner = PageRunner(GUIDE, case)

@@ -79,6 +79,7 @@ def answered(client: Any, name: str) -> None:
     assert asked == list(ANSWERS)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("server", ["fastapi", "django"])
 def test_a_refusal_says_what_is_wrong(server: str, request: pytest.FixtureRequest) -> None:
     client = request.getfixturevalue(server)
@@ -109,6 +110,7 @@ def test_a_paper_that_a_worker_refuses_is_a_refusal_of_the_server(fastapi: Any) 
     assert {problem["kode"] for problem in refused.json()["kesalahan"]} == {"naskah-belum-lengkap"}
 
 
+@pytest.mark.slow
 def test_django_hands_the_papers_to_celery(django: Any, data: Path) -> None:
     answered(django, "tiga")
     assert django.post("/kecamatan-misal/tiga/naskah").status_code == 202

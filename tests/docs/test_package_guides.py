@@ -23,6 +23,7 @@ def app(tmp_path, monkeypatch):
     return create_app(Desk.open("kantor"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("page", ["packages.md", "http.md"])
 def test_guide_reaches_a_verified_paper_in_40_lines(page, app, monkeypatch, capsys):
     shutil.copy(SAMPLES / "tender-yang-diketik.yaml", "kasus.yaml")

@@ -74,6 +74,7 @@ def list_printed(file):
     return [(place, value) for place, value in places if value not in (None, [], {}, ())]
 
 
+@pytest.mark.slow
 @sizes("edits", 10, 400)
 @pytest.mark.parametrize("sample", SAMPLES)
 def test_random_edits_give_the_results_from_scratch(sample, edits):
@@ -129,6 +130,7 @@ def test_checks_over_all_papers_depend_on_single_entries(place, value, expected,
     assert ran & {"nomor-ganda", "hps-sebelum-persetujuan-rab", "satu-nip-dua-nama"} == expected
 
 
+@pytest.mark.slow
 def test_an_edit_renders_only_the_drafts_that_read_it(monkeypatch):
     file, cache, ran, run = load(SAMPLES[0]), EditCache(), [], draft_states._describe
     edited = with_values(file, {"isian.sppbj.sifat": "Rahasia"})
@@ -149,6 +151,7 @@ def test_each_form_has_its_own_skipped_checks():
     assert len(found) > 1
 
 
+@pytest.mark.slow
 def test_threads_may_prepare_different_revisions():
     file, cache = load(SAMPLES[1]), EditCache()
     files = [with_values(file, {"isian.bahp.tanggal": f"2020-0{month}-03"}) for month in (1, 5, 9)]

@@ -42,6 +42,7 @@ def says(office: Office) -> tuple[str, str]:
     return office.engine.evaluate(TWO_OFFERS).keputusan[-1].nilai, office.profile.kantor.tempat
 
 
+@pytest.mark.slow
 def test_an_office_is_what_its_files_are_when_a_request_begins(offices: Offices, tmp_path: Path) -> None:
     before = offices["andai"]
     assert offices["andai"] is before
@@ -56,6 +57,7 @@ def test_an_office_is_what_its_files_are_when_a_request_begins(offices: Offices,
     assert offices["andai"] is after
 
 
+@pytest.mark.slow
 def test_what_a_request_has_not_yet_read_is_as_old_as_the_rest(offices: Offices, tmp_path: Path) -> None:
     begun = offices["andai"]
     edit(tmp_path / "andai" / "aturan" / "parameter.yaml", "nilai: 2", "nilai: 3")
@@ -65,6 +67,7 @@ def test_what_a_request_has_not_yet_read_is_as_old_as_the_rest(offices: Offices,
     assert begun.engine.evaluate(later).keputusan[-1].parameter == {"kuorum_penawaran": 2}
 
 
+@pytest.mark.slow
 def test_a_broken_edit_is_refused_by_its_place_until_it_is_mended(offices: Offices, tmp_path: Path) -> None:
     rules = tmp_path / "andai" / "aturan" / "parameter.yaml"
     before = offices["andai"]
@@ -109,6 +112,7 @@ class TooLateError(BaseException):
     """What a time limit raises in the midst of the work, as Celery's soft limit does."""
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(not hasattr(signal, "setitimer"), reason="no such signal on this system")
 @pytest.mark.filterwarnings("ignore::pytest.PytestUnraisableExceptionWarning")  # a file that it was reading
 def test_a_time_limit_may_stop_papers_anywhere_and_they_are_made_the_next_time(

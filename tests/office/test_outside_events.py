@@ -41,6 +41,7 @@ def test_the_contractors_letter_is_asked_for_and_the_payment_says_that_its_fine_
     assert FINE in list_lacking(prepared, "ba-pembayaran", LETTER)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("payment", [{}, {"isian.ba-pembayaran": None}])
 def test_a_late_handover_shows_its_fine_without_vat(payment):
     (finding,) = (one for one in prepare({**LATE, LETTER: "2026-12-14", **payment}).findings if one.id == FINE)

@@ -33,6 +33,7 @@ def propose(**parts):
     return OFFICE.using(profile=evolve(OFFICE.profile, **parts))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("origin", ["bare", "stale", "foreign", "emptied"])
 def test_no_result_lets_a_failing_case_issue_a_final_paper(origin):
     case = changed("barang", {"paket.pagu": 1_000_000})
@@ -62,6 +63,7 @@ def test_a_final_paper_ignores_the_decisions_and_findings_of_a_stale_result():
     )
 
 
+@pytest.mark.slow
 def test_the_released_recipes_agree_with_prepare_on_a_scheduled_case():
     case = changed("tender-yang-diketik", {}, ("fakta.dokumen_lengkap",))
     prepared, bare = OFFICE.prepare(case), OFFICE.engine.evaluate(case)
@@ -108,6 +110,7 @@ def test_bids_are_ranked_by_the_usual_evaluation_method():
     assert office.check(usual) == OFFICE.check(typed)
 
 
+@pytest.mark.slow
 @sizes("step", 5, 1)
 def test_the_shortcut_for_cases_without_entries_changes_no_finding(step):
     cases = [OFFICE.engine.read(file) for file in list(cases_in(samples_directory()))[::step]]
@@ -127,6 +130,7 @@ def damage(name, seed):
     return with_values(package(name), changes)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", [0, *(pytest.param(seed, marks=pytest.mark.lama) for seed in range(1, 10))])
 @pytest.mark.parametrize("name", ["tender-yang-diketik", "seleksi-yang-diketik", "jalan"])
 def test_writing_proposed_values_into_the_case_changes_no_finding(name, seed):

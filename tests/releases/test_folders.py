@@ -97,6 +97,7 @@ def own(first):
     return folder
 
 
+@pytest.mark.slow
 def test_rules_and_layers_decide_as_their_release_did(first):
     rules = first / "rules"
     upgrade(rules)
@@ -107,6 +108,7 @@ def test_rules_and_layers_decide_as_their_release_did(first):
     assert main(["check", str(rules / "perpres-12-2021")]) == 0
 
 
+@pytest.mark.slow
 def test_own_regulation_keeps_edits_and_comments(own):
     edit(own / "parameter.yaml", "nilai: 3", "nilai: 2  # rapat Mei")
     upgrade(own)
@@ -126,6 +128,7 @@ def test_failure_changes_nothing(own, old, new, capsys):
     assert read_tree(own.parent) == before
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "command",
     [
@@ -160,6 +163,7 @@ def test_library_names_the_command(own):
     assert [problem.kode for problem in refused.value.problems] == ["format-lama"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("release", ["first", "second"])
 def test_templates_keep_edits_and_get_the_rest(release, request):
     folder = request.getfixturevalue(release) / "doc_templates"
@@ -191,6 +195,7 @@ def test_copied_checks_are_corrected(second):
     assert load(second / "rules" / PERBUP / "pemeriksaan.yaml") == load(rules_directory() / PERBUP / "pemeriksaan.yaml")
 
 
+@pytest.mark.slow
 def test_office_keeps_its_store_and_reports_conflicts(second, capsys):
     office = shutil.copytree(HERE / "0be4d61" / "kantor", second / "kantor")
     assert main(["upgrade", str(office)]) == 0

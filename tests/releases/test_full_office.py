@@ -11,6 +11,8 @@ from tests.docs.harness import PAGES, PageRunner
 from tests.releases.fixtures import unpack
 from tests.releases.full_office import LOGIN, PASSWORD, WHO, describe_office, open_desk
 
+pytestmark = pytest.mark.slow
+
 _, *PARTS = re.split(
     r"^## (\S+)$", Path(__file__).with_name("e8163de").joinpath("pages.md").read_text("utf-8"), flags=re.M
 )

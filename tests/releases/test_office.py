@@ -15,6 +15,8 @@ from pbj_rules.cli.main import main
 from tests.app.web.pages import words_of
 from tests.releases.office import LOGIN, PASSWORD, list_history, open_office
 
+pytestmark = pytest.mark.slow
+
 RELEASE = Path(__file__).parent / "0be4d61"
 EXPECTED = json.loads((RELEASE / "expected.json").read_text())
 

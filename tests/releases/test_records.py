@@ -19,6 +19,8 @@ from pbj_rules.runtime.resources import default_profile
 from tests.releases.fixtures import HERE, load_results, unpack
 from tests.releases.test_folders import CASE, edit, load, read_tree
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def old(tmp_path, monkeypatch):

@@ -75,6 +75,7 @@ def test_routes_remain(released):
     assert set(released["routes"]) - set(list_routes()) == set()
 
 
+@pytest.mark.slow
 def test_modules_import_by_their_released_paths(released):
     """Every path imports. A package keeps its names too; those of other modules are private."""
     modules, lost = released.get("modules", {}), []

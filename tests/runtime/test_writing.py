@@ -159,6 +159,7 @@ sys.exit(main(sys.argv[2:]))
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("command", "limit"), subset([(["prove"], 220), (["schema"], 20_000)], slice(1, 2)), ids=["prove", "schema"]
 )

@@ -102,6 +102,7 @@ def test_a_number_is_written_in_words(number: int, words: str) -> None:
     assert formatting.terbilang(number) == words
 
 
+@pytest.mark.slow
 @examples(200, 2_000)
 @given(BELOW_THOUSAND_TRILLION)
 @example(999_999_999_999_999)

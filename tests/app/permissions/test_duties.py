@@ -39,6 +39,7 @@ def desk(prepared):
     return desk
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("actor", "number", "act"),
     [
@@ -104,6 +105,7 @@ def test_the_pa_determines_the_winner_above_the_threshold(desk):
         desk.issue(TENDER, "pokja", "ba-penetapan-pemenang")
 
 
+@pytest.mark.slow
 def test_a_returned_package_is_issued_only_with_a_reason(desk):
     desk.sign(TENDER, "hukum", desk.review(TENDER).seal, agreed=False, note="Harga 512.000.000 terlalu tinggi")
     with pytest.raises(ReasonRequiredError, match="dikembalikan oleh hukum"):
@@ -112,6 +114,7 @@ def test_a_returned_package_is_issued_only_with_a_reason(desk):
     assert desk.history(TENDER)[0].reason == "Terbit meski dikembalikan hukum: Sudah disurvei ulang"
 
 
+@pytest.mark.slow
 def test_secrets_stay_out_of_state_findings_history_and_errors(desk):
     desk.fill(TENDER, "ppk", {"isian.hps.rincian[1].jumlah": 7, "paket.hps": 2_390_000_000})
     assert SECRETS.search(desk.package(TENDER).result.to_json())
@@ -136,6 +139,7 @@ def test_a_hidden_value_is_no_finding_and_no_blank(desk):
     assert seen.to_dict()["naskah"] == whole.to_dict()["naskah"]
 
 
+@pytest.mark.slow
 def test_an_issued_paper_that_prints_a_secret_is_withheld(desk):
     (desk.office().folder / "wewenang.yaml").write_text(
         "rahasia: {rincian-hps: {naskah: [], tempat: [isian.hps.rincian]}}"

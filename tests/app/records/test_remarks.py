@@ -17,6 +17,8 @@ from tests.app.web.conftest import ADDRESS, KEY, create_app
 from tests.reviewer import Draft, load_short_case
 from tests.staff import staff_office
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def desk(tmp_path_factory, monkeypatch):

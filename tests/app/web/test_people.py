@@ -64,6 +64,7 @@ def test_whoever_guesses_passwords_hinders_nobody_else(office: TestClient) -> No
     assert log_in(elsewhere, "pokja") == 303
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("role", "begins", "manages"),
     [("pokja", 201, 403), ("hukum", 403, 403), ("auditor", 403, 403), ("administrator", 403, 200)],

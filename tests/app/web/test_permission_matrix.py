@@ -14,6 +14,8 @@ from tests.app.admin.test_rule_changes import QUORUM
 from tests.app.web.conftest import ADDRESS, KEY, create_app
 from tests.staff import GROUP, PASSWORD, UNIT, create_staffed_desk, load_tender
 
+pytestmark = pytest.mark.slow
+
 # Who is let through once duties are separated. `pemilik` has the server's own key, `tamu` none.
 ROLES = set(load_policy(Office.open()).peran)
 ACCOUNTS = ROLES | {"ppk-lain", "pokja-lain", "tanpa-peran"}

@@ -55,6 +55,7 @@ def client(desk):
     return TestClient(app, ADDRESS, follow_redirects=False, raise_server_exceptions=False)
 
 
+@pytest.mark.slow
 def test_every_page_stays_under_the_prefix(client, desk):
     case = unnumbered("tender", "paket-1")
     case["isian"]["bapp"]["tempat"] = "Aula"

@@ -22,6 +22,7 @@ PAGES = (
 )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("role", "offered"),
     [

@@ -37,6 +37,7 @@ def test_a_name_that_was_led_here_gets_no_answer(program: TestClient, host: str)
         assert program.get(address, headers={"Host": host}).status_code == 421
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "sent",
     [{"Origin": "http://jahat.example"}, {"Origin": "http://["}, {"Origin": "null"}, {"Sec-Fetch-Site": "cross-site"}],
@@ -108,6 +109,7 @@ def test_no_address_leads_out_of_its_folder(program: TestClient) -> None:
         assert program.get(f"/static/{address}").status_code == 404
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "name",
     subset(["..%2F..%2Fetc%2Fpasswd", "%2Fetc%2Fpasswd", "%2E%2E", "..%5Cprofil.yaml", "%00"], slice(None, None, 2)),

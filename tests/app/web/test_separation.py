@@ -73,6 +73,7 @@ def test_the_api_names_the_actor_and_takes_the_reason(staffed):
     assert {"PA/KPA", "Disposisi <7>"} <= set(map(str, pokja.get("/api/kasus/1/riwayat").json()["riwayat"][0].values()))
 
 
+@pytest.mark.slow
 def test_the_page_asks_for_both_reasons_and_the_history_shows_them(staffed):
     staffed.begin(load_tender(), "Staf")
     staffed.sign(1, "hukum", staffed.review(1).seal, agreed=False, note="Harga 512 juta")
@@ -88,6 +89,7 @@ def test_the_page_asks_for_both_reasons_and_the_history_shows_them(staffed):
     assert "512 juta" not in words_of(connect(staffed, "ukpbj").get("/paket/1").text, "main")
 
 
+@pytest.mark.slow
 def test_imports_ask_for_a_reason_too(staffed):
     staffed.accounts.separate_duties("administrator")
     client, files = connect(staffed, "ukpbj"), {"berkas": ("a.json", json.dumps(DISPUTE))}

@@ -53,6 +53,7 @@ def test_a_receipt_pays_the_order_as_it_was_issued(desk, program):
     assert "peringatan" not in program.patch(f"/api/kasus/{number}", json={PRICE: 2_220_000}).json()
 
 
+@pytest.mark.slow
 def test_a_later_paper_cites_the_issued_number_and_date(desk):
     number = begin(desk, TENDER, "hps")
     edits = {"isian.hps.nomor": "027/77/HPS/2020", "isian.hps.tanggal": "2020-07-08", "paket.hps": 2_378_400_000}
@@ -62,6 +63,7 @@ def test_a_later_paper_cites_the_issued_number_and_date(desk):
     assert set(re.findall(r"Rp2\.3[\d.]+", words)) == {"Rp2.352.000.000"}
 
 
+@pytest.mark.slow
 def test_a_moved_schedule_keeps_what_was_issued(desk):
     number = begin(desk, TENDER, "hps")
     desk.fill(
@@ -70,6 +72,7 @@ def test_a_moved_schedule_keeps_what_was_issued(desk):
     assert re.search(r"027/1/HPS/2020\s+10 Juli 2020", read_words(desk, number, "dok-persiapan-pengadaan"))
 
 
+@pytest.mark.slow
 def test_removing_an_issued_correction_withdraws_nothing(desk):
     number = begin(desk, TENDER, "hps")
     desk.corrections.begin(number, WHO, "hps", "salah ketik")
@@ -106,6 +109,7 @@ def test_a_correction_covers_the_set(desk, program, place, value, old):
     assert desk.search().kasus[0].status == "selesai"
 
 
+@pytest.mark.slow
 def test_a_program_corrects_the_set(desk, program):
     number = begin(desk, PURCHASE)
     issue_all(desk, number)
@@ -150,6 +154,7 @@ def test_papers_that_knew_less_of_a_firm_do_not_hold_up_the_next(desk):
     assert firm["nama"] in whole_text(desk.issue(number, WHO, "spp").content)
 
 
+@pytest.mark.slow
 def test_a_partly_corrected_package_is_not_finished(desk, program):
     number = begin(desk, PURCHASE)
     issue_all(desk, number)
@@ -166,6 +171,7 @@ def test_a_partly_corrected_package_is_not_finished(desk, program):
         desk.closing.archive(number, WHO, "sudah dibayar")
 
 
+@pytest.mark.slow
 def test_no_new_paper_chooses_between_papers_that_disagree(desk):
     number = begin_order(desk)
     desk.issue(number, WHO, "bast-pembelian")
@@ -176,6 +182,7 @@ def test_no_new_paper_chooses_between_papers_that_disagree(desk):
         desk.issue(number, WHO, "kuitansi")
 
 
+@pytest.mark.slow
 def test_another_firm_does_not_lend_its_details_to_the_issued_one(desk):
     number = begin(desk, SPK, "sppbj")
     firm = desk.package(number).typed.penyedia[0]
@@ -184,6 +191,7 @@ def test_another_firm_does_not_lend_its_details_to_the_issued_one(desk):
     assert (firm["nama"] in words, firm["wakil"]["nama"] in words, "Lain" in words) == (True, True, False)
 
 
+@pytest.mark.slow
 def test_a_new_official_in_the_profile_signs_only_after_a_handover(own_folder):
     desk = Desk.open(own_folder)
     number = begin_order(desk)
@@ -211,6 +219,7 @@ def test_a_case_file_is_bound_without_being_stored(tmp_path):
     assert "23.000.000" not in whole_text(receipt.content)
 
 
+@pytest.mark.slow
 def test_issuing_confirms_the_proposals_that_the_page_showed(desk, program):
     number = begin(desk, PURCHASE, "penilaian-katalog", "hps")
     page, place = f"/paket/{number}/naskah/nota-pesanan", "isian.nota-pesanan.tempat"
@@ -230,6 +239,7 @@ def test_issuing_confirms_the_proposals_that_the_page_showed(desk, program):
     assert not [one for one in receipt["usulan"] if one.startswith("isian.nota-pesanan")]
 
 
+@pytest.mark.slow
 def test_papers_of_an_earlier_release_bind_where_the_history_shows_them(tmp_path):
     desk = open_desk(unpack("e8163de/office.tar.xz", tmp_path) / "kantor")
     assert [list_pending(desk, number) for number in (1, 2, 3)] == [[], [], []]

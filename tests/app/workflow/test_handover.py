@@ -9,6 +9,8 @@ from pbj_rules.runtime.resources import samples_directory
 from tests.app.web.conftest import desk  # noqa: F401
 from tests.yaml_files import load_yaml
 
+pytestmark = pytest.mark.slow
+
 # ruff: noqa: F811
 
 

@@ -38,6 +38,7 @@ def test_a_second_addendum_needs_no_bond_that_the_contract_lacks(desk, file):
     assert paper_with(package, "isian.adendum-kontrak[2].justifikasi") == "adendum-kontrak.2"
 
 
+@pytest.mark.slow
 def test_an_awaited_value_is_entered_where_its_link_leads(desk, program, file):
     desk.begin(file, WHO)
     issued = desk.issue(1, WHO, "undangan-langsung.1")

@@ -90,6 +90,7 @@ def test_a_row_is_dated_by_what_it_states(desk):
     assert "1 paket baru dianggap mulai 11 Januari 2027, karena waktu pemilihannya tidak terbaca." in told["laporan"]
 
 
+@pytest.mark.slow
 def test_the_import_page_asks_for_the_start(desk, program):
     shown = program.post("/impor", data={"tabel": "Nama Paket;Pagu\nKursi;8500000\n"}).text
     assert "dianggap mulai 25 Desember 2026, karena tabel tidak menyebut waktunya" in shown
@@ -100,6 +101,7 @@ def test_the_import_page_asks_for_the_start(desk, program):
     assert list_starts(desk) == ["2027-01-11"]
 
 
+@pytest.mark.slow
 def test_a_copy_shifts_from_the_day_on_which_its_model_began(desk, clock, program):
     begin_purchase(desk)
     desk.fill(1, WHO, {"isian.nota-pesanan.tanggal": "2026-12-07", "isian.kuitansi.tanggal": "2026-12-09"})
@@ -129,6 +131,7 @@ def test_a_typed_budget_year_moves_the_proposals_or_warns(desk):
     assert re.fullmatch("Tahun anggarannya 2025, tetapi .* bertanggal 28 Desember 2026.", warning)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("values", "named", "unnamed"),
     [
@@ -165,6 +168,7 @@ def upload_spk_date(desk):
     desk.remarks.upload(1, "Sari", "spk.docx", (INPUTS / "draf-tanggal-spk.docx").read_bytes())
 
 
+@pytest.mark.slow
 def test_accepting_a_later_spk_leaves_the_invitation_before_its_bid(desk):
     begin_spk(desk, {})
     upload_spk_date(desk)
@@ -174,6 +178,7 @@ def test_accepting_a_later_spk_leaves_the_invitation_before_its_bid(desk):
     assert days == ["2026-10-08", "2026-10-15", "2026-10-26", "2026-10-26"]
 
 
+@pytest.mark.slow
 def test_a_remark_says_what_would_move_before_it_is_accepted(desk, program):
     begin_spk(desk, {})
     upload_spk_date(desk)

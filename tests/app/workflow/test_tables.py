@@ -53,6 +53,7 @@ def read_rows(desk, number, table, *columns):
     return [tuple(row[column] or None for column in columns) for row in rows]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("route", ["page", "list", "desk", "api"])
 def test_one_cell_keeps_the_other_stages(desk, program, route):
     number, cell = begin(desk, TENDER), f"{STAGES}[1].tahap"
@@ -108,6 +109,7 @@ def test_a_row_inserted_in_a_typed_table_is_empty(desk):
     assert read_rows(desk, by.package, ORDER, "uraian") == [("A",), (None,), ("B",), ("C",)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("table", ["isian.ba-reviu-dpp.butir_reviu", "isian.bahp.ringkasan", STAGES])
 def test_usual_copied_and_scheduled_rows_stay_in_place(desk, table):
     number = begin(desk, TENDER, {table: None})
@@ -118,6 +120,7 @@ def test_usual_copied_and_scheduled_rows_stay_in_place(desk, table):
     assert read_rows(desk, number, table, first) == [before[1], ("Lain",), *before[3:]]
 
 
+@pytest.mark.slow
 def test_an_edited_table_is_issued_and_binds(desk):
     by = begin_order(desk)
     desk.fill(by.package, WHO, {f"{ORDER}[1]": None, "paket.hps": 6660})
@@ -181,6 +184,7 @@ def test_a_shorter_table_replaces_the_old_one(desk):
     assert "8.031.500" in read_words(desk, by.package, "nota-pesanan")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("row", "text", "mode", "result"),
     [

@@ -16,6 +16,8 @@ from tests.app.packages_in_work import PURCHASE, SPK, TENDER, WHO, list_pending,
 from tests.app.web.conftest import own_folder  # noqa: F401
 from tests.documents.reading_word import whole_text
 
+pytestmark = pytest.mark.slow
+
 # ruff: noqa: F811
 NUMBER = r"\b\d{3}/\d+/[A-Za-z0-9/-]+/\d{4}"
 OFFICIAL = {"pangkat": "Penata (III/c)", "jabatan": "PPK", "sk": "Keputusan PA Nomor 5", "alamat": "Jalan Contoh 2"}

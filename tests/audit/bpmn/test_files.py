@@ -139,6 +139,7 @@ def test_days_are_added_as_days(engine: Engine) -> None:
     assert Expressions(engine.regulation).of(tree) == expected
 
 
+@pytest.mark.slow
 def test_altered_rules_are_exported_as_they_are(tmp_path: Path) -> None:
     """A failure that goes on through another row before the end: the process keeps it in mind, as our engine does."""
     rules = spoilt(
@@ -176,6 +177,7 @@ def test_the_command_writes_a_file_for_each_sop(tmp_path: Path, capsys: pytest.C
     assert "perlu juga SOP yang dipanggilnya: pelaksanaan-kontrak, perencanaan-pengadaan" in said
 
 
+@pytest.mark.slow
 def test_another_shipped_regulation_is_named_by_its_id_or_by_its_folder(tmp_path: Path) -> None:
     layer = rules_directory() / "perpres-12-2021"
     command = ["export", "--format", "bpmn", "--sop", "pelaksanaan-kontrak", "--out"]

@@ -64,6 +64,7 @@ def test_the_same_rules_give_the_same_bytes(book: RuleBook, shipped: Path, monke
     ]
 
 
+@pytest.mark.slow
 def test_every_anomaly_stands_in_the_register_with_its_reading_and_its_alternative(
     book: RuleBook, regulation: Regulation
 ) -> None:
@@ -186,10 +187,12 @@ def test_a_drawing_is_a_picture_of_the_whole_table(book: RuleBook, regulation: R
         assert root.findall(".//{*}polyline")
 
 
+@pytest.mark.slow
 def test_rules_without_the_regulations_text_still_make_a_book(regulation: Regulation, tmp_path: Path) -> None:
     assert rule_book(Departures(regulation), tmp_path).pages > len(regulation.sop)
 
 
+@pytest.mark.slow
 def test_a_changed_rule_changes_its_drawing_and_its_sentence(shipped: Path, tmp_path: Path, book: RuleBook) -> None:
     rules = Path(shutil.copytree(shipped, tmp_path / "peraturan"))
     file = rules / "05-prakualifikasi.yaml"

@@ -18,6 +18,7 @@ def open_office(folder, part, table, rows):
     return Office.open(folder)
 
 
+@pytest.mark.slow
 def test_new_guarantee_rate_reaches_paper_and_check(tmp_path):
     rows = (
         "{bila: {hari_akun: {sejak: 2026-12-01}}, maka: {persen: '7,5', ambang: 80}}, {maka: {persen: 5, ambang: 80}}"

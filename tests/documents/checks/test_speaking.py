@@ -90,6 +90,7 @@ def test_what_rests_on_law_that_came_later_only_asks_and_says_so() -> None:
     assert found.pesan.endswith("baru berlaku 22 September 2026.)")
 
 
+@pytest.mark.slow
 def test_an_office_turns_a_check_off_and_changes_another(tmp_path: Path) -> None:
     rules = tmp_path / "aturan"
     rules.mkdir()

@@ -435,6 +435,7 @@ def refused(tmp_path: Path) -> Refused:
 REPORT = "laporan-pelaksanaan-pemilihan"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "old", "new", "path", "said"),
     [
@@ -482,6 +483,7 @@ def test_a_derived_value_that_looks_at_nothing_is_refused_with_its_file_and_path
     assert said in str(problem)
 
 
+@pytest.mark.slow
 def test_checking_tells_of_a_wrong_declaration_once(
     refused: Refused, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:

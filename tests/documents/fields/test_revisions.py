@@ -39,6 +39,7 @@ def make_addendum(**entries):
     return {"nomor": "ADD-3", "tanggal": date(2020, 9, 21), "sebab": "kondisi lapangan", "justifikasi": "x", **entries}
 
 
+@pytest.mark.slow
 def test_papers_after_the_addenda_state_and_cite_them(road):
     texts = {paper.id: whole_text(paper.content) for paper in OFFICE.render(road, final=True)}
     later = {kind for kind, text in texts.items() if AMENDED in text} - {"adendum-kontrak"}
@@ -69,6 +70,7 @@ def test_an_addendum_applies_on_its_day_except_to_the_paper_it_rests_on(road, ad
     assert AMENDED not in read_paper(road, "ba-pemeriksaan-bersama")
 
 
+@pytest.mark.slow
 def test_an_undated_addendum_leaves_blank_what_it_would_change(road, addenda):
     del addenda[1]["tanggal"]
     for kind in ("bast-pertama", "ba-keadaan-kahar"):
@@ -209,6 +211,7 @@ def folder(tmp_path):
     return shutil.copytree("tests/releases/0be4d61/kantor", tmp_path / "k", ignore=shutil.ignore_patterns("*.sqlite"))
 
 
+@pytest.mark.slow
 def test_an_older_template_cites_the_number_that_the_register_gave(road, addenda, folder):
     del addenda[1]["nomor"]
     office = Office.open(folder)

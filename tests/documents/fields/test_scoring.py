@@ -104,6 +104,7 @@ BID = st.fixed_dictionaries(
 )
 
 
+@pytest.mark.slow
 @settings(max_examples=10, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(st.lists(BID, min_size=1, max_size=6))
 def test_no_paper_tells_the_price_of_who_failed_the_technical_stage(render: Render, bids: list[Bid]) -> None:

@@ -80,6 +80,7 @@ def test_what_remains_to_be_typed_is_little(sample: str) -> None:
     assert len(values(typed)) <= TYPED[sample][1], {part: len(values(one)) for part, one in typed.items()}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("sample", TYPED)
 def test_it_is_decided_as_the_complete_sample_is(sample: str) -> None:
     (_, result, _), (_, complete, _) = made(sample), made(TYPED[sample][0])
@@ -87,6 +88,7 @@ def test_it_is_decided_as_the_complete_sample_is(sample: str) -> None:
     assert [(one.id, one.nilai) for one in result.keputusan] == [(one.id, one.nilai) for one in complete.keputusan]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("sample", TYPED)
 def test_its_final_papers_say_the_same_but_for_numbers_and_days(sample: str) -> None:
     (*_, papers), (*_, complete) = made(sample), made(TYPED[sample][0])

@@ -56,6 +56,7 @@ def paper_says(paper: Paper) -> list[str]:
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "path",
     subset(SAMPLES, SOME),

@@ -86,6 +86,7 @@ def test_a_file_that_cannot_be_read_is_named(tmp_path: Path) -> None:
         verify_paper(big)
 
 
+@pytest.mark.slow
 def test_fields_within_fields_without_end_do_not_take_for_ever(paper: Paper) -> None:
     run = '<w:r><w:fldChar w:fldCharType="{}"/></w:r>'
     begun = "".join(run.format(kind) for kind in ("begin", "separate")) * 30_000

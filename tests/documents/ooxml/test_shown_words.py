@@ -48,6 +48,7 @@ def field(instruction: str, result: str, properties: str = "") -> str:
     return signs[0] + asked + signs[1] + run(f"{properties}<w:t>{result}</w:t>") + signs[2]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", subset(CASES, TYPICAL))
 def test_both_readers_read_every_rendered_page_alike(name: str, render: Render, office: Profile) -> None:
     papers = [
@@ -122,6 +123,7 @@ def test_a_page_of_text_and_page_numbers_is_plain_and_both_read_it_alike(data: s
     assert page_text(data) == words_of(data.encode())
 
 
+@pytest.mark.slow
 @given(pages(PLAIN + ODD, COUNTERS | FIELDS | st.just(SIMPLE_FIELD)))
 def test_whatever_is_called_plain_both_read_alike(data: str) -> None:
     if are_plain(data.encode()):

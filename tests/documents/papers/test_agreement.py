@@ -9,6 +9,8 @@ import pytest
 from pbj_rules import Office
 from tests.documents.reading_word import W, body_of, text_of
 
+pytestmark = pytest.mark.slow
+
 # A sample without entries prints no dates, numbers or contract.
 SAMPLES = [file for file in sorted(Path("samples").rglob("*.yaml")) if "\nisian:" in file.read_text(encoding="utf-8")]
 DAY, MONEY = r"\d{1,2} [A-Z][a-z]+ \d{4}", r"Rp[\d.]+,\d\d"

@@ -11,6 +11,8 @@ from pbj_rules.inputs.places import strip_indexes, values_at_places
 from pbj_rules.runtime.resources import cases_in, samples_directory
 from tests.trials import subset
 
+pytestmark = pytest.mark.slow
+
 SAMPLES = {path.stem: path for path in cases_in(samples_directory())}
 # Optional values whose absence has words of its own: no advance, no correction, no negotiation, no score, no title.
 OPTIONAL = {

@@ -49,6 +49,7 @@ def test_every_template_belongs_to_the_perbup_national_law_or_practice(ranked: s
     assert SHIPPED.files.keys() == ranked | extras | national
 
 
+@pytest.mark.slow
 def test_every_paper_that_the_rules_rank_is_made_by_a_row_in_some_case(
     ranked: set[str], national: set[str], render: Render
 ) -> None:
@@ -59,6 +60,7 @@ def test_every_paper_that_the_rules_rank_is_made_by_a_row_in_some_case(
     assert {paper.id for name in COVERING for paper in drafts[name]} == {paper.id for paper in made}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", CASES)
 def test_a_full_case_leaves_no_blank(name: str, render: Render) -> None:
     for made in render(full_case(name), final=True):
@@ -74,6 +76,7 @@ def test_papers_of_a_full_case_read_as_they_were_last_read(
         assert outline(made.content) == paper_snapshot(name=f"{name}-{made.name.removesuffix('.docx')}")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", CASES)
 def test_a_draft_of_a_minimal_case_marks_and_lists_its_blanks(name: str, render: Render) -> None:
     for made in render(minimal_case(name)):
@@ -84,6 +87,7 @@ def test_a_draft_of_a_minimal_case_marks_and_lists_its_blanks(name: str, render:
         assert len(set(made.kosong)) == len(made.kosong)
 
 
+@pytest.mark.slow
 @every_case(COVERING, COVERING)
 def test_no_trace_of_the_machinery_is_left_in_a_paper(name: str, make: Any, render: Render) -> None:
     for made in render(make(name)):

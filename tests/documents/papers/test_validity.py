@@ -18,6 +18,8 @@ from tests.documents.reading_word import parts_of
 from tests.trials import subset
 from tests.yaml_files import load_yaml
 
+pytestmark = pytest.mark.slow
+
 _FOUND: dict[frozenset[tuple[str, bytes]], list[str]] = {}
 _VALID_PARTS = set()
 TEMPLATE_PARTS = {

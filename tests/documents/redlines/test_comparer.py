@@ -34,6 +34,7 @@ class Engine:
         Path(self.extracted_binaries_path).write_text("program")
 
 
+@pytest.mark.slow
 def test_it_is_unpacked_once_and_runs_from_there(cache: Path, render: Render) -> None:
     first = find_comparer()
     assert first.is_relative_to(cache)
@@ -96,6 +97,7 @@ def test_a_program_that_takes_too_long_is_ended(render: Render) -> None:
         compare(a, b, author="pbj-rules", day=DAY, limit=0.01)
 
 
+@pytest.mark.slow
 def test_its_environment_needs_no_languages_and_leaves_no_socket(
     render: Render, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -32,6 +32,8 @@ from tests.documents.templates.test_hostile_values import HOSTILE
 from tests.documents.tracked import accept_all, changes_in, reject_all, story
 from tests.trials import subset
 
+pytestmark = pytest.mark.slow
+
 DAY = date(2020, 5, 2)
 # Each comparison starts a program, which takes a second: most papers have theirs in the trials.
 long = pytest.mark.lama

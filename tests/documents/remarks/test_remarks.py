@@ -62,6 +62,7 @@ def test_a_comment_is_no_tampering(draft):
     assert verify_paper(draft.comment("Lokasi", "?").edit("Gudang", "Aula", None).save()).putusan == "berubah"
 
 
+@pytest.mark.slow
 @BOTH
 @pytest.mark.parametrize(
     ("words", "new", "place", "proposed"),
@@ -214,6 +215,7 @@ def test_a_changed_case_file_yields_no_false_edits(draft, state):
     assert "tidak dapat ditunjukkan" in read(draft.edit("Volume", "Isi", None), later)[-1].teks
 
 
+@pytest.mark.slow
 def test_a_template_that_only_docxtpl_renders(tmp_path):
     write_office(tmp_path / "k")
     template = docx.Document()
@@ -226,6 +228,7 @@ def test_a_template_that_only_docxtpl_renders(tmp_path):
     assert [one.usulan for one in read(draft, prepared.reference)] == ["2.500.000.000", ""]
 
 
+@pytest.mark.slow
 @BOTH
 @pytest.mark.parametrize("dropped", ["-", "customXml"])
 def test_the_review_sheet(state, author, dropped):
@@ -235,6 +238,7 @@ def test_the_review_sheet(state, author, dropped):
     assert found == [("paket.kode_rup", ""), ("isian.hps.rincian[2].harga_satuan", "600.181.818")]
 
 
+@pytest.mark.slow
 def test_verifying_a_review_names_its_remarks(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     Path("k.yaml").write_text(yaml.safe_dump(load_short_case()), encoding="utf-8")

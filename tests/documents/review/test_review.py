@@ -55,6 +55,7 @@ def comment_on(review: Review, words: str) -> Comment:
     return found
 
 
+@pytest.mark.slow
 @every_case(TYPICAL)
 def test_a_draft_is_the_ordinary_paper_under_its_comments(
     name: str, make: Any, engine: Engine, office: Profile, render: Render
@@ -73,6 +74,7 @@ def test_a_draft_reads_as_its_paper_does(name: str, make: Any, engine: Engine, o
         assert whole_text(review.draft.content) == whole_text(review.paper.content)
 
 
+@pytest.mark.slow
 @EVERY
 def test_every_comment_stands_on_words_in_its_own_right(name: str, make: Any, engine: Engine, office: Profile) -> None:
     for review in reviewed(engine, office, make(name))[2]:
@@ -82,6 +84,7 @@ def test_every_comment_stands_on_words_in_its_own_right(name: str, make: Any, en
         assert [one.words for one in comments] == [anchor.words for anchor in review.anchors]
 
 
+@pytest.mark.slow
 @every_case(TYPICAL)
 def test_validators_find_nothing_wrong_with_a_draft(
     name: str, make: Any, engine: Engine, office: Profile, tmp_path: Any
@@ -92,6 +95,7 @@ def test_validators_find_nothing_wrong_with_a_draft(
         assert faults(path) == []
 
 
+@pytest.mark.slow
 @EVERY
 def test_whatever_would_read_otherwise_under_another_decision_stands_under_a_comment(
     name: str, make: Any, engine: Engine, office: Profile
@@ -275,6 +279,7 @@ def test_the_watermark_stands_behind_every_page(engine: Engine, office: Profile)
     assert sorted(kinds) == [b"default", b"even", b"first"]
 
 
+@pytest.mark.slow
 def test_a_paper_with_a_qr_code_has_it_in_its_draft_too(engine: Engine, office: Profile) -> None:
     for review in reviewed(engine, bearing_qr(office), full_case("tender"))[2]:
         assert "word/media/qr.png" in parts_of(review.paper.content)

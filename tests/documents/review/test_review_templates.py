@@ -170,6 +170,7 @@ def test_any_value_goes_into_a_draft_and_comes_out_of_it_as_it_was(
     assert (words in found) if words else (words not in found)
 
 
+@pytest.mark.slow
 @examples(15, 60)
 @given(data=st.data())
 def test_branches_however_nested_come_out_of_the_draft_again(
@@ -211,6 +212,7 @@ def template_folder(folder: Path, old: str, new: str) -> Path:
     return folder
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("make", [full_case, minimal_case])
 def test_a_value_under_another_name_is_followed_to_where_it_comes_from(
     make: Any, engine: Engine, office: Profile, tmp_path: Path

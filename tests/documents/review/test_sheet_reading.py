@@ -27,6 +27,8 @@ from tests.documents.review.test_cover_sheet import sheet_of
 from tests.documents.tampering import edited as edited_file
 from tests.trials import sizes
 
+pytestmark = pytest.mark.slow
+
 
 def edited(data: Mapping[str, Any], change: Callable[[Any], None]) -> dict[str, Any]:
     copy = deepcopy(dict(data))

@@ -72,6 +72,7 @@ def by_code(template: CompiledTemplate, context: dict[str, Any]) -> dict[str, by
     return parts_of(template.pack(template.render(context)))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", subset(CASES, TYPICAL))
 def test_every_paper_of_every_case_is_what_docxtpl_makes(name: str, engine: Engine, office: Profile) -> None:
     case = engine.read(full_case(name))
@@ -85,6 +86,7 @@ def test_every_paper_of_every_case_is_what_docxtpl_makes(name: str, engine: Engi
         assert comparable(by_code(template, context)) == comparable(by_docxtpl(files[made.id], look, context))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", subset(CASES, TYPICAL))
 def test_drafts_hold_the_same_words_and_blanks(name: str, engine: Engine, office: Profile) -> None:
     """docxtpl prints the marks of blanks, which compiled templates have made yellow."""

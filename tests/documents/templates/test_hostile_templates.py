@@ -55,6 +55,7 @@ def zipped(members: Iterable[tuple[str, bytes]], method: int = zipfile.ZIP_DEFLA
     return made.getvalue()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("tags", "said"),
     [
@@ -381,6 +382,7 @@ def outcome(content: bytes, folder: Path) -> tuple[list[str], str]:
     return found, fault
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(sys.platform == "win32", reason="tanpa batas memori per proses")
 @pytest.mark.parametrize(
     "name",
@@ -409,6 +411,7 @@ def test_a_block_that_contains_itself_is_refused(tmp_path: Path) -> None:
     assert any("blok `cermin` memuat dirinya sendiri" in said for said in refusals(path))
 
 
+@pytest.mark.slow
 def test_blocks_that_multiply_are_refused(tmp_path: Path) -> None:
     word_file(tmp_path / BLOCKS / "a.docx", line("{{p b }}") * 150)
     word_file(tmp_path / BLOCKS / "b.docx", line("{{p c }}") * 150)

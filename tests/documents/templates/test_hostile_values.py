@@ -48,6 +48,7 @@ def with_name(name: str) -> dict[str, Any]:
     return case
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("value", HOSTILE)
 def test_a_hostile_value_is_printed_as_it_is_written(value: str, render: Render) -> None:
     plain = {made.id: len(list(body_of(made.content).iter("{*}p"))) for made in render(with_name("Biasa"))}

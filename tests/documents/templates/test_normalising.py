@@ -64,6 +64,7 @@ def related(*items):
     return {"word/_rels/document.xml.rels": relations(*items)}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "change", "shown", "gone"),
     [

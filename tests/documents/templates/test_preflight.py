@@ -16,6 +16,8 @@ from tests.documents.reading_word import whole_text
 from tests.documents.tampering import edited
 from tests.documents.writing_word import cell, line, relations, row, table, word_file, word_parts
 
+pytestmark = pytest.mark.slow
+
 FILES = Path(__file__).with_name("preflight")
 CASE = {
     "kasus": "uji",

@@ -99,6 +99,7 @@ def select_docxtpl(office):
     return office.using(profile=evolve(office.profile, perender="docxtpl"))
 
 
+@pytest.mark.slow
 def test_ordinary_constructs_print_pass_the_check_and_verify(folder):
     macro = ("{%p macro pasal(n) %}", "Pasal {{ n }}", "{%p endmacro %}", "{{p pasal(1 + 1) }}")
     rows = [
@@ -119,6 +120,7 @@ def test_ordinary_constructs_print_pass_the_check_and_verify(folder):
     assert office.prepare(load_case()).review()[-1].statements
 
 
+@pytest.mark.slow
 def test_each_construct_prints_alone_on_the_renderer_that_takes_it(folder, tmp_path):
     from xml.sax.saxutils import escape
 
@@ -156,6 +158,7 @@ def test_a_failed_check_holds_back_a_value_printed_through_a_macro(folder):
     assert "pemeriksaan-salah" in {one.kode for one in error.value.problems}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("choose", [lambda office: office, select_docxtpl])
 def test_compared_blanks_are_named_and_lists_restart(folder, choose):
     shutil.copy(INPUTS / "blankcmp.docx", folder / "naskah/uji.docx")
@@ -187,6 +190,7 @@ def test_footnotes_are_filled_once(folder):
     assert verify_paper(paper.content).putusan == "asli"
 
 
+@pytest.mark.slow
 def test_a_photograph_comes_from_an_open_attachment_and_the_page_offers_the_fields(folder):
     from fastapi.testclient import TestClient
 
@@ -226,6 +230,7 @@ def test_integrators_render_their_own_template(folder):
     assert re.fullmatch(rf"{NAME} Rp1.001.001.000,00 \[[^\]]+\.\]", template.docx.element.xpath("string(//w:p)"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("build", "name"),
     subset(

@@ -131,6 +131,7 @@ def retype(path: Path, old: str, new: str) -> None:
     path.write_bytes(pack({**parts, "word/document.xml": page.replace(old, new, 1).encode()}))
 
 
+@pytest.mark.slow
 def test_a_misspelt_field_of_a_block_is_reported_once_for_the_block(shipped: Path) -> None:
     block = shipped / BLOCKS / "kop.docx"
     retype(block, "{{ kop.nama }}", "{{ kop.namaa }}")
@@ -203,6 +204,7 @@ def test_a_misspelt_official_of_a_block_is_a_fault_of_the_template(shipped: Path
     assert problems[0].remedy == "mungkin maksudnya `ppk`"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("call", "message"),
     [
@@ -229,6 +231,7 @@ def test_a_block_that_nothing_uses_is_found(shipped: Path) -> None:
     assert problem.file == str(shipped / BLOCKS / "lama.docx")
 
 
+@pytest.mark.slow
 def test_a_parameter_that_its_block_does_not_use_is_found(shipped: Path) -> None:
     word_file(shipped / BLOCKS / "salam(pejabat, siapa).docx", line("Kepada {{ siapa.nama }}"))
     retype(shipped / "surat-info-akun.docx", SIGNED, "{{p salam(ppk, kpa) }}")
@@ -246,12 +249,14 @@ def test_blocks_that_contain_each_other_are_found(shipped: Path) -> None:
     assert "bersarang terlalu dalam" in fault.value.message
 
 
+@pytest.mark.slow
 def test_a_block_whose_tag_word_has_split_still_gets_what_it_is_given(shipped: Path) -> None:
     block = shipped / BLOCKS / "tanda_tangan(pejabat).docx"
     retype(block, "{{ pejabat.jabatan }}", "{{ peja</w:t></w:r><w:r><w:t>bat.jabatan }}")
     assert check_templates(shipped) == []
 
 
+@pytest.mark.slow
 def test_a_paper_without_a_verification_code_is_found(tmp_path: Path) -> None:
     problems = check_templates(word_file(tmp_path / "bapp.docx", line("{{ nomor }}")))
     assert "kode verifikasi tidak dicetak di halaman" in [problem.message for problem in problems]
@@ -268,6 +273,7 @@ def test_a_block_can_be_checked_by_itself(shipped: Path) -> None:
     assert [problem.message for problem in check_templates(block)] == ["`kop.namaa` tidak dikenal"]
 
 
+@pytest.mark.slow
 def test_a_changed_copy_of_a_shipped_block_is_checked_in_the_shipped_papers(tmp_path: Path) -> None:
     block = tmp_path / "pengawas_pekerjaan(pengawas).docx"  # few papers use these two blocks
     shutil.copy(templates_directory() / BLOCKS / block.name, block)
@@ -287,6 +293,7 @@ def test_a_file_that_is_not_there_is_said(tmp_path: Path) -> None:
     assert check_templates(tmp_path / "tidak-ada.docx")[0].message == "berkas tidak ada"
 
 
+@pytest.mark.slow
 def test_the_command_checks_a_folder_of_templates_and_one_of_blocks(
     shipped: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -28,10 +28,12 @@ def changed(folder: Path, old: str, new: str, paper: str = "bapp") -> Path:
     return path
 
 
+@pytest.mark.slow
 def test_the_shipped_templates_have_no_fault() -> None:
     assert check_templates(SHIPPED) == []
 
 
+@pytest.mark.slow
 def test_an_offices_template_that_was_right_is_checked_again_once_it_was_changed(tmp_path: Path) -> None:
     (tmp_path / "naskah").mkdir()
     for new, faults in ((PLACE, []), (PLACE + "{{ salah }}", ["`salah` tidak dikenal"]), (PLACE, [])):
@@ -40,6 +42,7 @@ def test_an_offices_template_that_was_right_is_checked_again_once_it_was_changed
         assert [problem.message for problem in problems] == faults
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("new", "message", "remedy"),
     [

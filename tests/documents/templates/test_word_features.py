@@ -45,6 +45,7 @@ BODIES = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("body", "expected"), BODIES.values(), ids=BODIES)
 def test_prints_and_passes_the_check(tmp_path, body, expected):
     path = word_file(tmp_path / "bapp.docx", body)
@@ -67,6 +68,7 @@ def read_as_dotx(file):
     return pack(parts | {TYPES: parts[TYPES].replace(b"document.main", b"template.main")})
 
 
+@pytest.mark.slow
 def test_dotx_in_the_folder_is_issued_as_docx(folder):  # noqa: F811
     file = install(folder, "Surat {{ 1 }}").templates.files["uji"]
     file.with_suffix(".dotx").write_bytes(read_as_dotx(file))

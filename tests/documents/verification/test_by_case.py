@@ -67,6 +67,7 @@ def sealed_anew(content: bytes) -> bytes:
     return zipped({**done, SEAL_PART: seal_part(seal)}.items())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "given", [full_case("tender"), minimal_case("tender"), full_case("prakualifikasi-lulus-kurang")]
 )
@@ -122,6 +123,7 @@ def test_parts_that_differ_from_the_case_are_named(made: Made) -> None:
     assert (surplus.putusan, surplus.terbukti) == ("tulisan-sama", False)
 
 
+@pytest.mark.slow
 def test_a_forged_style_is_noticed_by_the_case_alone(made: Made) -> None:
     papers, case = made(full_case("tender"))
     forged = sealed_anew(edited(bapp_of(papers), STYLES, '<w:sz w:val="', '<w:sz w:val="1'))
@@ -167,6 +169,7 @@ def store(tmp_path: Path) -> Store:
     return Store(tmp_path / "berkas.sqlite")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", subset(["tender", "kontrak", "auditor"], slice(1, 3)))
 def test_numbers_of_a_register_come_from_it_or_are_read_off_the_paper(name: str, made: Made, store: Store) -> None:
     for other in ("lain", "lagi"):
@@ -193,6 +196,7 @@ def test_a_pattern_may_name_the_running_number_twice(made: Made, office: Profile
     assert not verify_paper(sealed_anew(edited(bapp_of(papers), BODY, "1/BAPP/1", "1/BAPP/2")), case).terbukti
 
 
+@pytest.mark.slow
 def test_a_forged_number_stands_against_all_but_the_register(made: Made, store: Store) -> None:
     with store.numbering() as numbers:
         papers, case = made(without_numbers("tender", made), final=True, numbers=numbers)
@@ -243,6 +247,7 @@ def test_a_file_without_a_seal_is_not_looked_for_in_the_case(made: Made) -> None
     assert (found.putusan, found.terbukti) == ("bukan-naskah", None)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "added",
     [

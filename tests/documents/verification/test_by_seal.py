@@ -40,6 +40,7 @@ def with_qr(render: Render, office: Profile) -> bytes:
     return next(paper for paper in render(full_case("tender"), by=bearing_qr(office)) if paper.id == "bapp").content
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", subset(CASES, TYPICAL))
 def test_every_paper_is_what_was_rendered(name: str, render: Render, office: Profile) -> None:
     for by in (office, bearing_qr(office)):

@@ -122,6 +122,7 @@ def test_the_spse_code_is_asked_for_above_the_limit(day, value, asked):
     assert ("pemilihan-langsung-tanpa-spse" in list_findings(case)) == asked
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", [GOODS, REPEATED, "spk-lengkap-konsultansi", PATENT])
 def test_complete_samples_issue_without_tender_wording(name, tmp_path):
     shutil.copytree(PROFILES, tmp_path, dirs_exist_ok=True)

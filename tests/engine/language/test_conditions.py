@@ -30,6 +30,7 @@ GIVEN: dict[str, Any] = {
 RARELY_SMALL = examples(80, 400, suppress_health_check=[HealthCheck.too_slow])
 
 
+@pytest.mark.slow
 @RARELY_SMALL
 @given(CONDITIONS, VALUES, ELEMENTS)
 def test_a_condition_holds_exactly_when_one_of_its_alternatives_does(

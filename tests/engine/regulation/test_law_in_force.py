@@ -135,6 +135,7 @@ def told(engine: Engine, *given: Any, **more: Any) -> list[tuple[str | None, str
 # The law of the day.
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("day", "law", "offers"),
     [
@@ -256,6 +257,7 @@ def test_differences_are_in_a_result_only_where_they_were_asked_for(future: Engi
     assert isinstance((result.perbedaan or ())[0], Perbedaan)
 
 
+@pytest.mark.slow
 def test_where_a_case_takes_the_same_way_only_other_decisions_are_differences(engine: Engine) -> None:
     """Of every sample of the Perbup on three days: nothing is told without a cause, and nothing is passed over."""
     compared = 0
@@ -299,6 +301,7 @@ def test_such_an_answer_is_checked_and_its_misspelt_name_is_refused_with_the_nea
 # As people meet it.
 
 
+@pytest.mark.slow
 def test_an_office_has_the_law_in_force_with_its_own_rules_over_it(tmp_path: Path) -> None:
     """What the office added is no difference."""
     (tmp_path / "aturan").mkdir()

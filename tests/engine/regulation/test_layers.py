@@ -177,6 +177,7 @@ def test_every_anomaly_that_names_another_law_is_a_point_of_a_layer(engine: Engi
     assert departing <= named
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("directory", regulation_directories(), ids=lambda directory: directory.name)
 def test_every_quotation_stands_in_the_text_of_whoever_said_it(directory: Path) -> None:
     assert quote_problems(load_regulation(directory), directory) == []
@@ -273,6 +274,7 @@ def refusal(rules: Path, layer: str) -> tuple[Problem, ...]:
     return refused.value.problems
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("layer", "old", "new", "said"),
     [
@@ -375,6 +377,7 @@ def test_a_base_file_does_not_speak_for_a_layer(rules: Path) -> None:
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old", "new"),
     [
@@ -398,6 +401,7 @@ def test_a_file_beside_a_layer_that_nothing_reads_is_named(rules: Path) -> None:
     assert [Path(problem.file or "").name for problem in refusal(rules, AMENDED)] == ["catatan.yaml"]
 
 
+@pytest.mark.slow
 def test_the_row_before_one_that_falls_away_goes_on_to_the_next_that_is_left(rules: Path) -> None:
     spoil(rules, AMENDED, "      sop:\n", '      sop:\n        - {sop: perencanaan-pengadaan, hapus: ["3"]}\n')
     row = load_regulation(rules / AMENDED).row("perencanaan-pengadaan/2")
@@ -442,6 +446,7 @@ dicabut:
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("day", "value"), [("2021-02-01", "kurang"), ("2021-02-02", "terpenuhi")])
 def test_a_layer_asks_what_the_tables_beneath_forgot_and_decides_by_it(rules: Path, day: str, value: str) -> None:
     spoil(rules, AMENDED, "\ndicabut:\n", TRANSITION)

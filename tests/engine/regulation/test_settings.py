@@ -71,6 +71,7 @@ def undated(tmp_path_factory):
     return open_office(tmp_path_factory.mktemp("kantor"), parameter="parameter: [{id: kuorum_penawaran, nilai: 2}]")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("law", LAWS)
 def test_the_case_date_chooses_the_rules(dated, engine, law):
     pinned = PinnedOffice.of(dated, dated.snapshot)
@@ -101,6 +102,7 @@ def test_a_setting_cites_its_own_basis(dated, law):
         assert "tidak ada peserta" not in told
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("law", LAWS)
 @pytest.mark.parametrize("by_case", [False, True])
 def test_a_setting_does_not_alter_national_law(undated, engine, law, by_case):
@@ -124,12 +126,14 @@ def test_quotations_stay_verbatim_under_a_setting(dated, engine, law, parameter,
     assert {one.sumber.regulasi for one in decided if one.parameter} == {"kasus" if parameter else "kantor"}
 
 
+@pytest.mark.slow
 def test_national_law_does_not_differ_from_itself(engine):
     for file in cases_in(samples_directory()):
         case = evolve(engine.read(file), regulasi="berlaku", parameter={"masa_audit_hari": 30})
         assert engine.evaluate(case, perbedaan=True).perbedaan == (), file
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("law", LAWS)
 def test_dated_check_level(dated, law):
     cases = (tender(day, 3, law, hps=950_000_000) for day in ("2026-12-31", "2027-01-01"))
@@ -155,6 +159,7 @@ def test_dated_national_limit(dated, law):
     assert "200.000.000" not in str(finding.dasar)
 
 
+@pytest.mark.slow
 def test_a_change_applies_under_the_laws_that_have_its_branch(tmp_path, engine):
     national = engine.regulations["perpres-16-2018"]
     row = national.row("penentuan-metode/2")
@@ -177,6 +182,7 @@ def test_a_whole_regulation_can_date_a_change(tmp_path):
     assert edited.engine.on(date.max).regulation.parameter["batas"].nilai == 6
 
 
+@pytest.mark.slow
 def test_a_served_office_keeps_the_files_that_it_opened(tmp_path):
     open_office(tmp_path, parameter=ENTRY % f"nilai: 2, {TERMS}")
     office = Offices(tmp_path.parent)[tmp_path.name]
@@ -188,6 +194,7 @@ ENTRY = "parameter:\n- {id: kuorum_penawaran, %s}\n"
 RIGHT = "`- {id: kuorum_penawaran, nilai: 1}`"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "text", "line", "said"),
     [

@@ -16,6 +16,8 @@ from pbj_rules.cli.main import main
 from pbj_rules.office.model import BLACKLIST, Offices
 from tests.engine.sanctions.firms import FIRM, INPUTS, MASK, OFFICE, OTHER, registration, tender, verdict
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def folder(tmp_path):

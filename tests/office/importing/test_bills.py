@@ -138,6 +138,7 @@ def test_a_bill_past_the_limit_is_refused():
 NAMES = st.sampled_from(["Total Station", 'Pipa 3/4"', "Besi; polos, 8 mm", "Satuan", "Jumlah titik", "2 pintu"])
 
 
+@pytest.mark.slow
 @settings(max_examples=25, deadline=None, derandomize=True)
 @given(st.lists(st.tuples(NAMES, st.integers(1, 999), st.integers(1, 10**9)), min_size=1), st.permutations(range(4)))
 def test_clipboard_and_workbook_agree(items, order):

@@ -18,6 +18,8 @@ from tests.office.store.conftest import Render, quick_on
 from tests.office.store.letters import numbers_in, unnumbered
 from tests.office.store.test_processes import RENDER, child, finish, kill, until
 
+pytestmark = pytest.mark.slow
+
 FIRST, SECOND = "027/1/BAPP/PBJ/IV/2020", "027/2/BAPP/PBJ/IV/2020"
 
 

@@ -62,6 +62,7 @@ def test_search_and_filters(desk):
     assert (find(desk, "jalan"), find(desk, "jembatan")) == ([1], [])
 
 
+@pytest.mark.slow
 def test_pages_equal_a_scan_while_packages_arrive(desk, monkeypatch):
     monkeypatch.setattr("pbj_rules.office.store.package_list.search._COMMON", 15)
     random, words = Random(0), ["jalan", "jalur", "jembatan", "obat", "meja"]

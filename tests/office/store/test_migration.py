@@ -15,6 +15,8 @@ from tests.office.store.test_series import HEALTH, NAME, REQUEST, edit_profile, 
 from tests.releases.fixtures import unpack
 from tests.trials import sizes
 
+pytestmark = pytest.mark.slow
+
 SPLIT = "stores/split-series.tar.xz"
 # Forks a migration for every nth statement that writes, and kills it there; then one just before its commit.
 KILL = """

@@ -46,6 +46,7 @@ def test_a_later_paper_cites_the_number_that_an_earlier_one_got(store: Store, fi
     assert "027/1/BA-PENETAPAN/PBJ/IV/2020" in text_of_paper(papers, "laporan-hasil-pemilihan")
 
 
+@pytest.mark.slow
 @quick_on("sqlite")
 def test_rendering_a_case_again_gives_the_same_bytes_and_takes_no_number(
     store: Store, finally_rendered: Render
@@ -126,6 +127,7 @@ def of_package(case: dict[str, Any], **stated: str | None) -> dict[str, Any]:
     return case | {"paket": {name: value for name, value in package.items() if value is not None}}
 
 
+@pytest.mark.slow
 def test_a_copied_case_that_kept_its_name_is_refused(store: Store, finally_rendered: Render, tmp_path: Path) -> None:
     with store.numbering() as numbers:
         finally_rendered(unnumbered("tender", "paket-1"), numbers)
@@ -185,6 +187,7 @@ def test_what_is_learnt_of_a_package_later_stands_for_all_its_papers(store: Stor
     assert {line.letter.package for line in store.numbers()} == {renamed}
 
 
+@pytest.mark.slow
 @quick_on("sqlite")
 @pytest.mark.parametrize(
     ("sample", "applicant", "codes"),
@@ -241,6 +244,7 @@ def typed(name: str, number: str) -> dict[str, Any]:
     return case
 
 
+@pytest.mark.slow
 @quick_on("sqlite")
 @pytest.mark.parametrize(
     "number", ["027/1/BAPP/PBJ/IV/2020", "027 / 001 / bapp / PBJ / IV / 2020", "027/1/BAPP/PBJ/III/2020"]
@@ -278,6 +282,7 @@ def test_a_typed_number_that_nobody_has_is_printed(number: str, store: Store, fi
     assert number in text_of_paper(papers, "bapp")
 
 
+@pytest.mark.slow
 def test_a_case_may_state_the_number_that_it_was_given(store: Store, finally_rendered: Render) -> None:
     made = []
     for case in (unnumbered("tender", "paket-1"), typed("paket-1", "027/1/BAPP/PBJ/IV/2020")):
@@ -290,6 +295,7 @@ def test_a_case_may_state_the_number_that_it_was_given(store: Store, finally_ren
         finally_rendered(copied, numbers)
 
 
+@pytest.mark.slow
 def test_a_number_that_is_only_cited_may_be_another_case_s(store: Store, finally_rendered: Render) -> None:
     """The award was made, and numbered, by the case of the tender; the case of the contract cites it."""
     with store.numbering() as numbers:
@@ -300,6 +306,7 @@ def test_a_number_that_is_only_cited_may_be_another_case_s(store: Store, finally
     assert "027/1/BA-PENETAPAN/PBJ/IV/2020" in text_of_paper(papers, "laporan-hasil-pemilihan")
 
 
+@pytest.mark.slow
 def test_a_typed_number_is_given_to_nobody_else(store: Store, finally_rendered: Render) -> None:
     with store.numbering() as numbers:
         finally_rendered(typed("paket-1", "027/7/BAPP/PBJ/IV/2020"), numbers)
@@ -310,6 +317,7 @@ def test_a_typed_number_is_given_to_nobody_else(store: Store, finally_rendered: 
         finally_rendered(typed("paket-3", "027/7/BAPP/PBJ/IV/2020"), numbers)
 
 
+@pytest.mark.slow
 @quick_on("sqlite")
 def test_a_typed_number_stays_when_it_is_changed_or_left_out(store: Store, finally_rendered: Render) -> None:
     """The paper has left with it."""

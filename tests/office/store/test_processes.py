@@ -156,6 +156,7 @@ def test_an_error_gives_back_the_new_numbers_and_leaves_the_earlier(error: BaseE
     assert take(store, letter("d")) == ["3"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("limit", subset([20_000, 0], [0]))
 def test_a_full_disk_leaves_no_papers_and_takes_no_number(limit: int, tmp_path: Path) -> None:
     """The higher limit has room for a store, the lower has none for anything."""
@@ -169,6 +170,7 @@ def test_a_full_disk_leaves_no_papers_and_takes_no_number(limit: int, tmp_path: 
     assert [number for *_, number in numbers_in(Store(address))] == [1] * len(TENDER)
 
 
+@pytest.mark.slow
 def test_a_store_that_cannot_grow_refuses_before_anything_is_rendered(tmp_path: Path) -> None:
     limit = "import resource; resource.setrlimit(resource.RLIMIT_FSIZE, (0, 0))\n"
     process = child(limit + TAKE_MANY, tmp_path / "berkas.sqlite", "a", 1)
@@ -205,6 +207,7 @@ def test_a_waiting_process_gets_the_number_that_the_other_gives_back(address: st
     assert numbers_in(Store(address)) == [("b", "bapp", 1)]
 
 
+@pytest.mark.slow
 @quick_on("sqlite")
 def test_numbers_may_be_read_while_another_process_gives_some(address: str, tmp_path: Path) -> None:
     take(Store(address), letter("a"))
@@ -223,6 +226,7 @@ def test_processes_that_hurry_together_use_every_number_once(each: int, address:
     assert len(numbers_in(Store(address))) == 4 * each
 
 
+@pytest.mark.slow
 @quick_on("sqlite")
 @pytest.mark.parametrize("place", subset(["merender", "belum ditetapkan"], ["belum ditetapkan"]))
 def test_a_process_killed_before_its_papers_could_be_written_took_nothing(
@@ -292,6 +296,7 @@ def test_whenever_processes_are_killed_no_number_is_used_twice_or_lost(runs: int
     assert {file.name for file in folder.iterdir()} == {*written, "terakhir"}
 
 
+@pytest.mark.slow
 def test_a_store_that_stays_busy_is_an_error_that_says_so(address: str, tmp_path: Path) -> None:
     process = child(WRITE, address, "a", tmp_path)
     until(process, "merender")

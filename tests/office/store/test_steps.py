@@ -47,6 +47,7 @@ def check_migration(store, runs):
     return after
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("archive", STORES)
 def test_every_stored_version_takes_the_next_step(archive, runs, tmp_path):
     after = check_migration(Store(unpack(archive, tmp_path) / STORES[archive]), runs)

@@ -23,6 +23,7 @@ def given(name):
     return (INPUTS / name).read_bytes()
 
 
+@pytest.mark.slow
 def test_spse_packages(program, desk):
     take(program, "/impor", given("spse-paket.csv"))
     packages = [one.case.paket for one in reversed(desk.packages())]

@@ -167,6 +167,7 @@ def test_the_office_says_once_what_a_column_is(program: TestClient, desk: Desk) 
     assert fields(shown(program, "/impor", table))["kolom"] == ["nama", "pagu"]
 
 
+@pytest.mark.slow
 def test_a_package_leaves_as_a_file_and_comes_in_again(program: TestClient, desk: Desk) -> None:
     sample = samples_directory() / "proses-utama" / "pengadaan-lengkap-jalan.yaml"
     for file in (sample.read_bytes(), None):
@@ -201,6 +202,7 @@ cells = (
 )
 
 
+@pytest.mark.slow
 @given(st.lists(st.lists(cells, min_size=3, max_size=3), max_size=6))
 def test_a_table_is_read_as_it_was_written(rows: list[list[str]]) -> None:
     written = io.StringIO(newline="")
@@ -297,6 +299,7 @@ def test_a_formula_is_no_value(program: TestClient) -> None:
     assert "1 paket baru" in page
 
 
+@pytest.mark.slow
 def test_a_long_table_may_be_pasted(program: TestClient) -> None:
     long = "Nama Paket\tLokasi\n" + "".join(f"Meja Contoh {number}\t{'Desa Contoh ' * 80}\n" for number in range(1500))
     page = program.post("/impor", data={"tabel": long}, files={"berkas": ("", b"")})

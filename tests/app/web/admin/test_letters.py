@@ -17,6 +17,8 @@ from pbj_rules.office.layout import list_sources
 from tests.app.rule_edits import QUORUM, WHO, open_desk, set_rules
 from tests.staff import create_staffed_desk, load_tender
 
+pytestmark = pytest.mark.slow
+
 PLAN = {"judul": "Nota: <dinas> #1", "kode": "ND"}
 NAME = "Meja & <Kursi>"
 

@@ -19,6 +19,8 @@ from tests.app.web.conftest import ADDRESS, KEY, create_app
 from tests.app.web.pages import words_of
 from tests.documents.cases import COVERING, full_case, minimal_case
 
+pytestmark = pytest.mark.slow
+
 ANSWERS = {"daerah": "pemerintah kota rimba", "alamat": ["Jalan Ulin 1"], "tempat": "Rimba", "laman_spse": "rimba.test"}
 FOREIGN = re.compile(
     r"(?i).{0,20}(?:balangan(?! Nomor 21 Tahun 2020| 21/2020)|paringin|contoh|ambulans|bermotor|\bWITA\b)"

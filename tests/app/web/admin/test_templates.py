@@ -34,6 +34,7 @@ def changed(words: str, others: str) -> bytes:
     return pack({**parts, BODY: parts[BODY].replace(words.encode(), others.encode(), 1)})
 
 
+@pytest.mark.slow
 def test_a_template_is_downloaded_changed_uploaded_and_put_back(program: TestClient, desk: Desk) -> None:
     assert program.get("/templat/sppbj.docx").content == SHIPPED.read_bytes()
     own = changed("{{ nama_paket }}", "{{ nama_paket }} yang dimaksud")
@@ -44,6 +45,7 @@ def test_a_template_is_downloaded_changed_uploaded_and_put_back(program: TestCli
     assert program.get("/templat/sppbj.docx").content == SHIPPED.read_bytes()
 
 
+@pytest.mark.slow
 def test_a_fault_is_told_in_its_paragraph_and_nothing_is_kept(program: TestClient) -> None:
     wrong = program.post("/templat/sppbj", files={"berkas": changed("{{ nama_paket }}", "{{ nama_pakett }}")})
     assert wrong.status_code == 422
@@ -52,6 +54,7 @@ def test_a_fault_is_told_in_its_paragraph_and_nothing_is_kept(program: TestClien
     assert program.get("/templat/sppbj.docx").content == SHIPPED.read_bytes()
 
 
+@pytest.mark.slow
 def test_a_block_that_papers_share_is_checked_in_those_that_use_it(program: TestClient) -> None:
     (block,) = templates_directory().glob("blok/para_pihak*.docx")
     parts = unpack(block)

@@ -80,6 +80,7 @@ def fill_everything(desk, client, number, address, wanted):
     return {strip_indexes(place) for place, _ in values_at_places(desk.package(number).stored.file)}
 
 
+@pytest.mark.slow
 @sizes("only", ("hps", "surat-pesanan", "ba-pembayaran"), None)
 def test_every_field_and_table_of_every_paper_is_reached_from_an_empty_package(desk, program, only):
     office = desk.office()
@@ -105,6 +106,7 @@ def test_every_field_and_table_of_every_paper_is_reached_from_an_empty_package(d
     assert (papers, wanted) == (set(), set())
 
 
+@pytest.mark.slow
 def test_a_firm_is_filled_in_in_any_order(desk, program):
     begin(desk, anggaran_tersedia=True)
     clerk = Filling(desk, 1, "kontrak", WHO)
@@ -128,6 +130,7 @@ def test_a_refused_list_keeps_what_was_typed(desk, program):
     assert desk.package(1).case.paket["lokasi"] == "Hilir"
 
 
+@pytest.mark.slow
 def test_a_long_table_is_paged_and_a_double_click_changes_one_row(desk, program):
     begin(desk, anggaran_tersedia=True)
     table = "isian.kontrak.barang"

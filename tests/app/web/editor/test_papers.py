@@ -57,6 +57,7 @@ def clerk(desk: Desk, program: TestClient) -> Clerk:
     return Clerk(program, f"/paket/{desk.begin(file, 'Staf Contoh').id}/naskah/bahp")
 
 
+@pytest.mark.slow
 def test_a_blank_is_typed_as_people_write_and_the_sheet_comes_back(clerk: Clerk) -> None:
     assert "isian lagi" in clerk.sees()
     answer = clerk.types("isian.bahp.tanggal", "7 ags 2020")
@@ -157,6 +158,7 @@ def test_a_paper_that_waits_for_the_goods_of_the_contract_leads_to_them(program:
     assert "salah" not in answer.json()
 
 
+@pytest.mark.slow
 def test_a_complete_paper_leaves_is_locked_and_can_be_corrected(clerk: Clerk) -> None:
     at = clerk.at("bapp")
     assert "Menunggu naskah lain" in at.sees()
@@ -175,6 +177,7 @@ def test_a_complete_paper_leaves_is_locked_and_can_be_corrected(clerk: Clerk) ->
     assert at.values()
 
 
+@pytest.mark.slow
 def test_what_a_check_calls_wrong_leaves_with_a_reason_alone(clerk: Clerk) -> None:
     at = clerk.at("bapp")
     at.types("isian.sk-pokja.nomor", "47 Tahun 2020")

@@ -138,6 +138,7 @@ def test_a_broken_package_still_gives_its_files(desk, program):
     assert "a.pdf" in program.get("/paket/1/lampiran").text
 
 
+@pytest.mark.slow
 def test_bids_and_the_hps_stay_secret_in_lists_history_and_zip(desk, monkeypatch):
     desk = staff_office(desk.office(), monkeypatch)
     desk.begin(load_tender(), WHO)

@@ -44,6 +44,7 @@ def forge(values):
     return Office.open().render(with_values(CASE, values), only=["hps"], final=True)[0].content
 
 
+@pytest.mark.slow
 def test_an_issued_paper_outlasts_every_change_to_its_package(desk, program, issued):
     before = read_sheet(program.get(PAGE))
     assert issued.nomor == "027/1/HPS/2020"
@@ -74,6 +75,7 @@ def test_an_issued_paper_outlasts_every_change_to_its_package(desk, program, iss
     assert_unchanged()
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("own_folder")
 def test_a_superseded_paper_stays_listed_and_names_its_correction(desk, program, issued, capsys):
     Filling(desk, 1, "hps", "Ani").correct("salah ketik")
@@ -90,6 +92,7 @@ def test_a_superseded_paper_stays_listed_and_names_its_correction(desk, program,
     assert "SUDAH DIGANTI" in capsys.readouterr().out
 
 
+@pytest.mark.slow
 def test_the_store_gives_the_verdict(desk, program, issued):
     parts = unpack(issued.content)
     unsealed = {name: data for name, data in parts.items() if name != SEAL_PART}
@@ -112,6 +115,7 @@ def test_the_store_gives_the_verdict(desk, program, issued):
         assert "Ambulans" not in str(hidden)
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("own_folder")
 def test_the_command_asks_the_store_before_the_case(desk, issued, tmp_path, monkeypatch, capsys):
     change = {"pejabat.ppk": NEW}

@@ -49,6 +49,7 @@ def test_what_is_unusual_in_a_package_comes_first(program: TestClient, package: 
     assert "Dapat juga dibaca" in page
 
 
+@pytest.mark.slow
 def test_a_signature_lapses_when_an_answer_changes_and_says_what_did(program: TestClient, package: str) -> None:
     assert "Disetujui Staf Contoh" in signed(program, package, putusan="setuju")
     address = f"/api/kasus/{package.rpartition('/')[2]}"
@@ -85,6 +86,7 @@ def test_approval_lapses_only_for_its_own_words_and_keeps_its_note(own_folder, p
     assert "Pendampingan penyusunan HPS dan rancangan kontrak: tidak diperlukan diperlukan" in lapsed
 
 
+@pytest.mark.slow
 def test_a_package_is_returned_with_a_note_and_not_without(program: TestClient, package: str) -> None:
     seal = {"segel": "apa saja", "putusan": "kembali", "catatan": " "}
     refused = program.post(f"{package}/tinjauan", data=seal)

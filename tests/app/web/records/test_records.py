@@ -16,6 +16,7 @@ from tests.office.store.test_series import HEALTH, LETTERHEAD, NAME, REQUEST, ed
 from tests.staff import load_tender, staff_office
 
 
+@pytest.mark.slow
 def test_upgrade_reports_the_migration_and_no_cited_number(tmp_path, capsys):
     folder = copytree(Path(__file__).parents[3] / "releases/0be4d61/kantor", tmp_path / "k")
     for migrates in (True, False):
@@ -49,6 +50,7 @@ def test_repeated_number_is_announced_before_issuing(program, desk):
     assert len(desk.office().numbers()) == 1
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("own_folder")
 @pytest.mark.parametrize("guessed", [False, True])
 def test_renamed_unit_keeps_its_officials_only_if_the_letterhead_confirms_it(desk, guessed):

@@ -8,6 +8,7 @@ from tests.releases.fixtures import read_archive
 from tests.releases.test_folders import CASE, load
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("own_folder")
 def test_series_are_continued_and_units_named(program, desk):
     assert program.post("/api/deret/lanjut", json={"berikut": 147}).json()["deret"][0]["berikut"] == 147

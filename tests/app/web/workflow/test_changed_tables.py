@@ -17,6 +17,8 @@ from tests.app.web.pages import words_of
 from tests.app.web.test_separation import connect
 from tests.staff import load_tender, staff_office
 
+pytestmark = pytest.mark.slow
+
 HOLIDAY = "naskah-bertanggal-hari-libur"
 WAITING = {"sop": "prakualifikasi", "tanggal": "2026-04-13", "fakta": {"jumlah_peserta": 5}}
 

@@ -28,6 +28,7 @@ def begin(desk, monkeypatch):
     return begin_on
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("today", "year", "doubt"), DOUBTS)
 def test_the_page_issues_only_with_that_date_confirmed(desk, program, begin, today, year, doubt):
     begin(today, year)
@@ -40,6 +41,7 @@ def test_the_page_issues_only_with_that_date_confirmed(desk, program, begin, tod
     assert [one.number.split("/")[1] for one in desk.package(1).left] == ["1"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("today", "year", "doubt"), DOUBTS)
 def test_the_api_issues_and_warns(desk, program, begin, today, year, doubt):
     begin(today, year)

@@ -58,6 +58,7 @@ def test_the_stage_of_a_failed_bid_may_come_before_its_reason(desk):
         assert (bid.get("tahap_gugur"), bid.get("gugur")) == expected
 
 
+@pytest.mark.slow
 def test_papers_are_added_again_and_drafts_removed(desk, program):
     begin(desk, anggaran_tersedia=True)
     for name in ("daftar-hadir", "daftar-hadir.2", "daftar-hadir.3"):

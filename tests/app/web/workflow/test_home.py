@@ -29,6 +29,7 @@ def read_rows(response):
     return list(load_workbook(BytesIO(response.content)).active.rows)[1:]
 
 
+@pytest.mark.slow
 def test_views_of_a_working_day(program, desk):
     days = {
         "minggu": date(2020, 4, 5),
@@ -85,6 +86,7 @@ def test_a_real_office_refuses_the_sample(desk):
     assert real.search().kasus == ()
 
 
+@pytest.mark.slow
 def test_the_report_fills_itself(program, desk):
     program.post("/contoh")
     for method in ("e-purchasing", "tender-cepat"):
@@ -117,6 +119,7 @@ def test_a_package_is_reported_again_when_its_winner_is_announced(program, desk)
     assert desk.reports.list_rows(date(2020, 12, 1), date(2020, 12, 31)) == []
 
 
+@pytest.mark.slow
 def test_nothing_comes_from_hidden_packages_or_secret_bids(staffed):  # noqa: F811
     staffed.begin(load_tender(), "Staf")
     staffed.accounts.separate_duties("administrator")

@@ -55,6 +55,7 @@ def test_a_new_package_asks_its_first_question(program: TestClient) -> None:
     assert "Apakah PPK memerlukan asistensi" in words(begun.text)
 
 
+@pytest.mark.slow
 def test_a_new_package_takes_over_what_an_earlier_one_prepared(program: TestClient, desk: Desk) -> None:
     program.post("/contoh")
     assert '<option value="1" selected>Pengadaan Mobil Ambulans' in program.get("/baru?seperti=1").text
@@ -82,6 +83,7 @@ def test_packages_that_wait_come_first_and_are_found_by_whose_turn_it_is(
     assert "lulus pembuktian kualifikasi" in words(program.get("/").text)
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("own_folder")
 def test_the_list_follows_a_package_to_new_rules(desk: Desk) -> None:
     desk.begin({**QUALIFYING, "fakta": {"jumlah_peserta": 2}}, "Staf Contoh")
@@ -138,6 +140,7 @@ def test_another_answer_first_says_what_it_would_change(program: TestClient, des
     assert desk.package(number).case.fakta["jumlah_peserta"] == (2,)
 
 
+@pytest.mark.slow
 def test_every_answer_that_a_page_lets_change_is_asked_again(program: TestClient) -> None:
     links = set(re.findall(r"/paket/1/ubah/[^\"]+", program.post("/contoh").text))
     assert {"/paket/1/ubah/paket.pagu/1", "/paket/1/ubah/jumlah_penawaran/1"} <= links
@@ -187,6 +190,7 @@ def test_the_schedule_is_a_page_and_three_files(program: TestClient, qualifying:
         assert program.get(f"{qualifying}/jadwal.{kind}").content.startswith(start)
 
 
+@pytest.mark.slow
 def test_no_page_of_any_sample_says_what_only_programs_know(program: TestClient, desk: Desk) -> None:
     for file in cases_in(samples_directory())[::20]:
         package = desk.begin(desk.office().engine.read(file).to_dict(), "Staf Contoh")

@@ -35,6 +35,7 @@ def test_a_refused_request_stores_nothing(program, desk):
     assert program.get(f"/api/kasus/{before['id']}").json() == before
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("values", "parts", "typed"),
     [
@@ -73,6 +74,7 @@ def test_an_impossible_day_in_an_addendum_breaks_no_page(program, desk):
     assert "31 Juni 2020" in program.get("/paket/1").text
 
 
+@pytest.mark.slow
 def test_page_and_api_report_a_skipped_check(program, desk):
     place = "isian.pengumuman-pemenang.sanggah_akhir"
     desk.begin(with_values(package("barang"), {place: None}), "Staf Contoh")

@@ -38,6 +38,7 @@ def typed(one: FormValue) -> str:
     return one.choices[0] if one.choices else TYPED.get(one.kind, "Contoh")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "sample",
     [
