@@ -80,8 +80,6 @@ def read_unmarked(read: Callable[..., Any], *arguments: Any) -> Any:
 def _is_exact(formula: Derived, siblings: Sequence[Derived]) -> bool:
     """A formula that calculates is exact. One that copies or chooses a value only proposes it."""
     how = formula.how
-    if formula.proposes is not None:
-        return not formula.proposes
     if isinstance(how, First):  # another name for a calculation, such as a total
         earlier = list(takewhile(lambda one: one is not formula, siblings))
         return all(any(one.name == term and _is_exact(one, earlier) for one in earlier) for term in how.terms)
