@@ -132,6 +132,7 @@ def test_a_regretted_correction_is_withdrawn(desk, program):
     assert (package.stored.file, [one for one in package.pending if one.dimulai]) == (before, [])
 
 
+@pytest.mark.slow
 def test_a_guarantee_may_arrive_after_the_contract(desk):
     number = begin(desk, TENDER)
     for paper in desk.package(number).papers:
@@ -155,6 +156,28 @@ def test_papers_that_knew_less_of_a_firm_do_not_hold_up_the_next(desk):
 
 
 @pytest.mark.slow
+@pytest.mark.slow
+def test_a_pending_correction_names_whole_records_and_replaced_numbers(desk):
+    number = begin_order(desk)
+    desk.issue(number, WHO, "bast-pembelian")
+    row = {"uraian": "Meja", "volume": "1 unit", "harga_satuan": 1_000}
+    changed = desk.fill(number, WHO, {"isian.nota-pesanan.rincian[2]": row, "penyedia[1].nama": "CV Lain"})
+    said = {(one.terbit, one.kini) for one in changed.pending[0].perubahan}
+    assert {("1 baris", "2 baris"), ("CV Contoh Mebel", "CV Lain")} <= said
+    desk.undo(number, WHO)
+    desk.corrections.begin(number, WHO, "nota-pesanan", "salah ketik", others=())
+    desk.issue(number, WHO, "nota-pesanan")
+    (citing,) = desk.package(number).pending
+    assert (citing.naskah, [one.terbit.split("/")[1] for one in citing.perubahan]) == ("bast-pembelian", ["1"])
+
+
+def test_a_correction_keeps_a_date_that_issuing_confirmed(desk):
+    number = begin(desk, TENDER, "hps")
+    desk.corrections.begin(number, WHO, "hps", "salah ketik")
+    desk.fill(number, WHO, {"isian.jadwal.pengumuman": "2020-08-20"})
+    assert str(desk.issue(number, WHO, "hps").tanggal) == "2020-07-10"
+
+
 def test_a_partly_corrected_package_is_not_finished(desk, program):
     number = begin(desk, PURCHASE)
     issue_all(desk, number)

@@ -216,3 +216,9 @@ def test_an_import_states_the_table_that_it_left(desk, program):
     seen = re.search(r'name="dilihat" value="([^"]*)"', program.post(address, data={"tabel": TEN}).text)[1]
     done = program.post(address, data={"tabel": TEN, "dilihat": seen, "ambil": "baru"}, follow_redirects=True)
     assert "Tabel kini berisi 10 baris. Jumlah semua butir Rp3.851.500,00." in done.text
+
+
+def test_a_cell_follows_a_table_that_the_same_edit_replaces(desk):
+    number = desk.begin(load_unnumbered(PURCHASE), WHO).id
+    changed = desk.fill(number, WHO, {ORDER: ITEMS, f"{ORDER}[2].uraian": "D"})
+    assert [row["uraian"] for row in value_at(changed.stored.file, ORDER)] == ["A", "D", "C"]

@@ -59,6 +59,18 @@ def test_correction_without_a_number_goes_back_and_says_so(desk):
     assert "2026 dianggap salah ketik" in warning
 
 
+@pytest.mark.parametrize(("has_neighbour", "expected"), [(False, 2), (True, 2028)])
+def test_correction_outside_the_series_withdraws_only_a_lone_number(desk, has_neighbour, expected):
+    issue(desk, 1)
+    issue(desk, 2, 2026)
+    if has_neighbour:
+        issue(desk, 3)
+    desk.corrections.begin(2, "Ani", "hps", "salah ketik")
+    desk.fill(2, "Ani", {"isian.hps.nomor": "B-17/Dinkes"})
+    desk.issue(2, "Ani", "hps")
+    assert get_position(desk)[1] == expected
+
+
 def test_meant_jump_survives_an_ordinary_correction(desk):
     assert issue(desk, 1, 147) == (147, "")
     assert [issue(desk, 2), issue(desk, 1, corrects=147)] == [(148, ""), (149, "")]

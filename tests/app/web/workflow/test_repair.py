@@ -86,3 +86,10 @@ def test_page_and_api_report_a_skipped_check(program, desk):
     assert "tak_terperiksa" not in papers["hps"]
     page = fromstring(program.get("/paket/1/naskah/sppbj").text)
     assert page.xpath("//ul[@id='tak-terperiksa']//a/@href") == [f"/paket/1/ke?p={place}", "/paket/1/ke?p=daftar_hitam"]
+
+
+def test_a_bad_package_can_be_cancelled_and_read(desk, program):
+    store_unchecked(desk, SAME_RANK)
+    desk.closing.cancel(1, "Staf Contoh", "salah buat")
+    assert program.get("/paket/1").status_code == 422  # the page for its repair
+    assert (desk.package(1).stored.findings, bool(desk.package(1).faults)) == (None, True)
