@@ -65,7 +65,7 @@ def value_at(file: Mapping[str, Any], place: str) -> Any:
     found: Any = file if steps else None
     for step in steps:
         if isinstance(step, int):
-            rows = found if isinstance(found, list | tuple) else [found]  # one record is a list of one
+            rows = found if isinstance(found, (list, tuple)) else [found]  # one record is a list of one
             found = rows[step] if step < len(rows) else None
         else:
             found = found.get(step) if isinstance(found, (dict, Mapping)) else None

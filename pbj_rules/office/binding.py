@@ -92,7 +92,7 @@ class Binding:
     @cached_property
     def places(self) -> frozenset[str]:
         """The places at which `bound` has an issued paper's value."""
-        return frozenset((*self._restored, *self._settle(self._holders)))
+        return frozenset((*self._restored, *self._settled))
 
     def bind(self, prepared: PreparedCase, allows: Callable[[str, Any], bool] | None = None) -> PreparedCase:
         """Return a view of the case with the issued values; ``allows`` limits them for a reader who may not see all."""
@@ -101,7 +101,7 @@ class Binding:
             place = f"{_locate(key)}.koreksi"
             if (self._read(f"{place}.nomor") or "") != paper.letter.corrects:
                 restored[place] = (self._values[key].stated[place],) * 2
-        return self._apply(prepared, restored, self._settle(self._holders), allows, "terbit")
+        return self._apply(prepared, restored, self._settled, allows, "terbit")
 
     def release(self, prepared: PreparedCase, allows: Callable[[str, Any], bool] | None = None) -> PreparedCase:
         """Return a view of the case as it will be once every pending correction is made."""
@@ -188,6 +188,10 @@ class Binding:
             part = value_at({root: values.get(root)}, place)
             restored[place] = (values.stated[root], values.get(root)) if root == place else (part, part)
         return restored
+
+    @cached_property
+    def _settled(self) -> dict[str, Any]:
+        return self._settle(self._holders)
 
     def _settle(self, holders: Mapping[str, PaperKey]) -> dict[str, Any]:
         """Return what papers confirmed or computed, at the places where the case still agrees with them."""

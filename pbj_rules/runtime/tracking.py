@@ -49,6 +49,11 @@ class Memo:
     def __init__(self) -> None:
         self._results: dict[Hashable, tuple[Any, _Reads]] = {}
 
+    @property
+    def known(self) -> Set[Hashable]:
+        """The keys that have a result."""
+        return self._results.keys()
+
     def get(self, key: Hashable, compute: Callable[..., T], *arguments: Any) -> T:
         """Return the result under ``key``, computing it if there is none."""
         outer, found = _READS.get(), self._results.get(key)

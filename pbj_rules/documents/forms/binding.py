@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterable, Mapping
+from functools import cached_property
 from typing import Any, Final
 
 from attrs import evolve, field, frozen
@@ -19,7 +20,9 @@ from pbj_rules.documents.fields.derived import Each
 from pbj_rules.documents.fields.meanings import Value
 from pbj_rules.documents.fields.names import CASE, COMPUTED, EITHER, NUMBERED, OFFICE
 from pbj_rules.documents.fields.places import find_entry
+from pbj_rules.documents.fields.records import LazyRecord
 from pbj_rules.documents.fields.revisions import Revised
+from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.review.origins import Origins
 from pbj_rules.documents.templates.jinja.printout import BEGIN, END, Printout
 from pbj_rules.documents.templates.jinja.source_names import alternatives, is_ruled
@@ -109,10 +112,11 @@ class Binder:
 
     origins: Origins
     context: Mapping[str, Any]
-    _records: dict[int, str] = field(init=False)
+    graph: ValueGraph
+    _collected: dict[str, set[str]] = field(factory=dict, init=False)
 
-    @_records.default
-    def _known_records(self) -> dict[int, str]:
+    @cached_property
+    def _records(self) -> dict[int, str]:
         """The place of every row that papers read, by the record itself."""
         found: dict[int, str] = {}
         for name, place in _LISTS.items():
@@ -123,13 +127,22 @@ class Binder:
         own = self.origins.production.id
         for entry in self.origins.fields.entries_of(own):
             _collect(self.context[entry.name], f"{self.paper(own)}.{entry.name}", found)
-        for name in self.origins.fields.shared.keys() & self.context.keys():
-            _collect(self.context[name], f"isian.{name}", found)
+        self._collect_shared(found)
         for one in self.origins.fields.papers[own].derived:
             if isinstance(one.how, Each):  # its rows are filled in where those are that they are made of
                 rows = zip(_rows_in(_at(self.context, one.how.rows)), _rows_in(self.context[one.name]), strict=False)
                 found |= {id(made): found[id(row)] for row, made in rows if id(row) in found}
         return found
+
+    def _collect_shared(self, found: dict[int, str]) -> None:
+        """Note the rows of the shared values that were computed since the last call. No other can be on the page."""
+        for name in self.origins.fields.shared.keys() & self.context.keys():
+            shared, seen = self.context[name], self._collected.setdefault(name, set())
+            is_lazy = isinstance(shared, LazyRecord)
+            computed = self.graph.get_shared(name).list_computed() if is_lazy else [name]
+            if keys := [key for key in computed if key not in seen]:
+                seen.update(keys)
+                _collect({key: shared[key] for key in keys} if is_lazy else shared, f"isian.{name}", found)
 
     def paper(self, name: str) -> str:
         """Where a case says what a paper reads: of itself, or of the latest of another kind."""
@@ -222,6 +235,7 @@ class Binder:
 
     def _place_of(self, record: Mapping[str, Any]) -> str:
         """That of a row, or of one made of it: such a row holds the same records."""
+        self._collect_shared(self._records)
         if id(record) in self._records:
             return self._records[id(record)]
         held = (self._records.get(id(part), "") for part in record.values() if isinstance(part, Mapping))

@@ -108,7 +108,7 @@ def form_of(case: Case, result: Result, profile: Profile, regulation: Regulation
     made = ready_paper(case, result, profile, paper)
     origins = Origins(case, profile, made.production, made.context["tanggal"])
     signers = find_signers(case, profile, made.production, origins.day)
-    binder, printed = Binder(origins, made.context), list[Bound]()
+    binder, printed = Binder(origins, made.context, made.values), list[Bound]()
     if made.compiled.needs_docxtpl:  # a computed value has no one field to type it in
         printouts = made.compiled.printouts(first=0)
     else:

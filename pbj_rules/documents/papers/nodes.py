@@ -47,6 +47,11 @@ class Node(ABC):
         """Return a value before its formula: as the case states it, else as usual, else a blank."""
         return self._memo.get((name,), self._mark_given, name) if name in self._order else self.read(name)
 
+    def list_computed(self) -> list[str]:
+        """Return the names of the values that something has read so far."""
+        known = self._memo.known
+        return [name for name in self.names if name in known]
+
     def calculate(self, name: str) -> Any:
         """Return what a formula gives, whatever is stated in its place."""
         formula = self._derived[at := self._order[name]]

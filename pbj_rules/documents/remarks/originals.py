@@ -109,7 +109,7 @@ def render_original(state: CaseReference, made: Ready) -> Original:
 
 def _render_marked(made: Ready, origins: Origins, code: str) -> tuple[dict[str, bytes], Printout, list[Bound]]:
     """A docxtpl template may compute with what it printed; if marks then alter the text, its values stay unmarked."""
-    binder, printed = _PriceBinder(origins, made.context), list[Bound]()
+    binder, printed = _PriceBinder(origins, made.context, made.values), list[Bound]()
     marking = {part.name: FormPrintout(part.sites, binder, printed) for part in made.compiled.parts}
     marking[BODY].first = _FIRST_ANCHOR
     with suppress(InputError):
