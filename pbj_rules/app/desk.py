@@ -18,14 +18,24 @@ from pbj_rules.app.packages.copies import copy_of, draft_of
 from pbj_rules.app.packages.issued import IssuedCopy
 from pbj_rules.app.packages.listing import PAGE_SIZE, PackageList, build_filter, list_packages
 from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.refusals import NotAllowedError
 from pbj_rules.app.permissions.access import GROUP, Access
 from pbj_rules.app.permissions.loading import StaleError, UnknownPackageError, load_case
 from pbj_rules.app.permissions.redaction import hide_reasons
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.records.attachments import Attachments
+from pbj_rules.app.records.events import read_events
 from pbj_rules.app.records.numbers import Numbers
 from pbj_rules.app.workflow.beginning import begin_package, new_package
-from pbj_rules.app.workflow.changes import fill_package, issue_paper, move_to_current_rules, save_change, undo_change
+from pbj_rules.app.workflow.changes import (
+    fill_package,
+    issue_paper,
+    move_to_current_rules,
+    require_visit,
+    save_change,
+    save_patch,
+    undo_change,
+)
 from pbj_rules.app.workflow.closing import Closing
 from pbj_rules.app.workflow.corrections import Corrections
 from pbj_rules.app.workflow.decided import Consequences, consequences
@@ -47,14 +57,16 @@ from pbj_rules.documents.schedule.export import export_schedule
 from pbj_rules.documents.verification.verifying import Verification
 from pbj_rules.engine.case.model import Case
 from pbj_rules.errors import InputError
-from pbj_rules.inputs.places import with_values
+from pbj_rules.inputs.places import flatten_merge_patch, with_values
 from pbj_rules.office.backup import Inventory, back_up
 from pbj_rules.office.model import Office, Offices
 from pbj_rules.office.series import SeriesReport, add_unit_name, continue_series, report_series, waive_originals
 from pbj_rules.office.store.access import Membership
+from pbj_rules.office.store.events import Event, EventPage
 from pbj_rules.office.store.lookup import Match, list_cancelled
 from pbj_rules.office.store.package_list.listing import Filter
 from pbj_rules.office.store.register_json import format_register
+from pbj_rules.office.store.requests import KeyedRequest
 from pbj_rules.office.verification import Verifier
 
 if TYPE_CHECKING:
@@ -76,6 +88,7 @@ class Desk(Session):
     In every method, ``number`` is a package's id, ``12`` or the HTTP API's ``"12"`` (else UnknownPackageError),
     and ``who`` is the name for the history.
     ``seen`` is the revision that the caller read; if the package has changed since, StaleError is raised.
+    ``key`` is an idempotency key: a call that is repeated with it changes nothing and returns the package.
     An act that the caller may not do raises NotAllowedError; see `as_account`.
     """
 
@@ -255,6 +268,21 @@ class Desk(Session):
             visible = (stored for stored in access.kept.cases.all() if access.sees(stored.file))
             return tuple(access.view(Package(stored, access.office)) for stored in visible)
 
+    def events(self, after: str | None = None, limit: int = PAGE_SIZE) -> EventPage:
+        """Return what happened after a cursor, oldest first, at most 1,000 events. Raises InputError."""
+        with self.open_access() as access:
+            return read_events(access, after, limit)
+
+    def on_event(self, callback: Callable[[Event], object]) -> Callable[[], None]:
+        """Call ``callback`` with each event that this process commits. Return the function that stops it.
+
+        It runs in the thread of the act, after the commit. An exception is logged and does not fail the act.
+        It hears of every package, so a desk of `as_account` raises NotAllowedError.
+        """
+        if self.login:
+            raise NotAllowedError.of("callback menerima peristiwa semua paket, jadi tidak untuk satu akun")
+        return self.office().store.on_event(callback)
+
     def back_up(self, file: str | PathLike[str]) -> Inventory:
         """Write a verified backup of the whole office to a new file; see `pbj_rules.back_up`."""
         return back_up(self._require_manager().office, file)
@@ -263,9 +291,28 @@ class Desk(Session):
         """Store a case, mapping or case file. Raises InputError; DuplicatePackageError if its name is taken."""
         return begin_package(self, file, who)
 
-    def fill(self, number: int | str, who: str, values: Mapping[str, Any], seen: int | None = None) -> Package:
-        """Set values by their path in the case file; None removes one. Raises InputError."""
-        return self.fill_by(number, who, lambda package: complete_failed_bids(package, values), seen)
+    def fill(
+        self,
+        number: int | str,
+        who: str,
+        values: Mapping[str, Any],
+        seen: int | None = None,
+        *,
+        merge: bool = False,
+        key: str | None = None,
+    ) -> Package:
+        """Set values by their path in the case file; None removes one. Raises InputError.
+
+        Indexes refer to the case as it was. An object replaces the old one, and `Package.warnings` names what that
+        drops. With ``merge``, ``values`` is a JSON merge patch (RFC 7386) instead.
+        """
+
+        def change(access: Access, package: Package) -> Package:
+            shown = access.view(package)
+            by_place = flatten_merge_patch(shown.stored.file, values) if merge else values
+            return save_patch(access, package, self.now(), complete_failed_bids(shown, by_place))
+
+        return self.edit_once(number, who, seen, KeyedRequest.parse(key, "isi", merge, values), change)
 
     def fill_by(
         self, number: int | str, who: str, values: Callable[[Package], Mapping[str, Any]], seen: int | None = None
@@ -273,26 +320,51 @@ class Desk(Session):
         """The same with values that follow from the package, which nobody else changes meanwhile."""
         return fill_package(self, number, who, values, seen)
 
-    def answer(self, number: int | str, who: str, fact: str, value: Any, seen: int | None = None) -> Package:
-        """Answer a question that the package waits for. Raises InputError."""
-        with self.edit(number, who, seen) as (access, package):
+    def answer(
+        self,
+        number: int | str,
+        who: str,
+        fact: str,
+        value: Any,
+        seen: int | None = None,
+        *,
+        visit: int | None = None,
+        key: str | None = None,
+    ) -> Package:
+        """Answer a question that the package waits for; ``visit`` is its ``kunjungan``. Raises InputError."""
+
+        def change(access: Access, package: Package) -> Package:
+            if visit is not None:
+                require_visit(package, fact, visit)
             return save_change(access, package, self.now(), package.office.engine.answer(package.file, fact, value))
 
+        return self.edit_once(number, who, seen, KeyedRequest.parse(key, "jawab", fact, visit, value), change)
+
     def reconsider(
-        self, number: int | str, who: str, fact: str, visit: int, value: Any, seen: int | None = None
+        self,
+        number: int | str,
+        who: str,
+        fact: str,
+        visit: int,
+        value: Any,
+        seen: int | None = None,
+        *,
+        key: str | None = None,
     ) -> Package:
         """Change the answer of a visit, counted from 1, and drop those of later visits. Raises InputError."""
 
-        with self.edit(number, who, seen) as (access, package):
+        def change(access: Access, package: Package) -> Package:
             case = package.office.engine.answer(asked_again(package, fact, visit).before, fact, value)
             return save_change(access, package, self.now(), case)
 
-    def undo(self, number: int | str, who: str, seen: int | None = None) -> Package:
+        return self.edit_once(number, who, seen, KeyedRequest.parse(key, "ubah", fact, visit, value), change)
+
+    def undo(self, number: int | str, who: str, seen: int | None = None, *, key: str | None = None) -> Package:
         """Undo the latest change by ``who`` that still stands. The undo is recorded as a new change.
 
         Raises InputError where there is none, or where it was changed again since.
         """
-        return undo_change(self, number, who, seen)
+        return undo_change(self, number, who, seen, key)
 
     def issue(self, number: int | str, who: str, paper: str, seen: int | None = None) -> Paper:
         """Number and store a final paper. One issued before is returned unchanged. Raises InputError."""

@@ -7,28 +7,87 @@ from collections.abc import Iterator, Mapping
 from copy import deepcopy
 from datetime import date
 from functools import lru_cache
-from typing import Any, Final
+from typing import Any, Final, TypeAlias
 
 from pbj_rules.errors import InputError, Problem
 
-__all__ = ["copy_values", "steps_to", "strip_indexes", "value_at", "values_at_places", "with_values"]
+__all__ = [
+    "copy_values",
+    "flatten_merge_patch",
+    "list_dropped",
+    "steps_to",
+    "strip_indexes",
+    "value_at",
+    "values_at_places",
+    "with_values",
+]
 
 _PLACE: Final = re.compile(r"[^.\[\]]+(?:\[[1-9][0-9]{0,3}\])*(?:\.[^.\[\]]+(?:\[[1-9][0-9]{0,3}\])*)*")
 _STEP: Final = re.compile(r"\[?[^.\[\]]+")
 _IMMUTABLE: Final = frozenset({str, int, bool, date, type(None)})
+_REMOVED: Final = object()  # keeps a removed row's position until all values are set
+_Steps: TypeAlias = tuple[str | int, ...]
 
 
 def with_values(file: Mapping[str, Any], values: Mapping[str, Any]) -> dict[str, Any]:
     """Return a copy of a case mapping with values set by path, such as ``penyedia[2].npwp``.
 
-    None removes a value. Missing parents are created; a single record counts as a list of one. Raises InputError for
-    each invalid path.
+    None removes a value. Missing parents are created; a single record counts as a list of one. Every index refers to
+    the case as it was, so the order of the paths does not matter. Raises InputError for each invalid path, and for
+    two that contradict each other.
+
+    >>> with_values({"a": ["A", "B", "C"]}, {"a[1]": None, "a[2]": "b", "a[4]": "D"})
+    {'a': ['b', 'C', 'D']}
     """
     made: dict[str, Any] = copy_values(dict(file))
-    problems = [problem for place, value in values.items() if (problem := _put(made, place, value)) is not None]
+    problems: list[Problem] = []
+    shortened: list[list[Any]] = []
+    plan, parents = _plan_order(tuple(values))
+    for place, outer in plan:
+        value = values[place]
+        if outer and (others := [one for one in outer if _contradicts(file, one, values[one], place, value)]):
+            message, remedy = f"bertentangan dengan `{others[0]}` dalam perubahan yang sama", "kirim salah satunya saja"
+            problems.append(Problem(message, path=place, remedy=remedy, kode="perubahan-bertentangan"))
+        elif value is None and outer:  # it is absent already, or the two would contradict
+            continue
+        elif problem := _put(made, place, copy_values(value) if place in parents else value, shortened):
+            problems.append(problem)
     if problems:
         raise InputError(problems)
+    for rows in shortened:
+        rows[:] = [row for row in rows if row is not _REMOVED]
     return made
+
+
+def flatten_merge_patch(target: Mapping[str, Any], patch: Mapping[str, Any], parent: str = "") -> dict[str, Any]:
+    """Return the values by path that have the effect of a JSON merge patch (RFC 7386). Raises InputError."""
+    values: dict[str, Any] = {}
+    for name, value in patch.items():
+        place, old = f"{parent}{name}", target.get(name)
+        if steps_to(str(name)) != (name,):
+            message, expected = "kunci ini tidak dikenal", 'objek bersarang, mis. `{"paket": {"lokasi": "Paringin"}}`'
+            raise InputError.of(message, path=place[:200], expected=expected, kode="kunci-tidak-dikenal")
+        if isinstance(value, Mapping) and isinstance(old, Mapping):
+            values |= flatten_merge_patch(old, value, f"{place}.")
+        else:
+            values[place] = _strip_nulls(value)
+    return values
+
+
+def list_dropped(file: Mapping[str, Any], values: Mapping[str, Any]) -> dict[str, list[str]]:
+    """Return, for each object or table that ``values`` replaces, the places in it that the new one lacks."""
+    named = {_normalize(steps_to(place)) for place in values}
+    dropped: dict[str, list[str]] = {}
+    for place, new in values.items():
+        old, depth = value_at(file, place), len(_normalize(steps_to(place)))
+        if new is None or not any(isinstance(one, Mapping) for one in (old if isinstance(old, list) else [old])):
+            continue
+        for inner, value in values_at_places(old, place):
+            steps = _normalize(steps_to(inner))
+            is_named = any(steps[:end] in named for end in range(depth + 1, len(steps) + 1))
+            if value not in (None, {}, []) and not is_named and _follow(new, steps[depth:]) in (None, "", {}, []):
+                dropped.setdefault(place, []).append(inner)
+    return dropped
 
 
 def copy_values(value: Any) -> Any:
@@ -62,7 +121,10 @@ def strip_indexes(place: str) -> str:
 def value_at(file: Mapping[str, Any], place: str) -> Any:
     """What a file says at a place; None where it says nothing."""
     steps = steps_to(place)
-    found: Any = file if steps else None
+    return _follow(file, steps) if steps else None
+
+
+def _follow(found: Any, steps: _Steps) -> Any:
     for step in steps:
         if isinstance(step, int):
             rows = found if isinstance(found, (list, tuple)) else [found]  # one record is a list of one
@@ -86,8 +148,60 @@ def values_at_places(value: Any, place: str = "", *, beside: Any = None) -> Iter
         yield place, value
 
 
-def _put(file: dict[str, Any], place: str, value: Any) -> Problem | None:
-    """Puts one value in its place, or tells why it has none."""
+def _strip_nulls(value: Any) -> Any:
+    if not isinstance(value, Mapping):
+        return value
+    return {name: _strip_nulls(part) for name, part in value.items() if part is not None}
+
+
+def _normalize(steps: _Steps) -> _Steps:
+    """Spell every record as the first of a list, so that ``a.b`` and ``a[1].b`` compare equal."""
+    spelled: list[str | int] = []
+    for step in steps:
+        spelled += (0, step) if spelled and isinstance(step, str) and isinstance(spelled[-1], str) else (step,)
+    return tuple(spelled)
+
+
+@lru_cache(maxsize=32)  # every row of a batch has the same columns
+def _plan_order(places: tuple[str, ...]) -> tuple[tuple[tuple[str, tuple[str, ...]], ...], frozenset[str]]:
+    """Return each place with the others that contain or equal it, parents first and rows ascending; and the parents."""
+    paths = {place: _normalize(steps_to(place)) for place in places}
+    first_seen: dict[_Steps, int] = {}
+
+    def rank(place: str) -> list[int]:
+        steps = paths[place]
+        return [
+            step if isinstance(step, int) else first_seen.setdefault(steps[:end], len(first_seen))
+            for end, step in enumerate(steps, 1)
+        ]
+
+    earlier: dict[_Steps, list[str]] = {}
+    plan = []
+    for place in sorted(places, key=rank):
+        steps = paths[place]
+        plan.append((place, tuple(one for end in range(len(steps)) for one in earlier.get(steps[: end + 1], ()))))
+        earlier.setdefault(steps, []).append(place)
+    return tuple(plan), frozenset(one for _, outer in plan for one in outer)
+
+
+def _contradicts(file: Mapping[str, Any], outer: str, whole: Any, inner: str, value: Any) -> bool:
+    """A path may add to the value that another path sets around it, but not alter it."""
+    steps, depth = _normalize(steps_to(inner)), len(_normalize(steps_to(outer)))
+    if whole is None or depth == len(steps):
+        return bool(whole != value)
+    for end in range(depth, len(steps)):
+        part = _follow(whole, steps[depth:end])
+        if isinstance(steps[end], str) and not isinstance(part, Mapping | None):
+            return True
+        # An index names a row of the old list, and the new list may have another row there.
+        is_row = isinstance(steps[end], int) and isinstance(_follow(file, steps[:end]), list)
+        if is_row and _follow(file, steps[: end + 1]) not in (None, _follow(part, steps[end : end + 1])):
+            return True
+    return _follow(whole, steps[depth:]) not in (None, value)
+
+
+def _put(file: dict[str, Any], place: str, value: Any, shortened: list[list[Any]]) -> Problem | None:
+    """Set one value, or return why it has no place. A list that is to lose a row is added to ``shortened``."""
     steps = steps_to(place)
     if not steps:
         expected = "tempat seperti `isian.hps.nomor` atau `penyedia[2].npwp`"
@@ -103,6 +217,13 @@ def _put(file: dict[str, Any], place: str, value: Any) -> Problem | None:
         if holder is None:
             expected = "butir yang ada, atau yang berikutnya"
             return Problem("daftarnya tidak sepanjang itu", path=place, expected=expected, kode="kunci-tidak-dikenal")
+    if value is None and isinstance(key, int):
+        if key == len(holder):
+            return Problem(
+                "daftarnya tidak sepanjang itu", path=place, expected="butir yang ada", kode="kunci-tidak-dikenal"
+            )
+        value = _REMOVED
+        shortened.append(holder)
     _set(holder, key, value)
     return None
 
@@ -129,7 +250,5 @@ def _set(holder: Any, key: str | int, value: Any) -> None:
         holder.append(value)
     elif value is not None:
         holder[key] = value
-    elif isinstance(key, int):
-        del holder[key]
     else:
         holder.pop(key, None)

@@ -20,6 +20,7 @@ from pbj_rules.office.binding import Binding, PaperKey
 from pbj_rules.office.bound_issuing import issue_bound
 from pbj_rules.office.store import Change, Numbering, StoredCase
 from pbj_rules.office.store.cases import CaseFiles
+from pbj_rules.office.store.events import LIBRARY
 
 if TYPE_CHECKING:
     from pbj_rules.office.model import Office
@@ -29,7 +30,6 @@ __all__ = ["Authorize", "IssueRecord", "fix_days", "issue_stored", "read_stored"
 
 _ADOPTED: Final = "naskah-lama"
 _SHOWN: Final = 10  # differences
-_LIBRARY: Final = "program (pustaka Python)"
 
 
 @frozen
@@ -84,6 +84,8 @@ def issue_stored(
     wanted, made = chosen(own.productions, only, own.typed.kasus), {(one.id, one.number) for one in own.productions}
     names = {key: "{}.{}".format(*key) if (key[0], 2) in made else key[0] for key in sorted(wanted)}
     records = {key: (authorize or _record_library)(name) for key, name in names.items()}
+    if issuer := next(iter(records.values()), None):
+        numbers = evolve(numbers, who=issuer.who, when=issuer.when)
     with numbers.connection.begin_nested():  # a caller may catch an error and go on with its transaction
         papers = issue_bound(own, only, numbers, originals)
         adopted, new = {one.code for one in originals}, numbers.issued_in(stored.id)[len(before) :]
@@ -128,7 +130,7 @@ def _record(
 
 
 def _record_library(paper: str) -> IssueRecord:
-    return IssueRecord(paper, _LIBRARY, datetime.now().astimezone())
+    return IssueRecord(paper, LIBRARY, datetime.now().astimezone())
 
 
 def _asks_new(

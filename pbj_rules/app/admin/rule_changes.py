@@ -145,12 +145,9 @@ class RuleChanges:
             yield access
 
     def _record(self, access: Access, record: Mapping[str, Any], state: str, reason: str = "") -> None:
-        event = {
-            "keadaan": state,
-            "oleh": access.who,
-            "kapan": self._session.now().isoformat(),
-            "alasan": reason or None,
-        }
+        now = self._session.now()
+        event = {"keadaan": state, "oleh": access.who, "kapan": now.isoformat(), "alasan": reason or None}
+        access.kept.events.add(f"aturan-{state}", access.who, now, details={"usulan": str(record["id"])})
         access.kept.rule_changes.update(record["id"], {"riwayat": [*record["riwayat"], event]})
 
 

@@ -83,8 +83,10 @@ class Filling:
                     raise _unknown(row)
                 if number > len(table.parts) + bool(add) or (remove and revision != str(package.revision)):
                     raise StaleError
-                if not add or number > len(table.parts):
-                    found[row] = {} if add else None
+                if not add:  # what was typed in the row goes with it
+                    found = {place: value for place, value in found.items() if not place.startswith(row)} | {row: None}
+                elif number > len(table.parts):
+                    found[row] = {}
             return found
 
         self._fill(values)

@@ -80,7 +80,7 @@ class Package:
     """A stored case, read under the rules that it is pinned to.
 
     ``home``: its office with today's rules. ``read``: what its file says, for whoever has just read it.
-    ``moved``: warnings on the dates that the change which returned it has moved.
+    ``moved``: warnings of the change that returned it, on the dates that it moved and the values that it dropped.
     """
 
     stored: StoredCase

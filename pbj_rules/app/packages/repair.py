@@ -32,5 +32,5 @@ def parse_corrections(file: Mapping[str, Any], texts: Mapping[str, str], removed
     """Return the changed values by place. The case reader parses the texts; an empty one removes its value."""
     shown = list_suspects(file, list(texts))
     changed = {place: text.strip() or None for place, text in texts.items() if text != shown.get(place)}
-    # From the last row to the first, so that removing one does not move the others.
-    return dict(reversed(changed.items())) | dict.fromkeys(reversed(removed))
+    gone = tuple(f"{place}{mark}" for place in removed for mark in ".[")
+    return {place: text for place, text in changed.items() if not place.startswith(gone)} | dict.fromkeys(removed)

@@ -7,7 +7,7 @@ from contextlib import contextmanager, suppress
 from datetime import datetime
 from typing import Any
 
-from attrs import field, frozen
+from attrs import evolve, field, frozen
 
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.summaries import save_summary
@@ -18,6 +18,7 @@ from pbj_rules.engine.case.model import Case
 from pbj_rules.errors import InputError
 from pbj_rules.office.model import Office
 from pbj_rules.office.store import Change, Kept
+from pbj_rules.office.store.requests import KeyedRequest
 from pbj_rules.office.stored_issuing import require_open
 
 __all__ = ["Session", "store_recovered"]
@@ -78,13 +79,33 @@ class Session:
         self, number: int | str, who: str, seen: int | None, *, even_closed: bool = False, right: str = "mengisi"
     ) -> Iterator[tuple[Access, Package]]:
         """Take the write lock and yield the whole package. An error rolls everything back."""
-        with self.open_access(who, right, write=True) as access:
-            package = Package(load_visible(access, number, seen), access.office)
-            if not even_closed:
-                require_open(package.stored)
-            with access.redact_errors(package):
-                store_recovered(access.kept, package)
-                yield access, package
+        with (
+            self.open_access(who, right, write=True) as access,
+            _open_package(access, number, seen, even_closed=even_closed) as package,
+        ):
+            yield access, package
+
+    def edit_once(
+        self,
+        number: int | str,
+        who: str,
+        seen: int | None,
+        request: KeyedRequest | None,
+        change: Callable[[Access, Package], Package],
+    ) -> Package:
+        """Run ``change`` as in `edit`. If the caller made this request before, return the package as it is now."""
+        with self.open_access(who, "mengisi", write=True) as access:
+            if request is not None:  # first, as the earlier attempt has made ``seen`` stale
+                stored = load_visible(access, number)
+                caller = f"akun:{access.account.id}" if access.account else f"nama:{access.who}"
+                requests = access.kept.requests(stored.id, caller)
+                if (warnings := requests.find(request)) is not None:
+                    return evolve(access.view(Package(stored, access.office)), moved=warnings)
+            with _open_package(access, number, seen) as package:
+                changed = change(access, package)
+            if request is not None:
+                requests.add(request, changed.moved)
+            return changed
 
     def record_act(
         self,
@@ -112,6 +133,18 @@ class Session:
         else:
             stored = cases.change(package.stored, case, access.who, self.now(), act=act, details=details, **note)
         return access.view(save_summary(access.kept, Package(stored, access.office)))
+
+
+@contextmanager
+def _open_package(
+    access: Access, number: int | str, seen: int | None, *, even_closed: bool = False
+) -> Iterator[Package]:
+    package = Package(load_visible(access, number, seen), access.office)
+    if not even_closed:
+        require_open(package.stored)
+    with access.redact_errors(package):
+        store_recovered(access.kept, package)
+        yield package
 
 
 def store_recovered(kept: Kept, package: Package) -> None:

@@ -22,7 +22,7 @@ from pbj_rules.app.records.versions import list_versions
 from pbj_rules.app.workflow.changes import save_values
 from pbj_rules.app.workflow.date_warnings import list_date_warnings
 from pbj_rules.app.workflow.drafts import find_name
-from pbj_rules.app.workflow.tables import keep_other_rows
+from pbj_rules.app.workflow.tables import apply_values
 from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.documents.papers.rendering import ready_paper
 from pbj_rules.documents.remarks.model import Remark, Returned, shorten
@@ -30,7 +30,6 @@ from pbj_rules.documents.remarks.originals import Original, render_original
 from pbj_rules.documents.remarks.reader import read_returned
 from pbj_rules.errors import InputError, Refusal
 from pbj_rules.inputs import node_from_python
-from pbj_rules.inputs.places import with_values
 from pbj_rules.inputs.shapes import Text, parse_shape
 
 __all__ = ["MAX_TEXT", "Remarks"]
@@ -102,7 +101,7 @@ class Remarks:
             with Refusal():  # accepting says why a value cannot be used
                 place = remark.sumber[0].tempat
                 values = Filling(self.session, package.id, remark.formulir, "").plan(package, {place: remark.usulan})
-                stored = evolve(package.stored, file=with_values(package.file, keep_other_rows(package, values)))
+                stored = evolve(package.stored, file=apply_values(package, values))
                 after = Package(stored, package.home, view=("usulan",), left=package.left)
                 contradicted = [one.pesan for one in after.pending if one.perubahan and one not in package.pending]
                 if warnings := (*contradicted, *list_date_warnings(package, after)):

@@ -15,15 +15,40 @@ from pbj_rules.app.web.describing import OUTAGE, READING, WORD, WRITING, descrip
 from pbj_rules.app.web.files import describe_download
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import read_text
-from pbj_rules.inputs.shapes import Anything, Field, MapOf, Record, Shape, Text, parse_shape
+from pbj_rules.inputs.shapes import Anything, Field, Integer, MapOf, Record, Shape, Text, parse_shape
 
-__all__ = ["ROUTES", "Draft", "Seen", "SeenRevision", "parse_body", "parse_revision", "respond_with", "sent"]
+__all__ = [
+    "ROUTES",
+    "Draft",
+    "RetryKey",
+    "Seen",
+    "SeenRevision",
+    "parse_body",
+    "parse_revision",
+    "respond_with",
+    "sent",
+]
 
 ROUTES: Final = APIRouter(prefix="/api")
 _VALUES: Final = MapOf(Anything())
 _ANSWER: Final = Record(
-    {"fakta": Field(Text(), True, "yang ditanyakan"), "nilai": Field(Anything(), True, "jawabannya")}
+    {
+        "fakta": Field(Text(), True, "yang ditanyakan"),
+        "nilai": Field(Anything(), True, "jawabannya"),
+        "kunjungan": Field(Integer(1, 1_000_000), False, "dari pertanyaannya; 409 bila kunjungan lain yang ditanyakan"),
+    }
 )
+_MERGE_PATCH: Final = "application/merge-patch+json"
+_PATCH_BODY: Final = {
+    "requestBody": {
+        "required": True,
+        "content": {media: {"schema": _VALUES.schema()} for media in ("application/json", _MERGE_PATCH)},
+    }
+}
+RetryKey = Annotated[
+    str | None,
+    Header(alias="Idempotency-Key", description="1-255 karakter ASCII; ulangannya tidak mengubah apa pun"),
+]
 Seen = Annotated[str | None, Header(alias="If-Match", description="ETag yang terakhir dilihat")]
 Draft = Annotated[bool, Query(description="konsepnya, juga bila naskah itu sudah terbit: konsep koreksinya")]
 
@@ -78,20 +103,35 @@ def state(request: Request, _: Asking, kasus: int) -> JSONResponse:
     return respond_with(desk_of(request).package(kasus))
 
 
-@ROUTES.patch("/kasus/{kasus}", responses=gives("paket") | WRITING, openapi_extra=takes(_VALUES.schema()))
+@ROUTES.patch("/kasus/{kasus}", responses=gives("paket") | WRITING, openapi_extra=_PATCH_BODY)
 def fill(
-    request: Request, who: Asking, kasus: int, values: Annotated[dict[str, Any], sent(_VALUES)], seen: SeenRevision
+    request: Request,
+    who: Asking,
+    kasus: int,
+    values: Annotated[dict[str, Any], sent(_VALUES)],
+    seen: SeenRevision,
+    key: RetryKey = None,
 ) -> JSONResponse:
-    """Puts values in their places in the case file; null takes away what stands there."""
-    return respond_with(desk_of(request).fill(kasus, who.name, values, seen))
+    """Set values by path; null removes one. Indexes refer to the case as it was, and an object replaces the old one.
+
+    As `application/merge-patch+json`, the body is merged into the case instead (RFC 7386).
+    """
+    merge = request.headers.get("content-type", "").partition(";")[0].strip().lower() == _MERGE_PATCH
+    return respond_with(desk_of(request).fill(kasus, who.name, values, seen, merge=merge, key=key))
 
 
 @ROUTES.post("/kasus/{kasus}/jawaban", responses=gives("paket") | WRITING, openapi_extra=takes(_ANSWER.schema()))
 def answer(
-    request: Request, who: Asking, kasus: int, given: Annotated[dict[str, Any], sent(_ANSWER)], seen: SeenRevision
+    request: Request,
+    who: Asking,
+    kasus: int,
+    given: Annotated[dict[str, Any], sent(_ANSWER)],
+    seen: SeenRevision,
+    key: RetryKey = None,
 ) -> JSONResponse:
     """Answers a question."""
-    return respond_with(desk_of(request).answer(kasus, who.name, given["fakta"], given["nilai"], seen))
+    fact, value, visit = given["fakta"], given["nilai"], given.get("kunjungan")
+    return respond_with(desk_of(request).answer(kasus, who.name, fact, value, seen, visit=visit, key=key))
 
 
 @ROUTES.get("/kasus/{kasus}/naskah/{paper}.docx", **describe_download(WORD))

@@ -21,15 +21,16 @@ from pbj_rules.app.workflow.follow_ups import apply_follow_ups
 from pbj_rules.app.workflow.impact import preview_impact
 from pbj_rules.app.workflow.known_values import carry_values
 from pbj_rules.app.workflow.rounds import ROUND_ACTS
-from pbj_rules.app.workflow.tables import keep_other_rows
+from pbj_rules.app.workflow.tables import apply_values
 from pbj_rules.documents.papers.issuing import describe_missing_original
 from pbj_rules.documents.papers.rendering import Paper
 from pbj_rules.engine.case.model import Case
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.inputs.places import values_at_places, with_values
+from pbj_rules.inputs.places import list_dropped, values_at_places, with_values
 from pbj_rules.office.date_doubts import require_confirmed_date
 from pbj_rules.office.model import Office
 from pbj_rules.office.store import Change, Kept, StoredCase
+from pbj_rules.office.store.requests import KeyedRequest
 from pbj_rules.office.stored_issuing import Authorize, IssueRecord
 
 __all__ = [
@@ -37,7 +38,9 @@ __all__ = [
     "issue_paper",
     "move_to_current_rules",
     "open_for_command",
+    "require_visit",
     "save_change",
+    "save_patch",
     "save_values",
     "undo_change",
 ]
@@ -58,8 +61,28 @@ def fill_package(
 def save_values(access: Access, package: Package, now: datetime, values: Mapping[str, Any]) -> Package:
     """Set values by their places, inside `Session.edit`. The rest of a proposed table stays."""
     access.refuse_secrets(package.stored, values)
-    file = with_values(package.file, keep_other_rows(package, values))
+    file = apply_values(package, values)
     return save_change(access, package, now, carry_values(package, file, lambda: access.kept.cases.history(package.id)))
+
+
+def save_patch(access: Access, package: Package, now: datetime, values: Mapping[str, Any]) -> Package:
+    """Save a program's values, with a warning for each object that they replace by one with fewer values."""
+    saved = save_values(access, package, now, values)
+    dropped = list_dropped(access.find_redaction(package.stored).redact_case(package.stored).file, values)
+    warnings = [
+        f"`{place}` diganti seluruhnya, sehingga ini terhapus: {', '.join(map('`{}`'.format, lost))}."
+        for place, lost in dropped.items()
+    ]
+    return evolve(saved, moved=(*saved.moved, *warnings)) if warnings else saved
+
+
+def require_visit(package: Package, fact: str, visit: int) -> None:
+    """Raise InputError if a fact is asked for another visit than this one."""
+    for asked in package.office.engine.questions(package.typed, optional=True):
+        if asked.fakta == fact and asked.kunjungan != visit:
+            message = f"kunjungan {visit} dari fakta `{fact}` tidak ditanyakan sekarang"
+            expected = f"kunjungan {asked.kunjungan}"
+            raise InputError.of(message, path="kunjungan", expected=expected, kode="fakta-tidak-ditanyakan")
 
 
 def save_change(access: Access, before: Package, now: datetime, case: Case, undoes: int | None = None) -> Package:
@@ -82,9 +105,12 @@ def save_change(access: Access, before: Package, now: datetime, case: Case, undo
     return evolve(shown, moved=moved) if (moved := list_date_warnings(before, after)) else shown
 
 
-def undo_change(session: Session, number: int | str, who: str, seen: int | None = None) -> Package:
+def undo_change(
+    session: Session, number: int | str, who: str, seen: int | None = None, key: str | None = None
+) -> Package:
     """Undo the caller's latest change that still stands."""
-    with session.edit(number, who, seen) as (access, package):
+
+    def undo(access: Access, package: Package) -> Package:
         stored, history = package.stored, access.kept.cases.history(package.id)
         change = _to_undo(history, access.who)
         places = dict(values_at_places(stored.file))
@@ -93,6 +119,8 @@ def undo_change(session: Session, number: int | str, who: str, seen: int | None 
         before = with_values({}, {place: value for place, value in places.items() if value is not None})
         case = Package(evolve(stored, file=before), access.office).typed
         return save_change(access, package, session.now(), case, undoes=change.revision)
+
+    return session.edit_once(number, who, seen, KeyedRequest.parse(key, "urung"), undo)
 
 
 def issue_paper(

@@ -43,7 +43,8 @@ def plan_restart(package: Package, step: Step, today: date) -> Restart:
         edits = [one for one in value_at(old, EDITS) or () if (one.get("kunjungan") or 1) <= visits[one.get("baris")]]
         values = {"isian.jadwal": {}, EDITS: edits or None, **values}
         values |= _propose_dates(package, step, today)
-    file = with_values(file, {**values, **step.isi})
+    for place, value in {**values, **step.isi}.items():  # one by one, as a later value may overrule part of an earlier
+        file = with_values(file, {place: value})
     for place in (*load_endings().hapus, *step.hapus):
         _remove(file, place.split("."))
     prepared = package.office.prepare(file)

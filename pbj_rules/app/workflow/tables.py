@@ -19,19 +19,19 @@ from pbj_rules.documents.tables.layout import Role
 from pbj_rules.engine.case.model import Case, written_value
 from pbj_rules.engine.case.terms import TEAM, list_people
 from pbj_rules.errors import Refusal
-from pbj_rules.inputs.places import steps_to, value_at
+from pbj_rules.inputs.places import steps_to, value_at, with_values
 from pbj_rules.values.formatting import angka, rupiah
 from pbj_rules.values.money import round_money
 
-__all__ = ["describe_table", "insert_row", "keep_other_rows", "list_rows"]
+__all__ = ["apply_values", "describe_table", "insert_row", "list_rows"]
 
 _INDEX: Final = re.compile(r"\[([0-9]+)\]")
 _PAPERS: Final = re.compile(r"isian\.[^.\[]+")
 _TABLE: Final = re.compile(r"isian\.([^.\[]+)(?:\[([0-9]+)\])?\.((\w+).*)")
 
 
-def keep_other_rows(package: Package, values: Mapping[str, Any]) -> dict[str, Any]:
-    """Return values by place, after the rows that must be in the file for them to change nothing else."""
+def apply_values(package: Package, values: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the file with values set by place, and with the proposed rows that their indexes refer to."""
     tables: dict[str, list[Any]] = {}
     for place in filter(steps_to, values):  # others are refused when they are set
         for index in _INDEX.finditer(place):
@@ -44,8 +44,11 @@ def keep_other_rows(package: Package, values: Mapping[str, Any]) -> dict[str, An
                 tables[of] = _link_rows(package, of)
             elif of not in tables:
                 tables[of] = list_rows(package, of)
-    file = package.stored.file
-    return {**{of: rows for of, rows in tables.items() if rows and rows != _wrap(value_at(file, of))}, **values}
+    file = package.file
+    for of in sorted(tables, key=len):  # a list before the tables in it
+        if tables[of] and tables[of] != _wrap(value_at(package.stored.file, of)):
+            file = with_values(file, {of: tables[of]})
+    return with_values(file, values)
 
 
 def list_rows(package: Package, of: str) -> list[Any]:

@@ -14,6 +14,7 @@ from pbj_rules.engine.case.model import Case
 from pbj_rules.errors import DuplicatePackageError, InputError, Problem
 from pbj_rules.inputs import UNPRINTABLE
 from pbj_rules.inputs.places import values_at_places
+from pbj_rules.office.store.events import EventLog
 from pbj_rules.office.store.numbers import Numbering
 from pbj_rules.office.store.package_list.listing import Listing
 from pbj_rules.office.store.tables import ACTS, CASES, CLOSED, FILES, HISTORY, PINS
@@ -85,6 +86,7 @@ class Change:
 
 
 _BEYOND: Final = 2**31  # the first id that no column holds; anybody may type one into an address
+_LOGGED_PLACES: Final = 100  # a pasted table changes thousands
 # Built once: every edit runs them, and building a statement costs more than running it.
 _ALL: Final = (
     select(FILES, PINS.c.aturan, CLOSED.c.keadaan, CLOSED.c.temuan)
@@ -123,6 +125,8 @@ class CaseFiles:
         if rules:
             self.connection.execute(insert(PINS), [{"kasus": one.id, "aturan": rules} for one in begun])
         Listing(self.connection).add({one.id: one.file for one in begun})
+        for one in begun:
+            self._log(one, "paket-dibuat", who, when)
         return begun
 
     def change(
@@ -155,6 +159,9 @@ class CaseFiles:
         self.connection.execute(_ADD_HISTORY, _changed(now, values, who, when, issued, undoes))
         self._write_act(now, act, reason, acting_for, details)
         self.connection.execute(_UPDATE, {"id": now.id, "revisi": now.revision, "isi": file})
+        if not issued:  # `Numbering` logs that
+            kind = act or ("perubahan-diurungkan" if undoes else "paket-diubah")
+            self._log(now, kind, who, when, list(values), undoes)
         return now
 
     def record(
@@ -172,7 +179,25 @@ class CaseFiles:
         self.connection.execute(_ADD_HISTORY, _changed(now, {}, who, when))
         self._write_act(now, act, reason, acting_for, details)
         self.connection.execute(_UPDATE, {"id": now.id, "revisi": now.revision})
+        self._log(now, act, who, when)
         return now
+
+    def _log(
+        self,
+        now: StoredCase,
+        kind: str,
+        who: str,
+        when: datetime,
+        places: Sequence[str] = (),
+        undoes: int | None = None,
+    ) -> None:
+        """Values and reasons stay in the history, which redacts them for each reader."""
+        details: dict[str, Any] = {"revisi": now.revision}
+        if 0 < len(places) <= _LOGGED_PLACES:
+            details["tempat"] = places
+        if undoes:
+            details["membatalkan"] = undoes
+        EventLog(self.connection).add(kind, who, when, now.id, details)
 
     def set_closed(self, stored: StoredCase, state: str, findings: Mapping[str, Any] | None = None) -> StoredCase:
         """Close a case, or reopen it with an empty state."""

@@ -7,9 +7,10 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
+from datetime import datetime
 from typing import TYPE_CHECKING, Any, Final
 
-from attrs import frozen
+from attrs import field, frozen
 from sqlalchemy import (
     ColumnElement,
     Connection,
@@ -27,10 +28,11 @@ from sqlalchemy import (
 from pbj_rules.documents.papers.letters import IssuedPaper, Letter, Package
 from pbj_rules.documents.papers.printed_values import PrintedValues
 from pbj_rules.errors import InputError
+from pbj_rules.office.store.events import LIBRARY, Event, EventLog, commit_events
 from pbj_rules.office.store.faults import not_a_store
 from pbj_rules.office.store.number_doubts import describe_doubts
 from pbj_rules.office.store.series import MISSING_ORIGINAL, describe_printed, find_next, match_series
-from pbj_rules.office.store.tables import CASES, ISSUED, ISSUED_VALUES, NUMBERS, PRINTED
+from pbj_rules.office.store.tables import CASES, FILES, ISSUED, ISSUED_VALUES, NUMBERS, PRINTED
 from pbj_rules.office.store.units import ensure_unit, find_unit, sync_profile
 
 if TYPE_CHECKING:
@@ -63,14 +65,19 @@ class Numbering:
     A paper is known by case name, paper id, how-manieth of its kind and what it corrects: to render it again gives
     the number it has. So a name belongs to one package or applicant: with another it is refused. Renaming a case
     makes its papers new ones.
+
+    ``who``, ``when``: for the event of each issued paper. ``committed``: receives the events that `keep` commits.
     """
 
     connection: Connection
+    who: str = field(default=LIBRARY, kw_only=True)
+    when: datetime | None = field(default=None, kw_only=True)
+    _committed: list[Event] = field(factory=list, kw_only=True, eq=False, repr=False)
 
     def keep(self) -> None:
         """Ends the transaction: what was given is given for good, whatever happens to the process."""
         if not self.connection.closed:
-            self.connection.commit()
+            self._committed.extend(commit_events(self.connection))
             self.connection.close()
 
     @contextmanager
@@ -154,6 +161,15 @@ class Numbering:
                 same = (PRINTED.c[name] == printed[name] for name in ("kunci", "tahun", "unit", "naskah"))
                 printed["ganda"] = self.connection.scalar(select(func.count()).where(*same))
             self.connection.execute(insert(PRINTED), printed | {"terbit": row})
+        self._log_issue(paper, case)
+
+    def _log_issue(self, paper: IssuedPaper, case: int) -> None:
+        letter = paper.letter
+        package = self.connection.scalar(select(FILES.c.kasus).where(FILES.c.kasus == case))  # None for a case file
+        details = {"nama_kasus": letter.case, "naskah": f"{letter.paper}.{letter.production}", "nomor": paper.number}
+        details |= {"koreksi": letter.corrects} if letter.corrects else {}
+        when = self.when or datetime.now().astimezone()
+        EventLog(self.connection).add("naskah-terbit", self.who, when, package, details)
 
     def lacks_values(self, case: int) -> bool:
         """Return whether an earlier release issued a paper of a case's current round."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import logging
 import sqlite3
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager, nullcontext, suppress
 from functools import cache, partial
 from os import getpid, lstat
@@ -22,10 +22,12 @@ from pbj_rules.office.store.addresses import describe_address, parse_address
 from pbj_rules.office.store.attachments import AttachmentRecords
 from pbj_rules.office.store.cases import CaseFiles
 from pbj_rules.office.store.connections import connect, find_held, hold
+from pbj_rules.office.store.events import Event, EventLog, commit_events, notify, subscribe
 from pbj_rules.office.store.faults import busy, missing_store, saying
 from pbj_rules.office.store.numbers import GivenNumber, Numbering
 from pbj_rules.office.store.package_list.listing import Listing
 from pbj_rules.office.store.people import People
+from pbj_rules.office.store.requests import Requests
 from pbj_rules.office.store.rule_changes import RuleChangeRecords
 from pbj_rules.office.store.signoffs import SignOffs
 from pbj_rules.office.store.snapshots import Snapshots
@@ -66,6 +68,13 @@ class Kept:
     @property
     def attachments(self) -> AttachmentRecords:
         return AttachmentRecords(self.connection)
+
+    @property
+    def events(self) -> EventLog:
+        return EventLog(self.connection)
+
+    def requests(self, case: int, caller: str) -> Requests:
+        return Requests(self.connection, case, caller)
 
     @property
     def people(self) -> People:
@@ -126,6 +135,13 @@ class Store:
         with self._opened(to_write=True):
             pass
 
+    def on_event(self, callback: Callable[[Event], object]) -> Callable[[], None]:
+        """Call ``callback`` with each event that this process commits here. Return the function that stops it.
+
+        It runs in the thread of the act, after the commit. An exception is logged and does not fail the act.
+        """
+        return subscribe(self.address, callback)
+
     @contextmanager
     def numbering(self) -> Iterator[Numbering]:
         """Gives numbers to papers, while others wait their turn::
@@ -138,11 +154,15 @@ class Store:
         that may fail and before the first paper lies in its place: a process that is killed in between finds the
         same numbers for the same papers.
         """
-        with self._opened(to_write=True) as connection:
-            self._take_turn(connection)
-            numbers = Numbering(connection)
-            yield numbers
-            numbers.keep()
+        committed: list[Event] = []
+        try:
+            with self._opened(to_write=True) as connection:
+                self._take_turn(connection)
+                numbers = Numbering(connection, committed=committed)
+                yield numbers
+                numbers.keep()
+        finally:  # an error after `keep` takes nothing back
+            notify(self.address, committed)
 
     @contextmanager
     def writing(self) -> Iterator[Kept]:
@@ -150,7 +170,8 @@ class Store:
         with self._queue(), self._opened(to_write=True) as connection:
             self._take_turn(connection)
             yield Kept(connection)
-            connection.commit()
+            committed = commit_events(connection)
+        notify(self.address, committed)
 
     @contextmanager
     def reading(self) -> Iterator[Kept]:

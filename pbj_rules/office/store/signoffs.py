@@ -8,6 +8,7 @@ from attrs import frozen
 from sqlalchemy import Connection, insert, select
 
 from pbj_rules.documents.review.basis import Basis
+from pbj_rules.office.store.events import EventLog
 from pbj_rules.office.store.tables import SIGNOFFS
 
 __all__ = ["SignOff", "SignOffs"]
@@ -34,6 +35,8 @@ class SignOffs:
         """Keeps a review of a case."""
         written = {"oleh": signed.who, "kapan": signed.when.isoformat(), "setuju": signed.agreed}
         self.connection.execute(insert(SIGNOFFS).values(**written, kasus=case, catatan=signed.note, dasar=signed.basis))
+        kind = "tinjauan-disetujui" if signed.agreed else "tinjauan-dikembalikan"
+        EventLog(self.connection).add(kind, signed.who, signed.when, case)
 
     def of(self, case: int) -> tuple[SignOff, ...]:
         """Those of a case, the latest first."""

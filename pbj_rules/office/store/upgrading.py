@@ -125,5 +125,6 @@ def _link_case(connection: Connection, row: dict[str, Any]) -> dict[str, Any]:
 STEPS: Final[dict[int, Callable[[Connection], None]]] = {
     7: _migrate_to_7,
     8: extend_tables,
+    9: extend_tables,  # the event log starts empty; earlier acts are in each package's history
 }
 assert list(STEPS) == list(range(7, VERSION + 1))

@@ -10,7 +10,7 @@ from fastapi.responses import JSONResponse
 
 from pbj_rules.app.packages.listing import MAX_PAGE_SIZE, PAGE_SIZE
 from pbj_rules.app.web.access import Asking, Reviewing, desk_of
-from pbj_rules.app.web.api import Draft, SeenRevision, parse_body, respond_with, sent
+from pbj_rules.app.web.api import Draft, RetryKey, SeenRevision, parse_body, respond_with, sent
 from pbj_rules.app.web.describing import READING, WORD, WRITING, gives, takes
 from pbj_rules.app.web.files import describe_download
 from pbj_rules.app.web.record_schemas import CONSEQUENCES, HISTORY, PACKAGE_LIST, REGISTER, REVIEW
@@ -103,15 +103,17 @@ def list_history(request: Request, _: Asking, kasus: int) -> JSONResponse:
 
 
 @ROUTES.post("/kasus/{kasus}/urung", responses=gives("paket") | WRITING)
-def undo_change(request: Request, who: Asking, kasus: int, seen: SeenRevision) -> JSONResponse:
+def undo_change(request: Request, who: Asking, kasus: int, seen: SeenRevision, key: RetryKey = None) -> JSONResponse:
     """Undo the caller's latest change."""
-    return respond_with(desk_of(request).undo(kasus, who.name, seen))
+    return respond_with(desk_of(request).undo(kasus, who.name, seen, key=key))
 
 
 @ROUTES.put("/kasus/{kasus}/jawaban", responses=gives("paket") | WRITING, openapi_extra=takes(_NEW_ANSWER.schema()))
-def change_answer(request: Request, who: Asking, kasus: int, body: NewAnswer, seen: SeenRevision) -> JSONResponse:
+def change_answer(
+    request: Request, who: Asking, kasus: int, body: NewAnswer, seen: SeenRevision, key: RetryKey = None
+) -> JSONResponse:
     """Change an answer. Answers to later visits of that question are dropped."""
-    return respond_with(desk_of(request).reconsider(kasus, who.name, *_unpack_answer(body), seen))
+    return respond_with(desk_of(request).reconsider(kasus, who.name, *_unpack_answer(body), seen, key=key))
 
 
 @ROUTES.post(

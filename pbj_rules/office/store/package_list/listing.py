@@ -151,6 +151,10 @@ class Listing:
         """Return the case names of the matching rows."""
         return set(self.connection.scalars(select(LISTING.c.nama).where(*plan_conditions(self.connection, wanted))))
 
+    def select_ids(self, wanted: Filter) -> Select[Any]:
+        """Return a query for the ids of the matching rows."""
+        return select(LISTING.c.kasus).where(*plan_conditions(self.connection, wanted))
+
     def list_units(self) -> list[str]:
         """Return one spelling of each unit that has a package."""
         names = select(func.min(TOTALS.c.perangkat_daerah)).where(TOTALS.c.unit != "").group_by(TOTALS.c.unit)

@@ -1,0 +1,205 @@
+"""The office's append-only event log, and the callbacks that hear of it.
+
+An act inserts its event without a position, so the event shares the fate of the act's transaction and savepoints.
+`commit_events` gives the positions last, under a lock that only the commit releases. Positions therefore become
+visible in ascending order however many writers there are, and a reader who continues after one misses nothing.
+"""
+
+from __future__ import annotations
+
+import logging
+import re
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from datetime import datetime
+from typing import Any, Final
+from zlib import crc32
+
+from attrs import frozen
+from sqlalchemy import (
+    JSON,
+    URL,
+    BigInteger,
+    Column,
+    Connection,
+    Integer,
+    Row,
+    Select,
+    Table,
+    Text,
+    func,
+    insert,
+    select,
+    update,
+)
+
+from pbj_rules.errors import InputError
+from pbj_rules.office.store.tables import TABLES
+
+__all__ = ["LIBRARY", "Event", "EventLog", "EventPage", "commit_events", "notify", "subscribe"]
+
+LIBRARY: Final = "program (pustaka Python)"  # who acts where a caller names nobody
+_START: Final = "0"
+_LOCK: Final = 0x70626A65  # "pbje"
+_PENDING: Final = "has_pending_events"
+_EVENTS: Final = Table(
+    "peristiwa",
+    TABLES,
+    Column("id", BigInteger().with_variant(Integer, "sqlite"), primary_key=True),
+    Column("urut", BigInteger, unique=True),  # the position; null only until the commit
+    Column("jenis", Text, nullable=False),
+    Column("waktu", Text, nullable=False),
+    Column("oleh", Text, nullable=False),
+    Column("kunci", Text),
+    Column("kasus", Integer),
+    Column("rincian", JSON, nullable=False),
+)
+_ADD: Final = insert(_EVENTS)
+_OTHERS: Final = _EVENTS.alias()
+_LAST: Final = select(func.coalesce(func.max(_OTHERS.c.urut), 0)).scalar_subquery()
+# `+ 0`: or the planner may walk the whole log by id instead of using the index on `urut`.
+_FIRST_PENDING: Final = select(_OTHERS.c.id).where(_OTHERS.c.urut.is_(None)).order_by(_OTHERS.c.id + 0).limit(1)
+_NUMBER: Final = (
+    update(_EVENTS)
+    .where(_EVENTS.c.urut.is_(None))
+    .values(urut=_LAST + 1 + _EVENTS.c.id - _FIRST_PENDING.scalar_subquery())
+    .returning(*_EVENTS.c)
+)
+_CALLBACKS: Final[dict[URL, dict[object, Callable[[Event], object]]]] = {}
+
+
+@frozen
+class Event:
+    """Something that happened in the office.
+
+    ``id`` is also the cursor that continues after it. ``kasus``: a package's id, or None. ``kunci``: the name of
+    the access key that was used, if it was recorded.
+    """
+
+    id: str
+    jenis: str
+    waktu: datetime
+    oleh: str
+    kasus: int | None
+    rincian: Mapping[str, Any]
+    kunci: str | None = None
+
+    def to_dict(self) -> dict[str, Any]:
+        """Return the event as the HTTP API gives it."""
+        return {
+            "id": self.id,
+            "jenis": self.jenis,
+            "waktu": self.waktu.isoformat(),
+            "oleh": self.oleh,
+            "kasus": None if self.kasus is None else str(self.kasus),
+            "rincian": dict(self.rincian),
+            **({"kunci": self.kunci} if self.kunci else {}),
+        }
+
+
+@frozen
+class EventPage:
+    """Events, oldest first, and the cursor to ask with next time."""
+
+    peristiwa: tuple[Event, ...]
+    berikut: str
+
+    def to_dict(self) -> dict[str, Any]:
+        """Return the page as the HTTP API gives it."""
+        return {"peristiwa": [one.to_dict() for one in self.peristiwa], "berikut": self.berikut}
+
+
+@frozen
+class EventLog:
+    """The log within one transaction."""
+
+    connection: Connection
+
+    def add(
+        self,
+        kind: str,
+        who: str,
+        when: datetime,
+        case: int | None = None,
+        details: Mapping[str, Any] | None = None,
+        *,
+        key: str | None = None,
+    ) -> None:
+        """Log an act. ``details`` are JSON values and hold no secret; ``key`` names an access key, and is not one."""
+        row = {"jenis": kind, "oleh": who, "waktu": when.isoformat(), "kunci": key, "kasus": case}
+        self.connection.execute(_ADD, row | {"rincian": dict(details or {})})
+        self.connection.info[_PENDING] = True
+
+    def read(
+        self, after: str | None, limit: int, cases: Select[Any] | None = None, kinds: Sequence[str] = ()
+    ) -> EventPage:
+        """Return the events after a cursor. Raises InputError for a cursor that this log never gave.
+
+        With ``cases``, a query for ids, only their events and those of ``kinds``; the cursor passes the others.
+        """
+        of = _EVENTS.c
+        wanted = select(_EVENTS).where(of.urut > self._locate(after)).order_by(of.urut).limit(limit)
+        if cases is not None:
+            wanted = wanted.where(of.kasus.in_(cases) | of.jenis.in_(kinds))
+        # The end is read first: the query then sees all up to it, even without a snapshot.
+        end = self.connection.execute(select(_EVENTS).where(of.urut == _LAST)).first()
+        if end is None:
+            return EventPage((), _START)
+        events = tuple(map(_load, self.connection.execute(wanted.where(of.urut <= end.urut))))
+        return EventPage(events, events[-1].id if len(events) == limit else _format_cursor(end))
+
+    def _locate(self, cursor: str | None) -> int:
+        if not cursor or cursor == _START:
+            return 0
+        if found := re.fullmatch(r"([0-9]{1,18})-[0-9a-f]{8}", cursor):
+            row = self.connection.execute(select(_EVENTS).where(_EVENTS.c.urut == int(found[1]))).first()
+            if row is not None and _format_cursor(row) == cursor:
+                return int(row.urut)
+        raise InputError.of(
+            "penanda ini tidak ada dalam catatan peristiwa kantor ini",
+            path="sesudah",
+            expected="`berikut` dari jawaban sebelumnya",
+            remedy="bila kantor dipulihkan dari cadangan, baca lagi dari awal",
+            kode="nilai-tidak-dikenal",
+        )
+
+
+def commit_events(connection: Connection) -> list[Event]:
+    """Commit a transaction, and return the events that it appended."""
+    rows: Sequence[Row[Any]] = ()
+    if connection.info.pop(_PENDING, False):
+        if connection.dialect.name == "postgresql":  # SQLite has one writer anyway
+            connection.exec_driver_sql(f"SELECT pg_advisory_xact_lock({_LOCK})")
+        rows = connection.execute(_NUMBER).all()
+    connection.commit()
+    return [_load(row) for row in sorted(rows, key=lambda row: row.urut)]
+
+
+def subscribe(address: URL, callback: Callable[[Event], object]) -> Callable[[], None]:
+    """Register a callback for a store, and return the function that removes it."""
+    callbacks, token = _CALLBACKS.setdefault(address, {}), object()
+    callbacks[token] = callback
+
+    def unsubscribe() -> None:
+        callbacks.pop(token, None)
+
+    return unsubscribe
+
+
+def notify(address: URL, events: Iterable[Event]) -> None:
+    """Run a store's callbacks. The caller has committed and holds no lock, so they may use the store."""
+    for event in events:
+        for callback in _CALLBACKS.get(address, {}).copy().values():
+            try:
+                callback(event)
+            except Exception:
+                logging.getLogger("pbj_rules").exception("Callback untuk peristiwa %s gagal", event.id)
+
+
+def _format_cursor(row: Row[Any]) -> str:
+    """After a restore, another event takes a lost one's position. The checksum tells them apart."""
+    return f"{row.urut}-{crc32(f'{row.waktu} {row.jenis} {row.kasus}'.encode()):08x}"
+
+
+def _load(row: Row[Any]) -> Event:
+    when = datetime.fromisoformat(row.waktu)
+    return Event(_format_cursor(row), row.jenis, when, row.oleh, row.kasus, row.rincian, row.kunci)
