@@ -48,7 +48,7 @@ def with_values(file: Mapping[str, Any], values: Mapping[str, Any]) -> dict[str,
         if outer and (others := [one for one in outer if _contradicts(file, one, values[one], place, value)]):
             message, remedy = f"bertentangan dengan `{others[0]}` dalam perubahan yang sama", "kirim salah satunya saja"
             problems.append(Problem(message, path=place, remedy=remedy, kode="perubahan-bertentangan"))
-        elif value is None and outer:  # it is absent already, or the two would contradict
+        elif outer and values[outer[-1]] is None:  # it goes with its parent
             continue
         elif problem := _put(made, place, copy_values(value) if place in parents else value, shortened):
             problems.append(problem)
@@ -185,7 +185,7 @@ def _plan_order(places: tuple[str, ...]) -> tuple[tuple[tuple[str, tuple[str, ..
 
 
 def _contradicts(file: Mapping[str, Any], outer: str, whole: Any, inner: str, value: Any) -> bool:
-    """A path may add to the value that another path sets around it, but not alter it."""
+    """A path may refine the object that another path sets around it, and nothing else."""
     steps, depth = _normalize(steps_to(inner)), len(_normalize(steps_to(outer)))
     if whole is None or depth == len(steps):
         return bool(whole != value)
@@ -197,7 +197,7 @@ def _contradicts(file: Mapping[str, Any], outer: str, whole: Any, inner: str, va
         is_row = isinstance(steps[end], int) and isinstance(_follow(file, steps[:end]), list)
         if is_row and _follow(file, steps[: end + 1]) not in (None, _follow(part, steps[end : end + 1])):
             return True
-    return _follow(whole, steps[depth:]) not in (None, value)
+    return False
 
 
 def _put(file: dict[str, Any], place: str, value: Any, shortened: list[list[Any]]) -> Problem | None:

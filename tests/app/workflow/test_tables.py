@@ -132,7 +132,7 @@ def test_an_edited_table_is_issued_and_binds(desk):
 
 def test_a_copied_package_keeps_the_links(desk):
     by = begin_order(desk)
-    package = desk.fill(by.package, WHO, {f"{ORDER}[1]": None, f"{ORDER}[2].uraian": "Lain"})
+    package = desk.fill(by.package, WHO, {f"{ORDER}[1]": None, f"{ORDER}[3].uraian": "Lain"})
     copy = like_earlier(package, "salinan", package.case.tanggal)
     assert value_at(copy, ORDER) == [{"ikut_baris": 2}, {"ikut_baris": 3, "uraian": "Lain"}]
 
