@@ -84,6 +84,7 @@ nav:
   - Integration:
       - integration/guide.md
       - integration/packages.md
+      - integration/events.md
       - integration/applications.md
       - integration/http.md
       - integration/permissions.md

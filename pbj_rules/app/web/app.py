@@ -33,7 +33,7 @@ from pbj_rules.app.web.editor import field_list, papers
 from pbj_rules.app.web.guarding import Guard
 from pbj_rules.app.web.people import Tries
 from pbj_rules.app.web.prefix import PrefixedApp, parse_prefix
-from pbj_rules.app.web.records import api_records, attachments, issued, legal, remarks, series, verification
+from pbj_rules.app.web.records import api_events, api_records, attachments, issued, legal, remarks, series, verification
 from pbj_rules.app.web.refusing import REFUSALS
 from pbj_rules.app.web.workflow import (
     drafts,
@@ -62,6 +62,7 @@ PARTS: Final = (
     api,
     api_accounts,
     api_records,
+    api_events,
     api_settings,
     home,
     api_import,

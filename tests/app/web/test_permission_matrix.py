@@ -103,6 +103,7 @@ MATRIX = [
     ("GET /api/openapi.json", KNOWN),
     ("GET /api/kasus", KNOWN),
     ("GET /api/register", KNOWN),
+    ("GET /api/peristiwa", KNOWN),
     ("GET /api/deret", KNOWN),
     ("GET /api/verifikasi/{kode}", KNOWN),
     ("GET /api/pemisahan-tugas", KNOWN),
