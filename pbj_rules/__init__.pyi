@@ -8,6 +8,7 @@ from pbj_rules.app.packages.package import PaperState as PaperState
 from pbj_rules.app.packages.refusals import NotAllowedError as NotAllowedError
 from pbj_rules.app.packages.refusals import ReasonRequiredError as ReasonRequiredError
 from pbj_rules.app.records.legal import LegalReview as LegalReview
+from pbj_rules.app.web.factory import create_app as create_app
 from pbj_rules.app.workflow.decided import Consequences as Consequences
 from pbj_rules.app.workflow.impact import Impact as Impact
 from pbj_rules.documents.forms.form import Form as Form

@@ -54,8 +54,8 @@ def run(options: argparse.Namespace, office: Office) -> int:
         from uvicorn import Config, Server
 
         from pbj_rules.app.desk import Desk
-        from pbj_rules.app.packages.summaries import evaluate_in_background
-        from pbj_rules.app.web.app import application, validate_prefix
+        from pbj_rules.app.web.app import validate_prefix
+        from pbj_rules.app.web.factory import create_app
         from pbj_rules.app.workflow.beginning import example
         from pbj_rules.office.setup import create_blank_office
     except ModuleNotFoundError as error:
@@ -79,9 +79,9 @@ def run(options: argparse.Namespace, office: Office) -> int:
         print(f"Kantor: {folder}. Ctrl-C menghentikan halaman ini.", file=sys.stderr)
         for note in notes:
             print(f"Catatan: {note}", file=sys.stderr)
-        login = {"login": options.login_proxy, "proxy": options.proxy}
+        login = {"login_header": options.login_proxy, "proxy": options.proxy}
         settings = Config(
-            application(desk, key, _owner(), names=[name.lower() for name in options.nama], prefix=prefix, **login),
+            create_app(desk, key, owner=_owner(), hosts=options.nama, prefix=prefix, **login),
             proxy_headers=not options.login_proxy,  # which would put the browser's address in place of the proxy's
             log_level="warning",
             server_header=False,
@@ -91,7 +91,7 @@ def run(options: argparse.Namespace, office: Office) -> int:
         gc.freeze()
         gc.set_threshold(10_000, 2, 50)
         # The server raises the interrupt again once it has ended.
-        with suppress(KeyboardInterrupt), evaluate_in_background(desk.office):
+        with suppress(KeyboardInterrupt):
             Server(settings).run(sockets=[door])
     return 0
 

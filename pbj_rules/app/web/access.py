@@ -18,6 +18,7 @@ from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.refusals import NotAllowedError
 from pbj_rules.app.web.prefix import PREFIX
 from pbj_rules.app.web.reasons import read_reasons
+from pbj_rules.errors import InputError
 from pbj_rules.office.store import Store
 from pbj_rules.office.store.people import Person as Account
 
@@ -82,7 +83,7 @@ class Entrance:
 
     def is_owners(self, key: str) -> bool:
         """Whether this is the key that opens the page for whoever started it."""
-        return compare_digest(key.encode(), self.key.encode())
+        return bool(self.key) and compare_digest(key.encode(), self.key.encode())
 
     def person(self, request: Request, key: str) -> Person | None:
         """Whom a request comes from."""
@@ -157,6 +158,7 @@ def _identify(request: Request, _: Annotated[object, Security(_BEARER)]) -> Pers
         raise UnknownPersonError
     request.state.desk = evolve(request.app.state.desk, login=who.login)
     with desk_of(request).open_access() as access:
+        request.state.can_store = access.office.keeps_numbers
         actors = frozenset(actor for role in access.roles.values() for actor in role.pelaku)
         is_asked = request.method in READING and "mengelola" in access.rights
         is_prompted = is_asked and not access.kept.access.list_switches() and bool(access.kept.people.all())
@@ -174,6 +176,9 @@ def _may(what: str, *, read: bool = False) -> Any:
     """A dependency: somebody whose roles do this; ``read``: or who only wants to read."""
 
     async def allowed(request: Request, who: Annotated[Person, Depends(_person)]) -> Person:
+        if request.method not in READING and not request.state.can_store:
+            message, remedy = "kantor contoh tidak menyimpan apa pun", "buat kantor dengan `pbj init FOLDER`"
+            raise InputError.of(message, remedy=remedy, kode="kantor-tidak-ditemukan")
         if what in who.may or (read and request.method in READING):
             return who
         raise NotAllowedError.of()

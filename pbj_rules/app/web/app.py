@@ -13,7 +13,7 @@ from starlette.routing import Route
 from starlette.types import ASGIApp, Receive, Scope, Send
 
 from pbj_rules.app.desk import Desk
-from pbj_rules.app.web import api, jobs, people, regulation
+from pbj_rules.app.web import api, evaluation, jobs, people, regulation
 from pbj_rules.app.web.access import Entrance
 from pbj_rules.app.web.admin import (
     accounts,
@@ -29,8 +29,9 @@ from pbj_rules.app.web.admin import (
     settings,
     templates,
 )
+from pbj_rules.app.web.describing import name_operation
 from pbj_rules.app.web.editor import field_list, papers
-from pbj_rules.app.web.guarding import Guard
+from pbj_rules.app.web.guarding import Guard, refuse_size
 from pbj_rules.app.web.people import Tries
 from pbj_rules.app.web.prefix import PrefixedApp, parse_prefix
 from pbj_rules.app.web.records import api_events, api_records, attachments, issued, legal, remarks, series, verification
@@ -64,6 +65,7 @@ PARTS: Final = (
     api_records,
     api_events,
     api_settings,
+    evaluation,
     home,
     api_import,
     attachments,
@@ -122,9 +124,9 @@ def application(
     app = PrefixedApp(
         title="pbj-rules",
         version=VERSION,
-        servers=[{"url": prefix}] if prefix else None,
+        generate_unique_id_function=name_operation,
         openapi_url=None,  # api.py gives it to whoever has a key, with the cases of the office
-        exception_handlers=REFUSALS,
+        exception_handlers=REFUSALS | {413: refuse_size},
     )
     app.prefix = prefix
     app.add_middleware(_share_connections)

@@ -6,110 +6,92 @@ from http import HTTPStatus
 from typing import Any, Final
 
 from fastapi import FastAPI
+from fastapi.routing import APIRoute
 
+from pbj_rules.app.web.components import list_components
+from pbj_rules.app.web.prefix import PREFIX
 from pbj_rules.app.web.reasons import PARAMETERS
+from pbj_rules.app.web.schema_parts import TEXT, Schema, refer_to
 from pbj_rules.office.model import Office
-from pbj_rules.office.schemas import answers
 
-__all__ = ["OUTAGE", "READING", "WORD", "WRITING", "description", "gives", "takes"]
+__all__ = [
+    "BINARY",
+    "OUTAGE",
+    "READING",
+    "SENDING",
+    "WORD",
+    "WRITING",
+    "description",
+    "gives",
+    "gives_file",
+    "name_operation",
+    "takes",
+]
 
 WORD: Final = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
+BINARY: Final = {"schema": {"type": "string", "format": "binary"}}
 _JSON: Final = "application/json"
-_TEXT: Final = {"type": "string"}
-_PAPER: Final = {
-    "id": _TEXT,
-    "judul": _TEXT,
-    "keadaan": {"enum": ["konsep", "siap", "terbit"]},
-    "kosong": {"type": "array", "items": _TEXT},
-}
+_REVISION: Final = {"ETag": {"description": "revisinya, untuk If-Match", "required": True, "schema": TEXT}}
+# Answers give these ids as text, and released clients send numbers.
+_TEXT_IDS: Final = ("kasus", "usulan")
+_ID: Final = {"type": ["string", "integer"], "pattern": "^[0-9]+$"}
+_Responses = dict[int | str, dict[str, Any]]
 
 
-def _named(schema: str) -> dict[str, Any]:
-    return {"$ref": f"#/components/schemas/{schema}"}
-
-
-def _object(properties: dict[str, Any], **optional: Any) -> dict[str, Any]:
-    return {"type": "object", "properties": properties | optional, "required": [*properties]}
-
-
-_SKIPPED: Final = {
-    "description": "pemeriksaan yang menahan naskah bila gagal, tetapi tidak dapat dijalankan",
-    "type": "array",
-    "items": _object({"id": _TEXT, "kurang": {"type": "array", "items": _TEXT}, "pesan": _TEXT}),
-}
-_REPEAT: Final = _object({"nomor": _TEXT, "unit": _TEXT, "sederet": {"type": "boolean"}})
-_CHANGED: Final = _object(dict.fromkeys(("tempat", "judul", "terbit", "kini"), _TEXT))
-_PENDING: Final = _object(
-    dict.fromkeys(("naskah", "sebutan", "nomor"), _TEXT)
-    | {"dimulai": {"type": "boolean"}, "perubahan": {"type": "array", "items": _CHANGED}}
-)
-_PACKAGE: Final = _object(
-    {
-        "id": _TEXT,
-        "kasus": _named("kasus"),
-        "hasil": _named("hasil"),
-        "pertanyaan": _named("pertanyaan"),
-        "naskah": {
-            "type": "array",
-            "items": _object(
-                _PAPER,
-                nomor=_TEXT,
-                usulan={"type": "array", "items": _TEXT},
-                kode=_TEXT,
-                tak_terperiksa=_SKIPPED,
-                nomor_ganda=_REPEAT,
-                nilai_contoh={"type": "array", "items": _TEXT},
-            ),
-        },
-        "revisi": {"type": "integer"},
-        "aturan": _object({"sidik": _TEXT, "ada_yang_baru": {"type": "boolean"}}),
-    },
-    dirahasiakan={"type": "array", "items": _TEXT},
-    ditutup=_TEXT,
-    temuan_dihitung=_TEXT,
-    koreksi_tertunda={"type": "array", "items": _PENDING},
-    peringatan={"type": "array", "items": _TEXT},
-)
-
-
-def gives(schema: str | dict[str, Any], status: int = 200) -> dict[int | str, dict[str, Any]]:
+def gives(schema: str | Schema, status: int = 200) -> _Responses:
     """What a call answers where nothing is wrong: a component by its name, or a schema."""
-    content = _named(schema) if isinstance(schema, str) else schema
-    return {status: {"description": HTTPStatus(status).phrase, "content": {_JSON: {"schema": content}}}}
+    content = refer_to(schema) if isinstance(schema, str) else schema
+    headers = {"headers": _REVISION} if schema == "paket" else {}
+    return {status: {"description": HTTPStatus(status).phrase, "content": {_JSON: {"schema": content}}, **headers}}
 
 
-def takes(schema: str | dict[str, Any]) -> dict[str, Any]:
+def gives_file(*media_types: str) -> _Responses:
+    """The same for a download."""
+    named = {"Content-Disposition": {"description": "nama berkasnya", "required": False, "schema": TEXT}}
+    return {200: {"description": "OK", "content": dict.fromkeys(media_types, BINARY), "headers": named}}
+
+
+def takes(schema: str | Schema) -> dict[str, Any]:
     """What a call is sent."""
-    content = _named(schema) if isinstance(schema, str) else schema
+    content = refer_to(schema) if isinstance(schema, str) else schema
     return {"requestBody": {"required": True, "content": {_JSON: {"schema": content}}}}
 
 
-def _refuses(*statuses: int) -> dict[int | str, dict[str, Any]]:
+def _refuses(*statuses: int) -> _Responses:
     return {status: gives("kesalahan", status)[status] for status in statuses}
 
 
-OUTAGE: Final = _refuses(503)
-READING: Final = OUTAGE | _refuses(401, 403, 404, 421, 422)
-WRITING: Final = READING | _refuses(409, 412, 413)
+OUTAGE: Final = _refuses(421, 500, 503)
+READING: Final = OUTAGE | _refuses(401, 403, 404, 422)
+SENDING: Final = READING | _refuses(400, 413)
+WRITING: Final = SENDING | _refuses(409, 412)
+
+
+def name_operation(route: APIRoute) -> str:
+    """Return the operationId: the route's name in camel case. Generated clients depend on it."""
+    first, *others = route.name.split("_")
+    return first + "".join(map(str.capitalize, others))
 
 
 def description(app: FastAPI, office: Office) -> dict[str, Any]:
     """The calls of the application, for the cases of an office."""
     described = app.openapi()
-    schemas = {name.removesuffix(".schema.json"): schema for name, schema in answers().items()}
-    schemas |= {"kasus": office.engine.schema(), "paket": _PACKAGE}
-    used = ("kasus", "hasil", "pertanyaan", "kesalahan", "jadwal", "paket")
-    components = {**described["components"], "schemas": {name: schemas[name] for name in used}}
+    components = {**described["components"], "schemas": list_components(office.engine.schema())}
     paths = {
-        path: {
-            method: _add_reasons(call) if method != "get" and "/kasus" in path else call
-            for method, call in calls.items()
-        }
+        path: {method: _complete_parameters(call, method, path) for method, call in calls.items()}
         for path, calls in described["paths"].items()
     }
-    return {**described, "paths": paths, "components": components}
+    servers = {"servers": [{"url": PREFIX.get()}]} if PREFIX.get() else {}
+    return {**described, **servers, "paths": paths, "components": components}
 
 
-def _add_reasons(call: dict[str, Any]) -> dict[str, Any]:
-    reasons = ({"name": name, "in": "query", "description": text, "schema": _TEXT} for name, text in PARAMETERS.items())
-    return {**call, "parameters": [*call.get("parameters", ()), *reasons]}
+def _complete_parameters(call: dict[str, Any], method: str, path: str) -> dict[str, Any]:
+    parameters = [
+        {**one, "schema": _ID} if one["in"] == "path" and one["name"] in _TEXT_IDS else one
+        for one in call.get("parameters", ())
+    ]
+    if method != "get" and "/kasus" in path:
+        parameters += (
+            {"name": name, "in": "query", "description": text, "schema": TEXT} for name, text in PARAMETERS.items()
+        )
+    return {**call, "parameters": parameters}

@@ -10,13 +10,12 @@ from attrs import frozen
 from fastapi import Request, Response
 
 from pbj_rules.app.web.access import SignedIn
-from pbj_rules.app.web.describing import READING
+from pbj_rules.app.web.describing import BINARY, READING, gives_file
 from pbj_rules.errors import InputError
 
 __all__ = ["FILE_BODY", "Upload", "describe_download", "read_upload", "send_download", "take_single"]
 
-_BINARY: Final = {"schema": {"type": "string", "format": "binary"}}
-FILE_BODY: Final = {"requestBody": {"required": True, "content": {"application/octet-stream": _BINARY}}}
+FILE_BODY: Final = {"requestBody": {"required": True, "content": {"application/octet-stream": BINARY}}}
 
 
 @frozen
@@ -57,4 +56,4 @@ def send_download(name: str, content: bytes, media_type: str) -> Response:
 
 def describe_download(*media_types: str) -> dict[str, Any]:
     """Return the arguments of a route that gives a file."""
-    return {"responses": {200: {"content": {one: {} for one in media_types}}, **READING}, "response_class": Response}
+    return {"responses": gives_file(*media_types) | READING, "response_class": Response}

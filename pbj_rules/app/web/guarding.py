@@ -8,7 +8,7 @@ from ipaddress import ip_address
 from typing import Final
 
 from attrs import frozen
-from fastapi import HTTPException, Request
+from fastapi import HTTPException, Request, Response
 from fastapi.concurrency import run_in_threadpool
 from starlette.datastructures import MutableHeaders
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
@@ -19,9 +19,11 @@ from pbj_rules.app.web.refusing import refusal
 from pbj_rules.app.web.uploads import MAX_TABLE_REQUEST
 from pbj_rules.errors import InputError, StoreUnavailableError
 
-__all__ = ["Guard"]
+__all__ = ["MAX_CASE_MB", "Guard", "refuse_size"]
 
 _LARGEST: Final = 20_000_000  # bytes of a request: a Word template with its pictures
+MAX_CASE_MB: Final = 1  # of a case that is evaluated without storing it
+_STATELESS: Final = "/api/evaluasi"
 _LOGIN: Final = 20_000  # bytes that are read from somebody who has not said who they are
 _HOST: Final = re.compile(r"(\[[0-9a-f:.]+\]|[^:\[\]]+)(?::[0-9]+)?")
 # Papers bring their own styles; a script comes from our own files alone. With `no-referrer`, browsers would not say
@@ -38,7 +40,7 @@ _HEADERS: Final = {
 
 @frozen(slots=False)
 class Guard:
-    """Stands before the application. ``names``: what it is called beside `localhost` and its numbers.
+    """Stands before the application. ``names``: what it is called beside `localhost` and its numbers; ``*`` for any.
 
     Another site's page can make a browser ask us, under a name that it had lead here, too: neither gets an answer.
     """
@@ -52,7 +54,7 @@ class Guard:
             return
         request = Request(scope)
         if not self._is_ours(request):
-            answer: ASGIApp = refusal(request, 421)
+            answer: ASGIApp = refusal(request, 421, _explain_host())
         elif request.method not in READING and not _is_from_here(request):
             answer = refusal(request, 403, _explain_origin(request))
         else:
@@ -61,7 +63,27 @@ class Guard:
 
     def _is_ours(self, request: Request) -> bool:
         host = _HOST.fullmatch(request.headers.get("host", "").lower())
-        return host is not None and (host[1] in ("localhost", *self.names) or _is_number(host[1].strip("[]")))
+        if host is None:
+            return False
+        return "*" in self.names or host[1] in ("localhost", *self.names) or _is_number(host[1].strip("[]"))
+
+
+def refuse_size(request: Request, _: Exception) -> Response:
+    """Answer a request that is too long, naming the limit of its route."""
+    if not request.scope["path"].startswith(_STATELESS):
+        return refusal(request, 413)
+    expected, remedy = f"paling besar {MAX_CASE_MB} MB", "simpan sebagai paket dengan `POST /api/kasus`"
+    error = InputError.of("kasus ini terlalu besar", expected=expected, remedy=remedy, kode="berkas-terlalu-besar")
+    return refusal(request, 413, error)
+
+
+def _explain_host() -> InputError:
+    return InputError.of(
+        "nama ini tidak dikenal sebagai alamat halaman kantor",
+        remedy="sebutkan namanya dengan `pbj serve --nama` atau `create_app(hosts=…)`; "
+        "proxy harus meneruskan header Host dari peramban",
+        kode="alamat-tidak-dikenal",
+    )
 
 
 def _is_number(host: str) -> bool:
@@ -98,6 +120,8 @@ def _limited(request: Request, receive: Receive) -> Receive:
     """Stops reading a request where it becomes too long; forms are read before anything else asks whose they are."""
     size = 0
     largest = MAX_TABLE_REQUEST if request.scope["path"].endswith(("/impor", "/lampiran")) else _LARGEST
+    if request.scope["path"].startswith(_STATELESS):
+        largest = MAX_CASE_MB * 1_000_000
 
     async def received() -> Message:
         nonlocal size

@@ -14,25 +14,16 @@ from pbj_rules.app.packages.refusals import NotAllowedError
 from pbj_rules.app.web.access import SignedIn
 from pbj_rules.app.web.describing import READING, gives
 from pbj_rules.app.web.rendering import page
+from pbj_rules.app.web.schema_parts import (
+    refer_to,
+)
 from pbj_rules.errors import InputError, reraise_outage
 from pbj_rules.runtime.jobs import MAX_RUNNING, Job, Report, ignore_progress
 
 __all__ = ["JOB", "ROUTES", "run_page", "start_job"]
 
 ROUTES: Final = APIRouter()
-JOB: Final = {
-    "type": "object",
-    "properties": {
-        "id": {"type": "string"},
-        "keadaan": {"enum": ["berjalan", "selesai", "gagal"]},
-        "langkah": {"type": "string"},
-        "sudah": {"type": "integer"},
-        "jumlah": {"type": "integer"},
-        "hasil": {"type": "object"},
-        "kesalahan": {"type": "array"},
-    },
-    "required": ["id", "keadaan", "langkah", "sudah", "jumlah"],
-}
+JOB: Final = refer_to("proses")
 _WAIT_SECONDS: Final = 2
 
 

@@ -13,6 +13,7 @@ from fastapi.responses import HTMLResponse, RedirectResponse
 
 from pbj_rules.app.admin.accounts import find_account, validate_account
 from pbj_rules.app.web.access import READING, WithAccount, entrance_of, key_of, let_in
+from pbj_rules.app.web.prefix import remove_prefix
 from pbj_rules.app.web.rendering import page, rendered
 from pbj_rules.errors import InputError, Refusal
 from pbj_rules.office.store import Person as Account
@@ -49,8 +50,10 @@ def ask_who(request: Request, refused: InputError | None = None, to: str = "") -
 
 def _going(request: Request) -> str:
     """Where somebody was going; whoever sent a form goes back to its page."""
-    address = str(request.url) if request.method in READING else request.headers.get("referer", "")
-    return "/" + address.partition("://")[2].partition("/")[2]
+    is_reading = request.method in READING
+    address = str(request.url) if is_reading else request.headers.get("referer", "")
+    path = "/" + address.partition("://")[2].partition("/")[2]
+    return path if is_reading else remove_prefix(path)
 
 
 @ROUTES.get("/masuk")

@@ -1,4 +1,4 @@
-"""Serves the application under a sub-path.
+"""Serves the application under a sub-path: a configured prefix, a mount, or the server's ``root_path``.
 
 Routes and templates are written as if at the root. The prefix is removed from each request, and added to redirects,
 cookies and the links of every rendered template. Scripts take their URLs from ``data-alamat*`` attributes.
@@ -10,6 +10,7 @@ import re
 from collections.abc import Iterable
 from contextvars import ContextVar
 from typing import Final
+from urllib.parse import quote
 
 from fastapi import FastAPI
 from starlette.datastructures import Headers
@@ -17,7 +18,7 @@ from starlette.types import Message, Receive, Scope, Send
 
 from pbj_rules.errors import InputError
 
-__all__ = ["PREFIX", "PrefixedApp", "parse_prefix", "prefix_links"]
+__all__ = ["PREFIX", "PrefixedApp", "parse_prefix", "prefix_links", "remove_prefix"]
 
 PREFIX: Final = ContextVar("prefix", default="")  # of the current request
 _VALID: Final = re.compile(r"(/[A-Za-z0-9_][A-Za-z0-9_.-]*)*")
@@ -46,8 +47,14 @@ def prefix_links(html: str) -> str:
     return _LINK.sub(lambda link: link[1] + _add_prefix(link[2], prefix), html) if prefix else html
 
 
+def remove_prefix(url: str) -> str:
+    """Return a root-relative URL of the browser's as the routes know it; the home page for one outside them."""
+    prefix = PREFIX.get()
+    return url.removeprefix(prefix) if url.startswith(f"{prefix}/") else "/"
+
+
 class PrefixedApp(FastAPI):
-    """Accepts paths with or without ``prefix``, since a proxy may strip it.
+    """Accepts paths with or without ``prefix``, since a proxy may strip it. Without one, ``root_path`` is the prefix.
 
     Not a middleware, because the page for status 500 is rendered outside all middleware.
     """
@@ -58,32 +65,48 @@ class PrefixedApp(FastAPI):
         if scope["type"] != "http":
             await super().__call__(scope, receive, send)
             return
-        if self.prefix and f"{scope['path']}/".startswith(f"{self.prefix}/"):
-            raw = (scope.get("raw_path") or b"").removeprefix(self.prefix.encode())
-            scope = {**scope, "path": scope["path"].removeprefix(self.prefix) or "/", "raw_path": raw or b"/"}
+        prefix = self.prefix or quote(f"/{scope.get('root_path', '').strip('/')}".rstrip("/"))
+        scope = _move_to_root(scope, self.prefix)
 
         async def send_prefixed(message: Message) -> None:
             if message["type"] == "http.response.start":
-                message["headers"] = [(name, self._rewrite(name, value, scope)) for name, value in message["headers"]]
+                message["headers"] = [(name, _rewrite(name, one, scope, prefix)) for name, one in message["headers"]]
             await send(message)
 
-        token = PREFIX.set(self.prefix)
+        token = PREFIX.set(prefix)
         try:
             await super().__call__(scope, receive, send_prefixed)
         finally:
             PREFIX.reset(token)
 
-    def _rewrite(self, header: bytes, value: bytes, scope: Scope) -> bytes:
-        if header == b"location" and (self.prefix or "x-forwarded-proto" in Headers(scope=scope)):
-            # Without our origin: behind a proxy, the scheme may be another.
-            host = re.escape(Headers(scope=scope).get("host", ""))
-            path = re.sub(rf"^https?://{host}(?=/(?![/\\]))", "", value.decode("latin-1"))
-            return _add_prefix(path, self.prefix).encode("latin-1")
-        if header == b"set-cookie" and self.prefix:
-            return re.sub(rb"; Path=(?:/(?=;|$))?", f"; Path={self.prefix}".encode(), value)
-        return value
+
+def _move_to_root(scope: Scope, prefix: str) -> Scope:
+    """Return the request as if this were the only application, and served at the root."""
+    path, root = scope["path"], scope.get("root_path", "")
+    # `FastAPI(root_path=...)` of a host sets a root that its paths lack.
+    for head in (root.rstrip("/"), root.removeprefix(scope.get("app_root_path", ""))):
+        if _is_under(path, head):
+            path = path.removeprefix(head)
+            break
+    path = (path.removeprefix(prefix) if _is_under(path, prefix) else path) or "/"
+    moved = {"path": path, "raw_path": quote(path).encode(), "root_path": "", "app_root_path": ""}
+    return {**scope, **moved, "path_params": {}, "state": {}}
+
+
+def _is_under(path: str, head: str) -> bool:
+    return f"{path}/".startswith(f"{head}/")
+
+
+def _rewrite(header: bytes, value: bytes, scope: Scope, prefix: str) -> bytes:
+    if header == b"location" and (prefix or "x-forwarded-proto" in Headers(scope=scope)):
+        # Without our origin: behind a proxy, the scheme may be another.
+        host = re.escape(Headers(scope=scope).get("host", ""))
+        path = re.sub(rf"^https?://{host}(?=/(?![/\\]))", "", value.decode("latin-1"))
+        return _add_prefix(path, prefix).encode("latin-1")
+    if header == b"set-cookie" and prefix:
+        return re.sub(rb"; Path=(?:/(?=;|$))?", f"; Path={prefix}".encode(), value)
+    return value
 
 
 def _add_prefix(url: str, prefix: str) -> str:
-    needs_prefix = url.startswith("/") and not re.match(rf"//|{re.escape(prefix)}([/?#]|$)", url)
-    return prefix + url if needs_prefix else url
+    return prefix + url if url.startswith("/") and not url.startswith("//") else url

@@ -19,6 +19,7 @@ from pbj_rules.app.web.app import application
 from pbj_rules.cli.init import write_office
 from pbj_rules.office.store import people
 from tests.app.offices import borrow_office
+from tests.app.web.answers import validate_answers
 
 NOW = datetime(2020, 4, 1, 9, 30, tzinfo=UTC)
 KEY = "kunci-untuk-uji"
@@ -27,12 +28,16 @@ _ROUTES: list[BaseRoute] = []
 
 
 def create_app(desk: Desk, owner: str = "Staf Contoh", **options: Any) -> FastAPI:
-    """Create an application with its own state and shared routes, which FastAPI is slow to compile."""
-    app = application(desk, KEY, owner, **options)
+    """Create an application without background work."""
+    return share_routes(application(desk, KEY, owner, **options))
+
+
+def share_routes(app: FastAPI) -> FastAPI:
+    """Give an application the routes of the first, which FastAPI is slow to compile, and validate its answers."""
     if not _ROUTES:
         _ROUTES.extend(app.router.routes)
     app.router.routes[:] = _ROUTES
-    return app
+    return validate_answers(app)
 
 
 @pytest.fixture(autouse=True)

@@ -101,6 +101,8 @@ MATRIX = [
     ("POST /verifikasi", KNOWN),
     ("POST /api/verifikasi", KNOWN),
     ("GET /api/openapi.json", KNOWN),
+    ("POST /api/evaluasi", KNOWN, CASE),
+    ("POST /api/evaluasi/naskah.zip", KNOWN, CASE),
     ("GET /api/kasus", KNOWN),
     ("GET /api/register", KNOWN),
     ("GET /api/peristiwa", KNOWN),

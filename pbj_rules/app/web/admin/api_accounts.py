@@ -5,10 +5,19 @@ from __future__ import annotations
 from typing import Annotated, Any, Final
 
 from fastapi import APIRouter, Request
+from fastapi.responses import JSONResponse
 
 from pbj_rules.app.web.access import Asking, Assigning, Managing, desk_of
 from pbj_rules.app.web.api import sent
 from pbj_rules.app.web.describing import READING, WRITING, gives, takes
+from pbj_rules.app.web.schema_parts import (
+    FLAG,
+    OPTIONAL_TEXT,
+    describe_array,
+    describe_list,
+    describe_object,
+    refer_to,
+)
 from pbj_rules.inputs.shapes import Field, Flag, Record, Text, TupleOf
 
 __all__ = ["ROUTES"]
@@ -22,60 +31,58 @@ _SWITCH: Final = Record({"aktif": Field(Flag())})
 _GROUP: Final = Record(
     {"kelompok": Field(Text(longest=200, blank=True), True, "nama kelompok kerja; teks kosong mencabut penugasan")}
 )
-_ACCOUNT: Final = {"type": "object", "required": ["id", "masuk", "nama", "aktif", *_LISTS]}
+_ACCOUNTS: Final = gives(describe_object(akun=describe_array(refer_to("akun"))))
+_SEPARATION: Final = gives(describe_object(aktif=FLAG, riwayat=describe_list("oleh", "kapan", aktif=FLAG)))
+_ASSIGNED: Final = gives(describe_object(kelompok=OPTIONAL_TEXT))
 Json = dict[str, Any]
 
 
-def _gives_keys(*keys: str) -> dict[int | str, dict[str, Any]]:
-    return gives({"type": "object", "required": list(keys)})
-
-
-@ROUTES.get("/akun", responses=_gives_keys("akun") | READING)
-def list_accounts(request: Request, _: Managing) -> Json:
+@ROUTES.get("/akun", responses=_ACCOUNTS | READING)
+def list_accounts(request: Request, _: Managing) -> JSONResponse:
     """List the accounts with their roles, units and working groups."""
-    return {"akun": [one.to_dict() for one in desk_of(request).accounts.all()]}
+    return JSONResponse({"akun": [one.to_dict() for one in desk_of(request).accounts.all()]})
 
 
-@ROUTES.post("/akun", status_code=201, responses=gives(_ACCOUNT, 201) | WRITING, openapi_extra=takes(_NEW.schema()))
-def add_account(request: Request, _: Managing, given: Annotated[Json, sent(_NEW)]) -> Json:
+@ROUTES.post("/akun", status_code=201, responses=gives("akun", 201) | WRITING, openapi_extra=takes(_NEW.schema()))
+def add_account(request: Request, _: Managing, given: Annotated[Json, sent(_NEW)]) -> JSONResponse:
     """Create an account."""
     lists = (given[name] or () for name in _LISTS)
-    return desk_of(request).accounts.add(given["masuk"], given["nama"], given["sandi"], *lists).to_dict()
+    return JSONResponse(
+        desk_of(request).accounts.add(given["masuk"], given["nama"], given["sandi"], *lists).to_dict(), 201
+    )
 
 
-@ROUTES.patch("/akun/{number}", responses=gives(_ACCOUNT) | WRITING, openapi_extra=takes(_CHANGE.schema()))
-def change_account(request: Request, _: Managing, number: int, given: Annotated[Json, sent(_CHANGE)]) -> Json:
+@ROUTES.patch("/akun/{number}", responses=gives("akun") | WRITING, openapi_extra=takes(_CHANGE.schema()))
+def change_account(request: Request, _: Managing, number: int, given: Annotated[Json, sent(_CHANGE)]) -> JSONResponse:
     """Change what is given of an account."""
     lists = {"roles": given["peran"], "units": given["unit"], "groups": given["kelompok"]}
-    return desk_of(request).accounts.change(number, active=given["aktif"], password=given["sandi"], **lists).to_dict()
+    return JSONResponse(
+        desk_of(request).accounts.change(number, active=given["aktif"], password=given["sandi"], **lists).to_dict()
+    )
 
 
-@ROUTES.post("/akun/{number}/kunci", responses=_gives_keys("kunci") | WRITING)
-def create_key(request: Request, _: Managing, number: int) -> Json:
+@ROUTES.post("/akun/{number}/kunci", responses=gives(describe_object("kunci")) | WRITING)
+def create_key(request: Request, _: Managing, number: int) -> JSONResponse:
     """Create an API key with the rights of an account."""
-    return {"kunci": desk_of(request).accounts.create_key(number)}
+    return JSONResponse({"kunci": desk_of(request).accounts.create_key(number)})
 
 
-@ROUTES.get("/pemisahan-tugas", responses=_gives_keys("aktif", "riwayat") | READING)
-def show_separation(request: Request, _: Asking) -> Json:
+@ROUTES.get("/pemisahan-tugas", responses=_SEPARATION | READING)
+def show_separation(request: Request, _: Asking) -> JSONResponse:
     """Tell whether duties are separated, and who switched that when."""
     switches = desk_of(request).accounts.list_switches()
     history = [{"aktif": one.enabled, "oleh": one.who, "kapan": one.when.isoformat()} for one in switches]
-    return {"aktif": bool(switches) and switches[0].enabled, "riwayat": history}
+    return JSONResponse({"aktif": bool(switches) and switches[0].enabled, "riwayat": history})
 
 
-@ROUTES.post(
-    "/pemisahan-tugas", responses=_gives_keys("aktif", "riwayat") | WRITING, openapi_extra=takes(_SWITCH.schema())
-)
-def separate_duties(request: Request, who: Managing, given: Annotated[Json, sent(_SWITCH)]) -> Json:
+@ROUTES.post("/pemisahan-tugas", responses=_SEPARATION | WRITING, openapi_extra=takes(_SWITCH.schema()))
+def separate_duties(request: Request, who: Managing, given: Annotated[Json, sent(_SWITCH)]) -> JSONResponse:
     """Turn the separation of duties on or off."""
     desk_of(request).accounts.separate_duties(who.name, given["aktif"])
     return show_separation(request, who)
 
 
-@ROUTES.post(
-    "/kasus/{kasus}/kelompok", responses=_gives_keys("kelompok") | WRITING, openapi_extra=takes(_GROUP.schema())
-)
-def assign_group(request: Request, who: Assigning, kasus: int, given: Annotated[Json, sent(_GROUP)]) -> Json:
+@ROUTES.post("/kasus/{kasus}/kelompok", responses=_ASSIGNED | WRITING, openapi_extra=takes(_GROUP.schema()))
+def assign_group(request: Request, who: Assigning, kasus: int, given: Annotated[Json, sent(_GROUP)]) -> JSONResponse:
     """Assign a package to a working group."""
-    return {"kelompok": desk_of(request).assign_group(kasus, who.name, given["kelompok"])}
+    return JSONResponse({"kelompok": desk_of(request).assign_group(kasus, who.name, given["kelompok"])})

@@ -13,6 +13,16 @@ from pbj_rules.app.web.api import sent
 from pbj_rules.app.web.describing import READING, WORD, WRITING, gives, takes
 from pbj_rules.app.web.files import describe_download, send_download
 from pbj_rules.app.web.jobs import JOB, start_job
+from pbj_rules.app.web.schema_parts import (
+    FLAG,
+    TEXT,
+    TEXTS,
+    describe_array,
+    describe_list,
+    describe_map,
+    describe_object,
+    refer_to,
+)
 from pbj_rules.app.web.workflow.pinning import IMPACT
 from pbj_rules.inputs.shapes import Field, Record, Text
 
@@ -20,7 +30,19 @@ __all__ = ["ROUTES"]
 
 ROUTES: Final = APIRouter(prefix="/api")
 _Body = dict[str, Any]
-_PROPOSAL: Final = gives({"type": "object", "required": ["id", "keadaan", "perubahan", "riwayat", "akibat", "usang"]})
+_PROPOSAL: Final = gives("usulan")
+_TARGETS: Final = describe_object(
+    aturan=describe_list(
+        *("jenis", "id", "judul", "keterangan"),
+        nilai={},
+        bunyi=describe_map(TEXTS),
+        baris=TEXTS,
+        cabang=describe_map(TEXT),
+        nama=describe_map(TEXT),
+        hanya_daerah=FLAG,
+    ),
+    tak_terbaca=describe_array(refer_to("masalah")),
+)
 _STARTS_JOB: Final[_Body] = {
     "status_code": 202,
     "responses": gives(JOB, 202) | WRITING,
@@ -35,7 +57,7 @@ _APPROVAL: Final = Record(
 _WITHDRAWAL: Final = Record({"alasan": Field(Text(), True, "mengapa ditarik")})
 
 
-@ROUTES.get("/aturan", responses=gives({"type": "object", "required": ["aturan", "tak_terbaca"]}) | READING)
+@ROUTES.get("/aturan", responses=gives(_TARGETS) | READING)
 def list_rule_targets(request: Request, _: Asking) -> JSONResponse:
     """The parameters, checks and decisions that can be changed, and the office's rule files that are not read."""
     desk = desk_of(request)
@@ -45,7 +67,7 @@ def list_rule_targets(request: Request, _: Asking) -> JSONResponse:
     )
 
 
-@ROUTES.get("/usulan", responses=gives({"type": "object", "required": ["usulan"]}) | READING)
+@ROUTES.get("/usulan", responses=gives(describe_object(usulan=describe_array(refer_to("usulan_ringkas")))) | READING)
 def list_proposals(request: Request, _: Asking) -> JSONResponse:
     """Every proposal with its history, the newest first."""
     return JSONResponse({"usulan": desk_of(request).rule_changes.all()})

@@ -12,6 +12,11 @@ from pbj_rules.app.admin.settings import SETUP
 from pbj_rules.app.web.access import Managing, desk_of
 from pbj_rules.app.web.api import sent
 from pbj_rules.app.web.describing import READING, WRITING, gives, takes
+from pbj_rules.app.web.schema_parts import (
+    TEXT,
+    describe_map,
+    describe_object,
+)
 from pbj_rules.documents.papers.profile import MAX_LOGO_BYTES
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.shapes import Anything, Field, MapOf, Record, Text
@@ -19,8 +24,8 @@ from pbj_rules.inputs.shapes import Anything, Field, MapOf, Record, Text
 __all__ = ["ROUTES"]
 
 ROUTES: Final = APIRouter()
-_PARTS: Final = {"profil": {"type": "object"}, "revisi": {"type": "string"}, "nilai_contoh": {"type": "object"}}
-_STATE: Final = gives({"type": "object", "properties": _PARTS, "required": [*_PARTS]})
+_PROFILE: Final = describe_map({}) | {"description": "isi profil.yaml, sebagaimana tertulis"}
+_STATE: Final = gives(describe_object("revisi", profil=_PROFILE, nilai_contoh=describe_map(TEXT)))
 _LOGO: Final = Record({"png": Field(Text(longest=2 * MAX_LOGO_BYTES), True, "berkas PNG dalam base64")})
 
 
@@ -30,7 +35,7 @@ def read_profile(request: Request, _: Managing) -> JSONResponse:
     return JSONResponse(desk_of(request).settings.read())
 
 
-@ROUTES.patch("/api/kantor", responses=_STATE | WRITING, openapi_extra=takes({"type": "object"}))
+@ROUTES.patch("/api/kantor", responses=_STATE | WRITING, openapi_extra=takes(describe_map({})))
 def change_profile(
     request: Request, who: Managing, patch: Annotated[dict[str, Any], sent(MapOf(Anything()))], revisi: str = ""
 ) -> JSONResponse:

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterator
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import Annotated, Any, Final
+from typing import Annotated, Final
 
 from fastapi import APIRouter, Depends, Request, Response
 from fastapi.responses import FileResponse
 
 from pbj_rules.app.web.access import Managing, desk_of
-from pbj_rules.app.web.describing import WRITING
+from pbj_rules.app.web.describing import WRITING, gives_file
 from pbj_rules.app.web.rendering import page
 from pbj_rules.office.backup import take_inventory
 
@@ -19,7 +19,6 @@ __all__ = ["ROUTES"]
 
 ROUTES: Final = APIRouter()
 _SQLITE: Final = "application/vnd.sqlite3"
-_BACKUP: Final[dict[int | str, Any]] = {200: {"content": {_SQLITE: {}}}}
 
 
 def _make_folder() -> Iterator[Path]:
@@ -35,7 +34,7 @@ def show_backup(request: Request, _: Managing) -> Response:
 
 
 @ROUTES.post("/cadangan", include_in_schema=False)
-@ROUTES.post("/api/cadangan", response_class=Response, responses=_BACKUP | WRITING)
+@ROUTES.post("/api/cadangan", response_class=Response, responses=gives_file(_SQLITE) | WRITING)
 def download_backup(request: Request, _: Managing, folder: Annotated[Path, Depends(_make_folder)]) -> Response:
     """A verified backup of the whole office, for `pbj restore`. The header `Pbj-Isi` gives its counts."""
     desk = desk_of(request)

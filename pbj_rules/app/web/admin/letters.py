@@ -13,9 +13,17 @@ from fastapi.responses import JSONResponse, RedirectResponse
 from pbj_rules.app.admin.templates import templates_of
 from pbj_rules.app.permissions.policy import load_policy
 from pbj_rules.app.web.access import Managing, desk_of
-from pbj_rules.app.web.describing import WORD, WRITING, gives
+from pbj_rules.app.web.describing import WORD, WRITING, gives, gives_file
 from pbj_rules.app.web.files import Upload, read_upload, send_download, take_single
 from pbj_rules.app.web.rendering import page
+from pbj_rules.app.web.schema_parts import (
+    FLAG,
+    TEXTS,
+    add_optional,
+    describe_list,
+    describe_map,
+    describe_object,
+)
 from pbj_rules.documents.conversion.formats import FORMATS, NEW_KINDS
 from pbj_rules.documents.forms.stored_page import render_stored
 from pbj_rules.errors import InputError, Problem, Refusal
@@ -28,10 +36,18 @@ _PIECE: Final = 500_000  # characters; Starlette refuses a form field above 1 MB
 _PLAN_KEYS: Final = ("judul", "kode", "ganti", "penerbit", "register")
 _PARTS: Final = {"berkas": {"type": "string", "format": "binary"}, "rencana": {"type": "string", "description": "JSON"}}
 _FORM: Final = {"schema": {"type": "object", "properties": _PARTS, "required": [*_PARTS]}}
+_MATCH: Final = add_optional(describe_object("isian", "judul", "tipe"), "bentuk")
+_MARKS: Final = describe_object(
+    "id",
+    "judul",
+    tanda=describe_list("tanda", "tempat", "sebelum", "sesudah", saran=TEXTS, usul=_MATCH),
+    isian=describe_map(describe_object("nama", "judul", "kelompok", "tipe", wajib=FLAG)),
+    perubahan=TEXTS,
+)
 _BODY: Final = {"requestBody": {"required": True, "content": {"multipart/form-data": _FORM}}}
 
 
-@ROUTES.post("/api/templat/tanda", responses=gives({"type": "object"}) | WRITING, openapi_extra=_BODY)
+@ROUTES.post("/api/templat/tanda", responses=gives(_MARKS) | WRITING, openapi_extra=_BODY)
 def read_letter(request: Request, _: Managing, sent: _Sent) -> JSONResponse:
     """The marks of a letter, each with ranked suggestions and a proposed match."""
     return JSONResponse(desk_of(request).letters.read(*_parse_call(sent)))
@@ -39,7 +55,7 @@ def read_letter(request: Request, _: Managing, sent: _Sent) -> JSONResponse:
 
 @ROUTES.post(
     "/api/templat/pratinjau",
-    responses={200: {"content": {WORD: {}}}, **WRITING},
+    responses=gives_file(WORD) | WRITING,
     response_class=Response,
     openapi_extra=_BODY,
 )
@@ -48,7 +64,9 @@ def preview_letter(request: Request, _: Managing, sent: _Sent, kasus: str) -> Re
     return send_download("pratinjau.docx", desk_of(request).letters.preview(*_parse_call(sent), kasus), WORD)
 
 
-@ROUTES.post("/api/templat", status_code=201, responses=gives({"type": "object"}, 201) | WRITING, openapi_extra=_BODY)
+@ROUTES.post(
+    "/api/templat", status_code=201, responses=gives(describe_object("id"), 201) | WRITING, openapi_extra=_BODY
+)
 def save_letter(request: Request, _: Managing, sent: _Sent) -> JSONResponse:
     """Save the letter as a new paper, or as the template of an existing one."""
     return JSONResponse({"id": desk_of(request).letters.save(*_parse_call(sent))}, 201)

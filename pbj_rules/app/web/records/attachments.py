@@ -17,21 +17,22 @@ from pbj_rules.app.web.api import Seen, parse_revision
 from pbj_rules.app.web.describing import READING, WRITING, gives
 from pbj_rules.app.web.files import FILE_BODY, Upload, describe_download, read_upload, send_download, take_single
 from pbj_rules.app.web.rendering import page
+from pbj_rules.app.web.schema_parts import (
+    FLAG,
+    describe_array,
+    describe_list,
+    describe_object,
+    refer_to,
+)
 from pbj_rules.errors import Problem, Refusal
 
 __all__ = ["ROUTES"]
 
 ROUTES: Final = APIRouter()
-_TYPES: Final = {
-    **dict.fromkeys(("id", "putaran", "ukuran"), "integer"),
-    **dict.fromkeys(("nama", "judul", "dokumen", "kode", "jenis", "sha256", "oleh", "kapan"), "string"),
-    "rahasia": "boolean",
-}
-_ATTACHMENT: Final = {"type": "object", "properties": {name: {"type": kind} for name, kind in _TYPES.items()}}
-_LIST: Final = {
-    "type": "object",
-    "properties": {"lampiran": {"type": "array", "items": _ATTACHMENT}, "belum_ada": {"type": "array"}},
-}
+_LIST: Final = describe_object(
+    lampiran=describe_array(refer_to("lampiran")),
+    belum_ada=describe_list("dokumen", "judul", "kode", "catatan", wajib=FLAG),
+)
 Sent = Annotated[Upload, Depends(read_upload)]
 
 
@@ -44,7 +45,7 @@ def list_attachments(request: Request, _: Asking, kasus: int) -> Response:
 
 
 @ROUTES.post(
-    "/api/kasus/{kasus}/lampiran", status_code=201, responses=gives(_ATTACHMENT, 201) | WRITING, openapi_extra=FILE_BODY
+    "/api/kasus/{kasus}/lampiran", status_code=201, responses=gives("lampiran", 201) | WRITING, openapi_extra=FILE_BODY
 )
 def add_attachment(
     request: Request,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any, Final
+from typing import Final
 
 from fastapi import APIRouter, HTTPException, Request, Response
 from fastapi.responses import JSONResponse
@@ -10,8 +10,15 @@ from fastapi.responses import JSONResponse
 from pbj_rules.app.packages.issued import IssuedCopy
 from pbj_rules.app.web.access import Asking, desk_of
 from pbj_rules.app.web.describing import READING, WORD, gives
+from pbj_rules.app.web.files import describe_download
 from pbj_rules.app.web.record_schemas import describe_papers
 from pbj_rules.app.web.rendering import page
+from pbj_rules.app.web.schema_parts import (
+    INTEGER,
+    add_optional,
+    describe_array,
+    describe_object,
+)
 from pbj_rules.documents.forms.stored_page import render_stored
 from pbj_rules.documents.verification.codes import read_code
 
@@ -19,8 +26,8 @@ __all__ = ["ROUTES", "show_copy"]
 
 ROUTES: Final = APIRouter()
 _KEYS: Final = ("id", "judul", "nomor", "kode", "tanggal", "pengganti")
-_COPIES: Final = {"type": "object", "properties": {"terbit": describe_papers(*_KEYS)}}
-_FILE: Final[dict[int | str, Any]] = {200: {"content": {WORD: {}}}}
+_COPY: Final = add_optional(describe_papers(*_KEYS)["items"], putaran=INTEGER)
+_COPIES: Final = describe_object(terbit=describe_array(_COPY))
 
 
 @ROUTES.get("/api/kasus/{kasus}/terbit", responses=gives(_COPIES) | READING)
@@ -29,7 +36,7 @@ def list_issued(request: Request, _: Asking, kasus: int) -> JSONResponse:
     return JSONResponse({"terbit": [one.to_dict() for one in desk_of(request).list_issued(kasus)]})
 
 
-@ROUTES.get("/api/kasus/{kasus}/terbit/{kode}.docx", responses=_FILE | READING, response_class=Response)
+@ROUTES.get("/api/kasus/{kasus}/terbit/{kode}.docx", **describe_download(WORD))
 def download_issued(request: Request, _: Asking, kasus: int, kode: str) -> Response:
     """An issued paper by its verification code."""
     paper = _find_copy(request, kasus, kode).paper

@@ -14,6 +14,11 @@ from pbj_rules.app.web.api import sent
 from pbj_rules.app.web.describing import READING, WRITING, gives, takes
 from pbj_rules.app.web.files import FILE_BODY, Upload, read_upload, take_single
 from pbj_rules.app.web.rendering import page
+from pbj_rules.app.web.schema_parts import (
+    describe_array,
+    describe_object,
+    refer_to,
+)
 from pbj_rules.errors import Problem, Refusal
 from pbj_rules.inputs.shapes import Choice, Field, Record, Text
 
@@ -33,15 +38,7 @@ _REPLY: Final = Record(
         "alasan": Field(Text(blank=True), False, "wajib untuk selesai dan ditolak"),
     }
 )
-_TEXTS: Final = ("keadaan", "jenis", "penulis", "naskah", "letak", "teks", "dahulu", "kini", "usulan", "alasan")
-_POINT: Final = {
-    "type": "object",
-    "properties": {"id": {"type": "integer"}, "sumber": {"type": "array"}, "peringatan": {"type": "array"}}
-    | {one: {"type": "string"} for one in _TEXTS},
-}
-_POINTS: Final = {"type": "array", "items": _POINT}
-_LIST: Final = {"type": "object", "properties": {"catatan": _POINTS}}
-_UPLOADED: Final = {"type": "object", "description": "pbj-catatan/1", "properties": {"baru": _POINTS}}
+_LIST: Final = describe_object(catatan=describe_array(refer_to("butir")))
 Sent = Annotated[Upload, Depends(read_upload)]
 Typed = Annotated[str, Form()]
 
@@ -55,7 +52,7 @@ def list_points(request: Request, _: Asking, kasus: int) -> Response:
 @ROUTES.post(
     "/api/kasus/{kasus}/catatan",
     status_code=201,
-    responses=gives(_POINT, 201) | WRITING,
+    responses=gives("butir", 201) | WRITING,
     openapi_extra=takes(_NEW.schema()),
 )
 def add_point(request: Request, who: SignedIn, kasus: int, body: Annotated[Any, sent(_NEW)]) -> Response:
@@ -65,7 +62,7 @@ def add_point(request: Request, who: SignedIn, kasus: int, body: Annotated[Any, 
     return JSONResponse(point.to_dict(), 201)
 
 
-@ROUTES.post("/api/kasus/{kasus}/catatan/unggah", responses=gives(_UPLOADED) | WRITING, openapi_extra=FILE_BODY)
+@ROUTES.post("/api/kasus/{kasus}/catatan/unggah", responses=gives("catatan") | WRITING, openapi_extra=FILE_BODY)
 def upload_draft(request: Request, who: SignedIn, kasus: int, upload: Sent, nama: str = "") -> Response:
     """Read one returned draft, sent as the body or in a multipart form. `baru` lists the points that it added."""
     name, content = take_single(upload)
@@ -74,7 +71,7 @@ def upload_draft(request: Request, who: SignedIn, kasus: int, upload: Sent, nama
 
 
 @ROUTES.post(
-    "/api/kasus/{kasus}/catatan/{butir}", responses=gives(_POINT) | WRITING, openapi_extra=takes(_REPLY.schema())
+    "/api/kasus/{kasus}/catatan/{butir}", responses=gives("butir") | WRITING, openapi_extra=takes(_REPLY.schema())
 )
 def close_point(
     request: Request, who: SignedIn, kasus: int, butir: int, body: Annotated[Any, sent(_REPLY)]

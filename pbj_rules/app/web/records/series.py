@@ -14,8 +14,18 @@ from pbj_rules.app.web.access import Asking, Managing, desk_of
 from pbj_rules.app.web.api import sent
 from pbj_rules.app.web.describing import READING, WRITING, gives, takes
 from pbj_rules.app.web.files import describe_download, send_download
-from pbj_rules.app.web.record_schemas import describe_list, describe_object, describe_papers
+from pbj_rules.app.web.record_schemas import describe_papers
 from pbj_rules.app.web.rendering import page
+from pbj_rules.app.web.schema_parts import (
+    FLAG,
+    INTEGER,
+    OPTIONAL_INTEGER,
+    OPTIONAL_TEXT,
+    TEXTS,
+    describe_list,
+    describe_map,
+    describe_object,
+)
 from pbj_rules.errors import Refusal
 from pbj_rules.inputs import Node
 from pbj_rules.inputs.shapes import Field, Integer, Record, Text, parse_shape
@@ -36,17 +46,19 @@ _START: Final = Record(
 )
 _NAME: Final = Record({"unit": Field(Text(), True, "namanya sekarang"), "nama": Field(Text(), True, "nama barunya")})
 _CASE: Final = Record({"kasus": Field(Text(), True, "nama kasus")})
-_COUNT: Final = {"type": "integer"}
-_ARRAY: Final = {"type": "array"}
-_MAYBE_TEXT: Final = {"type": ["string", "null"]}
 _PARTS: Final = {
-    "unit": describe_list("nama", id=_COUNT, alias=_ARRAY, dugaan=_ARRAY),
-    "deret": describe_list(unit=_MAYBE_TEXT, naskah=_MAYBE_TEXT, tahun=_COUNT, terakhir=_COUNT, berikut=_COUNT),
-    "ganda": describe_list("unit", "naskah", tahun=_COUNT, nomor=_ARRAY, kasus=_ARRAY, dikoreksi={"type": "boolean"}),
-    "tanpa_naskah": {"type": "object", "additionalProperties": _COUNT},
+    "unit": describe_list("nama", id=INTEGER, alias=TEXTS, dugaan=TEXTS),
+    "deret": describe_list(unit=OPTIONAL_TEXT, naskah=OPTIONAL_TEXT, tahun=INTEGER, terakhir=INTEGER, berikut=INTEGER),
+    "ganda": describe_list("unit", "naskah", tahun=INTEGER, nomor=TEXTS, kasus=TEXTS, dikoreksi=FLAG),
+    "tanpa_naskah": describe_map(INTEGER),
 }
-_ENTRIES: Final = describe_papers("nomor", "tanggal", "naskah", "paket", "kode")
-_NUMBERS: Final = gives({"type": "object", "properties": {"nomor": _ENTRIES, "berikut": {"type": ["integer", "null"]}}})
+_ENTRIES: Final = describe_papers(
+    *("nomor", "tanggal", "naskah", "judul", "kantor", "kode", "kasus", "paket"),
+    id=INTEGER,
+    id_paket=OPTIONAL_INTEGER,
+    pengganti=OPTIONAL_TEXT,
+)
+_NUMBERS: Final = gives(describe_object(nomor=_ENTRIES, berikut=OPTIONAL_INTEGER))
 _REPORT: Final = gives(describe_object(**_PARTS))
 
 

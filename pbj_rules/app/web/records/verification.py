@@ -4,17 +4,21 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from datetime import date
-from typing import Annotated, Final, get_args
+from typing import Annotated, Final
 
 from fastapi import APIRouter, Depends, Request, Response
 from fastapi.responses import JSONResponse
 
 from pbj_rules.app.web.access import SignedIn, desk_of
-from pbj_rules.app.web.describing import READING, WORD, WRITING, gives
+from pbj_rules.app.web.describing import BINARY, READING, WORD, WRITING, gives
 from pbj_rules.app.web.files import Upload, read_upload, take_single
 from pbj_rules.app.web.rendering import page
-from pbj_rules.documents.verification.by_seal import Verdict
-from pbj_rules.documents.verification.verifying import RecordStatus, Verification
+from pbj_rules.app.web.schema_parts import (
+    describe_array,
+    describe_object,
+    refer_to,
+)
+from pbj_rules.documents.verification.verifying import Verification
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.office.store.lookup import find_package
 
@@ -23,23 +27,11 @@ __all__ = ["ROUTES"]
 ROUTES: Final = APIRouter()
 _MAX_FILES: Final = 100
 _BAD_INPUT: Final = ("berkas-word-rusak", "format-lebih-baru", "kode-verifikasi-salah")
-_TEXTS: Final = ("skema", "berkas", "naskah", "kode", "nomor", "tanggal", "kasus", "pengganti")
-_VERDICT: Final = {
-    "type": "object",
-    "properties": {
-        **{name: {"type": "string"} for name in _TEXTS},
-        "putusan": {"enum": list(get_args(Verdict))},
-        "catatan_kantor": {"enum": list(get_args(RecordStatus))},
-        "terbukti": {"type": ["boolean", "null"]},
-        "alasan": {"type": "array", "items": {"type": "string"}},
-    },
-}
-_VERDICTS: Final = {"type": "object", "properties": {"verifikasi": {"type": "array", "items": _VERDICT}}}
-_BINARY: Final = {"schema": {"type": "string", "format": "binary"}}
-_UPLOAD: Final = {"requestBody": {"required": True, "content": {WORD: _BINARY, "application/octet-stream": _BINARY}}}
+_VERDICTS: Final = describe_object(verifikasi=describe_array(refer_to("verifikasi")))
+_UPLOAD: Final = {"requestBody": {"required": True, "content": {WORD: BINARY, "application/octet-stream": BINARY}}}
 
 
-@ROUTES.post("/api/verifikasi", responses=gives(_VERDICT) | WRITING, openapi_extra=_UPLOAD)
+@ROUTES.post("/api/verifikasi", responses=gives("verifikasi") | WRITING, openapi_extra=_UPLOAD)
 def verify_file(request: Request, sent: Annotated[Upload, Depends(read_upload)]) -> JSONResponse:
     """Compares the Word file in the body, raw or as the one file of a form, with what the office issued."""
     return JSONResponse(desk_of(request).verify(take_single(sent)[1]).to_dict())

@@ -13,6 +13,13 @@ from pbj_rules.app.web.access import Asking, Requested, desk_of
 from pbj_rules.app.web.api import SeenRevision, respond_with, sent
 from pbj_rules.app.web.describing import READING, WRITING, gives, takes
 from pbj_rules.app.web.rendering import describe_problem, page
+from pbj_rules.app.web.schema_parts import (
+    FLAG,
+    TEXT,
+    describe_list,
+    describe_map,
+    describe_object,
+)
 from pbj_rules.app.workflow.known_values import list_presets
 from pbj_rules.engine.analysis.methods import MethodOption
 from pbj_rules.errors import Refusal
@@ -25,13 +32,10 @@ __all__ = ["ROUTES"]
 ROUTES: Final = APIRouter()
 Typed = Annotated[str, Form()]
 _CHOICE: Final = Record({"metode": Field(Text(), True, "metode pengadaan")})
-_OPTION: Final = {
-    **{key: {"type": "string"} for key in ("metode", "nama", "alasan", "pasal")},
-    **{key: {"type": "boolean"} for key in ("boleh", "dilarang", "dicakup")},
-    "keputusan": {"type": "object", "additionalProperties": {"type": "string"}},
-}
-_LIST: Final = {"type": "array", "items": {"type": "object", "properties": _OPTION, "required": [*_OPTION]}}
-_OPTIONS: Final = gives({"type": "object", "properties": {"metode": _LIST}, "required": ["metode"]}) | READING
+_LIST: Final = describe_list(
+    "metode", "nama", "alasan", "pasal", boleh=FLAG, dilarang=FLAG, dicakup=FLAG, keputusan=describe_map(TEXT)
+)
+_OPTIONS: Final = gives(describe_object(metode=_LIST)) | READING
 
 
 @ROUTES.get("/paket/{number}/metode", include_in_schema=False)

@@ -14,6 +14,12 @@ from pbj_rules.app.web.describing import READING, WRITING, gives, takes
 from pbj_rules.app.web.files import describe_download
 from pbj_rules.app.web.records.api_records import Filters, Year
 from pbj_rules.app.web.rendering import page
+from pbj_rules.app.web.schema_parts import (
+    describe_list,
+    describe_map,
+    describe_object,
+    refer_to,
+)
 from pbj_rules.app.web.workflow.home import send_workbook
 from pbj_rules.app.web.workflow.schedules import MEDIA_TYPES
 from pbj_rules.app.workflow.reports import list_periods, load_definition
@@ -37,11 +43,9 @@ _PERIOD: Final = Record(
 _PICK: Final = Record(
     {"tempat": Field(Text(), True, "mis. `penyedia[2]`"), "kunci": Field(Text(), True, "dari `GET /pihak`")}
 )
-_TOTALS: Final = {"type": "object", "required": ["jumlah", "status", "metode", "perangkat_daerah"]}
-_PARTIES: Final = {
-    "type": "object",
-    "properties": {"pihak": {"type": "array", "items": {"type": "object", "required": ["kunci", "isi"]}}},
-}
+_GROUPED: Final = describe_map(refer_to("total"))
+_TOTALS: Final = describe_object(jumlah=refer_to("total"), status=_GROUPED, metode=_GROUPED, perangkat_daerah=_GROUPED)
+_PARTIES: Final = describe_object(pihak=describe_list("kunci", isi=describe_map({})))
 
 
 @ROUTES.get("/api/ringkasan", responses=gives(_TOTALS) | READING)

@@ -14,6 +14,9 @@ from pbj_rules.app.web.access import Asking, desk_of
 from pbj_rules.app.web.api import SeenRevision, respond_with, sent
 from pbj_rules.app.web.describing import READING, WRITING, gives, takes
 from pbj_rules.app.web.rendering import describe_problem, page
+from pbj_rules.app.web.schema_parts import (
+    refer_to,
+)
 from pbj_rules.errors import Refusal
 from pbj_rules.inputs.shapes import Field, Record, Text
 
@@ -26,17 +29,7 @@ _MOVE: Final = Record(
         "ke": Field(Text(), False, "`ke` dari pratinjau; ditolak bila aturan kantor berubah lagi"),
     }
 )
-_PARTS: Final = {
-    "dari": {"type": "string"},
-    "ke": {"type": "string"},
-    "halangan": {"type": "array", "items": {"type": "object"}},
-    "dihapus": {"type": "array", "items": {"type": "string"}},
-    "akibat": {
-        "type": ["object", "null"],
-        "required": ["status", "keputusan", "jalur", "pertanyaan", "naskah", "pemeriksaan"],
-    },
-}
-IMPACT: Final = {"type": "object", "properties": _PARTS, "required": [*_PARTS]}
+IMPACT: Final = refer_to("dampak")
 
 
 @ROUTES.get("/api/kasus/{kasus}/aturan", responses=gives(IMPACT) | READING)

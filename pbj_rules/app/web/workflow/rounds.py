@@ -15,6 +15,13 @@ from pbj_rules.app.web.access import Asking, Requested, desk_of
 from pbj_rules.app.web.api import SeenRevision, respond_with, sent
 from pbj_rules.app.web.describing import READING, WRITING, gives, takes
 from pbj_rules.app.web.rendering import describe_problem, page
+from pbj_rules.app.web.schema_parts import (
+    INTEGER,
+    TEXTS,
+    allow_null,
+    describe_list,
+    describe_object,
+)
 from pbj_rules.app.workflow.closing import REOPENED
 from pbj_rules.app.workflow.endings import ARCHIVED, CANCELLED, find_ending, list_due_papers
 from pbj_rules.errors import Refusal
@@ -29,11 +36,17 @@ Revision = Annotated[int | None, Form()]
 _STATES: Final = Choice((CANCELLED, ARCHIVED, REOPENED))
 _STATE: Final = Record({"keadaan": Field(_STATES, True, "keadaan baru"), "alasan": Field(Text(), True, "alasan")})
 _STEP: Final = Record({"langkah": Field(Text(), True, "id langkah"), "alasan": Field(Text(), False, "alasan")})
-_ROUNDS: Final = {
-    "putaran": {"type": "integer"},
-    "akhir": {"type": ["object", "null"]},
-    "sebelumnya": {"type": "array", "items": {"type": "object"}},
-}
+_ROUNDS: Final = describe_object(
+    putaran=INTEGER,
+    akhir=allow_null(describe_object("judul", langkah=describe_list("id", "jenis", "judul", "keterangan"))),
+    sebelumnya=describe_list(
+        *("akhir", "langkah", "judul", "alasan", "oleh", "kapan"),
+        nomor=INTEGER,
+        revisi=INTEGER,
+        keputusan=describe_list("id", "nilai", "baris", "dasar", "kutipan", "judul", "hasil", "fakta", "sumber"),
+        tidak_terbit=TEXTS,
+    ),
+)
 _CHANGED: Final = gives("paket") | WRITING
 
 
@@ -103,7 +116,7 @@ def submit_state(
     return page(request, "keadaan.html", 422, paket=package, dipilih=keadaan, alasan=alasan, salah=problem)
 
 
-@ROUTES.get("/api/kasus/{kasus}/putaran", responses=gives({"type": "object", "properties": _ROUNDS}) | READING)
+@ROUTES.get("/api/kasus/{kasus}/putaran", responses=gives(_ROUNDS) | READING)
 def list_rounds(request: Request, _: Asking, kasus: int) -> JSONResponse:
     """The number of the current round, its ending with the next steps, and the earlier rounds."""
     rounds = desk_of(request).rounds

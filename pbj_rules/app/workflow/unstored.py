@@ -1,0 +1,76 @@
+"""A case treated as a new package, but never stored."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from functools import cached_property
+from typing import Any, Final
+
+from attrs import evolve, frozen
+
+from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.repeats import Repeat
+from pbj_rules.app.workflow.route_papers import add_route_papers
+from pbj_rules.documents.papers.bundling import bundle
+from pbj_rules.documents.papers.profile import Profile
+from pbj_rules.errors import InputError
+from pbj_rules.office.edit_cache import EditCache
+from pbj_rules.office.model import Office
+from pbj_rules.office.prepared import PreparedCase
+from pbj_rules.office.store import StoredCase
+
+__all__ = ["MAX_PAPERS", "STATE_KEYS", "bundle_drafts", "describe_case"]
+
+MAX_PAPERS: Final = 200  # a whole tender has about 30
+STATE_KEYS: Final = ("hasil", "pertanyaan", "naskah")
+
+
+def describe_case(office: Office, file: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the result, questions and papers that the case would have as a new package. Raises InputError."""
+    state = _open_package(office, file).to_dict()
+    return {key: state[key] for key in STATE_KEYS}
+
+
+def bundle_drafts(office: Office, file: Mapping[str, Any], only: Iterable[str] | None = None) -> bytes:
+    """Return a ZIP of the case's drafts, or of those named as for ``--only``. Raises InputError."""
+    papers = _open_package(office, file).bound.render(only)
+    return bundle({paper.name: paper.content for paper in papers})
+
+
+@frozen(eq=False)
+class _UnstoredCase(PreparedCase):
+    @cached_property
+    def profile(self) -> Profile:
+        """Without attached pictures, which are found by the case's name."""
+        return evolve(PreparedCase(self.office, self.typed, self.evaluated).profile, pictures=None)
+
+
+@frozen
+class _UnstoredPackage(Package):
+    """Reads nothing that the store keeps by a case's name or id."""
+
+    @cached_property
+    def prepared(self) -> PreparedCase:
+        return _UnstoredCase(self.office, self.typed, self.evaluated)
+
+    @property
+    def _cache(self) -> EditCache:
+        return EditCache()
+
+    @cached_property
+    def _repeats(self) -> Mapping[str, Repeat]:
+        return {}
+
+
+def _open_package(office: Office, file: Mapping[str, Any]) -> Package:
+    office.profile.require_set_up()
+    if office.profile.regulasi and not file.get("regulasi"):
+        file = {**file, "regulasi": office.profile.regulasi}
+    rules = office.pins.validate_current()
+    case = add_route_papers(office, office.engine.read(file))
+    package = _UnstoredPackage(StoredCase(0, case.to_dict(), 0, rules.digest), office, case, left=())
+    if (count := len(package.prepared.productions)) > MAX_PAPERS:
+        message, expected = f"kasus ini menghasilkan {count} naskah", f"paling banyak {MAX_PAPERS}"
+        raise InputError.of(message, expected=expected, remedy="simpan sebagai paket", kode="isi-terlalu-banyak")
+    package.prepared.validate()
+    return package
