@@ -37,6 +37,7 @@ def find_durable_rules():
         return None
 
 
+CLIENTS = Path(__file__).parent / "app/web/clients"
 # The headless shell needs half the CPU time of a whole browser.
 BROWSERS = ("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome")
 # name: how to find it, how to get it on Debian or Ubuntu
@@ -47,6 +48,12 @@ PROGRAMS = {
     "PostgreSQL": (find_postgresql, "apt install postgresql"),
     "nginx": (lambda: find_command("nginx", "/usr/sbin/nginx"), "apt install nginx-light"),
     "OpenSSL": (lambda: find_command("openssl"), "apt install openssl"),
+    "PHP": (lambda: find_command("php"), "apt install php-cli"),
+    "Node.js": (lambda: find_command("node"), "apt install nodejs"),
+    "TypeScript": (
+        lambda: find_command(CLIENTS / "node_modules/.bin/tsc"),
+        "apt install npm, then npm ci --ignore-scripts --prefix tests/app/web/clients",
+    ),
     "Git": (lambda: find_command("git"), "apt install git"),
     "durable-rules": (find_durable_rules, "apt install gcc python3-dev, then delete .venv and run dev.py again"),
 }

@@ -29,7 +29,8 @@ def test_guide_reaches_a_verified_paper_in_40_lines(page, app, monkeypatch, caps
     shutil.copy(SAMPLES / "tender-yang-diketik.yaml", "kasus.yaml")
     monkeypatch.setenv("KUNCI", KEY)
     monkeypatch.setattr(httpx2, "Client", lambda base_url, headers, **_: TestClient(app, base_url, headers=headers))
-    (code,) = [block.code for block in find_blocks(f"docs/integration/{page}") if block.language == "python"]
+    blocks = find_blocks(f"docs/integration/{page}")
+    (code,) = [block.code for block in blocks if block.tested_by == "tests/docs/test_package_guides.py"]
     assert len(code.splitlines()) <= 40
     exec(code, {})
     assert capsys.readouterr().out.splitlines() == re.findall(r"^# -> (.*)", code, re.MULTILINE)
