@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
-from typing import Any, Final
+from collections.abc import Callable, Iterator, Sequence
+from typing import Final
 
 from attrs import evolve
 
@@ -12,7 +12,7 @@ from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.documents.papers.printed_values import PrintedValues, collect_printed, locate_paper, write_places
 from pbj_rules.documents.papers.rendering import rendered_papers
 from pbj_rules.errors import Refusal
-from pbj_rules.inputs.places import steps_to, values_at_places, with_values
+from pbj_rules.inputs.places import values_at_places, with_values
 from pbj_rules.office.prepared import PreparedCase
 from pbj_rules.office.store import Change, Store, StoredCase
 
@@ -34,10 +34,8 @@ def list_earlier(stored: StoredCase, history: Sequence[Change]) -> Iterator[tupl
 
 def build_earlier(stored: StoredCase) -> StoredCase:
     """Return a case of `list_earlier` with an ordinary file. Raises InputError."""
-    places: Mapping[str, Any] = stored.file
-    # A list takes its rows only in order.
-    order = sorted(places, key=lambda place: [step for step in steps_to(place) if isinstance(step, int)])
-    return evolve(stored, file=with_values({}, {place: places[place] for place in order if places[place] is not None}))
+    places = {place: value for place, value in stored.file.items() if value is not None}
+    return evolve(stored, file=with_values({}, places))
 
 
 def recover_values(

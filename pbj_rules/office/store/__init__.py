@@ -5,9 +5,21 @@ SQLAlchemy, so it is imported only where a store is used.
 """
 
 from pbj_rules.office.store.cases import Change, StoredCase
+from pbj_rules.office.store.events import Event, EventPage
 from pbj_rules.office.store.numbers import GivenNumber, Numbering
 from pbj_rules.office.store.opening import Kept, Store
 from pbj_rules.office.store.people import Person
 from pbj_rules.office.store.signoffs import SignOff
 
-__all__ = ["Change", "GivenNumber", "Kept", "Numbering", "Person", "SignOff", "Store", "StoredCase"]
+__all__ = [
+    "Change",
+    "Event",
+    "EventPage",
+    "GivenNumber",
+    "Kept",
+    "Numbering",
+    "Person",
+    "SignOff",
+    "Store",
+    "StoredCase",
+]
