@@ -222,3 +222,9 @@ def test_a_cell_follows_a_table_that_the_same_edit_replaces(desk):
     number = desk.begin(load_unnumbered(PURCHASE), WHO).id
     changed = desk.fill(number, WHO, {ORDER: ITEMS, f"{ORDER}[2].uraian": "D"})
     assert [row["uraian"] for row in value_at(changed.stored.file, ORDER)] == ["A", "D", "C"]
+
+
+def test_a_form_that_edits_and_removes_one_row_removes_it(desk):
+    by = begin_order(desk, ITEMS)
+    by.save({f"{ORDER}[1].uraian": "X", f"{ORDER}[2].uraian": "Y"}, {}, "", f"{ORDER}[1]", "1")
+    assert read_rows(desk, by.package, ORDER, "uraian") == [("Y",), ("C",)]
