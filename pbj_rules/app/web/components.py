@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Final, get_args
+from typing import Any, Final, get_args
 
 from pbj_rules.app.web.schema_parts import (
     AMOUNT,
@@ -168,7 +168,7 @@ _OWN: Final[dict[str, Schema]] = {
 def list_components(case: Schema) -> dict[str, Schema]:
     """Return the schemas by name. ``case``: that of the office's case files."""
     named = {name.removesuffix(".schema.json"): schema for name, schema in answers().items()} | {"kasus": case}
-    named = {name: {key: one for key, one in schema.items() if key != "$schema"} for name, schema in named.items()}
+    named = {name: _state_types(schema) for name, schema in named.items()}
     for owner, key, name in (
         ("kesalahan", "kesalahan", "masalah"),
         ("hasil", "keputusan", "keputusan"),
@@ -180,3 +180,15 @@ def list_components(case: Schema) -> dict[str, Schema]:
         named[name], listed["items"] = listed["items"], refer_to(name)
     taken = TEXT | {"description": "pada `nama-kasus-sudah-dipakai`: paket yang memakai nama itu"}
     return named | {"kesalahan": add_optional(named["kesalahan"], id=taken)} | _OWN
+
+
+def _state_types(part: Any) -> Any:
+    """Return a copy in which each alternative repeats its type. Generators do not infer it from the parent."""
+    if isinstance(part, list):
+        return [_state_types(one) for one in part]
+    if not isinstance(part, dict):
+        return part
+    copy = {key: _state_types(one) for key, one in part.items() if key != "$schema"}
+    if isinstance(copy.get("anyOf"), list) and "type" in copy:
+        copy["anyOf"] = [{"type": copy["type"], **one} for one in copy["anyOf"]]
+    return copy

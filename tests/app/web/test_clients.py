@@ -70,6 +70,9 @@ def test_a_generated_typescript_client_compiles_and_gets_a_word_file(url, run, t
         shutil.copy(CLIENTS / name, tmp_path)
     (tmp_path / "node_modules").symlink_to(modules)
     (tmp_path / "openapi.json").write_bytes(httpx2.get(f"{url}/api/openapi.json", headers=BEARER, timeout=120).content)
+    sample = json.dumps(load_tender(), default=str)
+    with (tmp_path / "client.ts").open("a", encoding="utf-8") as file:
+        file.write(f'export const tender: components["schemas"]["kasus"] = {sample};')
     run(node, modules / "openapi-typescript/bin/cli.js", "openapi.json", "-o", "api.ts")
     run(
         node,
@@ -77,6 +80,8 @@ def test_a_generated_typescript_client_compiles_and_gets_a_word_file(url, run, t
         "--strict",
         "--skipLibCheck",
         "--target",
+        "es2022",
+        "--lib",
         "es2022",
         "--module",
         "nodenext",
@@ -127,7 +132,7 @@ def test_the_mounted_page_loads_its_files_and_saves_a_value(url, browser, tmp_pa
         page.locator("[data-berikut]").click()
         field = page.locator(".sunting > :is(input, textarea)")
         expect(field).to_be_focused()
-        field.fill("2 April 2020")
+        field.fill("Pokja Contoh")
         with page.expect_response("**/isi"):
             field.press("Enter")
         photograph(page, tmp_path / "naskah.png")

@@ -44,3 +44,5 @@ console.log(JSON.stringify({
 
 // @ts-expect-error: the types are not `any`
 next.data.hasil.keputusan[0].nilaii;
+// @ts-expect-error
+body.tanggal = 20200401;
