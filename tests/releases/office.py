@@ -14,6 +14,7 @@ from pbj_rules.app.desk import Desk
 from pbj_rules.app.web.app import application
 from pbj_rules.cli.main import main
 from pbj_rules.runtime.resources import samples_directory
+from tests.app.web.answers import validate_answers
 
 NOW = datetime(2020, 4, 1, 9, 30, tzinfo=UTC)
 LOGIN, PASSWORD = "hukum", "sandi-untuk-uji"
@@ -36,7 +37,7 @@ APPLICANT = {
 def open_office(folder, now=NOW):
     office = Office.open(folder)
     desk = Desk(lambda: office, lambda: now)
-    app = application(desk, "kunci", "Staf Contoh")
+    app = validate_answers(application(desk, "kunci", "Staf Contoh"))
     return desk, TestClient(app, "http://127.0.0.1:8731", headers={"Authorization": "Bearer kunci"})
 
 

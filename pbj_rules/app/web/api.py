@@ -12,7 +12,8 @@ from pbj_rules.app.packages.copies import one_paper
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.web.access import Asking, SignedIn, desk_of, entrance_of
 from pbj_rules.app.web.describing import OUTAGE, READING, WORD, WRITING, description, gives, takes
-from pbj_rules.app.web.files import describe_download
+from pbj_rules.app.web.files import describe_download, send_download
+from pbj_rules.app.web.schema_parts import describe_object
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import read_text
 from pbj_rules.inputs.shapes import Anything, Field, Integer, MapOf, Record, Shape, Text, parse_shape
@@ -78,11 +79,11 @@ def _read_revision(request: Request, _: Asking, kasus: int, seen: Seen = None) -
 SeenRevision = Annotated[int | None, Depends(_read_revision)]  # a route's last parameter, so a bad body is told first
 
 
-@ROUTES.get("/sehat", responses=gives({"type": "object"}) | OUTAGE)
-def healthy(request: Request) -> dict[str, str]:
+@ROUTES.get("/sehat", responses=gives(describe_object(keadaan={"const": "sehat"})) | OUTAGE, name="check_health")
+def healthy(request: Request) -> JSONResponse:
     """Whether the server and its store answer; asks for no key."""
     entrance_of(request).store.exists()
-    return {"keadaan": "sehat"}
+    return JSONResponse({"keadaan": "sehat"})
 
 
 @ROUTES.get("/openapi.json", include_in_schema=False)
@@ -91,19 +92,25 @@ def described(request: Request, _: Asking) -> JSONResponse:
     return JSONResponse(description(request.app, desk_of(request).office()))
 
 
-@ROUTES.post("/kasus", status_code=201, responses=gives("paket", 201) | WRITING, openapi_extra=takes("kasus"))
+@ROUTES.post(
+    "/kasus",
+    status_code=201,
+    responses=gives("paket", 201) | WRITING,
+    openapi_extra=takes("kasus"),
+    name="create_package",
+)
 def begin(request: Request, who: Asking, file: Annotated[dict[str, Any], sent(_VALUES)]) -> JSONResponse:
     """Store a case file. If its name is taken, the 409 response has the `id` of that package."""
     return respond_with(desk_of(request).begin(file, who.name), 201)
 
 
-@ROUTES.get("/kasus/{kasus}", responses=gives("paket") | READING)
+@ROUTES.get("/kasus/{kasus}", responses=gives("paket") | READING, name="read_package")
 def state(request: Request, _: Asking, kasus: int) -> JSONResponse:
     """A case as it stands, with its result, questions and papers."""
     return respond_with(desk_of(request).package(kasus))
 
 
-@ROUTES.patch("/kasus/{kasus}", responses=gives("paket") | WRITING, openapi_extra=_PATCH_BODY)
+@ROUTES.patch("/kasus/{kasus}", responses=gives("paket") | WRITING, openapi_extra=_PATCH_BODY, name="change_package")
 def fill(
     request: Request,
     who: Asking,
@@ -120,7 +127,12 @@ def fill(
     return respond_with(desk_of(request).fill(kasus, who.name, values, seen, merge=merge, key=key))
 
 
-@ROUTES.post("/kasus/{kasus}/jawaban", responses=gives("paket") | WRITING, openapi_extra=takes(_ANSWER.schema()))
+@ROUTES.post(
+    "/kasus/{kasus}/jawaban",
+    responses=gives("paket") | WRITING,
+    openapi_extra=takes(_ANSWER.schema()),
+    name="answer_question",
+)
 def answer(
     request: Request,
     who: Asking,
@@ -134,13 +146,13 @@ def answer(
     return respond_with(desk_of(request).answer(kasus, who.name, fact, value, seen, visit=visit, key=key))
 
 
-@ROUTES.get("/kasus/{kasus}/naskah/{paper}.docx", **describe_download(WORD))
+@ROUTES.get("/kasus/{kasus}/naskah/{paper}.docx", **describe_download(WORD), name="download_paper")
 def paper(request: Request, _: Asking, kasus: int, paper: str, konsep: Draft = False) -> Response:
     """A paper: the draft, or for ever what was issued."""
-    return Response(desk_of(request).download(kasus, paper, draft=konsep), media_type=WORD)
+    return send_download(f"{paper}.docx", desk_of(request).download(kasus, paper, draft=konsep), WORD)
 
 
-@ROUTES.post("/kasus/{kasus}/naskah/{paper}/terbit", responses=gives("paket") | WRITING)
+@ROUTES.post("/kasus/{kasus}/naskah/{paper}/terbit", responses=gives("paket") | WRITING, name="issue_paper")
 def issue(request: Request, who: Asking, kasus: int, paper: str, seen: Seen = None) -> JSONResponse:
     """Issue a paper. `peringatan` lists warnings, such as a number that another unit has printed too."""
     desk = desk_of(request)

@@ -47,7 +47,7 @@ def gives(schema: str | Schema, status: int = 200) -> _Responses:
 
 def gives_file(*media_types: str) -> _Responses:
     """The same for a download."""
-    named = {"Content-Disposition": {"description": "nama berkasnya", "required": False, "schema": TEXT}}
+    named = {"Content-Disposition": {"description": "nama berkasnya", "required": True, "schema": TEXT}}
     return {200: {"description": "OK", "content": dict.fromkeys(media_types, BINARY), "headers": named}}
 
 

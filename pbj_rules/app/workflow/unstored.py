@@ -19,10 +19,10 @@ from pbj_rules.office.model import Office
 from pbj_rules.office.prepared import PreparedCase
 from pbj_rules.office.store import StoredCase
 
-__all__ = ["MAX_BIDDERS", "MAX_PAPERS", "STATE_KEYS", "bundle_drafts", "describe_case"]
+__all__ = ["MAX_ITEMS", "MAX_PAPERS", "STATE_KEYS", "bundle_drafts", "describe_case"]
 
 MAX_PAPERS: Final = 200  # a whole tender has about 30
-MAX_BIDDERS: Final = 500
+MAX_ITEMS: Final = 500  # of any list, such as the bidders
 STATE_KEYS: Final = ("hasil", "pertanyaan", "naskah")
 
 
@@ -64,20 +64,28 @@ class _UnstoredPackage(Package):
 
 
 def _open_package(office: Office, file: Mapping[str, Any]) -> Package:
-    if isinstance(bidders := file.get("penyedia"), list):
-        _check_limit(len(bidders), MAX_BIDDERS, "penyedia")
+    for key in sorted(file.keys() - {"daftar_hitam"}):  # a blacklist is long, and cheap
+        _check_lists(file[key], key)
     office.profile.require_set_up()
     if office.profile.regulasi and not file.get("regulasi"):
         file = {**file, "regulasi": office.profile.regulasi}
     rules = office.pins.validate_current()
     case = add_route_papers(office, office.engine.read(file))
     package = _UnstoredPackage(StoredCase(0, case.to_dict(), 0, rules.digest), office, case, left=())
-    _check_limit(len(package.prepared.productions), MAX_PAPERS, "naskah")
+    if (count := len(package.prepared.productions)) > MAX_PAPERS:
+        message, expected = f"kasus ini menghasilkan {count} naskah", f"paling banyak {MAX_PAPERS}"
+        raise InputError.of(message, expected=expected, remedy="simpan sebagai paket", kode="isi-terlalu-banyak")
     package.prepared.validate()
     return package
 
 
-def _check_limit(count: int, limit: int, what: str) -> None:
-    if count > limit:
-        message, expected = f"kasus ini mempunyai {count} {what}", f"paling banyak {limit}"
-        raise InputError.of(message, expected=expected, remedy="simpan sebagai paket", kode="isi-terlalu-banyak")
+def _check_lists(value: Any, place: str) -> None:
+    if isinstance(value, Mapping):
+        for key, one in value.items():
+            _check_lists(one, f"{place}.{key}")
+    elif isinstance(value, list):
+        if len(value) > MAX_ITEMS:
+            expected = f"paling banyak {MAX_ITEMS} butir"
+            raise InputError.of("daftar terlalu panjang", path=place, expected=expected, kode="daftar-terlalu-panjang")
+        for position, one in enumerate(value, 1):
+            _check_lists(one, f"{place}[{position}]")

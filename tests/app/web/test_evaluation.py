@@ -12,7 +12,7 @@ import pytest
 from attrs import evolve
 from starlette.testclient import TestClient
 
-from pbj_rules.app.workflow.unstored import MAX_BIDDERS, MAX_PAPERS, STATE_KEYS
+from pbj_rules.app.workflow.unstored import MAX_ITEMS, MAX_PAPERS, STATE_KEYS
 from pbj_rules.documents.ooxml.seal import qr_picture
 from tests.app.rule_edits import QUORUM, extend_template, open_desk, set_rules
 from tests.app.web.conftest import ADDRESS, KEY, create_app
@@ -101,8 +101,8 @@ def test_bad_and_oversized_cases_are_refused(program, route):
     assert refuse(CASE | {"kasus": "x" * 1_000_000}) == (413, "berkas-terlalu-besar", "paling besar 1 MB")
     many = CASE | {"isian": {"daftar-hadir": [{}] * (MAX_PAPERS + 1)}}
     assert refuse(many) == (422, "isi-terlalu-banyak", f"paling banyak {MAX_PAPERS}")
-    crowded = CASE | {"penyedia": [{"nama": "CV A"}] * (MAX_BIDDERS + 1)}
-    assert refuse(crowded) == (422, "isi-terlalu-banyak", f"paling banyak {MAX_BIDDERS}")
+    crowded = CASE | {"pejabat": {"pokja": [{"nama": "A"}] * (MAX_ITEMS + 1)}}
+    assert refuse(crowded) == (422, "daftar-terlalu-panjang", f"paling banyak {MAX_ITEMS} butir")
 
 
 def test_a_paper_that_the_case_lacks_is_named(program):

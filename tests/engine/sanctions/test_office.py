@@ -14,6 +14,7 @@ from pbj_rules.app.desk import Desk
 from pbj_rules.app.web.app import application
 from pbj_rules.cli.main import main
 from pbj_rules.office.model import BLACKLIST, Offices
+from tests.app.web.answers import validate_answers
 from tests.engine.sanctions.firms import FIRM, INPUTS, MASK, OFFICE, OTHER, registration, tender, verdict
 
 pytestmark = pytest.mark.slow
@@ -29,7 +30,8 @@ def folder(tmp_path):
 def client(folder):
     offices = Offices(folder.parent)
     desk = Desk(lambda: offices["kantor"], lambda: datetime(2026, 6, 20, tzinfo=UTC))
-    return TestClient(application(desk, "k", "Staf"), "http://127.0.0.1:8731", headers={"Authorization": "Bearer k"})
+    app = validate_answers(application(desk, "k", "Staf"))
+    return TestClient(app, "http://127.0.0.1:8731", headers={"Authorization": "Bearer k"})
 
 
 def upload(client, day, *firms):

@@ -12,7 +12,7 @@ from pbj_rules.app.packages.listing import MAX_PAGE_SIZE, PAGE_SIZE
 from pbj_rules.app.web.access import Asking, Reviewing, desk_of
 from pbj_rules.app.web.api import Draft, RetryKey, SeenRevision, parse_body, respond_with, sent
 from pbj_rules.app.web.describing import READING, WORD, WRITING, gives, takes
-from pbj_rules.app.web.files import describe_download
+from pbj_rules.app.web.files import describe_download, send_download
 from pbj_rules.app.web.record_schemas import CONSEQUENCES, HISTORY, PACKAGE_LIST, REGISTER, REVIEW
 from pbj_rules.app.web.workflow.schedules import MEDIA_TYPES
 from pbj_rules.inputs.shapes import Anything, Day, Field, Flag, Integer, Record, Text
@@ -131,7 +131,7 @@ def _unpack_answer(body: dict[str, Any]) -> tuple[str, int, Any]:
 @ROUTES.get("/kasus/{kasus}/naskah/{paper}.pdf", **describe_download(_PDF))
 def download_pdf(request: Request, _: Asking, kasus: int, paper: str, konsep: Draft = False) -> Response:
     """Download the issued paper, else its draft, as PDF. The server needs LibreOffice."""
-    return Response(desk_of(request).download(kasus, paper, draft=konsep, pdf=True), media_type=_PDF)
+    return send_download(f"{paper}.pdf", desk_of(request).download(kasus, paper, draft=konsep, pdf=True), _PDF)
 
 
 @ROUTES.get("/register", responses=gives(REGISTER) | READING)
@@ -158,19 +158,24 @@ def move_stage(
 @ROUTES.get("/kasus/{kasus}/jadwal.ics", **describe_download(MEDIA_TYPES["ics"]))
 def download_calendar(request: Request, _: Asking, kasus: int) -> Response:
     """Download the schedule for calendar programs."""
-    return Response(desk_of(request).export_schedule(kasus, "ics"), media_type=MEDIA_TYPES["ics"])
+    return _send_schedule(request, kasus, "ics")
 
 
 @ROUTES.get("/kasus/{kasus}/jadwal.xlsx", **describe_download(MEDIA_TYPES["xlsx"]))
 def download_workbook(request: Request, _: Asking, kasus: int) -> Response:
     """Download the schedule for Excel."""
-    return Response(desk_of(request).export_schedule(kasus, "xlsx"), media_type=MEDIA_TYPES["xlsx"])
+    return _send_schedule(request, kasus, "xlsx")
 
 
 @ROUTES.get("/kasus/{kasus}/jadwal.svg", **describe_download(MEDIA_TYPES["svg"]))
 def download_chart(request: Request, _: Asking, kasus: int) -> Response:
     """Download the schedule as a chart."""
-    return Response(desk_of(request).export_schedule(kasus, "svg"), media_type=MEDIA_TYPES["svg"])
+    return _send_schedule(request, kasus, "svg")
+
+
+def _send_schedule(request: Request, number: int, suffix: str) -> Response:
+    content = desk_of(request).export_schedule(number, suffix)
+    return send_download(f"jadwal-{number}.{suffix}", content, MEDIA_TYPES[suffix])
 
 
 @ROUTES.get("/kasus/{kasus}/tinjauan", responses=gives(REVIEW) | READING)
@@ -182,7 +187,7 @@ def read_review(request: Request, _: Asking, kasus: int) -> JSONResponse:
 @ROUTES.get("/kasus/{kasus}/tinjauan.docx", **describe_download(WORD))
 def download_review_sheet(request: Request, _: Asking, kasus: int) -> Response:
     """Download the review sheet, to sign on paper."""
-    return Response(desk_of(request).review(kasus).sheet().content, media_type=WORD)
+    return send_download(f"lembar-tinjauan-{kasus}.docx", desk_of(request).review(kasus).sheet().content, WORD)
 
 
 async def _parse_sign_off(request: Request, _: Reviewing) -> Any:
