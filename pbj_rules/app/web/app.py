@@ -126,9 +126,10 @@ def application(
         version=VERSION,
         generate_unique_id_function=name_operation,
         openapi_url=None,  # api.py gives it to whoever has a key, with the cases of the office
-        exception_handlers=REFUSALS | {413: refuse_size},
+        exception_handlers=REFUSALS,
     )
     app.prefix = prefix
+    app.add_exception_handler(413, refuse_size)
     app.add_middleware(_share_connections)
     app.add_middleware(Guard, names=names)
     app.state.desk, app.state.tries, app.state.jobs = desk, Tries(), Jobs()
