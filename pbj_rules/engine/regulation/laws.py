@@ -98,7 +98,8 @@ def read_law(file: Path, name: str, sebutan: str, pedoman: bool) -> Law:
     """The law whose text stands in ``file``. Raises RuleError where it cannot be read."""
     text = text_in(file)
     amendments = _read_amendments(file.with_name(_AMENDMENTS_NAME))
-    sections = {article: "Dihapus" for part, article in _REPEALED.findall(text) if not part}
+    repeals = "\n".join(line for line in text.split("\n") if " dihapus" in line)  # the pattern is slow on a whole law
+    sections = {article: "Dihapus" for part, article in _REPEALED.findall(repeals) if not part}
     for part in f"\n{text}".split("\n### ")[1:]:
         heading, _, words = part.partition("\n")
         words = words.partition("\n## ")[0]  # a chapter that begins after it

@@ -105,7 +105,7 @@ class Overlay:
             _rest_anew(record.value, given)
         if "cabang" in given:  # the letter of the text beneath decides nothing where its branches do not
             record.value.pop("harfiah", None)
-        inner = entries_in(fields)
+        inner = entries_in({key: fields[key] for key in given if key in fields})
         for key, child in given.items():
             if key in inner and key in under.value:
                 record.value[key] = self.listed(under.value[key], at.at(key), inner[key], name)
@@ -115,7 +115,7 @@ class Overlay:
                 self.once(name, key, at.at(key))
                 record.value[key] = child.in_file(at.file)
                 record.key_lines = {**record.key_lines, key: change.key_lines.get(key)}
-        return self.cleared(record, at.at(GONE), inner, name) if GONE in change.value else record
+        return self.cleared(record, at.at(GONE), entries_in(fields), name) if GONE in change.value else record
 
     def cleared(self, record: Node, at: Place, inner: Mapping[str, Entries], name: str) -> Node:
         """A record without the entries and the keys that ``hapus`` names."""
