@@ -8,7 +8,7 @@ import re
 from contextlib import contextmanager
 from datetime import UTC, datetime
 from io import BytesIO
-from socket import create_server
+from socket import IPPROTO_TCP, TCP_NODELAY, create_server
 from threading import Thread
 from zipfile import ZipFile
 
@@ -156,6 +156,7 @@ def serve(desk):
     """Serve in this process, for a fixed clock: numbers restart and contracts must end with the year."""
     server = Server(Config(create_app(desk), log_config=None))
     with create_server(("127.0.0.1", 0)) as door:
+        door.setsockopt(IPPROTO_TCP, TCP_NODELAY, 1)  # as `pbj serve` does; else a body may wait 40 ms
         thread = Thread(target=server.run, args=([door],))
         thread.start()
         try:
