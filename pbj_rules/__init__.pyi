@@ -43,6 +43,7 @@ from pbj_rules.engine.result import Versi as Versi
 from pbj_rules.errors import DuplicatePackageError as DuplicatePackageError
 from pbj_rules.errors import EvaluationError as EvaluationError
 from pbj_rules.errors import InputError as InputError
+from pbj_rules.errors import OfficeError as OfficeError
 from pbj_rules.errors import PbjError as PbjError
 from pbj_rules.errors import Problem as Problem
 from pbj_rules.errors import RuleError as RuleError

@@ -16,11 +16,13 @@ __all__ = [
     "DuplicatePackageError",
     "EvaluationError",
     "InputError",
+    "OfficeError",
     "PbjError",
     "Problem",
     "Refusal",
     "RuleError",
     "StoreUnavailableError",
+    "blame_office",
     "collect_problems",
     "explain_missing_extra",
     "reason_of",
@@ -40,6 +42,7 @@ KEYS: Final = {
     "perbaikan": "remedy",
 }
 UNSORTED: Final = "isi-tidak-sesuai"  # what people alone can act on: most defects of rule files and templates
+_UNREADABLE: Final = ("berkas-tidak-terbaca", "kantor-tidak-ditemukan")
 
 
 @frozen
@@ -110,11 +113,18 @@ class InputError(PbjError, ValueError):
         return {"skema": SCHEMA, "kesalahan": [problem.to_dict() for problem in self.problems]}
 
 
-class RuleError(InputError):
-    """The rule files are invalid, so nothing is evaluated."""
+class OfficeError(InputError):
+    """The office's own files or store are missing, unreadable or invalid: the server's fault, not the caller's.
+
+    Answer with HTTP 503, and keep the text for the log: it names paths. Any other `InputError` is the caller's.
+    """
 
 
-class StoreUnavailableError(InputError):
+class RuleError(OfficeError):
+    """The rule files are invalid or unreadable, so nothing is evaluated."""
+
+
+class StoreUnavailableError(OfficeError):
     """The store is unreachable, missing, damaged, full or busy. The input is not at fault: answer with HTTP 503."""
 
 
@@ -148,13 +158,25 @@ def refusal_of(error: Exception) -> InputError:
 
 
 def reraise_outage(error: Exception) -> None:
-    """Raise a caught store failure again, so that it is not shown as a fault of a form or a package."""
-    if isinstance(error, StoreUnavailableError):
+    """Raise a store failure or an unreadable office again, so that it is not shown as a fault of one case."""
+    is_unreadable = isinstance(error, OfficeError) and any(one.kode in _UNREADABLE for one in error.problems)
+    if is_unreadable or isinstance(error, StoreUnavailableError):
         raise error
 
 
+@contextmanager
+def blame_office() -> Iterator[None]:
+    """Turn an InputError into an OfficeError, in a block that reads nothing but the office's files."""
+    try:
+        yield
+    except OfficeError:
+        raise
+    except InputError as error:
+        raise OfficeError(error.problems) from None
+
+
 class Refusal:
-    """Catch the InputError of a ``with`` block, to show it on the form. A store failure is raised on.
+    """Catch the InputError of a ``with`` block, to show it on the form. An OfficeError is raised on.
 
     ``problems`` is empty if the block was not refused.
     """
@@ -165,7 +187,7 @@ class Refusal:
         return self
 
     def __exit__(self, _kind: object, error: BaseException | None, _traceback: object) -> bool:
-        if isinstance(error, InputError) and not isinstance(error, StoreUnavailableError):
+        if isinstance(error, InputError) and not isinstance(error, OfficeError):
             self.problems = error.problems
             return True
         return False

@@ -6,6 +6,8 @@ kantor:
   tempat: Paringin
   laman_spse: https://spse.contoh.example
 
+zona_waktu: WITA # WIB, WITA atau WIT
+
 kop:
   induk:
     - PEMERINTAH KABUPATEN BALANGAN
@@ -150,7 +152,6 @@ lazim: # yang biasa ditulis kantor ini, bila kasus tidak mengetiknya: menurut na
     daftar-hadir: {tempat: Ruang Rapat Bagian Pengadaan Barang dan Jasa}
     penetapan-metode: {tempat: Ruang Pokja Pemilihan}
     bapp: {tempat: aplikasi SPSE}
-    jadwal-pemilihan: {zona_waktu: WITA}
     ba-evaluasi-kualifikasi: {tempat: Ruang Pokja Pemilihan}
     ba-pembuktian: {tempat: Ruang Pokja Pemilihan}
     ba-penetapan-kualifikasi: {tempat: Ruang Pokja Pemilihan}

@@ -1,6 +1,7 @@
 """Yang sama dalam Django dan Celery, sebagai bagian dari `django_proyek`."""
 
 import json
+import logging
 from pathlib import Path
 
 import basis_data
@@ -12,7 +13,7 @@ from django.urls import path
 from django.utils.deprecation import MiddlewareMixin
 from django_proyek import StoredCase
 
-from pbj_rules import Case, InputError, Office, Offices
+from pbj_rules import Case, InputError, Office, OfficeError, Offices
 from pbj_rules.documents import write_papers
 
 OFFICES = Offices(Path(__file__).parent)
@@ -20,6 +21,9 @@ OFFICES = Offices(Path(__file__).parent)
 
 class Refusals(MiddlewareMixin):
     def process_exception(self, _request: HttpRequest, error: Exception) -> HttpResponse | None:
+        if isinstance(error, OfficeError):
+            logging.getLogger(__name__).error("%s", error)  # it names the server's files
+            return JsonResponse("kantor sedang tidak dapat dipakai", status=503, safe=False)
         return JsonResponse(error.to_dict(), status=422) if isinstance(error, InputError) else None
 
 

@@ -1,5 +1,6 @@
 """Kasus yang dijawab lewat HTTP: `uvicorn fastapi_app:app`."""
 
+import logging
 from concurrent.futures import ProcessPoolExecutor
 from pathlib import Path
 from sqlite3 import Connection
@@ -9,12 +10,20 @@ from basis_data import NotStoredError, load, register, save, transaction
 from fastapi import Body, Depends, FastAPI, Response
 from fastapi.responses import JSONResponse
 
-from pbj_rules import Case, InputError, Office, Offices
+from pbj_rules import Case, InputError, Office, OfficeError, Offices
 from pbj_rules.documents import bundle
 
 OFFICES = Offices(Path(__file__).parent)
 WORKERS = ProcessPoolExecutor(max_tasks_per_child=1000)  # which are then spawned, not forked
+
+
+def report_fault(_request: object, error: OfficeError) -> JSONResponse:
+    logging.getLogger(__name__).error("%s", error)  # it names the server's files
+    return JSONResponse("kantor sedang tidak dapat dipakai", status_code=503)
+
+
 REFUSALS: dict[Any, Any] = {
+    OfficeError: report_fault,
     InputError: lambda _, error: JSONResponse(error.to_dict(), status_code=422),
     NotStoredError: lambda _, error: JSONResponse(str(error), status_code=404),
 }

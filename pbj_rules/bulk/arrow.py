@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import Any, Final
 
 import pyarrow as pa
+from attrs import evolve
 
 from pbj_rules.bulk.columns import LIMITS, WHOLE_CASE, CaseColumns, build_case
 from pbj_rules.bulk.refusing import refused
@@ -13,6 +14,7 @@ from pbj_rules.documents.tables.cells import Row
 from pbj_rules.documents.tables.conversion import Converter
 from pbj_rules.documents.tables.headings import Header
 from pbj_rules.documents.tables.parquet import read_batch
+from pbj_rules.errors import reraise_outage
 from pbj_rules.office.model import Office
 
 __all__ = ["evaluate_batches"]
@@ -38,30 +40,39 @@ def evaluate_batches(
 
     Args:
         batches: Columns are case keys (``fakta``), paths (``paket.pagu``) or the whole case; nulls are ignored.
+            An unrelated column, such as a partition column, is ignored with a warning.
         office: Whose rules apply; by default the shipped ones.
         perbedaan: Compare with the national law in force.
         pemeriksaan: Run the checks.
 
     Yields:
         The rows in order, as ``kasus``, ``status``, ``keputusan`` (latest values by id) and ``hasil`` (the JSON).
+
+    Raises:
+        OfficeError: The office cannot be read on this worker.
     """
     office = office or Office.open()
-    columns = CaseColumns(office.engine.schema(), office.templates.fields.words)
+    columns = CaseColumns.of(office)
     for batch in batches:
         rows = list(read_batch(batch, LIMITS))
-        converter = Converter.from_rows(_make_header(batch.schema.names, columns), rows)
-        answers = [_answer(office, converter, row, perbedaan, pemeriksaan) for row in rows]
+        header, notes = _make_header(batch.schema.names, columns)
+        converter = Converter.from_rows(header, rows)
+        answers = [_answer(office, converter, row, notes, perbedaan, pemeriksaan) for row in rows]
         yield pa.RecordBatch.from_pylist(answers, _ANSWERS)
 
 
-def _make_header(names: Sequence[str], columns: CaseColumns) -> Header:
-    """There is no account to name unused columns in, so a value in an unknown column refuses its row."""
-    used = [name for name in names if name and not name.startswith("__")]  # pandas adds `__index_level_0__`
+def _make_header(names: Sequence[str], columns: CaseColumns) -> tuple[Header, list[str]]:
+    """Return the header, and a warning for each unused column. A value under a misspelt key refuses its row."""
+    named = [name for name in names if name and not name.startswith("__")]  # pandas adds `__index_level_0__`
+    used = [name for name in named if not columns.is_foreign(name)] or named[:1]  # partition columns come last
     fields = {name: WHOLE_CASE if len(used) == 1 else columns.make_field(name) for name in used}
-    return Header((), tuple(names), tuple(map(fields.get, names)))
+    notes = [f"kolom `{name:.80}` bukan bagian kasus, jadi tidak dibaca" for name in named if name not in used]
+    return Header((), tuple(names), tuple(map(fields.get, names))), notes
 
 
-def _answer(office: Office, converter: Converter, row: Row, perbedaan: bool, pemeriksaan: bool) -> dict[str, Any]:
+def _answer(
+    office: Office, converter: Converter, row: Row, notes: Sequence[str], perbedaan: bool, pemeriksaan: bool
+) -> dict[str, Any]:
     name = None
     try:
         record = converter.convert(row)
@@ -69,9 +80,11 @@ def _answer(office: Office, converter: Converter, row: Row, perbedaan: bool, pem
         case = build_case(record)
         name = case.get("kasus")
         result = office.evaluate(case, perbedaan=perbedaan, pemeriksaan=pemeriksaan)
+        result = evolve(result, peringatan=(*result.peringatan, *notes))
         decided = {decision.id: decision.nilai for decision in result.keputusan}
         return {"kasus": name, "status": result.status, "keputusan": decided, "hasil": result.to_json()}
     except (OSError, MemoryError):
         raise
     except Exception as error:  # a defect that one case reveals stops no other
+        reraise_outage(error)
         return {"kasus": name if isinstance(name, str) else None, "hasil": refused(error)}

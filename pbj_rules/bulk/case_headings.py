@@ -84,7 +84,7 @@ class _Headings:
     @classmethod
     def from_office(cls, office: Office) -> _Headings:
         firms = {heading: _FIRM.get(place, "") for heading, place in load_aliases("penyedia", office.folder).items()}
-        columns = CaseColumns(office.engine.schema(), office.templates.fields.words)
+        columns = CaseColumns.of(office)
         packages = load_aliases("paket", office.folder)
         helpers = {heading: f"paket.{place}" for heading, place in packages.items() if place in _HELPERS}
         return cls(columns, firms | headings_of_packages(office) | helpers)

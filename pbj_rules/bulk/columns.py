@@ -15,11 +15,11 @@ from pbj_rules.documents.tables.cells import Limits, cell_text
 from pbj_rules.documents.tables.conversion import Record
 from pbj_rules.documents.tables.layout import RAW, Field, find_alias, normalize_heading
 from pbj_rules.documents.tables.vocabulary import choice_spellings
-from pbj_rules.engine.case.model import written_value
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import MAX_BYTES, read_text, text_in
 from pbj_rules.inputs.json_text import parse_json_float
 from pbj_rules.inputs.places import steps_to, with_values
+from pbj_rules.office.model import Office
 
 __all__ = ["LIMITS", "WHOLE_CASE", "CaseColumns", "build_case", "case_of_json", "is_nested"]
 
@@ -33,10 +33,26 @@ Schema = Mapping[str, Any]
 
 @frozen(slots=False)
 class CaseColumns:
-    """The places of a case file by its JSON Schema. ``words``: how papers print its choices."""
+    """The places of a case file by its JSON Schema. ``words``: how papers print its choices; ``zone``: the office's."""
 
     schema: Schema
     words: Mapping[str, str]
+    zone: str = ""
+
+    @classmethod
+    def of(cls, office: Office) -> CaseColumns:
+        """Return the columns of an office's cases."""
+        return cls(office.engine.schema(blanks=False), office.templates.fields.words, office.zone or "")
+
+    def is_foreign(self, name: str) -> bool:
+        """Whether a column has nothing to do with a case, like a partition column; a misplaced or misspelt key has."""
+        top = self.schema["properties"]
+        keys = [*top, *(key for part in ("paket", "fakta", "parameter") for key in top[part]["properties"])]
+        return (
+            not re.search(r"[.\[]", name)
+            and not self.find_place(name)
+            and not get_close_matches(name.lower(), keys, 1, 0.8)
+        )
 
     def find_place(self, heading: str) -> str | None:
         """The place that a heading spells out: `paket.pagu (Rp)`, `Paket Pagu`."""
@@ -59,7 +75,8 @@ class CaseColumns:
         text = "teks" if place.startswith("paket.") else "paragraf"
         kind, choices = next(filter(None, map(_find_kind, forms)), (text, ()))
         nested = any(form.get("type") in ("array", "object") for form in forms)
-        return Field(place, kind, choice_spellings(choices, self.words), _parse_nested if nested else _parse_scalar)
+        parse = _parse_nested if nested else _parse_scalar
+        return Field(place, kind, choice_spellings(choices, self.words), parse, zone=self.zone)
 
     @cached_property
     def _spellings(self) -> dict[str, str]:
@@ -72,7 +89,7 @@ def is_nested(cell: object) -> bool:
 
 
 def _parse_scalar(cell: Any, default: Callable[[Any], Any]) -> Any:
-    return written_value(cell) if isinstance(cell, dict | list) else default(cell)
+    return cell if isinstance(cell, dict | list) else default(cell)
 
 
 def _parse_nested(cell: Any, default: Callable[[Any], Any]) -> Any:

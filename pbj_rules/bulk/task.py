@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import gc
 from collections.abc import Iterable, Mapping
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
@@ -15,6 +16,7 @@ from pbj_rules.bulk.refusing import refused
 from pbj_rules.bulk.sources import Piece, Source
 from pbj_rules.bulk.summary import Counts, counted
 from pbj_rules.engine.regulation.library import key_of_rules
+from pbj_rules.errors import InputError, reraise_outage
 from pbj_rules.inputs import read_file
 from pbj_rules.office.model import Office, stamps_of
 from pbj_rules.runtime.cache import make_key
@@ -50,6 +52,7 @@ class Task:
         except (OSError, MemoryError):  # no fault of the case
             raise
         except Exception as error:  # a defect that one case brings to light stops none of the others
+            reraise_outage(error)
             return self._format_refusal(error, number, content)
 
     def judge_row(self, judge: PlanJudge, number: int | None, content: Any, with_line: bool) -> tuple[str, PlanRow]:
@@ -74,6 +77,7 @@ class Task:
         except (OSError, MemoryError):
             raise
         except Exception as error:  # as in `line`
+            reraise_outage(error)
             return self._format_refusal(error, number, content), judge.refuse(error, number, reading)
 
     def _format_refusal(self, error: Exception, number: int | None, content: Any) -> str:
@@ -90,25 +94,29 @@ class Task:
 
 
 _mine: Task
-_judge: PlanJudge
+_judge: PlanJudge | None
 
 
 def take(task: Task) -> None:
     """Makes a task that of this process, which is a worker from now on."""
     global _mine, _judge  # sent with every piece of work, it would be made ready as often
     _mine = task
-    _judge = PlanJudge(task.office.engine)
+    _judge = None
+    with suppress(InputError):  # raised here it would only kill the worker; its first piece of work reports it
+        _judge = PlanJudge(task.office.engine)
     gc.freeze()
     gc.set_threshold(100_000)  # cases leave little garbage that counting references does not find
 
 
 def lines(pieces: Iterable[Piece]) -> tuple[list[bytes], Counts]:
     """The lines of these cases of the task, and what they say together."""
+    _ = _mine.office.engine  # an office that does not load is no fault of each case
     written = [f"{_mine.line(*piece)}\n".encode() for piece in pieces]
     return written, counted(written)
 
 
 def judge_rows(pieces: Iterable[Piece], with_lines: bool) -> tuple[list[bytes], list[PlanRow]]:
     """The lines and the verdicts of these rows of a plan."""
-    judged = [_mine.judge_row(_judge, *piece, with_lines) for piece in pieces]
+    judge = _judge or PlanJudge(_mine.office.engine)
+    judged = [_mine.judge_row(judge, *piece, with_lines) for piece in pieces]
     return [f"{line}\n".encode() for line, _ in judged], [row for _, row in judged]

@@ -82,7 +82,7 @@ class WalkCache:
             return Walk(self._evaluate(case, warnings)), {}
         values = memory_of(case, ruling.regulation).constants
         context = (case.sop, case.tanggal, ruling.peringatan, repr((case.daftar_hitam, case.sumber_daftar_hitam)))
-        key = (program, context, warnings, tuple(case.fakta.items()), inputs.classify(values))
+        key = (program, context, warnings, case.doubts, tuple(case.fakta.items()), inputs.classify(values))
         if (walk := self._walks.get(key)) is None:
             if len(self._walks) >= _KEPT:
                 self._walks.clear()

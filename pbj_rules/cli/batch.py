@@ -192,7 +192,7 @@ def _parse_defaults(options: argparse.Namespace, office: Office) -> dict[str, st
     defaults = {}
     for key, kind in (("sop", "pilihan"), ("tanggal", "tanggal"), ("regulasi", "pilihan")):
         if text := (getattr(options, key) or "").strip():
-            choices = office.engine.schema()["properties"][key].get("enum", ())
+            choices = office.engine.schema(blanks=False)["properties"][key].get("enum", ())
             defaults[key] = str(parse_value(kind, text, choices, place=f"--{key}"))
     return defaults
 

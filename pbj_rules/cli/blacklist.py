@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import argparse
-from datetime import datetime
 from pathlib import Path
 
 from pbj_rules.app.admin.blacklist import import_blacklist, summarize_blacklist
@@ -26,7 +25,7 @@ def arguments(command: Parser) -> None:
 
 
 def run(options: argparse.Namespace, office: Office) -> int:
-    today = datetime.now().astimezone().date()
+    today = office.now().date()
     if options.file is not None:
         day = parse_value("tanggal", options.tanggal or "", today=today, place="--tanggal")
         blacklist, account = import_blacklist(office, Path(options.file), day, today)

@@ -28,7 +28,7 @@ def arguments(command: Parser) -> None:
 
 def run(options: argparse.Namespace, office: Office) -> int:
     """Writes every file, or none."""
-    regulation = load_regulation(*chosen_rules(options, office), day=parse_day(options))
+    regulation = load_regulation(*chosen_rules(options, office), day=parse_day(options, office))
     if options.rules is None and options.sop not in (None, *regulation.sop):
         regulation = find_national(regulation, options, office)
     if options.sop is not None and options.sop not in regulation.sop:

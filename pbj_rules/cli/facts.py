@@ -28,7 +28,7 @@ def arguments(command: Parser) -> None:
 
 def run(options: argparse.Namespace, office: Office) -> int:
     """Prints the vocabulary, for people or as JSON (``pbj-fakta/1``)."""
-    regulation = office.engine.on(parse_day(options)).under(chosen_regulation(options, office)).regulation
+    regulation = office.engine.on(parse_day(options, office)).under(chosen_regulation(options, office)).regulation
     if options.json:
         print_json(_as_json(regulation))
     else:

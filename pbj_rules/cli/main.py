@@ -20,8 +20,10 @@ from typing import Final, NoReturn, TextIO
 from pbj_rules.cli.argument_parser import UsageError
 from pbj_rules.cli.commands import parse
 from pbj_rules.errors import InputError, Problem, reason_of, refusal_of
+from pbj_rules.office.layout import require_readable
 from pbj_rules.office.model import Office
 from pbj_rules.runtime.credentials import redact
+from pbj_rules.runtime.resources import is_absent, require_folder
 
 __all__ = ["main"]
 
@@ -74,15 +76,26 @@ def _office(options: argparse.Namespace) -> Office:
         folder = os.environ.get(_VARIABLE) or None
     if given["command"] == "restore":  # it creates the folder
         return Office(Path(folder) if folder else None, register=given["register"])
-    if given["command"] == "serve" and folder and not os.path.isfile(folder) and not any(Path(folder).glob("[!.]*")):
-        return Office(Path(folder))  # a new office, which is set up on the page
-    office = Office.open(folder, profile=given.get("profile"), register=given.get("register"))
+    if given["command"] == "serve" and folder and _is_new(Path(folder)):
+        return Office(Path(folder))  # it is set up on the page
+    # Not `Office.open`: a command keeps its working directory, and messages name files as they were typed.
+    office = Office(Path(folder) if folder is not None else None, given.get("profile"), given.get("register"))
+    if office.folder is not None:
+        require_readable(office.folder)
     if office.folder is not None and given["command"] not in _READ_ONLY:
         _tell_upgrade(office.folder)
     if office.folder is not None and (given["command"] != "check" or given["files"]):  # else part of its report
         for problem in office.unread_rules:
             print(f"Peringatan: {problem}", file=sys.stderr)
     return office
+
+
+def _is_new(folder: Path) -> bool:
+    """Whether a folder is absent or empty. Raises OfficeError where that cannot be told."""
+    if is_absent(folder) or os.path.isfile(folder):
+        return is_absent(folder)
+    require_folder(folder)
+    return all(name.startswith(".") for name in os.listdir(folder))
 
 
 def _tell_upgrade(folder: Path) -> None:

@@ -16,10 +16,10 @@ from pbj_rules.engine.regulation.in_force import IN_FORCE
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.errors import InputError, Problem, RuleError, collect_problems
 from pbj_rules.inputs import node_from_python
-from pbj_rules.inputs.shapes import Day, parse_shape
+from pbj_rules.inputs.shapes import Day, Host, parse_shape
 from pbj_rules.office.model import RULES, Office
 from pbj_rules.office.prepared import PreparedCase
-from pbj_rules.runtime.resources import HEAD_NAME, LAYER_NAME
+from pbj_rules.runtime.resources import HEAD_NAME, LAYER_NAME, is_absent, is_file, require_folder
 
 __all__ = [
     "Kind",
@@ -46,6 +46,7 @@ Kind: TypeAlias = Literal["kasus", "aturan", "templat", "word"]
 def kind_of(name: str) -> Kind | None:
     """What a name stands for: a case file, a folder of rules, one of templates, or a Word file; None for all else."""
     if name and os.path.isdir(name):
+        require_folder(Path(name))
         if holds_rules(name) or (Path(name).resolve().name == RULES and any(Path(name).glob("*.yaml"))):
             return "aturan"
         return "templat" if any(Path(name).rglob("*.do[ct]x")) else None
@@ -99,6 +100,8 @@ def chosen_rules(options: argparse.Namespace, office: Office) -> tuple[Path, ...
 
 def rules_of(name: str) -> Path:
     """The folder of that name. Raises InputError unless it holds a regulation or a layer."""
+    if not (is_absent(Path(name)) or os.path.isfile(name)):
+        require_folder(Path(name), RuleError)
     if not holds_rules(name):
         message = f"ini bukan folder aturan: tidak memuat {' atau '.join(_RULES)}"
         remedy = "sebutkan folder satu peraturan, mis. rules/perbup-balangan-21-2020"
@@ -108,7 +111,7 @@ def rules_of(name: str) -> Path:
 
 def holds_rules(name: str) -> bool:
     """Whether a folder holds a whole regulation or a layer."""
-    return any((Path(name) / file).is_file() for file in _RULES)
+    return any(is_file(Path(name) / file) for file in _RULES)
 
 
 def add_day_option(command: Parser) -> None:
@@ -118,14 +121,14 @@ def add_day_option(command: Parser) -> None:
 
 def law_over(regulation: Regulation, options: argparse.Namespace, office: Office) -> tuple[str, ...]:
     """The national law over a regulation on the day that is named, or today; nothing where there is none."""
-    return office.law_over(regulation, parse_day(options))
+    return office.law_over(regulation, parse_day(options, office))
 
 
-def parse_day(options: argparse.Namespace) -> date:
-    """Return the day of ``--tanggal``, else today."""
+def parse_day(options: argparse.Namespace, office: Office) -> date:
+    """Return the day of ``--tanggal``, else today in the office's zone."""
     if options.tanggal is None:
-        return date.today()
-    day: date = parse_shape(Day(), node_from_python(options.tanggal), None, path="--tanggal")
+        return office.now().date()
+    day: date = parse_shape(Day(), node_from_python(options.tanggal), None, path="--tanggal", host=Host(office.zone))
     return day
 
 
@@ -133,7 +136,7 @@ def find_national(regulation: Regulation, options: argparse.Namespace, office: O
     """Return the national law over a regulation on the named day, else the regulation itself."""
     with suppress(RuleError):  # an office's overlay need not fit every layer
         for name in law_over(regulation, options, office):
-            return office.engine.on(parse_day(options)).regulations[name]
+            return office.engine.on(parse_day(options, office)).regulations[name]
     return regulation
 
 

@@ -40,7 +40,7 @@ def arguments(command: Parser) -> None:
 def run(options: argparse.Namespace, office: Office) -> int:
     """Writes every file, or none; without LibreOffice everything but the PDF."""
     directory, *over = chosen_rules(options, office)
-    regulation = load_regulation(directory, *over, day=parse_day(options))
+    regulation = load_regulation(directory, *over, day=parse_day(options, office))
     if regulation.pengecualian:
         national = Departures(regulation, (regulation,), read_layers(directory).laws)
     else:

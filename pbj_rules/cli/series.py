@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import argparse
 import sys
-from datetime import datetime
 from typing import Final
 
 from rich.text import Text
@@ -36,7 +35,7 @@ def apply_options(options: argparse.Namespace, office: Office) -> bool:
     asked = [
         name for name in ("lanjut", "alias", "ganti_nama", "tanpa_asli", "ambil") if vars(options)[name] is not None
     ]
-    name, now = options.ganti_nama if options.alias is None else options.alias, datetime.now().astimezone()
+    name, now = options.ganti_nama if options.alias is None else options.alias, office.now()
     if len(asked) > 1:
         raise UsageError("pilih salah satu: --lanjut, --alias, --ganti-nama, --tanpa-asli atau --ambil")
     if options.lanjut is not None:

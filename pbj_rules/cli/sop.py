@@ -32,7 +32,7 @@ def arguments(command: Parser) -> None:
 def run(options: argparse.Namespace, office: Office) -> int:
     """Lists the SOPs, or shows the one that is named."""
     engine = office.engine
-    regulation = engine.on(parse_day(options)).under(chosen_regulation(options, office)).regulation
+    regulation = engine.on(parse_day(options, office)).under(chosen_regulation(options, office)).regulation
     console = screen()
     if options.id is None:
         _list(console, regulation)

@@ -11,8 +11,9 @@ from pbj_rules.documents.fields.template_folder import TemplateFolder
 from pbj_rules.engine.regulation.loading import load_regulation
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.migrations.folders import Kind, find_rule_folders, upgrade_folder
+from pbj_rules.office.layout import require_readable
 from pbj_rules.office.model import PROFILE, RULES, STORE, Office, is_office
-from pbj_rules.runtime.resources import FIELDS, template_paths, templates_directory
+from pbj_rules.runtime.resources import FIELDS, require_folder, template_paths, templates_directory
 
 __all__ = ["arguments", "run"]
 
@@ -61,6 +62,9 @@ def _detect_kind(name: str) -> Kind:
     folder = Path(name)
     if not name or not folder.is_dir():
         raise InputError.of("folder tidak ada", name, remedy="periksa namanya", kode="berkas-tidak-ditemukan")
+    require_folder(folder)
+    if is_office(folder):
+        require_readable(folder)
     if is_office(folder) and any((folder / part).exists() for part in (PROFILE, RULES, STORE, "naskah")):
         return "kantor"
     if find_rule_folders(folder):

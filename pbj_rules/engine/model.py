@@ -8,6 +8,7 @@ from contextlib import suppress
 from datetime import date
 from functools import cache
 from os import PathLike, environ, fspath
+from os.path import abspath
 from pathlib import Path
 from typing import Any, Literal, cast
 
@@ -30,12 +31,15 @@ from pbj_rules.engine.sanctions.blacklist import Blacklist
 from pbj_rules.engine.sanctions.vocabulary import load_vocabulary
 from pbj_rules.errors import InputError, RuleError
 from pbj_rules.inputs import Node, node_from_python, printable, read_file
+from pbj_rules.inputs.blank_schemas import admit_blanks
 from pbj_rules.inputs.formats import allow_version, strip_version
-from pbj_rules.inputs.shapes import Anything, Day, MapOf, Shape, nearest, parse_shape, read_shape, shown
+from pbj_rules.inputs.shapes import Anything, Day, Host, MapOf, Shape, nearest, parse_shape, read_shape, shown
 from pbj_rules.runtime.resources import (
     HEAD_NAME,
+    is_file,
     list_files,
     regulation_directories,
+    require_folder,
     template_paths,
     templates_directory,
 )
@@ -88,6 +92,7 @@ class Engine:
         regulations: All that a case may choose, by id.
         isian: The shape that validates the ``isian`` of a case; by default anything passes.
         blacklist: The list for cases without their own.
+        zone: The office's time zone. Without one, a timestamp whose day differs across Indonesia is refused.
 
     Examples:
         >>> engine = Engine.default()
@@ -103,6 +108,7 @@ class Engine:
     regulations: Mapping[str, Regulation] = field(repr=False)
     isian: Shape = field(default=MapOf(Anything()), repr=False)
     blacklist: Blacklist | None = None
+    zone: str | None = field(default=None, repr=False)
     _programs: dict[tuple[Regulation, str], Program] = field(factory=dict, init=False, repr=False)
     _case_files: dict[str, CaseFile] = field(factory=dict, init=False, repr=False)
 
@@ -125,12 +131,14 @@ class Engine:
             evaluator: The backend. Both give the same results.
 
         Raises:
-            RuleError: The rule files are invalid.
+            RuleError: The rule files are invalid, or ``own`` is missing or unreadable.
         """
         shipped = regulation_directories()
+        if own is not None:
+            require_folder(Path(own), RuleError)
         if own is None or not list_files(Path(own), "*.y*ml"):
             return cls.with_regulations(*shipped, evaluator=evaluator)
-        if (Path(own) / HEAD_NAME).is_file():
+        if is_file(Path(own) / HEAD_NAME):
             return cls.with_regulations(own, *shipped, evaluator=evaluator)
         return cls.with_regulations(*shipped, over=(own,), evaluator=evaluator)
 
@@ -158,7 +166,8 @@ class Engine:
         Raises:
             RuleError: The first regulation is invalid, or two share an id.
         """
-        library = Library(map(Path, (directory, *others)), map(Path, over))
+        # Absolute, because the others are loaded later, maybe in a worker with another working directory.
+        library = Library((Path(abspath(one)) for one in (directory, *others)), (Path(abspath(one)) for one in over))
         return evolve(cls.of(library, evaluator), templates=frozenset(template_paths(templates_directory())))
 
     @classmethod
@@ -209,19 +218,25 @@ class Engine:
         """The titles of the SOPs that a case may start in, by id."""
         return {name: sop.sebutan for name, sop in self.regulation.sop.items()}
 
-    def schema(self) -> dict[str, Any]:
-        """Return the JSON Schema of a case file, including the fields of its papers."""
+    def schema(self, *, blanks: bool = True) -> dict[str, Any]:
+        """Return the JSON Schema of a case file, including the fields of its papers.
+
+        Args:
+            blanks: Admit null, ``""`` and PHP's ``[]`` as `read` does. `Case.to_dict` needs none of them.
+        """
         from pbj_rules.engine.regulation.files import file_schema  # with the shapes of all rule files
 
         schema, laws = file_schema(self._case_file(self.regulation)), in_force(self.regulations, date.max)
         if self.regulation.id in laws[-1:]:
             with suppress(RuleError):  # an office's overlay need not fit every layer
                 schema["properties"]["sop"]["enum"] = list({**self.regulation.sop, **self.regulations[laws[0]].sop})
-        return allow_version(schema, "kasus")
+        return allow_version(admit_blanks(schema) if blanks else schema, "kasus")
 
-    def with_papers(self, templates: frozenset[str], isian: Shape, blacklist: Blacklist | None = None) -> Engine:
-        """Return a copy with an office's template ids, ``isian`` shape and blacklist."""
-        made = evolve(self, templates=templates, isian=isian, blacklist=blacklist)
+    def with_papers(
+        self, templates: frozenset[str], isian: Shape, blacklist: Blacklist | None = None, zone: str | None = None
+    ) -> Engine:
+        """Return a copy with an office's template ids, ``isian`` shape, blacklist and time zone."""
+        made = evolve(self, templates=templates, isian=isian, blacklist=blacklist, zone=zone)
         made._programs = self._programs
         return made
 
@@ -238,7 +253,7 @@ class Engine:
         """
         case = self.read(case)
         ruling = self.ruling(case)
-        result = assemble(case, *self._walked(case, ruling), self.templates, ruling.peringatan)
+        result = assemble(case, *self._walked(case, ruling), self.templates, (*ruling.peringatan, *case.doubts))
         return evolve(result, perbedaan=self._differences(case, result)) if perbedaan else result
 
     def find_national_law(self, case: Case, ruling: Ruling | None = None) -> Regulation:
@@ -296,7 +311,8 @@ class Engine:
                 kode="pemohon-belum-disebut",
             )
         shape = self._case_file(regulation).answer(fact)
-        value = parse_shape(shape, node_from_python(nilai), None, path=fact.place)
+        node = node_from_python(nilai)
+        value = parse_shape(shape, node, None, path=fact.place, host=None if node.is_blank() else Host(self.zone))
         return case.with_answer(fact.symbol, asked[fakta].kunjungan, value)
 
     def ruling(self, case: Case) -> Ruling:
@@ -339,7 +355,8 @@ class Engine:
             )
         node = strip_version(node, "kasus", file)
         chosen = self._chosen_in(node)
-        read, problems = read_shape(self._case_file(self._find_referred(node, chosen) or chosen), node, file)
+        shape = self._case_file(self._find_referred(node, chosen) or chosen)
+        read, problems = read_shape(shape, node, file, host=Host(self.zone))
         if problems:
             raise InputError(sorted(problems, key=lambda problem: problem.line or 0))
         return cast(Case, read)
@@ -349,7 +366,7 @@ class Engine:
         parts = node.value if isinstance(node.value, dict) else {}
         named = parts["regulasi"].value if "regulasi" in parts else None
         if named == IN_FORCE and "tanggal" in parts:
-            day, wrong = read_shape(Day(), parts["tanggal"], None)
+            day, wrong = read_shape(Day(), parts["tanggal"], None, host=Host(self.zone))
             named = next(iter(in_force(self.regulations, day)), None) if not wrong else None
         return self.regulations[named] if isinstance(named, str) and named in self.regulations else self.regulation
 
@@ -357,7 +374,7 @@ class Engine:
         """The national law whose names a case file may use because its own regulation has no SOP for it."""
         if not isinstance(node.value, dict) or not self._case_file(chosen).is_referred(node.value):
             return None
-        day, wrong = read_shape(Day(), node.value.get("tanggal", Node(None)), None)
+        day, wrong = read_shape(Day(), node.value.get("tanggal", Node(None)), None, host=Host(self.zone))
         laws = in_force(self.regulations, date.max if wrong else day)
         return self.regulations[laws[0]] if chosen.id in laws[-1:] else None
 

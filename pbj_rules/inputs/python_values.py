@@ -2,18 +2,31 @@
 
 from __future__ import annotations
 
+from collections import UserString
 from collections.abc import Mapping, Sequence
 from datetime import date
 from decimal import Decimal
+from enum import Enum
 from typing import Any, Final
 
 from pbj_rules.errors import Problem
 from pbj_rules.inputs.characters import UNPRINTABLE, one_line
 from pbj_rules.inputs.node_builder import Builder
-from pbj_rules.inputs.nodes import LONGEST_INTEGER, MAX_DEPTH, Node, format_path, too_deep, unprintable_text
+from pbj_rules.inputs.nodes import (
+    LONGEST_INTEGER,
+    MAX_DEPTH,
+    Node,
+    WrittenNumber,
+    format_path,
+    too_deep,
+    unprintable_text,
+)
 
 __all__ = ["node_from_python"]
 
+_PLAIN: Final = frozenset({str, int, bool, dict, list, tuple, date, type(None), WrittenNumber})
+# By name, so that no framework is imported: Django's and Babel's lazy texts, and a primary key.
+_TEXT_CLASSES: Final = frozenset({"Promise", "LazyString", "LazyProxy", "UUID"})
 # Whether a class is a Mapping takes long to find out, so what most values are comes first.
 _SCALARS: Final = (int, float, Decimal, date, type(None), bytes, bytearray, memoryview)
 _MAPPINGS: Final = (dict, Mapping)
@@ -27,6 +40,31 @@ def node_from_python(value: Any) -> Node:
     return reader.finish(lambda: reader.place(reader.read(value)))
 
 
+def _unwrap(value: Any) -> Any:
+    """Return the plain value that an enum, a lazy text, or a value of numpy or pandas stands for."""
+    if isinstance(value, Enum):
+        return _unwrap(value.value)
+    if isinstance(value, str):
+        return str.__str__(value)  # the text itself, whatever its class prints
+    kind = type(value)
+    if kind.__module__ == "numpy" and hasattr(value, "dtype"):
+        if value.ndim:
+            return list(value)
+        if value.dtype.kind == "M":  # `item` would give nanoseconds
+            return None if value != value else str(value)
+        if value.dtype.kind == "f":  # through its shortest text, since a float32 is noisy as a float
+            return _unwrap(float(str(value)))
+        return value if value.dtype.kind == "m" else value.item()
+    if isinstance(value, Decimal):
+        return None if value.is_nan() else value
+    if isinstance(value, float | date):
+        return None if value != value else value  # NaN and NaT
+    if kind.__name__ == "NAType":
+        return None
+    is_text = isinstance(value, UserString) or any(one.__name__ in _TEXT_CLASSES for one in kind.__mro__)
+    return str.__str__(str(value)) if is_text else value
+
+
 class _Reader(Builder):
     """``keys``: those that lead to the value that is read now, an item's number among them; None before the first."""
 
@@ -35,10 +73,12 @@ class _Reader(Builder):
         self.keys: list[str | int | None] = []
 
     def read(self, value: Any) -> Node:
+        if type(value) not in _PLAIN:
+            value = _unwrap(value)
         if isinstance(value, str):
             if not value.isprintable():
                 self._check(value)
-            return Node(str(value))
+            return Node(value)
         if not isinstance(value, _SCALARS):
             if isinstance(value, _MAPPINGS):
                 return Node(self._mapping(value))
@@ -52,12 +92,13 @@ class _Reader(Builder):
     def _mapping(self, mapping: Mapping[Any, Any]) -> dict[str, Node]:
         self._enter(2 * len(mapping))
         nodes = {}
-        for key, item in mapping.items():
+        for given, item in mapping.items():
+            key = given if type(given) is str else _unwrap(given)
             if isinstance(key, str):
                 self.keys[-1] = key
                 if not key.isprintable():
                     self._check(key, is_key=True)
-                nodes[str(key)] = self.read(item)
+                nodes[key] = self.read(item)
             else:
                 self.keys[-1] = None
                 message = f"kunci harus teks, bukan `{type(key).__name__}`"

@@ -28,6 +28,7 @@ from pbj_rules.values.formatting import MONTHS
 from pbj_rules.values.money import parse_money
 from pbj_rules.values.numbers import format_number, parse_count, parse_number
 from pbj_rules.values.parse import parse_choice, parse_flag, parse_text
+from pbj_rules.values.quantities import describe_ambiguity
 from pbj_rules.values.spellings import match_spelling
 
 __all__ = [
@@ -38,6 +39,7 @@ __all__ = [
     "Either",
     "Field",
     "Flag",
+    "Host",
     "Integer",
     "Lazy",
     "ListOf",
@@ -59,11 +61,12 @@ FIRST_DAY: Final = date(1900, 1, 1)
 LAST_DAY: Final = date(2999, 12, 31)
 
 # The usual spellings, which the schemas offer to editors; `values` reads many more.
-_WRITTEN_FLAGS: Final = ("ya", "tidak")
+_WRITTEN_FLAGS: Final = ("ya", "tidak", 1, 0, "1", "0", "on", "off", "true", "false")
 _WRITTEN_AMOUNT: Final = (
     r"(?:Rp(?:0|[1-9][0-9]{0,2}(?:\.[0-9]{3})*)|[1-9][0-9]{0,2}(?:\.[0-9]{3}){2,})(?:,[0-9]{2})?|[0-9]+\.[0-9]{2}"
 )
 _WRITTEN_DAY: Final = rf"[1-9][0-9]? (?:{'|'.join(MONTHS)}) [0-9]{{4}}"
+_WRITTEN_MOMENT: Final = r"[0-9]{4}-[0-9]{2}-[0-9]{2}[T ][0-9]{2}:[0-9:.]+(?:Z|[-+][0-9:]+)?"
 
 
 class _Invalid:
@@ -76,21 +79,32 @@ class _Invalid:
 INVALID: Final = _Invalid()
 
 
+@define(eq=False)
+class Host:
+    """Says that an input comes from an application: blank values are absent, and `[]` may be an empty mapping.
+
+    ``zone``: the office's time zone, if known. ``doubts``: collects a warning for each value with another reading.
+    """
+
+    zone: str | None = None
+    doubts: list[str] = attrs.Factory(list)
+
+
 class _Dates:
     """Reads the dates of one input: its `18/4/2020` settles what its `4/5/2020` means."""
 
-    def __init__(self, root: Node) -> None:
-        self.root = root
+    def __init__(self, root: Node, zone: str = "") -> None:
+        self.root, self._alone = root, Convention(zone=zone)
 
     def parse(self, raw: Any) -> date:
         try:
-            return parse_date(raw, FILE)
+            return parse_date(raw, self._alone)
         except ParseError:
             return parse_date(raw, self._convention)
 
     @cached_property
     def _convention(self) -> Convention:
-        return Convention(date_order=infer_date_order(self.root.texts()))
+        return self._alone._replace(date_order=infer_date_order(self.root.texts()))
 
 
 @define(eq=False, repr=False)
@@ -104,19 +118,24 @@ class Place:
     known: Any = None
     node: Node | None = None
     dates: _Dates | None = None
+    host: Host | None = None
 
     def key(self, key: str, line: int | None, file: str | None = None) -> Place:
         """The place of a key; ``file``: where its value comes from, if from another file."""
         path = f"{self.path}.{key}" if self.path else key
-        return Place(file or self.file, self.problems, path, line, self.known, None, self.dates)
+        return Place(file or self.file, self.problems, path, line, self.known, None, self.dates, self.host)
 
     def item(self, number: int, line: int | None, file: str | None = None) -> Place:
         """The place of item ``number`` of a list, counted from 1 as people do; ``file``: as for a key."""
-        return Place(file or self.file, self.problems, f"{self.path}[{number}]", line, self.known, None, self.dates)
+        return Place(
+            file or self.file, self.problems, f"{self.path}[{number}]", line, self.known, None, self.dates, self.host
+        )
 
     def within(self, node: Node) -> Place:
         """This place, which can tell where the keys of its node stand."""
-        return Place(node.file or self.file, self.problems, self.path, self.line, self.known, node, self.dates)
+        return Place(
+            node.file or self.file, self.problems, self.path, self.line, self.known, node, self.dates, self.host
+        )
 
     @property
     def written(self) -> Node:
@@ -141,7 +160,7 @@ class Place:
                 line = node.key_lines.get(key) or (child.line if child is not None else node.line)
                 here = here.key(key, line, child.file if child is not None else None)
                 node = child
-        return Place(here.file, here.problems, here.path, here.line, here.known, node, self.dates)
+        return Place(here.file, here.problems, here.path, here.line, here.known, node, self.dates, self.host)
 
     def problem(self, message: str, expected: str = "", remedy: str = "", kode: str = UNSORTED) -> Problem:
         return Problem(message, self.file, self.line, self.path, expected, remedy, kode)
@@ -181,21 +200,24 @@ class Wrapper:
 
 
 def read_shape(
-    shape: Shape, node: Node, file: str | None, known: Any = None, path: str = ""
+    shape: Shape, node: Node, file: str | None, known: Any = None, path: str = "", host: Host | None = None
 ) -> tuple[Any, list[Problem]]:
     """The value of the whole input, or of its part at a path, and everything that is wrong with it."""
     problems: list[Problem] = []
+    dates = _Dates(node, (host.zone or "") if host else "")
     try:
-        value = shape.read(node, Place(file, problems, path, node.line, known, None, _Dates(node)))
+        value = shape.read(node, Place(file, problems, path, node.line, known, None, dates, host))
     except _TooManyProblems:
         problems += too_many_problems(file).problems
         value = INVALID
     return value, problems
 
 
-def parse_shape(shape: Shape, node: Node, file: str | None, known: Any = None, path: str = "") -> Any:
+def parse_shape(
+    shape: Shape, node: Node, file: str | None, known: Any = None, path: str = "", host: Host | None = None
+) -> Any:
     """Return the value as `read_shape` does, or raise InputError with its problems."""
-    value, problems = read_shape(shape, node, file, known, path)
+    value, problems = read_shape(shape, node, file, known, path, host)
     if problems:
         raise InputError(problems)
     return value
@@ -241,6 +263,11 @@ def _raw(node: Node) -> Any:
     return str(node.value) if isinstance(node.value, WrittenNumber) else node.value
 
 
+def _as_mapping(node: Node, place: Place) -> Node:
+    """PHP writes an empty mapping as `[]`."""
+    return Node({}, node.line, file=node.file) if place.host and node.value == [] else node
+
+
 def _is_number(value: Any) -> bool:
     return isinstance(value, int | float | Decimal) and not isinstance(value, bool)
 
@@ -274,6 +301,8 @@ class Text:
             )
         if self.pattern and not _compile(self.pattern).fullmatch(text):
             return place.note(f"{shown(text)} tidak sesuai bentuknya", self.expected(), kode="teks-tidak-sesuai-bentuk")
+        if self.quantity and place.host and (doubt := describe_ambiguity(text)):
+            place.host.doubts.append(f"{place.path}: {doubt}")
         return text
 
     def _convert_number(self, node: Node) -> str:
@@ -369,7 +398,7 @@ class Number:
 
 @frozen
 class Flag:
-    """Yes or no: ``ya`` and ``tidak``, or true and false."""
+    """Yes or no: ``ya`` and ``tidak``, true and false, 1 and 0, ``on`` and ``off``."""
 
     def read(self, node: Node, place: Place) -> Any:
         value = self.meant(node.value)
@@ -381,8 +410,8 @@ class Flag:
     @staticmethod
     def meant(value: Any) -> bool | None:
         """What a value as written says, or None."""
-        # A number is a count under the wrong key, and `t` is `true` to a program and `tidak` to a person.
-        if isinstance(value, str) and value.strip().lower() not in ("0", "1", "t", "x"):
+        # `t` is `true` to a program and `tidak` to a person.
+        if _is_number(value) or (isinstance(value, str) and value.strip().lower() not in ("t", "x")):
             with suppress(ParseError):
                 return parse_flag(value)
         return value if isinstance(value, bool) else None
@@ -415,7 +444,7 @@ class Day:
         return day
 
     def schema(self) -> dict[str, Any]:
-        return {"type": "string", "anyOf": [{"format": "date"}, {"pattern": f"^(?:{_WRITTEN_DAY})$"}]}
+        return {"type": "string", "anyOf": [{"format": "date"}, {"pattern": f"^(?:{_WRITTEN_DAY}|{_WRITTEN_MOMENT})$"}]}
 
     def expected(self) -> str:
         return "tanggal TTTT-BB-HH"
@@ -468,7 +497,9 @@ class ListOf:
         if 0 < self.maximum < len(node.value):
             expected = f"paling banyak {self.maximum} butir"
             return place.note("daftar terlalu panjang", expected, kode="daftar-terlalu-panjang")
-        children = enumerate(node.value, 1)
+        children: Iterable[tuple[int, Node]] = enumerate(node.value, 1)
+        if place.host:
+            children = [(number, child) for number, child in children if not child.is_blank()]
         values = [self.item.read(child, place.item(number, child.line, child.file)) for number, child in children]
         return INVALID if _has_invalid(values) else values
 
@@ -508,10 +539,13 @@ class MapOf:
     names: str = r"[^\x00]+"
 
     def read(self, node: Node, place: Place) -> Any:
+        node = _as_mapping(node, place)
         if not isinstance(node.value, dict):
             return place.note(f"{shown(node.value)} bukan isian berkunci", self.expected(), kode="bukan-isian-berkunci")
         values = {}
         for key, child in node.value.items():
+            if place.host and child.is_blank():
+                continue
             here = place.key(one_line(key), node.key_lines.get(key) or child.line, child.file)
             values[key] = self.item.read(child, here)
             if not re.fullmatch(self.names, key):
@@ -594,7 +628,7 @@ class Record:
     unknown: str = "kunci-tidak-dikenal"  # the `kode` of another key
 
     def read(self, node: Node, place: Place) -> Any:
-        if not isinstance(node.value, dict):
+        if not isinstance(node.value, dict) and not isinstance((node := _as_mapping(node, place)).value, dict):
             remedy = "isi atau hapus kunci ini" if node.value is None else ""
             return place.note(
                 f"{shown(node.value)} bukan isian berkunci", self.expected(), remedy, kode="bukan-isian-berkunci"
@@ -611,6 +645,8 @@ class Record:
         for key, shape in [(key, item.shape) for key, item in self.fields.items() if item.required or key in nodes]:
             if key in nodes:
                 child = nodes[key]
+                if place.host and child.is_blank() and not self.fields[key].required:
+                    continue
                 values[key] = shape.read(child, place.key(key, lines.get(key) or child.line, child.file))
             else:
                 expected, remedy = shape.expected(), f"tambahkan `{key}:`"

@@ -13,6 +13,7 @@ from pbj_rules.engine.case.model import Case, written_value
 from pbj_rules.engine.model import Engine
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.nodes import MAX_NODES
+from pbj_rules.inputs.places import steps_to
 from pbj_rules.runtime.tracking import Memo
 
 if TYPE_CHECKING:
@@ -86,9 +87,11 @@ class EditCache:
             return engine.read(file)
         known = {name: parsed[key] for name, key in keys.items() if key in parsed}
         case = _read_rest(engine, file, known) or engine.read(file)
+        doubted = {steps_to(doubt.partition(":")[0])[:2] for doubt in case.doubts}  # only parsing finds these again
         self._parsed = {
             key: case.isian[name]
             for name, key in keys.items()
+            if ("isian", name) not in doubted
             if name in known or (name in case.isian and written_value(case.isian[name]) == isian[name])
         }
         return case

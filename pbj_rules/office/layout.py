@@ -2,13 +2,26 @@
 
 from __future__ import annotations
 
+import errno
+import os
 import re
+import stat
 from collections.abc import Iterator
-from os.path import isdir, isfile
+from os.path import isdir, isfile, lexists
 from pathlib import Path, PurePosixPath
 from typing import Final
 
-from pbj_rules.runtime.resources import BLOCKS, DEFINITIONS, FIELDS, OWN_TEMPLATES, list_files
+from pbj_rules.errors import OfficeError, Problem, RuleError, collect_problems
+from pbj_rules.runtime.resources import (
+    BLOCKS,
+    DEFINITIONS,
+    FIELDS,
+    OWN_TEMPLATES,
+    describe_unreadable,
+    is_absent,
+    list_files,
+    require_folder,
+)
 
 __all__ = [
     "BASELINE",
@@ -21,6 +34,8 @@ __all__ = [
     "is_office",
     "is_portable",
     "list_sources",
+    "require_office",
+    "require_readable",
     "walk_office",
 ]
 
@@ -41,10 +56,55 @@ def is_office(folder: Path) -> bool:
     """Whether a folder holds anything of an office."""
     if not isdir(folder):
         return False
-    if any((folder / part).exists() for part in (PROFILE, STORE, LOCATION, OWN_TEMPLATES, RULES)):
+    if any(lexists(folder / part) for part in (PROFILE, STORE, LOCATION, OWN_TEMPLATES, RULES)):
         return True
     # A folder of templates has blocks and fields too, with the templates beside them.
-    return any((folder / part).exists() for part in FOLDERS) and not list_files(folder, "*.docx")
+    return any(lexists(folder / part) for part in FOLDERS) and not list_files(folder, "*.docx")
+
+
+def require_office(folder: Path) -> None:
+    """Raise OfficeError for a folder that is missing, closed to this user, or no office, as an empty mount point is."""
+    if not is_absent(folder) and not isfile(folder):
+        require_folder(folder)
+    if not is_office(folder):
+        raise OfficeError.of(
+            "folder ini bukan kantor" if isdir(folder) else "folder kantor tidak ada",
+            str(folder),
+            expected=f"folder yang memuat {PROFILE}",
+            remedy=f"periksa namanya, atau buat dengan `pbj init {folder}`",
+            kode="kantor-tidak-ditemukan",
+        )
+
+
+def require_readable(folder: Path) -> None:
+    """Raise OfficeError for all that an office has and cannot read, which must not give way to the shipped files."""
+    require_office(folder)
+    rules = _find_unreadable_below(folder / RULES)
+    problems = [one for name in (*_SETTINGS, "logo.png") for one in _find_unreadable(folder / name)]
+    problems += (one for name in FOLDERS if name != RULES for one in _find_unreadable_below(folder / name))
+    if rules or problems:
+        raise (RuleError if rules else OfficeError)((*rules, *problems))
+
+
+def _find_unreadable_below(folder: Path) -> list[Problem]:
+    problems: list[Problem] = []
+    with collect_problems(problems):
+        for file in list_files(folder, "**/*"):
+            # Without a suffix, a broken link may stand for a folder.
+            if file.suffix.lower() in _SOURCE_TYPES or file.name == "naskah.txt" or not (file.suffix or isfile(file)):
+                problems += _find_unreadable(file)
+    return problems
+
+
+def _find_unreadable(file: Path) -> list[Problem]:
+    try:
+        mode = os.stat(file).st_mode
+        if not stat.S_ISREG(mode):  # opening a pipe would wait for ever
+            raise OSError(errno.EISDIR if stat.S_ISDIR(mode) else 0, "bukan berkas biasa")
+        os.close(os.open(file, os.O_RDONLY))
+    except OSError as error:
+        return [] if is_absent(file) else [describe_unreadable(file, error)]
+    return []
 
 
 def walk_office(folder: Path) -> Iterator[Path]:

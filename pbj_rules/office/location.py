@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from os.path import abspath, lexists
+from os.path import abspath, islink, lexists
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
@@ -29,7 +29,8 @@ def locate_store(folder: Path | None, address: str | None = None) -> Store:
     """Return the store at ``address``, else the one that the folder remembers, else the folder's own file."""
     remembered = _read_location(folder) if folder is not None else None
     if not address:
-        return remembered or Store(Path(folder or "", STORE))
+        own = Path(folder or "", STORE)
+        return remembered or Store(own, must_exist=islink(own))  # a broken link is no new, empty register
     store = Store(address)
     return evolve(store, must_exist=remembered.must_exist) if remembered and remembered.name == store.name else store
 

@@ -5,20 +5,30 @@ Its parts are read when they are first asked for, and stay as they were then. `O
 
 from __future__ import annotations
 
+import os
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from contextlib import AbstractContextManager, nullcontext, suppress
-from datetime import date
+from datetime import date, datetime
 from functools import cache, cached_property, partial
 from os import PathLike
-from os.path import isdir
+from os.path import abspath
 from pathlib import Path
 from threading import Lock
 from typing import TYPE_CHECKING, Any, Final, cast
 
 from attrs import evolve, field, frozen
 
-from pbj_rules.errors import InputError, Problem
-from pbj_rules.office.layout import BLACKLIST, PROFILE, RULES, STORE, is_office, list_sources
+from pbj_rules.errors import InputError, OfficeError, Problem, blame_office, reraise_outage
+from pbj_rules.office.layout import (
+    BLACKLIST,
+    PROFILE,
+    RULES,
+    STORE,
+    is_office,
+    list_sources,
+    require_office,
+    require_readable,
+)
 from pbj_rules.office.prepared import PreparedCase
 from pbj_rules.runtime.cache import get_or_build, make_key
 from pbj_rules.runtime.credentials import redact
@@ -26,8 +36,10 @@ from pbj_rules.runtime.logs import log
 from pbj_rules.runtime.resources import (
     HEAD_NAME,
     default_profile,
+    is_absent,
     list_files,
     regulation_directories,
+    require_folder,
     rules_directory,
     templates_directory,
 )
@@ -84,7 +96,7 @@ class Office:
     def open(
         cls, folder: str | PathLike[str] | None = None, *, profile: str | None = None, register: str | None = None
     ) -> Office:
-        """Open an office. Its files are read on first use.
+        """Open an office. Its files are read on first use, which raises OfficeError if any is unreadable.
 
         Args:
             folder: A folder made by ``pbj init``; None opens the shipped example.
@@ -92,26 +104,32 @@ class Office:
             register: The path or database URL of another store than the one that the office remembers.
 
         Raises:
-            InputError: The folder is missing or is not an office.
+            OfficeError: The folder is missing, unreadable or not an office.
         """
-        home = Path(folder) if folder is not None else None
-        if home is not None and not is_office(home):
-            message = "folder ini bukan kantor" if isdir(home) else "folder kantor tidak ada"
-            remedy = f"periksa namanya, atau buat dengan `pbj init {home}`"
-            raise InputError.of(
-                message,
-                str(home),
-                expected=f"folder yang memuat {PROFILE}",
-                remedy=remedy,
-                kode="kantor-tidak-ditemukan",
-            )
-        office = cls(home, profile, register)
+        if folder is not None:
+            require_office(Path(folder))
+        # Absolute, because a worker that gets the office may have another working directory.
+        home = Path(abspath(folder)) if folder is not None else None
+        office = cls(home, profile and abspath(profile), _anchor_store(register))
         log("office opened: %s", office.name or "the shipped example")
         return office
 
     def using(self, *, profile: Profile | None = None, engine: Engine | None = None) -> Office:
         """Return a copy that uses the given profile, with its templates, or the given engine."""
         return evolve(self, given_profile=profile or self._given_profile, given_engine=engine or self._given_engine)
+
+    @property
+    def _home(self) -> Path | None:
+        """The folder, for reading a part from it. It may have gone since another part was read."""
+        if self.folder is not None:
+            require_office(self.folder)
+        return self._readable_folder
+
+    @cached_property
+    def _readable_folder(self) -> Path | None:
+        if self.folder is not None:
+            require_readable(self.folder)
+        return self.folder
 
     @property
     def is_example(self) -> bool:
@@ -125,17 +143,18 @@ class Office:
 
         if self._given_profile is not None:
             return self._given_profile.templates
-        if self.folder is None:
+        if self._home is None:
             return SHIPPED
         rules = self._asked.regulation if self.own_rule_files else None
         return TemplateFolder(templates_directory(), self.folder, rules)
 
     @cached_property
     def profile(self) -> Profile:
-        """The letterhead, officials and number patterns. Raises InputError for an invalid file."""
+        """The letterhead, officials and number patterns. Raises OfficeError for an invalid file."""
         from pbj_rules.documents.papers.profile import Profile
 
-        profile = self._given_profile or Profile.from_file(self._profile_file, self.templates, default_profile())
+        with blame_office():
+            profile = self._given_profile or Profile.from_file(self._profile_file, self.templates, default_profile())
         if not self.keeps_numbers:
             return profile
         return evolve(profile, pictures=partial(_read_picture, self.folder, self.register))
@@ -168,8 +187,23 @@ class Office:
     def _profile_file(self) -> Path:
         if self.own_profile is not None:
             return Path(self.own_profile)
-        own = self.folder / PROFILE if self.folder is not None else None
-        return own if own is not None and own.exists() else default_profile()
+        home = self._home
+        return default_profile() if home is None or is_absent(home / PROFILE) else home / PROFILE
+
+    @cached_property
+    def zone(self) -> str | None:
+        """``WIB``, ``WITA`` or ``WIT``; None if the profile names no time zone."""
+        if self._given_profile is not None:
+            return self._given_profile.zona_waktu
+        from pbj_rules.documents.papers.zone import read_zone
+
+        return read_zone(self._profile_file)
+
+    def now(self) -> datetime:
+        """Return the time in the office's zone; without one, in this machine's."""
+        from pbj_rules.values.zones import ZONES
+
+        return datetime.now().astimezone(ZONES.get(self.zone or ""))
 
     @cached_property
     def calendar(self) -> Calendar:
@@ -192,21 +226,22 @@ class Office:
         return Engine.of(self.library) if self.own_rule_files else _shipped_engine()
 
     def with_papers(self, engine: Engine) -> Engine:
-        """Return a copy of ``engine`` with this office's templates, fields and blacklist."""
+        """Return a copy of ``engine`` with this office's templates, fields, blacklist and time zone."""
         from pbj_rules.inputs.shapes import Lazy
 
         return engine.with_papers(
-            frozenset(self.templates.files), Lazy(self.templates.isian_shape), self.current_blacklist
+            frozenset(self.templates.files), Lazy(self.templates.isian_shape), self.current_blacklist, self.zone
         )
 
     @cached_property
     def current_blacklist(self) -> Blacklist | None:
-        """The list that its cases are screened with, if any. Raises InputError for a damaged file."""
-        if self.blacklist is not None or self.folder is None or not (self.folder / BLACKLIST).exists():
+        """The list that its cases are screened with, if any. Raises OfficeError for a damaged file."""
+        if self.blacklist is not None or (home := self._home) is None or is_absent(home / BLACKLIST):
             return self.blacklist
         from pbj_rules.engine.sanctions.storage import load_blacklist
 
-        return load_blacklist(self.folder / BLACKLIST)
+        with blame_office():
+            return load_blacklist(home / BLACKLIST)
 
     def prepare(
         self, case: Case | Mapping[str, Any] | str | PathLike[str], result: Result | None = None
@@ -232,7 +267,7 @@ class Office:
         """
         case = self.engine.read(case)
         result = self.engine.evaluate(case, perbedaan=perbedaan)
-        return evolve(result, pemeriksaan=self.prepare(case, result).findings) if pemeriksaan else result
+        return self.prepare(case, result).add_checks(result) if pemeriksaan else result
 
     def check(self, case: Case | Mapping[str, Any] | str | PathLike[str]) -> tuple[Pemeriksaan, ...]:
         """Return the failed checks of a case. A check is skipped until all its values are known.
@@ -266,13 +301,13 @@ class Office:
     def version(self) -> str:
         """A digest that changes with the program, the rules and templates that it ships, and the office's files."""
         shipped = (file for home in (rules_directory(), templates_directory()) for file in sorted(home.rglob("*.*")))
-        own = list_sources(self.folder) if self.folder is not None else ()
+        own = list_sources(home) if (home := self._home) is not None else ()
         return str(make_key([self._profile_file, *filter(Path.is_file, shipped), *own]))
 
     @property
     def rules(self) -> Path | None:
         """The folder of its own rules, where it has any."""
-        folder = self.folder / RULES if self.folder is not None else None
+        folder = home / RULES if (home := self._home) is not None else None
         return folder if folder is not None and list_files(folder, "*.y*ml") else None
 
     @property
@@ -334,7 +369,7 @@ class Office:
         """The files now in its rule folder that are not read, such as ``parameter.yaml.txt``."""
         from pbj_rules.office.unread_rules import find_unread_rules
 
-        return find_unread_rules(self.folder / RULES) if self.folder is not None else ()
+        return find_unread_rules(home / RULES) if (home := self._home) is not None else ()
 
     def law_over(self, regulation: Regulation, day: date) -> tuple[str, ...]:
         """Return the id of the national law over a regulation on a date, or an empty tuple."""
@@ -371,6 +406,8 @@ class Office:
 
         if not self.keeps_numbers:
             return Store.passing()
+        if self.folder is not None:
+            require_office(self.folder)
         return locate_store(self.folder, self.register)
 
     @property
@@ -410,7 +447,7 @@ class Office:
             return case
         from pbj_rules.documents.fields.declared import with_entries_read
 
-        case = with_entries_read(case, self.templates.fields)
+        case = with_entries_read(case, self.templates.fields, self.zone)
         if produced and method in self.templates.fields.methods:
             from pbj_rules.documents.fields.required_papers import add_required_papers
 
@@ -465,7 +502,7 @@ class Offices(Mapping[str, Office]):
     """The offices in a parent folder, by name, for a server. Look an office up once per request.
 
     A lookup reloads an office whose files changed; running requests keep the old instance. It raises KeyError for an
-    unknown name and InputError for an invalid office.
+    unknown name, and OfficeError for an invalid or unreadable office or parent folder.
 
     Args:
         folder: The parent folder.
@@ -475,13 +512,14 @@ class Offices(Mapping[str, Office]):
     """
 
     def __init__(self, folder: str | PathLike[str], *, register: str | None = None, recover: bool = False) -> None:
-        self._home, self._register, self._recover = Path(folder), register, recover
+        self._home, self._register, self._recover = Path(abspath(folder)), _anchor_store(register), recover
         self._opened: dict[str, tuple[_Stamps, Office]] = {}
         self._turns: dict[str, Lock] = {}
 
     def __getitem__(self, name: str) -> Office:
         if name not in self:
-            raise KeyError(name)
+            raise _MissingOfficeError.of("folder kantor tidak ada", f"{name!s:.80}", kode="kantor-tidak-ditemukan")
+        require_readable(self._home / name)
         stamps, office = self._opened.get(name, (None, None))
         return office if office is not None and stamps == stamps_of(self._home / name) else self._read(name)
 
@@ -489,9 +527,16 @@ class Offices(Mapping[str, Office]):
         # A name comes from an address that anybody may have typed.
         if not isinstance(name, str) or name in ("", ".."):
             return False
-        return Path(name).name == name and is_office(self._home / name)
+        if Path(name).name != name:
+            return False
+        if is_office(folder := self._home / name):
+            return True
+        require_folder(self._home)
+        # What cannot be entered may be an office, and looking it up says why it cannot be used.
+        return not is_absent(folder) and not os.path.isfile(folder) and not os.access(folder, os.R_OK | os.X_OK)
 
     def __iter__(self) -> Iterator[str]:
+        require_folder(self._home)
         return (folder.name for folder in sorted(self._home.iterdir()) if folder.name in self)
 
     def __len__(self) -> int:
@@ -511,6 +556,7 @@ class Offices(Mapping[str, Office]):
                 try:
                     _read_whole(office)
                 except InputError as error:
+                    reraise_outage(error)
                     if not self._recover:
                         raise
                     office = office.pins.recover(error)
@@ -520,6 +566,19 @@ class Offices(Mapping[str, Office]):
                 turn.release()
             else:  # whoever had the turn is gone: interrupted, or left behind by a fork; waiting only saves work
                 self._turns.pop(name, None)
+
+
+class _MissingOfficeError(OfficeError, KeyError):
+    """An unknown name to a mapping's user; a lost folder to a `Desk`, which knows that its office was there."""
+
+    __str__ = Exception.__str__
+
+
+def _anchor_store(address: str | None) -> str | None:
+    """Make the path of a store absolute; a database URL stays."""
+    return (
+        abspath(address) if isinstance(address, str | PathLike) and address and "://" not in str(address) else address
+    )
 
 
 def _read_whole(office: Office) -> None:

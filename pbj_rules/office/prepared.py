@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Hashable, Iterable, Sequence
 from contextlib import nullcontext
 from copy import copy
-from datetime import date, datetime
+from datetime import date
 from functools import cached_property, partial
 from os import PathLike
 from typing import TYPE_CHECKING, Any, TypeVar
@@ -165,7 +165,18 @@ class PreparedCase:
         result = self._evaluated
         if result.perbedaan is None and result.versi == self._current.versi:
             result = evolve(result, perbedaan=self._current.perbedaan)
-        return evolve(result, pemeriksaan=self.findings)
+        return self.add_checks(result)
+
+    def add_checks(self, result: Result) -> Result:
+        """Return a result with the failed checks, and with a warning of those that the templates cannot serve."""
+        result, warnings = evolve(result, pemeriksaan=self.findings), self.case.doubts
+        if self._stored is None and (dropped := self.office.checks(self.regulation).dropped):
+            warnings += (
+                f"folder templat tidak memuat isian atau rumus yang diperlukan {len(dropped)} pemeriksaan, jadi itu "
+                f"tidak dijalankan seluruhnya: {', '.join(dropped)}; mutakhirkan folder itu dengan `pbj upgrade`",
+            )
+        added = [one for one in warnings if one not in result.peringatan]
+        return evolve(result, peringatan=(*result.peringatan, *added)) if added else result
 
     @cached_property
     def productions(self) -> tuple[Production, ...]:
@@ -248,7 +259,7 @@ class PreparedCase:
     ) -> tuple[Paper, ...]:
         """Return final papers numbered by a register that is already open; without one the case states the numbers.
 
-        ``today``, by default the system's, decides only whether ``catatan`` warns of a date in the future.
+        ``today``, by default the office's, decides only whether ``catatan`` warns of a date in the future.
         A package of that store issues its own papers, and records them as ``authorize`` says.
         """
         from pbj_rules.office.bound_issuing import issue_bound
@@ -256,7 +267,7 @@ class PreparedCase:
 
         self.profile.require_set_up()
         fresh = self if self._cache is None else evolve(self, cache=None)  # no final paper rests on a cached check
-        today = today or datetime.now().astimezone().date()
+        today = today or self.office.now().date()
         if hasattr(numbers, "connection"):  # else no store, so spare its imports
             from pbj_rules.office.store import Kept, Numbering
             from pbj_rules.office.stored_issuing import issue_stored
@@ -381,7 +392,10 @@ class PreparedCase:
         for case in earlier:
             undecided += checks.find_undecided(case, checks.collect_values(case, reader, self.case), wanted)
         papers, failed = self.productions, self.findings
-        return SkippedChecks(undecided, self.case, self._evaluated, self.profile, self.regulation, papers, failed)
+        dropped = checks.find_dropped(latest)
+        return SkippedChecks(
+            undecided, self.case, self._evaluated, self.profile, self.regulation, papers, failed, dropped=dropped
+        )
 
     @cached_property
     def _current(self) -> Result:

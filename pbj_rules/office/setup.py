@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Any, Final
 
 from pbj_rules.documents.papers.examples import list_example_values, load_setup_data
+from pbj_rules.documents.papers.zone import ZONE, locate_printed_zone
 from pbj_rules.engine.case.terms import TEAM, list_people
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import value_at, with_values
@@ -27,6 +28,7 @@ __all__ = [
     "locate_post",
     "put_official",
     "put_unit",
+    "put_zone",
     "remove_examples",
     "unify_numbers",
 ]
@@ -59,7 +61,15 @@ def apply_setup(profile: dict[str, Any], given: Mapping[str, Any]) -> None:
     usual: dict[str, Any] = {}
     for layer in (data["lazim"], profile.get("lazim") or {}):
         apply_patch(usual, layer)
-    profile |= with_values({"lazim": usual}, {data["zona_waktu"]["tempat"]: given["zona_waktu"]})
+    profile["lazim"] = usual
+    put_zone(profile, given[ZONE])
+
+
+def put_zone(profile: dict[str, Any], zone: str | None) -> None:
+    """Set the office's time zone, and remove the wording in which an earlier profile stated it."""
+    apply_patch(profile, {ZONE: zone})
+    if value_at(profile, printed := ".".join(locate_printed_zone())) is not None:
+        profile |= with_values(profile, {printed: None})
 
 
 def unify_numbers(profile: dict[str, Any]) -> None:

@@ -45,7 +45,10 @@ class StoredChecks:
 
 @define
 class SkippedChecks:
-    """Assigns the undecided checks of a case to its papers. ``failed``: findings, which are not reported again."""
+    """Assigns the undecided checks of a case to its papers. ``failed``: findings, which are not reported again.
+
+    ``dropped``: the checks that an older template folder cannot serve, with the names that each reads.
+    """
 
     undecided: Sequence[Undecided]
     case: Case
@@ -54,6 +57,7 @@ class SkippedChecks:
     regulation: Regulation
     papers: Sequence[Production]
     failed: Sequence[Pemeriksaan] = ()
+    dropped: Mapping[str, frozenset[str]] = field(factory=dict, kw_only=True)
     _blanks: dict[int, tuple[str, ...]] = field(factory=dict)
     _days: dict[int, Any] = field(factory=dict, init=False)
 
@@ -74,6 +78,9 @@ class SkippedChecks:
                 continue
             if printed.intersection(one.places) and (lacks := self._resolve(one.missing, here)):
                 missing.setdefault(one.check, {}).update(dict.fromkeys(lacks))
+        for check, names in self.dropped.items():
+            if paper.id in names and check not in self.case.alasan:
+                missing.setdefault(check, {})[f"isian/{paper.id}.yaml yang mutakhir"] = None
         return tuple(SkippedCheck(check, tuple(lacks)) for check, lacks in missing.items())
 
     @cached_property

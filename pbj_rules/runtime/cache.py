@@ -83,7 +83,8 @@ def _fingerprint_program() -> bytes:
 def _stat_files(folder: str) -> Iterator[tuple[str, int, int]]:
     for entry in os.scandir(folder):
         if entry.is_file():
-            yield entry.path, entry.stat().st_mtime_ns, entry.stat().st_size
+            # Whole seconds, as in a .pyc: image layers keep no more.
+            yield entry.path, int(entry.stat().st_mtime), entry.stat().st_size
         # Shipped rules and templates enter keys by their content.
         elif entry.is_dir() and entry.name not in ("__pycache__", "data"):
             yield from _stat_files(entry.path)
@@ -106,13 +107,14 @@ def _unpickle(data: bytes) -> Any:
 
 
 def get(key: str) -> Any:
-    """Return the entry, or None. Entries hold code, so only those that no other user can write are read."""
+    """Return the entry, or None. Entries hold code, so only those that just this user or root can write are read."""
     folder = _folder()
     if folder is None or not key:
         return None
     try:
         with (folder / (key + _SUFFIX)).open("rb") as file:
-            if not _own(os.fstat(file.fileno())):
+            status = os.fstat(file.fileno())
+            if not _own(status) and not _is_prebuilt(status, folder, key + _SUFFIX):
                 return None
             data = file.read()
     except OSError:
@@ -174,7 +176,19 @@ def _folder() -> Path | None:
     return Path(base, "pbj-rules", _SUBFOLDER) if os.path.isabs(base) else None
 
 
-def _own(status: os.stat_result) -> bool:
+def _is_prebuilt(entry: os.stat_result, folder: Path, name: str) -> bool:
+    """Whether root left this file in a folder that only root can change, so that nobody linked another one there."""
+    handle = os.open(folder, os.O_RDONLY)
+    try:
+        is_listed = os.path.samestat(entry, os.stat(name, dir_fd=handle, follow_symlinks=False))
+        return is_listed and _own(entry, 0) and _own(os.fstat(handle), 0)
+    finally:
+        os.close(handle)
+
+
+def _own(status: os.stat_result, user: int | None = None) -> bool:
     if sys.platform == "win32":
         return True
-    return status.st_uid == os.getuid() and not status.st_mode & (stat.S_IWGRP | stat.S_IWOTH)
+    return status.st_uid == (os.getuid() if user is None else user) and not status.st_mode & (
+        stat.S_IWGRP | stat.S_IWOTH
+    )

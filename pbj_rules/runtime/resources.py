@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+import errno
 import fnmatch
 import os
+from contextlib import suppress
 from pathlib import Path
 from typing import Final
 
+from pbj_rules.errors import OfficeError, Problem, reason_of
 from pbj_rules.runtime.file_views import get_views, recall
 
 __all__ = [
@@ -22,10 +25,13 @@ __all__ = [
     "SHEETS",
     "cases_in",
     "default_profile",
+    "describe_unreadable",
+    "is_absent",
     "is_file",
     "list_files",
     "list_word_files",
     "regulation_directories",
+    "require_folder",
     "rules_directory",
     "samples_directory",
     "template_paths",
@@ -73,7 +79,10 @@ def templates_directory() -> Path:
 
 
 def list_files(directory: Path, pattern: str) -> list[Path]:
-    """Return the matching files, sorted, without hidden ones and the lock files that editors leave."""
+    """Return the matching files, sorted, without hidden ones and the lock files that editors leave.
+
+    A folder that is absent has none. Raises OfficeError for one that cannot be listed.
+    """
     first, _, rest = pattern.partition("/")
     entries = recall("listing", directory, lambda: _scan(directory))
     if first == "**":
@@ -82,22 +91,58 @@ def list_files(directory: Path, pattern: str) -> list[Path]:
         return sorted(found, key=lambda path: os.path.normcase(path).split(os.sep))
     names = fnmatch.filter([name for name, is_folder, _ in entries if is_folder == bool(rest)], first)
     paths = [directory / name for name in sorted(names, key=os.path.normcase)]
-    return [file for path in paths for file in list_files(path, rest)] if rest else paths
+    if not rest:
+        return paths
+    if first == "*":  # a search among neighbours, which may be anybody's
+        paths = [path for path in paths if os.access(path, os.R_OK | os.X_OK)]
+    else:
+        paths = [directory / first for name, _, _ in entries if name == first]
+    return [file for path in paths for file in list_files(path, rest)]
 
 
 def is_file(path: Path) -> bool:
     """Like `Path.is_file`, but in an open file view it agrees with `list_files`."""
-    return bool(list_files(path.parent, path.name)) if get_views() else path.is_file()
+    if get_views():
+        with suppress(OfficeError):  # a parent may be entered without being listed
+            return bool(list_files(path.parent, path.name))
+    return not is_absent(path) and not os.path.isdir(path)
+
+
+def is_absent(path: Path) -> bool:
+    """Return whether nothing has this name. A broken link is there, and so may be what a forbidden folder holds."""
+    try:
+        os.lstat(path)
+    except PermissionError:
+        return False
+    except (OSError, ValueError) as error:
+        return getattr(error, "errno", errno.ENOENT) in (errno.ENOENT, errno.ENOTDIR, errno.ENAMETOOLONG)
+    return False
+
+
+def describe_unreadable(path: Path, error: OSError) -> Problem:
+    """Return the problem of a file or folder that should be there and cannot be read."""
+    is_broken = error.errno == errno.ENOENT and os.path.islink(path)
+    reason = "tautannya putus" if is_broken else "tidak ada" if error.errno == errno.ENOENT else reason_of(error)
+    remedy = "periksa nama, tautan, dan izin bacanya bagi pengguna yang menjalankan program ini"
+    return Problem(f"tidak dapat dibaca: {reason}", str(path), remedy=remedy, kode="berkas-tidak-terbaca")
+
+
+def require_folder(directory: Path, refusal: type[OfficeError] = OfficeError) -> None:
+    """Raise unless a folder that somebody named is there, and can be listed and entered."""
+    try:
+        os.scandir(os.path.join(directory, os.curdir)).close()
+    except OSError as error:
+        raise refusal([describe_unreadable(directory, error)]) from None
 
 
 def _scan(directory: Path) -> list[tuple[str, bool, bool]]:
-    if not os.path.isdir(directory):
-        return []
     try:  # every start lists hundreds of files, for which Path.glob, is_dir and sorting paths are slow
         with os.scandir(directory) as listing:
             return [(one.name, _is_folder(one), one.is_symlink()) for one in listing if one.name[0] not in "~."]
-    except PermissionError:
-        return []
+    except OSError as error:
+        if is_absent(directory):
+            return []
+        raise OfficeError([describe_unreadable(directory, error)]) from None
 
 
 def _is_folder(entry: os.DirEntry[str]) -> bool:

@@ -49,8 +49,8 @@ def find_scale(heading: str) -> int:
 class ColumnScanner:
     """Collects, in constant memory, what the cells of one column show about how it is written."""
 
-    def __init__(self, kind: str, heading: str = "") -> None:
-        self.kind = kind
+    def __init__(self, kind: str, heading: str = "", zone: str | None = None) -> None:
+        self.kind, self.zone = kind, zone
         self.scale = find_scale(heading) if kind == "rupiah" else 1
         self.evidence: dict[str, str] = {}  # a decimal sign or date order, and the first cell that proves it
         self._ambiguous = ""
@@ -93,7 +93,7 @@ class ColumnScanner:
                 self._note_rounding(self._ambiguous, style)
         decimal, order = ("", style) if dated else (style, "")
         notes += self._notes.values()
-        return Convention(decimal, order, self.scale, table=True, conflict=conflict, notes=tuple(notes))
+        return Convention(decimal, order, self.scale, table=True, conflict=conflict, notes=tuple(notes), zone=self.zone)
 
     def _assume_style(self) -> str:
         if self.kind == "tanggal":
@@ -107,7 +107,7 @@ class ColumnScanner:
             self.evidence.setdefault(orders[0], cell)
         elif orders:
             self._ambiguous = self._ambiguous or cell
-        elif re.search(r"[T ](?:1[5-9]|2[0-3]):[0-9:.]+(?:Z|\+00:?00)$", cell):
+        elif self.zone is None and re.search(r"[T ](?:1[5-9]|2[0-3]):[0-9:.]+(?:Z|\+00:?00)$", cell):
             note = f"“{cell}” dibaca menurut tanggal yang tertulis, tanpa mengubah UTC ke waktu setempat"
             self._notes.setdefault("zone", note)
 

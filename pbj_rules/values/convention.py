@@ -19,6 +19,7 @@ class Convention(NamedTuple):
     table: bool = False  # cells may hold serial dates, and computed amounts that are finer than a sen
     conflict: str = ""  # why the column settles nothing
     notes: tuple[str, ...] = ()  # what was assumed or rounded, to be shown to the user
+    zone: str | None = None  # where timestamps count: empty if unknown; None takes their day as written
 
 
 FILE: Final = Convention()  # may come from a program in any locale

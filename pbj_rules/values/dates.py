@@ -5,13 +5,14 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable
 from contextlib import suppress
-from datetime import date, timedelta
+from datetime import date, datetime, timedelta, timezone
 from typing import Final, NamedTuple
 
 from pbj_rules.values.convention import DAY_FIRST, FORM, MONTH_FIRST, Convention, ParseError
 from pbj_rules.values.formatting import MONTHS, hari, tanggal_panjang
 from pbj_rules.values.numbers import to_decimal
 from pbj_rules.values.text import MAX_LENGTH, normalize_text
+from pbj_rules.values.zones import find_local_day
 
 __all__ = ["FoundDate", "find_date", "find_date_orders", "infer_date_order", "parse_date"]
 
@@ -44,8 +45,9 @@ _FORMS: Final = (
 )
 _COMPACT: Final = r"(?P<year>(?:19|20)[0-9]{2})(?P<month>0[1-9]|1[0-2])(?P<day>[0-9]{2})"
 _TIME: Final = (
-    r"(?:(?:t|,? (?:pukul |pkl\.? |jam |at |- )?)(?:[01]?[0-9]|2[0-4])[:.][0-5][0-9](?:[:.][0-5][0-9](?:[.,][0-9]+)?)?"
-    r"(?: ?[ap]m)?(?: ?(?:z|utc|gmt|wib|wita|wit))?(?: ?[-+][0-9]{2}(?::?[0-9]{2})?)?)?\.?"
+    r"(?:(?:t|,? (?:pukul |pkl\.? |jam |at |- )?)(?P<hour>[01]?[0-9]|2[0-4])[:.](?P<minute>[0-5][0-9])"
+    r"(?:[:.][0-5][0-9](?:[.,][0-9]+)?)?(?: ?(?P<half>[ap])m)?(?: ?(?:(?P<utc>z|utc|gmt)|wib|wita|wit))?"
+    r"(?: ?(?P<offset>[-+][0-9]{2})(?::?(?P<minutes>[0-9]{2}))?)?)?\.?"
 )
 _SERIAL_ZERO: Final = date(1899, 12, 30)
 _SERIALS: Final = range(32_874, 73_051)  # 1990 to 2099; any other number is not taken for a spreadsheet's date
@@ -64,7 +66,9 @@ class FoundDate(NamedTuple):
 
 
 def parse_date(raw: object, convention: Convention, today: date | None = None) -> date:
-    """Read a date. A time after it is dropped: the day is the one that is written, in any time zone."""
+    """Read a date. A time after it is dropped, but one in UTC or with an offset counts in ``convention.zone``."""
+    if isinstance(raw, datetime) and raw.utcoffset() is not None and convention.zone is not None:
+        return find_local_day(raw, convention.zone)
     if isinstance(raw, date):
         return date(raw.year, raw.month, raw.day)
     if isinstance(raw, str) and len(raw) == 10 and raw[4] == raw[7] == "-":  # most dates
@@ -81,8 +85,23 @@ def parse_date(raw: object, convention: Convention, today: date | None = None) -
             day = _build_date(found, convention)
             if weekday not in (None, day.weekday()):
                 raise ParseError(f"salah hari: {tanggal_panjang(day)} hari {hari(day)}")
-            return day
+            return day if convention.zone is None else _localize(day, found, convention.zone)
     raise ParseError
+
+
+def _localize(day: date, found: re.Match[str], zone: str) -> date:
+    offset = found["offset"] or ""
+    is_iso = "gap" in found.re.groupindex
+    if not (found["utc"] or offset.startswith("+") or (offset and is_iso)):  # in prose, `10.00-12` is a span
+        return day
+    hour = int(found["hour"]) % 12 + 12 * (found["half"] == "p") if found["half"] else int(found["hour"])
+    try:
+        shift = timedelta(hours=int(offset or 0), minutes=int(offset[:1] + (found["minutes"] or "0")))
+        midnight = datetime(day.year, day.month, day.day, tzinfo=timezone(shift))
+        moment = midnight + timedelta(hours=hour, minutes=int(found["minute"]))
+    except (ValueError, OverflowError):
+        raise ParseError("memuat jam atau zona waktu yang tidak ada") from None
+    return find_local_day(moment, zone)
 
 
 def find_date_orders(text: str) -> tuple[str, ...]:

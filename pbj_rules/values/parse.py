@@ -84,9 +84,9 @@ def format_value(kind: str, value: Any) -> str:
 def parse_flag(raw: object) -> bool:
     """Read yes or no."""
     text = normalize_text(parse_text(raw))
-    if re.fullmatch(f"1|{_YES}", text):
+    if re.fullmatch(f"1|on|{_YES}", text):
         return True
-    if re.fullmatch(f"0|{_NO}", text):
+    if re.fullmatch(f"0|off|{_NO}", text):
         return False
     raise ParseError
 

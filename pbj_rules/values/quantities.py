@@ -11,7 +11,7 @@ from typing import Final
 from pbj_rules.values.convention import Convention, ParseError
 from pbj_rules.values.numbers import find_decimal_sign, format_number, is_ambiguous, parse_figures
 
-__all__ = ["find_figures", "normalize_quantity", "quantity_amount", "quantity_unit"]
+__all__ = ["describe_ambiguity", "find_figures", "normalize_quantity", "quantity_amount", "quantity_unit"]
 
 # Not the digit of `m3`; but a unit may follow without a space.
 _NUMBER: Final = (
@@ -42,6 +42,21 @@ def quantity_amount(text: str) -> Decimal | None:
         )
     except ParseError:
         return None
+
+
+def describe_ambiguity(text: str) -> str:
+    """Name both readings of a bare `40.000`, which a decimal column writes for forty. Empty for any other quantity."""
+    figures = text.strip()
+    # A decimal comma is how cases store fractions, but never as `,000`.
+    if not is_ambiguous(figures) or not ("." in figures or figures.endswith(",000")):
+        return ""
+    whole, rest = figures[:-4], figures[-3:]
+    thousands, fraction = whole + rest, f"{whole},{rest}".rstrip("0").rstrip(",")
+    read, other = (thousands, fraction) if "." in figures else (fraction, thousands)
+    return (
+        f"“{figures}” dapat berarti dua: dibaca {read}, tetapi mungkin maksudnya {other}; "
+        f"tulis `{read}` atau `{other}`, atau sertakan satuannya"
+    )
 
 
 def _find_factor(text: str) -> list[str]:

@@ -13,6 +13,7 @@ from typing import Any
 
 import pytest
 
+from pbj_rules import Offices
 from tests.documents.reading_word import every_text
 
 DOCS = Path(__file__).parents[2] / "docs"
@@ -91,6 +92,17 @@ def test_a_refusal_says_what_is_wrong(server: str, request: pytest.FixtureReques
     for unknown in ("/kecamatan-misal/tidak-ada", "/kantor-lain/ditolak"):
         assert send(client, "post", f"{unknown}/jawaban", {"fakta": "x", "nilai": 1}).status_code == 404
     assert send(client, "put", "/kantor-lain/ditolak", BEGUN).status_code == 404
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("server", ["fastapi", "django"])
+def test_a_broken_rule_file_is_the_servers_fault(server, request, tmp_path, monkeypatch):
+    client = request.getfixturevalue(server)
+    (tmp_path / "rusak/aturan").mkdir(parents=True)
+    (tmp_path / "rusak/aturan/parameter.yaml").write_text("parameter: [")
+    monkeypatch.setattr(f"{server}_app.OFFICES", Offices(tmp_path))
+    refused = send(client, "put", "/rusak/satu", BEGUN)
+    assert (refused.status_code, refused.json()) == (503, "kantor sedang tidak dapat dipakai")
 
 
 def test_fastapi_gives_papers_with_the_hosts_own_numbers(fastapi: Any) -> None:

@@ -50,6 +50,18 @@ def test_old_folder_keeps_its_checks(old, law):
     assert found >= {"hps-ppn-lebih", "jaminan-pelaksanaan-kurang"}
 
 
+def test_old_folder_names_the_checks_that_it_cannot_serve(old):
+    case, office = load_sample("pengadaan-lengkap-jalan"), use_templates(Office.open(), old)
+    prepared = office.prepare(case)
+    dropped = office.checks(prepared.regulation).dropped
+    for result in (prepared.result, office.evaluate(case)):
+        (warning,) = (one for one in result.peringatan if "pbj upgrade" in one)
+        assert all(name in warning for name in dropped)
+    skipped = {one.id for paper in prepared.productions for one in prepared.find_skipped(f"{paper.id}.{paper.number}")}
+    assert skipped & dropped.keys()
+    assert not Office.open().checks(prepared.regulation).dropped
+
+
 def test_old_folder_does_not_hide_a_misspelt_check(old, home):
     (home / "aturan").mkdir(exist_ok=True)
     check = "{id: milik-kami, tingkat: salah, dasar: [hitungan], bila: ada bahp.nomer, pesan: Salah.}"

@@ -1,12 +1,14 @@
 """The disk cache evicts only its own entries, and its keys follow the package and its libraries."""
 
 import os
+import sys
 
 import pytest
 
 from pbj_rules.runtime import cache
 from pbj_rules.runtime.file_views import read_bytes
 from pbj_rules.runtime.resources import list_files
+from tests.users import ordinary_user, public_folder
 
 
 def test_eviction_spares_files_that_the_cache_did_not_write(tmp_path, monkeypatch):
@@ -72,3 +74,29 @@ def test_entry_that_read_more_than_its_key_is_not_stored(folder):
 
 def test_unreadable_file_empties_every_key_made_from_it(folder):
     assert cache.make_key([b"outer", cache.make_key([folder / "missing.txt"])]) == ""
+
+
+@pytest.mark.skipif(sys.platform != "linux" or os.getuid(), reason="only root can build a cache for another user")
+@pytest.mark.parametrize("fault", [None, "open folder", "open entry", "foreign folder", "foreign entry", "link"])
+def test_service_user_reads_only_what_root_alone_can_change(monkeypatch, fault):
+    with public_folder() as home:
+        monkeypatch.setenv("PBJ_CACHE", str(home))
+        key = cache.make_key([b"prebuilt"])
+        cache.put(key, 7)
+        (entry,) = home.glob("*/*")
+        entry.parent.chmod(0o777 if fault == "open folder" else 0o755)
+        entry.chmod(0o666 if fault == "open entry" else 0o644)
+        if fault in ("foreign folder", "foreign entry"):
+            os.chown(entry if fault == "foreign entry" else entry.parent, 1234, 1234)
+        if fault == "link":
+            entry.symlink_to(entry.rename(home / "elsewhere"))
+        with ordinary_user():
+            assert cache.get(key) == (None if fault else 7)
+
+
+def test_key_survives_an_image_layer_that_drops_fractions_of_seconds(tmp_path):
+    (file := tmp_path / "module.py").touch()
+    os.utime(file, (5.5, 5.5))
+    before = list(cache._stat_files(str(tmp_path)))
+    os.utime(file, (5, 5))
+    assert list(cache._stat_files(str(tmp_path))) == before

@@ -18,6 +18,7 @@ from pbj_rules.documents.ooxml.pictures import picture_fault
 from pbj_rules.documents.papers.examples import load_setup_data
 from pbj_rules.documents.papers.parties import describe_vacancy
 from pbj_rules.documents.papers.profile import Profile
+from pbj_rules.documents.papers.zone import ZONE
 from pbj_rules.documents.templates.look import LINE
 from pbj_rules.engine.case.terms import TEAM, Post
 from pbj_rules.engine.regulation.in_force import IN_FORCE
@@ -29,7 +30,7 @@ from pbj_rules.office.layout import PROFILE
 from pbj_rules.office.model import Office
 from pbj_rules.office.profile_file import apply_patch, parse_profile, rewrite_profile
 from pbj_rules.office.series import YEARS, continue_series
-from pbj_rules.office.setup import apply_setup, follow_district, remove_examples, unify_numbers
+from pbj_rules.office.setup import apply_setup, follow_district, put_zone, remove_examples, unify_numbers
 from pbj_rules.office.store.numbers import LARGEST
 from pbj_rules.office.store.units import sync_profile
 from pbj_rules.runtime.files import write_files
@@ -100,7 +101,13 @@ class Settings:
 
     def change(self, patch: Mapping[str, Any], seen: str | None = None, *, logo: bytes | None = None) -> None:
         """Apply a JSON merge patch: mappings merge, None removes a key, a list replaces the list."""
-        self._write(lambda profile: apply_patch(profile, patch), seen, logo)
+
+        def apply(profile: dict[str, Any]) -> None:
+            apply_patch(profile, patch)
+            if ZONE in patch:
+                put_zone(profile, patch[ZONE])
+
+        self._write(apply, seen, logo)
 
     def edit(self, change: Callable[[dict[str, Any]], object], seen: str | None = None) -> None:
         """Let a function change the profile's values in place, while nobody else does."""

@@ -3,7 +3,10 @@
 from __future__ import annotations
 
 import logging
+import os
+import re
 from contextlib import suppress
+from pathlib import PurePath
 from typing import Any, Final
 
 from attrs import evolve
@@ -17,11 +20,11 @@ from starlette.requests import ClientDisconnect
 from pbj_rules.app.desk import StaleError, UnknownPackageError
 from pbj_rules.app.packages.places import called
 from pbj_rules.app.packages.refusals import NotAllowedError, ReasonRequiredError
-from pbj_rules.app.web.access import UnknownPersonError, desk_of
+from pbj_rules.app.web.access import UnknownPersonError, desk_of, entrance_of, key_of
 from pbj_rules.app.web.people import ask_who
 from pbj_rules.app.web.reasons import ask_reason
 from pbj_rules.app.web.rendering import describe_problem, moment, rendered
-from pbj_rules.errors import InputError, PbjError, Problem, StoreUnavailableError
+from pbj_rules.errors import InputError, OfficeError, PbjError, Problem, StoreUnavailableError
 from pbj_rules.office.store import Change
 from pbj_rules.values.parse import format_value
 
@@ -56,6 +59,12 @@ _SAID: Final = {
         kode="buku-register-ditolak",
     ),
 }
+_BROKEN: Final = Problem(
+    "berkas kantor sedang tidak dapat dipakai",
+    remedy="hubungi administrator; sebabnya tercatat dalam log server",
+    kode="kantor-tidak-dapat-dipakai",
+)
+_FOLDERS: Final = re.compile(r"(?<![^\s`\"])(?:[A-Za-z]:\\|/)(?:[^\s`\"/\\]+[/\\])+")
 _GONE: Final = Problem(
     "paket ini tidak menghasilkan naskah itu", remedy="lihat naskahnya di halaman paket", kode="naskah-tidak-dihasilkan"
 )
@@ -92,7 +101,30 @@ def _for_people(request: Request, problem: Problem) -> Problem:
 
 
 def _of_input(request: Request, error: InputError) -> Response:
+    # A request names no file of the server, so a fault in one is never the caller's.
+    if any(PurePath(one.file or "").is_absolute() for one in error.problems):
+        return _report_office_fault(request, error)
     return refusal(request, next((_STATUS[one.kode] for one in error.problems if one.kode in _STATUS), 422), error)
+
+
+def _report_office_fault(request: Request, error: InputError) -> Response:
+    """Only the log has the paths. Whoever is logged in is told the file's name and line."""
+    logging.getLogger("pbj_rules").error("%s", error)
+    is_known = getattr(request.state, "person", None) or entrance_of(request).is_owners(key_of(request))
+    details = map(_hide_folders, error.problems) if is_known else ()
+    return refusal(request, 503, InputError((*details, _BROKEN)))
+
+
+def _hide_folders(problem: Problem) -> Problem:
+    file = PurePath(problem.file or "")
+
+    def hide(text: str) -> str:
+        for folder in file.parents[:-1] if file.is_absolute() else ():  # these may have spaces
+            text = text.replace(f"{folder}{os.sep}", "")
+        return _FOLDERS.sub("", text)
+
+    texts = {name: hide(getattr(problem, name)) for name in ("message", "expected", "remedy")}
+    return evolve(problem, file=file.name or None, **texts)
 
 
 def _report_outage(request: Request, error: StoreUnavailableError) -> Response:
@@ -142,6 +174,7 @@ def _changed(change: Change, what: str, place: str = "") -> Problem:
 
 REFUSALS: Final[dict[Any, Any]] = {
     InputError: _of_input,
+    OfficeError: _report_office_fault,
     StoreUnavailableError: _report_outage,
     RequestValidationError: _of_values,
     HTTPException: lambda request, error: refusal(request, error.status_code),

@@ -101,6 +101,20 @@ class Checks:
             for found in known.run((finder, key), partial(finder.find_gaps, wanted))
         )
 
+    @property
+    def dropped(self) -> Mapping[str, frozenset[str]]:
+        """The checks that cannot run, wholly or in part, because the template folder is an earlier release's."""
+        return self._read.dropped if self.regulation.pemeriksaan else {}
+
+    def find_dropped(self, case: Case) -> dict[str, frozenset[str]]:
+        """Return the blocking and money checks among `dropped`."""
+        return {
+            name: words
+            for name, words in self.dropped.items()
+            if name in self.templates.definitions.events.money_checks
+            or self._result(case, _Found(name, "", (), {})).tingkat == "salah"
+        }
+
     def _list_blocking(self, case: Case) -> set[str]:
         """Return the ids of the checks that block on the case's date."""
         if case.tanggal not in self._blocking:

@@ -39,7 +39,7 @@ def read_checks(
     """The checks of a regulation over papers with these fields. Raises RuleError with everything that is wrong.
 
     ``current``: the shipped fields, where ``fields`` may be an earlier release's. A finding that needs the shipped ones
-    is left out, because no case of the older folder can hold what it compares.
+    is left out and named in ``dropped``, because no case of the older folder can hold what it compares.
     """
     checks, problems = _parse_checks(regulation, fields, definitions)
     if problems and current is not None:
@@ -73,9 +73,17 @@ def _parse_checks(regulation: Regulation, fields: Fields, definitions: Definitio
         for name, formula in {**definitions.quantities, **regulation.besaran}.items()
         if (read := reader.quantity(name, formula, optional=formula.file == definitions.base)) is not None
     }
-    findings = [reader.finding(check, finding) for check in regulation.pemeriksaan.values() for finding in check.temuan]
+    findings: list[ReadFinding] = []
+    dropped: dict[str, frozenset[str]] = {}
+    for check in regulation.pemeriksaan.values():
+        for finding in check.temuan:
+            if (found := reader.finding(check, finding)) is not None:
+                findings.append(found)
+            else:
+                words = re.findall(r"[\w-]+", " ".join((finding.setiap, finding.bila, *finding.nilai.values())))
+                dropped[check.id] = dropped.get(check.id, frozenset()).union(words)
     names = {name: one.found for name, one in reader.names.items()}
-    return ReadChecks(names, quantities, tuple(finding for finding in findings if finding is not None)), reader.problems
+    return ReadChecks(names, quantities, tuple(findings), dropped), reader.problems
 
 
 class _Reader:

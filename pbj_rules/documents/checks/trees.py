@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from attrs import field
+
 from pbj_rules.documents.checks.values import Found
 from pbj_rules.engine.language.statements import Elements, Expression, Statement
 from pbj_rules.runtime.records import frozen
@@ -39,6 +41,9 @@ class ReadFinding:
 
 @frozen
 class ReadChecks:
+    """``dropped``: the checks with a finding that an older template folder cannot serve, and the words in those."""
+
     names: Mapping[str, Found]
     quantities: Mapping[str, tuple[ReadAmount, ...]]
     findings: tuple[ReadFinding, ...]
+    dropped: Mapping[str, frozenset[str]] = field(factory=dict)

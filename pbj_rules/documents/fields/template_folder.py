@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Iterable, Iterator, Mapping
 from functools import cached_property
 from pathlib import Path
@@ -9,6 +10,7 @@ from typing import TYPE_CHECKING, Any, Final
 
 from attrs import field, frozen
 
+from pbj_rules.errors import blame_office
 from pbj_rules.inputs.formats import read_versioned
 from pbj_rules.runtime.cache import Key, make_key, pin
 from pbj_rules.runtime.resources import (
@@ -17,9 +19,11 @@ from pbj_rules.runtime.resources import (
     FIELDS,
     OWN_TEMPLATES,
     SHEETS,
+    is_absent,
     is_file,
     list_files,
     list_word_files,
+    require_folder,
     template_paths,
     templates_directory,
 )
@@ -59,8 +63,15 @@ class TemplateFolder:
     def key(self) -> Key:
         """The cache key of `fields`, `definitions` and `usual`, which all come from the files as it first read them."""
         if not self._keys:  # not a cached property: threads that race must end with the same key
+            self._require_folders()
             self._keys.append(make_key(self._list_inputs()))
         return self._keys[0]
+
+    def _require_folders(self) -> None:
+        """A folder that was named and is gone must not give way to the shipped one."""
+        for folder in (self.place, self.own):
+            if folder is not None and not os.path.isfile(folder):
+                require_folder(folder)
 
     def _list_inputs(self) -> Iterator[bytes | Path | Key]:
         yield ascii((self._declaring, self.own_files, self.rules and self.rules.versi)).encode()
@@ -69,6 +80,7 @@ class TemplateFolder:
     @cached_property
     def files(self) -> Mapping[str, Path]:
         """Every template by its document id; Word's lock files, hidden files and shared blocks do not count."""
+        self._require_folders()
         if self.place.is_file():
             return {self.place.stem: self.place}
         return template_paths(self.place) | self.own_files
@@ -83,7 +95,7 @@ class TemplateFolder:
         """The declared fields of the papers. Raises InputError for invalid declarations."""
         from pbj_rules.documents.fields.loading import read_fields  # most cases give their papers nothing
 
-        with pin(self.key):
+        with pin(self.key), blame_office():
             fields = read_fields(self._declaring, self.own)
         return fields if self.rules is None else fields.under(self.rules)
 
@@ -92,7 +104,7 @@ class TemplateFolder:
         """The shipped definitions with this folder's and the office's overrides. Raises InputError."""
         from pbj_rules.documents.fields.definitions import read_definitions
 
-        with pin(self.key):
+        with pin(self.key), blame_office():
             homes = dict.fromkeys(filter(None, (templates_directory(), self._declaring, self.own)))
             return read_definitions([file for home in homes for file in list_files(home, DEFINITIONS)], self.fields)
 
@@ -143,11 +155,11 @@ class TemplateFolder:
         """The default wordings for every office. Raises InputError for an invalid file."""
         from pbj_rules.inputs.shapes import parse_shape
 
-        with pin(self.key):
+        with pin(self.key), blame_office():
             if not is_file(file := self._declaring / WORDINGS):
                 return {}
             node = read_versioned(file, "templat")
-        said: Mapping[str, Any] = parse_shape(self.fields.usual_shape(), node, str(file))
+            said: Mapping[str, Any] = parse_shape(self.fields.usual_shape(), node, str(file))
         return said
 
     @property
@@ -181,8 +193,9 @@ class TemplateFolder:
     def blocks_of(self, template: Path) -> dict[str, Path]:
         """Return a template's block files by name: the office's over those near it, else the shipped ones."""
         if self.own is not None:
+            require_folder(self.own)
             return _blocks_in(self.place / BLOCKS) | _blocks_in(self.own / BLOCKS)
-        found = (folder / BLOCKS for folder in _near(template) if (folder / BLOCKS).is_dir())
+        found = (folder / BLOCKS for folder in _near(template) if not is_absent(folder / BLOCKS))
         return _blocks_in(next(found, self.shipped / BLOCKS))
 
 

@@ -16,10 +16,11 @@ from typing import TYPE_CHECKING, Any, Final
 
 from attrs import asdict, evolve, field, frozen
 
-from pbj_rules.documents.fields.declared import EVERY, MEMBERS, OFFICIALS, Fields, record_shape
+from pbj_rules.documents.fields.declared import EVERY, MEMBERS, OFFICIALS, Fields, entry_at, record_shape
 from pbj_rules.documents.fields.template_folder import TemplateFolder
 from pbj_rules.documents.ooxml.pictures import SIGNATURES
 from pbj_rules.documents.papers.defaults import Defaults
+from pbj_rules.documents.papers.zone import complete_zone, locate_printed_zone
 from pbj_rules.documents.templates.look import LINE, Look, Page
 from pbj_rules.engine.case.terms import TEAM, has_terms, member_shape, post_shape
 from pbj_rules.engine.regulation.calendar import OwnDays
@@ -45,6 +46,7 @@ from pbj_rules.inputs.shapes import (
     parse_shape,
 )
 from pbj_rules.values.names import fold_name
+from pbj_rules.values.zones import ZONES
 
 if TYPE_CHECKING:
     from pbj_rules.documents.papers.case_pictures import PictureSource
@@ -61,6 +63,7 @@ _UNPRINTED: Final = (
     "regulasi",
     "belum_disiapkan",
     "perender",
+    "zona_waktu",
     "pictures",
 )  # so no sign-off depends on them
 _LINES: Final = TupleOf(LINE)
@@ -223,6 +226,7 @@ class Profile:
     kalender: OwnDays | None = key(Made(OwnDays), default=None)
     pengesah: Mapping[str, str | None] = key(_by_paper(lambda fields: Choice(tuple(fields.roles))), default={})
     regulasi: str | None = key(LINE, default=None)  # of new stored packages
+    zona_waktu: str | None = key(Choice(tuple(ZONES), any_case=True), default=None)
     belum_disiapkan: bool = key(Flag(), default=False)
     perender: str = key(Choice(("otomatis", "docxtpl")), default="otomatis")
     templates: TemplateFolder = beside(lambda _, place: place.known)
@@ -244,6 +248,8 @@ class Profile:
             usual = read_file(example, cached=True)
             inherited = {key: usual.value[key] for key in _USUAL if key in usual.value and key not in node.value}
             node = evolve(node, value=node.value | inherited)
+        *_, paper, entry = locate_printed_zone()
+        node = complete_zone(node, is_printed=entry_at(templates.fields.entries_of(paper), entry) is not None)
         profile: Profile = parse_shape(Made(cls, "Profil kantor"), node, str(path), templates)
         return profile
 

@@ -36,7 +36,7 @@ from pbj_rules.documents.templates.jinja.printout import Printout
 from pbj_rules.documents.templates.jinja.sandbox import PICTURES
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.result import Result
-from pbj_rules.errors import InputError, Problem, reraise_outage
+from pbj_rules.errors import InputError, OfficeError, Problem, reraise_outage
 from pbj_rules.runtime.logs import log
 from pbj_rules.runtime.tracking import note_mark, track
 
@@ -124,7 +124,7 @@ class Ready:
         try:
             changed, marks = track(self._render, printouts)
         except TemplateFaultError as fault:
-            raise InputError([_fault(self.compiled.path, fault)]) from fault
+            raise OfficeError([_fault(self.compiled.path, fault)]) from fault
         note_mark(*marks)
         if problems := [one for one in marks if isinstance(one, Problem)]:  # shared values are computed only now
             raise InputError(problems)
@@ -144,7 +144,7 @@ class Ready:
 
 def ready_paper(case: Case, result: Result, profile: Profile, name: str) -> Ready:
     """A draft by its name, as ``only`` has it. Raises InputError where the case has none, or it cannot be printed."""
-    case = with_entries_read(case, profile.templates.fields)
+    case = with_entries_read(case, profile.templates.fields, profile.zona_waktu)
     files = profile.templates.files
     produced = productions(result, profile.templates.fields, frozenset(files), case.isian)
     wanted = chosen(produced, [name], case.kasus)
@@ -163,7 +163,7 @@ def make_loader(profile: Profile) -> Callable[[Production], CompiledTemplate]:
         try:
             return compile_template(file, profile.look, blocks[file.parent])
         except TemplateFaultError as fault:
-            raise InputError([_fault(file, fault)]) from fault
+            raise OfficeError([_fault(file, fault)]) from fault
 
     return load
 
@@ -222,7 +222,7 @@ def rendered_papers(
     if final and result.pemeriksaan is None:
         remedy = "terbitkan melalui `Office.prepare(kasus).render(final=True)`"
         raise InputError.of("kasus ini belum diperiksa", remedy=remedy, kode="pemeriksaan-salah")
-    case = with_entries_read(case, profile.templates.fields)
+    case = with_entries_read(case, profile.templates.fields, profile.zona_waktu)
     files = profile.templates.files
     produced = productions(result, profile.templates.fields, frozenset(files), case.isian)
     wanted = chosen(produced, only, case.kasus)

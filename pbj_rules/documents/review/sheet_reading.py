@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import re
 from itertools import zip_longest
+from os import PathLike, fspath
 from pathlib import Path
 from typing import Any, Final
 
@@ -27,10 +28,18 @@ _TEXTS: Final = ("kasus", "berkas", "profil", "segel")
 _UNSEEN: Final = re.compile(r"[\s\u200b\u00ad]+")
 
 
-def read_sheet(file: Path) -> dict[str, Any]:
-    """Return the data of a review sheet (.docx or .json). Raises InputError if it is not one or was altered."""
+def read_sheet(file: str | PathLike[str] | bytes) -> dict[str, Any]:
+    """Return the data of a review sheet (.docx or .json; a path or the content).
+
+    Raises InputError if it is not one or was altered.
+    """
+    name = SHEET if isinstance(file, bytes) else fspath(file)
     try:
-        return _checked(file.read_bytes()) if file.suffix.lower() == ".json" else sheet_data(open_paper(file))
+        if isinstance(file, bytes) and file.lstrip().startswith(b"{"):
+            return _checked(file)
+        return (
+            _checked(Path(name).read_bytes()) if name.lower().endswith(".json") else sheet_data(open_paper(file, name))
+        )
     except InputError as error:
         if error.problems[0].kode == "format-lebih-baru":
             raise
@@ -41,7 +50,7 @@ def read_sheet(file: Path) -> dict[str, Any]:
         said = str(error)
     raise InputError.of(
         f"bukan lembar tinjauan pbj-rules yang utuh: {said}",
-        str(file),
+        name,
         expected=f"{SHEET}.docx atau {SHEET}.json sebagaimana ditulis `pbj review`",
         remedy="pakai berkas aslinya, atau buat tinjauan baru; catatan peninjau dibaca dengan `pbj review --catatan`",
     )

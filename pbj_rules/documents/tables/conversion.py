@@ -82,7 +82,7 @@ class Converter:
         """Learn each column's convention from the data rows, in constant memory."""
         used = [(at, header.headings[at], field) for at, field in enumerate(header.fields) if field]
         scanners = {
-            at: ColumnScanner(field.kind, heading if find_scale(heading) > 1 else header.unit)
+            at: ColumnScanner(field.kind, heading if find_scale(heading) > 1 else header.unit, field.zone)
             for at, heading, field in used
         }
         scanned = [(at, scanner) for at, scanner in scanners.items() if scanner.kind in SCANNED_KINDS]

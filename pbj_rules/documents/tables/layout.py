@@ -35,7 +35,7 @@ class Field:
     """One value of a row.
 
     ``choices`` are keyed by normalized spelling. ``parse`` replaces the conversion: it gets the cell and the default
-    conversion, and must be picklable.
+    conversion, and must be picklable. ``zone``: as in `Convention`.
     """
 
     place: str
@@ -44,6 +44,7 @@ class Field:
     parse: Callable[[Any, Callable[[Any], Any]], Any] | None = None
     title: str = ""
     role: Role | None = None
+    zone: str | None = None
 
 
 @frozen

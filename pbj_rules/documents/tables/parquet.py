@@ -66,7 +66,7 @@ def _simplify(value: Any) -> Any:
             return {key: simple for key, item in value.items() if (simple := _simplify(item)) is not None}
         case list():
             return [_simplify(item) for item in value]
-        case datetime() if value.time() == time.min:
+        case datetime() if value.time() == time.min and not value.utcoffset():
             return value.date()
         case float() if value != value:  # pandas writes NaN for a missing value, and then floats for whole numbers
             return None

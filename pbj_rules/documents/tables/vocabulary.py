@@ -9,10 +9,11 @@ from pathlib import Path
 from typing import Any, Final
 
 from pbj_rules.documents.tables.layout import normalize_heading
+from pbj_rules.errors import blame_office
 from pbj_rules.inputs import read_file
 from pbj_rules.inputs.formats import read_versioned
 from pbj_rules.inputs.shapes import MapOf, Text, parse_shape
-from pbj_rules.runtime.resources import templates_directory
+from pbj_rules.runtime.resources import is_absent, templates_directory
 
 __all__ = [
     "ALIAS_FILE",
@@ -45,10 +46,10 @@ def load_aliases(section: str, office_folder: Path | None = None) -> dict[str, s
 
 def read_alias_file(file: Path) -> Aliases:
     """The sections of an `impor.yaml`, none if it does not exist. Raises InputError."""
-    if not file.exists():
+    if is_absent(file):
         return {}
-    sections = parse_shape(_ALIASES, read_versioned(file, "impor"), str(file))
-    return dict(sections)
+    with blame_office():
+        return dict(parse_shape(_ALIASES, read_versioned(file, "impor"), str(file)))
 
 
 def choice_spellings(choices: Iterable[str], words: Mapping[str, str] | None = None) -> dict[str, str]:

@@ -35,6 +35,7 @@ class Case:
         daftar_hitam: None if the case gives no list, which differs from an empty list.
         fakta: The answers to each fact, one per visit.
         bagian: Further top-level sections that the regulation declares, by name.
+        doubts: A warning for each value that has another reading; results repeat them.
     """
 
     kasus: str = key(Text(longest=200), "nama kasus")
@@ -52,6 +53,7 @@ class Case:
     isian: Mapping[str, Any] = key(TOLD, "isian dokumen", {})
     alasan: Mapping[str, str] = key(TOLD, "mengapa suatu pemeriksaan tidak berlaku kali ini, menurut id-nya", {})
     bagian: Mapping[str, Mapping[str, Any]] = field(factory=dict)
+    doubts: tuple[str, ...] = field(default=(), eq=False, repr=False)
 
     from_file = OldMember("model.from_file")
     from_mapping = OldMember("model.from_mapping")
@@ -61,7 +63,7 @@ class Case:
 
     def to_dict(self) -> dict[str, Any]:
         """Return the case as JSON values; `Engine.read` reverses this."""
-        parts = asdict(self, recurse=False, filter=lambda item, part: part != item.default)
+        parts = asdict(self, recurse=False, filter=lambda item, part: item.name != "doubts" and part != item.default)
         parts |= parts.pop("bagian")
         if self.fakta:
             parts["fakta"] = {name: given[0] if len(given) == 1 else given for name, given in self.fakta.items()}
@@ -71,7 +73,7 @@ class Case:
     @property
     def ruled(self) -> Case:
         """The case without the sections that no rule reads: ``isian``, ``pejabat`` and ``alasan``."""
-        return evolve(self, isian={}, pejabat={}, alasan={})
+        return evolve(self, isian={}, pejabat={}, alasan={}, doubts=())
 
     def part(self, name: str) -> Mapping[str, Any]:
         """Return the fields of ``paket`` or of a section in ``bagian``."""

@@ -44,7 +44,7 @@ class _Holders(_Holder):
     """One person, or a list of those who hold a post in turn."""
 
     def read(self, node: Node, place: Place) -> Any:
-        if not isinstance(node.value, list):
+        if not isinstance(node.value, list) or (place.host and not node.value):
             return super().read(node, place)
         if len(node.value) > _MAX_HOLDERS:
             expected = f"paling banyak {_MAX_HOLDERS} orang"

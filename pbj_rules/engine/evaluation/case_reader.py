@@ -107,7 +107,9 @@ class CaseFile(Record):
         if "tanggal" not in parts or "parameter" not in parts:
             return INVALID
         own = {name: part for name in self.own if (part := parts.pop(name, None))}
-        case = Case(**{"kasus": "", "sop": "", **parts}, bagian=own)  # with a part refused: as far as the file says it
+        doubts = tuple(place.host.doubts) if place.host else ()
+        # With a part refused: as far as the file says it.
+        case = Case(**{"kasus": "", "sop": "", **parts}, bagian=own, doubts=doubts)
         case = attach_excerpt(case, self.blacklist, self.regulation)
         if "fakta" in node.value:
             self._check_answers(case, node.value["fakta"], place.key("fakta", None))
@@ -167,8 +169,15 @@ class _Answers(Wrapper):
             several = None
         if several is None:
             return None if node.value is None and self.optional else (self.shape.read(node, place),)
-        answers = (self.shape.read(item, place.item(number, item.line)) for number, item in enumerate(several, 1))
-        return tuple(answers) or None
+        last = max((number for number, item in enumerate(several, 1) if not item.is_blank()), default=0)
+        numbered = enumerate(several[:last], 1)
+        return tuple(self._read_one(item, place.item(number, item.line)) for number, item in numbered) or None
+
+    def _read_one(self, node: Node, place: Place) -> Any:
+        if node.is_blank():  # leaving it out would move the later answers to other visits
+            remedy = "isi jawaban kunjungan ini, atau hapus dari daftar"
+            return place.note("jawaban kosong di depan jawaban lain", self.expected(), remedy, kode="teks-kosong")
+        return self.shape.read(node, place)
 
     def schema(self) -> dict[str, Any]:
         absent = [{"type": "null"}] if self.optional else []

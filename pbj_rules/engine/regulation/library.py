@@ -12,9 +12,17 @@ from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, TypeVar
 
+from pbj_rules.errors import RuleError
 from pbj_rules.runtime.cache import Key, get_or_build, make_key, pin
 from pbj_rules.runtime.logs import log
-from pbj_rules.runtime.resources import HEAD_NAME, LAYER_NAME, is_file, list_files, regulation_directories
+from pbj_rules.runtime.resources import (
+    HEAD_NAME,
+    LAYER_NAME,
+    is_file,
+    list_files,
+    regulation_directories,
+    require_folder,
+)
 
 if TYPE_CHECKING:
     from pbj_rules.engine.regulation.model import Regulation
@@ -99,6 +107,8 @@ class Library(Mapping[str, "Regulation"]):
         return shipped_regulations() if is_shipped else Library(self._directories, beside=self)
 
     def _digest(self) -> Key:
+        for folder in (*self._directories, *self._over):
+            require_folder(folder, RuleError)
         return key_of_rules("peraturan", *self._directories, *self._over)
 
     def _open(self) -> AbstractContextManager[Path]:

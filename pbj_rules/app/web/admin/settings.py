@@ -15,6 +15,7 @@ from pbj_rules.app.web.rendering import page
 from pbj_rules.documents.fields.declared import MEMBERS, OFFICIALS
 from pbj_rules.documents.papers.examples import load_setup_data
 from pbj_rules.documents.papers.profile import MAX_LOGO_BYTES
+from pbj_rules.documents.papers.zone import ZONE
 from pbj_rules.engine.case.terms import TEAM, Post, list_people
 from pbj_rules.errors import InputError, Refusal
 from pbj_rules.inputs.places import strip_indexes, value_at, values_at_places, with_values
@@ -117,16 +118,16 @@ def submit_setup(request: Request, who: Managing, form: Sent) -> Response:
 @ROUTES.get("/kantor/kop")
 def show_letterhead(request: Request, _: Managing) -> Response:
     state = desk_of(request).settings.read()
-    return _render(request, "kantor_kop", _fill_form(state, state["profil"]))
+    return _render(request, "kantor_kop", _fill_form(state, state["profil"] | {ZONE: desk_of(request).office().zone}))
 
 
 @ROUTES.post("/kantor/kop")
 def submit_letterhead(request: Request, form: Sent) -> Response:
     def save() -> None:
-        settings, zone = desk_of(request).settings, load_setup_data()["zona_waktu"]["tempat"]
         values = {f"kantor.{key}": form.require(f"kantor.{key}") for key in ("nama", "tempat", "laman_spse")}
-        patch = with_values({"kop": form.read_letterhead()}, values | ({zone: form[zone]} if form[zone] else {}))
-        settings.change(patch, form["revisi"], logo=b"" if form["tanpa_logo"] else form.logo)
+        zone = {ZONE: form[ZONE]} if form[ZONE] else {}
+        patch = with_values({"kop": form.read_letterhead()}, values | zone)
+        desk_of(request).settings.change(patch, form["revisi"], logo=b"" if form["tanpa_logo"] else form.logo)
 
     return _submit(request, "kantor_kop", form, save)
 

@@ -1,0 +1,66 @@
+"""The time zone in a profile. Earlier profiles have no key for it, but most name the one that their papers print."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from functools import cache
+from pathlib import Path
+from typing import Final
+
+from attrs import evolve
+
+from pbj_rules.errors import InputError, OfficeError
+from pbj_rules.inputs import Node, read_file
+from pbj_rules.runtime.cache import get_or_build, make_key
+from pbj_rules.runtime.resources import default_profile
+from pbj_rules.values.zones import ZONES
+
+__all__ = ["ZONE", "complete_zone", "locate_printed_zone", "read_zone"]
+
+ZONE: Final = "zona_waktu"
+
+
+@cache
+def locate_printed_zone() -> tuple[str, ...]:
+    """Return the keys that lead to the zone among a profile's usual wordings."""
+    return tuple(read_file(default_profile().with_name("penyiapan.yaml")).plain()[ZONE]["tempat"].split("."))
+
+
+def read_zone(profile: Path) -> str | None:
+    """Return a profile's zone without validating the rest, which decisions do without. Raises OfficeError."""
+
+    def read() -> str | None:
+        try:
+            return _find_zone(read_file(profile, cached=True))
+        except InputError as error:
+            if error.problems[0].kode in ("berkas-tidak-ditemukan", "berkas-tidak-terbaca"):
+                raise OfficeError(error.problems) from None
+            return None  # reading the profile itself reports it
+
+    return get_or_build(make_key([ZONE.encode(), profile, default_profile().with_name("penyiapan.yaml")]), read)
+
+
+def complete_zone(profile: Node, *, is_printed: bool) -> Node:
+    """Fill the key or the wording from the other. ``is_printed``: the templates declare that wording."""
+    if (zone := _find_zone(profile)) is None:
+        return profile
+    profile = _set_default(profile, (ZONE,), zone)
+    return _set_default(profile, locate_printed_zone(), zone) if is_printed else profile
+
+
+def _find_zone(profile: Node) -> str | None:
+    for keys in ((ZONE,), locate_printed_zone()):
+        with suppress(KeyError, TypeError):
+            node = profile
+            for key in keys:
+                node = node.value[key]
+            return zone if (zone := str(node.value).upper()) in ZONES else None
+    return None
+
+
+def _set_default(node: Node, keys: tuple[str, ...], value: str) -> Node:
+    if not isinstance(node.value, dict):
+        return node
+    first, rest = keys[0], keys[1:]
+    child = _set_default(node.value.get(first, Node({})), rest, value) if rest else node.value.get(first, Node(value))
+    return evolve(node, value=node.value | {first: child})
