@@ -1,17 +1,21 @@
-"""Widens a JSON Schema to the blank values that reading for a `Host` takes as absent."""
+"""Widens a JSON Schema to what applications send: blanks for absent values, and 1 and 0 for yes and no."""
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Any, Final
 
 __all__ = ["admit_blanks"]
 
 Schema = dict[str, Any]
 
+_FLAGS: Final = (1, 0, "1", "0", "on", "off", "true", "false")  # as databases and forms send them
+
 
 def admit_blanks(schema: Schema) -> Schema:
     """Return a schema whose optional keys and list items may be null or empty, and whose mappings may be `[]`."""
     made, required = dict(schema), schema.get("required", ())
+    if any(one is True for one in schema.get("enum", ())):
+        made["enum"] = [*schema["enum"], *_FLAGS]
     if "properties" in schema:
         made["properties"] = {
             key: admit_blanks(one) if key in required else _allow_blank(one)

@@ -62,13 +62,13 @@ class Node:
                 yield from child.texts()
 
     def is_blank(self) -> bool:
-        """Whether it is how a host says "no value": null, an empty text, NaN, or a list of nothing but these."""
+        """Whether it is how a host says "no value": null, an empty text, or a list of nothing but these."""
         value = self.value
         if isinstance(value, str):
             return not value.strip()
         if isinstance(value, list):
             return bool(value) and all(item.is_blank() for item in value)
-        return value is None or (isinstance(value, float) and value != value)
+        return value is None
 
     def plain(self) -> Any:
         """The same value without lines."""

@@ -61,7 +61,7 @@ FIRST_DAY: Final = date(1900, 1, 1)
 LAST_DAY: Final = date(2999, 12, 31)
 
 # The usual spellings, which the schemas offer to editors; `values` reads many more.
-_WRITTEN_FLAGS: Final = ("ya", "tidak", 1, 0, "1", "0", "on", "off", "true", "false")
+_WRITTEN_FLAGS: Final = ("ya", "tidak")
 _WRITTEN_AMOUNT: Final = (
     r"(?:Rp(?:0|[1-9][0-9]{0,2}(?:\.[0-9]{3})*)|[1-9][0-9]{0,2}(?:\.[0-9]{3}){2,})(?:,[0-9]{2})?|[0-9]+\.[0-9]{2}"
 )

@@ -170,5 +170,5 @@ def _resolve(text: str) -> Any:
     if _FLOAT.fullmatch(text):
         return WrittenNumber(text)
     if _NOT_A_NUMBER.fullmatch(text):
-        return float("nan")
+        return float(text.replace(".", ""))
     return text

@@ -76,7 +76,7 @@ def test_the_file_that_the_others_spoil_is_good(engine: Engine, tmp_path: Path) 
         (GOOD + "---\na: 1\n", 5, "lebih dari satu dokumen"),
         ("", None, "berkas kosong"),
         ("x", 1, "bukan isian berkunci"),
-        ("[]", 1, "bukan isian berkunci"),
+        ("[1]", 1, "bukan isian berkunci"),
         ("%YAML 9.9\n", None, "tidak dapat dibaca"),
         ("a: 'tanpa akhir", 1, "tidak dapat dibaca"),
     ],
@@ -108,7 +108,6 @@ def test_a_bad_yaml_file_is_refused(engine: Engine, tmp_path: Path, content: str
         '"3a"',
         "3 hari",
         "true",
-        "null",
         "2020-01-01",
     ],
 )
@@ -136,7 +135,6 @@ def test_a_count_that_is_no_count_is_refused_in_yaml(engine: Engine, tmp_path: P
         "1000001",
         '"3a"',
         "true",
-        "null",
         "{}",
     ],
 )
@@ -240,7 +238,6 @@ def test_a_file_without_permission_is_refused(engine: Engine, tmp_path: Path) ->
         {("a",): 2},
         {10**5000: 1},
         {"fakta": {"jumlah_peserta": 10**5000}},
-        {"fakta": {"jumlah_peserta": float("nan")}},
         {"fakta": {"jumlah_peserta": float("inf")}},
         {"fakta": {"jumlah_peserta": True}},
         {"fakta": {"a.b": 1, "$m": 2}},

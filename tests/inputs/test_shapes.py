@@ -52,15 +52,15 @@ def problems_of(shape: Shape, value: Any) -> list[str]:
             [0, 850_000, "Rp850.000.000", "850.000.000", "Rp850.000", "Rp0", "850000", "Rp850.000,00", "850,000,000"],
             ["850.000", "850,000", "0.850.000", "2.000.000.000"],
         ),
-        (Flag(), [True, False, "ya", "tidak", "Ya", "true", "y"], ["t", 1, 0, None, ["ya"]]),
+        (Flag(), [True, False, "ya", "tidak", "Ya", "true", "y", 1, 0], ["t", 2, None, ["ya"]]),
         (
             Day(),
             ["2020-02-29", "29 Februari 2020", "01 April 2020", "1 apr 2020", "1-1-2020", "2020-4-1", 20200101],
             ["2020-02-30", "30 Februari 2020", "2019-02-29", "1-2-2020", "9999-01-01", "٢٠٢٠-٠١-٠١", 2020],
         ),
         (Choice(("a", "b")), ["a"], ["A", "c", None, 1, ["a"], {"a": 1}]),
-        (ListOf(Flag(), 1), [[True]], [[], [1], True, {}]),
-        (MapOf(Flag(), "[a-z]+"), [{"x": True}], [{"X": True}, {"x": 1}, []]),
+        (ListOf(Flag(), 1), [[True]], [[], [2], True, {}]),
+        (MapOf(Flag(), "[a-z]+"), [{"x": True}], [{"X": True}, {"x": 2}, []]),
         (PERSON, [{"nama": "A"}], [{}, {"nama": "A", "lain": 1}, {"nama": "A", "umur": None}, [], None]),
     ],
 )

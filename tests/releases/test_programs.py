@@ -17,7 +17,7 @@ def test_program(release, steps, tmp_path, monkeypatch, capsys):
     for folder in (".", "kantor"):
         shutil.copytree(default_profile().parent, folder, dirs_exist_ok=True)
         shutil.copy(default_profile(), f"{folder}/profil.yaml")
-    shutil.copy(samples_directory() / "tender-seleksi/sanggah-banding-dengan-naskah-lengkap.yaml", "kasus.yaml")
+    shutil.copy(samples_directory() / "proses-utama/pengadaan-lengkap-barang.yaml", "kasus.yaml")
     exec((HERE / release / "program.txt").read_text("utf-8"), {"__name__": "program"})
     lines = capsys.readouterr().out.splitlines()
     assert (len(lines), [line for line in lines if "FAILS" in line]) == (steps, [])

@@ -18,13 +18,14 @@ from pbj_rules.documents.ooxml.pictures import picture_fault
 from pbj_rules.documents.papers.examples import load_setup_data
 from pbj_rules.documents.papers.parties import describe_vacancy
 from pbj_rules.documents.papers.profile import Profile
-from pbj_rules.documents.papers.zone import ZONE
+from pbj_rules.documents.papers.zone import ZONE, locate_printed_zone
 from pbj_rules.documents.templates.look import LINE
 from pbj_rules.engine.case.terms import TEAM, Post
 from pbj_rules.engine.regulation.in_force import IN_FORCE
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.inputs import node_from_python
 from pbj_rules.inputs.files import clean_pasted, text_in
+from pbj_rules.inputs.places import value_at
 from pbj_rules.inputs.shapes import Choice, Field, Flag, Integer, Record, TupleOf, parse_shape
 from pbj_rules.office.layout import PROFILE
 from pbj_rules.office.model import Office
@@ -104,8 +105,9 @@ class Settings:
 
         def apply(profile: dict[str, Any]) -> None:
             apply_patch(profile, patch)
-            if ZONE in patch:
-                put_zone(profile, patch[ZONE])
+            printed = value_at(patch, ".".join(locate_printed_zone()))  # where earlier releases kept it
+            if ZONE in patch or printed:
+                put_zone(profile, patch.get(ZONE, printed))
 
         self._write(apply, seen, logo)
 

@@ -93,6 +93,8 @@ def _for_people(request: Request, problem: Problem) -> Problem:
     """A problem as the pages of a package speak of it: they know no places, and no names of papers."""
     if problem.kode == _GONE.kode:
         return _GONE
+    if problem.file:  # else its name would begin the sentence, with a capital
+        problem = evolve(problem, file=f"berkas {problem.file}")
     if problem.path and hasattr(request.state, "person"):
         with suppress(PbjError, ValueError):  # where no package is asked for, or the rules no longer take it
             package = desk_of(request).package(int(request.path_params.get("number", "")))

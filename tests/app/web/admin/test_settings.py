@@ -176,6 +176,17 @@ def test_cleaning_the_example_keeps_the_users_own_values(desk, by_setup):
     assert [unit["pejabat"]["ppk"]["nama"] for unit in state["profil"]["perangkat_daerah"]] == ["Ani"]
 
 
+@pytest.mark.usefixtures("own_folder")
+def test_the_letterhead_page_sets_the_time_zone(desk):
+    desk = Desk.open(desk.office().folder)
+    client = connect(desk)
+    assert re.search(r"selected[^>]*>WITA", client.get("/kantor/kop").text)
+    form = {f"kantor.{key}": "x" for key in ("nama", "tempat", "laman_spse")} | {"kop.nama": "K", "zona_waktu": "WIT"}
+    assert client.post("/kantor/kop", data=form | {"revisi": desk.settings.read()["revisi"]}).status_code == 200
+    office = desk.office()
+    assert (office.now().tzname(), office.profile.usual("jadwal-pemilihan", {})["zona_waktu"]) == ("WIT", "WIT")
+
+
 def test_a_tender_with_two_bids_changes_to_the_law_in_force(desk, program):
     desk.begin(FAILED, "Staf")
     assert "hukum yang berlaku" in words_of(program.get("/paket/1").text, "hukum-lain")
