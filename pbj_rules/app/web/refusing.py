@@ -125,8 +125,8 @@ def _hide_folders(problem: Problem) -> Problem:
             text = text.replace(f"{folder}{os.sep}", "")
         return _FOLDERS.sub("", text)
 
-    texts = {name: hide(getattr(problem, name)) for name in ("message", "expected", "remedy")}
-    return evolve(problem, file=file.name or None, **texts)
+    message, expected, remedy = map(hide, (problem.message, problem.expected, problem.remedy))
+    return evolve(problem, file=file.name or None, message=message, expected=expected, remedy=remedy)
 
 
 def _report_outage(request: Request, error: StoreUnavailableError) -> Response:
