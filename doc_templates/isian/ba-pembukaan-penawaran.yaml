@@ -1,6 +1,6 @@
 # Isian naskah ba-pembukaan-penawaran: lihat ../isian.yaml untuk arti kuncinya. Dibuat bila `isian` kasus memuat id ini.
 
-pelengkap: {judul: Berita acara pembukaan penawaran, kapan: "pada tender-seleksi/10, ketika penawaran dibuka"}
+pelengkap: {judul: Berita acara pembukaan penawaran, kapan: "pada tender-seleksi/10, ketika penawaran dibuka", sekali: ya}
 mungkin: [kuorum-penawaran, kuorum-penawaran-perpanjangan]
 fakta: [jumlah_penawaran, jumlah_penawaran_perpanjangan]
 parameter: [kuorum_penawaran]

@@ -110,7 +110,6 @@ def test_the_guides_php_script_gets_decisions_and_a_word_file_in_25_lines(run, t
 
 
 @pytest.mark.needs("PHP")
-@pytest.mark.xfail(reason="the case reader does not take [] for a mapping yet")
 def test_php_posts_back_the_case_that_it_read(url, run):
     stored = store(url, load_tender())
     assert {} in stored["kasus"]["isian"].values()

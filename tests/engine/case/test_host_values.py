@@ -153,6 +153,7 @@ def test_blank_is_no_answer(office, blank):
 def test_php_empty_mappings(office, schema):
     file = HEAD | {"paket": {}, "fakta": {}, "parameter": {}, "alasan": {}, "jawaban_daftar_hitam": {}}
     file |= {"pejabat": {"ppk": {}}, "penyedia": [{"wakil": {}}, {}], "isian": {"jadwal": {}, "adendum-kontrak": [{}]}}
+    file["isian"]["ba-pembukaan-penawaran"] = {}
     php = json.loads(json.dumps(file).replace("{}", "[]"))
     assert office.engine.read(php) == office.engine.read(file)
     assert schema.is_valid(php)
