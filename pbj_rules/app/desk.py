@@ -217,7 +217,7 @@ class Desk(Session):
 
     def assign_group(self, number: int | str, who: str, group: str | None) -> str | None:
         """Assign an open package to a working group, or to none. Return the group as the profile spells it."""
-        with self.open_access(who, "menugaskan", write=True) as access:
+        with self.open_access(who, "menugaskan", write=True, packages=[number]) as access:
             stored = load_case(access.kept, number)
             if stored.closed:
                 remedy = "buka kembali paketnya dahulu"

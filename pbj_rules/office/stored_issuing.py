@@ -21,6 +21,7 @@ from pbj_rules.office.bound_issuing import issue_bound
 from pbj_rules.office.store import Change, Numbering, StoredCase
 from pbj_rules.office.store.cases import CaseFiles
 from pbj_rules.office.store.events import LIBRARY
+from pbj_rules.office.store.locks import run_issue
 
 if TYPE_CHECKING:
     from pbj_rules.office.model import Office
@@ -87,7 +88,7 @@ def issue_stored(
     if issuer := next(iter(records.values()), None):
         numbers = evolve(numbers, who=issuer.who, when=issuer.when)
     with numbers.connection.begin_nested():  # a caller may catch an error and go on with its transaction
-        papers = issue_bound(own, only, numbers, originals)
+        papers = run_issue(numbers.connection, lambda: issue_bound(own, only, numbers, originals))
         adopted, new = {one.code for one in originals}, numbers.issued_in(stored.id)[len(before) :]
         codes = {one.code for one in new} - adopted
         if problems and (codes or any(one.dibuat_ulang for one in papers)):

@@ -58,7 +58,8 @@ def refresh_summaries(office: Office, cases: Iterable[int], counted: Collection[
             rows.append((case, stored.revision, columns))
     if rows:
         # A list must not wait for a long import, nor fail on a read-only store. The rows then stay stale.
-        with suppress(InputError), evolve(office.store, timeout=_LOCK_TIMEOUT).writing() as kept:
+        store = evolve(office.store, timeout=_LOCK_TIMEOUT)
+        with suppress(InputError), store.writing([case for case, _, _ in rows]) as kept:
             for row in rows:
                 kept.listing.save(*row)
 
@@ -99,9 +100,12 @@ def evaluate_in_background(get_office: Callable[[], Office]) -> Iterator[None]:
 def _evaluate_batch(get_office: Callable[[], Office]) -> bool:
     try:
         office = get_office()
-        with office.store.reading() as kept:
-            cases = list_outdated(office, kept, _BATCH) or kept.listing.list_stale(_BATCH, only_unevaluated=True)
-        refresh_summaries(office, cases)
+        with office.store.claim("daftar") as is_ours:
+            if not is_ours:
+                return False
+            with office.store.reading() as kept:
+                cases = list_outdated(office, kept, _BATCH) or kept.listing.list_stale(_BATCH, only_unevaluated=True)
+            refresh_summaries(office, cases)
     except (PbjError, OSError) as error:  # requests report an outage or a broken profile; this only retries
         logging.getLogger("pbj_rules").debug("package list not refreshed: %s", type(error).__name__)
         return False

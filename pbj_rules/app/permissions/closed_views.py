@@ -34,6 +34,6 @@ def store_missing_findings(package: Package, today: date) -> Package:
     """Return a package that was closed without findings with today's, marked as computed later, and store them."""
     if (findings := collect_findings(package, today)) is not None:
         # Reading must not wait for a writer, nor fail on a read-only store. The next reader tries again.
-        with suppress(InputError), evolve(package.home.store, timeout=_LOCK_TIMEOUT).writing() as kept:
+        with suppress(InputError), evolve(package.home.store, timeout=_LOCK_TIMEOUT).writing([package.id]) as kept:
             kept.cases.add_findings(package.stored, findings)
     return Package(evolve(package.stored, findings=findings), package.home)

@@ -10,7 +10,7 @@ from pbj_rules.app.permissions.access import Access
 from pbj_rules.errors import PbjError
 from pbj_rules.office.store import Change, Kept, StoredCase
 
-__all__ = ["StaleError", "UnknownPackageError", "load_case", "load_visible", "read_history"]
+__all__ = ["StaleError", "UnknownPackageError", "load_case", "load_visible", "parse_id", "read_history"]
 
 
 class UnknownPackageError(PbjError, LookupError):
@@ -25,9 +25,14 @@ class StaleError(PbjError):
         self.changes = tuple(changes)
 
 
+def parse_id(number: int | str) -> int:
+    """Return a package's id; 0, which none has, for anything else."""
+    return int(number) if re.fullmatch(r"[0-9]{1,18}", str(number)) else 0
+
+
 def load_case(kept: Kept, number: int | str, sees: Callable[[Mapping[str, Any]], bool] = bool) -> StoredCase:
     """Load a case by id. One that ``sees`` rejects is as unknown as one that does not exist."""
-    stored = kept.cases.case(int(number)) if re.fullmatch(r"[0-9]{1,18}", str(number)) else None
+    stored = kept.cases.case(parse_id(number))
     if stored is None or not sees(stored.file):
         raise UnknownPackageError(f"tidak ada paket dengan id {number}")
     return stored

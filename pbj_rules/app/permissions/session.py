@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from datetime import datetime
 from typing import Any
@@ -13,7 +13,7 @@ from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.summaries import save_summary
 from pbj_rules.app.permissions.access import Access, Note, Reasons, add_reason
 from pbj_rules.app.permissions.closed_views import store_missing_findings
-from pbj_rules.app.permissions.loading import load_visible, read_history
+from pbj_rules.app.permissions.loading import load_visible, parse_id, read_history
 from pbj_rules.engine.case.model import Case
 from pbj_rules.errors import InputError
 from pbj_rules.office.model import Office
@@ -51,10 +51,16 @@ class Session:
     reasons: Reasons = field(factory=Reasons, kw_only=True)
 
     @contextmanager
-    def open_access(self, who: str = "", right: str = "", *, write: bool = False) -> Iterator[Access]:
-        """Open a transaction for the caller. Raises NotAllowedError if they lack ``right``."""
+    def open_access(
+        self, who: str = "", right: str = "", *, write: bool = False, packages: Collection[int | str] | None = None
+    ) -> Iterator[Access]:
+        """Open a transaction for the caller. Raises NotAllowedError if they lack ``right``.
+
+        ``packages``: the ids of the stored packages that a writer will change; by default it locks the whole office.
+        """
         office = self.office()
-        with office.store.writing() if write else office.store.reading() as kept:
+        ids = None if packages is None else [parse_id(one) for one in packages]
+        with office.store.writing(ids) if write else office.store.reading() as kept:
             access = Access.load(office, kept, self.login, who, self.reasons)
             if right:
                 access.require(right)
@@ -78,9 +84,9 @@ class Session:
     def edit(
         self, number: int | str, who: str, seen: int | None, *, even_closed: bool = False, right: str = "mengisi"
     ) -> Iterator[tuple[Access, Package]]:
-        """Take the write lock and yield the whole package. An error rolls everything back."""
+        """Lock a package and yield all of it. An error rolls everything back."""
         with (
-            self.open_access(who, right, write=True) as access,
+            self.open_access(who, right, write=True, packages=[number]) as access,
             _open_package(access, number, seen, even_closed=even_closed) as package,
         ):
             yield access, package
@@ -94,7 +100,7 @@ class Session:
         change: Callable[[Access, Package], Package],
     ) -> Package:
         """Run ``change`` as in `edit`. If the caller made this request before, return the package as it is now."""
-        with self.open_access(who, "mengisi", write=True) as access:
+        with self.open_access(who, "mengisi", write=True, packages=[number]) as access:
             if request is not None:  # first, as the earlier attempt has made ``seen`` stale
                 stored = load_visible(access, number)
                 caller = f"akun:{access.account.id}" if access.account else f"nama:{access.who}"

@@ -36,7 +36,7 @@ def begin_package(session: Session, file: Case | Mapping[str, Any] | str | PathL
     if office.profile.regulasi and isinstance(file, Mapping) and not file.get("regulasi"):
         file = {**file, "regulasi": office.profile.regulasi}
     rules, case = office.pins.validate_current(), office.engine.read(file)
-    with session.open_access(who, "mengisi", write=True) as access:
+    with session.open_access(who, "mengisi", write=True, packages=()) as access:
         kept = access.kept
         routed = add_route_papers(office, case)
         package = Package(kept.cases.begin(routed, access.who, session.now(), kept.snapshots.save(rules)), office)

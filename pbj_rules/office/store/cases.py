@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import datetime
 from typing import Any, Final
 
@@ -15,6 +15,7 @@ from pbj_rules.errors import DuplicatePackageError, InputError, Problem
 from pbj_rules.inputs import UNPRINTABLE
 from pbj_rules.inputs.places import values_at_places
 from pbj_rules.office.store.events import EventLog
+from pbj_rules.office.store.locks import Lock, is_shared, lock
 from pbj_rules.office.store.numbers import Numbering
 from pbj_rules.office.store.package_list.listing import Listing
 from pbj_rules.office.store.tables import ACTS, CASES, CLOSED, FILES, HISTORY, PINS
@@ -102,7 +103,7 @@ _ADD_HISTORY: Final = insert(HISTORY)
 
 @frozen
 class CaseFiles:
-    """The cases of one transaction; whoever writes has the turn of `Store.writing`."""
+    """The cases of one transaction; whoever changes one has locked it with `Store.writing`."""
 
     connection: Connection
 
@@ -114,7 +115,9 @@ class CaseFiles:
         """The same for many at once, whose names differ."""
         if not cases:
             return ()
-        self._refuse_duplicates([case.kasus for case in cases])
+        names = [case.kasus for case in cases]
+        lock(self.connection, Lock.NAME, names)
+        self._refuse_duplicates(names)
         rows = Numbering(self.connection).rows_of({case.kasus: Package.of(case) for case in cases})
         begun = tuple(StoredCase(rows[case.kasus], case.to_dict(), 1, rules) for case in cases)
         files = [{"kasus": one.id, "revisi": 1, "isi": one.file} for one in begun]
@@ -151,6 +154,8 @@ class CaseFiles:
         if not values and not issued and not act:
             return stored
         if not all(place.startswith("isian.") for place in values):  # no paper says what a case is called
+            if case.kasus != stored.file.get("kasus"):
+                lock(self.connection, Lock.NAME, [case.kasus])
             self._name(stored.id, case)
             Listing(self.connection).change(stored.id, file)
         else:
@@ -222,6 +227,14 @@ class CaseFiles:
         row = {"jenis": act, "alasan": reason, "atas_nama": acting_for, "rincian": dict(details or {})}
         if any(row.values()):
             self.connection.execute(insert(ACTS), {"kasus": now.id, "revisi": now.revision, **row})
+
+    def lock_named(self, names: Collection[str]) -> None:
+        """Lock the packages with these case names, and the names, so that no other package takes one."""
+        if is_shared(self.connection):
+            ids = select(CASES.c.id).where(CASES.c.nama.in_([one for one in names if not UNPRINTABLE.search(one)]))
+            lock(self.connection, Lock.PACKAGE, self.connection.scalars(ids))
+            lock(self.connection, Lock.NAME, names)
+            lock(self.connection, Lock.PACKAGE, self.connection.scalars(ids))  # one may have come meanwhile
 
     def case(self, case: int) -> StoredCase | None:
         """A case by its id."""

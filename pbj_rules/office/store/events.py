@@ -33,13 +33,13 @@ from sqlalchemy import (
 )
 
 from pbj_rules.errors import InputError
+from pbj_rules.office.store.locks import lock_commit
 from pbj_rules.office.store.tables import TABLES
 
 __all__ = ["LIBRARY", "Event", "EventLog", "EventPage", "commit_events", "notify", "subscribe"]
 
 LIBRARY: Final = "program (pustaka Python)"  # who acts where a caller names nobody
 _START: Final = "0"
-_LOCK: Final = 0x70626A65  # "pbje"
 _PENDING: Final = "has_pending_events"
 _EVENTS: Final = Table(
     "peristiwa",
@@ -165,11 +165,9 @@ class EventLog:
 
 def commit_events(connection: Connection) -> list[Event]:
     """Commit a transaction, and return the events that it appended."""
-    rows: Sequence[Row[Any]] = ()
-    if connection.info.pop(_PENDING, False):
-        if connection.dialect.name == "postgresql":  # SQLite has one writer anyway
-            connection.exec_driver_sql(f"SELECT pg_advisory_xact_lock({_LOCK})")
-        rows = connection.execute(_NUMBER).all()
+    has_events = connection.info.pop(_PENDING, False)
+    lock_commit(connection, has_events=has_events)
+    rows = connection.execute(_NUMBER).all() if has_events else ()
     connection.commit()
     return [_load(row) for row in sorted(rows, key=lambda row: row.urut)]
 

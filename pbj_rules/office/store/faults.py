@@ -17,7 +17,7 @@ from pbj_rules.runtime.credentials import redact
 __all__ = ["missing_store", "newer_store", "not_a_store", "refused", "saying"]
 
 # What the two databases call the same trouble: SQLite by the last byte of its code, PostgreSQL by its SQLSTATE.
-BUSY = (sqlite3.SQLITE_BUSY, "55P03")
+BUSY = (sqlite3.SQLITE_BUSY, "55P03", "40P01")
 NO_STORE = (sqlite3.SQLITE_NOTADB, sqlite3.SQLITE_CORRUPT)
 REASONS = {
     sqlite3.SQLITE_CANTOPEN: "tidak dapat dibuka",
@@ -38,7 +38,7 @@ def saying(store: URL) -> Iterator[None]:
     """Turns what the database refuses into an error that a person can act on."""
     try:
         yield
-    except NoConnectionError as error:  # other threads of this process write
+    except NoConnectionError as error:  # other threads of this process use them all
         raise busy(store) from error
     except DBAPIError as error:
         cause = error.orig

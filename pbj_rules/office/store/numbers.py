@@ -30,10 +30,11 @@ from pbj_rules.documents.papers.printed_values import PrintedValues
 from pbj_rules.errors import InputError
 from pbj_rules.office.store.events import LIBRARY, Event, EventLog, commit_events
 from pbj_rules.office.store.faults import not_a_store
+from pbj_rules.office.store.locks import Lock, lock_briefly
 from pbj_rules.office.store.number_doubts import describe_doubts
 from pbj_rules.office.store.series import MISSING_ORIGINAL, describe_printed, find_next, match_series
 from pbj_rules.office.store.tables import CASES, FILES, ISSUED, ISSUED_VALUES, NUMBERS, PRINTED
-from pbj_rules.office.store.units import ensure_unit, find_unit, sync_profile
+from pbj_rules.office.store.units import ensure_unit, find_unit, lock_series, sync_profile
 
 if TYPE_CHECKING:
     from pbj_rules.documents.papers.profile import Profile
@@ -60,7 +61,7 @@ class GivenNumber:
 
 @frozen
 class Numbering:
-    """The numbers and papers of one transaction, a `SeriesSource`; nobody else gets any until it is over.
+    """The numbers and papers of one transaction, a `SeriesSource`; nobody else writes to its series until it is over.
 
     A paper is known by case name, paper id, how-manieth of its kind and what it corrects: to render it again gives
     the number it has. So a name belongs to one package or applicant: with another it is refused. Renaming a case
@@ -101,6 +102,11 @@ class Numbering:
     def note(self, letter: Letter, year: int, number: str) -> None:
         """See `NotingSource`. The series goes on after it; a number that is put right later is free again."""
         if urut := parse_running(number):
+            lock_series(self.connection, letter.office, letter.paper)
+            holder = self.holder(letter.office, letter.paper, year, number)  # the caller asked before the lock
+            if holder is not None and not holder.is_of_same_paper(letter):
+                message, remedy = f"nomor urut {urut} baru saja diberikan kepada naskah lain", "tulis nomor lain"
+                raise InputError.of(message, path=f"{letter.entry}.nomor", remedy=remedy, kode="nomor-sudah-dipakai")
             self.write(letter, year, urut)
 
     def issued_of(self, case: str, package: Package) -> tuple[IssuedPaper, ...]:
@@ -127,6 +133,9 @@ class Numbering:
     def find_repeat(self, letter: Letter, number: str) -> tuple[Letter, bool] | None:
         """See `SeriesSource`."""
         printed = describe_printed(letter.office, letter.paper, letter.day, number)
+        lock_series(self.connection, letter.office, letter.paper)
+        if printed["kunci"]:  # another series may be printing it right now
+            lock_briefly(self.connection, Lock.PRINTED, printed["kunci"])
         same = select(PRINTED.c.terbit).filter_by(kunci=printed["kunci"], tahun=printed["tahun"])
         other = ~and_(CASES.c.nama == letter.case, _is_of(ISSUED, letter))
         if not (papers := self.issued(ISSUED.c.id.in_(same), other)):
@@ -147,6 +156,7 @@ class Numbering:
     def keep_paper(self, paper: IssuedPaper, content: bytes, *, may_repeat: bool = False) -> None:
         """See `SeriesSource`."""
         letter = paper.letter
+        lock_series(self.connection, letter.office, letter.paper)
         case = self.row_of(letter.case, letter.package)
         values = {"kasus": case, "kantor": letter.office, "naskah": letter.paper, "isi": content}
         values |= {"pembuatan": letter.production, "koreksi": letter.corrects, "tanggal": letter.day}
@@ -223,6 +233,7 @@ class Numbering:
 
     def write(self, letter: Letter, year: int, number: int | None = None) -> int:
         """Writes down the number of a paper: this one, else the one it has, else the next of its series."""
+        lock_series(self.connection, letter.office, letter.paper)
         unit, case = ensure_unit(self.connection, letter.office), self.row_of(letter.case, letter.package)
         same = and_(match_series(unit, letter.paper, year), NUMBERS.c.kasus == case, _is_of(NUMBERS, letter))
         # An old register may have numbered one paper under two spellings.

@@ -1,15 +1,16 @@
-"""Opens the store: creates it at the first write, migrates an earlier version, and allows one writer at a time."""
+"""Opens the store: creates it at the first write, migrates an earlier version, and begins its transactions."""
 
 from __future__ import annotations
 
 import logging
 import sqlite3
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from contextlib import contextmanager, nullcontext, suppress
 from functools import cache, partial
 from os import getpid, lstat
 from threading import RLock
 from typing import Any, Final
+from weakref import WeakValueDictionary
 
 from attrs import field, frozen
 from sqlalchemy import URL, Connection, Engine, NullPool, create_engine, inspect
@@ -24,6 +25,7 @@ from pbj_rules.office.store.cases import CaseFiles
 from pbj_rules.office.store.connections import connect, find_held, hold
 from pbj_rules.office.store.events import Event, EventLog, commit_events, notify, subscribe
 from pbj_rules.office.store.faults import busy, missing_store, saying
+from pbj_rules.office.store.locks import Lock, lock, lock_office, try_lock
 from pbj_rules.office.store.numbers import GivenNumber, Numbering
 from pbj_rules.office.store.package_list.listing import Listing
 from pbj_rules.office.store.people import People
@@ -37,8 +39,10 @@ from pbj_rules.runtime.sqlite_files import build_uri, guard_file, is_on_network
 __all__ = ["CHECKSUMS", "Kept", "Store"]
 
 CHECKSUMS: Final = "cadangan_sidik"  # a table that only backups have
-_TURN: Final = 0x70626A72  # "pbjr": the advisory lock that a writer holds in PostgreSQL
-
+_QUEUES: Final[WeakValueDictionary[object, RLock]] = WeakValueDictionary()
+# Connections of one process to a server: those that stay open, and those that may be added.
+_READERS: Final = 6, 4
+_WRITERS: Final = 4, 2
 
 _MEMORY: Final = URL.create("sqlite")
 
@@ -143,8 +147,8 @@ class Store:
         return subscribe(self.address, callback)
 
     @contextmanager
-    def numbering(self) -> Iterator[Numbering]:
-        """Gives numbers to papers, while others wait their turn::
+    def numbering(self, cases: Collection[str] | None = None) -> Iterator[Numbering]:
+        """Gives numbers to papers::
 
             with store.numbering() as numbers:
                 papers = office.render(case, final=True, numbers=numbers)
@@ -153,11 +157,16 @@ class Store:
         Left normally, the numbers are given; left with an error, or killed, none was. So they are kept after all
         that may fail and before the first paper lies in its place: a process that is killed in between finds the
         same numbers for the same papers.
+
+        ``cases``: the names of all cases that will be issued. PostgreSQL then locks only them and their series.
         """
         committed: list[Event] = []
         try:
             with self._opened(to_write=True) as connection:
-                self._take_turn(connection)
+                self._take_turn(connection, None if cases is None else ())
+                CaseFiles(connection).lock_named(cases or ())
+                if len(cases or ()) > 1:
+                    lock(connection, Lock.WAITING)
                 numbers = Numbering(connection, committed=committed)
                 yield numbers
                 numbers.keep()
@@ -165,13 +174,26 @@ class Store:
             notify(self.address, committed)
 
     @contextmanager
-    def writing(self) -> Iterator[Kept]:
-        """All of it, for one writer at a time: left normally, what was changed is kept; with an error, nothing."""
-        with self._queue(), self._opened(to_write=True) as connection:
-            self._take_turn(connection)
+    def writing(self, packages: Collection[int] | None = None) -> Iterator[Kept]:
+        """A transaction: left normally, what was changed is kept; with an error, nothing.
+
+        ``packages``: the ids of all stored packages that it will change, possibly none. PostgreSQL then locks only
+        those. By default, and on SQLite, every other writer waits.
+        """
+        with self._queue(packages), self._opened(to_write=True) as connection:
+            self._take_turn(connection, packages)
             yield Kept(connection)
             committed = commit_events(connection)
         notify(self.address, committed)
+
+    @contextmanager
+    def claim(self, task: str) -> Iterator[bool]:
+        """Yield whether no other process is doing a task; then none starts it during the block. True for a file."""
+        if self.is_file:
+            yield True
+            return
+        with saying(self.address), self._open_connection(to_write=False) as connection:
+            yield try_lock(connection, Lock.TASK, task)
 
     @contextmanager
     def reading(self) -> Iterator[Kept]:
@@ -250,15 +272,20 @@ class Store:
                 yield connection
 
     @contextmanager
-    def _queue(self) -> Iterator[None]:
-        """Wait for this process's other writers to a file. SQLite would poll, and oversleep by up to 100 ms."""
-        lock = _get_write_lock(self.address, getpid()) if self.is_file and self.address.database else RLock()
-        if not lock.acquire(timeout=self.timeout):
+    def _queue(self, packages: Collection[int] | None) -> Iterator[None]:
+        """Wait for those of this process's writers that the database would make us wait for.
+
+        SQLite would poll, and oversleep by up to 100 ms. On PostgreSQL, waiters would use up the connections.
+        """
+        queue, held = RLock(), None if self.is_file or packages is None else frozenset(packages)
+        if self.address != _MEMORY and held != frozenset():
+            queue = _QUEUES.setdefault((self.address, getpid(), held), queue)
+        if not queue.acquire(timeout=self.timeout):
             raise busy(self.address)
         try:
             yield
         finally:
-            lock.release()
+            queue.release()
 
     def _lacks_file(self) -> bool:
         try:
@@ -268,15 +295,14 @@ class Store:
             return isinstance(error, FileNotFoundError)
         return False
 
-    def _take_turn(self, connection: Connection) -> None:
-        """Begins a transaction that others, who would write too, wait for."""
+    def _take_turn(self, connection: Connection, packages: Collection[int] | None = None) -> None:
+        """Begin a transaction that holds these packages, or the whole store."""
         if self.is_file:
             connection.exec_driver_sql("PRAGMA synchronous = EXTRA")  # what is kept survives a power cut
             connection.exec_driver_sql("BEGIN IMMEDIATE")
             connection.exec_driver_sql(f"DROP TABLE IF EXISTS {CHECKSUMS}")  # a backup in use is a plain store
         else:
-            connection.exec_driver_sql(f"SET LOCAL lock_timeout = {int(self.timeout * 1000)}")
-            connection.exec_driver_sql(f"SELECT pg_advisory_xact_lock({_TURN})")
+            lock_office(connection, self.timeout, packages)
 
 
 def _set_journal(connection: Connection, file: str) -> None:
@@ -304,16 +330,11 @@ def _warn_without_wal(file: str, reason: str) -> None:
 
 
 @cache
-def _get_write_lock(_address: URL, _process: int) -> RLock:
-    return RLock()
-
-
-@cache
 def _engine(store: Store, _process: int, *, to_write: bool, immutable: bool) -> Engine:
     """One for each process, which remembers how statements are said; forks make their own.
 
     A file has no pool, so that one that was replaced is seen at once. To a server, connections are dear
-    and few: those of a process who write wait for one.
+    and few: threads wait for one.
     """
     if immutable:
         creator = partial(sqlite3.connect, build_uri(store.name, immutable=True), isolation_level=None, uri=True)
@@ -321,9 +342,8 @@ def _engine(store: Store, _process: int, *, to_write: bool, immutable: bool) -> 
     if store.is_file:  # Python's module for SQLite is to begin no transactions of its own
         file = {"timeout": store.timeout, "isolation_level": None, "check_same_thread": False}
         return create_engine(store.address, poolclass=NullPool, connect_args=file)
-    most: dict[str, Any] = (
-        {"pool_size": 1, "max_overflow": 0, "pool_timeout": store.timeout} if to_write else {"max_overflow": -1}
-    )
+    size, overflow = _WRITERS if to_write else _READERS
+    most: dict[str, Any] = {"pool_size": size, "max_overflow": overflow, "pool_timeout": store.timeout}
     server = {"connect_timeout": 10, "client_encoding": "utf8"}  # from SQL_ASCII, psycopg would return bytes
     try:
         return create_engine(store.address, pool_pre_ping=True, connect_args=server, **most)

@@ -8,6 +8,7 @@ from typing import Any
 from attrs import asdict, field, frozen
 from sqlalchemy import Connection, and_, delete, insert, select, update
 
+from pbj_rules.office.store.locks import Lock, lock
 from pbj_rules.office.store.tables import ISSUED, NUMBERS, ROUNDS
 
 __all__ = ["Round", "RoundBook"]
@@ -62,6 +63,7 @@ class RoundBook:
         """Store a round and assign it the numbers and papers of the case, except the first ``kept`` of each kind."""
         row = {"kasus": self.case, "nomor": ended.nomor, "ringkasan": ended.to_dict(), "isi": file, "aturan": rules}
         self.connection.execute(insert(ROUNDS), row)
+        lock(self.connection, Lock.UNITS, shared=True)  # regrouping units rewrites the rows of `NUMBERS`
         for table in (NUMBERS, ISSUED):
             others = (~and_(table.c.naskah == paper, table.c.pembuatan <= count) for paper, count in kept.items())
             current = update(table).filter_by(kasus=self.case, putaran=0)
@@ -70,5 +72,6 @@ class RoundBook:
     def resume(self, number: int) -> None:
         """Reverse `end`. Nothing may have been numbered since."""
         self.connection.execute(delete(ROUNDS).filter_by(kasus=self.case, nomor=number))
+        lock(self.connection, Lock.UNITS, shared=True)
         for table in (NUMBERS, ISSUED):
             self.connection.execute(update(table).filter_by(kasus=self.case, putaran=number).values(putaran=0))

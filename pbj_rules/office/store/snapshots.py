@@ -11,6 +11,7 @@ from sqlalchemy import Connection, delete, insert, literal, select
 from pbj_rules.engine.regulation.snapshot import RuleSnapshot
 from pbj_rules.errors import RuleError
 from pbj_rules.inputs.characters import UNPRINTABLE
+from pbj_rules.office.store.locks import Lock, lock
 from pbj_rules.office.store.tables import CASES, FILES, PINS, RULE_FILES, SNAPSHOTS
 
 __all__ = ["Snapshots"]
@@ -26,7 +27,11 @@ class Snapshots:
 
     def save(self, snapshot: RuleSnapshot) -> str:
         """Store a snapshot unless it is there; return its digest."""
-        if self.connection.scalar(select(SNAPSHOTS.c.id).where(SNAPSHOTS.c.sidik == snapshot.digest)) is None:
+        stored = select(SNAPSHOTS.c.id).where(SNAPSHOTS.c.sidik == snapshot.digest)
+        if self.connection.scalar(stored) is not None:
+            return snapshot.digest
+        lock(self.connection, Lock.SNAPSHOT)
+        if self.connection.scalar(stored) is None:
             files = {digest: snapshot.files[name] for name, digest in snapshot.manifest.items()}
             # Rewritten, so that a new snapshot never inherits a damaged file.
             self.connection.execute(delete(RULE_FILES).where(RULE_FILES.c.sidik.in_(files)))

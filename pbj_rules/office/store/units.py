@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any, Final
 from attrs import asdict, define, evolve, frozen
 from sqlalchemy import Connection, Table, delete, insert, select
 
+from pbj_rules.office.store.locks import Lock, is_shared, lock
 from pbj_rules.office.store.tables import NUMBERS, PRINTED, UNIT_NAMES
 from pbj_rules.values.names import fold_name
 
@@ -22,6 +23,7 @@ __all__ = [
     "ensure_unit",
     "find_unit",
     "insert_numbers",
+    "lock_series",
     "sync_profile",
     "update_roster",
 ]
@@ -174,8 +176,18 @@ def find_unit(connection: Connection, name: str) -> int | None:
     return unit
 
 
+def lock_series(connection: Connection, name: str, paper: str) -> None:
+    """Lock a unit's series of one paper, of every year; all units if this one must be added."""
+    if is_shared(connection):
+        lock(connection, Lock.UNITS, shared=True)
+        if (unit := find_unit(connection, name)) is None:
+            lock(connection, Lock.UNITS)
+        else:
+            lock(connection, Lock.SERIES, [f"{unit} {paper}"])
+
+
 def ensure_unit(connection: Connection, name: str) -> int:
-    """Return the id of the unit with this name, storing a new unit if it is unknown."""
+    """Return the id of the unit with this name, storing a new unit if it is unknown. Call `lock_series` first."""
     unit = find_unit(connection, name)
     if unit is None:
         roster = Roster.load(connection)
@@ -190,6 +202,9 @@ def sync_profile(connection: Connection, profile: Profile) -> Roster:
     before = dict(roster.names)
     roster.apply_profile(profile)
     if roster.names != before:
+        lock(connection, Lock.UNITS)
+        roster = Roster.load(connection)  # another writer may have been first
+        roster.apply_profile(profile)
         update_roster(connection, roster)
     return roster
 

@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from datetime import date
+from functools import partial
 from typing import Any, Final
 
 from attrs import frozen
 from sqlalchemy import Connection, RowMapping, Select, bindparam, delete, func, insert, select, tuple_, union, update
 
+from pbj_rules.office.store.locks import defer, is_shared
 from pbj_rules.office.store.package_list.filters import NEWEST, ORDERS, Filter, match_columns, plan_conditions
 from pbj_rules.office.store.package_list.listing_tables import LISTING, TOTALS, WORDS
 from pbj_rules.office.store.package_list.parties import PartyIndex
@@ -45,7 +47,7 @@ class Listing:
         rows = [{"kasus": case, **extract_columns(file)} for case, file in files.items()]
         self.connection.execute(insert(LISTING), rows)
         self._add_words((word, row["kasus"]) for row in rows for word in set(row["teks"].split()))
-        update_totals(self.connection, (), rows)
+        self._update_totals((), rows)
         PartyIndex(self.connection).add(files)
 
     def add_missing(self) -> None:
@@ -65,7 +67,7 @@ class Listing:
             self.connection.execute(delete(WORDS).where(WORDS.c.kasus == case, WORDS.c.kata.in_(old - new)))
         self._add_words((word, case) for word in new - old)
         self.connection.execute(update(LISTING).where(LISTING.c.kasus == case), {**columns, "usang": True})
-        update_totals(self.connection, [row], [row | columns])
+        self._update_totals([row], [row | columns])
         PartyIndex(self.connection).change(case, file)
 
     def mark_stale(self, case: int) -> None:
@@ -82,7 +84,7 @@ class Listing:
         if self.connection.scalar(select(FILES.c.revisi).where(FILES.c.kasus == case)) == revision:
             row = self._load_row(case)
             self.connection.execute(update(LISTING).where(LISTING.c.kasus == case), {**columns, "usang": False})
-            update_totals(self.connection, [row], [{**row, **columns}])
+            self._update_totals([row], [{**row, **columns}])
 
     def find(self, wanted: Filter, limit: int, before: int | None = None, key: Any = None) -> list[Entry]:
         """Return the matching rows that follow the one with the id ``before`` and the sort key ``key``."""
@@ -181,6 +183,19 @@ class Listing:
     def outdate_due_dates(self) -> None:
         """Ask for every due date to be counted again."""
         self.connection.execute(update(LISTING).where(LISTING.c.tenggat.is_not(None)), {"kalender": ""})
+
+    def _update_totals(self, old: Sequence[Mapping[str, Any]], new: Sequence[Mapping[str, Any]]) -> None:
+        if not is_shared(self.connection):
+            update_totals(self.connection, old, new)
+            return
+        for case in (row["kasus"] for row in new):
+            before = [row for row in old if row["kasus"] == case]
+            defer(self.connection, (TOTALS, case), partial(self._settle_totals, case, before))
+
+    def _settle_totals(self, case: int, before: Sequence[Mapping[str, Any]]) -> None:
+        """Read the row again, since a savepoint may have taken a change back."""
+        now = self.connection.execute(select(LISTING).where(LISTING.c.kasus == case)).mappings().all()
+        update_totals(self.connection, before, now)
 
     def _load_row(self, case: int) -> dict[str, Any]:
         return dict(self.connection.execute(select(LISTING).where(LISTING.c.kasus == case)).mappings().one())

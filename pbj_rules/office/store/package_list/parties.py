@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping
+from functools import partial
 from typing import Any, Final
 
 from attrs import frozen
 from sqlalchemy import Connection, Select, delete, insert, select
 
 from pbj_rules.office.store.access import Membership
+from pbj_rules.office.store.locks import defer
 from pbj_rules.office.store.package_list.filters import Filter, match_columns
 from pbj_rules.office.store.package_list.listing_tables import LISTING, PARTIES, PARTY_WORDS
 from pbj_rules.office.store.package_list.search import fold_words, match_prefix
@@ -40,10 +42,13 @@ class PartyIndex:
         if rows:
             self.connection.execute(insert(PARTIES), rows)
         for key in dict.fromkeys(str(row["kunci"]) for row in rows):
-            kind, *words = key.split()
-            entries = [{"kata": f"{kind} {word}", "kunci": key} for word in dict.fromkeys(words)]
-            if self.connection.execute(select(PARTY_WORDS).filter_by(**entries[0])).first() is None:
-                self.connection.execute(insert(PARTY_WORDS), entries)
+            defer(self.connection, (PARTY_WORDS, key), partial(self._add_words, key))
+
+    def _add_words(self, key: str) -> None:
+        kind, *words = key.split()
+        entries = [{"kata": f"{kind} {word}", "kunci": key} for word in dict.fromkeys(words)]
+        if self.connection.execute(select(PARTY_WORDS).filter_by(**entries[0])).first() is None:
+            self.connection.execute(insert(PARTY_WORDS), entries)
 
     def change(self, case: int, file: Mapping[str, Any]) -> None:
         """Index a changed case. Words that no package uses any more stay, and match nothing."""

@@ -32,7 +32,7 @@ class Total:
 
 
 def update_totals(connection: Connection, old: Iterable[Mapping[Any, Any]], new: Iterable[Mapping[Any, Any]]) -> None:
-    """Subtract the old rows of the list and add the new ones. The caller holds the write lock."""
+    """Subtract the old rows of the list and add the new ones. No other writer may be doing the same."""
     changes: dict[tuple[Any, ...], dict[str, int]] = {}
     names = {}
     for sign, rows in ((-1, old), (1, new)):
