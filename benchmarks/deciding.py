@@ -9,9 +9,7 @@ from __future__ import annotations
 import json
 import sys
 from collections.abc import Callable, Iterator, Mapping
-from functools import partial
 from time import process_time
-from types import SimpleNamespace
 from typing import Any, Final, Literal
 
 MILIAR: Final = 1_000_000_000
@@ -302,11 +300,12 @@ class Host(Way):
 class Evaluator(Way):
     """Ours: an evaluator, with the whole trace of what fired and why."""
 
-    def __init__(self, name: Literal["plain", "durable"]) -> None:
+    def __init__(self, name: Literal["plain", "durable"], *, reuse: bool = True) -> None:
         from pbj_rules import Engine
         from pbj_rules.engine.evaluation.memory import memory_of
 
         self.engine = Engine.default(evaluator=name)
+        vars(self.engine.evaluator)["reuse"] = reuse
         self.memory_of = memory_of
 
     def given(self, case: Mapping[str, Any]) -> Any:
@@ -318,36 +317,6 @@ class Evaluator(Way):
 
     def said(self, answer: Any) -> Mapping[str, str]:
         return {firing.rule.decision.id: firing.rule.branch.nilai for firing in answer.firings if firing.rule.branch}
-
-
-class Core(Evaluator):
-    """The floor of the durable evaluator: its calls to the C core, recorded and replayed."""
-
-    def __init__(self) -> None:
-        from pbj_rules.engine.evaluation import durable_core
-
-        super().__init__("durable")
-        for sop in FLOWS:
-            self.engine.evaluator.prepare(self.engine.program(sop))
-        module = vars(durable_core)
-        module["core"] = SimpleNamespace(
-            **{name: partial(self.record, one) for name, one in vars(module["core"]).items()}
-        )
-        self.calls: list[Callable[[], object]] = []
-
-    def record(self, function: Callable[..., object], *arguments: object) -> object:
-        self.calls.append(partial(function, *arguments))
-        return function(*arguments)
-
-    def given(self, case: Mapping[str, Any]) -> Any:
-        self.calls = []
-        return super().decide(super().given(case)), self.calls
-
-    def decide(self, given: Any) -> Any:
-        trace, calls = given
-        for call in calls:
-            call()
-        return trace
 
 
 class Json(Way):
@@ -376,7 +345,8 @@ WAYS: Final[Mapping[str, Callable[[], Way]]] = {
     "durable-rules' Host": Host,
     "plain": lambda: Evaluator("plain"),
     "durable": lambda: Evaluator("durable"),
-    "durable, C core only": Core,
+    "plain without reuse": lambda: Evaluator("plain", reuse=False),
+    "durable without reuse": lambda: Evaluator("durable", reuse=False),
     "plain, to JSON text": lambda: Json("plain"),
     "durable, to JSON text": lambda: Json("durable"),
 }

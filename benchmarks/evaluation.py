@@ -25,11 +25,11 @@ EVALUATORS: Final = (
 
 
 def evaluation() -> Iterator[Measurement]:
-    ways, targets = [*OTHERS, "plain"], [faster("plain", "clipspy", least=3)]
+    ways, targets = [*OTHERS, "plain", "plain without reuse"], [faster("plain", "clipspy", least=3)]
     peers = list(OTHERS[1:])
     if "durable" in EVALUATORS:
-        ways += [HOST, "durable", "durable, C core only"]
-        targets.append(costs("durable", HOST, most=1.3))
+        ways += [HOST, "durable", "durable without reuse"]
+        targets += [faster("durable", "clipspy", least=1), costs("durable without reuse", HOST, most=1.3)]
         peers.append("durable-rules")
     yield Measurement(
         "Evaluating a case",
@@ -37,12 +37,10 @@ def evaluation() -> Iterator[Measurement]:
         targets,
         ours=EVALUATORS,
         note="Each round has 1,000 new random cases of two SOPs. The peers only decide. Our evaluators, durable (the "
-        "default) and plain, also select the papers and record why each rule fired. Plain caches the outcome of a "
-        "step for equal inputs; durable runs every case on the C core of durable-rules, and caches only the encoding "
-        "and decoding of its messages. The last row replays those calls without the Python around them. "
-        "That is the profile of durable: a case asserts 13 facts and fires 6 rules on average, where Host needs under "
-        "4 of each, because thresholds are facts and papers are rules. So the core alone takes over half of Host's "
-        "time; the rest is Python that validates each fact, moves through the SOP and builds the trace. "
+        "default) and plain, also select the papers and record why each rule fired. Both reuse the outcome of a "
+        "step whose inputs they have seen before, which no peer does. These cases draw counts from eight values, so "
+        "nearly every step is reused except the one that reads the budget. The rows without reuse match every step "
+        "anew, durable on the C core of durable-rules: they are the like-for-like comparison of engines. "
         f"Versions: {list_versions(*peers)}.",
     )
 

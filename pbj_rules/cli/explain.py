@@ -63,11 +63,13 @@ class _Story:
         decisions, papers = iter(self.result.keputusan), iter(self.result.dokumen)
         rows = iter(self.result.jalur)
         self.row(next(rows))
+        derived: set[tuple[str, int]] = set()
         for step in self.result.jejak:
             match step.jenis:
                 case "keputusan":
                     self.decision(next(decisions))
-                case "turunan":
+                case "turunan" if (step.aturan, step.kunjungan) not in derived:  # a row's papers derive it again
+                    derived.add((step.aturan, step.kunjungan))
                     self.derivation(step)
                 case "dokumen":
                     self.paper(next(papers))
@@ -139,7 +141,12 @@ class _Story:
     def derivation(self, step: Jejak) -> None:
         for name, value in step.kesimpulan.items():
             fact = self.regulation.fakta[name]
-            assert fact.turunan is not None  # only a fact with a derivation is derived
+            if fact.turunan is None:
+                self.say("∴", CaseTeller(self.regulation).derivation(name, {**step.premis, name: value}))
+                if fact.turunan_citation is not None:
+                    cited = fact.turunan_citation
+                    self.details({"bunyi peraturan": f"“{cited.kutipan}” ({basis_in_short(cited)})"}, "")
+                continue
             found = step.premis[fact.turunan.collection]
             listed = f"entri nomor {', '.join(map(str, found))}" if found else "tidak ada entri"
             origin = fact.turunan.collection.replace("_", " ")

@@ -62,7 +62,8 @@ def _as_json(regulation: Regulation) -> dict[str, Any]:
 
 
 def _fact_json(regulation: Regulation, fact: Fact) -> dict[str, Any]:
-    deciding = [decision.id for row in regulation.rows() for decision in row.keputusan if fact.symbol in decision.fakta]
+    decisions = (one for row in fact.baris for one in regulation.row(row).keputusan)
+    deciding = [one.id for one in decisions if fact.symbol in regulation.with_inputs(one.fakta)]
     return {
         "fakta": fact.id,
         "judul": fact.symbol.title,
@@ -74,7 +75,7 @@ def _fact_json(regulation: Regulation, fact: Fact) -> dict[str, Any]:
         "pertanyaan": fact.pertanyaan,
         "baris": list(fact.baris),
         "keputusan": deciding,
-        "turunan": say(fact.turunan) if fact.turunan is not None else None,
+        "turunan": say(fact.condition) if fact.condition is not None else None,
     }
 
 
@@ -84,7 +85,9 @@ def _show(regulation: Regulation) -> None:
     for fact in regulation.fakta.values():
         optional = "" if fact.symbol.wajib else " (boleh tidak ada)"
         answers = possible_answers(fact) + optional
-        table.add_row(Text(fact.id, style="cyan"), answers, fact.pertanyaan, "\n".join(fact.baris))
+        is_inferred = fact.condition is not None and not fact.lookups
+        asked = f"Disimpulkan: ya, jika {say(fact.condition)}" if fact.condition and is_inferred else fact.pertanyaan
+        table.add_row(Text(fact.id, style="cyan"), answers, asked, "\n".join(fact.baris))
     console.print(table)
     console.print()
     table = plain_table("Parameter", "Nilai", "Arti", "Dasar")

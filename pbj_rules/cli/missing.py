@@ -67,6 +67,7 @@ def _needed_json(needed: Needed) -> dict[str, Any]:
         "menentukan": needed.menentukan,
         "berulang": needed.berulang,
         "atau": list(needed.atau),
+        "menyimpulkan": list(needed.menyimpulkan),
     }
 
 
@@ -108,6 +109,8 @@ def _notes(needed: Needed) -> list[str]:
     if needed.atau:
         keys = (name.replace("pemohon.", "penyedia[1].") for name in needed.atau)
         notes.append(f"atau isi {' dan '.join(f'`{key}`' for key in keys)}: jawabannya lalu disimpulkan")
+    if needed.menyimpulkan:
+        notes.append(f"dipakai untuk menyimpulkan {', '.join(f'`{name}`' for name in needed.menyimpulkan)}")
     if not needed.menentukan:
         notes.append("keputusannya sudah pasti, apa pun jawabannya; tetapi baris itu menunggunya")
     return notes

@@ -5,7 +5,7 @@ from __future__ import annotations
 import argparse
 import sys
 from collections import Counter
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from functools import reduce
 from pathlib import Path
 from typing import Any
@@ -22,13 +22,16 @@ from pbj_rules.cli.screen import print_json, screen
 from pbj_rules.engine.analysis.enumerating import Enumeration
 from pbj_rules.engine.case.writer import write_cases
 from pbj_rules.engine.evaluation.plain import PlainEvaluator
-from pbj_rules.engine.language.saying import say_value
+from pbj_rules.engine.language.saying import say, say_value
+from pbj_rules.engine.language.tree import And, Source
 from pbj_rules.engine.model import Engine
-from pbj_rules.engine.regulation.decisions import Decision
+from pbj_rules.engine.regulation.decisions import CASE_FACTS, Decision
+from pbj_rules.engine.regulation.derivations import list_derived
 from pbj_rules.engine.regulation.library import Library
 from pbj_rules.engine.regulation.loading import survey_regulation
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Row
+from pbj_rules.engine.regulation.vocabulary import Fact
 from pbj_rules.errors import EvaluationError, RuleError
 from pbj_rules.office.model import Office
 from pbj_rules.values.formatting import tanggal_panjang
@@ -66,6 +69,8 @@ def run(options: argparse.Namespace, office: Office) -> int:
     else:
         if added := [name for name in laws if name not in regulation.sop]:
             screen().print(Text(f"Termasuk prosedur nasional menurut {laws[added[0]].id}: {', '.join(added)}."))
+        if inferred := [one.id for one in regulation.fakta.values() if one.condition and not one.lookups and one.baris]:
+            screen().print(Text(f"Fakta turunan dibuktikan menurut kondisinya: {', '.join(inferred)}."))
         _Report(proof, laws, screen()).show()
         for one in periods:
             law = one.regulation
@@ -187,7 +192,13 @@ class _Report:
         self.console.print(Text(f"  di {row.file}:{row.line}", style="dim"))
 
     def case(self, case: Mapping[str, Any], decision: Decision | None) -> None:
-        self.console.print(Text(f"  contoh: {_values(case, decision)}"))
+        regulation = self.laws[case["sop"]]
+        inferred = [
+            one for one in list_derived(decision.fakta if decision else (), regulation.fakta) if not one.lookups
+        ]
+        self.console.print(Text(f"  contoh: {_values(case, decision, inferred)}"))
+        for fact in inferred:
+            self.console.print(Text(f"  `{fact.id}` disimpulkan: ya, jika {say(fact.condition or And(()))}"))
         if self.proof.muatan:
             return  # rules that loading refuses are not run
         try:
@@ -230,9 +241,12 @@ class _Report:
         self.console.print(Text(f"Tidak tuntas: {found} ({size}).", style="bold red"))
 
 
-def _values(case: Mapping[str, Any], decision: Decision | None) -> str:
+def _values(case: Mapping[str, Any], decision: Decision | None, inferred: Collection[Fact] = ()) -> str:
     """What the case says of the decision's facts, and its settings; all of it where no decision is named."""
-    asked = None if decision is None else {symbol.name for symbol in decision.fakta}
+    inputs = (one for fact in inferred for one in fact.needed_to_derive if one.source in (*CASE_FACTS, Source.CASE))
+    asked = (
+        None if decision is None else {one.name for one in (*decision.fakta, *inputs)} - {one.id for one in inferred}
+    )
     parts = {name: part for name, part in case.items() if isinstance(part, Mapping)}
     answers, settings = parts.pop("fakta", {}), parts.pop("parameter", {})
     given = {f"{name}.{key}": value for name, part in parts.items() for key, value in part.items()}

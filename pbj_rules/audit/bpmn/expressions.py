@@ -48,7 +48,7 @@ class Expressions(Writer):
 
     def derivable(self, fact: Fact) -> str:
         """When a fact follows from the data of the process, so that nobody need be asked; "" if it never does."""
-        return ast.unparse(self._derivable(fact)) if fact.turunan is not None else ""
+        return ast.unparse(self._derivable(fact)) if fact.lookups else ""
 
     def condition(self, tree: Condition) -> ast.expr:
         match tree:
@@ -69,7 +69,7 @@ class Expressions(Writer):
         """That a decision had, or had not, one of these values: its branches hold still, or never did."""
         decisions = {f"keputusan.{one.id}": one for row in self.regulation.rows() for one in row.keputusan}
         decision = decisions[asked.name]
-        for symbol in decision.fakta:
+        for symbol in self.regulation.with_inputs(decision.fakta):
             if symbol.source is Source.ANSWER and len(self.regulation.fakta[symbol.name].baris) > 1:
                 message = f"`{asked.name}` tidak dapat dibaca kembali dalam BPMN: `{symbol.name}` ditanyakan berulang"
                 remedy = "beri setiap baris faktanya sendiri"
@@ -80,7 +80,7 @@ class Expressions(Writer):
 
     def term(self, term: Term) -> ast.expr:
         match term:
-            case Symbol(name, Source.ANSWER) if self.regulation.fakta[name].turunan is not None:
+            case Symbol(name, Source.ANSWER) if self.regulation.fakta[name].condition is not None:
                 return self._derived(self.regulation.fakta[name])
             case Symbol(name):
                 head, _, part = name.partition(".")
@@ -94,14 +94,14 @@ class Expressions(Writer):
         return super().term(term)
 
     def _derived(self, fact: Fact) -> ast.expr:
-        """The fact as its collection gives it, where the process has that; else as it was answered."""
-        assert fact.turunan is not None
-        return ast.IfExp(self._derivable(fact), self.condition(fact.turunan), name_of(fact.id))
+        """The fact as its condition gives it; as it was answered where the process lacks a list that it reads."""
+        assert fact.condition is not None
+        derived = self.condition(fact.condition)
+        return ast.IfExp(self._derivable(fact), derived, name_of(fact.id)) if fact.lookups else derived
 
     def _derivable(self, fact: Fact) -> ast.expr:
-        assert fact.turunan is not None
-        needed = [fact.turunan.collection, *(symbol.name for symbol in fact.needed_to_derive)]
-        return all_of([_given(name) for name in needed])
+        fields = (one.name for one in fact.needed_to_derive if one.source not in (Source.ANSWER, Source.DECISION))
+        return all_of([_given(name) for name in (*(one.collection for one in fact.lookups), *fields)])
 
 
 def _given(name: str) -> ast.expr:

@@ -159,7 +159,8 @@ class _Maker:
             self.failures(row, row.panggil[0], name)
             self.onward(row, status, name)
             return name
-        asked = tuple(dict.fromkeys(symbol for decision in row.keputusan for symbol in decision.fakta))
+        read = (*(one for decision in row.keputusan for one in decision.fakta), *self.regulation.list_gate_facts(row))
+        asked = self.regulation.list_asked(read)
         papers = () if row.panggil else row.dokumen  # what calls produce stands in the called SOPs
         self.add(row, Node(name, kind, _title(row), lane, told, row.id, asked, papers))
         if row.panggil:

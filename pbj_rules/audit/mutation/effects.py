@@ -7,6 +7,7 @@ such that the whole would turn out otherwise if only this simple condition did.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
+from datetime import date
 from typing import Any, Final
 
 from attrs import frozen
@@ -16,7 +17,7 @@ from pbj_rules.engine.analysis.domains import names_of
 from pbj_rules.engine.analysis.enumerating import Enumeration
 from pbj_rules.engine.evaluation.memory import Memory, memory_of
 from pbj_rules.engine.language.python import compile_condition
-from pbj_rules.engine.language.tree import And, Condition, Not, Or
+from pbj_rules.engine.language.tree import And, Condition, Kind, Not, Or
 from pbj_rules.engine.regulation.decisions import Branch
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Row
@@ -93,7 +94,9 @@ def _fixed(tree: Condition) -> Iterator[tuple[Condition, Condition, Condition]]:
 
 
 def _values(trees: Iterable[Condition], memory: Memory, step: Jejak) -> dict[str, Any]:
-    """What the names of a decision were at a visit; one that was derived stands in the firing record alone."""
-    found = {name.name: memory.value(name, step.kunjungan) for name in names_of(trees)}
-    found = {name: step.premis.get(name) if value is None else value for name, value in found.items()}
+    """What the names of a decision were at a visit; the firing record has the answers that it read or derived."""
+    found = {}
+    for name in names_of(trees):
+        read = step.premis.get(name.name, memory.value(name, step.kunjungan))
+        found[name.name] = date.fromisoformat(read) if isinstance(read, str) and name.type.kind is Kind.DAY else read
     return {name: value for name, value in found.items() if value is not None}

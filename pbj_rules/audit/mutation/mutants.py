@@ -213,7 +213,7 @@ def _fact_mutants(regulation: Regulation, fact: Fact) -> Iterator[Mutant]:
         return evolve(regulation, fakta={**regulation.fakta, fact.id: altered})
 
     for change in alterations(derived.jika):
-        if isinstance(change.tree, Exists):
+        if fact.turunan is None or isinstance(change.tree, Exists):
             yield Mutant(change.kind, where, change.words, None, changed(jika=change.tree))
     for citation, words in _altered_citations(derived.citation, regulation):
         yield Mutant(CITATION, where, words, None, changed(citation=citation), tak_tampak=_SHOWN)

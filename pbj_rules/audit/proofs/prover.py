@@ -136,11 +136,15 @@ class Prover:
 
     def overlaps(self, row: Row, number: int, decision: Decision) -> Iterator[Overlap]:
         """The overlaps of a decision, pair by pair."""
-        for one, other in combinations(decision.cabang, 2):
-            both = (one.jika, other.jika)
-            if self.enumeration.solve(both) is not None:
-                case = self.witnesses.case("tumpang-tindih", row, number, both)
-                yield Overlap(row, decision, (one.aturan, other.aturan), case)
+        for position, one in enumerate(decision.cabang, 1):
+            later = decision.cabang[position:]
+            if self.enumeration.solve((one.jika, Or(tuple(other.jika for other in later)))) is None:
+                continue  # one question instead of hundreds, where a decision sorts many values
+            for other in later:
+                both = (one.jika, other.jika)
+                if self.enumeration.solve(both) is not None:
+                    case = self.witnesses.case("tumpang-tindih", row, number, both)
+                    yield Overlap(row, decision, (one.aturan, other.aturan), case)
 
     def dead_branches(self, row: Row, _number: int, decision: Decision) -> Iterator[Unreachable]:
         """The branches that no values make hold."""
@@ -222,9 +226,10 @@ class Prover:
         ahead = [branch.jika for branch in branches if branch.lanjut in rows and branch.jika is not None]
         if not ahead:
             return False
-        given = [name for name in names_of(ahead) if not self.is_answered(name)]
-        return self.enumeration.always_answerable(Or(tuple(ahead)), given)
+        onward = And((Or(tuple(ahead)), *self.enumeration.list_definitions(ahead)))
+        given = [name for name in names_of((onward,)) if not self.is_answered(name)]
+        return self.enumeration.always_answerable(onward, given)
 
     def is_answered(self, name: Symbol) -> bool:
-        """Whether the name has another value at another visit, if a person gives one."""
-        return name.source is Source.ANSWER and self.regulation.fakta[name.name].turunan is None
+        """Whether the name has another value at another visit, if a person gives one or it follows from such."""
+        return name.source is Source.ANSWER and self.regulation.fakta[name.name].lookups == ()

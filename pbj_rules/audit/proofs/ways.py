@@ -25,6 +25,7 @@ __all__ = ["Way", "Ways"]
 Way: TypeAlias = "tuple[Condition, ...]"
 
 _MOST_WAYS: Final = 500
+_FEW_BRANCHES: Final = 20  # strictness only tidies an example, and its cost grows with the square of the branches
 
 
 @frozen
@@ -57,6 +58,7 @@ class Ways:
             branch.jika for row in self.regulation.rows() for decision in row.keputusan for branch in decision.cabang
         ]
         trees += [call.jika for row in self.regulation.rows() for call in row.panggil if call.jika is not None]
+        trees += [fact.condition for fact in self.regulation.fakta.values() if fact.condition is not None]
         used = (symbol for tree in trees if tree is not None for symbol in symbols_of(tree))
         return {symbol.name: symbol for symbol in used if symbol.source is Source.DECISION}
 
@@ -88,6 +90,9 @@ class Ways:
 
     def steps(self, row: Row, finishing: bool) -> Iterator[tuple[str, Way]]:
         """Where a row can lead (a label), and the conditions under which it does."""
+        # A paper's condition may hold or not, but a case must bring its facts to get past it.
+        papers = [one.jika for one in row.dokumen if one.jika and self.regulation.may_lack(row, one.jika)]
+        known = tuple(Or((tree, Not(tree))) for tree in papers)
         if row.keputusan:
             *earlier, last = row.keputusan
             before = tuple(self.decided(decision) for decision in earlier)
@@ -97,10 +102,10 @@ class Ways:
                     onward.setdefault(branch.lanjut, []).append(branch)
             for target, branches in onward.items():
                 way = self.taken(last, branches[0]) if len(branches) == 1 else (self.one_taken(last, branches),)
-                yield _label(target), (*before, *way)
+                yield _label(target), (*before, *way, *known)
         elif row.lanjut is not None:
             for ways in product(*(tuple(self.called(call)) for call in row.panggil)):
-                yield _label(row.lanjut.baris), tuple(tree for way in ways for tree in way)
+                yield _label(row.lanjut.baris), (*(tree for way in ways for tree in way), *known)
 
     def called(self, call: Call) -> Iterator[Way]:
         """The ways past a call: not made, or its SOP walked to the end."""
@@ -140,7 +145,7 @@ class Ways:
         value = self.named.get(f"keputusan.{decision.id}")
         known = () if value is None else (equals(value, branch.nilai),)
         others = (Not(other.jika) for other in decision.cabang if other is not branch and other.jika is not None)
-        return (branch.jika, *(others if self.strict else ()), *known)
+        return (branch.jika, *(others if self.strict and len(decision.cabang) <= _FEW_BRANCHES else ()), *known)
 
 
 def _remembers(tree: Condition) -> bool:

@@ -66,7 +66,10 @@ def case_of(regulation: Regulation, sop: str, name: str, assignment: Assignment)
     parts: dict[str, dict[str, Any]] = {"parameter": {}, "paket": {}, "pemohon": {}}
     answers: dict[str, Any] = {}
     for symbol, value in assignment.items():
-        sources = regulation.fakta[symbol.name].dari if symbol.name in regulation.fakta else ()
+        fact = regulation.fakta.get(symbol.name)
+        if fact is not None and fact.condition is not None and not fact.lookups:
+            continue  # it follows from the others
+        sources = fact.dari if fact is not None else ()
         part, _, key = (*sources, symbol.name)[0].rpartition(".")
         match symbol.source:
             case _ if value is ABSENT:

@@ -283,6 +283,8 @@ def _facts(regulation: Regulation, teller: RuleTeller) -> Iterator[Block]:
         asked = [plain(fact.pertanyaan), plain(f"Jawaban: {possible_answers(fact)}", Style.NOTE)]
         if fact.turunan is not None:
             asked.append(plain(f"Bila tidak dijawab: ya, jika {teller.said(fact.turunan)}.", Style.NOTE))
+        elif fact.condition is not None:
+            asked = [plain(f"Disimpulkan: ya, jika {teller.said(fact.condition)}.")]
         rows.append(TableRow((name, tuple(asked), _places(regulation, fact.baris)), anchor_of("fakta", fact.id)))
     yield Table(("Fakta", "Pertanyaan", "Baris"), (27, 50, 23), tuple(rows))
 

@@ -7,13 +7,14 @@ from typing import Any, Final
 
 from attrs import evolve, field, frozen
 
-from pbj_rules.engine.analysis.domains import ABSENT
+from pbj_rules.engine.analysis.domains import ABSENT, names_of
 from pbj_rules.engine.analysis.guesses import Guesses
 from pbj_rules.engine.analysis.walks import Asked, Walk, Walks, names_read
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.evaluation.fallbacks import find_place, trim_case
 from pbj_rules.engine.evaluation.memory import memory_of
 from pbj_rules.engine.language.tree import Exists, Kind, Source, Symbol
+from pbj_rules.engine.regulation.derivations import list_derived
 from pbj_rules.engine.regulation.model import Regulation
 
 __all__ = ["APPLICANT", "Change", "Item", "Step", "applied", "case_file", "items_at", "steps_at"]
@@ -115,8 +116,8 @@ def _list_with(entries: tuple[Mapping[str, Any], ...], change: Change) -> tuple[
 
 def items_at(walks: Walks, asked: Asked) -> tuple[Item, ...]:
     """What a question reads, in an order in which each can be chosen with those before it known."""
-    facts = [walks.regulation.fakta[name.name] for name in asked.decision.fakta]
-    lists = [Item(fact.symbol, fact.turunan) for fact in facts if fact.turunan is not None]
+    facts = list_derived(asked.decision.fakta, walks.regulation.fakta)
+    lists = [Item(fact.symbol, lookup) for fact in facts for lookup in fact.lookups]
     return (*(Item(name) for name in names_read(walks.regulation, asked.decision)), *lists)
 
 
@@ -124,8 +125,7 @@ def steps_at(walks: Walks, guesses: Guesses, walk: Walk, asked: Asked, item: Ite
     """Every change of one thing that a question reads, with whatever answer must change along with it."""
     changes = _of_name(walks, guesses, walk, asked, item.symbol)
     if item.rule is not None:
-        needed = walks.regulation.fakta[item.symbol.name].needed_to_derive
-        changes = _of_list(walks, guesses, walk, asked, item.rule, needed)
+        changes = _of_list(walks, guesses, walk, asked, item.rule, names_of((item.rule,)))
     for step in changes:
         corrected = _corrections(walks, walk, applied(walk.case, step), asked.row.id)
         yield (*step, *corrected)
@@ -138,8 +138,8 @@ def _of_name(walks: Walks, guesses: Guesses, walk: Walk, asked: Asked, name: Sym
     before, place = _said(walk.case, name), name.name
     if (own := walks.regulation.fakta.get(place)) is not None and own.dari:
         before, place = walk.memory.constants.get(place), find_place(own, walk.memory.constants, walk.case)
-    facts = [walks.regulation.fakta[one.name] for one in asked.decision.fakta]
-    rules = [fact.turunan for fact in facts if fact.turunan is not None and name in fact.needed_to_derive]
+    facts = list_derived(asked.decision.fakta, walks.regulation.fakta)
+    rules = [lookup for fact in facts for lookup in fact.lookups if name in names_of((lookup,))]
     values = list(guesses.values(name))
     for rule in rules:
         values += guesses.values_in_list(
@@ -152,17 +152,17 @@ def _of_name(walks: Walks, guesses: Guesses, walk: Walk, asked: Asked, name: Sym
 
 
 def _of_answer(walks: Walks, guesses: Guesses, walk: Walk, asked: Asked, name: Symbol) -> Iterator[Step]:
-    given = walk.case.fakta.get(name.name, ())
-    if len(given) < asked.visit - 1 or walk.memory.derived(walks.regulation).get(name.name):
+    given, number = walk.case.fakta.get(name.name, ()), asked.get_number(name)
+    if len(given) < number - 1 or walk.memory.derived(walks.regulation).get(name.name):
         return  # an answer to a visit before is missing, or a certain match allows no other
-    before = given[asked.visit - 1] if len(given) >= asked.visit else ABSENT
-    removed = (ABSENT,) if not name.wajib and len(given) == asked.visit else ()
+    before = given[number - 1] if len(given) >= number else ABSENT
+    removed = (ABSENT,) if not name.wajib and len(given) == number else ()
     for value in (*guesses.values(name), *removed):
         if value == before or (isinstance(before, tuple) and not _words_changed(before, value)):
             continue  # the same words in another order are the same answer
         count = _words_changed(before, value) if name.type.kind is Kind.CHOICES and before is not ABSENT else 1
         distance = 0 if value is ABSENT else guesses.distance(name, before, value)
-        at = asked.visit if len(given) > 1 or asked.visit > 1 else 0
+        at = number if len(given) > 1 or number > 1 else 0
         yield (Change(Source.ANSWER, name.name, at, "", before, value, asked.row.id, count, distance),)
 
 

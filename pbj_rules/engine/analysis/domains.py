@@ -19,6 +19,7 @@ from math import ceil, floor
 from typing import Any, Final, TypeAlias
 
 from pbj_rules.engine.case.parts import MAX_AMOUNT, MAX_COUNT
+from pbj_rules.engine.language.normal import list_tests
 from pbj_rules.engine.language.parser import LAST_DAY
 from pbj_rules.engine.language.tree import (
     And,
@@ -39,6 +40,7 @@ from pbj_rules.engine.language.tree import (
     symbols_of,
 )
 from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.errors import PbjError
 from pbj_rules.inputs.shapes import FIRST_DAY
 from pbj_rules.values.money import SEN, Money, round_money
 
@@ -49,6 +51,8 @@ ABSENT: Final = None
 Assignment: TypeAlias = "Mapping[Symbol, Any]"
 _Pairs: TypeAlias = "tuple[tuple[Symbol, Term], ...]"
 
+_FEW_WORDS: Final = 8  # every subset of a list of choices is tried
+_MOST_WORDS: Final = 14
 _RANGED: Final = frozenset({Kind.COUNT, Kind.RUPIAH, Kind.DAYS, Kind.DAY, Kind.TEXT})
 
 
@@ -64,9 +68,11 @@ class Domains:
         names = names_of(trees)
         pairs = tuple(compared(trees))
         groups = _compared_groups(names, pairs)
-        return {name: self._values(name, groups[name], pairs, answering) for name in names}
+        return {name: self._values(name, groups[name], pairs, answering, trees) for name in names}
 
-    def _values(self, name: Symbol, group: frozenset[Symbol], pairs: _Pairs, answering: bool) -> tuple[Any, ...]:
+    def _values(
+        self, name: Symbol, group: frozenset[Symbol], pairs: _Pairs, answering: bool, trees: Iterable[Condition]
+    ) -> tuple[Any, ...]:
         values: tuple[Any, ...]
         match name.type.kind:
             case Kind.FLAG:
@@ -74,7 +80,7 @@ class Domains:
             case Kind.CHOICE:
                 values = name.type.values
             case Kind.CHOICES:
-                values = tuple(_subsets(name.type.values))
+                values = tuple(_subsets(_choose_words(name, trees)))
             case _:
                 values = self._representatives(name, group, pairs, answering)
         return values if name.wajib else (*values, ABSENT)
@@ -159,6 +165,21 @@ def _number(literal: Literal) -> Money:
     if isinstance(literal.value, Decimal):
         return literal.value
     return literal.value.toordinal() if isinstance(literal.value, date) else int(literal.value)
+
+
+def _choose_words(name: Symbol, trees: Iterable[Condition]) -> tuple[str, ...]:
+    """Of many words, one stands for all that the same tests name. Raises PbjError if too many remain."""
+    if len(name.type.values) <= _FEW_WORDS:
+        return name.type.values
+    tests = (test for tree in trees for test in list_tests(tree) if isinstance(test, Contains) and test.name == name)
+    named = [{word.value for word in test.values} for test in tests]
+    kinds: dict[tuple[bool, ...], str] = {}
+    for word in name.type.values:
+        kinds.setdefault(tuple(word in words for words in named), word)
+    if len(kinds) > _MOST_WORDS:
+        remedy = f"gabungkan dengan `memuat salah satu dari` menjadi paling banyak {_MOST_WORDS - 1} kelompok"
+        raise PbjError(f"kondisi membedakan terlalu banyak pilihan `{name.name}` untuk dicacah: {remedy}")
+    return tuple(kinds.values())
 
 
 def _subsets(words: tuple[str, ...]) -> Iterator[tuple[str, ...]]:

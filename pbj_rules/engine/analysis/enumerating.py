@@ -13,6 +13,7 @@ from typing import Any, Final
 from pbj_rules.engine.analysis.domains import Assignment, Domains, names_of
 from pbj_rules.engine.analysis.search import Search, build_formula, join_formulas, substitute
 from pbj_rules.engine.language.tree import And, Condition, Source, Symbol
+from pbj_rules.engine.regulation.derivations import list_definitions
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.errors import PbjError
 
@@ -33,10 +34,15 @@ class Enumeration:
         """Values under which all conditions hold, the most ordinary that there are; None if there are none."""
         question = tuple(trees)
         if question not in self._known:
-            self._known[question] = self._solved(question)
+            self._known[question] = self.solve_alone((*question, *self.list_definitions(question)))
         return self._known[question]
 
-    def _solved(self, trees: tuple[Condition, ...]) -> Assignment | None:
+    def list_definitions(self, trees: Iterable[Condition]) -> tuple[Condition, ...]:
+        """Return what ties the derived facts of these conditions to their inputs."""
+        return list_definitions(names_of(trees), self.domains.regulation.fakta)
+
+    def solve_alone(self, trees: Iterable[Condition]) -> Assignment | None:
+        """As `solve`, for conditions that bring the definitions of their derived facts."""
         found: dict[Symbol, Any] = {}
         for part in _independent(tuple(_conjuncts(trees))):
             if part not in self._parts:  # the ways to the rows of one SOP share most of their conditions

@@ -15,6 +15,7 @@ from attrs import frozen
 
 from pbj_rules.engine.analysis.domains import ABSENT, Domains, compared
 from pbj_rules.engine.analysis.walks import Asked, Walk, Walks, names_read
+from pbj_rules.engine.language.normal import list_tests
 from pbj_rules.engine.language.python import compile_condition
 from pbj_rules.engine.language.tree import (
     And,
@@ -30,6 +31,7 @@ from pbj_rules.engine.language.tree import (
     Symbol,
     Term,
 )
+from pbj_rules.engine.regulation.derivations import list_derived
 from pbj_rules.values.money import Money
 
 __all__ = ["Guesses", "settled"]
@@ -50,8 +52,11 @@ class Guesses:
     def of(cls, walks: Walks) -> Guesses:
         """The values for all walks of a case, with its own settings."""
         settings = walks.settings
-        decisions = [decision for row in walks.rows() for decision in row.keputusan]
-        trees = [settled(branch.jika, settings) for decision in decisions for branch in decision.cabang]
+        decisions = walks.program.decision_at.values()
+        conditions = [branch.jika for decision in decisions for branch in decision.cabang]
+        derived = list_derived((name for decision in decisions for name in decision.fakta), walks.regulation.fakta)
+        conditions += [test for fact in derived for test in list_tests(fact.condition or And(()))]
+        trees = [settled(tree, settings) for tree in conditions if not isinstance(tree, Exists)]
         asked = [name for decision in decisions for name in names_read(walks.regulation, decision)]
         # A fact that no condition of its decision reads is asked for all the same.
         unread = [Present(name) for name in asked if name.type.kind is not Kind.TEXT and name.source is not Source.CASE]
@@ -73,7 +78,7 @@ class Guesses:
         for values in product(*(self.values(symbol) for symbol in symbols)) if symbols else ():
             case = walk.case
             for symbol, value in zip(symbols, values, strict=True):
-                case = case.with_answer(symbol, asked.visit, value)
+                case = case.with_answer(symbol, asked.get_number(symbol), value)
             yield values, walks.walk(case)
 
     def distance(self, name: Symbol, before: Any, after: Any) -> int:

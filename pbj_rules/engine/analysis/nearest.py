@@ -24,8 +24,10 @@ from pbj_rules.engine.analysis.walks import Asked, Walk, Walks
 from pbj_rules.engine.analysis.wanted import Wanted, wanted_of
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.language.saying import say
+from pbj_rules.engine.language.tree import symbols_of
 from pbj_rules.engine.model import Engine
 from pbj_rules.engine.regulation.decisions import Branch
+from pbj_rules.engine.regulation.derivations import list_definitions
 from pbj_rules.engine.regulation.flow import in_loop
 from pbj_rules.engine.regulation.known import END
 from pbj_rules.engine.regulation.tables import Row
@@ -190,7 +192,7 @@ class _Search:
         """What of a question was settled before one of its items."""
         if not position:
             return ()
-        return tuple(walk.memory.value(name, asked.visit) for name in asked.decision.fakta)
+        return tuple(asked.get_value(name, walk.memory) for name in asked.facts)
 
     def traced(self, arrival: _Arrival) -> Iterator[Step]:
         """Every set of changes that ends with this one."""
@@ -247,5 +249,6 @@ def _dead(walks: Walks, settings: dict[str, Money]) -> Iterator[tuple[Row, Branc
     possible = Enumeration(walks.regulation)
     for row in walks.rows():
         for branch in (branch for decision in row.keputusan for branch in decision.cabang):
-            if possible.solve((settled(branch.jika, settings),)) is None:
+            definitions = list_definitions(symbols_of(branch.jika), walks.regulation.fakta)
+            if possible.solve_alone([settled(tree, settings) for tree in (branch.jika, *definitions)]) is None:
                 yield row, branch

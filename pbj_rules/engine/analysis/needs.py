@@ -20,6 +20,7 @@ from pbj_rules.engine.evaluation.memory import memory_of
 from pbj_rules.engine.language.tree import Source, Symbol
 from pbj_rules.engine.model import Engine
 from pbj_rules.engine.regulation.flow import find_reachable
+from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.vocabulary import Fact
 from pbj_rules.engine.result import Result
 from pbj_rules.errors import PbjError
@@ -37,7 +38,7 @@ class Needed:
 
     ``wajib``: the case waits for it; else it may be left out. ``sekarang``: the case waits for it now. ``pasti``: no
     way on avoids it. ``menentukan``: it can change what is decided. ``berulang``: it may be asked again, at a further
-    visit. ``atau``: what of the case, given instead, derives it.
+    visit. ``atau``: what of the case, given instead, derives it. ``menyimpulkan``: the derived facts that rest on it.
     """
 
     fakta: Fact
@@ -49,6 +50,7 @@ class Needed:
     menentukan: bool
     berulang: bool
     atau: tuple[str, ...]
+    menyimpulkan: tuple[str, ...] = ()
 
     @classmethod
     def alone(cls, fact: Fact, row: str, visit: int, *, now: bool) -> Needed:
@@ -145,10 +147,11 @@ class _Search:
 
     def note_read_again(self, walk: Walk, asked: Asked) -> None:
         """Notes that a row reads a fact that was missing before it, and whether that decides anything there."""
-        for symbol in asked.decision.fakta if asked.nilai is not None else ():
-            if symbol.source is Source.PACKAGE and symbol in self.askers:
+        for symbol in asked.facts if asked.nilai is not None else ():
+            is_kept = symbol.source is Source.PACKAGE or symbol.name in self.walks.program.shared
+            if is_kept and symbol in self.askers:
                 self.readers.setdefault(symbol, {})[asked.row.id] = None
-                others = (walk.memory.value(one, asked.visit) for one in asked.decision.fakta if one != symbol)
+                others = (asked.get_value(one, walk.memory) for one in asked.facts if one != symbol)
                 values = self.decided.setdefault((asked.decision.id, symbol, tuple(others)), set())
                 values.add(asked.nilai)
                 if len(values) > 1:
@@ -162,7 +165,7 @@ class _Search:
         return Needed(
             fact,
             tuple(dict.fromkeys((*(one.row.id for one in asked.values()), *self.readers.get(symbol, ())))),
-            first.visit,
+            first.get_number(symbol),
             symbol.wajib,
             now,
             now or _END not in self.reached("", without=asked),
@@ -170,6 +173,17 @@ class _Search:
             symbol.source is Source.ANSWER
             and any(on in asked for place in asked for on in self.reached(*self.following[place])),
             self.instead(fact),
+            self.list_conclusions(fact),
+        )
+
+    def list_conclusions(self, fact: Fact) -> tuple[str, ...]:
+        """Return the derived facts of this program that rest on a fact."""
+        regulation = self.walks.regulation
+        derived = {rule.fact.id: rule.fact for rule in self.walks.program.rules if rule.fact is not None}
+        return tuple(
+            name
+            for name, one in derived.items()
+            if any(regulation.get_asked(each.name) is fact for each in _list_inputs(one, regulation))
         )
 
     def turn(self, result: Result) -> Callable[[Needed], tuple[bool, int]]:
@@ -183,8 +197,12 @@ class _Search:
 
     def instead(self, fact: Fact) -> tuple[str, ...]:
         """What the case lacks of all that the fact is derived from."""
-        if fact.turunan is None:
-            return ()
         memory = memory_of(self.walks.base, self.walks.regulation)
-        names = [symbol.name for symbol in fact.needed_to_derive if symbol.name not in memory.constants]
-        return (*names, fact.turunan.collection) if self.walks.base.daftar_hitam is None else tuple(names)
+        inputs = _list_inputs(fact, self.walks.regulation)
+        names = [one.name for one in inputs if one.source is not Source.ANSWER and one.name not in memory.constants]
+        lists = [one.collection for one in fact.lookups if self.walks.base.daftar_hitam is None]
+        return tuple(dict.fromkeys((*names, *lists)))
+
+
+def _list_inputs(fact: Fact, regulation: Regulation) -> list[Symbol]:
+    return [one for one in regulation.with_inputs(fact.needed_to_derive) if one.name in regulation.fakta]

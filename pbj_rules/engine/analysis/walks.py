@@ -6,7 +6,6 @@ The evaluator walks; nothing here decides anything. Two walks that stand before 
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from functools import cached_property
 from typing import Any, Final
@@ -14,14 +13,13 @@ from typing import Any, Final
 from attrs import field, frozen
 
 from pbj_rules.engine.case.model import Case
-from pbj_rules.engine.evaluation.assembling import unanswered
 from pbj_rules.engine.evaluation.memory import Memory, memory_of
 from pbj_rules.engine.evaluation.plain import PlainEvaluator
-from pbj_rules.engine.evaluation.program import FINISHED, Program, RuleKind
+from pbj_rules.engine.evaluation.program import FINISHED, PASSED, Program, RuleKind
 from pbj_rules.engine.evaluation.trace import Trace
 from pbj_rules.engine.language.tree import Source, Symbol, symbols_of
 from pbj_rules.engine.model import Engine
-from pbj_rules.engine.regulation.decisions import Decision
+from pbj_rules.engine.regulation.decisions import CASE_FACTS, Decision
 from pbj_rules.engine.regulation.flow import find_reachable, successors
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Row
@@ -39,6 +37,7 @@ class Asked:
     """A decision of a row at one visit; ``nilai`` is None where the walk waits for what ``kurang`` names.
 
     ``pemanggil``: the row whose call the SOP answers, or nothing. ``rest``: what the rest of the walk depends on.
+    ``facts``: what it reads of the case, also through derived facts. ``numbers``: see `Trace`.
     """
 
     row: Row
@@ -48,10 +47,20 @@ class Asked:
     nilai: str | None
     kurang: tuple[Symbol, ...]
     rest: tuple[Any, ...]
+    facts: tuple[Symbol, ...]
+    numbers: Mapping[str, int] = field(eq=False)
+
+    def get_number(self, name: Symbol) -> int:
+        """Return which answer to a fact, from 1, is read here."""
+        return self.numbers.get(name.name, self.visit)
+
+    def get_value(self, name: Symbol, memory: Memory) -> Any:
+        """Return the value that is read here, or None."""
+        return memory.value(name, self.get_number(name))
 
     def open_facts(self, memory: Memory) -> tuple[Symbol, ...]:
         """The facts that may be left out here, and are."""
-        return tuple(name for name in self.decision.fakta if not name.wajib and memory.value(name, self.visit) is None)
+        return tuple(name for name in self.facts if not name.wajib and self.get_value(name, memory) is None)
 
 
 @frozen
@@ -91,6 +100,10 @@ class Walks:
         for sop in self.program.sops:
             yield from sop.baris.values()
 
+    def list_decisions(self, row: Row) -> list[Decision]:
+        """Return the decisions of a row, and its gates."""
+        return self._decisions.get(row.id, [])
+
     def walk(self, case: Case) -> Walk:
         """The walk of the case. Raises EvaluationError where the rules contradict themselves."""
         memory = memory_of(case, self.regulation)
@@ -102,8 +115,8 @@ class Walks:
         """What the rest of a walk which stands at the row may read, but for answers that serve one decision alone."""
         if (row.id, caller) not in self._ahead:
             rows = map(self.regulation.row, self.reached(row, caller))
-            names = (name for one in rows for item in one.keputusan for name in names_read(self.regulation, item))
-            known = {name.name for name in names if name.source in _PERSONAL or name.name in self._shared}
+            names = (name for one in rows for item in self.list_decisions(one) for name in self._read[item])
+            known = {name.name for name in names if name.source in _PERSONAL or name.name in self.program.shared}
             self._ahead[row.id, caller] = tuple(sorted(known))
         return self._ahead[row.id, caller]
 
@@ -124,67 +137,76 @@ class Walks:
         visits: dict[str, int] = {}
         decided: dict[str, str] = {}
 
-        def describe_rest(row: Row, decision: Decision) -> tuple[Any, ...]:
+        latest: Mapping[str, int] = {}
+
+        def list_unused(name: str) -> tuple[Any, ...]:
+            return case.fakta.get(name, ())[latest.get(name, 1) - 1 :]
+
+        def describe(stage: str, visit: int, value: str | None, missing: tuple[Symbol, ...]) -> Asked:
+            nonlocal latest
+            row, decision = self.program.get_row(stage), self.program.decision_at[stage]
+            visits[row.id], latest = visit, trace.numbers.get((stage, visit), latest)
             used = {name: min(visit, self._given[name] + (name == row.id)) for name, visit in visits.items()}
-            return (
+            rest = (
                 decision.id,
                 row.id,
                 caller,
                 status,
                 tuple((name, visit) for name, visit in sorted(used.items()) if self._given[name]),
                 tuple((name, value) for name, value in sorted(decided.items()) if name in self._named),
-                tuple((name, memory.constants.get(name), case.fakta.get(name)) for name in self.ahead(row, caller)),
+                tuple((name, memory.constants.get(name), list_unused(name)) for name in self.ahead(row, caller)),
                 None if case.daftar_hitam is self.base.daftar_hitam else _frozen(case.daftar_hitam),
             )
+            return Asked(row, decision, visit, caller, value, missing, rest, self._facts[decision], latest)
 
         for firing in trace.firings:
             rule = firing.rule
             if rule.branch is not None and rule.decision is not None:
-                visits[rule.row.id] = firing.visit
-                rest = describe_rest(rule.row, rule.decision)
-                yield Asked(rule.row, rule.decision, firing.visit, caller, rule.branch.nilai, (), rest)
+                yield describe(str(rule.stage), firing.visit, rule.branch.nilai, ())
                 decided[rule.decision.id] = rule.branch.nilai
+            elif rule.asks:
+                yield describe(str(rule.stage), firing.visit, PASSED, ())
             if rule.kind is RuleKind.CALL:
                 caller = rule.caller
             elif rule.kind in (RuleKind.RETURN, RuleKind.ABORT):
                 caller = ""
             status = rule.status or status
-        decision = self.program.decision_at.get(trace.stage)
-        if decision is not None:
-            row = self.regulation.row(trace.stage.partition(":")[2].partition("#")[0])
-            visits[row.id] = trace.visit
-            rest = describe_rest(row, decision)
-            missing = unanswered(self.program, memory, trace)
-            yield Asked(row, decision, trace.visit, caller, None, missing, rest)
+        if trace.stage in self.program.decision_at:
+            yield describe(trace.stage, trace.visit, None, trace.awaited)
+
+    @cached_property
+    def _decisions(self) -> dict[str, list[Decision]]:
+        by_row: dict[str, list[Decision]] = {}
+        for stage, decision in self.program.decision_at.items():
+            by_row.setdefault(self.program.get_row(stage).id, []).append(decision)
+        return by_row
+
+    @cached_property
+    def _read(self) -> dict[Decision, tuple[Symbol, ...]]:
+        return {decision: names_read(self.regulation, decision) for decision in self.program.decision_at.values()}
+
+    @cached_property
+    def _facts(self) -> dict[Decision, tuple[Symbol, ...]]:
+        return {one: tuple(name for name in names if name.source in CASE_FACTS) for one, names in self._read.items()}
 
     @cached_property
     def _given(self) -> dict[str, int]:
-        asked = {row.id: [name.name for one in row.keputusan for name in one.fakta] for row in self.rows()}
+        asked = {row: [name.name for one in own for name in self._facts[one]] for row, own in self._decisions.items()}
         return {row: max((len(self.base.fakta.get(name, ())) for name in asked[row]), default=0) for row in asked}
 
     @cached_property
-    def _shared(self) -> set[str]:
-        """Answers that serve more than one decision, so that what was said at one is known at the other."""
-        asked = (name for row in self.rows() for decision in row.keputusan for name in decision.fakta)
-        counts = Counter(name.name for name in asked if name.source is Source.ANSWER)
-        return {name for name, count in counts.items() if count > 1}
-
-    @cached_property
     def _named(self) -> set[str]:
-        steering = [rule for rule in self.program.rules if rule.kind in (RuleKind.DECIDE, RuleKind.CALL)]
+        steering = [one for one in self.program.rules if one.kind in (RuleKind.DERIVE, RuleKind.DECIDE, RuleKind.CALL)]
         names = (name for rule in steering for name in rule.names if name.source is Source.DECISION)
         return {name.name.removeprefix("keputusan.") for name in names}
 
 
 def names_read(regulation: Regulation, decision: Decision) -> tuple[Symbol, ...]:
-    """The names on which the value of a decision may rest, settings and other decisions aside."""
-    found: dict[Symbol, None] = {}
-    for name in decision.fakta:
-        fact = regulation.fakta[name.name]
-        found.update(dict.fromkeys((*fact.needed_to_derive, name)))
-    for branch in decision.cabang:
-        found.update(dict.fromkeys(symbols_of(branch.jika)))
-    return tuple(name for name in found if name.source in (*_PERSONAL, Source.ANSWER))
+    """The names on which the value of a decision may rest, but for settings, decisions, and facts that follow."""
+    own = (*decision.fakta, *(name for branch in decision.cabang for name in symbols_of(branch.jika)))
+    names = (name for name in regulation.with_inputs(own) if name.source in (*_PERSONAL, Source.ANSWER))
+    facts = ((name, regulation.fakta[name.name]) for name in names)
+    return tuple(name for name, fact in facts if fact.condition is None or fact.lookups)
 
 
 def _frozen(entries: Iterable[Mapping[str, Any]] | None) -> tuple[Any, ...] | None:

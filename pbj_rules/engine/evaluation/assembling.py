@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from functools import lru_cache
 from itertools import accumulate, count
-from typing import Any
 
 from attrs import evolve
 
@@ -23,7 +22,7 @@ from pbj_rules.errors import EvaluationError
 from pbj_rules.runtime.records import frozen
 from pbj_rules.version import VERSION
 
-__all__ = ["assemble", "awaited", "passed_over", "unanswered"]
+__all__ = ["assemble", "awaited", "passed_over"]
 
 
 def assemble(
@@ -52,7 +51,8 @@ def assemble(
         jejak=tuple([step for leg in told for step in leg.steps]),
         peringatan=(
             *warnings,
-            *_left_over(regulation, case, [name for leg in told for name in leg.asked], finished),
+            *_left_over(regulation, case, [name for leg in told for name in leg.asked], trace, finished),
+            *_overruled([firing for leg in told for firing in leg.derived], memory, trace),
             *_early_end(case, decisions),
             *(_blacklist_warnings(regulation, case, told, questions) if has_list else ()),
         ),
@@ -60,52 +60,30 @@ def assemble(
     )
 
 
-def awaited(program: Program, memory: Memory, trace: Trace) -> tuple[Question, ...]:
+def awaited(program: Program, _memory: Memory, trace: Trace) -> tuple[Question, ...]:
     """What a walk that has not come to its end waits for. Raises EvaluationError where all is answered."""
     if trace.stage == f"akhir:{program.start.id}":
         return ()
-    missing = unanswered(program, memory, trace)
     row = trace.stage.partition(":")[2].partition("#")[0]
-    if not missing:
+    if not trace.awaited:
         raise EvaluationError(f"tidak ada cabang yang berlaku di baris {row}: lengkapi kondisi cabang-cabangnya")
-    return tuple(Question.of(program.regulation.fakta[symbol.name], row, trace.visit) for symbol in missing)
+    return tuple(
+        Question.of(program.regulation.fakta[one.name], row, trace.get_number(trace.stage, trace.visit, one.name))
+        for one in trace.awaited
+    )
 
 
 def passed_over(program: Program, memory: Memory, trace: Trace) -> tuple[Question, ...]:
     """What the decisions so far could have read and went on without: optional facts, each at its next visit."""
-    reached = [
-        (one.rule.decision, one.rule.row.id, one.visit) for one in trace.firings if one.rule.decision is not None
-    ]
-    if (waiting := program.decision_at.get(trace.stage)) is not None:
-        reached.append((waiting, trace.stage.partition(":")[2].partition("#")[0], trace.visit))
-    found = {
-        symbol: Question.of(program.regulation.fakta[symbol.name], row, visit)
-        for decision, row, visit in reached
-        for symbol in decision.fakta
-        if not symbol.wajib and visit == len(memory.answers.get(symbol.name, ())) + 1
-    }
+    reached = [(str(one.rule.stage), one.visit) for one in trace.firings if one.rule.asks]
+    found: dict[Symbol, Question] = {}
+    for stage, visit in (*reached, (trace.stage, trace.visit)):
+        for symbol in program.list_answers(program.decision_at[stage]) if stage in program.decision_at else ():
+            number = trace.get_number(stage, visit, symbol.name)
+            if not symbol.wajib and number == len(memory.answers.get(symbol.name, ())) + 1:
+                fact = program.regulation.fakta[symbol.name]
+                found.setdefault(symbol, Question.of(fact, program.get_row(stage).id, number))
     return tuple(found.values())
-
-
-def unanswered(program: Program, memory: Memory, trace: Trace) -> tuple[Symbol, ...]:
-    """The facts for which the decision that the walk stopped at has no answer."""
-    decision = program.decision_at.get(trace.stage)
-    if trace.awaited or decision is None:
-        return trace.awaited
-    missing = dict.fromkeys(
-        program.regulation.get_asked(symbol.name).symbol
-        for symbol in decision.fakta
-        if symbol.wajib
-        and not _answers(symbol, memory.value(symbol, trace.visit))
-        and not memory.decides(program.regulation.fakta[symbol.name])
-    )
-    return tuple(one for one in missing if one.name not in decision.tanya_bila_perlu) or tuple(missing)
-
-
-def _answers(symbol: Symbol, value: Any) -> bool:
-    """Whether a value answers the question of this law; a case of another law may choose a word that only that has."""
-    words = symbol.type.values
-    return value is not None and (not words or {*((value,) if isinstance(value, str) else value)} <= {*words})
 
 
 # What follows is the same for every case in which rules fired for the same reasons, so it is made once.
@@ -115,7 +93,7 @@ def _answers(symbol: Symbol, value: Any) -> bool:
 class _Told:
     """What results say of a leg: the rows arrived at, its decisions, papers and steps.
 
-    ``asked``: the facts that its decisions read, one as often as they do.
+    ``asked``: the facts that its decisions read, one as often as they do. ``derived``: the firings that infer a fact.
     """
 
     rows: tuple[str, ...]
@@ -123,6 +101,7 @@ class _Told:
     papers: tuple[Dokumen, ...]
     steps: tuple[Jejak, ...]
     asked: tuple[str, ...]
+    derived: tuple[Firing, ...]
 
 
 @lru_cache(PARTS_KEPT)
@@ -134,7 +113,8 @@ def _told(regulation: Regulation, templates: frozenset[str], settings: frozenset
         tuple(_decision(regulation, firing, not settings.isdisjoint(firing.premises)) for firing in decided),
         tuple(_document(regulation, firing, templates) for firing in leg if firing.rule.document is not None),
         tuple(map(_step, count(start), leg)),
-        tuple(symbol.name for firing in decided if firing.rule.decision for symbol in firing.rule.decision.fakta),
+        tuple(symbol.name for firing in leg for symbol in firing.rule.asks),
+        tuple(firing for firing in leg if firing.rule.fact is not None),
     )
 
 
@@ -216,16 +196,31 @@ def _step(number: int, firing: Firing) -> Jejak:
     return Jejak(number, rule.kind.value, rule.id, rule.row.id, firing.visit, premises, conclusions, rule.row.anomali)
 
 
-def _left_over(regulation: Regulation, case: Case, asked: list[str], finished: bool) -> Iterator[str]:
+def _left_over(regulation: Regulation, case: Case, asked: list[str], trace: Trace, finished: bool) -> Iterator[str]:
     """Answers of which there are more than visits, or that were never asked for."""
     asked += [point.peralihan.fakta for point in regulation.pengecualian.values() if point.peralihan]
+    latest = next(reversed([*trace.numbers.values()]), {})
     for name, answers in case.fakta.items():
-        left = len(answers) - asked.count(name)
+        left = len(answers) - min(asked.count(name), latest.get(name, len(answers)))
         if left > 0 and name in regulation.fakta:  # else only another law asks for it
             rows = regulation.fakta[name].baris
             why = "kasus selesai tanpa menanyakannya lagi" if finished else "kasus menunggu sebelum menanyakannya"
             place = f" ({', '.join(rows)}): {why}" if rows else f": {regulation.id} tidak menanyakannya"
             yield f"{left} jawaban `{name}` tidak terpakai{place}"
+
+
+def _overruled(derived: Iterable[Firing], memory: Memory, trace: Trace) -> Iterable[str]:
+    """Answers to a derived fact that say the opposite of its condition."""
+    warnings = {}
+    for firing in derived:
+        for name, truth in firing.results.items():
+            number = trace.get_number(str(firing.rule.stage), firing.visit, name)
+            if (not truth) in memory.answers.get(name, ())[number - 1 : number]:
+                warnings[name] = (
+                    f"jawaban `{name}` tidak dipakai: aturan menyimpulkan `{'ya' if truth else 'tidak'}` di "
+                    f"{firing.rule.row.id}; hapus jawaban itu, atau perbaiki fakta yang mendasarinya"
+                )
+    return warnings.values()
 
 
 def _blacklist_warnings(

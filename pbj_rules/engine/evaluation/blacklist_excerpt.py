@@ -26,7 +26,7 @@ __all__ = ["attach_excerpt", "derived_facts", "protect_answer"]
 
 def derived_facts(regulation: Regulation, sop: str) -> list[str]:
     """The facts that the rows of an SOP may derive from the blacklist."""
-    derived = (fact for fact in regulation.fakta.values() if fact.turunan is not None)
+    derived = (fact for fact in regulation.fakta.values() if fact.lookups)
     return [fact.id for fact in derived if any(row.startswith(f"{sop}/") for row in fact.baris)]
 
 

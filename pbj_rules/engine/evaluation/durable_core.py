@@ -4,12 +4,11 @@ The library's own front (``durable.lang``, ``Host``) starts threads and crashes 
 core is sound within the subset that this module admits, and nothing outside the subset passes:
 
 - a rule is a list of patterns, each for one constant fact type ``t``, with comparisons of one property to
-  a constant or to a property of an earlier pattern; no ``$or``, no arithmetic, no ``count`` or ``cap``;
+  a constant or to a property of the same or an earlier pattern; no ``$or``, no arithmetic, no ``count`` or ``cap``;
 - a fact is flat: text of bounded length, whole numbers that fit 63 bits, true or false; it has every property
   that a rule tests, of one sort with all that the property is compared to; only whole numbers are ordered;
 - a fact type that some pattern denies is told before the first token, never after it (no truth maintenance);
-- a rule set holds one session at a time, with a fixed session id, begun by a rule that always fires and deleted at
-  the end.
+- a rule set holds one session at a time, with a fixed session id, deleted at the end, and only after a rule has fired.
 
 There is no lock: a thread takes a rule set that nobody uses, or makes one, and gives it back when all went well. So an
 evaluation may be interrupted anywhere, and a process may be forked while others evaluate; what they held is let go.
@@ -33,16 +32,17 @@ from pbj_rules.errors import PbjError
 from pbj_rules.runtime.records import frozen
 
 __all__ = [
-    "MATCHES_KEPT", "MAX_TEXT", "Comparison", "CoreError", "EncodedFact", "Fact", "Match", "Pattern", "Production",
+    "MAX_RULES_A_TYPE", "MAX_TEXT", "Comparison", "CoreError", "EncodedFact", "Fact", "Pattern", "Production",
     "Reference", "RuleBase", "encode_fact",
 ]  # fmt: skip
 
 Fact: TypeAlias = "Mapping[str, bool | int | str]"
 
 MAX_TEXT: Final = 4_000  # characters; the core's 16-bit lengths wrap at 65,535 bytes
-_MAX_RULES_A_TYPE: Final = 60  # one fact may start at most 64 matches
+MAX_RULES_A_TYPE: Final = 60  # one fact may start at most 64 matches
 _MAX_TYPES: Final = 480  # 512 tests under one node hang the compiler
 _MAX_PATTERNS: Final = 15
+_MAX_TESTS: Final = 30  # of one pattern: the core keeps the joins in an array of 32
 _MAX_NUMBER: Final = 2**62
 _SORTS: Final = frozenset({bool, int, str})
 _SIGNS: Final = {"=": "", "!=": "$neq", "<": "$lt", "<=": "$lte", ">": "$gt", ">=": "$gte"}
@@ -56,11 +56,9 @@ _BOOT: Final = "_boot"
 _BOOT_FACT: Final = json.dumps({"t": _BOOT, "sid": _SESSION, "id": "0"})
 _ALREADY_TOLD: Final = 2
 _FACTS_KEPT: Final = 4_000
-MATCHES_KEPT: Final = 1_000
 _NAMES: Final = count(1)
 # The core compares byte by byte, so rules and facts must escape alike.
 _json: Final = json.JSONEncoder(ensure_ascii=False, separators=(",", ":")).encode
-_parsed: Final = json.JSONDecoder().raw_decode
 
 
 class CoreError(PbjError, ValueError):
@@ -69,7 +67,7 @@ class CoreError(PbjError, ValueError):
 
 @frozen(eq=False)
 class Reference:
-    """A property of the fact that an earlier pattern matched."""
+    """A property of the fact that this or an earlier pattern matched."""
 
     alias: str
     name: str
@@ -101,12 +99,6 @@ class Production:
     name: str
     priority: int
     patterns: tuple[Pattern, ...]
-
-
-class Match(dict[str, Fact]):
-    """The facts that a production matched, by alias. It is shared between sessions, so it must not be changed."""
-
-    __hash__ = object.__hash__  # type: ignore[assignment]
 
 
 # A validated fact: its type, the sort of each property, and its JSON up to the value of its id.
@@ -184,13 +176,16 @@ class _RuleSet:
         self.vocabulary, self.sorts = vocabulary, dict(vocabulary.sorts)
         self.validated: dict[str, Mapping[str, type]] = {}
         self.told = self.offset = 0
+        self.has_fired = False
 
-    def begin(self) -> None:
-        """A session that never fired must not be deleted: fire one rule first."""
-        self.told, (_, self.offset) = 0, core.assert_fact(self.handle, _BOOT_FACT)
-        started = core.start_action_for_state(self.handle, self.offset)
-        if not started or core.complete_and_start_action(self.handle, self.offset):
-            raise CoreError("the session did not begin")
+    def end(self) -> None:
+        """Delete the session. That frees its last action, so the core crashes unless one has started."""
+        if not self.has_fired:
+            _, self.offset = core.assert_fact(self.handle, _BOOT_FACT)
+            if not core.start_action_for_state(self.handle, self.offset):
+                raise CoreError("the session did not begin")
+        core.delete_state(self.handle, _SESSION)
+        self.told, self.has_fired = 0, False
 
     def tell(self, facts: _Facts, too_late: Container[str] = ()) -> None:
         for fact in facts:
@@ -207,14 +202,13 @@ class _RuleSet:
             if code == _ALREADY_TOLD:
                 raise CoreError(f"the core took fact {self.told} for an earlier one")
 
-    def fire(self, conclude: Callable[[str, Match], _Facts], max_firings: int) -> bool:
-        started = core.start_action_for_state(self.handle, self.offset)
-        message = started[1] if started else None
+    def fire(self, conclude: Callable[[str], _Facts], max_firings: int) -> bool:
+        started = core.start_action_for_state(self.handle, self.offset) if self.told else None
+        message, self.has_fired = started and started[1], bool(started)
         for _ in range(max_firings):
             if not message:
                 return True
-            name, matched = _parse_match(message)
-            if facts := conclude(name, matched):
+            if facts := conclude(message.split('"', 2)[1]):  # `{"NAME": the facts that it matched}`
                 self.tell(facts, self.vocabulary.denied)
             message = core.complete_and_start_action(self.handle, self.offset)
         return False
@@ -236,40 +230,33 @@ class RuleBase:
         _check_types(self.productions)
         rules: dict[str, Any] = {"_boot": {"all": [{"b": {"t": _BOOT}}]}}
         for production in self.productions:
-            if production.name in rules:
-                raise CoreError(f"rule {production.name} is defined twice")
+            if production.name in rules or not _ALIAS.fullmatch(production.name):
+                raise CoreError(f"rule {production.name} is defined twice, or its name is not plain")
             rules[production.name] = {"pri": production.priority, "all": _patterns_json(production)}
         object.__setattr__(self, "_vocabulary", _Vocabulary.of(self.productions))
+        if any(len(names) >= _MAX_PROPERTIES for names in self._vocabulary.tested.values()):
+            raise CoreError(f"rules test more than the {_MAX_PROPERTIES} properties that a fact may have")
         object.__setattr__(self, "_rules", _json(rules))
         object.__setattr__(self, "_idle", [_RuleSet(self._rules, self._vocabulary)])
 
-    def run(
-        self, base: _Facts, token: Fact | EncodedFact, conclude: Callable[[str, Match], _Facts], max_firings: int
-    ) -> bool:
-        """Tells the base facts and the token, then fires until no rule can.
+    def run(self, base: _Facts, tokens: _Facts, conclude: Callable[[str], _Facts], max_firings: int) -> bool:
+        """Tells the base facts and the tokens, then fires until no rule can.
 
-        ``conclude`` gets the rule's name and the facts that its patterns matched, by alias, and returns the
-        facts to tell next. Returns False if ``max_firings`` was reached.
+        ``conclude`` gets the rule's name, and returns the facts to tell next. Returns False if ``max_firings`` was
+        reached.
         """
         try:
             rule_set = self._idle.pop()
         except IndexError:
             rule_set = _RuleSet(self._rules, self._vocabulary)
-        rule_set.begin()
         try:
             rule_set.tell(base)
-            rule_set.tell([token], self._vocabulary.denied)
+            rule_set.tell(tokens, self._vocabulary.denied)
             finished = rule_set.fire(conclude, max_firings)
         finally:
-            core.delete_state(rule_set.handle, _SESSION)
+            rule_set.end()
         self._idle.append(rule_set)
         return finished
-
-
-@lru_cache(MATCHES_KEPT)
-def _parse_match(message: str) -> tuple[str, Match]:
-    ((name, matched),) = _parsed(message)[0].items()
-    return name, Match(matched)
 
 
 @lru_cache(_FACTS_KEPT, typed=True)  # most facts are told of many cases; `1` is not `True`
@@ -305,8 +292,8 @@ def _encode_mapping(fact: Fact) -> EncodedFact:
 def _check_types(productions: Sequence[Production]) -> None:
     uses = Counter(kind for production in productions for kind in {pattern.type for pattern in production.patterns})
     for kind, number in uses.items():
-        if number > _MAX_RULES_A_TYPE:
-            raise CoreError(f"{number} rules look at facts of type {kind}; at most {_MAX_RULES_A_TYPE} may")
+        if number > MAX_RULES_A_TYPE:
+            raise CoreError(f"{number} rules look at facts of type {kind}; at most {MAX_RULES_A_TYPE} may")
     if len(uses) > _MAX_TYPES:
         raise CoreError(f"{len(uses)} types of facts; at most {_MAX_TYPES} are safe")
 
@@ -330,14 +317,18 @@ def _patterns_json(production: Production) -> list[dict[str, Any]]:
 def _pattern_json(pattern: Pattern, seen: set[str]) -> dict[str, Any]:
     tests: list[dict[str, Any]] = [{"t": pattern.type}]
     joined: Reference | None = None
+    if len(pattern.tests) > _MAX_TESTS:
+        raise CoreError(f"pattern {pattern.alias} has more than {_MAX_TESTS} tests")
     for test in pattern.tests:
         if not _PROPERTY.fullmatch(test.name) or test.name in _OWN_PROPERTIES:
             raise CoreError(f"property {test.name!r} cannot be tested")
         operand: Any = test.operand
         if isinstance(operand, Reference):
-            if operand.alias not in seen or operand.name in _OWN_PROPERTIES:
+            if operand.alias not in (*seen, pattern.alias) or operand.name in _OWN_PROPERTIES:
                 raise CoreError(f"{operand.alias}.{operand.name} is not matched before {pattern.alias}")
-            joined, operand = operand, {operand.alias: operand.name}
+            is_own = operand.alias == pattern.alias
+            joined = joined if is_own else operand
+            operand = {"$m" if is_own else operand.alias: operand.name}
         else:
             _encode_mapping({"t": pattern.type, test.name: operand})
         comparison = {test.name: operand}

@@ -17,22 +17,36 @@ akhir     the SOP is over; a called one hands the token back to its caller
 from __future__ import annotations
 
 import enum
-from collections.abc import Iterator
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
 from weakref import WeakValueDictionary
 
-from attrs import field
+from attrs import evolve, field
 
 from pbj_rules.engine.language.tree import Condition, Not, Source, Symbol, symbols_of
-from pbj_rules.engine.regulation.decisions import Branch, Decision
+from pbj_rules.engine.regulation.citations import Citation
+from pbj_rules.engine.regulation.decisions import CASE_FACTS, Branch, Decision
+from pbj_rules.engine.regulation.derivations import list_derived
 from pbj_rules.engine.regulation.known import END
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Call, Row, RowDocument, Sop
 from pbj_rules.engine.regulation.vocabulary import Fact
 from pbj_rules.runtime.records import frozen
 
-__all__ = ["FINISHED", "Program", "Rule", "RuleKind", "arrival", "find_regulation", "program_for", "stage_after"]
+__all__ = [
+    "FINISHED",
+    "PASSED",
+    "Program",
+    "Rule",
+    "RuleKind",
+    "arrival",
+    "find_regulation",
+    "program_for",
+    "stage_after",
+]
 
 FINISHED = "selesai"
+PASSED = "diperiksa"  # the one value of a gate
 
 
 class RuleKind(enum.Enum):
@@ -78,7 +92,8 @@ class Rule:
 
     ``needs``: the names that must have a value before the rule can fire. ``target``: the stage that the
     token moves to (None: it stays, or goes where the branch that fired said). ``caller``: for RETURN and
-    ABORT, the call that ended; for CALL, the call that begins.
+    ABORT, the call that ended; for CALL, the call that begins. ``asks``: for the rule that takes the token past a
+    decision or a gate, the facts that this read, with their inputs.
     """
 
     id: str
@@ -95,52 +110,49 @@ class Rule:
     document: RowDocument | None = None
     fact: Fact | None = None
     call: Call | None = None
+    asks: tuple[Symbol, ...] = ()
 
     @property
     def names(self) -> tuple[Symbol, ...]:
         """Every name that the rule reads, but for the columns of an element."""
-        return tuple(symbol for symbol in self._read() if symbol.source is not Source.ELEMENT)
-
-    @property
-    def columns(self) -> tuple[str, ...]:
-        """The columns of elements that the rule reads."""
-        return tuple(symbol.name.partition(".")[2] for symbol in self._read() if symbol.source is Source.ELEMENT)
-
-    def _read(self) -> tuple[Symbol, ...]:
         terms = self.branch.hasil.values() if self.branch is not None else ()
         trees = (*((self.condition,) if self.condition is not None else ()), *terms)
-        return tuple(dict.fromkeys((*self.needs, *(symbol for tree in trees for symbol in symbols_of(tree)))))
+        read = (symbol for tree in trees for symbol in symbols_of(tree) if symbol.source is not Source.ELEMENT)
+        return tuple(dict.fromkeys((*self.needs, *read)))
 
 
 @frozen(eq=False)
 class Program:
-    """The rules of every walk that starts at ``start``, and the facts that can be asked for on it."""
+    """The rules of every walk that starts at ``start``, and the facts that can be asked for on it.
+
+    ``decision_at``: by stage, each decision and each gate. A gate stands for the papers or the call of a stage whose
+    conditions read a fact that may be unknown: the walk waits there as at a decision, but no result lists it.
+    ``shared``: the answers that more than one of them reads.
+    """
 
     regulation: Regulation
     start: Sop
     sops: tuple[Sop, ...]
     rules: tuple[Rule, ...]
+    decision_at: Mapping[str, Decision] = field(repr=False)
     rules_at: dict[str, tuple[Rule, ...]] = field(init=False, repr=False)
-    decision_at: dict[str, Decision] = field(init=False, repr=False)
-    symbols: tuple[Symbol, ...] = field(init=False, repr=False)
-    collections: dict[str, tuple[str, ...]] = field(init=False, repr=False)
+    shared: frozenset[str] = field(init=False, repr=False)
 
     def __attrs_post_init__(self) -> None:
         at: dict[str, list[Rule]] = {}
         for rule in self.rules:
             at.setdefault(str(rule.stage), []).append(rule)
         object.__setattr__(self, "rules_at", {stage: tuple(rules) for stage, rules in at.items()})
-        object.__setattr__(
-            self, "decision_at", {str(rule.stage): rule.decision for rule in self.rules if rule.decision}
-        )
-        object.__setattr__(
-            self, "symbols", tuple(dict.fromkeys(symbol for rule in self.rules for symbol in rule.names))
-        )
-        columns: dict[str, dict[str, None]] = {}
-        for rule in self.rules:
-            if rule.fact is not None and rule.fact.turunan is not None:
-                columns.setdefault(rule.fact.turunan.collection, {}).update(dict.fromkeys(rule.columns))
-        object.__setattr__(self, "collections", {name: tuple(used) for name, used in columns.items()})
+        readers = Counter(one.name for decision in self.decision_at.values() for one in self.list_answers(decision))
+        object.__setattr__(self, "shared", frozenset(name for name, count in readers.items() if count > 1))
+
+    def list_answers(self, decision: Decision) -> tuple[Symbol, ...]:
+        """Return the answers that a decision reads, also through derived facts."""
+        return tuple(one for one in self.regulation.with_inputs(decision.fakta) if one.source is Source.ANSWER)
+
+    def get_row(self, stage: str) -> Row:
+        """Return the row of a stage."""
+        return self.rules_at[stage][0].row
 
 
 _IN_USE: WeakValueDictionary[int, Regulation] = WeakValueDictionary()  # evaluation never reads it
@@ -157,8 +169,48 @@ def program_for(regulation: Regulation, sop_id: str) -> Program:
     start = regulation.sop[sop_id]
     called = [call.sop for row in start.baris.values() for call in row.panggil]
     sops = (start, *(regulation.sop[name] for name in dict.fromkeys(called)))
-    rules = tuple(rule for sop in sops for row in sop.baris.values() for rule in _row_rules(regulation, sop, row))
-    return Program(regulation, start, sops, rules)
+    stages: dict[Stage, list[Rule]] = {}
+    for rule in (rule for sop in sops for row in sop.baris.values() for rule in _row_rules(regulation, sop, row)):
+        stages.setdefault(rule.stage, []).append(rule)
+    rules: list[Rule] = []
+    decision_at: dict[str, Decision] = {}
+    for stage, own in stages.items():
+        rules += _derivation_rules(regulation, own)
+        if (decision := own[0].decision or _find_gate(regulation, own)) is None:
+            rules += own
+            continue
+        decision_at[str(stage)] = decision
+        asks = tuple(one for one in regulation.with_inputs(decision.fakta) if one.source in CASE_FACTS)
+        required = tuple(one for one in decision.fakta if one.wajib)
+        rules += (
+            evolve(rule, needs=rule.needs if rule.decision else required, asks=() if rule.document else asks)
+            for rule in own
+        )
+    return Program(regulation, start, sops, tuple(rules), decision_at)
+
+
+def _derivation_rules(regulation: Regulation, rules: Sequence[Rule]) -> Iterator[Rule]:
+    """A stage derives the facts that it reads itself, so that they follow the latest answers and decisions."""
+    stage, row = rules[0].stage, rules[0].row
+    for fact in list_derived((one for rule in rules for one in rule.names), regulation.fakta):
+        assert fact.condition is not None
+        for suffix, condition in (("ya", fact.condition), ("tidak", Not(fact.condition))):
+            name = f"{row.id}:turunan:{fact.id}:{suffix}"
+            yield Rule(name, RuleKind.DERIVE, stage, row, condition, fact.needed_to_derive, fact=fact)
+
+
+def _find_gate(regulation: Regulation, rules: Sequence[Rule]) -> Decision | None:
+    row = rules[0].row
+    if not any(regulation.may_lack(row, rule.condition) for rule in rules):
+        return None
+    subjects = [regulation.dokumen[rule.document.id].judul for rule in rules if rule.document and rule.condition]
+    subjects += [regulation.sop[rule.call.sop].judul for rule in rules if rule.call]
+    branches = tuple(
+        Branch(aturan=rule.id, nilai=PASSED, jika=rule.condition, lanjut="", citation=Citation(kutipan=""), teks="")
+        for rule in rules
+        if rule.condition is not None
+    )
+    return Decision(id=str(rules[0].stage), judul=f"Syarat {', '.join(dict.fromkeys(subjects))}", cabang=branches)
 
 
 def _row_rules(regulation: Regulation, sop: Sop, row: Row) -> Iterator[Rule]:
@@ -166,7 +218,7 @@ def _row_rules(regulation: Regulation, sop: Sop, row: Row) -> Iterator[Rule]:
     if row.keputusan:
         stages = [arrived, *(Stage("tahap", row.id, n) for n in range(1, len(row.keputusan))), done]
         for number, decision in enumerate(row.keputusan):
-            yield from _decision_rules(regulation, row, decision, stages[number], stages[number + 1])
+            yield from _decision_rules(row, decision, stages[number], stages[number + 1])
     elif row.panggil:
         stages = [arrived, *(Stage("tahap", row.id, n) for n in range(1, len(row.panggil))), done]
         for number, call in enumerate(row.panggil):
@@ -182,16 +234,8 @@ def _row_rules(regulation: Regulation, sop: Sop, row: Row) -> Iterator[Rule]:
         yield Rule(f"{row.id}:akhir", RuleKind.END, done, row, target=Stage("akhir", sop.id), status=row.status)
 
 
-def _decision_rules(
-    regulation: Regulation, row: Row, decision: Decision, at: Stage, following: Stage
-) -> Iterator[Rule]:
+def _decision_rules(row: Row, decision: Decision, at: Stage, following: Stage) -> Iterator[Rule]:
     needs = tuple(symbol for symbol in decision.fakta if symbol.wajib)
-    for symbol in needs:
-        fact = regulation.fakta.get(symbol.name)
-        if fact is not None and fact.turunan is not None:
-            for suffix, condition in (("ya", fact.turunan), ("tidak", Not(fact.turunan))):
-                name = f"{row.id}:turunan:{fact.id}:{suffix}"
-                yield Rule(name, RuleKind.DERIVE, at, row, condition, fact.needed_to_derive, fact=fact)
     for branch in decision.cabang:
         yield Rule(
             branch.aturan,

@@ -2,16 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from datetime import date
-from functools import lru_cache
 from itertools import chain
 from typing import Any, Protocol, TypeAlias
 
+from attrs import field
+
 from pbj_rules.engine.evaluation.memory import Memory
 from pbj_rules.engine.evaluation.program import FINISHED, Program, Rule, RuleKind
-from pbj_rules.engine.language.normal import Alternative
-from pbj_rules.engine.language.tree import Source, Symbol, symbols_of
+from pbj_rules.engine.language.tree import Symbol
 from pbj_rules.errors import EvaluationError
 from pbj_rules.runtime.records import cached_property, frozen
 
@@ -23,11 +23,8 @@ __all__ = [
     "Firing",
     "Leg",
     "Trace",
-    "fired",
     "looping",
     "overlap",
-    "premise_names",
-    "premises_of",
     "said",
     "waiting",
 ]
@@ -38,7 +35,6 @@ PROGRAMS_KEPT = 256  # compiled, of each evaluator: those of some twenty regulat
 
 
 Leg: TypeAlias = "tuple[Firing, ...]"
-_Items: TypeAlias = "tuple[tuple[str, Any], ...]"
 
 
 @frozen(eq=False)
@@ -47,7 +43,7 @@ class Firing:
 
     ``visit``: how often the token has been at the row (from 1). ``premises``: the values of the names that
     the conclusion rests on. ``results``: computed values. ``matches``: for a derived fact, the numbers
-    (from 1) of the elements that made it true.
+    (from 1) of the elements that matched.
     """
 
     rule: Rule
@@ -60,21 +56,9 @@ class Firing:
     def said(self) -> tuple[Mapping[str, Any], Mapping[str, Any]]:
         """What it rests on and what it concludes, as the result has them; made once where cases share a firing."""
         premises = dict(self.premises)
-        if self.rule.fact is not None and self.rule.fact.turunan is not None:
-            premises[self.rule.fact.turunan.collection] = self.matches
+        for lookup in self.rule.fact.lookups if self.rule.fact is not None else ():
+            premises[lookup.collection] = self.matches
         return said(premises), said(_conclusion(self))
-
-
-def fired(
-    rule: Rule, visit: int, premises: Mapping[str, Any], results: Mapping[str, Any], matches: tuple[int, ...] = ()
-) -> Firing:
-    """One and the same firing wherever the rule fires for the same reasons: what is said of it is made once."""
-    return _fired(rule, visit, tuple(premises.items()), tuple(results.items()), matches)
-
-
-@lru_cache(PARTS_KEPT)
-def _fired(rule: Rule, visit: int, premises: _Items, results: _Items, matches: tuple[int, ...]) -> Firing:
-    return Firing(rule, visit, dict(premises), dict(results), matches)
 
 
 def said(values: Mapping[str, Any]) -> dict[str, Any]:
@@ -105,7 +89,8 @@ class Trace:
     """A whole walk. ``stage`` is where the token stopped, at visit ``visit`` of its row.
 
     ``legs``: what fired, leg by leg: what lies between two choices is one and the same for all cases that go there.
-    ``awaited``: what it waits for there, where no decision of the row asks for it.
+    ``awaited``: the facts that it waits for there. ``numbers``: by each stage and visit that read a fact which several
+    decisions read, the number of the latest answers then. Of any other fact a row reads the answer of its own visit.
     """
 
     legs: tuple[Leg, ...]
@@ -113,6 +98,11 @@ class Trace:
     visit: int
     status: str
     awaited: tuple[Symbol, ...] = ()
+    numbers: Mapping[tuple[str, int], Mapping[str, int]] = field(factory=dict)
+
+    def get_number(self, stage: str, visit: int, name: str) -> int:
+        """Return which answer to a fact, from 1, a stage read at a visit."""
+        return self.numbers.get((stage, visit), {}).get(name, visit)
 
     @property
     def firings(self) -> Iterator[Firing]:
@@ -132,19 +122,6 @@ class Evaluator(Protocol):
         """Compiles the program, which ``run`` does by itself where it must. Raises PbjError if it cannot be."""
 
     def run(self, program: Program, memory: Memory) -> Trace: ...
-
-
-def premise_names(rule: Rule, way: Alternative) -> tuple[str, ...]:
-    """The names that a conclusion rests on: the facts that its row asks for, and what the way that held reads."""
-    names = {symbol.name for symbol in rule.needs if symbol.source is not Source.PARAMETER}
-    read = [symbol for test in way for symbol in symbols_of(test)]
-    read += [symbol for term in (rule.branch.hasil.values() if rule.branch else ()) for symbol in symbols_of(term)]
-    return tuple(sorted(names | {symbol.name for symbol in read if symbol.source is not Source.ELEMENT}))
-
-
-def premises_of(values: Mapping[str, Any], names: Iterable[str]) -> dict[str, Any]:
-    """The values of those names that have one."""
-    return {name: values[name] for name in names if name in values}
 
 
 def overlap(one: Rule, other: Rule) -> EvaluationError:

@@ -11,9 +11,10 @@ from attrs import frozen
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.language.python import compile_condition
 from pbj_rules.engine.language.saying import say, say_value
-from pbj_rules.engine.language.tree import Kind, Or, symbols_of
+from pbj_rules.engine.language.tree import Condition, Kind, Or, symbols_of
 from pbj_rules.engine.regulation.citations import Basis, Citation
-from pbj_rules.engine.regulation.decisions import Branch, Decision
+from pbj_rules.engine.regulation.decisions import Decision
+from pbj_rules.engine.regulation.derivations import list_derived
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.vocabulary import Anomaly
 from pbj_rules.engine.result import Dokumen, Keputusan, Sumber
@@ -42,7 +43,7 @@ class CaseTeller:
         cited = branch.cite(decision.parameter)
         said = cited.penjelasan if decision.rumusan == cited.kutipan else ""
         told = {
-            "karena": _reason(branch, {**decision.fakta, **decision.parameter}),
+            "karena": _reason(branch.jika, {**decision.fakta, **decision.parameter}),
             "fakta": "; ".join(f"{self.title(name)} = {self.value(name, one)}" for name, one in decision.fakta.items()),
             "parameter": "; ".join(self._parameter(name, one) for name, one in decision.parameter.items()),
             "hasil": "; ".join(
@@ -52,6 +53,26 @@ class CaseTeller:
             "penjelasan": said if said != grounds.get("isinya") else "",  # a layer explains most rules by its point
         }
         return {what: words for what, words in told.items() if words}
+
+    def derivation(self, name: str, values: Mapping[str, Any]) -> str:
+        """Return a derived fact with its reason. ``values``: the fact and its inputs, as a result holds them."""
+        fact = self.regulation.fakta[name]
+        assert fact.condition is not None
+        lead = f"{fact.judul}: {say_value(values[name])}"
+        if values[name] and not fact.lookups:
+            return f"{lead}, karena {_reason(fact.condition, values)}"
+        return f"{lead}, karena {'' if values[name] else 'tidak benar bahwa '}{say(fact.condition, values)}"
+
+    def list_derivations(self, decision: Keputusan) -> list[str]:
+        """Return the facts that were inferred for a decision, each after those that it rests on."""
+        values = {**decision.fakta, **decision.parameter}
+        return [
+            self.derivation(fact.id, values)
+            for fact in list_derived(self.named(decision).fakta, self.regulation.fakta)
+            if fact.turunan is None
+            and fact.id in values
+            and all(one.name in values or not one.wajib for one in fact.needed_to_derive)
+        ]
 
     def named(self, decision: Keputusan) -> Decision:
         """The decision as the rules have it."""
@@ -103,8 +124,8 @@ class CaseTeller:
         if name in self.regulation.fakta:
             fact = self.regulation.fakta[name]
             return fact.judul, fact.tipe
-        read = (symbol for row in self.regulation.rows() for symbol in row.names if symbol.name == name)
-        return next((symbol.title, symbol.type.kind) for symbol in read)
+        decisions = (decision for row in self.regulation.rows() for decision in row.keputusan)
+        return next((one.judul, Kind.CHOICE) for one in decisions if f"keputusan.{one.id}" == name)
 
     def _parameter(self, name: str, value: Money) -> str:
         parameter = self.regulation.parameter[name]
@@ -134,12 +155,12 @@ def readings_used(of: Iterable[Keputusan | Dokumen]) -> list[str]:
     return list(dict.fromkeys(name for one in of for name in one.anomali))
 
 
-def _reason(branch: Branch, premises: Mapping[str, Any]) -> str:
-    """The part of the branch's condition that held, with the values that it read."""
-    days = {symbol.name for symbol in symbols_of(branch.jika) if symbol.type.kind is Kind.DAY}
+def _reason(tree: Condition, premises: Mapping[str, Any]) -> str:
+    """The part of a condition that held, with the values that it read."""
+    days = {symbol.name for symbol in symbols_of(tree) if symbol.type.kind is Kind.DAY}
     values = {name: date.fromisoformat(value) if name in days else value for name, value in premises.items()}
-    for part in branch.jika.parts if isinstance(branch.jika, Or) else (branch.jika,):
+    for part in tree.parts if isinstance(tree, Or) else (tree,):
         known = all(symbol.name in values or not symbol.wajib for symbol in symbols_of(part))
         if known and compile_condition(part)(values, {}):
             return say(part, premises)
-    return say(branch.jika, premises)
+    return say(tree, premises)

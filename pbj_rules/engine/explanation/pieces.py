@@ -202,7 +202,8 @@ class PieceTeller:
         derived = fact.derivation
         said = [fact.pertanyaan, f"Jawaban: {possible_answers(fact)}."]
         if derived is not None:
-            said.append(f"Bila tidak dijawab: ya, jika {self.teller.said(derived.jika)}.")
+            lead = "Bila tidak dijawab" if fact.turunan is not None else "Disimpulkan"
+            said.append(f"{lead}: ya, jika {self.teller.said(derived.jika)}.")
         key = (fact.judul, *said[:2], fact.wajib, derived and _code(derived.jika))
         citation = derived.citation if derived is not None else None
         return Piece("fakta", fact.id, "Pertanyaan", " ".join(said), key, citation, baris=self.targets(fact.baris))

@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from typing import Final
 
 from attrs import evolve, frozen
 
 from pbj_rules.engine.explanation.paragraphs import Look, Paragraph, Span, Style, anchor_of, join_spans, plain
 from pbj_rules.engine.language.saying import say
-from pbj_rules.engine.language.tree import Condition, Source, Term
+from pbj_rules.engine.language.tree import Condition, Source, Symbol, Term
 from pbj_rules.engine.regulation.citations import Article, Basis, Citation
 from pbj_rules.engine.regulation.decisions import Branch, Decision
 from pbj_rules.engine.regulation.known import END
@@ -56,6 +56,8 @@ class RuleTeller:
             yield from self.grounds(row.menurut)
         for decision in row.keputusan:
             yield from self.decision(decision)
+        decided = {symbol for decision in row.keputusan for symbol in decision.fakta}
+        yield from self.facts([one for one in self.regulation.list_gate_facts(row) if one not in decided])
         yield from map(self.call, row.panggil)
         for document in row.dokumen:
             yield from self.document(document)
@@ -73,12 +75,7 @@ class RuleTeller:
 
     def decision(self, decision: Decision) -> Iterator[Paragraph]:
         yield Paragraph((Span(f"Keputusan: {decision.judul}.", Look.STRONG),))
-        for symbol in decision.fakta:
-            fact = self.regulation.fakta.get(symbol.name)
-            if fact is not None and symbol.source in (Source.ANSWER, Source.PACKAGE):
-                yield plain(f"Ditanyakan: {fact.pertanyaan}")
-            if fact is not None and fact.turunan is not None:
-                yield plain(f"Bila tidak dijawab, jawabannya ya jika {self.said(fact.turunan)}.", Style.NOTE)
+        yield from self.facts(decision.fakta)
         told = ""
         for branch in decision.cabang:
             citation = branch.citation
@@ -86,6 +83,19 @@ class RuleTeller:
                 citation = evolve(citation, penjelasan="")  # what a law says of several branches is told once
             yield from self.branch(evolve(branch, citation=citation))
             told = branch.citation.penjelasan
+
+    def facts(self, symbols: Collection[Symbol]) -> Iterator[Paragraph]:
+        """What is asked for these names, and what is inferred from that."""
+        asked, known = self.regulation.list_asked(symbols), self.regulation.fakta
+        for fact in (known[one.name] for one in self.regulation.with_inputs(symbols) if one.name in known):
+            if fact.symbol in asked and fact.asal is not Source.APPLICANT:
+                yield plain(f"Ditanyakan: {fact.pertanyaan}")
+            if fact.turunan is not None:
+                yield plain(f"Bila tidak dijawab, jawabannya ya jika {self.said(fact.turunan)}.", Style.NOTE)
+            elif fact.condition is not None and fact.turunan_citation is not None:
+                words = f"Disimpulkan: {fact.judul}, jika {self.said(fact.condition)}. "
+                yield Paragraph((Span(words), *self.basis(fact.turunan_citation)))
+                yield from self.grounds(fact.turunan_citation)
 
     def branch(self, branch: Branch) -> Iterator[Paragraph]:
         yield Paragraph((*self.outcome(branch), Span(". "), *self.basis(branch.citation)), Style.BULLET)

@@ -1,7 +1,7 @@
 """Rewrites a condition as alternatives, each a list of simple tests that must all hold.
 
 An evaluator that has no `or` and no `not` of its own (durable-rules splits an `or` into several
-firings) reads this form; so does an explanation that names only the alternative that held.
+firings) reads this form.
 """
 
 from __future__ import annotations
@@ -30,6 +30,8 @@ __all__ = [
     "Test",
     "alternatives",
     "count_alternatives",
+    "list_tests",
+    "requires",
 ]
 
 
@@ -54,9 +56,31 @@ def count_alternatives(tree: Condition, truth: bool = True) -> int:
         case OneOf(values=values) | Contains(values=values):
             return len(values) if truth else 1
         case Exists(condition=condition):
-            return count_alternatives(condition) if truth else 1
+            return count_alternatives(condition)  # a denial is one alternative, but takes as long to make
         case _:
             return 1
+
+
+def requires(tree: Condition, test: Condition, truth: bool = True) -> bool:
+    """Return whether every alternative of the condition has this test."""
+    match tree:
+        case Not(part):
+            return requires(part, test, not truth)
+        case And(parts) | Or(parts):
+            return (any if isinstance(tree, And) is truth else all)(requires(part, test, truth) for part in parts)
+        case _:
+            return truth and tree == test
+
+
+def list_tests(tree: Condition) -> list[Condition]:
+    """Return the simple conditions that `dan`, `atau` and `tidak` join."""
+    match tree:
+        case Not(part):
+            return list_tests(part)
+        case And(parts) | Or(parts):
+            return [test for part in parts for test in list_tests(part)]
+        case _:
+            return [tree]
 
 
 def _form(tree: Condition, truth: bool) -> tuple[Alternative, ...]:

@@ -33,8 +33,10 @@ from pbj_rules.engine.language.tree import (
 )
 
 __all__ = [
+    "Collections",
     "Predicate",
     "TermFunction",
+    "Values",
     "Writer",
     "all_of",
     "any_of",

@@ -7,10 +7,10 @@ from typing import Final
 
 from attrs import evolve, field
 
-from pbj_rules.engine.language.normal import alternatives, count_alternatives
+from pbj_rules.engine.language.normal import requires
 from pbj_rules.engine.language.tree import Condition, Kind, Present, Source, Symbol, Term, symbols_of
 from pbj_rules.engine.regulation.citations import ANOMALY, WORDS, Citation
-from pbj_rules.engine.regulation.known import CONDITION, ID, MOST_ALTERNATIVES, NAME, TARGET, TERM, Named, Single
+from pbj_rules.engine.regulation.known import CONDITION, ID, NAME, TARGET, TERM, Named, Single
 from pbj_rules.inputs.declarations import Made, beside, inline, key
 from pbj_rules.inputs.shapes import Choice, MapOf, Place, TupleOf, nearest
 from pbj_rules.runtime.records import frozen
@@ -67,10 +67,8 @@ class Branch:
         """What a branch computes is a day, from names that have a value whenever the branch holds."""
         if term.type.kind is not Kind.DAY:
             at.note(f"`hasil` berjenis `{term.type.kind.value}`", "jenis `tanggal`")
-        if count_alternatives(self.jika) > MOST_ALTERNATIVES:
-            return  # a problem of its own
         for symbol in symbols_of(term):
-            if not symbol.wajib and any(Present(symbol) not in way for way in alternatives(self.jika)):
+            if not symbol.wajib and not requires(self.jika, Present(symbol)):
                 remedy = f"tambahkan `ada {symbol.name}` pada setiap kemungkinan dalam `jika`"
                 at.note(f"`{symbol.name}` boleh tidak ada, jadi belum tentu dapat dihitung", "", remedy)
 

@@ -127,9 +127,9 @@ def _loops_without_question(regulation: Regulation, sop: Sop) -> Iterator[Proble
 def _asks(regulation: Regulation, row: Row) -> bool:
     """Whether the branch that the row takes rests on an answer of the visit."""
     return any(
-        symbol.source is Source.ANSWER and symbol.wajib and regulation.fakta[symbol.name].turunan is None
+        symbol.source is Source.ANSWER and symbol.wajib and regulation.fakta[symbol.name].condition is None
         for decision in row.keputusan
-        for symbol in decision.fakta
+        for symbol in regulation.with_inputs(decision.fakta)
     )
 
 
@@ -153,11 +153,11 @@ def _bad_calls(regulation: Regulation, sop: Sop) -> Iterator[Problem]:
 
 
 def _bad_references(regulation: Regulation) -> Iterator[Problem]:
-    """`keputusan.x` means the one value that x has: made before on every path, and outside every loop, or just now."""
+    """`keputusan.x` means the latest value of x, so x must have been made before on every path, or just now."""
     decided_in = {f"keputusan.{decision.id}": row for row in regulation.rows() for decision in row.keputusan}
     for row in regulation.rows():
         for position, tree in _conditions(row):
-            for symbol in symbols_of(tree):
+            for symbol in regulation.with_inputs(symbols_of(tree)):
                 decided = decided_in.get(symbol.name)
                 if decided is None:
                     continue
@@ -166,8 +166,6 @@ def _bad_references(regulation: Regulation) -> Iterator[Problem]:
                     if symbol.name in made:
                         continue
                     fault, remedy = "belum diputus ketika kondisi ini dibaca", "sebelumnya"
-                elif in_loop(regulation, decided):
-                    fault, remedy = "dapat diputus lebih dari sekali sebelum baris ini", "baris ini sendiri"
                 elif not _always_before(regulation, decided, row):
                     fault, remedy = "belum tentu diputus sebelum baris ini", "yang dilalui setiap jalan ke baris ini"
                 else:
@@ -204,9 +202,5 @@ def _always_before(regulation: Regulation, decided: Row, user: Row) -> bool:
         user.id not in _reached(sop, sop.first.id, without=row.id)
         for row in sop.baris.values()
         for call in row.panggil
-        if call.sop == inner.id
-        and call.jika is None
-        and not call.mulai
-        and row is not user
-        and not in_loop(regulation, row)
+        if call.sop == inner.id and call.jika is None and not call.mulai and row is not user
     )

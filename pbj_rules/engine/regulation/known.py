@@ -10,7 +10,6 @@ from typing import TYPE_CHECKING, Any, Final
 
 from attrs import define, field
 
-from pbj_rules.engine.language.normal import count_alternatives
 from pbj_rules.engine.language.tree import Condition, Source, symbols_of
 from pbj_rules.inputs import Node
 from pbj_rules.inputs.shapes import INVALID, Place, Shape, Text, Wrapper, nearest
@@ -25,7 +24,6 @@ __all__ = [
     "ID",
     "JOIN",
     "LABEL",
-    "MOST_ALTERNATIVES",
     "NAME",
     "ROW",
     "SHORT",
@@ -38,8 +36,6 @@ __all__ = [
 ]
 
 END: Final = "selesai"  # in place of a row: the SOP is over
-MOST_ALTERNATIVES: Final = 16  # each becomes a rule of the engine, which takes few at one row
-_MOST_NAMES: Final = 8  # each becomes a pattern of such a rule
 
 ID: Final = Text(pattern=r"[a-z0-9]+(?:-[a-z0-9]+)*", meaning="id: huruf kecil dan angka, dihubungkan `-`")
 NAME: Final = Text(pattern=r"[a-z][a-z0-9_]*(?:\.[a-z][a-z0-9_]*)?", meaning="nama: huruf kecil, dihubungkan `_`")
@@ -137,7 +133,7 @@ class Target:
 class Expression(Text):
     """A condition or a term in words, read to its tree; None where it cannot be read."""
 
-    longest: int = 2000
+    longest: int = 20_000
     meaning: str = "kondisi, mis. `jumlah_peserta >= kuorum_peserta`"
     is_term: bool = False
     joins: bool = False
@@ -152,22 +148,16 @@ class Expression(Text):
         try:
             if self.is_term:
                 return parse_term(words, place.known.vocabulary)
-            return self.bounded(parse_condition(words, place.known.vocabulary), place)
+            return self.validate(parse_condition(words, place.known.vocabulary), place)
         except ConditionError as error:
             place.note(error.describe(words), error.expected, error.remedy, kode="kondisi-salah")
             return None
 
-    def bounded(self, tree: Condition, place: Place) -> Condition | None:
+    def validate(self, tree: Condition, place: Place) -> Condition | None:
         if not self.joins and any(symbol.source is Source.ELEMENT for symbol in symbols_of(tree)):
             remedy = "buat fakta turunan dan pakai fakta itu"
             place.note("`ada … dalam …` hanya dipakai dalam `turunan` suatu fakta", "", remedy)
             return None
-        # Either way round: a skipped call and a fact that is not derived rest on the negation.
-        if max(count_alternatives(tree), count_alternatives(tree, truth=False)) > MOST_ALTERNATIVES:
-            most = f"paling banyak {MOST_ALTERNATIVES}"
-            place.note("kondisi memuat terlalu banyak kemungkinan", most, "pecah menjadi beberapa cabang")
-        elif len(symbols_of(tree)) > _MOST_NAMES:
-            place.note("kondisi memakai terlalu banyak nama", f"paling banyak {_MOST_NAMES}")
         return tree
 
 

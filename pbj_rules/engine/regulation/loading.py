@@ -15,6 +15,7 @@ from attrs import asdict, evolve
 from pbj_rules.engine.language.parser import Vocabulary
 from pbj_rules.engine.language.tree import Kind, Source, Symbol, Type, symbols_of
 from pbj_rules.engine.regulation.citations import OlderLaw, Override
+from pbj_rules.engine.regulation.derivations import find_cycle, with_inputs
 from pbj_rules.engine.regulation.files import FILES, HEAD_FILE, SOP_FILE, Files, unread_files
 from pbj_rules.engine.regulation.known import Known
 from pbj_rules.engine.regulation.model import Head, Regulation
@@ -218,6 +219,7 @@ class _Loader:
             _shaped(SOP_FILE, table, self.problems, names) for table, names in zip(files.tables, known_in, strict=True)
         ]
         sops = {table.id: table for table in tables if table is not None}
+        self.check_cycle(said["fakta"], files)
         readers = _readers(sops, said["fakta"], said["rujukan"].values())
         for part in ("fakta", "parameter"):
             said[part] = {name: evolve(each, baris=readers.get(name, ())) for name, each in said[part].items()}
@@ -258,6 +260,24 @@ class _Loader:
         if not self.problems:  # the flow of tables whose targets do not exist cannot be followed
             self.problems.extend(flow_problems(regulation))
         return regulation
+
+    def check_cycle(self, facts: Mapping[str, Fact], files: Files) -> None:
+        """No fact may rest on itself."""
+        if cycle := find_cycle(facts):
+            part = files.parts["fakta"]
+            node = next(one for one in part.value["fakta"].value if one.value["id"].value == cycle[0])
+            written = node.value["turunan"]
+            self.problems.append(
+                Problem(
+                    f"turunan berputar: {' → '.join(f'`{name}`' for name in cycle)}",
+                    written.file or node.file or part.file,
+                    written.line,
+                    f"fakta {cycle[0]}",
+                    "fakta yang tidak bergantung pada dirinya sendiri",
+                    "ubah `jika` salah satunya agar tidak membaca yang berikutnya",
+                    kode="kondisi-salah",
+                )
+            )
 
     def check_date(self, older: OlderLaw, at: Place, sops: Mapping[str, Sop], facts: dict[str, Fact]) -> None:
         """A transitional article asks for a date, at the first row of the SOPs that it names."""
@@ -328,9 +348,7 @@ def _readers(
         )
     for sop, row in ((table, one) for table in sops.values() for one in table.baris.values()):
         hook = symbols_of(sop.prosedur.jika) if sop.prosedur is not None and row is sop.first else ()
-        names = [symbol.name for symbol in (*row.names, *hook)]
-        names += [source for name in names if name in facts for source in facts[name].dari]
-        derived = [tree for name in names if name in facts and (tree := facts[name].turunan) is not None]
-        for name in (*names, *(symbol.name for tree in derived for symbol in symbols_of(tree))):
+        names = [symbol.name for symbol in with_inputs((*row.names, *hook), facts)]
+        for name in (*names, *(source for one in names if one in facts for source in facts[one].dari)):
             found.setdefault(name, {})[row.id] = None
     return {name: tuple(rows) for name, rows in found.items()}

@@ -6,14 +6,17 @@ immutable; ``pbj_rules.engine.regulation.loading`` is the only place that makes 
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from datetime import date
 from itertools import chain
 from typing import TYPE_CHECKING, Final
 
 from attrs import field
 
+from pbj_rules.engine.language.tree import Condition, Symbol, symbols_of
 from pbj_rules.engine.regulation.citations import WORDS, Citation, Ended, Override, Setting, Validity
+from pbj_rules.engine.regulation.decisions import CASE_FACTS
+from pbj_rules.engine.regulation.derivations import list_derived, with_inputs
 from pbj_rules.engine.regulation.known import ID
 from pbj_rules.engine.regulation.referrals import Procedure, Referral
 from pbj_rules.engine.regulation.tables import Call, Row, Sop
@@ -112,7 +115,7 @@ class Regulation:
     def grounds(self, row: Row) -> tuple[Citation, ...]:
         """What the rules of a row rest on, themselves or through the names that they use."""
         cited = list(row.citations)
-        for name in (symbol.name for symbol in row.names):
+        for name in (symbol.name for symbol in self.with_inputs(row.names)):
             if name in self.parameter:
                 cited.append(self.parameter[name].citation)
             elif name in self.fakta and (derived := self.fakta[name].turunan_citation) is not None:
@@ -124,6 +127,36 @@ class Regulation:
         names = [citation.anomali for citation in self.grounds(row)]
         names += [decision.harfiah.anomali for decision in row.keputusan if decision.harfiah is not None]
         return tuple(dict.fromkeys(chain.from_iterable(names)))
+
+    def with_inputs(self, symbols: Iterable[Symbol]) -> tuple[Symbol, ...]:
+        """Return the names and all that they are derived from, each after its inputs."""
+        return with_inputs(symbols, self.fakta)
+
+    def list_asked(self, symbols: Iterable[Symbol]) -> tuple[Symbol, ...]:
+        """Return the facts that staff may be asked for these names: a derived one's inputs, unless it reads a list."""
+        symbols = tuple(symbols)
+        inferred = [fact for fact in list_derived(symbols, self.fakta) if fact.turunan is None]
+        read = {*symbols, *(one for fact in inferred for one in fact.needed_to_derive)}
+        read -= {fact.symbol for fact in inferred if not fact.lookups}
+        return tuple(one for one in self.with_inputs(symbols) if one in read and one.source in CASE_FACTS)
+
+    def may_lack(self, row: Row, condition: Condition | None) -> bool:
+        """Return whether the condition of a row's paper or call reads a fact that may be unknown by then."""
+        return condition is not None and any(
+            symbol.source in CASE_FACTS
+            and self.fakta[symbol.name].bawaan is None
+            and not any(
+                symbol.wajib and symbol in one.fakta and symbol.name not in one.tanya_bila_perlu
+                for one in row.keputusan
+            )
+            for symbol in symbols_of(condition)
+        )
+
+    def list_gate_facts(self, row: Row) -> tuple[Symbol, ...]:
+        """Return the facts that a row may wait for before a call or a paper."""
+        trees = [*(call.jika for call in row.panggil), *(paper.jika for paper in row.dokumen)]
+        read = (one for tree in trees if tree is not None and self.may_lack(row, tree) for one in symbols_of(tree))
+        return tuple(dict.fromkeys(one for one in read if one.source in CASE_FACTS))
 
     def get_entry(self, call: Call) -> Row:
         """Return the row at which a call enters its SOP."""

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from itertools import pairwise
 from typing import Final
 
 from attrs import Factory, evolve, field
 
-from pbj_rules.engine.language.tree import Condition, Source, Symbol, Term, symbols_of
+from pbj_rules.engine.language.tree import Condition, Symbol, Term, symbols_of
 from pbj_rules.engine.regulation.citations import WORDS, Basis, Citation
 from pbj_rules.engine.regulation.decisions import STATUSES, Decision
 from pbj_rules.engine.regulation.known import CONDITION, END, LABEL, ROW, SHORT, TARGET, Named, Single, note_rows
@@ -141,16 +141,6 @@ class Row:
             at.at("lanjut").note("baris keputusan berlanjut menurut cabangnya", "", "hapus `lanjut:`")
         if self.keputusan and self.panggil:
             at.at("panggil").note("baris keputusan tidak memanggil SOP lain", "", "pisahkan barisnya")
-        asked = [
-            symbol
-            for decision in self.keputusan
-            for symbol in decision.fakta
-            if symbol.name not in decision.tanya_bila_perlu
-        ]
-        for number, call in enumerate(self.panggil):
-            _check_beside(call.jika, [], at.at("panggil", number, "jika"))
-        for number, paper in enumerate(self.dokumen):
-            _check_beside(paper.jika, asked, at.at("dokumen", number, "jika"))
         return evolve(
             self,
             jenis="keputusan" if self.keputusan else self.jenis,
@@ -196,16 +186,6 @@ class Row:
         for branch in (branch for decision in self.keputusan for branch in decision.cabang):
             trees += (branch.jika, *branch.hasil.values())
         return tuple(dict.fromkeys(symbol for tree in trees if tree is not None for symbol in symbols_of(tree)))
-
-
-def _check_beside(tree: Condition | None, asked: Iterable[Symbol], at: Place) -> None:
-    """The condition of a call or a paper: on what is known at every visit of its row."""
-    for symbol in symbols_of(tree) if tree is not None else ():
-        always = symbol.source in (Source.PARAMETER, Source.CASE, Source.DECISION)
-        always = always or at.known.names["fakta"][symbol.name].bawaan is not None
-        if not always and (symbol not in asked or not symbol.wajib):
-            wanted = "`keputusan.…`, parameter, tanggal, atau fakta wajib keputusan baris ini sendiri"
-            at.note(f"fakta `{symbol.name}` belum tentu diketahui di baris ini", wanted)
 
 
 @frozen(kw_only=True)

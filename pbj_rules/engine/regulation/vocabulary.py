@@ -18,6 +18,7 @@ from pbj_rules.engine.case.parts import (
     largest,
     shape_of,
 )
+from pbj_rules.engine.language.normal import list_tests
 from pbj_rules.engine.language.tree import FACT_KINDS, Condition, Exists, Kind, Source, Symbol, Type, symbols_of
 from pbj_rules.engine.regulation.citations import ANOMALY, WORDS, Basis, Citation
 from pbj_rules.engine.regulation.known import ID, JOIN, NAME, ROW, SHORT, Single, note_reserved, note_rows
@@ -103,7 +104,7 @@ class Parameter:
 
 @frozen(kw_only=True)
 class Derivation:
-    """How a fact follows from a list of the case."""
+    """When a fact is true."""
 
     jika: Condition = key(JOIN)
     citation: Citation = inline(Citation)
@@ -136,7 +137,8 @@ class CaseField:
 class Fact:
     """A name of the vocabulary: what it is, how staff are asked for it, and the rows whose rules read it.
 
-    ``turunan`` derives the fact from a collection, where the case holds what that needs.
+    ``condition`` derives the fact from the names in ``needed_to_derive``; ``lookups`` are its parts that read a list.
+    ``turunan`` is the condition where it is one look-up by fields of the case, which is known before any walk.
     """
 
     id: str = key(Single("fakta", NAME, "id"))
@@ -148,7 +150,7 @@ class Fact:
     told_source: Source | None = key(
         SOURCES, "bila kasus memuatnya di luar `fakta`; nama bertitik tanpa ini adalah isian kasus", None, name="asal"
     )
-    pertanyaan: str = key(WORDS, "pertanyaan kepada staf")
+    pertanyaan: str = key(WORDS, "pertanyaan kepada staf; fakta turunan tidak memerlukannya", "")
     derivation: Derivation | None = key(Made(Derivation), "", None, name="turunan")
     dari: tuple[str, ...] = key(TupleOf(_SOURCE, 1), "nilainya yang pertama terisi; yang terakhir ditanyakan", ())
     bawaan: Any = key(Anything(), "nilai isian kasus yang tidak diisi", None)
@@ -157,6 +159,9 @@ class Fact:
     baris: tuple[str, ...] = field(default=())
     asal: Source = field(init=False)
     symbol: Symbol = field(init=False)
+    condition: Condition | None = field(init=False)
+    needed_to_derive: tuple[Symbol, ...] = field(init=False)
+    lookups: tuple[Exists, ...] = field(init=False)
     turunan: Exists | None = field(init=False)
 
     @asal.default
@@ -167,10 +172,24 @@ class Fact:
     def _symbol(self) -> Symbol:
         return Symbol(self.id, self.asal, Type(self.tipe, self.nilai), self.judul, self.wajib)
 
+    @condition.default
+    def _condition(self) -> Condition | None:
+        tree = self.derivation.jika if self.derivation is not None else None
+        return None if isinstance(tree, str) else tree  # text until the names of all facts are known
+
+    @needed_to_derive.default
+    def _needed_to_derive(self) -> tuple[Symbol, ...]:
+        used = symbols_of(self.condition) if self.condition is not None else ()
+        return tuple(symbol for symbol in used if symbol.source is not Source.ELEMENT)
+
+    @lookups.default
+    def _lookups(self) -> tuple[Exists, ...]:
+        return tuple(one for one in list_tests(self.condition) if isinstance(one, Exists)) if self.condition else ()
+
     @turunan.default
     def _turunan(self) -> Exists | None:
-        tree = self.derivation.jika if self.derivation is not None else None
-        return tree if isinstance(tree, Exists) else None
+        is_fixed = all(one.source not in (Source.ANSWER, Source.DECISION) for one in self.needed_to_derive)
+        return self.condition if is_fixed and isinstance(self.condition, Exists) else None
 
     @property
     def turunan_citation(self) -> Citation | None:
@@ -200,12 +219,6 @@ class Fact:
             return f"penyedia[1].{self.id.partition('.')[2]}"
         return f"fakta.{self.id}" if self.asal is Source.ANSWER else self.id
 
-    @property
-    def needed_to_derive(self) -> tuple[Symbol, ...]:
-        """The names, beside the collection itself, that must have a value for the fact to be derived."""
-        used = symbols_of(self.turunan) if self.turunan is not None else ()
-        return tuple(symbol for symbol in used if symbol.source is not Source.ELEMENT)
-
     def check(self, at: Place) -> Fact:
         if self.id in at.known.names["parameter"]:
             at.at("id").note(f"`{self.id}` sudah menjadi parameter", "", "pakai nama lain")
@@ -220,9 +233,14 @@ class Fact:
         else:
             self.check_source(at)
         if self.derivation is not None:
-            self.check_derivation(self.derivation.jika, at.at("turunan"))
+            self.check_derivation(at.at("turunan"))
+        elif not self.pertanyaan:
+            remedy = "tambahkan `pertanyaan:`, atau `turunan:` bila fakta ini disimpulkan"
+            at.note("kunci wajib `pertanyaan` tidak ada", "teks", remedy, kode="kunci-wajib-tidak-ada")
         if (self.dari or self.bawaan is not None) and self.asal is Source.ANSWER:
             at.note("jawaban tidak memakai `dari` atau `bawaan`", "nama bertitik, mis. `paket.nilai`")
+        if not self.pertanyaan:
+            return evolve(self, pertanyaan=f"{self.judul}?")
         if self.bawaan is None:
             return self
         return evolve(self, bawaan=self.shape.read(at.at("bawaan").written, at.at("bawaan")))
@@ -259,16 +277,9 @@ class Fact:
         if not self.wajib:
             at.at("wajib").note("hanya jawaban yang boleh tidak ada", "", "hapus `wajib: false`")
 
-    def check_derivation(self, tree: Condition | None, at: Place) -> None:
-        fits = self.tipe is Kind.FLAG and self.wajib and self.asal is Source.ANSWER
-        if tree is not None and not (isinstance(tree, Exists) and fits):
-            wanted = "fakta wajib berjenis ya-tidak, berasal dari jawaban, dengan `ada … dalam … dengan (…)`"
-            at.note("fakta ini tidak dapat diturunkan", wanted)
-        for symbol in symbols_of(tree) if tree is not None else ():
-            if symbol.source in (Source.ANSWER, Source.DECISION):
-                at.note(
-                    f"`{symbol.name}` berubah menurut kunjungan", "kolom unsur, parameter, tanggal, paket atau pemohon"
-                )
+    def check_derivation(self, at: Place) -> None:
+        if not (self.tipe is Kind.FLAG and self.wajib and self.asal is Source.ANSWER):
+            at.note("fakta ini tidak dapat diturunkan", "fakta wajib berjenis `ya-tidak`, dengan nama tanpa titik")
 
 
 @frozen(kw_only=True)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import threading
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from typing import Any
 
 import pytest
@@ -53,12 +53,12 @@ def base_of(*tests: Comparison, denied: bool = False) -> RuleBase:
 def fired(base: RuleBase, facts: Sequence[Fact], **token: Any) -> int:
     count = 0
 
-    def conclude(_name: str, _matched: Mapping[str, Fact]) -> Sequence[Fact]:
+    def conclude(_name: str) -> Sequence[Fact]:
         nonlocal count
         count += 1
         return ()
 
-    assert base.run(facts, {"t": "A", **token}, conclude, 20_000)
+    assert base.run(facts, [{"t": "A", **token}], conclude, 20_000)
     return count
 
 
@@ -121,7 +121,7 @@ class TestFacts:
     def test_a_denied_fact_that_comes_late_is_refused(self) -> None:
         base = base_of(denied=True)
         with pytest.raises(CoreError, match="too late"):
-            base.run([], {"t": "A"}, lambda *_: [{"t": "B"}], 10)
+            base.run([], [{"t": "A"}], lambda *_: [{"t": "B"}], 10)
 
     @pytest.mark.parametrize("text", ["é", "\u00a0", 'a"b', "a\\", "a\nb", "\u2028", "😀", "x" * MAX_TEXT, "{", "null"])
     def test_text_is_compared_letter_by_letter(self, text: str) -> None:
@@ -182,7 +182,7 @@ class TestRules:
 
     def test_firing_stops_at_the_limit(self) -> None:
         base = RuleBase((Production("r", 0, (Pattern("a", "A"),)),))
-        assert base.run([], {"t": "A"}, lambda *_: [{"t": "A"}], 100) is False
+        assert base.run([], [{"t": "A"}], lambda *_: [{"t": "A"}], 100) is False
         assert fired(base, []) == 1
 
 
@@ -199,7 +199,7 @@ class TestSessions:
 
         for _ in range(50):
             with pytest.raises(RuntimeError, match="di tengah"):
-                base.run([{"t": "B"}, {"t": "B"}], {"t": "A"}, fail, 10)
+                base.run([{"t": "B"}, {"t": "B"}], [{"t": "A"}], fail, 10)
             with pytest.raises(CoreError):
                 fired(base, [{"t": "B"}, {"t": "B", "v": 2**63}])
             assert fired(base, [{"t": "B"}]) == 1

@@ -27,7 +27,6 @@ CHECKED = (
 )
 YES, NO = "jika: laporan_disetujui = ya", "jika: laporan_disetujui = tidak"
 DEFAULT_DAYS = "masa_audit_selesai: tanggal + masa_audit_hari hari"
-PAPER = "jika: keputusan.pengesahan-laporan = disetujui"
 DERIVED = "ada entri dalam daftar_hitam dengan (entri.npwp = pemohon.npwp dan tanggal antara entri.mulai dan\n"
 
 
@@ -142,20 +141,7 @@ def test_the_copy_that_the_tests_spoil_is_good(tmp_path: Path, tables: tuple[str
             "jika: jumlah_peserta >= 9999999999999999",
             "bilangan terlalu besar",
         ),
-        (
-            QUORUM,
-            "jika: jumlah_peserta < kuorum_peserta",
-            "jika: " + " dan ".join(["(jumlah_peserta = 1 atau jumlah_peserta = 2)"] * 40),
-            "terlalu banyak kemungkinan",
-        ),
         (REPORT, YES, "jika: ada e dalam daftar_hitam dengan (e.npwp = pemohon.npwp)", "hanya dipakai dalam `turunan`"),
-        (REPORT, PAPER, "jika: laporan_disetujui = ya dan sepakat = ya", "fakta `sepakat` belum tentu diketahui"),
-        (
-            REPORT,
-            REQUEST,
-            REQUEST + "    dokumen: [{id: surat-permintaan-data, jika: laporan_disetujui = ya}]\n",
-            "`laporan_disetujui` belum tentu diketahui",
-        ),
         # Computed values.
         (
             AUDIT,

@@ -1,0 +1,263 @@
+"""One step of a walk: what fires at a stage, given the values that its rules read.
+
+An evaluator only matches: it derives facts and says which conditions hold. What a stage waits for, what a firing rests
+on and where the token goes are the same for both, and are decided here.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from typing import Any, TypeAlias
+
+from attrs import field
+
+from pbj_rules.engine.evaluation.program import FINISHED, Program, Rule, RuleKind, arrival, stage_after
+from pbj_rules.engine.evaluation.stretches import Stretch
+from pbj_rules.engine.evaluation.trace import Firing, Leg, overlap
+from pbj_rules.engine.language.normal import count_alternatives
+from pbj_rules.engine.language.python import Collections, TermFunction, Values, compile_condition, compile_term
+from pbj_rules.engine.language.tree import And, Condition, Not, Or, Source, Symbol, symbols_of
+from pbj_rules.engine.regulation.decisions import CASE_FACTS, Branch
+from pbj_rules.engine.regulation.derivations import list_derived
+from pbj_rules.engine.regulation.vocabulary import Fact
+from pbj_rules.runtime.records import frozen
+
+__all__ = ["Agenda", "Compiler", "Matcher", "Outcome", "Step"]
+
+
+@frozen(cache_hash=True)
+class Agenda:
+    """What an evaluator is asked at one step. Every required name that it does not derive has a value.
+
+    ``derivations``: facts by name, each after those that it reads.
+    """
+
+    derivations: tuple[tuple[str, Condition], ...]
+    conditions: tuple[Condition, ...]
+
+
+# Returns the derived facts, and the positions of the conditions that hold.
+Matcher: TypeAlias = "Callable[[Values, Collections], tuple[Mapping[str, bool], Collection[int]]]"
+Compiler: TypeAlias = "Callable[[Agenda], Matcher]"
+
+
+@frozen(eq=False)
+class Outcome:
+    """What fires at a stage, and how the token stands then, but for the visit of a row that it arrives at.
+
+    ``stage``: empty where it does not move; ``missing`` is then what it waits for. ``stretch``: that which begins
+    there, if any. ``branch``: that which holds, if any; ``decided``: its value, by name.
+    """
+
+    leg: Leg
+    missing: tuple[Symbol, ...] = ()
+    stage: str = ""
+    visit: int = 0
+    status: str = ""
+    caller: tuple[str, int] = ("", 0)
+    following: str = ""
+    stretch: Stretch | None = None
+    branch: Branch | None = None
+    decided: Mapping[str, str] = field(factory=dict)
+
+
+@frozen(eq=False)
+class _Candidate:
+    """A rule that has all that it needs.
+
+    ``position``: of its condition in the agenda, None without one. ``returns``: whether it ends a call.
+    """
+
+    rule: Rule
+    position: int | None
+    returns: bool
+    list_premises: Callable[[Values], Iterable[str]]
+    results: tuple[tuple[str, TermFunction], ...]
+    target: str
+    following: str
+
+
+@frozen(eq=False)
+class _Plan:
+    """The rules of a stage that can fire when certain names have values. ``derived``: each with its two rules."""
+
+    match: Matcher | None
+    derived: tuple[tuple[Fact, Mapping[bool, Rule]], ...]
+    candidates: tuple[_Candidate, ...]
+
+
+class Step:
+    """The rules of one stage.
+
+    ``asked``: the names that each visit has answers for. ``constants``: the others, decisions among them.
+    ``collections``: the lists that it reads. ``counted``: its answers, if another decision reads one of them too.
+    """
+
+    def __init__(
+        self, program: Program, stage: str, stretches: Mapping[tuple[str, str], Stretch], compile_agenda: Compiler
+    ) -> None:
+        self._program, self._stretches, self._compile_agenda = program, stretches, compile_agenda
+        self._rules = program.rules_at.get(stage, ())
+        self._plans: dict[tuple[str, ...], _Plan] = {}
+        self.decision = program.decision_at.get(stage)
+        symbols = dict.fromkeys(symbol for rule in self._rules for symbol in rule.names)
+        self.asked = tuple(one.name for one in symbols if one.source is Source.ANSWER)
+        self.constants = tuple(one.name for one in symbols if one.source is not Source.ANSWER)
+        self._derived = list_derived(symbols, program.regulation.fakta)
+        self.collections = tuple(dict.fromkeys(one.collection for fact in self._derived for one in fact.lookups))
+        answers = program.list_answers(self.decision) if self.decision is not None else ()
+        self.counted = answers if any(one.name in program.shared for one in answers) else ()
+
+    def take(
+        self,
+        visit: int,
+        status: str,
+        caller: tuple[str, int],
+        following: str,
+        given: tuple[Any, ...],
+        collections: Collections | None = None,
+    ) -> Outcome:
+        """Return what comes of the stage. ``given``: the values of ``asked``, then of ``constants``, or None."""
+        names = zip(self.asked + self.constants, given, strict=True)
+        values = {name: value for name, value in names if value is not None}
+        collections = collections or {}
+        known = (*values, *collections)
+        plan = self._plans.get(known) or self._plans.setdefault(known, self._plan(set(values), collections))
+        derived, holding = plan.match(values, collections) if plan.match is not None else ({}, ())
+        values.update(derived)
+        leg = [_record_derivation(fact, rules, visit, values, collections) for fact, rules in plan.derived]
+        moving: _Candidate | None = None
+        for one in plan.candidates:
+            rule = one.rule
+            if one.position is not None and one.position not in holding:
+                continue
+            if one.returns and (caller[0] != rule.caller or (status == FINISHED) is (rule.kind is RuleKind.ABORT)):
+                continue
+            if rule.kind is not RuleKind.DOCUMENT:
+                if moving is not None:
+                    raise overlap(moving.rule, rule)
+                moving = one
+            results = {name: compute(values, {}) for name, compute in one.results}
+            if rule.kind is RuleKind.MOVE and not one.target:
+                results |= arrival(following)
+            premises = {name: values[name] for name in one.list_premises(values) if name in values}
+            leg.append(Firing(rule, visit, premises, results))
+        if moving is None:
+            return Outcome(tuple(leg), self._list_missing(values, collections))
+        rule, target = moving.rule, moving.target or following
+        if moving.returns:
+            visit, caller = caller[1], ("", 0)
+        return Outcome(
+            tuple(leg),
+            (),
+            target,
+            visit,
+            rule.status or status,
+            (rule.caller, visit) if rule.kind is RuleKind.CALL else caller,
+            moving.following,
+            self._stretches.get((target, moving.following)),
+            rule.branch,
+            {f"keputusan.{rule.decision.id}": rule.branch.nilai} if rule.decision and rule.branch else {},
+        )
+
+    def prepare(self) -> None:
+        """Compile the stage for a case that lacks nothing."""
+        self._plan({*self.asked, *self.constants}, self.collections)
+
+    def _plan(self, known: set[str], collections: Collection[str]) -> _Plan:
+        """A fact is derived once all its inputs are known; until then an answer to it may stand in."""
+        derived = []
+        inputs: dict[str, set[str]] = {}
+        for fact in self._derived:
+            has_lists = all(one.collection in collections for one in fact.lookups)
+            if has_lists and all(one.name in known or not one.wajib for one in fact.needed_to_derive):
+                known.add(fact.id)
+                rules = {rule.condition is fact.condition: rule for rule in self._rules if rule.fact is fact}
+                derived.append((fact, rules))
+                if fact.turunan is None:  # a look-up tells its premises in its own firing alone
+                    inputs[fact.id] = _add_inputs((one.name for one in fact.needed_to_derive), inputs)
+        conditions: list[Condition] = []
+        candidates = []
+        for rule in self._rules:
+            if rule.kind is not RuleKind.DERIVE and all(one.name in known for one in rule.needs):
+                candidates.append(_make_candidate(rule, None if rule.condition is None else len(conditions), inputs))
+                conditions += [] if rule.condition is None else [rule.condition]
+        derivations = tuple((fact.id, fact.condition) for fact, _ in derived if fact.condition is not None)
+        match = self._compile_agenda(Agenda(derivations, tuple(conditions))) if derivations or conditions else None
+        return _Plan(match, tuple(derived), tuple(candidates))
+
+    def _list_missing(self, values: Values, collections: Collections) -> tuple[Symbol, ...]:
+        """Return the facts to ask for: a derived fact's inputs, or the fact itself where it needs a list."""
+        if self.decision is None:
+            return ()
+        instead: dict[str, list[Symbol]] = {}
+
+        def list_unknown(symbols: Iterable[Symbol]) -> list[Symbol]:
+            unknown = [one for one in symbols if one.wajib and not _is_answer(one, values.get(one.name))]
+            asked = (each for one in unknown if one.source in CASE_FACTS for each in instead.get(one.name, (one,)))
+            return [*dict.fromkeys(asked)]
+
+        for fact in self._derived:
+            if fact.turunan is None and all(one.collection in collections for one in fact.lookups):
+                instead[fact.id] = list_unknown(fact.needed_to_derive)
+        lazy, get_asked = self.decision.tanya_bila_perlu, self._program.regulation.get_asked
+        missing = list_unknown(one for one in self.decision.fakta if get_asked(one.name).id not in lazy)
+        return tuple(dict.fromkeys(get_asked(one.name).symbol for one in missing or list_unknown(self.decision.fakta)))
+
+
+def _is_answer(symbol: Symbol, value: Any) -> bool:
+    """Whether a value answers the question of this law; a case of another law may choose a word that only that has."""
+    words = symbol.type.values
+    return value is not None and (not words or {*((value,) if isinstance(value, str) else value)} <= {*words})
+
+
+def _record_derivation(
+    fact: Fact, rules: Mapping[bool, Rule], visit: int, values: Values, collections: Collections
+) -> Firing:
+    premises = {name: values[name] for name in sorted(one.name for one in fact.needed_to_derive) if name in values}
+    matches = set()
+    for lookup in fact.lookups:
+        holds, name = compile_condition(lookup), lookup.collection
+        matches |= {number for number, one in enumerate(collections[name], 1) if holds(values, {name: (one,)})}
+    return Firing(rules[values[fact.id]], visit, premises, {fact.id: values[fact.id]}, tuple(sorted(matches)))
+
+
+def _add_inputs(names: Iterable[str], inputs: Mapping[str, set[str]]) -> set[str]:
+    return {each for name in names for each in (name, *inputs.get(name, ()))}
+
+
+def _make_candidate(rule: Rule, position: int | None, inputs: Mapping[str, set[str]]) -> _Candidate:
+    """A conclusion rests on the facts that its row asks for, on the way in which it held, and on their inputs."""
+    terms = rule.branch.hasil if rule.branch is not None else {}
+    fixed = {one.name for one in rule.needs if one.source is not Source.PARAMETER}
+    fixed |= {one.name for term in terms.values() for one in symbols_of(term)}
+    list_reasons = _compile_reasons(rule.condition or And(()), True, fixed)
+    by_reasons: dict[tuple[str, ...], Sequence[str]] = {}
+
+    def list_premises(values: Values) -> Sequence[str]:
+        if (reasons := list_reasons(values)) not in by_reasons:
+            by_reasons[reasons] = sorted(_add_inputs((*fixed, *reasons), inputs))
+        return by_reasons[reasons]
+
+    return _Candidate(
+        rule,
+        position,
+        rule.kind in (RuleKind.RETURN, RuleKind.ABORT),
+        list_premises,
+        tuple((name, compile_term(term)) for name, term in terms.items()),
+        str(rule.target) if rule.target is not None else "",
+        stage_after(rule.row, rule.branch) if rule.branch is not None else "",
+    )
+
+
+def _compile_reasons(tree: Condition, truth: bool, fixed: set[str]) -> Callable[[Values], tuple[str, ...]]:
+    """Return a function that lists the names, beyond ``fixed``, of the first way in which a tree is ``truth``."""
+    if isinstance(tree, Not):
+        return _compile_reasons(tree.part, not truth, fixed)
+    names = tuple(one.name for one in symbols_of(tree) if one.name not in fixed)
+    if not names or not isinstance(tree, And | Or) or count_alternatives(tree, truth) == 1:
+        return lambda _: names
+    parts = [(compile_condition(part), _compile_reasons(part, truth, fixed)) for part in tree.parts]
+    if isinstance(tree, And) is truth:
+        return lambda values: tuple(name for _, reasons in parts for name in reasons(values))
+    return lambda values: next(reasons for holds, reasons in parts if holds(values, {}) is truth)(values)

@@ -1,0 +1,109 @@
+"""Moves the token from step to step. Both evaluators walk here, and differ only in how they match a step's rules.
+
+The outcome of a step depends on nothing but the token and the values that the step reads. So each distinct step is
+matched once, and cases that say the same there reuse its outcome.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from functools import lru_cache
+from typing import Any, Final
+
+from pbj_rules.engine.evaluation.answers import AnswerCounter
+from pbj_rules.engine.evaluation.memory import Memory
+from pbj_rules.engine.evaluation.program import FINISHED, Program
+from pbj_rules.engine.evaluation.steps import Agenda, Compiler, Matcher, Outcome, Step
+from pbj_rules.engine.evaluation.stretches import stretches_of
+from pbj_rules.engine.evaluation.trace import MAX_LEGS, PARTS_KEPT, PROGRAMS_KEPT, Leg, Trace, looping
+from pbj_rules.engine.regulation.decisions import Branch, Decision
+
+__all__ = ["Walker"]
+
+_NO_CALLER: Final = ("", 0)
+
+
+class _Steps(dict[str, Step]):
+    """The steps of a program, made when a walk first comes there, and the stretches between them."""
+
+    def __init__(self, program: Program, compile_agenda: Compiler) -> None:
+        super().__init__()
+        self.program, self.compile_agenda, self.stretches = program, compile_agenda, stretches_of(program)
+        self.first, self.end = f"di:{program.start.first.id}", f"akhir:{program.start.id}"
+
+    def __missing__(self, stage: str) -> Step:
+        return self.setdefault(stage, Step(self.program, stage, self.stretches, self.compile_agenda))
+
+
+_get_steps: Final = lru_cache(PROGRAMS_KEPT)(_Steps)
+_take_once: Final[Callable[..., Outcome]] = lru_cache(PARTS_KEPT)(Step.take)
+
+
+class Walker:
+    """An evaluator but for `compile_agenda`. ``reuse=False`` matches every step anew, to measure the matching."""
+
+    reuse = True  # for evaluators that an earlier release pickled
+
+    def __init__(self, *, reuse: bool = True) -> None:
+        self.reuse = reuse
+
+    @staticmethod
+    def compile_agenda(agenda: Agenda) -> Matcher:
+        """Return the function that derives an agenda's facts and tests its conditions."""
+        raise NotImplementedError
+
+    def prepare(self, program: Program) -> None:
+        """Compile the program, which `run` otherwise does step by step."""
+        steps = _get_steps(program, self.compile_agenda)
+        for stage in program.rules_at:
+            steps[stage].prepare()
+
+    def run(self, program: Program, memory: Memory) -> Trace:
+        """Return the trace of the case. Raises EvaluationError where two branches hold, or rules loop."""
+        steps, take = _get_steps(program, self.compile_agenda), _take_once if self.reuse else Step.take
+        stage, visit, status, caller, following = steps.first, 1, FINISHED, _NO_CALLER, ""
+        visits, constants, answers = {stage: 1}, {**memory.constants}, memory.answers
+        legs: list[Leg] = []
+        counter = AnswerCounter() if program.shared else None
+        numbers: dict[tuple[str, int], Mapping[str, int]] = {}
+        stretch = steps.stretches.get((stage, ""))
+        while len(legs) <= MAX_LEGS:
+            if stretch is not None:
+                visit = stretch.go(visit, visits, legs)
+                stage, following, status = stretch.end, "", stretch.status or status
+            if stage == steps.end:
+                return Trace(tuple(legs), stage, visit, status, (), numbers)
+            step = steps[stage]
+            if counter is not None and step.decision is not None and step.counted:
+                counter.enter(step.decision, step.counted)
+                numbers[stage, visit] = {**counter.latest}
+            given: list[Any] = []
+            for name in step.asked:
+                each, number = answers.get(name, ()), visit if counter is None else counter.latest.get(name, visit)
+                given.append(each[number - 1] if number <= len(each) else None)
+            given += map(constants.get, step.constants)
+            if step.collections and memory.collections:  # a list is too long to be a key
+                outcome = step.take(visit, status, caller, following, tuple(given), memory.collections)
+            else:
+                outcome = take(step, visit, status, caller, following, tuple(given))
+            if outcome.leg:
+                legs.append(outcome.leg)
+            if not outcome.stage:
+                return Trace(tuple(legs), stage, visit, status, outcome.missing, numbers)
+            constants |= outcome.decided
+            stage, following, status = outcome.stage, outcome.following, outcome.status
+            visit, caller, stretch = outcome.visit, outcome.caller, outcome.stretch
+            if stage.startswith("di:"):
+                visit = visits[stage] = visits.get(stage, 0) + 1
+        raise looping(stage)
+
+    def decide(
+        self, program: Program, memory: Memory, decision: Decision, visit: int, decided: Mapping[str, str]
+    ) -> Branch | None:
+        """Return what one decision comes to at a visit of its row, after those ``decided``; None while it waits."""
+        stage = next(stage for stage, due in program.decision_at.items() if due is decision)
+        step = _get_steps(program, self.compile_agenda)[stage]
+        constants = {**memory.constants, **{f"keputusan.{name}": value for name, value in decided.items()}}
+        answers = (memory.answers.get(name, ())[visit - 1 : visit] or (None,) for name in step.asked)
+        given = (*(answer for (answer,) in answers), *map(constants.get, step.constants))
+        return step.take(visit, FINISHED, _NO_CALLER, "", given, memory.collections).branch
