@@ -78,7 +78,8 @@ class Duties:
         return chain([self.package.regulation], self.package.office.engine.regulations.values())
 
     def _find_askers(self, rows: Iterable[Row], fact: str) -> tuple[str, ...]:
-        row = next((row for row in rows if any(symbol.name == fact for symbol in row.names)), None)
+        with_inputs = self.package.regulation.with_inputs
+        row = next((row for row in rows if any(symbol.name == fact for symbol in with_inputs(row.names))), None)
         return () if row is None else _list_actors(row) or self.policy.lainnya
 
 

@@ -10,6 +10,7 @@ from attrs import evolve, frozen
 
 from pbj_rules.app.packages.package import Package
 from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.evaluation.answers import AnswerCounter
 from pbj_rules.engine.explanation.cases import CaseTeller
 from pbj_rules.engine.language.tree import Kind, Source
 from pbj_rules.engine.regulation.vocabulary import Anomaly
@@ -50,7 +51,7 @@ def decisions(package: Package) -> tuple[Decided, ...]:
 
 def _told(package: Package) -> Iterator[Decided]:
     regulation, names = package.regulation, package.names
-    teller, visits = CaseTeller(regulation), Counter[str]()
+    teller, visits, counter = CaseTeller(regulation), Counter[str](), AnswerCounter()
     for one in package.result.keputusan:
         visits[one.id] += 1
         visit, facts = visits[one.id], [regulation.fakta[name] for name in one.fakta if name in regulation.fakta]
@@ -61,6 +62,7 @@ def _told(package: Package) -> Iterator[Decided]:
         read = [(teller.title(name), names.value(value, teller.kind(name))) for name, value in one.fakta.items()]
         read += [(teller.title(name), teller.value(name, value)) for name, value in one.parameter.items()]
         typed = (fact for fact in facts if not fact.dari)
+        counter.enter(teller.named(one), regulation.list_answers(teller.named(one)))
         yield Decided(
             one,
             visit,
@@ -69,7 +71,11 @@ def _told(package: Package) -> Iterator[Decided]:
             tuple(read),
             teller.decision(one).get("penjelasan", ""),
             tuple(regulation.anomali[name] for name in one.anomali),
-            tuple((fact.id, visit) for fact in typed if fact.asal is Source.PACKAGE or fact.id in package.case.fakta),
+            tuple(
+                (fact.id, counter.latest.get(fact.id, visit))
+                for fact in typed
+                if fact.asal is Source.PACKAGE or fact.id in package.case.fakta
+            ),
             tuple(
                 law
                 for law in package.result.perbedaan or ()

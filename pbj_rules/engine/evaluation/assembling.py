@@ -78,7 +78,8 @@ def passed_over(program: Program, memory: Memory, trace: Trace) -> tuple[Questio
     reached = [(str(one.rule.stage), one.visit) for one in trace.firings if one.rule.asks]
     found: dict[Symbol, Question] = {}
     for stage, visit in (*reached, (trace.stage, trace.visit)):
-        for symbol in program.list_answers(program.decision_at[stage]) if stage in program.decision_at else ():
+        decision = program.decision_at.get(stage)
+        for symbol in program.regulation.list_answers(decision) if decision is not None else ():
             number = trace.get_number(stage, visit, symbol.name)
             if not symbol.wajib and number == len(memory.answers.get(symbol.name, ())) + 1:
                 fact = program.regulation.fakta[symbol.name]

@@ -37,7 +37,7 @@ from pbj_rules.engine.evaluation.durable_core import (
 from pbj_rules.engine.evaluation.plain import PlainEvaluator
 from pbj_rules.engine.evaluation.steps import Agenda, Matcher
 from pbj_rules.engine.evaluation.walking import Walker
-from pbj_rules.engine.language.normal import Alternative, Test, alternatives, count_alternatives
+from pbj_rules.engine.language.normal import Alternative, Test, alternatives, count_alternatives, list_tests
 from pbj_rules.engine.language.python import Collections, Values
 from pbj_rules.engine.language.tree import (
     FLIPPED,
@@ -88,7 +88,7 @@ class _Network:
         productions: list[Production] = []
 
         def add(group: _Group, tree: Condition) -> Iterator[str]:
-            if count_alternatives(tree) > MAX_RULES_A_TYPE:
+            if max(map(count_alternatives, (tree, *list_tests(tree)))) > MAX_RULES_A_TYPE:
                 raise CoreError("a condition has too many alternatives")
             for way in alternatives(tree):
                 productions.append(Production(f"r{len(productions)}", 0, group.build_patterns(way)))

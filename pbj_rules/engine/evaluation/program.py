@@ -143,12 +143,14 @@ class Program:
         for rule in self.rules:
             at.setdefault(str(rule.stage), []).append(rule)
         object.__setattr__(self, "rules_at", {stage: tuple(rules) for stage, rules in at.items()})
-        readers = Counter(one.name for decision in self.decision_at.values() for one in self.list_answers(decision))
+        read = map(self.regulation.list_answers, self.decision_at.values())
+        readers = Counter(one.name for answers in read for one in answers)
         object.__setattr__(self, "shared", frozenset(name for name, count in readers.items() if count > 1))
 
-    def list_answers(self, decision: Decision) -> tuple[Symbol, ...]:
-        """Return the answers that a decision reads, also through derived facts."""
-        return tuple(one for one in self.regulation.with_inputs(decision.fakta) if one.source is Source.ANSWER)
+    @property
+    def symbols(self) -> tuple[Symbol, ...]:
+        """Every name that its rules read."""
+        return tuple(dict.fromkeys(symbol for rule in self.rules for symbol in rule.names))
 
     def get_row(self, stage: str) -> Row:
         """Return the row of a stage."""

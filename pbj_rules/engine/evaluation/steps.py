@@ -105,7 +105,7 @@ class Step:
         self.constants = tuple(one.name for one in symbols if one.source is not Source.ANSWER)
         self._derived = list_derived(symbols, program.regulation.fakta)
         self.collections = tuple(dict.fromkeys(one.collection for fact in self._derived for one in fact.lookups))
-        answers = program.list_answers(self.decision) if self.decision is not None else ()
+        answers = program.regulation.list_answers(self.decision) if self.decision is not None else ()
         self.counted = answers if any(one.name in program.shared for one in answers) else ()
 
     def take(

@@ -56,7 +56,7 @@ def count_alternatives(tree: Condition, truth: bool = True) -> int:
         case OneOf(values=values) | Contains(values=values):
             return len(values) if truth else 1
         case Exists(condition=condition):
-            return count_alternatives(condition)  # a denial is one alternative, but takes as long to make
+            return count_alternatives(condition) if truth else 1
         case _:
             return 1
 

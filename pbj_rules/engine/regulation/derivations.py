@@ -34,10 +34,10 @@ def list_derived(symbols: Iterable[Symbol], facts: Mapping[str, Fact]) -> list[F
 
 def list_definitions(symbols: Iterable[Symbol], facts: Mapping[str, Fact]) -> tuple[Condition, ...]:
     """Return "it is true exactly when its condition holds" for each such fact. One that reads a list may be either."""
-    definitions = []
+    definitions: list[Condition] = []
     for fact in list_derived(symbols, facts):
         if fact.condition is not None and not fact.lookups:
-            is_true = Compare(fact.symbol, Operator.EQ, Literal(True, fact.symbol.type))
+            is_true: Condition = Compare(fact.symbol, Operator.EQ, Literal(True, fact.symbol.type))
             definitions.append(Or((And((is_true, fact.condition)), And((Not(is_true), Not(fact.condition))))))
     return tuple(definitions)
 

@@ -13,9 +13,9 @@ from typing import TYPE_CHECKING, Final
 
 from attrs import field
 
-from pbj_rules.engine.language.tree import Condition, Symbol, symbols_of
+from pbj_rules.engine.language.tree import Condition, Source, Symbol, symbols_of
 from pbj_rules.engine.regulation.citations import WORDS, Citation, Ended, Override, Setting, Validity
-from pbj_rules.engine.regulation.decisions import CASE_FACTS
+from pbj_rules.engine.regulation.decisions import CASE_FACTS, Decision
 from pbj_rules.engine.regulation.derivations import list_derived, with_inputs
 from pbj_rules.engine.regulation.known import ID
 from pbj_rules.engine.regulation.referrals import Procedure, Referral
@@ -131,6 +131,10 @@ class Regulation:
     def with_inputs(self, symbols: Iterable[Symbol]) -> tuple[Symbol, ...]:
         """Return the names and all that they are derived from, each after its inputs."""
         return with_inputs(symbols, self.fakta)
+
+    def list_answers(self, decision: Decision) -> tuple[Symbol, ...]:
+        """Return the answers that a decision reads, also through derived facts."""
+        return tuple(one for one in self.with_inputs(decision.fakta) if one.source is Source.ANSWER)
 
     def list_asked(self, symbols: Iterable[Symbol]) -> tuple[Symbol, ...]:
         """Return the facts that staff may be asked for these names: a derived one's inputs, unless it reads a list."""

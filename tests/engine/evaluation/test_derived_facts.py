@@ -5,7 +5,8 @@ import pickle
 
 import pytest
 
-from pbj_rules import Engine, Office, RuleError, missing, why_not
+from pbj_rules import Desk, Engine, Office, RuleError, missing, why_not
+from pbj_rules.app.workflow.decided import decisions
 from pbj_rules.bulk.walk_cache import WalkCache
 from pbj_rules.cli.main import main
 from pbj_rules.engine.evaluation.plain import PlainEvaluator
@@ -324,3 +325,9 @@ def test_the_proof_covers_a_choice_among_500_values(tmp_path, branches):
         judge("2", "jalan", "9", f"dilalui memuat {list_villages(VILLAGES[:100])}"),
     )
     assert main(["prove", "--rules", str(write_regulation(tmp_path, facts, *rows))]) == 0
+
+
+@pytest.mark.slow
+def test_a_stored_package_links_a_decision_to_the_answer_that_it_read(folder):
+    package = Desk.open(folder).begin(make_contract(hasil_sesuai=[False, True]), "Sari")
+    assert {one.decision.id: one.answers for one in decisions(package)}["jawaban"] == (("hasil_sesuai", 2),)

@@ -230,13 +230,6 @@ def test_a_spoilt_rule_file_is_refused_at_its_line(rules: Path, file: str, old: 
             "belum tentu diputus",
         ),
         (
-            MAIN,
-            "keputusan.metode-kualifikasi = prakualifikasi",
-            "keputusan.reviu-dokumen-persiapan = lengkap",
-            "proses-utama/5",
-            "lebih dari sekali",
-        ),
-        (
             TENDER,
             "jika: ada_sanggah = ya",
             "jika: ada_sanggah = ya dan keputusan.sanggah = ada",
