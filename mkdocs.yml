@@ -83,6 +83,7 @@ nav:
       - hukum/uji-aturan.md
   - Integration:
       - integration/guide.md
+      - integration/own-rules.md
       - integration/packages.md
       - integration/events.md
       - integration/applications.md
