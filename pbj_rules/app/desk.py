@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
-from datetime import date, datetime
+from datetime import date
 from os import PathLike
 from os.path import abspath
 from pathlib import Path
@@ -103,7 +103,7 @@ class Desk(Session):
         Office.open(folder, register=database)  # explains a wrong folder, for which Offices only has a KeyError
         home = Path(abspath(folder))
         offices = Offices(home.parent, register=database, recover=True)
-        return cls(lambda: offices[home.name], lambda: datetime.now().astimezone())
+        return cls(lambda: offices[home.name], lambda: offices[home.name].now())
 
     def as_account(self, login: str) -> Desk:
         """Return a desk that sees and does only what this account may, and records its name whatever ``who`` says."""

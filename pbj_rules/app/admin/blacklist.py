@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from contextlib import suppress
-from datetime import date, datetime
+from datetime import date
 from pathlib import Path
 
 from pbj_rules.app.packages.package import Package
@@ -52,7 +52,7 @@ def _store_excerpts(office: Office) -> None:
                 pinned = office.pins.resolve(stored.rules)
                 if derived_facts(pinned.engine.regulation, stored.file.get("sop", "")):
                     case = Package(stored, office).typed
-                    kept.cases.change(stored, case, "Impor daftar hitam", datetime.now().astimezone())
+                    kept.cases.change(stored, case, "Impor daftar hitam", office.now())
 
 
 def summarize_blacklist(blacklist: Blacklist) -> list[str]:

@@ -379,8 +379,13 @@ class Package:
 
     @property
     def warnings(self) -> tuple[str, ...]:
-        """A sentence for each issued paper that it contradicts, then `moved`."""
-        return (*(one.pesan for one in self.pending if one.perubahan), *self.moved)
+        """A sentence for each issued paper that it contradicts, then `moved` and `doubts`."""
+        return (*(one.pesan for one in self.pending if one.perubahan), *self.moved, *self.doubts)
+
+    @property
+    def doubts(self) -> tuple[str, ...]:
+        """A warning for each value that has another reading."""
+        return self.typed.doubts
 
     def to_dict(self) -> dict[str, Any]:
         """Its state as the HTTP API gives it."""
@@ -403,7 +408,8 @@ class Package:
 
 def evaluate_case(engine: Engine, case: Case) -> Result:
     """Return a case's result without the checks, from the cache if only its papers changed."""
-    return _result_of(engine, trim_case(case, engine.ruling(case).regulation))
+    result = _result_of(engine, trim_case(case, engine.ruling(case).regulation))
+    return evolve(result, peringatan=(*result.peringatan, *case.doubts)) if case.doubts else result
 
 
 @lru_cache(_KEPT)

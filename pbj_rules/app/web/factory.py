@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Iterable
-from datetime import datetime
 from os import PathLike
 from typing import Any
 
@@ -57,4 +56,4 @@ def _open_desk(office: str | PathLike[str] | Office | Desk) -> Desk:
         return Desk.open(office)
     if office.folder is not None and office == Office(office.folder, register=office.register):
         return Desk.open(office.folder, database=office.register)  # so that the page's own edits take effect
-    return Desk(lambda: office, lambda: datetime.now().astimezone())
+    return Desk(lambda: office, office.now)

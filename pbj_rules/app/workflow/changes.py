@@ -162,7 +162,7 @@ def open_for_command(office: Office, kept: Kept, stored: StoredCase, who: str) -
         except NotAllowedError as error:
             remedy = "tugas di kantor ini dipisahkan: sebutkan nama akun penerbitnya dengan --oleh, atau pakai halaman"
             raise InputError(evolve(one, expected="", remedy=remedy) for one in error.problems) from None
-        return IssueRecord(paper, access.who, datetime.now().astimezone(), **note)
+        return IssueRecord(paper, access.who, office.now(), **note)
 
     store_recovered(kept, package)
     return package, authorize

@@ -1,0 +1,20 @@
+"""The page keeps the office's time, and a stored package questions an ambiguous volume."""
+
+import pytest
+
+from pbj_rules import Desk
+
+
+def test_the_desk_keeps_the_offices_time(own_folder):
+    assert Desk.open(own_folder).now().tzname() == "WITA"
+
+
+@pytest.mark.slow
+def test_patch_takes_host_values_and_questions_a_volume(program):
+    case = {"kasus": "a", "sop": "tender-seleksi", "tanggal": "2020-03-31T16:00:00Z", "paket": {"lokasi": "X"}}
+    number = program.post("/api/kasus", json=case).json()["id"]
+    values = {"isian.hps.rincian[1].volume": "40.000", "paket.lokasi": "", "paket.tahun_jamak": "off"}
+    state = program.patch(f"/api/kasus/{number}", json=values).json()
+    assert (state["kasus"]["tanggal"], state["kasus"]["paket"]) == ("2020-04-01", {"tahun_jamak": False})
+    for warnings in (state["peringatan"], state["hasil"]["peringatan"]):
+        assert "dibaca 40000, tetapi mungkin maksudnya 40" in warnings[-1]
