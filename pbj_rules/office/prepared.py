@@ -275,8 +275,12 @@ class PreparedCase:
             if isinstance(numbers, Numbering) and (stored := Kept(numbers.connection).cases.find(self.typed.kasus)):
                 pinned = fresh._apply_pin(numbers)._refresh()
                 case, papers = issue_stored(pinned, stored, only, numbers, originals, authorize)
+                # By id: a case's name may not stand in the log.
+                log("final papers made: %s (package %s)", ", ".join(one.id for one in papers), stored.id)
                 return add_date_doubts(papers, case, today)
-        return add_date_doubts(issue_bound(fresh._refresh(), only, numbers, originals), self.typed, today)
+        papers = issue_bound(fresh._refresh(), only, numbers, originals)
+        log("final papers made: %s (no stored package)", ", ".join(one.id for one in papers))
+        return add_date_doubts(papers, self.typed, today)
 
     def issue_as_is(
         self, only: Iterable[str] | None, numbers: NumberSource | None, originals: Sequence[Original]
@@ -295,7 +299,6 @@ class PreparedCase:
             entered=self._entered or self.typed,
             confirmed=self._confirmed,
         )
-        log("final papers made: %s", ", ".join(one.production.id for one in made))
         search = self.profile.examples.search_file
         return tuple(
             evolve(

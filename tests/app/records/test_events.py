@@ -1,5 +1,7 @@
 """Every route logs its acts once, and each caller reads only what they may see."""
 
+import json
+import logging
 import re
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
@@ -9,6 +11,7 @@ from attrs import evolve
 
 from pbj_rules import Desk, Office
 from pbj_rules.app.packages.refusals import NotAllowedError
+from pbj_rules.cli.main import main
 from pbj_rules.office.backup import restore
 from tests.app.admin.test_rule_changes import QUORUM
 from tests.app.packages_in_work import PURCHASE, WHO, load_unnumbered
@@ -67,6 +70,19 @@ def test_each_issue_is_logged_once_on_every_route(desk):
         ("naskah-terbit", 1, "program (pustaka Python)", case["kasus"], "nota-pesanan.1", order.nomor),
         ("naskah-terbit", None, "program (pustaka Python)", "lepas", "hps.1", loose.nomor),
     ]
+
+
+def test_the_command_names_who_issued_and_the_log_names_the_package(desk, tmp_path, caplog):
+    case = load_unnumbered(PURCHASE)
+    desk.begin(case, WHO)
+    with caplog.at_level(logging.INFO, "pbj_rules"):
+        desk.issue(1, WHO, "hps")
+    assert "final papers made: hps (package 1)" in caplog.messages
+    (file := tmp_path / "lepas.json").write_text(json.dumps(case | {"kasus": "lepas"}))
+    options = ["--kantor", str(desk.office().folder), "--out", str(tmp_path / "hasil"), "--oleh", "Sari"]
+    assert main(["run", str(file), "--final", "--only", "hps", *options]) == 0
+    last = desk.events().peristiwa[-1]
+    assert (last.jenis, last.kasus, last.oleh) == ("naskah-terbit", None, "Sari")
 
 
 def test_acts_on_a_package_are_logged(desk):
