@@ -11,7 +11,7 @@ from attrs import define, evolve, field
 from pbj_rules.documents.fields.proposed_rows import FOLLOWS, name_stage
 from pbj_rules.documents.fields.single_sheet import is_single_sheet
 from pbj_rules.documents.schedule.execution import AS_SIGNED, read_execution
-from pbj_rules.documents.schedule.planning import Time, lasts_a_contract, papers_of, schedule_of
+from pbj_rules.documents.schedule.planning import Time, lasts_a_contract, papers_of, read_timing, schedule_of
 from pbj_rules.documents.schedule.stages import Schedule, Tahap, Tenggat
 from pbj_rules.engine.case.model import Case, PlannedDay
 from pbj_rules.engine.model import Engine
@@ -199,7 +199,7 @@ class _Giving:
         return None
 
     def time_of(self, stage: Tahap) -> Time:
-        return Time.of(self.regulation.row(stage.baris), self.regulation.satuan_waktu)
+        return read_timing(self.regulation, stage.baris).time
 
     def count_of(self, one: Tahap | Tenggat) -> Count | None:
         """What its days are."""

@@ -6,7 +6,7 @@ from calendar import monthrange
 from collections import Counter
 from collections.abc import Container, Iterable, Iterator, Mapping
 from datetime import date, timedelta
-from functools import lru_cache
+from functools import cache, lru_cache
 from itertools import takewhile
 from typing import TYPE_CHECKING, Any, Final
 
@@ -22,7 +22,7 @@ from pbj_rules.engine.evaluation.fallbacks import trim_case
 from pbj_rules.engine.explanation.rules import activity_in_short
 from pbj_rules.engine.model import Engine
 from pbj_rules.engine.regulation.calendar import Calendar
-from pbj_rules.engine.regulation.deadlines import Count, Deadline, Edge, Limit, TimeWord
+from pbj_rules.engine.regulation.deadlines import Count, Deadline, Edge, Limit, Moment, TimeWord
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Row
 from pbj_rules.engine.result import Dokumen, Result
@@ -31,7 +31,7 @@ from pbj_rules.inputs.places import value_at
 if TYPE_CHECKING:
     from pbj_rules.documents.fields.definitions import Definitions
 
-__all__ = ["Time", "find_dating_row", "lasts_a_contract", "papers_of", "schedule_of"]
+__all__ = ["Time", "find_dating_row", "lasts_a_contract", "papers_of", "read_timing", "schedule_of"]
 
 _ONE_DAY: Final = timedelta(days=1)
 _MET: Final = Anchor(0, fits=True)
@@ -57,7 +57,7 @@ def schedule_of(
     days = {paper: _days_in(given) for paper, given in drop_interim_payments(case, papers).items() if given is not None}
     stated = list_stated_days(case, engine.ruling(case).regulation, definitions) if definitions is not None else ()
     execution = AS_SIGNED if as_signed else read_execution(case, papers)
-    return _scheduled(engine, calendar, evolve(case.ruled, isian=days), result, stated, execution)
+    return _scheduled(repr(days), engine, calendar, evolve(case.ruled, isian=days), result, stated, execution)
 
 
 def _days_in(given: Any) -> Any:
@@ -69,6 +69,7 @@ def _days_in(given: Any) -> Any:
 
 @lru_cache(_KEPT)
 def _scheduled(
+    _days: str,  # the versions of a case share one hash, so a lookup would compare them all
     engine: Engine,
     calendar: Calendar,
     case: Case,
@@ -93,15 +94,20 @@ def _scheduled(
     known = _known_days(case, result if proposes else done, regulation, result.jalur if proposes else ())
     tables, changes = (merge_spans(one for one in stated if one.is_change is kind) for kind in (False, True))
 
-    def plan_from(start: date) -> _Plan:
+    def plan_from(start: date, *, until_anchor: bool = False) -> _Plan:
         begun, walked, waits = evolve(case, tanggal=start), len(done.jalur), bool(done.menunggu)
         before = start - _ONE_DAY
         plan = _Plan(regulation, calendar, begun, walked, waits, known, before, tables, changes, execution, start)
-        return plan.laid(result)
+        return plan.laid(result, until_anchor=until_anchor)
 
-    plan, year = plan_from(case.tanggal), case.paket.get("tahun_anggaran") if proposes else None
-    if proposes and plan.anchor is not None and not plan.anchor.fits:
-        plan = plan_from(find_start(calendar, case.tanggal, lambda day: (plan_from(day).anchor or _MET).late))
+    @cache
+    def measure(start: date) -> int:
+        return (plan_from(start, until_anchor=True).anchor or _MET).late
+
+    plan = plan_from(case.tanggal, until_anchor=proposes)
+    year = case.paket.get("tahun_anggaran") if proposes else None
+    if proposes and plan.anchor is not None:
+        plan = plan_from(case.tanggal if plan.anchor.fits else find_start(calendar, case.tanggal, measure))
     elif year and plan.anchor is None and case.tanggal.year < year:
         plan = plan_from(calendar.open_from(date(year, 1, 1)))
         plan.warnings.append(
@@ -176,7 +182,7 @@ def _known_days(
 
 def lasts_a_contract(regulation: Regulation, row: str) -> bool:
     """Whether a row ends with a contract at the latest: the day that the contract names is not when it did."""
-    word = Time.of(regulation.row(row), regulation.satuan_waktu).word
+    word = read_timing(regulation, row).time.word
     return word is not None and word.hitungan is Count.CONTRACT
 
 
@@ -196,6 +202,28 @@ class Time:
             word for word in words.values() if word.tertulis == unit and (not word.baris or row.id in word.baris)
         )
         return cls(int(number), next(fitting, None))
+
+
+@frozen
+class Timing:
+    """What the rules say about the days of a row, whatever the case."""
+
+    title: str
+    time: Time
+    limits: tuple[Deadline, ...]
+    moments: tuple[tuple[str, Moment], ...]
+
+
+@lru_cache(maxsize=2048)
+def read_timing(regulation: Regulation, row_id: str) -> Timing:
+    """Return a row's timing. Cached: one edit lays out every row several times."""
+    row = regulation.row(row_id)
+    return Timing(
+        activity_in_short(row),
+        Time.of(row, regulation.satuan_waktu),
+        tuple(limit for limit in regulation.tenggat.values() if limit.baris == row_id),
+        tuple((name, moment) for name, moment in regulation.hari_naskah.items() if row_id in moment.names),
+    )
 
 
 @define
@@ -233,11 +261,14 @@ class _Plan:
     anchor: Anchor | None = None
     ceilings: dict[int, date] = field(factory=dict)
 
-    def laid(self, result: Result) -> _Plan:
+    def laid(self, result: Result, *, until_anchor: bool) -> _Plan:
+        """Lay out the rows. With ``until_anchor``, a plan that has an anchor is left unfinished."""
         calling = {step.baris for step in result.jejak if step.jenis == "panggil"}
         rows = map(self.regulation.row, result.jalur)
         self.add(next(rows), calling)
         for step in result.jejak:
+            if until_anchor and self.anchor is not None:
+                return self
             if step.jenis == "panggil":
                 self.running = max(number for number, stage in enumerate(self.stages) if stage.baris == step.baris)
             elif step.jenis in ("kembali", "putus"):
@@ -252,7 +283,7 @@ class _Plan:
         self, row: Row, proposed: tuple[date | None, date | None], stated: Span, bid: date | None
     ) -> Anchor | None:
         """Compare what the case states of a row with the days proposed for it; None if it states nothing."""
-        time, papers = Time.of(row, self.regulation.satuan_waktu), self.papers.get((row.id, self.visits[row.id]), [])
+        time, papers = read_timing(self.regulation, row.id).time, self.papers.get((row.id, self.visits[row.id]), [])
         # After a contract of unknown length, all that is known is that the row follows the last dated one.
         latest = max((one.selesai for one in self.stages if one.selesai), default=self.case.tanggal)
         first = proposed[0] or (self.before + _ONE_DAY if self.before else latest)
@@ -331,8 +362,8 @@ class _Plan:
     def add(self, row: Row, calling: Container[str]) -> None:
         """Lays a row at its next visit. One that runs a SOP takes as long as that does."""
         self.visits[row.id] += 1
-        time = Time.of(row, self.regulation.satuan_waktu)
-        limits = [limit for limit in self.regulation.tenggat.values() if limit.baris == row.id]
+        timing = read_timing(self.regulation, row.id)
+        time, limits = timing.time, timing.limits
         since = self.since(limits)
         is_contract, bid = lasts_a_contract(self.regulation, row.id), self.find_bid_date(row)
         start = self.find_stated(row, Edge.FIRST) if is_contract else None
@@ -378,7 +409,7 @@ class _Plan:
                 baris=row.id,
                 kunjungan=self.visits[row.id],
                 tingkat=int(self.running is not None),
-                judul=activity_in_short(row),
+                judul=timing.title,
                 pelaksana=self.regulation.peran[row.pelaksana.peran].nama if row.pelaksana is not None else "",
                 waktu=row.waktu,
                 keadaan="rencana" if number >= self.walked else "terjadi",
@@ -418,8 +449,8 @@ class _Plan:
 
     def find_stated(self, row: Row, edge: Edge) -> date | None:
         """Return the first day that a paper states as an edge of this visit to a row. One end serves all visits."""
-        for name, moment in self.regulation.hari_naskah.items():
-            if moment.edge is edge and row.id in moment.names:
+        for name, moment in read_timing(self.regulation, row.id).moments:
+            if moment.edge is edge:
                 paper, _, key = name.partition(".")
                 is_shared = edge is Edge.LAST and not isinstance(self.case.isian.get(paper), list | tuple)
                 day = value_at(self.case.isian, f"{paper}[{1 if is_shared else self.visits[row.id]}].{key}")
