@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from functools import cached_property
+from hashlib import sha256
 from typing import Final
 
 from attrs import field, frozen
@@ -33,6 +35,12 @@ class Parts:
 
     names: Mapping[str, Meaning]
 
+    @cached_property
+    def digest(self) -> str:
+        """A digest of all that it holds. Papers share most of their records, so each is hashed once."""
+        described = [(name, _describe(of)) for name, of in self.names.items()]
+        return sha256(ascii(described).encode()).hexdigest()
+
 
 @frozen
 class Items:
@@ -44,6 +52,12 @@ class Items:
 Meaning = Value | Parts | Items
 
 ANYTHING: Final = Value()
+
+
+def _describe(of: Meaning) -> object:
+    if isinstance(of, Items):
+        return [_describe(of.item)]
+    return of.digest if isinstance(of, Parts) else of
 
 
 def meaning_at(names: Mapping[str, Meaning], path: str) -> Meaning:

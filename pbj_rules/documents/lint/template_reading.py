@@ -8,7 +8,7 @@ from pathlib import Path
 
 from attrs import define, field
 
-from pbj_rules.documents.fields.meanings import Meaning
+from pbj_rules.documents.fields.meanings import Meaning, Parts
 from pbj_rules.documents.lint.block_faults import BlockFaults, Instance
 from pbj_rules.documents.lint.page_checks import tagged
 from pbj_rules.documents.lint.page_reading import Source, problem_at, read_page, read_source
@@ -48,7 +48,8 @@ class ReadTemplate:
 def read_parts(path: Path, vocabulary: Mapping[str, Meaning] | None, faults: BlockFaults) -> ReadTemplate:
     """A template; what shows in its blocks goes to ``faults``. ``vocabulary``: None where any name may be used."""
     shelf = faults.shelf
-    key = shelf.key and cache.make_key([b"baca", shelf.key.encode(), ascii(vocabulary).encode(), make_file_key(path)])
+    names = "" if vocabulary is None else Parts(vocabulary).digest
+    key = shelf.key and cache.make_key([b"baca", shelf.key.encode(), names.encode(), make_file_key(path)])
     if entry := cache.get(key):
         used, always, blocks, calls = entry
         faults.calls.update(calls)
