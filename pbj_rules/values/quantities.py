@@ -14,8 +14,9 @@ from pbj_rules.values.numbers import find_decimal_sign, format_number, is_ambigu
 __all__ = ["describe_ambiguity", "find_figures", "normalize_quantity", "quantity_amount", "quantity_unit"]
 
 # Not the digit of `m3`; but a unit may follow without a space.
+# An atomic group, because in Python before 3.11.5 a possessive `(…)*+` keeps part of a failed repetition.
 _NUMBER: Final = (
-    r"(?<![\w.,^])(?:[1-9][0-9]{0,2}(?:\s[0-9]{3})+(?![0-9])|[0-9]+)(?:[.,][0-9]+)*+(?:[eE][-+][0-9]{1,2})?"
+    r"(?<![\w.,^])(?:[1-9][0-9]{0,2}(?:\s[0-9]{3})+(?![0-9])|[0-9]+)(?>(?:[.,][0-9]+)*)(?:[eE][-+][0-9]{1,2})?"
 )
 _TIMES: Final = r"(?<![^\W\d])[xX\u00d7*](?![^\W\d])"
 
