@@ -13,7 +13,7 @@ __all__ = ["drop_empty_lines", "is_restructured", "list_unpadded", "trim_pages"]
 _TRAILING_SPACE: Final = re.compile(r"[ \t](?<![ \t]{2})[ \t]*+(?![^\n\v\x1e\x1f])")
 _END_AFTER_SPACE: Final = re.compile(r"[\n\v\x1e\x1f](?<=[ \t].)", re.DOTALL)
 # Word pads multi-level lists with hidden empty paragraphs.
-_EMPTY_LINE: Final = re.compile(rf"\n(?:[ \t\v]|{MARK}(?:vanish|specVanish|webHidden) {MARK})*+(?![^\n\x1e\x1f])")
+_EMPTY_LINE: Final = re.compile(rf"\n(?>(?:[ \t\v]|{MARK}(?:vanish|specVanish|webHidden) {MARK})*)(?![^\n\x1e\x1f])")
 _LAST_CELLS: Final = re.compile(r"\x1f(?<!\x1f\x1f)\x1f*+(?![^\x1e])")
 _RESTRUCTURED: Final = re.compile(
     rb'<w:br [^>]*w:type="(?:page|column)"|</w:sectPr>\s*</w:pPr>|<w:(?:framePr|txbxContent|sdt|vMerge|gridAfter)\b'

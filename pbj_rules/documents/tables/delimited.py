@@ -24,7 +24,7 @@ _SEPARATORS: Final = "\t;,|"
 _SAMPLE_LINES: Final = 100
 _SEPARATOR_HINT: Final = re.compile(r'"?sep=([^\w"])"?[;,\t]*\s*', re.IGNORECASE)
 _OPENING_QUOTE: Final = re.compile(r' *"')
-_QUOTED: Final = re.compile(r'((?:[^"]++|"")*+)" *')
+_QUOTED: Final = re.compile(r'((?>(?:[^"]++|"")*))" *')
 # Bytes that are not UTF-8 are Windows-1252. Deciding byte by byte also reads files that mix the two.
 _WINDOWS: Final = {0xDC00 + byte: bytes([byte]).decode("cp1252", "replace") for byte in range(0x80, 0x100)}
 
@@ -174,5 +174,5 @@ def _swallows_rows(lines: Sequence[str], width: int, separator: str) -> bool:
     if len(lines) < 2 or width < 3:
         return False
     sign = re.escape(separator)
-    whole_cell = re.compile(f'(?<![^{sign}])"(?:[^"]++|"")*+"(?={sign}|$)')
+    whole_cell = re.compile(f'(?<![^{sign}])"(?>(?:[^"]++|"")*)"(?={sign}|$)')
     return all(whole_cell.sub("", line).count(separator) == width - 1 for line in lines if not line.isspace())
