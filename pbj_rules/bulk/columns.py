@@ -6,7 +6,7 @@ import json
 import re
 from collections.abc import Callable, Iterator, Mapping
 from difflib import get_close_matches
-from functools import cached_property, lru_cache
+from functools import cached_property
 from typing import Any, Final
 
 from attrs import frozen
@@ -128,13 +128,7 @@ def build_case(record: Record) -> dict[str, Any]:
         raise InputError(record.problems)
     if WHOLE_CASE.place in record.values:
         return dict(record.values[WHOLE_CASE.place])
-    # Whatever the column order, `paket` must precede `paket.pagu`, and `penyedia[1]` must precede `penyedia[2]`.
-    return with_values({}, {place: record.values[place] for place in _sort_places(tuple(record.values))})
-
-
-@lru_cache(maxsize=256)
-def _sort_places(places: tuple[str, ...]) -> list[str]:
-    return sorted(places, key=lambda one: ([at for at in steps_to(one) if isinstance(at, int)], len(steps_to(one))))
+    return with_values({}, record.values)
 
 
 def _schema_at(schema: Schema, place: str) -> Schema | None:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from functools import cached_property
 from typing import Any, Final
 
@@ -17,8 +17,9 @@ from attrs import Factory, evolve, frozen
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.evaluation.memory import memory_of
 from pbj_rules.engine.evaluation.program import Program
+from pbj_rules.engine.language.normal import list_tests
 from pbj_rules.engine.language.python import Predicate, compile_condition
-from pbj_rules.engine.language.tree import And, Condition, Kind, Not, Or, Source, symbols_of
+from pbj_rules.engine.language.tree import Kind, Source, symbols_of
 from pbj_rules.engine.model import Engine
 from pbj_rules.engine.result import Result
 
@@ -99,18 +100,9 @@ def _find_inputs(program: Program) -> _Inputs | None:
     rules = [rule for stage in program.rules_at.values() for rule in stage]
     read = {one for rule in rules for one in (*rule.names, *rule.needs) if one.source is Source.PACKAGE}
     amounts = {one for one in read if one.type.kind is Kind.RUPIAH}
-    leaves = {leaf for rule in rules if rule.condition is not None for leaf in _list_leaves(rule.condition)}
+    leaves = {leaf for rule in rules if rule.condition is not None for leaf in list_tests(rule.condition)}
     tests = [leaf for leaf in leaves if amounts.intersection(symbols_of(leaf))]
     if any(one.source not in (Source.PACKAGE, Source.PARAMETER) for leaf in tests for one in symbols_of(leaf)):
         return None
     compiled = [(compile_condition(leaf), {one.name for one in symbols_of(leaf)}) for leaf in tests]
     return _Inputs(tuple(one.name for one in amounts), tuple(one.name for one in read - amounts), compiled)
-
-
-def _list_leaves(tree: Condition) -> Iterator[Condition]:
-    if isinstance(tree, And | Or):
-        yield from (leaf for part in tree.parts for leaf in _list_leaves(part))
-    elif isinstance(tree, Not):
-        yield from _list_leaves(tree.part)
-    else:
-        yield tree

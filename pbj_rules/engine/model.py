@@ -285,8 +285,8 @@ class Engine:
             optional: Include unanswered optional facts, which may change earlier decisions.
         """
         case = self.read(case)
-        walked = self._walked(case, self.ruling(case))
-        return (*awaited(*walked), *(passed_over(*walked) if optional else ()))
+        program, memory, trace = self._walked(case, self.ruling(case))
+        return (*awaited(program, trace), *(passed_over(program, memory, trace) if optional else ()))
 
     def answer(self, case: Case | Mapping[str, Any] | str | PathLike[str], fakta: str, nilai: Any) -> Case:
         """Return a copy of the case with ``nilai`` as the answer to ``fakta`` for the current visit.

@@ -47,11 +47,6 @@ _SAID: Final = {
         expected="paling besar 20 MB, atau 60 MB untuk tabel yang diimpor",
         kode="berkas-terlalu-besar",
     ),
-    421: Problem(
-        "nama ini tidak dikenal sebagai alamat halaman kantor",
-        remedy="sebutkan namanya dengan `pbj serve --nama`; proxy harus meneruskan header Host dari peramban",
-        kode="alamat-tidak-dikenal",
-    ),
     500: Problem("kesalahan dalam program", remedy="laporkan beserta berkas kasusnya", kode="kesalahan-program"),
     503: Problem(
         "simpanan kantor sedang tidak dapat dipakai",

@@ -135,7 +135,7 @@ class Checks:
         ``recall``: gives the earlier results that hold for the case.
         """
         find = partial(find_parameter, self.regulation, self._laws, case)
-        known = CaseValues(case, self._read.names, printed, find, typed)
+        known = CaseValues(case, self._read.names, printed, find, typed, self.regulation)
         if recall is not None:
             known = TrackedValues(known, recall(known.case))
         for name, value in self._quantities.items():

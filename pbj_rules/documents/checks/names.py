@@ -22,6 +22,7 @@ from pbj_rules.documents.fields.meanings import Items, Meaning, Parts, Value
 from pbj_rules.documents.fields.names import known_names, shared_names
 from pbj_rules.engine.language.statements import Subject
 from pbj_rules.engine.language.tree import Kind, Source, Type
+from pbj_rules.engine.regulation.derivations import list_derived
 from pbj_rules.engine.regulation.model import Regulation
 
 __all__ = ["names_of"]
@@ -109,11 +110,18 @@ def _case(regulation: Regulation, fields: Fields) -> Names:
 
 
 def _answers(regulation: Regulation, _: Fields) -> Names:
-    """Facts: of several answers the latest counts, of lists of choices all that were ever named."""
-    for fact in regulation.fakta.values():
-        if fact.asal is Source.ANSWER:
-            subject = Subject(fact.judul, fact.symbol.type)
+    """Facts: of several answers the latest counts, of lists of choices all that were ever named.
+
+    Checks know no decisions and have their own view of lists, so a fact that is inferred from these has no name here.
+    """
+    for fact in (one for one in regulation.fakta.values() if one.asal is Source.ANSWER):
+        subject, derived = Subject(fact.judul, fact.symbol.type), list_derived((fact.symbol,), regulation.fakta)
+        if not derived or fact.turunan is not None:
             yield fact.id, Name(subject, partial(values.answer, fact.id), fact.place)
+        elif not any(
+            one.lookups or Source.DECISION in {each.source for each in one.needed_to_derive} for one in derived
+        ):
+            yield fact.id, Name(subject, partial(values.infer, fact.id), fact.place)
 
 
 def _papers(regulation: Regulation, fields: Fields) -> Names:

@@ -13,6 +13,7 @@ from pbj_rules.documents.fields.number_patterns import NumberPattern, parse_lett
 from pbj_rules.engine.case.bids import choose_price, find_winner, rank_bidders
 from pbj_rules.engine.case.model import Case, PlannedDay
 from pbj_rules.engine.case.terms import PLACE
+from pbj_rules.engine.evaluation.memory import memory_of
 from pbj_rules.engine.language.statements import Subject
 from pbj_rules.runtime.records import frozen
 from pbj_rules.runtime.tracking import Memo, note_read
@@ -23,6 +24,7 @@ from pbj_rules.values.spellings import find_mention
 
 if TYPE_CHECKING:
     from pbj_rules.documents.fields.definitions import OfferCounts, Prices, StageChanges, Winner
+    from pbj_rules.engine.regulation.model import Regulation
     from pbj_rules.engine.regulation.stage_names import StageNames
 
 __all__ = ["DATED", "CaseValues", "Found", "Name", "PaperReader", "TrackedValues"]
@@ -57,8 +59,10 @@ class CaseValues(dict[str, Any]):
         printed: PaperReader | None = None,
         find_parameter: Callable[[str], Any] = lambda _: None,
         typed: Case | None = None,
+        regulation: Regulation | None = None,
     ) -> None:
         super().__init__()
+        self.regulation = regulation
         self.typed = typed or case
         self.find_parameter = find_parameter
         self.case = case
@@ -91,7 +95,8 @@ class TrackedValues(CaseValues):
     """Takes from ``memo`` what an earlier revision found. The dict holds only what the running check binds."""
 
     def __init__(self, values: CaseValues, memo: Memo) -> None:
-        super().__init__(values.case, values.known, values.printed, values.find_parameter, values.typed)
+        given = values.case, values.known, values.printed, values.find_parameter, values.typed, values.regulation
+        super().__init__(*given)
         self.memo = memo
         self._names = Memo()
         self._quantities: dict[str, Callable[[CaseValues], Any]] = {}
@@ -158,6 +163,16 @@ def answer(name: str, known: CaseValues) -> Any:
     if not given:
         return None
     return tuple(chain.from_iterable(given)) if isinstance(given[-1], tuple | list) else given[-1]
+
+
+def infer(name: str, known: CaseValues) -> bool | None:
+    """A derived fact, from the latest answers; None while it can be neither derived nor read."""
+    regulation = known.regulation
+    assert regulation is not None
+    for source in (source for fact in regulation.fakta.values() for source in fact.dari):
+        if source.startswith("isian."):
+            note_read(source.split(".")[1])
+    return memory_of(known.case, regulation).infer(name, regulation)
 
 
 class Paper(Row):

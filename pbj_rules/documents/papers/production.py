@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
 from functools import lru_cache
 from math import inf
+from operator import itemgetter
 from typing import Any, Final
 
 from attrs import define, field, frozen
@@ -165,6 +166,9 @@ class _Walk:
             key = (decision.baris, decision.id)
             rounds[key] = rounds.get(key, 0) + 1
             self.decided.append((self.position(decision.baris, rounds[key]), decision))
+        # A row that waited for the conditions of its papers lists their facts as it goes on.
+        onward = (step for step in result.jejak if step.premis and step.jenis in ("lanjut", "akhir"))
+        self.gates = [(self.position(step.baris, step.kunjungan), step.premis) for step in onward]
 
     def position(self, row: str, visit: int) -> int:
         """Where the ``visit``-th visit of a row stands in the path; the latest, where there are not so many."""
@@ -174,9 +178,11 @@ class _Walk:
     def conclusions(self, here: int) -> Conclusions:
         """What had been concluded there: a paper of the first round of a loop must not cite a later round."""
         made = Conclusions()
-        for at, decision in self.decided:
-            if at <= here:
-                made.add(decision)
+        for at, one in sorted((*self.decided, *self.gates), key=itemgetter(0)):
+            if at <= here and isinstance(one, Keputusan):
+                made.add(one)
+            elif at <= here and isinstance(one, Mapping):
+                made.facts |= {name: _day_or_itself(value) for name, value in one.items()}
         return made
 
 

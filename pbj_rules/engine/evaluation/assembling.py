@@ -33,7 +33,7 @@ def assemble(
     Raises EvaluationError where the rules gave no answer to facts that are there.
     """
     regulation, settings = program.regulation, frozenset(case.parameter)
-    questions = awaited(program, memory, trace)
+    questions = awaited(program, trace)
     finished = not questions
     starts = accumulate(map(len, trace.legs), initial=1)
     told = [_told(regulation, templates, settings, *leg) for leg in zip(starts, trace.legs, strict=False)]
@@ -60,7 +60,7 @@ def assemble(
     )
 
 
-def awaited(program: Program, _memory: Memory, trace: Trace) -> tuple[Question, ...]:
+def awaited(program: Program, trace: Trace) -> tuple[Question, ...]:
     """What a walk that has not come to its end waits for. Raises EvaluationError where all is answered."""
     if trace.stage == f"akhir:{program.start.id}":
         return ()

@@ -12,6 +12,7 @@ from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.evaluation.fallbacks import fill_fallbacks
 from pbj_rules.engine.language.python import compile_condition
 from pbj_rules.engine.language.tree import Source, Symbol
+from pbj_rules.engine.regulation.derivations import list_derived
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.vocabulary import Fact
 from pbj_rules.engine.sanctions.screening import entries_for_rules
@@ -47,6 +48,14 @@ class Memory:
             and fact.turunan.collection in self.collections
             and all(symbol.name in self.constants for symbol in fact.needed_to_derive)
         )
+
+    def infer(self, name: str, regulation: Regulation) -> bool | None:
+        """Return a derived fact by the latest answers, outside any walk. It may rest on no decision or list."""
+        values = {**self.constants, **{fact: answers[-1] for fact, answers in self.answers.items() if answers}}
+        for fact in list_derived((regulation.fakta[name].symbol,), regulation.fakta):
+            if fact.condition and all(one.name in values or not one.wajib for one in fact.needed_to_derive):
+                values[fact.id] = compile_condition(fact.condition)(values, {})
+        return values.get(name)
 
     def derived(self, regulation: Regulation) -> dict[str, bool]:
         """Every fact that the case's own lists decide."""

@@ -1,8 +1,10 @@
 """An office's own rules: derived facts, the latest answer, long lists, and the tools that explain them."""
 
+import io
 import json
 import pickle
 
+import docx
 import pytest
 
 from pbj_rules import Desk, Engine, Office, RuleError, missing, why_not
@@ -70,6 +72,7 @@ REPORT = [
     {"label": "1b", "kegiatan": "Menilai", "dokumen": [{"id": "nota", "jika": "mendesak = ya", "kutipan": "Menilai"}]},
     {"label": "1c", "kegiatan": "Menilai", "panggil": [{"sop": "analisa-pelaku-usaha", "jika": "paket_besar = tidak"}]},
 ]
+CHECK = {"id": "mendesak", "tingkat": "periksa", "dasar": ["hitungan"], "bila": "mendesak = ya", "pesan": "Mendesak."}
 MARKET = [judge("1b", "rawan", "2", "rawan = ya")]
 RISK = [
     decide("1b", "zona", "1c", **{f"z{zone}": f"desa {list_villages(VILLAGES[zone::5])}" for zone in range(5)}),
@@ -87,11 +90,17 @@ def folder(tmp_path_factory):
         office / "aturan",
         fakta={"fakta": FACTS},
         dokumen={"dokumen": [{"id": "nota", "judul": "Nota", "jenis": "surat"}]},
+        pemeriksaan={"pemeriksaan": [CHECK]},
         kontrak={"sop": "pelaksanaan-kontrak", "baris": CONTRACT},
         laporan={"sop": "laporan-pemilihan", "baris": REPORT},
         kinerja={"sop": "pengelolaan-kinerja", "baris": MARKET},
         risiko={"sop": "pengelolaan-risiko", "baris": RISK},
     )
+    (office / "isian/nota.yaml").write_text("fakta: [sisa_hari, mendesak]\nisian: {}\n")
+    template = docx.Document()
+    template.add_paragraph("Sisa {{ fakta.sisa_hari }} hari{% if fakta.mendesak %}, mendesak{% endif %}")
+    template.sections[0].footer.paragraphs[0].text = "{{p kaki }}"
+    template.save(office / "naskah/nota.docx")
     return office
 
 
@@ -331,3 +340,12 @@ def test_the_proof_covers_a_choice_among_500_values(tmp_path, branches):
 def test_a_stored_package_links_a_decision_to_the_answer_that_it_read(folder):
     package = Desk.open(folder).begin(make_contract(hasil_sesuai=[False, True]), "Sari")
     assert {one.decision.id: one.answers for one in decisions(package)}["jawaban"] == (("hasil_sesuai", 2),)
+
+
+@pytest.mark.slow
+def test_a_triggered_paper_and_a_check_read_derived_facts(folder):
+    office = Office.open(folder)
+    urgent, calm = (office.prepare(make_case("laporan-pemilihan", 10**11, sisa_hari=days)) for days in (3, 30))
+    (paper,) = urgent.render(only=["nota"])
+    assert docx.Document(io.BytesIO(paper.content)).paragraphs[0].text == "Sisa 3 hari, mendesak"
+    assert ["mendesak" in {one.id for one in case.result.pemeriksaan} for case in (urgent, calm)] == [True, False]
