@@ -67,6 +67,7 @@ nav:
       - kantor/definisi.md
       - kantor/aturan-sendiri.md
       - kantor/nginx.md
+      - kantor/layanan.md
       - kantor/cadangan.md
       - kantor/pembaruan.md
       - kantor/skala.md

@@ -47,6 +47,7 @@ PROGRAMS = {
     "Chromium": (lambda: find_command(*BROWSERS), "apt install chromium-headless-shell"),
     "PostgreSQL": (find_postgresql, "apt install postgresql"),
     "nginx": (lambda: find_command("nginx", "/usr/sbin/nginx"), "apt install nginx-light"),
+    "systemd": (lambda: find_command("systemd-analyze"), "apt install systemd"),
     "OpenSSL": (lambda: find_command("openssl"), "apt install openssl"),
     "PHP": (lambda: find_command("php"), "apt install php-cli"),
     "Node.js": (lambda: find_command("node"), "apt install nodejs"),

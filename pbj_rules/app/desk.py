@@ -62,7 +62,7 @@ from pbj_rules.office.backup import Inventory, back_up
 from pbj_rules.office.model import Office, Offices
 from pbj_rules.office.series import SeriesReport, add_unit_name, continue_series, report_series, waive_originals
 from pbj_rules.office.store.access import Membership
-from pbj_rules.office.store.events import Event, EventPage
+from pbj_rules.office.store.events import LIBRARY, Event, EventPage
 from pbj_rules.office.store.lookup import Match, list_cancelled
 from pbj_rules.office.store.package_list.listing import Filter
 from pbj_rules.office.store.register_json import format_register
@@ -283,9 +283,10 @@ class Desk(Session):
             raise NotAllowedError.of("callback menerima peristiwa semua paket, jadi tidak untuk satu akun")
         return self.office().store.on_event(callback)
 
-    def back_up(self, file: str | PathLike[str]) -> Inventory:
+    def back_up(self, file: str | PathLike[str], who: str = LIBRARY) -> Inventory:
         """Write a verified backup of the whole office to a new file; see `pbj_rules.back_up`."""
-        return back_up(self._require_manager().office, file)
+        access = self._require_manager(who)
+        return back_up(access.office, file, who=access.who)
 
     def begin(self, file: Case | Mapping[str, Any] | str | PathLike[str], who: str) -> Package:
         """Store a case, mapping or case file. Raises InputError; DuplicatePackageError if its name is taken."""

@@ -47,6 +47,7 @@ def main(arguments: list[str] | None = None) -> int:
     try:
         command, options = parse(arguments)
         ending = "" if options.command in _READ_ONLY else ending
+        ending = "; pemulihan tidak selesai" if options.command == "restore" else ending  # it may leave its mark
         status = command.run(options, _office(options))
         sys.stdout.flush()
         return status

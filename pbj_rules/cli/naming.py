@@ -31,6 +31,7 @@ __all__ = [
     "holds_rules",
     "kind_of",
     "law_over",
+    "name_user",
     "parse_day",
     "prepare_stored",
     "read_each",
@@ -146,3 +147,12 @@ def chosen_regulation(options: argparse.Namespace, office: Office) -> str:
     if options.regulasi == IN_FORCE:
         return next(iter(law_over(own, options, office)), own.id)
     return options.regulasi or own.id
+
+
+def name_user(command: str) -> str:
+    """Return who runs a command, for the history and the event log."""
+    from getpass import getuser
+
+    with suppress(KeyError, OSError):  # some systems do not know
+        return f"{getuser()} (pbj {command})"
+    return f"pbj {command}"

@@ -16,6 +16,7 @@ from typing import Final
 from pbj_rules.cli.argument_parser import Parser, UsageError
 from pbj_rules.cli.init import write_office
 from pbj_rules.errors import InputError, StoreUnavailableError, explain_missing_extra, reason_of
+from pbj_rules.office.layout import require_office
 from pbj_rules.office.model import Office, is_office
 
 __all__ = ["arguments", "run"]
@@ -45,6 +46,8 @@ def arguments(command: Parser) -> None:
     command.add_argument("--proxy", metavar="ALAMAT", default=_HOST, help=text)
     text = "jalur tempat proxy menyajikan halaman ini, mis. /pbj"
     command.add_argument("--awalan", "--prefix", metavar="JALUR", default="", help=text)
+    text = "sebagai layanan: tanpa kunci awal, sehingga hanya akun yang dapat masuk, dan dengan log setiap permintaan"
+    command.add_argument("--layanan", action="store_true", help=text)
     command.add_argument("--contoh", action="store_true", help="mulai dengan satu paket contoh, bila belum ada paket")
     command.add_argument("--database", metavar="ALAMAT", dest="register", help="postgresql://…; kantor mengingatnya")
 
@@ -56,34 +59,43 @@ def run(options: argparse.Namespace, office: Office) -> int:
         from pbj_rules.app.desk import Desk
         from pbj_rules.app.web.app import validate_prefix
         from pbj_rules.app.web.factory import create_app
+        from pbj_rules.app.web.server_log import build_log_config, format_lines
         from pbj_rules.app.workflow.beginning import example
         from pbj_rules.office.setup import create_blank_office
     except ModuleNotFoundError as error:
         raise explain_missing_extra("halaman kantor", error.name, "web") from None
     prefix = validate_prefix(options.awalan)
     folder = (office.folder or Path.home() / _HOME).absolute()
+    if options.layanan:  # an empty mount point must not become a new office
+        require_office(folder)
     if not is_office(folder):
         (write_office if options.contoh or office.folder is None else create_blank_office)(folder)
     desk = Desk.open(folder, database=options.register)
     _check_entrance(options, desk.office())  # an office that is refused is refused here, not to whoever opens the page
     if options.contoh and not desk.search(limit=1).kasus:
         example(desk, _owner())
-    key = token_urlsafe(16)
+    key = "" if options.layanan else token_urlsafe(16)
     with _listening(options.alamat, options.port) as door:
         # asyncio leaves Nagle's algorithm on for this socket, so a body could wait 40 ms for the headers' ACK.
         door.setsockopt(IPPROTO_TCP, TCP_NODELAY, 1)
         notes = _adopt_store(folder, desk.office())
         if desk.office().profile.belum_disiapkan:
             notes.append("kantor ini baru dan masih kosong; buka alamat di atas untuk menyiapkannya.")
-        print(f"http://{_HOST}:{door.getsockname()[1]}{prefix}/?kunci={key}", flush=True)
-        print(f"Kantor: {folder}. Ctrl-C menghentikan halaman ini.", file=sys.stderr)
-        for note in notes:
-            print(f"Catatan: {note}", file=sys.stderr)
+        address = f"http://{_HOST}:{door.getsockname()[1]}{prefix}/"
+        if options.layanan:
+            print(format_lines("\n".join([f"Kantor {folder} dilayani di {address}", *notes])), file=sys.stderr)
+        else:
+            print(f"{address}?kunci={key}", flush=True)
+            print(f"Kantor: {folder}. Ctrl-C menghentikan halaman ini.", file=sys.stderr)
+            for note in notes:
+                print(f"Catatan: {note}", file=sys.stderr)
         login = {"login_header": options.login_proxy, "proxy": options.proxy}
         settings = Config(
             create_app(desk, key, owner=_owner(), hosts=options.nama, prefix=prefix, **login),
             proxy_headers=not options.login_proxy,  # which would put the browser's address in place of the proxy's
             log_level="warning",
+            log_config=build_log_config(access=options.layanan),
+            access_log=False,
             server_header=False,
             timeout_graceful_shutdown=_PATIENCE,
         )

@@ -2,30 +2,39 @@
 
 from __future__ import annotations
 
+import logging
 import os
 from collections.abc import Mapping
+from contextlib import suppress
+from datetime import datetime
 from os import PathLike
 from pathlib import Path
-from tempfile import TemporaryDirectory
 from typing import Final
 
 from attrs import evolve, frozen
+from sqlalchemy import Connection
 
-from pbj_rules.errors import InputError, reason_of
-from pbj_rules.office.layout import BASELINE, FOLDERS, LOCATION, PROFILE, STORE, is_portable, walk_office
+from pbj_rules.errors import InputError, StoreUnavailableError, reason_of
+from pbj_rules.office.layout import BASELINE, FOLDERS, LOCATION, PROFILE, STORE, UNFINISHED, is_portable, walk_office
 from pbj_rules.office.location import locate_store, remember_store
 from pbj_rules.office.model import Office
+from pbj_rules.office.restoring import describe_accounts, fill_store, guard_folder, is_filled
+from pbj_rules.office.retention import label_scheduled, name_backup, prune_backups
 from pbj_rules.office.store import Store
 from pbj_rules.office.store.attachments import ATTACHMENTS
-from pbj_rules.office.store.backup_file import open_backup, refuse_backup, write_backup
+from pbj_rules.office.store.backup_file import Backup, open_backup, refuse_backup, write_backup
 from pbj_rules.office.store.copying import copy_tables, count_rows
+from pbj_rules.office.store.events import LIBRARY, EventLog
 from pbj_rules.office.store.faults import missing_store
+from pbj_rules.office.store.number_doubts import record_restore
+from pbj_rules.office.store.series import Series, SeriesBook
 from pbj_rules.office.store.tables import FILES, HISTORY, ISSUED, NUMBERS, PEOPLE, SIGNOFFS
-from pbj_rules.runtime.files import write_files
+from pbj_rules.office.store.units import Roster
+from pbj_rules.runtime.files import open_scratch, publish_file, write_files
 from pbj_rules.runtime.resources import default_profile
 from pbj_rules.runtime.sqlite_files import strip_sidecar
 
-__all__ = ["Inventory", "back_up", "restore", "take_inventory"]
+__all__ = ["Inventory", "back_up", "back_up_rotating", "restore", "take_inventory"]
 
 _COUNTED: Final = {
     "paket": FILES,
@@ -49,12 +58,18 @@ class Inventory:
         counts: The number of packages, issued papers and so on, by Indonesian label.
         files: The office files, relative to the folder.
         notes: What was left out or needs attention, in Indonesian.
+        made: When the backup was made; None if an earlier release made it.
+        series: After a restore, each series with its last number.
+        accounts: After a restore, a line for each account, with its roles and keys.
     """
 
     store: str
     counts: Mapping[str, int]
     files: tuple[str, ...]
     notes: tuple[str, ...]
+    made: datetime | None = None
+    series: tuple[Series, ...] = ()
+    accounts: tuple[str, ...] = ()
 
     def __str__(self) -> str:
         counts = {**self.counts, "berkas kantor": len(self.files)}
@@ -67,15 +82,30 @@ def take_inventory(office: Office) -> Inventory:
     return Inventory(office.store.name, _count(office.store), tuple(files), tuple(notes))
 
 
-def back_up(office: Office, file: str | PathLike[str]) -> Inventory:
+def back_up(office: Office, file: str | PathLike[str], *, who: str = LIBRARY) -> Inventory:
     """Write an office's store, profile, templates and rules to one new, verified file. The office may be in use.
+
+    Only its owner can read the file. The event log names ``who``.
 
     Raises:
         InputError: The file exists or cannot be written, or the store is missing, unreachable or damaged.
     """
+    return _back_up(office, Path(file), who, {})
+
+
+def back_up_rotating(office: Office, folder: Path, keep: int, *, who: str = LIBRARY) -> tuple[Path, Inventory]:
+    """Write a dated backup into a folder, then delete older ones of this function beyond ``keep``."""
+    with suppress(OSError):  # writing reports the cause
+        folder.mkdir(0o700)  # without parents, which may be a disk that is not mounted
+    file = name_backup(folder, datetime.now().astimezone())
+    inventory = _back_up(office, file, who, label_scheduled(office.store, file))
+    return file, evolve(inventory, notes=(*inventory.notes, *prune_backups(office.store, file, keep)))
+
+
+def _back_up(office: Office, file: Path, who: str, label: Mapping[str, str]) -> Inventory:
     if not office.keeps_numbers:
         raise InputError.of("sebutkan folder kantor atau databasenya", kode="kantor-tidak-ditemukan")
-    file, store = Path(file), office.store
+    store, now = office.store, datetime.now().astimezone()
     if os.path.lexists(file):
         raise InputError.of("berkas ini sudah ada", str(file), remedy="sebutkan berkas baru", kode="berkas-sudah-ada")
     files, notes = _select_files(office)
@@ -86,27 +116,47 @@ def back_up(office: Office, file: str | PathLike[str]) -> Inventory:
     elif office.folder is not None and (own := locate_store(office.folder)).name != store.name:
         notes.append(f"Ini bukan simpanan yang diingat kantor, {own.name}.")
     try:
-        with TemporaryDirectory(prefix=".belum-selesai-", dir=file.parent) as staging:
-            draft = Path(staging, "cadangan")
-            write_backup(store, ((name, _read(path)) for name, path in files.items()), draft)
+        with open_scratch(file.parent) as scratch:
+            draft, contents = scratch / "cadangan", ((name, _read(path)) for name, path in files.items())
+            write_backup(store, contents, draft, {**label, "waktu": now.isoformat()})
             counts = _count(Store(draft))
-            draft.replace(file)
+            notes += _log_backup(store, who, now, file)
+            publish_file(draft, file)
     except OSError as error:
         reason = reason_of(error) if file.parent.exists() else "foldernya tidak ada"
         message, remedy = f"cadangan tidak dapat ditulis: {reason}", "pilih tempat lain"
         raise InputError.of(message, str(file), remedy=remedy, kode="berkas-tidak-dapat-ditulis") from error
-    return Inventory(store.name, counts, tuple(files), tuple(notes))
+    return Inventory(store.name, counts, tuple(files), tuple(notes), now)
+
+
+def _log_backup(store: Store, who: str, when: datetime, file: Path) -> list[str]:
+    """A backup is most needed where nothing can be written, and must not create or migrate its source."""
+    try:
+        if store.exists() and not store.needs_migration():
+            with store.writing(()) as kept:
+                kept.events.add("cadangan", who, when, None, {"berkas": _join([file.name])})
+    except StoreUnavailableError as error:
+        logging.getLogger("pbj_rules").warning("Cadangan oleh %s tidak tercatat dalam catatan peristiwa.", who)
+        return [f"Cadangan ini utuh, tetapi kantor tidak dapat menyimpan: {error.problems[0].message}."]
+    return []
 
 
 def restore(
-    file: str | PathLike[str], folder: str | PathLike[str] | None = None, database: str | None = None
+    file: str | PathLike[str],
+    folder: str | PathLike[str] | None = None,
+    database: str | None = None,
+    *,
+    who: str = LIBRARY,
 ) -> Inventory:
     """Verify a backup of any version and restore it into an empty store. No edited file is overwritten.
+
+    After a failure the store is as it was, and a folder without data cannot be opened until a restore succeeds.
 
     Args:
         file: The backup, which is only read.
         folder: The office folder, created if needed. Without it, only the store is restored.
         database: A PostgreSQL URL or a file for the store, which the office then remembers.
+        who: The name for the event log.
 
     Raises:
         InputError: The backup is missing or damaged, or the store is unreachable or not empty.
@@ -118,20 +168,46 @@ def restore(
     if store.is_file and Path(store.name).resolve() == file.resolve():
         message, remedy = "cadangan dan tujuannya berkas yang sama", "sebutkan tujuan lain"
         raise InputError.of(message, str(file), remedy=remedy, kode="simpanan-sudah-berisi")
-    with open_backup(file) as (backup, files):
-        for name, content in files.items():
+    if not file.is_file():
+        raise InputError.of("salinan cadangan tidak ditemukan", str(file), kode="berkas-tidak-ditemukan")
+    with guard_folder(home, store), open_backup(file) as backup:
+        for name, content in backup.files.items():
             if not is_portable(name, content):
                 raise refuse_backup(file, f"{name!r} bukan berkas kantor")
-        writes, notes = _plan_files(home, files)
-        if store.is_file:
-            write_files([], folder=home)
-        with backup.reading() as source, store.writing() as target:
-            copy_tables(source.connection, target.connection)
-            write_files(writes, folder=home)  # before the commit, so that a killed restore can be repeated
-        counts = _count(backup)
-    if home is not None:
-        notes += remember_store(home, store)
-    return Inventory(store.name, counts, tuple(files) if home is not None else (), tuple(notes))
+        writes, notes = _plan_files(home, backup.files)
+        now, is_resumed = datetime.now().astimezone(), is_filled(home, store, backup.checksum)
+
+        def fill(target: Connection) -> None:
+            with backup.store.reading() as source:
+                copy_tables(source.connection, target)
+            record_restore(target, backup.checksum, now)
+            details = {"berkas": _join([file.name]), "dibuat": backup.label.get("waktu")}
+            EventLog(target).add("pemulihan", who, now, None, details)
+
+        write_files(writes, mode=0o600, when_staged=None if is_resumed else lambda: fill_store(store, fill))
+        if home is not None:
+            notes += _adopt_store(home, store)
+        return _describe_restored(backup, store, now, tuple(backup.files) if home is not None else (), notes)
+
+
+def _adopt_store(folder: Path, store: Store) -> list[str]:
+    notes = remember_store(folder, store)
+    with suppress(OSError):  # it could not be written
+        (folder / LOCATION).chmod(0o600)
+    if (folder / UNFINISHED).exists() and locate_store(folder).name != store.name:  # it would start an empty one
+        message, remedy = "alamat simpanan tidak dapat dicatat", "perbaiki izin atau ruang disknya"
+        raise InputError.of(message, str(folder / LOCATION), remedy=remedy, kode="berkas-tidak-dapat-ditulis")
+    return notes
+
+
+def _describe_restored(
+    backup: Backup, store: Store, now: datetime, files: tuple[str, ...], notes: list[str]
+) -> Inventory:
+    made = datetime.fromisoformat(backup.label["waktu"]) if "waktu" in backup.label else None
+    with backup.store.reading() as kept:
+        series = SeriesBook(kept.connection, Roster.load(kept.connection)).list_series()
+        accounts = describe_accounts(kept, now)
+    return Inventory(store.name, _count(backup.store), files, tuple(notes), made, series, accounts)
 
 
 def _count(store: Store) -> dict[str, int]:

@@ -31,6 +31,7 @@ __all__ = [
     "PROFILE",
     "RULES",
     "STORE",
+    "UNFINISHED",
     "is_office",
     "is_portable",
     "list_sources",
@@ -45,6 +46,7 @@ LOCATION: Final = "simpanan.json"
 PROFILE: Final = "profil.yaml"
 RULES: Final = "aturan"
 STORE: Final = "berkas.sqlite"
+UNFINISHED: Final = "PEMULIHAN-BELUM-SELESAI.txt"
 FOLDERS: Final = (OWN_TEMPLATES, BLOCKS, "isian", RULES)
 _SETTINGS: Final = (PROFILE, BLACKLIST, DEFINITIONS, FIELDS, "impor.yaml", "wewenang.yaml")
 _SOURCE_TYPES: Final = (".yaml", ".yml", ".png", ".docx", ".dotx")
@@ -56,7 +58,7 @@ def is_office(folder: Path) -> bool:
     """Whether a folder holds anything of an office."""
     if not isdir(folder):
         return False
-    if any(lexists(folder / part) for part in (PROFILE, STORE, LOCATION, OWN_TEMPLATES, RULES)):
+    if any(lexists(folder / part) for part in (PROFILE, STORE, LOCATION, OWN_TEMPLATES, RULES, UNFINISHED)):
         return True
     # A folder of templates has blocks and fields too, with the templates beside them.
     return any(lexists(folder / part) for part in FOLDERS) and not list_files(folder, "*.docx")
@@ -66,6 +68,13 @@ def require_office(folder: Path) -> None:
     """Raise OfficeError for a folder that is missing, closed to this user, or no office, as an empty mount point is."""
     if not is_absent(folder) and not isfile(folder):
         require_folder(folder)
+    if lexists(folder / UNFINISHED):
+        raise OfficeError.of(
+            "pemulihan ke folder ini belum selesai; bila dipakai, nomor dapat terulang",
+            str(folder),
+            remedy=f"ulangi `pbj restore`, atau hapus {UNFINISHED} untuk mulai dari kosong",
+            kode="pemulihan-belum-selesai",
+        )
     if not is_office(folder):
         raise OfficeError.of(
             "folder ini bukan kantor" if isdir(folder) else "folder kantor tidak ada",

@@ -18,9 +18,10 @@ from attrs import frozen
 
 from pbj_rules.errors import InputError, reason_of
 
-__all__ = ["lock", "target_of", "write_files"]
+__all__ = ["lock", "open_scratch", "publish_file", "target_of", "write_files"]
 
 _AREA: Final = ".pbj-"  # how the folders begin in which files wait for their place
+_SCRATCH: Final = f"{_AREA}sementara-"
 _STAGED: Final = re.compile(r"(baru|lama)-\d+")
 _SPECIAL: Final = "itu bukan berkas biasa, melainkan perangkat, pipa atau soket"
 
@@ -67,6 +68,24 @@ def write_files(
             remedy = "pilih tempat lain, atau perbaiki izin dan ruang disk"
             raise _refuse(reason, error.filename, "folder yang dapat ditulis", remedy) from error
         raise
+
+
+@contextmanager
+def open_scratch(folder: Path) -> Iterator[Path]:
+    """Yield a private folder for large drafts. After a kill, the next writer in ``folder`` removes it."""
+    with _held(folder), tempfile.TemporaryDirectory(prefix=_SCRATCH, dir=folder) as scratch:
+        yield Path(scratch)
+
+
+def publish_file(draft: Path, file: Path) -> None:
+    """Rename a finished draft so that it survives a power cut."""
+    draft.replace(file)
+    with suppress(OSError):  # Windows opens no folder
+        handle = os.open(file.parent, os.O_RDONLY)
+        try:
+            os.fsync(handle)
+        finally:
+            os.close(handle)
 
 
 def _refuse(reason: str, file: object, expected: str, remedy: str) -> InputError:
@@ -167,7 +186,7 @@ def _held(folder: Path) -> Iterator[None]:
         with suppress(OSError):
             lock(handle, alone=True)
             for left in folder.glob(f"{_AREA}*"):
-                if all(_STAGED.fullmatch(file.name) for file in left.iterdir()):
+                if left.name.startswith(_SCRATCH) or all(_STAGED.fullmatch(file.name) for file in left.iterdir()):
                     shutil.rmtree(left)
         with suppress(OSError):
             lock(handle, alone=False)

@@ -17,6 +17,7 @@ __all__ = ["build_uri", "copy_file", "copy_pages", "guard_file", "is_on_network"
 
 _MOUNTS: Final = Path("/proc/self/mounts")
 _NETWORK: Final = re.compile(r"nfs|cifs|smb|9p|afs|ceph|lustre|gpfs|gfs|ocfs|vboxsf|virtiofs|drvfs|fuse(?!blk|.*overl)")
+_STEP: Final = 1024  # pages
 _WAL_ROOM: Final = 65_536  # bytes; even a reader creates the WAL's index, which takes half of this
 
 
@@ -69,11 +70,16 @@ def open_database(file: str | Path, timeout: float = 30) -> Iterator[sqlite3.Con
 
 def copy_pages(source: str | Path, target: str | Path, timeout: float = 30) -> None:
     """Copy all that is committed, also in the WAL, to one file that needs no WAL. The source may be in use."""
-    with open_database(source, timeout) as original, closing(sqlite3.connect(target)) as copy:
+    with (
+        Path(target).open("ab") as handle,  # closed last, because that releases SQLite's locks
+        open_database(source, timeout) as original,
+        closing(sqlite3.connect(target)) as copy,
+    ):
         original.execute("BEGIN")
         original.execute("PRAGMA schema_version")  # takes the read lock, which `backup` would wait for without limit
         copy.execute("PRAGMA locking_mode = EXCLUSIVE")  # needs no shared memory, which the target's disk may lack
-        original.backup(copy)
+        # Flushed in steps: a save's own flush would wait behind a gigabyte.
+        original.backup(copy, pages=_STEP, progress=lambda *_: os.fsync(handle.fileno()))
         copy.executescript("PRAGMA schema_version; PRAGMA journal_mode = DELETE")  # once it has read the new header
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Sequence
+from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 from hashlib import sha256
 from typing import Any
@@ -18,24 +18,30 @@ from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.records.attachments import load_files
 from pbj_rules.app.records.points import read_points
 from pbj_rules.app.workflow.rounds import describe_decisions
-from pbj_rules.documents.papers.bundling import INDEX, bundle, index_page, load_page
+from pbj_rules.documents.papers.bundling import INDEX, index_page, load_page, stream_bundle
 from pbj_rules.engine.case.writer import case_text
 from pbj_rules.office.store.attachments import Attachment
 from pbj_rules.office.store.rounds import RoundBook
 from pbj_rules.values.formatting import tanggal_panjang
 from pbj_rules.values.parse import format_value
 
-__all__ = ["build_archive"]
+__all__ = ["build_archive", "stream_archive"]
 
 
 def build_archive(session: Session, number: int | str) -> bytes:
     """Return the ZIP, even of a package that cannot be evaluated. Raises StaleError if it changes meanwhile."""
+    return b"".join(stream_archive(session, number))
+
+
+def stream_archive(session: Session, number: int | str) -> Iterator[bytes]:
+    """Return the ZIP in chunks, holding one attachment at a time. Only one that is removed meanwhile fails later."""
     loaded = load_files(session, number)
     package, history = loaded.package, session.history(number)
     copies, attachments = loaded.copies, loaded.attachments
     rounds, files = _load_rounds(session, package)
     round_of = {copy.paper.kode: copy.ended_round or len(rounds) for copy in copies}
-    names = {}
+    names, digests = {}, {}
+    unread: dict[str, Callable[[], bytes]] = {}
     for position, copy in enumerate(copies, 1):
         own = rounds[(copy.ended_round or len(rounds)) - 1]
         names[copy.paper.kode] = f"{position:02}-{copy.paper.name}"
@@ -44,7 +50,8 @@ def build_archive(session: Session, number: int | str) -> bytes:
     for one in attachments:
         own = rounds[round_of.get(one.kode, one.putaran) - 1]
         path = f"putaran-{own['nomor']}/lampiran/{one.id}-{one.nama}"
-        files[path], own["lampiran"][path] = _read_content(session, number, one), one
+        own["lampiran"][path], digests[path] = one, one.sha256
+        unread[path] = partial(_read_content, session, number, one)
     if not package.faults:
         files[f"putaran-{len(rounds)}/rincian.html"] = _render_details(package, copies, names)
         files[f"putaran-{len(rounds)}/hasil.json"] = package.result.to_json().encode()
@@ -54,8 +61,9 @@ def build_archive(session: Session, number: int | str) -> bytes:
     )
     if session.package(number).revision != package.revision:
         raise StaleError
-    files["SHA256SUMS"] = "".join(f"{sha256(files[name]).hexdigest()}  {name}\n" for name in sorted(files)).encode()
-    return bundle(files)
+    digests |= {name: sha256(content).hexdigest() for name, content in files.items()}
+    files["SHA256SUMS"] = "".join(f"{digests[name]}  {name}\n" for name in sorted(digests)).encode()
+    return stream_bundle({**files, **unread})
 
 
 def _load_rounds(session: Session, package: Package) -> tuple[list[dict[str, Any]], dict[str, bytes]]:
@@ -72,7 +80,7 @@ def _load_rounds(session: Session, package: Package) -> tuple[list[dict[str, Any
 
 
 def _read_content(session: Session, number: int | str, attachment: Attachment) -> bytes:
-    with session.office().store.reading() as kept:  # one transaction a file, so that writers need not wait for all
+    with session.office().store.reading() as kept:  # one transaction a file, and none while a slow client reads
         content = kept.attachments.read(int(number), attachment.id)
     if content is None:
         raise StaleError

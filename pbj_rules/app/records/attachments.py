@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from functools import cached_property
 from hashlib import sha256
 from typing import Any, Final
@@ -23,7 +23,7 @@ from pbj_rules.office.store.attachments import Attachment, find_named
 
 __all__ = ["MAX_PACKAGE_MB", "Attachments", "PackageFiles", "Slot", "load_files"]
 
-MAX_PACKAGE_MB: Final = 300  # the auditor's ZIP is built in memory
+MAX_PACKAGE_MB: Final = 2000
 
 
 @frozen
@@ -189,6 +189,12 @@ class Attachments:
         from pbj_rules.app.records.archive import build_archive
 
         return build_archive(self.session, number)
+
+    def stream(self, number: int | str) -> Iterator[bytes]:
+        """Return `export` in chunks, for a package too large for memory."""
+        from pbj_rules.app.records.archive import stream_archive
+
+        return stream_archive(self.session, number)
 
     def _get(self, number: int | str, attachment: int) -> Attachment:
         found = next((one for one in self.list(number) if one.id == attachment), None)

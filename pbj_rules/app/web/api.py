@@ -10,10 +10,9 @@ from fastapi.responses import JSONResponse
 from pbj_rules.app.desk import Desk, StaleError
 from pbj_rules.app.packages.copies import one_paper
 from pbj_rules.app.packages.package import Package
-from pbj_rules.app.web.access import Asking, SignedIn, desk_of, entrance_of
-from pbj_rules.app.web.describing import OUTAGE, READING, WORD, WRITING, description, gives, takes
+from pbj_rules.app.web.access import Asking, SignedIn, desk_of
+from pbj_rules.app.web.describing import READING, WORD, WRITING, description, gives, takes
 from pbj_rules.app.web.files import describe_download, send_download
-from pbj_rules.app.web.schema_parts import describe_object
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import read_text
 from pbj_rules.inputs.shapes import Anything, Field, Integer, MapOf, Record, Shape, Text, parse_shape
@@ -77,13 +76,6 @@ def _read_revision(request: Request, _: Asking, kasus: int, seen: Seen = None) -
 
 
 SeenRevision = Annotated[int | None, Depends(_read_revision)]  # a route's last parameter, so a bad body is told first
-
-
-@ROUTES.get("/sehat", responses=gives(describe_object(keadaan={"const": "sehat"})) | OUTAGE, name="check_health")
-def healthy(request: Request) -> JSONResponse:
-    """Whether the server and its store answer; asks for no key."""
-    entrance_of(request).store.exists()
-    return JSONResponse({"keadaan": "sehat"})
 
 
 @ROUTES.get("/openapi.json", include_in_schema=False)

@@ -13,7 +13,7 @@ from starlette.routing import Route
 from starlette.types import ASGIApp, Receive, Scope, Send
 
 from pbj_rules.app.desk import Desk
-from pbj_rules.app.web import api, evaluation, jobs, people, regulation
+from pbj_rules.app.web import api, evaluation, health, jobs, people, regulation
 from pbj_rules.app.web.access import Entrance
 from pbj_rules.app.web.admin import (
     accounts,
@@ -36,6 +36,7 @@ from pbj_rules.app.web.people import Tries
 from pbj_rules.app.web.prefix import PrefixedApp, parse_prefix
 from pbj_rules.app.web.records import api_events, api_records, attachments, issued, legal, remarks, series, verification
 from pbj_rules.app.web.refusing import REFUSALS
+from pbj_rules.app.web.server_log import RequestLog
 from pbj_rules.app.web.workflow import (
     drafts,
     home,
@@ -66,6 +67,7 @@ PARTS: Final = (
     api_events,
     api_settings,
     evaluation,
+    health,
     home,
     api_import,
     attachments,
@@ -132,6 +134,7 @@ def application(
     app.add_exception_handler(413, refuse_size)
     app.add_middleware(_share_connections)
     app.add_middleware(Guard, names=names)
+    app.add_middleware(RequestLog)
     app.state.desk, app.state.tries, app.state.jobs = desk, Tries(), Jobs()
     app.state.entrance = Entrance(partial(follow_store, desk.office()), desk.now, key, owner, login, proxy)
     for part in PARTS:

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator
 from typing import Any, Final
 from urllib.parse import quote
 
 from attrs import frozen
 from fastapi import Request, Response
+from fastapi.responses import StreamingResponse
 
 from pbj_rules.app.web.access import SignedIn
 from pbj_rules.app.web.describing import BINARY, READING, gives_file
@@ -45,11 +47,11 @@ def take_single(upload: Upload) -> tuple[str, bytes]:
     return upload.files[0]
 
 
-def send_download(name: str, content: bytes, media_type: str) -> Response:
+def send_download(name: str, content: bytes | Iterator[bytes], media_type: str) -> Response:
     """Return a file that a browser saves and never displays."""
     plain = re.sub(r"[^A-Za-z0-9 ._()-]", "_", name)
     disposition = f"attachment; filename=\"{plain}\"; filename*=UTF-8''{quote(name, safe='')}"
-    return Response(
+    return (Response if isinstance(content, bytes) else StreamingResponse)(
         content, media_type=media_type, headers={"Content-Disposition": disposition, "Cache-Control": "no-store"}
     )
 

@@ -65,6 +65,7 @@ def login_page(request: Request) -> Response:
 @ROUTES.post("/masuk")
 def log_in(request: Request, nama: Text = "", sandi: Text = "", ke: Annotated[str, Form()] = "/") -> Response:
     """Lets somebody in; a wrong password and an unknown name are the same."""
+    request.state.login = nama.strip().casefold()  # for `RequestLog`
     with Refusal() as refusal:
         account = _account_of(request, nama.strip().casefold(), sandi, "nama atau sandi tidak cocok")
         return _with_session(request, account, ke if _WITHIN.fullmatch(ke) else "/")

@@ -70,6 +70,7 @@ _STATUS: Final = {
     "proses-masih-berjalan": 409,
     "akun-tidak-dikenal": 404,
     "tidak-ada": 404,
+    "pdf-sibuk": 503,
     _GONE.kode: 404,
 }
 

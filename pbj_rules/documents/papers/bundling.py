@@ -3,17 +3,16 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import lru_cache
 from pathlib import Path, PurePosixPath
-from typing import Final
+from typing import IO, Final, cast
 from urllib.parse import quote
 
-from attrs import frozen
+from attrs import Factory, define, frozen
 from jinja2 import Environment, FileSystemLoader, StrictUndefined, Template
 
 from pbj_rules.documents.fields.template_folder import TemplateFolder
-from pbj_rules.documents.ooxml.packing import pack
 from pbj_rules.documents.papers.keeping import avoid_original, sealed_page
 from pbj_rules.documents.papers.rendering import Paper
 from pbj_rules.engine.case.model import Case
@@ -27,10 +26,12 @@ from pbj_rules.runtime.deprecation import accept_old_calls
 from pbj_rules.runtime.files import write_files
 from pbj_rules.values.formatting import tanggal_panjang
 
-__all__ = ["INDEX", "bundle", "index_page", "load_page", "write_papers"]
+__all__ = ["INDEX", "bundle", "index_page", "load_page", "stream_bundle", "write_papers"]
 
 INDEX: Final = "indeks.html"
 _KINDS_OF_FILE: Final = {".docx": "Word", ".pdf": "PDF"}
+_TEXT: Final = (".html", ".json", ".yaml", ".txt", "")  # all else is compressed already
+_CHUNK: Final = 2**20
 
 
 @frozen
@@ -110,15 +111,64 @@ def bundle(files: Mapping[str, bytes]) -> bytes:
     Raises:
         ValueError: A name leaves the archive's folder, or differs from another only in case.
     """
+    return b"".join(stream_bundle(files))
+
+
+def stream_bundle(files: Mapping[str, bytes | Callable[[], bytes]]) -> Iterator[bytes]:
+    """Yield `bundle` in chunks. A file that is given as a function is read in its turn, and then let go."""
+    from zipfile import ZIP_DEFLATED, ZIP_STORED, ZipFile, ZipInfo
+
+    _validate_names(files)
+    output = _Output()
+    with ZipFile(cast("IO[bytes]", output), "w") as archive:
+        for name, file in sorted(files.items()):
+            entry = ZipInfo(name)  # dated 1980
+            entry.create_system, entry.external_attr = 3, 0o100644 << 16
+            method = ZIP_DEFLATED if PurePosixPath(name).suffix in _TEXT else ZIP_STORED
+            archive.writestr(entry, file() if callable(file) else file, method)
+            yield from output.drain()
+    yield from output.drain()
+
+
+@define
+class _Output:
+    """Holds one member, so that `zipfile` can go back and rewrite its header.
+
+    Without seeking, sizes would follow the data, which some readers refuse for a member that is not compressed.
+    """
+
+    _position: int = 0
+    _writes: dict[int, bytes] = Factory(dict)
+
+    def write(self, data: bytes) -> int:
+        self._writes[self._position] = data
+        self._position += len(data)
+        return len(data)
+
+    def seek(self, position: int) -> None:
+        self._position = position
+
+    def tell(self) -> int:
+        return self._position
+
+    def flush(self) -> None:
+        """`zipfile` calls it; only `drain` sends."""
+
+    def drain(self) -> Iterator[bytes]:
+        writes, self._writes = self._writes, {}
+        for data in writes.values():
+            yield from (data[start : start + _CHUNK] for start in range(0, len(data), _CHUNK))
+
+
+def _validate_names(names: Iterable[str]) -> None:
     seen: dict[str, str] = {}
-    for name in files:
+    for name in names:
         path = PurePosixPath(name)
         if path.is_absolute() or ".." in path.parts or any(sign in name for sign in "\\:\0") or str(path) != name:
             raise ValueError(f"nama berkas tidak dapat dimuat dalam ZIP: {name!r}")
         other = seen.setdefault(name.casefold(), name)
         if other != name:
             raise ValueError(f"nama berkas sama di beberapa komputer: {other!r} dan {name!r}")
-    return pack(files)
 
 
 @lru_cache(maxsize=2)

@@ -1,7 +1,7 @@
 """PDF of rendered papers, by LibreOffice: any number of them in one start, the same bytes for the same run.
 
 LibreOffice runs apart from the user's own: with a profile, a cache and a temporary folder that go when it
-ends, in a process group that goes with it.
+ends, in a process group that goes with it. A process runs one at a time, as each takes about 200 MB.
 """
 
 from __future__ import annotations
@@ -16,9 +16,10 @@ import subprocess
 import sys
 import tempfile
 import zipfile
-from collections.abc import Sequence
-from contextlib import suppress
+from collections.abc import Iterator, Sequence
+from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
+from threading import Semaphore
 from typing import Final
 
 from attrs import evolve
@@ -26,7 +27,9 @@ from attrs import evolve
 from pbj_rules.documents.papers.rendering import Paper
 from pbj_rules.errors import InputError, Problem, reason_of
 
-__all__ = ["find_soffice", "is_as_made", "to_pdf"]
+__all__ = ["MAX_WAITING", "find_soffice", "is_as_made", "to_pdf"]
+
+MAX_WAITING: Final = 8  # each holds one of a web server's 40 threads
 
 # Where LibreOffice is when the search path does not name it.
 _USUAL_PLACES: Final = (
@@ -52,6 +55,31 @@ _CHECKSUM: Final = re.compile(rb"(/DocChecksum /)[0-9A-F]{32}")
 _CREATED: Final = re.compile(rb"<dcterms:created[^>]*>(\d{4})-(\d\d)-(\d\d)T")
 
 
+class _Queue:
+    """Conversions take turns."""
+
+    def __init__(self) -> None:
+        self.reset()
+
+    def reset(self) -> None:
+        self._turn, self._places = Semaphore(), Semaphore(1 + MAX_WAITING)
+
+    @contextmanager
+    def take_turn(self, limit: float | None) -> Iterator[None]:
+        with ExitStack() as held:
+            for gate, patience in ((self._places, None if limit is None else 0), (self._turn, limit)):
+                if not gate.acquire(timeout=patience):
+                    remedy = "coba lagi sebentar lagi, atau unduh naskah Word-nya"
+                    raise InputError.of("antrean PDF sedang penuh", remedy=remedy, kode="pdf-sibuk")
+                held.callback(gate.release)
+            yield
+
+
+_QUEUE: Final = _Queue()
+if sys.platform != "win32":
+    os.register_at_fork(after_in_child=_QUEUE.reset)
+
+
 def find_soffice() -> Path:
     """Return the path of LibreOffice. Raises InputError if it is not installed."""
     named = shutil.which("soffice") or shutil.which("libreoffice")
@@ -70,15 +98,17 @@ def find_soffice() -> Path:
 def to_pdf(papers: Sequence[Paper], *, limit: float | None = None) -> tuple[Paper, ...]:
     """Return the papers converted to PDF, within ``limit`` seconds in all. No file or process is left behind.
 
+    Calls take turns. One with a ``limit`` also waits that long for its turn, and not at all behind a full queue.
+
     Raises:
-        InputError: LibreOffice is missing, fails or times out.
+        InputError: LibreOffice is missing, fails or times out, or the queue is full.
     """
     if not papers:
         return ()
     soffice = find_soffice()
     seconds = _START_LIMIT + _PAPER_LIMIT * len(papers) if limit is None else limit
     try:
-        with tempfile.TemporaryDirectory(prefix="pbj-") as made:
+        with _QUEUE.take_turn(limit), tempfile.TemporaryDirectory(prefix="pbj-") as made:
             folder = Path(made).resolve()
             # Papers of several cases may have the same name; their numbers differ.
             sources = [folder / f"{number:05}.docx" for number in range(1, len(papers) + 1)]

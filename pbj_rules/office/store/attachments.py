@@ -20,6 +20,7 @@ from sqlalchemy import (
     select,
 )
 
+from pbj_rules.office.store.copying import read_blob
 from pbj_rules.office.store.rounds import RoundBook
 from pbj_rules.office.store.tables import CASES, TABLES
 
@@ -96,9 +97,8 @@ class AttachmentRecords:
 
     def read(self, case: int, attachment: int) -> bytes | None:
         """Return the content, or None if it was removed."""
-        query = select(ATTACHMENTS.c.isi).where(ATTACHMENTS.c.kasus == case, ATTACHMENTS.c.id == attachment)
-        content: bytes | None = self.connection.scalar(query)
-        return content
+        of = ATTACHMENTS.c
+        return read_blob(self.connection, of.isi, of.kasus == case, of.id == attachment)
 
     def read_picture(self, case_name: str, name: str) -> bytes | None:
         """Return a free, open attachment. Others may be secret to someone who can read the paper."""

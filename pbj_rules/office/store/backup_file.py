@@ -1,34 +1,49 @@
-"""The backup format: an SQLite store with two more tables, the office's files and a checksum of every table."""
+"""The backup format: an SQLite store with three more tables: a label, the office's files and every table's checksum."""
 
 from __future__ import annotations
 
 import sqlite3
 import zlib
-from collections.abc import Iterable, Iterator
-from contextlib import closing, contextmanager
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import ExitStack, closing, contextmanager, suppress
 from hashlib import sha256
 from io import BytesIO
 from pathlib import Path
-from tempfile import TemporaryDirectory
+from tempfile import gettempdir
 from typing import Final
 from zipfile import BadZipFile, ZipFile
 
+from attrs import frozen
 from sqlalchemy.exc import DBAPIError
 
 from pbj_rules.errors import InputError
 from pbj_rules.office.store.copying import copy_tables, sum_rows
 from pbj_rules.office.store.faults import saying
 from pbj_rules.office.store.opening import CHECKSUMS, Store
-from pbj_rules.office.store.tables import ISSUED
-from pbj_rules.runtime.sqlite_files import copy_pages, open_database
+from pbj_rules.office.store.tables import HISTORY, ISSUED, NUMBERS
+from pbj_rules.runtime.files import open_scratch
+from pbj_rules.runtime.sqlite_files import build_uri, copy_pages, open_database
 
-__all__ = ["open_backup", "refuse_backup", "write_backup"]
+__all__ = ["Backup", "open_backup", "read_label", "refuse_backup", "write_backup"]
 
 _FILES: Final = "cadangan_berkas"
+_LABEL: Final = "cadangan_label"
+_GROWING: Final = HISTORY, ISSUED, NUMBERS  # the label's `baris` counts their rows
 
 
-def write_backup(store: Store, files: Iterable[tuple[str, bytes]], file: Path) -> None:
+@frozen
+class Backup:
+    """A verified backup. ``label`` is empty in one of an earlier release; ``checksum`` tells backups apart."""
+
+    store: Store
+    files: Mapping[str, bytes]
+    label: Mapping[str, str]
+    checksum: str
+
+
+def write_backup(store: Store, files: Iterable[tuple[str, bytes]], file: Path, label: Mapping[str, str]) -> None:
     """Write a new backup and verify it. An SQLite source is left as it is, even one of an earlier version."""
+    file.touch(0o600)
     copy = Store(file)
     if store.is_file and store.exists():
         with _explain_errors(store):
@@ -39,8 +54,11 @@ def write_backup(store: Store, files: Iterable[tuple[str, bytes]], file: Path) -
         with store.reading() as source, copy.writing() as target:
             copy_tables(source.connection, target.connection)
     with _explain_errors(copy), closing(sqlite3.connect(file)) as database, database:
-        database.execute(f"DROP TABLE IF EXISTS {_FILES}")  # the source may itself have been a backup
-        database.execute(f"DROP TABLE IF EXISTS {CHECKSUMS}")
+        for table in (_FILES, _LABEL, CHECKSUMS):  # the source may itself have been a backup
+            database.execute(f"DROP TABLE IF EXISTS {table}")
+        records = sum(database.execute(f"SELECT count(*) FROM {one.name}").fetchone()[0] for one in _GROWING)
+        database.execute(f"CREATE TABLE {_LABEL} (nama TEXT PRIMARY KEY, isi TEXT NOT NULL)")
+        database.executemany(f"INSERT INTO {_LABEL} VALUES (?, ?)", {**label, "baris": str(records)}.items())
         database.execute(f"CREATE TABLE {_FILES} (nama TEXT PRIMARY KEY, isi BLOB NOT NULL, sidik TEXT NOT NULL)")
         rows = ((name, content, sha256(content).hexdigest()) for name, content in files)
         database.executemany(f"INSERT INTO {_FILES} VALUES (?, ?, ?)", rows)
@@ -53,25 +71,34 @@ def write_backup(store: Store, files: Iterable[tuple[str, bytes]], file: Path) -
 
 
 @contextmanager
-def open_backup(file: Path) -> Iterator[tuple[Store, dict[str, bytes]]]:
-    """Verify a backup and yield its store and office files. An earlier version is migrated in a temporary copy."""
-    if not file.is_file():
-        raise InputError.of("salinan cadangan tidak ditemukan", str(file), kode="berkas-tidak-ditemukan")
+def open_backup(file: Path) -> Iterator[Backup]:
+    """Verify a backup and yield it. An earlier version is migrated in a temporary copy."""
     file.open("rb").close()  # a missing permission must not be reported as damage
     try:
         with open_database(file) as database:
             if damage := _find_damage(database):
                 raise refuse_backup(file, damage)
             files = {name: content for name, content, _ in _read_files(database)}
+            has_sums = CHECKSUMS in _list_tables(database)
+            sums = database.execute(f"SELECT * FROM {CHECKSUMS}") if has_sums else _sum_tables(database).items()
+            checksum = sum_rows(sums)
     except sqlite3.DatabaseError as error:
         raise refuse_backup(file, "terpotong, rusak, atau bukan buatan `pbj backup`") from error
     store = Store(file)
-    with TemporaryDirectory() as folder:
+    with ExitStack() as stack:
         if store.needs_migration():  # refuses another program's database, or a newer version's, under its own name
-            store = Store(Path(folder, file.name))
+            store = Store(stack.enter_context(open_scratch(Path(gettempdir()))) / file.name)
             with _explain_errors(store):
                 copy_pages(file, store.name, store.timeout)
-        yield store, files
+        yield Backup(store, files, read_label(file), checksum)
+
+
+def read_label(file: Path) -> dict[str, str]:
+    """Return a backup's label, unverified. Any other file has none, nor has a backup that was since used as a store."""
+    with suppress(sqlite3.Error), closing(sqlite3.connect(build_uri(str(file), immutable=True), uri=True)) as database:
+        if CHECKSUMS in _list_tables(database):
+            return dict(database.execute(f"SELECT nama, isi FROM {_LABEL}"))
+    return {}
 
 
 def refuse_backup(file: Path, reason: str) -> InputError:

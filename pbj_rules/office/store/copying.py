@@ -4,20 +4,36 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from hashlib import sha256
+from io import BytesIO
 from itertools import chain
 from typing import Any, Final
 
-from sqlalchemy import JSON, Connection, LargeBinary, Table, Text, cast, func, insert, select, sql
+from sqlalchemy import (
+    JSON,
+    Column,
+    ColumnElement,
+    Connection,
+    LargeBinary,
+    Table,
+    Text,
+    case,
+    cast,
+    func,
+    insert,
+    select,
+    sql,
+)
 
 from pbj_rules.errors import InputError
 from pbj_rules.office.store.faults import saying
 from pbj_rules.office.store.tables import LAYOUT, TABLES
 from pbj_rules.runtime.deprecation import forward_old_names
 
-__all__ = ["advance_sequence", "copy_tables", "count_rows", "sum_rows"]
+__all__ = ["advance_sequence", "copy_tables", "count_rows", "read_blob", "require_empty", "sum_rows"]
 __getattr__ = forward_old_names(__name__)
 
 _BATCH: Final = 100  # rows; those that hold a file go one at a time
+_PIECE: Final = 2 * 2**20  # bytes
 
 
 def count_rows(connection: Connection) -> dict[str, int]:
@@ -25,11 +41,27 @@ def count_rows(connection: Connection) -> dict[str, int]:
     return {table.name: connection.scalar(select(func.count()).select_from(table)) or 0 for table in _list_tables()}
 
 
-def copy_tables(source: Connection, target: Connection) -> None:
-    """Copy all rows and read them back. Raises InputError if they differ, or if the target holds anything."""
+def require_empty(target: Connection) -> None:
+    """Raise InputError if a store holds anything."""
     if any(count_rows(target).values()):
         message, remedy = "simpanan tujuan sudah berisi", "pindahkan dulu, atau sebutkan yang kosong"
         raise InputError.of(message, remedy=remedy, kode="simpanan-sudah-berisi")
+
+
+def read_blob(connection: Connection, column: Column[bytes], *row: ColumnElement[bool]) -> bytes | None:
+    """Return a large value, or None without it. PostgreSQL's driver would hold a whole one five times over."""
+    if connection.dialect.name != "postgresql":
+        return connection.scalar(select(column).where(*row))
+    content = BytesIO()
+    while (piece := connection.scalar(select(func.substr(column, content.tell() + 1, _PIECE)).where(*row))) is not None:
+        if content.write(piece) < _PIECE:
+            return content.getvalue()
+    return None
+
+
+def copy_tables(source: Connection, target: Connection) -> None:
+    """Copy all rows and read them back. Raises InputError if they differ, or if the target holds anything."""
+    require_empty(target)
     for table in _list_tables():
         if sum_rows(_copy_rows(table, source, target)) != sum_rows(chain.from_iterable(_read_batches(table, target))):
             message, remedy = f"salinan tabel `{table.name}` berbeda dari aslinya", "periksa tujuannya, lalu ulangi"
@@ -44,11 +76,12 @@ def sum_rows(rows: Iterable[Sequence[Any]]) -> str:
     >>> sum_rows([(1, "é"), (None, b"x")])[:16]
     '160b0f7e01b86bda'
     """
-    total = 0
-    for row in rows:
-        cells = (sha256(cell if isinstance(cell, bytes) else ascii(cell).encode()).digest() for cell in row)
-        total += int.from_bytes(sha256(b"".join(cells)).digest())
-    return f"{total:x}"
+    return f"{sum(map(_sum_row, rows)):x}"  # a loop would hold the last row while the next is read
+
+
+def _sum_row(row: Sequence[Any]) -> int:
+    cells = (sha256(cell if isinstance(cell, bytes) else ascii(cell).encode()).digest() for cell in row)
+    return int.from_bytes(sha256(b"".join(cells)).digest())
 
 
 def _list_tables() -> list[Table]:
@@ -57,11 +90,25 @@ def _list_tables() -> list[Table]:
 
 def _read_batches(table: Table, connection: Connection) -> Iterator[Sequence[Sequence[Any]]]:
     """JSON is read as text: parsing it would turn SQL's NULL into JSON's."""
-    columns = [cast(column, Text) if isinstance(column.type, JSON) else column for column in table.c]
-    size = 1 if any(isinstance(column.type, LargeBinary) for column in table.c) else _BATCH
+    columns: list[ColumnElement[Any]] = [
+        cast(column, Text) if isinstance(column.type, JSON) else column for column in table.c
+    ]
+    blobs = {at: column for at, column in enumerate(table.c) if isinstance(column.type, LargeBinary)}
+    for at, column in blobs.items():
+        columns[at] = case((func.length(column) <= _PIECE, column))
+    size = 1 if blobs else _BATCH
     query = select(*columns).order_by(*table.primary_key)  # a row may refer to an earlier one
     with saying(connection.engine.url), connection.execute(query, execution_options={"yield_per": size}) as rows:
-        yield from rows.partitions(size)
+        for batch in rows.partitions(size):
+            if not blobs:
+                yield batch
+                continue
+            row = list(batch[0])
+            key = [column == value for column, value in zip(table.c, row, strict=True) if column.primary_key]
+            for at, column in blobs.items():
+                row[at] = read_blob(connection, column, *key) if row[at] is None else row[at]
+            yield [row]
+            row.clear()  # callers still refer to it while the next is read
 
 
 def _copy_rows(table: Table, source: Connection, target: Connection) -> Iterator[Sequence[Any]]:

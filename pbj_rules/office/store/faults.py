@@ -5,6 +5,7 @@ from __future__ import annotations
 import sqlite3
 from collections.abc import Iterator
 from contextlib import contextmanager
+from typing import Final
 
 from sqlalchemy import URL
 from sqlalchemy.exc import DataError, DBAPIError, IntegrityError
@@ -14,7 +15,7 @@ from pbj_rules.errors import InputError, StoreUnavailableError
 from pbj_rules.office.store.addresses import describe_address
 from pbj_rules.runtime.credentials import redact
 
-__all__ = ["missing_store", "newer_store", "not_a_store", "refused", "saying"]
+__all__ = ["LAST_WRITABLE", "missing_store", "newer_store", "not_a_store", "refused", "saying"]
 
 # What the two databases call the same trouble: SQLite by the last byte of its code, PostgreSQL by its SQLSTATE.
 BUSY = (sqlite3.SQLITE_BUSY, "55P03", "40P01")
@@ -31,6 +32,8 @@ REASONS = {
     "22P05": "ada huruf yang tidak muat dalam encoding database ini; pakai UTF8",
     "53300": "terlalu banyak sambungan",
 }
+# When the health check last wrote to a store, by `time.monotonic`. Any outage forgets it, so the next check writes.
+LAST_WRITABLE: Final[dict[URL, float]] = {}
 
 
 @contextmanager
@@ -50,6 +53,7 @@ def saying(store: URL) -> Iterator[None]:
         reason = REASONS.get(code) or redact(str(cause).strip().partition("\n")[0])  # later lines quote rows
         if isinstance(error, DataError | IntegrityError):
             raise InputError.of(f"simpanan menolak isi ini: {reason}", kode="buku-register-ditolak") from error
+        LAST_WRITABLE.pop(store, None)
         is_file = store.drivername == "sqlite"
         raise refused(
             store,

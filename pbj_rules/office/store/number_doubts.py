@@ -1,23 +1,49 @@
-"""Questions a running number that moves its series far, or that rests on a guessed rename of its unit."""
+"""Questions a running number that moves its series far, rests on a guessed rename of its unit, or follows a restore."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
+from datetime import datetime
+from typing import TYPE_CHECKING, Final
 
-from sqlalchemy import ColumnElement, Connection, exists, select
+from sqlalchemy import Column, ColumnElement, Connection, Integer, Table, Text, exists, func, insert, select
 
 from pbj_rules.documents.papers.letters import Letter
 from pbj_rules.office.store.positions import SAME_PAPER, find_corrected, find_position, is_far
 from pbj_rules.office.store.series import find_start, match_series
-from pbj_rules.office.store.tables import CASES, NUMBERS
+from pbj_rules.office.store.tables import CASES, ISSUED, NUMBERS, STARTS, TABLES, UNIT_NAMES
 from pbj_rules.office.store.units import Roster
+from pbj_rules.values.formatting import tanggal_panjang
 from pbj_rules.values.names import fold_name
 
 if TYPE_CHECKING:
     from pbj_rules.documents.papers.profile import Profile
 
-__all__ = ["describe_doubts"]
+__all__ = ["describe_doubts", "find_last_restore", "record_restore"]
+
+# `sidik`: the backup's checksum. `terbit`, `awal`: the last issued paper and the last starting point that it held.
+_RESTORES: Final = Table(
+    "pemulihan",
+    TABLES,
+    Column("id", Integer, primary_key=True),
+    Column("kapan", Text, nullable=False),
+    Column("sidik", Text, nullable=False),
+    Column("terbit", Integer, nullable=False),
+    Column("awal", Integer, nullable=False),
+)
+_LAST_RESTORE: Final = select(_RESTORES).order_by(_RESTORES.c.id.desc()).limit(1)
+
+
+def record_restore(connection: Connection, checksum: str, when: datetime) -> None:
+    """Put every series in doubt until it is continued or gives a number."""
+    issued, start = (connection.scalar(select(func.max(table.c.id))) or 0 for table in (ISSUED, STARTS))
+    connection.execute(insert(_RESTORES).values(kapan=when.isoformat(), sidik=checksum, terbit=issued, awal=start))
+
+
+def find_last_restore(connection: Connection) -> str | None:
+    """Return the checksum of the backup that a store was last restored from."""
+    last = connection.execute(_LAST_RESTORE).first()
+    return None if last is None else str(last.sidik)
 
 
 def describe_doubts(
@@ -34,10 +60,31 @@ def describe_doubts(
         find_start(connection, unit, letter.paper, year),
     )
     doubts = (
+        *_describe_restore(connection, unit, letter.paper, year, number),
         *_describe_jump(connection, series, start, letter, number, typed=typed),
         *_describe_guess(connection, series, roster.list_guesses(unit, profile), letter, roster.list_names(unit)[0]),
     )
     return ". ".join(doubts)
+
+
+def _describe_restore(connection: Connection, unit: int, paper: str, year: int, number: int) -> Iterator[str]:
+    """Asked once in each series: a clerk knows only the archive of their own unit."""
+    last = connection.execute(_LAST_RESTORE).first()
+    if last is None or year > (when := datetime.fromisoformat(last.kapan)).year:
+        return
+    issued = exists().where(match_series(unit, paper, year), SAME_PAPER, ISSUED.c.id > last.terbit)
+    continued = exists().where(
+        STARTS.c.id > last.awal,
+        STARTS.c.tahun == year,
+        STARTS.c.naskah.is_(None) | (STARTS.c.naskah == paper),
+        STARTS.c.unit.is_(None) | STARTS.c.unit.in_(select(UNIT_NAMES.c.kunci).where(UNIT_NAMES.c.unit == unit)),
+    )
+    if not connection.scalar(select(issued | continued)):
+        yield (
+            f"Kantor dipulihkan dari cadangan pada {tanggal_panjang(when.date())}, sehingga nomor urut {number} dan "
+            "sesudahnya mungkin sudah pernah terbit. Cocokkan dengan arsip; bila sudah, lanjutkan deretnya di "
+            "halaman Nomor"
+        )
 
 
 def _describe_jump(

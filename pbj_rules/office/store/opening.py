@@ -187,6 +187,12 @@ class Store:
         notify(self.address, committed)
 
     @contextmanager
+    def connect_bare(self) -> Iterator[Connection]:
+        """Yield a writer's connection to PostgreSQL that has taken no lock and created no table."""
+        with saying(self.address), self._open_connection(to_write=True) as connection:
+            yield connection
+
+    @contextmanager
     def claim(self, task: str) -> Iterator[bool]:
         """Yield whether no other process is doing a task; then none starts it during the block. True for a file."""
         if self.is_file:

@@ -14,6 +14,7 @@ from sqlalchemy import JSON, Column, Integer, LargeBinary, Table, select
 from pbj_rules import Desk, InputError, Office, back_up, restore
 from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
+from pbj_rules.office.layout import UNFINISHED
 from pbj_rules.office.location import remember_store
 from pbj_rules.office.store import Store, copying
 from pbj_rules.office.store.tables import TABLES
@@ -134,7 +135,7 @@ def test_damaged_backup_is_refused_and_left_alone(damage):
     with pytest.raises(InputError) as refused:
         restore("b", "baru")
     assert refused.value.problems[0].kode == "cadangan-rusak"
-    assert (Path("b").read_bytes(), Path("baru").exists()) == (before, False)
+    assert (Path("b").read_bytes(), [one.name for one in Path("baru").iterdir()]) == (before, [UNFINISHED])
 
 
 def test_restore_stays_inside_the_folder(tmp_path):

@@ -87,7 +87,7 @@ def remove_attachment(
 @ROUTES.get("/api/kasus/{kasus}/arsip.zip", **describe_download(MEDIA_TYPES["zip"]))
 def download_archive(request: Request, _: Asking, kasus: int) -> Response:
     """Download papers, attachments, cited decisions, history and what is missing, for all rounds."""
-    return send_download(f"paket-{kasus}.zip", desk_of(request).attachments.export(kasus), MEDIA_TYPES["zip"])
+    return send_download(f"paket-{kasus}.zip", desk_of(request).attachments.stream(kasus), MEDIA_TYPES["zip"])
 
 
 @ROUTES.get("/paket/{number}/lampiran", include_in_schema=False)

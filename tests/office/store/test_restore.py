@@ -1,0 +1,232 @@
+"""A restore is all or nothing, and says what it may have lost. Retention deletes only its own backups."""
+
+import os
+import resource
+import shutil
+import signal
+from contextlib import contextmanager
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+
+import pytest
+from starlette.testclient import TestClient
+
+from pbj_rules import Desk, InputError, Office, back_up, restore
+from pbj_rules.cli.init import write_office
+from pbj_rules.cli.main import main
+from pbj_rules.office import backup
+from pbj_rules.office.layout import UNFINISHED
+from pbj_rules.office.series import continue_series
+from pbj_rules.office.store import Store
+from pbj_rules.runtime.files import open_scratch
+from tests.app.web.conftest import ADDRESS, KEY, create_app
+from tests.app.web.records.test_issued import CASE
+from tests.office.store.letters import letter, take
+from tests.office.store.test_series import HEALTH, issue
+
+DOUBT = "mungkin sudah pernah terbit"
+
+
+@pytest.fixture(autouse=True)
+def office(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    write_office(Path("k"))
+    take(Office.open("k").store, letter("pertama"))
+    return Office.open("k")
+
+
+@contextmanager
+def limit_files(size):
+    before = resource.getrlimit(resource.RLIMIT_FSIZE)
+    resource.setrlimit(resource.RLIMIT_FSIZE, (size, before[1]))
+    try:
+        yield
+    finally:
+        resource.setrlimit(resource.RLIMIT_FSIZE, before)
+
+
+def kill_at(step, work):
+    """Run work in a child that is killed when it reaches a function of `backup`."""
+    if not (child := os.fork()):
+        try:
+            setattr(backup, step, lambda *_: os.kill(os.getpid(), signal.SIGKILL))
+            work()
+        finally:
+            os._exit(0)
+    assert os.waitpid(child, 0)[1] == signal.SIGKILL
+
+
+def assert_closed(folder):
+    with pytest.raises(InputError, match="belum selesai"):
+        Office.open(folder)
+    assert main(["serve", "--kantor", folder, "--alamat", "alamat salah"]) == 2
+    assert Path(folder, UNFINISHED).exists()
+
+
+def list_events(store):
+    with store.reading() as kept:
+        return [(one.jenis, one.oleh) for one in kept.events.read(None, 100).peristiwa]
+
+
+@pytest.mark.parametrize(("room", "initialised"), [(0, False), (100_000, False), (100_000, True)])
+def test_full_disk_leaves_nothing_to_serve(office, room, initialised):
+    back_up(office, "b")
+    if initialised:
+        write_office(Path("baru"))
+    with limit_files(room), pytest.raises(InputError):
+        restore("b", "baru")
+    assert_closed("baru")
+    assert not list(Path("baru").glob("berkas.sqlite*"))
+    restore("b", "baru")
+    assert take(Office.open("baru").store, letter("kedua")) == ["2"]
+
+
+@pytest.mark.slow
+@pytest.mark.filterwarnings("ignore:.*fork:DeprecationWarning")
+@pytest.mark.parametrize("step", ["record_restore", "remember_store"])
+def test_killed_restore_can_be_repeated(office, address, step):
+    back_up(office, "b")
+    kill_at(step, lambda: restore("b", "baru", address))
+    assert_closed("baru")
+    assert Store(address).exists() == (step == "remember_store")
+    restore("b", "baru", address, who="Ani")
+    assert [kind for kind, _ in list_events(Store(address))] == ["pemulihan"]
+    assert take(Office.open("baru").store, letter("kedua")) == ["2"]
+    assert not [*Path().rglob(".pbj-*")]
+
+
+def test_failed_restore_leaves_a_working_office_alone(office):
+    back_up(office, "b")
+    Path("rusak").write_bytes(b"rusak")
+    for file, database in (("b", None), ("rusak", None), ("rusak", "lain")):
+        with pytest.raises(InputError):
+            restore(file, "k", database)
+    assert take(Office.open("k").store, letter("kedua")) == ["2"]
+
+
+def test_log_of_a_removed_store_is_not_replayed(office):
+    back_up(office, "b")
+    with office.store.reading() as kept:
+        kept.people.all()
+        take(office.store, letter("kedua"))
+        log = Path("k/berkas.sqlite-wal").read_bytes()
+    Path("k/berkas.sqlite").unlink()
+    Path("k/berkas.sqlite-wal").write_bytes(log)
+    restore("b", "k")
+    assert len(Office.open("k").store.numbers()) == 1
+    assert Path("k/berkas.sqlite-wal.lama").read_bytes() == log != b""
+
+
+@pytest.mark.slow
+def test_restore_states_what_it_brings_back_and_is_logged_and_private(office, capsys):
+    with office.store.writing() as kept:
+        sari = kept.people.add("sari", "Sari", "sandi", frozenset({"ppk"}))
+        kept.people.give_key(sari, datetime.now(UTC), timedelta(days=1))
+    made = back_up(office, "b", who="Ani").made
+    os.utime("b", (0, 0))
+    assert main(["restore", "b", "--kantor", "baru"]) == 0
+    printed = capsys.readouterr().out
+    for line in (f"{made:%Y-%m-%dT%H:%M}", "2020, Kantor, bapp: 1", "sari (Sari): ppk; aktif; 1 kunci", "terulang"):
+        assert line in printed
+    assert list_events(office.store)[-1] == ("cadangan", "Ani")
+    assert list_events(Office.open("baru").store)[-1][1].endswith("(pbj restore)")
+    files = (Path("b"), Path("baru"), *(one for one in Path("baru").rglob("*") if one.is_file()))
+    assert [file for file in files if file.stat().st_mode & 0o077] == []
+
+
+@pytest.mark.slow
+def test_each_series_warns_once_unless_it_was_continued(office, address):
+    issue(office, "senin", HEALTH)
+    back_up(office, "b")
+    restore("b", "baru", address)
+    restored = Office.open("baru")
+    continue_series(restored, 5, "Ani", datetime.now(UTC), 2020, "Dinas Pendidikan", None)
+    units = (HEALTH, HEALTH, "Dinas Sosial", "Dinas Pendidikan")
+    warned = [DOUBT in issue(restored, f"k{at}", unit).catatan for at, unit in enumerate(units)]
+    assert warned == [True, False, True, False]
+
+
+@pytest.mark.slow
+def test_page_asks_and_api_warns_after_a_restore(office):
+    back_up(office, "b")
+    restore("b", "baru")
+    desk = Desk.open("baru")
+    client = TestClient(create_app(desk), ADDRESS, headers={"Authorization": f"Bearer {KEY}"})
+    for name in ("rabu", "kamis"):
+        number = desk.fill(desk.begin(CASE | {"kasus": name}, "Ani").id, "Ani", {"isian.hps.nomor": None}).id
+        assert ("data-nomor-ragu" in client.get(f"/paket/{number}/naskah/hps").text) == (name == "rabu")
+        answer = client.post(f"/api/kasus/{number}/naskah/hps/terbit").json()
+        assert (DOUBT in str(answer.get("peringatan"))) == (name == "rabu")
+    assert client.post("/api/cadangan").status_code == 200
+    assert list_events(desk.office().store)[-1] == ("cadangan", "Staf Contoh")
+
+
+def test_health_fails_without_room_and_recovers():
+    client = TestClient(create_app(Desk.open("k")), ADDRESS)
+    with limit_files(1):
+        status = client.get("/api/sehat").status_code
+    before = Path("k/berkas.sqlite").read_bytes(), sorted(Path("k").iterdir())
+    assert (status, client.get("/api/sehat").status_code) == (503, 200)
+    assert (Path("k/berkas.sqlite").read_bytes(), sorted(Path("k").iterdir())) == before
+
+
+def test_health_fails_for_a_read_only_file(monkeypatch):
+    monkeypatch.setattr(os, "access", lambda path, mode: not (mode == os.W_OK and str(path).endswith(".sqlite")))
+    assert TestClient(create_app(Desk.open("k")), ADDRESS).get("/api/sehat").status_code == 503
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("address", ["postgresql"], indirect=True)
+def test_health_of_a_read_only_or_full_database(address):
+    import psycopg
+
+    store = Store(address)
+    store.create()
+    client = TestClient(create_app(Desk.open("k", database=address)), ADDRESS)
+    with psycopg.connect(address, autocommit=True) as server:
+        for setting, status in (("on", 503), ("off", 200)):
+            server.execute(f"ALTER DATABASE {store.address.database} SET default_transaction_read_only = {setting}")
+            others = "FROM pg_stat_activity WHERE datname = current_database() AND pid <> pg_backend_pid()"
+            server.execute(f"SELECT pg_terminate_backend(pid, 5000) {others}")
+            assert client.get("/api/sehat").status_code == status
+        for name, kind in (("penuh", "trigger"), ("penuh_ddl", "event_trigger")):
+            server.execute(f"CREATE FUNCTION {name}() RETURNS {kind} AS 'BEGIN RAISE disk_full; END' LANGUAGE plpgsql")
+        server.execute("CREATE TRIGGER penuh BEFORE INSERT ON nomor EXECUTE FUNCTION penuh()")
+        server.execute("CREATE EVENT TRIGGER penuh ON ddl_command_start EXECUTE FUNCTION penuh_ddl()")
+        with pytest.raises(InputError, match="disk penuh"):
+            take(store, letter())
+        assert [client.get("/api/sehat").status_code for _ in range(2)] == [503, 503]
+        server.execute("DROP EVENT TRIGGER penuh")
+    assert client.get("/api/sehat").status_code == 200
+
+
+def rotate(office, keep=2):
+    return backup.back_up_rotating(office, Path("harian"), keep)[0]
+
+
+@pytest.mark.slow
+def test_retention_spares_foreign_files_and_the_last_good_backup(office):
+    first = rotate(office)
+    write_office(Path("lain"))
+    foreign = {rotate(Office.open("lain")), *(Path(f"harian/cadangan-2001-01-0{day}-000000.sqlite") for day in "123")}
+    back_up(office, "harian/cadangan-2001-01-01-000000.sqlite")
+    shutil.copy(first, "harian/cadangan-2001-01-02-000000.sqlite")
+    Path("harian/cadangan-2001-01-03-000000.sqlite").write_text("catatan")
+    good = {rotate(office), rotate(office)}
+    with limit_files(50_000), pytest.raises(InputError):
+        rotate(office, 1)
+    assert set(Path("harian").iterdir()) == foreign | good
+    Path("k/berkas.sqlite").unlink()
+    empty = rotate(office, 1)
+    assert set(Path("harian").iterdir()) == foreign | good | {empty}
+    assert main(["backup", "harian", "--simpan", "0", "--kantor", "k"]) == 2
+
+
+@pytest.mark.filterwarnings("ignore:.*fork:DeprecationWarning")
+def test_next_backup_removes_what_a_killed_one_left_but_not_a_running_one(office):
+    kill_at("publish_file", lambda: rotate(office))
+    assert [one.name[0] for one in Path("harian").iterdir()] == ["."]
+    assert [rotate(office)] == list(Path("harian").iterdir())
+    with open_scratch(Path("harian")) as running:
+        rotate(office)
+        assert running.exists()
