@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import datetime
 from typing import Any, Final
 
 from attrs import evolve, field, frozen
-from sqlalchemy import Connection, Select, bindparam, delete, func, insert, select, update
+from sqlalchemy import Connection, Select, Text, bindparam, cast, delete, func, insert, select, update
 
 from pbj_rules.documents.papers.letters import Package
 from pbj_rules.engine.case.model import Case
@@ -99,6 +100,12 @@ _BY_ID: Final = _ALL.where(FILES.c.kasus == bindparam("id"))
 _BY_NAME: Final = _ALL.join(CASES, CASES.c.id == FILES.c.kasus).where(CASES.c.nama == bindparam("name"))
 _UPDATE: Final = update(FILES).where(FILES.c.kasus == bindparam("id"))
 _ADD_HISTORY: Final = insert(HISTORY)
+_MENTIONING: Final = (
+    select(HISTORY.c.perubahan)
+    .where(HISTORY.c.kasus == bindparam("id"), HISTORY.c.revisi > 1)
+    .where(cast(HISTORY.c.perubahan, Text).like(bindparam("text")))
+    .order_by(HISTORY.c.revisi.desc())
+)
 
 
 @frozen
@@ -279,6 +286,12 @@ class CaseFiles:
             )
             for row in self.connection.execute(wanted)
         )
+
+    def find_changed_with(self, case: int, place: str) -> Collection[str]:
+        """Return the places of the latest change of a place since the case began; empty if there is none."""
+        pattern = re.sub("[^a-z0-9._]", "%", f" {place} ")  # JSON may have escaped any other character
+        rows = self.connection.scalars(_MENTIONING, {"id": case, "text": pattern}).all()
+        return next((values.keys() for values in rows if place in values), ())
 
     def _cases(self, query: Select[Any], **values: Any) -> Iterator[StoredCase]:
         rows = self.connection.execute(query, values)
