@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+from collections import OrderedDict
 from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping
 from contextlib import suppress
+from datetime import date, datetime
 from operator import is_
+from threading import Lock
 from typing import TYPE_CHECKING, Any, Final, NamedTuple, TypeVar
 
 from attrs import define, evolve, field
@@ -19,11 +22,13 @@ from pbj_rules.runtime.tracking import Memo
 if TYPE_CHECKING:
     from pbj_rules.documents.papers.draft_states import DraftInputs
 
-__all__ = ["EditCache"]
+__all__ = ["EditCache", "EditCaches"]
 
 T = TypeVar("T")
 
 _MOST_ANSWERS: Final = 200
+_MOST_VIEWS: Final = 400  # 200 clerks with two packages each
+_MOST_CHARACTERS: Final = 8_000_000  # of their files together, as memory grows with these
 
 
 class _Step(NamedTuple):
@@ -41,6 +46,9 @@ class EditCache:
     Inputs are compared by content, never by revision: a refused edit or another writer only causes misses.
     """
 
+    size: int = field(default=0, init=False)  # characters of the file that it last read
+    _calls: dict[Hashable, tuple[tuple[tuple[Any, ...], Any], ...]] = field(factory=dict, init=False)
+    _planned: dict[str, Mapping[str, Any]] = field(factory=dict, init=False)
     _steps: dict[Hashable, _Step] = field(factory=dict, init=False)
     _parsed: Mapping[tuple[str, str], Any] = field(factory=dict, init=False)
     _answers: dict[Hashable, Any] = field(factory=dict, init=False)
@@ -54,6 +62,26 @@ class EditCache:
         found: T = answers[question]
         return found
 
+    def recall(self, view: str, function: Callable[..., T], /, *arguments: Any) -> T:
+        """Return what a pure function gives. The last two calls are kept, as one revision may plan two schedules."""
+        calls = self._calls.get((view, function), ())
+        for known, result in calls:
+            if known == arguments:
+                found: T = result
+                return found
+        found = function(*arguments)
+        self._calls[view, function] = (arguments, found), *calls[:1]
+        return found
+
+    def share_papers(self, view: str, planned: Case) -> Case:
+        """Return a case whose unchanged papers are the last revision's objects, so that no step compares them again."""
+        last = self._planned.get(view, {})
+        isian = self._planned[view] = {
+            name: last[name] if name in last and _is_identical(last[name], one) else one
+            for name, one in planned.isian.items()
+        }
+        return evolve(planned, isian=isian)
+
     def advance(self, step: Hashable, context: object, *cases: Case, outer: DraftInputs | None = None) -> Memo:
         """Return the results of a step that still hold for ``cases``. Its inputs are their papers and entries.
 
@@ -62,7 +90,7 @@ class EditCache:
         """
         outline = context, [_count_papers(case) for case in cases]
         rest = outer and id(outer.papers), [repr(evolve(case, isian={})) for case in cases]
-        last, memo = self._steps.get(step), Memo()
+        last, memo = self._steps.get(step), Memo(lasting=True)
         if last is not None and outline == last.outline:
             changed: Iterable[str] | None = ()
             if rest != last.rest:
@@ -83,6 +111,7 @@ class EditCache:
             size = len(repr({**file, "isian": None})) + sum(len(name) + len(text) for name, text in keys.values())
         except (RecursionError, TypeError, ValueError):  # no valid case; the engine says why
             return engine.read(file)
+        self.size = size
         if size > MAX_NODES:  # the limit is on the whole file
             return engine.read(file)
         known = {name: parsed[key] for name, key in keys.items() if key in parsed}
@@ -95,6 +124,31 @@ class EditCache:
             if name in known or (name in case.isian and written_value(case.isian[name]) == isian[name])
         }
         return case
+
+
+class EditCaches:
+    """The caches of the most recently used views, limited in number and by the size of their files."""
+
+    def __init__(self, views: int = _MOST_VIEWS, characters: int = _MOST_CHARACTERS) -> None:
+        self._views, self._characters = views, characters
+        self._caches: OrderedDict[Hashable, EditCache] = OrderedDict()
+        self._lock = Lock()
+
+    def get(self, view: Hashable) -> EditCache:
+        """Return the cache of a view. A new one displaces the least recently used."""
+        with self._lock:
+            if view not in self._caches:
+                size = sum(one.size for one in self._caches.values())
+                while self._caches and (len(self._caches) >= self._views or size > self._characters):
+                    size -= self._caches.popitem(last=False)[1].size
+                self._caches[view] = EditCache()
+            self._caches.move_to_end(view)
+            return self._caches[view]
+
+    def clear(self) -> None:
+        """Drop them all."""
+        with self._lock:
+            self._caches.clear()
 
 
 def _count_papers(case: Case) -> object:
@@ -130,6 +184,8 @@ def _is_identical(one: Any, other: Any) -> bool:
         return list(one) == list(other) and _is_identical(list(one.values()), list(other.values()))
     if isinstance(one, list):
         return len(one) == len(other) and (all(map(is_, one, other)) or all(map(_is_identical, one, other)))
+    if isinstance(one, date) and not isinstance(one, datetime):  # hundreds in a schedule, and slow to spell
+        return bool(one == other)
     return repr(one) == repr(other)
 
 

@@ -10,9 +10,11 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from contextlib import AbstractContextManager, nullcontext, suppress
 from datetime import date, datetime
 from functools import cache, cached_property, partial
+from operator import call
 from os import PathLike
 from os.path import abspath
 from pathlib import Path
+from stat import S_ISDIR
 from threading import Lock
 from typing import TYPE_CHECKING, Any, Final, cast
 
@@ -21,6 +23,7 @@ from attrs import evolve, field, frozen
 from pbj_rules.errors import InputError, OfficeError, Problem, blame_office, reraise_outage
 from pbj_rules.office.layout import (
     BLACKLIST,
+    FOLDERS,
     PROFILE,
     RULES,
     STORE,
@@ -66,9 +69,11 @@ if TYPE_CHECKING:  # else imported where they are used: most commands need few o
     from pbj_rules.engine.sanctions.blacklist import Blacklist
     from pbj_rules.office.pins import Pins
     from pbj_rules.office.store import GivenNumber, Numbering, Store
+    from pbj_rules.runtime.tracking import Recall
 
 __all__ = ["BLACKLIST", "PROFILE", "RULES", "STORE", "Office", "Offices", "is_office", "stamps_of"]
 
+_TOP_TYPES: Final = (".yaml", ".json", ".png")
 _PATIENCE: Final = 5.0  # seconds; an office is read in a fraction of one
 
 
@@ -441,6 +446,9 @@ class Office:
 
         A national procedure also gets the supplementary papers of its rows.
         """
+        return self._plan(case, result, call)
+
+    def _plan(self, case: Case, result: Result | None, recall: Recall) -> Case:
         method = case.paket.get("metode")
         produced = [one.id for one in (result or self.engine.evaluate(case)).dokumen] if method else []
         if not case.isian and not produced:
@@ -456,7 +464,7 @@ class Office:
             return case
         from pbj_rules.documents.schedule.in_papers import with_planned_days
 
-        return with_planned_days(self.engine, self.calendar, case, self.templates, result)
+        return with_planned_days(self.engine, self.calendar, case, self.templates, result, recall)
 
     def render(
         self,
@@ -514,9 +522,23 @@ class Offices(Mapping[str, Office]):
     def __init__(self, folder: str | PathLike[str], *, register: str | None = None, recover: bool = False) -> None:
         self._home, self._register, self._recover = Path(abspath(folder)), _anchor_store(register), recover
         self._opened: dict[str, tuple[_Stamps, Office]] = {}
+        self._checked: dict[str, tuple[object, Office]] = {}
         self._turns: dict[str, Lock] = {}
 
     def __getitem__(self, name: str) -> Office:
+        # A request asks several times. One look at the files is far cheaper than opening them all.
+        state = None
+        if isinstance(name, str) and name in self._opened:
+            state = _describe_folder(os.path.join(self._home, name))
+            checked, office = self._checked.get(name, (None, None))
+            if state is not None and state == checked and office is self._opened[name][1]:
+                return office
+        office = self._check(name)
+        self._checked[name] = state, office
+        return office
+
+    def _check(self, name: str) -> Office:
+        """Return the office if all its files can be read, reloaded if one has changed."""
         if name not in self:
             raise _MissingOfficeError.of("folder kantor tidak ada", f"{name!s:.80}", kode="kantor-tidak-ditemukan")
         require_readable(self._home / name)
@@ -598,6 +620,24 @@ def stamps_of(home: Path) -> _Stamps:
             status = file.stat()
             stamps.append((str(file), status.st_mtime_ns, status.st_size, status.st_ino))
     return tuple(stamps)
+
+
+def _describe_folder(home: str) -> list[object] | None:
+    """Return what changes with the content or the permissions of any file of an office; None if that cannot be told."""
+    try:
+        names = os.listdir(home)
+        paths = [os.path.join(home, one) for one in names if one in FOLDERS or one.lower().endswith(_TOP_TYPES)]
+        found: list[object] = [STORE in names]
+        for path in paths:  # grows with each subfolder
+            status = os.stat(path)
+            found.append((path, status.st_mtime_ns, status.st_ctime_ns, status.st_size, status.st_ino, status.st_mode))
+            if S_ISDIR(status.st_mode):
+                if os.path.dirname(path) != home and os.path.islink(path):  # it may lead in a circle
+                    return None
+                paths += (os.path.join(path, one) for one in os.listdir(path) if not one.startswith("."))
+    except OSError:
+        return None
+    return found
 
 
 @cache

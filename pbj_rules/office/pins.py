@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Hashable
 from contextlib import suppress
 from functools import lru_cache
 from os import PathLike
@@ -12,7 +11,7 @@ from pbj_rules.engine.regulation.snapshot import RuleSnapshot, SnapshotLibrary
 from pbj_rules.errors import InputError, RuleError
 from pbj_rules.inputs import read_file
 from pbj_rules.inputs.shapes import Text, read_shape
-from pbj_rules.office.edit_cache import EditCache
+from pbj_rules.office.edit_cache import EditCaches
 from pbj_rules.office.model import Office
 from pbj_rules.office.store import Numbering
 from pbj_rules.office.store.snapshots import Snapshots
@@ -21,7 +20,6 @@ from pbj_rules.runtime.resources import rules_directory
 __all__ = ["MAX_ENGINES", "Pins"]
 
 MAX_ENGINES: Final = 16  # per office, beside its current one
-_MAX_EDIT_CACHES: Final = 32
 
 
 class Pins:
@@ -32,7 +30,7 @@ class Pins:
         self._all_pinned = home.folder is None  # without the folder, the office's own rules are unknown
         self._slot = lru_cache(MAX_ENGINES)(_create_slot)
         # By view of a package that is pinned to this instance's own rules.
-        self.get_edit_cache: Callable[[Hashable], EditCache] = lru_cache(_MAX_EDIT_CACHES)(lambda _: EditCache())
+        self.edit_caches = EditCaches()
 
     def resolve(self, digest: str, snapshots: Snapshots | None = None) -> Office:
         """Return the office under a stored snapshot: itself for its current rules. Raises InputError.

@@ -7,6 +7,7 @@ from contextlib import nullcontext
 from copy import copy
 from datetime import date
 from functools import cached_property, partial
+from operator import call
 from os import PathLike
 from typing import TYPE_CHECKING, Any, TypeVar
 
@@ -14,7 +15,7 @@ from attrs import evolve, field, frozen
 
 from pbj_rules.errors import InputError
 from pbj_rules.runtime.logs import log
-from pbj_rules.runtime.tracking import Memo
+from pbj_rules.runtime.tracking import Memo, Recall
 
 if TYPE_CHECKING:  # imported where they are used: a command that only evaluates needs none of them
     from pbj_rules.documents.checks.values import CaseValues as CheckedValues
@@ -117,7 +118,12 @@ class PreparedCase:
     @cached_property
     def case(self) -> Case:
         """The case with the days that its schedule gives."""
-        return self.office.planned(self.typed, self._evaluated)
+        planned = self.office._plan(self.typed, self._evaluated, self._call)
+        return planned if self._cache is None else self._cache.share_papers(self._view, planned)
+
+    @property
+    def _call(self) -> Recall:
+        return call if self._cache is None else partial(self._cache.recall, self._view)
 
     @property
     def findings(self) -> tuple[Pemeriksaan, ...]:
@@ -184,7 +190,7 @@ class PreparedCase:
         from pbj_rules.documents.papers.production import productions
 
         templates = self.office.templates
-        return productions(self._evaluated, templates.fields, frozenset(templates.files), self.case.isian)
+        return productions(self._evaluated, templates.fields, frozenset(templates.files), self.case.isian, self._call)
 
     @cached_property
     def drafts(self) -> tuple[Rendered, ...]:
@@ -350,7 +356,7 @@ class PreparedCase:
         from pbj_rules.documents.forms.form import form_of
         from pbj_rules.documents.papers.printed_values import drop_confirmed
 
-        form = form_of(self.case, self.result, self.profile, self.regulation, paper)
+        form = form_of(self.case, self.result, self.profile, self.regulation, paper, self.productions)
         return evolve(form, proposals=drop_confirmed(form.proposals, self._confirmed)) if self._confirmed else form
 
     def review(self) -> tuple[Review, ...]:

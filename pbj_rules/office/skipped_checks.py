@@ -68,7 +68,11 @@ class SkippedChecks:
     def find(self, paper: Production, is_printed: Callable[[str], bool]) -> tuple[SkippedCheck, ...]:
         """Return the checks that would hold this paper back if they failed, in the order of the rules."""
         here = self._positions[paper.id, paper.number]
-        due = [one for one in self._candidates if self._applies(one, here)]
+        due = [
+            one
+            for one, papers, is_general in self._located
+            if (is_general or here in papers) and not any(self._is_later(at, here) for at in papers)
+        ]
         printed = {place for one in due for place in (*one.places, *one.missing) if place and is_printed(place)}
         missing: dict[str, dict[str, None]] = {}
         for one in due:
@@ -108,12 +112,17 @@ class SkippedChecks:
         part = place.partition(".")[0]
         return place == CALENDAR or part in ("paket", *self.case.bagian) or _PARTY.fullmatch(place) is not None
 
-    def _applies(self, check: Undecided, here: int) -> bool:
-        """Return whether the check is about this paper: not about a later one, nor only about others."""
-        papers = {at for place in (*check.places, *check.missing) if (at := self._locate(place)) is not None}
-        if any(self._is_later(at, here) for at in papers):
-            return False
-        return here in papers or not any(place.startswith("isian.") for place in check.places)
+    @cached_property
+    def _located(self) -> list[tuple[Undecided, set[int], bool]]:
+        """Each candidate with the papers that it is about, and whether it compares no entry and so concerns all."""
+        return [
+            (
+                check,
+                {at for place in (*check.places, *check.missing) if (at := self._locate(place)) is not None},
+                not any(place.startswith("isian.") for place in check.places),
+            )
+            for check in self._candidates
+        ]
 
     def _resolve(self, missing: Iterable[str], here: int) -> list[str]:
         """Return what to fill in; nothing where an entry is missing that its own paper does without."""

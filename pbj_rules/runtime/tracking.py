@@ -8,15 +8,22 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Hashable, Set
 from contextvars import ContextVar
-from typing import Any, Final, TypeVar
+from functools import lru_cache
+from typing import Any, Final, Protocol, TypeVar
 
-__all__ = ["Memo", "TrackedDict", "note_mark", "note_read", "track"]
+__all__ = ["Memo", "Recall", "TrackedDict", "note_mark", "note_read", "track"]
 
 T = TypeVar("T")
 
 _Reads = dict[Hashable, None]  # a set that keeps its order
 _READS: Final[ContextVar[_Reads | None]] = ContextVar("reads", default=None)
 _MOST_RESULTS: Final = 3_000  # a larger memo starts again
+
+
+class Recall(Protocol):
+    """Calls a pure function, or returns what it gave for equal arguments. `operator.call` remembers nothing."""
+
+    def __call__(self, function: Callable[..., T], /, *arguments: Any) -> T: ...
 
 
 def note_read(name: str, part: str = "") -> None:
@@ -42,11 +49,12 @@ def track(compute: Callable[..., T], *arguments: Any) -> tuple[T, Collection[Has
 
 
 class Memo:
-    """Results by key, each with the inputs that it read."""
+    """Results by key, each with the inputs that it read. ``lasting``: it outlives its request, so it saves memory."""
 
-    __slots__ = ("_results",)
+    __slots__ = ("_lasting", "_results")
 
-    def __init__(self) -> None:
+    def __init__(self, *, lasting: bool = False) -> None:
+        self._lasting = lasting
         self._results: dict[Hashable, tuple[Any, _Reads]] = {}
 
     @property
@@ -61,7 +69,7 @@ class Memo:
             reads: _Reads = {}
             token = _READS.set(reads)
             try:
-                found = self._results[key] = compute(*arguments), reads
+                found = self._results[key] = compute(*arguments), _share(reads) if self._lasting else reads
             finally:
                 _READS.reset(token)
                 if outer is not None:  # also after an error, which the caller may handle
@@ -76,10 +84,20 @@ class Memo:
 
         This memo stays valid for its own inputs, so another thread may go on using it.
         """
-        memo = Memo()
+        memo = Memo(lasting=self._lasting)
         if len(self._results) <= _MOST_RESULTS:
             memo._results = {key: one for key, one in self._results.copy().items() if changed.isdisjoint(one[1])}
         return memo
+
+
+def _share(reads: _Reads) -> _Reads:
+    """Return one copy for all equal reads: a check reads the same names in most packages. Marks belong to one case."""
+    return _build_reads(tuple(reads)) if {str}.issuperset(map(type, reads)) else reads
+
+
+@lru_cache(4096)
+def _build_reads(names: tuple[Hashable, ...]) -> _Reads:
+    return dict.fromkeys(names)
 
 
 class TrackedDict(dict[str, Any]):

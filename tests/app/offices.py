@@ -14,7 +14,7 @@ def borrow_office(tmp_path_factory):
     """Yield an office as `pbj init` makes it, with an empty store. Only the store may be changed."""
     office, empty, files = entry = _IDLE.pop() if _IDLE else _create_office(tmp_path_factory.mktemp("bersama"))
     restore_store(office.folder, empty)
-    office.pins.get_edit_cache.cache_clear()
+    office.pins.edit_caches.clear()
     yield office
     assert _read_files(office.folder) == files, "a test that changes the office's files needs the fixture `own_folder`"
     _IDLE.append(entry)

@@ -11,11 +11,12 @@ from attrs import evolve
 
 from pbj_rules import Office
 from pbj_rules.documents.checks.checking import _Finder
-from pbj_rules.documents.papers import draft_states
+from pbj_rules.documents.papers import draft_states, production
 from pbj_rules.documents.papers.rendering import ready_paper
+from pbj_rules.documents.schedule import planning
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import value_at, values_at_places, with_values
-from pbj_rules.office.edit_cache import EditCache
+from pbj_rules.office.edit_cache import EditCache, EditCaches
 from pbj_rules.runtime.resources import samples_directory, templates_directory
 from tests.trials import sizes
 
@@ -39,6 +40,8 @@ def describe(file, cache=None):
         return {"refused": error.problems}
     return {
         "typed": repr(prepared.typed),
+        "planned": repr(prepared.case),
+        "papers": [(one.id, one.number, one.conclusions.decisions) for one in prepared.productions],
         "drafts": [(one.kosong, one.usulan, one.examples, repr(one.context)) for one in prepared.draft_states],
         "failed": prepared.findings,
         "undecided": prepared._skipped.undecided,
@@ -150,6 +153,30 @@ def test_an_edit_renders_only_the_drafts_that_read_it(monkeypatch):
     assert len(render({"paket.nama": "Pengadaan Ambulans"})) < every / 4
     assert "hps" not in render({"penyedia[2].alamat": None})
     assert "hps" in render({"paket.nama": None})
+
+
+def test_the_caches_are_limited_in_number_and_by_the_size_of_their_files():
+    caches = EditCaches(views=2)
+    first, second = caches.get(1), caches.get(2)
+    assert caches.get(1) is first
+    caches.get(3)
+    assert caches.get(1) is first
+    assert caches.get(2) is not second
+    caches = EditCaches(characters=1000)
+    large = caches.get(1)
+    large.read(OFFICE.engine, load(SAMPLES[1]))
+    assert caches.get(1) is large
+    caches.get(2)
+    assert caches.get(1) is not large
+
+
+def test_a_package_keeps_its_schedule_and_papers_whatever_others_do():
+    file, cache = load(SAMPLES[1]), EditCache()
+    papers, shared = prepare(file, cache).productions, (planning._scheduled, production._produced)
+    for one in shared:
+        one.cache_clear()
+    assert prepare(with_values(file, {"isian.sppbj.sifat": "Rahasia"}), cache).productions is papers
+    assert [one.cache_info().misses for one in shared] == [0, 0]
 
 
 def test_no_shipped_template_decides_by_a_free_text():

@@ -6,8 +6,8 @@ import re
 from collections import Counter
 from collections.abc import Callable, Iterable, Mapping
 from datetime import date
-from functools import cached_property, lru_cache
-from operator import attrgetter
+from functools import cached_property, lru_cache, partial
+from operator import attrgetter, call
 from typing import Any, Final, TypeVar
 
 from attrs import asdict, evolve, field, frozen
@@ -41,6 +41,7 @@ from pbj_rules.office.model import Office
 from pbj_rules.office.prepared import PreparedCase
 from pbj_rules.office.store import StoredCase
 from pbj_rules.office.stored_issuing import read_stored
+from pbj_rules.runtime.tracking import Recall
 
 __all__ = ["Package", "PaperState", "evaluate_case"]
 
@@ -172,7 +173,7 @@ class Package:
 
     @property
     def _cache(self) -> EditCache:
-        return self.office.pins.get_edit_cache((self.stored.id, self.withheld, self._view))
+        return self.office.pins.edit_caches.get((self.stored.id, self.withheld, self._view))
 
     @cached_property
     def typed(self) -> Case:
@@ -182,7 +183,11 @@ class Package:
     @cached_property
     def evaluated(self) -> Result:
         """Its result without the checks."""
-        return evaluate_case(self.office.engine, self.typed)
+        return self.evaluate(self.typed)
+
+    def evaluate(self, case: Case) -> Result:
+        """Return the result of a revision of its case, without the checks."""
+        return evaluate_case(self.office.engine, case, partial(self._cache.recall, ""))
 
     @cached_property
     def faults(self) -> tuple[Problem, ...]:
@@ -406,9 +411,9 @@ class Package:
         }
 
 
-def evaluate_case(engine: Engine, case: Case) -> Result:
+def evaluate_case(engine: Engine, case: Case, recall: Recall = call) -> Result:
     """Return a case's result without the checks, from the cache if only its papers changed."""
-    result = _result_of(engine, trim_case(case, engine.ruling(case).regulation))
+    result = recall(_result_of, engine, trim_case(case, engine.ruling(case).regulation))
     return evolve(result, peringatan=(*result.peringatan, *case.doubts)) if case.doubts else result
 
 

@@ -73,7 +73,9 @@ class NumberForecast:
             year, written = running_number(profile, letter.paper, number, day, letter.office) or (year, "")
             running = parse_running(written)
         elif "nomor" in draft.compiled.variables and has_running_number(profile, letter.paper, letter.office):
-            running = self._find_next(letter)
+            # The register's own next number is no jump, unless it takes back a corrected one.
+            is_doubtful = letter.corrects or self._roster.list_guesses(self._roster.add(letter.office), profile)
+            running = self._find_next(letter) if is_doubtful else None
         if running is None:
             return ""
         return describe_doubts(self.kept.connection, profile, letter, year, running, typed=isinstance(number, str))

@@ -62,7 +62,7 @@ def save_values(access: Access, package: Package, now: datetime, values: Mapping
     """Set values by their places, inside `Session.edit`. The rest of a proposed table stays."""
     access.refuse_secrets(package.stored, values)
     file = apply_values(package, values)
-    return save_change(access, package, now, carry_values(package, file, lambda: access.kept.cases.history(package.id)))
+    return save_change(access, package, now, carry_values(package, file, access.kept.cases))
 
 
 def save_patch(access: Access, package: Package, now: datetime, values: Mapping[str, Any]) -> Package:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
 from decimal import Decimal
 from typing import Any
 
@@ -13,7 +12,7 @@ from pbj_rules.engine.case.model import Case, written_value
 from pbj_rules.engine.evaluation.question import Question
 from pbj_rules.inputs.places import value_at, with_values
 from pbj_rules.office.model import Office
-from pbj_rules.office.store import Change
+from pbj_rules.office.store.cases import CaseFiles
 from pbj_rules.values.money import round_money
 from pbj_rules.values.parse import format_value
 
@@ -33,7 +32,7 @@ def list_presets(office: Office, file: dict[str, Any]) -> dict[str, Any]:
     return presets
 
 
-def carry_values(before: Package, file: dict[str, Any], history: Callable[[], Sequence[Change]]) -> Case:
+def carry_values(before: Package, file: dict[str, Any], cases: CaseFiles) -> Case:
     """Read a package's changed file, with the totals and schedule dates that follow from the change."""
     office = before.office
     case = before._cache.read(office.engine, file)
@@ -43,9 +42,9 @@ def carry_values(before: Package, file: dict[str, Any], history: Callable[[], Se
         own, old = f"isian.{paper}", value_at(before.stored.file, place)
         if value_at(file, own) == value_at(before.stored.file, own) or value_at(file, place) != old:
             continue
-        if old is not None and (not _was_carried(history(), place, own) or own in before.standing):
+        if old is not None and (not _was_carried(cases, before, place, own) or own in before.standing):
             continue
-        prepared = office.prepare(case)
+        prepared = office.prepare(case, before.evaluate(case))
         if prepared.productions:
             node = ValueGraph(prepared.case, prepared.profile, papers=prepared.productions).get_paper(paper)
             total = node.read(name) if name in node.names else None
@@ -67,10 +66,9 @@ def find_source_paper(package: Package, question: Question) -> str:
     return paper if paper and paper in package.produced and not package.withholds(paper) else ""
 
 
-def _was_carried(history: Sequence[Change], place: str, paper: str) -> bool:
+def _was_carried(cases: CaseFiles, package: Package, place: str, paper: str) -> bool:
     """A total that last changed together with its paper goes on following it; one typed alone stands."""
-    change = next((one for one in history[:-1] if place in one.values), None)
-    return change is not None and any(one.startswith((f"{paper}.", f"{paper}[")) for one in change.values)
+    return any(one.startswith((f"{paper}.", f"{paper}[")) for one in cases.find_changed_with(package.id, place))
 
 
 def _list_overtaken_edits(before: Package, case: Case) -> list[str]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from decimal import Decimal
 from functools import cached_property
 from typing import Any
@@ -19,6 +19,7 @@ from pbj_rules.documents.ooxml.package import Package
 from pbj_rules.documents.ooxml.seal import CODE_MARK, QR_PICTURE, qr_picture, short_code, swapped
 from pbj_rules.documents.papers.contradicting import touching
 from pbj_rules.documents.papers.parties import find_signers
+from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.documents.papers.rendering import Ready, ready_paper
 from pbj_rules.documents.review.explaining import find_foreign
@@ -103,9 +104,16 @@ class Form:
         return self._notes()
 
 
-def form_of(case: Case, result: Result, profile: Profile, regulation: Regulation, paper: str) -> Form:
+def form_of(
+    case: Case,
+    result: Result,
+    profile: Profile,
+    regulation: Regulation,
+    paper: str,
+    produced: Sequence[Production] = (),
+) -> Form:
     """The form of a paper, as `render_papers` has its name. Raises InputError as that does."""
-    made = ready_paper(case, result, profile, paper)
+    made = ready_paper(case, result, profile, paper, produced)
     origins = Origins(case, profile, made.production, made.context["tanggal"])
     signers = find_signers(case, profile, made.production, origins.day)
     binder, printed = Binder(origins, made.context, made.values), list[Bound]()

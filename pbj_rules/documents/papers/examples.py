@@ -67,7 +67,7 @@ class Examples:
         """Return the example values in a paper's HTML or XML. Fictitious people count even if the case names them."""
         if not self.places and not any(mark in markup for mark in load_setup_data()["rekaan"]):
             return ()  # the usual case, and it runs after every Tab
-        text = " ".join(unescape(re.sub("<[^>]+>", "", markup)).split()).casefold()
+        text = " ".join(unescape("".join(re.findall(">([^<]+)", f">{markup}"))).split()).casefold()
         known = dict.fromkeys((*list_example_values("rekaan"), *self.places.values()))
         digits = text.replace(" ", "")  # a NIP is printed in groups
         found = tuple(one for one in known if one.casefold() in (digits if one.isdecimal() else text))

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
 from functools import lru_cache
 from math import inf
-from operator import itemgetter
+from operator import call, itemgetter
 from typing import Any, Final
 
 from attrs import define, field, frozen
@@ -18,6 +18,7 @@ from pbj_rules.engine.regulation.citations import Setting
 from pbj_rules.engine.result import Keputusan, Result
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.inputs.shapes import nearest
+from pbj_rules.runtime.tracking import Recall
 
 __all__ = ["Conclusions", "Production", "chosen", "productions"]
 
@@ -71,14 +72,18 @@ class Production:
 
 
 def productions(
-    result: Result, fields: Fields, templates: frozenset[str], isian: Mapping[str, Any] | None = None
+    result: Result,
+    fields: Fields,
+    templates: frozenset[str],
+    isian: Mapping[str, Any] | None = None,
+    recall: Recall = call,
 ) -> tuple[Production, ...]:
     """The papers to render, in the order of the case; then those that only its ``isian`` asks for."""
     # A case that was read has every key of the shape; those that it did not write are None.
     typed = {paper: value for paper, value in (isian or {}).items() if value is not None and paper in templates}
     counts = {paper: len(value) if isinstance(value, list) else 1 for paper, value in typed.items()}
     single = frozenset(paper for paper, value in typed.items() if is_single_sheet(value))
-    return _produced(result, fields, templates, frozenset(counts.items()), single)
+    return recall(_produced, result, fields, templates, frozenset(counts.items()), single)
 
 
 @lru_cache(_KEPT)

@@ -142,11 +142,14 @@ class Ready:
         return dict(sorted(found.items(), key=lambda one: not one[0].startswith((f"{own}.", f"{own}["))))
 
 
-def ready_paper(case: Case, result: Result, profile: Profile, name: str) -> Ready:
-    """A draft by its name, as ``only`` has it. Raises InputError where the case has none, or it cannot be printed."""
+def ready_paper(case: Case, result: Result, profile: Profile, name: str, produced: Sequence[Production] = ()) -> Ready:
+    """A draft by its name, as ``only`` has it. Raises InputError where the case has none, or it cannot be printed.
+
+    ``produced``: the papers of the case, if the caller has them.
+    """
     case = with_entries_read(case, profile.templates.fields, profile.zona_waktu)
     files = profile.templates.files
-    produced = productions(result, profile.templates.fields, frozenset(files), case.isian)
+    produced = produced or productions(result, profile.templates.fields, frozenset(files), case.isian)
     wanted = chosen(produced, [name], case.kasus)
     production = next(one for one in produced if (one.id, one.number) in wanted)
     return prepare_draft(ValueGraph(case, profile, None, produced), production, make_loader(profile)(production))

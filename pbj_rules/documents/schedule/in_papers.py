@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from datetime import date, timedelta
+from operator import call
 from typing import TYPE_CHECKING, Any
 
 from attrs import define, evolve, field
@@ -20,6 +21,7 @@ from pbj_rules.engine.regulation.deadlines import Count, Edge, Moment, Stage
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import Dokumen, Result
 from pbj_rules.inputs.places import copy_values
+from pbj_rules.runtime.tracking import Recall
 
 if TYPE_CHECKING:
     from pbj_rules.documents.fields.declared import Entry, Fields
@@ -30,12 +32,17 @@ __all__ = ["with_planned_days"]
 
 
 def with_planned_days(
-    engine: Engine, calendar: Calendar, case: Case, templates: TemplateFolder, result: Result | None = None
+    engine: Engine,
+    calendar: Calendar,
+    case: Case,
+    templates: TemplateFolder,
+    result: Result | None = None,
+    recall: Recall = call,
 ) -> Case:
     """The case with the days of its schedule in its ``isian``; what is typed there stays."""
     result = result or engine.evaluate(case)
     regulation = engine.ruling(case).regulation
-    schedule = schedule_of(engine, calendar, case, result, templates.definitions)
+    schedule = schedule_of(engine, calendar, case, result, templates.definitions, recall=recall)
     asked = {**case.isian, "jadwal": None}  # what is given once is not asked for again
     stage_names = templates.definitions.build_stage_names(regulation)
     giving = _Giving(schedule, regulation, calendar, templates.fields, stage_names, copy_values(asked))
@@ -43,7 +50,7 @@ def with_planned_days(
     for each, number in made:
         giving.place(each, number)
     if read_execution(case, templates.definitions.stages.execution) != AS_SIGNED:
-        signed = schedule_of(engine, calendar, case, result, templates.definitions, as_signed=True)
+        signed = schedule_of(engine, calendar, case, result, templates.definitions, as_signed=True, recall=recall)
         evolve(giving, schedule=signed).give_contract_ends()
     for name, moment in regulation.hari_naskah.items():
         paper, _, key = name.partition(".")

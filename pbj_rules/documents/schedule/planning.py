@@ -8,6 +8,7 @@ from collections.abc import Container, Iterable, Iterator, Mapping
 from datetime import date, timedelta
 from functools import cache, lru_cache
 from itertools import takewhile
+from operator import call
 from typing import TYPE_CHECKING, Any, Final
 
 from attrs import define, evolve, field, frozen
@@ -30,6 +31,7 @@ from pbj_rules.inputs.places import value_at
 
 if TYPE_CHECKING:
     from pbj_rules.documents.fields.definitions import Definitions
+from pbj_rules.runtime.tracking import Recall
 
 __all__ = ["Time", "find_dating_row", "lasts_a_contract", "papers_of", "read_timing", "schedule_of"]
 
@@ -47,6 +49,7 @@ def schedule_of(
     definitions: Definitions | None = None,
     *,
     as_signed: bool = False,
+    recall: Recall = call,
 ) -> Schedule:
     """The schedule of a case under the law that decides it; one that waits is carried on along the usual way.
 
@@ -57,7 +60,7 @@ def schedule_of(
     days = {paper: _days_in(given) for paper, given in drop_interim_payments(case, papers).items() if given is not None}
     stated = list_stated_days(case, engine.ruling(case).regulation, definitions) if definitions is not None else ()
     execution = AS_SIGNED if as_signed else read_execution(case, papers)
-    return _scheduled(repr(days), engine, calendar, evolve(case.ruled, isian=days), result, stated, execution)
+    return recall(_scheduled, repr(days), engine, calendar, evolve(case.ruled, isian=days), result, stated, execution)
 
 
 def _days_in(given: Any) -> Any:
