@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import argparse
 import tempfile
+from functools import partial
 from pathlib import Path
 from typing import Final
 
@@ -73,9 +74,9 @@ def write_office(folder: Path, register: str | None = None, *, profile: bytes | 
     example = default_profile()
     files = {PROFILE: profile or example.read_bytes(), "logo.png": example.with_name("logo.png").read_bytes()}
     files |= {f"{name}/{_READ_ME}": text.encode() for name, text in _FOLDERS.items()}
-    if register is not None:
-        files[STORE] = _brought_over(register)
-    write_files([(folder / name, content) for name, content in files.items()], folder=folder)
+    store = [] if register is None else [(folder / STORE, _brought_over(register))]
+    write_store = partial(write_files, store, mode=0o600)
+    write_files([(folder / name, content) for name, content in files.items()], folder=folder, when_staged=write_store)
 
 
 def _brought_over(register: str) -> bytes:

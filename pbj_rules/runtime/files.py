@@ -40,7 +40,7 @@ def write_files(
     is done only if there is room for the files, and before anybody sees one.
     Missing folders are made, and so is ``folder``, even for no files. Files that are there are replaced;
     a link stays, what it leads to is replaced. A device, a pipe or a socket is refused, never replaced.
-    ``mode``: the files' permissions, set before anybody can open them.
+    ``mode``: the files' permissions, set before anybody can open them. By default a replaced file keeps its own.
     Raises InputError, which names the paths as they were given.
     """
     files = list(files)
@@ -54,6 +54,9 @@ def write_files(
             for move in moves:
                 if mode is not None and move.new is not None:
                     move.new.chmod(mode)
+                elif move.new is not None:
+                    with suppress(OSError):  # a new file, or a disk without modes
+                        shutil.copymode(move.real, move.new)
             if when_staged is not None:
                 when_staged()
             _exchange(moves)

@@ -9,16 +9,35 @@ import sqlite3
 from collections.abc import Iterator
 from contextlib import closing, contextmanager, suppress
 from pathlib import Path
+from threading import Lock
 from typing import Final
 
 from pbj_rules.errors import StoreUnavailableError
 
-__all__ = ["build_uri", "copy_file", "copy_pages", "guard_file", "is_on_network", "open_database", "strip_sidecar"]
+__all__ = [
+    "build_uri",
+    "copy_file",
+    "copy_pages",
+    "create_private",
+    "guard_file",
+    "is_on_network",
+    "open_database",
+    "strip_sidecar",
+]
 
 _MOUNTS: Final = Path("/proc/self/mounts")
 _NETWORK: Final = re.compile(r"nfs|cifs|smb|9p|afs|ceph|lustre|gpfs|gfs|ocfs|vboxsf|virtiofs|drvfs|fuse(?!blk|.*overl)")
 _STEP: Final = 1024  # pages
 _WAL_ROOM: Final = 65_536  # bytes; even a reader creates the WAL's index, which takes half of this
+_CREATING: Final = Lock()
+
+
+def create_private(file: str) -> None:
+    """Create a missing database for its owner alone. SQLite gives the -wal and -shm files the same mode."""
+    # Closing a file drops all of this process's locks on it, so no other writer may open it meanwhile.
+    with _CREATING, suppress(OSError):  # opening it reports the cause
+        if not Path(file).exists():
+            os.close(os.open(os.path.realpath(file), os.O_CREAT | os.O_EXCL | os.O_WRONLY, 0o600))
 
 
 def is_on_network(file: str) -> bool:

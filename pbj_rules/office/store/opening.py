@@ -34,7 +34,7 @@ from pbj_rules.office.store.rule_changes import RuleChangeRecords
 from pbj_rules.office.store.signoffs import SignOffs
 from pbj_rules.office.store.snapshots import Snapshots
 from pbj_rules.office.store.upgrading import is_current, upgrade
-from pbj_rules.runtime.sqlite_files import build_uri, guard_file, is_on_network
+from pbj_rules.runtime.sqlite_files import build_uri, create_private, guard_file, is_on_network
 
 __all__ = ["CHECKSUMS", "Kept", "Store"]
 
@@ -271,6 +271,8 @@ class Store:
     @contextmanager
     def _open_connection(self, *, to_write: bool) -> Iterator[Connection]:
         is_on_disk = self.is_file and self.address.database
+        if is_on_disk and to_write and not self.must_exist:
+            create_private(self.name)
         with guard_file(self.name, to_write=to_write) if is_on_disk else nullcontext(False) as immutable:
             engine = _engine(self, getpid(), to_write=to_write and not self.is_file, immutable=immutable)
             with engine.connect() if immutable else connect(engine) as connection:  # its cached pages would go stale
