@@ -129,9 +129,9 @@ class StoreUnavailableError(OfficeError):
 
 
 class DuplicatePackageError(InputError):
-    """A stored package already has this case name. ``id`` is that package's."""
+    """A stored package already has this case name. ``id`` is that package's, or None if the caller may not see it."""
 
-    def __init__(self, problems: Iterable[Problem], package: int) -> None:
+    def __init__(self, problems: Iterable[Problem], package: int | None) -> None:
         super().__init__(problems)
         self.id = package
 
@@ -140,7 +140,7 @@ class DuplicatePackageError(InputError):
 
     def to_dict(self) -> dict[str, Any]:
         """Return the error as JSON values, with ``id``."""
-        return super().to_dict() | {"id": str(self.id)}
+        return super().to_dict() | ({} if self.id is None else {"id": str(self.id)})
 
 
 class EvaluationError(PbjError, RuntimeError):

@@ -15,7 +15,7 @@ peran:
     pelaku: [kepala-ukpbj, kepala-bagian-pbj, jf-ppbj, tim-kelembagaan-ukpbj, admin-pbj, verifikator-lpse, admin-ppe-lpse,
              kasubbag-lpse, kasubbag-pembinaan, pemilik-risiko, koordinator-risiko, komite-risiko]
   hukum: {nama: Bagian Hukum, boleh: [meninjau], lingkup: kantor}
-  auditor: {nama: Auditor, lingkup: kantor}
+  auditor: {nama: Auditor, boleh: [mengaudit], lingkup: kantor}
   administrator: {nama: Administrator, boleh: [mengelola, menugaskan]}
 
 # Pelaku yang mengubah suatu tempat dalam berkas kasus; tempat yang paling rinci menentukan, [] berarti siapa saja.

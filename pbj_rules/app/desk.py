@@ -25,7 +25,7 @@ from pbj_rules.app.permissions.redaction import hide_reasons
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.records.attachments import Attachments
 from pbj_rules.app.records.events import read_events
-from pbj_rules.app.records.numbers import Numbers
+from pbj_rules.app.records.numbers import Numbers, redact_series
 from pbj_rules.app.workflow.beginning import begin_package, new_package
 from pbj_rules.app.workflow.changes import (
     fill_package,
@@ -57,7 +57,7 @@ from pbj_rules.documents.schedule.export import export_schedule
 from pbj_rules.documents.verification.verifying import Verification
 from pbj_rules.engine.case.model import Case
 from pbj_rules.errors import InputError
-from pbj_rules.inputs.places import flatten_merge_patch, with_values
+from pbj_rules.inputs.places import flatten_merge_patch, value_at, with_values
 from pbj_rules.office.backup import Inventory, back_up
 from pbj_rules.office.model import Office, Offices
 from pbj_rules.office.series import SeriesReport, add_unit_name, continue_series, report_series, waive_originals
@@ -225,7 +225,10 @@ class Desk(Session):
             name = parse_group(access.office, group) if group else None
             package = Package(evolve(stored, file=with_values(stored.file, {GROUP: name})), access.office)
             with access.redact_errors(package):
-                access.kept.cases.change(stored, package.typed, access.who, self.now())
+                changed = access.kept.cases.change(stored, package.typed, access.who, self.now())
+            if (before := value_at(stored.file, GROUP)) != name:
+                details = {"revisi": changed.revision, "perubahan": {"kelompok": [before, name]}}
+                access.act(self.now()).log(access.kept.connection, "paket-ditugaskan", details, stored.id)
             return name
 
     def list_unassigned(self, limit: int = 20) -> dict[int, str]:
@@ -484,33 +487,29 @@ class Desk(Session):
         """Return the units, their number series, duplicate numbers, and old numbers without a stored paper."""
         report = report_series(self.office())
         with self.open_access() as access:
-            if "mengelola" in access.rights:
-                return report
-            sees = access.match_visible()
-        missing = {case: count for case, count in report.tanpa_naskah.items() if sees(case)}
-        return evolve(
-            report, ganda=tuple(one for one in report.ganda if all(map(sees, one.kasus))), tanpa_naskah=missing
-        )
+            return redact_series(access, report)
 
     def continue_series(
         self, next_number: int, who: str, *, year: int | None = None, unit: str | None = None, paper: str | None = None
     ) -> None:
         """Set the next running number: by default for this year, every unit and every paper. No series goes back."""
         access = self._require_manager(who)
-        continue_series(access.office, next_number, access.who, self.now(), year, unit, paper)
+        continue_series(access.office, next_number, access.who, self.now(), year, unit, paper, key=self.credential)
 
     def rename_unit(self, name: str, new_name: str) -> None:
         """Rename a unit or the office, also in the profile. Its series continue and the old name stays an alias."""
-        add_unit_name(self._require_manager().office, name, new_name, rename=True)
+        access = self._require_manager()
+        add_unit_name(access.office, name, new_name, rename=True, by=access.act(self.now()))
 
     def alias_unit(self, name: str, alias: str) -> None:
         """Give a unit another name, and merge the series of that name into its own."""
-        add_unit_name(self._require_manager().office, name, alias, rename=False)
+        access = self._require_manager()
+        add_unit_name(access.office, name, alias, rename=False, by=access.act(self.now()))
 
     def waive_originals(self, case_name: str, who: str) -> None:
         """Declare a case's papers from an old register lost, so that new text may be issued under their numbers."""
         access = self._require_manager(who)
-        waive_originals(access.office, case_name, access.who, self.now())
+        waive_originals(access.office, case_name, access.who, self.now(), key=self.credential)
 
     def _require_manager(self, who: str = "") -> Access:
         with self.open_access(who, "mengelola") as access:

@@ -7,8 +7,10 @@ from pathlib import Path
 
 from pbj_rules.app.admin.blacklist import import_blacklist, summarize_blacklist
 from pbj_rules.cli.argument_parser import Parser, UsageError
+from pbj_rules.cli.naming import name_user
 from pbj_rules.engine.sanctions.notices import list_warnings
 from pbj_rules.office.model import BLACKLIST, Office
+from pbj_rules.office.store.events import Actor
 from pbj_rules.values.parse import parse_value
 
 __all__ = ["arguments", "run"]
@@ -28,7 +30,8 @@ def run(options: argparse.Namespace, office: Office) -> int:
     today = office.now().date()
     if options.file is not None:
         day = parse_value("tanggal", options.tanggal or "", today=today, place="--tanggal")
-        blacklist, account = import_blacklist(office, Path(options.file), day, today)
+        by = Actor(name_user("blacklist"), office.now())
+        blacklist, account = import_blacklist(office, Path(options.file), day, today, by)
         print(*account.lines(), f"ditulis: {Path(office.folder or '', BLACKLIST)}", "", sep="\n")
     elif options.tanggal is not None:
         raise UsageError("--tanggal memerlukan BERKAS daftar hitamnya")

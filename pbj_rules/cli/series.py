@@ -4,19 +4,18 @@ from __future__ import annotations
 
 import argparse
 import sys
-from typing import Final
 
 from rich.text import Text
 
 from pbj_rules.cli.argument_parser import Parser, UsageError
+from pbj_rules.cli.naming import name_user
 from pbj_rules.cli.screen import plain_table, screen
 from pbj_rules.errors import InputError
 from pbj_rules.office.model import Office
 from pbj_rules.office.series import SeriesReport, add_unit_name, continue_series, report_series, waive_originals
+from pbj_rules.office.store.events import Actor
 
 __all__ = ["add_options", "apply_options", "read_report", "show_series"]
-
-_WHO: Final = "pbj register"
 
 
 def add_options(command: Parser) -> None:
@@ -35,19 +34,22 @@ def apply_options(options: argparse.Namespace, office: Office) -> bool:
     asked = [
         name for name in ("lanjut", "alias", "ganti_nama", "tanpa_asli", "ambil") if vars(options)[name] is not None
     ]
-    name, now = options.ganti_nama if options.alias is None else options.alias, office.now()
+    name, by = (
+        options.ganti_nama if options.alias is None else options.alias,
+        Actor(name_user("register"), office.now()),
+    )
     if len(asked) > 1:
         raise UsageError("pilih salah satu: --lanjut, --alias, --ganti-nama, --tanpa-asli atau --ambil")
     if options.lanjut is not None:
-        continue_series(office, options.lanjut, _WHO, now, options.tahun, options.unit, options.naskah)
+        continue_series(office, options.lanjut, by.who, by.when, options.tahun, options.unit, options.naskah)
     elif options.tahun is not None or options.naskah is not None:
         raise UsageError("--tahun dan --naskah memerlukan --lanjut N")
     elif (name is None) != (options.unit is None):
         raise UsageError("sebutkan --unit NAMA bersama --alias, --ganti-nama atau --lanjut")
     elif name is not None:
-        add_unit_name(office, options.unit, name, rename=options.alias is None)
+        add_unit_name(office, options.unit, name, rename=options.alias is None, by=by)
     elif options.tanpa_asli is not None:
-        waive_originals(office, options.tanpa_asli, _WHO, now)
+        waive_originals(office, options.tanpa_asli, by.who, by.when)
     return bool(asked) and options.ambil is None
 
 

@@ -5,10 +5,12 @@ from __future__ import annotations
 import argparse
 import re
 
+from pbj_rules.app.admin.templates import write_template
 from pbj_rules.cli.argument_parser import Parser, UsageError, unknown
+from pbj_rules.cli.naming import name_user
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.office.model import Office
-from pbj_rules.runtime.files import write_files
+from pbj_rules.office.store.events import Actor
 from pbj_rules.runtime.resources import BLOCKS, templates_directory
 
 __all__ = ["arguments", "run"]
@@ -42,7 +44,7 @@ def run(options: argparse.Namespace, office: Office) -> int:
         files = {office.folder / BLOCKS / blocks[options.id].name: blocks[options.id].read_bytes()}
     if there := [file for file in files if file.exists()]:
         raise InputError(Problem("berkas ini sudah ada", str(file), kode="berkas-sudah-ada") for file in there)
-    write_files(files.items())
+    write_template(office, next(iter(files)).stem.partition("(")[0], files, Actor(name_user("template"), office.now()))
     for file in files:
         print(f"ditulis: {file}")
     return 0

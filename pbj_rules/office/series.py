@@ -13,6 +13,9 @@ from pbj_rules.documents.templates.look import LINE
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import Node
 from pbj_rules.inputs.shapes import nearest, parse_shape
+from pbj_rules.office.store.callers import Credential
+from pbj_rules.office.store.cases import CaseFiles
+from pbj_rules.office.store.events import Actor
 from pbj_rules.office.store.numbers import LARGEST
 from pbj_rules.office.store.series import Duplicate, Series, SeriesBook
 from pbj_rules.office.store.units import Roster, sync_profile, update_roster
@@ -118,7 +121,15 @@ def _describe_unit(profile: Profile | None, unit: int, name: str, *aliases: str)
 
 
 def continue_series(
-    office: Office, number: int, who: str, when: datetime, year: int | None, unit: str | None, paper: str | None
+    office: Office,
+    number: int,
+    who: str,
+    when: datetime,
+    year: int | None,
+    unit: str | None,
+    paper: str | None,
+    *,
+    key: Credential | None = None,
 ) -> None:
     """Make ``number`` the next one of the matching series. Raises InputError."""
     year = when.year if year is None else year
@@ -135,9 +146,12 @@ def continue_series(
             remedy = "bila nomor itu salah ketik, koreksi naskahnya dengan nomor yang benar"
             raise InputError.of(message, path="berikut", expected=expected, remedy=remedy, kode="nomor-sudah-dipakai")
         book.set_start(name, paper, year, number, who, when)
+        details = {"tahun": year, "berikut": number, **({"unit": name} if name else {})}
+        details |= {"naskah": paper} if paper else {}
+        Actor(who, when, key).log(book.connection, "deret-dilanjutkan", details)
 
 
-def add_unit_name(office: Office, unit: str, name: str, *, rename: bool) -> None:
+def add_unit_name(office: Office, unit: str, name: str, *, rename: bool, by: Actor | None = None) -> None:
     """Give a unit or the office an alias or a new name; a series under that name is merged in. Raises InputError."""
     from pbj_rules.office.unit_names import write_unit_name
 
@@ -157,18 +171,24 @@ def add_unit_name(office: Office, unit: str, name: str, *, rename: bool) -> None
         if rename:
             roster.set_current(evolve(roster.names[fold_name(current)], kunci=fold_name(name), nama=name, utama=True))
         update_roster(book.connection, roster)
+        kind = "unit-diganti-nama" if rename else "unit-diberi-alias"
+        (by or Actor(when=office.now())).log(book.connection, kind, {"unit": current, "nama": name})
         # Last, and under the store's lock. If the commit fails, the next issue reads the same from the profile.
         if own in listed:
             write_unit_name(office, roster.list_names(own), name, rename=rename)
 
 
-def waive_originals(office: Office, case: str, who: str, when: datetime) -> None:
+def waive_originals(office: Office, case: str, who: str, when: datetime, *, key: Credential | None = None) -> None:
     """Let a case whose old papers are lost issue new text under their numbers. Raises InputError."""
     with _edit(office) as book:
-        if case not in (cases := book.count_missing_originals()):
-            message, remedy = f"kasus `{case}` tidak mempunyai nomor lama tanpa naskah", nearest(case, list(cases))
+        if case not in book.count_missing_originals():  # no similar name is offered: its package may be hidden
+            message = f"kasus `{case}` tidak mempunyai nomor lama tanpa naskah"
+            remedy = "lihat namanya di halaman Nomor, atau dengan `pbj register`"
             raise InputError.of(message, path="kasus", remedy=remedy, kode="nilai-tidak-dikenal")
         book.waive_originals(case, who, when)
+        stored = CaseFiles(book.connection).find(case)
+        package = stored.id if stored else None
+        Actor(who, when, key).log(book.connection, "asli-dinyatakan-hilang", {"nama_kasus": case}, package)
 
 
 @contextmanager

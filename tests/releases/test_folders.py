@@ -32,7 +32,8 @@ def read_records(office):
         numbers = sorted(store.execute("SELECT kantor, naskah, tahun, urut, kasus, tanggal FROM nomor"))
         store.row_factory = sqlite3.Row
         # Version 7 adds the round, which is 0 for all that a release stored.
-        return numbers, [[{"putaran": 0, **row} for row in store.execute(f"SELECT * FROM {one}")] for one in tables]
+        added = {"putaran": 0} | dict.fromkeys(("kunci", "sandi_dari", "asal", "dibuat"))  # version 9 adds these
+        return numbers, [[{**added, **row} for row in store.execute(f"SELECT * FROM {one}")] for one in tables]
 
 
 def read_tree(folder):

@@ -12,16 +12,22 @@ from attrs import evolve, frozen
 from pbj_rules.app.permissions.access import Access
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.inputs.shapes import nearest
+from pbj_rules.inputs import Node
+from pbj_rules.inputs.shapes import Text, nearest, parse_shape
 from pbj_rules.office.model import Office
 from pbj_rules.office.store import Kept, Person
 from pbj_rules.office.store.access import Membership, Switch
+from pbj_rules.office.store.callers import Credential
+from pbj_rules.office.store.people import Key, identify_key
+from pbj_rules.runtime.differences import differing
 from pbj_rules.values.names import fold_name
 
-__all__ = ["Account", "Accounts", "find_account", "parse_group", "validate_account"]
+__all__ = ["Account", "Accounts", "find_account", "name_account", "parse_group", "validate_account"]
 
 _SHORTEST: Final = 10  # characters of a password
 _KEY_LIFE: Final = timedelta(days=365)
+_RIGHTS: Final = ("peran", "unit", "kelompok", "aktif")
+_KEY_NAME: Final = Text(blank=True, longest=60)
 
 
 @frozen
@@ -66,8 +72,11 @@ class Accounts:
         """Create an account in these units and working groups."""
         with self._manage() as access:
             validate_account(name, login, password, set(roles) - access.policy.peran.keys())
-            person = access.kept.people.add(login.strip(), name.strip(), password, frozenset(roles))
-            return _place(access, person, units, groups)
+            by = access.act(self._session.now()).who
+            person = access.kept.people.add(login.strip(), name.strip(), password, frozenset(roles), by=by)
+            added = _place(access, person, units, groups)
+            self._log(access, "akun-dibuat", person, **{key: added.to_dict()[key] for key in _RIGHTS})
+            return added
 
     def change(
         self,
@@ -83,18 +92,46 @@ class Accounts:
         with self._manage() as access:
             person = find_account(access.kept, account)
             validate_account(person.name, person.login, password, set(roles or ()) - access.policy.peran.keys())
+            before, now = _describe(access, person).to_dict(), self._session.now()
             held = person.roles if roles is None else frozenset(roles)
             person = evolve(person, roles=held, active=person.active if active is None else active)
-            access.kept.people.change(person, password)
-            return _place(access, person, units, groups)
+            is_own = access.account is not None and access.account.id == person.id
+            access.kept.people.change(person, password, by=None if is_own else access.act(now).who)
+            changed = _place(access, person, units, groups)
+            if values := {key: [old, new] for key, old, new in differing(before, changed.to_dict())}:
+                self._log(access, "akun-diubah", person, perubahan=values)
+            if password is not None:
+                self._log(access, "sandi-diatur-ulang", person)
+            return changed
 
-    def create_key(self, account: int) -> str:
-        """Return a new API key with the rights of an active account, valid for a year."""
+    def create_key(self, account: int, name: str = "") -> str:
+        """Return a new API key with the rights of an active account, valid for a year. ``name``: what it is for."""
+        name = " ".join(parse_shape(_KEY_NAME, Node(name), None, path="nama").split())
         with self._manage() as access:
             person = find_account(access.kept, account)
             if not person.active:
                 raise InputError.of("akun ini tidak aktif", remedy="aktifkan dulu", kode="akun-tidak-dikenal")
-            return access.kept.people.give_key(person, self._session.now(), _KEY_LIFE)
+            by = access.act(self._session.now())
+            origin = Credential("program", nama=name, dibuat_oleh=by.who)
+            key = access.kept.people.give_key(person, by.when, _KEY_LIFE, origin)
+            self._log(access, "kunci-dibuat", person, kunci=evolve(origin, id=identify_key(key)).to_dict())
+            return key
+
+    def list_keys(self, account: int | None = None) -> tuple[Key, ...]:
+        """Return the valid keys and sessions of an account, or of all. The secret of a key cannot be read."""
+        with self._manage(write=False) as access:
+            holder = None if account is None else find_account(access.kept, account).id
+            return access.kept.people.list_keys(self._session.now(), holder)
+
+    def revoke_key(self, account: int, key: str) -> None:
+        """End one key or session of an account, by its id."""
+        with self._manage() as access:
+            person, people = find_account(access.kept, account), access.kept.people
+            found = next((one for one in people.list_keys(self._session.now(), person.id) if one.id == key), None)
+            if found is None:
+                raise InputError.of("kunci ini tidak ada atau sudah tidak berlaku", kode="tidak-ada")
+            people.revoke_key(found)
+            self._log(access, "kunci-dicabut", person, kunci=found.credential.to_dict())
 
     def list_units(self) -> list[str]:
         """Return the units that an account can join: those of the profile, then those that only packages name."""
@@ -110,7 +147,12 @@ class Accounts:
         """Turn the separation of duties on or off, and record who did."""
         with self._manage(who) as access:
             if enabled != access.separated or not access.kept.access.list_switches():
-                access.kept.access.add_switch(Switch(enabled, access.who, self._session.now()))
+                by = access.act(self._session.now())
+                access.kept.access.add_switch(Switch(enabled, access.who, by.when))
+                by.log(access.kept.connection, "pemisahan-tugas", {"aktif": enabled})
+
+    def _log(self, access: Access, kind: str, person: Person, **details: Any) -> None:
+        access.act(self._session.now()).log(access.kept.connection, kind, name_account(person) | details)
 
     def _manage(self, who: str = "", *, write: bool = True) -> AbstractContextManager[Access]:
         return self._session.open_access(who, "mengelola", write=write)
@@ -122,6 +164,11 @@ def find_account(kept: Kept, account: int) -> Person:
     if person is None:
         raise InputError.of("akun ini tidak ada", kode="akun-tidak-dikenal")
     return person
+
+
+def name_account(person: Person) -> dict[str, Any]:
+    """Return the details by which an event names an account."""
+    return {"akun": person.login, "nama": person.name}
 
 
 def validate_account(name: str, login: str, password: str | None, unknown_roles: Iterable[str] = ()) -> None:

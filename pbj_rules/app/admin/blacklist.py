@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from contextlib import suppress
 from datetime import date
+from hashlib import sha256
 from pathlib import Path
 
 from pbj_rules.app.packages.package import Package
@@ -18,6 +19,8 @@ from pbj_rules.engine.sanctions.storage import serialize_blacklist
 from pbj_rules.engine.sanctions.vocabulary import parse_status
 from pbj_rules.errors import InputError
 from pbj_rules.office.model import BLACKLIST, Office
+from pbj_rules.office.store import Kept
+from pbj_rules.office.store.events import Actor
 from pbj_rules.runtime.files import write_files
 from pbj_rules.values.formatting import angka, tanggal_panjang
 from pbj_rules.values.npwp import parse_npwp
@@ -25,7 +28,9 @@ from pbj_rules.values.npwp import parse_npwp
 __all__ = ["import_blacklist", "summarize_blacklist"]
 
 
-def import_blacklist(office: Office, source: Path | Source, day: date | None, today: date) -> tuple[Blacklist, Account]:
+def import_blacklist(
+    office: Office, source: Path | Source, day: date | None, today: date, by: Actor | None = None
+) -> tuple[Blacklist, Account]:
     """Makes a file the office's list, in place of the last one. Raises InputError; then nothing changes."""
     if office.folder is None:
         message, remedy = "daftar hitam disimpan dalam folder kantor", "buat dengan `pbj init`, lalu pakai --kantor"
@@ -34,25 +39,31 @@ def import_blacklist(office: Office, source: Path | Source, day: date | None, to
         message = f"tanggal daftar, {tanggal_panjang(day)}, belum tiba"
         raise InputError.of(message, remedy="tulis hari daftar itu diunduh", kode="bukan-tanggal")
     blacklist, account = read_blacklist(source, day, office.folder)
-    _store_excerpts(office)
-    write_files([(office.folder / BLACKLIST, serialize_blacklist(blacklist))])
+    content = serialize_blacklist(blacklist)
+    details = {
+        "entri": len(blacklist.entries),
+        "tanggal": day and day.isoformat(),
+        "sidik": sha256(content).hexdigest(),
+    }
+    with office.store.writing() as kept:
+        _store_excerpts(office, kept)
+        (by or Actor(when=office.now())).log(kept.connection, "daftar-hitam-diimpor", details)
+        write_files([(office.folder / BLACKLIST, content)])
     return blacklist, account
 
 
-def _store_excerpts(office: Office) -> None:
+def _store_excerpts(office: Office, kept: Kept) -> None:
     """Keeps what the outgoing list decided in packages that were waiting for it and that nobody has saved since."""
     try:
         if office.current_blacklist is None:
             return
     except InputError:  # a damaged list decided nothing, and must be replaceable
         return
-    with office.store.writing() as kept:
-        for stored in kept.cases.all():
-            with suppress(InputError):  # a package that cannot be read has no decision to keep
-                pinned = office.pins.resolve(stored.rules)
-                if derived_facts(pinned.engine.regulation, stored.file.get("sop", "")):
-                    case = Package(stored, office).typed
-                    kept.cases.change(stored, case, "Impor daftar hitam", office.now())
+    for stored in kept.cases.all():
+        with suppress(InputError):  # a package that cannot be read has no decision to keep
+            pinned = office.pins.resolve(stored.rules)
+            if derived_facts(pinned.engine.regulation, stored.file.get("sop", "")):
+                kept.cases.change(stored, Package(stored, office).typed, "Impor daftar hitam", office.now())
 
 
 def summarize_blacklist(blacklist: Blacklist) -> list[str]:

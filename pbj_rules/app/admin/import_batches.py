@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import date
 from itertools import chain, count
 from time import sleep
@@ -11,6 +11,7 @@ from typing import Any, Final
 from attrs import frozen
 
 from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.refusals import NotAllowedError
 from pbj_rules.app.permissions.access import Access
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.engine.case.model import Case
@@ -26,13 +27,16 @@ __all__ = ["BatchWriter", "match_packages"]
 
 _LONGEST_NAME: Final = 190
 _BATCH: Final = 500
+_NAMED_ROWS: Final = 10
 _PAUSE: Final = 0.12  # seconds; SQLite has no queue, and a waiting writer retries every 0.1
 
 
-def match_packages(records: Sequence[Record], heads: Sequence[CaseHead]) -> Arrival:
+def match_packages(access: Access, records: Sequence[Record], heads: Sequence[CaseHead]) -> Arrival:
     """Match rows to stored packages. A closed package is never updated."""
     closed = {at: one.closed for at, one in enumerate(heads) if one.closed}
-    return match_rows(records, [one.package for one in heads], identify_package, closed)
+    return match_rows(
+        records, [one.package for one in heads], identify_package, closed, lambda row: access.sees({"paket": row})
+    )
 
 
 @frozen
@@ -62,7 +66,9 @@ class BatchWriter:
         while True:
             with self.session.open_access(self.who, "mengisi") as access:
                 stored = access.kept.cases.list_heads()
-            arrival = match_packages(records, stored)
+            arrival = match_packages(access, records, stored)
+            if known_too and arrival.hidden:
+                raise _refuse_hidden(arrival.hidden.values())
             first = first or arrival
             updates = [_Update(stored[at], row) for at, row in arrival.changed.items() if known_too]
             new = [*_build_cases(arrival.sources, starts, {one.name for one in stored})]
@@ -124,6 +130,16 @@ class BatchWriter:
         if not list_method_spellings(engine.regulation) and "metode" not in file.get("paket", {}):
             values.pop("metode", None)  # the rules that it is pinned to would refuse the whole import
         return engine.read({**file, "paket": values})
+
+
+def _refuse_hidden(records: Collection[Record]) -> NotAllowedError:
+    rows = [
+        f"{one.row}{one.sheet and f' (lembar “{one.sheet}”)'}"
+        for one in sorted(records, key=lambda one: (one.sheet, one.row))
+    ]
+    named = ", ".join(rows[:_NAMED_ROWS]) + (", dan lain-lain" if len(rows) > _NAMED_ROWS else "")
+    message = f"baris {named} akan mengubah paket yang bukan milik perangkat daerah atau kelompok kerja Anda"
+    return NotAllowedError.of(message, "hapus baris itu, atau ambil yang baru saja")
 
 
 def _build_cases(records: Sequence[Record], starts: Starts, taken: set[str]) -> Iterator[Row]:

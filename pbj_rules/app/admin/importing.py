@@ -66,7 +66,7 @@ class Importing:
         if self.package is None:
             with self.session.open_access(right="mengisi") as access:  # other units' packages count too
                 heads = access.kept.cases.list_heads()
-            return match_packages(records, heads)
+            return match_packages(access, records, heads)
         if self.place == BIDDERS_PLACE:
             return match_rows(records, self.beginning().get(self.place, ()), identify_bidder)
         paper, _, table = self.place.rpartition(".")

@@ -8,6 +8,7 @@ from typing import Any
 from attrs import asdict, evolve, frozen
 
 from pbj_rules.app.admin.letter_files import Conversion, LetterPlan
+from pbj_rules.app.admin.templates import describe_template
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.errors import InputError
@@ -66,10 +67,13 @@ class Letters:
             message = "kantor sudah mempunyai templat sendiri untuk naskah ini"
             raise InputError.of(message, remedy="pilih `arsipkan` untuk tetap menggantinya", kode="berkas-sudah-ada")
         # The check is slow, so it runs before the store's lock, which also guards the files.
-        with conversion.stage(), self._session.open_access(right="mengelola", write=True):
+        with conversion.stage(), self._session.open_access(right="mengelola", write=True) as access:
             if stamps != stamps_of(conversion.folder):
                 raise InputError.of("berkas kantor baru saja berubah", remedy="simpan lagi", kode="sudah-berubah")
-            write_files(conversion.plan_files().items())
+            files = conversion.plan_files().items()
+            details = describe_template(conversion.paper, files)
+            access.act(self._session.now()).log(access.kept.connection, "templat-dipasang", details)
+            write_files(files)
         return conversion.paper
 
     def _convert(self, content: bytes, plan: Mapping[str, Any]) -> Conversion:

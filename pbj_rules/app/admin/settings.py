@@ -25,7 +25,7 @@ from pbj_rules.engine.regulation.in_force import IN_FORCE
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.inputs import node_from_python
 from pbj_rules.inputs.files import clean_pasted, text_in
-from pbj_rules.inputs.places import value_at
+from pbj_rules.inputs.places import value_at, values_at_places
 from pbj_rules.inputs.shapes import Choice, Field, Flag, Integer, Record, TupleOf, parse_shape
 from pbj_rules.office.layout import PROFILE
 from pbj_rules.office.model import Office
@@ -34,6 +34,7 @@ from pbj_rules.office.series import YEARS, continue_series
 from pbj_rules.office.setup import apply_setup, follow_district, put_zone, remove_examples, unify_numbers
 from pbj_rules.office.store.numbers import LARGEST
 from pbj_rules.office.store.units import sync_profile
+from pbj_rules.runtime.differences import differing
 from pbj_rules.runtime.files import write_files
 from pbj_rules.runtime.resources import default_profile
 
@@ -54,6 +55,8 @@ SETUP: Final = Record(
     }
 )
 _LOGO: Final = "logo.png"
+_LOGGED_PLACES: Final = 100
+_LOGGED_LENGTH: Final = 300
 _HEADING: Final = b"# Profil kantor. Ubah di halaman Kantor atau di berkas ini."
 
 
@@ -92,11 +95,11 @@ class Settings:
         base = default_profile().read_bytes() if office.profile.belum_disiapkan else _read(office)
         base = base.replace(default_profile().read_bytes().splitlines()[0], _HEADING)
         own_logo = b"" if office.profile.examples.logo else office.profile.logo or b""
-        self._write(change, seen, logo or own_logo, base)
+        self._write(change, seen, logo or own_logo, base, who)
         if given["berikut"]:
             with session.open_access(who, "mengelola") as access:
-                office, who = access.office, access.who
-            continue_series(office, given["berikut"], who, session.now(), given["tahun"], None, None)
+                office, by = access.office, access.act(session.now())
+            continue_series(office, given["berikut"], by.who, by.when, given["tahun"], None, None, key=by.key)
         if given["pemisahan"]:
             Accounts(session).separate_duties(who)
 
@@ -120,7 +123,12 @@ class Settings:
         self._write(remove_examples, seen, b"" if self._session.office().profile.examples.logo else None)
 
     def _write(
-        self, change: Callable[[dict[str, Any]], object], seen: str | None, logo: bytes | None, base: bytes = b""
+        self,
+        change: Callable[[dict[str, Any]], object],
+        seen: str | None,
+        logo: bytes | None,
+        base: bytes = b"",
+        who: str = "",
     ) -> None:
         with self._session.open_access(right="mengelola", write=True) as access:  # the lock also guards the file
             office = access.office
@@ -144,7 +152,25 @@ class Settings:
             if not base:  # so that the store recognises a renamed unit
                 sync_profile(access.kept.connection, office.profile)
             sync_profile(access.kept.connection, profile)
+            if details := _describe_change(parse_profile(content), values, office.profile.logo, profile.logo):
+                by = evolve(access, who=access.who or who).act(self._session.now())
+                by.log(access.kept.connection, "kantor-disiapkan" if base else "profil-diubah", details)
             write_files((file.with_name(one), data) for one, data in files.items())
+
+
+def _describe_change(
+    before: Mapping[str, Any], after: Mapping[str, Any], old_logo: bytes | None, logo: bytes | None
+) -> dict[str, Any]:
+    """The profile has no history of its own, so its event holds the values."""
+    old, new = (
+        {place: str(value) for place, value in values_at_places(side) if value not in (None, {}, [])}
+        for side in (before, after)
+    )
+    changed = [*differing(old, new)]
+    if old_logo != logo:
+        changed.insert(0, ("lambang", _digest(old_logo) if old_logo else None, _digest(logo) if logo else None))
+    values = {place: [one and one[:_LOGGED_LENGTH] for one in pair] for place, *pair in changed[:_LOGGED_PLACES]}
+    return {"perubahan": values, "jumlah": len(changed)} if changed else {}
 
 
 def _locate(office: Office) -> Path:

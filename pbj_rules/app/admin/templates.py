@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Mapping
+from hashlib import sha256
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from attrs import frozen
+from attrs import field, frozen
 
 from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.documents.lint.linting import check_instead
@@ -15,10 +17,11 @@ from pbj_rules.documents.templates.normalising import Change
 from pbj_rules.documents.templates.opening import list_changes
 from pbj_rules.errors import InputError
 from pbj_rules.office.model import Office
+from pbj_rules.office.store.events import Actor
 from pbj_rules.runtime.files import write_files
 from pbj_rules.runtime.resources import BLOCKS, OWN_TEMPLATES
 
-__all__ = ["Template", "put_back", "take_in", "templates_of"]
+__all__ = ["Template", "describe_template", "put_back", "take_in", "templates_of", "write_template"]
 
 
 @frozen
@@ -30,6 +33,7 @@ class Template:
     file: Path
     own: Path | None
     shared: bool = False
+    office: Office = field(kw_only=True, eq=False, repr=False)
 
     @property
     def is_own(self) -> bool:
@@ -53,7 +57,7 @@ def templates_of(office: Office) -> dict[str, Template]:
     for name, file in here.files.items():
         extra = declared[name].extra if name in declared else None
         title = regulation.dokumen[name].judul if name in regulation.dokumen else extra.title if extra else name
-        found.append(Template(name, title, file, folder and folder / OWN_TEMPLATES / f"{name}.docx"))
+        found.append(Template(name, title, file, folder and folder / OWN_TEMPLATES / f"{name}.docx", office=office))
     blocks = here.blocks_of(here.place).items()
     shared = [
         Template(
@@ -62,13 +66,14 @@ def templates_of(office: Office) -> dict[str, Template]:
             file,
             folder and folder / BLOCKS / f"{file.stem}.docx",
             shared=True,
+            office=office,
         )
         for name, file in blocks
     ]
     return {one.name: one for one in (*sorted(found, key=lambda one: one.title.lower()), *shared)}
 
 
-def take_in(office: Office, template: Template, content: bytes) -> None:
+def take_in(office: Office, template: Template, content: bytes, by: Actor | None = None) -> None:
     """Makes a file the office's own template. Raises InputError with all its faults; then nothing is kept."""
     assert template.own is not None
     with TemporaryDirectory() as aside:
@@ -77,13 +82,30 @@ def take_in(office: Office, template: Template, content: bytes) -> None:
         if problems := check_instead(template.name, file, office.templates):
             raise InputError(problems)
     parts = read_archive(content)  # Word does not open a .dotx that is merely named .docx
-    write_files([(template.own, pack(parts) if convert_dotx(parts) else content)])
+    files = {template.own: pack(parts) if convert_dotx(parts) else content}
+    write_template(office, template.name, files, by or Actor(when=office.now()))
 
 
-def put_back(template: Template) -> None:
+def write_template(office: Office, name: str, files: Mapping[Path, bytes], by: Actor) -> None:
+    """Write the files of a template, and log it. Raises InputError."""
+    with office.store.writing() as kept:
+        by.log(kept.connection, "templat-dipasang", describe_template(name, files.items()))
+        write_files(files.items())
+
+
+def describe_template(name: str, files: Iterable[tuple[Path, bytes]]) -> dict[str, object]:
+    """Return the details of a template's event: its files with their checksums."""
+    return {"templat": name, "berkas": {file.name: sha256(content).hexdigest() for file, content in files}}
+
+
+def put_back(template: Template, by: Actor | None = None) -> None:
     """Takes the office's own away: the shipped one is used again. Raises InputError if there is none."""
     if template.is_new:
         message = "naskah ini buatan kantor, jadi tidak ada bawaannya"
         raise InputError.of(message, remedy="unggah penggantinya", kode="naskah-tetap")
     if template.own is not None and template.is_own:
-        write_files([], stale=[file for file in (template.own, template.own.with_suffix(".dotx")) if file.exists()])
+        office = template.office
+        own = [file for file in (template.own, template.own.with_suffix(".dotx")) if file.exists()]
+        with office.store.writing() as kept:
+            (by or Actor(when=office.now())).log(kept.connection, "templat-dikembalikan", {"templat": template.name})
+            write_files([], stale=own)

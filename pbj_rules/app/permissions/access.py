@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
+from datetime import datetime
 from typing import Any, Final, TypedDict
 
 from attrs import evolve, field, frozen
@@ -23,6 +24,8 @@ from pbj_rules.office.model import Office
 from pbj_rules.office.store import Kept, StoredCase
 from pbj_rules.office.store import Person as Account
 from pbj_rules.office.store.access import Membership
+from pbj_rules.office.store.callers import Caller, Credential, set_caller
+from pbj_rules.office.store.events import LIBRARY, Actor
 from pbj_rules.office.store.package_list.listing import Filter
 from pbj_rules.values.names import fold_name
 
@@ -87,9 +90,12 @@ class Access:
     membership: Membership
     reasons: Reasons
     who: str
+    credential: Credential | None = None
 
     @classmethod
-    def load(cls, office: Office, kept: Kept, login: str | None, who: str, reasons: Reasons) -> Access:
+    def load(
+        cls, office: Office, kept: Kept, login: str | None, who: str, reasons: Reasons, key: Credential | None = None
+    ) -> Access:
         """Find the caller by ``login``; for None, by the name ``who`` once duties are separated."""
         separated, account = kept.access.is_separated(), None
         if login or (login is None and who and separated):
@@ -97,9 +103,16 @@ class Access:
         if not account.active if account else login:
             raise NotAllowedError.of(f"akun `{login or who}` tidak ada atau tidak aktif")
         membership = kept.access.get_membership(account.id) if account and separated else Membership()
-        return cls(
-            office, kept, load_policy(office), separated, account, membership, reasons, account.name if account else who
-        )
+        name = account.name if account else who or (key.dibuat_oleh if key else "")
+        return cls(office, kept, load_policy(office), separated, account, membership, reasons, name, key)
+
+    def sign(self) -> None:
+        """Have what this transaction writes name the caller's key, and its errors name no hidden case."""
+        set_caller(self.kept.connection, Caller(self.credential, self.sees_case))
+
+    def act(self, now: datetime) -> Actor:
+        """Return the caller as the event log names them."""
+        return Actor(self.who or LIBRARY, now, self.credential)
 
     @property
     def roles(self) -> dict[str, Role]:
@@ -140,6 +153,10 @@ class Access:
         if self.scope is None:
             return lambda _: True
         return self.kept.listing.list_names(self.narrow(Filter())).__contains__
+
+    def sees_case(self, name: str) -> bool:
+        """Return whether the caller sees the case with a name; `match_visible` is quicker for many."""
+        return self.scope is None or ((stored := self.kept.cases.find(name)) is not None and self.sees(stored.file))
 
     def sees(self, file: Mapping[str, Any]) -> bool:
         """Return whether the caller may open a package."""

@@ -18,7 +18,7 @@ from pbj_rules.runtime.resources import rules_directory
 
 __all__ = ["RIGHTS", "Policy", "Role", "Secret", "load_policy"]
 
-RIGHTS: Final = ("mengisi", "meninjau", "mengelola", "menugaskan")
+RIGHTS: Final = ("mengisi", "meninjau", "mengelola", "menugaskan", "mengaudit")
 _FILE: Final = "wewenang.yaml"
 _NAMES: Final = TupleOf(Text())
 

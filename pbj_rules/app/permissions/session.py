@@ -18,6 +18,7 @@ from pbj_rules.engine.case.model import Case
 from pbj_rules.errors import InputError
 from pbj_rules.office.model import Office
 from pbj_rules.office.store import Change, Kept
+from pbj_rules.office.store.callers import Credential
 from pbj_rules.office.store.requests import KeyedRequest
 from pbj_rules.office.stored_issuing import require_open
 
@@ -49,6 +50,7 @@ class Session:
     now: Callable[[], datetime]
     login: str | None = field(default=None, kw_only=True)  # empty for the holder of the server's own key
     reasons: Reasons = field(factory=Reasons, kw_only=True)
+    credential: Credential | None = field(default=None, kw_only=True)  # what let an HTTP caller in
 
     @contextmanager
     def open_access(
@@ -61,7 +63,9 @@ class Session:
         office = self.office()
         ids = None if packages is None else [parse_id(one) for one in packages]
         with office.store.writing(ids) if write else office.store.reading() as kept:
-            access = Access.load(office, kept, self.login, who, self.reasons)
+            access = Access.load(office, kept, self.login, who, self.reasons, self.credential)
+            if write:
+                access.sign()
             if right:
                 access.require(right)
             yield access

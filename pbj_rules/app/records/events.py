@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from functools import cache
 from typing import Final
 
@@ -12,28 +13,49 @@ from pbj_rules.app.permissions.access import Access
 from pbj_rules.app.permissions.loading import load_case
 from pbj_rules.app.permissions.redaction import Redaction
 from pbj_rules.errors import InputError
-from pbj_rules.office.store.events import Event, EventPage
+from pbj_rules.office.store.events import Event, EventPage, Selection
 from pbj_rules.office.store.package_list.listing import Filter
 
-__all__ = ["read_events"]
+__all__ = ["AUDITING", "TOPICS", "read_events", "read_latest"]
 
-# Everybody may list the proposals. Any other event without a package is for roles that see the whole office.
+AUDITING: Final = frozenset({"mengaudit", "mengelola"})  # either right shows the administration of the office
+# Of the events without a package, everybody may list the proposals, and a case file's paper is like any package's.
 _PUBLIC: Final = ("aturan-diusulkan", "aturan-disetujui", "aturan-ditarik")
+_ISSUED: Final = ("naskah-terbit",)
+_LOGINS: Final = ("masuk", "masuk-gagal", "keluar")
+TOPICS: Final = {
+    "": Selection(),
+    "kantor": Selection(cases=False, kinds=(*_ISSUED, *_LOGINS)),
+    "masuk": Selection(cases=False, kinds=_LOGINS, others=False),
+    "paket": Selection(kinds=_ISSUED, others=False),
+}
 
 
 def read_events(access: Access, after: str | None, limit: int) -> EventPage:
     """Return a page without hidden packages and secret places. Raises InputError."""
     if limit < 1:
         raise InputError.of("batas terlalu kecil", path="batas", expected="paling sedikit 1", kode="di-luar-batas")
-    kept = access.kept
-    visible = None if access.scope is None else kept.listing.select_ids(access.narrow(Filter()))
-    page = kept.events.read(after, min(limit, MAX_PAGE_SIZE), visible, _PUBLIC)
-    if access.reads_all_secrets:
-        return page
+    page = access.kept.events.read(after, min(limit, MAX_PAGE_SIZE), _select_visible(access))
+    return evolve(page, peristiwa=_redact(access, page.peristiwa))
 
+
+def read_latest(access: Access, before: str | None, limit: int, topic: str = "") -> tuple[Event, ...]:
+    """Return the same events of one of `TOPICS`, the latest first. Raises InputError."""
+    return _redact(access, access.kept.events.read_back(before, limit, _select_visible(access), TOPICS[topic]))
+
+
+def _select_visible(access: Access) -> Selection:
+    sees_all = access.scope is None
+    cases = True if sees_all else access.kept.listing.select_ids(access.narrow(Filter()))
+    if access.rights & AUDITING:
+        return Selection(cases, () if sees_all else _ISSUED)
+    return Selection(cases, (*_PUBLIC, *_ISSUED) if sees_all else _PUBLIC, others=False)
+
+
+def _redact(access: Access, events: Iterable[Event]) -> tuple[Event, ...]:
     @cache
     def find_redaction(case: int) -> Redaction:
-        return access.find_redaction(load_case(kept, case))
+        return access.find_redaction(load_case(access.kept, case))
 
     def redact(event: Event) -> Event:
         if event.kasus is None or "tempat" not in event.rincian:
@@ -41,4 +63,4 @@ def read_events(access: Access, after: str | None, limit: int) -> EventPage:
         places = [place for place in event.rincian["tempat"] if not find_redaction(event.kasus).hides(place)]
         return evolve(event, rincian={**event.rincian, "tempat": places})
 
-    return evolve(page, peristiwa=tuple(map(redact, page.peristiwa)))
+    return tuple(events if access.reads_all_secrets else map(redact, events))

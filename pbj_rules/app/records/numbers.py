@@ -4,18 +4,21 @@ from __future__ import annotations
 
 from typing import Final
 
-from attrs import frozen
+from attrs import evolve, frozen
 
+from pbj_rules.app.permissions.access import Access
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.engine.explanation.short_names import ShortNames
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import UNPRINTABLE, node_from_python
 from pbj_rules.inputs.shapes import Integer, Text, parse_shape
 from pbj_rules.office.model import Office
+from pbj_rules.office.series import SeriesReport
+from pbj_rules.office.store.numbers import HIDDEN_CASE
 from pbj_rules.office.store.register_search import RegisterEntry, RegisterQuery, search_register
 from pbj_rules.values.formatting import angka
 
-__all__ = ["Numbers", "name_papers"]
+__all__ = ["Numbers", "name_papers", "redact_series"]
 
 _PAGE_SIZE: Final = 50
 _MAX_EXPORT: Final = 50_000
@@ -67,6 +70,22 @@ class Numbers:
 def _list_cells(one: RegisterEntry) -> tuple[object, ...]:
     remark = "Paket dibatalkan" if one.dibatalkan else None
     return one.nomor, one.tanggal, one.judul, one.paket, one.kantor, one.kode, one.pengganti, remark
+
+
+def redact_series(access: Access, report: SeriesReport) -> SeriesReport:
+    """Return a report that names no hidden package. An administrator still learns of every duplicate."""
+    manages, visible = "mengelola" in access.rights, access.match_visible()
+
+    def sees(case: str) -> bool:
+        return visible(case) or (manages and access.kept.cases.find(case) is None)  # only they look after case files
+
+    duplicates = tuple(
+        evolve(one, kasus=tuple(case if sees(case) else HIDDEN_CASE for case in one.kasus))
+        for one in report.ganda
+        if manages or all(map(sees, one.kasus))
+    )
+    missing = {case: count for case, count in report.tanpa_naskah.items() if sees(case)}
+    return evolve(report, ganda=duplicates, tanpa_naskah=missing)
 
 
 def name_papers(office: Office) -> dict[str, str]:

@@ -3,16 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from contextlib import suppress
 from datetime import datetime
 from hmac import compare_digest
 from typing import Annotated, Any, Final
 
 from attrs import evolve, frozen
 from fastapi import Depends, HTTPException, Request, Response, Security
+from fastapi.concurrency import run_in_threadpool
 from fastapi.responses import RedirectResponse
 from fastapi.security import HTTPBearer
 from fastapi.security.utils import get_authorization_scheme_param
 
+from pbj_rules.app.admin.logins import log_owner
 from pbj_rules.app.desk import Desk
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.refusals import NotAllowedError
@@ -20,6 +23,8 @@ from pbj_rules.app.web.prefix import PREFIX
 from pbj_rules.app.web.reasons import read_reasons
 from pbj_rules.errors import InputError
 from pbj_rules.office.store import Store
+from pbj_rules.office.store.callers import Credential
+from pbj_rules.office.store.events import Actor
 from pbj_rules.office.store.people import Person as Account
 
 __all__ = [
@@ -34,6 +39,8 @@ __all__ = [
     "SignedIn",
     "UnknownPersonError",
     "WithAccount",
+    "actor_of",
+    "address_of",
     "desk_of",
     "entrance_of",
     "key_of",
@@ -61,6 +68,7 @@ class Person:
     login: str = ""
     separated: bool = False
     is_prompted: bool = False  # to decide about the separation of duties
+    credential: Credential | None = None
 
 
 @frozen
@@ -88,13 +96,27 @@ class Entrance:
     def person(self, request: Request, key: str) -> Person | None:
         """Whom a request comes from."""
         if self.is_owners(key):
-            return Person(self.owner)
+            return Person(self.owner, credential=self._owners_key)
         with self.store.reading() as kept:
-            if key and (account := kept.people.with_key(key, self.now())):
-                return Person(account.name, account=account, login=account.login)
+            if key and (found := kept.people.find_key(key, self.now())):
+                account = found.holder
+                return Person(account.name, account=account, login=account.login, credential=found.credential)
             named = self._named(request)
             accounts = (one for one in kept.people.all() if one.active and one.login == named)
-            return next((Person(one.name, login=one.login) for one in accounts), None)
+            return next((Person(one.name, login=one.login, credential=Credential("proxy")) for one in accounts), None)
+
+    def log_owner(self, address: str) -> None:
+        """Log a login with the owner's key, once the office has accounts. It must also work during an outage."""
+        with suppress(InputError):
+            with self.store.reading() as kept:
+                is_shared = bool(kept.people.all())
+            if is_shared:
+                with self.store.writing(()) as kept:
+                    log_owner(kept, Actor(self.owner, self.now(), self._owners_key), address)
+
+    @property
+    def _owners_key(self) -> Credential:
+        return Credential("server", dibuat_oleh=self.owner)
 
     def _named(self, request: Request) -> str:
         """Whom the proxy names. A header that came twice is not its own."""
@@ -120,13 +142,27 @@ def desk_of(request: Request) -> Desk:
     return desk
 
 
-def opened(request: Request) -> Response | None:
+def actor_of(request: Request) -> Actor:
+    """The caller, as the event log names them."""
+    who: Person = request.state.person
+    return Actor(who.name, desk_of(request).now(), who.credential)
+
+
+def address_of(request: Request) -> str:
+    """The IP address that a request comes from, if the server knows it."""
+    return request.client.host if request.client else ""
+
+
+async def opened(request: Request) -> Response | None:
     """Lets in whoever brings the key in the address: it moves to a cookie, and the address forgets it at once."""
     if request.method != "GET" or _ADDRESS not in request.query_params:
         return None
     key = request.query_params[_ADDRESS]
-    answer = RedirectResponse(request.url.remove_query_params(_ADDRESS), 303, {"Cache-Control": "no-store"})
-    return let_in(request, answer, key) if entrance_of(request).is_owners(key) else answer
+    answer = RedirectResponse(request.url.remove_query_params(_ADDRESS), 303)
+    if not entrance_of(request).is_owners(key):
+        return answer
+    await run_in_threadpool(entrance_of(request).log_owner, address_of(request))
+    return let_in(request, answer, key)
 
 
 def let_in(request: Request, answer: Response, key: str) -> Response:
@@ -156,7 +192,7 @@ def _identify(request: Request, _: Annotated[object, Security(_BEARER)]) -> Pers
     who = who_asks(request)
     if who is None:
         raise UnknownPersonError
-    request.state.desk = evolve(request.app.state.desk, login=who.login)
+    request.state.desk = evolve(request.app.state.desk, login=who.login, credential=who.credential)
     with desk_of(request).open_access() as access:
         request.state.can_store = access.office.keeps_numbers
         actors = frozenset(actor for role in access.roles.values() for actor in role.pelaku)

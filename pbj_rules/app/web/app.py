@@ -34,7 +34,17 @@ from pbj_rules.app.web.editor import field_list, papers
 from pbj_rules.app.web.guarding import Guard, refuse_size
 from pbj_rules.app.web.people import Tries
 from pbj_rules.app.web.prefix import PrefixedApp, parse_prefix
-from pbj_rules.app.web.records import api_events, api_records, attachments, issued, legal, remarks, series, verification
+from pbj_rules.app.web.records import (
+    api_events,
+    api_records,
+    attachments,
+    events,
+    issued,
+    legal,
+    remarks,
+    series,
+    verification,
+)
 from pbj_rules.app.web.refusing import REFUSALS
 from pbj_rules.app.web.server_log import RequestLog
 from pbj_rules.app.web.workflow import (
@@ -68,6 +78,7 @@ PARTS: Final = (
     api_settings,
     evaluation,
     health,
+    events,
     home,
     api_import,
     attachments,

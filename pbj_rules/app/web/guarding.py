@@ -58,8 +58,8 @@ class Guard:
         elif request.method not in READING and not _is_from_here(request):
             answer = refusal(request, 403, _explain_origin(request))
         else:
-            answer = opened(request) or self.app
-        await answer(scope, _validate_form(request, _limited(request, receive)), _with_headers(send))
+            answer = await opened(request) or self.app
+        await answer(scope, _validate_form(request, _limited(request, receive)), _with_headers(request, send))
 
     def _is_ours(self, request: Request) -> bool:
         host = _HOST.fullmatch(request.headers.get("host", "").lower())
@@ -156,10 +156,15 @@ def _validate_form(request: Request, receive: Receive) -> Receive:
     return received
 
 
-def _with_headers(send: Send) -> Send:
+def _with_headers(request: Request, send: Send) -> Send:
+    is_static = request.scope["path"].startswith("/static/")
+
     async def sent(message: Message) -> None:
         if message["type"] == "http.response.start":
-            MutableHeaders(scope=message).update(_HEADERS)
+            headers = MutableHeaders(scope=message)
+            headers.update(_HEADERS)
+            if not is_static:  # or the Back button shows a package after logging out
+                headers.setdefault("Cache-Control", "no-store")
         await send(message)
 
     return sent

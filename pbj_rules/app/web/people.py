@@ -11,8 +11,9 @@ from attrs import field, frozen
 from fastapi import APIRouter, Form, Request, Response
 from fastapi.responses import HTMLResponse, RedirectResponse
 
-from pbj_rules.app.admin.accounts import find_account, validate_account
-from pbj_rules.app.web.access import READING, WithAccount, entrance_of, key_of, let_in
+from pbj_rules.app.admin.accounts import validate_account
+from pbj_rules.app.admin.logins import change_password, end_session, log_failure, open_session
+from pbj_rules.app.web.access import READING, WithAccount, actor_of, address_of, entrance_of, key_of, let_in
 from pbj_rules.app.web.prefix import remove_prefix
 from pbj_rules.app.web.rendering import page, rendered
 from pbj_rules.errors import InputError, Refusal
@@ -21,7 +22,6 @@ from pbj_rules.office.store import Person as Account
 __all__ = ["ROUTES", "Text", "Tries", "ask_who"]
 
 ROUTES: Final = APIRouter(include_in_schema=False)
-_SESSION: Final = timedelta(hours=12)
 _WITHIN: Final = re.compile(r"/(?![/\\]).*")
 Text = Annotated[str, Form(max_length=200, pattern=r"^[^\x00-\x1f\x7f]*$")]
 
@@ -75,13 +75,15 @@ def log_in(request: Request, nama: Text = "", sandi: Text = "", ke: Annotated[st
 def _account_of(request: Request, login: str, password: str, message: str) -> Account:
     """Whoever this is. Raises InputError with the message where the password is another, or was too often."""
     entrance, tries = entrance_of(request), request.app.state.tries
-    now, address = entrance.now(), request.client.host if request.client else ""
+    now, address = entrance.now(), address_of(request)
     if tries.are_over(address, login, now):
         raise InputError.of("terlalu banyak percobaan", remedy="coba lagi seperempat jam lagi")
     with entrance.store.reading() as kept:
         account = kept.people.with_password(login, password)
     if account is None:
         tries.made.append((now, address, login))
+        with entrance.store.writing(()) as kept:
+            log_failure(kept, login, now, address)
         raise InputError.of(message)
     return account
 
@@ -90,7 +92,7 @@ def _with_session(request: Request, account: Account, to: str) -> Response:
     """Leads somebody on with a new key."""
     entrance = entrance_of(request)
     with entrance.store.writing() as kept:
-        key = kept.people.give_key(account, entrance.now(), _SESSION)
+        key = open_session(kept, account, entrance.now(), address_of(request))
     return let_in(request, RedirectResponse(to, 303), key)
 
 
@@ -98,7 +100,7 @@ def _with_session(request: Request, account: Account, to: str) -> Response:
 def log_out(request: Request) -> Response:
     """Ends a session, here and in the store."""
     with entrance_of(request).store.writing() as kept:
-        kept.people.void_key(key_of(request))
+        end_session(kept, key_of(request), entrance_of(request).now())
     return let_in(request, RedirectResponse("/masuk", 303), "")
 
 
@@ -117,5 +119,5 @@ def change_own_password(request: Request, account: WithAccount, lama: Text = "",
     if refusal.problems:
         return page(request, "sandi.html", 422, salah=refusal.problems)
     with entrance_of(request).store.writing() as kept:
-        kept.people.change(find_account(kept, account.id), baru)
+        change_password(kept, account.id, baru, actor_of(request))
     return _with_session(request, account, "/")

@@ -6,6 +6,7 @@ from typing import Any, Final
 
 from pbj_rules.app.web.schema_parts import (
     AMOUNT,
+    CREDENTIAL,
     FLAG,
     INTEGER,
     OPTIONAL_INTEGER,
@@ -52,17 +53,16 @@ PACKAGE_LIST: Final = describe_object(
     berikut=OPTIONAL_TEXT,
     belum_dinilai=FLAG,
 )
-HISTORY: Final = describe_object(
-    riwayat=describe_list(
-        "oleh",
-        "kapan",
-        revisi=INTEGER,
-        perubahan=describe_list("tempat", dahulu={}, kini={}),
-        membatalkan=OPTIONAL_INTEGER,
-        rincian=describe_map({}) | {"description": "isinya bergantung pada `tindakan`"},
-        **dict.fromkeys(("terbit", "tindakan", "alasan", "atas_nama"), OPTIONAL_TEXT),
-    )
+_CHANGE: Final = describe_object(
+    "oleh",
+    "kapan",
+    revisi=INTEGER,
+    perubahan=describe_list("tempat", dahulu={}, kini={}),
+    membatalkan=OPTIONAL_INTEGER,
+    rincian=describe_map({}) | {"description": "isinya bergantung pada `tindakan`"},
+    **dict.fromkeys(("terbit", "tindakan", "alasan", "atas_nama"), OPTIONAL_TEXT),
 )
+HISTORY: Final = describe_object(riwayat=describe_array(add_optional(_CHANGE, kunci=CREDENTIAL)))
 CONSEQUENCES: Final = describe_object(
     keputusan=describe_list("judul", kini=OPTIONAL_TEXT, menjadi=OPTIONAL_TEXT),
     naskah_gugur=TEXTS,

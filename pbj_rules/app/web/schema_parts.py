@@ -6,6 +6,7 @@ from typing import Any, Final
 
 __all__ = [
     "AMOUNT",
+    "CREDENTIAL",
     "FLAG",
     "INTEGER",
     "OPTIONAL_INTEGER",
@@ -32,6 +33,16 @@ FLAG: Final[Schema] = {"type": "boolean"}
 OPTIONAL_TEXT: Final[Schema] = {"type": ["string", "null"]}
 OPTIONAL_INTEGER: Final[Schema] = {"type": ["integer", "null"]}
 AMOUNT: Final[Schema] = {"type": ["integer", "string", "null"], "description": "rupiah; teks bila memuat sen"}
+CREDENTIAL: Final[Schema] = {
+    "type": "object",
+    "description": "kunci akses atau sesi, tanpa rahasianya",
+    "properties": {
+        "jenis": {"enum": ["program", "sesi", "lama", "server", "proxy"]},
+        **dict.fromkeys(("id", "nama", "dibuat_oleh"), TEXT),
+        "sandi_dari": TEXT | {"description": "yang menetapkan sandi sesi ini, bila bukan pemiliknya"},
+    },
+    "required": ["jenis"],
+}
 
 
 def describe_object(*texts: str, **others: Any) -> Schema:

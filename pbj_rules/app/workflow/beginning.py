@@ -55,6 +55,8 @@ def example(session: Session, who: str) -> Package:
     try:
         return begin_package(session, evolve(case, fakta=answered).to_dict(), who)
     except DuplicatePackageError as error:
+        if error.id is None:
+            raise
         return session.package(error.id)
 
 

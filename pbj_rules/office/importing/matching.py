@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Container, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from attrs import frozen
+from attrs import field, frozen
 
 from pbj_rules.errors import Problem
 from pbj_rules.inputs.places import values_at_places, with_values
@@ -22,6 +22,7 @@ class Arrival:
     """``changed``: stored rows by position, updated from the table. ``replaced``: rows of a paper that give way.
 
     ``sources``: the records of the ``new`` rows, where they were matched.
+    ``hidden``: the records of the ``changed`` rows that the caller may not see.
     """
 
     new: tuple[Row, ...]
@@ -30,6 +31,7 @@ class Arrival:
     faults: tuple[Fault, ...]
     replaced: int = 0
     sources: tuple[Record, ...] = ()
+    hidden: Mapping[int, Record] = field(factory=dict)
 
 
 class Identity(NamedTuple):
@@ -55,10 +57,12 @@ def match_rows(
     stored: Sequence[Row],
     identify: Callable[[Row], Identity],
     closed: Mapping[int, str] | None = None,
+    sees: Callable[[Row], bool] = lambda _: True,
 ) -> Arrival:
     """Match each record to at most one stored row, and each stored row to at most one record.
 
     ``closed``: the states, by position, of packages that cannot change. A record that would change one is refused.
+    Of a stored row that ``sees`` rejects, the result holds nothing.
     """
     closed = closed or {}
     known, seen = _Index(), _Index()
@@ -77,16 +81,21 @@ def match_rows(
     # Stronger keys match first, and a repeated tender before the one that failed.
     attempts = [(level, records[at].cancelled, at) for at, one in unique.items() for level in range(len(one.keys))]
     matched: dict[int, Row] = {}
+    hidden: dict[int, Record] = {}
     for level, _, at in sorted(attempts):
         if at in unique and (found := known.find(unique[at], level, matched)) is not None:
             matched[found] = with_values(stored[found], dict(values_at_places(records[at].value)))
             del unique[at]
-            if found in closed and matched[found] != stored[found]:
+            if matched[found] != stored[found] and not sees(stored[found]):
+                hidden[found] = records[at]
+            elif found in closed and matched[found] != stored[found]:
                 faults.append(_refuse_closed(records[at], closed[found]))
     changed = {position: row for position, row in matched.items() if row != stored[position]}
     updates = {position: row for position, row in changed.items() if position not in closed}
+    updates |= {position: record.value for position, record in hidden.items()}
     new = tuple(records[at] for at in unique)
-    return Arrival(tuple(one.value for one in new), updates, len(matched) - len(changed), tuple(faults), sources=new)
+    same = len(matched) - len(changed)
+    return Arrival(tuple(one.value for one in new), updates, same, tuple(faults), sources=new, hidden=hidden)
 
 
 class _Index:

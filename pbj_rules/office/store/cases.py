@@ -15,9 +15,10 @@ from pbj_rules.engine.case.model import Case
 from pbj_rules.errors import DuplicatePackageError, InputError, Problem
 from pbj_rules.inputs import UNPRINTABLE
 from pbj_rules.inputs.places import values_at_places
+from pbj_rules.office.store.callers import Credential, dump_credential, get_caller, load_credential
 from pbj_rules.office.store.events import EventLog
 from pbj_rules.office.store.locks import Lock, is_shared, lock
-from pbj_rules.office.store.numbers import Numbering
+from pbj_rules.office.store.numbers import NAME_TAKEN, Numbering
 from pbj_rules.office.store.package_list.listing import Listing
 from pbj_rules.office.store.tables import ACTS, CASES, CLOSED, FILES, HISTORY, PINS
 from pbj_rules.runtime.differences import differing
@@ -58,6 +59,7 @@ class Change:
 
     ``issued``: the paper that left with it, as `--only` names it; ``undoes``: the revision that it took back.
     ``act``: the id of a recorded act, with its ``details``, of which ``ringkasan`` is a sentence for people.
+    ``key``: what let ``who`` in, for a change over HTTP.
     """
 
     revision: int
@@ -70,6 +72,7 @@ class Change:
     reason: str = ""
     acting_for: str = ""
     details: Mapping[str, Any] = field(factory=dict)
+    key: Credential | None = field(default=None, kw_only=True)
 
     def to_dict(self) -> dict[str, Any]:
         """Return the change as JSON values."""
@@ -84,6 +87,7 @@ class Change:
             "alasan": self.reason or None,
             "atas_nama": self.acting_for or None,
             "rincian": dict(self.details),
+            **({"kunci": self.key.to_dict()} if self.key else {}),
         }
 
 
@@ -131,7 +135,7 @@ class CaseFiles:
         values = [{place: (None, new) for place, new in values_at_places(one.file)} for one in begun]
         history = [_changed(one, new, who, when) for one, new in zip(begun, values, strict=True)]
         self.connection.execute(insert(FILES), files)
-        self.connection.execute(_ADD_HISTORY, history)
+        self._add_history(*history)
         if rules:
             self.connection.execute(insert(PINS), [{"kasus": one.id, "aturan": rules} for one in begun])
         Listing(self.connection).add({one.id: one.file for one in begun})
@@ -168,7 +172,7 @@ class CaseFiles:
         else:
             Listing(self.connection).mark_stale(stored.id)
         now = evolve(stored, file=file, revision=stored.revision + 1)
-        self.connection.execute(_ADD_HISTORY, _changed(now, values, who, when, issued, undoes))
+        self._add_history(_changed(now, values, who, when, issued, undoes))
         self._write_act(now, act, reason, acting_for, details)
         self.connection.execute(_UPDATE, {"id": now.id, "revisi": now.revision, "isi": file})
         if not issued:  # `Numbering` logs that
@@ -188,11 +192,15 @@ class CaseFiles:
     ) -> StoredCase:
         """Record an act that changes no value, as a revision of its own."""
         now = evolve(stored, revision=stored.revision + 1)
-        self.connection.execute(_ADD_HISTORY, _changed(now, {}, who, when))
+        self._add_history(_changed(now, {}, who, when))
         self._write_act(now, act, reason, acting_for, details)
         self.connection.execute(_UPDATE, {"id": now.id, "revisi": now.revision})
         self._log(now, act, who, when)
         return now
+
+    def _add_history(self, *rows: dict[str, Any]) -> None:
+        key = {"kunci": dump_credential(get_caller(self.connection).key)}
+        self.connection.execute(_ADD_HISTORY, [row | key for row in rows])
 
     def _log(
         self,
@@ -283,6 +291,7 @@ class CaseFiles:
                 row.terbit,
                 row.membatalkan,
                 *acts.get(row.revisi, ("", "", "", {})),
+                key=load_credential(row.kunci),
             )
             for row in self.connection.execute(wanted)
         )
@@ -303,14 +312,17 @@ class CaseFiles:
     def _refuse_duplicates(self, names: Sequence[str]) -> None:
         query = select(CASES.c.id, CASES.c.nama).join(FILES).where(CASES.c.nama.in_(names))
         if taken := self.connection.execute(query).all():
-            raise DuplicatePackageError((_name_taken(row.nama) for row in taken), taken[0].id)
+            shown = [row for row in taken if get_caller(self.connection).sees(row.nama)]
+            problems = [_name_taken(row.nama) for row in shown] or [NAME_TAKEN]
+            raise DuplicatePackageError(problems, shown[0].id if shown else None)
 
     def _name(self, row: int, case: Case) -> None:
         """A case may be renamed, and what it is about put right: its numbers and papers stay its own."""
         taken = select(CASES.c.id).where(CASES.c.nama == case.kasus, CASES.c.id != row)
         if self.connection.scalar(taken) is not None:
             self._refuse_duplicates([case.kasus])
-            raise InputError([_name_taken(case.kasus)])  # a case that only has numbers here
+            is_shown = get_caller(self.connection).sees(case.kasus)  # a case that only has numbers here
+            raise InputError([_name_taken(case.kasus) if is_shown else NAME_TAKEN])
         about = Package.of(case)
         values = {"nama": case.kasus, "perihal": about.kind, "kode": about.code, "sebutan": about.name}
         self.connection.execute(update(CASES).where(CASES.c.id == row).values(values))

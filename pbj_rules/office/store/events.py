@@ -10,17 +10,19 @@ from __future__ import annotations
 import logging
 import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Any, Final
 from zlib import crc32
 
-from attrs import frozen
+from attrs import Factory, frozen
 from sqlalchemy import (
     JSON,
     URL,
     BigInteger,
     Column,
+    ColumnElement,
     Connection,
+    Index,
     Integer,
     Row,
     Select,
@@ -29,18 +31,25 @@ from sqlalchemy import (
     func,
     insert,
     select,
+    text,
+    true,
     update,
 )
 
 from pbj_rules.errors import InputError
+from pbj_rules.office.store.callers import Credential, dump_credential, get_caller, load_credential
 from pbj_rules.office.store.locks import lock_commit
 from pbj_rules.office.store.tables import TABLES
 
-__all__ = ["LIBRARY", "Event", "EventLog", "EventPage", "commit_events", "notify", "subscribe"]
+__all__ = ["LIBRARY", "Actor", "Event", "EventLog", "EventPage", "Selection", "commit_events", "notify", "subscribe"]
 
 LIBRARY: Final = "program (pustaka Python)"  # who acts where a caller names nobody
 _START: Final = "0"
 _PENDING: Final = "has_pending_events"
+_FAILED: Final = "masuk-gagal"
+_IS_FAILED: Final = text(f"jenis = '{_FAILED}'")  # a bound parameter would not match the partial index
+_FAILURES_EACH: Final = 10  # logged in an hour, for each account and for all unknown names
+_FAILURES_ALL: Final = 100
 _EVENTS: Final = Table(
     "peristiwa",
     TABLES,
@@ -49,9 +58,10 @@ _EVENTS: Final = Table(
     Column("jenis", Text, nullable=False),
     Column("waktu", Text, nullable=False),
     Column("oleh", Text, nullable=False),
-    Column("kunci", Text),
+    Column("kunci", JSON(none_as_null=True)),
     Column("kasus", Integer),
     Column("rincian", JSON, nullable=False),
+    Index("peristiwa_masuk_gagal", "id", sqlite_where=_IS_FAILED, postgresql_where=_IS_FAILED),
 )
 _ADD: Final = insert(_EVENTS)
 _OTHERS: Final = _EVENTS.alias()
@@ -71,8 +81,8 @@ _CALLBACKS: Final[dict[URL, dict[object, Callable[[Event], object]]]] = {}
 class Event:
     """Something that happened in the office.
 
-    ``id`` is also the cursor that continues after it. ``kasus``: a package's id, or None. ``kunci``: the name of
-    the access key that was used, if it was recorded.
+    ``id`` is also the cursor that continues after it. ``kasus``: a package's id, or None. ``kunci``: what let
+    ``oleh`` in, for an act over HTTP.
     """
 
     id: str
@@ -81,7 +91,7 @@ class Event:
     oleh: str
     kasus: int | None
     rincian: Mapping[str, Any]
-    kunci: str | None = None
+    kunci: Credential | None = None
 
     def to_dict(self) -> dict[str, Any]:
         """Return the event as the HTTP API gives it."""
@@ -92,7 +102,7 @@ class Event:
             "oleh": self.oleh,
             "kasus": None if self.kasus is None else str(self.kasus),
             "rincian": dict(self.rincian),
-            **({"kunci": self.kunci} if self.kunci else {}),
+            **({"kunci": self.kunci.to_dict()} if self.kunci else {}),
         }
 
 
@@ -109,6 +119,40 @@ class EventPage:
 
 
 @frozen
+class Actor:
+    """Who acts on the office, when, and with which key."""
+
+    who: str = LIBRARY
+    when: datetime = Factory(lambda: datetime.now().astimezone())
+    key: Credential | None = None
+
+    def log(self, connection: Connection, kind: str, details: Mapping[str, Any], case: int | None = None) -> None:
+        """Log an act in its transaction."""
+        EventLog(connection).add(kind, self.who or LIBRARY, self.when, case, details, key=self.key)
+
+
+@frozen
+class Selection:
+    """The events of some packages, and some of those without a package.
+
+    ``cases``: a query for ids, or whether all packages count. ``kinds``: of the events without a package, those
+    wanted, or with ``others`` those not wanted.
+    """
+
+    cases: Select[Any] | bool = True
+    kinds: Sequence[str] = ()
+    others: bool = True
+
+    def match(self) -> ColumnElement[bool]:
+        """Return the condition on the log."""
+        of = _EVENTS.c
+        loose = of.kasus.is_(None) & (of.jenis.not_in if self.others else of.jenis.in_)(self.kinds)
+        if isinstance(self.cases, bool):
+            return of.kasus.is_not(None) | loose if self.cases else loose
+        return of.kasus.in_(self.cases) | loose
+
+
+@frozen
 class EventLog:
     """The log within one transaction."""
 
@@ -122,24 +166,37 @@ class EventLog:
         case: int | None = None,
         details: Mapping[str, Any] | None = None,
         *,
-        key: str | None = None,
+        key: Credential | None = None,
     ) -> None:
-        """Log an act. ``details`` are JSON values and hold no secret; ``key`` names an access key, and is not one."""
-        row = {"jenis": kind, "oleh": who, "waktu": when.isoformat(), "kunci": key, "kasus": case}
+        """Log an act. ``details`` are JSON values and hold no secret. ``key``: by default the transaction's."""
+        used = dump_credential(key or get_caller(self.connection).key)
+        row = {"jenis": kind, "oleh": who, "waktu": when.isoformat(), "kunci": used, "kasus": case}
         self.connection.execute(_ADD, row | {"rincian": dict(details or {})})
         self.connection.info[_PENDING] = True
 
-    def read(
-        self, after: str | None, limit: int, cases: Select[Any] | None = None, kinds: Sequence[str] = ()
-    ) -> EventPage:
+    def add_failed_login(self, when: datetime, details: Mapping[str, Any]) -> None:
+        """Log a wrong password, within limits: anybody can cause one. The last to be logged says so."""
+        latest = select(_EVENTS).where(_IS_FAILED).order_by(_EVENTS.c.id.desc()).limit(_FAILURES_ALL)
+        recent = [one for one in map(_load, self.connection.execute(latest)) if when - one.waktu < timedelta(hours=1)]
+        same = sum(one.rincian.get("akun") == details.get("akun") for one in recent)
+        if (room := min(_FAILURES_EACH - same, _FAILURES_ALL - len(recent))) > 0:
+            self.add(_FAILED, "tidak dikenal", when, None, {**details, **({"dibatasi": True} if room == 1 else {})})
+
+    def read_back(self, before: str | None, limit: int, *selections: Selection) -> tuple[Event, ...]:
+        """Return the events before a cursor that all selections have, the latest first. Raises InputError."""
+        of = _EVENTS.c
+        earlier = of.urut < self._locate(before) if before else of.urut.is_not(None)
+        wanted = select(_EVENTS).where(earlier, *(one.match() for one in selections))
+        return tuple(map(_load, self.connection.execute(wanted.order_by(of.urut.desc()).limit(limit))))
+
+    def read(self, after: str | None, limit: int, selection: Selection | None = None) -> EventPage:
         """Return the events after a cursor. Raises InputError for a cursor that this log never gave.
 
-        With ``cases``, a query for ids, only their events and those of ``kinds``; the cursor passes the others.
+        The cursor passes those that ``selection`` leaves out.
         """
         of = _EVENTS.c
         wanted = select(_EVENTS).where(of.urut > self._locate(after)).order_by(of.urut).limit(limit)
-        if cases is not None:
-            wanted = wanted.where(of.kasus.in_(cases) | of.jenis.in_(kinds))
+        wanted = wanted.where(selection.match() if selection else true())
         # The end is read first: the query then sees all up to it, even without a snapshot.
         end = self.connection.execute(select(_EVENTS).where(of.urut == _LAST)).first()
         if end is None:
@@ -200,4 +257,4 @@ def _format_cursor(row: Row[Any]) -> str:
 
 def _load(row: Row[Any]) -> Event:
     when = datetime.fromisoformat(row.waktu)
-    return Event(_format_cursor(row), row.jenis, when, row.oleh, row.kasus, row.rincian, row.kunci)
+    return Event(_format_cursor(row), row.jenis, when, row.oleh, row.kasus, row.rincian, load_credential(row.kunci))

@@ -10,7 +10,7 @@ from contextlib import contextmanager
 from datetime import datetime
 from typing import TYPE_CHECKING, Any, Final
 
-from attrs import field, frozen
+from attrs import evolve, field, frozen
 from sqlalchemy import (
     ColumnElement,
     Connection,
@@ -27,7 +27,8 @@ from sqlalchemy import (
 
 from pbj_rules.documents.papers.letters import IssuedPaper, Letter, Package
 from pbj_rules.documents.papers.printed_values import PrintedValues
-from pbj_rules.errors import InputError
+from pbj_rules.errors import InputError, Problem
+from pbj_rules.office.store.callers import get_caller
 from pbj_rules.office.store.events import LIBRARY, Event, EventLog, commit_events
 from pbj_rules.office.store.faults import not_a_store
 from pbj_rules.office.store.locks import Lock, lock_briefly
@@ -39,10 +40,15 @@ from pbj_rules.office.store.units import ensure_unit, find_unit, lock_series, sy
 if TYPE_CHECKING:
     from pbj_rules.documents.papers.profile import Profile
 
-__all__ = ["GivenNumber", "Numbering", "parse_running"]
+__all__ = ["HIDDEN_CASE", "NAME_TAKEN", "GivenNumber", "Numbering", "parse_running"]
 
 # Beyond this, what somebody typed where a running number stands is none, and nobody counts up to it.
 LARGEST: Final = 1_000_000
+# What a caller is told of a case that they may not see.
+HIDDEN_CASE: Final = "(dirahasiakan)"
+NAME_TAKEN: Final = Problem(
+    "nama kasus ini sudah dipakai", path="kasus", remedy="beri nama lain", kode="nama-kasus-sudah-dipakai"
+)
 _ISSUED: Final = select(*(one for one in ISSUED.c if one is not ISSUED.c.isi), CASES).join(CASES).order_by(ISSUED.c.id)
 _ISSUED_IN_CASE: Final = _ISSUED.where(CASES.c.id == bindparam("case"))
 _IN_FORCE: Final = _ISSUED.add_columns(ISSUED_VALUES.c.nilai).outerjoin(ISSUED_VALUES).where(ISSUED.c.putaran == 0)
@@ -97,7 +103,7 @@ class Numbering:
         """See `NumberSource`."""
         urut, series = parse_running(number), match_series(find_unit(self.connection, office), paper, year)
         given = self.given(series, NUMBERS.c.urut == urut) if urut else ()
-        return given[0].letter if given else None
+        return self._redact(given[0].letter) if given else None
 
     def note(self, letter: Letter, year: int, number: str) -> None:
         """See `NotingSource`. The series goes on after it; a number that is put right later is free again."""
@@ -142,9 +148,13 @@ class Numbering:
             return None
         series = same.filter_by(unit=find_unit(self.connection, letter.office), naskah=letter.paper)
         if in_series := self.issued(ISSUED.c.id.in_(series), other):
-            return in_series[0].letter, True
+            return self._redact(in_series[0].letter), True
         # Within a case, an annex may bear the number of its contract.
-        return next(((one.letter, False) for one in papers if one.letter.case != letter.case), None)
+        return next(((self._redact(one.letter), False) for one in papers if one.letter.case != letter.case), None)
+
+    def _redact(self, letter: Letter) -> Letter:
+        is_shown = get_caller(self.connection).sees(letter.case)
+        return letter if is_shown else evolve(letter, case=HIDDEN_CASE, package=Package())
 
     def question_number(self, letter: Letter, profile: Profile, *, typed: bool) -> str:
         """See `SeriesSource`."""
@@ -263,6 +273,8 @@ class Numbering:
         known = None if row is None else _about(row)
         if known is None or not known.differs_from(package):
             return known
+        if not get_caller(self.connection).sees(case):
+            raise InputError([NAME_TAKEN])
         raise InputError.of(
             f"nama kasus `{case}` sudah dipakai {known.kind} lain: naskahnya sudah diberi nomor untuk {known.kind}"
             f" {known}, sedangkan kasus ini {package.kind} {package}",

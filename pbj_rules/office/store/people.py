@@ -9,13 +9,14 @@ from hmac import compare_digest
 from secrets import token_bytes, token_urlsafe
 from typing import Any, Final
 
-from attrs import frozen
-from sqlalchemy import Connection, Select, bindparam, delete, insert, select, update
+from attrs import evolve, frozen
+from sqlalchemy import Connection, Row, Select, bindparam, delete, insert, select, update
 
 from pbj_rules.errors import InputError, Problem
+from pbj_rules.office.store.callers import Credential, load_credential
 from pbj_rules.office.store.tables import KEYS, PEOPLE
 
-__all__ = ["People", "Person"]
+__all__ = ["Key", "People", "Person", "identify_key"]
 
 # n, r, p of scrypt: 16 MB and a fifth of a second for each try. Kept with each digest, so that they may grow.
 _COST: Final = (2**14, 8, 5)
@@ -23,10 +24,9 @@ _NOBODY: Final = f"{'$'.join(map(str, _COST))}${bytes(16).hex()}${bytes(64).hex(
 # Built once: every request runs them, and building a statement costs more than running it.
 _ALL: Final = select(PEOPLE).order_by(PEOPLE.c.nama)
 _BY_LOGIN: Final = _ALL.where(PEOPLE.c.masuk == bindparam("login"))
-_BY_KEY: Final = _ALL.where(
-    PEOPLE.c.id.in_(select(KEYS.c.orang).where(KEYS.c.sidik == bindparam("digest"), KEYS.c.sampai > bindparam("now"))),
-    PEOPLE.c.aktif,
-)
+_VALID_KEYS: Final = select(PEOPLE, KEYS).join(KEYS).where(KEYS.c.sampai > bindparam("now"), PEOPLE.c.aktif)
+_BY_KEY: Final = _VALID_KEYS.where(KEYS.c.sidik == bindparam("digest"))
+_ID_LENGTH: Final = 10  # a key's id is the start of its digest, so the keys of earlier releases have one too
 
 
 @frozen
@@ -41,22 +41,44 @@ class Person:
 
 
 @frozen
+class Key:
+    """A session or a program's key that is still valid. ``created``: None for one of an earlier release."""
+
+    holder: Person
+    credential: Credential
+    created: datetime | None
+    until: datetime
+
+    @property
+    def id(self) -> str:
+        """What names it in lists, the history and the log."""
+        return self.credential.id
+
+    def to_dict(self) -> dict[str, Any]:
+        """Return it as JSON values."""
+        created = {"dibuat": self.created.isoformat()} if self.created else {}
+        return {**self.credential.to_dict(), **created, "sampai": self.until.isoformat()}
+
+
+@frozen
 class People:
     """The people of one transaction."""
 
     connection: Connection
 
-    def add(self, login: str, name: str, password: str, roles: frozenset[str] = frozenset()) -> Person:
-        """Takes somebody in. Raises InputError for names that another has."""
+    def add(
+        self, login: str, name: str, password: str, roles: frozenset[str] = frozenset(), *, by: str | None = None
+    ) -> Person:
+        """Takes somebody in. ``by``: who chose the password. Raises InputError for names that another has."""
         person = Person(0, login.casefold(), name, roles)
         self._refuse_taken(person)
-        written = insert(PEOPLE).values(**_columns(person), sandi=_digest(password)).returning(PEOPLE.c.id)
-        return Person(self.connection.scalars(written).one(), person.login, name, roles)
+        written = insert(PEOPLE).values(**_columns(person), sandi=_digest(password), sandi_dari=by)
+        return Person(self.connection.scalars(written.returning(PEOPLE.c.id)).one(), person.login, name, roles)
 
-    def change(self, person: Person, password: str | None = None) -> None:
+    def change(self, person: Person, password: str | None = None, *, by: str | None = None) -> None:
         """Writes down what somebody is from now on. With another password, or none active, their keys are void."""
         self._refuse_taken(person)
-        digest = {} if password is None else {"sandi": _digest(password)}
+        digest = {} if password is None else {"sandi": _digest(password), "sandi_dari": by}
         self.connection.execute(update(PEOPLE).where(PEOPLE.c.id == person.id).values(**_columns(person), **digest))
         if digest or not person.active:
             self.connection.execute(delete(KEYS).where(KEYS.c.orang == person.id))
@@ -78,25 +100,48 @@ class People:
         active = _ALL.where(is_them, PEOPLE.c.aktif)
         return next(self._people(active), None) if _is_of(password, kept or _NOBODY) else None
 
-    def give_key(self, person: Person, now: datetime, lasting: timedelta) -> str:
+    def describe_session(self, person: Person) -> Credential:
+        """Return the origin of a session that the account's present password opens."""
+        setter = self.connection.scalar(select(PEOPLE.c.sandi_dari).where(PEOPLE.c.id == person.id))
+        return Credential("sesi", sandi_dari=setter or "")
+
+    def give_key(self, person: Person, now: datetime, lasting: timedelta, origin: Credential | None = None) -> str:
         """A new key that lets somebody in for so long. Only they have it: it cannot be read here."""
         key = token_urlsafe(32)
         self.connection.execute(delete(KEYS).where(KEYS.c.sampai <= int(now.timestamp())))
         until = int((now + lasting).timestamp())
-        self.connection.execute(insert(KEYS).values(sidik=_digest_of_key(key), orang=person.id, sampai=until))
+        made = {"asal": (origin or Credential("program")).to_dict(), "dibuat": int(now.timestamp())}
+        self.connection.execute(insert(KEYS).values(sidik=_digest_of_key(key), orang=person.id, sampai=until, **made))
         return key
 
     def with_key(self, key: str, now: datetime) -> Person | None:
         """Whom a key lets in."""
-        return next(self._people(_BY_KEY, digest=_digest_of_key(key), now=int(now.timestamp())), None)
+        found = self.find_key(key, now)
+        return found.holder if found else None
+
+    def find_key(self, key: str, now: datetime) -> Key | None:
+        """Return what is known of a key, if it lets somebody in."""
+        row = self.connection.execute(_BY_KEY, {"digest": _digest_of_key(key), "now": int(now.timestamp())}).first()
+        return _load_key(row, now) if row else None
+
+    def list_keys(self, now: datetime, account: int | None = None) -> tuple[Key, ...]:
+        """Return the valid keys of an account, or of all, the longest-lived first."""
+        wanted = _VALID_KEYS if account is None else _VALID_KEYS.where(KEYS.c.orang == account)
+        rows = self.connection.execute(
+            wanted.order_by(KEYS.c.sampai.desc(), KEYS.c.sidik), {"now": int(now.timestamp())}
+        )
+        return tuple(_load_key(row, now) for row in rows)
+
+    def revoke_key(self, key: Key) -> None:
+        """End one key of a list."""
+        self.connection.execute(delete(KEYS).where(KEYS.c.orang == key.holder.id, KEYS.c.sidik.startswith(key.id)))
 
     def void_key(self, key: str) -> None:
         """Ends what a key lets somebody do."""
         self.connection.execute(delete(KEYS).where(KEYS.c.sidik == _digest_of_key(key)))
 
     def _people(self, query: Select[Any], **values: Any) -> Iterator[Person]:
-        rows = self.connection.execute(query, values)
-        return (Person(row.id, row.masuk, row.nama, frozenset(row.peran), row.aktif) for row in rows)
+        return map(_load_person, self.connection.execute(query, values))
 
     def _refuse_taken(self, person: Person) -> None:
         others = tuple(self._people(_ALL.where(PEOPLE.c.id != person.id)))
@@ -110,6 +155,21 @@ class People:
                 for path, is_taken in taken.items()
                 if is_taken
             )
+
+
+def identify_key(key: str) -> str:
+    """Return the id of a key, which does not reveal it."""
+    return _digest_of_key(key)[:_ID_LENGTH]
+
+
+def _load_person(row: Row[Any]) -> Person:
+    return Person(row.id, row.masuk, row.nama, frozenset(row.peran), row.aktif)
+
+
+def _load_key(row: Row[Any], now: datetime) -> Key:
+    credential = evolve(load_credential(row.asal) or Credential("lama"), id=row.sidik[:_ID_LENGTH])
+    created = None if row.dibuat is None else datetime.fromtimestamp(row.dibuat, now.tzinfo)
+    return Key(_load_person(row), credential, created, datetime.fromtimestamp(row.sampai, now.tzinfo))
 
 
 def _columns(person: Person) -> dict[str, Any]:

@@ -165,6 +165,7 @@ HISTORY: Final = Table(
     # The paper that was issued, and the revision that was taken back, where the change was that.
     Column("terbit", Text, nullable=False),
     Column("membatalkan", Integer),
+    Column("kunci", JSON(none_as_null=True)),  # a `Credential`
 )
 # What a revision of the history was beyond its values: the act, its reason, and for whom it was done.
 ACTS: Final = Table(
@@ -236,6 +237,7 @@ PEOPLE: Final = Table(
     Column("sandi", Text, nullable=False),
     Column("peran", JSON, nullable=False),
     Column("aktif", Boolean, nullable=False),
+    Column("sandi_dari", Text),  # who set the password, until its owner changes it
 )
 # Keys that let somebody in, by their digests. `sampai`: seconds since 1970.
 KEYS: Final = Table(
@@ -244,4 +246,7 @@ KEYS: Final = Table(
     Column("sidik", Text, primary_key=True),
     Column("orang", ForeignKey(PEOPLE.c.id), nullable=False, index=True),
     Column("sampai", BigInteger, nullable=False),
+    # A `Credential` without its id, and when it was made. Earlier releases recorded neither.
+    Column("asal", JSON(none_as_null=True)),
+    Column("dibuat", BigInteger),
 )

@@ -41,10 +41,11 @@ def test_the_api_pages_the_acts_of_page_and_program(program):
     for _ in range(2):
         program.post("/api/kasus/1/urung", headers={"Idempotency-Key": "a"})
     first = poll(start["berikut"], 1)
+    key = {"jenis": "server", "dibuat_oleh": "Staf Contoh"}
     told = {"jenis": "paket-dibuat", "waktu": NOW.isoformat(), "oleh": "Staf Contoh", "kasus": number}
     assert (start["peristiwa"], first["peristiwa"]) == (
         [],
-        [{"id": first["berikut"], **told, "rincian": {"revisi": 1}}],
+        [{"id": first["berikut"], **told, "rincian": {"revisi": 1}, "kunci": key}],
     )
     rest = poll(first["berikut"])
     assert [(one["jenis"], one["rincian"]) for one in rest["peristiwa"]] == [
@@ -118,14 +119,14 @@ def test_an_upgraded_store_starts_with_an_empty_log(tmp_path):
 
 def test_hidden_packages_and_secret_places_stay_hidden(desk, monkeypatch):
     desk = staff_office(desk.office(), monkeypatch)
-    tender = load_tender()
+    tender, start = load_tender(), desk.events().berikut
     desk.begin(tender, WHO)
     desk.fill(1, WHO, {"isian.hps.rincian[1].uraian": "Rahasia", "paket.lokasi": "Awayan"})
     desk.begin(CASE | {"paket": {"perangkat_daerah": "Dinas Lain"}}, WHO)
     desk.accounts.separate_duties("Admin")
-    whole = desk.events()
-    assert desk.as_account("auditor").events() == whole
-    assert desk.as_account("ppk").events() == evolve(whole, peristiwa=whole.peristiwa[:2])
+    whole = desk.events(start)
+    assert desk.as_account("auditor").events(start) == whole
+    assert desk.as_account("ppk").events(start) == evolve(whole, peristiwa=whole.peristiwa[:2])
     for login in ("ppk-lain", "tanpa-peran"):
         assert desk.as_account(login).events(limit=1) == evolve(whole, peristiwa=())
     limited = desk.as_account("ukpbj")

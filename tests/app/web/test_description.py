@@ -196,7 +196,9 @@ def manage_the_office(call):
     call("POST /deret/lanjut", {"berikut": 147})
     call("POST /akun", {"masuk": "ani", "nama": "Ani", "sandi": PASSWORD, "peran": ["administrator"]})
     call("PATCH /akun/1", {"unit": [UNIT]})
-    call("POST /akun/1/kunci")
+    key = call("POST /akun/1/kunci")["id"]
+    call("GET /akun/1/kunci")
+    call(f"DELETE /akun/1/kunci/{key}")
     call("POST /pemisahan-tugas", {"aktif": True})
     call.read(
         "/",

@@ -135,6 +135,10 @@ MATRIX = [
     ("POST /api/kasus/{kasus}/hukum", EDITORS, {"regulasi": "berlaku", "alasan": "a"}),
     ("GET /orang", ADMINS),
     ("GET /cadangan", ADMINS),
+    ("GET /peristiwa", ADMINS | {"auditor"}),
+    ("GET /api/akun/{number}/kunci", ADMINS),
+    ("DELETE /api/akun/{number}/kunci/{kunci}", ADMINS),
+    ("POST /orang/{number}/kunci/{kunci}/cabut", ADMINS),
     ("GET /api/akun", ADMINS),
     ("POST /orang", ADMINS, PERSON),
     ("POST /api/akun", ADMINS, PERSON),
@@ -291,11 +295,12 @@ def site(tmp_path_factory):
     desk.fill(1, "Staf", {"isian.hps.rincian[1].harga_satuan": 5, "isian.hps.rincian[2].harga_satuan": 512_000_000})
     desk.remarks.add(1, "Staf", "Harga 512.000.000 terlalu tinggi", paper="hps")
     keys = {one.login: desk.accounts.create_key(one.id) for one in desk.accounts.all()} | {"pemilik": KEY, "tamu": "-"}
+    key = desk.accounts.list_keys(1)[0].id
     desk.rule_changes.propose("hukum", QUORUM)
     desk.accounts.separate_duties("administrator")
     store = desk.office().folder / "berkas.sqlite"
     with TestClient(create_app(desk), ADDRESS, follow_redirects=False) as client:
-        yield SimpleNamespace(client=client, keys=keys, code=code, store=store, saved=store.read_bytes())
+        yield SimpleNamespace(client=client, keys=keys, key=key, code=code, store=store, saved=store.read_bytes())
 
 
 def call(site, who, route, body):
@@ -312,6 +317,7 @@ def call(site, who, route, body):
         fact=ANSWER["fakta"],
         paper="hps",
         kode=site.code,
+        kunci=site.key,
         name=name,
     )
     sent = {"params": ACTING, "params" if method == "GET" else "json" if path.startswith("/api") else "data": body}

@@ -32,9 +32,9 @@ class Refused:
 
 
 @ROUTES.get("/orang")
-def show_accounts(request: Request, _: Managing) -> Response:
-    """List the accounts."""
-    return _render(request)
+def show_accounts(request: Request, _: Managing, buka: int = 0) -> Response:
+    """List the accounts. ``buka``: the one to unfold."""
+    return _render(request, unfolded=buka)
 
 
 @ROUTES.post("/orang")
@@ -78,11 +78,18 @@ def change_account(
 
 
 @ROUTES.post("/orang/{number}/kunci")
-def create_key(request: Request, _: Managing, number: int) -> Response:
+def create_key(request: Request, _: Managing, number: int, nama: Text = "") -> Response:
     """Show a new API key, once."""
     accounts = desk_of(request).accounts
-    key = accounts.create_key(number)
+    key = accounts.create_key(number, nama)
     return _render(request, key=next(f"{one.name}: {key}" for one in accounts.all() if one.id == number))
+
+
+@ROUTES.post("/orang/{number}/kunci/{kunci}/cabut")
+def revoke_key(request: Request, _: Managing, number: int, kunci: str) -> Response:
+    """End one key or session."""
+    desk_of(request).accounts.revoke_key(number, kunci)
+    return RedirectResponse(f"/orang?buka={number}#orang-{number}", 303)
 
 
 @ROUTES.post("/pemisahan-tugas")
@@ -101,7 +108,7 @@ def assign_group(
     return RedirectResponse("/orang#penugasan" if dari_akun else f"/paket/{number}", 303)
 
 
-def _render(request: Request, refused: Refused | None = None, key: str = "") -> Response:
+def _render(request: Request, refused: Refused | None = None, key: str = "", unfolded: int = 0) -> Response:
     desk = desk_of(request)
     office = desk.office()
     return page(
@@ -115,5 +122,7 @@ def _render(request: Request, refused: Refused | None = None, key: str = "") -> 
         pemisahan=desk.accounts.list_switches(),
         tanpa_kelompok=desk.list_unassigned() if "menugaskan" in request.state.person.may else {},
         kunci=key,
+        semua_kunci=desk.accounts.list_keys(),
+        dibuka=unfolded,
         ditolak=refused,
     )

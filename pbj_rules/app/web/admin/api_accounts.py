@@ -4,21 +4,25 @@ from __future__ import annotations
 
 from typing import Annotated, Any, Final
 
-from fastapi import APIRouter, Request
+from fastapi import APIRouter, Query, Request
 from fastapi.responses import JSONResponse
 
 from pbj_rules.app.web.access import Asking, Assigning, Managing, desk_of
 from pbj_rules.app.web.api import sent
 from pbj_rules.app.web.describing import READING, WRITING, gives, takes
 from pbj_rules.app.web.schema_parts import (
+    CREDENTIAL,
     FLAG,
     OPTIONAL_TEXT,
+    TEXT,
+    add_optional,
     describe_array,
     describe_list,
     describe_object,
     refer_to,
 )
 from pbj_rules.inputs.shapes import Field, Flag, Record, Text, TupleOf
+from pbj_rules.office.store.people import identify_key
 
 __all__ = ["ROUTES"]
 
@@ -34,6 +38,8 @@ _GROUP: Final = Record(
 _ACCOUNTS: Final = gives(describe_object(akun=describe_array(refer_to("akun"))))
 _SEPARATION: Final = gives(describe_object(aktif=FLAG, riwayat=describe_list("oleh", "kapan", aktif=FLAG)))
 _ASSIGNED: Final = gives(describe_object(kelompok=OPTIONAL_TEXT))
+_KEY: Final = add_optional(CREDENTIAL, dibuat=TEXT, sampai=TEXT) | {"required": ["jenis", "id", "sampai"]}
+_KEYS: Final = gives(describe_object(kunci=describe_array(_KEY)))
 Json = dict[str, Any]
 
 
@@ -61,10 +67,26 @@ def change_account(request: Request, _: Managing, number: int, given: Annotated[
     )
 
 
-@ROUTES.post("/akun/{number}/kunci", responses=gives(describe_object("kunci")) | WRITING)
-def create_key(request: Request, _: Managing, number: int) -> JSONResponse:
-    """Create an API key with the rights of an account."""
-    return JSONResponse({"kunci": desk_of(request).accounts.create_key(number)})
+@ROUTES.post("/akun/{number}/kunci", responses=gives(add_optional(describe_object("kunci"), "id")) | WRITING)
+def create_key(
+    request: Request, _: Managing, number: int, nama: Annotated[str, Query(description="untuk apa kunci ini")] = ""
+) -> JSONResponse:
+    """Create an API key with the rights of an account. It is shown only this once."""
+    key = desk_of(request).accounts.create_key(number, nama)
+    return JSONResponse({"kunci": key, "id": identify_key(key)})
+
+
+@ROUTES.get("/akun/{number}/kunci", responses=_KEYS | READING)
+def list_keys(request: Request, _: Managing, number: int) -> JSONResponse:
+    """List the valid keys and sessions of an account, without their secrets."""
+    return JSONResponse({"kunci": [one.to_dict() for one in desk_of(request).accounts.list_keys(number)]})
+
+
+@ROUTES.delete("/akun/{number}/kunci/{kunci}", responses=_KEYS | WRITING)
+def revoke_key(request: Request, who: Managing, number: int, kunci: str) -> JSONResponse:
+    """End one key or session by its `id`, and list those that remain."""
+    desk_of(request).accounts.revoke_key(number, kunci)
+    return list_keys(request, who, number)
 
 
 @ROUTES.get("/pemisahan-tugas", responses=_SEPARATION | READING)

@@ -8,7 +8,7 @@ from fastapi import APIRouter, Form, Request, Response, UploadFile
 from fastapi.responses import RedirectResponse
 
 from pbj_rules.app.admin.blacklist import import_blacklist, summarize_blacklist
-from pbj_rules.app.web.access import Asking, Managing, desk_of
+from pbj_rules.app.web.access import Asking, Managing, actor_of, desk_of
 from pbj_rules.app.web.rendering import page
 from pbj_rules.app.workflow.screening import reset_screening
 from pbj_rules.documents.tables.cells import Limits
@@ -39,7 +39,7 @@ def upload_list(request: Request, _: Managing, berkas: UploadFile, tanggal: Text
     with Refusal() as refusal:
         day = parse_value("tanggal", tanggal, today=today)
         source = open_source(berkas.file.read(), name=berkas.filename or "", limits=_LIMITS)
-        blacklist, account = import_blacklist(office, source, day, today)
+        blacklist, account = import_blacklist(office, source, day, today, actor_of(request))
     if refusal.problems:
         return _render(request, office.current_blacklist, 422, salah=refusal.problems, tanggal=tanggal)
     return _render(request, blacklist, laporan=account.lines())

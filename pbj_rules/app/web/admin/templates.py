@@ -10,7 +10,7 @@ from fastapi.responses import FileResponse, RedirectResponse
 from markupsafe import Markup, escape
 
 from pbj_rules.app.admin.templates import Template, put_back, take_in, templates_of
-from pbj_rules.app.web.access import Asking, Managing, desk_of
+from pbj_rules.app.web.access import Asking, Managing, actor_of, desk_of
 from pbj_rules.app.web.rendering import page
 from pbj_rules.errors import Problem, Refusal
 
@@ -44,7 +44,7 @@ def upload(request: Request, _: Managing, name: str, berkas: Annotated[bytes, Fi
     """Takes in a template, or shows where it is wrong."""
     template = _found(request, name)
     with Refusal() as refusal:
-        take_in(desk_of(request).office(), template, berkas)
+        take_in(desk_of(request).office(), template, berkas, actor_of(request))
         return RedirectResponse(f"/templat/{name}", 303)
     return page(request, "satu_templat.html", 422, templat=template, salah=[*map(_in_place, refusal.problems)])
 
@@ -52,7 +52,7 @@ def upload(request: Request, _: Managing, name: str, berkas: Annotated[bytes, Fi
 @ROUTES.post("/{name}/bawaan")
 def restore(request: Request, _: Managing, name: str) -> Response:
     """Goes back to the shipped template."""
-    put_back(_found(request, name))
+    put_back(_found(request, name), actor_of(request))
     return RedirectResponse(f"/templat/{name}", 303)
 
 

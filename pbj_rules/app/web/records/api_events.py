@@ -10,6 +10,7 @@ from fastapi.responses import JSONResponse
 from pbj_rules.app.packages.listing import MAX_PAGE_SIZE, PAGE_SIZE
 from pbj_rules.app.web.access import Asking, desk_of
 from pbj_rules.app.web.describing import READING, gives
+from pbj_rules.app.web.schema_parts import CREDENTIAL
 
 __all__ = ["ROUTES"]
 
@@ -29,8 +30,8 @@ _EVENT: Final = {
         "waktu": _TEXT | {"format": "date-time"},
         "oleh": _TEXT,
         "kasus": {"type": ["string", "null"], "description": "id paket"},
-        "rincian": {"type": "object", "properties": _DETAILS},
-        "kunci": _TEXT | {"description": "nama kunci akses yang dipakai, bila dicatat"},
+        "rincian": {"type": "object", "properties": _DETAILS, "additionalProperties": True},
+        "kunci": CREDENTIAL,
     },
     "required": ["id", "jenis", "waktu", "oleh", "kasus", "rincian"],
 }

@@ -176,9 +176,10 @@ def history(request: Request, _: Asking, number: int) -> Response:
 
 
 @ROUTES.post("/paket/{number}/riwayat")
-def undo(request: Request, who: Asking, number: int) -> Response:
-    """Takes back the latest change of whoever asks."""
-    return _to(desk_of(request).undo(number, who.name), "/riwayat")
+def undo(request: Request, who: Asking, number: int, revisi: Annotated[int | None, Form()] = None) -> Response:
+    """Takes back the latest change of whoever asks. A second click is a retry, and leads to the same page."""
+    retry = None if revisi is None else f"riwayat-{revisi}"
+    return _to(desk_of(request).undo(number, who.name, revisi, key=retry), "/riwayat")
 
 
 def _to(package: Package, beneath: str = "") -> Response:
