@@ -289,7 +289,7 @@ class Desk(Session):
     def back_up(self, file: str | PathLike[str], who: str = LIBRARY) -> Inventory:
         """Write a verified backup of the whole office to a new file; see `pbj_rules.back_up`."""
         access = self._require_manager(who)
-        return back_up(access.office, file, who=access.who)
+        return back_up(access.office, file, who=access.who, key=self.credential)
 
     def begin(self, file: Case | Mapping[str, Any] | str | PathLike[str], who: str) -> Package:
         """Store a case, mapping or case file. Raises InputError; DuplicatePackageError if its name is taken."""

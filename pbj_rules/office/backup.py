@@ -23,6 +23,7 @@ from pbj_rules.office.retention import label_scheduled, name_backup, prune_backu
 from pbj_rules.office.store import Store
 from pbj_rules.office.store.attachments import ATTACHMENTS
 from pbj_rules.office.store.backup_file import Backup, open_backup, refuse_backup, write_backup
+from pbj_rules.office.store.callers import Credential
 from pbj_rules.office.store.copying import copy_tables, count_rows
 from pbj_rules.office.store.events import LIBRARY, EventLog
 from pbj_rules.office.store.faults import missing_store
@@ -82,15 +83,17 @@ def take_inventory(office: Office) -> Inventory:
     return Inventory(office.store.name, _count(office.store), tuple(files), tuple(notes))
 
 
-def back_up(office: Office, file: str | PathLike[str], *, who: str = LIBRARY) -> Inventory:
+def back_up(
+    office: Office, file: str | PathLike[str], *, who: str = LIBRARY, key: Credential | None = None
+) -> Inventory:
     """Write an office's store, profile, templates and rules to one new, verified file. The office may be in use.
 
-    Only its owner can read the file. The event log names ``who``.
+    Only its owner can read the file. The event log names ``who``, and the ``key`` that let them in.
 
     Raises:
         InputError: The file exists or cannot be written, or the store is missing, unreachable or damaged.
     """
-    return _back_up(office, Path(file), who, {})
+    return _back_up(office, Path(file), who, {}, key)
 
 
 def back_up_rotating(office: Office, folder: Path, keep: int, *, who: str = LIBRARY) -> tuple[Path, Inventory]:
@@ -102,7 +105,9 @@ def back_up_rotating(office: Office, folder: Path, keep: int, *, who: str = LIBR
     return file, evolve(inventory, notes=(*inventory.notes, *prune_backups(office.store, file, keep)))
 
 
-def _back_up(office: Office, file: Path, who: str, label: Mapping[str, str]) -> Inventory:
+def _back_up(
+    office: Office, file: Path, who: str, label: Mapping[str, str], key: Credential | None = None
+) -> Inventory:
     if not office.keeps_numbers:
         raise InputError.of("sebutkan folder kantor atau databasenya", kode="kantor-tidak-ditemukan")
     store, now = office.store, datetime.now().astimezone()
@@ -120,7 +125,7 @@ def _back_up(office: Office, file: Path, who: str, label: Mapping[str, str]) -> 
             draft, contents = scratch / "cadangan", ((name, _read(path)) for name, path in files.items())
             write_backup(store, contents, draft, {**label, "waktu": now.isoformat()})
             counts = _count(Store(draft))
-            notes += _log_backup(store, who, now, file)
+            notes += _log_backup(store, who, now, file, key)
             publish_file(draft, file)
     except OSError as error:
         reason = reason_of(error) if file.parent.exists() else "foldernya tidak ada"
@@ -129,12 +134,12 @@ def _back_up(office: Office, file: Path, who: str, label: Mapping[str, str]) -> 
     return Inventory(store.name, counts, tuple(files), tuple(notes), now)
 
 
-def _log_backup(store: Store, who: str, when: datetime, file: Path) -> list[str]:
+def _log_backup(store: Store, who: str, when: datetime, file: Path, key: Credential | None) -> list[str]:
     """A backup is most needed where nothing can be written, and must not create or migrate its source."""
     try:
         if store.exists() and not store.needs_migration():
             with store.writing(()) as kept:
-                kept.events.add("cadangan", who, when, None, {"berkas": _join([file.name])})
+                kept.events.add("cadangan", who, when, None, {"berkas": _join([file.name])}, key=key)
     except StoreUnavailableError as error:
         logging.getLogger("pbj_rules").warning("Cadangan oleh %s tidak tercatat dalam catatan peristiwa.", who)
         return [f"Cadangan ini utuh, tetapi kantor tidak dapat menyimpan: {error.problems[0].message}."]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import datetime
 from typing import Final, Literal
 
 from fastapi import APIRouter, Request, Response
@@ -41,4 +42,6 @@ def show_events(
         paket={case: value_at(file, "paket.nama") or file["kasus"] for case, file in files.items()},
         peran={name: role.nama for name, role in access.policy.peran.items()},
         naskah=name_papers(access.office),
+        zona=desk_of(request).now().tzinfo,  # a command may have logged in the machine's
+        baca_waktu=datetime.fromisoformat,
     )

@@ -14,6 +14,7 @@ from starlette.testclient import TestClient
 from pbj_rules import Desk, Office
 from pbj_rules.app.admin.logins import log_failure
 from pbj_rules.cli.main import main
+from pbj_rules.office.backup import restore
 from pbj_rules.office.store.tables import KEYS
 from tests.app.web.conftest import ADDRESS, KEY, NOW, create_app
 from tests.office.store.conftest import address, postgresql  # noqa: F401
@@ -108,12 +109,14 @@ def test_every_act_of_an_administrator_is_logged_and_told_in_words(own_folder):
     admin.post("/daftar-hitam", files={"berkas": ("hitam.csv", BLACKLIST)})
     admin.post("/api/deret/lanjut", json={"berikut": 40})
     admin.post("/api/deret/alias", json={"unit": UNIT, "nama": "Dinkes"})
+    admin.post("/api/cadangan")
     admin.post("/api/pemisahan-tugas", json={"aktif": False})
     events = [one for one in site.poll() if one["jenis"] != "paket-diubah"]
     assert {(one["oleh"], one["kunci"]["jenis"]) for one in events} == {("Admin", "program")}
     assert [one["jenis"] for one in events] == [
         *("akun-diubah", "akun-diubah", "akun-dibuat", "paket-ditugaskan", "profil-diubah", "templat-dipasang"),
-        *("templat-dikembalikan", "daftar-hitam-diimpor", "deret-dilanjutkan", "unit-diberi-alias", "pemisahan-tugas"),
+        *("templat-dikembalikan", "daftar-hitam-diimpor", "deret-dilanjutkan", "unit-diberi-alias", "cadangan"),
+        "pemisahan-tugas",
     ]
     assert events[4]["rincian"]["perubahan"] == {"kalender.libur.2026-11-03": [None, "Libur"]}
     text = site.read()
@@ -123,6 +126,7 @@ def test_every_act_of_an_administrator_is_logged_and_told_in_words(own_folder):
         f"Menugaskan paket kursi Kelompok kerja: {GROUP}",
         "Mengimpor daftar hitam, 1 entri",
         "Melanjutkan nomor tahun 2020 dari 40: semua naskah, semua unit",
+        "Membuat cadangan cadangan-2020-04-01-0930.sqlite",
         "Mematikan pemisahan tugas",
     ):
         assert words in text
@@ -142,6 +146,16 @@ def test_commands_and_calls_without_an_actor_are_logged(own_folder, tmp_path):
         ("deret-dilanjutkan", f"{getuser()} (pbj register)"),
         ("unit-diganti-nama", "program (pustaka Python)"),
     ]
+
+
+@pytest.mark.slow
+def test_the_page_tells_of_a_restore(site, tmp_path):
+    site.desk.back_up(tmp_path / "kemarin.sqlite")
+    restore(tmp_path / "kemarin.sqlite", tmp_path / "pulih", who="Teknisi")
+    restored = TestClient(
+        create_app(Desk.open(tmp_path / "pulih")), ADDRESS, headers={"Authorization": f"Bearer {KEY}"}
+    )
+    assert "Memulihkan kantor dari cadangan kemarin.sqlite, yang dibuat" in site.read(client=restored)
 
 
 def test_the_servers_key_acts_under_its_owners_name(site):
