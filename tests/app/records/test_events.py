@@ -107,7 +107,8 @@ def test_rule_changes_are_logged_and_a_backup_carries_them(desk, tmp_path):
     ]
     desk.back_up(tmp_path / "cadangan")
     restore(tmp_path / "cadangan", tmp_path / "pulih")
-    assert Desk.open(tmp_path / "pulih").events() == desk.events()
+    *carried, last = Desk.open(tmp_path / "pulih").events().peristiwa
+    assert (tuple(carried), last.jenis) == (desk.events().peristiwa[:2], "pemulihan")
 
 
 def test_an_upgraded_store_starts_with_an_empty_log(tmp_path):
