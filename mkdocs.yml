@@ -66,6 +66,7 @@ nav:
       - kantor/aturan-paket.md
       - kantor/definisi.md
       - kantor/aturan-sendiri.md
+      - kantor/beberapa-proses.md
       - kantor/nginx.md
       - kantor/layanan.md
       - kantor/cadangan.md

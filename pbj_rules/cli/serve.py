@@ -3,21 +3,25 @@
 from __future__ import annotations
 
 import argparse
-import gc
 import sys
 from contextlib import suppress
 from errno import EADDRINUSE
+from functools import partial
 from getpass import getuser
 from pathlib import Path
 from secrets import token_urlsafe
 from socket import IPPROTO_TCP, TCP_NODELAY, create_server, socket
-from typing import Final
+from typing import TYPE_CHECKING, Any, Final
 
 from pbj_rules.cli.argument_parser import Parser, UsageError
 from pbj_rules.cli.init import write_office
+from pbj_rules.cli.workers import MAX_WORKERS, require_shared_store, run_server
 from pbj_rules.errors import InputError, StoreUnavailableError, explain_missing_extra, reason_of
 from pbj_rules.office.layout import require_office
 from pbj_rules.office.model import Office, is_office
+
+if TYPE_CHECKING:
+    from pbj_rules.app.desk import Desk
 
 __all__ = ["arguments", "run"]
 
@@ -50,15 +54,18 @@ def arguments(command: Parser) -> None:
     command.add_argument("--layanan", action="store_true", help=text)
     command.add_argument("--contoh", action="store_true", help="mulai dengan satu paket contoh, bila belum ada paket")
     command.add_argument("--database", metavar="ALAMAT", dest="register", help="postgresql://…; kantor mengingatnya")
+    text = "jumlah proses yang melayani, mis. satu per inti; lebih dari satu memerlukan PostgreSQL (bawaan: 1)"
+    command.add_argument("--proses", "--workers", metavar="N", type=_count_workers, default=1, help=text)
+    text = "jadikan folder ini yang berlaku, bila folder lain yang memakai database yang sama berbeda"
+    command.add_argument("--folder-utama", action="store_true", help=text)
 
 
 def run(options: argparse.Namespace, office: Office) -> int:
     try:
-        from uvicorn import Config, Server
+        import uvicorn  # noqa: F401
 
         from pbj_rules.app.desk import Desk
         from pbj_rules.app.web.app import validate_prefix
-        from pbj_rules.app.web.factory import create_app
         from pbj_rules.app.web.server_log import build_log_config, format_lines
         from pbj_rules.app.workflow.beginning import example
         from pbj_rules.office.setup import create_blank_office
@@ -71,6 +78,8 @@ def run(options: argparse.Namespace, office: Office) -> int:
     if not is_office(folder):
         (write_office if options.contoh or office.folder is None else create_blank_office)(folder)
     desk = Desk.open(folder, database=options.register)
+    require_shared_store(desk.office(), options.proses)
+    _check_folder(desk.office(), adopt=options.folder_utama)
     _check_entrance(options, desk.office())  # an office that is refused is refused here, not to whoever opens the page
     if options.contoh and not desk.search(limit=1).kasus:
         example(desk, _owner())
@@ -90,8 +99,11 @@ def run(options: argparse.Namespace, office: Office) -> int:
             for note in notes:
                 print(f"Catatan: {note}", file=sys.stderr)
         login = {"login_header": options.login_proxy, "proxy": options.proxy}
-        settings = Config(
-            create_app(desk, key, owner=_owner(), hosts=options.nama, prefix=prefix, **login),
+        opened = desk if options.proses == 1 else None, folder, options.register
+        return run_server(
+            partial(_build_app, *opened, key, owner=_owner(), hosts=options.nama, prefix=prefix, **login),
+            door,
+            options.proses,
             proxy_headers=not options.login_proxy,  # which would put the browser's address in place of the proxy's
             log_level="warning",
             log_config=build_log_config(access=options.layanan),
@@ -99,13 +111,32 @@ def run(options: argparse.Namespace, office: Office) -> int:
             server_header=False,
             timeout_graceful_shutdown=_PATIENCE,
         )
-        # Many short collections instead of the command line's rare ones, which would pause everybody for 100 ms.
-        gc.freeze()
-        gc.set_threshold(10_000, 2, 50)
-        # The server raises the interrupt again once it has ended.
-        with suppress(KeyboardInterrupt):
-            Server(settings).run(sockets=[door])
-    return 0
+
+
+def _build_app(desk: Desk | None, folder: Path, database: str | None, key: str, **options: Any) -> Any:
+    """A worker opens a desk of its own."""
+    from pbj_rules.app.desk import Desk
+    from pbj_rules.app.web.factory import create_app
+
+    return create_app(desk or Desk.open(folder, database=database), key, **options)
+
+
+def _check_folder(office: Office, *, adopt: bool) -> None:
+    """After an outage, the first request checks it."""
+    from pbj_rules.office.store.shared.folders import FolderDiffersError
+
+    try:
+        if office.folder_guard:
+            office.folder_guard.verify(adopt=adopt)
+    except StoreUnavailableError as error:
+        if adopt or isinstance(error, FolderDiffersError):
+            raise
+
+
+def _count_workers(text: str) -> int:
+    if text.isdecimal() and 1 <= int(text) <= MAX_WORKERS:
+        return int(text)
+    raise UsageError(f"--proses memerlukan bilangan dari 1 sampai {MAX_WORKERS}")
 
 
 def _adopt_store(folder: Path, office: Office) -> list[str]:

@@ -69,6 +69,7 @@ if TYPE_CHECKING:  # else imported where they are used: most commands need few o
     from pbj_rules.engine.sanctions.blacklist import Blacklist
     from pbj_rules.office.pins import Pins
     from pbj_rules.office.store import GivenNumber, Numbering, Store
+    from pbj_rules.office.store.shared.folders import FolderGuard
     from pbj_rules.runtime.tracking import Recall
 
 __all__ = ["BLACKLIST", "PROFILE", "RULES", "STORE", "Office", "Offices", "is_office", "stamps_of"]
@@ -415,6 +416,21 @@ class Office:
             require_office(self.folder)
         return locate_store(self.folder, self.register)
 
+    @cached_property
+    def folder_guard(self) -> FolderGuard | None:
+        """What compares its folder with others that use its store; None if the store is in the folder."""
+        from pbj_rules.office.store.shared.folders import FolderGuard
+
+        return FolderGuard.of(self)
+
+    def verify_folder(self, *, always: bool = False) -> None:
+        """Raise InputError if another folder, with other files, uses its store.
+
+        A file named by ``register`` may be a register that several offices share, so only ``always`` checks it.
+        """
+        if self.folder is not None and (always or not (self.register and self.store.is_file)) and self.folder_guard:
+            self.folder_guard.verify()
+
     @property
     def keeps_numbers(self) -> bool:
         """Whether issued numbers persist between runs."""
@@ -426,9 +442,14 @@ class Office:
             return evolve(self.store, must_exist=True).numbers()
         return self.store.numbers()
 
-    def numbering(self, *, final: bool) -> AbstractContextManager[Numbering | None]:
-        """Return a transaction that numbers final papers; for drafts it yields None."""
-        return self.store.numbering() if final else nullcontext()
+    def numbering(
+        self, *, final: bool, cases: Collection[str] | None = None
+    ) -> AbstractContextManager[Numbering | None]:
+        """Return a transaction that numbers final papers, as `Store.numbering` does; for drafts it yields None."""
+        if not final:
+            return nullcontext()
+        self.verify_folder()
+        return self.store.numbering(cases)
 
     def schedule(self, case: Case | Mapping[str, Any] | str | PathLike[str]) -> Schedule:
         """Return the dates of each row and the legal deadlines. Raises InputError for an invalid case.

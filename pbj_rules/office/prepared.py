@@ -244,7 +244,8 @@ class PreparedCase:
 
         if not final:
             return render_papers(self.case, self._evaluated, self.profile, only=only, confirmed=self._confirmed)
-        with self.office.numbering(final=True) if numbers is None else nullcontext(source_of(numbers)) as source:
+        own = self.office.numbering(final=numbers is None, cases=[self.typed.kasus])
+        with own if numbers is None else nullcontext(source_of(numbers)) as source:
             papers = self.issue(only, source)
             if named := ", ".join(one.id for one in papers if one.nilai_contoh):
                 import logging
@@ -274,8 +275,14 @@ class PreparedCase:
         self.profile.require_set_up()
         fresh = self if self._cache is None else evolve(self, cache=None)  # no final paper rests on a cached check
         today = today or self.office.now().date()
+
+        def issue_file() -> tuple[Paper, ...]:
+            return issue_bound(fresh._refresh(), only, numbers, originals)
+
+        only = None if only is None else tuple(only)  # `run_issue` may read it twice
         if hasattr(numbers, "connection"):  # else no store, so spare its imports
             from pbj_rules.office.store import Kept, Numbering
+            from pbj_rules.office.store.locks import run_issue
             from pbj_rules.office.stored_issuing import issue_stored
 
             if isinstance(numbers, Numbering) and (stored := Kept(numbers.connection).cases.find(self.typed.kasus)):
@@ -284,7 +291,9 @@ class PreparedCase:
                 # By id: a case's name may not stand in the log.
                 log("final papers made: %s (package %s)", ", ".join(one.id for one in papers), stored.id)
                 return add_date_doubts(papers, case, today)
-        papers = issue_bound(fresh._refresh(), only, numbers, originals)
+            papers = run_issue(numbers.connection, issue_file) if isinstance(numbers, Numbering) else issue_file()
+        else:
+            papers = issue_file()
         log("final papers made: %s (no stored package)", ", ".join(one.id for one in papers))
         return add_date_doubts(papers, self.typed, today)
 

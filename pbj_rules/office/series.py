@@ -196,6 +196,7 @@ def _edit(office: Office) -> Iterator[SeriesBook]:
     if not office.keeps_numbers:
         remedy = "buat kantor dengan `pbj init FOLDER`"
         raise InputError.of("kantor contoh tidak menyimpan nomor", remedy=remedy, kode="kantor-tidak-ditemukan")
+    office.verify_folder()
     with office.store.writing() as kept:
         # A register that is named without its profile must not take on the example's names.
         roster = Roster.load(kept.connection) if office.is_example else sync_profile(kept.connection, office.profile)

@@ -1,4 +1,4 @@
-"""Long work in background threads, with progress. Jobs live in memory and end with the process."""
+"""Long work in background threads, with progress. A job ends with its process."""
 
 from __future__ import annotations
 
@@ -12,11 +12,11 @@ from typing import Any, Final
 
 from attrs import Factory, define, frozen
 
-__all__ = ["MAX_RUNNING", "Job", "Jobs", "Report", "ignore_progress"]
+__all__ = ["KEPT_SECONDS", "MAX_KEPT", "MAX_RUNNING", "Job", "Jobs", "Report", "ignore_progress"]
 
 MAX_RUNNING: Final = 3  # for each owner
-_MAX_KEPT: Final = 10  # for each owner
-_KEPT_SECONDS: Final = 3600
+MAX_KEPT: Final = 10  # for each owner
+KEPT_SECONDS: Final = 3600
 
 Report = Callable[[str, int, int], None]  # the step in words, how much is done, and the total (0 if unknown)
 
@@ -39,17 +39,21 @@ class Job:
     def report(self, step: str, done: int, total: int) -> None:
         self.progress = step, done, total
 
+    def start(self, work: Callable[[Report], object]) -> None:
+        """Run the work in a thread, in the caller's context."""
+        Thread(target=copy_context().run, args=(self.run, work), daemon=True).start()
+
     def run(self, work: Callable[[Report], object]) -> None:
         try:
             self.outcome.set_result(work(self.report))
         except Exception as error:  # raised again for whoever asks for the result
             self.outcome.set_exception(error)
-        self.expires = monotonic() + _KEPT_SECONDS
+        self.expires = monotonic() + KEPT_SECONDS
 
 
 @frozen
 class Jobs:
-    """The jobs of one server. Only its owner finds a job."""
+    """The jobs of one process. Only its owner finds a job."""
 
     _jobs: dict[str, Job] = Factory(dict)
     _lock: Lock = Factory(Lock)
@@ -61,11 +65,11 @@ class Jobs:
             finished = [one.id for one in own if one.outcome.done()]
             if len(own) - len(finished) >= MAX_RUNNING:
                 return None
-            for old in {*finished[:-_MAX_KEPT], *(one.id for one in self._jobs.values() if one.expires < monotonic())}:
+            for old in {*finished[:-MAX_KEPT], *(one.id for one in self._jobs.values() if one.expires < monotonic())}:
                 del self._jobs[old]
             job = Job(owner, title)
             self._jobs[job.id] = job
-        Thread(target=copy_context().run, args=(job.run, work), daemon=True).start()
+        job.start(work)
         return job
 
     def find(self, owner: str, job: str) -> Job | None:

@@ -105,6 +105,8 @@ def _evaluate_batch(get_office: Callable[[], Office]) -> bool:
                 return False
             with office.store.reading() as kept:
                 cases = list_outdated(office, kept, _BATCH) or kept.listing.list_stale(_BATCH, only_unevaluated=True)
+            if cases:  # a folder with other holidays would recount the same rows for ever
+                office.verify_folder(always=True)
             refresh_summaries(office, cases)
     except (PbjError, OSError) as error:  # requests report an outage or a broken profile; this only retries
         logging.getLogger("pbj_rules").debug("package list not refreshed: %s", type(error).__name__)

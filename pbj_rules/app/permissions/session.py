@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator, Mapping
-from contextlib import contextmanager, suppress
+from contextlib import AbstractContextManager, contextmanager, suppress
 from datetime import datetime
+from functools import partial
 from typing import Any
 
 from attrs import evolve, field, frozen
@@ -19,6 +20,7 @@ from pbj_rules.errors import InputError
 from pbj_rules.office.model import Office
 from pbj_rules.office.store import Change, Kept
 from pbj_rules.office.store.callers import Credential
+from pbj_rules.office.store.connections import find_held
 from pbj_rules.office.store.requests import KeyedRequest
 from pbj_rules.office.stored_issuing import require_open
 
@@ -62,13 +64,16 @@ class Session:
         """
         office = self.office()
         ids = None if packages is None else [parse_id(one) for one in packages]
-        with office.store.writing(ids) if write else office.store.reading() as kept:
+        with _begin(office, partial(office.store.writing, ids) if write else office.store.reading) as kept:
             access = Access.load(office, kept, self.login, who, self.reasons, self.credential)
             if write:
                 access.sign()
             if right:
                 access.require(right)
             yield access
+        if write and packages is None and office.folder_guard:  # so that other folders hear of an edit at once
+            with suppress(InputError):
+                self.office().verify_folder(always=True)
 
     def package(self, number: int | str) -> Package:
         """Load a package by id."""
@@ -143,6 +148,20 @@ class Session:
         else:
             stored = cases.change(package.stored, case, access.who, self.now(), act=act, details=details, **note)
         return access.view(save_summary(access.kept, Package(stored, access.office)))
+
+
+@contextmanager
+def _begin(office: Office, begin: Callable[[], AbstractContextManager[Kept]]) -> Iterator[Kept]:
+    """Begin a transaction. Raises StoreUnavailableError if the folder differs from another that uses the store."""
+    if (guard := office.folder_guard) and not find_held(office.store.address):  # else the outer one has checked
+        with begin() as kept:
+            if guard.is_verified(kept.connection):
+                yield kept
+                return
+        if office.store.exists():  # a reader creates none
+            guard.verify()
+    with begin() as kept:
+        yield kept
 
 
 @contextmanager

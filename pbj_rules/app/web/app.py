@@ -32,7 +32,6 @@ from pbj_rules.app.web.admin import (
 from pbj_rules.app.web.describing import name_operation
 from pbj_rules.app.web.editor import field_list, papers
 from pbj_rules.app.web.guarding import Guard, refuse_size
-from pbj_rules.app.web.people import Tries
 from pbj_rules.app.web.prefix import PrefixedApp, parse_prefix
 from pbj_rules.app.web.records import (
     api_events,
@@ -146,7 +145,7 @@ def application(
     app.add_middleware(_share_connections)
     app.add_middleware(Guard, names=names)
     app.add_middleware(RequestLog)
-    app.state.desk, app.state.tries, app.state.jobs = desk, Tries(), Jobs()
+    app.state.desk, app.state.jobs = desk, Jobs()
     app.state.entrance = Entrance(partial(follow_store, desk.office()), desk.now, key, owner, login, proxy)
     for part in PARTS:
         app.include_router(part.ROUTES)

@@ -3,11 +3,8 @@
 from __future__ import annotations
 
 import re
-from collections import deque
-from datetime import datetime, timedelta
 from typing import Annotated, Final
 
-from attrs import field, frozen
 from fastapi import APIRouter, Form, Request, Response
 from fastapi.responses import HTMLResponse, RedirectResponse
 
@@ -18,26 +15,13 @@ from pbj_rules.app.web.prefix import remove_prefix
 from pbj_rules.app.web.rendering import page, rendered
 from pbj_rules.errors import InputError, Refusal
 from pbj_rules.office.store import Person as Account
+from pbj_rules.office.store.shared.attempts import Attempts
 
-__all__ = ["ROUTES", "Text", "Tries", "ask_who"]
+__all__ = ["ROUTES", "Text", "ask_who"]
 
 ROUTES: Final = APIRouter(include_in_schema=False)
 _WITHIN: Final = re.compile(r"/(?![/\\]).*")
 Text = Annotated[str, Form(max_length=200, pattern=r"^[^\x00-\x1f\x7f]*$")]
-
-
-@frozen
-class Tries:
-    """Passwords that were wrong lately. Whoever guesses one hinders nobody who comes from elsewhere."""
-
-    made: deque[tuple[datetime, str, str]] = field(factory=deque)
-    most: int = 10
-    lately: timedelta = timedelta(minutes=15)
-
-    def are_over(self, address: str, login: str, now: datetime) -> bool:
-        while self.made and self.made[0][0] < now - self.lately:
-            self.made.popleft()
-        return sum(one[1:] == (address, login) for one in self.made) >= self.most
 
 
 def ask_who(request: Request, refused: InputError | None = None, to: str = "") -> Response:
@@ -74,15 +58,15 @@ def log_in(request: Request, nama: Text = "", sandi: Text = "", ke: Annotated[st
 
 def _account_of(request: Request, login: str, password: str, message: str) -> Account:
     """Whoever this is. Raises InputError with the message where the password is another, or was too often."""
-    entrance, tries = entrance_of(request), request.app.state.tries
+    entrance = entrance_of(request)
     now, address = entrance.now(), address_of(request)
-    if tries.are_over(address, login, now):
-        raise InputError.of("terlalu banyak percobaan", remedy="coba lagi seperempat jam lagi")
     with entrance.store.reading() as kept:
+        if Attempts(kept.connection, address, login, now).are_over():
+            raise InputError.of("terlalu banyak percobaan", remedy="coba lagi seperempat jam lagi")
         account = kept.people.with_password(login, password)
     if account is None:
-        tries.made.append((now, address, login))
         with entrance.store.writing(()) as kept:
+            Attempts(kept.connection, address, login, now).add()
             log_failure(kept, login, now, address)
         raise InputError.of(message)
     return account
@@ -91,7 +75,7 @@ def _account_of(request: Request, login: str, password: str, message: str) -> Ac
 def _with_session(request: Request, account: Account, to: str) -> Response:
     """Leads somebody on with a new key."""
     entrance = entrance_of(request)
-    with entrance.store.writing() as kept:
+    with entrance.store.writing(()) as kept:
         key = open_session(kept, account, entrance.now(), address_of(request))
     return let_in(request, RedirectResponse(to, 303), key)
 
@@ -99,7 +83,7 @@ def _with_session(request: Request, account: Account, to: str) -> Response:
 @ROUTES.post("/keluar")
 def log_out(request: Request) -> Response:
     """Ends a session, here and in the store."""
-    with entrance_of(request).store.writing() as kept:
+    with entrance_of(request).store.writing(()) as kept:
         end_session(kept, key_of(request), entrance_of(request).now())
     return let_in(request, RedirectResponse("/masuk", 303), "")
 

@@ -17,7 +17,18 @@ from zlib import crc32
 from attrs import Factory, define
 from sqlalchemy import Connection
 
-__all__ = ["Lock", "defer", "is_shared", "lock", "lock_briefly", "lock_commit", "lock_office", "run_issue", "try_lock"]
+__all__ = [
+    "Lock",
+    "defer",
+    "is_shared",
+    "lock",
+    "lock_briefly",
+    "lock_commit",
+    "lock_office",
+    "lock_unshared",
+    "run_issue",
+    "try_lock",
+]
 
 _T = TypeVar("_T")
 _OFFICE: Final = 0x70626A72  # "pbjr"; earlier releases take it too
@@ -37,6 +48,7 @@ class Lock(IntEnum):
     UNITS = auto()  # shared by those who write numbers; exclusive for adding or regrouping units
     SERIES = auto()  # (unit and kind of paper)
     PRINTED = auto()  # (printed number)
+    SHARED = auto()  # (table) one of the tables in `shared`
     TASK = auto()  # (name) work that only one process may do, under no other lock
 
 
@@ -75,6 +87,11 @@ def lock(connection: Connection, kind: Lock, keys: Iterable[int | str] = (0,), *
                 connection.exec_driver_sql(f"SELECT pg_{call}")
             elif not connection.exec_driver_sql(f"SELECT pg_try_{call}").scalar():
                 raise _ContendedError
+
+
+def lock_unshared(connection: Connection, kind: Lock, key: str) -> None:
+    """Wait for a lock in a transaction on PostgreSQL that holds nothing of the office."""
+    connection.exec_driver_sql(f"SELECT pg_advisory_xact_lock({kind:d}, {_sort_keys([key])[0]})")
 
 
 def try_lock(connection: Connection, kind: Lock, key: str) -> bool:

@@ -25,7 +25,7 @@ from pbj_rules.office.store.cases import CaseFiles
 from pbj_rules.office.store.connections import connect, find_held, hold
 from pbj_rules.office.store.events import Event, EventLog, commit_events, notify, subscribe
 from pbj_rules.office.store.faults import busy, missing_store, saying
-from pbj_rules.office.store.locks import Lock, lock, lock_office, try_lock
+from pbj_rules.office.store.locks import Lock, lock, lock_office, lock_unshared, try_lock
 from pbj_rules.office.store.numbers import GivenNumber, Numbering
 from pbj_rules.office.store.package_list.listing import Listing
 from pbj_rules.office.store.people import People
@@ -191,6 +191,14 @@ class Store:
         """Yield a writer's connection to PostgreSQL that has taken no lock and created no table."""
         with saying(self.address), self._open_connection(to_write=True) as connection:
             yield connection
+
+    @contextmanager
+    def writing_aside(self, table: str) -> Iterator[Connection]:
+        """A transaction on PostgreSQL for one table of `shared`, which waits for no writer of the office."""
+        with self._opened(to_write=True) as connection:
+            lock_unshared(connection, Lock.SHARED, table)
+            yield connection
+            connection.commit()
 
     @contextmanager
     def claim(self, task: str) -> Iterator[bool]:

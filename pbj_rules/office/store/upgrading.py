@@ -14,6 +14,7 @@ from pbj_rules.office.store.copying import advance_sequence
 from pbj_rules.office.store.faults import newer_store, not_a_store
 from pbj_rules.office.store.numbers import Numbering
 from pbj_rules.office.store.package_list.listing import Listing
+from pbj_rules.office.store.shared.tables import SHARED
 from pbj_rules.office.store.tables import ISSUED, LAYOUT, NUMBERS, TABLES, VERSION
 
 __all__ = ["STEPS", "extend_tables", "is_current", "upgrade"]
@@ -42,6 +43,7 @@ def upgrade(connection: Connection) -> None:
             Listing(connection).outdate_due_dates()
     except ValueError as error:  # a damaged date
         raise not_a_store(connection.engine.url) from error
+    SHARED.create_all(connection)
     connection.execute(delete(LAYOUT))
     connection.execute(insert(LAYOUT).values(versi=VERSION))
     if connection.dialect.name == "sqlite":

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from functools import partial
-from threading import Lock
 from typing import Annotated, Any, Final, Literal
 
 from attrs import evolve
@@ -32,7 +31,6 @@ from pbj_rules.values.parse import format_value
 
 __all__ = ["ROUTES"]
 
-_SAVING = Lock()
 ROUTES: Final = APIRouter(prefix="/paket/{number}/naskah/{paper}", include_in_schema=False)
 # Seconds that somebody waits for the print view, and what they do where there is none.
 _PATIENCE: Final = 30
@@ -107,13 +105,7 @@ def print_view(sheet: Shown) -> Response:
 def fill(request: Request, by: By, tempat: Texts, nilai: Texts, dulu: Texts) -> Response:
     """Takes what was typed: of one value, or of the whole list of blanks."""
     texts, seen = _paired(tempat, nilai), _paired(tempat, dulu)
-    # Threads that share the interpreter all finish late, so saves take turns. Nobody waits long for a slow one.
-    has_turn = _SAVING.acquire(timeout=0.3)
-    try:
-        return _changed(request, lambda: (by.type(texts, seen), ""))
-    finally:
-        if has_turn:
-            _SAVING.release()
+    return _changed(request, lambda: (by.type(texts, seen), ""))
 
 
 @ROUTES.post("/baris")

@@ -1,0 +1,80 @@
+"""Runs uvicorn in this process, or in several workers under uvicorn's supervisor."""
+
+from __future__ import annotations
+
+import gc
+import logging
+import signal
+from collections.abc import Callable
+from contextlib import suppress
+from functools import partial
+from inspect import signature
+from multiprocessing import parent_process
+from os import getpid, kill
+from socket import socket
+from threading import Thread
+from time import sleep
+from typing import Any, Final
+
+from pbj_rules.errors import InputError
+from pbj_rules.office.model import Office
+
+__all__ = ["MAX_WORKERS", "require_shared_store", "run_server"]
+
+MAX_WORKERS: Final = 32
+_STARTUP_FAILURE: Final = 3  # uvicorn's status for a worker whose failure stops them all
+_RETRY_SECONDS: Final = 3
+_HUNG_SECONDS: Final = 60  # the supervisor's own 5 would kill a worker that starts on a busy machine
+
+
+def require_shared_store(office: Office, workers: int) -> None:
+    """Raise InputError for several workers on SQLite, which has one writer however many there are."""
+    if workers > 1 and office.store.is_file:
+        remedy = "jalankan tanpa --proses, atau pindahkan dengan `pbj backup` lalu `pbj restore --database ALAMAT`"
+        raise InputError.of("beberapa proses memerlukan PostgreSQL", remedy=remedy, kode="pemakaian-salah")
+
+
+def run_server(build_app: Callable[[], Any], door: socket, workers: int, **settings: Any) -> int:
+    """Serve until Ctrl-C or SIGTERM, and return the exit status.
+
+    ``build_app`` is pickled through a pipe to each worker, so no secret is in their arguments or environment.
+    """
+    from uvicorn import Config, Server
+    from uvicorn.supervisors import Multiprocess
+
+    if workers == 1:
+        with suppress(KeyboardInterrupt):  # the server raises it again once it has ended
+            Server(Config(_prepare_app(build_app), workers=1, **settings)).run(sockets=[door])
+        return 0
+    config = Config(partial(_start_worker, build_app), factory=True, workers=workers, **settings)
+    config.timeout_worker_healthcheck = _HUNG_SECONDS
+    # Older versions of uvicorn want to be told what to run.
+    target: dict[str, Any] = {"target": Server(config).run} if "target" in signature(Multiprocess).parameters else {}
+    supervisor = Multiprocess(config, sockets=[door], **target)
+    supervisor.run()
+    return int(any(one.process.exitcode == _STARTUP_FAILURE for one in supervisor.processes))
+
+
+def _start_worker(build_app: Callable[[], Any]) -> Any:
+    Thread(target=_stop_with_parent, name="pbj-induk", daemon=True).start()
+    try:
+        return _prepare_app(build_app)
+    except InputError as error:  # the office's files broke since the start; the supervisor tries again
+        logging.getLogger("pbj_rules").error("%s", error)
+        sleep(_RETRY_SECONDS)
+        raise SystemExit(1) from None
+
+
+def _stop_with_parent() -> None:
+    """Workers of a killed supervisor would keep the port."""
+    if parent := parent_process():
+        parent.join()
+        kill(getpid(), signal.SIGTERM)
+
+
+def _prepare_app(build_app: Callable[[], Any]) -> Any:
+    app = build_app()
+    # Many short collections instead of the command line's rare ones, which would pause everybody for 100 ms.
+    gc.freeze()
+    gc.set_threshold(10_000, 2, 50)
+    return app

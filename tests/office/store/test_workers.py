@@ -1,0 +1,62 @@
+"""`pbj serve --proses`: real workers on PostgreSQL."""
+
+import os
+import re
+import signal
+import subprocess
+import sys
+from contextlib import suppress
+from pathlib import Path
+
+import httpx2
+import pytest
+
+from pbj_rules.cli.init import write_office
+from pbj_rules.cli.main import main
+from tests.office.store.test_shared import PATTERN, poll
+from tests.trials import subset
+
+PBJ = "from pbj_rules.cli.main import main; raise SystemExit(main())"
+
+
+def list_workers(server):
+    children = Path(f"/proc/{server.pid}/task/{server.pid}/children").read_text().split()
+    return {int(one) for one in children if b"spawn_main" in Path(f"/proc/{one}/cmdline").read_bytes()}
+
+
+def test_sqlite_is_refused_with_a_remedy(tmp_path, capsys):
+    write_office(tmp_path)
+    assert main(["serve", "--kantor", str(tmp_path), "--proses", "2"]) == 2
+    assert "pbj restore --database" in capsys.readouterr().err
+    assert main(["serve", "--kantor", str(tmp_path), "--proses", "0"]) == 2
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="reads /proc")
+@pytest.mark.parametrize("address", ["postgresql"], indirect=True)
+@pytest.mark.parametrize("ending", subset(["SIGTERM", "SIGINT", "SIGKILL"], ["SIGTERM"]))
+def test_workers_share_the_key_and_edits_are_replaced_and_stop(ending, address, tmp_path):
+    write_office(tmp_path)
+    command = ["serve", "--kantor", tmp_path, "--database", address, "--port", "0", "--proses", "2"]
+    streams = {"stdout": subprocess.PIPE, "stderr": subprocess.PIPE, "text": True}
+    with subprocess.Popen([sys.executable, "-c", PBJ, *command], start_new_session=True, **streams) as server:
+        try:
+            origin, key = re.fullmatch(r"(http://127\.0\.0\.1:\d+)/\?kunci=(\S+)\n", server.stdout.readline()).groups()
+            sent = {"url": f"{origin}/api/kantor", "headers": {"Authorization": f"Bearer {key}"}, "timeout": 60}
+            httpx2.get(**sent).raise_for_status()
+            one, other = poll(lambda: len(found := list_workers(server)) == 2 and found)
+            os.kill(other, signal.SIGSTOP)
+            httpx2.patch(**sent, json=PATTERN).raise_for_status()
+            os.kill(one, signal.SIGKILL)
+            os.kill(other, signal.SIGCONT)
+            assert "000.3/" in httpx2.get(**sent).text
+            poll(lambda: len(list_workers(server) - {one}) == 2)
+            os.kill(other, signal.SIGSTOP)
+            httpx2.get(**sent).raise_for_status()  # from the replacement
+            os.kill(other, signal.SIGCONT)
+            (os.killpg if ending == "SIGINT" else os.kill)(server.pid, signal.Signals[ending])
+            _, errors = server.communicate(timeout=60)  # every worker holds the pipes
+        finally:
+            with suppress(ProcessLookupError):
+                os.killpg(server.pid, signal.SIGKILL)
+    assert server.returncode == (-signal.SIGKILL if ending == "SIGKILL" else 0)
+    assert "Traceback" not in errors
