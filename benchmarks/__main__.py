@@ -1,4 +1,7 @@
-"""Run the benchmarks and update their sections of docs/development/benchmarks.md. Needs Linux."""
+"""Run the benchmarks and update their sections of docs/development/benchmarks.md. Needs Linux.
+
+Part `load` has its own command: python -m benchmarks.load
+"""
 
 from __future__ import annotations
 
@@ -48,7 +51,7 @@ def main() -> None:
             print(format_result(results[part][-1]), flush=True)
     if not options.no_write:
         results = load_results() | results
-        ordered = {part: results[part] for part in parts if part in results}
+        ordered = {part: results[part] for part in (*parts, "load") if part in results}
         save_results(ordered)
         write_report(ordered)
         write_scale(ordered)

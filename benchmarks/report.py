@@ -11,7 +11,7 @@ from pbj_rules.documents.charts.canvas import GREY, INK, Canvas
 
 PAGE: Final = ROOT / "docs" / "development" / "benchmarks.md"
 CHART: Final = ROOT / "docs" / "images" / "benchmarks.svg"
-SCALES: Final = {"µs": 1e6, "ms": 1e3, "kB": 1e-3, "MB": 1e-6}
+SCALES: Final = {"µs": 1e6, "ms": 1e3, "kB": 1e-3, "MB": 1e-6, "count": 1}
 WIDTH: Final = 700  # of a column of the chart
 LINE: Final = 24
 HEAD: Final = """# Benchmarks

@@ -1,0 +1,156 @@
+"""A district's clerks on PostgreSQL: what a second worker brings, how many two cores hold, and what a kill loses."""
+
+from __future__ import annotations
+
+import os
+import shutil
+import signal
+from collections.abc import Iterator, Mapping, Sequence
+from functools import partial
+from pathlib import Path
+from statistics import quantiles
+from tempfile import TemporaryDirectory
+from time import sleep
+from typing import Final
+
+from attrs import Factory, define
+
+from benchmarks.load.servers import PG_CTL, Cluster, Server, run_cluster, run_server
+from benchmarks.load.trial import ISSUING, MIX, PAUSE, WITHOUT_PDF, Answer, Trial
+from benchmarks.measuring import Measurement, Must, Turn, faster
+from pbj_rules import Desk
+from pbj_rules.cli.init import write_office
+from pbj_rules.documents import find_soffice
+
+SECONDS: Final = 28  # of one run; the whole part takes about nine times as long
+LIMIT: Final = 0.3  # seconds, at the 95th percentile
+_BUSY_CLERKS: Final = 20
+_MOST_CLERKS: Final = 400
+_STEPS: Final = 4
+_FAULTS: Final = ("lost", "repeated or skipped numbers", "failed requests")
+
+
+def load(seconds: int) -> Iterator[Measurement]:
+    if not (PG_CTL and shutil.which("wrk")):
+        raise SystemExit("part `load` needs wrk and PostgreSQL: apt install wrk postgresql")
+    find_soffice()
+    cores = os.sched_getaffinity(0)
+    os.sched_setaffinity(0, sorted(cores)[:2])  # children inherit it
+    try:
+        found = _measure(seconds)
+    finally:
+        os.sched_setaffinity(0, cores)
+    yield Measurement(
+        "Under load: CPU time per request",
+        _report(found.times),
+        [faster("2 workers", "1 worker", least=1.6)],
+        unit="ms",
+        rounds=1,
+        note="Measured by `python -m benchmarks.load`. "
+        f"wrk on loopback: {_BUSY_CLERKS} clerks without pauses or PDFs. Two workers count as half of their CPU "
+        "time plus all of the supervisor's. The wall-clock times share two cores with PostgreSQL and wrk.",
+    )
+    yield Measurement(
+        "Under load: 95th percentile",
+        _report(dict(sorted(found.percentiles.items(), key=lambda one: one[1]))),
+        unit="ms",
+        rounds=1,
+        note=f"Two workers, {seconds} seconds each, the first quarter to warm up. Each clerk saves every {PAUSE} "
+        "seconds and opens a paper every minute; in ten minutes they ask for one PDF, whose wait is not counted, and "
+        "create and issue two purchases. One package in five is a tender.",
+    )
+    yield Measurement(
+        "Under load: clerks and faults",
+        _report(found.counts),
+        [Must(f"{name}: {{}}", partial(_pick, name), most=0) for name in _FAULTS],
+        unit="count",
+        rounds=1,
+        note=f"Clerks: the most that two cores held within {LIMIT * 1e3:.0f} ms. In a last run a worker is killed, and "
+        "then PostgreSQL; only there are 503 and broken connections no fault.",
+    )
+    yield Measurement("Under load: peak memory", _report({"largest worker": found.memory}), unit="MB", rounds=1)
+
+
+@define
+class _Figures:
+    times: dict[str, float] = Factory(dict)
+    percentiles: dict[str, float] = Factory(dict)
+    counts: dict[str, float] = Factory(dict)
+    memory: int = 0
+    failed: int = 0
+
+    def add_failures(self, answers: Sequence[Answer], broken: int, allowed: Sequence[str] = ()) -> None:
+        failed = [f"{one.kind} {one.outcome}" for one in answers if one.outcome not in ("ok", *allowed)]
+        if failed or broken:
+            print(f"failed: {', '.join(sorted(set(failed)))}; {broken} broken connections", flush=True)
+        self.failed += len(failed) + broken
+
+
+def _measure(seconds: int) -> _Figures:
+    found = _Figures()
+    with TemporaryDirectory() as home, run_cluster() as cluster:
+        office = Path(home, "kantor")
+        write_office(office)
+        trial = Trial(Desk.open(office, database=cluster.address), Path(home))
+        with run_server(office, cluster, 1) as server:
+            trial.set_up(server)
+            _saturate(trial, server, cluster, seconds, found, "1 worker")
+        with run_server(office, cluster, 2) as server:
+            rate = _saturate(trial, server, cluster, seconds, found, "2 workers")
+            most = min(rate * PAUSE * MIX.count("save") / len(MIX), _MOST_CLERKS)
+            found.counts["clerks"] = _find_clerks(trial, server, seconds, found, most)
+            found.memory = server.read_memory()
+            _kill_under_load(trial, server, cluster, seconds, found)
+        found.counts["acknowledged saves"] = len(trial.list_acknowledged("save"))
+        found.counts["acknowledged issues"] = len(trial.list_acknowledged("issue"))
+        found.counts |= zip(_FAULTS, (trial.count_lost(), trial.count_wrong_numbers(), found.failed), strict=True)
+    return found
+
+
+def _saturate(trial: Trial, server: Server, cluster: Cluster, seconds: int, found: _Figures, name: str) -> float:
+    """Return the requests per second."""
+    found.add_failures(trial.run(server, _BUSY_CLERKS, max(seconds / 3, 6), WITHOUT_PDF), trial.broken)  # warms up
+    sleep(1)  # for the requests that wrk left behind
+    busy, database, length = server.read_busy(), cluster.read_cpu(), round(seconds * 2 / 3)
+    answers = trial.run(server, _BUSY_CLERKS, length, WITHOUT_PDF)
+    found.times[name] = (server.read_busy() - busy) / len(answers)
+    found.times["PostgreSQL"] = (cluster.read_cpu() - database) / len(answers)
+    found.times[f"{name}, wall-clock"] = length / len(answers)
+    found.add_failures(answers, trial.broken)
+    return len(answers) / length
+
+
+def _find_clerks(trial: Trial, server: Server, seconds: int, found: _Figures, most: float) -> int:
+    """Bisect between none and those whose work would saturate the server."""
+    held = 0
+    for _ in range(_STEPS):
+        clerks = max(round((held + most) / 2), 1)
+        sleep(1)
+        answers = trial.run(server, clerks, seconds, MIX, PAUSE)
+        found.add_failures(answers, trial.broken)
+        times = [one.took for one in answers if one.kind != "pdf" and one.sent >= seconds / 4]
+        slow = found.percentiles[f"{clerks} clerks"] = quantiles(times, n=20)[-1] if len(times) > 1 else seconds
+        print(f"{clerks} clerks: {len(times)} answers, 95th percentile {slow * 1e3:.0f} ms", flush=True)
+        held, most = (clerks, most) if slow <= LIMIT else (held, clerks)
+    return held
+
+
+def _kill_under_load(trial: Trial, server: Server, cluster: Cluster, seconds: int, found: _Figures) -> None:
+    def kill() -> None:
+        sleep(seconds / 5)
+        os.kill(server.list_workers()[0], signal.SIGKILL)
+        sleep(seconds / 4)
+        cluster.control("restart", "-m", "immediate")  # no checkpoint: it recovers as from a crash
+
+    sleep(1)
+    answers = trial.run(server, _BUSY_CLERKS, seconds, (*["save"] * 6, *ISSUING), meanwhile=kill)
+    has_recovered = any(one.outcome == "ok" and one.sent > seconds * 0.6 for one in answers)
+    found.add_failures(answers, int(not has_recovered or len(server.list_workers()) != 2), ("503", "overtaken"))
+
+
+def _report(figures: Mapping[str, float]) -> dict[str, Turn]:
+    return {name: partial(float, figure) for name, figure in figures.items()}
+
+
+def _pick(name: str, figures: Mapping[str, float]) -> float:
+    return figures[name]
