@@ -123,7 +123,7 @@ def _build_app(desk: Desk | None, folder: Path, database: str | None, key: str, 
 
 def _check_folder(office: Office, *, adopt: bool) -> None:
     """After an outage, the first request checks it."""
-    from pbj_rules.office.store.shared.folders import FolderDiffersError
+    from pbj_rules.office.folder_guard import FolderDiffersError
 
     try:
         if office.folder_guard:

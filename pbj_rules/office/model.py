@@ -67,9 +67,9 @@ if TYPE_CHECKING:  # else imported where they are used: most commands need few o
     from pbj_rules.engine.regulation.snapshot import RuleSnapshot
     from pbj_rules.engine.result import Pemeriksaan, Result
     from pbj_rules.engine.sanctions.blacklist import Blacklist
+    from pbj_rules.office.folder_guard import FolderGuard
     from pbj_rules.office.pins import Pins
     from pbj_rules.office.store import GivenNumber, Numbering, Store
-    from pbj_rules.office.store.shared.folders import FolderGuard
     from pbj_rules.runtime.tracking import Recall
 
 __all__ = ["BLACKLIST", "PROFILE", "RULES", "STORE", "Office", "Offices", "is_office", "stamps_of"]
@@ -419,7 +419,7 @@ class Office:
     @cached_property
     def folder_guard(self) -> FolderGuard | None:
         """What compares its folder with others that use its store; None if the store is in the folder."""
-        from pbj_rules.office.store.shared.folders import FolderGuard
+        from pbj_rules.office.folder_guard import FolderGuard
 
         return FolderGuard.of(self)
 
