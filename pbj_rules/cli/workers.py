@@ -24,7 +24,8 @@ __all__ = ["MAX_WORKERS", "require_shared_store", "run_server"]
 MAX_WORKERS: Final = 32
 _STARTUP_FAILURE: Final = 3  # uvicorn's status for a worker whose failure stops them all
 _RETRY_SECONDS: Final = 3
-_HUNG_SECONDS: Final = 60  # the supervisor's own 5 would kill a worker that starts on a busy machine
+# The supervisor's own 5 may kill a worker that starts on a busy machine. One that dies during a ping is missed so long.
+_HUNG_SECONDS: Final = 12
 
 
 def require_shared_store(office: Office, workers: int) -> None:

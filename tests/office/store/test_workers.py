@@ -44,15 +44,14 @@ def test_workers_share_the_key_and_edits_are_replaced_and_stop(ending, address, 
             sent = {"url": f"{origin}/api/kantor", "headers": {"Authorization": f"Bearer {key}"}, "timeout": 60}
             httpx2.get(**sent).raise_for_status()
             one, other = poll(lambda: len(found := list_workers(server)) == 2 and found)
-            os.kill(other, signal.SIGSTOP)
             httpx2.patch(**sent, json=PATTERN).raise_for_status()
             os.kill(one, signal.SIGKILL)
-            os.kill(other, signal.SIGCONT)
             assert "000.3/" in httpx2.get(**sent).text
             poll(lambda: len(list_workers(server) - {one}) == 2)
             os.kill(other, signal.SIGSTOP)
-            httpx2.get(**sent).raise_for_status()  # from the replacement
-            os.kill(other, signal.SIGCONT)
+            assert "000.3/" in httpx2.get(**sent).text  # from the replacement
+            with suppress(ProcessLookupError):  # the supervisor may have given up on it
+                os.kill(other, signal.SIGCONT)
             (os.killpg if ending == "SIGINT" else os.kill)(server.pid, signal.Signals[ending])
             _, errors = server.communicate(timeout=60)  # every worker holds the pipes
         finally:
