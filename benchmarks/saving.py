@@ -1,29 +1,173 @@
-"""What one edit of a package costs the server, compared with checking and rendering the package from scratch."""
+"""What an edit costs the server: against checking and rendering a package from scratch, and against a bare write."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from contextlib import suppress
-from itertools import count, takewhile
+import json
+import sys
+from collections.abc import Callable, Iterator
+from contextlib import closing, contextmanager, suppress
+from datetime import timedelta
+from functools import partial
+from http import HTTPStatus
+from http.client import HTTPConnection
+from itertools import count, cycle, islice, takewhile
 from pathlib import Path
+from resource import getpagesize
+from subprocess import PIPE, Popen
 from tempfile import TemporaryDirectory
-from typing import Final
+from time import time_ns
+from typing import Any, Final
+from urllib.parse import urlencode
 
+from attrs import define
 from starlette.testclient import TestClient
 
-from benchmarks.measuring import Measurement, costs, here
+from benchmarks.measuring import Measurement, Turn, costs, here
+from benchmarks.page import cpu_of, served
 from pbj_rules import Desk, InputError
 from pbj_rules.app.web.app import application
 from pbj_rules.cli.init import write_office
-from pbj_rules.inputs.places import value_at
+from pbj_rules.inputs.places import value_at, with_values
 from pbj_rules.runtime.resources import samples_directory
 
 SAMPLE: Final = samples_directory() / "proses-utama" / "pengadaan-lengkap-barang.yaml"
 PAPER, FIELD, WHO = "sppbj", "isian.sppbj.sifat", "Staf Contoh"
 FLOOR: Final = "checks and all drafts"
+TENDERS: Final = 300
+TENDER: Final = samples_directory() / "proses-utama" / "tender-yang-diketik.yaml"
+CELL: Final = "isian.hps.sumber_data[1].uraian"
+BARE: Final = "bare route, one row"
+# The same web framework, server and store, with none of our work.
+BARE_SERVER: Final = """
+import socket, sys, fastapi, uvicorn
+from pbj_rules import Office
+store, app = Office.open(sys.argv[1]).store, fastapi.FastAPI()
+with store.writing() as kept:
+    kept.connection.exec_driver_sql("CREATE TABLE lantai (teks TEXT)")
+@app.post("/")
+def write(teks: str = fastapi.Form()):
+    with store.writing() as kept:
+        kept.connection.exec_driver_sql("INSERT INTO lantai VALUES (?)", (teks,))
+door = socket.create_server(("127.0.0.1", 0))
+door.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+print(f"127.0.0.1:{door.getsockname()[1]}", flush=True)
+uvicorn.Server(uvicorn.Config(app, log_level="warning")).run([door])
+"""
 
 
 def saving() -> Iterator[Measurement]:
+    yield from _edit_one()
+    yield from _edit_many()
+
+
+def _edit_many() -> Iterator[Measurement]:
+    with TemporaryDirectory() as home:
+        write_office(folder := Path(home, "kantor"))
+        key, typed = _begin_tenders(folder)
+        with served(folder) as (address, server), _serve_bare(folder) as (bare_address, bare):
+            clerk = Clerk(address, key, dict.fromkeys(range(1, TENDERS + 2), typed))
+            clerk.type(TENDERS + 1)  # loads the templates
+            clerk.patch(TENDERS + 1)
+            memory = {"at the start": _read_memory(server)}
+            first = {"first save": _time_server(server, clerk.type, TENDERS)()}
+            first["first PATCH"] = _time_server(server, clerk.patch, TENDERS)()
+            turns = {
+                BARE: _time_server(bare, Clerk(bare_address, "", {}).write_row, 100),
+                "save on the page": _time_server(server, clerk.type, 20),
+                "PATCH": _time_server(server, clerk.patch, 20),
+            }
+            turns[BARE]()
+            yield Measurement(
+                f"{TENDERS} tenders edited in turn",
+                turns | {name: partial(float, took) for name, took in first.items()},
+                [costs("save on the page", BARE, most=12), costs("PATCH", BARE, most=12)],
+                unit="ms",
+                note="CPU time of `pbj serve` per request, on SQLite, with an account. The floor is a FastAPI route "
+                "that writes one row to the same store. A first request finds nothing of its package in the process, "
+                "as after a restart or in each further worker; those are measured once, the PATCH after the save.",
+            )
+            memory[f"with {TENDERS} tenders in use"] = _read_memory(server)
+            memory[BARE] = _read_memory(bare)
+    yield Measurement(
+        "Memory of one server process",
+        {name: partial(float, size) for name, size in memory.items()},
+        unit="MB",
+        rounds=1,
+        note="Resident memory. At the start, one tender has been edited.",
+    )
+
+
+def _begin_tenders(folder: Path) -> tuple[str, str]:
+    """Store the tenders, and one to warm up with. Return a clerk's key and what the edited cell says."""
+    desk = Desk.open(folder)
+    file = desk.office().engine.read(TENDER).to_dict()
+    for number in range(TENDERS + 1):
+        desk.begin(with_values(file, {"kasus": f"tender {number}", "paket.nama": f"Contoh {number}"}), WHO)
+    with desk.office().store.writing() as kept:
+        person = kept.people.add("staf", WHO, "sandi contoh", frozenset({"pokja"}))
+        return kept.people.give_key(person, desk.now(), timedelta(hours=1)), value_at(file, CELL)
+
+
+@contextmanager
+def _serve_bare(folder: Path) -> Iterator[tuple[str, int]]:
+    with Popen([sys.executable, "-c", BARE_SERVER, folder], stdout=PIPE, text=True) as server:
+        assert server.stdout is not None
+        try:
+            yield server.stdout.readline().strip(), server.pid
+        finally:
+            server.terminate()
+
+
+def _time_server(process: int, request: Callable[[int], object], requests: int) -> Turn:
+    """Each turn goes on with the next packages."""
+    packages = cycle(range(1, TENDERS + 1))
+
+    def turn() -> float:
+        before = cpu_of(process)
+        for package in islice(packages, requests):
+            request(package)
+        return (cpu_of(process) - before) / requests
+
+    return turn
+
+
+def _read_memory(process: int) -> int:
+    return int(Path(f"/proc/{process}/statm").read_text().split()[1]) * getpagesize()
+
+
+@define
+class Clerk:
+    """A client of a running server. ``typed``: what the edited cell says, by package."""
+
+    address: str
+    key: str
+    typed: dict[int, str]
+
+    def type(self, package: int) -> None:
+        form = {"tempat": CELL, "dulu": self.typed[package], "nilai": self._change(package)}
+        assert "lembar" in self._send("POST", f"/paket/{package}/naskah/hps/isi", urlencode(form))
+
+    def patch(self, package: int) -> None:
+        self._send("PATCH", f"/api/kasus/{package}", json.dumps({CELL: self._change(package)}))
+
+    def write_row(self, package: int) -> None:
+        self._send("POST", "/", urlencode({"teks": package}))
+
+    def _change(self, package: int) -> str:
+        self.typed[package] = f"Contoh {time_ns()}"
+        return self.typed[package]
+
+    def _send(self, method: str, path: str, body: str) -> Any:
+        kind = "application/json" if method == "PATCH" else "application/x-www-form-urlencoded"
+        headers = {"Authorization": f"Bearer {self.key}", "Accept": "application/json", "Content-Type": kind}
+        with closing(HTTPConnection(self.address)) as connection:
+            connection.request(method, path, body, headers)
+            answer = connection.getresponse()
+            assert answer.status == HTTPStatus.OK, answer.read()
+            return json.load(answer)
+
+
+def _edit_one() -> Iterator[Measurement]:
     with TemporaryDirectory() as home:
         # An office for each kind of edit, so that none pays for what another left stale.
         drafts, issued, patched, renamed, contradicted = (Editor(Path(home, str(number))) for number in range(5))
