@@ -6,6 +6,7 @@ from collections import OrderedDict
 from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping
 from contextlib import suppress
 from datetime import date, datetime
+from functools import partial
 from operator import is_
 from threading import Lock
 from typing import TYPE_CHECKING, Any, Final, NamedTuple, TypeVar
@@ -14,10 +15,11 @@ from attrs import define, evolve, field
 
 from pbj_rules.engine.case.model import Case, written_value
 from pbj_rules.engine.model import Engine
+from pbj_rules.engine.result import Result
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.nodes import MAX_NODES
 from pbj_rules.inputs.places import steps_to
-from pbj_rules.runtime.tracking import Memo
+from pbj_rules.runtime.tracking import Memo, Recall
 
 if TYPE_CHECKING:
     from pbj_rules.documents.papers.draft_states import DraftInputs
@@ -33,7 +35,7 @@ _MOST_CHARACTERS: Final = 8_000_000  # of their files together, as memory grows 
 
 class _Step(NamedTuple):
     outline: object
-    rest: object
+    rest: tuple[object, list[str]]
     cases: tuple[Case, ...]
     outer: DraftInputs | None
     memo: Memo
@@ -48,7 +50,8 @@ class EditCache:
 
     size: int = field(default=0, init=False)  # characters of the file that it last read
     _calls: dict[Hashable, tuple[tuple[tuple[Any, ...], Any], ...]] = field(factory=dict, init=False)
-    _planned: dict[str, Mapping[str, Any]] = field(factory=dict, init=False)
+    _file: tuple[object, Case] | None = field(default=None, init=False)
+    _planned: dict[str, tuple[Case, Result, Case]] = field(factory=dict, init=False)
     _steps: dict[Hashable, _Step] = field(factory=dict, init=False)
     _parsed: Mapping[tuple[str, str], Any] = field(factory=dict, init=False)
     _answers: dict[Hashable, Any] = field(factory=dict, init=False)
@@ -73,14 +76,19 @@ class EditCache:
         self._calls[view, function] = (arguments, found), *calls[:1]
         return found
 
-    def share_papers(self, view: str, planned: Case) -> Case:
-        """Return a case whose unchanged papers are the last revision's objects, so that no step compares them again."""
-        last = self._planned.get(view, {})
-        isian = self._planned[view] = {
-            name: last[name] if name in last and _is_identical(last[name], one) else one
+    def plan(self, view: str, typed: Case, result: Result, plan: Callable[[Case, Result, Recall], Case]) -> Case:
+        """Return the planned case. Unchanged papers are the last revision's objects, so no step compares them again."""
+        last = self._planned.get(view)
+        if last is not None and last[0] is typed and last[1] is result:
+            return last[2]
+        planned, known = plan(typed, result, partial(self.recall, view)), last[2].isian if last else {}
+        isian = {
+            name: known[name] if name in known and _is_identical(known[name], one) else one
             for name, one in planned.isian.items()
         }
-        return evolve(planned, isian=isian)
+        planned = evolve(planned, isian=isian)
+        self._planned[view] = typed, result, planned
+        return planned
 
     def advance(self, step: Hashable, context: object, *cases: Case, outer: DraftInputs | None = None) -> Memo:
         """Return the results of a step that still hold for ``cases``. Its inputs are their papers and entries.
@@ -89,7 +97,7 @@ class EditCache:
         ``isian``, unless ``outer`` can tell which inputs that touches.
         """
         outline = context, [_count_papers(case) for case in cases]
-        rest = outer and id(outer.papers), [repr(evolve(case, isian={})) for case in cases]
+        rest = outer and id(outer.papers), [self._spell_rest(case) for case in cases]
         last, memo = self._steps.get(step), Memo(lasting=True)
         if last is not None and outline == last.outline:
             changed: Iterable[str] | None = ()
@@ -101,6 +109,14 @@ class EditCache:
         self._steps[step] = _Step(outline, rest, cases, outer, memo)
         return memo
 
+    def _spell_rest(self, case: Case) -> str:
+        """Spell all but ``isian``, unless another step already has."""
+        for step in list(self._steps.values()):
+            for known, spelled in zip(step.cases, step.rest[1], strict=True):
+                if known is case:
+                    return spelled
+        return repr(evolve(case, isian={}))
+
     def read(self, engine: Engine, file: Mapping[str, Any]) -> Case:
         """Return ``engine.read(file)`` without parsing again the papers that were there last time."""
         isian, parsed = file.get("isian"), self._parsed
@@ -108,15 +124,20 @@ class EditCache:
             return engine.read(file)
         try:
             keys = {name: (name, repr(one)) for name, one in isian.items()}
-            size = len(repr({**file, "isian": None})) + sum(len(name) + len(text) for name, text in keys.values())
+            rest = repr({**file, "isian": None})
+            size = len(rest) + sum(len(name) + len(text) for name, text in keys.values())
         except (RecursionError, TypeError, ValueError):  # no valid case; the engine says why
             return engine.read(file)
         self.size = size
         if size > MAX_NODES:  # the limit is on the whole file
             return engine.read(file)
+        spelled, last = (rest, list(keys.values())), self._file
+        if last is not None and last[0] == spelled:  # opening a paper takes three requests
+            return last[1]
         known = {name: parsed[key] for name, key in keys.items() if key in parsed}
         case = _read_rest(engine, file, known) or engine.read(file)
         doubted = {steps_to(doubt.partition(":")[0])[:2] for doubt in case.doubts}  # only parsing finds these again
+        self._file = spelled, case
         self._parsed = {
             key: case.isian[name]
             for name, key in keys.items()

@@ -118,12 +118,9 @@ class PreparedCase:
     @cached_property
     def case(self) -> Case:
         """The case with the days that its schedule gives."""
-        planned = self.office._plan(self.typed, self._evaluated, self._call)
-        return planned if self._cache is None else self._cache.share_papers(self._view, planned)
-
-    @property
-    def _call(self) -> Recall:
-        return call if self._cache is None else partial(self._cache.recall, self._view)
+        if self._cache is None:
+            return self.office.planned(self.typed, self._evaluated)
+        return self._cache.plan(self._view, self.typed, self._evaluated, self.office._plan)
 
     @property
     def findings(self) -> tuple[Pemeriksaan, ...]:
@@ -190,7 +187,8 @@ class PreparedCase:
         from pbj_rules.documents.papers.production import productions
 
         templates = self.office.templates
-        return productions(self._evaluated, templates.fields, frozenset(templates.files), self.case.isian, self._call)
+        recall: Recall = call if self._cache is None else partial(self._cache.recall, self._view)
+        return productions(self._evaluated, templates.fields, frozenset(templates.files), self.case.isian, recall)
 
     @cached_property
     def drafts(self) -> tuple[Rendered, ...]:

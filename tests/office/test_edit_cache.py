@@ -179,6 +179,15 @@ def test_a_package_keeps_its_schedule_and_papers_whatever_others_do():
     assert [one.cache_info().misses for one in shared] == [0, 0]
 
 
+def test_an_unchanged_file_is_not_read_or_planned_again():
+    file, cache = load(SAMPLES[1]), EditCache()
+    case = cache.read(OFFICE.engine, file)
+    assert cache.read(OFFICE.engine, load(SAMPLES[1])) is case
+    prepared = prepare(file, cache)
+    assert evolve(prepared).case is prepared.case
+    assert cache.read(OFFICE.engine, with_values(file, {"paket.nama": "Lain"})).paket["nama"] == "Lain"
+
+
 def test_no_shipped_template_decides_by_a_free_text():
     """So a draft's blanks and proposals stay the same when such a text is reworded."""
     fields = OFFICE.templates.fields

@@ -27,8 +27,8 @@ _OWN: Final = re.compile(r"(?:.*\.)?(?:nomor|kode)[^.]*|penyedia\..*|paket\.nama
 def proposals(sheet: Sheet, others: Iterable[StoredCase]) -> dict[str, tuple[str, ...]]:
     """What is proposed for each blank of a paper, by place; ``others``: its unit's packages, the latest first."""
     blanks = [one for one in sheet.form.values.values() if one.source == "kosong"]
-    days = _days(sheet.package.stored.file)
-    before = _written_before(others)
+    days = _days(sheet.package.stored.file) if any(one.kind == "tanggal" for one in blanks) else {}
+    before = _written_before(others) if any(one.kind in _KINDS for one in blanks) else {}
     texts = {one.place: before.get(strip_indexes(one.place), {}) for one in blanks if one.kind in _KINDS}
     found = texts | {one.place: days for one in blanks if one.kind == "tanggal"}
     profile = sheet.package.office.profile

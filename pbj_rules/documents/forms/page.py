@@ -82,9 +82,10 @@ class Page:
         return Markup("".join(made))
 
     def _part(self, name: str, data: bytes) -> str:
-        self._pictures = {identifier: target for identifier, (_, target) in self.package.related(name).items()}
+        related = self.package.related(name) if b"drawing" in data else {}
+        self._pictures = {identifier: target for identifier, (_, target) in related.items()}
         root = _parse(data)
-        self._numbering_pages = frozenset(root.iterfind(_NUMBERING_PAGES))
+        self._numbering_pages = frozenset(root.iterfind(_NUMBERING_PAGES) if b"fldChar" in data else ())
         self._listed = {paragraph for one in root.iter(w("numPr")) for paragraph in one.iterancestors(_PARAGRAPH)}
         # Pictures, page numbers and lists within a row depend on the rest of the file.
         dependent = (*root.iter(_DRAWING, w("fldChar")), *self._listed)

@@ -207,7 +207,8 @@ def _package(request: Request, package: Package, message: str = "", status: int 
     decisions = decided.decisions(package)
     told: dict[str, Any] = {"tanya": asked_now(package), "pesan": message, "keputusan": decisions}
     told["tinjauan"] = next(iter(signatures(package)), None)
-    told["catatan_terbuka"] = count_open(desk_of(request).history(package.id))
+    history = desk_of(request).history(package.id)
+    told["catatan_terbuka"] = count_open(history)
     told |= describe_ending(desk_of(request), package)
     told["metode"] = describe_method(package)
     told["hitam"] = screen_package(package)
@@ -219,7 +220,6 @@ def _package(request: Request, package: Package, message: str = "", status: int 
     more: dict[str, Any] = {"luar": progress.from_elsewhere(package), "pelengkap": list_addable(package)}
     more |= {"perbaikan": partial(remedy, package), "naskah_dengan": partial(places.paper_with, package)}
     more["sebut"] = partial(places.called, package)
-    history = desk_of(request).history(package.stored.id)
     more["tidak_dimuat"] = describe_omitted(history)
     return page(request, "paket.html", status, paket=package, terakhir=history[0], **told, **far, **more)
 
