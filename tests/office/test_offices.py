@@ -42,6 +42,27 @@ def says(office: Office) -> tuple[str, str]:
     return office.engine.evaluate(TWO_OFFERS).keputusan[-1].nilai, office.profile.kantor.tempat
 
 
+def test_files_are_opened_again_only_when_one_differs(offices: Offices, tmp_path: Path, monkeypatch: Any) -> None:
+    checks: list[str] = []
+    monkeypatch.setattr(Offices, "_read", lambda self, name: self._opened.setdefault(name, (None, Office()))[1])
+    monkeypatch.setattr("pbj_rules.office.model.require_readable", checks.append)
+    home = tmp_path / "andai"
+    offices["andai"]
+    for change in (
+        lambda: edit(home / "aturan" / "parameter.yaml", "nilai: 2", "nilai: 30"),
+        lambda: (home / "profil.yaml").chmod(0o400),
+        lambda: (home / "naskah" / "ba-tkdn.docx").unlink(),
+        lambda: (home / "wewenang.yaml").symlink_to(home / "hilang"),
+    ):
+        offices["andai"]
+        checks.clear()
+        offices["andai"]
+        assert not checks
+        change()
+        offices["andai"]
+        assert checks
+
+
 @pytest.mark.slow
 def test_an_office_is_what_its_files_are_when_a_request_begins(offices: Offices, tmp_path: Path) -> None:
     before = offices["andai"]

@@ -46,6 +46,15 @@ def test_two_people_change_other_places_at_once(desk: Desk, package: Package) ->
     ]
 
 
+def test_the_latest_change_of_a_place_is_found_among_others(desk: Desk, package: Package) -> None:
+    for values in ({PLACE: "Aula"}, {PLACE: "Balai", DAY: "2020-04-02"}, {"penyedia[2].nama": PLACE}):
+        desk.fill(package.id, BUDI, values)
+    with desk.office().store.reading() as kept:
+        assert set(kept.cases.find_changed_with(package.id, PLACE)) == {PLACE, DAY}
+        assert set(kept.cases.find_changed_with(package.id, "penyedia[2].nama")) == {"penyedia[2].nama"}
+        assert not kept.cases.find_changed_with(package.id, "penyedia[1].nama")  # as the package began
+
+
 def test_what_was_made_for_an_earlier_revision_changes_nothing(desk: Desk, package: Package) -> None:
     desk.answer(package.stored.id, BUDI, "jumlah_peserta", 5, seen=1)
     for change in (
