@@ -61,7 +61,7 @@ class Inventory:
         notes: What was left out or needs attention, in Indonesian.
         made: When the backup was made; None if an earlier release made it.
         series: After a restore, each series with its last number.
-        accounts: After a restore, a line for each account, with its roles and keys.
+        accounts: After a restore, a line for each account and for each of its keys.
     """
 
     store: str
@@ -211,7 +211,7 @@ def _describe_restored(
     made = datetime.fromisoformat(backup.label["waktu"]) if "waktu" in backup.label else None
     with backup.store.reading() as kept:
         series = SeriesBook(kept.connection, Roster.load(kept.connection)).list_series()
-        accounts = describe_accounts(kept, now)
+        accounts = tuple(describe_accounts(kept, now))
     return Inventory(store.name, _count(backup.store), files, tuple(notes), made, series, accounts)
 
 

@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from datetime import datetime
 from pathlib import Path
 from typing import Final
 
 from attrs import evolve
-from sqlalchemy import Connection, func, select
+from sqlalchemy import Connection
 
 from pbj_rules.errors import InputError, Problem, StoreUnavailableError, reason_of
 from pbj_rules.office.layout import UNFINISHED, is_office
@@ -20,9 +20,9 @@ from pbj_rules.office.store.copying import count_rows, require_empty
 from pbj_rules.office.store.events import commit_events, notify
 from pbj_rules.office.store.locks import lock_office
 from pbj_rules.office.store.number_doubts import find_last_restore
-from pbj_rules.office.store.tables import KEYS
 from pbj_rules.office.store.upgrading import upgrade
 from pbj_rules.runtime.files import open_scratch, publish_file
+from pbj_rules.values.formatting import tanggal_panjang
 
 __all__ = ["describe_accounts", "fill_store", "guard_folder", "is_filled"]
 
@@ -128,12 +128,13 @@ def _refuse_write(path: Path, error: OSError) -> InputError:
     return InputError.of(message, str(path), remedy=remedy, kode="berkas-tidak-dapat-ditulis")
 
 
-def describe_accounts(kept: Kept, now: datetime) -> tuple[str, ...]:
-    """Return a line for each account, with its roles and the keys that still work."""
-    valid = select(KEYS.c.orang, func.count()).where(KEYS.c.sampai > int(now.timestamp())).group_by(KEYS.c.orang)
-    keys: Mapping[int, int] = {row[0]: row[1] for row in kept.connection.execute(valid)}
-    return tuple(
-        f"{one.login} ({one.name}): {', '.join(sorted(one.roles)) or 'tanpa peran'}; "
-        f"{'aktif' if one.active else 'nonaktif'}; {keys.get(one.id, 0)} kunci atau sesi berlaku"
-        for one in kept.people.all()
-    )
+def describe_accounts(kept: Kept, now: datetime) -> Iterator[str]:
+    """Yield a line for each account, and under it one for each key that still works."""
+    for one in kept.people.all():
+        keys = kept.people.list_keys(now, one.id)
+        lasting = [key for key in keys if key.credential.jenis != "sesi"]
+        yield (
+            f"{one.login} ({one.name}): {', '.join(sorted(one.roles)) or 'tanpa peran'}; "
+            f"{'aktif' if one.active else 'nonaktif'}; {len(lasting)} kunci, {len(keys) - len(lasting)} sesi"
+        )
+        yield from (f"  {key.credential}, berlaku sampai {tanggal_panjang(key.until.date())}" for key in lasting)

@@ -41,7 +41,7 @@ def stream_archive(session: Session, number: int | str) -> Iterator[bytes]:
     rounds, files = _load_rounds(session, package)
     round_of = {copy.paper.kode: copy.ended_round or len(rounds) for copy in copies}
     names, digests = {}, {}
-    unread: dict[str, Callable[[], bytes]] = {}
+    unread: dict[str, Callable[[], memoryview]] = {}
     for position, copy in enumerate(copies, 1):
         own = rounds[(copy.ended_round or len(rounds)) - 1]
         names[copy.paper.kode] = f"{position:02}-{copy.paper.name}"
@@ -79,9 +79,9 @@ def _load_rounds(session: Session, package: Package) -> tuple[list[dict[str, Any
     return [{**one, "naskah": {}, "lampiran": {}} for one in rounds], files
 
 
-def _read_content(session: Session, number: int | str, attachment: Attachment) -> bytes:
+def _read_content(session: Session, number: int | str, attachment: Attachment) -> memoryview:
     with session.office().store.reading() as kept:  # one transaction a file, and none while a slow client reads
-        content = kept.attachments.read(int(number), attachment.id)
+        content = kept.attachments.load(int(number), attachment)
     if content is None:
         raise StaleError
     return content

@@ -112,9 +112,14 @@ class Attachments:
 
     def read(self, number: int | str, attachment: int) -> tuple[Attachment, bytes]:
         """Return an attachment and its content. Raises InputError."""
+        found, content = self.load(number, attachment)
+        return found, bytes(content)
+
+    def load(self, number: int | str, attachment: int) -> tuple[Attachment, memoryview]:
+        """Return `read` without a copy, for a server."""
         found = self._get(number, attachment)
         with self.session.open_access() as access:
-            content = access.kept.attachments.read(int(number), attachment)
+            content = access.kept.attachments.load(int(number), found)
         if content is None:
             raise _describe_unknown()
         return found, content

@@ -31,7 +31,7 @@ __all__ = ["INDEX", "bundle", "index_page", "load_page", "stream_bundle", "write
 INDEX: Final = "indeks.html"
 _KINDS_OF_FILE: Final = {".docx": "Word", ".pdf": "PDF"}
 _TEXT: Final = (".html", ".json", ".yaml", ".txt", "")  # all else is compressed already
-_CHUNK: Final = 2**20
+_CHUNK: Final = 2**19
 
 
 @frozen
@@ -114,7 +114,7 @@ def bundle(files: Mapping[str, bytes]) -> bytes:
     return b"".join(stream_bundle(files))
 
 
-def stream_bundle(files: Mapping[str, bytes | Callable[[], bytes]]) -> Iterator[bytes]:
+def stream_bundle(files: Mapping[str, bytes | Callable[[], memoryview]]) -> Iterator[bytes]:
     """Yield `bundle` in chunks. A file that is given as a function is read in its turn, and then let go."""
     from zipfile import ZIP_DEFLATED, ZIP_STORED, ZipFile, ZipInfo
 
@@ -157,7 +157,7 @@ class _Output:
     def drain(self) -> Iterator[bytes]:
         writes, self._writes = self._writes, {}
         for data in writes.values():
-            yield from (data[start : start + _CHUNK] for start in range(0, len(data), _CHUNK))
+            yield from (bytes(data[start : start + _CHUNK]) for start in range(0, len(data), _CHUNK))
 
 
 def _validate_names(names: Iterable[str]) -> None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from mmap import mmap
 from typing import Any, Final
 
 from attrs import asdict, frozen
@@ -20,7 +21,7 @@ from sqlalchemy import (
     select,
 )
 
-from pbj_rules.office.store.copying import read_blob
+from pbj_rules.office.store.copying import read_blob, stream_blob
 from pbj_rules.office.store.rounds import RoundBook
 from pbj_rules.office.store.tables import CASES, TABLES
 
@@ -99,6 +100,13 @@ class AttachmentRecords:
         """Return the content, or None if it was removed."""
         of = ATTACHMENTS.c
         return read_blob(self.connection, of.isi, of.kasus == case, of.id == attachment)
+
+    def load(self, case: int, attachment: Attachment) -> memoryview | None:
+        """Return `read` in memory that goes back to the system afterwards; the heap would keep it for each thread."""
+        of, buffer = ATTACHMENTS.c, mmap(-1, attachment.ukuran + 1)
+        for piece in stream_blob(self.connection, of.isi, of.kasus == case, of.id == attachment.id):
+            buffer.write(piece)
+        return memoryview(buffer)[: buffer.tell()] if buffer.tell() else None
 
     def read_picture(self, case_name: str, name: str) -> bytes | None:
         """Return a free, open attachment. Others may be secret to someone who can read the paper."""

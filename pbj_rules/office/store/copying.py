@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
+import sqlite3
 from collections.abc import Iterable, Iterator, Sequence
 from hashlib import sha256
-from io import BytesIO
-from itertools import chain
+from itertools import chain, count
 from typing import Any, Final
 
 from sqlalchemy import (
@@ -23,17 +23,18 @@ from sqlalchemy import (
     select,
     sql,
 )
+from sqlalchemy.exc import DBAPIError
 
 from pbj_rules.errors import InputError
 from pbj_rules.office.store.faults import saying
 from pbj_rules.office.store.tables import LAYOUT, TABLES
 from pbj_rules.runtime.deprecation import forward_old_names
 
-__all__ = ["advance_sequence", "copy_tables", "count_rows", "read_blob", "require_empty", "sum_rows"]
+__all__ = ["advance_sequence", "copy_tables", "count_rows", "read_blob", "require_empty", "stream_blob", "sum_rows"]
 __getattr__ = forward_old_names(__name__)
 
 _BATCH: Final = 100  # rows; those that hold a file go one at a time
-_PIECE: Final = 2 * 2**20  # bytes
+_PIECE: Final = 2**20  # bytes
 
 
 def count_rows(connection: Connection) -> dict[str, int]:
@@ -48,15 +49,30 @@ def require_empty(target: Connection) -> None:
         raise InputError.of(message, remedy=remedy, kode="simpanan-sudah-berisi")
 
 
+def stream_blob(connection: Connection, column: Column[bytes], *row: ColumnElement[bool]) -> Iterator[bytes]:
+    """Yield a large value in pieces; none without it. PostgreSQL's driver would hold a whole one five times over."""
+    if connection.dialect.name == "postgresql":
+        for start in count(1, _PIECE):
+            piece = connection.scalar(select(func.substr(column, start, _PIECE)).where(*row))
+            if piece is not None:
+                yield piece
+            if piece is None or len(piece) < _PIECE:
+                return
+    rowid = connection.scalar(select(sql.column("rowid")).select_from(column.table).where(column.is_not(None), *row))
+    if rowid is not None:
+        database: Any = connection.connection.driver_connection
+        try:
+            with database.blobopen(column.table.name, column.name, rowid, readonly=True) as blob:
+                yield blob.read(_PIECE)
+                yield from iter(lambda: blob.read(_PIECE), b"")
+        except sqlite3.Error as error:
+            raise DBAPIError(None, None, error) from error
+
+
 def read_blob(connection: Connection, column: Column[bytes], *row: ColumnElement[bool]) -> bytes | None:
-    """Return a large value, or None without it. PostgreSQL's driver would hold a whole one five times over."""
-    if connection.dialect.name != "postgresql":
-        return connection.scalar(select(column).where(*row))
-    content = BytesIO()
-    while (piece := connection.scalar(select(func.substr(column, content.tell() + 1, _PIECE)).where(*row))) is not None:
-        if content.write(piece) < _PIECE:
-            return content.getvalue()
-    return None
+    """Return a large value, or None without it."""
+    pieces = list(stream_blob(connection, column, *row))
+    return b"".join(pieces) if pieces else None
 
 
 def copy_tables(source: Connection, target: Connection) -> None:

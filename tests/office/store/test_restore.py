@@ -126,7 +126,12 @@ def test_restore_states_what_it_brings_back_and_is_logged_and_private(office, ca
     os.utime("b", (0, 0))
     assert main(["restore", "b", "--kantor", "baru"]) == 0
     printed = capsys.readouterr().out
-    for line in (f"{made:%Y-%m-%dT%H:%M}", "2020, Kantor, bapp: 1", "sari (Sari): ppk; aktif; 1 kunci", "terulang"):
+    for line in (
+        f"{made:%Y-%m-%dT%H:%M}",
+        "2020, Kantor, bapp: 1",
+        "sari (Sari): ppk; aktif; 1 kunci",
+        "berlaku sampai",
+    ):
         assert line in printed
     assert list_events(office.store)[-1] == ("cadangan", "Ani")
     assert list_events(Office.open("baru").store)[-1][1].endswith("(pbj restore)")

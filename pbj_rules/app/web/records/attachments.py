@@ -29,6 +29,7 @@ from pbj_rules.errors import Problem, Refusal
 __all__ = ["ROUTES"]
 
 ROUTES: Final = APIRouter()
+_CHUNK: Final = 2**19
 _LIST: Final = describe_object(
     lampiran=describe_array(refer_to("lampiran")),
     belum_ada=describe_list("dokumen", "judul", "kode", "catatan", wajib=FLAG),
@@ -70,8 +71,11 @@ def add_attachment(
 @ROUTES.get("/api/kasus/{kasus}/lampiran/{lampiran}", **describe_download(*MEDIA_TYPES.values()))
 def download_attachment(request: Request, _: Asking, kasus: int, lampiran: int) -> Response:
     """Download an attachment."""
-    found, content = desk_of(request).attachments.read(kasus, lampiran)
-    return send_download(found.nama, content, found.jenis)
+    found, content = desk_of(request).attachments.load(kasus, lampiran)
+    chunks = (bytes(content[start : start + _CHUNK]) for start in range(0, len(content), _CHUNK))
+    answer = send_download(found.nama, chunks, found.jenis)
+    answer.headers["Content-Length"] = str(len(content))
+    return answer
 
 
 @ROUTES.delete("/api/kasus/{kasus}/lampiran/{lampiran}", responses=gives(_LIST) | WRITING)
