@@ -17,8 +17,9 @@ from pbj_rules.runtime.credentials import redact
 
 __all__ = ["RequestLog", "build_log_config", "format_lines"]
 
-_ACCESS: Final = logging.getLogger("pbj_rules.akses")
-_LOGINS: Final = logging.getLogger("pbj_rules.masuk")
+# Not under `pbj_rules`, which promises to name nobody.
+_ACCESS: Final = logging.getLogger("pbj_server.akses")
+_LOGINS: Final = logging.getLogger("pbj_server.masuk")
 _SECRET: Final = re.compile(r"((?:kunci|sandi|pbj_\d*)(?:=|%3D)|Bearer(?: |%20))\S+", re.IGNORECASE)
 
 
@@ -44,8 +45,8 @@ def build_log_config(*, access: bool) -> dict[str, Any]:
         "loggers": {
             "uvicorn": own,
             "pbj_rules": own,
-            _LOGINS.name: {"level": "INFO"},
-            _ACCESS.name: {"level": "INFO" if access else "WARNING"},
+            _LOGINS.name: own | {"level": "INFO"},
+            _ACCESS.name: own | {"level": "INFO" if access else "WARNING"},
         },
     }
 
