@@ -17,7 +17,7 @@ from pbj_rules.documents.papers.paper_numbers import PaperNumbers
 from pbj_rules.documents.papers.rendering import Ready, Rendered
 from pbj_rules.office.prepared import PreparedCase
 from pbj_rules.office.store import Kept, Numbering
-from pbj_rules.office.store.number_doubts import describe_doubts
+from pbj_rules.office.store.number_doubts import describe_doubts, find_last_restore
 from pbj_rules.office.store.numbers import parse_running
 from pbj_rules.office.store.series import find_next, has_printed, select_printed
 from pbj_rules.office.store.tables import CASES
@@ -75,7 +75,7 @@ class NumberForecast:
         elif "nomor" in draft.compiled.variables and has_running_number(profile, letter.paper, letter.office):
             # The register's own next number is no jump, unless it takes back a corrected one.
             is_doubtful = letter.corrects or self._roster.list_guesses(self._roster.add(letter.office), profile)
-            running = self._find_next(letter) if is_doubtful else None
+            running = self._find_next(letter) if is_doubtful or find_last_restore(self.kept.connection) else None
         if running is None:
             return ""
         return describe_doubts(self.kept.connection, profile, letter, year, running, typed=isinstance(number, str))

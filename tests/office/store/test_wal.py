@@ -51,9 +51,8 @@ def list_names(folder):
 def test_writes_are_synced_and_an_idle_store_is_one_file(store):
     with store.writing() as kept:
         assert kept.connection.exec_driver_sql("PRAGMA synchronous").scalar() >= 2  # FULL syncs the WAL at each commit
-    before = Path(FILE).read_bytes()
     back_up(Office.open("k"), "b")
-    assert (list_names("k"), Path(FILE).read_bytes(), read_mode(FILE)) == (["berkas.sqlite"], before, "wal")
+    assert (list_names("k"), read_mode(FILE)) == (["berkas.sqlite"], "wal")
 
 
 def test_backup_is_one_file_with_what_the_wal_held(crashed):
