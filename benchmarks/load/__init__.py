@@ -26,6 +26,7 @@ SECONDS: Final = 28  # of one run; the whole part takes about nine times as long
 LIMIT: Final = 0.3  # seconds, at the 95th percentile
 _BUSY_CLERKS: Final = 20
 _MOST_CLERKS: Final = 400
+_WARM_UPS: Final = 4
 _STEPS: Final = 4
 _FAULTS: Final = ("lost", "repeated or skipped numbers", "failed requests")
 
@@ -109,7 +110,13 @@ def _measure(seconds: int) -> _Figures:
 
 def _saturate(trial: Trial, server: Server, cluster: Cluster, seconds: int, found: _Figures, name: str) -> float:
     """Return the requests per second."""
-    found.add_failures(trial.run(server, _BUSY_CLERKS, max(seconds / 3, 6), WITHOUT_PDF), trial.broken)  # warms up
+    for _ in range(_WARM_UPS):  # a worker loads its rules and templates at its first requests
+        answers = trial.run(server, _BUSY_CLERKS, max(seconds / 3, 6), WITHOUT_PDF)
+        found.add_failures(answers, trial.broken)
+        if len(answers) >= 3 * _BUSY_CLERKS:
+            break
+    else:
+        raise SystemExit("the server hardly answers; is this machine busy?")
     sleep(1)  # for the requests that wrk left behind
     busy, database, length = server.read_busy(), cluster.read_cpu(), round(seconds * 2 / 3)
     answers = trial.run(server, _BUSY_CLERKS, length, WITHOUT_PDF)

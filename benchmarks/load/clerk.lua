@@ -45,7 +45,7 @@ function request()
     return wrk.format("POST", paper .. "/isi", headers, form)
   elseif kind == "create" then
     headers["Content-Type"] = "application/json"
-    return wrk.format("POST", "/api/kasus", headers, (me.purchase:gsub("@NAME@", text)))
+    return wrk.format("POST", "/api/kasus?alasan_wakil=uji&atas_nama=" .. me.actors, headers, (me.purchase:gsub("@NAME@", text)))
   elseif kind == "issue" then
     return wrk.format("POST", "/api/kasus/" .. created .. "/naskah/hps/terbit", headers, "")
   end

@@ -24,6 +24,8 @@ MIX: Final = (*WITHOUT_PDF * 2, "pdf")  # ten minutes of one clerk
 _PLACES: Final = ("isian.hps.sumber_data[1].uraian", "isian.hps.rincian[1].uraian")
 _PURCHASE: Final = "pembelian-langsung/pembelian-lengkap-kuitansi.yaml"
 _TENDER: Final = "proses-utama/tender-yang-diketik.yaml"
+# A sample holds the values of all of them.
+_ACTORS: Final = ("pa-kpa", "pokja", "pejabat-pengadaan", "kepala-ukpbj", "pjphp-pphp")
 _ACCOUNTS: Final = 4
 
 
@@ -64,7 +66,7 @@ class Trial:
 
     def add_packages(self, clerks: int) -> None:
         """Have a package for each of so many clerks, every fifth a tender."""
-        desk = self.desk.as_account("pegawai0").acting_for(["pa-kpa", "pokja", "pejabat-pengadaan"], "uji beban")
+        desk = self.desk.as_account("pegawai0").acting_for(_ACTORS, "uji beban")
         files = self._read_sample(_PURCHASE), self._read_sample(_TENDER)
         for number in range(len(self.packages), clerks):
             self.packages.append(desk.begin({**files[number % 5 == 4], "kasus": f"paket {number}"}, "").id)
@@ -141,6 +143,7 @@ class Trial:
             start -= steps[start] == "issue"
             texts = {"key": self.keys[number % _ACCOUNTS], "name": f"R{self.runs}-{number}", "place": place}
             texts |= {"typed": value_at(self.desk.package(package).stored.file, place) or "", "purchase": purchase}
+            texts["actors"] = ",".join(_ACTORS)
             own = ", ".join(f'"{one}"' for one in (*steps[start:], *steps[:start]))
             fields = "".join(f"{name} = [==[{text}]==], " for name, text in texts.items())
             text = f"return {{ {fields}package = {package}, pause = {pause}, steps = {{ {own} }} }}"
