@@ -67,6 +67,8 @@ def flatten_merge_patch(target: Mapping[str, Any], patch: Mapping[str, Any], par
         if steps_to(str(name)) != (name,):
             message, expected = "kunci ini tidak dikenal", 'objek bersarang, mis. `{"paket": {"lokasi": "Paringin"}}`'
             raise InputError.of(message, path=place[:200], expected=expected, kode="kunci-tidak-dikenal")
+        if value == [] and isinstance(old, Mapping):  # PHP's `{}`, which changes nothing
+            continue
         if isinstance(value, Mapping) and isinstance(old, Mapping):
             values |= flatten_merge_patch(old, value, f"{place}.")
         else:
@@ -204,7 +206,7 @@ def _put(file: dict[str, Any], place: str, value: Any, shortened: list[list[Any]
     """Set one value, or return why it has no place. A list that is to lose a row is added to ``shortened``."""
     steps = steps_to(place)
     if not steps:
-        expected = "tempat seperti `isian.hps.nomor` atau `penyedia[2].npwp`"
+        expected = "tempat seperti `isian.hps.nomor` atau `penyedia[2].npwp`, dihitung dari 1"
         return Problem(f"`{place:.80}` bukan tempat dalam berkas kasus", expected=expected, kode="kunci-tidak-dikenal")
     holder: Any = {"": file}
     key: str | int = ""
@@ -212,6 +214,7 @@ def _put(file: dict[str, Any], place: str, value: Any, shortened: list[list[Any]
         rows = holder.get(key) if isinstance(holder, dict) else None
         if isinstance(step, str) and isinstance(rows, list) and len(rows) > 1:
             message, expected = f"`{key}` ada {len(rows)}", f"yang dimaksud, mis. `{key}[1].{step}`"
+            expected = f"nomor dalam kurung siku, dihitung dari 1: `{key}[1]`" if step.isdecimal() else expected
             return Problem(message, path=place, expected=expected, kode="kunci-tidak-dikenal")
         holder, key = _entered(holder, key, step), step
         if holder is None:

@@ -59,7 +59,8 @@ async def parse_body(request: Request, shape: Shape) -> Any:
         text = (await request.body()).decode("utf-8-sig")
     except UnicodeDecodeError:
         raise InputError.of("kiriman ini bukan UTF-8", expected="JSON", kode="bukan-utf-8") from None
-    return parse_shape(shape, read_text(text, None, is_json=True), None)
+    is_empty = text.strip() == "[]"  # PHP's `{}`; every body is an object
+    return parse_shape(shape, read_text("{}" if is_empty else text, None, is_json=True), None)
 
 
 def sent(shape: Shape) -> Any:

@@ -129,7 +129,12 @@ class _Search:
                 for symbol in open_here:
                     self.askers.setdefault(symbol, {})[before] = asked
                 self.note_read_again(walk, asked)
-                answered = dict(guesses.walk_answers(self.walks, walk, asked, open_here))
+                answered = {
+                    values: on
+                    for values, on in guesses.walk_answers(self.walks, walk, asked, open_here)
+                    # Else the value overruled a stated fact, and the walk no longer comes here.
+                    if [one.decision for one in on.asked[number : number + 1]] == [asked.decision]
+                }
                 self.note_deciding(open_here, {values: on.asked[number].nilai for values, on in answered.items()})
                 waiting.extend((on, number + 1, before) for on in answered.values())
             else:

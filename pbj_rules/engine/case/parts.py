@@ -26,6 +26,7 @@ __all__ = [
     "OFFICIAL",
     "PACKAGE",
     "PACKAGE_CHOICES",
+    "REASON",
     "SCORE",
     "Given",
     "kinds_of",
@@ -58,6 +59,18 @@ class Given(Record):
 
     def absent(self) -> dict[str, Any]:
         return {}
+
+
+@frozen
+class _Reason(Text):
+    """A text that says yes by being there. An unticked checkbox says no, so it is absent."""
+
+    def read(self, node: Node, place: Place) -> Any:
+        is_no = str(node.value).strip().lower() in ("0", "off", "false", "no", "tidak")
+        return None if is_no else super().read(node, place)
+
+
+REASON: Final = _Reason(longest=LINE.longest)
 
 
 def _line(title: str) -> Field:
@@ -130,7 +143,7 @@ BID: Final = Given(
         "nilai_harga": Field(SCORE, False, "nilai harga"),
         "nilai_akhir": Field(SCORE, False, "nilai akhir"),
         "peringkat": Field(Integer(1, 1000), False, "peringkat"),
-        "gugur": _line("alasan gugur"),
+        "gugur": Field(REASON, False, "alasan gugur"),
         "tahap_gugur": Field(_STAGES, False, "tahap gugur"),
     }
 )

@@ -12,11 +12,11 @@ from attrs import evolve, field
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.case.parts import (
     BIDDER,
-    LINE,
     MEMBER,
     OFFICIAL,
     PACKAGE,
     PACKAGE_CHOICES,
+    REASON,
     Given,
     largest,
     shape_of,
@@ -219,7 +219,7 @@ def _answers_to(fact: Fact) -> Shape:
 
 
 def _declare_reasons(regulation: Regulation) -> dict[str, Field]:
-    return dict.fromkeys(regulation.pemeriksaan, Field(LINE, False))
+    return dict.fromkeys(regulation.pemeriksaan, Field(REASON, False))
 
 
 def _settings(regulation: Regulation) -> Shape:

@@ -101,9 +101,10 @@ class Step:
         self._plans: dict[tuple[str, ...], _Plan] = {}
         self.decision = program.decision_at.get(stage)
         symbols = dict.fromkeys(symbol for rule in self._rules for symbol in rule.names)
-        self.asked = tuple(one.name for one in symbols if one.source is Source.ANSWER)
-        self.constants = tuple(one.name for one in symbols if one.source is not Source.ANSWER)
         self._derived = list_derived(symbols, program.regulation.fakta)
+        unstated = _list_never_stated(self._derived)
+        self.asked = tuple(one.name for one in symbols if one.source is Source.ANSWER and one.name not in unstated)
+        self.constants = tuple(one.name for one in symbols if one.source is not Source.ANSWER)
         self.collections = tuple(dict.fromkeys(one.collection for fact in self._derived for one in fact.lookups))
         answers = program.regulation.list_answers(self.decision) if self.decision is not None else ()
         self.counted = answers if any(one.name in program.shared for one in answers) else ()
@@ -203,6 +204,16 @@ class Step:
         lazy, get_asked = self.decision.tanya_bila_perlu, self._program.regulation.get_asked
         missing = list_unknown(one for one in self.decision.fakta if get_asked(one.name).id not in lazy)
         return tuple(dict.fromkeys(get_asked(one.name).symbol for one in missing or list_unknown(self.decision.fakta)))
+
+
+def _list_never_stated(derived: Sequence[Fact]) -> set[str]:
+    """Return the facts that rest on an answer. Stating one would skip a visit in the list of that answer."""
+    names, found = {fact.id for fact in derived if not fact.lookups}, set[str]()
+    for fact in (one for one in derived if not one.lookups):
+        answers = (one.name for one in fact.needed_to_derive if one.source is Source.ANSWER)
+        if any(name in found or name not in names for name in answers):
+            found.add(fact.id)
+    return found
 
 
 def _is_answer(symbol: Symbol, value: Any) -> bool:

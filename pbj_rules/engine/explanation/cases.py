@@ -61,7 +61,7 @@ class CaseTeller:
         lead = f"{fact.judul}: {say_value(values[name])}"
         if values[name] and not fact.lookups:
             return f"{lead}, karena {_reason(fact.condition, values)}"
-        return f"{lead}, karena {'' if values[name] else 'tidak benar bahwa '}{say(fact.condition, values)}"
+        return f"{lead}, karena syaratnya {'' if values[name] else 'tidak '}terpenuhi: {say(fact.condition, values)}"
 
     def list_derivations(self, decision: Keputusan) -> list[str]:
         """Return the facts that were inferred for a decision, each after those that it rests on."""

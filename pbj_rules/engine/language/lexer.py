@@ -57,6 +57,9 @@ def tokens_of(text: str, *, of_check: bool = False) -> tuple[Token, ...]:
     position = 0
     while position < len(text):
         found = pattern.match(text, position)
+        if found is None and text[position] == "." and text[position - 1 : position].isdigit():
+            remedy = "tulis bilangan tanpa titik dan tanpa Rp, mis. 2500000000"
+            raise ConditionError("bilangan ini memuat titik", position + 1, remedy=remedy)
         if found is None:
             raise ConditionError(
                 f"tanda `{text[position]}` tidak dikenal",

@@ -18,3 +18,22 @@ def test_patch_takes_host_values_and_questions_a_volume(program):
     assert (state["kasus"]["tanggal"], state["kasus"]["paket"]) == ("2020-04-01", {"tahun_jamak": False})
     for warnings in (state["peringatan"], state["hasil"]["peringatan"]):
         assert "dibaca 40000, tetapi mungkin maksudnya 40" in warnings[-1]
+
+
+@pytest.mark.parametrize(("sent", "kept"), [(0, None), ("off", None), (False, None), ("Tidak sesuai", "Tidak sesuai")])
+def test_an_unticked_box_is_no_reason(engine, sent, kept):
+    bidder = {"nama": "CV Contoh", "penawaran": {"harga": 5, "gugur": sent}}
+    file = {"kasus": "a", "sop": "tender-seleksi", "tanggal": "2020-04-01", "penyedia": [bidder]}
+    case = engine.read(file | {"alasan": {"hps-melebihi-pagu": sent}})
+    assert (case.penyedia[0]["penawaran"].get("gugur"), case.alasan.get("hps-melebihi-pagu")) == (kept, kept)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("body", ['{"paket": []}', "[]"])
+def test_phps_empty_array_merges_nothing(program, body):
+    case = {"kasus": "a", "sop": "tender-seleksi", "tanggal": "2020-04-01", "paket": {"lokasi": "X"}}
+    number = program.post("/api/kasus", json=case).json()["id"]
+    answer = program.patch(
+        f"/api/kasus/{number}", content=body, headers={"Content-Type": "application/merge-patch+json"}
+    )
+    assert answer.json()["kasus"]["paket"] == {"lokasi": "X"}

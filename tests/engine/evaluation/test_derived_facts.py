@@ -287,7 +287,11 @@ def test_an_engine_with_derived_facts_can_be_pickled(own):
     ("command", "status", "words"),
     [
         (["explain", "kontrak.json"], 0, "∴ Paket besar: ya, karena pagu"),
-        (["why-not", "kontrak.json", "risiko=bebas"], 0, "∴ Paket besar: tidak, karena tidak benar bahwa pagu"),
+        (
+            ["why-not", "kontrak.json", "risiko=bebas"],
+            0,
+            "∴ Paket besar: tidak, karena syaratnya tidak terpenuhi: pagu",
+        ),
         (["missing", "laporan.json"], 0, "dipakai untuk menyimpulkan `mendesak`"),
         (["missing", "risiko.json"], 0, "isi `fakta.dilalui`"),
         (["run", "laporan.json"], 0, "sisa_hari"),
@@ -349,3 +353,25 @@ def test_a_triggered_paper_and_a_check_read_derived_facts(folder):
     (paper,) = urgent.render(only=["nota"])
     assert docx.Document(io.BytesIO(paper.content)).paragraphs[0].text == "Sisa 3 hari, mendesak"
     assert ["mendesak" in {one.id for one in case.result.pemeriksaan} for case in (urgent, calm)] == [True, False]
+
+
+def test_a_fact_that_rests_on_an_answer_cannot_be_stated(own):
+    case = make_case("laporan-pemilihan", 10**11, mendesak=True)
+    assert [one.fakta for one in own.questions(case)] == ["sisa_hari"]
+
+
+def test_missing_copes_with_a_stated_fact_that_its_input_may_overrule(tmp_path):
+    first = decide("1", "ukuran", "2", besar="besar = ya", kecil="besar = tidak")
+    first["keputusan"][0]["cabang"][1]["lanjut"] = "9"
+    facts = [ask("paket.pagu", "rupiah"), derive("besar", "paket.pagu > 100")]
+    engine = Engine.with_regulations(write_regulation(tmp_path, facts, first, judge("2", "b", "9", "paket.pagu > 5")))
+    case = {"kasus": "a", "sop": "uji", "tanggal": "2020-04-01", "fakta": {"besar": True}}
+    assert [one.fakta.id for one in missing(engine, case).kurang] == ["paket.pagu"]
+
+
+@pytest.mark.slow
+def test_check_refuses_a_new_row_with_a_national_label(tmp_path, capsys):
+    assert main(["init", str(tmp_path / "k")]) == 0
+    write_rules(tmp_path / "k/aturan", t={"sop": "tender-seleksi", "baris": [{"label": "10b", "kegiatan": "Menilai"}]})
+    assert main(["check", "--kantor", str(tmp_path / "k")]) == 2
+    assert "label `10b` sudah dipakai hukum nasional" in capsys.readouterr().err
