@@ -67,8 +67,7 @@ class Server:
 
     def list_workers(self) -> list[int]:
         """Return the supervisor's workers, or the one process that serves."""
-        spawned = [one for one in list_children(self.pid) if b"spawn_main" in Path(f"/proc/{one}/cmdline").read_bytes()]
-        return spawned or [self.pid]
+        return list_spawned(self.pid) or [self.pid]
 
     def read_busy(self) -> float:
         """Return CPU seconds as part `batch` counts them: the supervisor's and the mean worker's."""
@@ -109,6 +108,16 @@ def run_server(office: Path, cluster: Cluster, workers: int) -> Iterator[Server]
 
 def list_children(pid: int) -> list[int]:
     return [int(one) for one in Path(f"/proc/{pid}/task/{pid}/children").read_text().split()]
+
+
+def list_spawned(pid: int) -> list[int]:
+    """Return a supervisor's living workers."""
+    found = []
+    for child in list_children(pid):
+        with suppress(FileNotFoundError, ProcessLookupError):
+            if b"spawn_main" in Path(f"/proc/{child}/cmdline").read_bytes():
+                found.append(child)
+    return found
 
 
 def read_cpu(pid: int, *, with_ended: bool = False) -> float:

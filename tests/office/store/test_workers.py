@@ -6,22 +6,17 @@ import signal
 import subprocess
 import sys
 from contextlib import suppress
-from pathlib import Path
 
 import httpx2
 import pytest
 
+from benchmarks.load.servers import list_spawned
 from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from tests.office.store.test_shared import PATTERN, poll
 from tests.trials import subset
 
 PBJ = "from pbj_rules.cli.main import main; raise SystemExit(main())"
-
-
-def list_workers(server):
-    children = Path(f"/proc/{server.pid}/task/{server.pid}/children").read_text().split()
-    return {int(one) for one in children if b"spawn_main" in Path(f"/proc/{one}/cmdline").read_bytes()}
 
 
 def test_sqlite_is_refused_with_a_remedy(tmp_path, capsys):
@@ -43,11 +38,11 @@ def test_workers_share_the_key_and_edits_are_replaced_and_stop(ending, address, 
             origin, key = re.fullmatch(r"(http://127\.0\.0\.1:\d+)/\?kunci=(\S+)\n", server.stdout.readline()).groups()
             sent = {"url": f"{origin}/api/kantor", "headers": {"Authorization": f"Bearer {key}"}, "timeout": 60}
             httpx2.get(**sent).raise_for_status()
-            one, other = poll(lambda: len(found := list_workers(server)) == 2 and found)
+            one, other = poll(lambda: len(found := set(list_spawned(server.pid))) == 2 and found)
             httpx2.patch(**sent, json=PATTERN).raise_for_status()
             os.kill(one, signal.SIGKILL)
             assert "000.3/" in httpx2.get(**sent).text
-            poll(lambda: len(list_workers(server) - {one}) == 2)
+            poll(lambda: len(set(list_spawned(server.pid)) - {one}) == 2)
             os.kill(other, signal.SIGSTOP)
             assert "000.3/" in httpx2.get(**sent).text  # from the replacement
             with suppress(ProcessLookupError):  # the supervisor may have given up on it
