@@ -81,7 +81,7 @@ class _Figures:
     failed: int = 0
 
     def add_failures(self, answers: Sequence[Answer], broken: int, allowed: Sequence[str] = ()) -> None:
-        failed = [f"{one.kind} {one.outcome}" for one in answers if one.outcome not in ("ok", *allowed)]
+        failed = [f"{one.kind} {one.outcome}" for one in answers if one.outcome not in ("ok", "late", *allowed)]
         if failed or broken:
             print(f"failed: {', '.join(sorted(set(failed)))}; {broken} broken connections", flush=True)
         self.failed += len(failed) + broken

@@ -14,7 +14,7 @@ function setup(thread)
   threads = threads + 1
 end
 
-local me, log, began, sent, pause, text, created
+local me, log, began, sent, pause, text, created, has_saved
 local at, serial = 1, 0
 
 function init(args)
@@ -56,9 +56,11 @@ function response(status, _, body)
   local kind, outcome, said, took = me.steps[at], status < 300 and "ok" or tostring(status), "-", now() - sent
   if outcome == "ok" and kind == "save" then
     if body:find('^{"lembar"') then
-      me.typed, said = text, text
+      me.typed, said, has_saved = text, text, true
     else -- right only if an unanswered save was stored after all
-      outcome, me.typed = body:find('"kini"') and "overtaken" or "refused", body:match('"kini":"(.-)"') or me.typed
+      local stored = body:match('"kini":"(.-)"')
+      outcome = not stored and "refused" or has_saved and "overtaken" or "late" -- late: by the run before
+      me.typed = stored or me.typed
     end
   elseif outcome == "ok" and kind == "create" then
     created = body:match('^{"id":"?(%d+)')
