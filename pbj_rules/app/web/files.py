@@ -51,7 +51,8 @@ def send_download(name: str, content: bytes | Iterator[bytes], media_type: str) 
     """Return a file that a browser saves and never displays."""
     plain = re.sub(r"[^A-Za-z0-9 ._()-]", "_", name)
     disposition = f"attachment; filename=\"{plain}\"; filename*=UTF-8''{quote(name, safe='')}"
-    return (Response if isinstance(content, bytes) else StreamingResponse)(
+    kind: type[Response] = Response if isinstance(content, bytes) else StreamingResponse
+    return kind(
         content, media_type=media_type, headers={"Content-Disposition": disposition, "Cache-Control": "no-store"}
     )
 
