@@ -41,5 +41,6 @@ class Attempts:
 
     @property
     def _digest(self) -> str:
-        """People type passwords into the name field."""
-        return sha256(ascii((self.address, self.login)).encode()).hexdigest()
+        """People type passwords into the name field, so it keeps too few bits of the name to confirm a guess."""
+        name = sha256(ascii(self.login).encode()).hexdigest()[:3]
+        return sha256(ascii((self.address, name)).encode()).hexdigest()
