@@ -56,6 +56,7 @@ def _describe(inventory: Inventory, file: str) -> Iterator[str]:
         "Peringatan: nomor yang terbit sesudah cadangan dibuat tidak ada di sini dan dapat terulang. "
         "Cocokkan dengan arsip, lalu lanjutkan deretnya di halaman Nomor atau dengan `pbj register --lanjut`."
     )
+    yield "Peringatan: id paket yang dibuat sesudahnya akan dipakai paket lain. Beri tahu program yang menyimpannya."
     if inventory.accounts:
         yield "Peringatan: akun, sandi, dan kunci yang dicabut sesudahnya berlaku lagi. Cabut ulang di halaman Akun."
 

@@ -51,7 +51,15 @@ def run_server(build_app: Callable[[], Any], door: socket, workers: int, **setti
     config.timeout_worker_healthcheck = _HUNG_SECONDS
     # Older versions of uvicorn want to be told what to run.
     target: dict[str, Any] = {"target": Server(config).run} if "target" in signature(Multiprocess).parameters else {}
-    supervisor = Multiprocess(config, sockets=[door], **target)
+
+    class Supervisor(Multiprocess):
+        def keep_subprocess_alive(self) -> None:
+            before = {one.pid for one in self.processes}
+            super().keep_subprocess_alive()
+            for pid in before - {one.pid for one in self.processes}:
+                logging.getLogger("pbj_rules").warning("Proses %s mati, dan diganti.", pid)
+
+    supervisor = Supervisor(config, sockets=[door], **target)
     supervisor.run()
     return int(any(one.process.exitcode == _STARTUP_FAILURE for one in supervisor.processes))
 

@@ -100,9 +100,21 @@ def back_up_rotating(office: Office, folder: Path, keep: int, *, who: str = LIBR
     """Write a dated backup into a folder, then delete older ones of this function beyond ``keep``."""
     with suppress(OSError):  # writing reports the cause
         folder.mkdir(0o700)  # without parents, which may be a disk that is not mounted
-    file = name_backup(folder, datetime.now().astimezone())
+    file, has_faults = name_backup(folder, datetime.now().astimezone()), bool(_list_faults(office))
     inventory = _back_up(office, file, who, label_scheduled(office.store, file))
-    return file, evolve(inventory, notes=(*inventory.notes, *prune_backups(office.store, file, keep)))
+    pruned = ["Karena itu cadangan lama tidak dihapus."] if has_faults else prune_backups(office.store, file, keep)
+    return file, evolve(inventory, notes=(*inventory.notes, *pruned))
+
+
+def _list_faults(office: Office) -> list[str]:
+    """Return a note if the office's files are not fit to be restored. Its data is worth saving all the same."""
+    try:
+        _ = office.profile
+        if office.folder_guard and office.store.exists() and not office.store.needs_migration():
+            office.folder_guard.compare()
+    except InputError as error:
+        return [f"Datanya utuh, tetapi berkas kantor dalam cadangan ini bermasalah: {error.problems[0]}"]
+    return []
 
 
 def _back_up(
@@ -131,7 +143,7 @@ def _back_up(
         reason = reason_of(error) if file.parent.exists() else "foldernya tidak ada"
         message, remedy = f"cadangan tidak dapat ditulis: {reason}", "pilih tempat lain"
         raise InputError.of(message, str(file), remedy=remedy, kode="berkas-tidak-dapat-ditulis") from error
-    return Inventory(store.name, counts, tuple(files), tuple(notes), now)
+    return Inventory(store.name, counts, tuple(files), (*notes, *_list_faults(office)), now)
 
 
 def _log_backup(store: Store, who: str, when: datetime, file: Path, key: Credential | None) -> list[str]:
@@ -272,7 +284,11 @@ def _plan_files(folder: Path | None, files: Mapping[str, bytes]) -> tuple[list[t
             raise InputError.of(message, str(path), remedy=remedy, kode="berkas-tidak-dapat-ditulis")
         writes.append((path, content))
     note = f"Tidak ditimpa, karena isinya lain: {_join(edited)}. Versi cadangannya ada di {folder / _CONFLICTS}."
-    return writes, [note] if edited else []
+    notes = [note] if edited else []
+    names = (path.relative_to(folder).as_posix() for path in walk_office(folder)) if folder.is_dir() else ()
+    if extra := [name for name in names if name.partition("/")[0] in FOLDERS and name not in files]:
+        notes.append(f"Tetap ada di folder, walau tidak ada dalam cadangan: {_join(extra)}.")
+    return writes, notes
 
 
 def _is_replaceable(name: str, content: bytes) -> bool:

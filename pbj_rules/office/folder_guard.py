@@ -6,8 +6,10 @@ are refused until they have it too. A file store inside an office needs no recor
 
 from __future__ import annotations
 
+import logging
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
+from datetime import datetime
 from functools import cached_property, lru_cache
 from hashlib import file_digest, sha256
 from os import fsencode
@@ -22,6 +24,7 @@ from sqlalchemy import Connection, Row, bindparam, delete, insert, select, updat
 from pbj_rules.errors import StoreUnavailableError
 from pbj_rules.office.layout import LOCATION, STORE, is_office
 from pbj_rules.office.model import Office, stamps_of
+from pbj_rules.office.store.events import LIBRARY, EventLog
 from pbj_rules.office.store.locks import Lock, lock
 from pbj_rules.office.store.opening import Store
 from pbj_rules.office.store.shared.tables import FOLDERS
@@ -84,14 +87,21 @@ class FolderGuard:
         except StoreUnavailableError as error:
             if adopt or isinstance(error, FolderDiffersError):
                 raise
-            with self.store.reading() as kept:  # a full or read-only store stays readable
-                self._check(kept.connection, _read_files(self.folder))
+            self.compare()  # a full or read-only store stays readable
         return None
+
+    def compare(self) -> None:
+        """Raise as `verify` does, but record nothing."""
+        if self._holder is not None:
+            self.verify()
+        else:
+            with self.store.reading() as kept:
+                self._check(kept.connection, _read_files(self.folder))
 
     def _check(self, connection: Connection, files: Mapping[str, str]) -> None:
         rows = connection.execute(select(FOLDERS).filter_by(kantor=self._key["kantor"])).all()
         latest, own = [row for row in rows if row.berlaku], [row for row in rows if self._is_own(row)]
-        is_edit = own[0].berlaku if own else self._has_moved(latest)
+        is_edit = (own and own[0].berlaku) or self._has_moved(latest)
         if latest and not is_edit:
             self._compare(files, latest[0].berkas, f"{latest[0].jalur} di komputer {latest[0].komputer}")
 
@@ -110,6 +120,12 @@ class FolderGuard:
     def _record(self, connection: Connection, files: Mapping[str, str]) -> None:
         digest = _digest_files(files)
         connection.execute(delete(FOLDERS).where(*_OWN), self._own)
+        others = select(FOLDERS).filter_by(kantor=self._key["kantor"], berlaku=True).where(FOLDERS.c.sidik != digest)
+        if displaced := [f"{row.komputer}:{row.jalur}" for row in connection.execute(others)]:
+            own = f"{self._key['komputer']}:{self._key['jalur']}"
+            details = {"folder": own, "menggantikan": displaced}
+            EventLog(connection).add("folder-berlaku", LIBRARY, datetime.now().astimezone(), None, details)
+            logging.getLogger("pbj_rules").warning("Berkas folder ini kini berlaku; salinan yang berbeda ditolak.")
         same_office = update(FOLDERS).filter_by(kantor=self._key["kantor"])
         connection.execute(same_office.values(berlaku=FOLDERS.c.sidik == digest))
         row = {"inode": str(self.folder.stat().st_ino), "sidik": digest, "berkas": files, "berlaku": True}

@@ -23,6 +23,7 @@ from pbj_rules.documents.verification.codes import parse_code
 from pbj_rules.documents.verification.verifying import RecordStatus, Verification, mention_remarks, verify_opened
 from pbj_rules.office.store import Store
 from pbj_rules.office.store.lookup import Lookup, Match
+from pbj_rules.office.store.number_doubts import find_last_restore
 
 __all__ = ["Verifier"]
 
@@ -32,6 +33,10 @@ _MAX_CLUES: Final = 400  # codes or numbers looked up for one file
 _MIN_LIKENESS: Final = 0.5  # with a smaller share of equal paragraphs, a file only cites the paper
 _BLANK: Final = b'<w:highlight w:val="yellow"/>'
 _HIDDEN: Final = "letak perubahannya hanya ditunjukkan kepada yang boleh membaca naskah ini"
+_RESTORED: Final = (
+    "kantor ini pernah dipulihkan dari cadangan: naskah yang terbit sesudah cadangan itu dibuat tidak tercatat, "
+    "dan nomornya mungkin dipakai lagi"
+)
 _NOT_KEPT: Final = (
     "register memuat nomor untuk kasus ini, tetapi versi lama tidak menyimpan berkasnya: "
     "tulisannya tidak dapat dibandingkan dengan yang terbit"
@@ -74,7 +79,12 @@ class Verifier:
         """Return the verdict on a Word file. Raises InputError for an unreadable or unsafe one."""
         opened = open_paper(file, name)
         with refuse_broken_xml(opened.name):
-            return mention_remarks(self._judge(opened, reference), opened)
+            found = self._judge(opened, reference)
+            if found.catatan_kantor in ("diubah", "tidak-pernah-terbit") and found.putusan != "konsep":
+                with self.store.reading() as kept:
+                    if find_last_restore(kept.connection):
+                        found = evolve(found, alasan=(*found.alasan, _RESTORED))
+            return mention_remarks(found, opened)
 
     def _judge(self, opened: OpenedPaper, reference: CaseReference | None) -> Verification:
         sealed = verify_opened(opened)

@@ -96,6 +96,8 @@ class Accounts:
             held = person.roles if roles is None else frozenset(roles)
             person = evolve(person, roles=held, active=person.active if active is None else active)
             is_own = access.account is not None and access.account.id == person.id
+            if is_own:
+                _require_administrator(access, person)
             access.kept.people.change(person, password, by=None if is_own else access.act(now).who)
             changed = _place(access, person, units, groups)
             if values := {key: [old, new] for key, old, new in differing(before, changed.to_dict())}:
@@ -156,6 +158,15 @@ class Accounts:
 
     def _manage(self, who: str = "", *, write: bool = True) -> AbstractContextManager[Access]:
         return self._session.open_access(who, "mengelola", write=write)
+
+
+def _require_administrator(access: Access, changed: Person) -> None:
+    """A service has no start key, so the last administrator who steps down would lock everybody out."""
+    people = (changed if one.id == changed.id else one for one in access.kept.people.all())
+    roles = {role for one in people if one.active for role in one.roles}
+    if not any("mengelola" in rights.boleh for role, rights in access.policy.peran.items() if role in roles):
+        message, remedy = "Anda administrator terakhir yang aktif", "jadikan dulu orang lain administrator"
+        raise InputError.of(message, remedy=remedy, kode="nilai-tidak-dikenal")
 
 
 def find_account(kept: Kept, account: int) -> Person:

@@ -45,7 +45,7 @@ def count_rows(connection: Connection) -> dict[str, int]:
 def require_empty(target: Connection) -> None:
     """Raise InputError if a store holds anything."""
     if any(count_rows(target).values()):
-        message, remedy = "simpanan tujuan sudah berisi", "pindahkan dulu, atau sebutkan yang kosong"
+        message, remedy = "simpanan tujuan sudah berisi", "pindahkan berkasnya, atau sebutkan database baru yang kosong"
         raise InputError.of(message, remedy=remedy, kode="simpanan-sudah-berisi")
 
 

@@ -10,10 +10,12 @@ from sqlalchemy import NullPool, create_engine, event
 
 from pbj_rules import InputError
 from pbj_rules.office.store import Store
+from pbj_rules.office.store.callers import Credential
 from pbj_rules.office.store.copying import copy_tables
 from pbj_rules.office.store.events import EventLog, commit_events
 from tests.office.store.conftest import quick_on
 
+KEY = Credential("program", nama="SIM")
 NOW = datetime(2020, 4, 1, tzinfo=UTC)
 only_postgresql = pytest.mark.parametrize("address", ["postgresql"], indirect=True)
 
@@ -49,12 +51,12 @@ def test_only_committed_events_are_kept_and_heard(store):
         with suppress(KeyError), kept.connection.begin_nested():
             kept.events.add("b", "Staf", NOW)
             raise KeyError
-        kept.events.add("c", "Admin", NOW, None, {"akun": "ppk"}, key="SIM")
+        kept.events.add("c", "Admin", NOW, None, {"akun": "ppk"}, key=KEY)
         assert not heard
     stop()
     write(store, "d")
     told = {"jenis": "c", "waktu": NOW.isoformat(), "oleh": "Admin", "kasus": None, "rincian": {"akun": "ppk"}}
-    assert heard == [({"id": read(store, None, 1)[1], **told, "kunci": "SIM"}, "c")]
+    assert heard == [({"id": read(store, None, 1)[1], **told, "kunci": {"jenis": "program", "nama": "SIM"}}, "c")]
     assert read(store)[0] == "cd"
 
 

@@ -7,17 +7,20 @@ import signal
 from contextlib import contextmanager
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
+from threading import Event
 
 import pytest
 from starlette.testclient import TestClient
 
 from pbj_rules import Desk, InputError, Office, back_up, restore
+from pbj_rules.app.web import health
 from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from pbj_rules.office import backup
 from pbj_rules.office.layout import UNFINISHED
 from pbj_rules.office.series import continue_series
 from pbj_rules.office.store import Store
+from pbj_rules.office.verification import Verifier
 from pbj_rules.runtime.files import open_scratch
 from tests.app.web.conftest import ADDRESS, KEY, create_app
 from tests.app.web.records.test_issued import CASE
@@ -235,3 +238,38 @@ def test_next_backup_removes_what_a_killed_one_left_but_not_a_running_one(office
     with open_scratch(Path("harian")) as running:
         rotate(office)
         assert running.exists()
+
+
+def test_a_broken_profile_fails_the_health_check_and_displaces_no_backup(office):
+    client = TestClient(create_app(Desk.open("k")), ADDRESS)
+    good, _ = backup.back_up_rotating(office, Path("harian"), 1)
+    with Path("k/profil.yaml").open("a") as profile:
+        profile.write("kop: [rusak")
+    assert client.get("/api/sehat").status_code == 503
+    _, inventory = backup.back_up_rotating(Office.open("k"), Path("harian"), 1)
+    assert (good.exists(), "bermasalah" in inventory.notes[-2]) == (True, True)
+
+
+def test_a_frozen_store_fails_the_health_check_with_one_thread(monkeypatch):
+    probes, thaw = [], Event()
+    monkeypatch.setattr(health, "_SECONDS", 0.01)
+    monkeypatch.setattr(health, "require_writable", lambda store: probes.append(store) or thaw.wait(60))
+    client = TestClient(create_app(Desk.open("k")), ADDRESS)
+    statuses = [client.get("/api/sehat").status_code for _ in range(3)]
+    thaw.set()
+    assert (statuses, len(probes) <= 1) == ([503] * 3, True)
+
+
+def test_a_restore_names_the_templates_that_it_leaves_in_force(office):
+    back_up(office, "b")
+    write_office(Path("baru"))
+    Path("baru/naskah/hps.docx").write_bytes(office.templates.files["hps"].read_bytes())
+    assert any("naskah/hps.docx" in note for note in restore("b", "baru").notes)
+
+
+@pytest.mark.slow
+def test_verification_tells_of_the_restore_that_lost_a_paper(office):
+    back_up(office, "b")
+    (paper,) = office.prepare(CASE).render(final=True, only=["hps"])
+    restore("b", "baru")
+    assert "dipulihkan dari cadangan" in Verifier(Office.open("baru").store).verify_file(paper.content).alasan[-1]

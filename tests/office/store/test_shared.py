@@ -7,7 +7,7 @@ from time import sleep, time
 import pytest
 from starlette.testclient import TestClient
 
-from pbj_rules import Desk, Office, create_app
+from pbj_rules import Desk, Office, back_up, create_app
 from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from pbj_rules.errors import StoreUnavailableError
@@ -158,3 +158,17 @@ def test_wrong_passwords_add_up_over_servers(folder, address, monkeypatch):
     servers = [serve(folder, address) for _ in range(2)]
     answers = [one.post("/masuk", data={"nama": "ani", "sandi": "salah"}).text for one in servers * 2]
     assert ["banyak percobaan" in one for one in answers] == [False, False, True, True]
+
+
+@postgresql_only
+def test_a_takeover_is_logged_fails_the_health_check_and_ends_with_its_folder(first, folder, address, tmp_path):
+    second, server = copy(folder, address), serve(folder, address)
+    second.package(1)
+    edit(folder.with_name("b"))
+    second.package(1)
+    assert server.get("/api/sehat").status_code == 503
+    assert "berbeda dari" in back_up(first.office(), tmp_path / "cadangan").notes[-1]
+    shutil.rmtree(folder.with_name("b"))
+    assert server.get("/api/sehat").status_code == 200
+    taken = [one.rincian["folder"][-2:] for one in first.events().peristiwa if one.jenis == "folder-berlaku"]
+    assert taken == ["/b", "/a"]

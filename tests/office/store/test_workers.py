@@ -54,3 +54,4 @@ def test_workers_share_the_key_and_edits_are_replaced_and_stop(ending, address, 
                 os.killpg(server.pid, signal.SIGKILL)
     assert server.returncode == (-signal.SIGKILL if ending == "SIGKILL" else 0)
     assert "Traceback" not in errors
+    assert f"Proses {one} mati, dan diganti." in errors

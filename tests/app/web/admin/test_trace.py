@@ -256,3 +256,11 @@ def test_a_double_click_undoes_once(site):
     assert [sari.post("/paket/1/riwayat", data={"revisi": seen}).status_code for _ in range(2)] == [303, 303]
     assert site.desk.package(1).stored.file["paket"]["pagu"] == 1000
     assert sari.post("/paket/1/riwayat", data={"revisi": 2}).status_code == 412
+
+
+def test_the_last_administrator_cannot_step_down(site):
+    own = next(one["id"] for one in site.admin.get("/api/akun").json()["akun"] if "administrator" in one["peran"])
+    changes = ({"aktif": False}, {"peran": ["ppk"]})
+    assert [site.admin.patch(f"/api/akun/{own}", json=one).status_code for one in changes] == [422, 422]
+    site.admin.patch(f"/api/akun/{SARI}", json={"peran": ["administrator"]})
+    assert site.admin.patch(f"/api/akun/{own}", json=changes[1]).status_code == 200
