@@ -3,6 +3,7 @@
 import io
 import json
 import pickle
+import re
 
 import docx
 import pytest
@@ -375,3 +376,16 @@ def test_check_refuses_a_new_row_with_a_national_label(tmp_path, capsys):
     write_rules(tmp_path / "k/aturan", t={"sop": "tender-seleksi", "baris": [{"label": "10b", "kegiatan": "Menilai"}]})
     assert main(["check", "--kantor", str(tmp_path / "k")]) == 2
     assert "label `10b` sudah dipakai hukum nasional" in capsys.readouterr().err
+
+
+@pytest.mark.slow
+def test_the_rule_book_and_bpmn_spell_out_derived_facts(tmp_path):
+    facts = [ask("paket.pagu", "rupiah"), derive("besar", "paket.pagu > 100"), derive("kecil", "besar = tidak")]
+    rules = str(write_regulation(tmp_path / "aturan", facts, judge("1", "ukuran", "9", "kecil = ya")))
+    assert main(["rulebook", "--rules", rules, "--out", str(tmp_path / "buku")]) == 0
+    assert main(["export", "--format", "bpmn", "--rules", rules, "--out", str(tmp_path / "bpmn")]) == 0
+    book = "".join(file.read_text(encoding="utf-8") for file in (tmp_path / "buku").glob("*.html"))
+    process = next((tmp_path / "bpmn").glob("*.bpmn")).read_text(encoding="utf-8")
+    assert all(f"Disimpulkan: {title}, jika" in book for title in ("Besar", "Kecil"))
+    assert "not paket['pagu'] &gt; 100" in process
+    assert re.findall('<pbj:fakta nama="(.*?)"', process) == ["paket.pagu"]
