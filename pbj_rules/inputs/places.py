@@ -48,7 +48,7 @@ def with_values(file: Mapping[str, Any], values: Mapping[str, Any]) -> dict[str,
         if outer and (others := [one for one in outer if _contradicts(file, one, values[one], place, value)]):
             message, remedy = f"bertentangan dengan `{others[0]}` dalam perubahan yang sama", "kirim salah satunya saja"
             problems.append(Problem(message, path=place, remedy=remedy, kode="perubahan-bertentangan"))
-        elif outer and values[outer[-1]] is None:  # it goes with its parent
+        elif outer and value is None and values[outer[-1]] is None:  # it goes with its parent
             continue
         elif problem := _put(made, place, copy_values(value) if place in parents else value, shortened):
             problems.append(problem)
@@ -189,6 +189,8 @@ def _plan_order(places: tuple[str, ...]) -> tuple[tuple[tuple[str, tuple[str, ..
 def _contradicts(file: Mapping[str, Any], outer: str, whole: Any, inner: str, value: Any) -> bool:
     """A path may refine the object that another path sets around it, and nothing else."""
     steps, depth = _normalize(steps_to(inner)), len(_normalize(steps_to(outer)))
+    if depth < len(steps) and whole in (None, []) and isinstance(steps_to(outer)[-1], str):
+        return False  # emptied, and then filled anew
     if whole is None or depth == len(steps):
         return bool(whole != value)
     for end in range(depth, len(steps)):

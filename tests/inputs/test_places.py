@@ -27,6 +27,7 @@ def list_orders(values):
         ({"p[1]": None, "p[1].x[2]": None, "p[2]": None}, {"p": [{"n": "C"}]}),
         ({"o": {"a": 2, "b": 1}, "o.d": 4, "o.a": 3, "o.b": None}, {"o": {"a": 3, "d": 4}}),
         ({"o.a": 5, "o[2].a": 6}, {"o": [{"a": 5, "b": {"c": 2}}, {"a": 6}]}),
+        ({"p": None, "p[1].n": "Y", "o": [], "o[1]": {"z": 1}}, {"p": [{"n": "Y"}], "o": [{"z": 1}]}),
         ({"q": [], "q[2]": "b", "q[1]": "a"}, {"q": ["a", "b"]}),
     ],
 )
@@ -41,7 +42,6 @@ def test_indexes_refer_to_the_case_as_it_was(values, changed):
     "values",
     [
         {"p[2]": None, "p[2].n": "Z"},
-        {"p": None, "p[4].n": "Z"},
         {"o[1]": None, "o.a": 2},
         {"o.a": 2, "o[1].a": 3},
         {"o.a": 2, "o.a.b": 3},
@@ -55,7 +55,9 @@ def test_contradicting_keys_are_refused(values):
         assert [one.kode for one in refused.value.problems] == ["perubahan-bertentangan"]
 
 
-@pytest.mark.parametrize("values", [{"p[4]": None}, {"p[5].n": "E"}, {"p[1]": None, "p[5].n": "E"}])
+@pytest.mark.parametrize(
+    "values", [{"p[4]": None}, {"p": None, "p[4].n": "Z"}, {"p[5].n": "E"}, {"p[1]": None, "p[5].n": "E"}]
+)
 def test_a_row_that_never_was_is_refused(values):
     with pytest.raises(InputError, match="tidak sepanjang itu"):
         with_values(FILE, values)

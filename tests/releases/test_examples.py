@@ -1,8 +1,11 @@
 """The Python examples in each release's README and docs run unchanged."""
 
 import logging
+import os
 import re
 import shutil
+import subprocess
+import sys
 from pathlib import Path
 
 import pytest
@@ -20,7 +23,7 @@ EXAMPLES = {
 }
 COMPLETE = samples_directory() / "registrasi-penyedia" / "pendaftaran-dengan-naskah-lengkap.yaml"
 # These need servers or clusters. Today's manual has the very same code, and its tests run it.
-APPLICATIONS = [*(f"integrator-{n}" for n in range(4, 7)), *(f"data-engineers-{n}" for n in range(2, 6))]
+APPLICATIONS = ["integrator-6", *(f"data-engineers-{n}" for n in range(2, 6))]
 
 
 @pytest.fixture(autouse=True)
@@ -138,3 +141,26 @@ def test_application_is_still_run_by_the_manual(name):
     code = re.sub(r"\A# \S+\.py\n", "", EXAMPLES["0be4d61", name])
     pages = (file for file in (HERE.parents[1] / "docs").rglob("*") if file.suffix in (".md", ".py"))
     assert any(code in page.read_text("utf-8") for page in pages), "the manual changed: run the released code here"
+
+
+SERVE_BOTH = """
+import django_proyek, fastapi_app
+from django.test import Client
+from fastapi.testclient import TestClient
+from tests.docs.test_integrating import answered, send
+
+for client in (TestClient(fastapi_app.app), Client(headers={"host": "localhost"})):
+    answered(client, "lama")
+    print(send(client, "put", "/kecamatan-misal/salah", {"sop": "cuty"}).status_code)
+"""
+
+
+@pytest.mark.slow
+def test_web_applications_answer_and_refuse(tmp_path):
+    folder = shutil.copytree(HERE.parents[1] / "docs" / "contoh", tmp_path / "contoh")
+    for file, name in (("fastapi_app.py", "integrator-4"), ("django_app.py", "integrator-5")):
+        (folder / file).write_text(EXAMPLES["0be4d61", name], encoding="utf-8")
+    environment = os.environ | {"DATA": str(tmp_path), "PYTHONPATH": str(HERE.parents[1])}
+    command = [sys.executable, "-c", SERVE_BOTH]
+    done = subprocess.run(command, cwd=folder, env=environment, capture_output=True, text=True, check=False)
+    assert done.stdout.split() == ["422", "422"], done.stderr

@@ -69,7 +69,7 @@ def test_renamed_unit_keeps_its_officials_only_if_the_letterhead_confirms_it(des
 def test_failed_write_is_503_on_forms(program, desk, monkeypatch):
     desk.begin(make_case("a"), "Ani")
 
-    def refuse(store, packages=None):
+    def refuse(store, _packages=None):
         raise busy(store.address)
 
     monkeypatch.setattr(Store, "writing", refuse)
