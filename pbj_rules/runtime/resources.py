@@ -121,8 +121,10 @@ def is_absent(path: Path) -> bool:
 
 def describe_unreadable(path: Path, error: OSError) -> Problem:
     """Return the problem of a file or folder that should be there and cannot be read."""
-    is_broken = error.errno == errno.ENOENT and os.path.islink(path)
-    reason = "tautannya putus" if is_broken else "tidak ada" if error.errno == errno.ENOENT else reason_of(error)
+    if error.errno == errno.ENOENT and not os.path.islink(path):
+        message = f"{'berkas' if path.suffix else 'folder'} tidak ada"
+        return Problem(message, str(path), remedy="periksa namanya", kode="berkas-tidak-ditemukan")
+    reason = "tautannya putus" if error.errno == errno.ENOENT else reason_of(error)
     remedy = "periksa nama, tautan, dan izin bacanya bagi pengguna yang menjalankan program ini"
     return Problem(f"tidak dapat dibaca: {reason}", str(path), remedy=remedy, kode="berkas-tidak-terbaca")
 
