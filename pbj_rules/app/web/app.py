@@ -46,6 +46,7 @@ from pbj_rules.app.web.records import (
 )
 from pbj_rules.app.web.refusing import REFUSALS
 from pbj_rules.app.web.server_log import RequestLog
+from pbj_rules.app.web.turns import Turns
 from pbj_rules.app.web.workflow import (
     drafts,
     home,
@@ -143,6 +144,7 @@ def application(
     app.prefix = prefix
     app.add_exception_handler(413, refuse_size)
     app.add_middleware(_share_connections)
+    app.add_middleware(Turns)
     app.add_middleware(Guard, names=names)
     app.add_middleware(RequestLog)
     app.state.desk, app.state.jobs = desk, Jobs()
