@@ -7,9 +7,7 @@ on and where the token goes are the same for both, and are decided here.
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
-from typing import Any, TypeAlias
-
-from attrs import field
+from typing import Any, NamedTuple, TypeAlias
 
 from pbj_rules.engine.evaluation.program import FINISHED, Program, Rule, RuleKind, arrival, stage_after
 from pbj_rules.engine.evaluation.stretches import Stretch
@@ -41,8 +39,7 @@ Matcher: TypeAlias = "Callable[[Values, Collections], tuple[Mapping[str, bool], 
 Compiler: TypeAlias = "Callable[[Agenda], Matcher]"
 
 
-@frozen(eq=False)
-class Outcome:
+class Outcome(NamedTuple):
     """What fires at a stage, and how the token stands then, but for the visit of a row that it arrives at.
 
     ``stage``: empty where it does not move; ``missing`` is then what it waits for. ``stretch``: that which begins
@@ -58,7 +55,7 @@ class Outcome:
     following: str = ""
     stretch: Stretch | None = None
     branch: Branch | None = None
-    decided: Mapping[str, str] = field(factory=dict)
+    decided: Mapping[str, str] = {}
 
 
 @frozen(eq=False)
@@ -75,6 +72,7 @@ class _Candidate:
     results: tuple[tuple[str, TermFunction], ...]
     target: str
     following: str
+    decided: Mapping[str, str]
 
 
 @frozen(eq=False)
@@ -89,7 +87,7 @@ class _Plan:
 class Step:
     """The rules of one stage.
 
-    ``asked``: the names that each visit has answers for. ``constants``: the others, decisions among them.
+    ``asked``: the names that each visit has answers for. ``decisions``: earlier ones. ``constants``: the others.
     ``collections``: the lists that it reads. ``counted``: its answers, if another decision reads one of them too.
     """
 
@@ -104,7 +102,9 @@ class Step:
         self._derived = list_derived(symbols, program.regulation.fakta)
         unstated = _list_never_stated(self._derived)
         self.asked = tuple(one.name for one in symbols if one.source is Source.ANSWER and one.name not in unstated)
-        self.constants = tuple(one.name for one in symbols if one.source is not Source.ANSWER)
+        self.constants = tuple(one.name for one in symbols if one.source not in (Source.ANSWER, Source.DECISION))
+        self.decisions = tuple(one.name for one in symbols if one.source is Source.DECISION)
+        self._names = self.asked + self.constants + self.decisions
         self.collections = tuple(dict.fromkeys(one.collection for fact in self._derived for one in fact.lookups))
         answers = program.regulation.list_answers(self.decision) if self.decision is not None else ()
         self.counted = answers if any(one.name in program.shared for one in answers) else ()
@@ -118,15 +118,17 @@ class Step:
         given: tuple[Any, ...],
         collections: Collections | None = None,
     ) -> Outcome:
-        """Return what comes of the stage. ``given``: the values of ``asked``, then of ``constants``, or None."""
-        names = zip(self.asked + self.constants, given, strict=True)
+        """Return what comes of the stage. ``given``: the values of ``asked``, ``constants`` and ``decisions``."""
+        names = zip(self._names, given, strict=True)
         values = {name: value for name, value in names if value is not None}
         collections = collections or {}
         known = (*values, *collections)
         plan = self._plans.get(known) or self._plans.setdefault(known, self._plan(set(values), collections))
         derived, holding = plan.match(values, collections) if plan.match is not None else ({}, ())
-        values.update(derived)
-        leg = [_record_derivation(fact, rules, visit, values, collections) for fact, rules in plan.derived]
+        leg: list[Firing] = []
+        if derived:
+            values.update(derived)
+            leg += (_record_derivation(fact, rules, visit, values, collections) for fact, rules in plan.derived)
         moving: _Candidate | None = None
         for one in plan.candidates:
             rule = one.rule
@@ -138,7 +140,7 @@ class Step:
                 if moving is not None:
                     raise overlap(moving.rule, rule)
                 moving = one
-            results = {name: compute(values, {}) for name, compute in one.results}
+            results = {name: compute(values, {}) for name, compute in one.results} if one.results else {}
             if rule.kind is RuleKind.MOVE and not one.target:
                 results |= arrival(following)
             premises = {name: values[name] for name in one.list_premises(values) if name in values}
@@ -158,12 +160,12 @@ class Step:
             moving.following,
             self._stretches.get((target, moving.following)),
             rule.branch,
-            {f"keputusan.{rule.decision.id}": rule.branch.nilai} if rule.decision and rule.branch else {},
+            moving.decided,
         )
 
     def prepare(self) -> None:
         """Compile the stage for a case that lacks nothing."""
-        self._plan({*self.asked, *self.constants}, self.collections)
+        self._plan({*self._names}, self.collections)
 
     def _plan(self, known: set[str], collections: Collection[str]) -> _Plan:
         """A fact is derived once all its inputs are known; until then an answer to it may stand in."""
@@ -258,6 +260,7 @@ def _make_candidate(rule: Rule, position: int | None, inputs: Mapping[str, set[s
         tuple((name, compile_term(term)) for name, term in terms.items()),
         str(rule.target) if rule.target is not None else "",
         stage_after(rule.row, rule.branch) if rule.branch is not None else "",
+        {f"keputusan.{rule.decision.id}": rule.branch.nilai} if rule.decision and rule.branch else {},
     )
 
 
@@ -271,4 +274,11 @@ def _compile_reasons(tree: Condition, truth: bool, fixed: set[str]) -> Callable[
     parts = [(compile_condition(part), _compile_reasons(part, truth, fixed)) for part in tree.parts]
     if isinstance(tree, And) is truth:
         return lambda values: tuple(name for _, reasons in parts for name in reasons(values))
-    return lambda values: next(reasons for holds, reasons in parts if holds(values, {}) is truth)(values)
+
+    def list_first(values: Values) -> tuple[str, ...]:
+        for holds, reasons in parts[:-1]:
+            if holds(values, {}) is truth:
+                return reasons(values)
+        return parts[-1][1](values)
+
+    return list_first

@@ -62,7 +62,8 @@ class Walker:
         """Return the trace of the case. Raises EvaluationError where two branches hold, or rules loop."""
         steps, take = _get_steps(program, self.compile_agenda), _take_once if self.reuse else Step.take
         stage, visit, status, caller, following = steps.first, 1, FINISHED, _NO_CALLER, ""
-        visits, constants, answers = {stage: 1}, {**memory.constants}, memory.answers
+        visits, answers, get_constant = {stage: 1}, memory.answers, memory.constants.get
+        decided: dict[str, str] = {}
         legs: list[Leg] = []
         counter = AnswerCounter() if program.shared else None
         numbers: dict[tuple[str, int], Mapping[str, int]] = {}
@@ -81,7 +82,10 @@ class Walker:
             for name in step.asked:
                 each, number = answers.get(name, ()), visit if counter is None else counter.latest.get(name, visit)
                 given.append(each[number - 1] if number <= len(each) else None)
-            given += map(constants.get, step.constants)
+            for name in step.constants:
+                given.append(get_constant(name))  # faster than a generator for one or two
+            for name in step.decisions:
+                given.append(decided.get(name))
             if step.collections and memory.collections:  # a list is too long to be a key
                 outcome = step.take(visit, status, caller, following, tuple(given), memory.collections)
             else:
@@ -90,9 +94,8 @@ class Walker:
                 legs.append(outcome.leg)
             if not outcome.stage:
                 return Trace(tuple(legs), stage, visit, status, outcome.missing, numbers)
-            constants |= outcome.decided
-            stage, following, status = outcome.stage, outcome.following, outcome.status
-            visit, caller, stretch = outcome.visit, outcome.caller, outcome.stretch
+            _, _, stage, visit, status, caller, following, stretch, _, made = outcome
+            decided |= made
             if stage.startswith("di:"):
                 visit = visits[stage] = visits.get(stage, 0) + 1
         raise looping(stage)
@@ -105,5 +108,5 @@ class Walker:
         step = _get_steps(program, self.compile_agenda)[stage]
         constants = {**memory.constants, **{f"keputusan.{name}": value for name, value in decided.items()}}
         answers = (memory.answers.get(name, ())[visit - 1 : visit] or (None,) for name in step.asked)
-        given = (*(answer for (answer,) in answers), *map(constants.get, step.constants))
+        given = (*(answer for (answer,) in answers), *map(constants.get, step.constants + step.decisions))
         return step.take(visit, FINISHED, _NO_CALLER, "", given, memory.collections).branch
