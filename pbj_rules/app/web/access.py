@@ -22,6 +22,7 @@ from pbj_rules.app.packages.refusals import NotAllowedError
 from pbj_rules.app.web.prefix import PREFIX
 from pbj_rules.app.web.reasons import read_reasons
 from pbj_rules.errors import InputError
+from pbj_rules.office.model import Office
 from pbj_rules.office.store import Store
 from pbj_rules.office.store.callers import Credential
 from pbj_rules.office.store.events import Actor
@@ -43,6 +44,7 @@ __all__ = [
     "address_of",
     "desk_of",
     "entrance_of",
+    "get_office",
     "key_of",
     "let_in",
     "opened",
@@ -140,6 +142,12 @@ def desk_of(request: Request) -> Desk:
     """The desk, limited to the caller. Only a route that declares who may call it has one."""
     desk: Desk = request.state.desk
     return desk
+
+
+def get_office(request: Request) -> Office:
+    """Return the office for the health check, which has no caller and reads no package."""
+    desk: Desk = request.app.state.desk
+    return desk.office()
 
 
 def actor_of(request: Request) -> Actor:

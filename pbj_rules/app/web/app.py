@@ -144,8 +144,8 @@ def application(
     app.prefix = prefix
     app.add_exception_handler(413, refuse_size)
     app.add_middleware(_share_connections)
-    app.add_middleware(Turns)
     app.add_middleware(Guard, names=names)
+    app.add_middleware(Turns)  # outside the guard, which must see a route read the body
     app.add_middleware(RequestLog)
     app.state.desk, app.state.jobs = desk, Jobs()
     app.state.entrance = Entrance(partial(follow_store, desk.office()), desk.now, key, owner, login, proxy)

@@ -10,11 +10,10 @@ from typing import Final
 from fastapi import APIRouter, Request
 from fastapi.responses import JSONResponse
 
-from pbj_rules.app.web.access import entrance_of
+from pbj_rules.app.web.access import entrance_of, get_office
 from pbj_rules.app.web.describing import OUTAGE, gives
 from pbj_rules.app.web.schema_parts import describe_object
 from pbj_rules.office.health import require_writable
-from pbj_rules.office.model import Office
 from pbj_rules.office.store.faults import refused
 
 __all__ = ["ROUTES"]
@@ -41,7 +40,7 @@ async def check_health(request: Request) -> JSONResponse:
 def _run_probe(request: Request, probe: Future[None]) -> None:
     try:
         require_writable(store := entrance_of(request).store)
-        office: Office = request.app.state.desk.office()
+        office = get_office(request)
         _ = office.profile
         if store.exists():
             office.verify_folder(always=True)
