@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from typing import Any, Final
 
@@ -66,7 +67,7 @@ class _Reason(Text):
     """A text that says yes by being there. An unticked checkbox says no, so it is absent."""
 
     def read(self, node: Node, place: Place) -> Any:
-        is_no = str(node.value).strip().lower() in ("0", "off", "false", "no", "tidak")
+        is_no = re.fullmatch(r"0+([.,]0+)?|off|false|no|tidak", str(node.value).strip().lower())
         return None if is_no else super().read(node, place)
 
 

@@ -20,7 +20,10 @@ def test_patch_takes_host_values_and_questions_a_volume(program):
         assert "dibaca 40000, tetapi mungkin maksudnya 40" in warnings[-1]
 
 
-@pytest.mark.parametrize(("sent", "kept"), [(0, None), ("off", None), (False, None), ("Tidak sesuai", "Tidak sesuai")])
+@pytest.mark.parametrize(
+    ("sent", "kept"),
+    [(0, None), (0.0, None), ("0,00", None), ("off", None), (False, None), ("Tidak sesuai", "Tidak sesuai")],
+)
 def test_an_unticked_box_is_no_reason(engine, sent, kept):
     bidder = {"nama": "CV Contoh", "penawaran": {"harga": 5, "gugur": sent}}
     file = {"kasus": "a", "sop": "tender-seleksi", "tanggal": "2020-04-01", "penyedia": [bidder]}
