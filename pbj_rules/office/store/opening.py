@@ -39,6 +39,7 @@ from pbj_rules.runtime.sqlite_files import build_uri, create_private, guard_file
 __all__ = ["CHECKSUMS", "Kept", "Store"]
 
 CHECKSUMS: Final = "cadangan_sidik"  # a table that only backups have
+_ENGINES: Final[dict[object, Engine]] = {}
 _QUEUES: Final[WeakValueDictionary[object, RLock]] = WeakValueDictionary()
 # Connections of one process to a server: those that stay open, and those that may be added.
 _READERS: Final = 6, 4
@@ -282,7 +283,7 @@ class Store:
         if is_on_disk and to_write and not self.must_exist:
             create_private(self.name)
         with guard_file(self.name, to_write=to_write) if is_on_disk else nullcontext(False) as immutable:
-            engine = _engine(self, getpid(), to_write=to_write and not self.is_file, immutable=immutable)
+            engine = _get_engine(self, to_write=to_write and not self.is_file, immutable=immutable)
             with engine.connect() if immutable else connect(engine) as connection:  # its cached pages would go stale
                 connection.info["immutable"] = immutable
                 yield connection
@@ -345,13 +346,15 @@ def _warn_without_wal(file: str, reason: str) -> None:
     )  # fmt: skip
 
 
-@cache
-def _engine(store: Store, _process: int, *, to_write: bool, immutable: bool) -> Engine:
-    """One for each process, which remembers how statements are said; forks make their own.
+def _get_engine(store: Store, *, to_write: bool, immutable: bool) -> Engine:
+    """Return this process's engine, which caches compiled statements; forks make their own."""
+    key = store, getpid(), to_write, immutable
+    # Not `functools.cache`: threads that miss it together would each use their own pool, and leak its connections.
+    return _ENGINES.get(key) or _ENGINES.setdefault(key, _create_engine(store, to_write=to_write, immutable=immutable))
 
-    A file has no pool, so that one that was replaced is seen at once. To a server, connections are dear
-    and few: threads wait for one.
-    """
+
+def _create_engine(store: Store, *, to_write: bool, immutable: bool) -> Engine:
+    """A file has no pool, so that one that was replaced is seen at once. On a server, threads wait for a connection."""
     if immutable:
         creator = partial(sqlite3.connect, build_uri(store.name, immutable=True), isolation_level=None, uri=True)
         return create_engine(store.address, poolclass=NullPool, creator=partial(creator, check_same_thread=False))

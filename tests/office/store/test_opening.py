@@ -6,9 +6,11 @@ import shutil
 import sqlite3
 import subprocess
 import sys
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from datetime import UTC, datetime
 from pathlib import Path
+from threading import Barrier
 
 import pytest
 from attrs import evolve
@@ -17,7 +19,7 @@ from sqlalchemy import NullPool, create_engine, text
 from pbj_rules import Case
 from pbj_rules.documents.papers.letters import Package
 from pbj_rules.errors import InputError
-from pbj_rules.office.store import Store
+from pbj_rules.office.store import Store, opening
 from pbj_rules.runtime.resources import samples_directory
 from tests.office.store.letters import letter, numbers_in, take
 
@@ -163,3 +165,13 @@ def test_drafts_need_no_database(tmp_path: Path) -> None:
     command = [sys.executable, "-c", program, "run", str(case), "--out", str(tmp_path / "keluaran")]
     assert subprocess.run(command, stdout=subprocess.DEVNULL, check=False).returncode == 0
     assert list((tmp_path / "keluaran").iterdir())
+
+
+def test_threads_that_open_a_store_together_share_one_engine(tmp_path, monkeypatch):
+    """A second engine would exceed the limit on connections, and never close those in its pool."""
+    both, create = Barrier(2, timeout=10), opening.create_engine
+    monkeypatch.setattr(opening, "create_engine", lambda *given, **named: (both.wait(), create(*given, **named))[1])
+    store = Store(tmp_path / "berkas.sqlite")
+    with ThreadPoolExecutor(2) as threads:
+        first, second = threads.map(lambda _: opening._get_engine(store, to_write=False, immutable=False), "ab")
+    assert first is second
