@@ -1,0 +1,1 @@
+"""Several papers of a package at once: previewed, issued and downloaded together."""

@@ -1,0 +1,129 @@
+"""What somebody must see before several papers are issued together. Each item stands once, with its papers."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Hashable, Iterable
+from datetime import date
+from functools import cached_property
+from hashlib import sha256
+from typing import Final, Generic, TypeVar
+
+from attrs import frozen
+
+from pbj_rules.app.editor.confirmations import Proposal, list_shown_proposals
+from pbj_rules.app.editor.prompts import find_date_doubt
+from pbj_rules.app.editor.sheet import Sheet
+from pbj_rules.app.packages.copies import paper_named
+from pbj_rules.app.packages.package import Package
+from pbj_rules.documents.papers.contradicting import SkippedCheck
+from pbj_rules.documents.papers.printed_values import index_place
+from pbj_rules.engine.result import Pemeriksaan
+
+__all__ = ["Amount", "DateWarning", "SetPreview", "Shared"]
+
+_T = TypeVar("_T")
+_NUMBER: Final = re.compile(r"isian\.([a-z0-9-]+)\[([0-9]+)\]\.nomor")
+
+
+@frozen
+class Shared(Generic[_T]):
+    """An item, and the names of the papers that have it."""
+
+    item: _T
+    papers: tuple[str, ...]
+
+
+@frozen
+class Amount:
+    """A sum of money that a paper computes and prints."""
+
+    title: str
+    text: str
+
+
+@frozen
+class DateWarning:
+    """``day``: in ISO form, as `PaperSets.issue` takes it. ``text``: such as "bertanggal …, sesudah hari ini"."""
+
+    day: str
+    text: str
+
+
+@frozen
+class SetPreview:
+    """The drafts among ``papers``, named as for `--only`. Raises InputError for one that the package lacks."""
+
+    package: Package
+    papers: tuple[str, ...]
+    today: date
+
+    @cached_property
+    def sheets(self) -> tuple[Sheet, ...]:
+        """The papers that are not issued yet."""
+        return tuple(sheet for name in self.papers if (sheet := Sheet(self.package, name)).issued is None)
+
+    @cached_property
+    def blanks(self) -> tuple[Shared[str], ...]:
+        """The places that must be filled in, whichever paper they belong to."""
+        return self._merge(lambda one: (at for at in (*one.blanks, *one.elsewhere) if not self._find_numbered(at)))
+
+    @cached_property
+    def awaited(self) -> tuple[Shared[str], ...]:
+        """The papers outside the set that must be issued first, as it cites their numbers."""
+        own = set(map(paper_named, self.papers))
+        cited = self._merge(lambda one: filter(None, map(self._find_numbered, one.form.lacks)))
+        return tuple(one for one in cited if paper_named(one.item) not in own)
+
+    @cached_property
+    def proposals(self) -> tuple[Shared[Proposal], ...]:
+        """The values that nobody typed, and that issuing confirms."""
+        return self._merge(lambda one: list_shown_proposals(self.package, one.form.proposals))
+
+    @cached_property
+    def amounts(self) -> tuple[Shared[Amount], ...]:
+        """The computed sums of money, such as totals and taxes."""
+        return self._merge(lambda one: (Amount(*amount) for amount in one.form.amounts))
+
+    @cached_property
+    def findings(self) -> tuple[Shared[Pemeriksaan], ...]:
+        """The failed checks. One that is `salah` and has no ``alasan`` stops the issue."""
+        return self._merge(lambda one: one.form.findings, lambda one: (one.id, one.pesan))
+
+    @cached_property
+    def skipped(self) -> tuple[Shared[SkippedCheck], ...]:
+        """The blocking checks that cannot run on its complete papers."""
+        return self._merge(lambda one: one.skipped, lambda one: one.id)
+
+    @cached_property
+    def date_warnings(self) -> tuple[Shared[DateWarning], ...]:
+        """The dates in the future or outside the budget year."""
+        return self._merge(lambda one: [DateWarning(*doubt)] if (doubt := find_date_doubt(one, self.today)) else [])
+
+    @cached_property
+    def number_warnings(self) -> tuple[Shared[str], ...]:
+        """Why a number that a complete paper would get looks mistyped."""
+        return self._merge(lambda one: filter(None, [one.number_doubt]))
+
+    @cached_property
+    def marks(self) -> frozenset[str]:
+        """A short digest of each proposal, amount, finding and warning, for a page to say what it showed."""
+        items: list[object] = [(one.item, one.papers[0]) for one in (*self.amounts, *self.number_warnings)]
+        items += (one.item for one in (*self.proposals, *self.date_warnings))
+        items += (one.item.pesan for one in self.findings)
+        return frozenset(sha256(repr(one).encode()).hexdigest()[:12] for one in items)
+
+    def _merge(
+        self, list_items: Callable[[Sheet], Iterable[_T]], key: Callable[[_T], Hashable] = lambda one: one
+    ) -> tuple[Shared[_T], ...]:
+        found: dict[Hashable, tuple[_T, dict[str, None]]] = {}
+        for sheet in self.sheets:
+            for item in list_items(sheet):
+                found.setdefault(key(item), (item, {}))[1][sheet.name] = None
+        return tuple(Shared(item, tuple(papers)) for item, papers in found.values())
+
+    def _find_numbered(self, place: str) -> str:
+        """Return the paper that gets this number when it is issued; else an empty text."""
+        found = _NUMBER.fullmatch(index_place(place))
+        key = (found[1], int(found[2])) if found else None
+        return next((name for name, one in self.package.produced.items() if (one.id, one.number) == key), "")
