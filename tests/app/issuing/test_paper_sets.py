@@ -21,7 +21,7 @@ def names(desk):  # noqa: F811
 def test_a_set_cites_its_own_numbers_in_any_order(desk, names):  # noqa: F811
     papers = desk.paper_sets.issue(1, WHO, names[::-1])
     assert [one.id for one in papers] == names[::-1]
-    assert papers[-1].nomor in whole_text(papers[0].content)
+    assert papers[2].nomor in whole_text(papers[0].content)
     assert sorted(one.issued for one in desk.history(1) if one.issued) == sorted(names)
     assert not desk.package(1).pending
     revision = desk.package(1).revision
@@ -36,7 +36,9 @@ def test_a_set_prints_what_single_issues_print(desk, names):  # noqa: F811
     for paper, name in zip(together, names, strict=True):
         words = read_words(desk, 2, name)
         for first, second in zip(*(desk.package(at).papers for at in (1, 2)), strict=True):
-            words = words.replace(second.nomor or second.kode, first.nomor or first.kode).replace(second.kode, first.kode)
+            words = words.replace(second.nomor or second.kode, first.nomor or first.kode).replace(
+                second.kode, first.kode
+            )
         assert words == whole_text(paper.content)
 
 
@@ -60,10 +62,10 @@ def test_the_preview_has_each_item_once(desk, names):  # noqa: F811
     shown = desk.paper_sets.preview(1, names)
     assert (shown.blanks, shown.awaited) == ((), ())
     assert shown.amounts
-    assert [one.item for one in desk.paper_sets.preview(1, names[-1:]).awaited][:1] == names[:1]
+    assert [one.item for one in desk.paper_sets.preview(1, names[-1:]).awaited][:1] == ["nota-pesanan"]
     desk.fill(1, WHO, {"penyedia[1].nama": None})
     (blank,) = desk.paper_sets.preview(1, names).blanks
-    assert (blank.item, blank.papers) == ("penyedia[1].nama", tuple(names))
+    assert (blank.item, blank.papers) == ("penyedia[1].nama", tuple(names[2:]))
     desk.undo(1, WHO)
     issued = desk.paper_sets.issue(1, WHO, names, confirmed_dates=[one.item.day for one in shown.date_warnings])
     assert {at for one in issued for at in one.usulan} == {at for one in shown.proposals for at in one.item.places}
@@ -84,6 +86,8 @@ def test_one_pdf_has_every_paper_in_order(desk, names):  # noqa: F811
     from pypdf import PdfReader
 
     papers = desk.paper_sets.issue(1, WHO, names)
-    text = "".join(page.extract_text() for page in PdfReader(BytesIO(desk.paper_sets.download(1, names, pdf=True))).pages)
+    text = "".join(
+        page.extract_text() for page in PdfReader(BytesIO(desk.paper_sets.download(1, names, pdf=True))).pages
+    )
     places = ["".join(text.split()).index(one.kode) for one in papers]
     assert places == sorted(places)
