@@ -14,6 +14,7 @@ from attrs import evolve, frozen
 from pbj_rules.app.admin.accounts import Accounts, parse_group
 from pbj_rules.app.editor.failed_bids import complete_failed_bids
 from pbj_rules.app.editor.parties import Parties
+from pbj_rules.app.issuing.paper_sets import PaperSets
 from pbj_rules.app.packages.copies import copy_of, draft_of
 from pbj_rules.app.packages.issued import IssuedCopy
 from pbj_rules.app.packages.listing import PAGE_SIZE, PackageList, build_filter, list_packages
@@ -156,6 +157,11 @@ class Desk(Session):
     def corrections(self) -> Corrections:
         """Correcting an issued paper together with those that repeat it."""
         return Corrections(self)
+
+    @property
+    def paper_sets(self) -> PaperSets:
+        """Several papers of a package at once: their preview, their issue, and one PDF or ZIP."""
+        return PaperSets(self)
 
     @property
     def stages(self) -> Stages:

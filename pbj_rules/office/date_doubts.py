@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from datetime import date
 
 from attrs import evolve
@@ -37,8 +37,8 @@ def add_date_doubts(papers: Iterable[Paper], case: Case, today: date) -> tuple[P
     )
 
 
-def require_confirmed_date(paper: Paper, case: Case, today: date, confirmed: str) -> None:
-    """Raise InputError for a doubtful date, unless ``confirmed`` is that very date in ISO form."""
-    if (doubt := describe_date(paper.tanggal, case, today)) and confirmed != str(paper.tanggal):
-        message = f"naskah ini {doubt}; pastikan tanggal itu, atau ubah"
+def require_confirmed_date(paper: Paper, case: Case, today: date, confirmed: Collection[str], title: str) -> None:
+    """Raise InputError for a doubtful date, unless ``confirmed`` has that very date in ISO form."""
+    if (doubt := describe_date(paper.tanggal, case, today)) and str(paper.tanggal) not in confirmed:
+        message = f"{title} {doubt}; pastikan tanggal itu, atau ubah"
         raise InputError.of(message, kode="tanggal-belum-dipastikan")

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
@@ -11,7 +11,7 @@ from attrs import evolve
 from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.recovery import MOVED
-from pbj_rules.app.packages.refusals import NotAllowedError
+from pbj_rules.app.packages.refusals import NotAllowedError, ReasonRequiredError
 from pbj_rules.app.packages.summaries import save_summary
 from pbj_rules.app.permissions.access import Access, Reasons, require_reason
 from pbj_rules.app.permissions.loading import StaleError
@@ -36,6 +36,7 @@ from pbj_rules.office.stored_issuing import Authorize, IssueRecord
 __all__ = [
     "fill_package",
     "issue_paper",
+    "issue_papers",
     "move_to_current_rules",
     "open_for_command",
     "require_visit",
@@ -136,16 +137,51 @@ def issue_paper(
 
     A doubtful date is refused unless it is ``confirmed_date``; with None it only gets a warning.
     """
+    return issue_papers(session, number, who, [paper], seen, None if confirmed_date is None else [confirmed_date])[0]
+
+
+def issue_papers(
+    session: Session,
+    number: int | str,
+    who: str,
+    papers: Sequence[str],
+    seen: int | None = None,
+    confirmed_dates: Collection[str] | None = None,
+) -> tuple[Paper, ...]:
+    """Issue all the papers or none, as `issue_paper` does one, and return them in the order given."""
     with session.edit(number, who, seen) as (access, package):
-        record = IssueRecord(paper, access.who, session.now(), **access.authorize_issue(package, paper))
-        only, numbers, today = ["{}.{}".format(*paper_named(paper))], access.kept.numbers, record.when.date()
-        left = package.left
-        (made,) = package.prepared.issue(only, numbers, today=today, authorize=lambda _: record)
-        if made.dibuat_ulang:
-            raise InputError([describe_missing_original(made.id)])
-        if confirmed_date is not None and len(numbers.issued_in(package.id)) > len(left):
-            require_confirmed_date(made, package.typed, today, confirmed_date)
-        return made
+        now, numbers, before = session.now(), access.kept.numbers, len(package.left)
+        records = _authorize_papers(access, package, papers, now)
+        only = ["{}.{}".format(*key) for key in records]
+        issued = package.prepared.issue(
+            only, numbers, today=now.date(), authorize=lambda name: records[paper_named(name)]
+        )
+        names = {paper_named(name): name for name in package.produced}
+        made = dict(zip((key for key in names if key in records), issued, strict=True))
+        if lost := [describe_missing_original(one.id) for one in issued if one.dibuat_ulang]:
+            raise InputError(lost)
+        for new in numbers.issued_in(package.id)[before:] if confirmed_dates is not None else ():
+            key = new.letter.place[:2]
+            title = package.called(names[key]) if len(records) > 1 else "naskah ini"
+            require_confirmed_date(made[key], package.typed, now.date(), confirmed_dates or (), title)
+        return tuple(made[key] for key in records)
+
+
+def _authorize_papers(
+    access: Access, package: Package, papers: Sequence[str], now: datetime
+) -> dict[tuple[str, int], IssueRecord]:
+    """One refusal names everybody whom the caller must act for."""
+    records, refusals = {}, []
+    for paper in papers:
+        try:
+            records[paper_named(paper)] = IssueRecord(paper, access.who, now, **access.authorize_issue(package, paper))
+        except ReasonRequiredError as error:
+            refusals.append(error)
+    if refusals:
+        problems = dict.fromkeys(problem for one in refusals for problem in one.problems)
+        actors = {actor: name for one in refusals for actor, name in one.actors.items()}
+        raise ReasonRequiredError(problems, actors, any(one.returned for one in refusals))
+    return records
 
 
 def open_for_command(office: Office, kept: Kept, stored: StoredCase, who: str) -> tuple[Package, Authorize]:

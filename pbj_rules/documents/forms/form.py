@@ -79,6 +79,7 @@ class Form:
         lists: The paths of lists that accept more rows.
         findings: The failed checks that concern it.
         proposals: The proposed values that it prints or computes from, by path.
+        amounts: The title and text of each sum of money that it computes and prints outside the rows of tables.
     """
 
     id: str
@@ -92,6 +93,7 @@ class Form:
     _notes: Callable[[], tuple[FormNote, ...]] = field(eq=False, repr=False)
     draft: Ready | None = field(default=None, eq=False, repr=False)  # what the page was printed from
     proposals: Mapping[str, Any] = field(factory=dict, kw_only=True)
+    amounts: tuple[tuple[str, str], ...] = field(default=(), kw_only=True)
 
     @property
     def in_place(self) -> bool:
@@ -147,7 +149,13 @@ def form_of(
         lambda: tuple(_notes(noted, result, profile, regulation, made)),
         made,
         proposals=proposals,
+        amounts=tuple(dict.fromkeys((one.meaning.title, str(one.shown)) for one in printed if _is_amount(one))),
     )
+
+
+def _is_amount(one: Bound) -> bool:
+    is_computed = not one.place and "[" not in one.name and type(one.value) in (int, Decimal)
+    return is_computed and str(one.shown).startswith("Rp")
 
 
 def _file_of(made: Ready, changed: Mapping[str, bytes], digest: str) -> Package:

@@ -27,7 +27,7 @@ from attrs import evolve
 from pbj_rules.documents.papers.rendering import Paper
 from pbj_rules.errors import InputError, Problem, reason_of
 
-__all__ = ["MAX_WAITING", "find_soffice", "is_as_made", "to_pdf"]
+__all__ = ["MAX_WAITING", "find_soffice", "is_as_made", "join_pdfs", "to_pdf"]
 
 MAX_WAITING: Final = 8  # each holds one of a web server's 40 threads
 
@@ -118,6 +118,22 @@ def to_pdf(papers: Sequence[Paper], *, limit: float | None = None) -> tuple[Pape
             return _collect(papers, [source.with_suffix(".pdf") for source in sources])
     except OSError as error:
         raise InputError([_failed(reason_of(error), error.filename)]) from error
+
+
+def join_pdfs(files: Sequence[bytes]) -> bytes:
+    """Return one PDF with the pages of all. Raises InputError without pypdf, which the `web` extra brings."""
+    if len(files) == 1:
+        return files[0]
+    try:
+        from pypdf import PdfWriter
+    except ModuleNotFoundError:
+        message, remedy = "PDF digabung oleh pypdf, yang belum terpasang", "pasang `pbj-rules[web]`, atau unduh ZIP-nya"
+        raise InputError.of(message, remedy=remedy, kode="program-lain-tidak-ada") from None
+    writer, joined = PdfWriter(), io.BytesIO()
+    for file in files:
+        writer.append(io.BytesIO(file))
+    writer.write(joined)
+    return joined.getvalue()
 
 
 def _convert(soffice: Path, folder: Path, names: Sequence[str], seconds: float) -> None:

@@ -155,6 +155,8 @@ def issue_and_review(call):
         call(f"POST {url}/catatan/{point['id']}", {"keadaan": "ditolak", "alasan": "uji"})
     call(f"POST {url}/tinjauan", {"setuju": True, "segel": call(f"GET {url}/tinjauan")["segel"]})
     call(f"POST {url}/naskah/hps/terbit")
+    call(f"POST {url}/terbit", {"naskah": ["hps"]})
+    call.read(url, "/naskah.zip?hanya=hps", "/naskah.pdf?hanya=hps")
     code = call(f"GET {url}/terbit")["terbit"][0]["kode"]
     call("POST /verifikasi", content=call(f"GET {url}/terbit/{code}.docx"))
     call(f"GET /verifikasi/{code}")
@@ -233,7 +235,8 @@ def manage_the_office(call):
 
 @pytest.mark.slow
 def test_the_success_of_every_operation_is_validated(own_folder, monkeypatch):
-    monkeypatch.setattr("pbj_rules.app.desk.to_pdf", lambda papers, **_: papers)  # LibreOffice takes seconds
+    for module in ("desk", "issuing.paper_sets"):  # LibreOffice takes seconds
+        monkeypatch.setattr(f"pbj_rules.app.{module}.to_pdf", lambda papers, **_: papers)
     (own_folder / "berkas.sqlite").write_bytes(read_archive("ca2de4e/files.tar.xz")["register.sqlite"])
     call = Caller(desk := open_desk(own_folder))
     answer_questions(call)

@@ -245,6 +245,11 @@ MATRIX = [
     ("GET /paket/{number}/naskah/{paper}/tinjau", SECRET_READERS),
     ("GET /paket/{number}/naskah/{paper}/konsep.docx", SECRET_READERS),
     ("GET /paket/{number}/naskah/{paper}/cetakan.pdf", SECRET_READERS),
+    ("GET /paket/{kasus}/naskah.zip", SECRET_READERS, {"hanya": "hps"}),
+    ("GET /paket/{kasus}/naskah.pdf", SECRET_READERS, {"hanya": "hps"}),
+    ("GET /api/kasus/{kasus}/naskah.zip", SECRET_READERS, {"hanya": "hps"}),
+    ("GET /api/kasus/{kasus}/naskah.pdf", SECRET_READERS, {"hanya": "hps"}),
+    ("POST /api/kasus/{kasus}/terbit", SECRET_EDITORS, {"naskah": ["hps"]}),
     ("GET /paket/{number}/terbit/{kode}", SECRET_READERS),
     ("GET /paket/{number}/tinjauan", SECRET_READERS),
     ("GET /paket/{number}/tinjauan/lembar-tinjauan.docx", SECRET_READERS),
@@ -343,7 +348,7 @@ def test_no_route_takes_the_unrestricted_desk():
 @pytest.mark.parametrize("entry", MATRIX, ids=lambda entry: entry[0])
 def test_a_route_lets_through_exactly_its_roles(site, entry, monkeypatch):
     route, allowed, body = (*entry, {})[:3]
-    for module in ("app.desk", "app.web.editor.papers"):  # LibreOffice takes seconds a call
+    for module in ("app.desk", "app.issuing.paper_sets", "app.web.editor.papers"):  # LibreOffice takes seconds a call
         monkeypatch.setattr(f"pbj_rules.{module}.to_pdf", lambda papers, **_: papers)
     answers = {who: call(site, who, route, body) for who in sorted(PUBLIC)}
     statuses = {who: answer.status_code for who, answer in answers.items()}
