@@ -38,6 +38,11 @@ diketahui: # yang tidak ditanyakan dua kali di halaman
   jumlah: {paket.hps: hps.jumlah_seluruhnya} # mengikuti jumlah naskah itu, sampai diketik sendiri
   jawaban: {tanggal_pengumuman: [pengumuman-prakualifikasi.tanggal, pengumuman-tender.tanggal]} # diusulkan pada pertanyaannya
   satu_lembar: [dok-persiapan-pengadaan] # dalam paket baru
+  penyedia: # yang diketik pada naskah tentang pemenang, dan ikut bersamanya ke paket lain sebagai data penyedia
+    rekening: kontrak.rekening
+    rekening.tertulis: kuitansi.rekening
+    alamat: nota-pesanan.alamat_penyedia
+  perangkat_daerah: [kode_rekening, sumber_dana] # diusulkan dari paketnya yang terdahulu dan sejenis
 
 peristiwa_luar: # tanggal surat pihak lain dan penyerahan, yang tidak dapat diketahui dari jadwal
   ditanyakan: [ba-pemeriksaan-hasil.permohonan_tanggal] # menentukan uang, jadi tidak pernah diusulkan

@@ -16,6 +16,13 @@ turunan:
   transaksi: {hitung: {tambah: [jumlah_pembayaran], paling_sedikit: nilai_pesanan}} # pesanan yang dibayar sebagian tidak menjadi belanja kecil
   diterima: {judul: jumlah yang diterima penyedia, pakai: {yang_ada: [sesudah_pajak]}}
   wakil: {pakai: {yang_ada: [sebelumnya.bast_pembelian.wakil]}}
+  # Rekening dicetak bila diketahui, tetapi tidak ditanyakan.
+  rekening_dikenal:
+    tabel:
+      baris:
+        - {bila: {pemenang.rekening.tertulis: {ada: ya}}, maka: "{pemenang.rekening.tertulis}"}
+        - {bila: {pemenang.rekening.bank: {ada: ya}, pemenang.rekening.nomor: {ada: ya}}, maka: "{pemenang.rekening.bank} {pemenang.rekening.nomor}"}
+  rekening: {cadangan: true, pakai: {yang_ada: [rekening_dikenal]}}
   macam_pembayaran: {kalimat: {bunyi: pembelian}}
   lintas_tahun: {pakai: {yang_ada: [0]}}
   hari_perikatan: {pakai: {yang_ada: [sebelumnya.nota_pesanan.tanggal, hari_akun]}}

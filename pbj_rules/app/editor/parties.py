@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Iterable, Iterator, Mapping
+from functools import partial
 from typing import Any, Final
+from zlib import crc32
 
 from attrs import asdict, frozen
 
@@ -14,16 +16,20 @@ from pbj_rules.app.permissions.access import Access
 from pbj_rules.app.permissions.redaction import Redaction
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.changes import fill_package
+from pbj_rules.documents.fields.definitions import Definitions
+from pbj_rules.engine.case.bids import find_winner
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import node_from_python
-from pbj_rules.inputs.places import strip_indexes, value_at, values_at_places
+from pbj_rules.inputs.places import strip_indexes, value_at, values_at_places, with_values
 from pbj_rules.inputs.shapes import Text, parse_shape
 from pbj_rules.office.store.package_list.parties import PartyIndex, pick_identity
+from pbj_rules.office.store.package_list.search import fold_words
 
 __all__ = ["Parties", "Party"]
 
 _PLACE: Final = re.compile(r"(?:penyedia|pejabat\.[a-z0-9_]{1,80})(?:\[[1-9][0-9]{0,3}\])?")
 _OF_THE_POST: Final = ("jabatan", "sk")  # these do not follow a person into another role
+_AT: Final = " @"  # in a key, before the checksum of an address
 _SHOWN: Final = 5
 _MERGED: Final = 5  # packages; an imported one often has only the name and number
 
@@ -46,6 +52,10 @@ class Party:
         before = pick_identity(self.kunci.split()[0], there) if isinstance(there, Mapping) else {}
         old = {f"{place}.{name}": None for name in before if name not in kept}
         new = values_at_places({name: value for name, value in self.isi.items() if name not in kept}, place)
+        definitions, file = package.office.templates.definitions, package.stored.file
+        is_other = any(before.get(name) not in (None, self.isi.get(name)) for name in ("nama", "npwp"))
+        if is_other and place == _locate_winner(definitions, file):  # or the new firm is paid into the old account
+            old |= {typed: None for _, typed, _ in _list_typed(definitions, file)}
         return old | {path: value for path, value in new if entry_of(package, path)}
 
 
@@ -64,13 +74,14 @@ class Parties:
         with self._session.open_access() as access:
             index = PartyIndex(access.kept.connection, access.scope)
             keys = index.find_keys(strip_indexes(place), text, _SHOWN)
-            return tuple(party for key in keys if (party := _load_party(access, index, place, key)))
+            return tuple(party for key in keys for party in _load_parties(access, place, key))[:_SHOWN]
 
     def get(self, place: str, key: str) -> Party:
         """Return the party with a ``kunci``."""
         _validate(place, key, "kunci")
         with self._session.open_access() as access:
-            party = _load_party(access, PartyIndex(access.kept.connection, access.scope), place, key, complete=True)
+            found = _load_parties(access, place, key.partition(_AT)[0])
+        party = next((one for one in found if one.kunci == key), None)
         if party is None or not place.startswith(key.split()[0]):
             message, remedy = "nama ini tidak ada dalam paket terdahulu", "cari lagi, atau ketik sendiri"
             raise InputError.of(message, path="kunci", remedy=remedy, kode="pilihan-tidak-dikenal")
@@ -83,17 +94,57 @@ class Parties:
         )
 
 
-def _load_party(access: Access, index: PartyIndex, place: str, key: str, *, complete: bool = False) -> Party | None:
+def _load_parties(access: Access, place: str, key: str) -> list[Party]:
+    """Return the parties of an index key, the latest first. Without an NPWP, only addresses tell namesakes apart."""
     redaction = Redaction(() if access.reads_all_secrets else tuple(access.policy.rahasia.values()))
+    amend = partial(_add_known, access.office.templates.definitions, redaction)
+    found = PartyIndex(access.kept.connection, access.scope).load_records(key, _MERGED, complete=True, amend=amend)
+    by_address: dict[str, list[tuple[str, Mapping[str, Any]]]] = {}
+    for source, values in found:
+        address = fold_words(str(values.get("alamat") or "")) if source == "penyedia" and "npwp" not in values else ""
+        by_address.setdefault(f"{key}{_AT}{crc32(address.encode()):x}" if address else key, []).append((source, values))
+    groups = by_address if len(by_address.keys() - {key}) > 1 else {key: found}
+    return [Party(name, record) for name, group in groups.items() if (record := _merge(group, place, redaction))]
+
+
+def _merge(found: Iterable[tuple[str, Mapping[str, Any]]], place: str, redaction: Redaction) -> dict[str, Any]:
+    """Take each value from the first record that has it; a bank account is one value."""
     record: dict[str, Any] = {}
-    for source, values in index.load_records(key, _MERGED, complete=complete):
+    for source, values in found:
         for name, value in values.items():
             is_secret = any(redaction.hides(path) for path, _ in values_at_places(value, f"{source}.{name}"))
             if is_secret and name in ("nama", "nip", "npwp"):  # the key spells these out
-                return None
+                return {}
             if not is_secret and (name not in _OF_THE_POST or source == strip_indexes(place)):
                 record.setdefault(name, value)
-    return Party(key, record) if record else None
+    return record
+
+
+def _add_known(definitions: Definitions, redaction: Redaction, file: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Return a case file whose winner's record has what the papers say about that supplier."""
+    if not (winner := _locate_winner(definitions, file)):
+        return file
+    said: dict[str, Any] = {}
+    for name, place, value in _list_typed(definitions, file):
+        if not any(redaction.hides(path) for path, _ in values_at_places(value, place)):
+            said[name] = value
+    # A new account replaces the whole of the old one.
+    return with_values(file, {f"{winner}.{name}": value for name, value in with_values({}, said).items()})
+
+
+def _locate_winner(definitions: Definitions, file: Mapping[str, Any]) -> str:
+    at = find_winner(file.get("penyedia") or (), sole_bidder=definitions.winner.sole_bidder)
+    return "" if at is None else f"penyedia[{at + 1}]"
+
+
+def _list_typed(definitions: Definitions, file: Mapping[str, Any]) -> Iterator[tuple[str, str, Any]]:
+    """Yield name, place and value of what papers say about the winner: `diketahui.penyedia` in definisi.yaml."""
+    for name, source in definitions.known.supplier.items():
+        paper, _, entry = source.partition(".")
+        typed = value_at(file, own := f"isian.{paper}")
+        for record in (f"{own}[{at}]" for at in range(1, len(typed) + 1)) if isinstance(typed, list) else (own,):
+            if value := value_at(file, f"{record}.{entry}"):
+                yield name, f"{record}.{entry}", value
 
 
 def _validate(place: str, text: str, name: str) -> None:

@@ -7,8 +7,8 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, Final
 
 from pbj_rules.app.editor.sheet import Sheet
-from pbj_rules.app.packages.listing import list_unit_names
 from pbj_rules.app.permissions.access import Access
+from pbj_rules.app.workflow.known_values import load_latest
 from pbj_rules.inputs.places import strip_indexes, value_at, values_at_places
 from pbj_rules.office.store import StoredCase
 from pbj_rules.office.store.package_list.filters import Filter
@@ -17,7 +17,6 @@ from pbj_rules.values.parse import format_value
 __all__ = ["list_models", "load_earlier", "proposals"]
 
 _MOST: Final = 3
-_EARLIER: Final = 10  # packages read for suggestions
 _MODELS: Final = 30
 # Other packages have other codes, amounts, days, outcomes and bidders. People are picked whole, in parties.py.
 _KINDS: Final = ("teks", "paragraf")
@@ -39,11 +38,8 @@ def proposals(sheet: Sheet, others: Iterable[StoredCase]) -> dict[str, tuple[str
 
 def load_earlier(access: Access, package: StoredCase) -> Iterator[StoredCase]:
     """Yield the unit's latest other packages with filled-in papers, as the caller sees them."""
-    if unit := value_at(package.file, "paket.perangkat_daerah"):
-        wanted = access.narrow(Filter(units=list_unit_names(access.office, [unit]), diketik=True))
-        for entry in access.kept.listing.find(wanted, _EARLIER):
-            if entry.summary.id != package.id and (stored := access.kept.cases.case(entry.summary.id)):
-                yield access.find_redaction(stored).redact_case(stored)
+    latest = load_latest(access, value_at(package.file, "paket.perangkat_daerah"), typed=True)
+    return (one for one in latest if one.id != package.id)
 
 
 def list_models(access: Access, kind: str, chosen: str) -> dict[str, str]:

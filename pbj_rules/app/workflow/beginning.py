@@ -14,9 +14,10 @@ from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.summaries import save_summary
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.copying import like_earlier
-from pbj_rules.app.workflow.known_values import list_presets
+from pbj_rules.app.workflow.known_values import find_only_unit, list_presets, propose_budget
 from pbj_rules.app.workflow.route_papers import add_route_papers
 from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.case.parts import PROPOSED
 from pbj_rules.errors import DuplicatePackageError, InputError, Problem, collect_problems
 from pbj_rules.inputs.places import with_values
 from pbj_rules.office.importing.starts import parse_start
@@ -102,6 +103,10 @@ def new_package(
     file["paket"] = file.get("paket", {}) | {key: value for key, value in told.items() if value not in ("", None)}
     if file["sop"] == next(iter(session.office().engine.sops)):
         file = with_values(file, list_presets(session.office(), file))
+        with session.open_access(who, "mengisi") as access:
+            unit = file["paket"].get("perangkat_daerah") or find_only_unit(access)
+            proposed = propose_budget(access, unit, file["paket"].get("jenis", ""), start)
+        file["paket"] |= {PROPOSED: proposed} | ({"perangkat_daerah": unit} if unit else {})
     return begin_named(session, who, file, name)
 
 

@@ -1,22 +1,70 @@
-"""Carries what a package already knows to the places that would ask for it again."""
+"""Carries what a package and its unit already know to the places that would ask for it again."""
 
 from __future__ import annotations
 
+from collections import Counter
+from collections.abc import Iterator
+from datetime import date
 from decimal import Decimal
-from typing import Any
+from typing import Any, Final
 
+from pbj_rules.app.packages.listing import list_unit_names
 from pbj_rules.app.packages.package import Package
+from pbj_rules.app.permissions.access import Access
 from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.schedule.spans import EDITS, list_stated_days
 from pbj_rules.engine.case.model import Case, written_value
+from pbj_rules.engine.case.parts import PACKAGE, PROPOSED
 from pbj_rules.engine.evaluation.question import Question
 from pbj_rules.inputs.places import value_at, with_values
 from pbj_rules.office.model import Office
+from pbj_rules.office.store import StoredCase
 from pbj_rules.office.store.cases import CaseFiles
+from pbj_rules.office.store.package_list.filters import Filter
 from pbj_rules.values.money import round_money
 from pbj_rules.values.parse import format_value
 
-__all__ = ["carry_values", "find_source_paper", "list_presets", "propose_answer"]
+__all__ = [
+    "carry_values",
+    "find_only_unit",
+    "find_source_paper",
+    "list_presets",
+    "load_latest",
+    "propose_answer",
+    "propose_budget",
+]
+
+_LATEST: Final = 10  # packages
+
+
+def find_only_unit(access: Access) -> str:
+    """Return the office's only unit, or the only one of the caller's account; else an empty text."""
+    units = {access.office.defaults.find_unit({"perangkat_daerah": name}) for name in access.membership.units}
+    units = units or set(access.office.profile.perangkat_daerah)
+    return units.pop() if len(units) == 1 else ""
+
+
+def propose_budget(access: Access, unit: str, kind: str, start: date) -> dict[str, Any]:
+    """Return `paket.usulan`: the year of the start, and what the unit's latest packages of a kind mostly have."""
+    earlier = [one.file.get("paket", {}) for one in load_latest(access, unit)]
+    alike = [one for one in earlier if not kind or one.get("jenis") == kind]
+    years = PACKAGE.fields["tahun_anggaran"].shape.schema()
+    found: dict[str, Any] = {"tahun_anggaran": start.year} if years["minimum"] <= start.year <= years["maximum"] else {}
+    for name in access.office.templates.definitions.known.of_unit:
+        # An earlier proposal must not outvote what somebody typed since.
+        for place in (name, f"{PROPOSED}.{name}"):
+            if counts := Counter(filter(None, (value_at(one, place) for one in alike))):
+                found.setdefault(name, counts.most_common(1)[0][0])
+    return found
+
+
+def load_latest(access: Access, unit: str | None, *, typed: bool | None = None) -> Iterator[StoredCase]:
+    """Yield a unit's latest packages as the caller sees them; with ``typed``, those with filled-in papers."""
+    if unit:
+        wanted = access.narrow(Filter(units=list_unit_names(access.office, [unit]), diketik=typed))
+        for entry in access.kept.listing.find(wanted, _LATEST):
+            if stored := access.kept.cases.case(entry.summary.id):
+                yield access.find_redaction(stored).redact_case(stored)
 
 
 def list_presets(office: Office, file: dict[str, Any]) -> dict[str, Any]:

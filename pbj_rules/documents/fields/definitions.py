@@ -22,6 +22,7 @@ from pbj_rules.inputs import merge_nodes, read_file
 from pbj_rules.inputs.declarations import Made, beside, key
 from pbj_rules.inputs.formats import read_versioned
 from pbj_rules.inputs.shapes import (
+    Choice,
     Integer,
     MapOf,
     Place,
@@ -132,6 +133,10 @@ class Known:
     totals: Mapping[str, str] = key(MapOf(Text()), default={}, name="jumlah")
     answers: Mapping[str, tuple[str, ...]] = key(MapOf(_PHRASES), default={}, name="jawaban")
     single_sheets: tuple[str, ...] = key(TupleOf(PAPER), default=(), name="satu_lembar")
+    supplier: Mapping[str, str] = key(MapOf(Text()), default={}, name="penyedia")
+    of_unit: tuple[str, ...] = key(
+        TupleOf(Choice(("kode_rekening", "sumber_dana"))), default=(), name="perangkat_daerah"
+    )
 
 
 _DATES: Final = TupleOf(Reference(meaning="isian tanggal"))

@@ -13,6 +13,7 @@ from typing import Any
 from attrs import evolve
 
 from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.case.parts import PROPOSED
 from pbj_rules.engine.case.terms import Post, has_terms
 from pbj_rules.runtime.records import frozen
 from pbj_rules.values.names import fold_name
@@ -112,7 +113,7 @@ class Defaults:
         for place, entries in found.items():
             if method in self.foreign_words and not place.endswith(f".{method}"):
                 found[place] = {name: one for name, one in entries.items() if self.fits_method(one, package)}
-        return ChainMap(*found.values())
+        return ChainMap(*found.values(), package.get(PROPOSED) or {} if part == "paket" else {})
 
     def complete_case(self, case: Case) -> Case:
         """Return the case with the proposed officials and package fields written in."""

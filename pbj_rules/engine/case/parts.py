@@ -27,6 +27,7 @@ __all__ = [
     "OFFICIAL",
     "PACKAGE",
     "PACKAGE_CHOICES",
+    "PROPOSED",
     "REASON",
     "SCORE",
     "Given",
@@ -78,6 +79,12 @@ def _line(title: str) -> Field:
     return Field(LINE, False, title)
 
 
+_BUDGET: Final = {
+    "sumber_dana": _line("sumber dana"),
+    "tahun_anggaran": Field(Integer(2000, 2100), False, "tahun anggaran"),
+    "kode_rekening": Field(Text(), False, "kode rekening"),
+}
+PROPOSED: Final = "usulan"  # the package's own `lazim`: papers print it as a proposal, and rules never read it
 # A title also names the blank that a draft leaves where the value is missing.
 PACKAGE: Final = Given(
     {
@@ -92,22 +99,21 @@ PACKAGE: Final = Given(
         "perangkat_daerah": _line("perangkat daerah"),
         "alamat_perangkat_daerah": _line("alamat perangkat daerah"),  # in the letterhead of one that no profile knows
         "metode_pemilihan": _line("metode pemilihan"),
-        "sumber_dana": _line("sumber dana"),
-        "tahun_anggaran": Field(Integer(2000, 2100), False, "tahun anggaran"),
-        "kode_rekening": Field(Text(), False, "kode rekening"),
+        **_BUDGET,
         "kegiatan": _line("kegiatan dalam DPA"),
         "lokasi": _line("lokasi"),
         "kelompok_kerja": _line("nama Pokja Pemilihan"),
         "bentuk_kontrak": _line("bentuk kontrak yang dipilih"),
         "konsultansi_konstruksi": Field(Flag(), False, "jasa konsultansi konstruksi"),
         "tahun_jamak": Field(Flag(), False, "kontrak tahun jamak"),
+        PROPOSED: Field(Given(_BUDGET), False, "yang diusulkan selama tidak diketik"),
     },
     title="Paket",
 )
 # The fields whose values a regulation lists, in the fact of the same name.
 PACKAGE_CHOICES: Final = ("jenis", "metode", "bentuk_kontrak")
 # Added after offices could declare fields of their own, so an office may already have these.
-LATER_FIELDS: Final = ("metode", "bentuk_kontrak", "konsultansi_konstruksi", "tahun_jamak", "kegiatan")
+LATER_FIELDS: Final = ("metode", "bentuk_kontrak", "konsultansi_konstruksi", "tahun_jamak", "kegiatan", PROPOSED)
 
 _PERSON: Final = {"nama": _line("nama"), "nip": Field(NIP, False, "NIP"), "pangkat": _line("pangkat")}
 OFFICIAL: Final = Given(
@@ -122,6 +128,14 @@ OFFICIAL: Final = Given(
 MEMBER: Final = Given({**_PERSON, "jabatan": _line("kedudukan"), "sertifikat": _line("nomor sertifikat")})
 
 _REPRESENTATIVE: Final = Given({"nama": _line("nama wakil penyedia"), "jabatan": _line("jabatan wakil penyedia")})
+_ACCOUNT: Final = Given(
+    {
+        "bank": _line("bank penyedia"),
+        "nomor": _line("nomor rekening penyedia"),
+        "atas_nama": _line("nama pemilik rekening"),
+        "tertulis": _line("bank dan nomor rekening dalam satu baris"),
+    }
+)
 _QUALIFICATION: Final = Given(
     {"lulus": Field(Flag(), False, "hasil"), "nilai": _line("nilai"), "alasan": _line("alasan")}
 )
@@ -160,6 +174,7 @@ BIDDER: Final = Given(
         "status_pph": Field(_TAX_STATUS, False, "status PPh penyedia"),
         "perorangan": Field(Flag(), False, "penyedia perorangan"),
         "sertifikat_konstruksi": Field(Flag(), False, "bersertifikat jasa konstruksi"),
+        "rekening": Field(_ACCOUNT, False, "rekening penyedia"),
         "wakil": Field(_REPRESENTATIVE, False, "wakil penyedia"),
         "kualifikasi": Field(_QUALIFICATION, False, "hasil kualifikasi"),
         "pembuktian": Field(_PROOF, False, "hasil pembuktian"),

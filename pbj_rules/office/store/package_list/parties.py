@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from functools import partial
 from typing import Any, Final
 
@@ -19,6 +19,7 @@ from pbj_rules.office.store.tables import FILES
 
 __all__ = ["PartyIndex", "pick_identity"]
 
+Amend = Callable[[Mapping[str, Any]], Mapping[str, Any]]
 _OF_THE_PACKAGE: Final = ("penawaran", "kualifikasi", "pembuktian")
 _OF_AN_OFFICIAL: Final = ("nama", "nip", "pangkat", "sertifikat", "jabatan", "sk", "alamat", "instansi")
 _LONGEST_NAME: Final = 200  # PostgreSQL limits the size of an index entry
@@ -72,19 +73,24 @@ class PartyIndex:
             keys = list(self.connection.scalars(query.order_by(*PARTY_WORDS.primary_key).limit(_RECENT)))
         return list(dict.fromkeys(keys))[:limit]
 
-    def load_records(self, key: str, limit: int, *, complete: bool = False) -> list[tuple[str, Mapping[str, Any]]]:
+    def load_records(
+        self, key: str, limit: int, *, complete: bool = False, amend: Amend | None = None
+    ) -> list[tuple[str, Mapping[str, Any]]]:
         """Return the place and record of a party in its latest packages, the newest first.
 
         ``complete`` reads the case files: rows that an earlier release indexed hold only name and address.
+        ``amend`` changes each file before it is read.
         """
         query = self._select_visible().where(PARTIES.c.kunci == key).order_by(PARTIES.c.kasus.desc())
         rows = self.connection.execute(query.limit(limit)).all()
         return [
-            (row.tempat, self._read_file(row.kasus).get((row.tempat, key), {}) if complete else row.isi) for row in rows
+            (row.tempat, self._read_file(row.kasus, amend).get((row.tempat, key), {}) if complete else row.isi)
+            for row in rows
         ]
 
-    def _read_file(self, case: int) -> dict[tuple[str, str], dict[str, Any]]:
-        return dict(_extract_parties(self.connection.scalars(select(FILES.c.isi).where(FILES.c.kasus == case)).one()))
+    def _read_file(self, case: int, amend: Amend | None) -> dict[tuple[str, str], dict[str, Any]]:
+        file = self.connection.scalars(select(FILES.c.isi).where(FILES.c.kasus == case)).one()
+        return dict(_extract_parties(amend(file) if amend else file))
 
     def _select_visible(self) -> Select[*tuple[Any, ...]]:
         if self.scope is None:

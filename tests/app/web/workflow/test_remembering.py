@@ -1,0 +1,63 @@
+"""What earlier packages know of a supplier and a unit is not asked again."""
+
+from pbj_rules.app.workflow.beginning import new_package
+from tests.app.packages_in_work import PURCHASE, SPK, WHO, load_unnumbered, read_words
+
+ACCOUNT = {"bank": "Bank Kalsel", "nomor": "001.02.03"}
+
+
+def list_proposed(package):
+    return next(one.usulan for one in package.papers if one.id == "kuitansi")
+
+
+def begin(desk, sample, name, firm, values=None):
+    package = desk.begin(load_unnumbered(sample) | {"kasus": name}, WHO)
+    return desk.fill(package.id, WHO, {"penyedia": [firm], **(values or {})})
+
+
+def test_a_bank_account_follows_its_supplier_as_a_proposal_and_the_latest_wins(desk):
+    firm = {"nama": "CV Maju", "npwp": "00.555.666.7-735.000", "pkp": True}
+    begin(desk, SPK, "satu", firm, {"isian.kontrak.rekening": ACCOUNT})
+    (party,) = desk.parties.search("penyedia", "maju")
+    assert party.isi == firm | {"rekening": ACCOUNT}
+
+    begin(desk, PURCHASE, "dua", {"nama": "Toko Lain"}, {"isian.kuitansi.rekening": "BNI 999"})
+    picked = desk.parties.pick(2, WHO, "penyedia[1]", party.kunci)
+    assert "Bank Kalsel 001.02.03" in read_words(desk, 2, "kuitansi")
+    assert "isian.kuitansi.rekening" in list_proposed(picked)
+
+    begin(desk, SPK, "tiga", {"nama": "Toko Lain"}, {"isian.kontrak.rekening": None})
+    desk.parties.pick(3, WHO, "penyedia[1]", party.kunci)
+    desk.drafts.add(3, WHO, "ba-pembayaran")
+    assert "001.02.03" in read_words(desk, 3, "ba-pembayaran")
+
+    begin(desk, PURCHASE, "empat", party.isi | {"pkp": False}, {"isian.kuitansi.rekening": "BRI 777"})
+    assert desk.parties.get("penyedia", party.kunci).isi == firm | {"pkp": False, "rekening": {"tertulis": "BRI 777"}}
+
+
+def test_namesakes_without_an_npwp_stay_two(desk):
+    firms = [{"nama": "Toko Maju", "alamat": "Paringin", "pkp": True}, {"nama": "Toko Maju", "alamat": "Halong"}]
+    for at, firm in enumerate(firms):
+        desk.begin({"kasus": f"k{at}", "sop": "proses-utama", "tanggal": "2026-03-02", "penyedia": [firm]}, WHO)
+    found = desk.parties.search("penyedia", "maju")
+    assert [desk.parties.get("penyedia", one.kunci).isi for one in found] == firms[::-1]
+
+
+def test_a_new_package_gets_the_year_and_the_usual_account_as_proposals(desk):
+    about = {"perangkat_daerah": "Dinas Kesehatan", "pagu": "8 juta", "metode": "pengadaan-langsung"}
+    about["tanggal"] = "2026-03-02"
+    new_package(desk, WHO, nama="ATK", jenis="barang", kode_rekening="5.1.02.01", sumber_dana="DAU", **about)
+    other = new_package(desk, WHO, nama="Servis", jenis="jasa-lainnya", **about)
+    assert other.file["paket"]["usulan"] == {"tahun_anggaran": 2026}
+    package = new_package(desk, WHO, nama="Kertas", jenis="barang", **about)
+    assert package.file["paket"]["usulan"] == {
+        "tahun_anggaran": 2026,
+        "kode_rekening": "5.1.02.01",
+        "sumber_dana": "DAU",
+    }
+    assert "kode_rekening" not in package.file["paket"]
+    package = desk.answer(package.id, WHO, "katalog_elektronik", "tidak-tersedia")
+    assert "paket.kode_rekening" in list_proposed(package)
+    assert "5.1.02.01" in read_words(desk, package.id, "kuitansi")
+    desk.fill(package.id, WHO, {"paket.kode_rekening": "5.2.09"})
+    assert "5.1.02.01" not in read_words(desk, package.id, "kuitansi")
