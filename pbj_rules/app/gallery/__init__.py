@@ -1,0 +1,1 @@
+"""Sample scenarios that staff try on the page."""

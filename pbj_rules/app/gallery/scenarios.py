@@ -1,0 +1,143 @@
+"""The scenarios of galeri.yaml: each stops at its deciding question, and shows what every answer triggers."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from datetime import date, timedelta
+from functools import cache
+from pathlib import Path
+from typing import Any, Final
+
+from attrs import frozen
+
+from pbj_rules.app.packages.package import Package
+from pbj_rules.app.permissions.session import Session
+from pbj_rules.app.workflow.beginning import begin_named
+from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.evaluation.question import Question
+from pbj_rules.engine.explanation.cases import CaseTeller
+from pbj_rules.engine.explanation.short_names import ShortNames
+from pbj_rules.engine.language.tree import Kind
+from pbj_rules.engine.result import Keputusan
+from pbj_rules.errors import InputError
+from pbj_rules.inputs import read_file
+from pbj_rules.office.model import Office
+
+__all__ = ["Comparison", "Outcome", "Scenario", "begin_scenario", "compare_answers", "list_scenarios", "require_demo"]
+
+_UNANSWERED: Final = "Tidak disebut"
+
+
+@frozen
+class Scenario:
+    """An entry of galeri.yaml."""
+
+    id: str
+    kelompok: str
+    judul: str
+    uraian: str
+    tanya: str
+    kasus: Mapping[str, Any]
+    jawaban: tuple[Any, ...] = ()
+
+
+@frozen
+class Outcome:
+    """What one answer decides. ``papers``: the titles of those made from its row until the case stops again."""
+
+    answer: str
+    decision: Keputusan | None
+    verdict: str
+    details: tuple[tuple[str, str], ...]
+    papers: tuple[str, ...]
+    next_question: str
+    status: str
+
+
+@frozen
+class Comparison:
+    """A scenario at its question, with the outcome of each answer. ``waits``: the question needs one."""
+
+    scenario: Scenario
+    case: Case
+    names: ShortNames
+    question: Question
+    outcomes: tuple[Outcome, ...]
+    waits: bool
+
+
+@cache
+def list_scenarios() -> Mapping[str, Scenario]:
+    """Return the shipped scenarios by id."""
+    data: Any = read_file(Path(__file__).with_name("galeri.yaml")).plain()
+    found = {}
+    for group, entries in data["kelompok"].items():
+        for name, entry in entries.items():
+            case = entry["kasus"]
+            if "paket" in case:
+                case["paket"] = data["paket"] | case["paket"]
+            found[name] = Scenario(name, group, **entry | {"jawaban": tuple(entry.get("jawaban", ()))})
+    return found
+
+
+def require_demo(office: Office) -> None:
+    """Raise InputError for a real office, because a package can never be deleted."""
+    if not office.profile.examples.is_demo:
+        remedy = "untuk berlatih, jalankan `pbj serve` tanpa `--kantor`"
+        raise InputError.of("paket contoh hanya dibuka di kantor contoh", remedy=remedy, kode="pemakaian-salah")
+
+
+def compare_answers(office: Office, scenario: Scenario, today: date) -> Comparison:
+    """Evaluate a scenario with each of its answers. Nothing is stored. Raises InputError."""
+    case, question = _start_case(office, scenario, today)
+    regulation = office.engine.ruling(case).regulation
+    names, teller = ShortNames(regulation, office.templates.fields.words), CaseTeller(regulation)
+    outcomes = []
+    for value in _list_answers(scenario, question, today):
+        answered = case if value is None else office.engine.answer(case, question.fakta, value)
+        result, following = office.engine.evaluate(answered), office.engine.questions(answered)
+        rows = result.jalur[result.jalur.index(question.baris) :]
+        decision = next((one for one in result.keputusan if one.baris == question.baris), None)
+        results = decision.hasil.items() if decision else ()
+        outcomes.append(
+            Outcome(
+                _UNANSWERED if value is None else names.value(value, Kind(question.tipe)),
+                decision,
+                f"{teller.named(decision).judul}: {names.value(decision.nilai)}" if decision else "",
+                tuple((teller.title(name), names.value(one)) for name, one in results),
+                tuple(dict.fromkeys(one.judul for one in result.dokumen if one.templat and one.baris in rows)),
+                following[0].pertanyaan if following else "",
+                result.status,
+            )
+        )
+    return Comparison(scenario, case, names, question, tuple(outcomes), bool(office.engine.questions(case)))
+
+
+def begin_scenario(session: Session, who: str, scenario: Scenario, answer: int | None = None) -> Package:
+    """Store a scenario as a new package: at its question, or with its nth answer. Raises InputError."""
+    office, today = session.office(), session.now().date()
+    require_demo(office)
+    case, question = _start_case(office, scenario, today)
+    answers = dict(enumerate(_list_answers(scenario, question, today)))
+    if answer is not None and answer not in answers:
+        raise InputError.of("skenario ini tidak mempunyai jawaban itu", kode="pemakaian-salah")
+    if answer is not None and answers[answer] is not None:
+        case = office.engine.answer(case, question.fakta, answers[answer])
+    return begin_named(session, who, case.to_dict(), case.kasus)
+
+
+def _start_case(office: Office, scenario: Scenario, today: date) -> tuple[Case, Question]:
+    file = {**scenario.kasus, "kasus": f"Contoh: {scenario.judul}", "tanggal": today}
+    if "paket" in file:
+        file["paket"] = file["paket"] | {"tahun_anggaran": today.year}
+    case = office.engine.read(file)
+    for question in office.engine.questions(case, optional=True):
+        if question.fakta == scenario.tanya:
+            return case, question
+    remedy = "aturan kantor ini berbeda dari aturan bawaan; pilih contoh lain"
+    raise InputError.of("contoh ini tidak sampai pada pertanyaannya", remedy=remedy, kode="fakta-tidak-ditanyakan")
+
+
+def _list_answers(scenario: Scenario, question: Question, today: date) -> list[Any]:
+    given = scenario.jawaban or ((True, False) if Kind(question.tipe) is Kind.FLAG else question.pilihan)
+    return [today + timedelta(one["hari"]) if isinstance(one, Mapping) else one for one in given]
