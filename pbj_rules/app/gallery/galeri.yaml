@@ -71,13 +71,13 @@ kelompok:
         fakta: {katalog_elektronik: tidak-tersedia, dokumen_lengkap: ya, informasi_harga_tersedia: ya}
     e-purchasing:
       judul: E-purchasing
-      uraian: Laptop sudah dipilih di katalog elektronik dan harganya dinegosiasikan.
-      tanya: katalog_disepakati
+      uraian: Laptop sudah dipilih di katalog elektronik dan harganya disepakati. Pesanan menunggu anggarannya.
+      tanya: anggaran_tersedia
       kasus:
         sop: proses-utama
         regulasi: berlaku
         paket: {nama: Pengadaan Laptop Sekretariat, jenis: barang, metode: e-purchasing, pagu: 35000000}
-        fakta: {katalog_elektronik: tersedia}
+        fakta: {katalog_elektronik: tersedia, katalog_disepakati: ya}
     penunjukan-langsung:
       judul: Penunjukan langsung
       uraian: Modul laboratorium hanya dibuat pemegang paten, yang sudah menyampaikan penawarannya.

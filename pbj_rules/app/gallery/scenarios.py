@@ -104,7 +104,7 @@ def compare_answers(office: Office, scenario: Scenario, today: date) -> Comparis
                 _UNANSWERED if value is None else names.value(value, Kind(question.tipe)),
                 decision,
                 f"{teller.named(decision).judul}: {names.value(decision.nilai)}" if decision else "",
-                tuple((teller.title(name), names.value(one)) for name, one in results),
+                tuple((teller.title(name), names.value(one, Kind.DAY)) for name, one in results),
                 tuple(dict.fromkeys(one.judul for one in result.dokumen if one.templat and one.baris in rows)),
                 following[0].pertanyaan if following else "",
                 result.status,

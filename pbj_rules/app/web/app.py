@@ -49,6 +49,7 @@ from pbj_rules.app.web.server_log import RequestLog
 from pbj_rules.app.web.turns import Turns
 from pbj_rules.app.web.workflow import (
     drafts,
+    gallery,
     home,
     laws,
     methods,
@@ -80,6 +81,7 @@ PARTS: Final = (
     health,
     events,
     home,
+    gallery,
     api_import,
     attachments,
     jobs,

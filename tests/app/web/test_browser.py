@@ -27,6 +27,8 @@ DESK, TABLET, PHONE = 1440, 820, 390
 SCREENS = (
     "/",
     "/baru",
+    "/contoh",
+    "/contoh/kuorum",
     "/paket/1",
     "/paket/1/riwayat",
     "/paket/1/jadwal",

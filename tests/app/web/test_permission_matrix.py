@@ -169,6 +169,9 @@ MATRIX = [
     ("POST /paket/{number}/kelompok", ASSIGNERS, {"kelompok": GROUP}),
     ("POST /api/kasus/{kasus}/kelompok", ASSIGNERS, {"kelompok": GROUP}),
     ("POST /contoh", EDITORS),
+    ("GET /contoh", KNOWN),
+    ("GET /contoh/{skenario}", KNOWN),
+    ("POST /contoh/{skenario}", {"pemilik", "ukpbj"}),  # it answers for the verifier
     ("POST /impor", STAFF),
     ("POST /baru", CREATORS, {"nama": "Baru", "perangkat_daerah": UNIT}),
     ("POST /api/kasus", CREATORS, CASE),
@@ -313,6 +316,7 @@ def call(site, who, route, body):
     name = "prakualifikasi" if path.startswith("/peraturan") else "hps"
     address = path.format(
         job="a",
+        skenario="daftar-hitam",
         usulan=1,
         lampiran=3,
         butir=1,

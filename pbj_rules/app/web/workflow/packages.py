@@ -25,7 +25,7 @@ from pbj_rules.app.web.rendering import describe_problem, page
 from pbj_rules.app.web.workflow.repair import show_repair
 from pbj_rules.app.web.workflow.rounds import describe_ending
 from pbj_rules.app.workflow import decided, progress
-from pbj_rules.app.workflow.beginning import example, new_package
+from pbj_rules.app.workflow.beginning import new_package
 from pbj_rules.app.workflow.drafts import list_addable
 from pbj_rules.app.workflow.methods import describe_method
 from pbj_rules.app.workflow.questioning import Asked, asked_again, asked_now
@@ -33,7 +33,7 @@ from pbj_rules.app.workflow.reports import describe_omitted
 from pbj_rules.app.workflow.screening import screen_package
 from pbj_rules.engine.explanation.short_names import ShortNames
 from pbj_rules.engine.language.tree import Kind
-from pbj_rules.errors import InputError, Refusal
+from pbj_rules.errors import Refusal
 from pbj_rules.office.store.package_list.summaries import KINDS, get_kind
 from pbj_rules.values.parse import format_value, parse_value
 
@@ -42,16 +42,6 @@ __all__ = ["ROUTES"]
 ROUTES: Final = APIRouter(include_in_schema=False)
 Answers = Annotated[tuple[str, ...], Form()]
 Text = Annotated[str, Form()]
-
-
-@ROUTES.post("/contoh")
-def begin_example(request: Request, who: Asking) -> Response:
-    """Open the sample package. A real office is refused, because a package can never be deleted."""
-    desk = desk_of(request)
-    if not desk.office().profile.examples.is_demo:
-        remedy = "untuk berlatih, jalankan `pbj serve` tanpa `--kantor`"
-        raise InputError.of("paket contoh hanya dibuka di kantor contoh", remedy=remedy, kode="pemakaian-salah")
-    return _to(example(desk, who.name))
 
 
 @ROUTES.get("/baru")

@@ -34,8 +34,7 @@ def answered(program: TestClient, address: str, fact: str, value: str, visit: in
     return words(program.post(f"{address}/jawaban", data=sent).text)
 
 
-def test_an_office_without_packages_opens_the_sample_with_one_key(program: TestClient) -> None:
-    assert '<button class="utama" autofocus>Buka contoh' in program.get("/").text
+def test_the_full_sample_opens_once(program: TestClient) -> None:
     opened = words(program.post("/contoh").text)
     assert "Giliran Pokja Pemilihan" in opened
     assert "apakah ada peserta yang menyampaikan sanggah" in opened
