@@ -19,6 +19,7 @@ from benchmarks.measuring import ROUNDS, Measurement
 from benchmarks.page import page
 from benchmarks.papers import papers
 from benchmarks.plan import plan
+from benchmarks.recap import recap
 from benchmarks.report import format_result, write_report
 from benchmarks.results import Result, describe_machine, load_results, measure, save_results
 from benchmarks.rule_change import rule_change
@@ -28,7 +29,21 @@ from benchmarks.starting import start
 
 
 def main() -> None:
-    every = evaluation, mapping, asking, papers, start, page, saving, listing, rule_change, growth, blacklist, plan
+    every = (
+        evaluation,
+        mapping,
+        asking,
+        papers,
+        start,
+        page,
+        saving,
+        listing,
+        recap,
+        rule_change,
+        growth,
+        blacklist,
+        plan,
+    )
     parts: dict[str, Callable[[], Iterator[Measurement]]] = {part.__name__: part for part in every}
     parser = argparse.ArgumentParser(prog="dev.py benchmark", description=__doc__)
     parser.add_argument("parts", nargs="*", metavar="PART", help=f"{', '.join(parts)} or batch (default: all)")

@@ -1,17 +1,20 @@
-"""Reads the amounts of an issued Word file by the labels that today's template gives their rows."""
+"""Reads the amounts of an issued Word file by the labels of their rows."""
 
 from __future__ import annotations
 
+import fnmatch
 import re
-from collections.abc import Iterator
-from typing import Final
+from collections.abc import Iterator, Sequence
+from itertools import pairwise
+from typing import Any, Final
 
+from pbj_rules.documents.fields.payments import AMOUNTS, TEXTS, Payment, PaymentForm, PaymentLabels
 from pbj_rules.documents.ooxml.markup import parse, w
 from pbj_rules.documents.ooxml.packing import BODY, unpack
 from pbj_rules.values.convention import FORM
 from pbj_rules.values.money import Money, parse_money
 
-__all__ = ["read_amounts"]
+__all__ = ["read_amounts", "read_payment"]
 
 _TAG: Final = re.compile(r"\{\{ *(\w+) *\| *rupiah\w* *\}\}")
 _AMOUNT: Final = re.compile(r"Rp[0-9.]+,[0-9]{2}")
@@ -28,6 +31,39 @@ def read_amounts(template: bytes, issued: bytes) -> dict[str, Money]:
             found.setdefault(tag[1], set()).update(amounts)
     single = {name: amounts.pop() for name, amounts in found.items() if len(amounts) == 1}
     return {name: parse_money(amount, FORM) for name, amount in single.items() if amount}
+
+
+def read_payment(issued: bytes, labels: PaymentLabels, form: PaymentForm) -> Payment:
+    """Return the payment of a file whose template is unknown. An amount that is missing or ambiguous is None."""
+    following: dict[str, list[str]] = {}
+    for label, value in pairwise(_list_lines(issued)):
+        following.setdefault(label.casefold(), []).append(value)
+
+    def find(names: Sequence[str]) -> list[str]:
+        return [
+            value
+            for name in names
+            for label in fnmatch.filter(following, name.casefold())
+            for value in following[label]
+        ]
+
+    found: dict[str, Any] = {name: next(iter(find(getattr(labels, name))), "").rstrip(",") for name in TEXTS}
+    if find(labels.settlement) and not find((*labels.bruto, *labels.bersih)):
+        return Payment(0, 0, 0, 0, **{name: found[name] for name in TEXTS})
+    for name in AMOUNTS:
+        amounts = {amount[0] for amount in map(_AMOUNT.match, find(getattr(labels, name))) if amount}
+        if not getattr(form, name):
+            found[name] = 0
+        elif len(amounts) == 1:
+            found[name] = parse_money(amounts.pop(), FORM)
+    return Payment(**found)
+
+
+def _list_lines(content: bytes) -> Iterator[str]:
+    """Yield the lines of the tables, cell by cell."""
+    for cell in parse(unpack(content)[BODY]).iter(w("tc")):
+        pieces = (one.text or "" if one.tag == w("t") else "\n" for one in cell.iter(w("t"), w("br"), w("p")))
+        yield from (line for line in map(str.strip, "".join(pieces).splitlines()) if line not in ("", ":"))
 
 
 def _list_rows(content: bytes) -> Iterator[tuple[str, str]]:

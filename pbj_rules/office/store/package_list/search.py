@@ -3,19 +3,23 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from typing import Any, Final
 from unicodedata import category, normalize
 
-from sqlalchemy import ColumnElement, Connection, Select, false, func, select
+from sqlalchemy import ColumnElement, Connection, Select, false, func, or_, select, union_all
 
-from pbj_rules.office.store.package_list.listing_tables import LISTING, WORDS
+from pbj_rules.office.store.package_list.listing_tables import LISTING, PARTIES, PARTY_WORDS, WORDS
+from pbj_rules.office.store.payments.table import PAYMENTS
+from pbj_rules.office.store.tables import ISSUED
 
 __all__ = ["fold_words", "is_rare", "join_words", "match_prefix", "match_text"]
 
 _WORD: Final = re.compile(r"\d{1,40}|[^\W\d_]{1,40}")
 _SEPARATOR_IN_NUMBER: Final = re.compile(r"(?<=\d)[.-](?=\d)")
 _COMMON: Final = 500  # packages with a word
+_NPWP_START: Final = 6  # digits; fewer match too many
+_SUPPLIER: Final = "penyedia"
 _LAST_CHARACTER: Final = "\U0010ffff"
 
 
@@ -25,22 +29,55 @@ def join_words(texts: Iterable[str | None]) -> str:
     return "".join(dict.fromkeys(map(fold_words, forms)))
 
 
-def match_text(connection: Connection, text: str) -> tuple[list[ColumnElement[bool]], ColumnElement[bool] | None]:
+def match_text(
+    connection: Connection, text: str, sealed_until: Collection[str] | None = None
+) -> tuple[list[ColumnElement[bool]], ColumnElement[bool] | None]:
     """Return the conditions under which each term of ``text`` begins a word of a package, and the candidates.
 
     The rarest word selects the candidates by index. If all are common, reading from the newest row soon fills a page.
+    ``sealed_until``: for a reader who may not see bids, the papers that disclose them.
     """
-    terms = [term for term in dict.fromkeys(map(fold_words, text.split())) if term]
+    terms = {term: _list_supplier_forms(typed) for typed in text.split() if (term := fold_words(typed))}
     if not terms:
         return [], false() if text.strip() else None
-    conditions: list[ColumnElement[bool]] = [LISTING.c.teks.contains(term) for term in terms]
+    conditions = [LISTING.c.teks.contains(term) | _match_supplier(terms[term], sealed_until) for term in terms]
     fewest, rarest = _COMMON, None
-    for word in dict.fromkeys("".join(terms).split()):
-        cases = select(WORDS.c.kasus).where(match_prefix(WORDS.c.kata, word))
-        count = connection.scalars(select(func.count()).select_from(cases.limit(fewest).subquery())).one()
-        if count < fewest:
-            fewest, rarest = count, cases
+    for term, forms in terms.items():
+        suppliers = [_select_cases(max(form.split(), key=len), whole=form.endswith(" ")) for form in forms]
+        for word in dict.fromkeys(term.split()):
+            cases = union_all(select(WORDS.c.kasus).where(match_prefix(WORDS.c.kata, word)), *suppliers)
+            count = connection.scalars(select(func.count()).select_from(cases.limit(fewest).subquery())).one()
+            if count < fewest:
+                fewest, rarest = count, cases
     return conditions, None if rarest is None else LISTING.c.kasus.in_(rarest)
+
+
+def _list_supplier_forms(typed: str) -> list[str]:
+    """Return how a term may stand in a supplier's key. An NPWP has 15 digits, or 16 with a zero before them."""
+    term = fold_words(_SEPARATOR_IN_NUMBER.sub("", typed))
+    if not (digits := term[1:]).isdigit():
+        return [term]
+    if len(digits) < _NPWP_START:
+        return [f"{term} "]  # a number in a name
+    return list(dict.fromkeys((term, f" 0{digits}", f" {digits.removeprefix('0')}")))
+
+
+def _select_cases(word: str, *, whole: bool) -> Select[Any]:
+    indexed = f"{_SUPPLIER} {word}"
+    has_word = PARTY_WORDS.c.kata == indexed if whole else match_prefix(PARTY_WORDS.c.kata, indexed)
+    return select(PARTIES.c.kasus).join(PARTY_WORDS, PARTY_WORDS.c.kunci == PARTIES.c.kunci).where(has_word)
+
+
+def _match_supplier(forms: Iterable[str], sealed_until: Collection[str] | None) -> ColumnElement[bool]:
+    """A bidder is found once the bids are disclosed, or once it is paid."""
+    is_named = or_(*((PARTIES.c.kunci + " ").contains(form) for form in forms))
+    suppliers = select(PARTIES.c.kasus).where(PARTIES.c.kasus == LISTING.c.kasus, PARTIES.c.tempat == _SUPPLIER)
+    if sealed_until is not None:
+        issued = select(ISSUED.c.id).where(ISSUED.c.kasus == PARTIES.c.kasus, ISSUED.c.putaran == 0).correlate(PARTIES)
+        is_disclosed = issued.where(ISSUED.c.naskah.in_(sealed_until)).exists()
+        is_paid = issued.join(PAYMENTS).where(PAYMENTS.c.penyedia == PARTIES.c.isi["nama"].as_string()).exists()
+        suppliers = suppliers.where(~PARTIES.c.menawar | is_disclosed | is_paid)
+    return suppliers.where(is_named).correlate(LISTING).exists()
 
 
 def match_prefix(column: ColumnElement[str], prefix: str) -> ColumnElement[bool]:

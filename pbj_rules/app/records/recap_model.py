@@ -1,0 +1,151 @@
+"""The treasurer's recap: payments and their totals."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from datetime import date
+from decimal import Decimal
+from functools import cached_property
+from operator import attrgetter
+from typing import Any, Final, NamedTuple
+
+from attrs import frozen
+
+from pbj_rules.engine.case.model import written_value
+from pbj_rules.values.formatting import MONTHS
+
+__all__ = ["GROUPINGS", "MONEY", "REASONS", "Recap", "RecapEntry", "RecapTotal", "name_group"]
+
+MONEY: Final = {"bruto": "Bruto", "ppn": "PPN", "pph": "PPh", "potongan_lain": "Potongan lain", "bersih": "Bersih"}
+GROUPINGS: Final = {
+    "bulan": "Bulan", "perangkat_daerah": "Perangkat daerah", "kode_rekening": "Kode rekening", "penyedia": "Penyedia"
+}  # fmt: skip
+# Why an issued payment paper does not count.
+REASONS: Final = {
+    "dibatalkan": "Paketnya dibatalkan",
+    "putaran-lama": "Dari putaran yang sudah berakhir",
+    "ganda": "Sudah dihitung pada naskah lain",
+    "nihil": "Tidak membayar apa pun",
+}
+_READ_MONEY: Final = attrgetter(*MONEY)
+
+
+class RecapEntry(NamedTuple):
+    """An issued payment. An amount that its paper does not print, or that cannot be read, is None.
+
+    Attributes:
+        kasus: The package's id; None for a paper issued from a case file.
+        potongan_lain: All that the paper withholds besides PPN and PPh, such as a penalty.
+        catatan: What a reader must know of its amounts.
+        sebab: Why it does not count, a key of `REASONS`; empty if it counts.
+    """
+
+    kasus: int | None
+    nama_kasus: str
+    paket: str
+    naskah: str
+    judul: str
+    nomor: str
+    tanggal: date
+    perangkat_daerah: str
+    kode_rekening: str
+    penyedia: str
+    npwp: str
+    bruto: int | Decimal | None
+    ppn: int | Decimal | None
+    pph: int | Decimal | None
+    potongan_lain: int | Decimal | None
+    bersih: int | Decimal | None
+    catatan: str
+    sebab: str
+
+    def to_dict(self) -> dict[str, Any]:
+        """Return it as JSON values."""
+        values = self._asdict()
+        values["kasus"], values["tanggal"] = self.kasus and str(self.kasus), self.tanggal.isoformat()
+        for name in MONEY:
+            if type(values[name]) is Decimal:
+                values[name] = written_value(values[name])
+        return values
+
+
+class RecapTotal(NamedTuple):
+    """The sums of ``banyak`` payments. ``tak_terbaca`` of them have an unknown amount, which its sum lacks."""
+
+    banyak: int
+    tak_terbaca: int
+    bruto: int | Decimal
+    ppn: int | Decimal
+    pph: int | Decimal
+    potongan_lain: int | Decimal
+    bersih: int | Decimal
+
+    def to_dict(self) -> dict[str, Any]:
+        """Return it as JSON values."""
+        return {name: written_value(value) for name, value in self._asdict().items()}
+
+
+@frozen
+class Recap:
+    """The payments in force of a year or month, by date. ``tidak_dihitung``: the payment papers that do not count."""
+
+    tahun: int
+    bulan: int | None
+    pembayaran: tuple[RecapEntry, ...]
+    tidak_dihitung: tuple[RecapEntry, ...]
+
+    @property
+    def period(self) -> str:
+        """The year or month in words."""
+        return f"{MONTHS[self.bulan - 1]} {self.tahun}" if self.bulan else str(self.tahun)
+
+    @cached_property
+    def jumlah(self) -> RecapTotal:
+        """The total of all payments."""
+        return _add_up(self.pembayaran)
+
+    def sum_by(self, grouping: str) -> dict[str, RecapTotal]:
+        """Return subtotals by ``bulan`` (as ``2026-03``), ``perangkat_daerah``, ``kode_rekening`` or ``penyedia``.
+
+        The key "" holds the payments that name none.
+        """
+        name: Callable[[RecapEntry], str] = _name_month if grouping == "bulan" else attrgetter(grouping)
+        groups: dict[str, list[RecapEntry]] = {}
+        for one in self.pembayaran:
+            groups.setdefault(name(one), []).append(one)
+        return {key: _add_up(groups[key]) for key in sorted(groups, key=lambda key: (not key, key.casefold()))}
+
+    def count_left_out(self) -> dict[str, int]:
+        """Return how many papers do not count, for each of `REASONS`."""
+        reasons = [one.sebab for one in self.tidak_dihitung]
+        return {reason: reasons.count(reason) for reason in REASONS}
+
+    def to_dict(self, groupings: Iterable[str] = ()) -> dict[str, Any]:
+        """Return it as JSON values, with subtotals by these groupings."""
+        return {
+            "tahun": self.tahun,
+            "bulan": self.bulan,
+            "pembayaran": [one.to_dict() for one in self.pembayaran],
+            "jumlah": self.jumlah.to_dict(),
+            "menurut": {name: _dump(self.sum_by(name)) for name in groupings},
+            "tidak_dihitung": [one.to_dict() for one in self.tidak_dihitung],
+        }
+
+
+def name_group(grouping: str, key: str) -> str:
+    """Return what staff call a key of `Recap.sum_by`."""
+    return f"{MONTHS[int(key[5:]) - 1]} {key[:4]}" if grouping == "bulan" else key or "Tidak disebut"
+
+
+def _add_up(entries: Sequence[RecapEntry]) -> RecapTotal:
+    rows = list(map(_READ_MONEY, entries))
+    sums = [sum(filter(None, column)) for column in zip(*rows, strict=True)] or [0] * len(MONEY)
+    return RecapTotal(len(rows), sum([None in row for row in rows]), *(one if one % 1 else int(one) for one in sums))
+
+
+def _name_month(entry: RecapEntry) -> str:
+    return entry.tanggal.isoformat()[:7]
+
+
+def _dump(totals: Mapping[str, RecapTotal]) -> dict[str, Any]:
+    return {name: total.to_dict() for name, total in totals.items()}

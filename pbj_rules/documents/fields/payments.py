@@ -1,0 +1,108 @@
+"""Which papers are payments and where their amounts stand (``pembayaran`` in ``definisi.yaml``)."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from decimal import Decimal
+from typing import Any, Final
+
+from pbj_rules.documents.fields.check_terms import PAPER
+from pbj_rules.engine.regulation.known import ID
+from pbj_rules.inputs.declarations import Made, key
+from pbj_rules.inputs.shapes import Integer, MapOf, Place, Text, TupleOf
+from pbj_rules.runtime.records import frozen
+
+__all__ = ["AMOUNTS", "TEXTS", "Payment", "PaymentForm", "PaymentLabels", "Payments"]
+
+AMOUNTS: Final = ("bruto", "ppn", "pph", "bersih")
+TEXTS: Final = ("penyedia", "npwp", "kode_rekening", "perangkat_daerah")
+_LABELS: Final = TupleOf(Text(longest=300))
+
+
+@frozen
+class Payment:
+    """What a paper pays, and to whom. An amount that it does not print is None; ``bruto`` is 0 if it pays nothing."""
+
+    bruto: int | Decimal | None = None
+    ppn: int | Decimal | None = None
+    pph: int | Decimal | None = None
+    bersih: int | Decimal | None = None
+    penyedia: str = ""
+    npwp: str = ""
+    kode_rekening: str = ""
+    perangkat_daerah: str = ""
+
+
+@frozen(kw_only=True)
+class PaymentForm:
+    """The template variables of a payment. It applies if those in ``when`` have these values."""
+
+    when: Mapping[str, int] = key(MapOf(Integer(0, 1)), default={}, name="bila")
+    bruto: str = key(Text())
+    ppn: str = key(Text(), default="")
+    pph: str = key(Text(), default="")
+    bersih: str = key(Text())
+    penyedia: str = key(Text(), default="pemenang.nama")
+    npwp: str = key(Text(), default="pemenang.npwp")
+    kode_rekening: str = key(Text(), default="kode_rekening")
+    perangkat_daerah: str = key(Text(), default="perangkat_daerah")
+
+
+@frozen(kw_only=True)
+class PaymentLabels:
+    """The words before each value in a Word file. ``settlement`` marks a paper that may rightly pay nothing."""
+
+    bruto: tuple[str, ...] = key(_LABELS, default=())
+    ppn: tuple[str, ...] = key(_LABELS, default=())
+    pph: tuple[str, ...] = key(_LABELS, default=())
+    bersih: tuple[str, ...] = key(_LABELS, default=())
+    penyedia: tuple[str, ...] = key(_LABELS, default=())
+    npwp: tuple[str, ...] = key(_LABELS, default=())
+    kode_rekening: tuple[str, ...] = key(_LABELS, default=())
+    perangkat_daerah: tuple[str, ...] = key(_LABELS, default=())
+    settlement: tuple[str, ...] = key(_LABELS, default=(), name="perhitungan_akhir")
+
+
+@frozen(kw_only=True)
+class Payments:
+    """The forms by paper. ``repeats``: for a paper, those that may print the same payment."""
+
+    forms: Mapping[str, tuple[PaymentForm, ...]] = key(
+        MapOf(TupleOf(Made(PaymentForm)), ID.pattern), default={}, name="naskah"
+    )
+    titles: Mapping[str, str] = key(MapOf(Text(), ID.pattern), default={}, name="sebutan")
+    repeats: Mapping[str, tuple[str, ...]] = key(MapOf(TupleOf(PAPER), ID.pattern), default={}, name="mengulang")
+    labels: PaymentLabels = key(Made(PaymentLabels), default=PaymentLabels(), name="label")
+
+    def check(self, at: Place) -> None:
+        for name, papers in (("naskah", self.forms), ("mengulang", self.repeats)):
+            for paper in papers:
+                at.known.validate("naskah", paper, at.at(name).at(paper))
+
+    @property
+    def papers(self) -> list[str]:
+        """The ids of the papers that are payments."""
+        return [paper for paper, forms in self.forms.items() if forms]
+
+    def extract(self, paper: str, printed: Collection[str], values: Mapping[str, Any]) -> Payment | None:
+        """Return the payment in a paper's values, or None if it is no payment. ``printed``: what its template reads."""
+        if not (forms := self.forms.get(paper)):
+            return None
+
+        def read(path: str, kinds: tuple[type, ...]) -> Any:
+            value: Any = values
+            for step in path.split("."):
+                value = value.get(step) if isinstance(value, Mapping) else None
+            return value if isinstance(value, kinds) else None  # not a blank
+
+        def read_amount(path: str) -> Any:
+            if not path:
+                return 0
+            return read(path, (int, Decimal)) if path.partition(".")[0] in printed else None
+
+        form = next((one for one in forms if all(read(name, (int,)) == one.when[name] for name in one.when)), None)
+        texts = {name: str(read(getattr(form or forms[0], name), (str,)) or "") for name in TEXTS}
+        if form is not None:
+            return Payment(**{name: read_amount(getattr(form, name)) for name in AMOUNTS}, **texts)
+        is_known = all(read(name, (int,)) is not None for one in forms for name in one.when)
+        return Payment(**dict.fromkeys(AMOUNTS, 0 if is_known else None), **texts)

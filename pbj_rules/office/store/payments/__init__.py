@@ -1,0 +1,1 @@
+"""The payments that issued papers print, for the treasurer's recap."""
