@@ -88,6 +88,7 @@ nav:
       - integration/own-rules.md
       - integration/packages.md
       - integration/events.md
+      - integration/recap.md
       - integration/applications.md
       - integration/http.md
       - integration/permissions.md

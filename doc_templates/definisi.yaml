@@ -50,6 +50,29 @@ peristiwa_luar: # tanggal surat pihak lain dan penyerahan, yang tidak dapat dike
   diusulkan: [bast.tanggal, bast-pertama.tanggal, bast-pembelian.tanggal, bast-swakelola.tanggal]
   pemeriksaan_uang: [terlambat-tanpa-denda] # dilaporkan demikian juga, meskipun tidak menahan naskah
 
+pembayaran: # yang masuk rekap bendahara
+  # Variabel templat untuk setiap jumlah; bentuk pertama yang `bila`-nya cocok berlaku, dan tanpa itu naskah tidak membayar.
+  # Bruto adalah jumlah pada kuitansinya, sesudah uang muka dan retensi, supaya tidak ada yang terhitung dua kali.
+  naskah:
+    kuitansi: [{bruto: jumlah_pembayaran, ppn: ppn, pph: pph, bersih: diterima}]
+    ba-uang-muka: [{bruto: nilai, ppn: ppn, pph: pph, bersih: diterima}]
+    ba-pembayaran: [{bruto: jumlah_pembayaran, ppn: ppn, pph: pph, bersih: diterima}]
+    pembayaran-swakelola: # pajaknya tidak dirinci, jadi masuk potongan lain
+      - {bila: {akhir: 0}, bruto: jumlah, bersih: diterima_tahap, penyedia: penyelenggara.pelaksana.nama}
+      - {bila: {membayar: 1}, bruto: kekurangan, bersih: diterima_akhir, penyedia: penyelenggara.pelaksana.nama}
+  sebutan: {kuitansi: Kuitansi, ba-uang-muka: Uang muka, ba-pembayaran: Berita acara pembayaran, pembayaran-swakelola: Dana swakelola}
+  mengulang: {kuitansi: [ba-pembayaran, ba-uang-muka]} # dengan bruto yang sama dalam satu paket, hanya naskah itu yang dihitung
+  label: # naskah terbitan versi lama dibaca dari tabel berkas Word-nya: nilai sesudah kata-kata ini; `*` apa saja
+    bruto: [Jumlah uang, Pembayaran Ini]
+    ppn: [PPN yang dipungut, Potongan PPN]
+    pph: [PPh yang dipungut, Potongan PPh, "PPh Pasal * yang dipungut atas *"]
+    bersih: [Diterima bersih, Jumlah Diterima]
+    penyedia: ["Yang menerima:", "Yang menerima,", Pelaksana]
+    npwp: [NPWP/NIK Penyedia]
+    kode_rekening: [Kode rekening]
+    perangkat_daerah: [Perangkat Daerah]
+    perhitungan_akhir: [Biaya yang Diakui] # tanpa bruto, naskah ini tidak membayar
+
 singkatan: # nama pendek peraturan; tanpa ini dipakai judulnya
   perbup-balangan-21-2020: Perbup 21/2020
 

@@ -27,6 +27,7 @@ from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.records.attachments import Attachments
 from pbj_rules.app.records.events import read_events
 from pbj_rules.app.records.numbers import Numbers, redact_series
+from pbj_rules.app.records.recap import Recaps
 from pbj_rules.app.workflow.beginning import begin_package, new_package
 from pbj_rules.app.workflow.changes import (
     fill_package,
@@ -135,6 +136,11 @@ class Desk(Session):
     def numbers(self) -> Numbers:
         """Search and export of the issued numbers."""
         return Numbers(self)
+
+    @property
+    def recap(self) -> Recaps:
+        """The treasurer's recap of issued payments."""
+        return Recaps(self)
 
     @property
     def methods(self) -> Methods:

@@ -146,7 +146,11 @@ class Access:
 
     def narrow(self, wanted: Filter) -> Filter:
         """Return a list filter limited to the caller's packages."""
-        return evolve(wanted, scope=self.scope, hides_problems=not self.reads_all_secrets)
+        roles = {name for name, role in self.roles.items() if role.lingkup and self.is_limited}
+        hidden = (one for one in self.policy.rahasia.values() if not roles <= set(one.peran))
+        openers = [set(one.terbuka_setelah) for one in hidden if any(at.startswith("penyedia") for at in one.tempat)]
+        sealed = sorted(set.intersection(*openers)) if openers else None
+        return evolve(wanted, scope=self.scope, hides_problems=not self.reads_all_secrets, sealed_until=sealed)
 
     def match_visible(self) -> Callable[[str], bool]:
         """Return a test of whether the caller sees the case with a name."""

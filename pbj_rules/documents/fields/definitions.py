@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any, Final, cast
 
 from pbj_rules.documents.fields.check_terms import PAPER, OfferCounts, Prices, Reference, StageChanges, Winner
 from pbj_rules.documents.fields.number_patterns import NumberPattern, PatternShape
+from pbj_rules.documents.fields.payments import Payments
 from pbj_rules.engine.regulation.checks import Formula
 from pbj_rules.engine.regulation.deadlines import Stage
 from pbj_rules.engine.regulation.known import ID
@@ -166,6 +167,7 @@ class Definitions:
     stages: Stages = key(Made(Stages), name="jadwal")
     known: Known = key(Made(Known), default=Known(), name="diketahui")
     events: OutsideEvents = key(Made(OutsideEvents), default=OutsideEvents(), name="peristiwa_luar")
+    payments: Payments = key(Made(Payments), default=Payments(), name="pembayaran")
     quantities: Mapping[str, Formula] = key(MapOf(Made(Formula), _KEY), name="besaran")
 
     def build_stage_names(self, regulation: Regulation) -> StageNames:

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
 from attrs import evolve, frozen
 
@@ -20,6 +20,9 @@ from pbj_rules.documents.papers.printed_values import PrintedValues
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.engine.case.model import Case
 from pbj_rules.errors import InputError, Problem
+
+if TYPE_CHECKING:
+    from pbj_rules.documents.fields.payments import Payment
 
 __all__ = ["Issuing", "Original", "describe_missing_original"]
 
@@ -67,7 +70,13 @@ class Issuing:
         return True
 
     def issued(
-        self, paper: Paper, letter: Letter, number: Any, reasons: Mapping[str, str], values: PrintedValues
+        self,
+        paper: Paper,
+        letter: Letter,
+        number: Any,
+        reasons: Mapping[str, str],
+        values: PrintedValues,
+        payment: Payment | None = None,
     ) -> Paper:
         """The paper as it leaves: as it left before, or as it was made now, which is then kept.
 
@@ -76,7 +85,7 @@ class Issuing:
         assert self.source is not None  # else nothing leaves
         if (standing := self.before.get(letter.place)) is None:
             printed = "" if OPEN in str(number) else str(number)  # some papers print none
-            issued = IssuedPaper(letter, printed, paper.kode, reasons, values=values)
+            issued = IssuedPaper(letter, printed, paper.kode, reasons, values=values, payment=payment)
             if self.store is not None:
                 return self._store_new(self.store, paper, issued, typed=isinstance(number, str))
             self.source.keep_paper(issued, paper.content)

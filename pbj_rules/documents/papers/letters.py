@@ -15,6 +15,7 @@ from pbj_rules.runtime.deprecation import accept_old_calls
 from pbj_rules.values.npwp import canonical_npwp
 
 if TYPE_CHECKING:
+    from pbj_rules.documents.fields.payments import Payment
     from pbj_rules.documents.papers.printed_values import PrintedValues
     from pbj_rules.documents.papers.profile import Profile
 
@@ -115,6 +116,7 @@ class IssuedPaper:
     """An issued paper: its full number, verification code, and the justifications of failed checks by id.
 
     ``values``: what it printed, which binds later papers; None if they are not stored, or were not loaded.
+    ``payment``: what it pays; set only while it is being stored.
     """
 
     letter: Letter
@@ -122,6 +124,7 @@ class IssuedPaper:
     code: str
     reasons: Mapping[str, str]
     values: PrintedValues | None = field(default=None, kw_only=True, eq=False, repr=False)
+    payment: Payment | None = field(default=None, kw_only=True, eq=False, repr=False)
 
     @property
     def usulan(self) -> tuple[str, ...]:

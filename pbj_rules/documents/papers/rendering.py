@@ -314,9 +314,9 @@ class _Batch:
             self.values.profile.templates,
         )
         reasons = reasons_of(result.pemeriksaan or (), made.production, made.compiled, templates, signers)
-        paper = self.issuing.issued(
-            made.paper, letter, made.context["nomor"], reasons, collect_printed(made, self.entered)
-        )
+        printed = collect_printed(made, self.entered)
+        payment = templates.definitions.payments.extract(made.production.id, made.compiled.variables, made.context)
+        paper = self.issuing.issued(made.paper, letter, made.context["nomor"], reasons, printed, payment)
         return evolve(made, sealed=lambda: paper)
 
 

@@ -212,6 +212,8 @@ def manage_the_office(call):
         "register",
         "nomor",
         "nomor.xlsx",
+        "rekap?tahun=2020&menurut=bulan",
+        "rekap.xlsx",
         "deret",
         "kantor",
     )

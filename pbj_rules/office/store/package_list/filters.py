@@ -48,6 +48,7 @@ class Filter:
     due_by: date | None = None
     scope: Membership | None = None  # in any of these units or groups
     hides_problems: bool = False  # their messages quote values
+    sealed_until: Collection[str] | None = None  # the text finds a bidder only once one of these papers is issued
     hidden_statuses: Collection[str] = ()
     order: str = NEWEST
 
@@ -75,7 +76,7 @@ def plan_conditions(connection: Connection, wanted: Filter, order: str = NEWEST)
 
     SQLite has no statistics here. Left to choose, it reads and sorts a whole year to show one page.
     """
-    (text, candidates), found = match_text(connection, wanted.text), match_columns(wanted)
+    (text, candidates), found = match_text(connection, wanted.text, wanted.sealed_until), match_columns(wanted)
     if candidates is not None:
         return [*text, candidates, *map(_skip_index, found.values())]
     ranked = _INDEXED if wanted.perihal == "paket" else ("perihal", *_INDEXED)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
-from sqlalchemy import JSON, BigInteger, Boolean, Column, Date, ForeignKey, Index, Integer, Table, Text
+from sqlalchemy import JSON, BigInteger, Boolean, Column, Date, ForeignKey, Index, Integer, Table, Text, true
 
 from pbj_rules.office.store.tables import CASES, TABLES
 
@@ -74,6 +74,7 @@ PARTIES: Final = Table(
     Column("tempat", Text, primary_key=True),
     Column("kunci", Text, primary_key=True),
     Column("isi", JSON, nullable=False),
+    Column("menawar", Boolean, nullable=False, server_default=true()),  # whether it has a bid, which may be secret
     *(Index(f"pihak_{name}", name, "kasus") for name in ("tempat", "kunci")),
 )
 PARTY_WORDS: Final = Table(

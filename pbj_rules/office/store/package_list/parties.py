@@ -36,8 +36,9 @@ class PartyIndex:
     def add(self, files: Mapping[int, Mapping[str, Any]]) -> None:
         """Index new cases, by id."""
         rows = [
-            {"kasus": case, "tempat": place, "kunci": key, "isi": record}
+            {"kasus": case, "tempat": place, "kunci": key, "isi": record, "menawar": key in bidders}
             for case, file in files.items()
+            for bidders in [_find_bidders(file)]
             for (place, key), record in dict(_extract_parties(file)).items()
         ]
         if rows:
@@ -53,8 +54,9 @@ class PartyIndex:
 
     def change(self, case: int, file: Mapping[str, Any]) -> None:
         """Index a changed case. Words that no package uses any more stay, and match nothing."""
-        rows = self.connection.execute(select(PARTIES).where(PARTIES.c.kasus == case))
-        if {(row.tempat, row.kunci): row.isi for row in rows} != dict(_extract_parties(file)):
+        rows = self.connection.execute(select(PARTIES).where(PARTIES.c.kasus == case)).all()
+        is_same = {(row.tempat, row.kunci): row.isi for row in rows} == dict(_extract_parties(file))
+        if not is_same or {row.kunci for row in rows if row.menawar} != _find_bidders(file):
             self.connection.execute(delete(PARTIES).where(PARTIES.c.kasus == case))
             self.add({case: file})
 
@@ -107,6 +109,14 @@ def pick_identity(kind: str, record: Mapping[str, Any]) -> dict[str, Any]:
         if (name not in _OF_THE_PACKAGE if kind == "penyedia" else name in _OF_AN_OFFICIAL)
         and value not in (None, "", {})
     }
+
+
+def _find_bidders(file: Mapping[str, Any]) -> set[str]:
+    """Return the keys of the suppliers that compete or have a bid: all but a sole one without."""
+    suppliers = file.get("penyedia") or []
+    if len(suppliers) == 1 and isinstance(suppliers, list) and not suppliers[0].get("penawaran"):
+        return set()
+    return {key for (_, key), _ in _extract_parties({"penyedia": suppliers})}
 
 
 def _extract_parties(file: Mapping[str, Any]) -> Iterator[tuple[tuple[str, str], dict[str, Any]]]:
