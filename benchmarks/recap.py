@@ -38,8 +38,8 @@ def recap() -> Iterator[Measurement]:
             {name: here(partial(site.get, path)) for name, path in paths.items()},
             [costs(name, VIEW, 5) for name in paths if name != VIEW],
             unit="ms",
-            note=f"Whole requests on SQLite. Each of {SIZE:,} packages has a copy of one issued receipt's rows, with a "
-            f"file of 4 kB, dated in one year; the month has {site.desk.recap.read(2026, 10).jumlah.banyak:,} payments "
+            note=f"Whole requests on SQLite. Each of {SIZE:,} packages has a copy of one issued receipt's rows, with other "
+            f"amounts and a file of 4 kB, dated in one year; the month has {site.desk.recap.read(2026, 10).jumlah.banyak:,} payments "
             "of 40 units and 2,000 suppliers. The package view is that of the sample tender.",
         )
 
@@ -55,6 +55,8 @@ def copy_payments(site: Site) -> None:
             day = date(2026, 1, 1) + timedelta(random.randrange(365))
             papers.append(paper | {"id": case, "kasus": case, "tanggal": day, "nomor": str(case), "isi": bytes(4096)})
             names = {"penyedia": f"CV {random.randrange(2_000)}", "perangkat_daerah": f"Dinas {case % 40}"}
-            payments.append(payment | names | {"terbit": case})
+            scale = random.randrange(1, 10_000)
+            amounts = {name: sen // 10**6 * scale * 100 for name, sen in payment.items() if name.endswith("_sen")}
+            payments.append(payment | names | amounts | {"terbit": case})
         kept.connection.execute(insert(ISSUED), papers)
         kept.connection.execute(insert(PAYMENTS), payments)

@@ -36,8 +36,11 @@ def read_amounts(template: bytes, issued: bytes) -> dict[str, Money]:
 def read_payment(issued: bytes, labels: PaymentLabels, form: PaymentForm) -> Payment:
     """Return the payment of a file whose template is unknown. An amount that is missing or ambiguous is None."""
     following: dict[str, list[str]] = {}
-    for label, value in pairwise(_list_lines(issued)):
-        following.setdefault(label.casefold(), []).append(value)
+    try:
+        for label, value in pairwise(_list_lines(issued)):
+            following.setdefault(label.casefold(), []).append(value)
+    except ValueError:  # a damaged file
+        return Payment()
 
     def find(names: Sequence[str]) -> list[str]:
         return [

@@ -14,7 +14,7 @@ from attrs import frozen
 from pbj_rules.engine.case.model import written_value
 from pbj_rules.values.formatting import MONTHS
 
-__all__ = ["GROUPINGS", "MONEY", "REASONS", "Recap", "RecapEntry", "RecapTotal", "name_group"]
+__all__ = ["GROUPINGS", "MONEY", "REASONS", "Recap", "RecapEntry", "RecapTotal", "get_amounts", "name_group"]
 
 MONEY: Final = {"bruto": "Bruto", "ppn": "PPN", "pph": "PPh", "potongan_lain": "Potongan lain", "bersih": "Bersih"}
 GROUPINGS: Final = {
@@ -27,7 +27,7 @@ REASONS: Final = {
     "ganda": "Sudah dihitung pada naskah lain",
     "nihil": "Tidak membayar apa pun",
 }
-_READ_MONEY: Final = attrgetter(*MONEY)
+get_amounts: Final = attrgetter(*MONEY)
 
 
 class RecapEntry(NamedTuple):
@@ -138,7 +138,9 @@ def name_group(grouping: str, key: str) -> str:
 
 
 def _add_up(entries: Sequence[RecapEntry]) -> RecapTotal:
-    rows = list(map(_READ_MONEY, entries))
+    rows = list(map(get_amounts, entries))
+    if len(rows) == 1 and None not in rows[0]:  # most suppliers of a month
+        return RecapTotal(1, 0, *rows[0])
     sums = [sum(filter(None, column)) for column in zip(*rows, strict=True)] or [0] * len(MONEY)
     return RecapTotal(len(rows), sum([None in row for row in rows]), *(one if one % 1 else int(one) for one in sums))
 

@@ -12,7 +12,7 @@ from openpyxl.utils import get_column_letter
 from openpyxl.worksheet.properties import PageSetupProperties
 from openpyxl.worksheet.worksheet import Worksheet
 
-__all__ = ["BORDER", "HEAD_FILL", "INK", "add_sheet", "write_sheet"]
+__all__ = ["BORDER", "HEAD_FILL", "INK", "add_sheet", "fit_row", "write_sheet"]
 
 INK: Final = "1E3C5A"
 HEAD_FILL: Final = PatternFill("solid", fgColor=INK)
@@ -31,6 +31,12 @@ def add_sheet(book: Workbook, title: str, widths: Iterable[int], head_row: int =
     sheet.page_setup.orientation, sheet.page_setup.paperSize, sheet.page_setup.fitToHeight = "landscape", 9, 0
     sheet.sheet_properties.pageSetUpPr = PageSetupProperties(fitToPage=True)
     return sheet
+
+
+def fit_row(lines: float) -> int:
+    """Return the height of a row whose longest text is so many times as long as its column is wide."""
+    # LibreOffice does not fit these rows to their wrapped text; a fifth more allows for word breaks.
+    return _LINE_HEIGHT * min(1 + int(1.2 * lines), _MAX_LINES)
 
 
 def write_sheet(
@@ -58,9 +64,8 @@ def write_sheet(
             if isinstance(value, str):
                 cell.data_type = "s"  # never a formula, whatever it begins with
         count += 1
-        # LibreOffice does not fit these rows to their wrapped text; a fifth more allows for word breaks.
-        lines = max(1.2 * len(str(value)) / width for value, width in zip(row, columns.values(), strict=False))
-        sheet.row_dimensions[count].height = _LINE_HEIGHT * min(1 + int(lines), _MAX_LINES)
+        lines = max(len(str(value)) / width for value, width in zip(row, columns.values(), strict=False))
+        sheet.row_dimensions[count].height = fit_row(lines)
         sheet.append([None if value in (None, "") else cell for cell, value in zip(cells, row, strict=False)])
         del sheet.row_dimensions[count]  # written by now
     sheet.auto_filter.ref = f"A1:{get_column_letter(len(columns))}{count}"

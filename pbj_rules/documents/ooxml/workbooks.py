@@ -11,11 +11,16 @@ from openpyxl import Workbook
 
 from pbj_rules.documents.ooxml.packing import pack
 
-__all__ = ["packed_workbook"]
+__all__ = ["packed_workbook", "save_parts"]
 
 
 def packed_workbook(book: Workbook, title: str, day: date) -> bytes:
     """The file of a workbook, stamped with a day of its own: the library writes the clock into it."""
+    return pack(save_parts(book, title, day))
+
+
+def save_parts(book: Workbook, title: str, day: date) -> dict[str, bytes]:
+    """Return the parts of that file, by name."""
     book.properties.title = title
     book.properties.creator = "pbj-rules"
     book.properties.created = datetime.combine(day, time())
@@ -27,4 +32,4 @@ def packed_workbook(book: Workbook, title: str, day: date) -> bytes:
     parts["docProps/core.xml"] = re.sub(
         rb"(<dcterms:modified[^>]*>)[^<]*(</dcterms:modified>)", stamp, parts["docProps/core.xml"]
     )
-    return pack(parts)
+    return parts

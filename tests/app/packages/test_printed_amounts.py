@@ -21,3 +21,4 @@ def test_a_payment_of_the_second_release_is_read_without_its_template():
     paid = read_payment(content, terms.labels, terms.forms["ba-pembayaran"][0])
     assert (paid.bruto, paid.ppn, paid.pph, paid.bersih) == (178_200_000, 16_200_000, 3_240_000, 157_320_000)
     assert paid.penyedia == "CV Contoh Dua Puluh"
+    assert read_payment(content[:99], terms.labels, terms.forms["ba-pembayaran"][0]).bruto is None

@@ -257,6 +257,9 @@ def test_api_page_and_workbook_agree_and_text_stays_text(desk, program):
     )
     book = load_workbook(io.BytesIO(program.get("/api/rekap.xlsx?tahun=2026").content))
     assert [cell.value for cell in book["Pembayaran"][2][6:13]] == [name, row["npwp"], *amounts.values()]
+    assert book["Pembayaran"]["A2"].value.date().isoformat() == row["tanggal"]
+    assert [cell.value for cell in book["Per bulan"][3]][:7] == ["Jumlah", 1, *amounts.values()]
+    assert load_workbook(io.BytesIO(desk.recap.export(2019)))["Pembayaran"].max_row == 1
     assert book["Tidak dihitung"]["N2"].value == "Paketnya dibatalkan"
     assert not [cell for sheet in book for line in sheet for cell in line if cell.data_type == "f"]
     for view in ("", "&halaman=9", *(f"&menurut={one}" for one in GROUPINGS), "&daftar=tidak-dihitung"):
