@@ -33,14 +33,15 @@ def recap() -> Iterator[Measurement]:
         copy_payments(site)
         paths = {**REQUESTS, "workbook": f"/api/rekap.xlsx?{MONTH}", VIEW: "/paket/1"}
         site.get(*paths.values())
+        count = site.desk.recap.read(2026, 10).jumlah.banyak
         yield Measurement(
             "A month's payment recap",
             {name: here(partial(site.get, path)) for name, path in paths.items()},
             [costs(name, VIEW, 5) for name in paths if name != VIEW],
             unit="ms",
-            note=f"Whole requests on SQLite. Each of {SIZE:,} packages has a copy of one issued receipt's rows, with other "
-            f"amounts and a file of 4 kB, dated in one year; the month has {site.desk.recap.read(2026, 10).jumlah.banyak:,} payments "
-            "of 40 units and 2,000 suppliers. The package view is that of the sample tender.",
+            note=f"Whole requests on SQLite. Each of {SIZE:,} packages has a copy of one issued receipt's rows, "
+            f"with other amounts, a stand-in file of 4 kB and a date in one year. The month has {count:,} payments "
+            "among 40 units and 2,000 suppliers. The package view is that of the sample tender.",
         )
 
 

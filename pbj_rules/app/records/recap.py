@@ -41,7 +41,7 @@ class Recaps:
 
     session: Session
 
-    def read(self, tahun: int | None = None, bulan: int | None = None, **filters: str) -> Recap:
+    def read(self, tahun: int | str | None = None, bulan: int | str | None = None, **filters: str) -> Recap:
         """Return the payments dated in a year (by default this one) or in one of its months. Raises InputError.
 
         Args:

@@ -25,8 +25,6 @@ from pbj_rules.app.web.schema_parts import (
 )
 from pbj_rules.app.web.workflow.schedules import MEDIA_TYPES
 from pbj_rules.errors import Refusal
-from pbj_rules.inputs import node_from_python
-from pbj_rules.inputs.shapes import Integer, parse_shape
 from pbj_rules.values.formatting import MONTHS
 
 __all__ = ["ROUTES"]
@@ -108,7 +106,7 @@ def show_recap(
     values: dict[str, Any] = {"dipilih": chosen, "tautan": link, "menurut": menurut, "pilihan": {}}
     values["nama_bulan"] = {str(number): name for number, name in enumerate(MONTHS, 1)}
     with Refusal() as refusal:
-        whole = desk.recap.read(_parse_number(chosen["tahun"], "tahun"), _parse_number(bulan, "bulan"))
+        whole = desk.recap.read(chosen["tahun"], bulan or None)
         recap = filter_recap(desk.office(), whole, **filters)
         for name in ("perangkat_daerah", "kode_rekening"):
             values["pilihan"][name] = {
@@ -122,7 +120,3 @@ def show_recap(
         values |= {"uang": MONEY, "kelompok": GROUPINGS, "sebab": REASONS, "nama_kelompok": name_group}
         return page(request, "rekap.html", rekap=recap, salah=None, daftar=None if menurut else daftar, **values)
     return page(request, "rekap.html", 422, rekap=None, salah=refusal.problems[0], **values)
-
-
-def _parse_number(text: str, name: str) -> int | None:
-    return parse_shape(Integer(0, 10**6), node_from_python(text), None, path=name) if text else None
