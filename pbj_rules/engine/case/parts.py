@@ -63,13 +63,15 @@ class Given(Record):
         return {}
 
 
+_NO: Final = re.compile(r"0+([.,]0+)?|[-\u2013\u2014]+|off|false|no?|n/?a|nan|none|null|nihil|(tidak|tdk)( gugur)?")
+
+
 @frozen
 class _Reason(Text):
     """A text that says yes by being there. An unticked checkbox says no, so it is absent."""
 
     def read(self, node: Node, place: Place) -> Any:
-        is_no = re.fullmatch(r"0+([.,]0+)?|off|false|no|tidak", str(node.value).strip().lower())
-        return None if is_no else super().read(node, place)
+        return None if _NO.fullmatch(str(node.value).strip().lower()) else super().read(node, place)
 
 
 REASON: Final = _Reason(longest=LINE.longest)

@@ -22,7 +22,7 @@ def test_patch_takes_host_values_and_questions_a_volume(program):
 
 @pytest.mark.parametrize(
     ("sent", "kept"),
-    [(0, None), (0.0, None), ("0,00", None), ("off", None), (False, None), ("Tidak sesuai", "Tidak sesuai")],
+    [*((no, None) for no in (0, 0.0, "0,00", "off", False, "N", "-", "Tidak gugur")), ("Tidak sesuai", "Tidak sesuai")],
 )
 def test_an_unticked_box_is_no_reason(engine, sent, kept):
     bidder = {"nama": "CV Contoh", "penawaran": {"harga": 5, "gugur": sent}}
