@@ -33,9 +33,28 @@ naskah:
   pengganti_dalam_alur: # begitu pula menurut jenis pengadaan, selama dokumen yang digantikannya belum diisi
     konstruksi: {bast-pertama: bast} # masa pemeliharaan dan retensi dihitung dari serah terima pertama
   sekali: [bast-akhir, penyerahan-ke-pa, penilaian-kinerja-penyedia] # naskah pelengkap yang tidak ditawarkan lagi
+  ditawarkan: # naskah pelengkap hanya untuk paket yang memenuhi semua syarat salah satu barisnya; yang tidak disebut untuk semua
+    - {naskah: [jawaban-sanggah, pengumuman-hasil-teknis], metode: [tender, seleksi]}
+    - {naskah: [jawaban-sanggah-banding], metode: [tender], jenis: [konstruksi]}
+    - {naskah: [ba-tender-gagal], metode: [tender, seleksi, tender-cepat]}
+    - {naskah: [surat-pesanan], metode: [e-purchasing]}
+    - {naskah: [sk-pejabat-pengadaan], metode: [pengadaan-langsung, penunjukan-langsung, e-purchasing]}
+    - naskah: [ba-pembukaan-penawaran, kontrak, spk, ba-rapat-persiapan-kontrak]
+      metode: [tender, seleksi, tender-cepat, pengadaan-langsung, penunjukan-langsung]
+      kecuali_sop: [pembelian-langsung]
+    - naskah: [adendum-kontrak, ba-keadaan-kahar, ba-pembayaran, ba-pemeriksaan-bersama, ba-pemeriksaan-termin, ba-persiapan-pelaksanaan,
+               ba-uang-muka, bast-akhir, bast-pertama, pemutusan-kontrak, perhitungan-denda, surat-jaminan, surat-peringatan,
+               usulan-daftar-hitam, penilaian-kinerja-penyedia, penyerahan-ke-pa]
+      metode: [tender, seleksi, tender-cepat, pengadaan-langsung, penunjukan-langsung, e-purchasing]
+      kecuali_sop: [pembelian-langsung]
+
+# Urutan metode di halaman. Yang pertama dibolehkan hukum bagi jenis dan nilai paketnya dianjurkan.
+urutan_metode: [pengadaan-langsung, seleksi, tender, e-purchasing, tender-cepat, penunjukan-langsung]
 
 diketahui: # yang tidak ditanyakan dua kali di halaman
   jumlah: {paket.hps: hps.jumlah_seluruhnya} # mengikuti jumlah naskah itu, sampai diketik sendiri
+  menurut_metode: # mengikuti nilai naskah itu, sampai diketik lain; nama penyedia sampai ada data lain tentangnya
+    e-purchasing: {"penyedia[1].nama": penilaian-katalog.penyedia_tunggal, isian.kontrak.nilai: surat-pesanan.nilai_butir}
   jawaban: {tanggal_pengumuman: [pengumuman-prakualifikasi.tanggal, pengumuman-tender.tanggal]} # diusulkan pada pertanyaannya
   satu_lembar: [dok-persiapan-pengadaan] # dalam paket baru
   penyedia: # yang diketik pada naskah tentang pemenang, dan ikut bersamanya ke paket lain sebagai data penyedia

@@ -27,3 +27,7 @@ isian:
   alasan: {judul: alasan pengecualian, tipe: paragraf, dinilai: true}
 turunan:
   ditelusuri: {pakai: {yang_ada: [tanggal]}}
+  penyedia_ditemukan: {kelompok: {dari: produk, menurut: penyedia, jumlah: {harga: harga}}}
+  banyak_penyedia: {banyak: {dari: penyedia_ditemukan}}
+  penyedia_tunggal: # menjadi penyedia paket E-purchasing: `diketahui` dalam definisi.yaml
+    tabel: {baris: [{bila: {banyak_penyedia: 1}, maka: "{produk.penyedia}"}]}

@@ -32,3 +32,6 @@ turunan:
   jaminan_nomor: {ambil: {dari: jaminan_diterima, kolom: nomor}}
   jaminan_penerbit: {ambil: {dari: jaminan_diterima, kolom: penerbit}}
   jaminan_nilai: {ambil: {dari: jaminan_diterima, kolom: nilai}}
+  butir_dan_ongkos: {judul: jumlah butir dan biaya pengiriman, hitung: {tambah: [kontrak.jumlah_barang, ongkos_kirim]}}
+  nilai_butir: # menjadi nilai pesanan: `diketahui` dalam definisi.yaml
+    tabel: {baris: [{bila: {pemenang.harga: {ada: tidak}, butir_dan_ongkos: {di_atas: 0}}, maka: "{butir_dan_ongkos}"}]}

@@ -735,7 +735,7 @@ pengecualian:
           tipe: pilihan
           nilai: [hanya-satu, dua-harga-terendah, lainnya]
           pertanyaan: >-
-            Berapa penawaran yang lulus evaluasi dan kualifikasi? Dua-harga-terendah hanya bila memang dua yang masuk, keduanya
+            Berapa penawaran yang lulus evaluasi dan kualifikasi? “Dua harga terendah” hanya bila memang dua yang masuk, keduanya
             lulus, dan metode evaluasinya harga terendah.
       sop:
         - sop: tender-seleksi
@@ -814,7 +814,7 @@ pengecualian:
           tipe: pilihan
           nilai: [menetapkan, menolak, tidak-menjawab]
           pertanyaan: >-
-            Apa jawaban PA atas usulan penetapan pemenang? Tidak-menjawab hanya bila sudah lewat 14 hari kalender sejak usulan
+            Apa jawaban PA atas usulan penetapan pemenang? “Tidak menjawab” hanya bila sudah lewat 14 hari kalender sejak usulan
             diterima.
         - id: tindak_lanjut_penolakan_pa
           judul: Tindak lanjut penolakan PA
@@ -1006,7 +1006,7 @@ pengecualian:
           nilai: [tidak-ada, jaminan-tidak-benar, ditolak, diterima, tidak-dijawab]
           pertanyaan: >-
             Apakah sanggah banding sampai kepada KPA (atau PA, bila tidak ada KPA) dalam lima hari kalender, dan bila ya, apa
-            jawabannya? Tidak-dijawab hanya bila sudah lewat 14 hari kalender sejak jaminannya diklarifikasi.
+            jawabannya? “Tidak dijawab” hanya bila sudah lewat 14 hari kalender sejak jaminannya diklarifikasi.
       sop:
         - sop: tender-seleksi
           baris:

@@ -931,7 +931,7 @@ pemeriksaan:
   - id: tahap-tidak-dikenali
     tingkat: periksa
     dasar: [terbaca]
-    pesan: "Tahap \"{t.tahap}\" dalam {t.judul} tidak dikenali, jadi tidak diketahui apakah itu batas akhir pemasukan penawaran. Pakai nama tahap dalam SPSE, atau tambahkan nama ini di `jadwal.tahap` dalam definisi.yaml kantor."
+    pesan: "Tahap \"{t.tahap}\" dalam {t.judul} tidak dikenali, jadi tidak diketahui apakah itu batas akhir pemasukan penawaran. Pakai nama tahap dalam SPSE, atau minta administrator menambahkan nama ini pada definisi tahap milik kantor."
     temuan:
       - setiap: t dalam jadwal_diubah
         bila: ada t.tahap dan tidak ada t.dikenali
@@ -1343,7 +1343,7 @@ pemeriksaan:
         pesan: "{h.nama} dalam daftar hitam ({h.entri}): penetapan, SPPBJ dan kontraknya tidak boleh jatuh dalam masa itu."
       - bertanya: true
         bila: h.kedudukan = "pemenang" dan ada h.keraguan dan h.selesai >= tanggal dan (tidak ada kontrak.tanggal atau h.mulai <= kontrak.tanggal)
-        pesan: "Pemenang {h.nama} mungkin dalam daftar hitam ({h.keraguan}). Entrinya: {h.entri}. Pastikan di portal, lalu jawab ya atau tidak (jawaban_daftar_hitam.{h.kode})."
+        pesan: "Pemenang {h.nama} mungkin dalam daftar hitam ({h.keraguan}). Entrinya: {h.entri}. Pastikan di portal, lalu jawab ya atau tidak (kode jawaban {h.kode})."
   - id: peserta-dalam-daftar-hitam-tidak-gugur
     tingkat: salah
     dasar: [daftar-hitam]
@@ -1358,7 +1358,7 @@ pemeriksaan:
         bila: >-
           (h.kedudukan = "penawar" atau h.kedudukan = "peserta") dan ada h.keraguan dan h.selesai >= tanggal
           dan (tidak ada ba-evaluasi.tanggal atau h.mulai <= ba-evaluasi.tanggal)
-        pesan: "Peserta {h.nama} mungkin dalam daftar hitam ({h.keraguan}). Entrinya: {h.entri}. Pastikan di portal, lalu jawab ya atau tidak (jawaban_daftar_hitam.{h.kode})."
+        pesan: "Peserta {h.nama} mungkin dalam daftar hitam ({h.keraguan}). Entrinya: {h.entri}. Pastikan di portal, lalu jawab ya atau tidak (kode jawaban {h.kode})."
 
   # ======== metode
   - id: pengadaan-langsung-di-atas-batas
@@ -1379,21 +1379,21 @@ pemeriksaan:
     dasar: [satu-metode]
     temuan:
       - bila: ada paket.metode dan ada metode_disebut dan paket.metode != metode_disebut
-        pesan: "Paket ini dijalankan sebagai {paket.metode}, tetapi metode pemilihannya tertulis \"{paket.metode_pemilihan}\". Ubah paket.metode menjadi {metode_disebut}, atau perbaiki tulisan itu."
+        pesan: "Paket ini dijalankan sebagai {paket.metode}, tetapi metode pemilihannya tertulis \"{paket.metode_pemilihan}\". Ubah metode pengadaannya menjadi {metode_disebut}, atau perbaiki tulisan itu."
       - bila: tidak ada paket.metode dan metode_disebut != tender dan metode_disebut != seleksi
         bertanya: true
-        pesan: "Metode pemilihan tertulis \"{paket.metode_pemilihan}\", tetapi paket ini dijalankan sebagai tender/seleksi. Isi paket.metode dengan {metode_disebut}, agar prosedur dan naskahnya mengikuti metode itu."
+        pesan: "Metode pemilihan tertulis \"{paket.metode_pemilihan}\", tetapi paket ini dijalankan sebagai tender/seleksi. Pilih metode {metode_disebut}, agar prosedur dan naskahnya mengikuti metode itu."
         seharusnya: {paket.metode: metode_disebut}
   - id: metode-belum-dipilih
     tingkat: periksa
     dasar: [pasal-38-3, pasal-41-3, pasal-26-7-pagu]
     temuan:
       - bila: tidak ada paket.metode dan tidak ada paket.diketik.metode_pemilihan dan tidak ada jumlah_penawaran dan paket.pagu <= batas_tanpa_hps
-        pesan: "Paket berpagu {paket.pagu} dapat diadakan langsung, tanpa HPS dan tanpa tender. Isi paket.metode, misalnya dengan pengadaan-langsung, dan mulai dari SOP proses-utama."
+        pesan: "Paket berpagu {paket.pagu} dapat diadakan langsung, tanpa HPS dan tanpa tender. Pilih metodenya, misalnya pengadaan langsung, dan mulai dari SOP Proses Utama."
       - bila: >-
           tidak ada paket.metode dan tidak ada paket.diketik.metode_pemilihan dan tidak ada jumlah_penawaran
           dan paket.pagu > batas_tanpa_hps dan (paket.pagu <= batas_pengadaan_langsung atau paket.hps <= batas_pengadaan_langsung)
-        pesan: "Paket sampai {batas_pengadaan_langsung} dapat diadakan langsung oleh Pejabat Pengadaan. Isi paket.metode, misalnya dengan pengadaan-langsung, dan mulai dari SOP proses-utama."
+        pesan: "Paket sampai {batas_pengadaan_langsung} dapat diadakan langsung oleh Pejabat Pengadaan. Pilih metodenya, misalnya pengadaan langsung, dan mulai dari SOP Proses Utama."
   - id: metode-evaluasi-bukan-untuk-jenis-ini
     tingkat: salah
     dasar: [pasal-39, pasal-42]
@@ -1667,11 +1667,11 @@ pemeriksaan:
       - bila: >-
           tidak ada pemenang.skala dan uang_muka_diberikan > non_kecil dan uang_muka_diberikan + 1 >= terendah
           dan uang_muka_diberikan <= uang_muka_tertinggi kali kontrak.nilai + 1
-        pesan: "Uang muka {uang_muka_diberikan} sah bagi usaha mikro, usaha kecil, atau koperasi, tetapi tidak bagi usaha lain. Isi skala usaha penyedia (`skala`)."
+        pesan: "Uang muka {uang_muka_diberikan} sah bagi usaha mikro, usaha kecil, atau koperasi, tetapi tidak bagi usaha lain. Isi skala usaha penyedia."
       - bila: >-
           tidak ada pemenang.skala dan uang_muka_diberikan > 0 dan uang_muka_diberikan <= non_kecil
           dan uang_muka_diberikan + 1 < terendah dan uang_muka_tertinggi > uang_muka_terendah
-        pesan: "Uang muka {uang_muka_diberikan} sah bagi usaha non-kecil; usaha kecil mendapat paling sedikit {uang_muka_terendah}. Isi skala usaha penyedia (`skala`)."
+        pesan: "Uang muka {uang_muka_diberikan} sah bagi usaha non-kecil; usaha kecil mendapat paling sedikit {uang_muka_terendah}. Isi skala usaha penyedia."
   - id: uang-muka-tanpa-jaminan
     tingkat: salah
     dasar: [pasal-34-1]
@@ -1706,9 +1706,9 @@ pemeriksaan:
     setiap: p dalam [ba-pembayaran, ba-uang-muka]
     temuan:
       - bila: ada p.ppn dan tidak ada p.pph dan paket.jenis = konsultansi dan tidak ada paket.konsultansi_konstruksi
-        pesan: "PPh belum dihitung: apakah ini jasa konsultansi konstruksi, yang PPh-nya final? Isi paket.konsultansi_konstruksi."
+        pesan: "PPh belum dihitung: apakah ini jasa konsultansi konstruksi, yang PPh-nya final? Jawab ya atau tidak pada data paket."
       - bila: ada p.ppn dan tidak ada p.pph dan (paket.jenis = konstruksi atau paket.konsultansi_konstruksi = ya)
-        pesan: "PPh final belum dihitung: isi tanggal pembayaran, `sertifikat_konstruksi` penyedia, dan untuk pekerjaan konstruksi `skala` usahanya."
+        pesan: "PPh final belum dihitung: isi tanggal pembayaran, apakah penyedia bersertifikat jasa konstruksi, dan untuk pekerjaan konstruksi skala usahanya."
       - setiap: &pembayaran p dalam [ba-pembayaran, ba-uang-muka, kuitansi]
         bila: p.jumlah_pembayaran > 0 dan tidak ada p.pph dan p.jenis_pph = "PPh Pasal 21"
         pesan: "PPh Pasal 21 atas penyedia perorangan tidak dihitung di sini. Ketik tarifnya terhadap imbalan sebelum PPN, atau jumlah seluruh PPh, menurut hitungan bendahara."

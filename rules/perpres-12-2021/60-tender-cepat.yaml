@@ -72,8 +72,8 @@ pengecualian:
           bila: >-
             tidak ada paket.metode dan metode_disebut = tender-cepat dan jumlah_penawaran_perpanjangan <= batas_gagal_tender_cepat
           pesan: >-
-            Tender cepat dengan {jumlah_penawaran_perpanjangan} penawaran setelah perpanjangan adalah gagal. Isi paket.metode
-            dengan tender-cepat untuk menjalankan prosedurnya.
+            Tender cepat dengan {jumlah_penawaran_perpanjangan} penawaran setelah perpanjangan adalah gagal. Pilih metode
+            tender cepat untuk menjalankan prosedurnya.
 
   - id: tender-cepat-bermerek
     pokok: Tender cepat untuk barang yang mereknya boleh disebut

@@ -82,7 +82,7 @@ pengecualian:
                       lanjut: "16"
                       kutipan: Pelaksanaan E-purchasing wajib dilakukan
                       status: kembali
-                      penjelasan: Ubah paket.metode menjadi e-purchasing.
+                      penjelasan: Ubah metode pengadaannya menjadi e-purchasing.
             - label: "4"
               kegiatan: Menetapkan spesifikasi teknis/KAK, HPS, dan rancangan kontrak
               singkat: Persiapan
@@ -356,8 +356,8 @@ pengecualian:
           dasar: [pasal-38-3, pasal-41-3]
           bila: tidak ada paket.metode dan tidak ada metode_disebut dan paket.hps <= batas_pengadaan_langsung
           pesan: >-
-            HPS {paket.hps} dalam batas pengadaan langsung. Bila e-purchasing tidak wajib, isi paket.metode dengan
-            pengadaan-langsung agar prosedur dan naskahnya berjalan.
+            HPS {paket.hps} dalam batas pengadaan langsung. Bila e-purchasing tidak wajib, pilih metode
+            pengadaan langsung agar prosedur dan naskahnya berjalan.
         - id: hasil-langsung-tidak-cocok
           tingkat: salah
           dasar: [naskah]

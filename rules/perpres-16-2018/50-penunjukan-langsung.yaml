@@ -74,7 +74,7 @@ pengecualian:
                       lanjut: "23"
                       kutipan: Pelaksanaan E-purchasing wajib dilakukan
                       status: kembali
-                      penjelasan: Ubah paket.metode menjadi e-purchasing.
+                      penjelasan: Ubah metode pengadaannya menjadi e-purchasing.
             - label: "5"
               kegiatan: Menyetujui penunjukan langsung setelah tender/seleksi ulang gagal
               pelaksana: {peran: pa-kpa}
@@ -426,13 +426,13 @@ pengecualian:
             - bila: >-
                 (tidak ada paket.metode atau paket.metode != penunjukan-langsung) dan tender_ulang = ya dan
                 penunjukan_langsung_disetujui = ya
-              pesan: Lanjutkan pada putaran baru dengan metode penunjukan-langsung dan kriteria pemilihan-ulang-gagal.
+              pesan: Lanjutkan pada putaran baru dengan metode penunjukan langsung dan kriteria pemilihan ulang gagal.
             - bila: >-
                 (tidak ada paket.metode atau paket.metode != penunjukan-langsung) dan prakualifikasi_ulang = ya dan
                 jumlah_lulus = 1
               pesan: >-
-                Lanjutkan pada putaran baru dengan metode penunjukan-langsung dan kriteria
-                prakualifikasi-ulang-satu-lulus.
+                Lanjutkan pada putaran baru dengan metode penunjukan langsung dan kriteria
+                prakualifikasi ulang satu lulus.
 
   - id: kriteria-penunjukan
     pokok: Keadaan tertentu untuk penunjukan langsung

@@ -93,21 +93,25 @@ pengecualian:
                       jika: tipe_swakelola = i
                       lanjut: "5"
                       kutipan: Tipe I yaitu Swakelola yang direncanakan
+                      penjelasan: Direncanakan, dilaksanakan, dan diawasi sendiri oleh perangkat daerah penanggung jawab anggaran.
                     - aturan: swakelola-tipe-ii
                       nilai: ii
                       jika: tipe_swakelola = ii
                       lanjut: "4"
                       kutipan: Tipe II yaitu Swakelola yang direncanakan
+                      penjelasan: Dilaksanakan instansi pemerintah lain; perangkat daerah merencanakan dan mengawasinya.
                     - aturan: swakelola-tipe-iii
                       nilai: iii
                       jika: tipe_swakelola = iii
                       lanjut: "5"
                       kutipan: Tipe III yaitu Swakelola yang direncanakan
+                      penjelasan: Dilaksanakan organisasi kemasyarakatan; perangkat daerah merencanakan dan mengawasinya.
                     - aturan: swakelola-tipe-iv
                       nilai: iv
                       jika: tipe_swakelola = iv
                       lanjut: "5"
                       kutipan: Tipe IV yaitu Swakelola yang direncanakan
+                      penjelasan: Dilaksanakan dan diawasi kelompok masyarakat, menurut rencana perangkat daerah atau usulan kelompok itu.
             - label: "4"
               kegiatan: Membuat kesepakatan kerja sama dengan instansi pelaksana
               pelaksana: {peran: pa-kpa}

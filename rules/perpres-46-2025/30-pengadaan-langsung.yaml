@@ -21,7 +21,7 @@ pengecualian:
                     - {aturan: spk-katalog-tidak-wajib, jika: katalog_elektronik = tidak-tersedia}
                     - aturan: spk-katalog-wajib
                       jika: katalog_elektronik = tersedia
-                      penjelasan: Ubah paket.metode menjadi e-purchasing.
+                      penjelasan: Ubah metode pengadaannya menjadi e-purchasing.
                     - aturan: spk-katalog-dikecualikan
                       nilai: dikecualikan
                       jika: katalog_elektronik = tersedia-tetapi-dikecualikan

@@ -25,7 +25,7 @@ pengecualian:
                     - {aturan: penunjukan-katalog-tidak-wajib, jika: katalog_elektronik = tidak-tersedia}
                     - aturan: penunjukan-katalog-wajib
                       jika: katalog_elektronik = tersedia
-                      penjelasan: Ubah paket.metode menjadi e-purchasing.
+                      penjelasan: Ubah metode pengadaannya menjadi e-purchasing.
                     - aturan: penunjukan-katalog-dikecualikan
                       nilai: dikecualikan
                       jika: katalog_elektronik = tersedia-tetapi-dikecualikan

@@ -153,7 +153,11 @@ def _describe_targets(office: Office, law: Regulation) -> Iterator[Target]:
             decision.judul,
             names.place(row.id),
             {one.aturan: " ".join(one.teks.split()) for one in decision.cabang},
-            {called: tuple(f"{outcomes[one.aturan]}, jika {say(one.jika, numbers)}" for one in decision.cabang)},
+            {
+                called: tuple(
+                    f"{outcomes[one.aturan]}, jika {names.plain(say(one.jika, numbers))}" for one in decision.cabang
+                )
+            },
             (row.id,),
             outcomes,
             {one.name: ": ".join(filter(None, (one.title, ", ".join(one.type.values)))) for one in symbols},

@@ -9,6 +9,7 @@ from tempfile import TemporaryDirectory
 
 from attrs import field, frozen
 
+from pbj_rules.app.packages.titles import list_titles
 from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.documents.lint.linting import check_instead
 from pbj_rules.documents.ooxml.packing import pack, read_archive
@@ -52,12 +53,11 @@ class Template:
 def templates_of(office: Office) -> dict[str, Template]:
     """Every one, by its name: papers by their titles, then blocks."""
     folder, here = office.folder, office.templates
-    regulation, declared = office.engine.regulation, here.fields.papers
-    found = []
-    for name, file in here.files.items():
-        extra = declared[name].extra if name in declared else None
-        title = regulation.dokumen[name].judul if name in regulation.dokumen else extra.title if extra else name
-        found.append(Template(name, title, file, folder and folder / OWN_TEMPLATES / f"{name}.docx", office=office))
+    titles = list_titles(office)
+    found = [
+        Template(name, titles[name][1], file, folder and folder / OWN_TEMPLATES / f"{name}.docx", office=office)
+        for name, file in here.files.items()
+    ]
     blocks = here.blocks_of(here.place).items()
     shared = [
         Template(

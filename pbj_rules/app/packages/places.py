@@ -9,15 +9,17 @@ from attrs import frozen
 
 from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.titles import list_titles
 from pbj_rules.documents.fields.declared import Entry
 from pbj_rules.documents.fields.places import find_entry, list_entries
 from pbj_rules.documents.fields.proposed_rows import FOLLOWS
 from pbj_rules.documents.papers.contradicting import match_printed
+from pbj_rules.engine.language.saying import say_choice
 from pbj_rules.engine.result import Pemeriksaan
 from pbj_rules.inputs.places import strip_indexes, value_at
 from pbj_rules.values.parse import format_value
 
-__all__ = ["Remedy", "called", "entries_in", "entry_of", "paper_with", "quoted", "remedy"]
+__all__ = ["Remedy", "called", "entries_in", "entry_of", "name_quoted", "paper_with", "quoted", "remedy"]
 
 
 def called(package: Package, place: str) -> str:
@@ -29,7 +31,7 @@ def called(package: Package, place: str) -> str:
     if part == "isian":
         paper = rest.partition(".")[0]
         shared = package.office.templates.fields.shared.get(paper)
-        title = package.names.paper(paper, shared.title if shared is not None else paper.replace("-", " "))
+        title = package.names.paper(paper, shared.title if shared is not None else "") or _name_paper(package, paper)
         if place.endswith(f".{FOLLOWS}"):
             return f"{title}: baris usulan"
         return f"{title}: {entry.title}" if entry is not None else title
@@ -40,7 +42,32 @@ def called(package: Package, place: str) -> str:
         role = rest.partition(".")[0]
         return f"{said} {package.office.templates.fields.roles.get(role, role.replace('_', ' '))}"
     number = re.match(r"penyedia\[([0-9]+)\]", place)
-    return f"{said} peserta {number[1]}" if number else said
+    if number is None or (number[1] == "1" and len(package.stored.file.get("penyedia") or ()) < 2):
+        return said
+    name = None if rest == "nama" else value_at(package.stored.file, f"{number[0]}.nama")
+    return f"{said} {name}" if name else f"{said} peserta {number[1]}"
+
+
+def name_quoted(package: Package, text: str) -> str:
+    """Return a message with the names of the papers, places and facts that it quotes by their ids."""
+
+    def name(found: re.Match[str]) -> str:
+        word = found[1]
+        paper = re.fullmatch(r"([a-z0-9-]+)(?:\.([0-9]{1,3}))?", word)
+        if paper and paper[1] in package.office.templates.fields.papers:
+            return _name_paper(package, paper[1]) + (f" ke-{paper[2]}" if paper[2] not in (None, "1") else "")
+        if word in package.regulation.fakta:
+            return f"“{package.regulation.fakta[word].judul}”"
+        is_place = re.match(r"(?:paket|penyedia|pejabat|isian|fakta)[.\[][a-z0-9]", word)
+        return f"“{called(package, word) if is_place else package.names.plain(word)}”"
+
+    return re.sub(r"`([^`]+)`", name, text)
+
+
+def _name_paper(package: Package, paper: str) -> str:
+    declared = package.office.templates.fields.papers.get(paper)
+    own = package.names.paper(paper, declared.extra.title if declared and declared.extra else "")
+    return own or list_titles(package.office).get(paper, (paper.replace("-", " "),))[0]
 
 
 def quoted(package: Package, place: str, value: Any) -> str:
@@ -49,6 +76,8 @@ def quoted(package: Package, place: str, value: Any) -> str:
         return "belum diisi"
     if place.startswith("fakta.") or place == "paket.jenis":
         return package.names.value(value)
+    if place in package.regulation.fakta and isinstance(value, str) and package.regulation.fakta[place].nilai:
+        return say_choice(value)
     entry = entry_of(package, place)
     return format_value(entry.kind if entry is not None else "", value)
 

@@ -6,9 +6,9 @@ from typing import Final
 
 from attrs import evolve, frozen
 
+from pbj_rules.app.packages.titles import list_titles
 from pbj_rules.app.permissions.access import Access
 from pbj_rules.app.permissions.session import Session
-from pbj_rules.engine.explanation.short_names import ShortNames
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import UNPRINTABLE, node_from_python
 from pbj_rules.inputs.shapes import Integer, Text, parse_shape
@@ -90,8 +90,4 @@ def redact_series(access: Access, report: SeriesReport) -> SeriesReport:
 
 def name_papers(office: Office) -> dict[str, str]:
     """Return the short name of every paper, by id."""
-    names = ShortNames(office.engine.regulation, office.templates.fields.words)
-    return {
-        paper.id: names.paper(paper.id, paper.extra.title if paper.extra else paper.id)
-        for paper in office.templates.fields.papers.values()
-    }
+    return {paper: short for paper, (short, _) in list_titles(office).items()}

@@ -18,7 +18,7 @@ from starlette.exceptions import HTTPException
 from starlette.requests import ClientDisconnect
 
 from pbj_rules.app.desk import StaleError, UnknownPackageError
-from pbj_rules.app.packages.places import called
+from pbj_rules.app.packages.places import called, name_quoted
 from pbj_rules.app.packages.refusals import NotAllowedError, ReasonRequiredError
 from pbj_rules.app.web.access import UnknownPersonError, desk_of, entrance_of, key_of
 from pbj_rules.app.web.people import ask_who
@@ -91,10 +91,11 @@ def _for_people(request: Request, problem: Problem) -> Problem:
         return _GONE
     if problem.file:  # else its name would begin the sentence, with a capital
         problem = evolve(problem, file=f"berkas {problem.file}")
-    if problem.path and hasattr(request.state, "person"):
+    if (problem.path or "`" in str(problem)) and hasattr(request.state, "person"):
         with suppress(PbjError, ValueError):  # where no package is asked for, or the rules no longer take it
             package = desk_of(request).package(int(request.path_params.get("number", "")))
-            return evolve(problem, path=called(package, problem.path))
+            texts = {name: name_quoted(package, getattr(problem, name)) for name in ("message", "expected", "remedy")}
+            return evolve(problem, path=problem.path and called(package, problem.path), **texts)
     return problem
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from datetime import datetime
 from pathlib import Path
 from typing import Any, Final
@@ -11,6 +12,8 @@ from fastapi import Request
 from fastapi.responses import HTMLResponse
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 
+from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.places import name_quoted
 from pbj_rules.app.web.prefix import prefix_links
 from pbj_rules.errors import Problem
 from pbj_rules.values.formatting import FILTERS, rupiah_ringkas, tanggal_panjang
@@ -35,7 +38,12 @@ def _sentence(text: str) -> str:
 def describe_problem(problem: Problem) -> str:
     """What is wrong with a value, and what to write instead."""
     instead = f" Tulis {problem.expected}." if problem.expected else ""
-    return f"{_sentence(problem.message)}.{instead}"
+    return _say_plainly(f"{_sentence(problem.message)}.{instead}")
+
+
+def _say_plainly(message: object, package: Package | None = None) -> str:
+    """Return a message without backticks. With its package, the ids in them become names."""
+    return re.sub(r"`([^`]*)`", r"“\1”", name_quoted(package, str(message)) if package else str(message))
 
 
 def moment(when: datetime) -> str:
@@ -43,7 +51,12 @@ def moment(when: datetime) -> str:
     return f"{tanggal_panjang(when.date())} pukul {when:%H.%M}"
 
 
-_PAGES.filters |= FILTERS | {"kalimat": _sentence, "rupiah_ringkas": rupiah_ringkas, "saat": moment}
+_PAGES.filters |= FILTERS | {
+    "kalimat": _sentence,
+    "lugas": _say_plainly,
+    "rupiah_ringkas": rupiah_ringkas,
+    "saat": moment,
+}
 
 
 def page(request: Request, name: str, status: int = 200, /, **values: Any) -> HTMLResponse:

@@ -52,6 +52,7 @@ def decisions(package: Package) -> tuple[Decided, ...]:
 def _told(package: Package) -> Iterator[Decided]:
     regulation, names = package.regulation, package.names
     teller, visits, counter = CaseTeller(regulation), Counter[str](), AnswerCounter()
+    chosen_elsewhere = {one.fakta for one in package.office.engine.regulation.rujukan.values()}  # on the method page
     for one in package.result.keputusan:
         visits[one.id] += 1
         visit, facts = visits[one.id], [regulation.fakta[name] for name in one.fakta if name in regulation.fakta]
@@ -61,7 +62,7 @@ def _told(package: Package) -> Iterator[Decided]:
             title, outcome = facts[0].judul, names.answer(branch.jika, facts[0].id, one.parameter)
         read = [(teller.title(name), names.value(value, teller.kind(name))) for name, value in one.fakta.items()]
         read += [(teller.title(name), teller.value(name, value)) for name, value in one.parameter.items()]
-        typed = (fact for fact in facts if not fact.dari)
+        typed = (fact for fact in facts if not fact.dari and fact.bawaan is None and fact.id not in chosen_elsewhere)
         counter.enter(teller.named(one), regulation.list_answers(teller.named(one)))
         yield Decided(
             one,

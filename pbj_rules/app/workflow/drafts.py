@@ -14,6 +14,7 @@ from pbj_rules.documents.papers.production import chosen
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import value_at
 from pbj_rules.inputs.shapes import nearest
+from pbj_rules.office.store.package_list.summaries import get_kind
 
 __all__ = ["Addable", "Drafts", "explain_kept", "find_addable", "find_name", "list_addable"]
 
@@ -47,8 +48,12 @@ class Drafts:
 
 
 def list_addable(package: Package) -> tuple[Addable, ...]:
-    """Return the next paper of every supplementary kind that can have one."""
-    return tuple(filter(None, (find_addable(package, kind) for kind in package.office.templates.fields.papers)))
+    """Return the next paper of every supplementary kind that the package can have."""
+    templates, case = package.office.templates, package.typed
+    offers, sop = templates.definitions.papers.offers, package.office.engine.ruling(case).sop
+    offered = {kind for one in offers if get_kind(sop) == "paket" and one.fits(case.paket, sop) for kind in one.papers}
+    foreign = {kind for one in offers for kind in one.papers if case.isian.get(kind) is None} - offered
+    return tuple(filter(None, (find_addable(package, kind) for kind in templates.fields.papers if kind not in foreign)))
 
 
 def find_addable(package: Package, kind: str) -> Addable | None:

@@ -85,19 +85,15 @@ def carry_values(before: Package, file: dict[str, Any], cases: CaseFiles) -> Cas
     office = before.office
     case = before._cache.read(office.engine, file)
     values: dict[str, Any] = dict.fromkeys(_list_overtaken_edits(before, case) if value_at(file, EDITS) else ())
+    values |= _follow_papers(before, case, file)
     for place, source in office.templates.definitions.known.totals.items():
-        paper, _, name = source.partition(".")
-        own, old = f"isian.{paper}", value_at(before.stored.file, place)
+        own, old = f"isian.{source.partition('.')[0]}", value_at(before.stored.file, place)
         if value_at(file, own) == value_at(before.stored.file, own) or value_at(file, place) != old:
             continue
         if old is not None and (not _was_carried(cases, before, place, own) or own in before.standing):
             continue
-        prepared = office.prepare(case, before.evaluate(case))
-        if prepared.productions:
-            node = ValueGraph(prepared.case, prepared.profile, papers=prepared.productions).get_paper(paper)
-            total = node.read(name) if name in node.names else None
-            if isinstance(total, int | Decimal) and total > 0:
-                values[place] = written_value(round_money(Decimal(total)))
+        if total := _read_source(before, case, source):
+            values[place] = total
     return office.engine.read(with_values(file, values)) if values else case
 
 
@@ -112,6 +108,34 @@ def find_source_paper(package: Package, question: Question) -> str:
     """Return the paper whose total would answer a question; else an empty text."""
     paper = package.office.templates.definitions.known.totals.get(question.fakta, "").partition(".")[0]
     return paper if paper and paper in package.produced and not package.withholds(paper) else ""
+
+
+def _follow_papers(before: Package, case: Case, file: dict[str, Any]) -> dict[str, Any]:
+    """Return the new values of the places of `diketahui.menurut_metode` that still say what their papers said."""
+    values: dict[str, Any] = {}
+    sources = before.office.templates.definitions.known.by_method.get(case.paket.get("metode", ""), {})
+    for place, source in sources.items():
+        old, (record, _, name) = value_at(before.stored.file, place), place.rpartition(".")
+        is_described = record.startswith("penyedia") and set(value_at(file, record) or ()) - {name}
+        if is_described or value_at(file, place) != old or before.faults:
+            continue
+        was = _read_source(before, before.typed, source)
+        if old in (None, was) and (now := _read_source(before, case, source)) != was and now != old:
+            values[place] = now
+    return values
+
+
+def _read_source(package: Package, case: Case, source: str) -> Any:
+    """Return a paper's text or positive amount, named as `paper.value`; None while it has none."""
+    paper, _, name = source.partition(".")
+    prepared = package.office.prepare(case, package.evaluate(case))
+    if not prepared.productions:
+        return None
+    node = ValueGraph(prepared.case, prepared.profile, papers=prepared.productions).get_paper(paper)
+    value = node.read(name) if name in node.names else None
+    if isinstance(value, int | Decimal):
+        return written_value(round_money(Decimal(value))) if value > 0 else None
+    return value if type(value) is str else None
 
 
 def _was_carried(cases: CaseFiles, package: Package, place: str, paper: str) -> bool:

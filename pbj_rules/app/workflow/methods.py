@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from datetime import date
 from typing import Any
 
@@ -19,7 +19,7 @@ from pbj_rules.inputs.places import value_at, with_values
 from pbj_rules.inputs.shapes import parse_shape
 from pbj_rules.values.spellings import find_mention
 
-__all__ = ["MethodState", "Methods", "describe_method"]
+__all__ = ["MethodState", "Methods", "awaits_method", "describe_method", "sort_methods"]
 
 
 @frozen
@@ -61,6 +61,20 @@ class MethodState:
     options: tuple[MethodOption, ...]
 
 
+def awaits_method(package: Package) -> bool:
+    """Return whether choosing the method is the package's next step, so that no procedure's question is due."""
+    referral, case = find_referral(package.office.engine), package.typed
+    if referral is None or case.sop != referral.sop[0] or case.fakta or value_at(package.stored.file, referral.fakta):
+        return False
+    return not package.left
+
+
+def sort_methods(package: Package, options: Iterable[MethodOption]) -> tuple[MethodOption, ...]:
+    """Return the lawful methods first, in the order of `urutan_metode`. The first is the recommended one."""
+    ranks = {name: at for at, name in enumerate(package.office.templates.definitions.method_order)}
+    return tuple(sorted(options, key=lambda one: (not (one.boleh and one.dicakup), ranks.get(one.metode, len(ranks)))))
+
+
 def describe_method(package: Package) -> MethodState | None:
     """Return None where the method does not choose the procedure, such as for a supplier's registration."""
     engine, case = package.office.engine, package.typed
@@ -71,12 +85,12 @@ def describe_method(package: Package) -> MethodState | None:
     if not method and case.sop not in referral.sop:
         return None
     name = engine.regulation.fakta[referral.fakta].ejaan.get(method, (method,))[0] if method else ""
-    is_new = not (method or case.fakta or package.left) and case.sop == referral.sop[0]
+    is_new = awaits_method(package)
     try:
         chosen = judge_method(engine, case, referral, method) if method else None
         obstacle = chosen if chosen and not (chosen.boleh and chosen.dicakup) else None
         is_due = is_new or obstacle is not None
-        return MethodState(name, obstacle, is_due, judge_methods(engine, case) if is_due else ())
+        return MethodState(name, obstacle, is_due, sort_methods(package, judge_methods(engine, case)) if is_due else ())
     except InputError:  # the method's own page says what is missing
         return MethodState(name, None, is_new, ())
 

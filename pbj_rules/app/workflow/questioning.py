@@ -12,6 +12,7 @@ from pbj_rules.app.packages.package import Package
 from pbj_rules.app.workflow.known_values import find_source_paper, propose_answer
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.evaluation.question import Question
+from pbj_rules.engine.explanation.cases import CaseTeller
 from pbj_rules.engine.language.tree import Kind, Source
 from pbj_rules.engine.regulation.tables import Row
 from pbj_rules.engine.result import Keputusan
@@ -113,13 +114,20 @@ def _ranges(package: Package, question: Question, row: Row) -> Iterable[Option]:
 def _with_what_follows(package: Package, before: Case, question: Question, values: Sequence[Any]) -> list[Option]:
     """Each answer with the words that it alone has: those quoted for it, else where it leads."""
     decided = [_decided(package, before, question, value) for value in values]
-    quoted = ["" if one is None else _quote(package, question, one.rumusan) for one in decided]
+    quoted = ["" if one is None else _quote(package, question, _explain(package, one)) for one in decided]
     onward = ["" if one is None else _onward(package, question, one.lanjut) for one in decided]
     made = []
     for value, *ways in zip(values, quoted, onward, strict=True):
         own = (words for words, all_ in zip(ways, (quoted, onward), strict=True) if Counter(all_)[words] == 1)
         made.append(Option(value, package.names.value(value), next(own, "")))
     return made
+
+
+def _explain(package: Package, decision: Keputusan) -> str:
+    """Return the rule's own sentence, where it has one: a quotation is often only a part of one."""
+    branches = CaseTeller(package.regulation).named(decision).cabang
+    own = next((one.citation.penjelasan for one in branches if one.aturan == decision.aturan), "")
+    return package.names.plain(own) or decision.rumusan
 
 
 def _decided(package: Package, before: Case, question: Question, answer: Any) -> Keputusan | None:

@@ -13,7 +13,7 @@ from pbj_rules.documents.checks.parameters import find_parameter, find_settings
 from pbj_rules.documents.checks.trees import ReadAmount, ReadChecks, ReadFinding
 from pbj_rules.documents.checks.values import CaseValues, PaperReader, TrackedValues
 from pbj_rules.engine.case.model import Case, written_value
-from pbj_rules.engine.language.saying import say_value
+from pbj_rules.engine.language.saying import say_choice, say_value
 from pbj_rules.engine.language.tree import Kind
 from pbj_rules.engine.regulation.library import shipped_regulations
 from pbj_rules.engine.regulation.model import Regulation
@@ -345,6 +345,8 @@ def _spoken(value: Any, kind: Kind) -> str:
         return "(kosong)"
     if kind is Kind.RUPIAH:
         return say_value(round_money(value), kind)
+    if kind is Kind.CHOICE and isinstance(value, str):
+        return say_choice(value)
     if isinstance(value, Decimal | float):
         number = value * 100 if kind is Kind.SHARE else value
         written = f"{number:.2f}".rstrip("0").rstrip(".").replace(".", ",")

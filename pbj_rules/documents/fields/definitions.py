@@ -88,6 +88,21 @@ class Roles:
 
 
 @frozen(kw_only=True)
+class Offer:
+    """Supplementary papers, and the packages that can have them. An empty list sets no condition."""
+
+    papers: tuple[str, ...] = key(TupleOf(PAPER), name="naskah")
+    methods: tuple[str, ...] = key(TupleOf(ID), default=(), name="metode")
+    kinds: tuple[str, ...] = key(TupleOf(ID), default=(), name="jenis")
+    not_in: tuple[str, ...] = key(TupleOf(ID), default=(), name="kecuali_sop")
+
+    def fits(self, package: Mapping[str, Any], sop: str) -> bool:
+        """Return whether nothing that is known of a package rules the papers out."""
+        conditions = ((self.methods, package.get("metode")), (self.kinds, package.get("jenis")))
+        return sop not in self.not_in and all(value in allowed for allowed, value in conditions if allowed and value)
+
+
+@frozen(kw_only=True)
 class Papers:
     dated_by_case: tuple[str, ...] = key(TupleOf(PAPER), name="bertanggal_kasus")
     after_bids: tuple[str, ...] = key(TupleOf(PAPER), name="sesudah_penawaran")
@@ -96,6 +111,7 @@ class Papers:
         MapOf(MapOf(PAPER, ID.pattern), ID.pattern), default={}, name="pengganti_dalam_alur"
     )
     single: tuple[str, ...] = key(TupleOf(PAPER), default=(), name="sekali")
+    offers: tuple[Offer, ...] = key(TupleOf(Made(Offer)), default=(), name="ditawarkan")
 
 
 @frozen(kw_only=True)
@@ -132,6 +148,9 @@ class Known:
     """What a stored package is not asked for twice."""
 
     totals: Mapping[str, str] = key(MapOf(Text()), default={}, name="jumlah")
+    by_method: Mapping[str, Mapping[str, str]] = key(
+        MapOf(MapOf(Text()), ID.pattern), default={}, name="menurut_metode"
+    )
     answers: Mapping[str, tuple[str, ...]] = key(MapOf(_PHRASES), default={}, name="jawaban")
     single_sheets: tuple[str, ...] = key(TupleOf(PAPER), default=(), name="satu_lembar")
     supplier: Mapping[str, str] = key(MapOf(Text()), default={}, name="penyedia")
@@ -166,6 +185,7 @@ class Definitions:
     offer_counts: OfferCounts = key(Made(OfferCounts), name="penawaran_disebut")
     stages: Stages = key(Made(Stages), name="jadwal")
     known: Known = key(Made(Known), default=Known(), name="diketahui")
+    method_order: tuple[str, ...] = key(TupleOf(ID), default=(), name="urutan_metode")
     events: OutsideEvents = key(Made(OutsideEvents), default=OutsideEvents(), name="peristiwa_luar")
     payments: Payments = key(Made(Payments), default=Payments(), name="pembayaran")
     quantities: Mapping[str, Formula] = key(MapOf(Made(Formula), _KEY), name="besaran")

@@ -58,7 +58,7 @@ def kept_back(
     unanswered = [one for one in failed if one.tingkat == "salah" and one.alasan is None]
     printed = [(paper, match_printed(paper, template, templates, by)) for paper, template, by in papers if unanswered]
     for one in unanswered:
-        if touched := dict.fromkeys(paper.id for paper, prints in printed if any(map(prints, one.tempat))):
+        if touched := dict.fromkeys(f"`{paper.id}`" for paper, prints in printed if any(map(prints, one.tempat))):
             yield Problem(
                 f"{one.pesan} Karena itu belum menjadi naskah final: {', '.join(touched)}",
                 path=next(iter(one.tempat), ""),

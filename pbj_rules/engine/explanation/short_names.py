@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
+from functools import cached_property
 from typing import Any
 
 from attrs import frozen
 
 from pbj_rules.engine.explanation.rules import activity_in_short, short_title
-from pbj_rules.engine.language.saying import Sayer, say_value
+from pbj_rules.engine.language.saying import Sayer, say_choice, say_value
 from pbj_rules.engine.language.tree import Condition, Kind, Literal, Source, Symbol, Term
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Row
@@ -59,20 +60,29 @@ class ShortNames:
         if value in self.words:
             return self.words[value]
         roles = self.regulation.peran
-        parts = [value] if value in roles else value.split("-")
+        parts = [value] if value in roles else say_choice(value).split()
         return " ".join(self.role(part) if part in roles else part for part in parts)
 
     def plain(self, text: str) -> str:
-        """A text of the rules in which numbers, questions and rows stand as people call them."""
+        """A text of the rules in which numbers, questions, choices, papers and rows stand as people call them."""
 
         def said(found: re.Match[str]) -> str:
             name, of = found[0], self.regulation
             if "/" in name:
                 return self.place(name) if name.partition("/")[0] in of.sop else name
-            known = of.parameter.get(name) or of.fakta.get(name)
-            return known.judul[:1].lower() + known.judul[1:] if known is not None else name
+            if known := of.parameter.get(name) or of.fakta.get(name):
+                return known.judul[:1].lower() + known.judul[1:]
+            if name in self._choices:
+                return self.value(name)
+            return self.sop(name) if name in of.sop else self.paper(name, name)
 
-        return re.sub(r"[a-z]+(?:-[a-z]+)*/[0-9]+[a-z]?\b|\b[a-z]+(?:_[a-z]+)+\b", said, text)
+        return re.sub(r"[a-z]+(?:-[a-z]+)*/[0-9]+[a-z]?\b|\b[a-z]+(?:[-_.][a-z0-9]+)+\b", said, text)
+
+    @cached_property
+    def _choices(self) -> frozenset[str]:
+        decisions = (one for row in self.regulation.rows() for one in row.keputusan)
+        answers = (value for fact in self.regulation.fakta.values() for value in fact.nilai)
+        return frozenset((*answers, *(branch.nilai for one in decisions for branch in one.cabang)))
 
     def answer(self, condition: Condition, fact: str, numbers: Mapping[str, Money]) -> str:
         """The answers to a question for which a condition holds: ``kurang dari 3``."""

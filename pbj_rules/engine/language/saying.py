@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from datetime import date
 from decimal import Decimal
@@ -28,7 +29,7 @@ from pbj_rules.engine.language.tree import (
 )
 from pbj_rules.values.formatting import angka, tanggal_panjang
 
-__all__ = ["Sayer", "say", "say_value"]
+__all__ = ["Sayer", "say", "say_choice", "say_value"]
 
 _NUMBERS: Final = {
     Operator.EQ: "sama dengan",
@@ -73,6 +74,11 @@ def say_value(value: Any, kind: Kind | None = None) -> str:
     if isinstance(value, list | tuple):
         return ", ".join(say_value(item) for item in value) or "tidak ada"
     return str(value)
+
+
+def say_choice(value: str) -> str:
+    """Return a choice as words. The dash stays after a prefix, as in e-purchasing and non-kecil."""
+    return re.sub(r"(?<!\be)(?<!\bnon)-", " ", value)
 
 
 class Sayer:

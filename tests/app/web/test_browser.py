@@ -175,6 +175,7 @@ def begin_package(screen: Page) -> None:
     screen.keyboard.type("850 juta")
     with screen.expect_navigation():
         screen.keyboard.press("Enter")
+    press(screen, screen.get_by_role("button", name="Pakai metode ini"))
 
 
 def answer(screen: Page, said: str) -> None:

@@ -21,6 +21,7 @@ from pbj_rules.app.web.schema_parts import (
     describe_object,
 )
 from pbj_rules.app.workflow.known_values import list_presets
+from pbj_rules.app.workflow.methods import sort_methods
 from pbj_rules.engine.analysis.methods import MethodOption
 from pbj_rules.errors import Refusal
 from pbj_rules.inputs.places import with_values
@@ -106,7 +107,7 @@ def _format_options(options: Iterable[MethodOption]) -> JSONResponse:
 def _render(request: Request, package: Package, error: str = "", **shown: Any) -> Response:
     options: Iterable[MethodOption] = ()
     with Refusal() as refusal:
-        options = desk_of(request).methods.list_for(package.id)
+        options = sort_methods(package, desk_of(request).methods.list_for(package.id))
     missing = [describe_problem(one) for one in refusal.problems]
     values = {"pilihan": options, "kurang": missing, "salah": error, "diketik": None, "akibat": None} | shown
     return page(request, "metode.html", 422 if error else 200, paket=package, **values)

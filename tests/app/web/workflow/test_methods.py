@@ -106,3 +106,20 @@ def test_method_spellings():
         "Tender/Seleksi": None,
     }
     assert {text: parse_method(text, spellings) for text in expected} == expected
+
+
+@pytest.mark.slow
+def test_the_method_that_fits_comes_first_and_nothing_is_asked_before_it(program, desk):
+    for kind, budget, method in (
+        ("barang", "8,5 juta", "pengadaan-langsung"),
+        ("konstruksi", "900 juta", "tender"),
+        ("konsultansi", "300 juta", "seleksi"),
+    ):
+        page = program.post("/baru", data={"nama": method, "jenis": kind, "pagu": budget}).text
+        assert re.search(r'name="metode" value="([^"]+)" required( checked)?', page).groups() == (method, " checked")
+        assert page.count(">dianjurkan<") == 1
+        assert not re.search('/jawaban"|class="temuan|/pelengkap"', page)
+        desk.methods.choose(len(desk.packages()), "Ani", method)
+    purchase, tender, selection = ({one.id for one in desk.drafts.list_addable(number)} for number in (1, 2, 3))
+    assert purchase == {"daftar-hadir", "pakta-integritas", "sk-pejabat-pengadaan"}
+    assert tender - selection == {"jawaban-sanggah-banding"}

@@ -51,7 +51,8 @@ def test_a_new_package_asks_its_first_question(program: TestClient) -> None:
     assert 'value="banyak"' in refused.text
     begun = program.post("/baru", data={"nama": "Pengadaan Kursi Contoh", "jenis": "barang", "pagu": "850 juta"})
     assert "Barang · pagu Rp850 juta" in words(begun.text)
-    assert "Apakah PPK memerlukan asistensi" in words(begun.text)
+    assert "Apakah PPK memerlukan asistensi" not in words(begun.text)
+    assert "Apakah PPK memerlukan asistensi" in words(program.post("/paket/1/metode", data={"metode": "tender"}).text)
 
 
 @pytest.mark.slow

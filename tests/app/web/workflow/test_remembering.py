@@ -61,3 +61,31 @@ def test_a_new_package_gets_the_year_and_the_usual_account_as_proposals(desk):
     assert "5.1.02.01" in read_words(desk, package.id, "kuitansi")
     desk.fill(package.id, WHO, {"paket.kode_rekening": "5.2.09"})
     assert "5.1.02.01" not in read_words(desk, package.id, "kuitansi")
+
+
+def test_a_catalogue_order_follows_the_product_that_was_found(desk):
+    about = {"jenis": "barang", "pagu": "35 juta", "metode": "e-purchasing", "tanggal": "2026-10-05"}
+    new_package(desk, WHO, nama="Laptop", **about)
+    for fact, value in {
+        "katalog_elektronik": "tersedia",
+        "katalog_disepakati": True,
+        "anggaran_tersedia": True,
+    }.items():
+        desk.answer(1, WHO, fact, value)
+    found = [{"nama": "Laptop 14", "penyedia": "PT Komputer", "harga": 11_000_000}]
+    assert desk.fill(1, WHO, {"isian.penilaian-katalog.produk": found}).file["penyedia"] == [{"nama": "PT Komputer"}]
+    other = {"nama": "Laptop 15", "penyedia": "PT Lain", "harga": 12_000_000}
+    assert not desk.fill(1, WHO, {"isian.penilaian-katalog.produk[2]": other}).file["penyedia"][0]
+    desk.fill(1, WHO, {"penyedia[1].nama": "PT Komputer"})
+
+    def fill(place, value):
+        return desk.fill(1, WHO, {f"isian.{place}": value}).file["isian"]["kontrak"].get("nilai")
+
+    assert fill("kontrak.barang[1].kuantitas", 3) == 33_000_000
+    words = read_words(desk, 1, "surat-pesanan")
+    assert "Laptop 14" in words
+    assert "Laptop 15" not in words
+    assert fill("kontrak.barang[1].harga_satuan", 10_000_000) == 30_000_000
+    assert fill("surat-pesanan.ongkos_kirim", 500_000) == 30_500_000
+    fill("kontrak.nilai", 30_000_000)
+    assert fill("kontrak.barang[1].kuantitas", 2) == 30_000_000
