@@ -18,10 +18,14 @@ const alamatDaftar = (tempat) => `${alamat}/semua?p=${encodeURIComponent(tempat)
 const kosong = (e) => e.classList.contains("kosong");
 const barisDari = (tempat) => tempat.match(/\[(\d+)\]\.[^[\]]*$/)?.[1];
 
-// Every value says what it is, and in which row.
+// Every value says what it is, and in which row: by the row's name, once it has one.
 function sebut(e) {
-  const baris = barisDari(e.dataset.p);
-  return `${besar(isian[e.dataset.p].judul)}${baris ? `, baris ${baris}` : ""}`;
+  const tempat = e.dataset.p, judul = besar(isian[tempat].judul), nomor = barisDari(tempat);
+  if (!nomor) return judul;
+  const baris = tempat.slice(0, tempat.lastIndexOf("]") + 1), penyedia = tempat.startsWith("penyedia[");
+  if (penyedia && !Object.keys(isian).some((lain) => lain.startsWith("penyedia[") && !lain.startsWith("penyedia[1]"))) return judul;
+  const kolom = [`${baris}.nama`, `${baris}.uraian`].find((lain) => lain !== tempat && isian[lain]?.isi);
+  return `${judul}, ${kolom ? isian[kolom].isi.slice(0, 60) : `${penyedia ? "peserta" : "baris"} ${nomor}`}`;
 }
 
 // The next blank after a place; the same place further down is no other blank.
@@ -109,7 +113,7 @@ function tampakkan(kotak) {
 
 function masukan({ jenis, pilihan, isi }) {
   const kata = jenis === "ya-tidak" ? ["ya", "tidak"] : pilihan;
-  if (kata.length) return buat("select", {}, buat("option", { value: "" }, "pilih …"), ...kata.map((x) => buat("option", { value: x, selected: x === isi }, x)));
+  if (kata.length) return buat("select", {}, buat("option", { value: "" }, "pilih …"), ...kata.map((x) => buat("option", { value: x, selected: x === isi }, x.replace(/^([a-z]{4,})-(?!\1)/, "$1 "))));
   if (jenis === "paragraf") return buat("textarea", { rows: 1, value: isi });
   return buat("input", { type: "text", value: isi, autocomplete: "off", inputMode: jenis === "jumlah" ? "numeric" : "text" });
 }
