@@ -101,7 +101,7 @@ class Payments:
             return read(path, (int, Decimal)) if path.partition(".")[0] in printed else None
 
         form = next((one for one in forms if all(read(name, (int,)) == one.when[name] for name in one.when)), None)
-        texts = {name: str(read(getattr(form or forms[0], name), (str,)) or "") for name in TEXTS}
+        texts: dict[str, Any] = {name: str(read(getattr(form or forms[0], name), (str,)) or "") for name in TEXTS}
         if form is not None:
             return Payment(**{name: read_amount(getattr(form, name)) for name in AMOUNTS}, **texts)
         is_known = all(read(name, (int,)) is not None for one in forms for name in one.when)

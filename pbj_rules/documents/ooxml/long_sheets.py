@@ -11,7 +11,6 @@ from typing import Any, Final
 from attrs import field, frozen
 from openpyxl import Workbook
 from openpyxl.utils import get_column_letter
-from openpyxl.utils.datetime import to_excel
 
 from pbj_rules.documents.ooxml.packing import pack
 from pbj_rules.documents.ooxml.sheets import fit_row, write_sheet
@@ -21,10 +20,10 @@ __all__ = ["LongSheet", "pack_sheets"]
 
 _SAMPLE: Final = re.compile(r'<row r="2".*?</row>', re.DOTALL)
 _STYLE: Final = re.compile(r' s="\d+"')
+_DAY_ZERO: Final = date(1899, 12, 30)  # as Excel counts from March 1900 on
 _LONGEST_TEXT: Final = 32_767
-_ESCAPES: Final = {code: " " for code in (*range(32), 0xFFFE, 0xFFFF) if chr(code) not in "\t\n"} | {
-    ord("&"): "&amp;", ord("<"): "&lt;", ord(">"): "&gt;"
-}  # fmt: skip
+_SPECIAL: Final = re.compile(r"[&<>\x00-\x08\x0b-\x1f\ufffe\uffff]")  # markup, and what XML forbids
+_ESCAPES: Final = {"&": "&amp;", "<": "&lt;", ">": "&gt;"}
 
 
 @frozen
@@ -71,6 +70,6 @@ def _format_cell(value: Any, style: str) -> str:
     if value is None or value == "":
         return "<c/>"
     if isinstance(value, str):
-        text = value[:_LONGEST_TEXT].translate(_ESCAPES)
+        text = _SPECIAL.sub(lambda sign: _ESCAPES.get(sign[0], " "), value[:_LONGEST_TEXT])
         return f'<c{style} t="inlineStr"><is><t xml:space="preserve">{text}</t></is></c>'
-    return f"<c{style}><v>{to_excel(value) if isinstance(value, date) else value}</v></c>"
+    return f"<c{style}><v>{(value - _DAY_ZERO).days if isinstance(value, date) else value}</v></c>"

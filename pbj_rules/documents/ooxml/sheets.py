@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
+from copy import copy
 from typing import Any, Final
 
 from openpyxl import Workbook
@@ -51,9 +52,11 @@ def write_sheet(
     sheet.freeze_panes = "A2"
     # Styling a cell is slow, so every row reuses the same ones.
     heads, cells = [WriteOnlyCell(sheet, heading) for heading in columns], [WriteOnlyCell(sheet) for _ in columns]
+    title_cell, body_cell = WriteOnlyCell(sheet), WriteOnlyCell(sheet)
+    title_cell.font, title_cell.fill = Font("Calibri", 11, bold=True, color="FFFFFF"), HEAD_FILL
+    title_cell.alignment = body_cell.alignment = Alignment(vertical="top", wrap_text=True)
     for head, cell in zip(heads, cells, strict=True):
-        head.font, head.fill = Font("Calibri", 11, bold=True, color="FFFFFF"), HEAD_FILL
-        head.alignment = cell.alignment = Alignment(vertical="top", wrap_text=True)
+        head._style, cell._style = copy(title_cell._style), copy(body_cell._style)  # type: ignore[attr-defined]
         cell.number_format = (formats or {}).get(str(head.value), "#,##0_)")
     sheet.row_dimensions[1].height = 2 * _LINE_HEIGHT
     sheet.append(heads)

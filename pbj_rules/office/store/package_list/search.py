@@ -40,7 +40,9 @@ def match_text(
     terms = {term: _list_supplier_forms(typed) for typed in text.split() if (term := fold_words(typed))}
     if not terms:
         return [], false() if text.strip() else None
-    conditions = [LISTING.c.teks.contains(term) | _match_supplier(terms[term], sealed_until) for term in terms]
+    conditions: list[ColumnElement[bool]] = [
+        LISTING.c.teks.contains(term) | _match_supplier(terms[term], sealed_until) for term in terms
+    ]
     fewest, rarest = _COMMON, None
     for term, forms in terms.items():
         suppliers = [_select_cases(max(form.split(), key=len), whole=form.endswith(" ")) for form in forms]
