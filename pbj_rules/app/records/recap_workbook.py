@@ -22,10 +22,10 @@ __all__ = ["write_recap"]
 
 _AMOUNTS: Final = dict.fromkeys(MONEY.values(), 20)
 _COLUMNS: Final = {
-    "Tanggal": 12, "Nomor": 28, "Naskah": 20, "Paket": 36, "Perangkat daerah": 26, "Kode rekening": 22,
+    "Tanggal": 13, "Nomor": 28, "Naskah": 20, "Paket": 36, "Perangkat daerah": 26, "Kode rekening": 22,
     "Penyedia": 28, "NPWP": 25, **_AMOUNTS, "Catatan": 30,
 }  # fmt: skip
-_FORMATS: Final = {"Tanggal": "dd/mm/yyyy", **dict.fromkeys(_AMOUNTS, "#,##0.00_)")}
+_FORMATS: Final = {"Tanggal": "dd/mm/yyyy_)", **dict.fromkeys(_AMOUNTS, "#,##0.00_)")}
 
 
 def write_recap(recap: Recap, today: date, filters: Mapping[str, str]) -> bytes:

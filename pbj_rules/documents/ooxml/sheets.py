@@ -58,6 +58,8 @@ def write_sheet(
     for head, cell in zip(heads, cells, strict=True):
         head._style, cell._style = copy(title_cell._style), copy(body_cell._style)  # type: ignore[attr-defined]
         cell.number_format = (formats or {}).get(str(head.value), "#,##0_)")
+        if str(head.value) in (formats or {}) and cell.number_format.startswith("#"):  # above its amounts
+            head.alignment = Alignment("right", "top", wrap_text=True, indent=2)  # clear of the filter's button
     sheet.row_dimensions[1].height = 2 * _LINE_HEIGHT
     sheet.append(heads)
     count = 1
