@@ -9,6 +9,8 @@ from typing import Any, Final
 
 from attrs import evolve, frozen
 
+from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.places import entries_in
 from pbj_rules.documents.tables.account import Account
 from pbj_rules.documents.tables.cells import Limits, Row, Sheet
 from pbj_rules.documents.tables.conversion import Converter
@@ -19,12 +21,12 @@ from pbj_rules.documents.tables.rows import is_figure, is_ordinal
 from pbj_rules.documents.tables.sources import Source
 from pbj_rules.documents.tables.vocabulary import is_blank
 from pbj_rules.errors import InputError
-from pbj_rules.inputs.places import value_at
+from pbj_rules.inputs.places import value_at, with_values
 from pbj_rules.office.importing.headings import Headings
 from pbj_rules.office.importing.incoming import Record, load_source, read_rows, row_limit
-from pbj_rules.office.importing.targets import Target
+from pbj_rules.office.importing.targets import Target, build_target
 
-__all__ = ["Pasted", "parse_clipboard"]
+__all__ = ["Pasted", "parse_clipboard", "parse_table"]
 
 _SAMPLE_ROWS: Final = 20
 _MAX_OPTIONAL: Final = 5  # each doubles the column orders to try
@@ -74,6 +76,14 @@ def parse_clipboard(text: str, headings: Headings, cursor: str, tender: str = ""
         raise InputError.of(message.rstrip("."), kode="bukan-tabel")
     is_table = target.columns[0].place in places and len(places) > 1
     return Pasted(tuple(rows), message, is_table, bool(table.header.rows))
+
+
+def parse_table(package: Package, place: str, text: str) -> tuple[list[dict[str, Any]], str]:
+    """Return the rows of a whole table that was pasted for a place, and the account of the read. Raises InputError."""
+    target = build_target(place, "", entries_in(package, place), package.office.templates.fields.words)
+    tender = str(value_at(package.stored.file, "paket.kode_tender") or "")
+    pasted = parse_clipboard(text, Headings(package.office.folder, target), target.columns[0].place, tender)
+    return [with_values({}, cells) for cells in pasted.rows], pasted.message
 
 
 def _find_headed_table(source: Source, headings: Headings) -> Table | None:

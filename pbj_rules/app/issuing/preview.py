@@ -7,7 +7,7 @@ from collections.abc import Callable, Hashable, Iterable
 from datetime import date
 from functools import cached_property
 from hashlib import sha256
-from typing import Final, Generic, TypeVar
+from typing import Any, Final, Generic, TypeVar
 
 from attrs import frozen
 
@@ -20,7 +20,7 @@ from pbj_rules.documents.papers.contradicting import SkippedCheck
 from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.engine.result import Pemeriksaan
 
-__all__ = ["Amount", "DateWarning", "SetPreview", "Shared"]
+__all__ = ["Amount", "DateWarning", "SetPreview", "Shared", "mark_item"]
 
 _T = TypeVar("_T")
 _NUMBER: Final = re.compile(r"isian\.([a-z0-9-]+)\[([0-9]+)\]\.nomor")
@@ -66,7 +66,12 @@ class SetPreview:
     @cached_property
     def blanks(self) -> tuple[Shared[str], ...]:
         """The places that must be filled in, whichever paper they belong to."""
-        return self._merge(lambda one: (at for at in (*one.blanks, *one.elsewhere) if not self._find_numbered(at)))
+
+        def list_places(sheet: Sheet) -> Iterable[str]:
+            cited = (one.place for one in sheet.waits_for if one.place in sheet.form.lacks)
+            return (at for at in (*sheet.blanks, *sheet.elsewhere, *cited) if not self._find_numbered(at))
+
+        return self._merge(list_places)
 
     @cached_property
     def awaited(self) -> tuple[Shared[str], ...]:
@@ -108,10 +113,8 @@ class SetPreview:
     @cached_property
     def marks(self) -> frozenset[str]:
         """A short digest of each proposal, amount, finding and warning, for a page to say what it showed."""
-        items: list[object] = [(one.item, one.papers[0]) for one in (*self.amounts, *self.number_warnings)]
-        items += (one.item for one in (*self.proposals, *self.date_warnings))
-        items += (one.item.pesan for one in self.findings)
-        return frozenset(sha256(repr(one).encode()).hexdigest()[:12] for one in items)
+        items = (*self.proposals, *self.amounts, *self.findings, *self.date_warnings, *self.number_warnings)
+        return frozenset(map(mark_item, items))
 
     def _merge(
         self, list_items: Callable[[Sheet], Iterable[_T]], key: Callable[[_T], Hashable] = lambda one: one
@@ -127,3 +130,9 @@ class SetPreview:
         found = _NUMBER.fullmatch(index_place(place))
         key = (found[1], int(found[2])) if found else None
         return next((name for name, one in self.package.produced.items() if (one.id, one.number) == key), "")
+
+
+def mark_item(shared: Shared[Any]) -> str:
+    """Return the digest that stands for an item in `SetPreview.marks`."""
+    shown = shared.item.pesan if isinstance(shared.item, Pemeriksaan) else shared.item
+    return sha256(repr(shown).encode()).hexdigest()[:12]

@@ -1,0 +1,127 @@
+"""Saves what was sent from a stage's screen, and issues its papers only if the screen showed all that they say."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Mapping
+from typing import Any
+
+from attrs import evolve, frozen
+
+from pbj_rules.app.editor.filling import Filling
+from pbj_rules.app.editor.parties import Parties
+from pbj_rules.app.editor.pasting import parse_table
+from pbj_rules.app.issuing.preview import SetPreview, Shared
+from pbj_rules.app.issuing.stage_screen import StageScreen
+from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.places import called, entry_of
+from pbj_rules.app.permissions.access import require_reason
+from pbj_rules.app.permissions.loading import StaleError
+from pbj_rules.app.permissions.session import Session
+from pbj_rules.app.workflow.changes import fill_package, issue_papers
+from pbj_rules.app.workflow.tables import insert_row, list_rows
+from pbj_rules.errors import InputError, Problem, collect_problems
+
+__all__ = ["StageForm", "list_doubts"]
+
+
+@frozen
+class StageForm:
+    """What a stage's screen sent.
+
+    Attributes:
+        revision: The revision that it showed.
+        marks: The `SetPreview.marks` that it showed.
+        texts: The inputs that were changed, by place.
+        pasted: Whole tables, by place.
+        picked: The keys of earlier suppliers, by place.
+        reasons: By the ids of failed checks.
+        confirmed: Those of `list_doubts` that were confirmed.
+        extended: A table that gets an empty row.
+    """
+
+    papers: tuple[str, ...]
+    revision: int
+    marks: frozenset[str]
+    texts: Mapping[str, str]
+    pasted: Mapping[str, str]
+    picked: Mapping[str, str]
+    reasons: Mapping[str, str]
+    confirmed: Collection[str]
+    extended: str = ""
+
+    def save(self, session: Session, number: int, who: str) -> tuple[Package, list[str]]:
+        """Store all or nothing. Return the package, and an account of each paste. Raises InputError, StaleError."""
+        notes: list[str] = []
+        if not (self.texts or self.pasted or self.picked or self.reasons or self.extended):
+            if (package := session.package(number)).revision != self.revision:
+                raise StaleError
+            return package, notes
+
+        def plan(package: Package) -> dict[str, Any]:
+            values: dict[str, Any] = {}
+            problems: list[Problem] = []
+            for place, text in self.pasted.items():
+                with collect_problems(problems):
+                    values[place], account = _parse_pasted(package, place, text)
+                    notes.append(f"{called(package, place)}: {account}")
+            if self.extended and self.extended not in values:
+                _require_table(package, self.extended)
+                rows = insert_row(package, self.extended, len(list_rows(package, self.extended)), {})
+                values[self.extended] = rows if len(rows) > 1 else [{}, {}]  # the screen showed a first row already
+            for place, key in self.picked.items():
+                with collect_problems(problems):
+                    values |= Parties(session).get(place, key).plan_values(package, place)
+            with collect_problems(problems):
+                values |= Filling(session, number, "", who).plan(package, self.texts)
+            with collect_problems(problems):
+                values |= {f"alasan.{check}": require_reason(text) for check, text in self.reasons.items()}
+            if problems:
+                raise InputError(problems)
+            return values
+
+        return fill_package(session, number, who, plan, self.revision), notes
+
+    def list_obstacles(self, screen: StageScreen) -> list[str]:
+        """Return why the saved papers must be shown again instead of issued, each naming its papers."""
+        preview, package = screen.preview, screen.package
+
+        def name(items: Iterable[Shared[Any]]) -> str:
+            return ", ".join(map(package.called, dict.fromkeys(paper for one in items for paper in one.papers)))
+
+        found = [] if screen.chosen else ["Centang sedikitnya satu naskah."]
+        if preview.blanks:
+            found.append(f"Masih ada isian kosong pada {name(preview.blanks)}.")
+        for one in preview.awaited:
+            found.append(f"{name([one])} menyebut nomor {package.called(one.item)}, yang harus ikut atau lebih dahulu terbit.")
+        if held := [one for one in preview.findings if one.item.tingkat == "salah" and one.item.alasan is None]:
+            found.append(f"Perbaiki temuan pada {name(held)}, atau tulis alasannya.")
+        if self.pasted or self.picked or not preview.marks <= self.marks or len(screen.chosen) != len(self.papers):
+            found.append("Ada tabel, usulan, jumlah, atau temuan yang belum Anda lihat. Periksa, lalu terbitkan.")
+        elif not set(list_doubts(preview)) <= set(self.confirmed):
+            found.append(f"Pastikan tanggal atau nomor {name([*preview.date_warnings, *preview.number_warnings])}.")
+        return found
+
+    def issue(self, screen: StageScreen, who: str) -> None:
+        """Issue the screen's papers at the revision that it has. Raises as `PaperSets.issue` does."""
+        package = screen.package
+        issue_papers(screen.session, package.id, who, screen.preview.papers, package.revision, self.confirmed)
+
+
+def list_doubts(preview: SetPreview) -> list[str]:
+    """Return a word for each date and number that needs a confirmation."""
+    return [*(one.item.day for one in preview.date_warnings), *(one.papers[0] for one in preview.number_warnings)]
+
+
+def _require_table(package: Package, place: str) -> None:
+    entry = entry_of(package, place)
+    is_replaceable = place.startswith("isian.") or (place == "penyedia" and not package.typed.penyedia)
+    if not is_replaceable or (place != "penyedia" and (entry is None or entry.kind != "daftar")):
+        raise InputError.of("tabel ini tidak dapat diganti di sini", path=place, kode="isian-tidak-dikenal")
+
+
+def _parse_pasted(package: Package, place: str, text: str) -> tuple[list[dict[str, Any]], str]:
+    _require_table(package, place)
+    try:
+        return parse_table(package, place, text)
+    except InputError as error:
+        raise InputError(evolve(one, path=place) for one in error.problems) from error

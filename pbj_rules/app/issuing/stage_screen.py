@@ -1,0 +1,224 @@
+"""The screen of the stages that a package has reached: their unissued papers, and one list of inputs for them."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterable, Mapping
+from functools import cached_property
+from typing import Final
+
+from attrs import evolve, frozen
+
+from pbj_rules.app.editor.parties import Parties, Party
+from pbj_rules.app.issuing.preview import SetPreview
+from pbj_rules.app.packages.copies import paper_named
+from pbj_rules.app.packages.package import Package, PaperState
+from pbj_rules.app.packages.places import called, entries_in, entry_of
+from pbj_rules.app.packages.refusals import NotAllowedError, ReasonRequiredError
+from pbj_rules.app.permissions.access import Reasons
+from pbj_rules.app.permissions.session import Session
+from pbj_rules.app.workflow.progress import papers_by_sop
+from pbj_rules.app.workflow.route_papers import list_route_papers
+from pbj_rules.app.workflow.tables import describe_table, list_rows
+from pbj_rules.documents.fields.declared import Entry
+from pbj_rules.documents.papers.printed_values import index_place
+from pbj_rules.inputs.places import value_at
+from pbj_rules.values.parse import format_value
+
+__all__ = ["Input", "StagePaper", "StageScreen", "Table"]
+
+_MAX_BLANKS: Final = 400  # shown at once, as a form may have 1,000 fields
+_CELL: Final = re.compile(r"(isian\.[^.]+\.[^\[]+)\[([0-9]+)\]\..+")
+_BIDDERS: Final = "penyedia"
+_BIDDER_NAME: Final = re.compile(r"(penyedia\[[0-9]+\])\.nama")
+_OWN_CONTROL: Final = ("paket.metode", "paket.jenis")  # changing these has consequences that their page shows
+
+
+@frozen
+class StagePaper:
+    """An unissued paper. ``owners``: by id, the actors for whom the reader would have to act."""
+
+    state: PaperState
+    stage: str
+    owners: Mapping[str, str]
+    is_open: bool  # else it is secret, or the reader may issue nothing
+
+
+@frozen
+class Input:
+    """A value to type. ``text``: what the file says, as people type it."""
+
+    place: str
+    title: str
+    entry: Entry
+    text: str
+
+
+@frozen
+class Table:
+    """A table that can be pasted. ``rows``: the blank cells, under the name of their row."""
+
+    place: str
+    title: str
+    columns: tuple[str, ...]
+    summary: str
+    count: int
+    rows: Mapping[str, list[Input]]
+
+
+@frozen
+class StageScreen:
+    """``ticked``: the names of the chosen papers; by default all that are the reader's own."""
+
+    session: Session
+    package: Package
+    ticked: Collection[str] | None = None
+
+    @cached_property
+    def papers(self) -> tuple[StagePaper, ...]:
+        """The unissued papers, in the order of the procedure."""
+        package, stages = self.package, _map_stages(self.package)
+        route = list_route_papers(package.office, package.typed)
+        drafts = [one for group in papers_by_sop(package).values() for one in group if one.keadaan != "terbit"]
+        found = []
+        with evolve(self.session, reasons=Reasons()).open_access() as access:
+            for one in drafts:
+                owners, is_open = {}, not package.stored.closed and not package.withholds(one.id)
+                try:
+                    access.authorize_issue(package, one.id)
+                except ReasonRequiredError as error:
+                    owners = error.actors
+                except NotAllowedError:
+                    is_open = False
+                row = one.baris or route.get(paper_named(one.id)[0], "")
+                found.append(StagePaper(one, stages.get(row, "Naskah pelengkap"), owners, is_open))
+        return tuple(found)
+
+    @cached_property
+    def chosen(self) -> tuple[StagePaper, ...]:
+        """The ticked papers. A paper stays ticked when a second of its kind changes its name."""
+        offered = [one for one in self.papers if one.is_open]
+        if self.ticked is None:
+            return tuple(one for one in offered if not one.owners)
+        keys = set(map(paper_named, self.ticked))
+        return tuple(one for one in offered if paper_named(one.state.id) in keys)
+
+    @property
+    def stages(self) -> dict[str, list[StagePaper]]:
+        """The unissued papers by the title of their stage."""
+        found: dict[str, list[StagePaper]] = {}
+        for one in self.papers:
+            found.setdefault(one.stage, []).append(one)
+        return found
+
+    @cached_property
+    def preview(self) -> SetPreview:
+        """What the chosen papers lack, propose and contradict."""
+        return SetPreview(self.package, tuple(one.state.id for one in self.chosen), self.session.now().date())
+
+    @cached_property
+    def blanks(self) -> tuple[str, ...]:
+        """The blanks, without those that are computed from other blanks."""
+        lacks = {index_place(place) for sheet in self.preview.sheets for place in sheet.form.lacks}
+        places = [one.item for one in self.preview.blanks]
+        roots = [at for at in places if not lacks.isdisjoint(map(index_place, (at, _find_table(at), at.split("[")[0])))]
+        return tuple((roots or places)[:_MAX_BLANKS])
+
+    @cached_property
+    def inputs(self) -> tuple[Input, ...]:
+        """The blanks outside tables."""
+        return self._list_inputs(at for at in self.blanks if not _find_table(at))
+
+    @cached_property
+    def tables(self) -> tuple[Table, ...]:
+        """The tables that have blanks, then those that are typed."""
+        cells: dict[str, list[str]] = {}
+        for place in self.blanks:
+            entry = entry_of(self.package, place)
+            if table := _find_table(place):
+                cells.setdefault(table, []).append(place)
+            elif entry is not None and entry.kind == "daftar" and place.startswith("isian."):
+                cells.setdefault(place, [])
+        for table in filter(None, map(_find_table, self._typed_places)):
+            cells.setdefault(table, [])
+        if any(place.startswith(_BIDDERS) for place in self.blanks) and not self.package.typed.penyedia:
+            cells[_BIDDERS] = []
+        return tuple(self._build_table(table, places) for table, places in cells.items())
+
+    @cached_property
+    def elsewhere(self) -> tuple[str, ...]:
+        """The blanks that another page fills in, such as those of the office's profile."""
+        here = {one.place for one in (*self.inputs, *self.tables)}
+        rest = (at for at in self.blanks if at not in here and not _find_table(at))
+        return tuple(at for at in rest if not any(one.startswith((f"{at}.", f"{at}[")) for one in here))
+
+    @cached_property
+    def typed(self) -> tuple[Input, ...]:
+        """What was typed for the chosen papers outside tables, and no issued paper settles."""
+        return self._list_inputs(at for at in self._typed_places if not _find_table(at))
+
+    @cached_property
+    def replacements(self) -> dict[str, Input]:
+        """By place, the inputs that replace single proposals."""
+        single = (one.item.places[0] for one in self.preview.proposals if len(one.item.places) == 1)
+        taken = {*self.blanks, *(one.place for one in self.typed)}
+        return {one.place: one for one in self._list_inputs(at for at in single if at not in taken)}
+
+    @cached_property
+    def parties(self) -> dict[str, tuple[Party, ...]]:
+        """Suppliers of earlier packages, by the place of each bidder that has no name."""
+        places = (found[1] for one in self.inputs if (found := _BIDDER_NAME.fullmatch(one.place)))
+        return {place: known for place in places if (known := Parties(self.session).search(place))}
+
+    @property
+    def texts(self) -> dict[str, str]:
+        """What each input says before anything is typed."""
+        cells = (cell for table in self.tables for row in table.rows.values() for cell in row)
+        return {one.place: one.text for one in (*self.inputs, *cells, *self.typed, *self.replacements.values())}
+
+    @cached_property
+    def _typed_places(self) -> tuple[str, ...]:
+        sheets, package, blanks = self.preview.sheets, self.package, set(self.blanks)
+        settled = () if package.binding.pending else package.binding.places
+        places = dict.fromkeys(place for sheet in sheets for place in sheet.form.values)
+        given = (at for at in places if value_at(package.stored.file, at) is not None and at not in blanks)
+        return tuple(at for at in given if index_place(at) not in settled and index_place(_find_table(at)) not in settled)
+
+    def _list_inputs(self, places: Iterable[str]) -> tuple[Input, ...]:
+        package = self.package
+        entries = ((place, entry_of(package, place)) for place in places if place not in _OWN_CONTROL)
+        return tuple(
+            Input(place, called(package, place), entry, format_value(entry.kind, value_at(package.stored.file, place)))
+            for place, entry in entries
+            if entry is not None and not entry.columns
+        )
+
+    def _build_table(self, place: str, cells: Iterable[str]) -> Table:
+        package, columns = self.package, entries_in(self.package, place)
+        printed = {at: one.value for sheet in self.preview.sheets for at, one in sheet.form.values.items()}
+        count, rows = len(list_rows(package, place)), dict[str, list[Input]]()
+        for cell in self._list_inputs(cells):
+            number = cell.place.removeprefix(f"{place}[").partition("]")[0]
+            name = printed.get(f"{place}[{number}].{columns[0].name}")
+            title = f"{number}. {name}" if name else f"Butir ke-{number}" if count > 1 else ""
+            rows.setdefault(title, []).append(evolve(cell, title=cell.entry.title))
+        titles = tuple(one.title for one in columns if one.required and not one.columns)
+        return Table(place, called(package, place), titles, describe_table(package, place) if count else "", count, rows)
+
+
+def _find_table(place: str) -> str:
+    """Return the paper's table that has a cell; else an empty text."""
+    return found[1] if (found := _CELL.fullmatch(place)) else ""
+
+
+def _map_stages(package: Package) -> dict[str, str]:
+    """Return the title of the stage in which each visited row was first reached; see `progress.stages`."""
+    rows = [package.regulation.row(one) for one in package.result.jalur]
+    start = package.regulation.sop[rows[0].sop]
+    has_stages = any(row.panggil for row in start.baris.values())
+    stage, found = package.names.sop(rows[0].sop), dict[str, str]()
+    for row in rows:
+        if has_stages and row.sop == rows[0].sop and row.jenis == "kegiatan":
+            stage = package.names.row(row)
+        found.setdefault(row.id, stage)
+    return found

@@ -1,0 +1,145 @@
+"""The page on which the papers of a stage are filled in and issued together."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from functools import partial
+from typing import Annotated, Any, Final
+from urllib.parse import parse_qsl, urlencode
+
+from fastapi import APIRouter, Depends, HTTPException, Request, Response
+from fastapi.responses import RedirectResponse
+from starlette.datastructures import FormData
+
+from pbj_rules.app.desk import StaleError
+from pbj_rules.app.issuing.paper_sets import can_make_pdf
+from pbj_rules.app.issuing.preview import mark_item
+from pbj_rules.app.issuing.stage_form import StageForm, list_doubts
+from pbj_rules.app.issuing.stage_screen import StageScreen
+from pbj_rules.app.packages.copies import paper_named
+from pbj_rules.app.packages.package import Package, PaperState
+from pbj_rules.app.packages.places import called, remedy
+from pbj_rules.app.packages.refusals import ReasonRequiredError
+from pbj_rules.app.permissions.access import LONGEST_REASON
+from pbj_rules.app.web.access import Asking, Requested, desk_of
+from pbj_rules.app.web.rendering import describe_problem, page
+from pbj_rules.app.web.uploads import MAX_TABLE_REQUEST
+from pbj_rules.app.workflow.methods import describe_method
+from pbj_rules.app.workflow.questioning import asked_now
+from pbj_rules.errors import Problem, Refusal
+
+__all__ = ["ROUTES"]
+
+ROUTES: Final = APIRouter(prefix="/paket/{number}/tahap", include_in_schema=False)
+_STALE: Final = "Paket ini baru saja berubah. Ketikan Anda masih ada di bawah; periksa lagi, lalu ulangi."
+_QUOTED: Final = re.compile(r"`([^`]*)`")
+
+
+async def _read_form(request: Request, _: Asking) -> FormData:
+    return await request.form(max_part_size=MAX_TABLE_REQUEST)
+
+
+@ROUTES.get("")
+def show_stage(request: Request, package: Requested, hanya: str = "", terbit: str = "") -> Response:
+    """``hanya``: the papers to tick. ``terbit``: those that were just issued."""
+    if package.faults:
+        return RedirectResponse(f"/paket/{package.id}", 303)
+    screen = StageScreen(desk_of(request), package, hanya.split(",") if hanya else None)
+    return _render(request, screen, terbit=_list_issued(package, terbit.split(",")))
+
+
+@ROUTES.post("")
+def submit_stage(
+    request: Request, who: Asking, package: Requested, sent: Annotated[FormData, Depends(_read_form)]
+) -> Response:
+    """Save what was typed; then issue, if that button was pressed and nothing new came of it."""
+    desk, form, is_issuing = desk_of(request), _parse_form(sent), "terbitkan" in sent
+    with desk.open_access(who.name) as access:
+        access.require("mengisi", package.stored.file)
+    done = RedirectResponse(f"/paket/{package.id}/tahap?{urlencode({'terbit': ','.join(form.papers)})}", 303)
+    is_done = bool(form.papers) and len(_list_issued(package, form.papers)) == len(form.papers)
+    if package.faults or (is_issuing and is_done):  # a second click
+        return done
+    unsaved, notes, needs, status = True, list[str](), None, 422
+    obstacles: list[str] = []
+    try:
+        with Refusal() as refusal:
+            package, notes = form.save(desk, package.id, who.name)
+            unsaved, screen = False, StageScreen(desk, package, form.papers)
+            if is_issuing and not (obstacles := form.list_obstacles(screen)):
+                form.issue(screen, who.name)
+                return done
+            notes = ["Tersimpan.", *notes] if package.revision != form.revision else notes
+            shown = {"kabar": notes, "halangan": obstacles, "dilihat": form.marks, "dipastikan": form.confirmed}
+            return _render(request, screen, **shown)
+        problems: Sequence[Problem] = refusal.problems
+    except ReasonRequiredError as error:
+        problems, needs, status = (), error, 403
+        obstacles = [f"{one.message}." for one in error.problems]
+    except StaleError:
+        problems, obstacles, status = (), [_STALE], 409
+    screen = StageScreen(desk, desk.package(package.id), form.papers)
+    errors = {one.path or f"#{at}": _describe(screen.package, one) for at, one in enumerate(problems)}
+    shown = {"halangan": obstacles, "dilihat": form.marks, "dipastikan": form.confirmed, "salah": errors}
+    return _render(request, screen, status, needs, kiriman=form if unsaved else None, **shown)
+
+
+def _parse_form(sent: FormData) -> StageForm:
+    fields = {name: str(value).replace("\r\n", "\n") for name, value in sent.items()}
+    if not re.fullmatch("[0-9]{1,9}", fields.get("revisi", "")):
+        raise HTTPException(400)
+    before = dict(parse_qsl(fields.get("dulu", ""), keep_blank_values=True))
+    texts = {at: fields[at] for at, text in before.items() if at in fields and fields[at].strip() != text.strip()}
+
+    def select(prefix: str) -> dict[str, str]:
+        return {at.removeprefix(prefix): text for at, text in fields.items() if at.startswith(prefix) and text.strip()}
+
+    return StageForm(
+        tuple(dict.fromkeys(map(str, sent.getlist("naskah")))),
+        int(fields["revisi"]),
+        frozenset(fields.get("dilihat", "").split()),
+        texts | dict(parse_qsl(fields.get("tulis", ""))),
+        select("tempel:"),
+        select("pihak:"),
+        select("alasan:"),
+        fields.get("pasti", "").split(),
+        fields.get("tambah", ""),
+    )
+
+
+def _list_issued(package: Package, names: Sequence[str]) -> list[PaperState]:
+    issued = {paper_named(one.id): one for one in package.papers if one.keadaan == "terbit"}
+    return [issued[key] for name in names if (key := paper_named(name)) in issued and not package.withholds(name)]
+
+
+def _describe(package: Package, problem: Problem) -> str:
+    """Return a problem with names where its message has ids."""
+    titles = {one.id: package.names.paper(one.id, one.title) for one in package.produced.values()}
+    return _QUOTED.sub(lambda found: titles.get(found[1], found[1]), describe_problem(problem))
+
+
+def _render(
+    request: Request, screen: StageScreen, status: int = 200, needs: ReasonRequiredError | None = None, **shown: Any
+) -> Response:
+    package, reasons = screen.package, desk_of(request).reasons
+    actors: Mapping[str, str] = {actor: name for one in screen.chosen for actor, name in one.owners.items()}
+    method = describe_method(package)
+    is_asking = not screen.chosen and not package.stored.closed and not (method and method.is_due)
+    values = {
+        "layar": screen,
+        "paket": package,
+        "dulu": urlencode(screen.texts),
+        "ragu": list_doubts(screen.preview),
+        "tanya": asked_now(package) if is_asking else None,
+        "ada_pdf": can_make_pdf(),
+        "wakil": {**actors, **(needs.actors if needs else {})},
+        "dikembalikan": bool(reasons.returned or (needs and needs.returned)),
+        "alasan": reasons,
+        "batas": LONGEST_REASON,
+        "sebut": partial(called, package),
+        "perbaikan": partial(remedy, package),
+        "tanda": mark_item,
+    }
+    empty: dict[str, Any] = {"terbit": (), "kabar": (), "halangan": (), "salah": {}, "dipastikan": ()}
+    return page(request, "tahap.html", status, **values, **(empty | {"kiriman": None, "dilihat": None} | shown))
