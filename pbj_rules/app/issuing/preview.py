@@ -7,6 +7,7 @@ from collections.abc import Callable, Hashable, Iterable
 from datetime import date
 from functools import cached_property
 from hashlib import sha256
+from itertools import cycle
 from typing import Any, Final, Generic, TypeVar
 
 from attrs import frozen
@@ -20,9 +21,10 @@ from pbj_rules.documents.papers.contradicting import SkippedCheck
 from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.engine.result import Pemeriksaan
 
-__all__ = ["Amount", "DateWarning", "SetPreview", "Shared", "mark_item"]
+__all__ = ["Amount", "DateWarning", "SetPreview", "Shared", "list_marks"]
 
 _T = TypeVar("_T")
+_ROW: Final = re.compile(r"isian\.[^.]+\.[^\[]+\[[0-9]+\]")
 _NUMBER: Final = re.compile(r"isian\.([a-z0-9-]+)\[([0-9]+)\]\.nomor")
 
 
@@ -114,7 +116,7 @@ class SetPreview:
     def marks(self) -> frozenset[str]:
         """A short digest of each proposal, amount, finding and warning, for a page to say what it showed."""
         items = (*self.proposals, *self.amounts, *self.findings, *self.date_warnings, *self.number_warnings)
-        return frozenset(map(mark_item, items))
+        return frozenset(mark for one in items for mark in list_marks(one))
 
     def _merge(
         self, list_items: Callable[[Sheet], Iterable[_T]], key: Callable[[_T], Hashable] = lambda one: one
@@ -132,7 +134,22 @@ class SetPreview:
         return next((name for name, one in self.package.produced.items() if (one.id, one.number) == key), "")
 
 
-def mark_item(shared: Shared[Any]) -> str:
-    """Return the digest that stands for an item in `SetPreview.marks`."""
-    shown = shared.item.pesan if isinstance(shared.item, Pemeriksaan) else shared.item
-    return sha256(repr(shown).encode()).hexdigest()[:12]
+def list_marks(shared: Shared[Any]) -> frozenset[str]:
+    """Return the digests that stand for an item in `SetPreview.marks`.
+
+    A proposed table has one for each cell, as its other cells are no news once somebody types one.
+    """
+    item = shared.item
+    shown: list[object] = [item.pesan if isinstance(item, Pemeriksaan) else item]
+    if isinstance(item, Proposal):
+        cells = zip(cycle(item.places), item.texts)
+        shown = [
+            (_locate_row(place, at), cell) for at, (place, text) in enumerate(cells, 1) for cell in text.split(" · ")
+        ]
+    return frozenset(sha256(repr(one).encode()).hexdigest()[:10] for one in shown)
+
+
+def _locate_row(place: str, position: int) -> str:
+    """Return the row of a cell, or a table's row at a position."""
+    found = _ROW.match(place := index_place(place))
+    return found[0] if found else f"{place}[{position}]"

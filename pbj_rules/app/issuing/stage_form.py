@@ -92,11 +92,15 @@ class StageForm:
         if preview.blanks:
             found.append(f"Masih ada isian kosong pada {name(preview.blanks)}.")
         for one in preview.awaited:
-            found.append(f"{name([one])} menyebut nomor {package.called(one.item)}, yang harus ikut atau lebih dahulu terbit.")
+            found.append(f"{name([one])} menyebut nomor {package.called(one.item)}; centang juga naskah itu.")
         if held := [one for one in preview.findings if one.item.tingkat == "salah" and one.item.alasan is None]:
             found.append(f"Perbaiki temuan pada {name(held)}, atau tulis alasannya.")
-        if self.pasted or self.picked or not preview.marks <= self.marks or len(screen.chosen) != len(self.papers):
-            found.append("Ada tabel, usulan, jumlah, atau temuan yang belum Anda lihat. Periksa, lalu terbitkan.")
+        if len(screen.chosen) != len(self.papers):
+            found.append("Sebagian naskah yang dicentang tidak dapat Anda terbitkan lagi. Periksa pilihannya.")
+        if self.pasted or self.picked:
+            found.append("Periksa hasil tempelan atau salinan di bawah, lalu terbitkan.")
+        elif not preview.marks <= self.marks:
+            found.append("Ada yang belum Anda lihat, bertanda “baru” di bawah. Periksa, lalu terbitkan.")
         elif not set(list_doubts(preview)) <= set(self.confirmed):
             found.append(f"Pastikan tanggal atau nomor {name([*preview.date_warnings, *preview.number_warnings])}.")
         return found

@@ -122,7 +122,13 @@ class StageScreen:
         lacks = {index_place(place) for sheet in self.preview.sheets for place in sheet.form.lacks}
         places = [one.item for one in self.preview.blanks]
         roots = [at for at in places if not lacks.isdisjoint(map(index_place, (at, _find_table(at), at.split("[")[0])))]
-        return tuple((roots or places)[:_MAX_BLANKS])
+        totals = self.package.office.templates.definitions.known.totals  # saving their paper carries them over
+        carried = {at for at, source in totals.items() if source.partition(".")[0] in self.preview.papers}
+        needed = [at for at in roots if at not in carried] or places
+        bidders = range(1, max(1, len(self.package.typed.penyedia)) + 1)
+        # A value that any one bidder must have, such as the winner's rank, is offered for each.
+        each = (re.sub(rf"^{_BIDDERS}(?=\.)", f"{_BIDDERS}[{number}]", at) for at in needed for number in bidders)
+        return tuple(dict.fromkeys(each))[:_MAX_BLANKS]
 
     @cached_property
     def inputs(self) -> tuple[Input, ...]:
@@ -182,7 +188,9 @@ class StageScreen:
         settled = () if package.binding.pending else package.binding.places
         places = dict.fromkeys(place for sheet in sheets for place in sheet.form.values)
         given = (at for at in places if value_at(package.stored.file, at) is not None and at not in blanks)
-        return tuple(at for at in given if index_place(at) not in settled and index_place(_find_table(at)) not in settled)
+        return tuple(
+            at for at in given if index_place(at) not in settled and index_place(_find_table(at)) not in settled
+        )
 
     def _list_inputs(self, places: Iterable[str]) -> tuple[Input, ...]:
         package = self.package
@@ -203,7 +211,9 @@ class StageScreen:
             title = f"{number}. {name}" if name else f"Butir ke-{number}" if count > 1 else ""
             rows.setdefault(title, []).append(evolve(cell, title=cell.entry.title))
         titles = tuple(one.title for one in columns if one.required and not one.columns)
-        return Table(place, called(package, place), titles, describe_table(package, place) if count else "", count, rows)
+        return Table(
+            place, called(package, place), titles, describe_table(package, place) if count else "", count, rows
+        )
 
 
 def _find_table(place: str) -> str:

@@ -39,19 +39,22 @@ class Clerk:
 
     def answer_questions(self):
         self.page.goto(self.package_url)
-        while (form := self.page.locator('form[action$="/jawaban"]')).count():
-            question = self.page.locator("#pertanyaan").inner_text()
-            answer = self._find_answer(question)
-            if form.locator(".ya-tidak").count():
-                self.entered.append(question)
-                self.follow(form.locator(f'button[value="{answer}" i]'))
-                continue
-            if form.locator(".pilihan").count():
-                option = form.locator(f'input[value="{answer}"]')
-                self.enter(option if option.count() else form.get_by_label(answer).first, question, True)
-            else:
-                self.enter(form.locator('[name="nilai"]'), question, answer)
-            self.follow(form.locator("button.utama"))
+        while self.page.locator('form[action$="/jawaban"]').count():
+            self.answer_question()
+
+    def answer_question(self):
+        form, question = self.page.locator('form[action$="/jawaban"]'), self.page.locator("#pertanyaan").inner_text()
+        answer = self._find_answer(question)
+        if form.locator(".ya-tidak").count():
+            self.entered.append(question)
+            self.follow(form.locator(f'button[value="{answer}" i]'))
+            return
+        if form.locator(".pilihan").count():
+            option = form.locator(f'input[value="{answer}"]')
+            self.enter(option if option.count() else form.get_by_label(answer).first, question, True)
+        else:
+            self.enter(form.locator('[name="nilai"]'), question, answer)
+        self.follow(form.locator("button.utama"))
 
     def issue_papers(self):
         self.page.goto(self.package_url)

@@ -1,6 +1,8 @@
-"""In Chromium: a construction package with a re-tender, two addenda and three instalments, in a new district."""
+"""In Chromium: construction in a new district. An SPK by stages; a re-tender with addenda and instalments."""
 
 import re
+from datetime import UTC, datetime
+from pathlib import Path
 
 import pytest
 from attrs import evolve
@@ -13,7 +15,8 @@ from tests.app.web import test_tender_browser as tender
 from tests.app.web.clerk import Clerk
 from tests.app.web.conftest import KEY
 from tests.app.web.new_office import UNIT, set_up_office
-from tests.app.web.test_browser import browser  # noqa: F401
+from tests.app.web.stage_clerk import StageClerk
+from tests.app.web.test_browser import browser, photograph  # noqa: F401
 
 pytestmark = pytest.mark.needs("Chromium")
 
@@ -57,6 +60,70 @@ BOND = {
     "selesai": "31/8/2027",
 }
 ITEM = {"uraian": "Panel pagar beton", "satuan": "unit", "harga_satuan": "15.984.000"}
+
+SPK_PACKAGE = {
+    "Nama paket": "Rehabilitasi Ruang Tunggu",
+    "Perangkat daerah": UNIT,
+    re.compile("konstruksi", re.IGNORECASE): True,
+    "Pagu": "180 juta",
+    "Tanggal mulai": "5/10/2026",
+}
+SPK_ANSWERS = {"katalog elektronik": "tidak-tersedia", "yang diundang": "disepakati", "?": "ya"}
+SPK_PRICES = "450.000,00 1.200.472,86 28.500,00 385.250,00 268.400,00 48.650,00 325.000,00 385.000,00"  # before PPN
+SPK_VOLUMES = "1 bh; 1 ls; 144 m2; 144 m2; 144 m2; 412,75 m2; 86,4 m1; 32 titik"
+SPK_VALUES = {
+    "tempel:isian.hps.rincian": Path(__file__).with_name("rab.tsv").read_text(encoding="utf-8"),
+    "paket.kode_rup": "61234567",
+    "paket.lokasi": "Puskesmas Sukarimba",
+    "paket.sumber_dana": "APBD",
+    "paket.tahun_anggaran": "2026",
+    "paket.kode_rekening": "5.2.03.01.01.0006",
+    "*.pejabat_pengadaan.nama": "Gita Meranti",
+    "*.pejabat_pengadaan.sk": "800/3/2026",
+    "*.pejabat_pengadaan.jabatan": "Pengelola Pengadaan",
+    "*.pangkat": "Penata",
+    "*.nip": "199001012015032001",
+    "*.sumber_data[1].uraian": "Harga satuan kabupaten",
+    "*.rka_dpa": "DPA/A.1/2026",
+    "*.waktu_penggunaan": "Desember 2026",
+    "*.sesuai": "ya",
+    "*.harga[1].sumber": "Kontrak sejenis tahun 2025",
+    "*.harga[1].harga": "179 juta",
+    "penyedia[1].nama": "CV Aruna",
+    "*.alamat": "Jalan Pinus 3, Sukarimba",
+    "*.npwp": "012345678901000",
+    "*.wakil.nama": "Indra Aruna",
+    "*.wakil.jabatan": "Direktur",
+    "*.undangan-langsung.uraian": "Lantai, plafon, cat, dan lampu",
+    "*.tempat": "Sukarimba",
+    "*.penawaran.harga": "179 juta",
+    "*.harga_negosiasi": "178 juta",
+    "*.penawaran.nomor": "01/PNW/2026",
+    "*.penawaran.tanggal": "14/10/2026",
+    "*.hal": "Jadwal kerja",
+    "*.penjelasan": "Di luar jam layanan",
+    "*.kesimpulan": "Dapat diterima",
+    "*.perpajakan": "patuh",
+    "*.masa_hari": "45",
+    **{f"*.barang[{at}].harga_satuan": price for at, price in enumerate(SPK_PRICES.split(), 1)},
+    "*.ba-pemeriksaan-hasil.tanggal": "2/12/2026",
+    "*.permohonan_nomor": "115/ARUNA/2026",
+    "*.permohonan_tanggal": "1/12/2026",
+    "*.mutu": "Baik",
+    **{f"*.hasil_periksa[{at}].volume_diterima": one for at, one in enumerate(SPK_VOLUMES.split("; "), 1)},
+    "*.cara_retensi": "retensi 5% ditahan",
+    "*.bast-pertama.tanggal": "2/12/2026",
+    "*.cacat_kecil[1].uraian": "Cat mengelupas",
+    "*.cacat_kecil[1].batas": "16/12/2026",
+    "*.penyerahan-ke-pa.tanggal": "3/12/2026",
+    "*.ba-pembayaran.tanggal": "7/12/2026",
+    "*.tagihan": "121/ARUNA/2026",
+    "*.sertifikat_konstruksi": "ya",
+    "*.skala": "kecil",
+    "*.pkp": "ya",
+    "*.rekening.bank": "Bank Rimba",
+    "*.rekening.nomor": "1410002026",
+}
 
 
 class SiteClerk(Clerk):
@@ -127,11 +194,17 @@ class SiteClerk(Clerk):
         self.add_paper(f"ba-pembayaran{suffix}", tanggal=day, tagihan=request)
 
     def check_screen(self):
-        for width in (360, 768, 1280):
-            self.page.set_viewport_size({"width": width, "height": 900})
-            assert self.page.evaluate("document.documentElement.scrollWidth") <= width
-        found = Axe().run(self.page).response["violations"]
-        assert [one for one in found if one["impact"] in ("serious", "critical")] == []
+        check_screen(self.page)
+
+
+def check_screen(page, picture=""):
+    for width in (360, 390, 768, 1366):
+        page.set_viewport_size({"width": width, "height": 900})
+        assert page.evaluate("document.documentElement.scrollWidth") <= width
+        if picture:
+            photograph(page, f"{picture}-{width}.png")
+    found = Axe().run(page).response["violations"]
+    assert [one for one in found if one["impact"] in ("serious", "critical")] == []
 
 
 def fail_and_retender(clerk):
@@ -188,6 +261,45 @@ def archive(clerk):
     clerk.click("button", "Tutup paket")
     expect(clerk.page.locator(".akhir h2")).to_have_text("Paket diarsipkan")
     clerk.check_screen()
+
+
+def test_an_spk_reaches_payment_in_30_clicks_and_25_loads(browser, tmp_path):  # noqa: F811
+    create_blank_office(tmp_path / "kantor")
+    desk = evolve(Desk.open(tmp_path / "kantor"), now=lambda: datetime(2026, 12, 25, 9, tzinfo=UTC))
+    with tender.serve(desk) as address, browser.new_context(base_url=address) as context:
+        page = context.new_page()
+        page.set_default_timeout(60_000)
+        page.goto(f"/?kunci={KEY}")
+        set_up_office(page)
+        clerk = StageClerk(page, SPK_VALUES, SPK_ANSWERS)
+        clerk.begin(SPK_PACKAGE)
+        clerk.clicks += 1  # the link to the form
+        clerk.choose_method("pengadaan-langsung")
+
+        def look():
+            print(
+                clerk.loads,
+                page.locator("h1").inner_text(),
+                page.locator("[role=alert], .temuan").all_inner_texts(),
+                page.locator("#kosong [name]").evaluate_all("a=>a.filter(x=>!x.value).map(x=>x.name)"),
+                page.locator("li:has(.konsep)").all_inner_texts(),
+            )  # DEBUG
+            photograph(page, tmp_path / f"l{clerk.loads}.png")  # DEBUG
+            if clerk.loads == 5:
+                check_screen(page, tmp_path / "tahap")
+
+        clerk.work(look)
+        check_screen(page, tmp_path / "terbit")
+    print(f"{clerk.clicks} clicks, {clerk.loads} loads, {len(clerk.entered)} values, {len(clerk.issued)} papers")
+    assert clerk.clicks <= 30
+    assert clerk.loads <= 25
+    papers = desk.package(1).papers
+    assert {one.id for one in papers if one.keadaan == "terbit"} == set(clerk.issued) == {one.id for one in papers}
+    assert {place for one in papers for place in one.usulan} <= clerk.shown
+    assert "Rp179.442." in tender.read_text(desk.download(1, "hps"))
+    payment = tender.read_text(desk.download(1, "ba-pembayaran"))
+    assert "Rp178.000.000,00" in payment
+    assert "Rp8.900.000,00" in payment  # the retention
 
 
 @pytest.mark.lama

@@ -5,7 +5,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from playwright.sync_api import expect
 
-from tests.app.web.clerk import Clerk
+from tests.app.web.stage_clerk import StageClerk
 from tests.app.web.test_browser import browser, serving  # noqa: F401
 
 pytestmark = pytest.mark.needs("Chromium")
@@ -27,6 +27,7 @@ VALUES = {
     "*.permohonan_tanggal": f"{datetime.now(UTC) + timedelta(days=50):%d/%m/%Y}",
     "*.sesuai": "ya",
     "*.pkp": "ya",
+    "*].jumlah": "",  # computed
     "*": "Contoh",
 }
 
@@ -36,11 +37,12 @@ def test_a_procurement_by_spk_reaches_payment_with_at_most_45_typed_values(brows
         page = context.new_page()
         page.set_default_timeout(60_000)
         page.goto(address)
-        clerk = Clerk(page, VALUES, ANSWERS)
+        clerk = StageClerk(page, VALUES, ANSWERS)
         clerk.begin(PACKAGE)
         clerk.choose_method("pengadaan-langsung")
         clerk.work()
         assert {"survei-harga", "undangan-langsung", "ba-hasil-langsung", "spk", "bast"} <= set(clerk.issued)
         assert clerk.issued[-1] == "ba-pembayaran"
         assert len(clerk.typed) <= 45, " ".join(clerk.typed)
+        clerk.follow(page.locator("#terbit li a").last)
         expect(page.locator("#lembar")).to_contain_text("Rp128.760.000,00")

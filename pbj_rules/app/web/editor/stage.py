@@ -14,7 +14,7 @@ from starlette.datastructures import FormData
 
 from pbj_rules.app.desk import StaleError
 from pbj_rules.app.issuing.paper_sets import can_make_pdf
-from pbj_rules.app.issuing.preview import mark_item
+from pbj_rules.app.issuing.preview import list_marks
 from pbj_rules.app.issuing.stage_form import StageForm, list_doubts
 from pbj_rules.app.issuing.stage_screen import StageScreen
 from pbj_rules.app.packages.copies import paper_named
@@ -24,7 +24,6 @@ from pbj_rules.app.packages.refusals import ReasonRequiredError
 from pbj_rules.app.permissions.access import LONGEST_REASON
 from pbj_rules.app.web.access import Asking, Requested, desk_of
 from pbj_rules.app.web.rendering import describe_problem, page
-from pbj_rules.app.web.uploads import MAX_TABLE_REQUEST
 from pbj_rules.app.workflow.methods import describe_method
 from pbj_rules.app.workflow.questioning import asked_now
 from pbj_rules.errors import Problem, Refusal
@@ -37,7 +36,7 @@ _QUOTED: Final = re.compile(r"`([^`]*)`")
 
 
 async def _read_form(request: Request, _: Asking) -> FormData:
-    return await request.form(max_part_size=MAX_TABLE_REQUEST)
+    return await request.form()
 
 
 @ROUTES.get("")
@@ -139,7 +138,7 @@ def _render(
         "batas": LONGEST_REASON,
         "sebut": partial(called, package),
         "perbaikan": partial(remedy, package),
-        "tanda": mark_item,
+        "tanda": list_marks,
     }
     empty: dict[str, Any] = {"terbit": (), "kabar": (), "halangan": (), "salah": {}, "dipastikan": ()}
     return page(request, "tahap.html", status, **values, **(empty | {"kiriman": None, "dilihat": None} | shown))

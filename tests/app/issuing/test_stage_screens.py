@@ -1,0 +1,169 @@
+"""The stage screens without a browser: every method to its end, and what stops an issue."""
+
+import re
+from datetime import UTC, datetime
+
+import pytest
+from attrs import evolve
+from lxml import html
+from starlette.testclient import TestClient
+
+from pbj_rules.app.workflow.beginning import new_package
+from tests.app.packages_in_work import PURCHASE, WHO, load_unnumbered
+from tests.app.web.conftest import ADDRESS, KEY, create_app, desk, program  # noqa: F401
+from tests.app.web.stage_clerk import find_value
+from tests.staff import UNIT, staff_office
+
+ANSWERS = {
+    "metode_kualifikasi": "pascakualifikasi",
+    "katalog_elektronik": "tidak-tersedia",
+    "jumlah_penawaran": "3",
+    "paket.hps": "333 juta",
+    "perlu_*": "tidak",
+    "ada_*": "tidak",
+}
+BIDDERS = "Nama\tHarga penawaran\nCV Aruna\t300.000.000\nCV Bayu\t310.000.000\nCV Candra\t320.000.000"
+VALUES = {
+    "*.npwp": "012345678901000",
+    "*.nip": "199001012015032001",
+    "*.volume*": "10 unit",
+    "*.harga_satuan": "30 juta",
+    "*].jumlah": "",
+    "*.tahap_gugur": "",
+    **{f"penyedia[{at}].penawaran.peringkat": str(at) for at in (1, 2, 3)},
+}
+BY_KIND = {"hari/bulan/tahun": "2/11/2026", "Rp": "300 juta"}
+
+
+class Screen:
+    """A page, whose form can be sent as a browser would."""
+
+    def __init__(self, client, response):
+        self.client, self.status, self.page = client, response.status_code, html.fromstring(response.text)
+        self.text = " ".join(self.page.get_element_by_id("isi").text_content().split())
+
+    def has(self, name):
+        return bool(self.page.xpath("//*[@id=$name]", name=name))
+
+    def read(self, name):
+        return dict(self.page.get_element_by_id("tahap").form_values()).get(name)
+
+    def send(self, button="terbitkan", typed=(), value=""):
+        form, fields = self.page.get_element_by_id("tahap"), {}
+        for name, text in form.form_values():
+            fields.setdefault(name, []).append(text)
+        doubts = {"pasti": box.get("value") for box in form.xpath(".//input[@name='pasti']")}
+        sent = fields | doubts | dict(typed) | {button: value}
+        return Screen(self.client, self.client.post(form.action, data=sent))
+
+    def fill(self, pasted):
+        typed = {one.name: "Memang demikian" for one in self.page.xpath("//*[@id='temuan']//textarea")}
+        for one in self.page.xpath("//*[@id='kosong']//*[self::input or self::select or self::textarea]"):
+            if one.name.startswith(("tempel:", "pihak:")):
+                typed[one.name] = pasted.get(one.name, "")
+            elif (text := find_value(VALUES, one.name)) is not None:
+                typed[one.name] = text
+            else:
+                typed[one.name] = (
+                    one.value_options[1] if one.tag == "select" else BY_KIND.get(one.get("placeholder"), "10")
+                )
+        return {
+            at: text for at, text in typed.items() if not (typed.get("tempel:penyedia") and at.startswith("penyedia"))
+        }
+
+    def answer(self, answers):
+        (form,) = self.page.xpath("//form[contains(@action, '/jawaban')]")
+        first = form.xpath(".//input[@type='radio']/@value | .//button[@name='nilai']/@value")[:1]
+        sent = dict(form.form_values())
+        sent["nilai"] = find_value(answers, sent["fakta"]) or first
+        return Screen(self.client, self.client.post(form.action, data=sent))
+
+
+def open_stage(client, query=""):
+    return Screen(client, client.get(f"/paket/1/tahap{query}"))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("method", ["tender", "e-purchasing", "swakelola", "penunjukan-langsung"])
+def test_a_method_is_worked_to_its_end_on_the_stage_screens(desk, method):  # noqa: F811
+    later = evolve(desk, now=lambda: datetime(2026, 12, 25, tzinfo=UTC))
+    client = TestClient(create_app(later), ADDRESS, headers={"Authorization": f"Bearer {KEY}"})
+    given = {"nama": "Laptop", "perangkat_daerah": UNIT, "jenis": "barang", "pagu": "400 juta", "tanggal": "3/8/2026"}
+    new_package(later, WHO, metode=method, **given)
+    answers = {"katalog_elektronik": "tersedia"} if method == "e-purchasing" else {}
+    pasted = {"tempel:penyedia": BIDDERS} if method == "tender" else {}
+    screen, before = open_stage(client), None
+    while screen.has("tahap") or screen.has("pertanyaan"):
+        assert screen.status == 200, screen.text
+        assert screen.text != before, screen.text
+        assert not re.findall(r"`|\b(?:isian|paket|pejabat)\.\w|\w\[\d|\b[a-z]+_[a-z]+", screen.text)
+        before = screen.text
+        screen = screen.send(typed=screen.fill(pasted)) if screen.has("tahap") else screen.answer(ANSWERS | answers)
+    package = later.package(1)
+    assert (package.result.status, package.pending) == ("selesai", ())
+    assert {one.keadaan for one in package.papers} == {"terbit"}
+
+
+@pytest.fixture
+def screen(desk, program):  # noqa: F811
+    desk.begin(load_unnumbered(PURCHASE), WHO)
+    return open_stage(program)
+
+
+def test_an_issue_offers_one_file_and_a_second_click_changes_nothing(desk, screen):  # noqa: F811
+    done, revision = screen.send(), desk.package(1).revision
+    assert len(desk.package(1).left) == 5
+    (link,) = done.page.xpath("//a[contains(@href, 'naskah.zip')]/@href")
+    assert screen.client.get(link).content.startswith(b"PK")
+    assert screen.send().has("terbit")
+    assert desk.package(1).revision == revision
+
+
+def test_a_value_that_changes_proposals_is_saved_and_shown_first(desk, screen):  # noqa: F811
+    again = screen.send(typed={"penyedia[1].pkp": "tidak", "dulu": "penyedia[1].pkp=ya"})
+    assert "belum Anda lihat" in again.text
+    assert not desk.package(1).left
+    assert desk.package(1).stored.file["penyedia"][0]["pkp"] is False
+
+
+def test_refusals_keep_what_was_typed_and_name_the_cause(desk, screen):  # noqa: F811
+    typed = {"penyedia[1].nama": "Toko <b>Baru</b>", "tempel:isian.hps.rincian": "Kertas\t2 rim\t50.000"}
+    refused = screen.send(typed=typed | {"isian.kuitansi.tanggal": "kemarin dulu sekali"})
+    assert (refused.status, desk.package(1).revision) == (422, 1)
+    assert "Kuitansi: tanggal" in refused.text
+    desk.fill(1, "Orang lain", {"paket.lokasi": "Gudang"})
+    stale = screen.send(typed=typed)
+    assert stale.status == 409
+    for page in (refused, stale):
+        assert {name: page.read(name).strip() for name in typed} == typed
+    assert not desk.package(1).left
+
+
+def test_a_cited_paper_and_a_doubtful_date_are_asked_for(desk, screen):  # noqa: F811
+    assert "Kuitansi menyebut nomor Nota pesanan" in screen.send(typed={"naskah": "kuitansi"}).text
+    assert "Pastikan tanggal" in screen.send(typed={"pasti": ""}).text
+    assert "Centang sedikitnya satu" in screen.send(typed={"naskah": []}).text
+    assert not desk.package(1).left
+
+
+def test_a_row_is_added_below_the_typed_ones(desk, screen):  # noqa: F811
+    rows = desk.package(1).stored.file["isian"]["hps"]["rincian"]
+    added = screen.send("tambah", value="isian.hps.rincian")
+    assert desk.package(1).stored.file["isian"]["hps"]["rincian"] == [*rows, {}]
+    assert added.has(f"isian.hps.rincian[{len(rows) + 1}].uraian")
+
+
+def test_another_roles_paper_says_whose_it_is_and_can_be_issued_for_them(desk, monkeypatch):  # noqa: F811
+    staffed = staff_office(desk.office(), monkeypatch)
+    names = [one.id for one in staffed.begin(load_unnumbered(PURCHASE), WHO).papers]
+    key = staffed.accounts.create_key(next(one.id for one in staffed.accounts.all() if one.login == "ppk"))
+    staffed.accounts.separate_duties("administrator")
+    own = open_stage(TestClient(create_app(staffed), ADDRESS, headers={"Authorization": f"Bearer {key}"}))
+    assert "Nota pesanan tugas Pejabat Pengadaan" in own.text
+    assert "nota-pesanan" not in own.page.xpath("//input[@name='naskah'][@checked]/@value")
+    refused = own.send("simpan", {"naskah": names}).send()
+    assert refused.status == 403
+    assert not staffed.package(1).left
+    assert refused.send(typed={"alasan_wakil": "Sedang cuti"}).has("terbit")
+    acting = {one.issued: one.acting_for for one in staffed.history(1) if one.issued}
+    assert (acting["nota-pesanan"], acting["hps"]) == ("Pejabat Pengadaan", "")

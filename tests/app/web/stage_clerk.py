@@ -1,0 +1,75 @@
+"""A clerk who works a package on the stage screens in the browser, and counts clicks, loads and values."""
+
+from fnmatch import fnmatchcase
+
+from tests.app.web.clerk import Clerk
+
+_BLANKS = "#kosong :is(input, select, textarea):not([name^='pihak:'])"
+
+
+def find_value(values, place):
+    return next((text for pattern, text in values.items() if fnmatchcase(place, pattern.replace("[", "[[]"))), None)
+
+
+class StageClerk(Clerk):
+    """Issues whatever the package has reached before answering its next question.
+
+    ``values`` may hold a whole table as ``tempel:PLACE``. ``corrections``: what replaces a proposal, by place.
+    ``clicks`` counts links and buttons. ``shown``: the proposals on the screens from which papers were issued.
+    """
+
+    def __init__(self, page, values, answers, corrections=()):
+        super().__init__(page, values, answers)
+        self.corrections, self.shown = dict(corrections), set()
+        self.clicks = self.loads = 0
+        self._sent = ""
+        page.on("load", self._count_load)
+
+    def _count_load(self, _):
+        self.loads += 1
+
+    def follow(self, control):
+        self.clicks += 1
+        super().follow(control)
+
+    def work(self, look=lambda: None):
+        """``look`` is called on each screen with papers, before it is sent."""
+        page = self.page
+        for _ in range(40):
+            if page.locator("#tahap").count():
+                self.fill_stage()
+                look()
+                self.issue_stage()
+            elif (link := page.get_by_role("link", name="Isi dan terbitkan bersama")).count():
+                self.follow(link)
+            elif page.locator("#pertanyaan").count():
+                self.answer_question()
+            else:
+                return
+        raise AssertionError(page.locator("main").inner_text())
+
+    def fill_stage(self):
+        page = self.page
+        names = page.locator(_BLANKS).evaluate_all("fields => fields.map(field => field.name)")
+        tables = [name.removeprefix("tempel:") for name in names if name.startswith("tempel:") and name in self.values]
+        for name in names:
+            is_table, is_pasted = name.startswith("tempel:"), name.startswith(tuple(f"{one}[" for one in tables))
+            if not is_pasted and (text := self.values.get(name) if is_table else find_value(self.values, name)):
+                self.enter(page.locator(f'[name="{name}"]'), name, text)
+        for place in [*self.corrections]:
+            if (field := page.locator(f'#usulan [name="{place}"]')).count():
+                self.enter(field, place, self.corrections.pop(place))
+        if (box := page.locator('[name="pasti"]:not(:checked)')).count():
+            self.enter(box, "pasti", True)
+
+    def issue_stage(self):
+        page = self.page
+        shown = page.locator("[data-usulan]").evaluate_all("all => all.flatMap(one => one.dataset.usulan.split(' '))")
+        papers = page.locator('[name="naskah"]:checked').evaluate_all("boxes => boxes.map(box => box.value)")
+        sent = page.locator("#tahap").evaluate("form => new URLSearchParams(new FormData(form)).toString()")
+        assert sent != self._sent, page.locator("main").inner_text()
+        self._sent = sent
+        self.follow(page.get_by_role("button", name="Terbitkan bersama"))
+        if page.locator("#terbit").count():
+            self.shown.update(shown)
+            self.issued += papers
