@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Callable, Hashable, Iterable
 from datetime import date
 from functools import cached_property
@@ -70,8 +71,8 @@ class SetPreview:
         """The places that must be filled in, whichever paper they belong to."""
 
         def list_places(sheet: Sheet) -> Iterable[str]:
-            cited = (one.place for one in sheet.waits_for if one.place in sheet.form.lacks)
-            return (at for at in (*sheet.blanks, *sheet.elsewhere, *cited) if not self._find_numbered(at))
+            unmarked = (at for at in sheet.form.lacks if at in sheet.form.values)  # such as an outside paper's number
+            return (at for at in (*sheet.blanks, *sheet.elsewhere, *unmarked) if not self._find_numbered(at))
 
         return self._merge(list_places)
 
@@ -90,7 +91,12 @@ class SetPreview:
     @cached_property
     def amounts(self) -> tuple[Shared[Amount], ...]:
         """The computed sums of money, such as totals and taxes."""
-        return self._merge(lambda one: (Amount(*amount) for amount in one.form.amounts))
+
+        def list_totals(sheet: Sheet) -> Iterable[Amount]:
+            count = Counter(title for title, _ in sheet.form.amounts)  # a column has one title for many amounts
+            return (Amount(title, text) for title, text in sheet.form.amounts if count[title] == 1)
+
+        return self._merge(list_totals)
 
     @cached_property
     def findings(self) -> tuple[Shared[Pemeriksaan], ...]:

@@ -28,7 +28,7 @@ VALUES = {
     "*.nip": "199001012015032001",
     "*.volume*": "10 unit",
     "*.harga_satuan": "30 juta",
-    "*].jumlah": "",
+    "*.rincian[1].jumlah": "",
     "*.tahap_gugur": "",
     **{f"penyedia[{at}].penawaran.peringkat": str(at) for at in (1, 2, 3)},
 }
@@ -52,7 +52,7 @@ class Screen:
         form, fields = self.page.get_element_by_id("tahap"), {}
         for name, text in form.form_values():
             fields.setdefault(name, []).append(text)
-        doubts = {"pasti": box.get("value") for box in form.xpath(".//input[@name='pasti']")}
+        doubts = {"pasti": form.xpath(".//input[@name='pasti']/@value")}
         sent = fields | doubts | dict(typed) | {button: value}
         return Screen(self.client, self.client.post(form.action, data=sent))
 
@@ -84,7 +84,14 @@ def open_stage(client, query=""):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("method", ["tender", "e-purchasing", "swakelola", "penunjukan-langsung"])
+@pytest.mark.parametrize(
+    "method",
+    [
+        "e-purchasing",
+        "swakelola",
+        *(pytest.param(one, marks=pytest.mark.lama) for one in ("tender", "penunjukan-langsung")),
+    ],
+)
 def test_a_method_is_worked_to_its_end_on_the_stage_screens(desk, method):  # noqa: F811
     later = evolve(desk, now=lambda: datetime(2026, 12, 25, tzinfo=UTC))
     client = TestClient(create_app(later), ADDRESS, headers={"Authorization": f"Bearer {KEY}"})

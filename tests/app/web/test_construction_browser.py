@@ -123,6 +123,7 @@ SPK_VALUES = {
     "*.pkp": "ya",
     "*.rekening.bank": "Bank Rimba",
     "*.rekening.nomor": "1410002026",
+    "*.rekening.atas_nama": "CV Aruna",
 }
 
 

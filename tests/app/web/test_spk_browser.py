@@ -37,7 +37,7 @@ def test_a_procurement_by_spk_reaches_payment_with_at_most_45_typed_values(brows
         page = context.new_page()
         page.set_default_timeout(60_000)
         page.goto(address)
-        clerk = StageClerk(page, VALUES, ANSWERS)
+        clerk = StageClerk(page, VALUES, ANSWERS, {"paket.sumber_dana": "APBD"})
         clerk.begin(PACKAGE)
         clerk.choose_method("pengadaan-langsung")
         clerk.work()

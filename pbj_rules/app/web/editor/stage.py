@@ -8,6 +8,7 @@ from functools import partial
 from typing import Annotated, Any, Final
 from urllib.parse import parse_qsl, urlencode
 
+from attrs import evolve
 from fastapi import APIRouter, Depends, HTTPException, Request, Response
 from fastapi.responses import RedirectResponse
 from starlette.datastructures import FormData
@@ -115,6 +116,7 @@ def _list_issued(package: Package, names: Sequence[str]) -> list[PaperState]:
 def _describe(package: Package, problem: Problem) -> str:
     """Return a problem with names where its message has ids."""
     titles = {one.id: package.names.paper(one.id, one.title) for one in package.produced.values()}
+    problem = evolve(problem, expected="") if problem.kode == "naskah-belum-lengkap" else problem
     return _QUOTED.sub(lambda found: titles.get(found[1], found[1]), describe_problem(problem))
 
 
