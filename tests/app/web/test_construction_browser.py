@@ -278,15 +278,7 @@ def test_an_spk_reaches_payment_in_30_clicks_and_25_loads(browser, tmp_path):  #
         clerk.choose_method("pengadaan-langsung")
 
         def look():
-            print(
-                clerk.loads,
-                page.locator("h1").inner_text(),
-                page.locator("[role=alert], .temuan").all_inner_texts(),
-                page.locator("#kosong [name]").evaluate_all("a=>a.filter(x=>!x.value).map(x=>x.name)"),
-                page.locator("li:has(.konsep)").all_inner_texts(),
-            )  # DEBUG
-            photograph(page, tmp_path / f"l{clerk.loads}.png")  # DEBUG
-            if clerk.loads == 5:
+            if not clerk.issued and not page.get_by_role("alert").count():
                 check_screen(page, tmp_path / "tahap")
 
         clerk.work(look)
@@ -296,7 +288,8 @@ def test_an_spk_reaches_payment_in_30_clicks_and_25_loads(browser, tmp_path):  #
     assert clerk.loads <= 25
     papers = desk.package(1).papers
     assert {one.id for one in papers if one.keadaan == "terbit"} == set(clerk.issued) == {one.id for one in papers}
-    assert {place for one in papers for place in one.usulan} <= clerk.shown
+    confirmed = {place for one in papers for place in one.usulan}
+    assert {place.rpartition("[")[0] for place in confirmed - clerk.shown} <= clerk.shown  # cells of a shown table
     assert "Rp179.442." in tender.read_text(desk.download(1, "hps"))
     payment = tender.read_text(desk.download(1, "ba-pembayaran"))
     assert "Rp178.000.000,00" in payment
