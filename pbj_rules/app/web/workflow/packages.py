@@ -83,7 +83,13 @@ def package(request: Request, found: Requested) -> Response:
 
 @ROUTES.post("/paket/{number}/jawaban")
 def answer(
-    request: Request, who: Asking, number: int, fakta: Text, kunjungan: Annotated[int, Form()], nilai: Answers = ()
+    request: Request,
+    who: Asking,
+    number: int,
+    fakta: Text,
+    kunjungan: Annotated[int, Form()],
+    nilai: Answers = (),
+    ke_tahap: Text = "",
 ) -> Response:
     """Answers the question that the page showed; one that somebody answered meanwhile is not answered again."""
     desk = desk_of(request)
@@ -92,7 +98,8 @@ def answer(
     if asked is None or (asked.question.fakta, asked.question.kunjungan) != (fakta, kunjungan):
         return _package(request, now, "Pertanyaan itu baru saja dijawab. Ini yang berikut.", 409)
     with Refusal() as refusal:
-        return _to(desk.answer(number, who.name, fakta, _read(desk, asked, nilai), now.stored.revision))
+        answered = desk.answer(number, who.name, fakta, _read(desk, asked, nilai), now.stored.revision)
+        return _to(answered, "/tahap" if ke_tahap and answered.result.status in ("menunggu", "selesai") else "")
     return _package(request, now, describe_problem(refusal.problems[0]), 422)
 
 
