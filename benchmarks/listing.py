@@ -93,7 +93,9 @@ class Site:
                 "status": (status := random.choice(("menunggu", "menunggu", "selesai", "gagal"))),
                 "berjalan": (waits := status == "menunggu"),
                 "giliran": random.choice(("PPK", "Pokja Pemilihan")) if waits else None,
-                "tenggat": today + timedelta(random.randrange(-60, 60)) if waits else None,
+                "tenggat": (due := today + timedelta(random.randrange(-60, 60)) if waits else None),
+                "tempo": due,
+                "keadaan": status,
             }
         )
         self.app = application(self.desk, "kunci", "Staf Contoh")
@@ -123,7 +125,10 @@ class Site:
         profile.write_bytes(profile.read_bytes().replace(b"Jalan Contoh", b"Jalan Contoh I", 1))
 
     def forget_results(self) -> None:
-        blank = {**dict.fromkeys(("status", "posisi", "giliran", "tenggat", "hitungan")), "berjalan": True}
+        blank = {
+            **dict.fromkeys(("status", "keadaan", "posisi", "giliran", "tenggat", "tempo", "hitungan")),
+            "berjalan": True,
+        }
         if self.is_evaluated:
             self.set_rows(lambda: {**blank, "usang": True})
             self.is_evaluated = False

@@ -1,7 +1,7 @@
 # Langkah yang ditawarkan ketika alur sebuah paket berakhir. Berkas ini tidak mengubah keputusan apa pun.
 # Tanda di bawah `bila` adalah `keputusan=nilai`, baris yang dilalui, atau status; satu tanda yang cocok sudah cukup.
 
-# Yang pertama cocok dipakai.
+# Yang pertama cocok dipakai. `keadaan`: sebutannya dalam daftar paket, bila bukan status hasilnya.
 akhir:
   - {bila: [selesai], judul: Semua langkah telah dilalui, langkah: [arsipkan]}
   - bila: [pelaksanaan-kontrak/8, kontrak-anggaran=tidak-tersedia, tindak-lanjut-gagal=dibatalkan, tindak-lanjut-gagal=tidak-ada]
@@ -38,15 +38,21 @@ akhir:
   - {bila: [kontrak-perselisihan=diulang], judul: Hasil pemilihan ditolak, langkah: [evaluasi-ulang, pemilihan-ulang, batalkan]}
   - bila: [e-purchasing=wajib, pembelian-katalog=wajib, spk-katalog=wajib, penunjukan-katalog=wajib, cepat-katalog=wajib]
     judul: Paket ini wajib dibeli melalui e-purchasing
+    keadaan: perlu-ganti-metode
     langkah: [ganti-metode, batalkan]
-  - {bila: [pengadaan-langsung=pengadaan-langsung], judul: Paket ini termasuk pengadaan langsung, langkah: [ganti-metode, batalkan]}
+  - bila: [pengadaan-langsung=pengadaan-langsung]
+    judul: Paket ini termasuk pengadaan langsung
+    keadaan: perlu-ganti-metode
+    langkah: [ganti-metode, batalkan]
   - bila: [kesesuaian-metode=tidak-sesuai, katalog-ketersediaan=dikecualikan, katalog-ketersediaan=tidak-tersedia,
            penunjukan-kriteria=tidak-terpenuhi, penunjukan-persetujuan=tidak-disetujui, penunjukan-berulang=tidak-boleh,
            cepat-syarat=tidak-terpenuhi, swakelola-kesepakatan=tanpa-kesepakatan]
     judul: Syarat metode ini tidak terpenuhi
+    keadaan: perlu-ganti-metode
     langkah: [ganti-metode, batalkan]
   - bila: [kesesuaian-metode=tidak-dicakup, cakupan-prosedur=tidak-dicakup]
     judul: Metode ini dikerjakan di luar aplikasi
+    keadaan: di-luar-aplikasi
     langkah: [ganti-metode, arsipkan]
   - {bila: [registrasi-penyedia/9], judul: Pendaftaran ditolak, langkah: [arsipkan]}
   # Untuk SOP dan cabang tambahan kantor.
@@ -54,6 +60,42 @@ akhir:
   - {bila: [kembali], judul: Proses harus diulang, langkah: [ulangi, batalkan]}
   - {bila: [dibatalkan], judul: Proses dihentikan, langkah: [batalkan]}
   - {bila: [ditolak], judul: Permohonan ditolak, langkah: [ulangi, arsipkan]}
+
+# Naskah yang, begitu terbit, mengakhiri paket sebelum langkah terakhirnya. Pertanyaan, `susulan`, dan konsep `gugur` bukan pekerjaan lagi.
+penghentian:
+  - naskah: pemutusan-kontrak
+    isi: {tahap: [pemutusan]}
+    judul: Kontrak diputus
+    keadaan: kontrak-diputus
+    gugur: [ba-pemeriksaan-hasil, bast, bast-pertama, bast-akhir, penyerahan-ke-pa]
+    langkah: [arsipkan]
+
+# Pekerjaan sesudah serah terima: Lampiran II 7.1 huruf h dan 7.2 Peraturan LKPP 3/2026.
+# Arti kuncinya: `FollowUp` dalam pbj_rules/app/packages/endings.py.
+susulan:
+  - judul: Pembayaran sisa kontrak
+    naskah: ba-pembayaran
+    sesudah: bast
+    kecuali: kontrak.retensi_bertermin
+    sisa: {tambah: [sisa_kontrak]}
+    konsep: {macam_pembayaran: [termin, pelunasan]}
+    tanggal: awal_pemeliharaan
+  - {judul: Serah terima akhir, naskah: bast-akhir, sesudah: bast-pertama, tanggal: pemeliharaan_selesai, baru_dapat: true}
+  - judul: Pembayaran retensi
+    naskah: ba-pembayaran
+    sesudah: bast
+    sisa: {tambah: [retensi_tersisa, retensi], kurang: [retensi_dibayarkan]}
+    konsep: {macam_pembayaran: [retensi]}
+    tanggal: akhir_pemeliharaan
+    baru_dapat: true
+  - judul: Pembayaran termin retensi # kontrak yang menjadikan termin terakhirnya retensi
+    naskah: ba-pembayaran
+    sesudah: bast
+    jika: kontrak.retensi_bertermin
+    sisa: {tambah: [sisa_kontrak]}
+    konsep: {macam_pembayaran: [retensi]}
+    tanggal: akhir_pemeliharaan
+    baru_dapat: true
 
 # Naskah yang ditambahkan begitu suatu jawaban memunculkan tandanya.
 naskah:
@@ -71,7 +113,7 @@ tetap: [isian.sk-pejabat-pengadaan, isian.pakta-integritas, isian.penyelenggara,
         isian.kontrak.jenis, isian.kontrak.denda]
 disalin: [jadwal-pemilihan, pengumuman-prakualifikasi, pengumuman-tender, undangan-tender-cepat]
 
-# Arti kuncinya: `Step` dalam pbj_rules/app/workflow/endings.py.
+# Arti kuncinya: `Step` dalam pbj_rules/app/packages/endings.py.
 langkah:
   arsipkan: {jenis: diarsipkan, judul: Arsipkan, keterangan: Keluar dari daftar kerja dan tetap dapat dibaca.}
   batalkan: {jenis: dibatalkan, judul: Batalkan paket, keterangan: Pengadaan tidak diteruskan. Naskah dan riwayatnya tetap tersimpan.}

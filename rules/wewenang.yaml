@@ -8,6 +8,13 @@ peran:
   ppk: {nama: PPK, boleh: [mengisi], lingkup: unit, pelaku: [ppk, pejabat-penandatangan-kontrak, tim-persiapan, tim-pelaksana, tim-pengawas]}
   pa-kpa: {nama: PA/KPA, boleh: [mengisi], lingkup: unit, pelaku: [pa-kpa, pa, kpa]}
   pjphp-pphp: {nama: PjPHP/PPHP, boleh: [mengisi], lingkup: unit, pelaku: [pjphp-pphp]}
+  staf:
+    nama: Staf perangkat daerah
+    boleh: [mengisi]
+    lingkup: unit
+    menyiapkan: [ppk, pejabat-penandatangan-kontrak, pejabat-pengadaan, tim-persiapan, tim-pelaksana, tim-pengawas]
+  pptk: {nama: PPTK, boleh: [mengisi], lingkup: unit, pelaku: [pptk], menyiapkan: [ppk, pejabat-penandatangan-kontrak]}
+  bendahara: {nama: Bendahara, boleh: [mengisi], lingkup: unit, pelaku: [bendahara]}
   ukpbj:
     nama: UKPBJ
     boleh: [mengisi, menugaskan]
@@ -17,6 +24,9 @@ peran:
   hukum: {nama: Bagian Hukum, boleh: [meninjau], lingkup: kantor}
   auditor: {nama: Auditor, boleh: [mengaudit], lingkup: kantor}
   administrator: {nama: Administrator, boleh: [mengelola, menugaskan]}
+
+# Kantor yang menulis salah satu peran ini berikut `nama`-nya memakai perannya sendiri, tanpa mewarisi hak dari berkas ini.
+peran_contoh: [staf, pptk, bendahara]
 
 # Pelaku yang mengubah suatu tempat dalam berkas kasus; tempat yang paling rinci menentukan, [] berarti siapa saja.
 # Fakta yang tidak disebut milik pelaksana barisnya; isian naskah milik penerbit naskahnya.
@@ -118,7 +128,7 @@ naskah_terbuka: [pengumuman-pemenang, pengumuman-penunjukan, kontrak, spk, spp, 
 rahasia:
   rincian-hps: # Pasal 26 Perpres 16/2018 sebagaimana diubah: "Rincian HPS bersifat rahasia."
     nama: rincian HPS
-    peran: [ppk, pa-kpa, pokja, pejabat-pengadaan, hukum, auditor]
+    peran: [ppk, pa-kpa, pokja, pejabat-pengadaan, staf, pptk, hukum, auditor]
     naskah: [hps]
   penawaran:
     nama: penawaran

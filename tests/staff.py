@@ -7,7 +7,7 @@ from tempfile import TemporaryDirectory
 
 from pbj_rules import Office
 from pbj_rules.app.desk import Desk
-from pbj_rules.app.permissions.policy import load_policy
+from pbj_rules.app.packages.policy import load_policy
 from pbj_rules.cli.init import write_office
 from pbj_rules.office.layout import STORE
 from pbj_rules.office.store import people

@@ -7,8 +7,8 @@ import json
 from pathlib import Path
 from typing import Final
 
-from pbj_rules.app.permissions.policy import Policy
-from pbj_rules.app.workflow.endings import Endings
+from pbj_rules.app.packages.endings import Endings
+from pbj_rules.app.packages.policy import Policy
 from pbj_rules.bulk.plan_rules import PlanRules
 from pbj_rules.cli.argument_parser import Parser
 from pbj_rules.inputs.declarations import Made

@@ -23,11 +23,11 @@ _REGROUPED: Final = {
         "rule_screening rule_targets settings templates"
     ),
     ("desk", "app.editor"): ("failed_bids field_list filling parties pasting prompts proposals sheet"),
-    ("desk", "app.packages"): ("copies issued listing package places refusals repair repeats summaries"),
-    ("desk", "app.permissions"): ("access duties loading policy redaction"),
+    ("desk", "app.packages"): ("copies endings issued listing package places policy refusals repair repeats summaries"),
+    ("desk", "app.permissions"): ("access duties loading redaction"),
     ("desk", "app.records"): ("archive attachments file_types legal numbers points remarks versions"),
     ("desk", "app.workflow"): (
-        "beginning changes closing copying decided drafts endings follow_ups impact known_values laws methods "
+        "beginning changes closing copying decided drafts follow_ups impact known_values laws methods "
         "officials overview planned_days progress questioning reports rescheduling restart rounds screening"
     ),
     ("documents", "documents.papers"): (

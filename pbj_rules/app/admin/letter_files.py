@@ -16,7 +16,7 @@ from typing import Any
 from attrs import evolve, frozen
 
 from pbj_rules.app.admin.templates import templates_of
-from pbj_rules.app.permissions.policy import load_policy
+from pbj_rules.app.packages.policy import load_policy
 from pbj_rules.documents.conversion.formats import build_tag, list_formats
 from pbj_rules.documents.conversion.marks import Occurrence, replace_marks
 from pbj_rules.documents.conversion.suggestions import (

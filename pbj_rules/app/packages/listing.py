@@ -10,6 +10,7 @@ from typing import Any, Final
 
 from attrs import evolve, field, frozen
 
+from pbj_rules.app.packages.endings import load_endings
 from pbj_rules.app.packages.summaries import CORRECTING, UNREADABLE, list_outdated, refresh_summaries
 from pbj_rules.engine.regulation.decisions import STATUSES
 from pbj_rules.errors import InputError
@@ -17,6 +18,7 @@ from pbj_rules.office.model import Office
 from pbj_rules.office.store.package_list.filters import ARCHIVED, NEWEST, ORDERS
 from pbj_rules.office.store.package_list.listing import Entry, Filter, Listing
 from pbj_rules.office.store.package_list.summaries import KINDS, Summary, format_method
+from pbj_rules.office.store.package_list.tasks import Task
 
 __all__ = [
     "CURSOR",
@@ -28,6 +30,7 @@ __all__ = [
     "iterate_packages",
     "list_packages",
     "list_unit_names",
+    "select_tasks",
     "validate_filter",
 ]
 
@@ -37,10 +40,11 @@ LONGEST_SEARCH: Final = 500
 # Whether the last row was open (berjalan) or ended (selesai), its id, and its sort key in hexadecimal.
 CURSOR: Final = r"([bs])([0-9]{1,9})(?:\.([0-9a-f]*))?"
 _STATUSES: Final = ("menunggu", "selesai", *STATUSES, ARCHIVED, UNREADABLE, CORRECTING)
+_BY_DATE: Final = ("tenggat", "tempo")
 # Per request. Counting a package's papers costs about one view of it, evaluating it a fraction.
 _COUNTED: Final = 2
 _EVALUATED: Final = 5
-_RESCHEDULED: Final = 100  # only after the holidays changed
+_RESCHEDULED: Final = 100  # only after the holidays or issuers changed
 
 
 @frozen
@@ -76,6 +80,10 @@ def build_filter(
     tenggat: date | None = None,
     tenggat_dari: date | None = None,
     urut: str = "",
+    keadaan: str = "",
+    pelaku: str = "",
+    tempo: date | None = None,
+    today: date = date.max,
 ) -> Filter:
     """Return the filter for the arguments of `Desk.search`. Raises InputError."""
     wanted = Filter(
@@ -89,6 +97,10 @@ def build_filter(
         due_from=tenggat_dari,
         due_by=tenggat,
         order=urut or NEWEST,
+        keadaan=keadaan or None,
+        actors=[pelaku] if pelaku else None,
+        ready_on=today,
+        work_by=tempo,
     )
     validate_filter(wanted)
     return wanted
@@ -122,8 +134,9 @@ def list_packages(
     with office.store.reading() as kept:
         entries = _find(kept.listing, wanted, limit + 1, after, open_first)
         stale = [one.summary.id for one in entries if one.is_stale]
-        is_by_date = wanted.due_by or wanted.due_from or wanted.order == "tenggat"
-        if wanted.status or wanted.roles or wanted.giliran or is_by_date:  # a stale row may belong on this page
+        is_by_date = wanted.due_by or wanted.due_from or wanted.work_by or wanted.work_from or wanted.order in _BY_DATE
+        is_by_turn = wanted.roles or wanted.giliran or wanted.actors or wanted.actor_name
+        if count_on or wanted.status or wanted.keadaan or is_by_turn or is_by_date:  # a stale row may belong here
             stale += kept.listing.list_stale(_EVALUATED)
         outdated = list_outdated(office, kept, _RESCHEDULED)
         is_pending = bool(kept.listing.list_stale(1, only_unevaluated=True))
@@ -138,6 +151,16 @@ def list_packages(
     cursor = _format_cursor(shown[-1]) if len(entries) > limit else None
     counts = {one.summary.id: _get_counts(one) for one in shown}
     return PackageList(tuple(one.summary for one in shown), cursor, is_pending, counts)
+
+
+def select_tasks(summary: Summary, wanted: Filter) -> tuple[Task, ...]:
+    """Return the tasks for which a filter by turn lists a package; all of them for another filter."""
+    tasks, day = summary.pekerjaan, wanted.ready_on
+    if wanted.actors is not None:
+        return tuple(one for one in tasks if one.is_turn_of(wanted.actors, day))
+    if wanted.actor_name is not None:
+        return tuple(one for one in tasks if one.is_ready(day) and wanted.actor_name in one.nama_pelaku)
+    return tasks
 
 
 def list_unit_names(office: Office, units: Collection[str]) -> list[str]:
@@ -173,7 +196,7 @@ def _parse_cursor(after: str, order: str) -> tuple[int, Any]:
             if found[3] is None:
                 return int(found[2]), None
             key = bytes.fromhex(found[3]).decode()
-            if order == "tenggat":
+            if order in _BY_DATE:
                 return int(found[2]), date.fromisoformat(key)
             if order == "pagu" and re.fullmatch("[0-9]{1,18}", key):
                 return int(found[2]), int(key)
@@ -190,11 +213,17 @@ def validate_filter(wanted: Filter) -> None:
     if len(wanted.text) > LONGEST_SEARCH:
         expected = f"paling banyak {LONGEST_SEARCH} huruf"
         raise InputError.of("teks terlalu panjang", path="cari", expected=expected, kode="teks-terlalu-panjang")
-    if any("\0" in text for text in (wanted.metode, wanted.giliran, *(wanted.roles or ())) if text):
+    texts = (wanted.metode, wanted.giliran, wanted.actor_name, *(wanted.roles or ()), *(wanted.actors or ()))
+    if any("\0" in text for text in texts if text):
         raise InputError.of("saringan memuat karakter yang tidak tercetak", kode="karakter-tidak-tercetak")
     _validate_choice("urut", wanted.order, ORDERS)
     _validate_choice("perihal", wanted.perihal, KINDS)
     _validate_choice("status", wanted.status, _STATUSES)
+    if wanted.keadaan is not None:
+        endings = (*load_endings().akhir, *load_endings().penghentian)
+        _validate_choice(
+            "keadaan", wanted.keadaan, dict.fromkeys((*_STATUSES, *(one.keadaan for one in endings if one.keadaan)))
+        )
 
 
 def _validate_choice(name: str, value: str | None, choices: Collection[str]) -> None:

@@ -5,7 +5,6 @@ from __future__ import annotations
 import logging
 from collections.abc import Callable, Collection, Iterable, Iterator
 from contextlib import contextmanager, suppress
-from datetime import date
 from hashlib import sha256
 from threading import Event, Thread
 from time import monotonic
@@ -14,9 +13,9 @@ from typing import Any, Final
 from attrs import evolve
 
 from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.policy import load_policy
 from pbj_rules.app.packages.repair import describe_fault
-from pbj_rules.engine.regulation.calendar import Calendar
-from pbj_rules.engine.regulation.deadlines import Limit
+from pbj_rules.app.packages.work import CORRECTING, find_work
 from pbj_rules.errors import InputError, PbjError, Problem, StoreUnavailableError, reraise_outage
 from pbj_rules.office.model import Office
 from pbj_rules.office.store import Kept
@@ -24,9 +23,8 @@ from pbj_rules.office.store import Kept
 __all__ = ["CORRECTING", "UNREADABLE", "evaluate_in_background", "list_outdated", "refresh_summaries", "save_summary"]
 
 UNREADABLE: Final = "tidak-terbaca"
-CORRECTING: Final = "perlu-koreksi"
 _NOT_WAITING: Final = dict.fromkeys(
-    ("posisi", "pertanyaan", "peran", "giliran", "tenggat", "kalender", "masalah", "koreksi")
+    ("posisi", "pertanyaan", "peran", "giliran", "tenggat", "kalender", "masalah", "koreksi", "pekerjaan")
 )
 _LOCK_TIMEOUT: Final = 0.2  # seconds
 _BATCH: Final = 5
@@ -35,9 +33,9 @@ _REST: Final = 9  # times as long as the work took, which leaves nine tenths of 
 
 
 def save_summary(kept: Kept, package: Package) -> Package:
-    """Save a package's status, turn and due date in the transaction that changed it, and return the package.
+    """Save a package's status and work in the transaction that changed it, and return the package.
 
-    While the walk stays where it is, only the due date can move. That is left to the next list, to keep typing fast.
+    While the walk stays where it is, the work is left to the next list or the background, to keep typing fast.
     """
     with suppress(PbjError):  # saved below as a fault
         if kept.listing.get_position(package.id) == _format_position(package):
@@ -65,21 +63,24 @@ def refresh_summaries(office: Office, cases: Iterable[int], counted: Collection[
 
 
 def list_outdated(office: Office, kept: Kept, limit: int) -> list[int]:
-    """Return cases whose due dates were counted with other holidays than the office has now."""
+    """Return cases whose work was counted with other holidays or issuers than the office has now."""
     try:
-        calendar = office.calendar
+        digest = _digest_settings(office)
     except InputError:  # the list stays readable while the profile is broken
         return []
-    return kept.listing.list_outdated(_digest_calendar(calendar), limit)
+    return kept.listing.list_outdated(digest, limit)
 
 
-def _digest_calendar(calendar: Calendar) -> str:
-    return sha256(" ".join(map(str, (*sorted(calendar.days_off), "|", *calendar.own.masuk))).encode()).hexdigest()[:16]
+def _digest_settings(office: Office) -> str:
+    calendar, policy = office.calendar, load_policy(office)
+    issuers = (dict(policy.naskah), dict(policy.naskah_menurut_keputusan), policy.lainnya)
+    parts = (*sorted(calendar.days_off), "|", *calendar.own.masuk, *issuers)
+    return sha256(" ".join(map(str, parts)).encode()).hexdigest()[:16]
 
 
 @contextmanager
 def evaluate_in_background(get_office: Callable[[], Office]) -> Iterator[None]:
-    """Evaluate imported and migrated packages, and outdated due dates, in a thread while the block runs."""
+    """Evaluate the packages whose rows are stale or outdated in a thread while the block runs."""
     stop = Event()
 
     def work() -> None:
@@ -104,7 +105,7 @@ def _evaluate_batch(get_office: Callable[[], Office]) -> bool:
             if not is_ours:
                 return False
             with office.store.reading() as kept:
-                cases = list_outdated(office, kept, _BATCH) or kept.listing.list_stale(_BATCH, only_unevaluated=True)
+                cases = list_outdated(office, kept, _BATCH) or kept.listing.list_stale(_BATCH)
             if cases:  # a folder with other holidays would recount the same rows for ever
                 office.verify_folder(always=True)
             refresh_summaries(office, cases)
@@ -123,29 +124,31 @@ def _format_position(package: Package) -> str:
 
 
 def _summarize(package: Package) -> dict[str, Any]:
-    """Only walks the case: running its checks and dating its papers would cost several times as much."""
+    """Runs no check and renders no paper, which would cost several times as much."""
     if package.stored.closed:
         return _summarize_closed(package)
     try:
-        result = package.evaluated
+        result, work = package.evaluated, find_work(package)
         questions = package.office.engine.questions(package.typed) if result.menunggu else ()
+        is_dated = work.question_due or any(one.tenggat for one in work.tasks)
         columns = {
             **_NOT_WAITING,
             "status": CORRECTING if package.pending and not questions else result.status,
+            "keadaan": work.state,
+            "pekerjaan": work.tasks,
             "koreksi": len(package.pending) or None,
             "posisi": _format_position(package),
-            "berjalan": bool(questions or package.pending),
+            "berjalan": bool(work.tasks),
+            "kalender": _digest_settings(package.home) if is_dated else None,
         }
         if not questions:
             return columns
         row = package.regulation.row(questions[0].baris)
-        due = _find_due_date(package, row.id)
         return columns | {
             "pertanyaan": questions[0].pertanyaan,
             "peran": row.pelaksana.peran if row.pelaksana is not None else None,
             "giliran": package.names.doer(row) or None,
-            "tenggat": due,
-            "kalender": due and _digest_calendar(package.home.calendar),
+            "tenggat": work.question_due,
         }
     except StoreUnavailableError:
         raise
@@ -163,18 +166,6 @@ def _summarize_closed(package: Package) -> dict[str, Any]:
 
 def _summarize_fault(problem: Problem) -> dict[str, Any]:
     return {**_NOT_WAITING, "status": UNREADABLE, "berjalan": True, "masalah": problem.message}
-
-
-def _find_due_date(package: Package, row: str) -> date | None:
-    """The scheduled end of the waiting row, or its legal deadline if that is earlier."""
-    if not package.typed.fakta:  # or an imported plan would be overdue the next day
-        return None
-    with suppress(PbjError):  # a package works without a schedule
-        for stage in package.office.schedule(package.typed).tahap:
-            if (stage.baris, stage.keadaan) == (row, "berjalan"):
-                deadlines = (limit.selesai for limit in stage.tenggat if limit.batas == Limit.MOST)
-                return min(filter(None, (stage.selesai, *deadlines)), default=None)
-    return None
 
 
 def _count_papers(package: Package, today: str) -> dict[str, Any]:

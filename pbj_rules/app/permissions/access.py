@@ -10,12 +10,13 @@ from typing import Any, Final, TypedDict
 from attrs import evolve, field, frozen
 
 from pbj_rules.app.packages.copies import paper_named
+from pbj_rules.app.packages.issuers import name_actor
 from pbj_rules.app.packages.listing import list_unit_names
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import called
+from pbj_rules.app.packages.policy import RIGHTS, Policy, Role, load_policy
 from pbj_rules.app.packages.refusals import NotAllowedError, ReasonRequiredError
 from pbj_rules.app.permissions.duties import Duties, list_changed_places
-from pbj_rules.app.permissions.policy import RIGHTS, Policy, Role, load_policy
 from pbj_rules.app.permissions.redaction import RedactedPackage, Redaction
 from pbj_rules.errors import InputError, Problem, reraise_outage
 from pbj_rules.inputs import UNPRINTABLE
@@ -29,7 +30,7 @@ from pbj_rules.office.store.events import LIBRARY, Actor
 from pbj_rules.office.store.package_list.listing import Filter
 from pbj_rules.values.names import fold_name
 
-__all__ = ["GROUP", "LONGEST_REASON", "UNIT", "Access", "Note", "Reasons", "add_reason", "require_reason"]
+__all__ = ["GROUP", "LONGEST_REASON", "UNIT", "Access", "Note", "Owner", "Reasons", "add_reason", "require_reason"]
 
 LONGEST_REASON: Final = 1000
 UNIT: Final = "paket.perangkat_daerah"
@@ -54,6 +55,15 @@ class Reasons:
     actors: tuple[str, ...] = ()
     acting: str = field(default="", converter=_parse_reason)
     returned: str = field(default="", converter=_parse_reason)
+
+
+@frozen
+class Owner:
+    """The issuer of another's paper. ``may_type``: the caller prepares papers for them."""
+
+    actor: str
+    name: str
+    may_type: bool
 
 
 class Note(TypedDict, total=False):
@@ -118,6 +128,11 @@ class Access:
     def roles(self) -> dict[str, Role]:
         """The caller's roles, by id."""
         return {name: role for name, role in self.policy.peran.items() if self.account and name in self.account.roles}
+
+    @property
+    def turn_actors(self) -> frozenset[str]:
+        """The actors whose work is the caller's turn. A role that is no actor follows those whom it prepares for."""
+        return frozenset(actor for role in self.roles.values() for actor in role.pelaku or role.menyiapkan)
 
     @property
     def rights(self) -> frozenset[str]:
@@ -255,6 +270,16 @@ class Access:
         latest = self.kept.signoffs.of(package.stored.id)[:1]
         return self._authorize(package, duty, [one.who for one in latest if not one.agreed])
 
+    def find_owner(self, package: Package, paper: str) -> Owner | None:
+        """Return whom the caller must act for to issue a paper; None if they need not."""
+        if not self.separated:
+            return None
+        file, actors = package.stored.file, Duties(self.policy, package).find_issuers(paper)
+        if not actors or not self._find_actors(file).isdisjoint(actors):
+            return None
+        may_type = not self._find_prepared(file).isdisjoint(actors)
+        return Owner(actors[0], name_actor(self.policy, package, actors[0]), may_type)
+
     def authorize_act(self, package: Package, act: str, kind: str = "") -> Note:
         """Check an act that is no row's, named ``act``, with the policy key ``kind``. Raises NotAllowedError."""
         self.require("mengisi", package.stored.file)
@@ -287,11 +312,16 @@ class Access:
     def _find_actors(self, file: Mapping[str, Any]) -> set[str]:
         return {actor for role in self._find_roles(file).values() for actor in role.pelaku}
 
+    def _find_prepared(self, file: Mapping[str, Any]) -> set[str]:
+        return {actor for role in self._find_roles(file).values() for actor in role.menyiapkan}
+
     def _list_duties(self, package: Package, places: Iterable[str], held: set[str]) -> _Duties:
         duties, found = Duties(self.policy, package), {}
+        typed_for = held | self._find_prepared(package.stored.file)
         for place in places:
             actors = duties.find_editors(place)
-            if actors and held.isdisjoint(actors) and actors not in found:
+            allowed = held if place.startswith("fakta.") else typed_for  # an answer is its actor's decision
+            if actors and allowed.isdisjoint(actors) and actors not in found:
                 found[actors] = f"mengisi “{called(package, place)}”"
         return found
 
@@ -302,7 +332,7 @@ class Access:
             if not actors or not held.isdisjoint(actors):
                 continue
             actor = next((one for one in actors if one in given.actors), actors[0])
-            represented[actor] = self._name_actor(package, actor)
+            represented[actor] = name_actor(self.policy, package, actor)
             if actor not in given.actors or not given.acting:
                 remedy = f"serahkan kepadanya, atau sertakan `atas_nama={actor}` dan `alasan_wakil`"
                 message = f"{act} adalah tugas {represented[actor]}"
@@ -316,8 +346,3 @@ class Access:
         reasons = [given.acting] if represented else []
         reasons += (f"Terbit meski dikembalikan {name}: {given.returned}" for name in returned_by)
         return {"acting_for": ", ".join(dict.fromkeys(represented.values())), "reason": " · ".join(reasons)}
-
-    def _name_actor(self, package: Package, actor: str) -> str:
-        if (known := package.office.engine.regulation.peran.get(actor)) is not None:
-            return known.singkat or known.nama
-        return next((role.nama for role in self.policy.peran.values() if actor in role.pelaku), actor)

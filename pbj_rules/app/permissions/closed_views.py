@@ -10,7 +10,7 @@ from attrs import evolve
 
 from pbj_rules.app.packages.closed_findings import dump_findings
 from pbj_rules.app.packages.package import Package
-from pbj_rules.app.permissions.policy import load_policy
+from pbj_rules.app.packages.policy import load_policy
 from pbj_rules.app.permissions.redaction import Redaction
 from pbj_rules.errors import InputError
 

@@ -8,9 +8,9 @@ from typing import Any
 
 from attrs import frozen
 
-from pbj_rules.app.packages.copies import paper_named
+from pbj_rules.app.packages.issuers import find_issuers, list_actors
 from pbj_rules.app.packages.package import Package
-from pbj_rules.app.permissions.policy import Policy
+from pbj_rules.app.packages.policy import Policy
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Row
 from pbj_rules.inputs.places import steps_to, strip_indexes, values_at_places
@@ -53,26 +53,11 @@ class Duties:
 
     def find_issuers(self, paper: str) -> tuple[str, ...]:
         """Return who may issue a paper, named as for `--only`."""
-        package, (kind, number) = self.package, paper_named(paper)
-        made = next((one for one in package.produced.values() if (one.id, one.number) == (kind, number)), None)
-        decision = self.policy.naskah_menurut_keputusan.get(kind, "")
-        if made is not None and decision in made.conclusions.decisions:
-            return (made.conclusions.decisions[decision],)
-        if kind in self.policy.naskah:
-            return self.policy.naskah[kind]
-        rows = [
-            row
-            for rules in (package.regulation, package.office.engine.regulation)
-            for row in rules.rows()
-            if any(one.id == kind and not one.salinan_dari for one in row.dokumen)
-        ]
-        if made is not None and made.index is not None:
-            rows = [row for row in rows if row.id == package.result.dokumen[made.index].baris] or rows
-        return (_list_actors(rows[0]) if rows else ()) or self.policy.lainnya
+        return find_issuers(self.policy, self.package, paper)
 
     def list_asked(self) -> dict[str, tuple[str, ...]]:
         """Return the missing package fields that a row waits for, each with that row's actors."""
-        return {one.fakta: _list_actors(self.package.regulation.row(one.baris)) for one in self.package.result.menunggu}
+        return {one.fakta: list_actors(self.package.regulation.row(one.baris)) for one in self.package.result.menunggu}
 
     def _list_regulations(self) -> Iterator[Regulation]:
         return chain([self.package.regulation], self.package.office.engine.regulations.values())
@@ -80,8 +65,4 @@ class Duties:
     def _find_askers(self, rows: Iterable[Row], fact: str) -> tuple[str, ...]:
         with_inputs = self.package.regulation.with_inputs
         row = next((row for row in rows if any(symbol.name == fact for symbol in with_inputs(row.names))), None)
-        return () if row is None else _list_actors(row) or self.policy.lainnya
-
-
-def _list_actors(row: Row) -> tuple[str, ...]:
-    return (row.pelaksana.peran, *row.pelaksana.juga) if row.pelaksana is not None else ()
+        return () if row is None else list_actors(row) or self.policy.lainnya

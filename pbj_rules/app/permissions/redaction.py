@@ -12,7 +12,7 @@ from attrs import evolve, field, frozen
 from pbj_rules.app.packages.closed_findings import select_findings
 from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.package import Package, PaperState
-from pbj_rules.app.permissions.policy import Secret
+from pbj_rules.app.packages.policy import Secret
 from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.documents.ooxml.seal import content_digest
 from pbj_rules.documents.papers.letters import IssuedPaper

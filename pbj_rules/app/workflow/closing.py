@@ -5,13 +5,14 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any, Final
 
-from attrs import frozen
+from attrs import evolve, frozen
 
+from pbj_rules.app.packages.endings import ARCHIVED, CANCELLED
 from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.work import find_work
 from pbj_rules.app.permissions.access import require_reason
 from pbj_rules.app.permissions.closed_views import collect_findings
 from pbj_rules.app.permissions.session import Session
-from pbj_rules.app.workflow.endings import ARCHIVED, CANCELLED
 from pbj_rules.errors import InputError
 from pbj_rules.office.store import Kept
 
@@ -36,7 +37,7 @@ class Closing:
         return self._set_state(number, who, CANCELLED, reason, seen)
 
     def archive(self, number: int, who: str, reason: str, seen: int | None = None) -> Package:
-        """Close a package that needs no more work."""
+        """Close a package that needs no more work. If some is left, the result's `warnings` name it."""
         return self._set_state(number, who, ARCHIVED, reason, seen)
 
     def reopen(self, number: int, who: str, reason: str, seen: int | None = None) -> Package:
@@ -53,10 +54,13 @@ class Closing:
                 names = ", ".join(one.sebutan for one in package.pending)
                 remedy = "terbitkan koreksinya, atau kembalikan nilainya"
                 raise InputError.of(f"masih ada koreksi tertunda: {names}", remedy=remedy, kode="koreksi-tertunda")
+            left = find_work(package).tasks if state == ARCHIVED and not package.faults else ()
             findings = collect_findings(package) if state else None
             findings = findings and findings | self.dump_review(access.kept, package)
             closed = Package(access.kept.cases.set_closed(package.stored, state, findings), access.office)
             details, duty = {"ringkasan": f"Paket {state or 'dibuka kembali'}"}, f"{_VERBS[act]} paket"
-            return self.session.record_act(
+            shown = self.session.record_act(
                 access, closed, act, details, duty=duty, kind=state or was, reason=require_reason(reason)
             )
+            titles = "; ".join(one.judul for one in left)
+            return evolve(shown, moved=(f"Paket diarsipkan dengan pekerjaan tersisa: {titles}",)) if left else shown

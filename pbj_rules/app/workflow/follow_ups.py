@@ -5,9 +5,9 @@ Drafts are written into the case file, so its export makes the same papers and a
 
 from __future__ import annotations
 
+from pbj_rules.app.packages.endings import list_due_papers, load_endings
 from pbj_rules.app.packages.package import Package, evaluate_case
 from pbj_rules.app.permissions.access import Access
-from pbj_rules.app.workflow.endings import list_due_papers, load_endings
 from pbj_rules.app.workflow.reports import carry_report
 from pbj_rules.app.workflow.route_papers import list_route_papers
 from pbj_rules.engine.case.model import Case

@@ -8,14 +8,14 @@ from typing import Final
 from attrs import evolve, frozen
 
 from pbj_rules.app.packages.copies import paper_named
+from pbj_rules.app.packages.endings import ROUND, Ending, Step, find_ending
 from pbj_rules.app.packages.issued import IssuedCopy, load_copies
 from pbj_rules.app.packages.package import Package, PaperState
+from pbj_rules.app.packages.policy import load_policy
 from pbj_rules.app.permissions.access import GROUP, UNIT, Access, require_reason
-from pbj_rules.app.permissions.policy import load_policy
 from pbj_rules.app.permissions.redaction import hide_reasons
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.decided import decisions
-from pbj_rules.app.workflow.endings import ROUND, Ending, Step, find_ending
 from pbj_rules.app.workflow.restart import Restart, plan_restart
 from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.errors import InputError

@@ -14,6 +14,7 @@ from pbj_rules.office.store.copying import advance_sequence
 from pbj_rules.office.store.faults import newer_store, not_a_store
 from pbj_rules.office.store.numbers import Numbering
 from pbj_rules.office.store.package_list.listing import Listing
+from pbj_rules.office.store.package_list.listing_tables import TOTALS
 from pbj_rules.office.store.shared.tables import SHARED
 from pbj_rules.office.store.tables import ISSUED, LAYOUT, NUMBERS, TABLES, VERSION
 
@@ -37,9 +38,11 @@ def upgrade(connection: Connection) -> None:
         if not version:
             TABLES.create_all(connection)
         else:
+            TOTALS.drop(connection, checkfirst=True)  # derived, and its key has grown
             for step in (step for number, step in STEPS.items() if number > version):
                 step(connection)
-            Listing(connection).add_missing()  # today's code, so only once the tables are today's
+            Listing(connection).restart_work()  # today's code, so only once the tables are today's
+            Listing(connection).add_missing()
             Listing(connection).outdate_due_dates()
     except ValueError as error:  # a damaged date
         raise not_a_store(connection.engine.url) from error

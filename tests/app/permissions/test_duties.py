@@ -9,9 +9,9 @@ import pytest
 from pbj_rules import InputError
 from pbj_rules.app.desk import StaleError, UnknownPackageError
 from pbj_rules.app.editor.filling import Filling
+from pbj_rules.app.packages.policy import load_policy
 from pbj_rules.app.packages.refusals import NotAllowedError, ReasonRequiredError
 from pbj_rules.app.permissions.duties import Duties
-from pbj_rules.app.permissions.policy import load_policy
 from tests.staff import GROUP, OTHER_GROUP, PASSWORD, UNIT, create_staffed_desk, load_tender
 
 TENDER, DISPUTE = 1, 2

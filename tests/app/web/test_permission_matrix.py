@@ -7,7 +7,7 @@ from types import SimpleNamespace
 import pytest
 from starlette.testclient import TestClient
 
-from pbj_rules.app.permissions.policy import load_policy
+from pbj_rules.app.packages.policy import load_policy
 from pbj_rules.app.web import app
 from pbj_rules.office.model import Office
 from tests.app.admin.test_rule_changes import QUORUM

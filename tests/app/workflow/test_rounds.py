@@ -6,9 +6,9 @@ import pytest
 from attrs import evolve
 
 from pbj_rules import InputError, Office
+from pbj_rules.app.packages.endings import ROUND, find_ending, load_endings
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.refusals import ReasonRequiredError
-from pbj_rules.app.workflow.endings import ROUND, find_ending, load_endings
 from pbj_rules.app.workflow.questioning import asked_now
 from pbj_rules.app.workflow.restart import plan_restart
 from pbj_rules.engine.regulation.decisions import STATUSES

@@ -138,7 +138,7 @@ def test_database_work_does_not_grow_with_the_store(desk, monkeypatch):
 
     filters = [Filter(text=text) for text in ("", "meja", "meja langka", "tiada")]
     filters += [Filter(berjalan=False), Filter(roles=["ppk", "pokja"]), Filter(tahun=2019)]
-    filters += [Filter(text="langka", tahun=2020)]
+    filters += [Filter(text="langka", tahun=2020), Filter(actors=["ppk"]), Filter(work_by=NOW.date(), order="tempo")]
     import_cases(desk, ["meja langka", *(f"meja {number}" for number in range(50))])
     small = [count_steps(one) for one in filters]
     import_cases(desk, [f"meja {number}" for number in range(50, 1000)])

@@ -9,7 +9,7 @@ from attrs import frozen
 from fastapi import APIRouter, Form, Request, Response
 from fastapi.responses import RedirectResponse
 
-from pbj_rules.app.permissions.policy import load_policy
+from pbj_rules.app.packages.policy import load_policy
 from pbj_rules.app.web.access import Assigning, Managing, desk_of
 from pbj_rules.app.web.people import Text
 from pbj_rules.app.web.rendering import page

@@ -11,7 +11,7 @@ from fastapi import APIRouter, Depends, Request, Response
 from fastapi.responses import JSONResponse, RedirectResponse
 
 from pbj_rules.app.admin.templates import templates_of
-from pbj_rules.app.permissions.policy import load_policy
+from pbj_rules.app.packages.policy import load_policy
 from pbj_rules.app.web.access import Managing, desk_of
 from pbj_rules.app.web.describing import WORD, WRITING, gives, gives_file
 from pbj_rules.app.web.files import Upload, read_upload, send_download, take_single

@@ -16,6 +16,7 @@ from pbj_rules.app.editor.prompts import find_date_doubt, group_open_ticks
 from pbj_rules.app.editor.proposals import load_earlier, proposals
 from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.app.packages.places import called, remedy
+from pbj_rules.app.permissions.access import LONGEST_REASON
 from pbj_rules.app.web.access import Asking, desk_of
 from pbj_rules.app.web.describing import WORD
 from pbj_rules.app.web.records.issued import show_copy
@@ -167,7 +168,10 @@ def _paired(names: Sequence[str], values: Sequence[str]) -> dict[str, str]:
 def _page(request: Request, sheet: Sheet, status: int = 200, refused: InputError | None = None) -> Response:
     if sheet.copy is not None and not (sheet.has_form and sheet.name in sheet.package.produced):
         return show_copy(request, sheet.package.stored.id, sheet.copy, outdated=not sheet.has_form)
-    return page(request, "naskah.html", status, **_told(request, sheet, refused=refused))
+    with desk_of(request).open_access() as access:
+        owner = None if sheet.issued else access.find_owner(sheet.package, sheet.name)
+    values = {"pemilik": owner, "batas": LONGEST_REASON}
+    return page(request, "naskah.html", status, **values, **_told(request, sheet, refused=refused))
 
 
 def _told(

@@ -39,19 +39,46 @@ function berikut(tempat, mundur = false) {
 
 // Another actor's value needs a reason, which is asked once for each actor while this page is open.
 const alasanWakil = {};
-async function minta(jalan, isi, wakil) {
-  const body = new URLSearchParams([...new URLSearchParams(isi), ...Object.entries(wakil ?? {})]);
-  const jawab = await fetch(`${alamat}/${jalan}${wakil ? "?beralasan=1" : ""}`, { method: "POST", body, headers: { Accept: "application/json" }, keepalive: true });
+const pemilik = document.querySelector("#pemilik");
+const wakil = document.querySelector("#wakil");
+async function mintaAlasan(pelaku, nama, sebab) {
+  if (alasanWakil[pelaku] || !wakil) return alasanWakil[pelaku];
+  wakil.querySelector(".dahulu").textContent = sebab;
+  wakil.querySelector("label span").textContent = nama;
+  wakil.returnValue = "";
+  wakil.showModal();
+  await new Promise((lalu) => wakil.addEventListener("close", lalu, { once: true }));
+  const alasan = wakil.querySelector("textarea").value.trim();
+  if (!wakil.returnValue || !/[\p{L}\p{N}]/u.test(alasan)) return undefined;
+  if (pelaku === pemilik?.dataset.pelaku) {
+    pemilik.querySelector("span").textContent = `Anda bertindak atas namanya: ${alasan}`;
+    pemilik.querySelector("button").hidden = true;
+  }
+  return (alasanWakil[pelaku] = alasan);
+}
+const wakiliPemilik = () => mintaAlasan(pemilik.dataset.pelaku, pemilik.dataset.nama, `Naskah ini tugas ${pemilik.dataset.nama}.`);
+const perluAlasan = (tempat) => pemilik?.dataset.tempat && tempat.startsWith(`${pemilik.dataset.tempat}.`) && !alasanWakil[pemilik.dataset.pelaku];
+pemilik?.querySelector("button")?.addEventListener("click", async () => { if (await wakiliPemilik()) samping.querySelector("[data-berikut], [data-terbit]")?.focus(); });
+
+// Issuing does not ask again for the reason that was given here.
+samping.addEventListener("submit", ({ target: form }) => {
+  const alasan = alasanWakil[pemilik?.dataset.pelaku];
+  if (!alasan || !form.action.endsWith("/terbit")) return;
+  form.action += "?beralasan=1";
+  for (const [name, value] of Object.entries({ atas_nama: pemilik.dataset.pelaku, alasan_wakil: alasan })) form.append(buat("input", { type: "hidden", name, value }));
+});
+
+async function minta(jalan, isi, beralasan) {
+  const body = new URLSearchParams([...new URLSearchParams(isi), ...Object.entries(beralasan ?? {})]);
+  const jawab = await fetch(`${alamat}/${jalan}${beralasan ? "?beralasan=1" : ""}`, { method: "POST", body, headers: { Accept: "application/json" }, keepalive: true });
   if (jawab.status === 503) return { salah: "Simpanan kantor sedang tidak dapat dipakai, jadi belum tersimpan. Coba lagi." };
   if (!jawab.headers.get("content-type")?.includes("json")) return { salah: "Tidak tersimpan. Muat ulang halaman ini." };
   const kata = await jawab.json();
-  if (!kata.atas_nama || wakil) return kata;
+  if (!kata.atas_nama || beralasan) return kata;
   const pelaku = Object.keys(kata.atas_nama).join();
-  const alasan = alasanWakil[pelaku] ?? prompt(`${kata.salah} Mengapa Anda bertindak atas namanya? Alasan ini tercatat dalam riwayat.`);
+  const alasan = await mintaAlasan(pelaku, Object.values(kata.atas_nama).join(" dan "), kata.salah);
   if (!alasan) return kata;
-  const hasil = await minta(jalan, isi, { atas_nama: pelaku, alasan_wakil: alasan });
-  if (!hasil.salah) alasanWakil[pelaku] = alasan;
-  return hasil;
+  return minta(jalan, isi, { atas_nama: pelaku, alasan_wakil: alasan });
 }
 
 async function kirim(jalan, isi) {
@@ -82,7 +109,7 @@ function ulangi(ketikan) {
   antrean?.push(...ketikan);
 }
 addEventListener("keydown", (k) => {
-  if (!antrean || k.ctrlKey || k.metaKey || k.altKey || !(k.key.length === 1 || k.key === "Tab" || k.key === "Enter")) return;
+  if (!antrean || wakil?.open || k.ctrlKey || k.metaKey || k.altKey || !(k.key.length === 1 || k.key === "Tab" || k.key === "Enter")) return;
   k.preventDefault();
   k.stopImmediatePropagation();
   antrean.push(k.key);
@@ -123,6 +150,7 @@ function buka(e) {
   if (!e || terbuka) return;
   const tempat = e.dataset.p, satu = isian[tempat];
   if (!satu) return;
+  if (perluAlasan(tempat)) return void wakiliPemilik().then((alasan) => alasan && buka(e));
   const masuk = masukan(satu);
   const awal = masuk.value;
   const ket = buat("small", { id: "ket-isian" }, [CONTOH[satu.jenis], satu.asal].filter(Boolean).join(" · "));
@@ -276,7 +304,7 @@ async function urungkan() {
 }
 
 document.addEventListener("keydown", (k) => {
-  if ((k.ctrlKey || k.metaKey) && k.key === "z" && !terbuka?.berubah() && samping.querySelector("[data-urung]")) {
+  if ((k.ctrlKey || k.metaKey) && k.key === "z" && !wakil?.open && !terbuka?.berubah() && samping.querySelector("[data-urung]")) {
     k.preventDefault();
     terbuka?.tutup();
     urungkan();

@@ -10,13 +10,14 @@ from urllib.parse import urlencode
 from attrs import asdict, evolve, frozen
 from fastapi import APIRouter, Depends, Query, Request, Response
 
-from pbj_rules.app.packages.listing import LONGEST_SEARCH, build_filter, list_packages, validate_filter
+from pbj_rules.app.packages.listing import LONGEST_SEARCH, build_filter, list_packages, select_tasks, validate_filter
 from pbj_rules.app.permissions.access import Access
 from pbj_rules.app.web.access import Asking, desk_of
 from pbj_rules.app.web.rendering import page
 from pbj_rules.app.web.workflow.schedules import MEDIA_TYPES
 from pbj_rules.app.workflow.overview import export_list, name_method, name_status
 from pbj_rules.office.store.package_list.filters import ARCHIVED, CANCELLED, NEWEST, Filter
+from pbj_rules.office.store.package_list.tasks import pick_next
 from pbj_rules.office.store.package_list.totals import Total
 
 __all__ = ["ROUTES", "send_workbook"]
@@ -56,6 +57,7 @@ class Selection:
         """Return the filter for a reader. The week ends on Sunday; a search also finds closed packages."""
         sunday, yesterday = today + timedelta(6 - today.weekday()), today - timedelta(1)
         first, last = {"": (None, None), "minggu-ini": (today, sunday), "terlambat": (None, yesterday)}[self.tenggat]
+        order = self.urut or ("tenggat" if self.tenggat else NEWEST)
         wanted = build_filter(
             access.office,
             self.cari,
@@ -63,12 +65,13 @@ class Selection:
             tahun=int(self.tahun) if self.tahun else None,
             perangkat_daerah=self.perangkat_daerah,
             metode=self.metode,
-            status=self.status,
-            tenggat_dari=first,
-            tenggat=last,
-            urut=self.urut or ("tenggat" if self.tenggat else NEWEST),
+            keadaan=self.status,
+            urut=order if order != "tenggat" else "tempo",
+            tempo=last,
+            today=today,
         )
-        wanted = evolve(wanted, roles=roles) if self.giliran == _MINE else evolve(wanted, giliran=self.giliran or None)
+        turn: dict[str, Any] = {"actors": roles} if self.giliran == _MINE else {"actor_name": self.giliran or None}
+        wanted = evolve(wanted, work_from=first, **turn)
         validate_filter(wanted)
         return access.narrow(evolve(wanted, hidden_statuses=() if self.status or self.cari else (ARCHIVED, CANCELLED)))
 
@@ -91,36 +94,39 @@ Selected = Annotated[Selection, Depends(_parse_selection)]
 
 
 @ROUTES.get("/")
-def show_packages(request: Request, who: Asking, asked: Selected, sesudah: str = "") -> Response:
+def show_packages(request: Request, _: Asking, asked: Selected, sesudah: str = "") -> Response:
     """List the packages; without a search or filter, those that wait for someone come first."""
     desk = desk_of(request)
     today, has_totals = desk.now().date(), not (asked.cari or asked.giliran or asked.tenggat)
     with desk.open_access() as access:
-        wanted = asked.build_filter(access, who.roles, today)
+        wanted = asked.build_filter(access, access.turn_actors, today)
     is_plain = has_totals and not asked.is_filtered
     listed = list_packages(access.office, wanted, after=sesudah, open_first=is_plain, count_on=today)
     every = evolve(asked, tenggat="", giliran="" if asked.giliran == _MINE else asked.giliran)
-    tabs = {"Semua": every} | ({"Giliran saya": evolve(every, giliran=_MINE)} if who.roles else {})
+    tabs = {"Semua": every} | ({"Giliran saya": evolve(every, giliran=_MINE)} if access.turn_actors else {})
     tabs |= {"Tenggat minggu ini": evolve(every, tenggat="minggu-ini"), "Terlambat": evolve(every, tenggat="terlambat")}
     with desk.open_access() as access:
         listing = access.kept.listing
-        filters = {name: tab.build_filter(access, who.roles, today) for name, tab in tabs.items()}
+        filters = {name: tab.build_filter(access, access.turn_actors, today) for name, tab in tabs.items()}
         counts = {name: listing.count(one, _MOST_COUNTED + 1) for name, one in filters.items()}
         values: dict[str, Any] = _list_choices(access, wanted.perihal) | _NAMES
         values["pilihan"]["giliran"] = {turn: turn for turn in listing.list_turns()}
         values["jumlah"] = sum(listing.sum(wanted, "perihal").values(), Total()) if has_totals else None
     values["banyak"] = {name: f"{_MOST_COUNTED}+" if count > _MOST_COUNTED else count for name, count in counts.items()}
     values |= {"tab": tabs, "hari_ini": today, "sesudah": sesudah, "terpanjang": LONGEST_SEARCH}
+    tasks = {one.id: select_tasks(one, wanted) for one in listed.kasus}
+    values |= {"berikut": {case: pick_next(some, today) for case, some in tasks.items()}, "pekerjaan": tasks}
+    values["pelaku"] = access.turn_actors
     return page(request, "daftar.html", daftar=listed, dipilih=asked, **values)
 
 
 @ROUTES.get("/daftar.xlsx")
-def export_packages(request: Request, who: Asking, asked: Selected) -> Response:
+def export_packages(request: Request, _: Asking, asked: Selected) -> Response:
     """Download every page of the list."""
     desk = desk_of(request)
     with desk.open_access() as access:
-        wanted = asked.build_filter(access, who.roles, desk.now().date())
-    return send_workbook(export_list(access.office, wanted))
+        wanted = asked.build_filter(access, access.turn_actors, desk.now().date())
+    return send_workbook(export_list(access.office, wanted, wanted.ready_on))
 
 
 @ROUTES.get("/ringkasan")
@@ -148,6 +154,6 @@ def _list_choices(access: Access, kind: str | None) -> dict[str, Any]:
         "tahun": {year: year for year in reversed(found["tahun"])},
         "perangkat_daerah": {unit: unit for unit in sorted(units)},
         "metode": {method: name_method(method) for method in found["metode"]},
-        "status": {status: name_status(status) for status in found["status"]},
+        "status": {state: name_status(state) for state in found["keadaan"]},
     }
     return {"pilihan": choices}

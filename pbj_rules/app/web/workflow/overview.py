@@ -44,7 +44,9 @@ _PICK: Final = Record(
     {"tempat": Field(Text(), True, "mis. `penyedia[2]`"), "kunci": Field(Text(), True, "dari `GET /pihak`")}
 )
 _GROUPED: Final = describe_map(refer_to("total"))
-_TOTALS: Final = describe_object(jumlah=refer_to("total"), status=_GROUPED, metode=_GROUPED, perangkat_daerah=_GROUPED)
+_TOTALS: Final = describe_object(
+    jumlah=refer_to("total"), status=_GROUPED, metode=_GROUPED, perangkat_daerah=_GROUPED, keadaan=_GROUPED
+)
 _PARTIES: Final = describe_object(pihak=describe_list("kunci", isi=describe_map({})))
 
 

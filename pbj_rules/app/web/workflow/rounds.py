@@ -10,7 +10,9 @@ from fastapi import APIRouter, Form, Request, Response
 from fastapi.responses import JSONResponse, RedirectResponse
 
 from pbj_rules.app.desk import Desk
+from pbj_rules.app.packages.endings import ARCHIVED, CANCELLED, list_due_papers
 from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.work import find_work
 from pbj_rules.app.web.access import Asking, Requested, desk_of
 from pbj_rules.app.web.api import SeenRevision, respond_with, sent
 from pbj_rules.app.web.describing import READING, WRITING, gives, takes
@@ -23,7 +25,6 @@ from pbj_rules.app.web.schema_parts import (
     describe_object,
 )
 from pbj_rules.app.workflow.closing import REOPENED
-from pbj_rules.app.workflow.endings import ARCHIVED, CANCELLED, find_ending, list_due_papers
 from pbj_rules.errors import Refusal
 from pbj_rules.inputs import node_from_python
 from pbj_rules.inputs.shapes import Choice, Field, Record, Text, parse_shape
@@ -51,10 +52,13 @@ _CHANGED: Final = gives("paket") | WRITING
 
 
 def describe_ending(desk: Desk, package: Package) -> dict[str, Any]:
-    """Return the values of `_akhir.html`."""
+    """Return the values of `_akhir.html` and `_pekerjaan.html`."""
     closed, declared = package.stored.closed, package.office.templates.fields.papers
+    work = find_work(package)
     return {
-        "akhir": find_ending(package.evaluated),
+        "akhir": work.ending,
+        "kerja": work,
+        "hari_ini": desk.now().date(),
         "penutup": [declared[paper] for paper in list_due_papers(package.evaluated) if paper in declared],
         "putaran": desk.rounds.list(package.id),
         "ditutup": next(one for one in desk.history(package.id) if one.act == closed) if closed else None,
@@ -101,7 +105,7 @@ def submit_withdrawal(request: Request, who: Asking, number: int, revisi: Revisi
 @ROUTES.get("/paket/{number}/keadaan", include_in_schema=False)
 def show_state(request: Request, package: Requested, keadaan: str = "") -> Response:
     """Ask for the reason to close or reopen a package."""
-    return page(request, "keadaan.html", paket=package, dipilih=keadaan, alasan="", salah="")
+    return _render_state(request, package, 200, dipilih=keadaan, alasan="", salah="")
 
 
 @ROUTES.post("/paket/{number}/keadaan", include_in_schema=False)
@@ -113,7 +117,14 @@ def submit_state(
         _find_action(desk_of(request), keadaan)(package.id, who.name, alasan, None)
         return RedirectResponse(f"/paket/{package.id}", 303)
     problem = describe_problem(refusal.problems[0])
-    return page(request, "keadaan.html", 422, paket=package, dipilih=keadaan, alasan=alasan, salah=problem)
+    return _render_state(request, package, 422, dipilih=keadaan, alasan=alasan, salah=problem)
+
+
+def _render_state(request: Request, package: Package, status: int, **values: str) -> Response:
+    tasks = () if package.faults else find_work(package).tasks
+    return page(
+        request, "keadaan.html", status, paket=package, sisa=tasks, hari_ini=desk_of(request).now().date(), **values
+    )
 
 
 @ROUTES.get("/api/kasus/{kasus}/putaran", responses=gives(_ROUNDS) | READING)

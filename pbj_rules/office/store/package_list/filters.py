@@ -10,7 +10,7 @@ from attrs import frozen
 from sqlalchemy import ColumnElement, Connection, Table, false, func, select
 
 from pbj_rules.office.store.access import Membership
-from pbj_rules.office.store.package_list.listing_tables import LISTING
+from pbj_rules.office.store.package_list.listing_tables import LISTING, TURNS
 from pbj_rules.office.store.package_list.search import is_rare, match_text
 from pbj_rules.office.store.package_list.summaries import make_key
 
@@ -23,16 +23,33 @@ NEWEST: Final = "terbaru"
 ORDERS: Final = {
     NEWEST: ("kasus", True),
     "tenggat": ("tenggat", False),
+    "tempo": ("tempo", False),
     "pagu": ("pagu_sen", True),
     "nama": ("abjad", False),
 }
 # The most selective first.
-_INDEXED: Final = ("tenggat", "unit", "lingkup", "giliran", "peran", "status", "metode", "tahun", "diketik", "berjalan")
+_INDEXED: Final = (
+    "tenggat",
+    "tempo",
+    "unit",
+    "lingkup",
+    "giliran",
+    "peran",
+    "keadaan",
+    "status",
+    "metode",
+    "tahun",
+    "diketik",
+    "berjalan",
+)
 
 
 @frozen(kw_only=True)
 class Filter:
-    """Which rows to list, in which order; None allows any value. ``units`` holds every spelling of one unit."""
+    """Which rows to list, in which order; None allows any value. ``units`` holds every spelling of one unit.
+
+    ``giliran``, ``roles`` and ``due_*`` match the open question; ``actors``, ``actor_name`` and ``work_*`` any work.
+    """
 
     text: str = ""
     perihal: str | None = None
@@ -46,6 +63,12 @@ class Filter:
     units: Collection[str] | None = None
     due_from: date | None = None
     due_by: date | None = None
+    keadaan: str | None = None
+    actors: Collection[str] | None = None
+    actor_name: str | None = None
+    ready_on: date = date.max  # the day on which that actor's work can be done
+    work_from: date | None = None
+    work_by: date | None = None
     scope: Membership | None = None  # in any of these units or groups
     hides_problems: bool = False  # their messages quote values
     sealed_until: Collection[str] | None = None  # the text finds a bidder only once one of these papers is issued
@@ -55,7 +78,7 @@ class Filter:
 
 def match_columns(wanted: Filter, table: Table = LISTING) -> dict[str, ColumnElement[bool]]:
     """Return a filter's conditions by name, without its text."""
-    names = ("perihal", "tahun", "metode", "status", "giliran", "berjalan", "diketik")
+    names = ("perihal", "tahun", "metode", "status", "keadaan", "giliran", "berjalan", "diketik")
     found = {name: table.c[name] == value for name in names if (value := getattr(wanted, name)) is not None}
     if wanted.roles is not None:
         found["peran"] = table.c.peran.in_(wanted.roles)
@@ -66,6 +89,8 @@ def match_columns(wanted: Filter, table: Table = LISTING) -> dict[str, ColumnEle
         found["lingkup"] = table.c.unit.in_(units) | table.c.kelompok.in_(groups)
     if wanted.due_from or wanted.due_by:
         found["tenggat"] = table.c.tenggat.between(wanted.due_from or date.min, wanted.due_by or date.max)
+    if wanted.work_from or wanted.work_by:
+        found["tempo"] = table.c.tempo.between(wanted.work_from or date.min, wanted.work_by or date.max)
     if wanted.hidden_statuses:
         found["tampil"] = func.coalesce(table.c.status, "").not_in(wanted.hidden_statuses)
     return found
@@ -77,6 +102,13 @@ def plan_conditions(connection: Connection, wanted: Filter, order: str = NEWEST)
     SQLite has no statistics here. Left to choose, it reads and sorts a whole year to show one page.
     """
     (text, candidates), found = match_text(connection, wanted.text, wanted.sealed_until), match_columns(wanted)
+    if turns := _match_turns(wanted):
+        cases = select(TURNS.c.kasus).where(*turns)
+        if candidates is None and is_rare(connection, cases):
+            candidates = LISTING.c.kasus.in_(cases)
+        else:  # common enough for a scan to fill a page soon
+            own = select(TURNS.c.kasus).where(TURNS.c.kasus == LISTING.c.kasus, *map(_skip_index, turns))
+            text = [*text, own.exists()]
     if candidates is not None:
         return [*text, candidates, *map(_skip_index, found.values())]
     ranked = _INDEXED if wanted.perihal == "paket" else ("perihal", *_INDEXED)
@@ -84,6 +116,15 @@ def plan_conditions(connection: Connection, wanted: Filter, order: str = NEWEST)
     if first and order not in (NEWEST, first) and not is_rare(connection, select(LISTING.c.kasus).where(found[first])):
         first = None  # the order's own index soon fills a page
     return [*text, *(one if name == first else _skip_index(one) for name, one in found.items())]
+
+
+def _match_turns(wanted: Filter) -> list[ColumnElement[bool]]:
+    found: list[ColumnElement[bool]] = []
+    if wanted.actors is not None:
+        found.append(TURNS.c.pelaku.in_(sorted(wanted.actors)))
+    if wanted.actor_name is not None:
+        found.append(TURNS.c.nama == wanted.actor_name)
+    return [*found, TURNS.c.mulai <= wanted.ready_on] if found else []
 
 
 def _skip_index(condition: ColumnElement[bool]) -> ColumnElement[bool]:

@@ -8,13 +8,35 @@ from functools import partial
 from typing import Any, Final
 
 from attrs import frozen
-from sqlalchemy import Connection, RowMapping, Select, bindparam, delete, func, insert, select, tuple_, union, update
+from sqlalchemy import (
+    Connection,
+    RowMapping,
+    Select,
+    bindparam,
+    delete,
+    func,
+    insert,
+    literal,
+    select,
+    tuple_,
+    union,
+    update,
+)
 
 from pbj_rules.office.store.locks import defer, is_shared
-from pbj_rules.office.store.package_list.filters import NEWEST, ORDERS, Filter, match_columns, plan_conditions
-from pbj_rules.office.store.package_list.listing_tables import LISTING, TOTALS, WORDS
+from pbj_rules.office.store.package_list.filters import (
+    ARCHIVED,
+    CANCELLED,
+    NEWEST,
+    ORDERS,
+    Filter,
+    match_columns,
+    plan_conditions,
+)
+from pbj_rules.office.store.package_list.listing_tables import LISTING, TOTALS, TURNS, WORDS
 from pbj_rules.office.store.package_list.parties import PartyIndex
 from pbj_rules.office.store.package_list.summaries import Summary, extract_columns, load_summary
+from pbj_rules.office.store.package_list.tasks import Task, save_turns
 from pbj_rules.office.store.package_list.totals import Total, sum_totals, update_totals
 from pbj_rules.office.store.tables import FILES, ISSUED
 
@@ -80,9 +102,13 @@ class Listing:
         return position
 
     def save(self, case: int, revision: int, columns: Mapping[str, Any]) -> None:
-        """Save the evaluated columns of a revision, unless the case has changed since."""
+        """Save the evaluated columns of a revision, unless the case has changed since. ``pekerjaan`` holds `Task`s."""
         if self.connection.scalar(select(FILES.c.revisi).where(FILES.c.kasus == case)) == revision:
             row = self._load_row(case)
+            if "status" in columns:
+                columns = {"keadaan": columns["status"], **columns}
+            if "pekerjaan" in columns:
+                columns = {**columns, **self._save_tasks(case, row, columns["pekerjaan"] or ())}
             self.connection.execute(update(LISTING).where(LISTING.c.kasus == case), {**columns, "usang": False})
             self._update_totals([row], [{**row, **columns}])
 
@@ -120,9 +146,9 @@ class Listing:
         return sum_totals(self.connection, list(match_columns(wanted, TOTALS).values()), by)
 
     def list_values(self, wanted: Filter) -> dict[str, list[str]]:
-        """Return the years, units, methods and statuses in use, sorted. The filter is as for `sum`."""
+        """Return the years, units, methods, statuses and states in use, sorted. The filter is as for `sum`."""
         conditions, found = match_columns(wanted, TOTALS).values(), {}
-        for name in ("tahun", "perangkat_daerah", "metode", "status"):
+        for name in ("tahun", "perangkat_daerah", "metode", "status", "keadaan"):
             values = self.connection.scalars(select(TOTALS.c[name]).where(*conditions).distinct())
             found[name] = sorted(str(value) for value in values if value)
         return found
@@ -165,13 +191,13 @@ class Listing:
     def list_turns(self) -> list[str]:
         """Return the names of all whose turn it is, with one index lookup each; DISTINCT would read every row."""
         turns = [""]
-        while turn := self.connection.scalar(select(func.min(LISTING.c.giliran)).where(LISTING.c.giliran > turns[-1])):
+        while turn := self.connection.scalar(select(func.min(TURNS.c.nama)).where(TURNS.c.nama > turns[-1])):
             turns.append(turn)
         return turns[1:]
 
     def list_stale(self, limit: int, *, only_unevaluated: bool = False) -> list[int]:
         """Return the newest cases that need evaluating."""
-        stale = LISTING.c.status.is_(None) if only_unevaluated else LISTING.c.usang
+        stale = LISTING.c.keadaan.is_(None) if only_unevaluated else LISTING.c.usang
         query = select(LISTING.c.kasus).where(stale).order_by(LISTING.c.kasus.desc()).limit(limit)
         return list(self.connection.scalars(query))
 
@@ -183,6 +209,25 @@ class Listing:
     def outdate_due_dates(self) -> None:
         """Ask for every due date to be counted again."""
         self.connection.execute(update(LISTING).where(LISTING.c.tenggat.is_not(None)), {"kalender": ""})
+
+    def restart_work(self) -> None:
+        """Ask for the work of every open case to be counted, and fill the empty totals. Its question counts meanwhile."""
+        closed = LISTING.c.status.in_((ARCHIVED, CANCELLED))
+        self.connection.execute(update(LISTING).where(closed).values(keadaan=LISTING.c.status))
+        self.connection.execute(
+            update(LISTING).where(LISTING.c.keadaan.is_(None)).values(usang=True, tempo=LISTING.c.tenggat)
+        )
+        asked = select(LISTING.c.kasus, LISTING.c.peran, LISTING.c.giliran, literal(date.min))
+        asked = asked.where(LISTING.c.keadaan.is_(None), LISTING.c.peran.is_not(None), LISTING.c.giliran.is_not(None))
+        asked = asked.where(LISTING.c.kasus.not_in(select(TURNS.c.kasus)))
+        self.connection.execute(insert(TURNS).from_select(("kasus", "pelaku", "nama", "mulai"), asked))
+        update_totals(self.connection, (), self.connection.execute(select(LISTING)).mappings())
+
+    def _save_tasks(self, case: int, row: Mapping[str, Any], tasks: Sequence[Task]) -> dict[str, Any]:
+        stored = [one.to_dict() for one in tasks]
+        if stored != row["pekerjaan"]:
+            save_turns(self.connection, case, tasks)
+        return {"pekerjaan": stored, "tempo": min(filter(None, (one.tenggat for one in tasks)), default=None)}
 
     def _update_totals(self, old: Sequence[Mapping[str, Any]], new: Sequence[Mapping[str, Any]]) -> None:
         if not is_shared(self.connection):
@@ -218,7 +263,8 @@ def _sort(
         elif key is not None:
             pair, last, before = tuple_(column, case), (key, before), None
             yield ordered.where(pair < last if descends else pair > last)
-        if not column.nullable or (name == "tenggat" and (wanted.due_by or wanted.due_from)):
+        bounds = {"tenggat": wanted.due_by or wanted.due_from, "tempo": wanted.work_by or wanted.work_from}
+        if not column.nullable or bounds.get(name):
             return
         query = query.where(column.is_(None))
     yield (query if before is None else query.where(case < before)).order_by(case.desc())

@@ -8,10 +8,21 @@ from sqlalchemy import JSON, BigInteger, Boolean, Column, Date, ForeignKey, Inde
 
 from pbj_rules.office.store.tables import CASES, TABLES
 
-__all__ = ["LISTING", "PARTIES", "PARTY_WORDS", "TOTALS", "WORDS"]
+__all__ = ["LISTING", "PARTIES", "PARTY_WORDS", "TOTALS", "TURNS", "WORDS"]
 
-_FILTERED: Final = ("perihal", "tahun", "unit", "kelompok", "metode", "status", "berjalan", "peran", "giliran")
-_SORTED: Final = ("tenggat", "pagu_sen", "abjad", "mulai")
+_FILTERED: Final = (
+    "perihal",
+    "tahun",
+    "unit",
+    "kelompok",
+    "metode",
+    "status",
+    "berjalan",
+    "peran",
+    "giliran",
+    "keadaan",
+)
+_SORTED: Final = ("tenggat", "tempo", "pagu_sen", "abjad", "mulai")
 # Byte order makes a prefix a range of the index, whatever the database's locale.
 _BYTE_ORDERED: Final = Text().with_variant(Text(collation="C"), "postgresql")
 
@@ -43,13 +54,27 @@ LISTING: Final = Table(
     Column("peran", Text),
     Column("giliran", Text),
     Column("tenggat", Date),
-    Column("kalender", Text),  # a digest of the holidays that `tenggat` was counted with
+    Column("kalender", Text),  # a digest of the holidays and issuers that the work was counted with
     Column("masalah", Text),
     Column("koreksi", Integer),
+    # All outstanding work, where the columns above know only the question. `keadaan` is NULL until it is counted.
+    Column("keadaan", Text),
+    Column("pekerjaan", JSON(none_as_null=True)),
+    Column("tempo", Date),  # the earliest due date
     Column("usang", Boolean, nullable=False, default=True),
     # Counts that need every paper rendered, so only the rows that someone looks at have them.
     Column("hitungan", JSON(none_as_null=True)),
     *(Index(f"daftar_{name}", name, "kasus") for name in (*_FILTERED, *_SORTED, "diketik", "usang", "kalender")),
+)
+TURNS: Final = Table(
+    "daftar_tugas",
+    TABLES,
+    Column("kasus", ForeignKey(CASES.c.id), primary_key=True),
+    Column("pelaku", Text, primary_key=True),
+    Column("nama", Text, nullable=False),
+    Column("mulai", Date, nullable=False),
+    *(Index(f"daftar_tugas_{name}", name, "mulai", "kasus") for name in ("pelaku", "nama")),
+    sqlite_with_rowid=False,
 )
 WORDS: Final = Table(
     "daftar_kata",
@@ -61,7 +86,7 @@ WORDS: Final = Table(
 TOTALS: Final = Table(
     "daftar_jumlah",
     TABLES,
-    *(Column(name, Text, primary_key=True) for name in ("perihal", "unit", "kelompok", "metode", "status")),
+    *(Column(name, Text, primary_key=True) for name in ("perihal", "unit", "kelompok", "metode", "status", "keadaan")),
     Column("tahun", Integer, primary_key=True, autoincrement=False),
     Column("perangkat_daerah", Text, nullable=False),
     *(Column(name, BigInteger, nullable=False) for name in ("banyak", "tanpa_pagu", "pagu_atas", "pagu_bawah")),

@@ -16,6 +16,7 @@ from pbj_rules.engine.case.model import written_value
 from pbj_rules.inputs import read_file
 from pbj_rules.inputs.places import value_at, values_at_places
 from pbj_rules.office.store.package_list.search import join_words
+from pbj_rules.office.store.package_list.tasks import Task, load_tasks
 from pbj_rules.values.names import fold_name
 from pbj_rules.values.text import normalize_text
 
@@ -39,6 +40,8 @@ class Summary:
         koreksi: How many issued papers wait for a correction.
         peran: The id of the role whose turn it is; ``giliran`` is its name.
         tenggat: The day on which the waiting row is due by the schedule.
+        keadaan: The state that pages show. Unlike ``status``, it is ``selesai`` only when no work is left.
+        pekerjaan: All outstanding work; ``peran``, ``giliran`` and ``tenggat`` describe only the open question.
     """
 
     id: int
@@ -59,22 +62,26 @@ class Summary:
     tenggat: date | None
     masalah: str | None
     koreksi: int | None = None
+    keadaan: str | None = None
+    pekerjaan: tuple[Task, ...] = ()
 
     def to_dict(self) -> dict[str, Any]:
         """Return the summary as JSON values."""
-        return {key: written_value(value) for key, value in asdict(self).items()} | {"id": str(self.id)}
+        values = {key: written_value(value) for key, value in asdict(self, recurse=False).items() if key != "pekerjaan"}
+        return values | {"id": str(self.id), "pekerjaan": [one.to_dict() for one in self.pekerjaan]}
 
 
 def load_summary(row: Mapping[Any, Any]) -> Summary:
     """Return the summary in a row of the list."""
     copied = ("revisi", "kode", "perihal", "tahun", "perangkat_daerah", "metode")
-    evaluated = ("status", "pertanyaan", "peran", "giliran", "tenggat", "masalah", "koreksi")
+    evaluated = ("status", "pertanyaan", "peran", "giliran", "tenggat", "masalah", "koreksi", "keadaan")
     return Summary(
         id=row["kasus"],
         kasus=row["nama"],
         nama=row["judul"],
         pagu=from_sen(row["pagu_sen"]),
         hps=from_sen(row["hps_sen"]),
+        pekerjaan=load_tasks(row["pekerjaan"]),
         **{name: row[name] for name in (*copied, *evaluated)},
     )
 

@@ -12,6 +12,7 @@ from pbj_rules import Desk
 from pbj_rules.app.admin.importing import import_packages
 from pbj_rules.app.workflow.beginning import new_package
 from pbj_rules.office.store.package_list.filters import Filter
+from pbj_rules.office.store.package_list.tasks import Task
 from pbj_rules.runtime.jobs import ignore_progress
 from tests.app.web.conftest import ADDRESS, KEY, create_app
 from tests.app.web.test_separation import connect, staffed  # noqa: F401
@@ -37,7 +38,8 @@ def test_views_of_a_working_day(program, desk):
         "kini": date(2020, 4, 1),
         "senin": date(2020, 4, 6),
     }
-    states = {name: {"tenggat": day} for name, day in days.items()} | {"lama": {"status": "diarsipkan"}}
+    states = {name: {"pekerjaan": [Task(jenis="naskah", judul="HPS", tenggat=day)]} for name, day in days.items()}
+    states["lama"] = {"status": "diarsipkan", "pekerjaan": ()}
     for name, state in states.items():
         package = desk.begin(CASE | {"kasus": name}, "Staf")
         with desk.office().store.writing() as kept:

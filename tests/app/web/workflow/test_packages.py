@@ -75,7 +75,19 @@ def test_packages_that_wait_come_first_and_are_found_by_whose_turn_it_is(
         "paket": {"nama": "Paket Usai"},
         "fakta": {"jumlah_peserta": 5, "jumlah_lulus": 2},
     }
-    desk.begin(over, "Staf Contoh")
+    number = desk.begin(over, "Staf Contoh").id
+    assert "Paket Usai" in words(program.get("/?giliran=Pokja Pemilihan").text)  # its papers are not issued
+    desk.closing.archive(number, "Staf Contoh", "Naskahnya dibuat di SPSE")
+    desk.begin(
+        over
+        | {
+            "kasus": "luar",
+            "sop": "penentuan-metode",
+            "fakta": {},
+            "paket": {"nama": "Paket Usai", "metode": "lainnya", "jenis": "barang", "pagu": 9},
+        },
+        "Staf Contoh",
+    )
     listed = words(program.get("/").text)
     assert listed.index("Perencanaan Gedung Contoh") < listed.index("Paket Usai")
     assert "Paket Usai" not in words(program.get("/?giliran=Pokja Pemilihan").text)

@@ -1,4 +1,4 @@
-"""The next steps of a package whose walk has ended, from `tindak-lanjut.yaml`."""
+"""What follows the walk of a package, from `tindak-lanjut.yaml`: its next steps and its later papers."""
 
 from __future__ import annotations
 
@@ -14,7 +14,18 @@ from pbj_rules.inputs.declarations import Made, key
 from pbj_rules.inputs.shapes import Choice, Flag, Integer, MapOf, Text, TupleOf, parse_shape
 from pbj_rules.runtime.resources import rules_directory
 
-__all__ = ["ARCHIVED", "CANCELLED", "ROUND", "Ending", "Step", "find_ending", "list_due_papers", "load_endings"]
+__all__ = [
+    "ARCHIVED",
+    "CANCELLED",
+    "ROUND",
+    "Ending",
+    "FollowUp",
+    "Step",
+    "Termination",
+    "find_ending",
+    "list_due_papers",
+    "load_endings",
+]
 
 ROUND: Final = "putaran"
 CANCELLED: Final = "dibatalkan"
@@ -41,8 +52,9 @@ class Step:
 class Ending:
     """One way in which a walk ends."""
 
-    bila: tuple[str, ...] = key(_NAMES)
+    bila: tuple[str, ...] = key(_NAMES, "", ())
     judul: str = key(Text())
+    keadaan: str = key(Text(), "sebutannya dalam daftar paket", "")
     langkah: tuple[str, ...] = key(_NAMES)
 
     @property
@@ -60,6 +72,36 @@ class Ending:
 
 
 @frozen(kw_only=True)
+class Termination(Ending):
+    """An ending that an issued paper brings about, whatever the walk waits for."""
+
+    naskah: str = key(Text())
+    isi: Mapping[str, tuple[str, ...]] = key(MapOf(_NAMES), "nilai yang harus dimuat naskah itu", {})
+    gugur: tuple[str, ...] = key(_NAMES, "naskah yang tidak perlu terbit lagi", ())
+
+
+@frozen(kw_only=True)
+class _Balance:
+    tambah: tuple[str, ...] = key(_NAMES)
+    kurang: tuple[str, ...] = key(_NAMES, "", ())
+
+
+@frozen(kw_only=True)
+class FollowUp:
+    """A paper that is owed after another. Without ``sisa``, one of its kind settles it."""
+
+    judul: str = key(Text())
+    naskah: str = key(Text())
+    sesudah: str = key(Text(), "naskah yang mendahuluinya, atau penggantinya")
+    jika: str = key(Text(), "isian bersama yang harus terisi dan bukan nol", "")
+    kecuali: str = key(Text(), "isian bersama yang harus kosong atau nol", "")
+    sisa: _Balance | None = key(Made(_Balance), "yang masih terutang menurut `naskah` yang terakhir", None)
+    konsep: Mapping[str, tuple[str, ...]] = key(MapOf(_NAMES), "nilai yang menandai konsepnya", {})
+    tanggal: str = key(Text(), "tenggatnya: nilai naskah `sesudah`; dengan `sisa`, nilai `naskah` yang terakhir")
+    baru_dapat: bool = key(Flag(), "tidak dapat dikerjakan sebelum tanggal itu", False)
+
+
+@frozen(kw_only=True)
 class _DuePaper:
     id: str = key(Text())
     bila: tuple[str, ...] = key(_NAMES)
@@ -71,6 +113,8 @@ class Endings:
     """The whole file."""
 
     akhir: tuple[Ending, ...] = key(TupleOf(Made(Ending)))
+    penghentian: tuple[Termination, ...] = key(TupleOf(Made(Termination)))
+    susulan: tuple[FollowUp, ...] = key(TupleOf(Made(FollowUp)))
     naskah: tuple[_DuePaper, ...] = key(TupleOf(Made(_DuePaper)))
     tetap: tuple[str, ...] = key(_NAMES)
     hapus: tuple[str, ...] = key(_NAMES)

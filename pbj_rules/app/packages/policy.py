@@ -10,8 +10,9 @@ from typing import Final
 from attrs import frozen
 
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.inputs import merge_nodes, read_file
+from pbj_rules.inputs import Node, merge_nodes, node_from_python, read_file
 from pbj_rules.inputs.declarations import Made, key
+from pbj_rules.inputs.places import value_at
 from pbj_rules.inputs.shapes import Choice, MapOf, Text, TupleOf, parse_shape
 from pbj_rules.office.model import Office
 from pbj_rules.runtime.resources import rules_directory
@@ -31,6 +32,7 @@ class Role:
     boleh: tuple[str, ...] = key(TupleOf(Choice(RIGHTS)), "hak selain membaca", ())
     lingkup: str = key(Choice(("kantor", "unit", "kelompok")), "paket yang dapat dibukanya", "")
     pelaku: tuple[str, ...] = key(_NAMES, "pelaksana dalam peraturan yang dipegangnya", ())
+    menyiapkan: tuple[str, ...] = key(_NAMES, "pelaksana yang isiannya boleh diketiknya, selain jawaban", ())
 
 
 @frozen(kw_only=True)
@@ -49,6 +51,7 @@ class Policy:
     """The whole file."""
 
     peran: Mapping[str, Role] = key(MapOf(Made(Role)))
+    peran_contoh: tuple[str, ...] = key(_NAMES, "peran yang diganti seluruhnya bila kantor memberinya nama", ())
     tempat: Mapping[str, tuple[str, ...]] = key(MapOf(_NAMES))
     bebas_saat_dibuat: tuple[str, ...] = key(_NAMES)
     lainnya: tuple[str, ...] = key(_NAMES)
@@ -72,7 +75,8 @@ def _parse_policy(own: Path | None, _content: bytes) -> Policy:
     node, file = read_file(shipped), str(own or shipped)
     problems: list[Problem] = []
     if own is not None:
-        node = merge_nodes(node, read_file(own), file, problems)
+        overlay = read_file(own)
+        node = merge_nodes(_drop_redefined(node, overlay), overlay, file, problems)
     policy: Policy = parse_shape(Made(Policy), node, file)
     problems += (
         Problem(f"peran `{role}` tidak ada", file, path=f"rahasia.{name}.peran", expected=", ".join(policy.peran))
@@ -83,3 +87,16 @@ def _parse_policy(own: Path | None, _content: bytes) -> Policy:
     if problems:
         raise InputError(problems)
     return policy
+
+
+def _drop_redefined(shipped: Node, own: Node) -> Node:
+    """An office may have had a role before one of that id was shipped. It must not gain rights or secrets by that."""
+    policy, given = shipped.plain(), own.plain()
+    roles = [role for role in policy["peran_contoh"] if value_at(given, f"peran.{role}.nama")]
+    if not roles:
+        return shipped
+    secrets = {
+        name: {"peran": [role for role in secret["peran"] if role not in roles]}
+        for name, secret in policy["rahasia"].items()
+    }
+    return merge_nodes(shipped, node_from_python({"peran": {"hapus": roles}, "rahasia": secrets}), _FILE, [])

@@ -1,0 +1,222 @@
+"""The work that a package has left. Its page, its row in the list and "Giliran saya" all show this one list.
+
+Nothing here reads a clock: a task has the day from which it can be done, and readers compare that with today.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
+from datetime import date
+from functools import cached_property
+from typing import Any, Final
+
+from attrs import evolve, frozen
+
+from pbj_rules.app.packages.copies import paper_named
+from pbj_rules.app.packages.endings import Ending, FollowUp, Termination, find_ending, load_endings
+from pbj_rules.app.packages.issuers import find_issuers, list_actors, name_actor
+from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.policy import Policy, load_policy
+from pbj_rules.documents.papers.checked_values import CheckedGraph
+from pbj_rules.documents.papers.graph import ValueGraph
+from pbj_rules.documents.papers.printed_values import index_place, locate_paper
+from pbj_rules.documents.papers.production import Production
+from pbj_rules.documents.schedule.stages import Tahap
+from pbj_rules.engine.regulation.deadlines import Limit
+from pbj_rules.errors import PbjError, reraise_outage
+from pbj_rules.office.store.package_list.tasks import Task
+
+__all__ = ["CORRECTING", "Work", "find_work"]
+
+CORRECTING: Final = "perlu-koreksi"
+_RUNNING: Final = "menunggu"
+_Key = tuple[str, int]
+
+
+@frozen
+class Work:
+    """A package's tasks in their order, and its ``state`` as pages show it.
+
+    ``ending``: None while a question is open. ``question_due``: also of a question that a termination made void.
+    """
+
+    tasks: tuple[Task, ...]
+    state: str
+    ending: Ending | None
+    question_due: date | None = None
+
+    @property
+    def is_terminated(self) -> bool:
+        """Whether an issued paper ended the package before its last step."""
+        return isinstance(self.ending, Termination)
+
+
+def find_work(package: Package) -> Work:
+    """Return what is left to do. Raises InputError for a package that the rules refuse."""
+    if package.stored.closed:
+        return Work((), package.stored.closed, find_ending(package.evaluated))
+    return _Finder(package, load_policy(package.home)).find()
+
+
+@frozen
+class _Finder:
+    package: Package
+    policy: Policy
+
+    def find(self) -> Work:
+        package, result = self.package, self.package.evaluated
+        termination = next(filter(self._is_terminated_by, load_endings().penghentian), None)
+        questions = [self._describe_question()] if result.menunggu else []
+        follow_ups = [] if termination else list(filter(None, map(self._find_follow_up, load_endings().susulan)))
+        replaced = {paper_named(one.naskah or "") for one in follow_ups}
+        papers = self._list_papers(termination.gugur if termination else ())
+        tasks = (
+            *self._list_corrections(),
+            *(task for key, task in papers if key not in replaced),
+            *(() if termination else questions),
+            *follow_ups,
+        )
+        ending = termination or find_ending(result)
+        state = (ending and ending.keadaan) or result.status
+        if package.pending and ending:
+            state = CORRECTING
+        elif tasks and state == "selesai":
+            state = _RUNNING
+        return Work(tasks, state, ending, questions[0].tenggat if questions else None)
+
+    def _describe(self, kind: str, title: str, actors: tuple[str, ...], **more: Any) -> Task:
+        names = tuple(name_actor(self.policy, self.package, one) for one in actors)
+        return Task(jenis=kind, judul=title, pelaku=actors, nama_pelaku=names, **more)
+
+    def _describe_paper(self, kind: str, title: str, paper: str, **more: Any) -> Task:
+        return self._describe(kind, title, find_issuers(self.policy, self.package, paper), naskah=paper, **more)
+
+    def _describe_question(self) -> Task:
+        """It is due at the scheduled end of its row, or at the legal deadline if that is earlier."""
+        package = self.package
+        question = package.office.engine.questions(package.typed)[0]
+        stages = (one for one in self._stages if (one.baris, one.keadaan) == (question.baris, "berjalan"))
+        due = None
+        if stage := next(stages, None):
+            deadlines = (limit.selesai for limit in stage.tenggat if limit.batas == Limit.MOST)
+            due = min(filter(None, (stage.selesai, *deadlines)), default=None)
+        actors = list_actors(package.regulation.row(question.baris))
+        return self._describe("pertanyaan", question.pertanyaan, actors, tenggat=due)
+
+    @property
+    def _is_plan(self) -> bool:
+        """Nobody has started on it. With due dates, an imported plan would be overdue the next day."""
+        return not self.package.typed.fakta and bool(self.package.evaluated.menunggu)
+
+    @cached_property
+    def _stages(self) -> tuple[Tahap, ...]:
+        with suppress(PbjError):  # a package works without a schedule
+            return () if self._is_plan else self.package.office.schedule(self.package.typed).tahap
+        return ()
+
+    @cached_property
+    def _values(self) -> CheckedGraph:
+        """Of the whole package, also for a reader with secrets: everybody must see the same dates."""
+        case = self.package.binding.bound
+        return CheckedGraph(ValueGraph(case.case, case.profile, None, case.productions))
+
+    def _read(self, paper: _Key, name: str) -> Any:
+        try:
+            return self._values.read(*paper, name)
+        except (KeyError, PbjError) as error:  # an office's own paper may lack the value
+            reraise_outage(error)
+            return None
+
+    def _list_made(self, kind: str) -> list[_Key]:
+        holder = self._values.graph.typed.holder(kind)
+        return [key for key in self._values.graph.produced if key[0] == holder]
+
+    def _has_values(self, paper: _Key, values: Mapping[str, tuple[str, ...]]) -> bool:
+        return all(self._read(paper, name) in allowed for name, allowed in values.items())
+
+    def _is_terminated_by(self, rule: Termination) -> bool:
+        return any(key[0] == rule.naskah and self._has_values(key, rule.isi) for key in self.package.issued)
+
+    def _list_corrections(self) -> Iterator[Task]:
+        """A correction is due on the day of the change that called for it."""
+        package = self.package
+        if not package.pending:
+            return
+        with package.home.store.reading() as kept:
+            changes = [one for one in kept.cases.history(package.id) if one.values]
+        for pending, found in zip(package.pending, package.binding.pending.values(), strict=True):
+            places = (*found.differences, f"{locate_paper(found.key)}.koreksi")
+            causes = (one for one in changes if any(index_place(place).startswith(places) for place in one.values))
+            cause = next(causes, changes[0] if changes else None)
+            due = cause.when.astimezone(package.home.zone).date() if cause else None
+            yield self._describe_paper("koreksi", f"Koreksi {pending.sebutan}", pending.naskah, tenggat=due)
+
+    def _list_papers(self, void: tuple[str, ...]) -> Iterator[tuple[_Key, Task]]:
+        """Papers wait for the next step's papers. One that was skipped is still work, but holds up nothing."""
+        package, entries = self.package, self.package.evaluated.dokumen
+        made, issued = package.produced, package.issued
+        reached = max((one.index or 0 for one in made.values() if (one.id, one.number) in issued), default=-1)
+        left = {name: one for name, one in made.items() if (one.id, one.number) not in issued and one.id not in void}
+        steps = {name: self._find_step(one) for name, one in left.items()}
+        ahead = min((step for step in steps.values() if step is not None and step >= reached), default=None)
+        for name in sorted(left, key=lambda one: len(entries) if steps[one] is None else steps[one] or 0):
+            step, key = steps[name], (left[name].id, left[name].number)
+            row = "" if step is None else entries[step].baris
+            waits = step is not None and ahead is not None and step > ahead and row != entries[ahead].baris
+            due = None if self._is_plan and not issued else self._find_due_date(key, row)
+            yield key, self._describe_paper("naskah", package.called(name), name, tenggat=due, menunggu=waits)
+
+    def _find_step(self, paper: Production) -> int | None:
+        """Return the index in the result of the document that a paper is, replaces or follows."""
+        if paper.index is not None:
+            return paper.index
+        templates = self.package.office.templates
+        extra = templates.fields.papers[paper.id].extra
+        steps = (*(extra.instead if extra else ()), templates.definitions.papers.on_route.get(paper.id))
+        return next((at for at, one in enumerate(self.package.evaluated.dokumen) if one.id in steps), None)
+
+    def _find_due_date(self, paper: _Key, row: str) -> date | None:
+        if (day := self._values.graph.typed.get_date(*paper)) is not None:
+            return _get_day(day)
+        return next((one.selesai for one in reversed(self._stages) if one.baris == row), None) if row else None
+
+    def _find_follow_up(self, rule: FollowUp) -> Task | None:
+        package, issued = self.package, self.package.issued
+        earlier = self._list_made(rule.sesudah)
+        if not earlier or rule.naskah not in package.office.templates.files or not self._applies(rule):
+            return None
+        made = self._list_made(rule.naskah)
+        has_draft = bool(made) and made[-1] not in issued and self._has_values(made[-1], rule.konsep)
+        others, amount = made[:-1] if has_draft else made, None
+        if rule.sisa is None:
+            if others:
+                return None
+        elif not others or (amount := self._add_up(others[-1], rule)) <= 0:
+            return None
+        latest = others[-1] if rule.sisa else earlier[-1]
+        day = _get_day(self._read(latest, rule.tanggal))
+        waits = not issued.issuperset((earlier[-1], *others))
+        name = f"{rule.naskah}.{len(others) + 1}" if others else rule.naskah
+        task = self._describe_paper("naskah" if has_draft else "susulan", rule.judul, name, tenggat=day, menunggu=waits)
+        # The amount of a draft may come from a secret bid.
+        return evolve(task, mulai=day if rule.baru_dapat else None, jumlah=None if waits else amount)
+
+    def _applies(self, rule: FollowUp) -> bool:
+        def is_set(place: str) -> bool:
+            shared, _, name = place.partition(".")
+            return bool(self._read((shared, 0), name))
+
+        return (not rule.jika or is_set(rule.jika)) and not (rule.kecuali and is_set(rule.kecuali))
+
+    def _add_up(self, paper: _Key, rule: FollowUp) -> Any:
+        assert rule.sisa is not None
+        plus, minus = (
+            sum(self._read(paper, name) or 0 for name in names) for names in (rule.sisa.tambah, rule.sisa.kurang)
+        )
+        return plus - minus
+
+
+def _get_day(value: Any) -> date | None:
+    """A planned day is a subclass of date."""
+    return date(value.year, value.month, value.day) if isinstance(value, date) else None
