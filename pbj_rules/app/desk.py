@@ -264,14 +264,19 @@ class Desk(Session):
         tenggat: date | None = None,
         tenggat_dari: date | None = None,
         urut: str = "",
+        keadaan: str = "",
+        pelaku: str = "",
+        tempo: date | None = None,
     ) -> PackageList:
         """Return a page of packages: the newest first, or by ``urut`` (tenggat, pagu, nama). Raises InputError.
 
         Each word of ``text`` must begin a word of the name, code or unit. ``after`` is the ``berikut`` of the
         previous page. The other arguments filter on the fields of `Summary`; ``tenggat`` means on or before.
+        ``pelaku``: an actor with work that can be done today. ``tempo``: some work is due on or before that day.
         """
         about: dict[str, Any] = {"perihal": perihal, "tahun": tahun, "perangkat_daerah": perangkat_daerah}
         about |= {"metode": metode, "status": status, "peran": peran, "tenggat": tenggat, "tenggat_dari": tenggat_dari}
+        about |= {"keadaan": keadaan, "pelaku": pelaku, "tempo": tempo, "today": self.now().date()}
         wanted = build_filter(self.office(), text, urut=urut, **about)
         with self.open_access() as access:
             wanted = access.narrow(wanted)

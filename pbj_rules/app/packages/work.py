@@ -149,7 +149,7 @@ class _Finder:
             places = (*found.differences, f"{locate_paper(found.key)}.koreksi")
             causes = (one for one in changes if any(index_place(place).startswith(places) for place in one.values))
             cause = next(causes, changes[0] if changes else None)
-            due = cause.when.astimezone(package.home.zone).date() if cause else None
+            due = cause.when.date() if cause else None
             yield self._describe_paper("koreksi", f"Koreksi {pending.sebutan}", pending.naskah, tenggat=due)
 
     def _list_papers(self, void: tuple[str, ...]) -> Iterator[tuple[_Key, Task]]:

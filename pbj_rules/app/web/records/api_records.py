@@ -63,9 +63,13 @@ async def _parse_filters(
     peran: str = "",
     tenggat: Annotated[date | None, Query(description="jatuh tempo pada atau sebelum tanggal ini")] = None,
     tenggat_dari: Annotated[date | None, Query(description="jatuh tempo pada atau sesudah tanggal ini")] = None,
-    urut: Annotated[str, Query(description="terbaru, tenggat, pagu, atau nama")] = "",
+    urut: Annotated[str, Query(description="terbaru, tenggat, tempo, pagu, atau nama")] = "",
+    keadaan: str = "",
+    pelaku: Annotated[str, Query(description="mempunyai pekerjaan yang dapat dikerjakan hari ini")] = "",
+    tempo: Annotated[date | None, Query(description="ada pekerjaan yang jatuh tempo sampai tanggal ini")] = None,
 ) -> dict[str, Any]:
     about = {"text": cari, "perihal": perihal, "tahun": tahun, "perangkat_daerah": perangkat_daerah, "metode": metode}
+    about |= {"keadaan": keadaan, "pelaku": pelaku, "tempo": tempo}
     return {**about, "status": status, "peran": peran, "tenggat": tenggat, "tenggat_dari": tenggat_dari, "urut": urut}
 
 

@@ -211,7 +211,7 @@ class Listing:
         self.connection.execute(update(LISTING).where(LISTING.c.tenggat.is_not(None)), {"kalender": ""})
 
     def restart_work(self) -> None:
-        """Ask for the work of every open case to be counted, and fill the empty totals. Its question counts meanwhile."""
+        """Refill the empty totals, and ask for all work to be counted. Until then a case has its question."""
         closed = LISTING.c.status.in_((ARCHIVED, CANCELLED))
         self.connection.execute(update(LISTING).where(closed).values(keadaan=LISTING.c.status))
         self.connection.execute(

@@ -119,7 +119,7 @@ def test_retention_becomes_due_and_overdue_without_an_edit(desk):
 @pytest.mark.slow
 def test_a_terminated_contract_waits_for_no_inspection(desk):
     desk = on_day(desk, 2020, 9, 20)
-    desk.begin(load_unnumbered("pelaksanaan-kontrak/kontrak-diputus") | {}, WHO)
+    desk.begin(load_unnumbered("pelaksanaan-kontrak/kontrak-diputus"), WHO)
     assert "pertanyaan" in [one.jenis for one in list_tasks(desk).values()]
     assert issue_all(desk, 1) == []
     (row,) = desk.search().kasus
