@@ -16,6 +16,7 @@ from pbj_rules.app.packages.policy import Secret
 from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.documents.ooxml.seal import content_digest
 from pbj_rules.documents.papers.letters import IssuedPaper
+from pbj_rules.documents.papers.printed_values import locate_paper
 from pbj_rules.errors import Problem
 from pbj_rules.inputs.places import strip_indexes
 from pbj_rules.office.binding import Binding
@@ -135,8 +136,15 @@ class RedactedPackage(Package):
         """An issued amount or table may have been computed from a secret; numbers, dates and names are not."""
         if place.endswith(".koreksi"):
             return value is None or not self._redaction.names_paper(strip_indexes(place).split(".")[1])
+        if place.startswith(self._open_places):  # so that whoever pays can work from the order, without the HPS
+            return not self._redaction.hides(place)
         is_name = isinstance(value, str) and not place.startswith("isian.")
         return not self._redaction.hides(place) and (is_name or isinstance(value, date) or place.endswith(".nomor"))
+
+    @cached_property
+    def _open_places(self) -> tuple[str, ...]:
+        """Those of the issued papers that everybody may read."""
+        return tuple(f"{locate_paper(key)}." for key in self.issued if key[0] in self._redaction.open_papers)
 
     def _describe_paper(self, paper: PaperState) -> dict[str, Any]:
         return self._whole._describe_paper(paper)  # checks run on the whole case; this names only places

@@ -65,7 +65,7 @@ def test_three_accounts_take_a_purchase_to_its_receipt_by_their_turns(browser, s
     desk = evolve(staffed, now=lambda: datetime(2026, 12, 2, 3, tzinfo=UTC))
     desk.accounts.separate_duties("administrator")
     file = load_unnumbered("pembelian-langsung/pembelian-lengkap-nota-toko")
-    del file["fakta"], file["isian"]["kuitansi"]["bukti_pembelian"]
+    del file["fakta"]
     desk.as_account("ppk").begin(file, "ppk")
     with serve(desk) as address, browser.new_context(base_url=address) as context:
         page = context.new_page()
@@ -100,9 +100,6 @@ def test_three_accounts_take_a_purchase_to_its_receipt_by_their_turns(browser, s
         take_turn("ppk", "Berita acara serah terima pembelian")
         issue()
         take_turn("bendahara", "Kuitansi")
-        page.get_by_role("button", name="Isi berikutnya").click()
-        page.locator(".sunting input, .sunting textarea").fill("Nota 0451 tanggal 2 Desember 2026")
-        page.keyboard.press("Tab")
         issue()
         assert list_turns("bendahara").count() == 0
     assert desk.search().kasus[0].keadaan == "selesai"

@@ -14,6 +14,7 @@ from pbj_rules.app.packages.policy import load_policy
 from pbj_rules.app.packages.work import find_work
 from tests.app.packages_in_work import PURCHASE, WHO, issue_all, load_unnumbered
 from tests.app.web.conftest import ADDRESS, KEY, create_app
+from tests.app.web.test_separation import connect as connect_as
 from tests.app.web.test_separation import staffed  # noqa: F401
 from tests.staff import UNIT
 
@@ -134,8 +135,9 @@ def test_an_exempt_purchase_need_not_be_repeated(desk):
     desk.begin({"kasus": "listrik", "sop": "proses-utama", "tanggal": "2026-10-05", "paket": about}, WHO)
     assert desk.search().kasus[0].status == "kembali"
     assert "Tagihan listrik" in read(desk, "/?status=di-luar-aplikasi")
-    for address in ("/", "/ringkasan", "/paket/1"):
-        assert "di luar aplikasi" in read(desk, address).lower()
+    assert "tidak dicakup aplikasi ini" in read(desk, "/paket/1")
+    for address in ("/", "/ringkasan"):
+        assert "Di luar aplikasi" in read(desk, address)
         assert "diulang" not in read(desk, address)
 
 
@@ -158,6 +160,11 @@ def test_a_clerk_types_but_decides_and_issues_only_for_someone(staffed):  # noqa
     assert find_work(treasurer.package(1)) == find_work(staffed.package(1))
     with pytest.raises(ReasonRequiredError):
         treasurer.fill(1, "bendahara", {"isian.nota-pesanan.batas_penyerahan": "2026-10-15"})
+    for paper, login in (("nota-pesanan", "pejabat-pengadaan"), ("bast-pembelian", "ppk"), ("kuitansi", "bendahara")):
+        staffed.as_account(login).issue(1, login, paper)
+    for login in ("bendahara", "pptk"):
+        (payment,) = connect_as(staffed, login).get("/api/rekap?tahun=2026").json()["pembayaran"]
+        assert payment["bruto"] == 22_200_000
 
 
 @pytest.mark.usefixtures("own_folder")
