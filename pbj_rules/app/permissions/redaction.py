@@ -158,7 +158,7 @@ class RedactedPackage(Package):
             return False
         if self.faults or self._whole.faults:
             return True
-        whole, own = _find_draft(self._whole, wanted), _find_draft(self, wanted)
+        whole, own = (_find_draft(one, wanted, is_bound=issuing) for one in (self._whole, self))
         if whole is None or own is None:
             return whole is not own or wanted in self.issued
         return whole != own and content_digest(open_paper(whole).pages) != content_digest(open_paper(own).pages)
@@ -179,6 +179,8 @@ def hide_reasons(paper: IssuedPaper) -> IssuedPaper:
     return evolve(paper, reasons=dict.fromkeys(paper.reasons, HIDDEN), values=None)
 
 
-def _find_draft(package: Package, paper: tuple[str, int]) -> bytes | None:
-    drafts = (one.paper for one in package.prepared.drafts if (one.production.id, one.production.number) == paper)
+def _find_draft(package: Package, paper: tuple[str, int], *, is_bound: bool) -> bytes | None:
+    """``is_bound``: with the values of issued papers, as it would be issued now."""
+    case = package.get_prepared(paper) if is_bound else package.prepared
+    drafts = (one.paper for one in case.drafts if (one.production.id, one.production.number) == paper)
     return next((one.content for one in drafts), None)
