@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from attrs import frozen
 
 from pbj_rules.app.packages.package import Package, PaperState
+from pbj_rules.app.packages.work import Work
 from pbj_rules.app.workflow.drafts import Addable, find_addable
 from pbj_rules.app.workflow.route_papers import list_route_papers
 
@@ -33,14 +34,21 @@ class Before:
     missing: tuple[Addable, ...] = ()
 
 
-def stages(package: Package) -> tuple[Stage, ...]:
-    """The stages of a SOP that runs others; one that runs none is a single stage, of which nobody need be told."""
+def stages(package: Package, work: Work | None = None) -> tuple[Stage, ...]:
+    """The stages of a SOP that runs others; one that runs none is a single stage, of which nobody need be told.
+
+    With ``work``, a package whose questions are all answered stands at its next task.
+    """
     start = package.regulation.row(package.result.jalur[0]).sop
     rows = [row for row in package.regulation.sop[start].baris.values() if row.jenis == "kegiatan"]
     if not any(row.panggil for row in rows):
         return ()
     passed = [row.id for row in rows if row.id in package.result.jalur]
     now = passed[-1] if passed and package.questions else ""
+    if passed and not now and work and (task := next((one for one in work.tasks if not one.menunggu), None)):
+        path, row = package.result.jalur, next((one.baris for one in package.papers if one.id == task.naskah), "")
+        passed = [one for one in passed if row not in path or path.index(one) <= path.index(row)] or passed[:1]
+        now = passed[-1]
     return tuple(
         Stage(package.names.row(row), "kini" if row.id == now else "sudah" if row.id in passed else "nanti")
         for row in rows

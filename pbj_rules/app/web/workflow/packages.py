@@ -212,7 +212,10 @@ def _package(request: Request, package: Package, message: str = "", status: int 
     told["lalu"] = next((one for one in decisions if one.answered), None)
     known = [law for one in decisions for law in one.otherwise]
     told["hukum_lain"] = [law for law in package.result.perbedaan or () if law not in known]
-    far: dict[str, Any] = {"tahap": progress.stages(package), "kelompok": progress.papers_by_sop(package)}
+    far: dict[str, Any] = {
+        "tahap": progress.stages(package, told["kerja"]),
+        "kelompok": progress.papers_by_sop(package),
+    }
     far["dahulu"] = progress.before(package)
     more: dict[str, Any] = {"luar": progress.from_elsewhere(package), "pelengkap": list_addable(package)}
     more |= {"perbaikan": partial(remedy, package), "naskah_dengan": partial(places.paper_with, package)}

@@ -42,7 +42,8 @@ class Task:
     @property
     def giliran(self) -> str:
         """Its owners in words."""
-        return " atau ".join(dict.fromkeys(self.nama_pelaku))
+        names = list(dict.fromkeys(self.nama_pelaku))
+        return f"{', '.join(names[:-1])}, atau {names[-1]}" if names[2:] else " atau ".join(names)
 
     def is_ready(self, today: date) -> bool:
         """Return whether it can be done on a day."""
