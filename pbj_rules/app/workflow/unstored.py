@@ -19,7 +19,7 @@ from pbj_rules.office.model import Office
 from pbj_rules.office.prepared import PreparedCase
 from pbj_rules.office.store import StoredCase
 
-__all__ = ["MAX_ITEMS", "MAX_PAPERS", "STATE_KEYS", "bundle_drafts", "describe_case"]
+__all__ = ["MAX_ITEMS", "MAX_PAPERS", "STATE_KEYS", "bundle_drafts", "describe_case", "open_unstored"]
 
 MAX_PAPERS: Final = 200  # a whole tender has about 30
 MAX_ITEMS: Final = 500  # of any list, such as the bidders
@@ -28,13 +28,13 @@ STATE_KEYS: Final = ("hasil", "pertanyaan", "naskah")
 
 def describe_case(office: Office, file: Mapping[str, Any]) -> dict[str, Any]:
     """Return the result, questions and papers that the case would have as a new package. Raises InputError."""
-    state = _open_package(office, file).to_dict()
+    state = open_unstored(office, file).to_dict()
     return {key: state[key] for key in STATE_KEYS}
 
 
 def bundle_drafts(office: Office, file: Mapping[str, Any], only: Iterable[str] | None = None) -> bytes:
     """Return a ZIP of the case's drafts, or of those named as for ``--only``. Raises InputError."""
-    papers = _open_package(office, file).bound.render(only)
+    papers = open_unstored(office, file).bound.render(only)
     return bundle({paper.name: paper.content for paper in papers})
 
 
@@ -63,7 +63,8 @@ class _UnstoredPackage(Package):
         return {}
 
 
-def _open_package(office: Office, file: Mapping[str, Any]) -> Package:
+def open_unstored(office: Office, file: Mapping[str, Any]) -> Package:
+    """Return the package that a case would be. Raises InputError."""
     for key in sorted(file.keys() - {"daftar_hitam"}):  # a blacklist is long, and cheap
         _check_lists(file[key], key)
     office.profile.require_set_up()

@@ -1,0 +1,62 @@
+# Layar belanja kecil. Batas nilai, pertanyaan, naskah, dan pajaknya berasal dari aturan dan isian naskah.
+sop: pembelian-langsung # belanja disebut kecil selama aturan merujuknya ke SOP ini
+metode: pengadaan-langsung
+penyedia: penyedia[1]
+butir: {naskah: nota-pesanan, tabel: rincian, kolom: [uraian, volume, harga_satuan], hasil: jumlah, jumlah: nilai}
+# Tabel naskah lain yang memuat butir yang sama. Harga dalam HPS belum termasuk PPN, jadi ditanyakan tersendiri.
+salin: {hps: {tabel: rincian, kolom: [uraian, volume]}}
+
+# Yang selalu tampil. Pertanyaan aturan dan isian lain yang diperlukan naskah ditambahkan sendiri.
+# `usul`: tempat yang nilainya diusulkan selama isian ini kosong.
+bagian:
+  toko:
+    - {tempat: "penyedia[1].nama", judul: Nama toko, wajib: true}
+    - {tempat: "penyedia[1].npwp", judul: NPWP atau NIK toko}
+    - {tempat: "penyedia[1].pkp", judul: "Apakah toko ini Pengusaha Kena Pajak (PKP)?"}
+    - {tempat: "penyedia[1].status_pph", judul: Status PPh toko, petunjuk: Pilih bila toko tanpa NPWP atau punya surat keterangan}
+  belanja:
+    - {tempat: paket.nama, judul: Untuk keperluan apa, petunjuk: Menjadi nama paket, wajib: true}
+    - {tempat: paket.perangkat_daerah, judul: Perangkat daerah, wajib: true}
+    - {tempat: paket.jenis, judul: Jenis pengadaan, wajib: true}
+    - {tempat: isian.belanja.jenis, judul: Apa yang dibeli, petunjuk: Menentukan pajaknya}
+    - {tempat: paket.kode_rekening, judul: Kode rekening}
+    - {tempat: paket.pagu, judul: Pagu untuk belanja ini}
+  tanggal:
+    - {tempat: tanggal, judul: Tanggal pesanan}
+    - {tempat: isian.bast-pembelian.tanggal, judul: Tanggal diterima, usul: tanggal}
+    - {tempat: isian.kuitansi.tanggal, judul: Tanggal dibayar, usul: isian.bast-pembelian.tanggal}
+    - {tempat: isian.kuitansi.bukti_pembelian, judul: Nomor dan tanggal nota toko, petunjuk: Bila ada}
+# Judul isian yang hanya tampil bila naskah memerlukannya.
+judul:
+  penyedia[1].perorangan: Apakah penyedianya perorangan, bukan badan usaha?
+  isian.hps.rincian.harga_satuan: Harga satuan sebelum PPN menurut HPS
+  isian.hps.sumber_data.uraian: Sumber harga untuk HPS
+  isian.kuitansi.pph_persen: Tarif PPh dalam persen, menurut bendahara
+
+diterima:
+  pertanyaan: Apakah semuanya sudah diterima sesuai pesanan?
+  petunjuk: Bila belum, atau ada yang kurang, serah terima dan kuitansi tetap konsep
+  naskah: [bast-pembelian, kuitansi]
+
+keputusan: [kesesuaian-metode, bentuk-kontrak, kewajiban-hps] # yang ditampilkan
+angka:
+  kuitansi.jumlah_pembayaran: Dibayar
+  kuitansi.ppn: PPN dipungut
+  kuitansi.pph: PPh dipungut
+  kuitansi.diterima: Diterima toko
+
+# Belanja yang ternyata bukan belanja kecil dilanjutkan sebagai paket tanpa metode.
+biasa:
+  tabel: isian.hps.rincian
+  catatan: Butirnya disalin ke rincian HPS apa adanya. HPS memakai harga sebelum PPN, jadi periksa harganya di sana.
+
+rencana:
+  diwarisi: [nama, perangkat_daerah, jenis, kode_rup, tahun_anggaran, sumber_dana, kode_rekening, kegiatan, lokasi]
+  terpakai: [kuitansi.jumlah_pembayaran, nota-pesanan.nilai] # yang pertama terbit; selama konsep, nilai konsepnya; tanpa itu pagunya
+  temuan:
+    melebihi: Belanja {nilai} melebihi sisa rencana, {sisa}.
+    metode: Rencana ini diumumkan dengan metode {metode}, bukan {kini}.
+    pemecahan: >-
+      Pagu rencana ini, {pagu}, melampaui batas {kini}. Memecah pengadaan untuk menghindari tender atau seleksi
+      dilarang (Pasal 20 ayat (2) huruf d Perpres 16/2018).
+    sekaligus: "Belanja ini dinilai menurut nilainya sendiri. Dibeli sekaligus, rencana {pagu} ini diputuskan lain: {keputusan}."

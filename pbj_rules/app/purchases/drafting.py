@@ -1,0 +1,302 @@
+"""Turns the screen's form into a case file, and adds the fields that its rules and papers ask for."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+from typing import Any, Final
+
+from attrs import Factory, define
+
+from pbj_rules.app.editor.parties import Parties
+from pbj_rules.app.issuing.preview import SetPreview
+from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.places import called
+from pbj_rules.app.permissions.access import UNIT, Access
+from pbj_rules.app.purchases.definition import build_graph, load_definition, read_amount, to_amount
+from pbj_rules.app.purchases.form import Field, Form, Items, read_items
+from pbj_rules.app.purchases.plan_lines import PlanLine, list_lines, load_line
+from pbj_rules.app.workflow.known_values import find_only_unit, list_presets, propose_budget
+from pbj_rules.app.workflow.unstored import open_unstored
+from pbj_rules.documents.fields.declared import Entry
+from pbj_rules.documents.fields.places import find_entry, list_entries
+from pbj_rules.engine.case.model import written_value
+from pbj_rules.engine.case.parts import PROPOSED
+from pbj_rules.engine.explanation.short_names import ShortNames
+from pbj_rules.errors import Problem, Refusal, collect_problems
+from pbj_rules.inputs.places import strip_indexes, value_at, values_at_places, with_values
+from pbj_rules.values.money import Money
+from pbj_rules.values.names import fold_name
+from pbj_rules.values.parse import format_value, parse_value
+
+__all__ = ["LINE", "Draft"]
+
+LINE: Final = "rencana"
+_RECEIVED: Final = "diterima"
+_SHOP: Final = "toko"
+_EXTRA: Final = "lain"
+_KIND: Final = "paket.jenis"
+_BUDGET: Final = "paket.pagu"
+_METHOD: Final = "paket.metode"
+_FLAGS: Final = {"ya": "ya", "tidak": "tidak"}
+_PLACE: Final = re.compile(r"(?:isian\.([a-z0-9-]+)|paket|pejabat|penyedia\[1\])(?:\.\w+(?:\[([1-9][0-9]?)\])?){1,3}")
+_LONGEST_NAME: Final = 180  # leaves room for a number
+_MOST_FIELDS: Final = 300
+
+
+@define
+class Draft:
+    """A purchase as far as its form tells. Create one with `read`; it stores nothing.
+
+    ``package``: None while the kind or the items are missing. ``preview``: of the papers that are due; None unless
+    the purchase is small and the rules ask nothing more. ``detour``: why it must go the ordinary way.
+    """
+
+    access: Access
+    form: Form
+    items: Items
+    values: dict[str, Any] = Factory(dict)
+    line: PlanLine | None = None
+    rows: list[Mapping[str, Any]] = Factory(list)  # the items, with their amounts
+    total: Money | None = None
+    is_received: bool | None = None
+    package: Package | None = None
+    preview: SetPreview | None = None
+    detour: str = ""
+
+    @classmethod
+    def read(cls, access: Access, parties: Parties, form: Form) -> Draft:
+        """Read a form, and add to it every field that the screen must show."""
+        draft = cls(access, form, read_items(form, access.office))
+        draft._ask_line()
+        draft._ask_fields(parties)
+        with collect_problems(form.problems):
+            draft._evaluate()
+        if draft.preview is None:  # what was typed stays, whatever stopped the papers
+            draft._ask_typed(None)
+            for name in filter(form.get_text, form.texts.keys() - form.fields.keys()):
+                if name.startswith("fakta."):
+                    form.fields[name] = Field(name, "", "tersimpan", _EXTRA, form.get_text(name))
+        return draft
+
+    def build_file(self, changes: Mapping[str, Any] | None = None) -> dict[str, Any]:
+        """Return the case file."""
+        office, values = self.access.office, self.values | dict(changes or {})
+        file = {"kasus": str(values.get("paket.nama") or "Belanja")[:_LONGEST_NAME], "sop": next(iter(office.engine.sops))}
+        values = {"regulasi": office.profile.regulasi, **list_presets(office, {}), **values}
+        return with_values(file, {place: value for place, value in values.items() if value not in (None, [])})
+
+    def build_ordinary_file(self) -> dict[str, Any]:
+        """Return the file of a package that has yet to choose its method, without the small purchase's papers."""
+        table = load_definition()["biasa"]["tabel"]
+        dropped = dict.fromkeys(one for one in self.values if re.match(r"fakta\.|isian\..*\.tanggal$", one))
+        moved = {} if table in self.values else {table: self.items.rows, self.items.place: None}
+        return self.build_file(dropped | {_METHOD: None} | moved)
+
+    def list_known(self) -> Iterator[tuple[str, str, str]]:
+        """Yield title, text and origin of what was taken over without a field of its own."""
+        for place, (value, origin) in self.form.known.items():
+            if place not in self.form.fields and (entry := self._find_entry(place)):
+                yield entry.title, format_value(entry.kind, value), origin
+
+    def _ask_line(self) -> None:
+        access, form = self.access, self.form
+        unit = form.get_text(UNIT) or find_only_unit(access)
+        choices = {str(number): title for number, title in list_lines(access, unit).items()}
+        if chosen := form.get_text(LINE):
+            with collect_problems(form.problems):
+                self.line = load_line(access, chosen)
+            choices.setdefault(chosen, self.line.package.title if self.line else "tidak dapat dipakai")
+        if choices:
+            form.fields[LINE] = Field(LINE, "Dari rencana", "pilihan", "belanja", chosen, choices, fallback="tanpa rencana")
+        form.known["tanggal"] = form.today.isoformat(), "hari ini"
+        if only := find_only_unit(access):
+            form.known[UNIT] = only, "satu-satunya"
+        for name in load_definition()[LINE]["diwarisi"] if self.line else ():
+            if self.line and (value := value_at(self.line.package.stored.file, f"paket.{name}")) is not None:
+                form.known[f"paket.{name}"] = value, "dari rencana"
+
+    def _ask_fields(self, parties: Parties) -> None:
+        definition, form, office = load_definition(), self.form, self.access.office
+        suggestions, namesakes = self._recall_shop(parties)
+        self.values = {place: value for place, (value, _) in form.known.items()}
+        received = definition[_RECEIVED]
+        question = Field(_RECEIVED, received["pertanyaan"], "ya-tidak", "tanggal", "", _FLAGS, hint=received["petunjuk"])
+        self.is_received = form.ask(question, required=True)
+        for section, listed in definition["bagian"].items():
+            for one in listed:
+                place, source = one["tempat"], self.values.get(one.get("usul"))
+                if source and self.is_received is not False:
+                    form.known[place] = source, "diusulkan"
+                if entry := self._find_entry(place):  # an office's own templates may lack it
+                    field = self._build_field(place, entry, one["judul"], section, one.get("petunjuk", ""))
+                    self.values[place] = form.ask(field, required=bool(one.get("wajib")))
+        if len(namesakes) > 1:
+            title = "Ada beberapa toko bernama ini. Yang mana?"
+            form.fields[_SHOP] = Field(_SHOP, title, "pilihan", _SHOP, form.get_text(_SHOP), namesakes, fallback="toko lain")
+        form.update(f"{definition['penyedia']}.nama", suggestions=suggestions)
+        form.update(UNIT, suggestions=tuple(office.profile.perangkat_daerah))
+        unit = self.values[UNIT] = office.defaults.find_unit({"perangkat_daerah": self.values.get(UNIT) or ""}) or None
+        planned = self.line and value_at(self.line.package.stored.file, UNIT)
+        if unit and planned and office.defaults.unit_key(unit) != office.defaults.unit_key(planned):
+            form.problems.append(Problem(f"rencana ini milik {planned}", path=LINE, kode="pilihan-tidak-dikenal"))
+        start = parse_value("tanggal", self.values["tanggal"]) or form.today
+        usual = propose_budget(self.access, unit or "", self.values.get(_KIND) or "", start)
+        self.values |= {"tanggal": start.isoformat(), f"paket.{PROPOSED}": usual, _METHOD: definition["metode"]}
+        self.values[self.items.place] = self.items.rows
+        for name, value in usual.items():
+            if f"paket.{name}" not in form.known:
+                form.update(f"paket.{name}", fallback=str(value), origin="seperti biasanya")
+
+    def _recall_shop(self, parties: Parties) -> tuple[tuple[str, ...], dict[str, str]]:
+        """Take over the one known shop of the typed name. Return the names to suggest, and its namesakes by key."""
+        form, place = self.form, load_definition()["penyedia"]
+        name, number = form.get_text(f"{place}.nama"), re.sub(r"\D", "", form.get_text(f"{place}.npwp"))
+        found = list(parties.search(place))
+        with Refusal():  # the field itself reports an unusable name
+            found[:0] = parties.search(place, name) if name else ()
+        same = {
+            one.kunci: one.isi
+            for one in found
+            if name and fold_name(one.isi.get("nama", "")) == fold_name(name)
+            if not number or re.sub(r"\D", "", one.isi.get("npwp", number)).lstrip("0") == number.lstrip("0")
+        }
+        shop = next(iter(same.values())) if len(same) == 1 else same.get(form.get_text(_SHOP), {})
+        form.known |= {at: (value, "diingat") for at, value in values_at_places(shop, place) if self._find_entry(at)}
+        namesakes = {key: one.get("npwp") or one.get("alamat") or one["nama"] for key, one in same.items()}
+        return tuple(dict.fromkeys(one.isi["nama"] for one in found if "nama" in one.isi)), namesakes
+
+    def _evaluate(self) -> None:
+        """Each step needs the one before: the total chooses the procedure, and the answers choose the papers."""
+        definition, values, engine = load_definition(), self.values, self.access.office.engine
+        # The smallest purchase of the first kind, so that the rules' questions show from the start.
+        smallest = {_KIND: engine.regulation.fakta[_KIND].nilai[0], _BUDGET: 0}
+        self._add_items(self._open(smallest))
+        is_stated = values.get(_BUDGET) is not None
+        self._propose_budget(is_stated, self.total)
+        is_ready = bool(values.get(_KIND) and self.total)
+        if not (is_ready and self._is_small(self._open())):
+            self._ask_questions(smallest)
+            return
+        package = self.package = self._ask_questions({})
+        if package.questions:
+            return
+        if package.evaluated.status != "selesai":
+            last = package.evaluated.keputusan[-1]
+            branches = (one for each in package.regulation.row(last.baris).keputusan for one in each.cabang)
+            self.detour = next(one.citation.penjelasan for one in branches if one.aturan == last.aturan) or last.kutipan
+            return
+        held = definition[_RECEIVED]["naskah"] if self.is_received is False else ()
+        due = tuple(name for name, one in package.produced.items() if one.id not in held)
+        for name in due:
+            values[f"isian.{name}.tanggal"] = values.get(f"isian.{name}.tanggal") or values["tanggal"]
+        for paper, copy in definition["salin"].items():
+            if paper in package.produced:
+                rows = [{name: row[name] for name in copy["kolom"] if name in row} for row in self.items.rows]
+                values[f"isian.{paper}.{copy['tabel']}"] = rows
+        self._ask_typed(package)
+        package = self._open()
+        graph, totals = build_graph(package.prepared), self.access.office.templates.definitions.known.totals
+        carried = {at: read_amount(graph, one) for at, one in totals.items() if one.partition(".")[0] in due}
+        if carried := {at: amount for at, amount in carried.items() if amount}:
+            values |= written_value(carried)
+            self._propose_budget(is_stated, max(self.total or 0, *filter(None, carried.values())))
+            package = self._open()
+        if self._is_small(package):
+            self.preview = SetPreview(package, due, self.form.today)
+            self._ask_blanks(self.preview, totals)
+
+    def _add_items(self, package: Package) -> None:
+        if self.items.rows:
+            about = load_definition()["butir"]
+            node = build_graph(package.prepared).get_paper(about["naskah"])
+            amounts = (to_amount(row.get(about["hasil"])) for row in node.read(about["tabel"]))
+            self.rows = [row | {"": amount} for row, amount in zip(self.items.rows, amounts, strict=True)]
+            self.total = to_amount(node.read(about["jumlah"]))
+
+    def _propose_budget(self, is_stated: bool, amount: Money | None) -> None:
+        self.form.update(_BUDGET, fallback=format_value("rupiah", written_value(amount)), origin="sebesar belanjanya")
+        if not is_stated:
+            self.values[_BUDGET] = written_value(amount)
+
+    def _is_small(self, package: Package) -> bool:
+        self.package = package
+        if package.office.engine.ruling(package.typed).sop != load_definition()["sop"]:
+            self.detour = "Menurut jenis dan nilainya, pengadaan ini memerlukan prosedur yang lebih lengkap."
+        return not self.detour
+
+    def _ask_questions(self, changes: Mapping[str, Any]) -> Package:
+        while (package := self._open(changes)).questions:
+            asked = package.questions[0]
+            place = asked.fakta if asked.fakta.startswith("paket.") else f"fakta.{asked.fakta}"
+            if place in self.form.fields:
+                break
+            choices = _FLAGS if asked.tipe == "ya-tidak" else {one: package.names.value(one) for one in asked.pilihan}
+            field = Field(place, asked.pertanyaan, asked.tipe, "pertanyaan", choices=choices)
+            self.values[place] = self.form.ask(field, required=True)
+        return package
+
+    def _ask_typed(self, package: Package | None) -> None:
+        """Keep the fields that an earlier screen added, unless their paper or item is gone."""
+        fields, copies = self.access.office.templates.fields, load_definition()["salin"]
+        for place in list(filter(self.form.get_text, self.form.texts))[:_MOST_FIELDS]:
+            if place in self.form.fields or place == _METHOD or not (found := _PLACE.fullmatch(place)):
+                continue
+            paper, row = found[1], int(found[2] or 0)
+            is_gone = package is not None and paper not in (None, *package.produced, *fields.shared)
+            is_gone |= paper in copies and row > max(len(self.items.rows), 1)
+            if not is_gone and (entry := self._find_entry(place)) and not entry.columns:
+                value = self._ask_extra(place, entry)
+                self.values |= {place: value} if package else {}
+
+    def _ask_blanks(self, preview: SetPreview, totals: Mapping[str, str]) -> None:
+        form, fields = self.form, self.access.office.templates.fields
+        for blank in (one.item for one in preview.blanks if one.item not in totals):
+            if blank.startswith(self.items.place):  # the items report their own
+                continue
+            entry = self._find_entry(blank)
+            if entry is None:
+                message = f"“{called(preview.package, blank)}” tidak dapat diisi di sini; simpan sebagai konsep"
+                form.problems.append(Problem(message, kode="kunci-wajib-tidak-ada"))
+                continue
+            record = f"{blank}[1]" if entry.kind == "daftar" else blank
+            parts = {f"{record}.{one.name}": one for one in list_entries(fields, blank) if one.required}
+            for place, one in (parts or {blank: entry}).items():
+                if place not in form.fields:
+                    self._ask_extra(place, one)
+                form.update(place, is_missing=True)
+        for proposal in (one.item for one in preview.proposals):
+            if (field := form.fields.get(proposal.places[0])) and not field.fallback and len(proposal.texts) == 1:
+                form.update(field.name, fallback=proposal.texts[0], origin="diusulkan")
+
+    def _ask_extra(self, place: str, entry: Entry) -> Any:
+        definition, fields = load_definition(), self.access.office.templates.fields
+        part, name, *_ = strip_indexes(place).split(".")
+        owner = fields.roles.get(name, "") if part == "pejabat" else ""
+        if part == "isian" and name not in fields.shared:
+            owner = self._names.paper(name, name.replace("-", " "))
+        title = definition["judul"].get(place) or definition["judul"].get(strip_indexes(place))
+        hint, found = "", _PLACE.fullmatch(place)
+        if found and (copy := definition["salin"].get(name)) and f".{copy['tabel']}[" in place:
+            hint = value_at({"rows": self.items.rows}, f"rows[{found[2]}].{copy['kolom'][0]}") or ""
+        title = title or ": ".join(filter(None, (owner, entry.title)))
+        return self.form.ask(self._build_field(place, entry, title, _EXTRA, hint))
+
+    def _build_field(self, place: str, entry: Entry, title: str, section: str, hint: str) -> Field:
+        fact = self.access.office.engine.regulation.fakta.get(place)
+        if fact is not None and fact.nilai:
+            choices = {one: self._names.value(one) for one in fact.nilai}
+            return Field(place, title, "pilihan", section, choices=choices, hint=hint)
+        choices = _FLAGS if entry.kind == "ya-tidak" else {one: one for one in entry.choices}
+        return Field(place, title, entry.kind, section, choices=choices, hint=hint)
+
+    @property
+    def _names(self) -> ShortNames:
+        office = self.access.office
+        return self.package.names if self.package else ShortNames(office.engine.regulation, office.templates.fields.words)
+
+    def _find_entry(self, place: str) -> Entry | None:
+        return find_entry(self.access.office.templates.fields, place)
+
+    def _open(self, changes: Mapping[str, Any] | None = None) -> Package:
+        return open_unstored(self.access.office, self.build_file(changes))

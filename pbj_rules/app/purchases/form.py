@@ -1,0 +1,120 @@
+"""The screen's form: what was typed, what stands in for an empty field, and the purchase's items."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from datetime import date
+from typing import Any, Final
+
+from attrs import Factory, define, evolve, frozen
+
+from pbj_rules.app.editor.pasting import parse_clipboard
+from pbj_rules.app.purchases.definition import load_definition
+from pbj_rules.documents.fields.declared import MAX_ROWS, Entry
+from pbj_rules.documents.fields.places import list_entries
+from pbj_rules.engine.case.model import written_value
+from pbj_rules.errors import InputError, Problem, collect_problems
+from pbj_rules.inputs.places import with_values
+from pbj_rules.office.importing.headings import Headings
+from pbj_rules.office.importing.targets import build_target
+from pbj_rules.office.model import Office
+from pbj_rules.values.parse import format_value, parse_value
+
+__all__ = ["PASTED", "Field", "Form", "Items", "read_items"]
+
+PASTED: Final = "tempelan"
+_CELL: Final = re.compile(r"butir\.([1-9][0-9]{0,2})\.\w+")
+_EMPTY_ROWS: Final = 2
+
+
+@frozen
+class Field:
+    """A control. ``choices``: words by value. ``fallback``: what counts while it is empty, ``origin`` says whence."""
+
+    name: str
+    title: str
+    kind: str
+    section: str
+    text: str = ""
+    choices: Mapping[str, str] = Factory(dict)
+    suggestions: tuple[str, ...] = ()
+    hint: str = ""
+    fallback: str = ""
+    origin: str = ""
+    is_missing: bool = False
+
+
+@define
+class Form:
+    """Collects the fields as they are asked, with the values that they give."""
+
+    texts: Mapping[str, str]
+    today: date
+    fields: dict[str, Field] = Factory(dict)
+    known: dict[str, tuple[Any, str]] = Factory(dict)  # by place: the value for an empty field, and its origin
+    problems: list[Problem] = Factory(list)
+
+    def get_text(self, name: str) -> str:
+        """Return what was typed in a field."""
+        return self.texts.get(name, "").strip()
+
+    def ask(self, field: Field, *, required: bool = False) -> Any:
+        """Add a field and return its value. What cannot be read is a problem, and has no value."""
+        text, value = self.get_text(field.name), None
+        known, origin = self.known.get(field.name, (None, ""))
+        with collect_problems(self.problems):
+            typed = parse_value(field.kind, text, tuple(field.choices), self.today, field.name)
+            value = known if typed is None else written_value(typed)
+        fallback = format_value(field.kind, known)
+        fallback, is_missing = field.choices.get(fallback, fallback), required and value is None
+        self.fields[field.name] = evolve(field, text=text, fallback=fallback, origin=origin, is_missing=is_missing)
+        return value
+
+    def update(self, name: str, **changes: Any) -> None:
+        """Change a field, if it was asked."""
+        if name in self.fields:
+            self.fields[name] = evolve(self.fields[name], **changes)
+
+
+@frozen
+class Items:
+    """``rows``: the pasted ones, then the typed ones. ``inputs``: the numbers of the rows to type in."""
+
+    place: str
+    columns: tuple[Entry, ...]
+    rows: list[dict[str, Any]]
+    inputs: tuple[int, ...]
+    account: str
+
+
+def read_items(form: Form, office: Office) -> Items:
+    """Read the pasted table and the typed rows."""
+    about, fields = load_definition()["butir"], office.templates.fields
+    place = f"isian.{about['naskah']}.{about['tabel']}"
+    entries = list_entries(fields, place)
+    columns, rows, account = tuple(one for one in entries if one.name in about["kolom"]), [], ""
+    if form.get_text(PASTED):
+        headings = Headings(office.folder, build_target(place, "", entries, fields.words))
+        try:
+            pasted = parse_clipboard(form.texts[PASTED], headings, columns[0].name, shown=[one.name for one in entries])
+            rows, account = [written_value(with_values({}, _drop_empty(row))) for row in pasted.rows], pasted.message
+        except InputError as error:
+            form.problems += (evolve(one, path=PASTED) for one in error.problems)
+        for at, row in enumerate(rows, 1):
+            if lacking := [one.title for one in columns if one.name not in row]:
+                message = f"butir ke-{at} dalam tempelan tidak memuat {' dan '.join(lacking)} yang terbaca"
+                form.problems.append(Problem(message, path=PASTED, kode="kunci-wajib-tidak-ada"))
+    used = sorted({int(cell[1]) for name in form.texts if (cell := _CELL.fullmatch(name)) and form.get_text(name)})
+    inputs = range(1, min(max(used, default=0) + _EMPTY_ROWS, MAX_ROWS) + 1)
+    for at in inputs:
+        cells = {
+            one.name: form.ask(Field(f"butir.{at}.{one.name}", one.title, one.kind, "butir"), required=at in used)
+            for one in columns
+        }
+        rows += [_drop_empty(cells)] if at in used else []
+    return Items(place, columns, rows, tuple(inputs), account)
+
+
+def _drop_empty(row: Mapping[str, Any]) -> dict[str, Any]:
+    return {name: value for name, value in row.items() if value is not None}

@@ -1,0 +1,169 @@
+"""A planned package that purchases draw on: what remains of its budget, and what speaks against another purchase."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Final
+
+from attrs import frozen
+
+from pbj_rules.app.packages.listing import list_unit_names
+from pbj_rules.app.packages.package import Package
+from pbj_rules.app.permissions.access import Access
+from pbj_rules.app.permissions.loading import UnknownPackageError, load_case, load_visible
+from pbj_rules.app.purchases.definition import build_graph, load_definition, read_amount, to_amount
+from pbj_rules.app.workflow.overview import name_method
+from pbj_rules.documents.papers.printed_values import index_place
+from pbj_rules.engine.analysis.methods import find_referral, judge_method
+from pbj_rules.engine.result import Keputusan
+from pbj_rules.errors import InputError, Refusal
+from pbj_rules.inputs.places import value_at
+from pbj_rules.office.store.package_list.filters import ARCHIVED, CANCELLED, Filter
+from pbj_rules.office.store.package_list.purchases import PurchaseBook
+from pbj_rules.values.formatting import rupiah
+from pbj_rules.values.money import Money, parse_exact_amount
+from pbj_rules.values.convention import FILE
+
+__all__ = [
+    "Draw",
+    "Finding",
+    "PlanLine",
+    "describe_decision",
+    "find_line",
+    "is_plan",
+    "list_lines",
+    "load_line",
+]
+
+_MOST_LINES: Final = 200
+
+
+@frozen
+class Finding:
+    """Something to read before issuing. With a ``key``, it stops the issue until a reason is given under that key."""
+
+    text: str
+    key: str = ""
+
+
+@frozen
+class Draw:
+    """A purchase on a plan line. ``title`` is empty where the caller may not see it."""
+
+    id: int
+    title: str
+    amount: Money
+    is_issued: bool
+    is_cancelled: bool
+
+
+@frozen
+class PlanLine:
+    """A planned package with its purchases. Drafts count too, so that two clerks do not spend the same rest."""
+
+    package: Package
+    draws: tuple[Draw, ...]
+
+    @property
+    def budget(self) -> Money:
+        """Its pagu."""
+        return _read_budget(self.package)
+
+    @property
+    def remaining(self) -> Money:
+        """The pagu less the purchases in force; below zero where it is overdrawn."""
+        return self.budget - sum(one.amount for one in self.draws if not one.is_cancelled)
+
+    def check(self, purchase: Package, amount: Money) -> Iterator[Finding]:
+        """Yield what speaks against a purchase. The law's limits are judged on the whole line too."""
+        definition, line = load_definition(), self.package
+        method, engine = definition["metode"], line.office.engine
+        planned = value_at(line.stored.file, "paket.metode") or method
+        words = {"nilai": rupiah(amount), "sisa": rupiah(max(self.remaining, 0)), "pagu": rupiah(self.budget)}
+        words |= {"metode": name_method(planned), "kini": name_method(method)}
+        texts = definition["rencana"]["temuan"]
+        found = {"melebihi": amount > self.remaining, "metode": planned != method, "pemecahan": False}
+        own, others = {one.id: one.nilai for one in purchase.evaluated.keputusan}, list[str]()
+        with Refusal():  # a line without a kind cannot be judged
+            if referral := find_referral(engine):
+                whole = judge_method(engine, line.typed, referral, method)
+                found["pemecahan"] = whole.dilarang
+                shown = (one for one in whole.keputusan if one.id in definition["keputusan"] and whole.boleh)
+                others = [" ".join(describe_decision(line, one)) for one in shown if own.get(one.id) != one.nilai]
+        yield from (Finding(texts[name].format(**words), f"rencana.{name}") for name, fails in found.items() if fails)
+        if others:
+            yield Finding(texts["sekaligus"].format(**words, keputusan="; ".join(others)))
+
+
+def describe_decision(package: Package, decision: Keputusan) -> tuple[str, str]:
+    """Return the title and the outcome of a decision."""
+    rules = package.regulation
+    title = next(one.judul for one in rules.row(decision.baris).keputusan if one.id == decision.id)
+    return title, package.names.value(decision.nilai)
+
+
+def is_plan(package: Package) -> bool:
+    """Return whether a package is open, has a budget, and has not begun a procurement of its own."""
+    stored = package.stored
+    return bool(_read_budget(package)) and not (stored.closed or stored.file.get("fakta") or package.left)
+
+
+def list_lines(access: Access, unit: str) -> dict[int, str]:
+    """Return the titles, by id, of up to 200 plan lines of a unit; without a unit, of all that the caller sees."""
+    units = list_unit_names(access.office, [unit]) if unit else None
+    wanted = Filter(perihal="paket", diketik=False, units=units, hidden_statuses=(ARCHIVED, CANCELLED))
+    among = access.kept.listing.select_ids(access.narrow(wanted))
+    lines = PurchaseBook(access.kept.connection).list_lines(among, load_definition()["metode"], _MOST_LINES)
+    return dict(sorted(lines.items(), key=lambda one: one[1].casefold()))
+
+
+def load_line(access: Access, number: int | str) -> PlanLine:
+    """Return a plan line for a new purchase. Raises InputError for a package that is none."""
+    try:
+        package = Package(load_visible(access, number), access.office)
+    except UnknownPackageError:
+        package = None
+    if package is None or not is_plan(package) or PurchaseBook(access.kept.connection).get_line(package.id):
+        message = "paket ini tidak dapat menjadi rencana: ia sudah berjalan sendiri, sudah ditutup, atau tanpa pagu"
+        raise InputError.of(message, path="rencana", kode="pilihan-tidak-dikenal")
+    return _load_draws(access, package)
+
+
+def find_line(access: Access, package: Package) -> PlanLine | None:
+    """Return the plan line that a package is, or draws on, if the caller sees it."""
+    book = PurchaseBook(access.kept.connection)
+    if (number := book.get_line(package.id)) is not None:
+        stored = load_case(access.kept, number)
+        return _load_draws(access, Package(stored, access.office)) if access.sees(stored.file) else None
+    line = _load_draws(access, package)
+    planned = value_at(package.stored.file, "paket.metode")
+    return line if line.draws or (planned == load_definition()["metode"] and is_plan(package)) else None
+
+
+def _load_draws(access: Access, line: Package) -> PlanLine:
+    draws = []
+    for number in PurchaseBook(access.kept.connection).list_drawn(line.id):
+        stored = load_case(access.kept, number)
+        package = Package(stored, access.office, left=access.kept.numbers.issued_in(number))
+        title = (value_at(stored.file, "paket.nama") or stored.file["kasus"]) if access.sees(stored.file) else ""
+        draws.append(Draw(number, title, _read_spent(package), bool(package.left), stored.closed == CANCELLED))
+    return PlanLine(line, tuple(draws))
+
+
+def _read_spent(package: Package) -> Money:
+    sources = load_definition()["rencana"]["terpakai"]
+    latest = {one.letter.paper: one.values for one in package.left}  # a correction replaces its original
+    for source in sources:
+        printed = latest.get(source.partition(".")[0])
+        if printed and (amount := to_amount(printed.get(index_place(f"isian.{source}")))) is not None:
+            return amount
+    with Refusal():
+        graph = build_graph(package.bound)
+        for source in sources:
+            if (amount := read_amount(graph, source)) is not None:
+                return amount
+    return _read_budget(package)
+
+
+def _read_budget(package: Package) -> Money:
+    return to_amount(parse_exact_amount(value_at(package.stored.file, "paket.pagu") or 0, FILE)) or 0

@@ -1,0 +1,137 @@
+"""Shows a small purchase, and stores it with its papers in one transaction."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from hashlib import sha256
+from itertools import count
+from typing import Any, Final, Literal
+
+from attrs import frozen
+
+from pbj_rules.app.editor.parties import Parties
+from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.summaries import refresh_summaries
+from pbj_rules.app.permissions.access import Access, require_reason
+from pbj_rules.app.permissions.loading import load_visible
+from pbj_rules.app.permissions.session import Session
+from pbj_rules.app.purchases.drafting import LINE, Draft
+from pbj_rules.app.purchases.form import Form
+from pbj_rules.app.purchases.plan_lines import PlanLine, find_line
+from pbj_rules.app.purchases.screen import Screen, find_owner, review_draft
+from pbj_rules.app.workflow.beginning import store_package
+from pbj_rules.app.workflow.changes import issue_opened
+from pbj_rules.errors import InputError, Refusal
+from pbj_rules.office.store.package_list.purchases import PurchaseBook
+
+__all__ = ["KEY", "USED_KEY", "Act", "Purchases"]
+
+# Issue the caller's own papers, or all in their owners' names; keep a draft; go the ordinary way.
+Act = Literal["terbit", "wakili", "konsep", "biasa"]
+KEY: Final = "kunci"
+USED_KEY: Final = "kunci-ulang-sudah-dipakai"
+_SHOWN: Final = "dilihat"
+_NOT_CONTENT: Final = (KEY, _SHOWN, "aksi", "atas_nama", "alasan_wakil", "alasan_terbit")
+
+
+@frozen
+class Purchases:
+    """Small purchases. ``texts`` are the form's fields by name, as people type them."""
+
+    session: Session
+
+    def review(self, who: str, texts: Mapping[str, str]) -> Screen:
+        """Return what the screen shows for a form, and store nothing."""
+        with self.session.open_access(who, "mengisi") as access:
+            return self._review(access, texts)
+
+    def submit(self, who: str, texts: Mapping[str, str], act: Act) -> int:
+        """Store a purchase and return its id. After an error there is no package, and no number is used.
+
+        ``texts`` also hold the form's random ``kunci``, with which a repeated call returns the same purchase, and
+        ``dilihat``, the `Screen.digest` that was shown. Raises InputError and NotAllowedError.
+        """
+        key, line = texts.get(KEY, ""), texts.get(LINE, "").strip()
+        if not re.fullmatch(r"[\w-]{16,64}", key, re.ASCII):
+            raise InputError.of("formulir ini sudah usang; periksa lagi, lalu ulangi", kode=USED_KEY)
+        content = sorted(one for one in texts.items() if one[0] not in _NOT_CONTENT and one[1].strip())
+        digest = sha256(ascii((who, act, content)).encode()).hexdigest()
+        locked = [line] if re.fullmatch("[1-9][0-9]{0,8}", line) else []  # so that two clerks take turns
+        with self.session.open_access(who, "mengisi", write=True, packages=locked) as access:
+            book = PurchaseBook(access.kept.connection)
+            access.kept.cases.lock_named([key])
+            if earlier := book.find(key):
+                if earlier[1] == digest:
+                    return earlier[0]
+                message = "formulir ini sudah pernah disimpan; bila ini belanja yang lain, ulangi"
+                raise InputError.of(message, kode=USED_KEY)
+            screen = self._review(access, texts)
+            package, draft = self._store(screen, act), screen.draft
+            book.add(package.id, draft.line.package.id if draft.line else None, key, digest)
+            if draft.line:
+                access.kept.listing.change(package.id, package.stored.file)  # its budget is the line's
+                access.kept.listing.change(draft.line.package.id, draft.line.package.stored.file)
+            if papers := {"terbit": screen.own, "wakili": screen.papers}.get(act):
+                issue_opened(access, package, papers, self.session.now())
+        refresh_summaries(access.office, [package.id, *map(int, locked)])
+        return package.id
+
+    def find_line(self, number: int | str) -> PlanLine | None:
+        """Return the plan line that a package is, or draws on."""
+        with self.session.open_access() as access:
+            return find_line(access, Package(load_visible(access, number), access.office))
+
+    def list_owners(self, number: int | str, who: str) -> dict[str, str]:
+        """Return whose duty each unissued paper of a package is; an empty text for the caller's own."""
+        with self.session.open_access(who) as access:
+            package = Package(load_visible(access, number), access.office)
+            return {one.id: find_owner(access, package, one.id) for one in package.papers if one.keadaan != "terbit"}
+
+    def _review(self, access: Access, texts: Mapping[str, str]) -> Screen:
+        form = Form(texts, self.session.now().date())
+        return review_draft(Draft.read(access, Parties(self.session), form))
+
+    def _store(self, screen: Screen, act: Act) -> Package:
+        draft, access = screen.draft, screen.draft.access
+        _validate(screen, act)
+        reasons = _read_reasons(screen, act)
+        file: dict[str, Any] = draft.build_ordinary_file() if act == "biasa" else draft.build_file()
+        if of_checks := {key.removeprefix("alasan."): one for key, one in reasons.items() if key.startswith("alasan.")}:
+            file["alasan"] = of_checks
+        # The rules know no check for the plan line or a doubtful date, so the history keeps those reasons.
+        others = (one for one in screen.findings if one.key in reasons and not one.key.startswith("alasan."))
+        note = " · ".join(f"{one.text} Alasan: {reasons[one.key]}" for one in others)
+        names = (f"{file['kasus']} ({number})" if number > 1 else file["kasus"] for number in count(1))
+        access.kept.cases.lock_named([file["kasus"]])
+        file["kasus"] = next(name for name in names if access.kept.cases.find(name) is None)
+        office = access.office
+        return store_package(access, self.session.now(), office.pins.validate_current(), office.engine.read(file), file, note)
+
+
+def _validate(screen: Screen, act: Act) -> None:
+    draft, form = screen.draft, screen.draft.form
+    if form.problems:
+        raise InputError(form.problems)
+    if act in ("terbit", "wakili"):
+        if screen.missing or draft.preview is None:
+            message = draft.detour.rstrip(".") or "masih ada yang belum diisi"
+            raise InputError.of(message, kode="kunci-wajib-tidak-ada")
+        if form.get_text(_SHOWN) != screen.digest:
+            message = "ada yang berubah sejak terakhir ditampilkan; periksa lagi, lalu terbitkan"
+            raise InputError.of(message, kode="sudah-berubah")
+    elif not draft.values.get("paket.nama"):
+        raise InputError.of("nama paket belum ditulis", path="paket.nama", kode="kunci-wajib-tidak-ada")
+
+
+def _read_reasons(screen: Screen, act: Act) -> dict[str, str]:
+    """A draft already holds its share of the plan line, so it needs those reasons too."""
+    reasons, is_issuing = {}, act in ("terbit", "wakili")
+    for key in (one.key for one in screen.findings if one.key):
+        text = screen.draft.form.get_text(key)
+        if text or is_issuing or key.startswith(f"{LINE}."):
+            with Refusal() as refusal:
+                reasons[key] = require_reason(text)
+            if refusal.problems:
+                raise InputError.of(refusal.problems[0].message, path=key, kode=refusal.problems[0].kode)
+    return reasons

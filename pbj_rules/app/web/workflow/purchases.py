@@ -1,0 +1,73 @@
+"""The screen of a small purchase, and the page that follows it."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from secrets import token_urlsafe
+from typing import Annotated, Final, get_args
+
+from fastapi import APIRouter, Depends, Request, Response
+from fastapi.responses import RedirectResponse
+
+from pbj_rules.app.issuing.paper_sets import can_make_pdf
+from pbj_rules.app.packages.refusals import NotAllowedError, ReasonRequiredError
+from pbj_rules.app.purchases.definition import load_definition
+from pbj_rules.app.purchases.drafting import LINE
+from pbj_rules.app.purchases.service import KEY, USED_KEY, Act, Purchases
+from pbj_rules.app.web.access import Asking, Requested, desk_of
+from pbj_rules.app.web.rendering import describe_problem, page
+from pbj_rules.errors import InputError, Problem, reraise_outage
+from pbj_rules.values.parse import format_value
+
+__all__ = ["ROUTES"]
+
+ROUTES: Final = APIRouter(include_in_schema=False)
+
+
+async def _read_form(request: Request) -> dict[str, str]:
+    return {name: str(value).replace("\r\n", "\n") for name, value in (await request.form()).items()}
+
+
+@ROUTES.get("/belanja")
+def show_screen(request: Request, who: Asking, rencana: str = "") -> Response:
+    """Begin a purchase, possibly on a plan line."""
+    return _render(request, who.name, {LINE: rencana})
+
+
+@ROUTES.post("/belanja")
+def submit_screen(request: Request, who: Asking, texts: Annotated[dict[str, str], Depends(_read_form)]) -> Response:
+    """Show what a form comes to; with an act, store it. A refusal shows the form as it was typed."""
+    act: Act | None = next((one for one in get_args(Act) if one == texts.get("aksi")), None)
+    if act is None:
+        return _render(request, who.name, texts)
+    try:
+        number = Purchases(desk_of(request)).submit(who.name, texts, act)
+    except ReasonRequiredError:  # its page asks for the reason and repeats the form
+        raise
+    except NotAllowedError as error:
+        return _render(request, who.name, texts, error.problems, 403)
+    except InputError as error:
+        reraise_outage(error)
+        renewed = texts | {KEY: ""} if error.problems[0].kode == USED_KEY else texts
+        return _render(request, who.name, renewed, error.problems, 422)
+    return RedirectResponse(f"/paket/{number}" + ("/belanja" if act in ("terbit", "wakili") else ""), 303)
+
+
+@ROUTES.get("/paket/{number}/belanja")
+def show_outcome(request: Request, who: Asking, package: Requested) -> Response:
+    """Offer the issued papers for printing, and say whose turn is next."""
+    purchases = Purchases(desk_of(request))
+    issued = [one for one in package.papers if one.keadaan == "terbit" and not package.withholds(one.id)]
+    shown = {"pemilik": purchases.list_owners(package.id, who.name), "rencana": purchases.find_line(package.id)}
+    return page(request, "belanja_selesai.html", paket=package, terbit=issued, ada_pdf=can_make_pdf(), **shown)
+
+
+def _render(
+    request: Request, who: str, texts: Mapping[str, str], refused: Sequence[Problem] = (), status: int = 200
+) -> Response:
+    screen = Purchases(desk_of(request)).review(who, texts)
+    errors: dict[str, list[str]] = {}
+    for problem in dict.fromkeys((*screen.draft.form.problems, *refused)):
+        errors.setdefault(problem.path or "", []).append(describe_problem(problem).replace("`", ""))
+    shown = {"kunci": texts.get(KEY) or token_urlsafe(18), "definisi": load_definition(), "tulis": format_value}
+    return page(request, "belanja.html", status, layar=screen, salah=errors, ditolak=bool(refused), **shown)

@@ -1,0 +1,57 @@
+"""The purchases made on the one screen: the form that each came from, and the plan line that it draws on."""
+
+from __future__ import annotations
+
+from typing import Any, Final
+
+from attrs import frozen
+from sqlalchemy import Column, Connection, ForeignKey, Select, Table, Text, insert, select
+
+from pbj_rules.office.store.package_list.listing_tables import LISTING
+from pbj_rules.office.store.tables import CASES, TABLES
+
+__all__ = ["PurchaseBook"]
+
+_PURCHASES: Final = Table(
+    "belanja",
+    TABLES,
+    Column("kasus", ForeignKey(CASES.c.id), primary_key=True),
+    Column("rencana", ForeignKey(CASES.c.id), index=True),
+    Column("kunci", Text, nullable=False, unique=True),  # of the form, so that a double click stores once
+    Column("sidik", Text, nullable=False),
+)
+_OF: Final = _PURCHASES.c
+
+
+@frozen
+class PurchaseBook:
+    """The purchases within one transaction. Whoever adds one holds the locks of its key and its plan line."""
+
+    connection: Connection
+
+    def add(self, case: int, line: int | None, key: str, digest: str) -> None:
+        """Record a purchase."""
+        self.connection.execute(insert(_PURCHASES), {"kasus": case, "rencana": line, "kunci": key, "sidik": digest})
+
+    def find(self, key: str) -> tuple[int, str] | None:
+        """Return the purchase that a form has made, and the digest of what the form held."""
+        row = self.connection.execute(select(_OF.kasus, _OF.sidik).where(_OF.kunci == key)).first()
+        return None if row is None else (row.kasus, row.sidik)
+
+    def get_line(self, case: int) -> int | None:
+        """Return the plan line that a package draws on."""
+        line: int | None = self.connection.scalar(select(_OF.rencana).where(_OF.kasus == case))
+        return line
+
+    def list_drawn(self, line: int | None = None) -> list[int]:
+        """Return the purchases of a plan line, oldest first; by default those of all lines."""
+        wanted = _OF.rencana.is_not(None) if line is None else _OF.rencana == line
+        return list(self.connection.scalars(select(_OF.kasus).where(wanted).order_by(_OF.kasus)))
+
+    def list_lines(self, among: Select[Any], method: str, limit: int) -> dict[int, str]:
+        """Return titles by id of packages with a budget and this method or none; those in use, then the newest."""
+        of, is_used = LISTING.c, LISTING.c.kasus.in_(select(_OF.rencana).where(_OF.rencana.is_not(None)))
+        fits = (of.metode == method) | of.metode.is_(None) | is_used
+        query = select(of.kasus, of.judul, of.tahun).where(of.kasus.in_(among), of.pagu_sen > 0, fits)
+        rows = self.connection.execute(query.order_by(is_used.desc(), of.kasus.desc()).limit(limit))
+        return {row.kasus: f"{row.judul} ({row.tahun})" for row in rows}
