@@ -82,7 +82,10 @@ class Draft:
     def build_file(self, changes: Mapping[str, Any] | None = None) -> dict[str, Any]:
         """Return the case file."""
         office, values = self.access.office, self.values | dict(changes or {})
-        file = {"kasus": str(values.get("paket.nama") or "Belanja")[:_LONGEST_NAME], "sop": next(iter(office.engine.sops))}
+        file = {
+            "kasus": str(values.get("paket.nama") or "Belanja")[:_LONGEST_NAME],
+            "sop": next(iter(office.engine.sops)),
+        }
         values = {"regulasi": office.profile.regulasi, **list_presets(office, {}), **values}
         return with_values(file, {place: value for place, value in values.items() if value not in (None, [])})
 
@@ -108,7 +111,9 @@ class Draft:
                 self.line = load_line(access, chosen)
             choices.setdefault(chosen, self.line.package.title if self.line else "tidak dapat dipakai")
         if choices:
-            form.fields[LINE] = Field(LINE, "Dari rencana", "pilihan", "belanja", chosen, choices, fallback="tanpa rencana")
+            form.fields[LINE] = Field(
+                LINE, "Dari rencana", "pilihan", "belanja", chosen, choices, fallback="tanpa rencana"
+            )
         form.known["tanggal"] = form.today.isoformat(), "hari ini"
         if only := find_only_unit(access):
             form.known[UNIT] = only, "satu-satunya"
@@ -121,7 +126,9 @@ class Draft:
         suggestions, namesakes = self._recall_shop(parties)
         self.values = {place: value for place, (value, _) in form.known.items()}
         received = definition[_RECEIVED]
-        question = Field(_RECEIVED, received["pertanyaan"], "ya-tidak", "tanggal", "", _FLAGS, hint=received["petunjuk"])
+        question = Field(
+            _RECEIVED, received["pertanyaan"], "ya-tidak", "tanggal", "", _FLAGS, hint=received["petunjuk"]
+        )
         self.is_received = form.ask(question, required=True)
         for section, listed in definition["bagian"].items():
             for one in listed:
@@ -133,7 +140,9 @@ class Draft:
                     self.values[place] = form.ask(field, required=bool(one.get("wajib")))
         if len(namesakes) > 1:
             title = "Ada beberapa toko bernama ini. Yang mana?"
-            form.fields[_SHOP] = Field(_SHOP, title, "pilihan", _SHOP, form.get_text(_SHOP), namesakes, fallback="toko lain")
+            form.fields[_SHOP] = Field(
+                _SHOP, title, "pilihan", _SHOP, form.get_text(_SHOP), namesakes, fallback="toko lain"
+            )
         form.update(f"{definition['penyedia']}.nama", suggestions=suggestions)
         form.update(UNIT, suggestions=tuple(office.profile.perangkat_daerah))
         unit = self.values[UNIT] = office.defaults.find_unit({"perangkat_daerah": self.values.get(UNIT) or ""}) or None
@@ -293,7 +302,9 @@ class Draft:
     @property
     def _names(self) -> ShortNames:
         office = self.access.office
-        return self.package.names if self.package else ShortNames(office.engine.regulation, office.templates.fields.words)
+        return (
+            self.package.names if self.package else ShortNames(office.engine.regulation, office.templates.fields.words)
+        )
 
     def _find_entry(self, place: str) -> Entry | None:
         return find_entry(self.access.office.templates.fields, place)

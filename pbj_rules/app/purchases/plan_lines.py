@@ -20,9 +20,9 @@ from pbj_rules.errors import InputError, Refusal
 from pbj_rules.inputs.places import value_at
 from pbj_rules.office.store.package_list.filters import ARCHIVED, CANCELLED, Filter
 from pbj_rules.office.store.package_list.purchases import PurchaseBook
+from pbj_rules.values.convention import FILE
 from pbj_rules.values.formatting import rupiah
 from pbj_rules.values.money import Money, parse_exact_amount
-from pbj_rules.values.convention import FILE
 
 __all__ = [
     "Draw",
@@ -73,6 +73,10 @@ class PlanLine:
     def remaining(self) -> Money:
         """The pagu less the purchases in force; below zero where it is overdrawn."""
         return self.budget - sum(one.amount for one in self.draws if not one.is_cancelled)
+
+    def is_spent_by_purchases(self, package: Package) -> bool:
+        """Return whether a package is this line, and so has no procurement of its own to ask about."""
+        return package.id == self.package.id and is_plan(package) and any(not one.is_cancelled for one in self.draws)
 
     def check(self, purchase: Package, amount: Money) -> Iterator[Finding]:
         """Yield what speaks against a purchase. The law's limits are judged on the whole line too."""
@@ -136,8 +140,16 @@ def find_line(access: Access, package: Package) -> PlanLine | None:
         stored = load_case(access.kept, number)
         return _load_draws(access, Package(stored, access.office)) if access.sees(stored.file) else None
     line = _load_draws(access, package)
-    planned = value_at(package.stored.file, "paket.metode")
-    return line if line.draws or (planned == load_definition()["metode"] and is_plan(package)) else None
+    return line if line.draws or _suits_purchases(package) else None
+
+
+def _suits_purchases(package: Package) -> bool:
+    """Return whether a small part of an untouched plan would be a small purchase."""
+    with Refusal():
+        if is_plan(package) and value_at(package.stored.file, "paket.metode"):
+            smallest = package.typed.with_field("paket.pagu", 0)
+            return bool(package.office.engine.ruling(smallest).sop == load_definition()["sop"])
+    return False
 
 
 def _load_draws(access: Access, line: Package) -> PlanLine:

@@ -9,6 +9,7 @@ from hashlib import sha256
 from attrs import evolve, frozen
 
 from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.places import called
 from pbj_rules.app.packages.refusals import NotAllowedError, ReasonRequiredError
 from pbj_rules.app.permissions.access import Access, Reasons
 from pbj_rules.app.purchases.definition import build_graph, load_definition, read_amount
@@ -74,7 +75,8 @@ class Screen:
             names = ", ".join(map(package.called, warning.papers))
             yield Finding(f"{names} {warning.item.text}.", f"pasti.{warning.item.day}")
         yield from (Finding(one.item) for one in preview.number_warnings)
-        yield from (Finding(f"Belum dapat diperiksa: {one.item.pesan}") for one in preview.skipped)
+        if lacking := dict.fromkeys(called(package, place) for one in preview.skipped for place in one.item.kurang):
+            yield Finding(f"Sebagian pemeriksaan tidak dapat dijalankan tanpa: {'; '.join(lacking)}.")
         yield from map(Finding, package.doubts)
 
     @property

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import Any, Final
 
 from attrs import frozen
@@ -21,6 +22,9 @@ _PURCHASES: Final = Table(
     Column("sidik", Text, nullable=False),
 )
 _OF: Final = _PURCHASES.c
+_IN_USE: Final = {"status": "dibelanjakan", "berjalan": False} | dict.fromkeys(
+    ("pertanyaan", "peran", "giliran", "tenggat")
+)
 
 
 @frozen
@@ -47,6 +51,15 @@ class PurchaseBook:
         """Return the purchases of a plan line, oldest first; by default those of all lines."""
         wanted = _OF.rencana.is_not(None) if line is None else _OF.rencana == line
         return list(self.connection.scalars(select(_OF.kasus).where(wanted).order_by(_OF.kasus)))
+
+    def amend_purchase(self, case: int) -> dict[str, Any]:
+        """Return what differs in the list's row of a purchase on a plan line: the line's row has its budget."""
+        return {} if self.get_line(case) is None else {"pagu_sen": 0}
+
+    def amend_line(self, row: Mapping[str, Any], columns: Mapping[str, Any]) -> dict[str, Any]:
+        """Return what differs in the row of a plan line in use: it is nobody's turn, unless it has papers itself."""
+        is_idle = columns.get("berjalan") and not (row["diketik"] or columns.get("masalah"))
+        return _IN_USE if is_idle and self.list_drawn(row["kasus"]) else {}
 
     def list_lines(self, among: Select[Any], method: str, limit: int) -> dict[int, str]:
         """Return titles by id of packages with a budget and this method or none; those in use, then the newest."""

@@ -1,0 +1,272 @@
+"""The one screen of a small purchase, without script."""
+
+import io
+import re
+import zipfile
+from concurrent.futures import ThreadPoolExecutor
+from datetime import UTC, datetime
+from pathlib import Path
+
+import pytest
+from attrs import evolve
+from lxml import html
+from starlette.testclient import TestClient
+
+from pbj_rules import InputError
+from pbj_rules.app.purchases import service
+from pbj_rules.app.purchases.service import Purchases
+from tests.app.packages_in_work import WHO, read_words
+from tests.app.web.conftest import ADDRESS, KEY, create_app
+from tests.staff import PASSWORD, UNIT, staff_office
+
+NOW = datetime(2026, 12, 22, 9, 30, tzinfo=UTC)
+STATIONERY = Path(__file__).with_name("atk.tsv").read_text("utf-8")
+PAPERS = ["nota-pesanan", "bast-pembelian", "kuitansi"]
+SHOP = {"penyedia[1].nama": "Toko Contoh", "penyedia[1].pkp": "ya", "penyedia[1].npwp": "00.222.333.4-735.000"}
+USUAL = {
+    "paket.nama": "Alat tulis",
+    "paket.perangkat_daerah": UNIT,
+    "paket.jenis": "barang",
+    "fakta.katalog_elektronik": "tidak-tersedia",
+    "diterima": "ya",
+}
+FIRST = SHOP | USUAL | {"paket.kode_rekening": "5.1.02.01.01.0024", "tempelan": STATIONERY}
+
+
+def row(name, volume, price, at=1):
+    return {f"butir.{at}.uraian": name, f"butir.{at}.volume": volume, f"butir.{at}.harga_satuan": price}
+
+
+class Screen:
+    """Sends the form as a browser would, and only through the controls that the page has."""
+
+    def __init__(self, client, path="/belanja"):
+        self.client, self.answer = client, client.get(path)
+
+    @property
+    def tree(self):
+        return html.fromstring(self.answer.text)
+
+    @property
+    def fields(self):
+        return {name: value or "" for name, value in self.tree.xpath("//main//form")[0].form_values()}
+
+    @property
+    def text(self):
+        return " ".join(self.tree.xpath("//main")[0].text_content().split())
+
+    def send(self, act="periksa", values=None):
+        values = values or {}
+        assert values.keys() <= set(self.tree.xpath("//main//@name")), self.text
+        self.answer = self.client.post("/belanja", data=self.fields | values | {"aksi": act})
+        if self.answer.url.path.endswith("belanja"):
+            assert not re.search(r"`|\w_\w|\[\d|isian\.|paket\.\w|nota-pesanan|tidak-tersedia", self.text), self.text
+        return self
+
+    def fill(self, values):
+        return self.send(values=values)
+
+    def issue(self, values=None):
+        self.send("terbit", values)
+        assert "naskah terbit" in self.text, self.text
+        return int(self.answer.url.path.split("/")[2])
+
+
+@pytest.fixture
+def desk(desk):
+    return evolve(desk, now=lambda: NOW)
+
+
+@pytest.fixture
+def client(browser):
+    browser.get(f"/?kunci={KEY}")
+    return browser
+
+
+def list_issued(desk, number):
+    return [one.id for one in desk.package(number).papers if one.keadaan == "terbit"]
+
+
+def plan(desk, budget, method="pengadaan-langsung"):
+    about = {"nama": "Rencana ATK", "jenis": "barang", "metode": method, "pagu": budget, "kode_rup": "71000001"}
+    about |= {"perangkat_daerah": UNIT, "tahun_anggaran": 2026}
+    return desk.begin({"kasus": "rencana", "sop": "proses-utama", "tanggal": "2026-12-01", "paket": about}, WHO).id
+
+
+def draw(client, line, price):
+    return Screen(client, f"/belanja?rencana={line}").fill(FIRST | {"tempelan": ""} | row("Kertas", "1 dus", price))
+
+
+def test_stationery_then_printing_from_the_remembered_shop(client, desk):
+    screen = Screen(client).fill(FIRST)
+    for shown in ("Pengadaan langsung", "Rp8.031.500,00", "Rp795.914,00", "Rp108.534,00", "PPh Pasal 22", "12 butir"):
+        assert shown in screen.text
+    assert desk.packages() == ()
+    number = screen.issue()
+    assert list_issued(desk, number) == PAPERS
+    assert "Rp795.914,00" in read_words(desk, number, "kuitansi")
+    (link,) = screen.tree.xpath("//a[contains(@href, '.zip')]/@href")
+    assert len(zipfile.ZipFile(io.BytesIO(client.get(link).content)).namelist()) == 3
+
+    screen = Screen(client).fill(
+        USUAL | {"penyedia[1].nama": "toko contoh"} | row("Cetak kalender", "100 buah", "30.000")
+    )
+    for shown in ("Ya (diingat)", "Diingat: 00.222.333.4-735.000", "Seperti biasanya: 5.1.02.01.01.0024"):
+        assert shown in screen.text
+    assert "00.222.333.4-735.000" not in Screen(client).fill(USUAL | {"penyedia[1].nama": "Toko Lain"}).text
+    assert "00.222.333.4-735.000" in read_words(desk, screen.issue(), "kuitansi")
+
+
+def test_snacks_ask_for_the_deciding_facts(client, desk):
+    values = USUAL | {"paket.nama": "Snack rapat", "penyedia[1].nama": "Dapur Contoh", "paket.kode_rekening": "5.1"}
+    screen = Screen(client).fill(values | {"diterima": ""} | row("Snack", "150 kotak", "17.500")).send("terbit")
+    missing = screen.tree.get_element_by_id("ringkas").text_content()
+    assert screen.answer.status_code == 422
+    assert "Apa yang dibeli" in missing
+    assert "sudah diterima" in missing
+    screen.fill({"isian.belanja.jenis": "barang biasa", "diterima": "ya"})
+    assert "(PKP)" in screen.tree.get_element_by_id("ringkas").text_content()
+    screen.fill({"penyedia[1].pkp": "tidak", "penyedia[1].status_pph": "tanpa NPWP"})
+    assert "Rp78.750,00" in read_words(desk, screen.issue(), "kuitansi")
+
+
+def test_a_vehicle_service_asks_what_its_tax_needs(client, desk):
+    values = FIRST | {
+        "tempelan": "",
+        "paket.nama": "Servis mobil",
+        "paket.jenis": "jasa-lainnya",
+        "penyedia[1].pkp": "tidak",
+    }
+    screen = Screen(client).fill(values | row("Servis", "1 kali", "4.000.000") | row("Cuci", "7 kali", "50.000", 2))
+    screen.fill({"penyedia[1].perorangan": "ya"}).fill({"isian.kuitansi.pph_persen": "2,5"})
+    assert "Rp108.750,00" in screen.text
+    assert "Rp108.750,00" in read_words(desk, screen.issue(), "kuitansi")
+
+
+def test_laptops_get_an_estimate_too(client, desk):
+    screen = Screen(client).fill(
+        FIRST | {"tempelan": "", "paket.nama": "Laptop"} | row("Laptop", "2 unit", "17,5 juta")
+    )
+    estimate = {"isian.hps.rincian[1].harga_satuan": "16 juta", "isian.hps.sumber_data[1].uraian": "Harga dua toko"}
+    number = screen.fill(estimate | {"paket.kode_rup": "71000009", "paket.sumber_dana": "APBD"}).issue()
+    assert list_issued(desk, number) == ["hps", *PAPERS]
+    assert desk.package(number).typed.paket["hps"] == 35_520_000
+
+
+def test_a_refusal_leaves_nothing_and_loses_nothing(client, desk, monkeypatch):
+    screen = Screen(client).fill(FIRST)
+    screen.send("terbit", {"penyedia[1].pkp": "tidak"})
+    assert "ada yang berubah" in screen.text.lower()
+    screen.send("terbit", {"tanggal": "kapan-kapan"})
+    assert (screen.fields["tanggal"], screen.fields["tempelan"].strip()) == ("kapan-kapan", STATIONERY.strip())
+    assert screen.fields["fakta.katalog_elektronik"] == "tidak-tersedia"
+    issue = service.issue_opened
+
+    def fail_afterwards(*arguments):
+        issue(*arguments)
+        raise InputError.of("gagal sesudah diberi nomor")
+
+    monkeypatch.setattr(service, "issue_opened", fail_afterwards)
+    assert "Gagal sesudah diberi nomor" in screen.fill({"tanggal": ""}).send("terbit").text
+    assert (desk.packages(), desk.office().store.numbers()) == ((), ())
+
+
+def test_findings_need_reasons_and_a_double_click_issues_once(client, desk):
+    screen = Screen(client).fill(FIRST | {"paket.pagu": "8 juta", "isian.kuitansi.tanggal": "23/12/2026"})
+    assert screen.send("terbit").answer.status_code == 422
+    sent = screen.fields | {
+        "aksi": "terbit",
+        "alasan.pesanan-melebihi-anggaran": "Pagu digeser",
+        "pasti.2026-12-23": "Besok",
+    }
+    assert [client.post("/belanja", data=sent).url.path for _ in range(2)] == ["/paket/1/belanja"] * 2
+    assert "sudah pernah disimpan" in client.post("/belanja", data=sent | {"paket.nama": "Lain"}).text
+    assert (len(desk.packages()), len(desk.office().store.issued())) == (1, 3)
+    assert "Besok" in desk.history(1)[-1].reason
+
+
+def test_drafts_and_goods_that_have_not_come(client, desk):
+    Screen(client).fill({"paket.nama": "Nanti", "tempelan": STATIONERY}).send("konsep")
+    assert len(desk.package(1).typed.isian["nota-pesanan"]["rincian"]) == 12
+    screen = Screen(client).fill(FIRST | {"diterima": "tidak"})
+    assert list_issued(desk, screen.issue()) == PAPERS[:1]
+    assert "Berikutnya giliran Anda" in screen.text
+
+
+@pytest.mark.parametrize("other", [row("Server", "1 unit", "80 juta"), {"fakta.katalog_elektronik": "tersedia"}])
+def test_what_is_no_small_purchase_goes_the_ordinary_way(client, desk, other):
+    screen = Screen(client).fill(FIRST | other)
+    assert "Ini bukan belanja kecil" in screen.text
+    assert screen.send("terbit").answer.status_code == 422
+    assert screen.send("biasa").answer.url.path == "/paket/1"
+    case = desk.package(1).typed
+    assert ("metode" in case.paket, case.penyedia[0]["nama"]) == (False, "Toko Contoh")
+    assert case.isian["hps"]["rincian"][0]["harga_satuan"] == 62_000
+
+
+def test_a_plan_line_counts_the_purchases_in_force(client, desk):
+    line = plan(desk, 8_500_000)
+    assert f"/belanja?rencana={line}" in client.get(f"/paket/{line}").text
+    first, second = draw(client, line, "3 juta").issue(), draw(client, line, "4 juta").issue()
+    assert "Rp1.500.000,00" in client.get(f"/paket/{line}").text
+    listed = {one.id: one for one in desk.search().kasus}
+    assert (listed[line].status, listed[line].giliran) == ("dibelanjakan", None)
+    assert sum(one.pagu for one in listed.values()) == 8_500_000
+    assert "pagu <b>Rp8,5 juta" in client.get("/").text
+    with desk.open_access() as access:
+        assert [one.id for one in access.kept.cases.list_heads()] == [line]
+
+    desk.corrections.begin(first, WHO, PAPERS[0], "Salah harga", PAPERS[1:])
+    desk.fill(first, WHO, {"isian.nota-pesanan.rincian[1].harga_satuan": 2_500_000})
+    assert Purchases(desk).find_line(line).remaining == 1_500_000
+    desk.paper_sets.issue(first, WHO, PAPERS)
+    assert Purchases(desk).find_line(line).remaining == 2_000_000
+    desk.closing.cancel(second, WHO, "Toko tutup")
+    screen = draw(client, line, "7 juta")
+    assert "melebihi sisa rencana, Rp6.000.000,00" in screen.text
+    assert screen.send("konsep").answer.status_code == 422
+    screen.issue({"rencana.melebihi": "Pagu ditambah"})
+    assert "melebihi pagu" in screen.text
+
+
+def test_two_clerks_cannot_spend_the_same_rest(client, desk):
+    line = plan(desk, 5_000_000)
+    forms = [draw(client, line, "3 juta").fields for _ in range(2)]
+
+    def submit(form):
+        try:
+            return Purchases(desk).submit("Staf Contoh", form, "terbit")
+        except InputError as error:
+            return error.problems[0].kode
+
+    with ThreadPoolExecutor(2) as pool:
+        assert set(pool.map(submit, forms)) == {line + 1, "sudah-berubah"}
+
+
+@pytest.mark.parametrize(
+    ("budget", "method", "said"),
+    [
+        (300_000_000, "pengadaan-langsung", "Memecah pengadaan"),
+        (9_000_000, "e-purchasing", "diumumkan dengan metode E-purchasing"),
+        (24_000_000, "pengadaan-langsung", "Dibeli sekaligus"),
+    ],
+)
+def test_the_whole_plan_line_is_judged_too(client, desk, budget, method, said):
+    assert said in draw(client, plan(desk, budget, method), "3 juta").text
+
+
+def test_duties_are_kept(desk, monkeypatch):
+    desk = evolve(staff_office(desk.office(), monkeypatch), now=lambda: NOW)
+    desk.accounts.set_separated(True)
+    client = TestClient(create_app(desk), ADDRESS)
+    client.post("/masuk", data={"nama": "ppk", "sandi": PASSWORD})
+    screen = Screen(client).fill(FIRST)
+    assert "Simpan dan teruskan ke Pejabat Pengadaan" in screen.text
+    assert "Berikutnya giliran Pejabat Pengadaan" in screen.send("terbit").text
+    assert list_issued(desk, 1) == []
+
+    screen = Screen(client).fill(FIRST).send("wakili")
+    assert (screen.answer.status_code, len(desk.packages())) == (403, 1)
+    client.post(screen.tree.xpath("//main//form/@action")[0], data=screen.fields | {"alasan_wakil": "Cuti"})
+    assert list_issued(desk, 2) == PAPERS
+    assert [one.acting_for for one in desk.history(2) if one.issued] == ["", "", "Pejabat Pengadaan"]
