@@ -20,12 +20,20 @@ bagian:
     - {tempat: paket.jenis, judul: Jenis pengadaan, wajib: true}
     - {tempat: isian.belanja.jenis, judul: Apa yang dibeli, petunjuk: Menentukan pajaknya}
     - {tempat: paket.kode_rekening, judul: Kode rekening}
+    - {tempat: paket.sumber_dana, judul: Sumber dana}
     - {tempat: paket.pagu, judul: Pagu untuk belanja ini}
   tanggal:
     - {tempat: tanggal, judul: Tanggal pesanan}
     - {tempat: isian.bast-pembelian.tanggal, judul: Tanggal diterima, usul: tanggal}
     - {tempat: isian.kuitansi.tanggal, judul: Tanggal dibayar, usul: isian.bast-pembelian.tanggal}
     - {tempat: isian.kuitansi.bukti_pembelian, judul: Nomor dan tanggal nota toko, petunjuk: Bila ada}
+  jarang: # terlipat selama kosong
+    - {tempat: "penyedia[1].alamat", judul: Alamat toko}
+    - {tempat: isian.kuitansi.rekening, judul: Bank dan nomor rekening toko}
+    - {tempat: isian.kuitansi.cara_pembayaran, judul: Cara pembayaran, petunjuk: "LS: langsung; UP: uang persediaan"}
+    - {tempat: isian.kuitansi.pajak_daerah, judul: Pajak daerah yang dipotong}
+    - {tempat: isian.nota-pesanan.tempat, judul: Tempat penyerahan}
+    - {tempat: paket.kegiatan, judul: Kegiatan dalam DPA}
 # Judul isian yang hanya tampil bila naskah memerlukannya.
 judul:
   penyedia[1].perorangan: Apakah penyedianya perorangan, bukan badan usaha?

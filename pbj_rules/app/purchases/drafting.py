@@ -74,9 +74,6 @@ class Draft:
             draft._evaluate()
         if draft.preview is None:  # what was typed stays, whatever stopped the papers
             draft._ask_typed(None)
-            for name in filter(form.get_text, form.texts.keys() - form.fields.keys()):
-                if name.startswith("fakta."):
-                    form.fields[name] = Field(name, "", "tersimpan", _EXTRA, form.get_text(name))
         return draft
 
     def build_file(self, changes: Mapping[str, Any] | None = None) -> dict[str, Any]:

@@ -87,6 +87,13 @@ class Screen:
             titles.insert(0, "Butir belanja, dengan angka volume dan harganya")
         return list(dict.fromkeys(titles))
 
+    @property
+    def hidden(self) -> dict[str, str]:
+        """What was typed in fields that are not asked at the moment. It is back when they are."""
+        form, reasons = self.draft.form, {one.key for one in self.findings}
+        typed = {name: text for name, text in form.texts.items() if "." in name and text.strip()}
+        return {name: text for name, text in typed.items() if name not in form.fields and name not in reasons}
+
     @cached_property
     def digest(self) -> str:
         """Changes with anything that the screen shows or the papers would print."""

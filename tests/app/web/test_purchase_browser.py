@@ -1,12 +1,16 @@
-"""In Chromium: what a small purchase costs the clerk, from the new-package form to the issued receipt."""
+"""In Chromium: what a small purchase costs the clerk, from the home page to printed papers."""
 
 from datetime import UTC, datetime
 
 import pytest
+from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
+from pbj_rules.app.desk import Desk
+from pbj_rules.app.packages.places import called
 from tests.app.web.clerk import Clerk
-from tests.app.web.test_browser import browser, serving  # noqa: F401
+from tests.app.web.test_browser import browser, photograph, serving  # noqa: F401
+from tests.app.web.workflow.test_purchases import STATIONERY
 
 pytestmark = pytest.mark.needs("Chromium")
 
@@ -57,13 +61,68 @@ def buy(clerk, method, budget):
     clerk.work()
 
 
-def test_a_purchase_by_receipt_is_issued_with_at_most_15_values(page):
-    clerk = Clerk(page, VALUES, {"katalog elektronik": "tidak-tersedia"})
-    buy(clerk, "pengadaan-langsung", "6 juta")
-    assert clerk.issued == ["nota-pesanan", "bast-pembelian", "kuitansi"]
-    assert len(clerk.entered) <= 15, clerk.entered
-    for amount in ("Rp5.550.000,00", "Rp550.000,00", "Rp75.000,00", "Rp4.925.000,00"):
-        expect(page.locator("#lembar")).to_contain_text(amount)
+EVERY_TIME = {
+    "Nama toko": "Toko Contoh",
+    "Untuk keperluan apa": "Alat tulis kantor",
+    "Perangkat daerah": "Dinas Kesehatan",
+    "Jenis pengadaan": "barang",
+    "katalog elektronik": "tidak-tersedia",
+    "Tempel tabel": STATIONERY,
+    "sudah diterima": "ya",
+}
+FIRST_TIME = {
+    "NPWP atau NIK": "00.222.333.4-735.000",
+    "Pengusaha Kena Pajak": "ya",
+    "Kode rekening": "5.1.02.01.01.0024",
+}
+
+
+def fill_screen(page, values):
+    page.get_by_role("link", name="Belanja kecil").click()
+    page.wait_for_load_state()
+    for label, text in values.items():
+        control = page.get_by_label(label)
+        control.select_option(text) if control.evaluate("one => one.tagName") == "SELECT" else control.fill(text)
+    expect(page.locator("#pajak")).to_contain_text("Rp7.127.052,00")
+    expect(page.locator("#hasil")).not_to_have_attribute("aria-busy", "true")
+
+
+def check_widths(page, path):
+    for width in (1366, 768, 390):
+        page.set_viewport_size({"width": width, "height": 900})
+        assert page.evaluate("document.documentElement.scrollWidth") <= width
+        photograph(page, f"{path}-{width}.png")
+    found = Axe().run(page).response["violations"]
+    assert [(one["id"], one["nodes"][0]["html"]) for one in found if one["impact"] in ("serious", "critical")] == []
+
+
+def test_a_repeat_purchase_takes_at_most_4_clicks_and_3_page_loads(page, tmp_path):
+    fill_screen(page, EVERY_TIME | FIRST_TIME)
+    page.get_by_role("button", name="Terbitkan").click()
+    expect(page.get_by_role("heading", level=1)).to_have_text("3 naskah terbit")
+
+    clicks, loads = [], []
+    page.expose_function("count", lambda text: clicks.append(text))
+    page.add_init_script("addEventListener('click', (e) => e.target.closest('a, button') && count(e.target.innerText))")
+    page.goto("/")
+    page.on("request", lambda one: one.is_navigation_request() and not one.redirected_from and loads.append(one.url))
+    fill_screen(page, EVERY_TIME)
+    shown = page.locator("#usulan").inner_text().lower()
+    check_widths(page, tmp_path / "belanja")
+    page.get_by_role("button", name="Terbitkan").click()
+    with page.expect_download() as download:
+        page.locator("a.utama").click()
+    download.value.save_as(printed := tmp_path / download.value.suggested_filename)
+    assert printed.read_bytes()[:4] in (b"%PDF", b"PK\x03\x04")  # the ZIP without LibreOffice
+    print(f"{len(clicks)} clicks, {len(loads)} page loads, {len(EVERY_TIME)} values")
+    assert 0 < len(clicks) <= 4, clicks
+    assert 0 < len(loads) <= 3, loads
+    check_widths(page, tmp_path / "terbit")
+
+    package = Desk.open(tmp_path / "kantor").packages()[0]
+    proposed = [place for paper in package.papers for place in paper.usulan]
+    assert proposed
+    assert [place for place in proposed if called(package, place).lower() not in shown] == []
 
 
 @pytest.mark.lama

@@ -12,7 +12,7 @@ function morph(old, fresh) {
     return;
   }
   const chosen = old.tagName === "SELECT" ? old.value : null;
-  for (const { name } of [...old.attributes]) if (!fresh.hasAttribute(name)) old.removeAttribute(name);
+  for (const { name } of [...old.attributes]) if (name !== "open" && !fresh.hasAttribute(name)) old.removeAttribute(name);
   for (const { name, value } of fresh.attributes) if (old.getAttribute(name) !== value) old.setAttribute(name, value);
   if (old.tagName === "TEXTAREA") return;
   const unused = [...old.childNodes];

@@ -257,7 +257,7 @@ def test_the_whole_plan_line_is_judged_too(client, desk, budget, method, said):
 
 def test_duties_are_kept(desk, monkeypatch):
     desk = evolve(staff_office(desk.office(), monkeypatch), now=lambda: NOW)
-    desk.accounts.set_separated(True)
+    desk.accounts.separate_duties(WHO)
     client = TestClient(create_app(desk), ADDRESS)
     client.post("/masuk", data={"nama": "ppk", "sandi": PASSWORD})
     screen = Screen(client).fill(FIRST)
