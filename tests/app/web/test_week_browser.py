@@ -9,27 +9,12 @@ from pbj_rules.values.formatting import tanggal_panjang
 from tests.app.web.clerk import Clerk
 from tests.app.web.test_browser import browser, photograph, serving  # noqa: F401
 from tests.app.web.test_tender_browser import PASTE
+from tests.app.web.workflow.test_purchases import STATIONERY
 
 pytestmark = pytest.mark.needs("Chromium")
 
 SET = ["nota-pesanan", "bast-pembelian", "kuitansi"]
 ROWS = "isian.nota-pesanan.rincian"
-STATIONERY = """\
-No\tNama Barang\tJumlah\tSatuan\tHarga Satuan\tTotal
-1\tKertas HVS A4 80 gr\t40\trim\t62.000\t2.480.000
-2\tKertas HVS F4 80 gr\t25\trim\t68.000\t1.700.000
-3\tTinta printer hitam 003\t10\tbotol\t95.000\t950.000
-4\tTinta printer warna 003\t9\tbotol\t95.000\t855.000
-5\tMap snelhecter plastik\t100\tbuah\t4.500\t450.000
-6\tOrdner folio\t24\tbuah\t27.500\t660.000
-7\tPulpen gel 0,5 mm\t6\tlusin\t42.000\t252.000
-8\tSpidol whiteboard\t2\tlusin\t108.000\t216.000
-9\tStapler HD-10\t5\tbuah\t18.500\t92.500
-10\tIsi staples No. 10\t20\tkotak\t2.750\t55.000
-11\tLakban bening 2"\t12\trol\t13.000\t156.000
-12\tAmplop coklat folio\t3\tpak\t55.000\t165.000
-\tJUMLAH\t\t\t\t8.031.500
-"""
 SNACKS = "Nama Barang\tJumlah\tSatuan\tHarga Satuan\nKudapan\t75\tkotak\t20.000\nAir mineral\t25\tdus\t45.000\n"
 
 

@@ -22,9 +22,8 @@ _PURCHASES: Final = Table(
     Column("sidik", Text, nullable=False),
 )
 _OF: Final = _PURCHASES.c
-_IN_USE: Final = {"status": "dibelanjakan", "berjalan": False} | dict.fromkeys(
-    ("pertanyaan", "peran", "giliran", "tenggat")
-)
+_IN_USE: Final = {"keadaan": "dibelanjakan", "berjalan": False, "pekerjaan": ()}
+_NO_QUESTION: Final = dict.fromkeys(("pertanyaan", "peran", "giliran", "tenggat"))
 
 
 @frozen
@@ -59,7 +58,7 @@ class PurchaseBook:
     def amend_line(self, row: Mapping[str, Any], columns: Mapping[str, Any]) -> dict[str, Any]:
         """Return what differs in the row of a plan line in use: it is nobody's turn, unless it has papers itself."""
         is_idle = columns.get("berjalan") and not (row["diketik"] or columns.get("masalah"))
-        return _IN_USE if is_idle and self.list_drawn(row["kasus"]) else {}
+        return _IN_USE | _NO_QUESTION if is_idle and self.list_drawn(row["kasus"]) else {}
 
     def list_lines(self, among: Select[Any], method: str, limit: int) -> dict[int, str]:
         """Return titles by id of packages with a budget and this method or none; those in use, then the newest."""

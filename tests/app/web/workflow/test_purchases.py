@@ -210,7 +210,7 @@ def test_a_plan_line_counts_the_purchases_in_force(client, desk):
     first, second = draw(client, line, "3 juta").issue(), draw(client, line, "4 juta").issue()
     assert "Rp1.500.000,00" in client.get(f"/paket/{line}").text
     listed = {one.id: one for one in desk.search().kasus}
-    assert (listed[line].status, listed[line].giliran) == ("dibelanjakan", None)
+    assert (listed[line].keadaan, listed[line].pekerjaan, listed[first].keadaan) == ("dibelanjakan", (), "selesai")
     assert sum(one.pagu for one in listed.values()) == 8_500_000
     assert "pagu <b>Rp8,5 juta" in client.get("/").text
     with desk.open_access() as access:
