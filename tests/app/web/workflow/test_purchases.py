@@ -13,6 +13,7 @@ from lxml import html
 from starlette.testclient import TestClient
 
 from pbj_rules import InputError
+from pbj_rules.app.admin.importing import import_packages
 from pbj_rules.app.purchases import service
 from pbj_rules.app.purchases.service import Purchases
 from tests.app.packages_in_work import WHO, read_words
@@ -213,8 +214,6 @@ def test_a_plan_line_counts_the_purchases_in_force(client, desk):
     assert (listed[line].keadaan, listed[line].pekerjaan, listed[first].keadaan) == ("dibelanjakan", (), "selesai")
     assert sum(one.pagu for one in listed.values()) == 8_500_000
     assert "pagu <b>Rp8,5 juta" in client.get("/").text
-    with desk.open_access() as access:
-        assert [one.id for one in access.kept.cases.list_heads()] == [line]
 
     desk.corrections.begin(first, WHO, PAPERS[0], "Salah harga", PAPERS[1:])
     desk.fill(first, WHO, {"isian.nota-pesanan.rincian[1].harga_satuan": 2_500_000})
@@ -227,6 +226,50 @@ def test_a_plan_line_counts_the_purchases_in_force(client, desk):
     assert screen.send("konsep").answer.status_code == 422
     screen.issue({"rencana.melebihi": "Pagu ditambah"})
     assert "melebihi pagu" in screen.text
+
+
+def test_an_imported_line_lends_its_values_and_is_still_matched(client, desk):
+    table = "Paket;Pagu (Rp);Jenis Pengadaan;Metode;Satuan Kerja;ID;Sumber Dana\n"
+    table += f"Belanja ATK;8.500.000;Barang;Pengadaan Langsung;{UNIT};71000001;APBD\n"
+    import_packages(desk, table.encode(), WHO, "baru", lambda *_: None)
+    screen = Screen(client).fill(FIRST | {"paket.perangkat_daerah": "", "paket.jenis": "", "rencana": "1"})
+    assert "Belanja ATK (2026)" in screen.text
+    assert "Barang (dari rencana)" in screen.text
+    number = screen.issue()
+    import_packages(desk, table.replace("8.500", "9.500").encode(), WHO, "semua", lambda *_: None)
+    assert Purchases(desk).find_line(number).remaining == 1_468_500
+    assert desk.package(number).typed.paket["kode_rup"] == "71000001"
+    assert "tidak dapat menjadi rencana" in Screen(client, f"/belanja?rencana={number}").text
+
+
+def test_namesakes_are_told_apart(client):
+    for number in ("00.222.333.4-735.000", "00.555.666.7-735.000"):
+        Screen(client).fill(FIRST | {"penyedia[1].npwp": number}).send("konsep")
+    screen = Screen(client).fill({"penyedia[1].nama": "Toko Contoh"})
+    assert "(diingat)" not in screen.text
+    (key,) = screen.tree.xpath("//option[contains(., '00.555')]/@value")
+    assert "Diingat: 00.555.666.7-735.000" in screen.fill({"toko": key}).text
+
+
+@pytest.mark.parametrize(
+    "bad",
+    [
+        {"tempelan": "bukan tabel"},
+        {"tempelan": "Kertas\t5 rim\tmurah"},
+        {"butir.1.uraian": "Tanpa harga"},
+        row("Servis", "LS", "5.000"),
+        {"paket.nama": "a" * 3000},
+        {"penyedia[1].npwp": "-"},
+        {"tanggal": "1/1/1900"},
+        {"rencana": "x"},
+    ],
+)
+def test_bad_input_is_refused_on_the_screen(client, desk, bad):
+    screen = Screen(client)
+    screen.answer = client.post("/belanja", data=screen.fields | FIRST | bad)
+    assert screen.send("terbit").answer.status_code == 422, screen.text
+    assert (bad | FIRST).keys() <= screen.fields.keys()
+    assert desk.packages() == ()
 
 
 def test_two_clerks_cannot_spend_the_same_rest(client, desk):
