@@ -20,6 +20,8 @@ from tests.app.packages_in_work import WHO, read_words
 from tests.app.web.conftest import ADDRESS, KEY, create_app
 from tests.staff import PASSWORD, UNIT, staff_office
 
+pytestmark = pytest.mark.slow
+
 NOW = datetime(2026, 12, 22, 9, 30, tzinfo=UTC)
 STATIONERY = Path(__file__).with_name("atk.tsv").read_text("utf-8")
 PAPERS = ["nota-pesanan", "bast-pembelian", "kuitansi"]
@@ -229,7 +231,7 @@ def test_a_plan_line_counts_the_purchases_in_force(client, desk):
 
 
 def test_an_imported_line_lends_its_values_and_is_still_matched(client, desk):
-    table = "Paket;Pagu (Rp);Jenis Pengadaan;Metode;Satuan Kerja;ID;Sumber Dana\n"
+    table = "Paket;Pagu (Rp);Jenis Pengadaan;Metode;Satuan Kerja;Kode RUP;Sumber Dana\n"
     table += f"Belanja ATK;8.500.000;Barang;Pengadaan Langsung;{UNIT};71000001;APBD\n"
     import_packages(desk, table.encode(), WHO, "baru", lambda *_: None)
     screen = Screen(client).fill(FIRST | {"paket.perangkat_daerah": "", "paket.jenis": "", "rencana": "1"})
@@ -242,6 +244,7 @@ def test_an_imported_line_lends_its_values_and_is_still_matched(client, desk):
     assert "tidak dapat menjadi rencana" in Screen(client, f"/belanja?rencana={number}").text
 
 
+@pytest.mark.lama
 def test_namesakes_are_told_apart(client):
     for number in ("00.222.333.4-735.000", "00.555.666.7-735.000"):
         Screen(client).fill(FIRST | {"penyedia[1].npwp": number}).send("konsep")
@@ -264,6 +267,7 @@ def test_namesakes_are_told_apart(client):
         {"rencana": "x"},
     ],
 )
+@pytest.mark.lama
 def test_bad_input_is_refused_on_the_screen(client, desk, bad):
     screen = Screen(client)
     screen.answer = client.post("/belanja", data=screen.fields | FIRST | bad)
@@ -272,6 +276,7 @@ def test_bad_input_is_refused_on_the_screen(client, desk, bad):
     assert desk.packages() == ()
 
 
+@pytest.mark.lama
 def test_two_clerks_cannot_spend_the_same_rest(client, desk):
     line = plan(desk, 5_000_000)
     forms = [draw(client, line, "3 juta").fields for _ in range(2)]
@@ -294,6 +299,7 @@ def test_two_clerks_cannot_spend_the_same_rest(client, desk):
         (24_000_000, "pengadaan-langsung", "Dibeli sekaligus"),
     ],
 )
+@pytest.mark.lama
 def test_the_whole_plan_line_is_judged_too(client, desk, budget, method, said):
     assert said in draw(client, plan(desk, budget, method), "3 juta").text
 
