@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from datetime import date
+from collections.abc import Iterable, Mapping
+from datetime import date, datetime
 from itertools import count, islice
 from os import PathLike
 from typing import Any, Final
@@ -12,19 +12,21 @@ from attrs import evolve
 
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.summaries import save_summary
+from pbj_rules.app.permissions.access import Access, add_reason
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.copying import like_earlier
 from pbj_rules.app.workflow.known_values import find_only_unit, list_presets, propose_budget
 from pbj_rules.app.workflow.route_papers import add_route_papers
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.case.parts import PROPOSED
+from pbj_rules.engine.regulation.snapshot import RuleSnapshot
 from pbj_rules.errors import DuplicatePackageError, InputError, Problem, collect_problems
 from pbj_rules.inputs.places import with_values
 from pbj_rules.office.importing.starts import parse_start
 from pbj_rules.runtime.resources import samples_directory
 from pbj_rules.values.parse import parse_value
 
-__all__ = ["begin_named", "begin_package", "example", "new_package"]
+__all__ = ["begin_named", "begin_package", "example", "new_package", "store_package"]
 
 _SAMPLE: Final = "proses-utama/pengadaan-lengkap-barang.yaml"
 _ANSWERED: Final = 7  # of its questions: so that the winner is announced, and the next question waits
@@ -38,15 +40,22 @@ def begin_package(session: Session, file: Case | Mapping[str, Any] | str | PathL
         file = {**file, "regulasi": office.profile.regulasi}
     rules, case = office.pins.validate_current(), office.engine.read(file)
     with session.open_access(who, "mengisi", write=True, packages=()) as access:
-        kept = access.kept
-        routed = add_route_papers(office, case)
-        package = Package(kept.cases.begin(routed, access.who, session.now(), kept.snapshots.save(rules)), office)
-        package.prepared.validate()
-        if not office.is_example:
-            kept.numbers.use_profile(office.profile)  # so that a rename before the first issue is noticed
         given = file if isinstance(file, Mapping) else case.to_dict()
-        kept.cases.annotate(package.stored, **access.authorize_creation(package, given))
-        return access.view(save_summary(kept, package))
+        return access.view(store_package(access, session.now(), rules, case, given))
+
+
+def store_package(
+    access: Access, now: datetime, rules: RuleSnapshot, case: Case, given: Iterable[str], reason: str = ""
+) -> Package:
+    """Store a new package within a transaction. ``given``: the parts of the file that the caller wrote."""
+    office, kept = access.office, access.kept
+    routed = add_route_papers(office, case)
+    package = Package(kept.cases.begin(routed, access.who, now, kept.snapshots.save(rules)), office)
+    package.prepared.validate()
+    if not office.is_example:
+        kept.numbers.use_profile(office.profile)  # so that a rename before the first issue is noticed
+    kept.cases.annotate(package.stored, **add_reason(access.authorize_creation(package, given), reason))
+    return save_summary(kept, package)
 
 
 def example(session: Session, who: str) -> Package:

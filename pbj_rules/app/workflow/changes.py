@@ -35,6 +35,7 @@ from pbj_rules.office.stored_issuing import Authorize, IssueRecord
 
 __all__ = [
     "fill_package",
+    "issue_opened",
     "issue_paper",
     "issue_papers",
     "move_to_current_rules",
@@ -150,21 +151,30 @@ def issue_papers(
 ) -> tuple[Paper, ...]:
     """Issue all the papers or none, as `issue_paper` does one, and return them in the order given."""
     with session.edit(number, who, seen) as (access, package):
-        now, numbers, before = session.now(), access.kept.numbers, len(package.left)
-        records = _authorize_papers(access, package, papers, now)
-        only = ["{}.{}".format(*key) for key in records]
-        issued = package.prepared.issue(
-            only, numbers, today=now.date(), authorize=lambda name: records[paper_named(name)]
-        )
-        names = {paper_named(name): name for name in package.produced}
-        made = dict(zip((key for key in names if key in records), issued, strict=True))
-        if lost := [describe_missing_original(one.id) for one in issued if one.dibuat_ulang]:
-            raise InputError(lost)
-        for new in numbers.issued_in(package.id)[before:] if confirmed_dates is not None else ():
-            key = new.letter.place[:2]
-            title = package.called(names[key]) if len(records) > 1 else "naskah ini"
-            require_confirmed_date(made[key], package.typed, now.date(), confirmed_dates or (), title)
-        return tuple(made[key] for key in records)
+        return issue_opened(access, package, papers, session.now(), confirmed_dates)
+
+
+def issue_opened(
+    access: Access,
+    package: Package,
+    papers: Sequence[str],
+    now: datetime,
+    confirmed_dates: Collection[str] | None = None,
+) -> tuple[Paper, ...]:
+    """Do `issue_papers` within a transaction that holds the package."""
+    numbers, before = access.kept.numbers, len(package.left)
+    records = _authorize_papers(access, package, papers, now)
+    only = ["{}.{}".format(*key) for key in records]
+    issued = package.prepared.issue(only, numbers, today=now.date(), authorize=lambda name: records[paper_named(name)])
+    names = {paper_named(name): name for name in package.produced}
+    made = dict(zip((key for key in names if key in records), issued, strict=True))
+    if lost := [describe_missing_original(one.id) for one in issued if one.dibuat_ulang]:
+        raise InputError(lost)
+    for new in numbers.issued_in(package.id)[before:] if confirmed_dates is not None else ():
+        key = new.letter.place[:2]
+        title = package.called(names[key]) if len(records) > 1 else "naskah ini"
+        require_confirmed_date(made[key], package.typed, now.date(), confirmed_dates or (), title)
+    return tuple(made[key] for key in records)
 
 
 def _authorize_papers(

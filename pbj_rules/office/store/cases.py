@@ -20,6 +20,7 @@ from pbj_rules.office.store.events import EventLog
 from pbj_rules.office.store.locks import Lock, is_shared, lock
 from pbj_rules.office.store.numbers import NAME_TAKEN, Numbering
 from pbj_rules.office.store.package_list.listing import Listing
+from pbj_rules.office.store.package_list.purchases import PurchaseBook
 from pbj_rules.office.store.tables import ACTS, CASES, CLOSED, FILES, HISTORY, PINS
 from pbj_rules.runtime.differences import differing
 
@@ -266,9 +267,19 @@ class CaseFiles:
         return tuple(self._cases(_ALL))
 
     def list_heads(self) -> tuple[CaseHead, ...]:
-        """Return the head of every case, the latest first. Only one whole file is parsed at a time."""
+        """Return the head of every case, the latest first. Only one whole file is parsed at a time.
+
+        That of a purchase on a plan line is empty: it bears the line's RUP code, which an import must match.
+        """
+        drawn = set(PurchaseBook(self.connection).list_drawn())
         return tuple(
-            CaseHead(one.id, one.revision, one.file["kasus"], one.file.get("paket", {}), one.closed)
+            CaseHead(
+                one.id,
+                one.revision,
+                one.file["kasus"],
+                {} if one.id in drawn else one.file.get("paket", {}),
+                one.closed,
+            )
             for one in self._cases(_ALL)
         )
 

@@ -9,6 +9,7 @@ from itertools import dropwhile
 from typing import Annotated, Any, Final
 from urllib.parse import quote
 
+from attrs import evolve
 from fastapi import APIRouter, Form, Request, Response
 from fastapi.responses import RedirectResponse
 
@@ -18,6 +19,7 @@ from pbj_rules.app.packages import places
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import remedy
 from pbj_rules.app.permissions.redaction import HIDDEN
+from pbj_rules.app.purchases.service import Purchases
 from pbj_rules.app.records.legal import signatures
 from pbj_rules.app.records.points import count_open
 from pbj_rules.app.web.access import Asking, Requested, desk_of
@@ -208,6 +210,9 @@ def _package(request: Request, package: Package, message: str = "", status: int 
     told["catatan_terbuka"] = count_open(history)
     told |= describe_ending(desk_of(request), package)
     told["metode"] = describe_method(package)
+    line = told["rencana"] = Purchases(desk_of(request)).find_line(package.id)
+    if line is not None and line.is_spent_by_purchases(package):
+        told |= {"tanya": None, "metode": None, "kerja": evolve(told["kerja"], tasks=())}
     told["hitam"] = screen_package(package)
     told["lalu"] = next((one for one in decisions if one.answered), None)
     known = [law for one in decisions for law in one.otherwise]

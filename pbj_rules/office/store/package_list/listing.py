@@ -35,6 +35,7 @@ from pbj_rules.office.store.package_list.filters import (
 )
 from pbj_rules.office.store.package_list.listing_tables import LISTING, TOTALS, TURNS, WORDS
 from pbj_rules.office.store.package_list.parties import PartyIndex
+from pbj_rules.office.store.package_list.purchases import PurchaseBook
 from pbj_rules.office.store.package_list.summaries import Summary, extract_columns, load_summary
 from pbj_rules.office.store.package_list.tasks import Task, save_turns
 from pbj_rules.office.store.package_list.totals import Total, sum_totals, update_totals
@@ -83,6 +84,7 @@ class Listing:
     def change(self, case: int, file: Mapping[str, Any]) -> None:
         """Copy a changed case file to its row."""
         row, columns = self._load_row(case), extract_columns(file)
+        columns |= PurchaseBook(self.connection).amend_purchase(case)
         old = set(row["teks"].split())
         new = set(columns["teks"].split())
         if old - new:
@@ -105,6 +107,7 @@ class Listing:
         """Save the evaluated columns of a revision, unless the case has changed since. ``pekerjaan`` holds `Task`s."""
         if self.connection.scalar(select(FILES.c.revisi).where(FILES.c.kasus == case)) == revision:
             row = self._load_row(case)
+            columns = {**columns, **PurchaseBook(self.connection).amend_line(row, columns)}
             if "status" in columns:
                 columns = {"keadaan": columns["status"], **columns}
             if "pekerjaan" in columns:
