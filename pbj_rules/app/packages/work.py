@@ -23,11 +23,13 @@ from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.printed_values import index_place, locate_paper
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.schedule.stages import Tahap
+from pbj_rules.engine.analysis.methods import find_referral
 from pbj_rules.engine.regulation.deadlines import Limit
 from pbj_rules.errors import PbjError, reraise_outage
+from pbj_rules.inputs.places import value_at
 from pbj_rules.office.store.package_list.tasks import Task
 
-__all__ = ["CORRECTING", "Work", "find_work"]
+__all__ = ["CORRECTING", "Work", "awaits_method", "find_work"]
 
 CORRECTING: Final = "perlu-koreksi"
 _RUNNING: Final = "menunggu"
@@ -59,6 +61,14 @@ def find_work(package: Package) -> Work:
     return _Finder(package, load_policy(package.home)).find()
 
 
+def awaits_method(package: Package) -> bool:
+    """Return whether choosing the method is the package's next step, so that no procedure's question is due."""
+    referral, case = find_referral(package.office.engine), package.typed
+    if referral is None or case.sop != referral.sop[0] or case.fakta or value_at(package.stored.file, referral.fakta):
+        return False
+    return not package.left
+
+
 @frozen
 class _Finder:
     package: Package
@@ -66,6 +76,9 @@ class _Finder:
 
     def find(self) -> Work:
         package, result = self.package, self.package.evaluated
+        if awaits_method(package):
+            task = self._describe("pertanyaan", "Memilih metode pengadaan", self.policy.tempat.get("paket", ()))
+            return Work((task,), result.status, find_ending(result))
         termination = next(filter(self._is_terminated_by, load_endings().penghentian), None)
         questions = [self._describe_question()] if result.menunggu else []
         follow_ups = [] if termination else list(filter(None, map(self._find_follow_up, load_endings().susulan)))

@@ -9,6 +9,7 @@ from typing import Any
 from attrs import frozen
 
 from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.work import awaits_method
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.changes import fill_package
 from pbj_rules.app.workflow.decided import Consequences, consequences
@@ -59,14 +60,6 @@ class MethodState:
     obstacle: MethodOption | None
     is_due: bool
     options: tuple[MethodOption, ...]
-
-
-def awaits_method(package: Package) -> bool:
-    """Return whether choosing the method is the package's next step, so that no procedure's question is due."""
-    referral, case = find_referral(package.office.engine), package.typed
-    if referral is None or case.sop != referral.sop[0] or case.fakta or value_at(package.stored.file, referral.fakta):
-        return False
-    return not package.left
 
 
 def sort_methods(package: Package, options: Iterable[MethodOption]) -> tuple[MethodOption, ...]:

@@ -69,8 +69,16 @@ async def _parse_filters(
     tempo: Annotated[date | None, Query(description="ada pekerjaan yang jatuh tempo sampai tanggal ini")] = None,
 ) -> dict[str, Any]:
     about = {"text": cari, "perihal": perihal, "tahun": tahun, "perangkat_daerah": perangkat_daerah, "metode": metode}
-    about |= {"keadaan": keadaan, "pelaku": pelaku, "tempo": tempo}
-    return {**about, "status": status, "peran": peran, "tenggat": tenggat, "tenggat_dari": tenggat_dari, "urut": urut}
+    work = {"keadaan": keadaan, "pelaku": pelaku, "tempo": tempo}
+    return {
+        **about,
+        **work,
+        "status": status,
+        "peran": peran,
+        "tenggat": tenggat,
+        "tenggat_dari": tenggat_dari,
+        "urut": urut,
+    }
 
 
 Filters = Annotated[dict[str, Any], Depends(_parse_filters)]

@@ -69,6 +69,12 @@ def test_a_purchase_is_finished_when_its_papers_are(desk):
     assert (task.judul, task.tenggat) == ("Koreksi Kuitansi", date(2026, 10, 13))
 
 
+def test_a_plan_waits_for_its_method(desk):
+    desk.begin({"kasus": "meja", "sop": "proses-utama", "tanggal": "2026-10-05"}, WHO)
+    (task,) = desk.search(pelaku="ppk").kasus[0].pekerjaan
+    assert (task.judul, task.tenggat) == ("Memilih metode pengadaan", None)
+
+
 def test_a_skipped_paper_holds_up_nothing(desk):
     desk.begin(load_unnumbered(PURCHASE), WHO)
     desk.issue(1, WHO, "hps")
