@@ -30,10 +30,11 @@ EDITORS = READERS & STAFF
 CREATORS = EDITORS - {"pokja"}  # of a package that has no working group yet
 # {paper} and {kode} are the issued HPS.
 REPORTERS = {"pemilik", "ukpbj"}
-SECRET_READERS = {"pemilik", "ppk", "pa-kpa", "pokja", "pejabat-pengadaan", "hukum", "auditor"}
+SECRET_READERS = {"pemilik", "ppk", "pa-kpa", "pokja", "pejabat-pengadaan", "staf", "pptk", "hukum", "auditor"}
+REVIEW_READERS = SECRET_READERS - {"staf", "pptk"}  # a review also quotes the bids
 OFFICE_READERS = REVIEWERS | {"ukpbj", "auditor"}
 SECRET_EDITORS = SECRET_READERS & STAFF
-REMARKERS = SECRET_EDITORS | REVIEWERS
+REMARKERS = (REVIEW_READERS & STAFF) | REVIEWERS
 
 ANSWER = {"fakta": "perlu_pendampingan", "nilai": "tidak"}
 CASE = {"kasus": "baru", "sop": "prakualifikasi", "tanggal": "2020-07-06", "paket": {"perangkat_daerah": UNIT}}
@@ -262,13 +263,13 @@ MATRIX = [
     ("GET /api/kasus/{kasus}/naskah.pdf", SECRET_READERS, {"hanya": "hps"}),
     ("POST /api/kasus/{kasus}/terbit", SECRET_EDITORS, {"naskah": ["hps"]}),
     ("GET /paket/{number}/terbit/{kode}", SECRET_READERS),
-    ("GET /paket/{number}/tinjauan", SECRET_READERS),
-    ("GET /paket/{number}/tinjauan/lembar-tinjauan.docx", SECRET_READERS),
+    ("GET /paket/{number}/tinjauan", REVIEW_READERS),
+    ("GET /paket/{number}/tinjauan/lembar-tinjauan.docx", REVIEW_READERS),
     ("GET /api/kasus/{kasus}/naskah/{paper}.docx", SECRET_READERS),
     ("GET /api/kasus/{kasus}/naskah/{paper}.pdf", SECRET_READERS),
     ("GET /api/kasus/{kasus}/terbit/{kode}.docx", SECRET_READERS),
-    ("GET /api/kasus/{kasus}/tinjauan", SECRET_READERS),
-    ("GET /api/kasus/{kasus}/tinjauan.docx", SECRET_READERS),
+    ("GET /api/kasus/{kasus}/tinjauan", REVIEW_READERS),
+    ("GET /api/kasus/{kasus}/tinjauan.docx", REVIEW_READERS),
     ("POST /paket/{number}/naskah/{paper}/isi", SECRET_EDITORS, {"tempat": CELL, "nilai": "a", "dulu": "b"}),
     ("POST /paket/{number}/naskah/{paper}/baris", SECRET_EDITORS, {"baris": "isian.hps.rincian[1]", "buat": "hapus"}),
     ("POST /paket/{number}/naskah/{paper}/tempel", SECRET_EDITORS, {"tempat": CELL, "teks": "a"}),
@@ -280,13 +281,13 @@ MATRIX = [
     ("POST /paket/{number}/koreksi/urung", EDITORS),
     ("POST /paket/{number}/naskah/{paper}/terbit", SECRET_EDITORS),
     ("POST /api/kasus/{kasus}/naskah/{paper}/terbit", SECRET_EDITORS),
-    ("GET /api/kasus/{kasus}/catatan", SECRET_READERS),
+    ("GET /api/kasus/{kasus}/catatan", REVIEW_READERS),
     ("POST /paket/{number}/catatan", REMARKERS, {"teks": "a"}),
     ("POST /api/kasus/{kasus}/catatan", REMARKERS, {"teks": "a"}),
     ("POST /paket/{number}/catatan/unggah", REMARKERS),
     ("POST /api/kasus/{kasus}/catatan/unggah", REMARKERS),
     ("POST /paket/{number}/catatan/{butir}", REMARKERS, {"keadaan": "ditolak", "alasan": "a"}),
-    ("POST /api/kasus/{kasus}/catatan/{butir}", SECRET_EDITORS, {"keadaan": "diterima"}),
+    ("POST /api/kasus/{kasus}/catatan/{butir}", REMARKERS & STAFF, {"keadaan": "diterima"}),
     ("POST /paket/{number}/tinjauan", REVIEWERS, {"putusan": "setuju", "segel": "a"}),
     ("POST /api/kasus/{kasus}/tinjauan", REVIEWERS, {"setuju": True, "segel": "a"}),
 ]
