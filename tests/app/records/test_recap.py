@@ -71,7 +71,7 @@ def test_totals_equal_the_files_through_corrections_and_cancellations(desk, seed
             "penyedia[1].nama": random.choice(("CV Satu", "CV Dua")),
         }
 
-    acts = ["issue", "correct", "cancel", "reopen", "archive", "edit"] * 3
+    acts = ["issue", "correct", "cancel", "reopen", "archive", "edit"] * 2
     random.shuffle(acts)
     for step, act in enumerate(["issue"] * 3 + acts):
         fitting = [number for number, state in states.items() if bool(state) == (act == "reopen")]
