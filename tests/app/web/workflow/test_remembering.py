@@ -30,6 +30,7 @@ def test_a_bank_account_follows_its_supplier_as_a_proposal_and_the_latest_wins(d
     desk.parties.pick(3, WHO, "penyedia[1]", party.kunci)
     desk.drafts.add(3, WHO, "ba-pembayaran")
     assert "001.02.03" in read_words(desk, 3, "ba-pembayaran")
+    assert not [place for one in desk.package(3).papers for place in one.kosong if ".rekening" in place]
 
     begin(desk, PURCHASE, "empat", party.isi | {"pkp": False}, {"isian.kuitansi.rekening": "BRI 777"})
     assert desk.parties.get("penyedia", party.kunci).isi == firm | {"pkp": False, "rekening": {"tertulis": "BRI 777"}}
