@@ -121,7 +121,8 @@ class SetPreview:
     @cached_property
     def marks(self) -> frozenset[str]:
         """A short digest of each proposal, amount, finding and warning, for a page to say what it showed."""
-        items = (*self.proposals, *self.amounts, *self.findings, *self.date_warnings, *self.number_warnings)
+        items: list[Shared[Any]] = [*self.proposals, *self.amounts, *self.findings]
+        items += [*self.date_warnings, *self.number_warnings]
         return frozenset(mark for one in items for mark in list_marks(one))
 
     def _merge(

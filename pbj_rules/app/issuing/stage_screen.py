@@ -9,8 +9,9 @@ from typing import Final
 
 from attrs import evolve, frozen
 
+from pbj_rules.app.editor.confirmations import Proposal
 from pbj_rules.app.editor.parties import Parties, Party
-from pbj_rules.app.issuing.preview import SetPreview
+from pbj_rules.app.issuing.preview import SetPreview, Shared
 from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.package import Package, PaperState
 from pbj_rules.app.packages.places import called, entries_in, entry_of
@@ -154,7 +155,7 @@ class StageScreen:
     @cached_property
     def elsewhere(self) -> tuple[str, ...]:
         """The blanks that another page fills in, such as those of the office's profile."""
-        here = {one.place for one in (*self.inputs, *self.tables)}
+        here = {one.place for one in self.inputs} | {one.place for one in self.tables}
         rest = (at for at in self.blanks if at not in here and not _find_table(at))
         return tuple(at for at in rest if not any(one.startswith((f"{at}.", f"{at}[")) for one in here))
 
@@ -162,6 +163,14 @@ class StageScreen:
     def typed(self) -> tuple[Input, ...]:
         """What was typed for the chosen papers outside tables, and no issued paper settles."""
         return self._list_inputs(at for at in self._typed_places if not _find_table(at))
+
+    @property
+    def proposals(self) -> dict[str, list[Shared[Proposal]]]:
+        """The proposals by the title of the paper that holds them; under an empty one, those of the package."""
+        found: dict[str, list[Shared[Proposal]]] = {}
+        for one in self.preview.proposals:
+            found.setdefault(one.item.title.partition(": ")[0] if ": " in one.item.title else "", []).append(one)
+        return found
 
     @cached_property
     def replacements(self) -> dict[str, Input]:
@@ -176,7 +185,7 @@ class StageScreen:
         places = (found[1] for one in self.inputs if (found := _BIDDER_NAME.fullmatch(one.place)))
         return {place: known for place in places if (known := Parties(self.session).search(place))}
 
-    @property
+    @cached_property
     def texts(self) -> dict[str, str]:
         """What each input says before anything is typed."""
         cells = (cell for table in self.tables for row in table.rows.values() for cell in row)

@@ -9,7 +9,7 @@ from pbj_rules import InputError
 from pbj_rules.app.desk import StaleError
 from pbj_rules.documents.papers import pdf
 from tests.app.packages_in_work import PURCHASE, WHO, issue_all, load_unnumbered, read_words
-from tests.app.web.conftest import desk  # noqa: F401
+from tests.app.web.conftest import desk, program  # noqa: F401
 from tests.documents.reading_word import whole_text
 
 
@@ -69,6 +69,13 @@ def test_the_preview_has_each_item_once(desk, names):  # noqa: F811
     desk.undo(1, WHO)
     issued = desk.paper_sets.issue(1, WHO, names, confirmed_dates=[one.item.day for one in shown.date_warnings])
     assert {at for one in issued for at in one.usulan} == {at for one in shown.proposals for at in one.item.places}
+
+
+def test_a_program_issues_a_set(program, names):  # noqa: F811
+    assert program.post("/api/kasus/1/terbit", json={"naskah": []}).status_code == 422
+    assert program.post("/api/kasus/1/terbit", json={"naskah": names[-1:]}).status_code == 422  # it cites the others
+    state = program.post("/api/kasus/1/terbit", json={"naskah": names}, headers={"If-Match": '"1"'}).json()
+    assert {one["keadaan"] for one in state["naskah"]} == {"terbit"}
 
 
 def test_without_libreoffice_the_zip_is_offered(desk, names, monkeypatch):  # noqa: F811

@@ -160,6 +160,16 @@ def test_a_row_is_added_below_the_typed_ones(desk, screen):  # noqa: F811
     assert added.has(f"isian.hps.rincian[{len(rows) + 1}].uraian")
 
 
+def test_an_earlier_supplier_is_copied_and_shown_before_the_issue(desk, program):  # noqa: F811
+    file = load_unnumbered(PURCHASE)
+    desk.begin(file | {"kasus": "berikutnya", "penyedia": []}, WHO)
+    desk.begin(file, WHO)
+    screen = open_stage(program)
+    (key,) = screen.page.xpath("//select[@name='pihak:penyedia[1]']/option[2]/@value")
+    assert screen.send(typed={"pihak:penyedia[1]": key}).read("penyedia[1].nama") == file["penyedia"][0]["nama"]
+    assert not desk.package(1).left
+
+
 def test_another_roles_paper_says_whose_it_is_and_can_be_issued_for_them(desk, monkeypatch):  # noqa: F811
     staffed = staff_office(desk.office(), monkeypatch)
     names = [one.id for one in staffed.begin(load_unnumbered(PURCHASE), WHO).papers]

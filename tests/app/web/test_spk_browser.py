@@ -12,10 +12,13 @@ pytestmark = pytest.mark.needs("Chromium")
 
 PACKAGE = {"Nama paket": "Kursi Tunggu", "Perangkat daerah": "Dinas Kesehatan", "Barang": True, "Pagu": "140 juta"}
 ANSWERS = {"katalog elektronik": "tidak-tersedia", "yang diundang": "disepakati", "?": "ya"}
+CORRECTIONS = {
+    "paket.sumber_dana": "APBD",
+    "paket.tahun_anggaran": str((datetime.now(UTC) + timedelta(days=90)).year),  # the contract must end in it
+}
 VALUES = {
     "*.penawaran.tanggal": f"{datetime.now(UTC) + timedelta(days=25):%d/%m/%Y}",
     "paket.hps": "133.200.000",
-    "paket.tahun_anggaran": str((datetime.now(UTC) + timedelta(days=90)).year),  # the contract must end in it
     "*.volume*": "40 unit",
     "*.harga_satuan": "3 juta",
     "*.harga": "132 juta",
@@ -37,7 +40,7 @@ def test_a_procurement_by_spk_reaches_payment_with_at_most_45_typed_values(brows
         page = context.new_page()
         page.set_default_timeout(60_000)
         page.goto(address)
-        clerk = StageClerk(page, VALUES, ANSWERS, {"paket.sumber_dana": "APBD"})
+        clerk = StageClerk(page, VALUES, ANSWERS, CORRECTIONS)
         clerk.begin(PACKAGE)
         clerk.choose_method("pengadaan-langsung")
         clerk.work()

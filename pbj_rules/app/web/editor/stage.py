@@ -72,7 +72,7 @@ def submit_stage(
                 return done
             notes = ["Tersimpan.", *notes] if package.revision != form.revision else notes
             shown = {"kabar": notes, "halangan": obstacles, "dilihat": form.marks, "dipastikan": form.confirmed}
-            return _render(request, screen, **shown)
+            return _render(request, screen, 200, None, **shown)
         problems: Sequence[Problem] = refusal.problems
     except ReasonRequiredError as error:
         problems, needs, status = (), error, 403
