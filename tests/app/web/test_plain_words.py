@@ -52,7 +52,8 @@ def test_the_screens_of_a_method(desk, program, sample, most):
     issue_all(desk, 1) if is_full else try_issue(desk, 1, papers[0])
     if most > 1:
         look(1)
-    desk.corrections.begin(1, WHO, papers[0], "salah ketik")
+    if is_full or desk.package(1).left:  # midway, some methods have no paper that is ready
+        desk.corrections.begin(1, WHO, papers[0], "salah ketik")
     desk.fill(1, WHO, {"penyedia": firms, "paket.pagu": file["paket"]["pagu"] * 3 // 4, "paket.nama": "Paket lain"})
     look(1)
     # Refusals: a paper that is not ready, a stale page, and what cannot be added, removed or answered.
