@@ -34,7 +34,9 @@ def crawl(client, prefix, limit=None):
     queue, seen = [f"{prefix}/"], set()
     while queue and len(seen) != limit:
         page = queue.pop(0)
-        kind = re.sub(r"/(naskah|templat|peraturan|ubah)/[^/]+", r"/\1/*", urlsplit(page).path.removeprefix(prefix))
+        kind = re.sub(
+            r"/(naskah|templat|peraturan|ubah|contoh)/[^/]+", r"/\1/*", urlsplit(page).path.removeprefix(prefix)
+        )
         if kind in seen or DOWNLOADS.search(kind):
             continue
         seen.add(kind)
