@@ -94,8 +94,10 @@ def _for_people(request: Request, problem: Problem) -> Problem:
     if (problem.path or "`" in str(problem)) and hasattr(request.state, "person"):
         with suppress(PbjError, ValueError):  # where no package is asked for, or the rules no longer take it
             package = desk_of(request).package(int(request.path_params.get("number", "")))
-            texts = {name: name_quoted(package, getattr(problem, name)) for name in ("message", "expected", "remedy")}
-            return evolve(problem, path=problem.path and called(package, problem.path), **texts)
+            texts = (problem.message, problem.expected, problem.remedy)
+            message, expected, remedy = (name_quoted(package, text) for text in texts)
+            problem = evolve(problem, message=message, expected=expected, remedy=remedy)
+            return evolve(problem, path=problem.path and called(package, problem.path))
     return problem
 
 
