@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from contextlib import suppress
 from datetime import date, timedelta
 from functools import cache
 from pathlib import Path
@@ -23,7 +24,16 @@ from pbj_rules.errors import InputError
 from pbj_rules.inputs import read_file
 from pbj_rules.office.model import Office
 
-__all__ = ["Comparison", "Outcome", "Scenario", "begin_scenario", "compare_answers", "list_scenarios", "require_demo"]
+__all__ = [
+    "Comparison",
+    "Outcome",
+    "Scenario",
+    "begin_scenario",
+    "compare_answers",
+    "list_playable",
+    "list_scenarios",
+    "require_demo",
+]
 
 _UNANSWERED: Final = "Tidak disebut"
 
@@ -80,6 +90,16 @@ def list_scenarios() -> Mapping[str, Scenario]:
     return found
 
 
+def list_playable(office: Office, today: date) -> list[Scenario]:
+    """Return the scenarios that reach their question under the office's rules and today's law."""
+    playable = []
+    for scenario in list_scenarios().values():
+        with suppress(InputError):
+            _start_case(office, scenario, today)
+            playable.append(scenario)
+    return playable
+
+
 def require_demo(office: Office) -> None:
     """Raise InputError for a real office, because a package can never be deleted."""
     if not office.profile.examples.is_demo:
@@ -134,7 +154,7 @@ def _start_case(office: Office, scenario: Scenario, today: date) -> tuple[Case, 
     for question in office.engine.questions(case, optional=True):
         if question.fakta == scenario.tanya:
             return case, question
-    remedy = "aturan kantor ini berbeda dari aturan bawaan; pilih contoh lain"
+    remedy = "aturan yang berlaku sudah berbeda; pilih contoh lain"
     raise InputError.of("contoh ini tidak sampai pada pertanyaannya", remedy=remedy, kode="fakta-tidak-ditanyakan")
 
 

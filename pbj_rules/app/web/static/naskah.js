@@ -63,7 +63,7 @@ pemilik?.querySelector("button")?.addEventListener("click", async () => { if (aw
 // Issuing does not ask again for the reason that was given here.
 samping.addEventListener("submit", ({ target: form }) => {
   const alasan = alasanWakil[pemilik?.dataset.pelaku];
-  if (!alasan || !form.action.endsWith("/terbit")) return;
+  if (!alasan || !/\/terbit$/.test(form.action)) return;
   form.action += "?beralasan=1";
   for (const [name, value] of Object.entries({ atas_nama: pemilik.dataset.pelaku, alasan_wakil: alasan })) form.append(buat("input", { type: "hidden", name, value }));
 });

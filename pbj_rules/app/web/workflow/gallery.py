@@ -7,7 +7,14 @@ from typing import Annotated, Final
 from fastapi import APIRouter, Form, HTTPException, Request, Response
 from fastapi.responses import RedirectResponse
 
-from pbj_rules.app.gallery.scenarios import Scenario, begin_scenario, compare_answers, list_scenarios, require_demo
+from pbj_rules.app.gallery.scenarios import (
+    Scenario,
+    begin_scenario,
+    compare_answers,
+    list_playable,
+    list_scenarios,
+    require_demo,
+)
 from pbj_rules.app.web.access import Asking, desk_of
 from pbj_rules.app.web.rendering import page
 from pbj_rules.app.workflow.beginning import example
@@ -21,9 +28,10 @@ ROUTES: Final = APIRouter(include_in_schema=False)
 @ROUTES.get("/contoh")
 def show_gallery(request: Request, _: Asking) -> Response:
     """List the scenarios."""
-    require_demo(desk_of(request).office())
+    desk = desk_of(request)
+    require_demo(desk.office())
     groups: dict[str, list[Scenario]] = {}
-    for one in list_scenarios().values():
+    for one in list_playable(desk.office(), desk.now().date()):
         groups.setdefault(one.kelompok, []).append(one)
     return page(request, "galeri.html", kelompok=groups)
 
