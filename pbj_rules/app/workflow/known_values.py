@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Iterator
 from datetime import date
@@ -34,6 +35,7 @@ __all__ = [
     "propose_budget",
 ]
 
+_BUDGET_YEAR: Final = re.compile(r"(\b(?:Tahun Anggaran|T\.?A\.?|APB[DN](?:-P)?) )[0-9]{4}\b", re.IGNORECASE)
 _LATEST: Final = 10  # packages
 
 
@@ -53,7 +55,8 @@ def propose_budget(access: Access, unit: str, kind: str, start: date) -> dict[st
     for name in access.office.templates.definitions.known.of_unit:
         # An earlier proposal must not outvote what somebody typed since.
         for place in (name, f"{PROPOSED}.{name}"):
-            if counts := Counter(filter(None, (value_at(one, place) for one in alike))):
+            texts = filter(None, (value_at(one, place) for one in alike))
+            if counts := Counter(_BUDGET_YEAR.sub(rf"\g<1>{start.year}", one) for one in texts):
                 found.setdefault(name, counts.most_common(1)[0][0])
     return found
 

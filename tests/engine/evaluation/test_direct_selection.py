@@ -109,7 +109,8 @@ def test_failed_selections_point_to_the_appointment():
         ("prakualifikasi", one_passed, "prakualifikasi-ulang-satu-lulus"),
         ("tender-seleksi", no_bids | {"penunjukan_langsung_disetujui": True}, "pemilihan-ulang-gagal"),
     ):
-        assert ground in list_findings(start | {"sop": sop, "fakta": facts})["lanjut-ke-penunjukan-langsung"]
+        found = list_findings(start | {"sop": sop, "fakta": facts})
+        assert ground.replace("-", " ") in found["lanjut-ke-penunjukan-langsung"]
 
 
 @pytest.mark.parametrize(

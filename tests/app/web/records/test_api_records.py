@@ -38,7 +38,7 @@ def test_home_page_searches_and_pages(program, desk):
     with desk.office().store.writing() as kept:
         kept.cases.begin_all(cases, "Staf", NOW)
     desk.begin(CASE | {"fakta": {"jumlah_peserta": 5, "jumlah_lulus": 1}}, "Staf")
-    for text, rest in [("", ["meja & <b> 0", CASE["kasus"]]), ("meja & <b>", ["meja & <b> 0"])]:
+    for text, rest in [("", ["meja & <b> 1", "meja & <b> 0"]), ("meja & <b>", ["meja & <b> 0"])]:
         (link,) = fromstring(program.get("/", params={"cari": text}).text).xpath("//a[@rel='next']/@href")
         assert fromstring(program.get(link).text).xpath("//a[@class='nama']/text()") == rest
     assert "Tidak ada paket yang cocok" in program.get("/?cari=kursi").text
