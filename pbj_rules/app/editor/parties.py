@@ -13,9 +13,11 @@ from attrs import asdict, frozen
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import entry_of
 from pbj_rules.app.permissions.access import Access
+from pbj_rules.app.permissions.loading import load_case
 from pbj_rules.app.permissions.redaction import Redaction
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.changes import fill_package
+from pbj_rules.app.workflow.renamed_suppliers import find_mixed_suppliers
 from pbj_rules.documents.fields.definitions import Definitions
 from pbj_rules.engine.case.bids import find_winner
 from pbj_rules.errors import InputError
@@ -96,6 +98,8 @@ class Parties:
 
 def _load_parties(access: Access, place: str, key: str) -> list[Party]:
     """Return the parties of an index key, the latest first. Without an NPWP, only addresses tell namesakes apart."""
+    if _is_mixed(access, key):
+        return []
     redaction = Redaction(() if access.reads_all_secrets else tuple(access.policy.rahasia.values()))
     amend = partial(_add_known, access.office.templates.definitions, redaction)
     found = PartyIndex(access.kept.connection, access.scope).load_records(key, _MERGED, complete=True, amend=amend)
@@ -105,6 +109,16 @@ def _load_parties(access: Access, place: str, key: str) -> list[Party]:
         by_address.setdefault(f"{key}{_AT}{crc32(address.encode()):x}" if address else key, []).append((source, values))
     groups = by_address if len(by_address.keys() - {key}) > 1 else {key: found}
     return [Party(name, record) for name, group in groups.items() if (record := _merge(group, place, redaction))]
+
+
+def _is_mixed(access: Access, key: str) -> bool:
+    """Return whether a supplier is known only from a rename that nobody has confirmed yet."""
+    index = PartyIndex(access.kept.connection, access.scope)
+    if not key.startswith("penyedia") or len(cases := index.list_cases(key, 2)) != 1:
+        return False
+    stored = load_case(access.kept, cases[0])
+    names = (value_at(stored.file, f"{place}.nama") for place in find_mixed_suppliers(access, stored))
+    return any(f"{key} ".startswith(f"penyedia{fold_words(str(name))} ") for name in names)
 
 
 def _merge(found: Iterable[tuple[str, Mapping[str, Any]]], place: str, redaction: Redaction) -> dict[str, Any]:

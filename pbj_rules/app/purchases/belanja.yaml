@@ -40,6 +40,9 @@ judul:
   isian.hps.rincian.harga_satuan: Harga satuan sebelum PPN menurut HPS
   isian.hps.sumber_data.uraian: Sumber harga untuk HPS
   isian.kuitansi.pph_persen: Tarif PPh dalam persen, menurut bendahara
+  isian.kuitansi.pph: Atau jumlah seluruh PPh, dalam rupiah
+# Isian yang boleh diketik sebagai ganti isian lain.
+pengganti: {isian.kuitansi.pph_persen: isian.kuitansi.pph}
 
 diterima:
   pertanyaan: Apakah semuanya sudah diterima sesuai pesanan?
@@ -61,6 +64,7 @@ biasa:
 rencana:
   diwarisi: [nama, perangkat_daerah, jenis, kode_rup, tahun_anggaran, sumber_dana, kode_rekening, kegiatan, lokasi]
   terpakai: [kuitansi.jumlah_pembayaran, nota-pesanan.nilai] # yang pertama terbit; selama konsep, nilai konsepnya; tanpa itu pagunya
+  tanpa_pemeriksaan: [metode-belum-dipilih] # tidak ditampilkan pada rencana yang sedang dibelanjakan
   temuan:
     melebihi: Belanja {nilai} melebihi sisa rencana, {sisa}.
     metode: Rencana ini diumumkan dengan metode {metode}, bukan {kini}.

@@ -10,13 +10,16 @@ from attrs import Factory, define
 
 from pbj_rules.app.editor.parties import Parties
 from pbj_rules.app.issuing.preview import SetPreview
+from pbj_rules.app.packages.issuers import name_actor
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import called
+from pbj_rules.app.packages.purchase_terms import build_graph, load_definition, read_amount, to_amount
 from pbj_rules.app.permissions.access import UNIT, Access
-from pbj_rules.app.purchases.definition import build_graph, load_definition, read_amount, to_amount
+from pbj_rules.app.permissions.duties import Duties
 from pbj_rules.app.purchases.form import Field, Form, Items, read_items
-from pbj_rules.app.purchases.plan_lines import PlanLine, list_lines, load_line
+from pbj_rules.app.purchases.plan_lines import Finding, PlanLine, list_lines, load_line
 from pbj_rules.app.workflow.known_values import find_only_unit, list_presets, propose_budget
+from pbj_rules.app.workflow.renamed_suppliers import is_respelled, parse_npwp
 from pbj_rules.app.workflow.unstored import open_unstored
 from pbj_rules.documents.fields.declared import Entry
 from pbj_rules.documents.fields.places import find_entry, list_entries
@@ -63,6 +66,8 @@ class Draft:
     package: Package | None = None
     preview: SetPreview | None = None
     detour: str = ""
+    waits_for: str = ""  # the owner of a question that was left to them
+    findings: list[Finding] = Factory(list)  # about the shop
 
     @classmethod
     def read(cls, access: Access, parties: Parties, form: Form) -> Draft:
@@ -135,6 +140,8 @@ class Draft:
                 if entry := self._find_entry(place):  # an office's own templates may lack it
                     field = self._build_field(place, entry, one["judul"], section, one.get("petunjuk", ""))
                     self.values[place] = form.ask(field, required=bool(one.get("wajib")))
+        self._compare_shop()
+        self._check_npwp(parties)
         if len(namesakes) > 1:
             title = "Ada beberapa toko bernama ini. Yang mana?"
             form.fields[_SHOP] = Field(
@@ -171,6 +178,44 @@ class Draft:
         form.known |= {at: (value, "diingat") for at, value in values_at_places(shop, place) if self._find_entry(at)}
         namesakes = {key: one.get("npwp") or one.get("alamat") or one["nama"] for key, one in same.items()}
         return tuple(dict.fromkeys(one.isi["nama"] for one in found if "nama" in one.isi)), namesakes
+
+    def _compare_shop(self) -> None:
+        """Say what was typed otherwise than it is remembered. A typed account replaces the remembered one whole."""
+        form, shop, changes = self.form, load_definition()["penyedia"], []
+        for place, field in form.fields.items():
+            if field.origin == "diingat" and place != f"{shop}.nama" and self.values.get(place) is not None:
+                old, new = (format_value(field.kind, one) for one in (form.known[place][0], self.values[place]))
+                if _fold(old) != _fold(new):
+                    changes.append(f"{field.title.rstrip('?')}: dahulu {old}, kini {new}")
+        for name, source in self.access.office.templates.definitions.known.supplier.items():
+            if (typed := form.fields.get(f"isian.{source}")) and typed.text:
+                places = [one for one in form.known if one.startswith(f"{shop}.{name.partition('.')[0]}.")]
+                parts = [str(form.known.pop(one)[0]) for one in places]
+                self.values |= dict.fromkeys(places)
+                if any(_fold(one) not in _fold(typed.text) for one in parts):
+                    changes.append(f"{typed.title}: dahulu {', '.join(parts)}, kini {typed.text}")
+        self.findings += (Finding(f"Berbeda dari belanja sebelumnya: {one}.") for one in changes)
+
+    def _check_npwp(self, parties: Parties) -> None:
+        """Ask about a typed NPWP that the office knows under another name, and tell of a namesake with another."""
+        form, shop = self.form, load_definition()["penyedia"]
+        name, typed = form.get_text(f"{shop}.nama"), form.get_text(f"{shop}.npwp")
+        if not (name and (number := parse_npwp(typed))):
+            return
+        with Refusal():  # the fields themselves report what is unusable
+            texts = dict.fromkeys((name, number.zfill(15), number.zfill(16)))
+            known = [one.isi for text in texts for one in parties.search(shop, text)]
+            owners = [one["nama"] for one in known if parse_npwp(one.get("npwp")) == number]
+            others = [one["npwp"] for one in known if "npwp" in one and fold_name(one["nama"]) == fold_name(name)]
+            if fold_name(name) in map(fold_name, owners):
+                return
+            if owners and (others or not any(is_respelled(name, one) for one in owners)):
+                text = f"NPWP {typed} dikenal sebagai milik “{owners[0]}”, bukan “{name}”. "
+                text += "Kosongkan NPWP, PKP, dan rekeningnya untuk memakai data toko yang diingat."
+                self.findings.append(Finding(text, "pasti.toko"))
+            elif others:
+                text = f"Berbeda dari belanja sebelumnya: NPWP “{name}” dahulu {others[0]}, kini {typed}."
+                self.findings.append(Finding(text))
 
     def _evaluate(self) -> None:
         """Each step needs the one before: the total chooses the procedure, and the answers choose the papers."""
@@ -238,9 +283,22 @@ class Draft:
             if place in self.form.fields:
                 break
             choices = _FLAGS if asked.tipe == "ya-tidak" else {one: package.names.value(one) for one in asked.pilihan}
-            field = Field(place, asked.pertanyaan, asked.tipe, "pertanyaan", choices=choices)
-            self.values[place] = self.form.ask(field, required=True)
+            owner = self._find_asker(package, place)
+            hint = f"Ini pertanyaan untuk {owner}. Kosongkan untuk meneruskannya; menjawabnya sendiri perlu alasan."
+            field = Field(place, asked.pertanyaan, asked.tipe, "pertanyaan", choices=choices, hint=owner and hint)
+            self.values[place] = self.form.ask(field, required=not owner)
+            if self.values[place] is None:
+                self.waits_for = owner
         return package
+
+    def _find_asker(self, package: Package, place: str) -> str:
+        """Return whose question a fact is; an empty text if the caller may answer it in their own name."""
+        access = self.access
+        if not (access.separated and place.startswith("fakta.")):
+            return ""
+        actors = Duties(access.policy, package).find_editors(place)
+        is_own = not actors or any(one in role.pelaku for role in access.roles.values() for one in actors)
+        return "" if is_own else name_actor(access.policy, package, actors[0])
 
     def _ask_typed(self, package: Package | None) -> None:
         """Keep the fields that an earlier screen added, unless their paper or item is gone."""
@@ -260,6 +318,8 @@ class Draft:
         for blank in (one.item for one in preview.blanks if one.item not in totals):
             if blank.startswith(self.items.place):  # the items report their own
                 continue
+            if blank.startswith(f"{load_definition()['penyedia']}.penawaran.") and self._refuse_early_dates():
+                continue
             entry = self._find_entry(blank)
             if entry is None:
                 message = f"“{called(preview.package, blank)}” tidak dapat diisi di sini; simpan sebagai konsep"
@@ -271,9 +331,21 @@ class Draft:
                 if place not in form.fields:
                     self._ask_extra(place, one)
                 form.update(place, is_missing=True)
+                other = load_definition()["pengganti"].get(strip_indexes(place))
+                if other and other not in form.fields and (instead := self._find_entry(other)):
+                    self._ask_extra(other, instead)
         for proposal in (one.item for one in preview.proposals):
             if (field := form.fields.get(proposal.places[0])) and not field.fallback and len(proposal.texts) == 1:
                 form.update(field.name, fallback=proposal.texts[0], origin="diusulkan")
+
+    def _refuse_early_dates(self) -> bool:
+        """Report the dates before the order. Their papers cannot take its amount, and would ask for a bid instead."""
+        dates = (one for one in self.form.fields.values() if one.kind == one.section == "tanggal" and one.text)
+        early = [one for one in dates if (day := self.values.get(one.name)) and str(day) < self.values["tanggal"]]
+        for one in early:
+            message = f"{one.title} mendahului tanggal pesanan, jadi pembayarannya tidak dapat dihitung"
+            self.form.problems.append(Problem(message, path=one.name, kode="kunci-wajib-tidak-ada"))
+        return bool(early)
 
     def _ask_extra(self, place: str, entry: Entry) -> Any:
         definition, fields = load_definition(), self.access.office.templates.fields
@@ -308,3 +380,7 @@ class Draft:
 
     def _open(self, changes: Mapping[str, Any] | None = None) -> Package:
         return open_unstored(self.access.office, self.build_file(changes))
+
+
+def _fold(text: str) -> str:
+    return re.sub(r"\W", "", text).casefold()

@@ -10,7 +10,7 @@ from typing import Any, Final
 from attrs import Factory, define, evolve, frozen
 
 from pbj_rules.app.editor.pasting import parse_clipboard
-from pbj_rules.app.purchases.definition import load_definition
+from pbj_rules.app.packages.purchase_terms import load_definition
 from pbj_rules.documents.fields.declared import MAX_ROWS, Entry
 from pbj_rules.documents.fields.places import list_entries
 from pbj_rules.engine.case.model import written_value

@@ -9,20 +9,19 @@ from attrs import frozen
 
 from pbj_rules.app.packages.listing import list_unit_names
 from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.purchase_terms import load_definition
 from pbj_rules.app.permissions.access import Access
 from pbj_rules.app.permissions.loading import UnknownPackageError, load_case, load_visible
-from pbj_rules.app.purchases.definition import build_graph, load_definition, read_amount, to_amount
+from pbj_rules.app.workflow.overspending import load_purchases, read_budget, read_spent
 from pbj_rules.app.workflow.overview import name_method
-from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.engine.analysis.methods import find_referral, judge_method
 from pbj_rules.engine.result import Keputusan
 from pbj_rules.errors import InputError, Refusal
 from pbj_rules.inputs.places import value_at
 from pbj_rules.office.store.package_list.filters import ARCHIVED, CANCELLED, Filter
 from pbj_rules.office.store.package_list.purchases import PurchaseBook
-from pbj_rules.values.convention import FILE
 from pbj_rules.values.formatting import rupiah
-from pbj_rules.values.money import Money, parse_exact_amount
+from pbj_rules.values.money import Money
 
 __all__ = [
     "Draw",
@@ -67,7 +66,7 @@ class PlanLine:
     @property
     def budget(self) -> Money:
         """Its pagu."""
-        return _read_budget(self.package)
+        return read_budget(self.package)
 
     @property
     def remaining(self) -> Money:
@@ -77,6 +76,10 @@ class PlanLine:
     def is_spent_by_purchases(self, package: Package) -> bool:
         """Return whether a package is this line, and so has no procurement of its own to ask about."""
         return package.id == self.package.id and is_plan(package) and any(not one.is_cancelled for one in self.draws)
+
+    def list_moot_checks(self, package: Package) -> list[str]:
+        """Return the ids of the checks that advise a procurement of its own to a line that purchases draw on."""
+        return load_definition()["rencana"]["tanpa_pemeriksaan"] if self.is_spent_by_purchases(package) else []
 
     def check(self, purchase: Package, amount: Money) -> Iterator[Finding]:
         """Yield what speaks against a purchase. The law's limits are judged on the whole line too."""
@@ -109,7 +112,7 @@ def describe_decision(package: Package, decision: Keputusan) -> tuple[str, str]:
 def is_plan(package: Package) -> bool:
     """Return whether a package is open, has a budget, and has not begun a procurement of its own."""
     stored = package.stored
-    return bool(_read_budget(package)) and not (stored.closed or stored.file.get("fakta") or package.left)
+    return bool(read_budget(package)) and not (stored.closed or stored.file.get("fakta") or package.left)
 
 
 def list_lines(access: Access, unit: str) -> dict[int, str]:
@@ -154,28 +157,8 @@ def _suits_purchases(package: Package) -> bool:
 
 def _load_draws(access: Access, line: Package) -> PlanLine:
     draws = []
-    for number in PurchaseBook(access.kept.connection).list_drawn(line.id):
-        stored = load_case(access.kept, number)
-        package = Package(stored, access.office, left=access.kept.numbers.issued_in(number))
+    for package in load_purchases(access, line.id):
+        stored, number = package.stored, package.id
         title = (value_at(stored.file, "paket.nama") or stored.file["kasus"]) if access.sees(stored.file) else ""
-        draws.append(Draw(number, title, _read_spent(package), bool(package.left), stored.closed == CANCELLED))
+        draws.append(Draw(number, title, read_spent(package), bool(package.left), stored.closed == CANCELLED))
     return PlanLine(line, tuple(draws))
-
-
-def _read_spent(package: Package) -> Money:
-    sources = load_definition()["rencana"]["terpakai"]
-    latest = {one.letter.paper: one.values for one in package.left}  # a correction replaces its original
-    for source in sources:
-        printed = latest.get(source.partition(".")[0])
-        if printed and (amount := to_amount(printed.get(index_place(f"isian.{source}")))) is not None:
-            return amount
-    with Refusal():
-        graph = build_graph(package.bound)
-        for source in sources:
-            if (amount := read_amount(graph, source)) is not None:
-                return amount
-    return _read_budget(package)
-
-
-def _read_budget(package: Package) -> Money:
-    return to_amount(parse_exact_amount(value_at(package.stored.file, "paket.pagu") or 0, FILE)) or 0

@@ -10,9 +10,9 @@ from attrs import evolve, frozen
 
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import called
+from pbj_rules.app.packages.purchase_terms import build_graph, load_definition, read_amount
 from pbj_rules.app.packages.refusals import NotAllowedError, ReasonRequiredError
 from pbj_rules.app.permissions.access import Access, Reasons
-from pbj_rules.app.purchases.definition import build_graph, load_definition, read_amount
 from pbj_rules.app.purchases.drafting import Draft
 from pbj_rules.app.purchases.plan_lines import Finding, describe_decision
 from pbj_rules.app.workflow.overview import name_method
@@ -62,6 +62,7 @@ class Screen:
 
     def _list_findings(self) -> Iterator[Finding]:
         draft, preview = self.draft, self.draft.preview
+        yield from draft.findings
         if draft.line and draft.package and draft.total:
             found = draft.line.check(draft.package, draft.total)
             yield from (one for one in found if not draft.detour or one.key == "rencana.melebihi")

@@ -14,16 +14,18 @@ from pbj_rules.app.editor.parties import Parties
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.summaries import refresh_summaries
 from pbj_rules.app.permissions.access import Access, require_reason
-from pbj_rules.app.permissions.loading import load_visible
+from pbj_rules.app.permissions.loading import load_case, load_visible
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.purchases.drafting import LINE, Draft
 from pbj_rules.app.purchases.form import Form
 from pbj_rules.app.purchases.plan_lines import PlanLine, find_line
 from pbj_rules.app.purchases.screen import Screen, find_owner, review_draft
 from pbj_rules.app.workflow.beginning import store_package
-from pbj_rules.app.workflow.changes import issue_opened
+from pbj_rules.app.workflow.changes import fill_package, issue_opened
+from pbj_rules.engine.case.model import written_value
 from pbj_rules.errors import InputError, Refusal
 from pbj_rules.office.store.package_list.purchases import PurchaseBook
+from pbj_rules.values.parse import parse_value
 
 __all__ = ["KEY", "USED_KEY", "Act", "Purchases"]
 
@@ -31,6 +33,7 @@ __all__ = ["KEY", "USED_KEY", "Act", "Purchases"]
 Act = Literal["terbit", "wakili", "konsep", "biasa"]
 KEY: Final = "kunci"
 USED_KEY: Final = "kunci-ulang-sudah-dipakai"
+_KEY_FORM: Final = re.compile(r"[\w-]{16,64}", re.ASCII)
 _SHOWN: Final = "dilihat"
 _NOT_CONTENT: Final = (KEY, _SHOWN, "aksi", "atas_nama", "alasan_wakil", "alasan_terbit")
 
@@ -53,7 +56,7 @@ class Purchases:
         ``dilihat``, the `Screen.digest` that was shown. Raises InputError and NotAllowedError.
         """
         key, line = texts.get(KEY, ""), texts.get(LINE, "").strip()
-        if not re.fullmatch(r"[\w-]{16,64}", key, re.ASCII):
+        if not _KEY_FORM.fullmatch(key):
             raise InputError.of("formulir ini sudah usang; periksa lagi, lalu ulangi", kode=USED_KEY)
         content = sorted(one for one in texts.items() if one[0] not in _NOT_CONTENT and one[1].strip())
         digest = sha256(ascii((who, act, content)).encode()).hexdigest()
@@ -73,9 +76,23 @@ class Purchases:
                 access.kept.listing.change(package.id, package.stored.file)  # its budget is the line's
                 access.kept.listing.change(draft.line.package.id, draft.line.package.stored.file)
             if papers := {"terbit": screen.own, "wakili": screen.papers}.get(act):
-                issue_opened(access, package, papers, self.session.now())
+                issue_opened(access, package, papers, self.session.now(), is_reviewed=True)
         refresh_summaries(access.office, [package.id, *map(int, locked)])
         return package.id
+
+    def find_stored(self, key: str) -> Package | None:
+        """Return the purchase that the form with this ``kunci`` has made."""
+        with self.session.open_access() as access:
+            earlier = PurchaseBook(access.kept.connection).find(key) if _KEY_FORM.fullmatch(key) else None
+            if earlier is None or not access.sees((stored := load_case(access.kept, earlier[0])).file):
+                return None
+            return access.view(Package(stored, access.office, left=access.kept.numbers.issued_in(stored.id)))
+
+    def set_budget(self, number: int, who: str, text: str) -> Package:
+        """Change a package's pagu to a typed amount. Raises InputError."""
+        if (amount := parse_value("rupiah", text, (), self.session.now().date(), "paket.pagu")) is None:
+            raise InputError.of("pagu belum ditulis", path="paket.pagu", kode="kunci-wajib-tidak-ada")
+        return fill_package(self.session, number, who, lambda _: {"paket.pagu": written_value(amount)})
 
     def find_line(self, number: int | str) -> PlanLine | None:
         """Return the plan line that a package is, or draws on."""

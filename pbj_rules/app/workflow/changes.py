@@ -13,13 +13,15 @@ from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.recovery import MOVED
 from pbj_rules.app.packages.refusals import NotAllowedError, ReasonRequiredError
 from pbj_rules.app.packages.summaries import save_summary
-from pbj_rules.app.permissions.access import Access, Reasons, require_reason
+from pbj_rules.app.permissions.access import Access, Reasons, add_reason, require_reason
 from pbj_rules.app.permissions.loading import StaleError
 from pbj_rules.app.permissions.session import Session, store_recovered
 from pbj_rules.app.workflow.date_warnings import list_date_warnings
 from pbj_rules.app.workflow.follow_ups import apply_follow_ups
 from pbj_rules.app.workflow.impact import preview_impact
 from pbj_rules.app.workflow.known_values import carry_values
+from pbj_rules.app.workflow.overspending import describe_overspending
+from pbj_rules.app.workflow.renamed_suppliers import find_mixed_suppliers, list_supplier_names
 from pbj_rules.app.workflow.rounds import ROUND_ACTS
 from pbj_rules.app.workflow.tables import apply_values
 from pbj_rules.documents.papers.issuing import describe_missing_original
@@ -104,7 +106,10 @@ def save_change(access: Access, before: Package, now: datetime, case: Case, undo
     # Typing in a paper must stay fast and cannot move the turn; the next list updates the due date.
     is_typing = {**stored.file, "isian": None} == {**after.stored.file, "isian": None}
     shown = access.view(after if is_typing else save_summary(kept, after))
-    return evolve(shown, moved=moved) if (moved := list_date_warnings(before, after)) else shown
+    moved = list_date_warnings(before, after)
+    if not is_typing and list_supplier_names(stored.file) not in ([], list_supplier_names(after.stored.file)):
+        moved += tuple(f"{one}." for one in find_mixed_suppliers(access, after.stored).values())
+    return evolve(shown, moved=moved) if moved else shown
 
 
 def undo_change(
@@ -160,10 +165,23 @@ def issue_opened(
     papers: Sequence[str],
     now: datetime,
     confirmed_dates: Collection[str] | None = None,
+    *,
+    is_reviewed: bool = False,
 ) -> tuple[Paper, ...]:
-    """Do `issue_papers` within a transaction that holds the package."""
+    """Do `issue_papers` within a transaction that holds the package.
+
+    Overdrawing a plan line needs a reason. So does a renamed supplier where dates are confirmed; elsewhere it gets
+    a warning. ``is_reviewed``: the caller has asked about both.
+    """
     numbers, before = access.kept.numbers, len(package.left)
-    records = _authorize_papers(access, package, papers, now)
+    drafts = [key for key in map(paper_named, papers) if package.place_of(*key) not in package.standing]
+    mixed, doubts = list[str](), list[str]()
+    if drafts and not is_reviewed:
+        mixed += find_mixed_suppliers(access, package.stored).values()
+        doubts += filter(None, [describe_overspending(access, package, drafts)])
+    if confirmed_dates is not None:
+        mixed, doubts = [], doubts + mixed
+    records = _authorize_papers(access, package, papers, now, doubts)
     only = ["{}.{}".format(*key) for key in records]
     issued = package.prepared.issue(only, numbers, today=now.date(), authorize=lambda name: records[paper_named(name)])
     names = {paper_named(name): name for name in package.produced}
@@ -174,17 +192,25 @@ def issue_opened(
         key = new.letter.place[:2]
         title = package.called(names[key]) if len(records) > 1 else "naskah ini"
         require_confirmed_date(made[key], package.typed, now.date(), confirmed_dates or (), title)
+    if mixed:
+        made = {key: evolve(one, catatan=". ".join(filter(None, (one.catatan, *mixed)))) for key, one in made.items()}
     return tuple(made[key] for key in records)
 
 
 def _authorize_papers(
-    access: Access, package: Package, papers: Sequence[str], now: datetime
+    access: Access, package: Package, papers: Sequence[str], now: datetime, doubts: Sequence[str]
 ) -> dict[tuple[str, int], IssueRecord]:
-    """One refusal names everybody whom the caller must act for."""
-    records, refusals = {}, []
+    """One refusal names everybody whom the caller must act for, and every doubt that needs a reason."""
+    records, refusals, reason = {}, [], access.reasons.returned
+    if doubts and not reason:
+        remedy = "perbaiki dahulu, atau sertakan `alasan_terbit`"
+        asked = (Problem(one, remedy=remedy, kode="perlu-alasan-terbit") for one in doubts)
+        refusals.append(ReasonRequiredError(asked, returned=True))
+    told = " · ".join(f"{one.partition('. Bila ')[0]}. Alasan: {reason}" for one in doubts)
     for paper in papers:
         try:
-            records[paper_named(paper)] = IssueRecord(paper, access.who, now, **access.authorize_issue(package, paper))
+            note = access.authorize_issue(package, paper)
+            records[paper_named(paper)] = IssueRecord(paper, access.who, now, **add_reason(note, told))
         except ReasonRequiredError as error:
             refusals.append(error)
     if refusals:

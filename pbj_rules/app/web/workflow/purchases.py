@@ -6,17 +6,18 @@ from collections.abc import Mapping, Sequence
 from secrets import token_urlsafe
 from typing import Annotated, Final, get_args
 
-from fastapi import APIRouter, Depends, Request, Response
+from fastapi import APIRouter, Depends, Form, Request, Response
 from fastapi.responses import RedirectResponse
 
 from pbj_rules.app.issuing.paper_sets import can_make_pdf
+from pbj_rules.app.packages.purchase_terms import load_definition
 from pbj_rules.app.packages.refusals import NotAllowedError, ReasonRequiredError
-from pbj_rules.app.purchases.definition import load_definition
 from pbj_rules.app.purchases.drafting import LINE
 from pbj_rules.app.purchases.service import KEY, USED_KEY, Act, Purchases
 from pbj_rules.app.web.access import Asking, Requested, desk_of
 from pbj_rules.app.web.rendering import describe_problem, page
 from pbj_rules.errors import InputError, Problem, reraise_outage
+from pbj_rules.inputs.places import value_at
 from pbj_rules.values.parse import format_value
 
 __all__ = ["ROUTES"]
@@ -38,7 +39,7 @@ def show_screen(request: Request, who: Asking, rencana: str = "") -> Response:
 def submit_screen(request: Request, who: Asking, texts: Annotated[dict[str, str], Depends(_read_form)]) -> Response:
     """Show what a form comes to; with an act, store it. A refusal shows the form as it was typed."""
     act: Act | None = next((one for one in get_args(Act) if one == texts.get("aksi")), None)
-    if act is None:
+    if act is None or "batal" in texts:  # back from the page that asks for a reason
         return _render(request, who.name, texts)
     try:
         number = Purchases(desk_of(request)).submit(who.name, texts, act)
@@ -62,6 +63,27 @@ def show_outcome(request: Request, who: Asking, package: Requested) -> Response:
     return page(request, "belanja_selesai.html", paket=package, terbit=issued, ada_pdf=can_make_pdf(), **shown)
 
 
+@ROUTES.get("/paket/{number}/pagu")
+def show_budget(request: Request, package: Requested) -> Response:
+    """Offer the pagu for changing, where no paper prints it."""
+    text = format_value("rupiah", value_at(package.stored.file, "paket.pagu"))
+    return page(request, "pagu.html", paket=package, teks=text, salah=())
+
+
+@ROUTES.post("/paket/{number}/pagu")
+def save_budget(request: Request, who: Asking, package: Requested, pagu: Annotated[str, Form()] = "") -> Response:
+    """Store the pagu."""
+    try:
+        Purchases(desk_of(request)).set_budget(package.id, who.name, pagu)
+    except NotAllowedError:
+        raise
+    except InputError as error:
+        reraise_outage(error)
+        errors = [describe_problem(one).replace("`", "") for one in error.problems]
+        return page(request, "pagu.html", 422, paket=package, teks=pagu, salah=errors)
+    return RedirectResponse(f"/paket/{package.id}", 303)
+
+
 def _render(
     request: Request, who: str, texts: Mapping[str, str], refused: Sequence[Problem] = (), status: int = 200
 ) -> Response:
@@ -70,4 +92,5 @@ def _render(
     for problem in dict.fromkeys((*screen.draft.form.problems, *refused)):
         errors.setdefault(problem.path or "", []).append(describe_problem(problem).replace("`", ""))
     shown = {"kunci": texts.get(KEY) or token_urlsafe(18), "definisi": load_definition(), "tulis": format_value}
+    shown["tersimpan"] = Purchases(desk_of(request)).find_stored(texts.get(KEY, ""))
     return page(request, "belanja.html", status, layar=screen, salah=errors, ditolak=bool(refused), **shown)

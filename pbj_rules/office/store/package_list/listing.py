@@ -107,6 +107,7 @@ class Listing:
         """Save the evaluated columns of a revision, unless the case has changed since. ``pekerjaan`` holds `Task`s."""
         if self.connection.scalar(select(FILES.c.revisi).where(FILES.c.kasus == case)) == revision:
             row = self._load_row(case)
+            PurchaseBook(self.connection).mark_line_stale(row, columns)
             columns = {**columns, **PurchaseBook(self.connection).amend_line(row, columns)}
             if "status" in columns:
                 columns = {"keadaan": columns["status"], **columns}

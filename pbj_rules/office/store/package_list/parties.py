@@ -75,6 +75,11 @@ class PartyIndex:
             keys = list(self.connection.scalars(query.order_by(*PARTY_WORDS.primary_key).limit(_RECENT)))
         return list(dict.fromkeys(keys))[:limit]
 
+    def list_cases(self, key: str, limit: int) -> list[int]:
+        """Return the latest packages that name a party."""
+        query = self._select_visible().where(PARTIES.c.kunci == key).order_by(PARTIES.c.kasus.desc())
+        return [row.kasus for row in self.connection.execute(query.limit(limit))]
+
     def load_records(
         self, key: str, limit: int, *, complete: bool = False, amend: Amend | None = None
     ) -> list[tuple[str, Mapping[str, Any]]]:

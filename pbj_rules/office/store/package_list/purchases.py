@@ -6,8 +6,9 @@ from collections.abc import Mapping
 from typing import Any, Final
 
 from attrs import frozen
-from sqlalchemy import Column, Connection, ForeignKey, Select, Table, Text, insert, select
+from sqlalchemy import Column, Connection, ForeignKey, Select, Table, Text, insert, select, update
 
+from pbj_rules.office.store.package_list.filters import CANCELLED
 from pbj_rules.office.store.package_list.listing_tables import LISTING
 from pbj_rules.office.store.tables import CASES, TABLES
 
@@ -58,7 +59,17 @@ class PurchaseBook:
     def amend_line(self, row: Mapping[str, Any], columns: Mapping[str, Any]) -> dict[str, Any]:
         """Return what differs in the row of a plan line in use: it is nobody's turn, unless it has papers itself."""
         is_idle = columns.get("berjalan") and not (row["diketik"] or columns.get("masalah"))
-        return _IN_USE | _NO_QUESTION if is_idle and self.list_drawn(row["kasus"]) else {}
+        return _IN_USE | _NO_QUESTION if is_idle and self._is_in_use(row["kasus"]) else {}
+
+    def mark_line_stale(self, row: Mapping[str, Any], columns: Mapping[str, Any]) -> None:
+        """Have the plan line of a purchase listed anew, if the purchase is being cancelled or reopened."""
+        is_flipped = (row["status"] == CANCELLED) != (columns.get("status", row["status"]) == CANCELLED)
+        if is_flipped and (line := self.get_line(row["kasus"])) is not None:
+            self.connection.execute(update(LISTING).where(LISTING.c.kasus == line).values(usang=True))
+
+    def _is_in_use(self, line: int) -> bool:
+        drawn = select(LISTING.c.status).join(_PURCHASES, _OF.kasus == LISTING.c.kasus).where(_OF.rencana == line)
+        return any(one != CANCELLED for one in self.connection.scalars(drawn))
 
     def list_lines(self, among: Select[Any], method: str, limit: int) -> dict[int, str]:
         """Return titles by id of packages with a budget and this method or none; those in use, then the newest."""

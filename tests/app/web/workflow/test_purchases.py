@@ -141,7 +141,9 @@ def test_a_vehicle_service_asks_what_its_tax_needs(client, desk):
         "penyedia[1].pkp": "tidak",
     }
     screen = Screen(client).fill(values | row("Servis", "1 kali", "4.000.000") | row("Cuci", "7 kali", "50.000", 2))
-    screen.fill({"penyedia[1].perorangan": "ya"}).fill({"isian.kuitansi.pph_persen": "2,5"})
+    screen.fill({"penyedia[1].perorangan": "ya"})
+    assert "Rp90.000,00" in screen.fill({"isian.kuitansi.pph": "90.000"}).text
+    screen.fill({"isian.kuitansi.pph": ""}).fill({"isian.kuitansi.pph_persen": "2,5"})
     assert "Rp108.750,00" in screen.text
     assert "Rp108.750,00" in read_words(desk, screen.issue(), "kuitansi")
 
@@ -165,8 +167,8 @@ def test_a_refusal_leaves_nothing_and_loses_nothing(client, desk, monkeypatch):
     assert screen.fields["fakta.katalog_elektronik"] == "tidak-tersedia"
     issue = service.issue_opened
 
-    def fail_afterwards(*arguments):
-        issue(*arguments)
+    def fail_afterwards(*arguments, **options):
+        issue(*arguments, **options)
         raise InputError.of("gagal sesudah diberi nomor")
 
     monkeypatch.setattr(service, "issue_opened", fail_afterwards)
@@ -319,3 +321,68 @@ def test_duties_are_kept(desk, monkeypatch):
     client.post(screen.tree.xpath("//main//form/@action")[0], data=screen.fields | {"alasan_wakil": "Cuti"})
     assert list_issued(desk, 2) == PAPERS
     assert [one.acting_for for one in desk.history(2) if one.issued] == ["", "", "Pejabat Pengadaan"]
+
+
+def test_a_name_typed_over_another_shop_is_asked_about(client, desk):
+    other = {"penyedia[1].nama": "Warung Lain", "penyedia[1].npwp": "00.555.666.7-735.000"}
+    Screen(client).fill(FIRST | other).send("konsep")
+    number = Screen(client).fill(FIRST | {"diterima": "tidak"}).issue()
+    assert "milik “Toko Contoh”" in Screen(client).fill(FIRST | {"penyedia[1].nama": "Warung Lain"}).text
+    desk.corrections.begin(number, WHO, PAPERS[0], "Salah toko")
+    assert not desk.fill(number, WHO, {"penyedia[1].nama": "Toko Contooh"}).moved
+    assert "masih milik “Toko Contoh”" in desk.fill(number, WHO, {"penyedia[1].nama": "Warung Lain"}).moved[-1]
+    assert [one.isi["npwp"] for one in desk.parties.search("penyedia", "Warung")] == [other["penyedia[1].npwp"]]
+    asked = client.post(f"/paket/{number}/naskah/{PAPERS[0]}/terbit")
+    assert (asked.status_code, "masih milik “Toko Contoh”" in asked.text) == (403, True)
+    form = html.fromstring(asked.text).xpath("//main//form")[0]
+    client.post(form.action, data=dict(form.form_values()) | {"alasan_terbit": "Ganti nama"})
+    assert "Ganti nama" in desk.history(number)[0].reason
+
+
+def test_a_correction_that_overdraws_the_line_needs_its_own_reason(client, desk):
+    line = plan(desk, 5_000_000)
+    number = draw(client, line, "6 juta").issue({"rencana.melebihi": "Pagu ditambah"})
+    desk.corrections.begin(number, WHO, PAPERS[0], "Salah harga", PAPERS[1:])
+    desk.fill(number, WHO, {"isian.nota-pesanan.rincian[1].harga_satuan": 7_000_000})
+    assert "ke?p=paket.pagu" in client.get(f"/paket/{number}").text
+    path = client.get(f"/paket/{number}/ke?p=paket.pagu").url.path
+    assert [client.post(path, data={"pagu": text}).status_code for text in ("banyak", "7 juta")] == [422, 200]
+    with pytest.raises(InputError, match=r"Rp7\.000\.000,00 melebihi sisa rencana, Rp5\.000\.000,00"):
+        desk.paper_sets.issue(number, WHO, PAPERS)
+    assert {one.id: one.keadaan for one in desk.search().kasus}[line] == "dibelanjakan"
+    desk.closing.cancel(number, WHO, "Toko tutup")
+    assert {one.id: one.keadaan for one in desk.search().kasus}[line] != "dibelanjakan"
+
+
+def test_what_differs_from_the_last_purchase_is_shown(client):
+    screen = Screen(client).fill(FIRST | {"isian.kuitansi.rekening": "Bank Lama 111"})
+    sent = screen.fields
+    screen.issue()
+    assert "sudah diterbitkan" in client.post("/belanja", data=sent).text
+    screen = Screen(client).fill(FIRST | {"penyedia[1].pkp": "tidak", "isian.kuitansi.rekening": "Bank Baru 222"})
+    assert "dahulu ya, kini tidak" in screen.text
+    assert "dahulu Bank Lama 111, kini Bank Baru 222" in screen.text
+    assert "Bank Lama" not in screen.tree.get_element_by_id("usulan").text_content()
+
+
+def test_a_question_is_left_to_its_owner(desk, monkeypatch):
+    desk = evolve(staff_office(desk.office(), monkeypatch), now=lambda: NOW)
+    desk.accounts.separate_duties(WHO)
+    client = TestClient(create_app(desk), ADDRESS)
+    client.post("/masuk", data={"nama": "staf", "sandi": PASSWORD})
+    screen = Screen(client).fill(FIRST).send("terbit")
+    assert screen.answer.status_code == 403
+    screen.answer = client.post("/belanja", data=screen.fields | {"batal": "ya"})
+    assert screen.fields["paket.nama"] == "Alat tulis"
+    screen.fill({"fakta.katalog_elektronik": ""})
+    assert "Ini pertanyaan untuk PPK" in screen.text
+    assert "Simpan dan teruskan ke PPK" in screen.text
+    assert screen.send("konsep").answer.url.path == "/paket/1"
+
+
+def test_tmp(client):
+    s = Screen(client).fill(FIRST | {"isian.kuitansi.tanggal": "1/12/2026"})
+    print(
+        s.tree.get_element_by_id("hasil").text_content()[:2500].split().__repr__().replace("', '", " "), list(s.fields)
+    )
+    assert 0

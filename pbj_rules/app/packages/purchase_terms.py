@@ -1,4 +1,4 @@
-"""What belanja.yaml says about the screen, and the values that papers compute."""
+"""What belanja.yaml says about small purchases, and the values that papers compute."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ __all__ = ["build_graph", "load_definition", "read_amount", "to_amount"]
 @cache
 def load_definition() -> Mapping[str, Any]:
     """Return the content of belanja.yaml."""
-    definition: Mapping[str, Any] = read_file(Path(__file__).with_name("belanja.yaml")).plain()
+    definition: Mapping[str, Any] = read_file(Path(__file__).parents[1] / "purchases" / "belanja.yaml").plain()
     return definition
 
 
