@@ -14,6 +14,7 @@ from starlette.testclient import TestClient
 
 from pbj_rules import InputError
 from pbj_rules.app.admin.importing import import_packages
+from pbj_rules.app.packages.refusals import ReasonRequiredError
 from pbj_rules.app.purchases import service
 from pbj_rules.app.purchases.service import Purchases
 from tests.app.packages_in_work import WHO, read_words
@@ -347,11 +348,20 @@ def test_a_correction_that_overdraws_the_line_needs_its_own_reason(client, desk)
     assert "ke?p=paket.pagu" in client.get(f"/paket/{number}").text
     path = client.get(f"/paket/{number}/ke?p=paket.pagu").url.path
     assert [client.post(path, data={"pagu": text}).status_code for text in ("banyak", "7 juta")] == [422, 200]
-    with pytest.raises(InputError, match=r"Rp7\.000\.000,00 melebihi sisa rencana, Rp5\.000\.000,00"):
+    with pytest.raises(ReasonRequiredError, match=r"Rp7\.000\.000,00 melebihi sisa rencana, Rp5\.000\.000,00"):
         desk.paper_sets.issue(number, WHO, PAPERS)
     assert {one.id: one.keadaan for one in desk.search().kasus}[line] == "dibelanjakan"
+    desk.despite_return("Pagu ditambah lagi").paper_sets.issue(number, WHO, PAPERS)
+    assert "Pagu ditambah lagi" in desk.history(number)[0].reason
     desk.closing.cancel(number, WHO, "Toko tutup")
     assert {one.id: one.keadaan for one in desk.search().kasus}[line] != "dibelanjakan"
+
+
+def test_a_line_in_use_is_not_advised_to_choose_a_method(client, desk):
+    line = plan(desk, 5_000_000)
+    desk.fill(line, WHO, {"paket.metode": None})
+    draw(client, line, "1 juta").send("konsep")
+    assert "Pilih metodenya" not in client.get(f"/paket/{line}").text
 
 
 def test_what_differs_from_the_last_purchase_is_shown(client):
@@ -380,9 +390,7 @@ def test_a_question_is_left_to_its_owner(desk, monkeypatch):
     assert screen.send("konsep").answer.url.path == "/paket/1"
 
 
-def test_tmp(client):
-    s = Screen(client).fill(FIRST | {"isian.kuitansi.tanggal": "1/12/2026"})
-    print(
-        s.tree.get_element_by_id("hasil").text_content()[:2500].split().__repr__().replace("', '", " "), list(s.fields)
-    )
-    assert 0
+def test_a_payment_before_the_order_is_named_as_the_cause(client):
+    screen = Screen(client).fill(FIRST | {"isian.kuitansi.tanggal": "1/12/2026"})
+    assert "Tanggal dibayar mendahului tanggal pesanan" in screen.text
+    assert "Harga penawaran" not in screen.text
