@@ -54,6 +54,8 @@ MATRIX = [
     ("GET /belanja", STAFF),
     ("POST /belanja", STAFF),
     ("GET /paket/{number}/belanja", READERS),
+    ("GET /paket/{number}/pagu", READERS),
+    ("POST /paket/{number}/pagu", EDITORS),
     ("GET /ringkasan", KNOWN),
     ("GET /api/ringkasan", KNOWN),
     ("GET /rekap", KNOWN),

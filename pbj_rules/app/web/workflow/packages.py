@@ -152,6 +152,8 @@ def lead(package: Requested, p: str) -> Response:
     if (paper := places.paper_with(package, p)) is not None:
         view = f"/semua?p={quote(p)}" if package.drafts[paper].compiled.needs_docxtpl else ""
         return _to(package, "" if package.withholds(paper) else f"/naskah/{paper}{view}#{quote(p)}")
+    if p == "paket.pagu":
+        return _to(package, "/pagu")
     entry = places.entry_of(package, p)  # a table that none of its papers prints yet can be pasted all the same
     return _to(package, f"/impor?ke={quote(p)}" if entry is not None and entry.kind == "daftar" else "")
 
