@@ -33,6 +33,9 @@ naskah:
   pengganti_dalam_alur: # begitu pula menurut jenis pengadaan, selama dokumen yang digantikannya belum diisi
     konstruksi: {bast-pertama: bast} # masa pemeliharaan dan retensi dihitung dari serah terima pertama
   sekali: [bast-akhir, penyerahan-ke-pa, penilaian-kinerja-penyedia] # naskah pelengkap yang tidak ditawarkan lagi
+  untuk_temuan: # naskah pelengkap yang ditawarkan di samping temuan suatu pemeriksaan
+    pembayaran-tanpa-denda: [perhitungan-denda]
+    pembayaran-melebihi-yang-diterima: [adendum-kontrak]
   ditawarkan: # naskah pelengkap hanya untuk paket yang memenuhi semua syarat salah satu barisnya; yang tidak disebut untuk semua
     - {naskah: [jawaban-sanggah, pengumuman-hasil-teknis], metode: [tender, seleksi]}
     - {naskah: [jawaban-sanggah-banding], metode: [tender], jenis: [konstruksi]}

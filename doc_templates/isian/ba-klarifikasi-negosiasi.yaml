@@ -8,6 +8,7 @@ isian:
   klarifikasi:
     judul: klarifikasi
     tipe: daftar
+    boleh_kosong: true
     kolom:
       hal: {judul: hal yang diklarifikasi, tipe: paragraf}
       penjelasan: {judul: penjelasan peserta, tipe: paragraf}

@@ -87,6 +87,50 @@ turunan:
   tambahan_belum_diterima: {hitung: {tambah: [prestasi_dibayar], kurang: [nilai_diserahkan], paling_sedikit: 0}}
   tinggal_retensi: {menurut: {nilai: bruto, isi: {"0": 1}, lain: 0}}
 
+  # ======== hanya untuk pemeriksaan: volume yang kurang, dan keterlambatan
+  hasil_diperiksa:
+    setiap:
+      dari: sebelumnya.ba_pemeriksaan_hasil.hasil_periksa
+      turunan:
+        dipesan: {hitung: {tambah: [1], kali: [volume_kontrak], desimal: 12}}
+        datang: {hitung: {tambah: [1], kali: [volume_diterima], desimal: 12}}
+        kurang: {hitung: {tambah: [dipesan], kurang: [datang]}}
+        tidak_lengkap: {tabel: {baris: [{bila: {datang: {ada: ya}, kurang: {ada: ya, di_atas: 0}}, maka: 1}, {maka: 0}]}}
+  butir_kurang: {judul: banyaknya butir yang diterima kurang, jumlah: {dari: hasil_diperiksa, kolom: tidak_lengkap}}
+  butir_dinilai:
+    setiap:
+      dari: kontrak.barang
+      turunan:
+        senama: {saring: {dari: hasil_diperiksa, kolom: uraian, seperti: uraian}}
+        sejenis: {saring: {dari: kontrak.barang, kolom: uraian, seperti: uraian}}
+        banyak_kurang: {jumlah: {dari: senama, kolom: tidak_lengkap}}
+        semua_datang: {jumlah: {dari: senama, kolom: datang}}
+        semua_dipesan: {jumlah: {dari: sejenis, kolom: kuantitas}}
+        harga: {hitung: {tambah: [kuantitas], kali: [harga_satuan]}}
+        harga_sebagian: {hitung: {tambah: [harga], kali: [semua_datang], bagi: [semua_dipesan], paling_banyak: harga}}
+        harga_diterima: {tabel: {baris: [{bila: {banyak_kurang: 0}, maka: "{harga}"}, {maka: "{harga_sebagian}"}]}}
+  harga_butir: {jumlah: {dari: butir_dinilai, kolom: harga}}
+  harga_butir_diterima: {jumlah: {dari: butir_dinilai, kolom: harga_diterima}}
+  # Sebanding dengan nilai kontrak, karena harga satuannya mungkin belum termasuk PPN.
+  nilai_diterima: {judul: nilai pekerjaan yang diterima, hitung: {tambah: [nilai_kontrak], kali: [harga_butir_diterima], bagi: [harga_butir]}}
+  # Temuan menahan naskah yang mencetak sumber pertama nilainya. Karena itu `bruto` disebut lebih dahulu, di sini dan di bawah.
+  di_atas_diterima: {hitung: {tambah: [bruto, dibayar_sebelumnya], kurang: [nilai_diterima], paling_sedikit: 0}}
+  diterima_belum_dibayar: {hitung: {tambah: [nilai_diterima], kurang: [dibayar_sebelumnya], paling_sedikit: 0}}
+  nilai_awal: {pakai: {yang_ada: [kontrak.nilai_awal]}}
+  harus_selesai: {pakai: {yang_ada: [sebelumnya.adendum_kontrak.tanpa_denda_sampai, kontrak.selesai]}}
+  diajukan: {ambil: {dari: sebelumnya.ba_pemeriksaan_hasil, kolom: permohonan_tanggal}}
+  hari_lewat: {hari: {dari: harus_selesai, sampai: diajukan}}
+  banyak_surat_denda: {banyak: {dari: sebelumnya.perhitungan_denda}}
+  hari_tanpa_denda:
+    judul: hari terlambat yang belum didenda
+    tabel:
+      baris:
+        - {bila: {bruto: 0}, maka: 0}
+        - {bila: {banyak_surat_denda: {di_atas: 0}}, maka: 0}
+        - {bila: {kontrak.banyak_adendum: 0, kontrak.perubahan: {ada: ya}}, maka: 0} # akhir masa kontraknya tidak diketahui
+        - {bila: {hari_lewat: {ada: ya, di_atas: 0}}, maka: "{hari_lewat}"}
+        - maka: 0
+
   # ======== pelepasan retensi: Pasal 35 dan 53 ayat (2) Perpres; Lampiran II 7.1 huruf h dan 7.2 Peraturan LKPP 3/2026
   retensi_ditahan: {jumlah: {dari: sebelumnya.ba_pembayaran, kolom: retensi}}
   retensi_dilepas: {jumlah: {dari: sebelumnya.ba_pembayaran, kolom: retensi_dibayarkan}}

@@ -17,7 +17,7 @@ isian:
       volume_kontrak: {judul: volume kontrak, tipe: ukuran}
       volume_diterima: {judul: volume diterima, tipe: ukuran, dinilai: true}
       mutu: {judul: mutu, tipe: paragraf, dinilai: true}
-      sesuai: {judul: hasil, tipe: ya-tidak}
+      sesuai: {judul: sesuai dengan kontrak, tipe: ya-tidak}
       cacat: {judul: cacat atau kekurangan, tipe: paragraf, dinilai: true, wajib: false}
   batas_perbaikan: {judul: batas waktu perbaikan, tipe: tanggal, wajib: false}
 turunan:

@@ -19,6 +19,7 @@ isian:
   hal_khusus: # [] bila tidak ada
     judul: hal khusus
     tipe: daftar
+    boleh_kosong: true
     kolom:
       uraian: {judul: uraian, tipe: paragraf}
 turunan:

@@ -15,6 +15,7 @@ isian:
   tanya_jawab:
     judul: pertanyaan dan jawaban
     tipe: daftar
+    boleh_kosong: true
     kolom:
       peserta: {judul: peserta, tipe: teks}
       pertanyaan: {judul: pertanyaan, tipe: paragraf}

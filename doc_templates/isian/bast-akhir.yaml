@@ -12,6 +12,7 @@ isian:
   perbaikan: # `[]` bila pada serah terima pertama tidak ada
     judul: perbaikan yang disepakati pada serah terima pertama
     tipe: daftar
+    boleh_kosong: true
     kolom:
       uraian: {judul: uraian perbaikan, tipe: paragraf}
       selesai: {judul: selesai atau belum, tipe: ya-tidak}

@@ -12,6 +12,7 @@ isian:
   cacat_kecil: # `[]` bila tidak ada
     judul: pekerjaan yang masih diperbaiki
     tipe: daftar
+    boleh_kosong: true
     kolom:
       uraian: {judul: uraian perbaikan, tipe: paragraf}
       batas: {judul: batas waktu perbaikan, tipe: tanggal}

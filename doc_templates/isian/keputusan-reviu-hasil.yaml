@@ -11,7 +11,7 @@ isian:
     tipe: daftar
     kolom:
       uraian: {judul: butir reviu, tipe: paragraf}
-      sesuai: {judul: hasil, tipe: ya-tidak}
+      sesuai: {judul: sesuai menurut reviu, tipe: ya-tidak}
       catatan: {judul: catatan, tipe: paragraf, dinilai: true, wajib: false}
   alasan_penolakan: # hanya dicetak bila hasil pemilihan ditolak
     judul: alasan penolakan

@@ -24,6 +24,7 @@ isian:
   pelaku_usaha:
     judul: pelaku usaha yang dievaluasi # daftar kosong bila tidak ditemukan
     tipe: daftar
+    boleh_kosong: true
     kolom:
       nama: {judul: nama pelaku usaha, tipe: teks}
       alamat: {judul: alamat pelaku usaha, tipe: teks}

@@ -12,6 +12,7 @@ isian:
   sanggah:
     judul: sanggah
     tipe: daftar
+    boleh_kosong: true
     kolom:
       penyanggah: {judul: penyanggah, tipe: teks}
       pokok: {judul: pokok sanggah, tipe: paragraf}

@@ -27,6 +27,7 @@ isian:
   masalah:
     judul: masalah # daftar kosong bila tidak ada
     tipe: daftar
+    boleh_kosong: true
     kolom:
       uraian: {judul: masalah, tipe: paragraf}
       tindak_lanjut: {judul: tindak lanjut, tipe: paragraf}

@@ -10,6 +10,7 @@ isian:
   belanja: # hanya periode ini; [] bila tidak ada
     judul: belanja periode ini
     tipe: daftar
+    boleh_kosong: true
     kolom:
       uraian: {judul: uraian belanja, tipe: paragraf}
       bukti: {judul: bukti belanja, tipe: teks}

@@ -1971,6 +1971,25 @@ pemeriksaan:
       - bila: p.kemajuan > p.prestasi_diputus
         pesan: "Kontrak diputus pada prestasi {p.prestasi_diputus}%, tetapi pembayaran ke-{p.ke} menyebut kemajuan {p.kemajuan}%."
         seharusnya: {p.kemajuan: p.prestasi_diputus}
+  - id: pembayaran-melebihi-yang-diterima
+    tingkat: salah
+    dasar: [pedoman-6-13, prestasi]
+    setiap: p dalam ba-pembayaran
+    temuan:
+      - bila: >-
+          ada p.butir_kurang dan p.butir_kurang > 0 dan p.bruto > 0 dan ada p.di_atas_diterima
+          dan p.harga_butir_diterima < p.harga_butir dan p.di_atas_diterima > 1
+        pesan: "Volume yang diterima bernilai {p.nilai_diterima}, jadi dengan pembayaran ke-{p.ke} sebesar {p.bruto} penyedia dibayar lebih {p.di_atas_diterima}. Buat adendum kontrak yang mengurangi volumenya, atau ketik nilai prestasi paling banyak {p.diterima_belum_dibayar}."
+      - bila: >-
+          ada p.butir_kurang dan p.butir_kurang > 0 dan p.bruto > 0 dan p.sisa_kontrak = 0 dan p.nilai_kontrak >= p.nilai_awal
+          dan (tidak ada p.nilai_diterima atau p.harga_butir_diterima >= p.harga_butir)
+        pesan: "Pembayaran ke-{p.ke} sebesar {p.bruto} melunasi kontrak, padahal {p.butir_kurang} butir diterima kurang dari volumenya. Nilainya tidak dapat dihitung dari daftar barang kontrak. Buat adendum kontrak, atau ketik nilai prestasi yang diterima."
+  - id: pembayaran-tanpa-denda
+    tingkat: salah
+    dasar: [pasal-53-1, pasal-79-4]
+    setiap: p dalam ba-pembayaran
+    bila: ada p.hari_tanpa_denda dan p.hari_tanpa_denda > 0 dan p.denda + p.denda_disetor + p.denda_dipotong + p.denda_sudah_disetor = 0
+    pesan: "Pembayaran ke-{p.ke} mencetak denda {p.denda}, padahal pekerjaan terlambat {p.hari_tanpa_denda} hari. Tambahkan perhitungan denda, bertanggal paling lambat pada hari pembayaran, atau tulis mengapa tidak didenda."
   - id: pembayaran-terakhir-sebelum-serah-terima
     tingkat: salah
     dasar: [pasal-53-4]

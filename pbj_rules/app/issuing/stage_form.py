@@ -11,13 +11,14 @@ from pbj_rules.app.editor.filling import Filling
 from pbj_rules.app.editor.parties import Parties
 from pbj_rules.app.editor.pasting import parse_table
 from pbj_rules.app.issuing.preview import SetPreview, Shared
-from pbj_rules.app.issuing.stage_screen import StageScreen
+from pbj_rules.app.issuing.stage_screen import StageScreen, can_be_none
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import called, entry_of
 from pbj_rules.app.permissions.access import require_reason
 from pbj_rules.app.permissions.loading import StaleError
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.changes import fill_package, issue_papers
+from pbj_rules.app.workflow.drafts import plan_addition
 from pbj_rules.app.workflow.tables import insert_row, list_rows
 from pbj_rules.errors import InputError, Problem, collect_problems
 
@@ -37,6 +38,8 @@ class StageForm:
         reasons: By the ids of failed checks.
         confirmed: Those of `list_doubts` that were confirmed.
         extended: A table that gets an empty row.
+        emptied: The tables of which it was said that they have no rows.
+        added: A supplementary paper to add.
     """
 
     papers: tuple[str, ...]
@@ -48,18 +51,26 @@ class StageForm:
     reasons: Mapping[str, str]
     confirmed: Collection[str]
     extended: str = ""
+    emptied: Collection[str] = ()
+    added: str = ""
 
     def save(self, session: Session, number: int, who: str) -> tuple[Package, list[str]]:
         """Store all or nothing. Return the package, and an account of each paste. Raises InputError, StaleError."""
         notes: list[str] = []
-        if not (self.texts or self.pasted or self.picked or self.reasons or self.extended):
+        if not (
+            self.texts or self.pasted or self.picked or self.reasons or self.extended or self.emptied or self.added
+        ):
             if (package := session.package(number)).revision != self.revision:
                 raise StaleError
             return package, notes
 
         def plan(package: Package) -> dict[str, Any]:
-            values: dict[str, Any] = {}
+            values = plan_addition(package, self.added) if self.added else {}
             problems: list[Problem] = []
+            for place in self.emptied:
+                with collect_problems(problems):
+                    self._require_unfilled(package, place)
+                    values[place] = []
             for place, text in self.pasted.items():
                 with collect_problems(problems):
                     values[place], account = _parse_pasted(package, place, text)
@@ -80,6 +91,15 @@ class StageForm:
             return values
 
         return fill_package(session, number, who, plan, self.revision), notes
+
+    def _require_unfilled(self, package: Package, place: str) -> None:
+        is_typed = place in (*self.pasted, self.extended) or any(at.startswith(f"{place}[") for at in self.texts)
+        if is_typed or not can_be_none(package, place):
+            message, remedy = (
+                "“Tidak ada” dicentang, tetapi tabelnya diisi",
+                "hapus centangnya, atau kosongkan isiannya",
+            )
+            raise InputError.of(message, path=place, remedy=remedy, kode="pemakaian-salah")
 
     def list_obstacles(self, screen: StageScreen) -> list[str]:
         """Return why the saved papers must be shown again instead of issued, each naming its papers."""

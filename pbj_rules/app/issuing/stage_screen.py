@@ -18,6 +18,7 @@ from pbj_rules.app.packages.places import called, entries_in, entry_of
 from pbj_rules.app.packages.refusals import NotAllowedError, ReasonRequiredError
 from pbj_rules.app.permissions.access import Reasons
 from pbj_rules.app.permissions.session import Session
+from pbj_rules.app.workflow.drafts import Addable, find_addable
 from pbj_rules.app.workflow.progress import papers_by_sop
 from pbj_rules.app.workflow.route_papers import list_route_papers
 from pbj_rules.app.workflow.tables import describe_table, list_rows
@@ -26,7 +27,7 @@ from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.inputs.places import value_at
 from pbj_rules.values.parse import format_value
 
-__all__ = ["Input", "StagePaper", "StageScreen", "Table"]
+__all__ = ["Input", "StagePaper", "StageScreen", "Table", "can_be_none"]
 
 _MAX_BLANKS: Final = 400  # shown at once, as a form may have 1,000 fields
 _CELL: Final = re.compile(r"(isian\.[^.]+\.[^\[]+)\[([0-9]+)\]\..+")
@@ -57,7 +58,10 @@ class Input:
 
 @frozen
 class Table:
-    """A table that can be pasted. ``rows``: the blank cells, under the name of their row."""
+    """A table that can be pasted. ``rows``: the blank cells, under the name of their row.
+
+    ``offers_none``: it may be empty, and has nothing that saying so would discard.
+    """
 
     place: str
     title: str
@@ -65,6 +69,7 @@ class Table:
     summary: str
     count: int
     rows: Mapping[str, list[Input]]
+    offers_none: bool = False
 
 
 @frozen
@@ -185,6 +190,12 @@ class StageScreen:
         places = (found[1] for one in self.inputs if (found := _BIDDER_NAME.fullmatch(one.place)))
         return {place: known for place in places if (known := Parties(self.session).search(place))}
 
+    def list_remedies(self, check: str) -> list[Addable]:
+        """Return the papers that can be added to settle a check's finding, except kinds that have a draft."""
+        kinds = self.package.office.templates.definitions.papers.remedies.get(check, ())
+        drafts = {paper_named(one.state.id)[0] for one in self.papers}
+        return [found for kind in kinds if kind not in drafts and (found := find_addable(self.package, kind))]
+
     @cached_property
     def texts(self) -> dict[str, str]:
         """What each input says before anything is typed."""
@@ -220,9 +231,14 @@ class StageScreen:
             title = f"{number}. {name}" if name else f"Butir ke-{number}" if count > 1 else ""
             rows.setdefault(title, []).append(evolve(cell, title=cell.entry.title))
         titles = tuple(one.title for one in columns if one.required and not one.columns)
-        return Table(
-            place, called(package, place), titles, describe_table(package, place) if count else "", count, rows
-        )
+        summary = describe_table(package, place) if count else ""
+        return Table(place, called(package, place), titles, summary, count, rows, can_be_none(package, place))
+
+
+def can_be_none(package: Package, place: str) -> bool:
+    """Return whether a table may be empty and has no typed or proposed row."""
+    entry = entry_of(package, place)
+    return entry is not None and entry.may_be_empty and not any(list_rows(package, place))
 
 
 def _find_table(place: str) -> str:

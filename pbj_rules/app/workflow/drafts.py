@@ -16,7 +16,7 @@ from pbj_rules.inputs.places import value_at
 from pbj_rules.inputs.shapes import nearest
 from pbj_rules.office.store.package_list.summaries import get_kind
 
-__all__ = ["Addable", "Drafts", "explain_kept", "find_addable", "find_name", "list_addable"]
+__all__ = ["Addable", "Drafts", "explain_kept", "find_addable", "find_name", "list_addable", "plan_addition"]
 
 
 @frozen
@@ -40,7 +40,7 @@ class Drafts:
 
     def add(self, number: int | str, who: str, paper: str, seen: int | None = None) -> Package:
         """Add ``ID``, or ``ID.2`` for the second of its kind. One that exists is left as it is. Raises InputError."""
-        return fill_package(self._session, number, who, lambda package: _plan_addition(package, paper), seen)
+        return fill_package(self._session, number, who, lambda package: plan_addition(package, paper), seen)
 
     def remove(self, number: int | str, who: str, paper: str, seen: int | None = None) -> Package:
         """Remove a draft with its values; later drafts of its kind move up. Raises InputError."""
@@ -94,7 +94,8 @@ def _count(typed: Any) -> int:
     return len(typed) if isinstance(typed, list | tuple) else int(typed is not None)
 
 
-def _plan_addition(package: Package, paper: str) -> dict[str, Any]:
+def plan_addition(package: Package, paper: str) -> dict[str, Any]:
+    """Return the values that add a paper. Raises InputError."""
     kind, number = paper_named(paper)
     fields = package.office.templates.fields
     if kind not in (known := (*fields.papers, *fields.shared)):

@@ -111,6 +111,7 @@ class Papers:
         MapOf(MapOf(PAPER, ID.pattern), ID.pattern), default={}, name="pengganti_dalam_alur"
     )
     single: tuple[str, ...] = key(TupleOf(PAPER), default=(), name="sekali")
+    remedies: Mapping[str, tuple[str, ...]] = key(MapOf(TupleOf(PAPER), ID.pattern), default={}, name="untuk_temuan")
     offers: tuple[Offer, ...] = key(TupleOf(Made(Offer)), default=(), name="ditawarkan")
 
 

@@ -585,6 +585,8 @@ def look_up(record: Values, path: Term) -> Any:
 def _amount(record: Values, path: Term) -> Any:
     """The number that stands there, or that of a quantity such as `120 orang bulan`."""
     value = look_up(record, path)
+    if isinstance(value, PartlyBlank):
+        return next((one for one in value.pieces if isinstance(one, Blank)), None)
     return quantity_amount(value) if isinstance(value, str) else value
 
 

@@ -59,6 +59,8 @@ class Screen:
     def fill(self, pasted):
         typed = {one.name: "Memang demikian" for one in self.page.xpath("//*[@id='temuan']//textarea")}
         for one in self.page.xpath("//*[@id='kosong']//*[self::input or self::select or self::textarea]"):
+            if one.name == "tanpa_butir":
+                continue
             if one.name.startswith(("tempel:", "pihak:")):
                 typed[one.name] = pasted.get(one.name, "")
             elif (text := find_value(VALUES, one.name)) is not None:

@@ -4,7 +4,7 @@ from fnmatch import fnmatchcase
 
 from tests.app.web.clerk import Clerk
 
-_BLANKS = "#kosong :is(input, select, textarea):not([name^='pihak:'])"
+_BLANKS = "#kosong :is(input, select, textarea):not([name^='pihak:'], [name='tanpa_butir'])"
 
 
 def find_value(values, place):

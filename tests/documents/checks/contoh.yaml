@@ -564,6 +564,15 @@
 - pemeriksaan: pembayaran-melebihi-kemajuan
   salah: {kasus: jalan, ubah: {'isian.kontrak.termin[1].persen': 70, 'isian.kontrak.termin[2].persen': 30}}
   boleh: {kasus: jalan, ubah: {'isian.kontrak.termin[1].persen': "58,35", 'isian.kontrak.termin[2].persen': "41,65"}, karena: tepat sebesar kemajuannya}
+- pemeriksaan: pembayaran-melebihi-yang-diterima
+  salah: {kasus: spk-lengkap-barang, ubah: {'isian.ba-pemeriksaan-hasil.hasil_periksa[1].volume_diterima': 38 unit}}
+  boleh:
+    kasus: spk-lengkap-barang
+    ubah: {'isian.ba-pemeriksaan-hasil.hasil_periksa[1].volume_diterima': 38 unit, isian.ba-pembayaran.bruto: 100000000}
+    karena: yang dibayar tidak melebihi yang diterima
+- pemeriksaan: pembayaran-tanpa-denda
+  salah: {kasus: jalan, ubah: {isian.ba-pemeriksaan-hasil.permohonan_tanggal: 2020-10-19}}
+  boleh: {kasus: jalan, ubah: {isian.ba-pemeriksaan-hasil.permohonan_tanggal: 2020-10-17}, karena: hari terakhir menurut adendum}
 - pemeriksaan: pembayaran-terakhir-sebelum-serah-terima
   salah: {kasus: jalan, ubah: {'isian.ba-pembayaran[2].tanggal': 2020-10-15}}
   boleh: {kasus: jalan, ubah: {'isian.ba-pembayaran[2].tanggal': 2020-10-16}, karena: pada hari serah terima}

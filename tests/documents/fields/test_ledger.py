@@ -98,8 +98,9 @@ def test_a_fine_is_deducted_or_paid_in():
 
 @pytest.mark.parametrize("draft", [{}, {"isian.perhitungan-denda": {"tanggal": "2026-11-30"}}])
 def test_a_fine_that_no_payment_deducts_is_reported(draft):
-    (found,) = prepare("04d", draft).findings
+    found, held = prepare("04d", draft).findings
     assert "Rp2.000.000" in found.pesan
+    assert (held.id, held.tingkat) == ("pembayaran-tanpa-denda", "salah")
 
 
 def test_a_large_advance_leaves_no_negative_amount():

@@ -95,8 +95,9 @@ def _parse_form(sent: FormData) -> StageForm:
     def select(prefix: str) -> dict[str, str]:
         return {at.removeprefix(prefix): text for at, text in fields.items() if at.startswith(prefix) and text.strip()}
 
+    added = fields.get("tambah_naskah", "")
     return StageForm(
-        tuple(dict.fromkeys(map(str, sent.getlist("naskah")))),
+        tuple(dict.fromkeys(filter(None, (*map(str, sent.getlist("naskah")), added)))),
         int(fields["revisi"]),
         frozenset(fields.get("dilihat", "").split()),
         texts | dict(parse_qsl(fields.get("tulis", ""))),
@@ -105,6 +106,8 @@ def _parse_form(sent: FormData) -> StageForm:
         select("alasan:"),
         fields.get("pasti", "").split(),
         fields.get("tambah", ""),
+        tuple(map(str, sent.getlist("tanpa_butir"))),
+        added,
     )
 
 

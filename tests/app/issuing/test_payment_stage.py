@@ -1,0 +1,75 @@
+"""A contract's last stage: short volumes, late work, and tables with nothing to list."""
+
+import pytest
+
+from pbj_rules import with_values
+from tests.app.issuing.test_stage_screens import open_stage
+from tests.app.packages_in_work import WHO, load_unnumbered
+from tests.app.web.conftest import desk, program  # noqa: F401
+from tests.documents.fields.payments import prepare
+from tests.office.test_outside_events import LATE, LETTER
+
+SHORT, UNFINED = "pembayaran-melebihi-yang-diterima", "pembayaran-tanpa-denda"
+DEFECTS = "isian.bast-pertama.cacat_kecil"
+ADDENDUM = {"isian.adendum-kontrak": None}
+
+
+def receive(volume, changes, name="Kursi"):
+    row = {"uraian": name, "volume_kontrak": "100 unit", "volume_diterima": volume, "mutu": "baik", "sesuai": True}
+    return prepare("09", {"isian.ba-pemeriksaan-hasil.hasil_periksa": [row], **changes})
+
+
+def list_said(prepared):
+    return [one.pesan for one in prepared.findings if one.id == SHORT]
+
+
+@pytest.mark.parametrize("price", [1_110_000, 1_000_000])  # with and without VAT
+def test_a_payment_is_told_the_value_of_what_was_received(price):
+    prepared = receive("95", {**ADDENDUM, "isian.kontrak.barang[1].harga_satuan": price})
+    assert "bernilai Rp105.450.000" in list_said(prepared)[0]
+    assert SHORT in [one.id for one in prepared.form("ba-pembayaran").findings]
+    assert SHORT not in [one.id for one in prepared.form("ba-pemeriksaan-hasil").findings]
+
+
+def test_an_addendum_or_a_typed_amount_settles_it():
+    less = {"isian.adendum-kontrak.volume[1].menjadi": 95, "isian.adendum-kontrak.volume[1].harga_satuan": 1_110_000}
+    assert not list_said(receive("95", less))
+    assert not list_said(receive("95", {**ADDENDUM, "isian.ba-pembayaran.bruto": 105_450_000}))
+    assert not list_said(receive("lengkap", ADDENDUM))
+
+
+def test_a_shortfall_without_a_price_still_holds_the_payment():
+    assert "tidak dapat dihitung" in list_said(receive("95", ADDENDUM, "Bangku"))[0]
+
+
+def test_an_unfined_delay_holds_only_the_payment():
+    (finding,) = (one for one in prepare("04d").findings if one.id == UNFINED)
+    assert (finding.tingkat, "20 hari" in finding.pesan) == ("salah", True)
+    assert all(place.startswith("isian.ba-pembayaran.") for place in finding.tempat)
+
+
+def begin(desk, values):  # noqa: F811
+    desk.begin(with_values(load_unnumbered("pengadaan-langsung/spk-lengkap-konstruksi-diulang"), values), WHO)
+
+
+@pytest.mark.slow
+def test_late_work_offers_a_reason_and_the_penalty_paper(desk, program):  # noqa: F811
+    begin(desk, {**LATE, LETTER: "2026-12-14"})
+    screen = open_stage(program, "?hanya=ba-pembayaran")
+    assert screen.has(f"alasan:{UNFINED}")
+    (paper,) = screen.page.xpath("//button[@name='tambah_naskah']/@value")
+    added = screen.send("tambah_naskah", value=paper)
+    assert not added.has(f"alasan:{UNFINED}")
+    assert paper in added.page.xpath("//input[@name='naskah'][@checked]/@value")
+    assert "1.924.324" in added.text
+
+
+@pytest.mark.slow
+def test_a_table_is_answered_with_none(desk, program):  # noqa: F811
+    begin(desk, {DEFECTS: None})
+    screen = open_stage(program, "?hanya=bast-pertama")
+    assert "Tidak ada pekerjaan yang masih diperbaiki" in screen.text
+    (place,) = screen.page.xpath("//input[@name='tanpa_butir']/@value")
+    assert screen.send("simpan", {"tanpa_butir": place, f"{place}[1].uraian": "Cat ulang"}).status == 422
+    assert not screen.send("simpan", {"tanpa_butir": place}).has("kosong")
+    assert desk.package(1).stored.file["isian"]["bast-pertama"]["cacat_kecil"] == []
