@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Collection, Iterator, Mapping
 from functools import cache
 from itertools import islice
 from typing import Final
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 from pbj_rules.bulk.columns import WHOLE_CASE, CaseColumns, is_nested
 from pbj_rules.documents.tables.account import Account
@@ -45,7 +44,11 @@ def find_case_tables(source: Source, office: Office, supplied: Collection[str], 
     complete = [table for table in found if _describes_cases(table) and table.header.places.issuperset(required)]
     tables = [table for table in complete if table.header.places & _IDENTITIES] or complete
     checked = tables or [max(found, key=lambda table: len(table.header.places))]
-    if problems := [problem for table in checked for problem in headings.check(table, required)]:
+    if problems := [
+        problem
+        for table in checked
+        for problem in (*headings.check(table, required), *table.list_questions(source.choice.how))
+    ]:
         raise InputError(problems)
     account.unused.clear()
     for table in found:
@@ -106,11 +109,13 @@ class _Headings:
                 fields[at] = None if taken else self.columns.make_field(alias)
             else:
                 spelled.add(place)
-        places = {field.place for field in fields if field}
+        places = {field.place for field in fields if field}.union(dict(table.header.doubts))
         # `Peserta` may count a package's bidders, and an NPWP without a name is nobody's.
         if FIRM_NAME not in places or (_FIRM["npwp"] not in places and "paket.nama" in places):
             doubtful = set(_FIRM.values()) - spelled
             fields = [None if field and field.place in doubtful else field for field in fields]
+            doubts = tuple(doubt for doubt in table.header.doubts if doubt[0] not in doubtful)
+            table = evolve(table, header=evolve(table.header, doubts=doubts))
         return table.with_fields(fields)
 
     def check(self, table: Table, required: Collection[str]) -> Iterator[Problem]:
@@ -125,11 +130,8 @@ class _Headings:
         elif _lacks_header(table):
             remedy = "ekspor ulang beserta judul kolomnya, seperti `Nama Paket`"
             yield problem("baris pertama tabel berisi data, bukan judul kolom", remedy, "bukan-tabel")
-        for heading, count in Counter(map(str.lower, table.headings)).items():
-            if self.find_field(heading):
-                if count > 1:
-                    yield problem(f"kolom `{heading}` ada dua", "hapus salah satunya", "tulisan-rusak")
-            elif meant := self.columns.suggest_place(heading):
+        for heading in dict.fromkeys(map(str.lower, table.headings)):
+            if not self.find_field(heading) and (meant := self.columns.suggest_place(heading)):
                 remedy = f"mungkin maksudnya `{meant}`"
                 yield problem(f"kolom `{heading:.60}` tidak dikenal", remedy, "kunci-tidak-dikenal")
         for place in required:

@@ -17,6 +17,7 @@ from pbj_rules.documents.tables.cells import Row
 from pbj_rules.documents.tables.conversion import Converter, Record
 from pbj_rules.documents.tables.headings import Header
 from pbj_rules.documents.tables.reader import Table
+from pbj_rules.documents.tables.rivals import Choice
 from pbj_rules.documents.tables.sources import open_source
 from pbj_rules.errors import SCHEMA
 from pbj_rules.office.importing.exports import Spellings, adjust_package, list_method_spellings
@@ -41,10 +42,13 @@ class CaseTable:
     methods: Spellings = ()
 
     @classmethod
-    def open(cls, path: Path, office: Office, supplied: Collection[str] = ()) -> CaseTable:
+    def open(
+        cls, path: Path, office: Office, supplied: Collection[str] = (), choice: Choice | None = None
+    ) -> CaseTable:
         """Scan the file for its headings and column conventions. Raises InputError."""
         account = Account(str(path))
-        tables = find_case_tables(open_source(path, limits=LIMITS), office, supplied, account)
+        source = evolve(open_source(path, limits=LIMITS), choice=choice or Choice())
+        tables = find_case_tables(source, office, supplied, account)
         for table in tables:
             account.take(table.sheet.name, 0)
             for note in table.converter.notes:

@@ -13,6 +13,7 @@ from attrs import frozen
 
 from pbj_rules.bulk.case_table import CaseTable
 from pbj_rules.bulk.columns import case_of_json
+from pbj_rules.documents.tables.rivals import Choice
 from pbj_rules.documents.tables.sources import SUFFIXES
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import MAX_BYTES
@@ -45,7 +46,7 @@ class Source(Protocol):
         """The case file that a piece is, or where it lies. Raises InputError."""
 
 
-def open_cases(path: Path, office: Office, supplied: Collection[str] = ()) -> Source:
+def open_cases(path: Path, office: Office, supplied: Collection[str] = (), choice: Choice | None = None) -> Source:
     """``supplied``: the keys that options give. Raises InputError for what holds no cases."""
     if path.is_dir():
         return Folder(path)
@@ -58,7 +59,7 @@ def open_cases(path: Path, office: Office, supplied: Collection[str] = ()) -> So
     if ending not in SUFFIXES:
         expected = "folder berkas kasus, atau berkas .jsonl, " + ", ".join(SUFFIXES)
         raise InputError.of("ini bukan kumpulan kasus", str(path), expected=expected, kode="bukan-kasus")
-    return CaseTable.open(path, office, supplied)
+    return CaseTable.open(path, office, supplied, choice)
 
 
 @frozen

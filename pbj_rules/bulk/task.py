@@ -41,7 +41,9 @@ class Task:
         rules = key_of_rules("borongan", *(folder for folders in office.regulations for folder in folders))
         own = stamps_of(office.folder) if office.folder is not None else ()
         files = [(str(file.resolve()), file.stat().st_size, file.stat().st_mtime_ns) for file in self.source.files()]
-        asked = (self.perbedaan, self.pemeriksaan, office.blacklist)
+        headers = self.source.headers.values() if isinstance(self.source, CaseTable) else ()
+        columns = [[field and field.place for field in header.fields] for header in headers]
+        asked = (self.perbedaan, self.pemeriksaan, office.blacklist, columns)
         return make_key([rules.encode(), repr((own, files, asked, self.defaults)).encode()])
 
     def line(self, number: int | None, content: Any) -> str:

@@ -31,6 +31,8 @@ from pbj_rules.bulk.working import Workers, cores
 from pbj_rules.cli.argument_parser import Parser, UsageError
 from pbj_rules.cli.plan_summary import print_plan
 from pbj_rules.cli.screen import plain_table, screen
+from pbj_rules.documents.tables.rivals import Choice
+from pbj_rules.documents.tables.sources import SUFFIXES, open_source
 from pbj_rules.errors import InputError, explain_missing_extra
 from pbj_rules.inputs import printable
 from pbj_rules.office.model import Office
@@ -64,6 +66,12 @@ def arguments(command: Parser) -> None:
     command.add_argument("--perbedaan", action="store_true", help="juga di mana hukum nasional memutuskan lain")
     command.add_argument("--pemeriksaan", action="store_true", help="juga apa yang bertentangan dalam berkas kasusnya")
     command.add_argument("--daftar-hitam", metavar="BERKAS", help="daftar hitam bagi kasus yang tidak membawa sendiri")
+    command.add_argument(
+        "--kolom",
+        metavar="JUDUL",
+        action="append",
+        help="judul atau huruf kolom yang dipakai, bila ada dua; boleh diulang",
+    )
     command.add_argument("--proses", metavar="N", type=int, default=cores(), help="jumlah proses; bawaan: setiap inti")
 
 
@@ -177,13 +185,17 @@ def _nothing_read(task: Task, remedy: str) -> InputError:
 
 def _task(options: argparse.Namespace, office: Office, defaults: dict[str, str]) -> Task:
     """What the options ask. Raises InputError."""
+    choice = Choice(tuple(options.kolom or ()), "sebutkan judul atau huruf kolom yang dipakai dengan --kolom")
     if options.daftar_hitam is not None:
         from pbj_rules.bulk.listed import read_blacklist
 
-        blacklist, read = read_blacklist(Path(options.daftar_hitam), office_folder=office.folder)
+        path = Path(options.daftar_hitam)
+        is_table = path.suffix.lower() in SUFFIXES and path.is_file()
+        listed = evolve(open_source(path), choice=choice) if is_table else path
+        blacklist, read = read_blacklist(listed, office_folder=office.folder)
         print("Daftar hitam:", *read.lines(), sep="\n  ", file=sys.stderr)
         office = evolve(office, blacklist=blacklist)
-    source = open_cases(Path(options.input), office, defaults)
+    source = open_cases(Path(options.input), office, defaults, choice)
     return Task(office, source, options.perbedaan, options.pemeriksaan, defaults)
 
 

@@ -6,13 +6,14 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import Any
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 from pbj_rules.app.admin.import_batches import BatchWriter, match_packages
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.changes import fill_package
 from pbj_rules.app.workflow.known_values import list_presets
 from pbj_rules.documents.tables.account import Account
+from pbj_rules.documents.tables.rivals import Choice
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import value_at, with_values
 from pbj_rules.office.importing.headings import Headings
@@ -91,18 +92,26 @@ class Importing:
 
 
 def import_packages(
-    session: Session, content: bytes, who: str, take: str, report: Report, start: date | None = None
+    session: Session,
+    content: bytes,
+    who: str,
+    take: str,
+    report: Report,
+    start: date | None = None,
+    columns: Sequence[str] = (),
 ) -> dict[str, Any]:
     """Import a table by its recognised columns, and return counts and refused rows as JSON values.
 
     ``take``: ``baru``, ``semua`` to update known packages too, or ``tidak`` to store nothing.
-    ``start``: as in `Importing`. Raises InputError.
+    ``start``: as in `Importing`. ``columns``: which to use where several mean one field. Raises InputError.
     """
     report("Membaca tabel", 0, 0)
     into, office, account = Importing(session, PACKAGES_PLACE, start=start), session.office(), Account()
     office.profile.require_set_up()
     target = target_named(office, PACKAGES_PLACE)
-    records = read_rows(target, Headings(office.folder, target).find_tables(load_source(content), account), account, "")
+    source = evolve(load_source(content), choice=Choice(tuple(columns)))
+    tables = Headings(office.folder, target).find_tables(source, account)
+    records = read_rows(target, tables, account, how="sebutkan judul atau huruf kolom yang dipakai dalam `kolom`")
     valid = validate_rows(office, into.beginning(), target, records, report)
     if take == "tidak":
         arrival = into.arrival(valid.records)

@@ -79,6 +79,7 @@ class Sheet:
     rows: Callable[[], Iterator[Row]]
     hidden: bool = False
     merged: Callable[[], tuple[Merge, ...]] = tuple
+    hidden_columns: Callable[[], frozenset[int]] = frozenset
 
 
 @frozen

@@ -26,16 +26,18 @@ class Header:
     """The heading ``rows`` of a table, and each column's heading and field.
 
     ``unit``: the scale of amounts where a title states it, as `(dalam juta rupiah)` does.
+    ``doubts``: the places that several columns claim, with those columns. None of them has the field.
     """
 
     rows: tuple[Row, ...]
     headings: tuple[str, ...]
     fields: tuple[Field | None, ...]
     unit: str = ""
+    doubts: tuple[tuple[str, tuple[int, ...]], ...] = ()
 
     @property
     def places(self) -> frozenset[str]:
-        return frozenset(field.place for field in self.fields if field)
+        return frozenset(field.place for field in self.fields if field).union(place for place, _ in self.doubts)
 
     @property
     def last_line(self) -> int:
@@ -111,8 +113,10 @@ def _continues(header: Header, joined: Header, layout: Layout) -> bool:
     named = [at for at in filled if normalize_heading(line[at]) and layout.find_field(joined.headings[at])]
     completed = {field.place for at, field in enumerate(joined.fields) if field and (at in named or at not in filled)}
     if len(alone) > len(header.places) and alone >= completed:
-        # The lower line heads the table by itself; the upper one matters only for a unit.
-        return any(find_scale(heading) > 1 for heading in header.headings)
+        # The lower line heads the table by itself; the upper one matters only for a unit, or to tell columns apart.
+        known = [field.place for at in filled if (field := layout.find_field(line[at])) and not field.role]
+        has_rivals = len(set(known)) < len(known) and any(header.headings[1:])
+        return has_rivals or any(find_scale(heading) > 1 for heading in header.headings)
     if len(joined.places) > len(header.places):
         return True
     if all(at in named or is_unit(line[at]) for at in filled):

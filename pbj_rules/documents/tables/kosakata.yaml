@@ -51,3 +51,12 @@ pola:
     - nip [0-9 ]+
   benar: ["1", "1 0", "true", "ya", "y", pemenang, menang]
   batal: [(tender |paket )?(gagal|batal|dibatalkan)( .*)?]
+  # Kata dalam judul kolom, juga di antara kurung, yang membedakan dua kolom untuk satu isian.
+  kolom_usang:
+    - sebelum(?! ppn| pajak)( (perubahan|pergeseran|revisi|refocusing|efisiensi))?
+    - semula|(apbd )?murni|lama
+  kolom_berlaku:
+    - (setelah|sesudah)(?! ppn| pajak)( (perubahan|pergeseran|revisi|refocusing|efisiensi))?
+    - menjadi|terbaru|baru
+  kolom_versi: ["perubahan|pergeseran|revisi( [0-9iv]+)?|awal|akhir|apbd ?p|indikatif|definitif", "(ta |tahun )?20[0-9]{2}"]
+  kolom_orang: [direktur|pemilik|pengurus|pimpinan|penanggung jawab]

@@ -51,7 +51,7 @@ class Field:
 class Layout:
     """``find_field`` maps a heading, as written, to its field. A sheet without the ``required`` places is skipped.
 
-    ``interactive``: someone reviews the columns afterwards, so unknown and duplicate headings are no error.
+    ``interactive``: unknown headings are no error, and the caller asks `Table.list_questions` itself.
     """
 
     find_field: Callable[[str], Field | None]

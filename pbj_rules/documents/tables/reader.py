@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from functools import cached_property
+from functools import cached_property, partial
 from itertools import islice
 
 from attrs import evolve, frozen
@@ -13,6 +13,7 @@ from pbj_rules.documents.tables.cells import Row, Sheet, cell_name, fill_merged
 from pbj_rules.documents.tables.conversion import Converter, Record
 from pbj_rules.documents.tables.headings import SEARCHED_ROWS, Header, find_header
 from pbj_rules.documents.tables.layout import Field, Layout
+from pbj_rules.documents.tables.rivals import ask_about_rivals, find_qualified_field, settle_rivals
 from pbj_rules.documents.tables.rows import NUMBER_KINDS, classify_rows
 from pbj_rules.documents.tables.sources import Source
 from pbj_rules.errors import InputError, Problem
@@ -49,7 +50,13 @@ class Table:
         unique: list[Field | None] = []
         for field in fields:
             unique.append(None if field and any(one and one.place == field.place for one in unique) else field)
-        return evolve(self, header=evolve(self.header, fields=tuple(unique)))
+        places = {field.place for field in unique if field}
+        doubts = tuple(doubt for doubt in self.header.doubts if doubt[0] not in places)
+        return evolve(self, header=evolve(self.header, fields=tuple(unique), doubts=doubts))
+
+    def list_questions(self, how: str = "") -> list[Problem]:
+        """What must be answered before the rows are read. ``how``: the route's way to answer."""
+        return ask_about_rivals(self.header, self.sheet.name, self.file, how)
 
     @cached_property
     def converter(self) -> Converter:
@@ -92,6 +99,7 @@ def find_tables(source: Source, layout: Layout, account: Account) -> list[Table]
 
     The other sheets and the unused columns are recorded in ``account``.
     """
+    layout = evolve(layout, find_field=partial(find_qualified_field, layout.find_field))
     found = list(_find_headers(source, layout, account))
     best = max(found, key=lambda one: (not _missing(one, layout), len(one.header.places)), default=None)
     if best is None or not (best.header.places or layout.interactive or layout.required):
@@ -105,9 +113,10 @@ def find_tables(source: Source, layout: Layout, account: Account) -> list[Table]
         elif len(table.header.places) < min(2, len(best.header.places)):
             account.skip_sheet(table.sheet.name, "judul kolomnya tidak dikenal")
         else:
-            if not layout.interactive:
-                _check_duplicates(table)
-            tables.append(table.with_fields(table.fields))
+            settled = evolve(table, header=settle_rivals(table.header, table.sheet, source.choice, account))
+            if not layout.interactive and (questions := settled.list_questions(source.choice.how)):
+                raise InputError(questions)
+            tables.append(settled.with_fields(settled.fields))
             account.ignore_columns(tables[-1].unused)
     return tables
 
@@ -128,17 +137,6 @@ def _find_headers(source: Source, layout: Layout, account: Account) -> Iterator[
 
 def _missing(table: Table, layout: Layout) -> Sequence[str]:
     return [place for place in layout.required if place not in table.header.places]
-
-
-def _check_duplicates(table: Table) -> None:
-    used = [heading.lower() for heading, field in zip(table.headings, table.fields, strict=True) if field]
-    twice = [heading for heading in dict.fromkeys(used) if used.count(heading) > 1]
-    if twice:
-        remedy = "hapus salah satunya"
-        raise InputError(
-            Problem(f"kolom `{one}` ada dua", table.file, table.line, remedy=remedy, kode="tulisan-rusak")
-            for one in twice
-        )
 
 
 def _missing_column(table: Table, place: str) -> Problem:

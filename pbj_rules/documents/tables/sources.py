@@ -10,10 +10,11 @@ from functools import partial
 from pathlib import Path
 from typing import BinaryIO, Final, Literal
 
-from attrs import evolve, frozen
+from attrs import Factory, evolve, frozen
 
 from pbj_rules.documents.tables import delimited
 from pbj_rules.documents.tables.cells import Limits, Merge, Row, Sheet
+from pbj_rules.documents.tables.rivals import Choice
 from pbj_rules.errors import InputError, explain_missing_extra
 
 __all__ = ["SUFFIXES", "Source", "open_source"]
@@ -37,6 +38,7 @@ class Source:
     name: str
     kind: Kind
     sheets: tuple[Sheet, ...]
+    choice: Choice = Factory(Choice)
 
 
 def open_source(
@@ -105,7 +107,11 @@ def _guard_sheet(sheet: Sheet, name: str, kind: Kind, limits: Limits) -> Sheet:
         with _explain_errors(name, kind):
             return sheet.merged()
 
-    return evolve(sheet, rows=rows, merged=merged)
+    def hidden_columns() -> frozenset[int]:
+        with _explain_errors(name, kind):
+            return sheet.hidden_columns()
+
+    return evolve(sheet, rows=rows, merged=merged, hidden_columns=hidden_columns)
 
 
 @contextmanager

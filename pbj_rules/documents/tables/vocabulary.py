@@ -23,7 +23,9 @@ __all__ = [
     "is_blank",
     "load_aliases",
     "matches",
+    "mentions",
     "read_alias_file",
+    "remove_mentions",
 ]
 
 ALIAS_FILE: Final = "impor.yaml"
@@ -75,6 +77,25 @@ def is_blank(cell: object) -> bool:
 def matches(pattern: str, text: str) -> bool:
     """Whether a cell's text fits one of the vocabulary's patterns."""
     return _pattern(pattern).fullmatch(normalize_heading(text[:_LABEL_LENGTH])) is not None
+
+
+def mentions(pattern: str, text: str) -> bool:
+    """Whether some words of a text, also those in brackets, fit one of the vocabulary's patterns."""
+    return _phrases((pattern,)).search(_join_words(text)) is not None
+
+
+def remove_mentions(patterns: tuple[str, ...], text: str) -> str:
+    """A text's words without those that fit the patterns."""
+    return " ".join(_phrases(patterns).sub(" ", _join_words(text)).split())
+
+
+def _join_words(text: str) -> str:
+    return " ".join(re.findall(r"[^\W_]+", text[:_LABEL_LENGTH].casefold()))
+
+
+@cache
+def _phrases(names: tuple[str, ...]) -> re.Pattern[str]:
+    return re.compile(rf"\b(?:{'|'.join(_pattern(name).pattern for name in names)})\b")
 
 
 @cache

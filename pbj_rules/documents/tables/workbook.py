@@ -41,6 +41,7 @@ _WORKBOOK: Final = "xl/workbook.xml"
 _BLOCK: Final = 1 << 16
 _MAX_ELEMENT: Final = 16_000_000  # bytes of XML held at once
 _DIGITS: Final = 15  # Excel keeps no more of a number
+_MAX_COLUMNS: Final = 16_384
 _TRUE: Final = ("1", "true")
 _MERGE: Final = re.compile(rb"""<(?:\w+:)?mergeCell\s+ref=["']([A-Z]{1,3})(\d{1,7}):([A-Z]{1,3})(\d{1,7})["']""")
 _ESCAPE: Final = re.compile(r"_x(00[0-9A-Fa-f]{2})_")
@@ -72,7 +73,8 @@ def read_sheets(open_file: Callable[[], BinaryIO], limits: Limits) -> list[Sheet
         if kind == "worksheet":
             hidden = sheet.get("state", "visible") != "visible"
             merged = cache(partial(_read_merges, parts, part))
-            sheets.append(Sheet(sheet.get("name"), partial(book.read_rows, part), hidden, merged))
+            columns = partial(_read_hidden_columns, parts, part)
+            sheets.append(Sheet(sheet.get("name"), partial(book.read_rows, part), hidden, merged, columns))
     return sheets
 
 
@@ -238,6 +240,14 @@ def _read_merges(parts: _Parts, part: str) -> tuple[Merge, ...]:
                 found.add(Merge(int(top), first, int(bottom), last))
         tail = text[-100:]
     return tuple(sorted(found))
+
+
+def _read_hidden_columns(parts: _Parts, part: str) -> frozenset[int]:
+    hidden: set[int] = set()
+    for element in parts.elements(part, "col", until="row"):
+        if element.get("hidden") in _TRUE or float(element.get("width", 1)) == 0:
+            hidden.update(range(max(int(element.get("min")), 1) - 1, min(int(element.get("max")), _MAX_COLUMNS)))
+    return frozenset(hidden)
 
 
 def _part_name(target: str) -> str:

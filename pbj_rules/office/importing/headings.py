@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Final
@@ -50,10 +51,11 @@ class Headings:
 
     def remember(self, proposed: Table, places: Sequence[str]) -> None:
         """Save the choices that differ from the proposal in the office's `impor.yaml`."""
+        names = Counter(map(normalize_heading, proposed.headings))  # `Pagu (2025)` would stand for `Pagu (2026)` too
         changed = {
             heading: place or UNUSED
             for heading, place, before in zip(proposed.headings, places, list_places(proposed), strict=True)
-            if normalize_heading(heading) and place != before
+            if (name := normalize_heading(heading)) and names[name] == 1 and place != before
         }
         if self.folder is None or not changed:
             return
@@ -64,13 +66,21 @@ class Headings:
 
     def _complete(self, table: Table, layout: Layout, aliases: Mapping[str, str]) -> Table:
         """The tables of papers have no standard headings, so a free field may go to a similar heading."""
-        fields = [one or layout.find_field(text) for text, one in zip(table.headings, table.fields, strict=True)]
+        fields = list(table.fields)
         if self.target.is_bill:
+            named = (layout.find_field(text) for text in table.headings)
+            fields = [
+                one or (other if other and other.role else None) for one, other in zip(fields, named, strict=True)
+            ]
             fields = correct_fields(table.headings, fields, self.target.columns)
         for at, heading in enumerate(table.headings):
             if not (fields[at] or find_alias(aliases, heading) or matches("nomor_urut", heading)):
                 # `Harga Satuan Upah` is only a part of the price: the figures of a bill are never guessed.
-                free = [one for one in self.target.columns if one not in fields]
+                free = [
+                    one
+                    for one in self.target.columns
+                    if one not in fields and one.place not in dict(table.header.doubts)
+                ]
                 fields[at] = _find_similar(heading, [one for one in free if one.role in (None, Role.DESCRIPTION)])
         table = table.with_fields(fields)
         unknown = [at for at, heading in enumerate(table.headings) if heading and not find_alias(aliases, heading)]

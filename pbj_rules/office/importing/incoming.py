@@ -85,8 +85,15 @@ def load_source(content: bytes | str, separator: str = "") -> Source:
     return evolve(source, sheets=tuple(sheets))
 
 
-def read_rows(target: Target, tables: Sequence[Table], account: Account, tender: str = "") -> list[Record]:
-    """The data rows of the tables; of a bidder export, those of ``tender``. Raises InputError if there are too many."""
+def read_rows(
+    target: Target, tables: Sequence[Table], account: Account, tender: str = "", how: str = ""
+) -> list[Record]:
+    """The data rows of the tables; of a bidder export, those of ``tender``.
+
+    Raises InputError if there are too many, or if a column is in doubt. ``how``: the route's way to choose one.
+    """
+    if questions := [question for table in tables for question in table.list_questions(how)]:
+        raise InputError(questions)
     read = [(table, row) for table in tables for row in _read_table(target, table, account)]
     Limits(rows=row_limit(target)).check_size(len(read), 0)
     tenders = {restore_code(row.values[TENDER]) for _, row in read if TENDER in row.values}

@@ -26,8 +26,9 @@ def start_import(
     sent: Annotated[Upload, Depends(read_upload)],
     ambil: Literal["tidak", "baru", "semua"] = "baru",
     tanggal: Annotated[date | None, Query(description="mulai paket yang waktunya tidak ada dalam tabel")] = None,
+    kolom: Annotated[tuple[str, ...], Query(description="judul atau huruf kolom yang dipakai, bila ada dua")] = (),
 ) -> Response:
     """Import packages from Excel or CSV. `ambil`: `tidak` only counts, `semua` also updates known packages."""
     desk, (_, content) = desk_of(request), take_single(sent)
     check_size(content)
-    return start_job(request, lambda report: import_packages(desk, content, who.name, ambil, report, tanggal))
+    return start_job(request, lambda report: import_packages(desk, content, who.name, ambil, report, tanggal, kolom))

@@ -179,11 +179,11 @@ def _brought(request: Request, who: str, into: Importing, sent: Sent, report: Re
     places = list_places(tables[0])
     tender = sent.tender or str(value_at(file, "paket.kode_tender") or "")
     try:
-        records, problems = read_rows(target, tables, account, tender), []
+        records, problems = read_rows(target, tables, account, tender, "pilih salah satunya di bawah “Kolomnya”"), []
     except InputError as error:
-        if len(found) == 1:
+        if len(found) == 1 and not tables[0].header.doubts:
             return _choosing(request, into, error.problems)
-        records, problems = [], list(error.problems)  # another sheet can still be chosen
+        records, problems = [], list(error.problems)  # another sheet or column can still be chosen
     brought = validate_rows(office, file, target, records, report)
     seen = sheets + " ".join(places) + (tender if TENDER in places else "")
     if sent.take and sent.seen == seen and brought.records and not unreadable.problems:
