@@ -6,7 +6,7 @@ A row that is only partly readable is kept without those values: dropping it wou
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from datetime import date
 from pathlib import Path
 from typing import Any, Final
@@ -16,13 +16,15 @@ from attrs import evolve
 from pbj_rules.bulk.columns import case_of_json
 from pbj_rules.bulk.sources import Lines
 from pbj_rules.documents.tables.account import Account
-from pbj_rules.documents.tables.cells import Row
+from pbj_rules.documents.tables.cells import Row, Sheet, cell_text
 from pbj_rules.documents.tables.layout import RAW, Field, Layout
 from pbj_rules.documents.tables.reader import Record, find_tables
 from pbj_rules.documents.tables.sources import SUFFIXES, Source, open_source
 from pbj_rules.documents.tables.vocabulary import load_aliases
 from pbj_rules.engine.case.blacklist_entries import ENTRY, Entry
 from pbj_rules.engine.sanctions.blacklist import Blacklist
+from pbj_rules.engine.sanctions.identity import split_npwps
+from pbj_rules.engine.sanctions.names import has_legal_form
 from pbj_rules.engine.sanctions.vocabulary import parse_status
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import Node, node_from_python, read_file
@@ -36,10 +38,12 @@ __all__ = ["read_blacklist"]
 _LINES: Final = (".jsonl", ".ndjson")
 _DOCUMENTS: Final = (".json", ".yaml", ".yml")
 _UNTIL: Final = re.compile(r"\s(?:s\.?/?d\.?|sampai(?: dengan)?|hingga|[-\u2013])\s", re.IGNORECASE)
+_DATE: Final = re.compile(r"\b(?:[0-9]{4}-[0-9]{2}-[0-9]{2}|[0-9]{1,2}[ ./-]\w{1,9}[ ./-][0-9]{4})\b")
 _EXAMPLES: Final = 5
+_KINDS: Final = {"npwp": RAW, "nama": "paragraf"}  # a name keeps its lines
 _FIELDS: Final = (
     *(
-        Field(key, "tanggal" if isinstance(field.shape, Day) else RAW if key == "npwp" else "teks")
+        Field(key, "tanggal" if isinstance(field.shape, Day) else _KINDS.get(key, "teks"))
         for key, field in ENTRY.fields.items()
     ),
     Field("masa"),  # both days in one cell
@@ -98,10 +102,12 @@ def _read_table(source: Source, layout: Layout, account: Account) -> Iterator[En
         message, remedy = "tabel ini tidak menyebut masa sanksi", "beri judul `mulai` dan `selesai` pada kolomnya"
         raise InputError.of(message, source.name, remedy=remedy, kode="kunci-wajib-tidak-ada")
     damaged = 0
+    read = {table.sheet.name: {row.line for row in table.header.rows} for table in tables}
     for table in tables:
         for note in table.converter.notes:
             account.note(note)
         for row in table.rows(account):
+            read[table.sheet.name].add(row.line)
             record = table.converter.convert(row)
             entry = _salvage_row(row) if row.problem else _convert_record(record)
             if not any(map(str.isalnum, entry.get("nama", "") + entry.get("npwp", ""))):
@@ -116,10 +122,28 @@ def _read_table(source: Source, layout: Layout, account: Account) -> Iterator[En
             yield _complete_entry(entry)
     if damaged:
         account.note(f"{angka(damaged)} baris tidak terbaca utuh, tetapi diambil: yang meragukan akan ditanyakan.")
+    for sheet in source.sheets:
+        yield from _salvage_sheet(sheet, read.get(sheet.name), account)
+
+
+def _salvage_sheet(sheet: Sheet, read: Collection[int] | None, account: Account) -> Iterator[Entry]:
+    """Doubtful entries for rows outside the table that may name a firm. ``read``: its lines, if the sheet has one."""
+    for row in sheet.rows():
+        if read is not None and row.line in read:
+            continue
+        texts = [cell_text(cell) for cell in row.cells if cell is not None]
+        has_period = read is None and len(texts) > 1 and len(_DATE.findall(" | ".join(texts))) > 1
+        if has_period or any(has_legal_form(text) or split_npwps(text)[1] for text in texts):
+            account.refuse(row.line, "di luar tabel; penyedia yang mungkin tersebut di sini ditanyakan", sheet.name)
+            yield _complete_entry(_salvage_row(row))
+        elif read is None:
+            account.refuse(row.line, "lembarnya tidak dibaca", sheet.name)
 
 
 def _convert_record(record: Record) -> dict[str, Any]:
     entry = dict(record.values)
+    if "nama" in entry:  # a second line may be an address or a director
+        entry["nama"] = re.sub(r"\s*\n\s*", "; ", entry["nama"])
     if "npwp" in entry:
         entry["npwp"] = str(entry["npwp"])
     if len(period := _UNTIL.split(entry.pop("masa", ""))) == 2:
@@ -132,9 +156,10 @@ def _convert_record(record: Record) -> dict[str, Any]:
 
 def _salvage_row(row: Row) -> dict[str, Any]:
     """An entry for a row whose cells are out of place: any of them may be the name."""
-    texts = [str(cell).strip('" ') for cell in row.cells if cell is not None]
-    names = "; ".join(text for text in texts if any(map(str.isalpha, text)))
-    entry = {"nama": names, "npwp": next(filter(parse_mask, texts), ""), "status": "tidak terbaca"}
+    texts = [cell_text(cell).strip('" ').replace("\n", "; ") for cell in row.cells if cell is not None]
+    npwp, *others = [*filter(parse_mask, texts)] or [""]
+    names = "; ".join(text for text in texts if text in others or any(map(str.isalpha, text)))
+    entry = {"nama": names, "npwp": npwp, "status": "tidak terbaca"}
     return {key: value for key, value in entry.items() if value}
 
 

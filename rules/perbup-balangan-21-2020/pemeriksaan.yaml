@@ -1341,9 +1341,16 @@ pemeriksaan:
           dan (tidak ada ba-penetapan-pemenang.tanggal atau ba-penetapan-pemenang.tanggal < h.mulai)
           dan (tidak ada sppbj.tanggal atau sppbj.tanggal < h.mulai)
         pesan: "{h.nama} dalam daftar hitam ({h.entri}): penetapan, SPPBJ dan kontraknya tidak boleh jatuh dalam masa itu."
-      - bertanya: true
-        bila: h.kedudukan = "pemenang" dan ada h.keraguan dan h.selesai >= tanggal dan (tidak ada kontrak.tanggal atau h.mulai <= kontrak.tanggal)
-        pesan: "Pemenang {h.nama} mungkin dalam daftar hitam ({h.keraguan}). Entrinya: {h.entri}. Pastikan di portal, lalu jawab ya atau tidak (kode jawaban {h.kode})."
+      # `ada h.kode`, bukan `ada h.keraguan`: yang ditahan naskah ini, bukan setiap naskah yang mencetak NPWP.
+      - setiap: h dalam cek_daftar_hitam, n dalam [ba-penetapan-pemenang, sppbj, kontrak]
+        bila: h.kedudukan = "pemenang" dan ada h.kode dan n.tanggal antara h.mulai dan h.selesai
+        pesan: "Pemenang {h.nama} mungkin dalam daftar hitam ({h.keraguan}) pada {n.judul} {n.tanggal}. Entrinya: {h.entri}. Pastikan di portal, lalu jawab ya atau tidak (jawaban_daftar_hitam.{h.kode})."
+      - bertanya: true # naskah yang akan terkena belum bertanggal
+        bila: >-
+          h.kedudukan = "pemenang" dan ada h.keraguan dan h.selesai >= tanggal dan tidak ada kontrak.tanggal
+          dan (tidak ada ba-penetapan-pemenang.tanggal atau ba-penetapan-pemenang.tanggal < h.mulai)
+          dan (tidak ada sppbj.tanggal atau sppbj.tanggal < h.mulai)
+        pesan: "Pemenang {h.nama} mungkin dalam daftar hitam ({h.keraguan}). Entrinya: {h.entri}. Pastikan di portal, lalu jawab ya atau tidak (jawaban_daftar_hitam.{h.kode})."
   - id: peserta-dalam-daftar-hitam-tidak-gugur
     tingkat: salah
     dasar: [daftar-hitam]
@@ -1358,7 +1365,7 @@ pemeriksaan:
         bila: >-
           (h.kedudukan = "penawar" atau h.kedudukan = "peserta") dan ada h.keraguan dan h.selesai >= tanggal
           dan (tidak ada ba-evaluasi.tanggal atau h.mulai <= ba-evaluasi.tanggal)
-        pesan: "Peserta {h.nama} mungkin dalam daftar hitam ({h.keraguan}). Entrinya: {h.entri}. Pastikan di portal, lalu jawab ya atau tidak (kode jawaban {h.kode})."
+        pesan: "Peserta {h.nama} mungkin dalam daftar hitam ({h.keraguan}). Entrinya: {h.entri}. Pastikan di portal, lalu jawab ya atau tidak (jawaban_daftar_hitam.{h.kode})."
 
   # ======== metode
   - id: pengadaan-langsung-di-atas-batas

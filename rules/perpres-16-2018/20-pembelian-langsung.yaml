@@ -160,5 +160,8 @@ pengecualian:
           tingkat: salah
           dasar: [daftar-hitam]
           setiap: h dalam cek_daftar_hitam, n dalam nota-pesanan
-          bila: h.kedudukan = "pemenang" dan h.tercantum = ya dan n.tanggal antara h.mulai dan h.selesai
-          pesan: "{h.nama} dalam daftar hitam ({h.entri}), masih berlaku pada tanggal nota pesanan, {n.tanggal}."
+          temuan:
+            - bila: h.kedudukan = "pemenang" dan h.tercantum = ya dan n.tanggal antara h.mulai dan h.selesai
+              pesan: "{h.nama} dalam daftar hitam ({h.entri}), masih berlaku pada tanggal nota pesanan, {n.tanggal}."
+            - bila: h.kedudukan = "pemenang" dan ada h.kode dan n.tanggal antara h.mulai dan h.selesai
+              pesan: "Nota pesanan ditahan sampai dijawab apakah {h.nama} dalam daftar hitam (jawaban_daftar_hitam.{h.kode})."

@@ -10,10 +10,17 @@ from typing import Any, Final, NamedTuple
 from pbj_rules.engine.sanctions.names import are_similar, name_ends, normalize_name
 from pbj_rules.values.npwp import HIDDEN, canonical_npwp, parse_mask
 
-__all__ = ["Identity", "Index", "compare_identities", "identify"]
+__all__ = ["Identity", "Index", "compare_identities", "identify", "split_npwps"]
 
 _TAXPAYER: Final = 10  # leading digits of 16; the others name the tax office and the branch
 _TELLING: Final = 9  # visible digits, which hardly fit another firm by chance
+_KEPT: Final = 15  # digits of a number that Excel keeps; it turns the rest into 0
+_LABEL: Final = r"(?:\b(?:npwp|nitku|nik)\b[\s:./]*)*"
+# Without spaces first, so that a number at the end of a name does not join the NPWP.
+_IN_TEXT: Final = tuple(
+    re.compile(rf"{_LABEL}(?<![0-9*])([0-9*](?:{gap}?[0-9*x]){{11,21}})(?![0-9*])", re.IGNORECASE)
+    for gap in ("[.-]", "[ .-]")
+)
 
 
 class Identity(NamedTuple):
@@ -21,12 +28,14 @@ class Identity(NamedTuple):
 
     ``digits``: the 16 positions of its NPWP, empty where there are none. ``number``: its NPWP unless that is masked or
     a placeholder; it may be misspelt or foreign. ``restored``: whether leading zeros were assumed.
+    ``stray``: NPWPs that stand among other text, in its name or its NPWP's cell.
     """
 
     names: tuple[str, ...]
     digits: str
     number: str
     restored: bool
+    stray: tuple[str, ...] = ()
 
     @property
     def whole(self) -> bool:
@@ -43,15 +52,37 @@ def identify(record: Mapping[str, Any]) -> Identity:
     return _identify(record.get("nama") or "", record.get("npwp") or "")
 
 
+def split_npwps(text: str) -> tuple[str, tuple[str, ...]]:
+    """A text without the NPWPs in it, and the 16 positions of each.
+
+    >>> split_npwps("CV Karya 1 NPWP: 02.222.333.4-735.000")
+    ('CV Karya 1 ;', ('0022223334735000',))
+    """
+    found: list[str] = []
+
+    def take(match: re.Match[str]) -> str:
+        if (mask := parse_mask(match[1])) is None:
+            return match[0]
+        found.append(mask)
+        return ";"
+
+    for pattern in _IN_TEXT:
+        text = pattern.sub(take, text)
+    return text, tuple(found)
+
+
 @lru_cache(2**14)
 def _identify(name: str, npwp: str) -> Identity:
     digits = parse_mask(npwp) or ""
+    name, stray = split_npwps(name)
+    stray += () if digits else split_npwps(npwp)[1]
     number = canonical_npwp(npwp)
     if HIDDEN in digits or (not digits and re.search(r"[*•#?+]|xx|XX", npwp)):
         number = ""
     elif not re.search("[1-9]", number) or (digits and len(set(digits[1:])) == 1 and digits[1] == "9"):
         digits = number = ""  # a placeholder: two firms without an NPWP are not the same firm
-    return Identity(normalize_name(name), digits, number, bool(number) and sum(map(str.isdecimal, npwp)) < 15)
+    restored = bool(number) and sum(map(str.isdecimal, npwp)) < 15
+    return Identity(normalize_name(name), digits, number, restored, stray)
 
 
 def compare_identities(firm: Identity, entry: Identity) -> str | None:
@@ -61,6 +92,10 @@ def compare_identities(firm: Identity, entry: Identity) -> str | None:
         return "" if firm.whole or same_name else "NPWP-nya sama, tetapi bukan 15 atau 16 angka"
     if firm.taxpayer and firm.taxpayer == entry.taxpayer:
         return "sembilan angka pertama NPWP-nya sama: mungkin kantor pusat atau cabangnya"
+    if _is_truncated(firm, entry):
+        return "15 angka pertama NIK-nya sama: angka terakhirnya mungkin diubah Excel menjadi 0"
+    if any(compare_identities(one, other) is not None for one, other in _pair_strays(firm, entry)):
+        return "NPWP-nya cocok dengan nomor yang tertulis di antara teks lain"
     if same_name:
         return _compare_namesakes(firm, entry)
     if firm.whole and HIDDEN in entry.digits and _fit(firm.digits, entry.digits):
@@ -69,6 +104,20 @@ def compare_identities(firm: Identity, entry: Identity) -> str | None:
         if entry.digits[1:].strip(HIDDEN) and are_similar(firm.names[0], entry.names[0]):
             return "namanya mirip dan angka NPWP yang terlihat cocok"
     return None
+
+
+def _is_truncated(one: Identity, other: Identity) -> bool:
+    is_alike = one.whole and other.whole and one.digits[:_KEPT] == other.digits[:_KEPT]
+    return is_alike and "0" in (one.digits[-1], other.digits[-1])
+
+
+def _list_strays(identity: Identity) -> list[Identity]:
+    return [_identify("", digits)._replace(names=identity.names) for digits in identity.stray]
+
+
+def _pair_strays(firm: Identity, entry: Identity) -> Iterator[tuple[Identity, Identity]]:
+    yield from ((one, entry) for one in _list_strays(firm))
+    yield from ((firm, one) for one in _list_strays(entry) if firm.digits)
 
 
 def _compare_namesakes(firm: Identity, entry: Identity) -> str | None:
@@ -102,7 +151,7 @@ class Index:
         self._positions: dict[str, list[int]] = {}
         self._masks: set[str] = set()  # which digits are hidden: a list has very few such patterns
         for position, entry in enumerate(self._identities):
-            masks = [entry.digits] if HIDDEN in entry.digits else []
+            masks = [digits for digits in (entry.digits, *entry.stray) if HIDDEN in digits]
             self._masks.update(re.sub("[0-9]", "0", mask) for mask in masks)
             by_digits = [mask for mask in masks if _is_telling(mask) or not entry.names[0]]
             for key in (*_keys(entry, masks), *by_digits):
@@ -123,7 +172,6 @@ class Index:
 
 def _keys(identity: Identity, masks: Sequence[str]) -> Iterator[str]:
     yield from identity.names
-    if identity.number:
-        yield identity.taxpayer or identity.number
+    yield from (one.taxpayer or one.number[:_KEPT] for one in (identity, *_list_strays(identity)) if one.number)
     for mask in masks:
         yield from (mask + end for end in name_ends(identity.names[0]))

@@ -10,7 +10,7 @@ from unicodedata import category, normalize
 
 from pbj_rules.engine.sanctions.vocabulary import load_vocabulary
 
-__all__ = ["are_similar", "name_ends", "normalize_name"]
+__all__ = ["are_similar", "has_legal_form", "name_ends", "normalize_name"]
 
 _WORD: Final = re.compile(r"[^\W_]+")
 _PARTS: Final = re.compile(r"[(),/;]| [-\u2013] ")
@@ -36,7 +36,20 @@ def normalize_name(written: str) -> tuple[str, ...]:
         bare = bare.replace(old, new)
     parts = [_WORD.findall(part) for part in _PARTS.split(bare)]
     whole = "".join(word for words in parts for word in words) or "".join(_WORD.findall(text))
-    return tuple(dict.fromkeys([whole, *("".join(words) for words in parts if len(words) > 1)]))
+    keys = [whole, *("".join(words) for words in parts if len(words) > 1)]
+    if ";" in text:  # the cells of a damaged row, or the lines of a cell: each may be a whole name
+        keys += [key for piece in text.split(";") for key in normalize_name(piece) if key]
+    return tuple(dict.fromkeys(keys))
+
+
+def has_legal_form(written: str) -> bool:
+    """Whether a text begins or ends like the name of a firm.
+
+    >>> has_legal_form("C.V. Contoh"), has_legal_form("Contoh, PT"), has_legal_form("Daftar PT dan CV tahun ini")
+    (True, True, False)
+    """
+    forms = _any_of(load_vocabulary()["bentuk_usaha"])
+    return re.search(rf"^(?:{forms})\b\W+\w|,\s*(?:{forms})\W*$", written.casefold()) is not None
 
 
 def name_ends(key: str) -> tuple[str, str]:

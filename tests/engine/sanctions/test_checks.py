@@ -2,9 +2,11 @@
 
 import json
 import re
+from pathlib import Path
 
 import pytest
 
+from pbj_rules.errors import Refusal
 from tests.engine.sanctions.firms import ENTRY, FIRM, INPUTS, MASK, OFFICE, OTHER, registration, tender
 
 WINNER, BIDDER = "pemenang-dalam-daftar-hitam", "peserta-dalam-daftar-hitam-tidak-gugur"
@@ -21,23 +23,54 @@ def levels(case):
 def test_no_listed_winner_passes():
     cases = map(json.loads, (INPUTS / "pemenang.jsonl").read_text().splitlines())
     assert {case["kasus"]: levels(case) for case in cases} == {
-        **{name: [(WINNER, "salah")] for name in ("benar", "benar-16", "nol-hilang")},
-        **{name: [(WINNER, "periksa")] for name in ("tersamar", "pemenang-tanpa-npwp", "tanpa-tanggal-naskah")},
+        **{
+            name: [(WINNER, "salah")] for name in ("benar", "benar-16", "nol-hilang", "tersamar", "pemenang-tanpa-npwp")
+        },
+        "tanpa-tanggal-naskah": [(WINNER, "periksa")],
     }
 
 
-@pytest.mark.parametrize(("firms", "check"), [((FIRM, OTHER), WINNER), ((OTHER, FIRM), BIDDER)])
-def test_officer_settles_a_doubt_for_that_sanction_alone(firms, check):
+@pytest.mark.parametrize(
+    ("firms", "check", "level"), [((FIRM, OTHER), WINNER, "salah"), ((OTHER, FIRM), BIDDER, "periksa")]
+)
+def test_officer_settles_a_doubt_for_that_sanction_alone(firms, check, level):
     masked = {**ENTRY, "npwp": MASK}
     case = tender(*firms, daftar_hitam=[masked])
     (doubt,) = findings(case)
-    assert (doubt.id, doubt.tingkat, MASK in doubt.pesan) == (check, "periksa", True)
+    assert (doubt.id, doubt.tingkat, MASK in doubt.pesan) == (check, level, True)
     code = re.search(r"jawaban_daftar_hitam\.(\w+)", doubt.pesan)[1]
     assert levels({**case, "jawaban_daftar_hitam": {code: "ya"}}) == [(check, "salah")]
     denied = {**case, "jawaban_daftar_hitam": {code: "tidak"}}
     assert levels(denied) == []
-    assert levels({**denied, "daftar_hitam": [{**masked, "mulai": "2026-06-01"}]}) == [(check, "periksa")]
+    assert levels({**denied, "daftar_hitam": [{**masked, "mulai": "2026-06-01"}]}) == [(check, level)]
     assert levels({**denied, "daftar_hitam": [ENTRY]}) == [(check, "salah")]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("sample", "held", "earlier"),
+    [
+        ("tender-cepat/tender-cepat-lengkap", ["ba-penetapan-pemenang", "sppbj", "kontrak"], "hps"),
+        ("penunjukan-langsung/penunjukan-lengkap-hak-paten", ["sppbj", "kontrak"], "ba-klarifikasi-negosiasi"),
+        ("pengadaan-langsung/spk-lengkap-barang", ["sppbj", "spk"], "ba-klarifikasi-negosiasi"),
+        ("e-purchasing/katalog-lengkap-berjaminan", ["surat-pesanan"], "hps"),
+        ("pembelian-langsung/pembelian-lengkap-kuitansi", ["nota-pesanan", "kuitansi"], "hps"),
+    ],
+)
+def test_doubt_holds_appointment_and_contract_until_answered_or_excused(sample, held, earlier):
+    def list_held(file):
+        with Refusal() as refusal:
+            OFFICE.prepare(file).render([earlier, *held], final=True)
+        told = " ".join(one.message for one in refusal.problems if one.kode == "pemeriksaan-salah")
+        return [paper for paper in (earlier, *held) if f"`{paper}`" in told]
+
+    case = OFFICE.engine.read(Path(__file__).parents[3] / "samples" / f"{sample}.yaml").to_dict()
+    case["daftar_hitam"] = [{"nama": firm["nama"], "status": "berlaku"} for firm in case["penyedia"]]
+    assert list_held(case) == held
+    doubt = next(one for one in findings(case) if one.tingkat == "salah")
+    code = re.search(r"jawaban_daftar_hitam\.(\w+)", doubt.pesan)[1]
+    assert list_held(case | {"jawaban_daftar_hitam": {code: "tidak"}}) == []
+    assert list_held(case | {"alasan": {doubt.id: "Portal menyebut perusahaan lain"}}) == []
 
 
 def test_bidder_is_found_before_there_is_a_bid_or_a_winner():

@@ -136,8 +136,11 @@ def test_running_tender_is_checked_with_the_newest_list(client):
     client.post("/api/kasus", json=tender(FIRM))
     assert levels() == []
     upload(client, "18/6/2026", {**FIRM, "npwp": MASK})
-    code = re.search(r'name="kode" value="(\w+)"', client.get("/paket/1").text)[1]
-    for answer, expected in (("tidak", []), ("", ["periksa"]), ("ya", ["salah"])):
+    page = client.get("/paket/1").text
+    code = re.search(r'name="kode" value="(\w+)"', page)[1]
+    assert "lalu jawab ya atau tidak." in page
+    assert f"(jawaban_daftar_hitam.{code})" in client.get("/api/kasus/1").text
+    for answer, expected in (("tidak", []), ("", ["salah"]), ("ya", ["salah"])):
         assert client.post("/paket/1/daftar-hitam", data={"kode": code, "nilai": answer}).status_code == 200
         assert levels() == expected
     upload(client, "19/6/2026", OTHER, {**FIRM, "npwp": MASK})
