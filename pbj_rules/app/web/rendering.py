@@ -21,6 +21,8 @@ from pbj_rules.values.formatting import FILTERS, rupiah_ringkas, tanggal_panjang
 __all__ = ["describe_problem", "moment", "page", "rendered"]
 
 _SETUP: Final = "/kantor/mulai"
+# A finding tells programs where to answer a blacklist doubt; the page has buttons for it.
+_ANSWER_PLACE: Final = re.compile(r" \(jawaban_daftar_hitam\.k[0-9a-f]{8}\)")
 _PAGES: Final = Environment(
     loader=FileSystemLoader(Path(__file__).parent / "pages"),
     autoescape=True,
@@ -74,4 +76,4 @@ def page(request: Request, name: str, status: int = 200, /, **values: Any) -> HT
 
 def rendered(name: str, /, **values: Any) -> str:
     """The HTML of a template that knows only what it is given."""
-    return prefix_links(_PAGES.get_template(name).render(values))
+    return prefix_links(_ANSWER_PLACE.sub("", _PAGES.get_template(name).render(values)))
