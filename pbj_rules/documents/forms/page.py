@@ -1,14 +1,13 @@
-"""The page of a paper as HTML: the WordprocessingML that our templates use, with its styles as CSS.
+"""The page of a paper as HTML: all the text that the Word file prints, with its styles as CSS.
 
-What is not here a template that staff changed may use all the same: it then prints its words without that look.
+A look that is not covered here is dropped, never the words. Only a line that just counts pages is left out.
 """
 
 from __future__ import annotations
 
 import re
-from base64 import b64encode
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence, Set
+from collections.abc import Iterable, Iterator, Mapping, Sequence, Set
 from functools import lru_cache
 from typing import Final
 
@@ -18,9 +17,14 @@ from markupsafe import Markup, escape
 
 from pbj_rules.documents.fields.blanks import DOTS
 from pbj_rules.documents.forms.binding import VALUE, VALUE_END
-from pbj_rules.documents.ooxml.markup import WP, A, Element, R, w
-from pbj_rules.documents.ooxml.package import NUMBERING, STYLES, Package
+from pbj_rules.documents.forms.shapes import SHAPES, find_boxes, list_shown, read_symbol, render_shape
+from pbj_rules.documents.ooxml.list_numbers import format_count, number_paragraphs
+from pbj_rules.documents.ooxml.markup import Element, parse_rendered, w
+from pbj_rules.documents.ooxml.package import STYLES, Package
 from pbj_rules.documents.ooxml.packing import BODY
+from pbj_rules.documents.ooxml.page_text import COUNTED
+from pbj_rules.documents.ooxml.sections import list_page_kinds, read_number
+from pbj_rules.documents.ooxml.word_fields import find_fields, read_text
 
 __all__ = ["SCOPE", "Page"]
 
@@ -28,20 +32,27 @@ __all__ = ["SCOPE", "Page"]
 SCOPE: Final = "lembar"
 _HEADINGS: Final = {"Judul": "h2", "Bagian": "h3"}
 _ALIGNED: Final = {"both": "justify", "end": "right", "start": "left"}
-_NUMBERS: Final = {"lowerLetter": "abcdefghijklmnopqrstuvwxyz", "upperLetter": "ABCDEFGHIJKLMNOPQRSTUVWXYZ"}
 _MARKS: Final = re.compile(f"({VALUE.format('[0-9]+')}|{VALUE_END})")
 _VALUE_NUMBERS: Final = re.compile(VALUE.format("([0-9]+)").encode())
 _LONGEST_CACHED: Final = 16_000  # bytes of XML
-_POINTS_PER_EMU: Final = 1 / 12700
 _FIXED: Final = (
     f".{SCOPE} :is(p,h2,h3){{margin:0;font:inherit}}.{SCOPE} table{{border-collapse:collapse;table-layout:fixed}}"
     f".{SCOPE} :is(td,th){{padding:0;vertical-align:top;font-weight:inherit;text-align:inherit}}"
     f".{SCOPE} .bergaris :is(td,th){{border:.5pt solid;padding:0 4.25pt}}"
     f".{SCOPE} [data-nomor]{{padding-left:22.7pt;text-indent:-22.7pt}}"
-    f".{SCOPE} [data-nomor]::before{{content:attr(data-nomor);display:inline-block;width:22.7pt;text-indent:0}}"
+    f".{SCOPE} [data-nomor]::before{{content:attr(data-nomor);display:inline-block;min-width:22.7pt;text-indent:0}}"
+    f".{SCOPE} [data-catatan]::before{{content:attr(data-catatan)}}.{SCOPE} .kepala-halaman{{margin-bottom:4mm}}"
+    f".{SCOPE} .kotak-teks{{border:.5pt dashed #777;margin:2mm 0;padding:2mm}}"
+    f".{SCOPE} .catatan-kaki{{border-top:.5pt solid;margin-top:8mm;padding-top:2mm}}"
 )
-_NUMBERING_PAGES: Final = f".//{w('fldChar')}/../.."
-_PARAGRAPH, _RUN, _TEXT, _BREAK, _TAB, _DRAWING = map(w, ("p", "r", "t", "br", "tab", "drawing"))
+_PAGE_COUNTER: Final = re.compile(r"(?i)(?:halaman|hal|hlm|page|dari|of|ke|[\W_])*+")
+_UNSEEN: Final = frozenset(map(w, ("del", "moveFrom", "pPr", "rPr", "sdtPr", "trPr", "tblPr", "tblGrid", "tcPr")))
+_SIGNS: Final = {
+    w("br"): "<br>", w("cr"): "<br>", w("tab"): "&emsp;", w("ptab"): "&emsp;", w("noBreakHyphen"): "\u2011",
+}  # fmt: skip
+_NOTES: Final = {w("footnoteReference"): "footnote", w("endnoteReference"): "endnote"}
+_MATH_TEXT: Final = "{http://schemas.openxmlformats.org/officeDocument/2006/math}t"
+_PARAGRAPH, _RUN, _TEXT, _FIELD = map(w, ("p", "r", "t", "fldChar"))
 _TABLE, _ROW, _CELL = map(w, ("tbl", "tr", "tc"))
 _VALUE: Final = w("val")
 _NAMESPACE: Final = len(w(""))
@@ -63,34 +74,54 @@ class Page:
     notes: dict[int, int] = field(factory=dict)
     _open: list[_Mark] = field(factory=list)
     _label: str = ""  # the list number of a paragraph that is rendered alone
-    _counted: Counter[tuple[str, str]] = field(factory=Counter, init=False)
     _shown: list[str] = field(factory=list, init=False)
     _before: str = field(default="", init=False)
-    _pictures: Mapping[str, str] = field(factory=dict, init=False)
-    _numbering_pages: Set[Element] = field(factory=frozenset, init=False)
-    _listed: Set[Element] = field(factory=frozenset, init=False)
+    _related: Mapping[str, str] = field(factory=dict, init=False)
+    _counters: Set[Element] = field(factory=frozenset, init=False)
+    _labels: Mapping[Element, tuple[str, ...]] = field(factory=dict, init=False)
     _uncached: Set[Element] = field(factory=frozenset, init=False)
+    _boxes: list[Element] = field(factory=list, init=False)  # met in the current paragraph
+    _cited: dict[str, dict[str, str]] = field(factory=dict, init=False)  # the numbers of notes, by kind and id
+    _note: str = field(default="", init=False)  # the number of the note that is being written
 
     def html(self, parts: Mapping[str, bytes]) -> Markup:
-        """The sheet with its styles. ``parts``: the body as it was printed, and what stands at its foot."""
-        made = [f"<style>{_styles(self.package.parts[STYLES])}</style>", self._part(BODY, parts[BODY])]
-        made += [
-            f'<footer class="kaki">{self._part(name, parts[name])}</footer>'
-            for name in self.package.pages()
-            if "footer" in name and name in parts
-        ]
+        """The sheet with its styles. ``parts``: those that were rendered; the package has the others."""
+        parts = {**self.package.parts, **parts}
+        root = parse_rendered(parts[BODY])
+        kinds = list(list_page_kinds(self.package, root))
+        made = [f"<style>{_styles(parts[STYLES])}</style>"]
+        made += self._margins((header for _, _, header, _ in kinds), parts, "header", "kepala-halaman")
+        self._enter(BODY, root, parts[BODY])
+        made.append(self._blocks(root))
+        for kind, cited in sorted(self._cited.items(), reverse=True):
+            if name := self.package.find(BODY, f"{kind}s"):
+                made.append(f'<div class="catatan-kaki">{self._notes(name, parts[name], dict(cited))}</div>')
+        made += self._margins((footer for *_, footer in kinds), parts, "footer", "kaki")
         return Markup("".join(made))
 
-    def _part(self, name: str, data: bytes) -> str:
-        related = self.package.related(name) if b"drawing" in data else {}
-        self._pictures = {identifier: target for identifier, (_, target) in related.items()}
-        root = _parse(data)
-        self._numbering_pages = frozenset(root.iterfind(_NUMBERING_PAGES) if b"fldChar" in data else ())
-        self._listed = {paragraph for one in root.iter(w("numPr")) for paragraph in one.iterancestors(_PARAGRAPH)}
-        # Pictures, page numbers and lists within a row depend on the rest of the file.
-        dependent = (*root.iter(_DRAWING, w("fldChar")), *self._listed)
-        self._uncached = {block for one in dependent for block in one.iterancestors(_PARAGRAPH, _ROW)}
-        return self._blocks(root[0] if root.tag == w("document") else root)
+    def _margins(self, names: Iterable[str], parts: Mapping[str, bytes], tag: str, kind: str) -> Iterator[str]:
+        """Yield the headers or footers that show something."""
+        for name in filter(parts.__contains__, dict.fromkeys(names)):
+            self._enter(name, root := parse_rendered(parts[name]), parts[name])
+            if "<img" in (html := self._blocks(root)) or re.search(r">\s*[^<\s]", html):
+                yield f'<{tag} class="{kind}">{html}</{tag}>'
+
+    def _notes(self, name: str, data: bytes, cited: Mapping[str, str]) -> str:
+        self._enter(name, root := parse_rendered(data), data)
+        notes, made = {note.get(w("id")): note for note in root}, []
+        for key in filter(notes.__contains__, cited):
+            self._note = cited[key]
+            made.append(self._blocks(notes[key]))
+        return "".join(made)
+
+    def _enter(self, name: str, root: Element, data: bytes) -> None:
+        """Look up what the paragraphs of a part need from the rest of the file."""
+        related = self.package.related(name) if b"drawing" in data or b"imagedata" in data else {}
+        self._related = {key: target for key, (_, target) in related.items() if target in self.package.parts}
+        self._counters = frozenset(_find_counters(root) if b"<w:fld" in data else ())
+        self._labels = number_paragraphs(root, self.package.parts)
+        dependent = (*root.iter(*SHAPES, *_NOTES, w("footnoteRef"), w("endnoteRef")), *self._labels, *self._counters)
+        self._uncached = {*self._counters, *(up for one in dependent for up in one.iterancestors(_PARAGRAPH, _ROW))}
 
     def _blocks(self, parent: Element) -> str:
         blocks = self._iter_children(parent, _PARAGRAPH, _TABLE)
@@ -104,7 +135,7 @@ class Page:
             return self._render(node, kind)
         numbers = [*map(int, _VALUE_NUMBERS.findall(xml)), *[number for of, number in self._open if of == "isi"]]
         printed = tuple([(number, self.printed[number]) for number in numbers])
-        label = self._number(_properties(node, "pPr")) if node in self._listed else ""
+        label = self._labels[node][-1] if node in self._labels else ""
         html, after = self._render_alone(xml, kind, label, printed, tuple(self.notes.items()), tuple(self._open))
         self.notes, self._open = dict(after.notes), list(after._open)
         self._shown += after._shown
@@ -122,18 +153,20 @@ class Page:
     ) -> tuple[str, Page]:
         """Return the HTML and the state after it, from a page that knows nothing but these arguments."""
         page = Page(Package({}), dict(printed), dict(notes), list(marks), label)
-        return page._render(_parse(b"<block>" + xml + b"</block>")[0], kind), page
+        return page._render(parse_rendered(b"<block>" + xml + b"</block>")[0], kind), page
 
     def _render(self, node: Element, kind: str) -> str:
         return self._row(node, kind) if node.tag == _ROW else self._paragraph(node)
 
     def _iter_children(self, parent: Element, *tags: str) -> Iterator[Element]:
-        """Yield the children with these tags, applying the marks between them on the way."""
-        for node in parent:
+        """Yield the children with these tags, also out of content controls and the like, applying the marks met."""
+        for node in list_shown(parent):
             if node.tag is etree.PI:
                 self._mark(node)
             elif node.tag in tags:
                 yield node
+            elif node.tag not in _UNSEEN:
+                yield from self._iter_children(node, *tags)
 
     def _mark(self, node: Element) -> None:
         """Words of a rule begin or end."""
@@ -144,63 +177,69 @@ class Page:
             self._open.remove(mark)
 
     def _paragraph(self, node: Element) -> str:
-        if node in self._numbering_pages:
+        if node in self._counters:
             return ""  # of which there are none here
         properties = _properties(node, "pPr")
         style = _said(properties, "pStyle") or "Normal"
         first, self._before = len(self._shown), ""
         words = self._nested(list(self._pieces(node))) or "<br>"
         attributes = f' class="g-{escape(style)}"' + _style(_paragraph_css(properties))
-        if number := self._label or self._number(properties):
+        if number := self._labels[node][-1] if node in self._labels else self._label:
             attributes += f' data-nomor="{escape(number)}"'
         if node.getparent().tag != _CELL:
             attributes += self._row_at(first)
         tag = _HEADINGS.get(style, "p")
         page = '<div class="ganti-halaman"></div>' if _is_on(properties, "pageBreakBefore") else ""
-        return f"{page}<{tag}{attributes}>{words}</{tag}>"
+        boxes, self._boxes = self._boxes, []  # HTML allows no paragraph within another
+        after = "".join(f'<div class="kotak-teks">{self._blocks(box)}</div>' for box in boxes)
+        return f"{page}<{tag}{attributes}>{words}</{tag}>{after}"
 
     def _row_at(self, first: int) -> str:
         """Which row of a list the values since the first are about, for whoever adds one or takes it away."""
         rows = Counter(place.rpartition("].")[0] + "]" for place in self._shown[first:] if "]." in place)
         return f' data-baris="{escape(rows.most_common(1)[0][0])}"' if rows else ""
 
-    def _number(self, properties: _Properties) -> str:
-        """The number of a list's paragraph, as Word counts it."""
-        if "numPr" not in properties or NUMBERING not in self.package.parts:
-            return ""
-        found = _by_name(properties["numPr"])
-        name, level = _said(found, "numId"), _said(found, "ilvl") or "0"
-        form = _numbering(self.package.parts[NUMBERING]).get((name, level))
-        if form is None:
-            return ""
-        self._counted[name, level] += 1
-        at, (kind, text) = self._counted[name, level], form
-        letters = _NUMBERS.get(kind)
-        return text.replace(f"%{int(level) + 1}", letters[(at - 1) % 26] if letters else str(at))
-
     def _pieces(self, node: Element) -> Iterator[tuple[tuple[_Mark, ...], str]]:
         """The words of a paragraph in pieces, each with all that encloses it."""
-        for child in self._iter_children(node, _RUN):
+        for child in self._iter_children(node, _RUN, _MATH_TEXT):
+            if child.tag == _MATH_TEXT:
+                yield from self._text(child.text)
+                continue
             properties = _properties(child, "rPr")
             css = _run_css(properties)
             if not self.printed and _said(properties, "highlight") == "yellow":  # a file has no other sign of a blank
                 css.append("background:var(--isi)")
-            for marks, html in self._run(child):
-                yield marks, f"<span{_style(css)}>{html}</span>" if css and html else html
+            is_hidden = _is_on(properties, "vanish")
+            for marks, html in self._run(child):  # hidden text is not printed, but its marks count
+                if not is_hidden:
+                    yield marks, f"<span{_style(css)}>{html}</span>" if css and html else html
 
     def _run(self, node: Element) -> Iterator[tuple[tuple[_Mark, ...], str]]:
-        for child in node:
+        for child in list_shown(node):
             if child.tag == _TEXT:
                 yield from self._text(child.text)
                 for mark in child:
                     self._mark(mark)
                     yield from self._text(mark.tail)
-            elif child.tag == _BREAK:
-                yield tuple(self._open), "<br>"
-            elif child.tag == _TAB:
-                yield tuple(self._open), "&emsp;"
-            elif child.tag == _DRAWING:
-                yield tuple(self._open), self._picture(child)
+            elif child.tag in _SIGNS:
+                yield tuple(self._open), _SIGNS[child.tag]
+            elif child.tag in SHAPES:
+                self._boxes += find_boxes(child)
+                yield tuple(self._open), render_shape(child, self._related, self.package.parts)
+            elif child.tag in (*_NOTES, w("footnoteRef"), w("endnoteRef")):
+                yield tuple(self._open), f'<sup data-catatan="{self._cite(child)}"></sup>'
+            elif child.tag in (w("sym"), _FIELD):
+                yield from self._text(read_symbol(child))
+            elif child.tag not in _UNSEEN:
+                yield from self._run(child)
+
+    def _cite(self, node: Element) -> str:
+        """Return the number of the note that a reference cites, or of the note that repeats its own."""
+        if (kind := _NOTES.get(node.tag)) is None:
+            return self._note
+        cited = self._cited.setdefault(kind, {})
+        number = format_count(sum(map(bool, cited.values())) + 1, "lowerRoman" if kind == "endnote" else "decimal")
+        return cited.setdefault(node.get(w("id")), "" if node.get(w("customMarkFollows")) in ("1", "true") else number)
 
     def _text(self, text: str | None) -> Iterator[tuple[tuple[_Mark, ...], str]]:
         for at, piece in enumerate(_MARKS.split(text or "")):  # every other one is a mark
@@ -245,17 +284,8 @@ class Page:
         address = f' data-p="{escape(place)}"' if place else ""
         return f'<span class="{f"isi {state}".strip()}"{address}>'
 
-    def _picture(self, node: Element) -> str:
-        """The emblem, or another picture of the template; it says nothing that the words beside it do not."""
-        blip, extent = next(node.iter(f"{{{A}}}blip"), None), next(node.iter(f"{{{WP}}}extent"), None)
-        name = self._pictures.get(blip.get(f"{{{R}}}embed")) if blip is not None else None
-        if name is None or extent is None:
-            return ""
-        width = round(int(extent.get("cx")) * _POINTS_PER_EMU, 1)
-        return f'<img alt="" style="width:{width}pt" src="{_data_address(name, self.package.parts[name])}">'
-
     def _table(self, node: Element) -> str:
-        widths = [int(column.get(w("w"))) for column in node.find(w("tblGrid"))]
+        widths = [read_number(column, "w") for column in node.find(w("tblGrid"))]
         total = sum(widths) or 1
         kind = "bergaris" if _said(_properties(node, "tblPr"), "tblStyle") == "TabelBergaris" else "polos"
         if kind == "polos" and len(widths) == 3 and widths[1] < 400:
@@ -286,27 +316,14 @@ class Page:
         return f"<tr{_style(css)}{self._row_at(first)}>{''.join(cells)}</tr>"
 
 
-def _parse(xml: bytes) -> Element:
-    return etree.fromstring(xml, etree.XMLParser(resolve_entities=False, no_network=True, remove_comments=True))
-
-
-@lru_cache(maxsize=64)
-def _data_address(name: str, data: bytes) -> str:
-    kind = {"jpg": "jpeg", "emf": "x-emf", "wmf": "x-wmf"}.get(end := name.rpartition(".")[2].lower(), end)
-    return f"data:image/{escape(kind)};base64,{b64encode(data).decode()}"
-
-
-@lru_cache(maxsize=64)
-def _numbering(part: bytes) -> Mapping[tuple[str, str], tuple[str, str]]:
-    """How each level of each list is numbered: the kind of its numbers, and what stands around them."""
-    root = etree.fromstring(part)
-    forms = {form.get(w("abstractNumId")): form for form in root.iter(w("abstractNum"))}
-    return {
-        (one.get(w("numId"), ""), level.get(w("ilvl"), "")): (_said(said, "numFmt"), _said(said, "lvlText"))
-        for one in root.iter(w("num"))
-        for level in forms[_said(_by_name(one), "abstractNumId")].iter(w("lvl"))
-        for said in (_by_name(level),)
-    }
+def _find_counters(root: Element) -> Iterator[Element]:
+    """Yield the paragraphs that say nothing but a page's number, as in "Halaman 1 dari 2"."""
+    counters = [one for one in find_fields(root) if one.kind in COUNTED]
+    numbers = {node for one in counters for node in one.result}
+    for paragraph in {up for one in counters for up in one.start.iterancestors(_PARAGRAPH)}:
+        words = "".join(read_text(node) for node in paragraph.iter(_TEXT) if node not in numbers)
+        if _PAGE_COUNTER.fullmatch(words) and next(paragraph.iter(*SHAPES, *_NOTES), None) is None:
+            yield paragraph
 
 
 @lru_cache(maxsize=64)
@@ -316,11 +333,13 @@ def _styles(part: bytes) -> str:
     found = {style.get(w("styleId")): style for style in root.iter(w("style"))}
     rules = [_FIXED]
     for name, style in found.items():
-        if style.get(w("type")) != "paragraph":
+        if style.get(w("type")) != "paragraph" or not re.fullmatch(r"[\w-]+", name or ""):
             continue
         line: Element = style
         css: list[str] = []
-        while line is not None:
+        seen = set()
+        while line is not None and line not in seen:
+            seen.add(line)
             css = [*_paragraph_css(_properties(line, "pPr")), *_run_css(_properties(line, "rPr")), *css]
             line = found.get(_said(_by_name(line), "basedOn"))
         rules.append(f".{SCOPE} .g-{name}{{{';'.join(css)}}}")
@@ -368,7 +387,7 @@ def _run_css(properties: _Properties) -> list[str]:
 
 
 def _paragraph_css(properties: _Properties) -> list[str]:
-    css = [f"text-align:{_ALIGNED.get(align, align)}"] if (align := _said(properties, "jc")) else []
+    css = [f"text-align:{_ALIGNED.get(align, align)}"] if (align := _said(properties, "jc")).isalpha() else []
     borders = _by_name(properties["pBdr"]) if "pBdr" in properties else {}
     ruled = "bottom" in borders
     if (spacing := properties.get("spacing")) is not None:
@@ -376,11 +395,11 @@ def _paragraph_css(properties: _Properties) -> list[str]:
         # The space after a ruled paragraph lies outside its rule.
         after = spacing.get(w("after"))
         css += [f"{'margin' if ruled else 'padding'}-bottom:{_points(after)}"] if after else []
-        if line := spacing.get(w("line")):
+        if line := read_number(spacing, "line"):
             automatic = spacing.get(w("lineRule"), "auto") == "auto"
-            css.append(f"line-height:{int(line) / 240 * 1.17:.3g}" if automatic else f"line-height:{_points(line)}")
+            css.append(f"line-height:{line / 240 * 1.17:.3g}" if automatic else f"line-height:{_points(str(line))}")
     if (indent := properties.get("ind")) is not None:
-        first = int(indent.get(w("firstLine"), 0)) - int(indent.get(w("hanging"), 0))
+        first = read_number(indent, "firstLine") - read_number(indent, "hanging")
         css += [f"padding-left:{_points(left)}"] if (left := indent.get(w("left"))) else []
         css += [f"text-indent:{first / 20:g}pt"] if first else []
     css += ["border-bottom:3pt double"] if ruled else []

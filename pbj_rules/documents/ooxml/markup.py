@@ -7,7 +7,20 @@ from typing import Any, Final
 
 from lxml import etree
 
-__all__ = ["QR", "SPACE", "STRAIGHT_QUOTES", "WP", "A", "Element", "R", "W", "columns_in", "parse", "w"]
+__all__ = [
+    "QR",
+    "SPACE",
+    "STRAIGHT_QUOTES",
+    "WP",
+    "A",
+    "Element",
+    "R",
+    "W",
+    "columns_in",
+    "parse",
+    "parse_rendered",
+    "w",
+]
 
 W: Final = "http://schemas.openxmlformats.org/wordprocessingml/2006/main"
 WP: Final = "http://schemas.openxmlformats.org/drawingml/2006/wordprocessingDrawing"
@@ -42,3 +55,8 @@ def parse(data: bytes) -> Element:
         recover=False, resolve_entities=False, no_network=True, remove_comments=True, remove_pis=True, encoding="utf-8"
     )
     return etree.fromstring(data, parser)
+
+
+def parse_rendered(data: bytes) -> Element:
+    """Like `parse`, but keeps the processing instructions that anchor review comments in a rendered page."""
+    return etree.fromstring(data, etree.XMLParser(resolve_entities=False, no_network=True, remove_comments=True))

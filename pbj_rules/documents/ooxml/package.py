@@ -10,7 +10,7 @@ from attrs import define
 from lxml import etree
 
 from pbj_rules.documents.ooxml.markup import R, parse
-from pbj_rules.documents.ooxml.packing import BODY
+from pbj_rules.documents.ooxml.packing import BODY, XML_HEAD
 
 __all__ = ["Package"]
 
@@ -30,6 +30,12 @@ _EMPTY_RELATIONS: Final = (
 def write(root: Any) -> bytes:
     """A tree as the bytes of a part."""
     return bytes(etree.tostring(root, encoding="UTF-8", standalone=True))
+
+
+def write_rendered(root: Any) -> bytes:
+    """Like `write`, in the form of a rendered page, whose text elements always have an end tag."""
+    xml, text = etree.tostring(root, encoding="unicode"), '<w:t xml:space="preserve"'
+    return f"{XML_HEAD}{xml}".replace(f"{text}/>", f"{text}></w:t>").encode()
 
 
 @define

@@ -13,6 +13,7 @@ from pbj_rules.documents.ooxml.package import Package
 from pbj_rules.documents.ooxml.packing import BODY
 from pbj_rules.documents.ooxml.seal import CODE_MARK
 from pbj_rules.documents.ooxml.sections import list_page_kinds
+from pbj_rules.documents.ooxml.word_fields import UNRESOLVED
 
 __all__ = ["find_faults", "lacks_paragraph", "looks_whole", "may_be_hollow"]
 
@@ -44,7 +45,8 @@ def looks_whole(rendered: Mapping[str, bytes]) -> bool:
     if not all(name.endswith(".xml") for name in rendered):  # values brought pictures
         return False
     pages = [data.decode() for data in rendered.values()]
-    return any(CODE_MARK in page for page in pages) and not any(map(may_be_hollow, pages))
+    is_doubtful = any(may_be_hollow(page) or UNRESOLVED in page for page in pages)
+    return any(CODE_MARK in page for page in pages) and not is_doubtful
 
 
 def find_faults(parts: dict[str, bytes], rendered: Collection[str]) -> Iterator[tuple[str, str, str]]:
@@ -67,6 +69,8 @@ def find_faults(parts: dict[str, bytes], rendered: Collection[str]) -> Iterator[
             yield place, "ada tabel atau baris tanpa sel", "taruh seluruh tabel di dalam `{%p if … %}`"
         if name not in rendered and (tag := _TAG.search("".join(root.itertext()))):
             yield place, f"tanda `{tag[0]}` tidak terisi", "pindahkan ke isi naskah"
+        for text in (text for text in root.itertext(w("t")) if text.startswith(UNRESOLVED)):
+            yield place, text.strip("[]"), "perbaiki bidang itu di Word, atau ganti dengan tanda templat"
         present = {key for key, (_, target) in package.related(name).items() if target in parts}
         if any(key and key not in present for key in _RELATION_IDS(root)):
             yield place, "ada gambar atau bagian lain yang hilang dari berkas", "hapus, lalu sisipkan lagi di Word"

@@ -3,12 +3,19 @@
 from __future__ import annotations
 
 import re
+from typing import Final
 
 from attrs import define, field
 
 from pbj_rules.documents.ooxml.markup import Element, w
 
-__all__ = ["WordField", "find_fields", "remove_node", "unwrap_node"]
+__all__ = ["UNRESOLVED", "WordField", "find_fields", "read_text", "remove_node", "unwrap_node"]
+
+# Begins what a draft prints for a field without a result. Such a paper is not issued.
+UNRESOLVED: Final = "[bidang Word tanpa hasil: "
+# What a form puts around its values.
+_VALUE_MARKS: Final = re.compile("\ufdd9[0-9]+\ufdda|\ufddb")
+_SIGNS: Final = {w("tab"): " ", w("br"): " ", w("cr"): " ", w("noBreakHyphen"): "-", w("p"): " "}
 
 
 @define
@@ -65,6 +72,16 @@ def find_fields(root: Element, deepest: int = 20) -> list[WordField]:
         if stack and not stack[-1].separated and (step == "end" or node.tag == w("fldSimple")):
             stack[-1].code += "…"  # a name that an inner field computes must never pass as a known one
     return found
+
+
+def read_text(element: Element) -> str:
+    """Return the text of an element of a rendered page, on one line."""
+    pieces = (
+        (node.text or "") + "".join(mark.tail or "" for mark in node) if node.tag == w("t") else _SIGNS[node.tag]
+        for node in element.iter(w("t"), *_SIGNS)
+        if node.getparent().tag != w("tabs")
+    )
+    return _VALUE_MARKS.sub("", "".join(pieces))
 
 
 def remove_node(node: Element) -> None:

@@ -6,9 +6,12 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Final
 
-from pbj_rules.documents.ooxml.markup import QR, WP, A, Element, R, parse, w
+from lxml import etree
+
+from pbj_rules.documents.ooxml.markup import QR, WP, A, Element, R, W, parse, w
 from pbj_rules.documents.ooxml.ooxml import twips
-from pbj_rules.documents.ooxml.package import STYLES, Package, write
+from pbj_rules.documents.ooxml.package import SETTINGS, STYLES, WORD_TYPE, Package, write
+from pbj_rules.documents.ooxml.packing import BODY
 from pbj_rules.documents.ooxml.pictures import room
 from pbj_rules.documents.ooxml.seal import QR_PICTURE, SEAL_PART, SEAL_TYPE, empty_seal
 from pbj_rules.documents.ooxml.sections import measure_width, scale_tables
@@ -30,6 +33,17 @@ _SHIPPED_SIZE: Final = (12189, 18709)
 _SHIPPED_MARGINS: Final = (850, 1134, 1417, 1134)
 _SHIPPED_PICTURES: Final = {_LOGO: "Lambang pada kop surat", QR: "Kode QR verifikasi"}
 _ROUNDING: Final = 15
+# The order of Word's settings, as far as `_relax_breaks` needs it.
+_AFTER_COMPAT: Final = (
+    "docVars", "rsids", "mathPr", "attachedSchema", "themeFontLang", "clrSchemeMapping", "doNotIncludeSubdocsInStats",
+    "doNotAutoCompressPictures", "forceUpgrade", "captions", "readModeInkLockDown", "smartTagType", "schemaLibrary",
+    "shapeDefaults", "doNotEmbedSmartTags", "decimalSymbol", "listSeparator", "docId", "chartTrackingRefBased",
+)  # fmt: skip
+_BEFORE_BREAKS: Final = (
+    "useSingleBorderforContiguousCells", "wpJustification", "noTabHangInd", "noLeading", "spaceForUL",
+    "noColumnBalance", "balanceSingleByteDoubleByteWidth", "noExtraLineSpacing", "doNotLeaveBackslashAlone",
+    "ulTrailSpace",
+)  # fmt: skip
 
 
 def is_shipped_copy(parts: Mapping[str, bytes]) -> bool:
@@ -83,9 +97,27 @@ def dress(parts: dict[str, bytes], look: Look) -> tuple[dict[str, bytes], frozen
                 package.parts[name] = write(root)
     if not look.qr and QR_PICTURE in package.parts:
         package.drop(QR_PICTURE)
+    _relax_breaks(package)
     package.add(SEAL_PART, empty_seal(), SEAL_TYPE)
     package.relate("", "custom-properties", SEAL_PART)
     return package.parts, frozenset(emblems)
+
+
+def _relax_breaks(package: Package) -> None:
+    """Keep a justified line before a line break from being stretched: any value may have several lines."""
+    parts, name = package.parts, "doNotExpandShiftReturn"
+    is_justified = any(b'"both"' in data for part, data in parts.items() if part.endswith(".xml"))
+    if not is_justified or name.encode() in parts.get(SETTINGS, b""):
+        return
+    if SETTINGS not in parts:
+        package.add(SETTINGS, f'<w:settings xmlns:w="{W}"/>'.encode(), WORD_TYPE.format("settings"))
+        package.relate(BODY, "settings", SETTINGS)
+    root = parse(parts[SETTINGS])
+    if (options := root.find(w("compat"))) is None:
+        later = (at for at, one in enumerate(root) if etree.QName(one).localname in _AFTER_COMPAT)
+        root.insert(next(later, len(root)), options := etree.Element(w("compat")))
+    options.insert(sum(etree.QName(one).localname in _BEFORE_BREAKS for one in options), etree.Element(w(name)))
+    parts[SETTINGS] = write(root)
 
 
 def _apply_page(root: Element, page: Page) -> None:

@@ -10,9 +10,11 @@ from __future__ import annotations
 import re
 from bisect import bisect_left, bisect_right
 from collections.abc import Collection, Mapping
+from copy import deepcopy
 from typing import Final
 
 from attrs import frozen
+from lxml import etree
 
 from pbj_rules.documents.ooxml.markup import SPACE, Element, parse, w
 from pbj_rules.documents.templates.jinja.sandbox import NOTES
@@ -32,6 +34,7 @@ __all__ = [
 
 # What a person typed, where Word writes it as an element of its own.
 _TYPED: Final = {w("tab"): " ", w("br"): " ", w("cr"): " ", w("noBreakHyphen"): "-", w("softHyphen"): ""}
+_BRANCH: Final = re.compile(r"\{%[-+]?\s*(if|for|elif|else|endif|endfor)\b")
 UNSUPPORTED_TAG: Final = re.compile(r"\{\{(tr|tc)\s")
 
 
@@ -71,6 +74,8 @@ def mend_tags(root: Element) -> None:
         starts = [piece.start for piece in pieces]
         for tag in reversed(tags):
             _gather(tag, pieces[_reach(starts, tag)])
+        if len(pieces) > 1 and _BRANCH.search(text):
+            _keep_formats(paragraph)
     if macros := list_macros(root):
         for node in root.iter(w("t")):
             if calls_macro(text := (node.text or "").strip(), macros):  # or it would be taken for a block
@@ -144,6 +149,48 @@ def _gather(tag: Tag, touched: list[_Piece]) -> None:
     for piece in others[:-1]:
         _write(piece.element, "")
     _write(last.element, rest)
+
+
+def _keep_formats(paragraph: Element) -> None:
+    """Start a new run after each tag of an `if` or `for` whose tags differ in format.
+
+    Rendering jumps from one tag to another, so the text after the second would continue the run of the first.
+    """
+    ends = [
+        (piece.element, tag.end, found[1])
+        for piece in _pieces(paragraph)
+        for tag in tags_of(piece.text)
+        if (found := _BRANCH.match(tag.text))
+    ]
+    statements: list[list[int]] = []
+    mixed: list[int] = []
+    for at, (_, _, word) in enumerate(ends):
+        if word in ("if", "for") or not statements:
+            statements.append([])
+        statements[-1].append(at)
+        if word.startswith("end"):
+            tags = statements.pop()
+            mixed += tags if len({_read_format(ends[one][0]) for one in tags}) > 1 else []
+    for at in sorted(mixed, reverse=True):
+        _split_run(*ends[at][:2])
+
+
+def _read_format(text: Element) -> bytes:
+    return b"".join(etree.tostring(one, with_tail=False) for one in text.getparent().iterfind(f"{w('rPr')}/*"))
+
+
+def _split_run(text: Element, at: int) -> None:
+    head, rest, following = text.text[:at], text.text[at:], list(text.itersiblings())
+    if not rest and not following:
+        return
+    if head.endswith("-%}"):  # at the edge of a run, docxtpl would take a dash for a line join
+        head, rest = f"{head[:-3]}%}}", rest.lstrip()
+    run = etree.Element(w("r"))
+    text.getparent().addnext(run)
+    run.extend(map(deepcopy, text.getparent().findall(w("rPr"))))
+    _write(etree.SubElement(run, w("t")), re.sub(r"^\s*\{%-", "{%", rest))
+    run.extend(following)
+    _write(text, head)
 
 
 def _write(element: Element, text: str) -> None:

@@ -11,11 +11,14 @@ from lxml import etree
 from pbj_rules.documents.ooxml.markup import STRAIGHT_QUOTES, A, Element, R, W, parse, w
 from pbj_rules.documents.ooxml.package import SETTINGS, Package, write
 from pbj_rules.documents.ooxml.packing import BODY, NOT_WORD, pack, read_archive
+from pbj_rules.documents.ooxml.page_text import COUNTED
 from pbj_rules.documents.ooxml.part_names import convert_dotx, standardise_names
+from pbj_rules.documents.ooxml.prefixes import standardise_prefixes
 from pbj_rules.documents.ooxml.revisions import CHANGED, DELETED, INSERTED, resolve_revisions
-from pbj_rules.documents.ooxml.word_fields import find_fields, remove_node, unwrap_node
+from pbj_rules.documents.ooxml.word_fields import WordField, find_fields, remove_node, unwrap_node
 from pbj_rules.documents.templates.code_footers import spread_code
 from pbj_rules.documents.templates.dressing import protect_pictures
+from pbj_rules.documents.templates.field_results import REFRESHED, FieldResults
 from pbj_rules.documents.templates.jinja.printing import TemplateFaultError
 from pbj_rules.documents.templates.jinja.tags import BrokenTagError, tags_of
 from pbj_rules.documents.templates.letterheads import prepare_block
@@ -29,6 +32,12 @@ _DATES: Final = frozenset({"DATE", "TIME", "CREATEDATE", "SAVEDATE", "PRINTDATE"
 # Left in place for the validation to refuse: their content is elsewhere.
 _UNSAFE: Final = frozenset(
     {"DATABASE", "DDE", "DDEAUTO", "EMBED", "IMPORT", "INCLUDE", "INCLUDEPICTURE", "INCLUDETEXT", "LINK", "MACROBUTTON"}
+)
+# Fields that stay without a notice: page numbers, and those that print nothing but what the sheet shows.
+_QUIET: Final = frozenset({*COUNTED, "ADVANCE", "FORMCHECKBOX", "FORMDROPDOWN", "FORMTEXT", "TC", "XE"})
+# Objects whose stored picture would hide a document's content.
+_DOCUMENTS: Final = re.compile(
+    r"excel|et\.|word\.(?!picture)|wps|opendocument|powerpoint|acro|package|$", re.IGNORECASE
 )
 _MAIL_MERGE: Final = "sambungan ke sumber data surat massal dilepas"
 # Relations that no page shows, with what to report.
@@ -76,6 +85,8 @@ def normalise_template(data: bytes, name: str = "", *, block: str = "") -> Norma
         raise TemplateFaultError(str(error), name) from error
     validate_xml(package.parts)
     changes = []
+    if standardise_prefixes(package.parts):
+        changes.append(Change("", "awalan XML di dalam berkas dibakukan; tampilannya tetap"))
     if standardise_names(package):
         validate_xml(package.parts)  # the limits depend on the names
         changes.append(Change("", "nama bagian di dalam berkas dibakukan; tampilannya tetap"))
@@ -109,7 +120,8 @@ def _normalise_part(package: Package, part: str, words: str) -> list[Change]:
     paragraphs = list(root.iter(w("p")))
     steps = (
         _accept_revisions(root),
-        _unlink_fields(root),
+        _flatten_objects(package, part, root),
+        _unlink_fields(package, part, root),
         _unlink_targets(package, part, root),
         _strip(root),
         ((node, "isi `raw` dicetak apa adanya") for node in expand_raw_blocks(root)),
@@ -138,25 +150,57 @@ def _accept_revisions(root: Element) -> _Edits:
         resolve_revisions(root, DELETED)
 
 
-def _unlink_fields(root: Element) -> _Edits:
+def _flatten_objects(package: Package, part: str, root: Element) -> _Edits:
+    """Keep the stored picture of a pasted object, such as an emblem from Paint, and drop the object."""
+    for node in list(root.iter("{urn:schemas-microsoft-com:office:office}OLEObject", w("objectEmbed"))):
+        holder, program = node.getparent(), node.get("ProgID") or node.get(w("progId"), "")
+        if _DOCUMENTS.match(program) or holder.find(f".//{{*}}imagedata[@{_ID}]") is None:
+            continue  # the validation refuses it
+        yield node, "objek tempelan dicetak dari gambarnya yang tersimpan; objeknya dibuang"
+        package.unrelate(part, {node.get(_ID)})
+        holder.remove(node)
+        holder.tag = w("pict")
+        holder.attrib.clear()
+        etree.strip_attributes(holder, "{urn:schemas-microsoft-com:office:office}ole")
+
+
+def _unlink_fields(package: Package, part: str, root: Element) -> _Edits:
+    """Turn fields into text, except those that are refreshed with each paper or that only Word can fill."""
     fields = find_fields(root)
+    refreshed = [field for field in fields if field.kind in REFRESHED]
+    roots = [parse(package.parts[BODY]), root] if refreshed and part != BODY else [root]
+    results = FieldResults(package.parts, roots)
+    computable = {field.start for field in refreshed if results.can_compute(field)}
     for field in fields:
-        has_picture = field.kind == "INCLUDEPICTURE" and any(n.tag in (w("drawing"), w("pict")) for n in field.result)
-        if not field.closed or field.kind in LIVE_FIELDS or (field.kind in _UNSAFE and not has_picture):
+        has_picture = any(node.tag in (w("drawing"), w("pict")) for node in field.result)
+        is_unsafe = field.kind in _UNSAFE and not (has_picture and field.kind in ("INCLUDEPICTURE", "EMBED"))
+        if not field.closed or field.kind in _QUIET or is_unsafe:
             continue
         if field.start.getparent() is None:
             continue  # it went with the instruction of an outer field
-        fixed = f"menjadi teks tetap “{field.text[:60]}”"
-        if field.kind in _DATES:
+        fixed, name = f"menjadi teks tetap “{field.text[:60]}”", _name_field(field)
+        if field.start in computable:
+            yield field.start, f"{name} diisi ulang pada setiap naskah, lalu dicetak sebagai teks"
+            continue
+        if field.kind in REFRESHED:
+            message = f"{name} tidak dapat diisi ulang dan {fixed}; bila harus mengikuti paket, ganti dengan tanda"
+        elif field.kind in LIVE_FIELDS:
+            yield field.start, f"{name} diisi oleh Word dan dapat berbeda dari lembar; periksa pada cetakannya"
+            continue
+        elif field.kind in _DATES:
             message = f"tanggal otomatis {fixed}; untuk tanggal naskah tulis `{{{{ tanggal | tanggal_panjang }}}}`"
         elif field.kind == "MERGEFIELD":
             message = f"bidang surat massal (MERGEFIELD) {fixed}; ganti dengan tanda templat bila harus diisi"
         elif field.kind == "HYPERLINK":
             message = f"tautan {fixed}"
         else:
-            message = f"bidang Word `{field.kind[:30]}` {fixed if field.text else 'dilepas; tampilannya tetap'}"
+            message = f"{name} {fixed if field.text else 'dilepas; tampilannya tetap'}"
         yield field.start, message
         field.unlink()
+
+
+def _name_field(field: WordField) -> str:
+    return f"bidang Word `{' '.join(field.code.split())[:60] if field.kind in REFRESHED else field.kind[:30]}`"
 
 
 def _unlink_targets(package: Package, part: str, root: Element) -> _Edits:

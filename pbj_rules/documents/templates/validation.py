@@ -48,8 +48,7 @@ _MAIN_TYPE: Final = "wordprocessingml.document.main+xml"
 LIVE_FIELDS: Final = frozenset(
     {
         "=", "ADVANCE", "AUTONUM", "AUTONUMLGL", "AUTONUMOUT", "EQ", "FORMCHECKBOX", "FORMDROPDOWN", "FORMTEXT",
-        "LISTNUM", "NOTEREF", "NUMPAGES", "NUMWORDS", "PAGE", "PAGEREF", "REF", "SECTION", "SECTIONPAGES", "SEQ",
-        "STYLEREF", "SYMBOL", "TC", "TITLE", "TOC", "XE",
+        "LISTNUM", "NUMPAGES", "PAGE", "PAGEREF", "REF", "SECTION", "SECTIONPAGES", "SEQ", "SYMBOL", "TC", "TOC", "XE",
     }
 )  # fmt: skip
 _MACROS: Final = (
@@ -166,6 +165,8 @@ def _xml_fault(name: str, data: bytes) -> str:
         root = parse(data)
     except etree.XMLSyntaxError as error:
         return f"XML-nya rusak atau bersarang terlalu dalam, pada baris {error.lineno}"
+    if root.tag.startswith("{http://purl.oclc.org/ooxml/wordprocessingml/"):
+        return "disimpan sebagai Strict Open XML; simpan sebagai Word Document (.docx) biasa, bukan Strict Open XML"
     if name == BODY and root.find(w("body")) is None:
         return "bukan naskah Word"
     if name == NUMBERING and not _has_whole_lists(root):

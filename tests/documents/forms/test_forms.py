@@ -2,18 +2,15 @@
 
 from __future__ import annotations
 
-import re
 from collections import Counter
 from pathlib import Path
 from typing import Any
 
 import pytest
-from lxml import html
 
-from pbj_rules import Form, Office, Paper, with_values
-from pbj_rules.documents.ooxml.shown_words import paragraphs_of, words_of
+from pbj_rules import Form, Office, with_values
 from pbj_rules.runtime.resources import cases_in, samples_directory
-from tests.documents.reading_word import parts_of
+from tests.documents.forms.printed_text import read_page, read_word
 from tests.trials import subset
 
 SAMPLES = cases_in(samples_directory())
@@ -37,25 +34,6 @@ def form_of(office: Office, case: dict[str, Any], paper: str) -> Form:
     return office.form(read, office.engine.evaluate(read), paper)
 
 
-def page_says(form: Form) -> list[str]:
-    """The paragraphs of the page."""
-    root = html.fromstring(f"<div>{re.sub('<style>.*?</style>', '', form.html)}</div>")
-    for line_end in root.iter("br"):
-        line_end.tail = f" {line_end.tail or ''}"
-    return [said for one in root.iter("p", "h2", "h3") if (said := " ".join(one.text_content().split()))]
-
-
-def paper_says(paper: Paper) -> list[str]:
-    """The paragraphs of the Word file but for the numbers of its pages; a blank is its title, no word twice."""
-    parts = parts_of(paper.content)
-    pages = ["word/document.xml", *sorted(name for name in parts if name.startswith("word/footer"))]
-    said = [paragraph for page in pages for paragraph in paragraphs_of(words_of(parts[page]).words)]
-    once = [re.sub(r"(?i)(?<!\S)(\S+) \[\1 (?=[^\[\]]*\.{12}\])", r"\1 [", one) for one in said]
-    return [
-        re.sub(r"\[([^\[\]]*?) \.{12}\]|\[(\.{12})\]", r"\1\2", one) for one in once if not one.startswith("Halaman ")
-    ]
-
-
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "path",
@@ -70,12 +48,12 @@ def test_the_page_says_what_the_paper_says_word_for_word(shipped: Office, path: 
     for paper in papers:
         seen[paper.id] += 1
         name = paper.id if several[paper.id] == 1 else f"{paper.id}.{seen[paper.id]}"
-        assert page_says(shipped.form(case, result, name)) == paper_says(paper), name
+        assert read_page(shipped.form(case, result, name).html) == read_word(paper.content), name
 
 
 def test_a_blank_does_not_repeat_the_word_before_it(shipped: Office) -> None:
-    assert "NOMOR ............ TAHUN ............" in page_says(
-        form_of(shipped, {**CASE, "sop": "persiapan-pemilihan", "fakta": {}}, "sk-pokja")
+    assert "NOMOR ............ TAHUN ............" in read_page(
+        form_of(shipped, {**CASE, "sop": "persiapan-pemilihan", "fakta": {}}, "sk-pokja").html
     )
 
 
