@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from typing import Final
+from typing import Any, Final
 
 from lxml import etree
 
@@ -15,9 +15,10 @@ __all__ = ["standardise_prefixes"]
 _MC: Final = "http://schemas.openxmlformats.org/markup-compatibility/2006"
 _WORD: Final = "http://schemas.microsoft.com/office/word"
 _PACKAGE: Final = "http://schemas.openxmlformats.org/package/2006"
-_REQUIRED: Final = {W: "w", R: "r", WP: "wp", f"{_PACKAGE}/relationships": "", f"{_PACKAGE}/content-types": ""}
+_REQUIRED: Final = {W: "w", R: "r", f"{_PACKAGE}/relationships": "", f"{_PACKAGE}/content-types": ""}
 _USUAL: Final = _REQUIRED | {
     A: "a",
+    WP: "wp",
     _MC: "mc",
     f"{_WORD}/2010/wordml": "w14",
     f"{_WORD}/2012/wordml": "w15",
@@ -54,6 +55,7 @@ def _rename(root: Element) -> Element:
         names |= kept
         if kept or listed.attrname != "Requires":
             listed.getparent().set(listed.attrname, " ".join(kept))
-    renamed = etree.Element(root.tag, root.attrib, {prefix or None: uri for prefix, uri in names.items()})
+    prefixes: dict[Any, str] = {prefix or None: uri for prefix, uri in names.items()}
+    renamed = etree.Element(root.tag, root.attrib, prefixes)
     renamed.extend(root)  # lxml gives moved elements the prefixes of their new root
     return renamed

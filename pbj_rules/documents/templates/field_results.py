@@ -7,7 +7,7 @@ whatever prints the paper.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from copy import deepcopy
 from functools import cached_property
 from typing import Final
@@ -36,7 +36,11 @@ _COUNTS: Final = {
     "ALPHABETIC": "upperLetter",
     "alphabetic": "lowerLetter",
 }
-_CASES: Final = {"upper": str.upper, "lower": str.lower, "firstcap": lambda text: text[:1].upper() + text[1:]}
+_CASES: Final[dict[str, Callable[[str], str]]] = {
+    "upper": str.upper,
+    "lower": str.lower,
+    "firstcap": lambda text: text[:1].upper() + text[1:],
+}
 _NEUTRAL: Final = ("mergeformat", "charformat", "arabic")
 _CONTENT: Final = tuple(map(w, ("t", "tab", "br", "cr", "noBreakHyphen")))
 _MOST_FIELDS: Final = 2_000

@@ -98,7 +98,8 @@ LEVELS = "".join(
         [(4, "upperRoman", "%1."), (1, "decimal", "%1.%2"), (1, "lowerLetter", "(%3)")]
     )
 )
-LIST = f'<w:abstractNum w:abstractNumId="0">{LEVELS}</w:abstractNum><w:num w:numId="1"><w:abstractNumId w:val="0"/></w:num>'
+LIST = f'<w:abstractNum w:abstractNumId="0">{LEVELS}</w:abstractNum>'
+LIST += '<w:num w:numId="1"><w:abstractNumId w:val="0"/></w:num>'
 NUMBERING = {"word/numbering.xml": part("numbering", LIST)}
 
 
