@@ -84,6 +84,11 @@ paket: # SIRUP, SPSE, INAPROC
   Cara Pengadaan: _cara
   status_nontender_pct_ket: _status
   status_nontender: _status
+  rup_code: kode_rup
+  rup_name: nama
+  order_id: kode_tender
+  fiscal_year: tahun_anggaran
+  funding_source: sumber_dana
 
 penyedia: # SPSE
   Nama Peserta: nama

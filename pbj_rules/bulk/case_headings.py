@@ -17,7 +17,7 @@ from pbj_rules.documents.tables.reader import Table, find_tables
 from pbj_rules.documents.tables.sources import Source
 from pbj_rules.documents.tables.vocabulary import is_blank, load_aliases
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.office.importing.exports import PACKAGE_HELPERS
+from pbj_rules.office.importing.exports import PACKAGE_HELPERS, complete_portal_columns
 from pbj_rules.office.importing.headings import headings_of_packages
 from pbj_rules.office.model import Office
 
@@ -39,7 +39,10 @@ def find_case_tables(source: Source, office: Office, supplied: Collection[str], 
     headings = _Headings.from_office(office)
     # The reader's own checks are off, because these name every fault at once, and the option that fixes it.
     found = find_tables(source, Layout(cache(headings.find_field), interactive=True), account)
-    found = [headings.refine(table) for table in found]
+    found = [
+        complete_portal_columns(headings.refine(table), headings.aliases, headings.make_package_field, account)
+        for table in found
+    ]
     required = [place for place in _REQUIRED if place not in supplied]
     complete = [table for table in found if _describes_cases(table) and table.header.places.issuperset(required)]
     tables = [table for table in complete if table.header.places & _IDENTITIES] or complete
@@ -95,6 +98,9 @@ class _Headings:
     def find_field(self, heading: str) -> Field | None:
         place = self.columns.find_place(heading) or find_alias(self.aliases, heading)
         return self.columns.make_field(place) if place else None
+
+    def make_package_field(self, place: str) -> Field:
+        return self.columns.make_field(f"paket.{place}")
 
     def refine(self, table: Table) -> Table:
         """Decide the headings whose meaning depends on their cells or on other columns."""

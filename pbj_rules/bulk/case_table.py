@@ -20,7 +20,8 @@ from pbj_rules.documents.tables.reader import Table
 from pbj_rules.documents.tables.rivals import Choice
 from pbj_rules.documents.tables.sources import open_source
 from pbj_rules.errors import SCHEMA
-from pbj_rules.office.importing.exports import Spellings, adjust_package, list_method_spellings
+from pbj_rules.office.importing.exports import Spellings, adjust_package, excuse_mixed_kind, list_method_spellings
+from pbj_rules.office.importing.package_rows import read_package_rows
 from pbj_rules.office.model import Office
 
 __all__ = ["REFUSAL", "CaseTable"]
@@ -70,7 +71,7 @@ class CaseTable:
         return None if is_workbook else sum(1 for _ in self._read_rows(Account()))
 
     def file(self, content: SheetRow) -> Mapping[str, Any]:
-        record = self.convert(content)
+        record = excuse_mixed_kind(self.convert(content), self.headers[content[0]].fields, "paket.jenis")
         return self.build_file(evolve(record, values=adjust_package(record.values, "paket.", self.methods)[0]))
 
     def convert(self, content: SheetRow) -> Record:
@@ -101,7 +102,7 @@ class CaseTable:
             # Only the helper columns decide whether a row is skipped; workers convert the others.
             converter = self.converters[sheet.name]
             helpers = evolve(converter, columns=tuple(one for one in converter.columns if "._" in one.field.place))
-            for row in Table(sheet, self.headers[sheet.name]).rows(account):
+            for row in read_package_rows(Table(sheet, self.headers[sheet.name]), converter, account, "paket."):
                 if helpers.columns and (reason := adjust_package(helpers.convert(row).values, "paket.")[1]):
                     account.skip(row.line, reason, sheet.name)
                 else:

@@ -25,7 +25,7 @@ from pbj_rules.engine.regulation.library import in_force
 from pbj_rules.engine.regulation.vocabulary import Fact
 from pbj_rules.engine.result import Keputusan, Result
 from pbj_rules.errors import refusal_of
-from pbj_rules.office.importing.exports import Spellings, adjust_package, list_method_spellings
+from pbj_rules.office.importing.exports import Spellings, adjust_package, is_too_small, list_method_spellings
 from pbj_rules.values.spellings import match_spelling
 
 __all__ = ["NO_KIND", "PlanJudge", "PlanRow", "Reading", "Verdict"]
@@ -91,7 +91,7 @@ class PlanJudge:
         return WalkCache(self.engine)
 
     def prepare(self, record: Record) -> Reading:
-        """Leave out a kind that is not one kind and an amount of 0, so that the rules ask for them."""
+        """Leave out a mixed kind, and an amount of 0 or without its unit, so that the rules ask for them."""
         values = adjust_package(record.values, "paket.", self._methods)[0]
         notes, kinds = [], set[str]()
         if _KIND not in values and isinstance(text := record.cells.get(_KIND), str):
@@ -106,6 +106,9 @@ class PlanJudge:
             if values.get(place) == 0:
                 del values[place]
                 notes.append(f"{title} 0 dibaca sebagai belum diisi")
+            elif is_too_small(values.get(place), record.cells.get(place)):
+                del values[place]
+                notes.append(f"{title} terlalu kecil; tulis satuannya di judul kolom, atau “Rp” di selnya")
         for helper, name in self.rules.fakta.items():
             if (cell := record.values.get(f"paket.{helper}")) and (fact := self._facts.get(name)):
                 if answer := _match_spelling(restore_code(cell), (*fact.mentions, *((one, one) for one in fact.nilai))):

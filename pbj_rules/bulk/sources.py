@@ -14,7 +14,6 @@ from attrs import frozen
 from pbj_rules.bulk.case_table import CaseTable
 from pbj_rules.bulk.columns import case_of_json
 from pbj_rules.documents.tables.rivals import Choice
-from pbj_rules.documents.tables.sources import SUFFIXES
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import MAX_BYTES
 from pbj_rules.office.model import Office
@@ -56,8 +55,8 @@ def open_cases(path: Path, office: Office, supplied: Collection[str] = (), choic
     ending = path.suffix.lower()
     if ending in (".jsonl", ".ndjson"):
         return Lines(path)
-    if ending not in SUFFIXES:
-        expected = "folder berkas kasus, atau berkas .jsonl, " + ", ".join(SUFFIXES)
+    if ending in (".yaml", ".yml", ".json"):  # anything else may be a table, whatever it is called
+        expected = "folder berkas kasus, berkas .jsonl, atau tabel"
         raise InputError.of("ini bukan kumpulan kasus", str(path), expected=expected, kode="bukan-kasus")
     return CaseTable.open(path, office, supplied, choice)
 

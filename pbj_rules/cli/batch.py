@@ -32,7 +32,7 @@ from pbj_rules.cli.argument_parser import Parser, UsageError
 from pbj_rules.cli.plan_summary import print_plan
 from pbj_rules.cli.screen import plain_table, screen
 from pbj_rules.documents.tables.rivals import Choice
-from pbj_rules.documents.tables.sources import SUFFIXES, open_source
+from pbj_rules.documents.tables.sources import open_source
 from pbj_rules.errors import InputError, explain_missing_extra
 from pbj_rules.inputs import printable
 from pbj_rules.office.model import Office
@@ -48,14 +48,16 @@ _AT_ONCE: Final = 100  # cases for a worker: sending them costs little then, and
 
 def arguments(command: Parser) -> None:
     command.description = (
-        "Mengevaluasi kasus sebanyak apa pun, dari folder berkas kasus atau dari .jsonl, .csv, .xlsx atau .parquet.\n"
+        "Mengevaluasi kasus sebanyak apa pun, dari folder berkas kasus, dari .jsonl, atau dari tabel.\n"
         "Berkas hasilnya berisi satu baris JSON setiap kasus, menurut urutannya; kasus yang salah disebut di barisnya\n"
         "dan tidak menghentikan yang lain. Perintah yang terhenti dilanjutkan dengan menjalankannya lagi.\n"
         "Ekspor SIRUP dan SPSE dibaca apa adanya: sebutkan --sop dan --tanggal.\n"
         "Dengan --sop penentuan-metode, rencana setahun diperiksa per perangkat daerah dan ditulis sebagai buku kerja."
     )
     command.add_argument(
-        "input", metavar="MASUKAN", help="folder berkas kasus, atau berkas .jsonl, .csv, .xlsx, .parquet"
+        "input",
+        metavar="MASUKAN",
+        help="folder berkas kasus, berkas .jsonl, atau tabel: .csv, .xlsx, .xls, .ods, .parquet",
     )
     command.add_argument(
         "--out", metavar="BERKAS", required=True, help="berkas hasil, .jsonl; untuk rencana juga .xlsx"
@@ -190,7 +192,7 @@ def _task(options: argparse.Namespace, office: Office, defaults: dict[str, str])
         from pbj_rules.bulk.listed import read_blacklist
 
         path = Path(options.daftar_hitam)
-        is_table = path.suffix.lower() in SUFFIXES and path.is_file()
+        is_table = path.is_file() and path.suffix.lower() not in (".yaml", ".yml", ".json", ".jsonl", ".ndjson")
         listed = evolve(open_source(path), choice=choice) if is_table else path
         blacklist, read = read_blacklist(listed, office_folder=office.folder)
         print("Daftar hitam:", *read.lines(), sep="\n  ", file=sys.stderr)

@@ -78,7 +78,7 @@ class ColumnScanner:
             if (other.kind == "tanggal") == dated
             for style, cell in other.evidence.items()
         }
-        notes = [f"angka dikalikan {angka(self.scale)} menurut judul kolom"] if self.scale != 1 else []
+        notes = [f"angka dikalikan {angka(self.scale)} menurut satuan yang tertulis"] if self.scale != 1 else []
         style = conflict = ""
         if len(evidence) > 1:
             cells = " dan ".join(f"“{cell:.40}”" for cell in evidence.values())

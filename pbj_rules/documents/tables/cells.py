@@ -53,6 +53,7 @@ class Row(NamedTuple):
     """``line`` counts from 1. ``problem`` says why the row is unreadable; ``hidden`` is Excel's hide or filter.
 
     ``width`` counts trailing empty cells too, in formats where a stray separator can shift cells; elsewhere it is 0.
+    ``added``: values by place that other rows give it, such as the agency of its section.
     """
 
     line: int
@@ -60,6 +61,7 @@ class Row(NamedTuple):
     problem: Problem | None = None
     hidden: bool = False
     width: int = 0
+    added: dict[str, Any] | None = None
 
 
 class Merge(NamedTuple):

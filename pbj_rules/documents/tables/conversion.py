@@ -11,6 +11,7 @@ from attrs import Factory, evolve, frozen
 from pbj_rules.documents.tables.cells import BadCell, Cell, Row
 from pbj_rules.documents.tables.headings import Header
 from pbj_rules.documents.tables.layout import RAW, Field, normalize_heading
+from pbj_rules.documents.tables.scales import select_unit
 from pbj_rules.documents.tables.vocabulary import is_blank
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.values.columns import SCANNED_KINDS, ColumnScanner, find_scale
@@ -81,10 +82,13 @@ class Converter:
     def from_rows(cls, header: Header, rows: Iterable[Row], sheet: str = "", file: str | None = None) -> Converter:
         """Learn each column's convention from the data rows, in constant memory."""
         used = [(at, header.headings[at], field) for at, field in enumerate(header.fields) if field]
-        scanners = {
-            at: ColumnScanner(field.kind, heading if find_scale(heading) > 1 else header.unit, field.zone)
-            for at, heading, field in used
+        names = {at: field.place.rpartition(".")[2] for at, _, field in used if field.kind == "rupiah"}
+        units = {
+            at: select_unit(header.units, name, names.values())
+            for at, name in names.items()
+            if find_scale(header.headings[at]) == 1
         }
+        scanners = {at: ColumnScanner(field.kind, units.get(at, heading), field.zone) for at, heading, field in used}
         scanned = [(at, scanner) for at, scanner in scanners.items() if scanner.kind in SCANNED_KINDS]
         for row in rows if scanned else ():
             for at, scanner in () if row.problem else scanned:
@@ -118,6 +122,8 @@ class Converter:
                     values[place] = value
             except InputError as error:
                 problems += (evolve(one, path=one.path or place) for one in error.problems)
+        if row.added and not row.problem:
+            values |= row.added
         located = tuple(evolve(one, file=self.file, line=row.line) for one in problems)
         return Record(self.sheet, row.line, values, located, cells)
 

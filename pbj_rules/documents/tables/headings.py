@@ -11,6 +11,7 @@ from attrs import evolve, frozen
 
 from pbj_rules.documents.tables.cells import Row, cell_text
 from pbj_rules.documents.tables.layout import Field, Layout, is_unit, normalize_heading
+from pbj_rules.documents.tables.scales import find_unit
 from pbj_rules.values.columns import find_scale
 
 __all__ = ["SEARCHED_ROWS", "Header", "find_header"]
@@ -18,21 +19,20 @@ __all__ = ["SEARCHED_ROWS", "Header", "find_header"]
 SEARCHED_ROWS: Final = 40
 _MAX_LINES: Final = 3
 _MAX_LENGTH: Final = 200
-_TITLE_UNIT: Final = re.compile(r"\bdalam (?:rp\.? )?(ribu|juta|mil[iy]ar|triliun)(?:an)?\b", re.IGNORECASE)
 
 
 @frozen
 class Header:
     """The heading ``rows`` of a table, and each column's heading and field.
 
-    ``unit``: the scale of amounts where a title states it, as `(dalam juta rupiah)` does.
+    ``units``: the titles and footnotes that state the scale of amounts, as `(dalam juta rupiah)` does.
     ``doubts``: the places that several columns claim, with those columns. None of them has the field.
     """
 
     rows: tuple[Row, ...]
     headings: tuple[str, ...]
     fields: tuple[Field | None, ...]
-    unit: str = ""
+    units: tuple[str, ...] = ()
     doubts: tuple[tuple[str, tuple[int, ...]], ...] = ()
 
     @property
@@ -50,9 +50,8 @@ def find_header(rows: Sequence[Row], layout: Layout) -> Header | None:
     header = max(candidates, key=_rank, default=None)
     if header is None or not (header.places or _count_words(header.rows[0]) > 1):
         return None
-    titles = " ".join(text for row in rows if row.line < header.rows[0].line for text in _texts(row))
-    unit = _TITLE_UNIT.search(titles)
-    return evolve(header, unit=unit[1].lower()) if unit else header
+    titles = (text for row in rows if row.line < header.rows[0].line for text in _texts(row))
+    return evolve(header, units=tuple(title for title in titles if find_unit(title)))
 
 
 def _rank(header: Header) -> tuple[int, int]:

@@ -60,3 +60,14 @@ pola:
     - menjadi|terbaru|baru
   kolom_versi: ["perubahan|pergeseran|revisi( [0-9iv]+)?|awal|akhir|apbd ?p|indikatif|definitif", "(ta |tahun )?20[0-9]{2}"]
   kolom_orang: [direktur|pemilik|pengurus|pimpinan|penanggung jawab]
+  # Baris yang menyebut perangkat daerah bagi paket di bawahnya.
+  perangkat_daerah:
+    - (dinas|badan|sekretariat|inspektorat|kecamatan|kelurahan|kantor|bagian|biro|balai|satuan polisi|satpol) .*
+    - (rsud|rumah sakit|puskesmas|uptd?|inspektorat|setda|setwan|bapp[a-z]+|bapenda|bpbd|bpk[a-z]+|bkp?sdm|bkd)( .*)?
+    - (dinkes|dinsos|disdik[a-z]*|dishub|diskominfo[a-z]*|disnaker[a-z]*|disdukcapil|dispora|dlh|dpm[a-z]+|dpu[a-z]*)( .*)?
+  label_perangkat_daerah: [(nama )?(opd|skpd|satker|satuan kerja|perangkat daerah|unit kerja)]
+  sama_dengan_atas: [sda|idem|sama dengan di atas]
+  # Judul unduhan INAPROC yang artinya bergantung pada kolom lain.
+  nilai_portal: [total nilai]
+  kode_portal: [kode paket]
+  realisasi: [sumber transaksi|status paket|nilai pdn|nama penyedia|order id|nilai kontrak]

@@ -14,7 +14,8 @@ from pbj_rules.documents.tables.conversion import Converter, Record
 from pbj_rules.documents.tables.headings import SEARCHED_ROWS, Header, find_header
 from pbj_rules.documents.tables.layout import Field, Layout
 from pbj_rules.documents.tables.rivals import ask_about_rivals, find_qualified_field, settle_rivals
-from pbj_rules.documents.tables.rows import NUMBER_KINDS, classify_rows
+from pbj_rules.documents.tables.rows import NUMBER_KINDS, UNIT_NOTE, classify_rows
+from pbj_rules.documents.tables.scales import find_unit_note
 from pbj_rules.documents.tables.sources import Source
 from pbj_rules.errors import InputError, Problem
 
@@ -61,20 +62,38 @@ class Table:
     @cached_property
     def converter(self) -> Converter:
         """Costs one pass over the sheet, to learn how each column writes its numbers and dates."""
-        return Converter.from_rows(self.header, self.rows(Account()), self.sheet.name, self.file)
+        footnotes: dict[str, None] = {}
+
+        def scan() -> Iterator[Row]:
+            for row, reason in self.classify(Account()):
+                if not reason:
+                    yield row
+                elif reason == UNIT_NOTE and len(footnotes) < SEARCHED_ROWS:
+                    footnotes[find_unit_note(row)] = None
+
+        converter = Converter.from_rows(self.header, scan(), self.sheet.name, self.file)
+        if not footnotes:
+            return converter
+        header = evolve(self.header, units=(*self.header.units, *footnotes))
+        return Converter.from_rows(header, self.rows(Account()), self.sheet.name, self.file)
 
     def rows(self, account: Account) -> Iterator[Row]:
         """The data rows. All other rows are recorded in ``account``."""
-        for row, reason in classify_rows(self._body(account), self.header):
+        for row, reason in self.classify(account):
             if reason:
                 account.skip(row.line, reason, self.sheet.name)
-                continue
-            if row.hidden:
+            else:
+                yield row
+
+    def classify(self, account: Account) -> Iterator[tuple[Row, str]]:
+        """Each row below the headings with the reason to skip it, which the caller records. It is empty for data."""
+        for row, reason in classify_rows(self._body(account), self.header):
+            if row.hidden and not reason:
                 account.note("Baris yang disembunyikan atau tersaring di Excel ikut dibaca.")
-            if len(row.cells) > len(self.headings) and not row.problem:
+            if len(row.cells) > len(self.headings) and not (reason or row.problem):
                 column = cell_name(1, len(self.headings))[:-1]
                 account.note(f"Isi mulai kolom {column} tidak dibaca, karena kolomnya tidak berjudul.")
-            yield row
+            yield row, reason
 
     def records(self, account: Account) -> Iterator[Record]:
         """The converted data rows. The caller records each in ``account`` as taken or refused."""
@@ -100,6 +119,8 @@ def find_tables(source: Source, layout: Layout, account: Account) -> list[Table]
     The other sheets and the unused columns are recorded in ``account``.
     """
     layout = evolve(layout, find_field=partial(find_qualified_field, layout.find_field))
+    if source.note:
+        account.note(source.note)
     found = list(_find_headers(source, layout, account))
     best = max(found, key=lambda one: (not _missing(one, layout), len(one.header.places)), default=None)
     if best is None or not (best.header.places or layout.interactive or layout.required):

@@ -10,14 +10,25 @@ from typing import Final
 from pbj_rules.documents.tables.cells import Cell, Row, cell_text
 from pbj_rules.documents.tables.headings import Header
 from pbj_rules.documents.tables.layout import Role, is_unit
+from pbj_rules.documents.tables.scales import find_unit_note
 from pbj_rules.documents.tables.vocabulary import is_blank, matches
 from pbj_rules.errors import Problem
 
-__all__ = ["NUMBER_KINDS", "SECTION", "TOTAL", "classify_rows", "is_figure", "is_ordinal", "is_section_number"]
+__all__ = [
+    "NUMBER_KINDS",
+    "SECTION",
+    "TOTAL",
+    "UNIT_NOTE",
+    "classify_rows",
+    "is_figure",
+    "is_ordinal",
+    "is_section_number",
+]
 
 NUMBER_KINDS: Final = frozenset({"rupiah", "jumlah", "bilangan", "ukuran"})
 TOTAL: Final = "baris jumlah"
 SECTION: Final = "judul bagian atau catatan"
+UNIT_NOTE: Final = "keterangan satuan angka"
 _TAX: Final = "baris pajak, yang dihitung sendiri oleh naskah"
 _SIGNATURE: Final = "tanda tangan"
 
@@ -85,6 +96,8 @@ class _Classifier:
             return "judul kolom yang diulang"
         if after_headings and _numbers_columns(cells):
             return "nomor kolom"
+        if not any(at in self.numbers and is_figure(cell) for at, cell in cells.items()) and find_unit_note(row):
+            return UNIT_NOTE
         if self.other_table:
             return ""
         if self.fields and self.fields.keys().isdisjoint(cells):
@@ -114,7 +127,7 @@ class _Classifier:
         """A shortcut for nearly every row of an export: it leads with a figure and fills a used column."""
         if self.is_bill or self.after_headings or not any(map(is_figure, row.cells[:1])):
             return False
-        return any(at < len(row.cells) and not is_blank(row.cells[at]) for at in self.fields)
+        return len(row.cells) > 1 and any(at < len(row.cells) and not is_blank(row.cells[at]) for at in self.fields)
 
     def _is_too_wide(self, row: Row) -> bool:
         """Extra empty cells betray a stray separator too, unless every row ends with them."""

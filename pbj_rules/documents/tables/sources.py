@@ -9,36 +9,38 @@ from contextlib import contextmanager
 from functools import partial
 from pathlib import Path
 from typing import BinaryIO, Final, Literal
+from zipfile import ZipFile
 
 from attrs import Factory, evolve, frozen
 
-from pbj_rules.documents.tables import delimited
+from pbj_rules.documents.tables import calamine, delimited
 from pbj_rules.documents.tables.cells import Limits, Merge, Row, Sheet
 from pbj_rules.documents.tables.rivals import Choice
 from pbj_rules.errors import InputError, explain_missing_extra
 
 __all__ = ["SUFFIXES", "Source", "open_source"]
 
-Kind = Literal["text", "xlsx", "parquet"]
-SUFFIXES: Final = (".csv", ".tsv", ".txt", ".xlsx", ".xlsm", ".parquet")
+Kind = Literal["text", "xlsx", "xls", "ods", "html", "parquet"]
+SUFFIXES: Final = (".csv", ".tsv", ".txt", ".xlsx", ".xlsm", ".xls", ".ods", ".html", ".htm", ".parquet")
 _DEFAULT_LIMITS: Final = Limits()
 _MAX_BLANK_ROWS: Final = 1 << 20  # a whole Excel sheet
+_HTML: Final = re.compile(r"(?is)\s*(?=<[!?a-z])(?!.*<(?:\w+:)?workbook\b).*<(?:html|table|style|!doctype html)\b")
 _UNSUPPORTED: Final = {
-    rb"\xd0\xcf\x11\xe0": "berkas Excel lama (.xls) atau berkas bersandi",
     rb"%PDF-": "berkas PDF",
-    rb"(?i)(?:\xef\xbb\xbf)?\s*<(?:!doctype|html|table|\?xml)": "halaman web atau XML",
+    rb"(?i)(?:\xef\xbb\xbf)?\s*<(?:!doctype|\?xml)": "XML",
     rb"\x1f\x8b|Rar!|7z\xbc\xaf": "arsip yang dipadatkan",
 }
 
 
 @frozen
 class Source:
-    """An opened table. It holds no file open: each pass over a sheet opens its own."""
+    """An opened table. It holds no file open: each pass over a sheet opens its own, or reads from memory."""
 
     name: str
     kind: Kind
     sheets: tuple[Sheet, ...]
     choice: Choice = Factory(Choice)
+    note: str = ""  # what its format does not show
 
 
 def open_source(
@@ -56,8 +58,12 @@ def open_source(
             head = file.read(4096)
     kind = _detect_kind(head)
     with _explain_errors(name, kind):
-        sheets = _read_sheets(open_file, kind, head, limits, separator)
-    return Source(name, kind, tuple(_guard_sheet(sheet, name, kind, limits) for sheet in sheets))
+        if kind == "xlsx":
+            with open_file() as file, ZipFile(file) as archive:
+                limits.check_unpacked(sum(member.file_size for member in archive.infolist()))
+                kind = "ods" if "content.xml" in archive.namelist() else "xlsx"
+        sheets, note = _read_sheets(open_file, kind, head, limits, separator)
+    return Source(name, kind, tuple(_guard_sheet(sheet, name, kind, limits) for sheet in sheets), note=note)
 
 
 def _open_binary(content: Path | bytes) -> BinaryIO:
@@ -67,26 +73,36 @@ def _open_binary(content: Path | bytes) -> BinaryIO:
 def _detect_kind(head: bytes) -> Kind:
     if head.startswith((b"PK\3\4", b"PK\5\6")):
         return "xlsx"
+    if head.startswith(b"\xd0\xcf\x11\xe0"):
+        return "xls"
+    if _HTML.match(head.decode(delimited.detect_encoding(head) or "ascii", "ignore").lstrip("\ufeff")):
+        return "html"
     return "parquet" if head.startswith(b"PAR1") else "text"
 
 
 def _read_sheets(
     open_file: Callable[[], BinaryIO], kind: Kind, head: bytes, limits: Limits, separator: str
-) -> list[Sheet]:
+) -> tuple[list[Sheet], str]:
+    if kind in ("xls", "ods"):
+        return calamine.read_sheets(open_file, limits), calamine.describe_limits(kind)
     if kind == "xlsx":
         from pbj_rules.documents.tables import workbook
 
-        return workbook.read_sheets(open_file, limits)
+        return workbook.read_sheets(open_file, limits), ""
     if kind == "parquet":
         from pbj_rules.documents.tables import parquet
 
-        return [Sheet("", partial(parquet.read_rows, open_file, limits))]
+        return [Sheet("", partial(parquet.read_rows, open_file, limits))], ""
     other = next((what for signature, what in _UNSUPPORTED.items() if re.match(signature, head)), "")
     encoding = delimited.detect_encoding(head)
+    if kind == "html" and encoding:
+        from pbj_rules.documents.tables import webpage
+
+        return [webpage.read_sheet(open_file, encoding, limits)], webpage.LIMITATIONS
     if other or encoding is None:
         message = f"tabel ini tidak dapat dibaca: isinya {other or 'bukan teks'}"
         raise InputError.of(message, remedy="simpan tabelnya sebagai .xlsx atau .csv", kode="bukan-tabel")
-    return [Sheet("", partial(delimited.read_rows, open_file, encoding, limits, separator))]
+    return [Sheet("", partial(delimited.read_rows, open_file, encoding, limits, separator))], ""
 
 
 def _guard_sheet(sheet: Sheet, name: str, kind: Kind, limits: Limits) -> Sheet:
@@ -129,6 +145,6 @@ def _explain_errors(name: str, kind: Kind) -> Iterator[None]:
     except Exception as error:  # parsers raise almost anything for a damaged file
         if kind == "text" or isinstance(error, MemoryError | PermissionError):
             raise
-        what, kode = ("Excel", "berkas-excel-rusak") if kind == "xlsx" else ("Parquet", "bukan-tabel")
+        what, kode = ("Parquet", "bukan-tabel") if kind == "parquet" else ("Excel", "berkas-excel-rusak")
         message = f"tabel ini tidak dapat dibaca: berkas {what} ini rusak"
         raise InputError.of(message, file, remedy="unduh atau simpan ulang berkasnya", kode=kode) from error

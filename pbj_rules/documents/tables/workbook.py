@@ -35,7 +35,7 @@ from pbj_rules.documents.tables.cells import (
 )
 from pbj_rules.errors import InputError
 
-__all__ = ["read_sheets"]
+__all__ = ["read_number", "read_sheets", "simplify_date"]
 
 _WORKBOOK: Final = "xl/workbook.xml"
 _BLOCK: Final = 1 << 16
@@ -51,24 +51,21 @@ _LITERAL: Final = re.compile(r'"[^"]*"|[\\_*].|\[[^\]]*\]')  # of a number forma
 def read_sheets(open_file: Callable[[], BinaryIO], limits: Limits) -> list[Sheet]:
     """All worksheets in order. Only the shared strings and number formats stay in memory."""
     with open_file() as file, ZipFile(file) as archive:
-        limits.check_unpacked(sum(member.file_size for member in archive.infolist()))
-        names = set(archive.namelist())
-        if _WORKBOOK not in names:
-            raise _damaged("bukan berkas Excel (.xlsx)")
-    parts = _Parts(open_file)
-    links = {
-        link.get("Id"): (link.get("Type").rpartition("/")[2], _part_name(link.get("Target")))
-        for link in parts.elements("xl/_rels/workbook.xml.rels", "Relationship")
-    }
+        names = {_part_name("", name): name for name in archive.namelist()}
+    parts = _Parts(open_file, names)
+    main = dict(_read_links(parts, "").values()).get("officeDocument", _WORKBOOK)
+    links = _read_links(parts, main) if main in names and main.endswith(".xml") else {}
+    if not any(kind.endswith("sheet") for kind, _ in links.values()):
+        raise _damaged("bukan berkas Excel (.xlsx)")
     by_type = dict(links.values())
     if by_type.get("sharedStrings") not in names:  # some exporters link this part, but write all text inline
         by_type.pop("sharedStrings", None)
     strings = parts.elements(by_type["sharedStrings"], "si") if "sharedStrings" in by_type else ()
-    mac = any(one.get("date1904") in _TRUE for one in parts.elements(_WORKBOOK, "workbookPr", until="sheets"))
+    mac = any(one.get("date1904") in _TRUE for one in parts.elements(main, "workbookPr", until="sheets"))
     formats = _read_formats(parts, by_type["styles"]) if "styles" in by_type else {}
     book = _Workbook(parts, list(map(_join_text, strings)), formats, MAC_EPOCH if mac else WINDOWS_EPOCH, limits)
     sheets = []
-    for sheet in parts.elements(_WORKBOOK, "sheet", until="sheets"):
+    for sheet in parts.elements(main, "sheet", until="sheets"):
         kind, part = links.get(next(value for key, value in sheet.items() if key.endswith("}id")), ("", ""))
         if kind == "worksheet":
             hidden = sheet.get("state", "visible") != "visible"
@@ -80,15 +77,19 @@ def read_sheets(open_file: Callable[[], BinaryIO], limits: Limits) -> list[Sheet
 
 @frozen
 class _Parts:
-    """The XML files in the archive."""
+    """The XML files in the archive. ``names``: as it spells them, by `_part_name`."""
 
     open_file: Callable[[], BinaryIO]
+    names: Mapping[str, str]
 
     def blocks(self, part: str) -> Iterator[bytes]:
         with self.open_file() as file, ZipFile(file) as archive:
-            if archive.getinfo(part).compress_type not in (ZIP_STORED, ZIP_DEFLATED):  # others inflate unbounded
+            if archive.getinfo(self.names[part]).compress_type not in (
+                ZIP_STORED,
+                ZIP_DEFLATED,
+            ):  # others are unbounded
                 raise _damaged("berkas Excel ini dipadatkan dengan cara yang tidak dipakai Excel")
-            with archive.open(part) as stream:
+            with archive.open(self.names[part]) as stream:
                 yield from iter(partial(stream.read, _BLOCK), b"")
 
     def elements(self, part: str, *tags: str, until: str = "sheetData") -> Iterator[Any]:
@@ -162,7 +163,7 @@ class _Workbook:
             case "b":
                 return text in _TRUE
             case "d":
-                return _simplify_date(from_ISO8601(text))
+                return simplify_date(from_ISO8601(text))
             case "e":
                 message = f"“{text:.40}” bukan isi sel yang utuh (sel {cell_name(line, column)})"
                 return BadCell(text, message, "perbaiki rumusnya, atau tulis nilainya")
@@ -170,20 +171,27 @@ class _Workbook:
 
     def _read_number(self, text: str, style: str, line: int, column: int) -> Cell:
         number = float(text)
-        if not abs(number) < 10**_DIGITS:
-            message = f"“{number:.5E}” bukan isi sel yang utuh (sel {cell_name(line, column)})"
-            return BadCell(f"{number:.5E}", message, "Excel hanya menyimpan 15 angka; ketik ulang sebagai teks")
+        if not style or not abs(number) < 10**_DIGITS:
+            return read_number(number, line, column)
         if style == "date":
             try:
-                return _simplify_date(from_excel(number, self.epoch))
+                return simplify_date(from_excel(number, self.epoch))
             except (OverflowError, ValueError):
                 message = f"sel {cell_name(line, column)} berformat tanggal, tetapi isinya bukan tanggal"
                 return BadCell(text, message, "ubah format selnya")
         if style == "%":
             return f"{cell_text(_round_number(number * 100))}%"
-        if style and text.isdigit() and len(text) < len(style):
+        if text.isdigit() and len(text) < len(style):
             return text.zfill(len(style))
         return _round_number(number)
+
+
+def read_number(number: float, line: int, column: int) -> Cell:
+    """A spreadsheet's number, unless it is too long to have kept its digits."""
+    if not abs(number) < 10**_DIGITS:
+        message = f"“{number:.5E}” bukan isi sel yang utuh (sel {cell_name(line, column)})"
+        return BadCell(f"{number:.5E}", message, "Excel hanya menyimpan 15 angka; ketik ulang sebagai teks")
+    return _round_number(float(number))
 
 
 def _round_number(number: float) -> int | float:
@@ -193,7 +201,8 @@ def _round_number(number: float) -> int | float:
     return int(number) if number.is_integer() else number
 
 
-def _simplify_date(value: Any) -> Cell:
+def simplify_date(value: Any) -> Cell:
+    """Midnight is a date, and a duration is text."""
     if isinstance(value, datetime) and value.time() == time.min:
         return value.date()
     return str(value) if isinstance(value, timedelta) else value
@@ -250,8 +259,19 @@ def _read_hidden_columns(parts: _Parts, part: str) -> frozenset[int]:
     return frozenset(hidden)
 
 
-def _part_name(target: str) -> str:
-    return posixpath.normpath(posixpath.join("/xl", target)).lstrip("/")
+def _read_links(parts: _Parts, part: str) -> dict[str, tuple[str, str]]:
+    """The type and the part of each link from a part, by id. The empty name stands for the archive."""
+    folder, name = posixpath.split(part)
+    listing = posixpath.join(folder, "_rels", f"{name}.rels")
+    return {
+        link.get("Id"): (link.get("Type").rpartition("/")[2], _part_name(folder, link.get("Target")))
+        for link in (parts.elements(listing, "Relationship") if listing in parts.names else ())
+    }
+
+
+def _part_name(folder: str, target: str) -> str:
+    """Part names ignore case, and some exporters write them with backslashes."""
+    return posixpath.normpath(posixpath.join("/", folder, target.replace("\\", "/"))).lstrip("/").lower()
 
 
 def _damaged(message: str) -> InputError:

@@ -3,11 +3,15 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Callable, Iterable, Mapping
 from functools import lru_cache
 from typing import Any, Final
 
-from pbj_rules.documents.tables.layout import Field
+from attrs import evolve
+
+from pbj_rules.documents.tables.account import Account
+from pbj_rules.documents.tables.layout import Field, find_alias, normalize_heading
+from pbj_rules.documents.tables.reader import Record, Table
 from pbj_rules.documents.tables.vocabulary import get_implied_methods, matches
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.values.npwp import parse_npwp, restore_npwp
@@ -21,13 +25,17 @@ __all__ = [
     "Spellings",
     "adjust_bidder",
     "adjust_package",
+    "complete_portal_columns",
+    "excuse_mixed_kind",
     "is_cancelled",
+    "is_too_small",
     "list_method_spellings",
     "parse_method",
 ]
 
 Spellings = tuple[tuple[str, str], ...]
 _METHOD_WORDS: Final = 5  # in the longest name of a method
+_SMALLEST_BUDGET: Final = 10_000  # below it, the table is more likely in thousands or millions
 
 TENDER: Final = "_kode_tender"
 START: Final = "_mulai"
@@ -72,6 +80,46 @@ def adjust_package(values: Mapping[str, Any], prefix: str = "", methods: Spellin
     if printed in package and (method := parse_method(str(package[printed]), methods)):
         package.setdefault(f"{prefix}metode", method)
     return package, "sudah dihapus dari RUP" if matches("benar", values.get(f"{prefix}_dihapus", "")) else ""
+
+
+def complete_portal_columns(
+    table: Table, aliases: Mapping[str, str], find_field: Callable[[str], Field | None], account: Account
+) -> Table:
+    """Read INAPROC's headings that depend on the others, unless ``aliases`` know them. ``find_field`` takes a place.
+
+    `Total Nilai` is the pagu of a plan, but the value of an order. `Kode Paket` beside a RUP code is the order's.
+    """
+    places = {place.rpartition(".")[2] for place in table.header.places}
+    is_orders = "kode_tender" in places or any(matches("realisasi", heading) for heading in table.headings)
+    is_orders |= "kode_rup" in places and any(matches("kode_portal", heading) for heading in table.headings)
+    fields = list(table.fields)
+    for at, heading in enumerate(table.headings):
+        if fields[at] or find_alias(aliases, heading) is not None:
+            continue
+        if matches("kode_portal", heading) and "kode_rup" in places and "kode_tender" not in places:
+            fields[at] = find_field("kode_tender")
+        elif matches("nilai_portal", heading) and "pagu" not in places:
+            if is_orders:
+                account.note(f"Tabel ini daftar realisasi: kolom {heading} adalah nilai pesanan, bukan pagu.")
+            else:
+                fields[at] = find_field("pagu")
+    return table.with_fields(fields)
+
+
+def excuse_mixed_kind(record: Record, fields: Iterable[Field | None], place: str = "jenis") -> Record:
+    """A package of several known kinds is taken without one, to be chosen later."""
+    if not any(problem.path == place for problem in record.problems):
+        return record
+    choices = next(field.choices for field in fields if field and field.place == place)
+    parts = [part for part in re.split("[;,]", str(record.cells[place])) if part.strip()]
+    if not parts or not all(normalize_heading(part) in choices for part in parts):
+        return record
+    return evolve(record, problems=tuple(problem for problem in record.problems if problem.path != place))
+
+
+def is_too_small(budget: Any, cell: object) -> bool:
+    """Whether a pagu probably lacks its unit. A cell that says `Rp` means what it says."""
+    return bool(budget) and 0 < budget < _SMALLEST_BUDGET and "rp" not in str(cell).casefold()
 
 
 def is_cancelled(values: Mapping[str, Any]) -> bool:

@@ -16,6 +16,7 @@ from pbj_rules.documents.tables.sources import Source
 from pbj_rules.documents.tables.vocabulary import ALIAS_FILE, UNUSED, load_aliases, matches, read_alias_file
 from pbj_rules.engine.case.writer import case_text
 from pbj_rules.office.importing.bills import bill_aliases, correct_fields, guess_description
+from pbj_rules.office.importing.exports import complete_portal_columns
 from pbj_rules.office.importing.targets import PACKAGES_PLACE, Target, target_named
 from pbj_rules.office.model import Office
 from pbj_rules.runtime.files import write_files
@@ -45,6 +46,9 @@ class Headings:
         layout = Layout.from_fields(self.target.columns, aliases, interactive=True)
         tables = find_tables(source, layout, account)
         account.unused.clear()  # known only once the sheets and columns are chosen
+        if self.target.place == PACKAGES_PLACE:
+            fields = {column.place: column for column in self.target.columns}
+            tables = [complete_portal_columns(table, aliases, fields.get, account) for table in tables]
         if self.target.in_paper:
             tables = [self._complete(table, layout, aliases) for table in tables]
         return sorted(tables, key=lambda table: -len(table.header.places))

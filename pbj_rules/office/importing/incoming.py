@@ -21,7 +21,15 @@ from pbj_rules.engine.case.model import written_value
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.inputs.places import with_values
 from pbj_rules.office.importing.bills import read_items
-from pbj_rules.office.importing.exports import START, TENDER, adjust_bidder, adjust_package, is_cancelled
+from pbj_rules.office.importing.exports import (
+    START,
+    TENDER,
+    adjust_bidder,
+    adjust_package,
+    excuse_mixed_kind,
+    is_cancelled,
+)
+from pbj_rules.office.importing.package_rows import read_package_rows
 from pbj_rules.office.importing.targets import BIDDERS_PLACE, PACKAGES_PLACE, Target
 from pbj_rules.office.model import Office
 from pbj_rules.runtime.jobs import Report, ignore_progress
@@ -146,7 +154,19 @@ def _list_unknown_methods(records: Sequence[Record]) -> list[str]:
 def _read_table(target: Target, table: Table, account: Account) -> Iterator[reader.Record]:
     account.ignore_columns(heading for heading in table.unused if not matches("nomor_urut", heading))
     Limits(rows=row_limit(target)).check_size(sum(1 for _ in table.sheet.rows()) - _SPARE_ROWS, 0)
+    if target.place == PACKAGES_PLACE:
+        return _read_packages(table, account)
     return read_items(table, account) if target.is_bill else table.records(account)
+
+
+def _read_packages(table: Table, account: Account) -> Iterator[reader.Record]:
+    for note in table.converter.notes:
+        account.note(note)
+    for row in read_package_rows(table, table.converter, account):
+        record = table.converter.convert(row)
+        if (excused := excuse_mixed_kind(record, table.fields)) is not record:
+            account.note("Paket berjenis campuran diambil tanpa jenis. Pilih jenisnya di halaman paket itu.")
+        yield excused
 
 
 def _check_tender(row: reader.Record, tender: str, tenders: int) -> str:

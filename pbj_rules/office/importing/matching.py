@@ -133,5 +133,8 @@ def _refuse_closed(record: Record, state: str) -> Fault:
 
 def _duplicate(record: Record, first: Record) -> Fault:
     where = f" di lembar “{first.sheet}”" if first.sheet != record.sheet else ""
-    problem = Problem(f"sama dengan baris {first.row}{where}", remedy="hapus salah satunya", kode="baris-ganda")
+    remedy = (
+        "hapus salah satunya" if record.value == first.value else "gabungkan isinya, atau bedakan kode atau namanya"
+    )
+    problem = Problem(f"sama dengan baris {first.row}{where}", remedy=remedy, kode="baris-ganda")
     return Fault(record.row, "", problem, record.sheet)

@@ -15,6 +15,7 @@ from pbj_rules.documents.fields.scoring import scored
 from pbj_rules.office.importing.incoming import Record
 from pbj_rules.office.importing.matching import identify_package, match_rows
 from tests.app.web.admin.test_importing import begun, fields, shown, take, workbook
+from tests.app.web.admin.test_jobs import finish
 
 INPUTS = Path(__file__).parents[3] / "office/importing/inputs"
 
@@ -131,3 +132,22 @@ def test_a_long_export_is_taken(program, desk, count, monkeypatch):
     take(program, "/impor", f"kd_rup,nama_paket,pagu,spesifikasi_pekerjaan\n{rows}".encode())
     assert len(desk.packages()) == count
     assert program.get("/").text.count("Buka untuk melihat langkahnya") == min(count, 50) - 1
+
+
+def test_rival_columns_are_chosen_on_the_page_and_in_the_api(program, desk):
+    table = b"Nama Paket;Pagu (2025);Pagu (2026)\nMeja;150000;450000"
+    asked = program.post("/impor", files={"berkas": ("rup.csv", table)}).text
+    assert "“Pagu (2025)” (B) dan “Pagu (2026)” (C)" in asked
+    assert 'name="ambil"' not in asked
+    chosen = program.post("/impor", data=fields(asked) | {"kolom": ["nama", "", "pagu"]}).text
+    program.post("/impor", data=fields(chosen) | {"ambil": "baru"})
+    assert [one.case.paket["pagu"] for one in desk.packages()] == [450_000]
+    refused = finish(program, program.post("/api/impor", content=table), "api/").json()
+    assert [one["kode"] for one in refused["kesalahan"]] == ["kolom-ganda"]
+    assert finish(program, program.post("/api/impor?kolom=C", content=table), "api/").json()["hasil"]["sama"] == 1
+
+
+def test_orders_under_one_rup_code_are_separate_packages(program):
+    page = shown(program, "/impor", given("realisasi-portal.csv"))
+    assert [text in page for text in ("2 paket baru", "nilai pesanan, bukan pagu", "hapus salah")] == [True, True, False]
+    assert "1 paket baru" in shown(program, "/impor", given("paket-jenis-campuran.csv"))
