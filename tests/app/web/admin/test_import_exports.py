@@ -149,5 +149,9 @@ def test_rival_columns_are_chosen_on_the_page_and_in_the_api(program, desk):
 
 def test_orders_under_one_rup_code_are_separate_packages(program):
     page = shown(program, "/impor", given("realisasi-portal.csv"))
-    assert [text in page for text in ("2 paket baru", "nilai pesanan, bukan pagu", "hapus salah")] == [True, True, False]
+    assert [text in page for text in ("2 paket baru", "nilai pesanan, bukan pagu", "hapus salah")] == [
+        True,
+        True,
+        False,
+    ]
     assert "1 paket baru" in shown(program, "/impor", given("paket-jenis-campuran.csv"))
