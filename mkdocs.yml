@@ -102,6 +102,7 @@ nav:
       - reference/errors.md
       - reference/rule-language.md
       - reference/templates.md
+      - reference/tables.md
       - reference/proof.md
       - reference/matrix.md
   - Development:
