@@ -100,10 +100,10 @@ class FieldResults:
     def can_compute(self, one: WordField) -> bool:
         """Return whether a template's field can be refreshed once its tags are filled."""
         try:
-            self._compute(one)
+            text = self._compute(one)
         except ValueError as error:
             return isinstance(error, IncompleteError)
-        return True
+        return bool(text) or not one.text  # typing over a bookmark leaves it empty
 
     def compute_or_mark(self, one: WordField) -> str:
         """Return a field's text, or a mark that says why it has none."""

@@ -174,3 +174,9 @@ def test_text_keeps_its_format_around_branches(tmp_path, value, runs):
     body = line(run("a{% for x in n %}b", BOLD), "c{% else %}e{% endfor -%} d")
     (paragraph,) = docx.Document(io.BytesIO(render(word_file(tmp_path / "a.docx", body), n=value))).paragraphs
     assert " ".join("*" * bool(one.bold) + letter for one in paragraph.runs for letter in one.text) == runs
+
+
+def test_emptied_bookmark_does_not_erase_its_reference(tmp_path):
+    path = word_file(tmp_path / "a.docx", line(bookmark("n"), "{{ n }} ", stale("REF n")))
+    assert read_word(render(path, n="baru")) == ["baru lama"]
+    assert "tidak dapat diisi ulang" in str(*list_changes(path))
