@@ -47,4 +47,4 @@ def _list_earlier(package: Package, history: Sequence[Change], numbers: dict[str
             with suppress(InputError):  # the package was broken then
                 stored = build_earlier(before)
                 then = Package(evolve(stored, file=with_values(stored.file, cited)), package.home, view=("earlier",))
-                yield CaseReference(then.case, then.evaluated, then.prepared.profile, then.regulation)
+                yield CaseReference(then.case, then.result, then.prepared.profile, then.regulation)

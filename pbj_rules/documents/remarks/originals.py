@@ -23,7 +23,7 @@ from pbj_rules.documents.review.explaining import Explainer
 from pbj_rules.documents.review.origins import Origins
 from pbj_rules.documents.review.parts import COMMENTS
 from pbj_rules.documents.review.placing import TITLE, Anchor, placed
-from pbj_rules.documents.review.reviewing import explainer_of
+from pbj_rules.documents.review.reviewing import explainer_of, list_findings
 from pbj_rules.documents.templates.jinja.printout import Printout
 from pbj_rules.documents.verification.by_case import CaseReference
 from pbj_rules.engine.explanation.cases import CaseTeller
@@ -102,7 +102,10 @@ def render_original(state: CaseReference, made: Ready) -> Original:
     ]
     explainer = explainer_of(state.result, state.profile, state.regulation, of)
     rules = {str(at): _describe_rules(one, explainer) for at, one in enumerate(anchors, _FIRST_ANCHOR)}
-    notes = [" ".join(" ".join(explainer.comment(one)).split()) for one in anchors]
+    comments = [explainer.comment(one) for one in anchors]
+    findings = list_findings(state.case, state.result, state.profile, made)
+    comments += [explainer.comment(one) + findings for one in anchors if one.names == (TITLE,)]
+    notes = [" ".join(" ".join(one).split()) for one in comments]
     notes += (" ".join(read_comment(one).split()) for one in parse(made.compiled.unpack().get(COMMENTS, b"<none/>")))
     return Original(name, made.compiled.path.name, stories, values, rules, notes)
 
