@@ -58,7 +58,7 @@ class Remarks:
         return read_returned(open_paper(content, name), list_versions(package, self.session.history(number)))
 
     def upload(self, number: int | str, who: str, name: str, content: bytes) -> tuple[Returned, tuple[Point, ...]]:
-        """Return what a file holds, and the points that are new. Raises InputError, also for another package's."""
+        """Return what a file holds, and the new or reopened points. Raises InputError, also for another package's."""
         self.authorize(number, who)
         found, digest = self.read(number, clean_name(name or "draf.docx"), content), sha256(content).hexdigest()
         _validate_upload(found)
@@ -73,6 +73,7 @@ class Remarks:
                 _close_if_resolved(Point(at, one, title, access.who, found.berkas, found.keadaan == "lama"))
                 for at, one in new
             )
+            added = (*_reopen(points, found), *added)
             if added:
                 details = describe_act(f"{len(added)} catatan dari “{found.berkas}”", added) | {"sha256": digest}
                 self.session.record_act(access, package, ACT, details)
@@ -190,6 +191,15 @@ def _close_if_resolved(point: Point) -> Point:
     if not point.remark.selesai:
         return point
     return evolve(point, keadaan="selesai", alasan="Sudah ditandai selesai dalam berkas Word.")
+
+
+def _reopen(points: Sequence[Point], found: Returned) -> Iterator[Point]:
+    """A point that only Word's flag closed opens with that flag. One that a person closed stays closed."""
+    unresolved = {one.sidik for one in found.catatan if not one.selesai}
+    for one in points:
+        if one.remark.selesai and not one.ditutup_oleh and one.remark.sidik in unresolved:
+            remark = evolve(one.remark, selesai=False, keterangan=f"Dibuka lagi dalam “{found.berkas}”.")
+            yield evolve(one, remark=remark, keadaan="terbuka", alasan="")
 
 
 def _find_open(points: Sequence[Point], number: int) -> Point:

@@ -31,6 +31,9 @@ def resolve_revisions(root: Element, gone: frozenset[str]) -> None:
     """Accept every change below ``root`` if ``gone`` is DELETED; reject them if it is INSERTED."""
     for change in list(root.iter(*CHANGED)):
         _settle_form(change, restore=gone is INSERTED)
+    for mark in root.findall(f".//{w('numPr')}/{w('ins')}") if gone is INSERTED else ():
+        numbering = mark.getparent()
+        numbering.getparent().remove(numbering)
     for holder in [one for one in root.iterdescendants(w("tr"), w("tc")) if goes(one, gone)]:
         _remove_holder(holder, root)
     joined = [one for one in root.iter(w("p")) if mark_goes(one, gone)]

@@ -12,7 +12,7 @@ from attrs import evolve
 
 from pbj_rules.documents.remarks.stories import Char, Revision, Story, join_new, join_old
 
-__all__ = ["WORD", "align_stories", "measure_likeness", "narrow_revisions"]
+__all__ = ["WORD", "align_stories", "delete_struck", "measure_likeness", "narrow_revisions"]
 
 WORD: Final = re.compile(r"\w+(?:[.,]+\d+)*|\S")
 _TOKEN: Final = re.compile(rf"[^\S\n]*(?:{WORD.pattern})|\s")  # with the spaces before it
@@ -41,6 +41,21 @@ def align_stories(stories: Sequence[Story], originals: Sequence[Story], editor: 
         yield evolve(story, chars=_align(story.chars, original.chars, editor))
     for lost in unused if editor else ():
         yield Story(lost.kind, _align([], lost.chars, editor))
+
+
+def delete_struck(story: Story, editor: Revision) -> Story:
+    """Return an aligned story with its struck-through words deleted: by who tracked that format, else by ``editor``."""
+    chars: list[Char] = []
+    for is_struck, group in groupby(story.chars, lambda one: one.is_struck and not one.deleted):
+        span = list(group)
+        if is_struck and join_new(span).strip():
+            span = [one._replace(deleted=_name_striker(one) or editor) for one in span]
+        chars += span
+    return evolve(story, chars=chars)
+
+
+def _name_striker(char: Char) -> Revision | None:
+    return None if char.formatted is None or char.formatted.is_numbering else char.formatted
 
 
 def narrow_revisions(chars: list[Char]) -> Iterator[Char]:
@@ -81,8 +96,12 @@ def _align(chars: list[Char], original: list[Char], editor: Revision | None) -> 
         sources = {at: original[source] for at, source in zip(new.at, old.at, strict=True)}
         old_end, new_end = old.at[-1] + 1, new.at[-1] + 1
         for at in range(new.at[0], new_end):
-            known = sources.get(at)
-            merged.append(chars[at]._replace(value=known.value, rules=known.rules) if known else chars[at])
+            one = chars[at]
+            if known := sources.get(at):  # what the template itself strikes through is nobody's edit
+                one = one._replace(
+                    value=known.value, rules=known.rules, is_struck=one.is_struck and not known.is_struck
+                )
+            merged.append(one)
     return merged + _merge_gap(original[old_end:], chars[new_end:], editor)
 
 

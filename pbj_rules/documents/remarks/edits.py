@@ -23,20 +23,49 @@ _CONTEXT_WORDS: Final = 10
 
 def list_edits(story: Story, original: Original, bind: Bind) -> Iterator[Remark]:
     """Yield the edits of an aligned story. ``bind`` finds the field of an edited value."""
-    chars, edits = list(narrow_revisions(story.chars)), []
+    chars, edits, restored = list(narrow_revisions(story.chars)), [], []
     for start, end in _find_spans(chars):
         span = chars[start:end]
         if join_old(span) != join_new(span) or len({one.place.column for one in span}) > 1:
             edits.append((_describe_edit(span, chars[max(start - 2, 0) : end + 2], original, bind), span))
+        elif not any(map(_is_withdrawn, span)) and any(one.deleted and one.text.strip() for one in span):
+            restored.append(_describe_cancelled(span, "dihapus, lalu diketik lagi", original))
     yield from _join_moves(edits)
-    formats: dict[str, list[Char]] = {}
+    yield from restored
+    for is_withdrawn, group in groupby(story.chars, _is_withdrawn):
+        span = list(group)
+        if is_withdrawn and any(one.text.strip() for one in span):
+            yield _describe_cancelled(span, "ditambahkan, lalu dihapus lagi", original)
+    formats: dict[tuple[str, bool], list[Char]] = {}
     for one in chars:
         if one.formatted and not one.inserted and not one.deleted:
-            formats.setdefault(one.formatted.author, []).append(one)
-    for author, span in formats.items():
+            formats.setdefault((one.formatted.author, one.formatted.is_numbering), []).append(one)
+    for (author, is_numbering), span in formats.items():
         quoted = shorten(" ".join(join_old(line) for _, line in groupby(span, lambda one: one.place)))
-        remark = Remark("format", author, span[0].place.label, "Format diubah; kata-katanya tetap.", quoted)
+        text = f"{'Penomoran' if is_numbering else 'Format'} diubah; kata-katanya tetap."
+        remark = Remark("format", author, span[0].place.label, text, quoted)
         yield evolve(remark, sumber=_name_template(original), sidik=repr((author, quoted)))
+
+
+def _is_withdrawn(char: Char) -> bool:
+    return bool(char.inserted and char.deleted)
+
+
+def _describe_cancelled(span: list[Char], course: str, original: Original) -> Remark:
+    """Changes that cancel out leave the text alone, but somebody wanted it otherwise."""
+    revisions, place = _list_revisions(span), span[0].place
+    words = shorten(_flatten(join_old(span) or "".join(one.text for one in span)))
+    authors = sorted({one.author for one in revisions if one.author})
+    return Remark(
+        "terlacak" if any(one.is_tracked for one in revisions) else "tak-terlacak",
+        ", ".join(authors),
+        place.label,
+        f"“{words}” {course}.",
+        shorten(place.text),
+        tanggal=max(one.date for one in revisions),
+        sumber=original.find_sources(span) or _name_template(original),
+        sidik=repr((course, words, place.row, place.column, place.text)),
+    )
 
 
 def _list_revisions(chars: Iterable[Char]) -> list[Revision]:

@@ -17,7 +17,7 @@ from pbj_rules.documents.ooxml.properties import read_property
 from pbj_rules.documents.ooxml.seal import SEAL_PART, read_seal, short_code
 from pbj_rules.documents.papers.production import productions
 from pbj_rules.documents.papers.rendering import Ready, ready_paper
-from pbj_rules.documents.remarks.alignment import align_stories, measure_likeness
+from pbj_rules.documents.remarks.alignment import align_stories, delete_struck, measure_likeness
 from pbj_rules.documents.remarks.comments import list_comments
 from pbj_rules.documents.remarks.edits import Bind, list_edits
 from pbj_rules.documents.remarks.model import Remark, Returned, State
@@ -44,6 +44,7 @@ _WARNINGS: Final[dict[State, str]] = {
 }
 _NO_ORIGINAL: Final = "Naskah asalnya tidak dapat dibuat lagi; hanya kata-kata yang masih sama yang dikaitkan."
 _UNCHECKED: Final = "Perubahan tanpa pelacakan tidak dapat diperiksa: kode atau data asalnya tidak ada dalam berkas."
+_FORMATS: Final = "Selain coretan, format dan gambar yang diubah tanpa pelacakan tidak dibandingkan."
 _SIGNATURES: Final = "Di bagian tanda tangan hanya komentar dan perubahan terlacak yang dibaca."
 _UNLOCATED: Final = (
     "Di luar perubahan terlacak, tulisannya tidak cocok dengan kodenya. "
@@ -77,7 +78,7 @@ def read_returned(file: OpenedPaper, versions: Versions | None = None) -> Return
             versions, found = None, evolve(found, keadaan="paket-lain")
         found = (_read_sheet if found.naskah == SHEET else _read_paper)(file, stories, found, versions)
     warning = [_WARNINGS[found.keadaan].format(found.kasus)] if found.keadaan in _WARNINGS else []
-    return evolve(found, catatan=tuple(_fingerprint(found)), peringatan=(*warning, *found.peringatan))
+    return evolve(found, catatan=tuple(_fingerprint(found)), peringatan=(*warning, *found.peringatan, _FORMATS))
 
 
 def _identify(file: OpenedPaper, stories: Sequence[Story]) -> Returned:
@@ -101,8 +102,10 @@ def _read_paper(file: OpenedPaper, stories: list[Story], found: Returned, versio
         found = evolve(found, naskah=original.name, keadaan=state)
         warnings += [_NO_ORIGINAL] if state == "lama" and not is_exact else []
     editor = _find_editor(file) if found.kode and not is_intact(file, found.kode) else None
-    aligned = list(align_stories(stories, original.stories, editor if is_exact else None))
-    remarks = _list_remarks(file, aligned, original, lambda value: value)
+    aligned = align_stories(stories, original.stories, editor if is_exact else None)
+    remarks = _list_remarks(
+        file, [delete_struck(one, _find_editor(file)) for one in aligned], original, lambda value: value
+    )
     if editor and not is_exact:
         words = repr(join_old(stories[0].chars).split())
         remarks.append(Remark("tak-terlacak", editor.author, teks=_UNLOCATED, sidik=words))
@@ -147,7 +150,9 @@ def _read_sheet(file: OpenedPaper, stories: list[Story], found: Returned, versio
     if data and "halaman" in data:
         original, warning = rebuild_sheet(data), _SIGNATURES
         stated, signatures = split_sheet(stories[0], found.kode)
-        stories = [*align_stories([stated], original.stories, _find_editor(file)), signatures, *stories[1:]]
+        editor = _find_editor(file)
+        aligned = (delete_struck(one, editor) for one in align_stories([stated], original.stories, editor))
+        stories = [*aligned, signatures, *stories[1:]]
     remarks = _list_remarks(file, stories, original, partial(_bind_statement, versions, found.keadaan))
     return evolve(found, catatan=tuple(remarks), peringatan=(warning,))
 

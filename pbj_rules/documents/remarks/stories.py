@@ -36,6 +36,7 @@ class Revision(NamedTuple):
     date: str = ""
     is_move: bool = False
     is_tracked: bool = True
+    is_numbering: bool = False
 
 
 @define(eq=False)
@@ -59,6 +60,7 @@ class Char(NamedTuple):
     comments: frozenset[str] = frozenset()
     value: int | None = None
     rules: frozenset[str] | None = None
+    is_struck: bool = False
 
 
 @frozen
@@ -137,8 +139,15 @@ def _is_counter(instruction: str) -> bool:
     return instruction.upper().strip().partition(" ")[0] in COUNTED
 
 
-def _is_hidden(run: Element) -> bool:
-    return any(one.get(w("val")) not in ("0", "false", "off") for one in run.iterfind("{*}rPr/{*}vanish"))
+def _has_format(run: Element, *names: str) -> bool:
+    found = (one for name in names for one in run.iterfind(f"{{*}}rPr/{{*}}{name}"))
+    return any(one.get(w("val")) not in ("0", "false", "off") for one in found)
+
+
+def _find_numbering(paragraph: Element) -> Revision | None:
+    """Word tracks a paragraph's number inside the number's own properties."""
+    marks = (one for one in paragraph.iterfind("{*}pPr/{*}numPr/*") if one.tag in (w("ins"), w("numberingChange")))
+    return next((_read_revision(one)._replace(is_numbering=True) for one in marks), None)
 
 
 @define
@@ -158,6 +167,8 @@ class _Reader:
         if name == "p":
             self._read_paragraph(element, style)
             return
+        if name == "r":
+            style = style._replace(is_struck=_has_format(element, "strike", "dstrike"))
         if name in ("drawing", "pict") and is_watermark(element):
             return
         if name in ("tbl", "tr", "tc"):
@@ -169,7 +180,7 @@ class _Reader:
 
     def _get_text(self, element: Element, name: str, style: Char) -> str:
         if name in ("t", "delText"):
-            is_unseen = any(map(_is_counter, self.fields)) or _is_hidden(element.getparent())
+            is_unseen = any(map(_is_counter, self.fields)) or _has_format(element.getparent(), "vanish")
             return "" if is_unseen else (element.text or "").translate(_PLAIN)
         if name in ("drawing", "pict") and (style.inserted or style.deleted):
             return "[gambar]"
@@ -197,7 +208,7 @@ class _Reader:
     def _read_paragraph(self, element: Element, style: Char) -> None:
         outer, start = style.place, len(self.story.chars)
         place = Place(outer.label or f"alinea {self.counts['p'] + 1}", outer.row, outer.column)
-        style = style._replace(place=place)
+        style = style._replace(place=place, formatted=_find_numbering(element) or style.formatted)
         for child in element:
             self.read(child, style)
         self._add("\n", _revise(style, element.iterfind("{*}pPr/{*}rPr/*")))
@@ -210,5 +221,6 @@ class _Reader:
     def _add(self, text: str, style: Char) -> None:
         if len(self.story.chars) + len(text) > self.room:
             raise InputError.of(f"memuat lebih dari {MAX_CHARS} huruf", self.file, kode="berkas-terlalu-besar")
-        _, place, inserted, deleted, formatted, *_ = style
-        self.story.chars.extend(Char(one, place, inserted, deleted, formatted, self.comments) for one in text)
+        if text:
+            _, *rest = style._replace(comments=self.comments)
+            self.story.chars.extend(Char._make((one, *rest)) for one in text)

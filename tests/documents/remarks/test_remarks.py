@@ -19,7 +19,9 @@ from pbj_rules.documents.ooxml.markup import W, w
 from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.documents.ooxml.package import Package
 from pbj_rules.documents.ooxml.packing import BODY, pack, unpack
+from pbj_rules.documents.remarks.alignment import align_stories, delete_struck
 from pbj_rules.documents.remarks.reader import Versions, read_returned
+from pbj_rules.documents.remarks.stories import Char, Place, Revision, Story
 from tests.reviewer import Draft, create_mark, load_short_case, save_in_libreoffice
 from tests.staff import load_tender
 
@@ -165,6 +167,35 @@ def test_tracked_formatting_is_one_remark_and_spacing_none(draft, state):
     for run in draft.edit("Sumber< >Data", "\xa0 ", None).select("Rekapitulasi"):
         run._r.get_or_add_rPr().append(create_mark("rPrChange"))
     assert [(one.jenis, one.kutipan) for one in read(draft, state)] == [("format", "Rekapitulasi")]
+
+
+@pytest.mark.parametrize(("kind", "author"), [("strike", None), ("double_strike", None), ("strike", "Sari")])
+def test_struck_words_are_deleted(draft, state, kind, author):
+    for run in draft.select("dan biaya tidak"):
+        setattr(run.font, kind, True)
+        if author:
+            run._r.rPr.append(create_mark("rPrChange"))
+    for (one,) in (read(draft, state), read(draft)):
+        assert (one.summary, one.jenis) == ("dihapus “dan biaya tidak”", "terlacak" if author else "tak-terlacak")
+
+
+def test_what_the_template_strikes_through_is_no_remark():
+    place = Place()
+    story = Story("", [Char(one, place, is_struck=True) for one in "tidak setuju"])
+    (aligned,) = align_stories([story], [story], None)
+    assert not any(one.deleted for one in delete_struck(aligned, Revision("Sari")).chars)
+
+
+def test_a_struck_value_is_replaced_by_the_word_after_it(draft, state):
+    for run in draft.edit("Gudang<>", " Aula", None).select("Gudang"):
+        run.font.strike = True
+    (one,) = read(draft, state)
+    assert (one.sumber[0].tempat, one.usulan) == ("paket.lokasi", one.dahulu.replace("Gudang", "Aula"))
+
+
+def test_a_word_that_is_deleted_and_typed_again(draft, state):
+    (one,) = read(draft.edit("Rekapitulasi", "Rekapitulasi"), state)
+    assert (one.teks, one.usulan) == ("“Rekapitulasi” dihapus, lalu diketik lagi.", "")
 
 
 def test_threads_and_long_ranges(draft, state):
