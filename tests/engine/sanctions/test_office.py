@@ -147,6 +147,20 @@ def test_running_tender_is_checked_with_the_newest_list(client):
     assert levels() == ["salah"]
 
 
+def test_two_columns_for_one_field_clear_nobody(folder, client, capsys):
+    for name, status, told in (
+        ("hitam-dua-nama.csv", (2, 422), "“Nama” (B) dan “Nama Perusahaan” (C)"),
+        ("hitam-dua-npwp.csv", (0, 200), "“NPWP (Perusahaan)” (D) dipakai"),
+    ):
+        code = main(["blacklist", str(INPUTS / name), "--kantor", str(folder)])
+        page = client.post("/daftar-hitam", files={"berkas": (name, (INPUTS / name).read_bytes())})
+        assert (code, page.status_code) == status
+        assert told in "".join(capsys.readouterr())
+        assert told in page.text
+    client.post("/api/kasus", json=registration(tanggal="2026-02-03"))
+    assert verdict(result_of(client)) == "masuk"
+
+
 def test_first_format_of_the_stored_list_opens(folder):
     (folder / BLACKLIST).write_bytes((INPUTS / "daftar-hitam-1.json").read_bytes())
     assert Office.open(folder).evaluate(registration()).status == "ditolak"
