@@ -7,12 +7,13 @@ from collections.abc import Iterator, Mapping
 from datetime import date
 from typing import Any, Final
 
-from attrs import asdict, evolve, frozen
+from attrs import asdict, evolve, field, frozen
 
+from pbj_rules.app.admin.rule_conditions import OTHERWISE, Conditions, normalize_condition
 from pbj_rules.engine.case.parts import largest
 from pbj_rules.engine.explanation.short_names import ShortNames
 from pbj_rules.engine.language.saying import say
-from pbj_rules.engine.language.tree import Kind, symbols_of
+from pbj_rules.engine.language.tree import Kind, Source, Symbol, Type, symbols_of
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.vocabulary import Parameter
 from pbj_rules.errors import InputError
@@ -34,7 +35,6 @@ CHANGE: Final = Record(
         "dasar_hukum": Field(Text(longest=500), True, "peraturan atau keputusan yang mendasarinya"),
     }
 )
-_SIGNS: Final = str.maketrans({"≥": ">=", "≤": "<=", "≠": "!="})
 
 
 @frozen
@@ -55,9 +55,11 @@ class Target:
     cabang: Mapping[str, str] = {}
     nama: Mapping[str, str] = {}
     hanya_daerah: bool = False
+    conditions: Conditions = field(default=Conditions({}), eq=False, repr=False)
 
     def to_dict(self) -> dict[str, Any]:
-        return asdict(self) | {"bunyi": {law: [*one] for law, one in self.bunyi.items()}, "baris": [*self.baris]}
+        values = asdict(self, filter=lambda key, _: key.name != "conditions")
+        return values | {"bunyi": {law: [*one] for law, one in self.bunyi.items()}, "baris": [*self.baris]}
 
 
 def list_targets(office: Office, day: date) -> list[Target]:
@@ -125,7 +127,12 @@ def _parse_conditions(target: Target, raw: Any) -> dict[str, str]:
     """Return only those that differ. Loading the rules validates them."""
     shape = Record({name: Field(Text(longest=2000), False) for name in target.cabang})
     given = parse_shape(shape, node_from_python(raw), None, path="nilai")
-    texts = {name: " ".join(text.translate(_SIGNS).split()) for name, text in given.items() if text}
+    texts = {name: normalize_condition(text, f"nilai.{name}") for name, text in given.items() if text}
+    if rest := [name for name, text in texts.items() if text.casefold() == OTHERWISE]:
+        if rest[1:]:
+            message = f"“{OTHERWISE}” hanya untuk satu cabang, sebagai lawan cabang yang lain"
+            raise InputError.of(message, path=f"nilai.{rest[-1]}", remedy="tulis syarat cabang ini")
+        texts[rest[0]] = target.conditions.derive_rest(rest[0], target.nilai, texts)
     return {name: text for name, text in texts.items() if text != target.nilai[name]}
 
 
@@ -144,9 +151,10 @@ def _describe_targets(office: Office, law: Regulation) -> Iterator[Target]:
         title = f"Pemeriksaan {check.id.replace('-', ' ')}"
         yield Target(CHECK, check.id, title, message, level, {called: (LEVELS[level],)})
     numbers = {one.id: one.nilai for one in law.parameter.values()}
+    shared = _list_shared_symbols(law)
     for row, decision in ((at, each) for at in law.rows() for each in at.keputusan):
         outcomes = {one.aturan: names.value(one.nilai) for one in decision.cabang}
-        symbols = (symbol for one in decision.cabang for symbol in symbols_of(one.jika))
+        symbols = [symbol for one in decision.cabang for symbol in symbols_of(one.jika)]
         yield Target(
             DECISION,
             decision.id,
@@ -161,7 +169,16 @@ def _describe_targets(office: Office, law: Regulation) -> Iterator[Target]:
             (row.id,),
             outcomes,
             {one.name: ": ".join(filter(None, (one.title, ", ".join(one.type.values)))) for one in symbols},
+            conditions=Conditions({one.name: one for one in (*symbols, *shared)}),
         )
+
+
+def _list_shared_symbols(law: Regulation) -> list[Symbol]:
+    """Any decision may compare what the rules know of the package, with any parameter."""
+    branches = (branch for row in law.rows() for decision in row.keputusan for branch in decision.cabang)
+    used = {symbol.name: symbol for branch in branches for symbol in symbols_of(branch.jika)}
+    parameters = (Symbol(one.id, Source.PARAMETER, Type(one.tipe), one.judul) for one in law.parameter.values())
+    return [*(one for one in used.values() if one.source is Source.PACKAGE), *parameters]
 
 
 def _merge(own: Target, national: Target) -> Target:

@@ -12,6 +12,7 @@ from fastapi.responses import RedirectResponse
 from pbj_rules.app.admin.rule_changes import PROPOSED
 from pbj_rules.app.admin.rule_targets import LEVELS, find_target
 from pbj_rules.app.web.access import Asking, Reviewing, desk_of
+from pbj_rules.app.web.admin.condition_form import TEXT, ConditionForm
 from pbj_rules.app.web.jobs import run_page
 from pbj_rules.app.web.rendering import page
 from pbj_rules.engine.explanation.marking import marked
@@ -24,7 +25,6 @@ __all__ = ["ROUTES"]
 
 ROUTES: Final = APIRouter(prefix="/usulan", include_in_schema=False)
 _Text = Annotated[str, Form()]
-_BRANCH: Final = "nilai."
 
 
 async def _read_form(request: Request, _: Reviewing) -> dict[str, str]:
@@ -56,11 +56,11 @@ def show_form(request: Request, _: Reviewing, jenis: str = "", aturan: str = "",
 def submit_form(request: Request, who: Reviewing, fields: Annotated[dict[str, str], Depends(_read_form)]) -> Response:
     """Compute the consequences, or show the form again with what is wrong."""
     change: dict[str, Any] = {key: fields.get(key, "") for key in ("jenis", "id", "nilai", "sejak", "dasar_hukum")}
-    if change["jenis"] == DECISION:
-        change["nilai"] = {key.removeprefix(_BRANCH): one for key, one in fields.items() if key.startswith(_BRANCH)}
 
     def work(report: Report) -> Response:
         with Refusal() as refusal:
+            if change["jenis"] == DECISION:
+                change["nilai"] = _open_form(request, fields).read_conditions()
             stored = desk_of(request).rule_changes.propose(
                 who.name, change, fields.get("usulan") or None, report=report
             )
@@ -101,20 +101,29 @@ def _list_fields(proposal: Mapping[str, Any]) -> dict[str, str]:
 
 def _format_value(kind: str, value: Any) -> dict[str, str]:
     if kind == DECISION:
-        return {_BRANCH + name: text for name, text in value.items()}
+        return {TEXT + name: text for name, text in value.items()}
     return {"nilai": value if kind == CHECK else angka(value)}
 
 
-def _render_form(request: Request, fields: Mapping[str, str], problems: Sequence[Problem] = ()) -> Response:
+def _open_form(request: Request, fields: Mapping[str, str]) -> ConditionForm:
     desk = desk_of(request)
     day = desk.now().date()
+    proposed: Mapping[str, str] = {}
     if number := fields.get("usulan"):  # its other branches are those of its own date
-        day = RuleChange.from_dict(desk.rule_changes.read(number)["perubahan"]).sejak
+        change = RuleChange.from_dict(desk.rule_changes.read(number)["perubahan"])
+        day, proposed = change.sejak, change.nilai if change.jenis == DECISION else {}
     target = find_target(desk.office(), day, fields.get("jenis", ""), fields.get("id", ""))
+    texts = {name: proposed.get(name, target.nilai[name]) for name in target.cabang}
+    return ConditionForm(target, texts, fields)
+
+
+def _render_form(request: Request, fields: Mapping[str, str], problems: Sequence[Problem] = ()) -> Response:
+    form = _open_form(request, fields)
+    target = form.target
     values = dict.fromkeys(("usulan", "nilai", "sejak", "dasar_hukum"), "")
     values |= {**({} if target.jenis == PARAMETER else _format_value(target.jenis, target.nilai)), **fields}
-    status = 422 if problems else 200
-    return page(request, "usulan_baru.html", status, aturan=target, nilai=values, tingkat=LEVELS, salah=problems)
+    shown = {"aturan": target, "nilai": values, "syarat": form, "tingkat": LEVELS, "salah": problems}
+    return page(request, "usulan_baru.html", 422 if problems else 200, **shown)
 
 
 def _render_proposal(
