@@ -1,22 +1,21 @@
-"""What is particular to a bill of quantities (RAB): the roles of its columns, split cells, and units."""
+"""What is particular to a bill of quantities (RAB): the roles of its columns, and what their headings suggest."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
-from itertools import count, islice
-from typing import Any, Final
+from itertools import islice
+from typing import Final
 
 from attrs import evolve
 
 from pbj_rules.documents.tables.account import Account
-from pbj_rules.documents.tables.cells import BadCell, Cell, Row, cell_text, trim_cells
-from pbj_rules.documents.tables.layout import Field, Role, is_unit
+from pbj_rules.documents.tables.cells import cell_text
+from pbj_rules.documents.tables.layout import Field, Role
 from pbj_rules.documents.tables.reader import Record, Table
-from pbj_rules.documents.tables.rows import is_figure, is_ordinal
-from pbj_rules.documents.tables.vocabulary import is_blank, matches
-from pbj_rules.office.importing.subtotals import Line, drop_subtotals
-from pbj_rules.values.quantities import quantity_unit
+from pbj_rules.documents.tables.rows import is_figure
+from pbj_rules.documents.tables.vocabulary import matches
+from pbj_rules.office.importing.bill_reader import read_bill
 
 __all__ = ["assign_roles", "bill_aliases", "correct_fields", "guess_description", "read_items"]
 
@@ -77,65 +76,4 @@ def guess_description(table: Table, columns: Sequence[Field], unknown: Sequence[
 
 def read_items(table: Table, account: Account) -> Iterator[Record]:
     """The items of a bill. Sections, totals and taxes are recorded in ``account``."""
-    numbers = {row.line: _find_number(row) for row in table.sheet.rows()}
-    table = _join_split_cells(table)
-    places = {field.role: field.place for field in table.fields if field and field.role}
-    records = {record.line: _excuse_lost_amount(record, places, account) for record in table.records(account)}
-    lines = [Line.from_record(record, places, numbers[record.line]) for record in records.values()]
-    skipped = (row for row in table.sheet.rows() if row.line > table.line and row.line not in records)
-    amounts = (table.converter.convert(row).values.get(places.get(Role.AMOUNT, ""), 0) for row in skipped)
-    stated = [amount for amount in amounts if amount > len(table.fields)]  # not the number of the column
-    for line in drop_subtotals(lines, stated, account) if Role.DESCRIPTION in places else lines:
-        values = _join_unit(line.record.values, places.get(Role.QUANTITY, ""))
-        if not line.amount and places.get(Role.PRICE) not in values:  # a formula that still waits for its price
-            values.pop(places.get(Role.AMOUNT, ""), None)
-        yield evolve(line.record, values=values)
-
-
-def _excuse_lost_amount(record: Record, places: Mapping[Role, str], account: Account) -> Record:
-    """A formula without a stored value costs nothing where the paper multiplies quantity and price itself."""
-    amount = places.get(Role.AMOUNT, "")
-    computable = all(places.get(role) in record.values for role in (Role.QUANTITY, Role.PRICE))
-    if not computable or not isinstance(record.cells.get(amount), BadCell):
-        return record
-    account.note("Jumlah harga yang rumusnya tidak mempunyai nilai dihitung dari volume dan harga satuan.")
-    return evolve(record, problems=tuple(one for one in record.problems if one.path != amount))
-
-
-def _find_number(row: Row) -> str:
-    first = next((cell for cell in row.cells if cell is not None), None)
-    number = cell_text(first).replace(",", ".").partition(" ")[0]
-    return number.strip("().") if is_ordinal(number) else ""
-
-
-def _join_unit(values: Mapping[str, Any], quantity: str) -> dict[str, Any]:
-    joined = {place: value for place, value in values.items() if place not in (_UNIT.place, _AMOUNT.place)}
-    unit = values.get(_UNIT.place)
-    if unit and quantity in values and quantity_unit(values[quantity]) != unit:
-        joined[quantity] = f"{values[quantity]} {unit}"
-    return joined
-
-
-def _join_split_cells(table: Table) -> Table:
-    """A merged heading may cover several columns: an indented description, or `Rp` apart from its amount."""
-    if not table.header.rows:
-        return table
-    width = len(table.headings)
-    blank = {at for at in range(width) if not table.headings[at] and not table.fields[at]} | {width}
-    spans = [
-        (at, end, field.role)
-        for at, field in enumerate(table.fields)
-        if field and field.role and (end := next(one for one in count(at + 1) if one not in blank)) > at + 1
-    ]
-
-    def join(row: Row) -> Row:
-        cells: list[Cell] = [*row.cells, *[None] * (width + 1 - len(row.cells))]
-        for start, end, role in spans if any(map(is_figure, cells)) else ():
-            parts = [cell for cell in cells[start:end] if not is_blank(cell) and not is_unit(cell_text(cell))]
-            if role is Role.DESCRIPTION and len(parts) > 1 and end <= width:
-                parts = [" ".join(map(cell_text, parts[1:] if is_ordinal(parts[0]) else parts))]
-            if len(parts) < 2 and (end <= width or is_unit(cell_text(cells[start]))):
-                cells[start:end] = [*parts, *[None] * (end - start - len(parts))]
-        return row._replace(cells=trim_cells(cells))
-
-    return evolve(table, sheet=evolve(table.sheet, rows=lambda: map(join, table.sheet.rows())))
+    return iter(read_bill(table, account).records)

@@ -1,31 +1,34 @@
-"""Finds, by arithmetic, the rows of a bill that add up others although their label does not say so."""
+"""Finds, by arithmetic, the rows of a bill that add up others, and compares its items with its own totals."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+import re
+from bisect import bisect_left
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from decimal import Decimal
-from itertools import accumulate, takewhile
-from typing import Final
+from itertools import accumulate
+from typing import Final, NamedTuple
 
 from attrs import frozen
 
 from pbj_rules.documents.tables.account import Account
 from pbj_rules.documents.tables.layout import Role
 from pbj_rules.documents.tables.reader import Record
-from pbj_rules.documents.tables.rows import SECTION, TOTAL, is_section_number
+from pbj_rules.documents.tables.rows import SECTION, TOTAL
 from pbj_rules.documents.tables.vocabulary import matches
+from pbj_rules.office.importing.products import includes_tax
 from pbj_rules.values.formatting import rupiah
 from pbj_rules.values.money import Money, round_money
 from pbj_rules.values.quantities import quantity_amount
 
-__all__ = ["Line", "drop_subtotals"]
+__all__ = ["Line", "Stated", "Sums", "drop_subtotals", "find_items", "number_style"]
 
 _ROUNDING: Final = 1_000  # a grand total is often rounded to thousands
 
 
 @frozen
 class Line:
-    """A row of a bill. Only a ``bare`` one, which has an amount but no quantity, unit or price, can be a sum."""
+    """A row of a bill. A ``bare`` one has an amount but no quantity, unit or price."""
 
     record: Record
     number: str
@@ -36,65 +39,205 @@ class Line:
     @classmethod
     def from_record(cls, record: Record, places: Mapping[Role, str], number: str) -> Line:
         row = {role: record.values[place] for role, place in places.items() if record.values.get(place)}
-        quantity = quantity_amount(str(row.get(Role.QUANTITY, ""))) or 0
-        amount = row.get(Role.AMOUNT) or quantity * row.get(Role.PRICE, 0)
+        quantity = quantity_amount(str(row.get(Role.QUANTITY, ""))) if Role.QUANTITY in row else 0
+        if isinstance(row.get(Role.QUANTITY), int | Decimal):
+            quantity = row[Role.QUANTITY]
+        amount = row.get(Role.AMOUNT) or round_money(Decimal((quantity or 0) * row.get(Role.PRICE, 0)))
         bare = row.keys() - {Role.DESCRIPTION} == {Role.AMOUNT}
         return cls(record, number, row.get(Role.DESCRIPTION, ""), amount, bare)
 
 
+class Stated(NamedTuple):
+    """A total or a tax that the bill states."""
+
+    line: int
+    amount: Money
+    label: str = ""
+    is_tax: bool = False
+
+
+@frozen
+class Sums:
+    """How the ``items`` compare with the bill's totals.
+
+    ``whole``: the total that equals them all. ``in_parts``: subtotals account for every item.
+    ``stray``: a total that the items do not give.
+    """
+
+    items: Sequence[Line]
+    whole: Stated | None
+    in_parts: bool
+    stray: Stated | None
+
+    @property
+    def total(self) -> Money:
+        return sum(item.amount for item in self.items if not item.record.problems)
+
+    @property
+    def agrees(self) -> bool:
+        return self.stray is None and (self.whole is not None or self.in_parts)
+
+    def describe(self) -> str:
+        """The verdict as a sentence; empty if the bill states no total."""
+        if self.stray:
+            gap = rupiah(round_money(abs(Decimal(self.stray.amount - self.total))))
+            return (
+                f"Baris {self.stray.line} menyebut jumlah {rupiah(self.stray.amount)}, tetapi butirnya berjumlah "
+                f"{rupiah(self.total)}: selisih {gap}; periksa butirnya dan rumus jumlah itu."
+            )
+        if self.whole:
+            return f"Butirnya cocok dengan jumlah yang tertulis di baris {self.whole.line}."
+        return "Butirnya cocok dengan jumlah tiap bagian; jumlah seluruhnya tidak tertulis." if self.in_parts else ""
+
+
+def number_style(number: str) -> str:
+    """Rows of one level share a style.
+
+    >>> [number_style(number) for number in ("12", "2.10", "IV", "b", "")]
+    ['1', '1.1', 'A', 'a', '']
+    """
+    return re.sub("[0-9]+", "1", re.sub("[A-Z]+", "A", re.sub("[a-z]+", "a", number)))
+
+
 def drop_subtotals(lines: Sequence[Line], stated: Sequence[Money], account: Account) -> list[Line]:
-    """The lines that are items. ``stated``: the amounts of the totals and taxes that were recognised by label."""
-    items: list[Line] = []
-    totals = list(stated)
+    """The lines that are items. ``stated``: the amounts of the totals below them."""
+    end = max((line.record.line for line in lines), default=0) + 1
+    return list(find_items(lines, [Stated(end, amount) for amount in stated], account).items)
+
+
+def find_items(lines: Sequence[Line], stated: Sequence[Stated], account: Account) -> Sums:
+    """Drop the rows that add up others. Equal sums happen by chance, so the stated totals decide between readings."""
+    taxes = _list_taxes(stated)
+    sure, possible = (_find_summaries(lines, taxes, strict=strict) for strict in (True, False))
+    totals = {one.amount for one in stated if not one.is_tax}
+    recap = {at: TOTAL for at, line in enumerate(lines) if line.bare and line.amount in totals}
+    readings = (sure, possible, recap | sure, {})
+    proved = next((one for one in readings if _compare(_omit(lines, one), stated).agrees), None)
+    dropped = sure if proved is None else proved
+    summaries = [Stated(lines[at].record.line, lines[at].amount) for at in sorted(dropped)]
+    sums = _compare(_omit(lines, dropped), stated if totals else [*stated, *summaries])
     priced = not all(line.bare for line in lines)
     for at, line in enumerate(lines):
-        record = line.record
-        if line.bare:
-            closes = _sums_above(line, items, stated, priced)
-            if closes or _sums_below(line, lines[at + 1 :], priced):
-                account.skip(record.line, TOTAL if closes else SECTION, record.sheet)
-                totals.append(line.amount)
-                continue
-            if priced:
-                account.note(f"Baris {record.line} (“{line.label:.40}”) diambil tanpa volume dan harga satuan.")
-        items.append(line)
-    _report_sum([item.amount for item in items if not item.record.problems], totals, account)
-    return items
+        where = f"Baris {line.record.line} (“{line.label:.40}”)"
+        if at in dropped:
+            account.skip(line.record.line, dropped[at], line.record.sheet)
+        elif proved is None and at in possible:
+            account.note(f"{where} sama dengan jumlah baris di dekatnya; periksa apakah itu butir atau subtotal.")
+        elif line.bare and priced:
+            is_item = sums.agrees or any(_are_siblings(line, one) for one in lines[at + 1 : at + 2] or lines[-2:-1])
+            doubt = "" if is_item else "; periksa apakah itu butir atau subtotal"
+            account.note(f"{where} diambil tanpa volume dan harga satuan{doubt}.")
+    return sums
 
 
-def _sums_above(line: Line, items: Sequence[Line], stated: Sequence[Money], priced: bool) -> bool:
-    if not line.label:
-        return True
-    if line.number[:1].isdigit() or not items:
+def _omit(lines: Sequence[Line], dropped: Collection[int]) -> list[Line]:
+    return [line for at, line in enumerate(lines) if at not in dropped]
+
+
+def _list_taxes(stated: Iterable[Stated]) -> list[Money]:
+    """What may come on top of all items: one of the last tax rows, or those of all sections together."""
+    taxes = [one.amount for one in stated if one.is_tax]
+    return [0, *taxes[-3:], sum(taxes)]
+
+
+def _find_summaries(lines: Sequence[Line], taxes: Sequence[Money], *, strict: bool) -> dict[int, str]:
+    """Reasons by position. ``strict``: a row must also look different from the rows that it adds up."""
+    found: dict[int, str] = {}
+    down = range(len(lines))
+    worded = {at for at in down if not lines[at].label or matches("mungkin_jumlah", lines[at].label)}
+    # A heading may span closing rows and the reverse, so the plainest closing rows go first.
+    for order, reason, only in ((down, TOTAL, worded), (down[::-1], SECTION, down), (down, TOTAL, down)):
+        sums: list[Money] = [0]
+        near: Line | None = None
+        for at in (one for one in order if one not in found):
+            line = lines[at]
+            heads = near is not None and reason == SECTION and near.number.startswith(f"{line.number}.")
+            if near and at in only and (line.bare or heads):
+                parts = _count_parts(line.amount, sums)
+                if reason == TOTAL and any(tax and _is_rounded(line.amount, sums[-1] + tax) for tax in taxes):
+                    parts = len(sums)
+                alike = _are_siblings(line, near) or (parts == 1 and not (line.number or near.number or at in worded))
+                if (parts and not (strict and alike)) or not (line.label or reason == SECTION):
+                    found[at] = reason
+                    continue
+            if line.amount:
+                sums.append(sums[-1] + line.amount)
+                near = line
+    return found
+
+
+def _are_siblings(line: Line, other: Line) -> bool:
+    """Whether two rows are numbered one after the other."""
+    if not line.number or number_style(line.number) != number_style(other.number):
         return False
-    amounts = [item.amount for item in reversed(items)]
-    # Equal sums happen by chance, so the row must also look different from an item.
-    if matches("mungkin_jumlah", line.label) or (items[-1].number and not line.number):
-        rest = Decimal(line.amount - sum(amounts))
-        with_tax = any(abs(rest - tax) < _ROUNDING for tax in stated if tax < sum(amounts))
-        return with_tax or _count_parts(line.amount, amounts) >= (1 if priced else 2)
-    return False
+    first, second = (one.number.rpartition(".")[2] for one in sorted((line, other), key=lambda one: one.record.line))
+    return not first.isdecimal() or int(second) > int(first)
 
 
-def _sums_below(line: Line, below: Sequence[Line], priced: bool) -> bool:
-    children = [*takewhile(lambda one: one.number.startswith(f"{line.number}."), below)]
-    if not children and (is_section_number(line.number) or (priced and line.label.isupper())):
-        children = list(below)
-    elif not children and below and line.number.isdigit() != below[0].number.isdigit():
-        children = [*takewhile(lambda one: not one.bare, below)]
-    details = _count_parts(line.amount, (one.amount for one in children if not one.bare))
-    return bool(details) or _count_parts(line.amount, (one.amount for one in children)) > 1
+def _count_parts(amount: Money, sums: Sequence[Money], end: int = -1) -> int:
+    """How many rows before ``end`` add up to the amount, else 0. ``sums``: their running sums, from 0."""
+    end %= len(sums)
+    slack = min(_ROUNDING, Decimal(amount) / 10_000) + 1  # applications round each level on its own
+    start = bisect_left(sums, sums[end] - amount - slack, hi=end)
+    return end - start if abs(sums[end] - sums[start] - amount) <= slack else 0
 
 
-def _count_parts(amount: Money, parts: Iterable[Money]) -> int:
-    """How many of the first parts add up to the amount, else 0. Each may have been rounded to a rupiah."""
-    sums = enumerate(accumulate(filter(None, parts)), 1)
-    return next((count for count, total in sums if abs(Decimal(amount - total)) <= count), 0)
+def _is_rounded(amount: Money, exact: Money) -> bool:
+    gap = abs(Decimal(amount - exact))
+    steps = (10**power for power in range(1, 7) if not amount % 10**power)
+    return gap <= 1 or (100 * gap < exact and any(gap < step for step in steps))
 
 
-def _report_sum(amounts: Sequence[Money], totals: Sequence[Money], account: Account) -> None:
-    """State the items' sum, and warn if the bill's own totals differ: a row may have been misjudged."""
-    if total := Decimal(sum(amounts)):
-        agrees = not totals or any(abs(total - one) <= len(amounts) for one in (*totals, *accumulate(totals)))
-        warning = "" if agrees else " Tidak ada baris jumlah dalam tabel yang sebesar itu; periksa butirnya."
-        account.note(f"Jumlah semua butir {rupiah(round_money(total))}.{warning}")
+def _compare(items: Sequence[Line], stated: Sequence[Stated]) -> Sums:
+    counted = [item for item in items if item.amount and not item.record.problems]
+    lines, sums = [item.record.line for item in counted], [0, *accumulate(item.amount for item in counted)]
+    grand = [sums[-1] + tax for tax in _list_taxes(stated)]
+    whole, strays, spans = None, [], []
+    known: set[Money] = set()
+    last: Money = 0
+    tax: Money = 0
+    for one in sorted(stated):
+        if one.is_tax:
+            tax = one.amount
+            continue
+        end = bisect_left(lines, one.line)
+        ahead = bisect_left(sums, sums[end] + one.amount - len(lines), lo=end, hi=len(lines))
+        is_rounding = "bulat" in one.label.lower() or one.amount % _ROUNDING == 0
+        slack = len(lines) + 1
+        if any(abs(one.amount - total) <= slack for total in grand):
+            whole = whole or one
+        elif parts := _count_parts(one.amount, sums, end):
+            spans.append((end - parts, end))
+        elif abs(sums[ahead] - sums[end] - one.amount) <= slack:
+            spans.append((end, ahead))
+        elif is_rounding and any(
+            _is_rounded(one.amount, total) and abs(one.amount - total) < _ROUNDING for total in grand
+        ):
+            whole = whole or one
+        elif not (
+            one.amount in known
+            or (last and abs(one.amount - last - tax) <= slack)
+            or (whole and "bulat" in one.label.lower() and _is_rounded(one.amount, last))
+            or (whole and "bulat" in one.label.lower() and one.amount < _ROUNDING)
+            or (whole and includes_tax(one.label) and not tax)
+            or (whole and abs(one.amount + tax - sums[-1]) <= slack)
+        ):
+            strays.append(one)
+            continue
+        known.add(last := one.amount)
+    reach = 0
+    for start, end in sorted(spans):
+        reach = max(reach, end) if start <= reach else reach
+    # A recap taken for items would be covered by its own total too.
+    in_parts = 0 < reach == len(lines) and len(spans) > 1 and not _has_bare_part(counted, spans)
+    if whole:
+        strays = [one for one in strays if not lines or one.line > lines[-1]]
+    elif not (strays or in_parts):
+        strays = [one for one in stated if not one.is_tax]
+    nearest = min(strays, key=lambda one: abs(one.amount - sums[-1]), default=None)
+    return Sums(items, whole, in_parts, nearest)
+
+
+def _has_bare_part(items: Sequence[Line], spans: Iterable[tuple[int, int]]) -> bool:
+    priced = [0, *accumulate(not item.bare for item in items)]
+    return priced[-1] > 0 and any(end - start > 1 and priced[end] == priced[start] for start, end in spans)

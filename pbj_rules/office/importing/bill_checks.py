@@ -1,0 +1,118 @@
+"""What a bill's account says about its reading. Every difference and doubt says `periksa`."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from decimal import Decimal
+from typing import Final
+
+from pbj_rules.documents.tables.layout import Role
+from pbj_rules.documents.tables.reader import Table
+from pbj_rules.office.importing.bill_columns import locate_roles
+from pbj_rules.office.importing.products import includes_tax
+from pbj_rules.office.importing.subtotals import Line, Stated, Sums
+from pbj_rules.values.formatting import rupiah
+from pbj_rules.values.money import Money, round_money
+from pbj_rules.values.quantities import quantity_amount
+
+__all__ = ["check_rows", "check_scale", "check_tax", "multiply"]
+
+_EXAMPLES: Final = 5
+_SMALL_TOTAL: Final = 1_000
+_SCALE: Final = re.compile(
+    r"(?i)\b(?:dalam|dlm|satuan|rp)\W*(?:rp\W*)?(?:ribu|juta|mil[iy]ar|000\b)|\bx ?(?:rp\W*)?1\.000\)"
+)
+
+
+def multiply(values: Mapping[str, object], places: Mapping[Role, str]) -> tuple[Decimal, Money] | None:
+    """A row's volume, and its volume times its price; None if either is missing."""
+    volume, price = (values.get(places.get(role, "")) for role in (Role.QUANTITY, Role.PRICE))
+    if isinstance(volume, str):
+        volume = quantity_amount(volume)
+    if not (isinstance(volume, int | Decimal) and isinstance(price, int | Decimal)):
+        return None
+    return Decimal(volume), round_money(Decimal(volume * price))
+
+
+def check_rows(sums: Sums, places: Mapping[Role, str], *, taxed: bool) -> Iterator[str]:
+    """Whether volume times price gives each amount, and the amounts the total. ``taxed``: the amounts have tax added."""
+    wrong: list[tuple[Line, Money]] = []
+    zeros, checked = [], 0
+    for item in sums.items:
+        written = item.record.values.get(places.get(Role.AMOUNT, ""))
+        if (found := multiply(item.record.values, places)) is None or written is None:
+            continue
+        volume, result = found
+        if result and not written:
+            zeros.append(item)
+            continue
+        checked += 1
+        # A printed price may be rounded to the rupiah.
+        if abs(result - written) > abs(volume) / 2 + 1 and not (taxed and result < written):
+            wrong.append((item, result))
+    if wrong:
+        item, result = wrong[0]
+        gap = rupiah(sum(abs(one.amount - right) for one, right in wrong))
+        yield (
+            f"Volume kali harga satuan tidak sama dengan jumlahnya di baris {_name([one for one, _ in wrong])}, "
+            f"mis. {rupiah(result)} tertulis {rupiah(item.amount)}; selisihnya {gap}. "
+            "Yang diambil adalah angka yang tertulis; periksa angka, satuan uang, dan pilihan kolomnya."
+        )
+    elif checked:
+        yield f"Volume kali harga satuan cocok dengan jumlahnya di {checked} baris."
+    if zeros:
+        doubt = "; periksa apakah butir itu memang dibayar" if checked and not sums.agrees else ""
+        yield f"Jumlah harga 0 di baris {_name(zeros)} dihitung ulang dari volume dan harga satuan{doubt}."
+    if unread := [item for item in sums.items if item.record.problems]:
+        yield f"Baris {_name(unread)} tidak terbaca utuh dan belum ikut dijumlahkan; periksa selnya."
+    empty = [item for item in sums.items if not (item.amount or item.record.problems)]
+    if empty and not sums.agrees and places.keys() >= {Role.QUANTITY, Role.PRICE}:
+        yield f"Jumlah harga baris {_name(empty)} kosong atau 0; periksa volume dan harga satuannya."
+    if verdict := sums.describe():
+        yield verdict
+    elif sums.total:
+        yield "Tabel tidak menyebut jumlah seluruhnya" + ("." if checked else ", jadi tidak ada yang dapat dicocokkan.")
+
+
+def check_tax(
+    table: Table, sums: Sums, stated: Sequence[Stated], remarks: Sequence[str], *, taxed: bool
+) -> Iterator[str]:
+    """Whether the bill and the paper agree on tax being in the prices. ``remarks``: its titles and notes."""
+    roles = locate_roles(table)
+    at = roles.get(Role.PRICE, roles.get(Role.AMOUNT))
+    if at is None or (field := table.fields[at]) is None:
+        return
+    taxes = [one.amount for one in stated if one.is_tax and one.amount > 0]
+    last_tax = max(taxes[-2:], default=0)
+    slack = len(sums.items) + 1
+    # Either the tax rows split the total into base and tax, or they add to it.
+    is_split = any(abs(one.amount + tax - sums.total) <= slack for one in stated[-4:] for tax in taxes[-2:])
+    is_added = taxed or (bool(last_tax) and not is_split)
+    headings = [table.headings[roles[role]] for role in (Role.PRICE, Role.AMOUNT) if role in roles and not taxed]
+    labels = [one.label for one in stated if abs(one.amount - sums.total) <= slack]
+    said = next(filter(includes_tax, (*headings, *(() if is_added else (*labels, *remarks)))), "")
+    if includes_tax(field.title):
+        if is_added and not said:
+            yield f"Tabel menambahkan pajak di luar harganya, padahal yang diminta {field.title}; periksa harganya."
+    elif said or (is_split and not any(one.amount > sums.total + slack for one in stated)):
+        source = f"“{said:.60}”" if said else "menurut baris pajaknya"
+        yield (
+            f"Harga dalam tabel sudah termasuk PPN ({source}), padahal naskah menghitung PPN sendiri; "
+            "periksa, dan pakai harga sebelum PPN supaya pajaknya tidak terhitung dua kali."
+        )
+
+
+def check_scale(table: Table, sums: Sums, remarks: Sequence[str]) -> Iterator[str]:
+    """Whether amounts that were read as rupiah may be thousands or millions."""
+    if any(column.convention.scale > 1 for column in table.converter.columns):
+        return
+    if said := next(filter(_SCALE.search, remarks), ""):
+        yield f"Tabel menyebut “{said:.60}”, tetapi angkanya dibaca dalam rupiah; periksa, dan tulis satuan itu di judul kolom."
+    elif 0 < sums.total < _SMALL_TOTAL:
+        yield "Jumlahnya sangat kecil; periksa apakah angkanya dalam ribuan atau jutaan rupiah."
+
+
+def _name(items: Sequence[Line]) -> str:
+    more = f" dan {len(items) - _EXAMPLES} lainnya" if len(items) > _EXAMPLES else ""
+    return ", ".join(str(item.record.line) for item in items[:_EXAMPLES]) + more
