@@ -20,9 +20,7 @@ __all__ = ["check_rows", "check_scale", "check_tax", "multiply"]
 
 _EXAMPLES: Final = 5
 _SMALL_TOTAL: Final = 1_000
-_SCALE: Final = re.compile(
-    r"(?i)\b(?:dalam|dlm|satuan|rp)\W*(?:rp\W*)?(?:ribu|juta|mil[iy]ar|000\b)|\bx ?(?:rp\W*)?1\.000\)"
-)
+_SCALE: Final = re.compile(r"(?i)\b(?:dalam|dlm|satuan|rp)\W*(?:rp\W*)?(?:ribu|juta|mil[iy]ar|000\b)")
 
 
 def multiply(values: Mapping[str, object], places: Mapping[Role, str]) -> tuple[Decimal, Money] | None:
@@ -36,7 +34,7 @@ def multiply(values: Mapping[str, object], places: Mapping[Role, str]) -> tuple[
 
 
 def check_rows(sums: Sums, places: Mapping[Role, str], *, taxed: bool) -> Iterator[str]:
-    """Whether volume times price gives each amount, and the amounts the total. ``taxed``: the amounts have tax added."""
+    """Whether volume times price gives each amount, and the amounts the total. ``taxed``: amounts include a tax."""
     wrong: list[tuple[Line, Money]] = []
     zeros, checked = [], 0
     for item in sums.items:
@@ -71,7 +69,7 @@ def check_rows(sums: Sums, places: Mapping[Role, str], *, taxed: bool) -> Iterat
         yield f"Jumlah harga baris {_name(empty)} kosong atau 0; periksa volume dan harga satuannya."
     if verdict := sums.describe():
         yield verdict
-    elif sums.total:
+    elif sums.items and Role.DESCRIPTION in places and len(places) > 1:
         yield "Tabel tidak menyebut jumlah seluruhnya" + ("." if checked else ", jadi tidak ada yang dapat dicocokkan.")
 
 
@@ -108,7 +106,7 @@ def check_scale(table: Table, sums: Sums, remarks: Sequence[str]) -> Iterator[st
     if any(column.convention.scale > 1 for column in table.converter.columns):
         return
     if said := next(filter(_SCALE.search, remarks), ""):
-        yield f"Tabel menyebut “{said:.60}”, tetapi angkanya dibaca dalam rupiah; periksa, dan tulis satuan itu di judul kolom."
+        yield f"Tabel menyebut “{said:.60}”, tetapi angkanya dibaca dalam rupiah; periksa satuan di judul kolom."
     elif 0 < sums.total < _SMALL_TOTAL:
         yield "Jumlahnya sangat kecil; periksa apakah angkanya dalam ribuan atau jutaan rupiah."
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from itertools import count, islice
+from itertools import count, islice, zip_longest
 from typing import Final
 
 from attrs import evolve
@@ -19,6 +19,7 @@ __all__ = ["find_product", "fit_columns", "join_split_cells", "list_rivals", "lo
 
 _SAMPLE_ROWS: Final = 100
 _UNIT_LENGTH: Final = 12
+_SIGNS: Final = frozenset("xX*\u00d7=@")
 
 
 def locate_roles(table: Table) -> dict[Role, int]:
@@ -31,11 +32,12 @@ def fit_columns(table: Table, columns: Sequence[Field], layout: Layout) -> Table
     by_role = {column.role: column for column in columns}
     if not by_role.keys() >= {Role.QUANTITY, Role.PRICE, Role.AMOUNT}:
         return table
-    figures = Figures.from_table(join_split_cells(table))
-    fields = (one or layout.find_field(text) for text, one in zip(table.headings, table.fields, strict=True))
-    named = [field.role if field else None for field in fields]
-    best = _choose_product(figures, named, includes_tax(by_role[Role.PRICE].title))
-    if best is None:
+    wants_tax, wide = includes_tax(by_role[Role.PRICE].title), _widen(table)
+    named = _name_roles(wide, layout)
+    best = _choose_product(Figures.from_table(join_split_cells(wide)), named, wants_tax) if wide is not table else None
+    if best and best.factors[0] == len(table.headings) - 1:
+        table = wide
+    elif (best := _choose_product(Figures.from_table(join_split_cells(table)), named, wants_tax)) is None:
         return table
     chosen = {best.factors[0]: Role.QUANTITY, best.prices[0]: Role.PRICE, best.amount: Role.AMOUNT}
     beside = best.factors[0] + 1
@@ -78,9 +80,7 @@ def names_units(table: Table, column: int) -> bool:
     rows = islice((row for row in table.sheet.rows() if row.line > table.line), _SAMPLE_ROWS)
     cells = [cell for row in rows for cell in row.cells[column : column + 1] if not is_blank(cell)]
     texts = [cell_text(cell) for cell in cells if not is_figure(cell)]
-    units = [
-        text for text in texts if len(text) <= _UNIT_LENGTH and text.lower() not in "x*\u00d7=@" and not is_unit(text)
-    ]
+    units = [text for text in texts if len(text) <= _UNIT_LENGTH and text not in _SIGNS and not is_unit(text)]
     return column < len(table.headings) and 2 * len(units) > len(cells)
 
 
@@ -108,6 +108,23 @@ def join_split_cells(table: Table) -> Table:
 
     rows = tuple(map(join, table.sheet.rows()))
     return evolve(table, sheet=evolve(table.sheet, rows=rows.__iter__))
+
+
+def _widen(table: Table) -> Table:
+    """The last heading may be merged over the factors of a volume."""
+    extra = max(len(row.cells) for row in islice(table.sheet.rows(), _SAMPLE_ROWS)) - len(table.headings)
+    if extra < 1 or len(table.headings) < 4:
+        return table
+    headings, fields = (*table.headings, *[""] * extra), (*table.fields, *[None] * extra)
+    return evolve(table, header=evolve(table.header, headings=headings, fields=fields))
+
+
+def _name_roles(table: Table, layout: Layout) -> list[Role | None]:
+    """The role that each heading names, even if another column has it."""
+    lowest = table.header.rows[-1].cells if table.header.rows else ()
+    columns = zip_longest(table.fields, table.headings, map(cell_text, lowest), fillvalue="")
+    fields = (field or layout.find_field(heading) or layout.find_field(lower) for field, heading, lower in columns)
+    return [field.role if field else None for field in fields]
 
 
 def _choose_product(figures: Figures, named: Sequence[Role | None], wants_tax: bool) -> Product | None:

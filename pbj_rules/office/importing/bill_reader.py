@@ -6,7 +6,6 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from decimal import Decimal
 from itertools import islice
-from math import prod
 from typing import Any, Final
 
 from attrs import evolve, frozen
@@ -31,12 +30,15 @@ from pbj_rules.office.importing.products import Figures, Product, read_number
 from pbj_rules.office.importing.subtotals import Line, Stated, Sums, find_items
 from pbj_rules.values.formatting import rupiah
 from pbj_rules.values.money import Money
-from pbj_rules.values.quantities import quantity_unit
+from pbj_rules.values.numbers import format_number
+from pbj_rules.values.quantities import quantity_amount, quantity_unit
 
 __all__ = ["Bill", "rank_sheets", "read_bill"]
 
+_ZERO: Final = Decimal(0)
 _FACTOR: Final = "_faktor"
 _PRICE_PART: Final = "_harga"
+_ANALYSIS_ROWS: Final = 15  # a printed page of a long bill has more
 _CODE: Final = re.compile(r"[0-9]+(?:\.[0-9]+)+\.?")
 
 
@@ -61,11 +63,11 @@ class _Skips(Account):
         super().__init__()
         self.reasons: dict[int, str] = {}
 
-    def skip(self, line: int, reason: str, sheet: str = "") -> None:
+    def skip(self, line: int, reason: str, sheet: str = "") -> None:  # noqa: ARG002
         self.reasons[line] = reason
 
 
-def read_bill(table: Table, account: Account) -> Bill:
+def read_bill(table: Table, account: Account, *, one_of_several: bool = False) -> Bill:
     """Sections, totals, taxes and the result of the checks are recorded in ``account``."""
     roles, skips = locate_roles(table), _Skips()
     numbers = {row.line: _find_number(row, roles) for row in table.sheet.rows()}
@@ -87,7 +89,11 @@ def read_bill(table: Table, account: Account) -> Bill:
         net = sum(stored[line.record.line][1] - line.amount for line in lines if not line.bare)
         stated.insert(0, Stated(0, net, is_tax=True))
         skips.note("Jumlah harga diambil tanpa pajak yang ditambahkan oleh kolom pajak.")
-    sums = find_items(lines, stated, skips) if Role.DESCRIPTION in places else Sums(lines, None, False, None)
+    elif product and (gross := next((one for one in products if _adds_tax(one, product)), None)):
+        cells = (row.cells[gross.amount :][:1] for row in table.sheet.rows() if row.line in stored)
+        added = sum(read_number(cell) for one in cells for cell in one) - float(sum(line.amount for line in lines))
+        stated.insert(0, Stated(0, round(added), is_tax=True))
+    sums = find_items(lines, stated, skips) if Role.DESCRIPTION in places else Sums(lines, None, False)
 
     items = {item.record.line: item for item in sums.items}
     labels = [Label(line, item.number, item.label, True) for line, item in items.items()]
@@ -102,7 +108,8 @@ def read_bill(table: Table, account: Account) -> Bill:
     counted = {one.line for one in stated}
     remarks = [" ".join(filter(None, map(cell_text, row.cells))) for line, row in rows.items() if line not in counted]
     heading = table.header.rows[0].cells if table.header.rows else None
-    repeats = sums.whole is None and any(row.cells == heading for row in rows.values())
+    tables = 1 + sum(row.cells == heading for row in rows.values())
+    repeats = sums.whole is None and tables > 1 and len(items) < tables * _ANALYSIS_ROWS
     notes = [
         *skips.notes,
         *_check_columns(table, figures, products, product, sums),
@@ -111,12 +118,10 @@ def read_bill(table: Table, account: Account) -> Bill:
         *check_scale(table, sums, remarks),
     ]
     if repeats:
-        notes.append(
-            "Lembar ini memuat beberapa tabel tanpa jumlah bersama; periksa apakah ini analisis harga, bukan RAB."
-        )
+        notes.append("Ada beberapa tabel tanpa jumlah bersama; periksa apakah ini analisis harga, bukan RAB.")
     total = sum(stored[line][1] for line, item in items.items() if not item.record.problems)
     for note in (*notes, *([f"Jumlah semua butir {rupiah(total)}."] if total else ())):
-        account.note(note)
+        account.note(f"Lembar “{table.sheet.name}”: {note}" if one_of_several else note)
     described = {line: {places[Role.DESCRIPTION]: text} for line, text in texts.items() if text}
     volumes = ((item, multiply(item.record.values, places)) for item in sums.items)
     return Bill(
@@ -150,6 +155,10 @@ def rank_sheets(tables: Sequence[Table], account: Account) -> list[Table]:
         sheets = ", ".join(f"“{tables[at].sheet.name}” {rupiah(bills[at].total)}" for at in (order[0], *rivals[:5]))
         account.note(f"Beberapa lembar memuat biaya ({sheets}); periksa lembar mana yang perlu dicentang.")
     return [tables[at] for at in order]
+
+
+def _adds_tax(gross: Product, net: Product) -> bool:
+    return gross.tax is not None and (gross.factors, gross.prices) == (net.factors, net.prices)
 
 
 def _shorten(table: Table) -> Table:
@@ -208,7 +217,10 @@ def _merge_helpers(record: Record, table: Table) -> Record:
                 if before and before.place in record.values and factors and quantity.kind == "ukuran":
                     factors[-1] = f"{factors[-1]} {unit}"
         if factors:
-            values[quantity.place] = " x ".join(factors) if quantity.kind == "ukuran" else prod(factors)
+            text = " x ".join(map(str, factors))
+            values[quantity.place] = (
+                text if quantity.kind == "ukuran" else format_number(quantity_amount(text) or _ZERO)
+            )
     return evolve(record, values=values)
 
 
@@ -239,7 +251,7 @@ def _store(line: Line, places: Mapping[Role, str], *, taxed: bool) -> tuple[dict
     # Some programs store 0 for every formula.
     if (taxed and found) or not values.get(amount):
         values.pop(amount, None)
-    return values, values.get(amount, found[1] if found else Decimal(0))
+    return values, values.get(amount, found[1] if found else _ZERO)
 
 
 def _excuse_lost_amount(record: Record, places: Mapping[Role, str], account: Account) -> Record:

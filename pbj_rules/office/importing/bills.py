@@ -74,6 +74,6 @@ def guess_description(table: Table, columns: Sequence[Field], unknown: Sequence[
     return table
 
 
-def read_items(table: Table, account: Account) -> Iterator[Record]:
+def read_items(table: Table, account: Account, *, one_of_several: bool = False) -> Iterator[Record]:
     """The items of a bill. Sections, totals and taxes are recorded in ``account``."""
-    return iter(read_bill(table, account).records)
+    return iter(read_bill(table, account, one_of_several=one_of_several).records)

@@ -39,10 +39,8 @@ class Line:
     @classmethod
     def from_record(cls, record: Record, places: Mapping[Role, str], number: str) -> Line:
         row = {role: record.values[place] for role, place in places.items() if record.values.get(place)}
-        quantity = quantity_amount(str(row.get(Role.QUANTITY, ""))) if Role.QUANTITY in row else 0
-        if isinstance(row.get(Role.QUANTITY), int | Decimal):
-            quantity = row[Role.QUANTITY]
-        amount = row.get(Role.AMOUNT) or round_money(Decimal((quantity or 0) * row.get(Role.PRICE, 0)))
+        quantity = quantity_amount(str(row.get(Role.QUANTITY, ""))) or 0
+        amount = row.get(Role.AMOUNT) or round_money(Decimal(quantity * row.get(Role.PRICE, 0)))
         bare = row.keys() - {Role.DESCRIPTION} == {Role.AMOUNT}
         return cls(record, number, row.get(Role.DESCRIPTION, ""), amount, bare)
 
@@ -61,13 +59,13 @@ class Sums:
     """How the ``items`` compare with the bill's totals.
 
     ``whole``: the total that equals them all. ``in_parts``: subtotals account for every item.
-    ``stray``: a total that the items do not give.
+    ``difference``: what does not agree, as a sentence.
     """
 
     items: Sequence[Line]
     whole: Stated | None
     in_parts: bool
-    stray: Stated | None
+    difference: str = ""
 
     @property
     def total(self) -> Money:
@@ -75,16 +73,12 @@ class Sums:
 
     @property
     def agrees(self) -> bool:
-        return self.stray is None and (self.whole is not None or self.in_parts)
+        return not self.difference and (self.whole is not None or self.in_parts)
 
     def describe(self) -> str:
         """The verdict as a sentence; empty if the bill states no total."""
-        if self.stray:
-            gap = rupiah(round_money(abs(Decimal(self.stray.amount - self.total))))
-            return (
-                f"Baris {self.stray.line} menyebut jumlah {rupiah(self.stray.amount)}, tetapi butirnya berjumlah "
-                f"{rupiah(self.total)}: selisih {gap}; periksa butirnya dan rumus jumlah itu."
-            )
+        if self.difference:
+            return self.difference
         if self.whole:
             return f"Butirnya cocok dengan jumlah yang tertulis di baris {self.whole.line}."
         return "Butirnya cocok dengan jumlah tiap bagian; jumlah seluruhnya tidak tertulis." if self.in_parts else ""
@@ -107,11 +101,12 @@ def drop_subtotals(lines: Sequence[Line], stated: Sequence[Money], account: Acco
 
 def find_items(lines: Sequence[Line], stated: Sequence[Stated], account: Account) -> Sums:
     """Drop the rows that add up others. Equal sums happen by chance, so the stated totals decide between readings."""
+    stated = [*stated, *(Stated(one.record.line, one.amount) for one in lines if one.bare and not one.label)]
     taxes = _list_taxes(stated)
     sure, possible = (_find_summaries(lines, taxes, strict=strict) for strict in (True, False))
     totals = {one.amount for one in stated if not one.is_tax}
     recap = {at: TOTAL for at, line in enumerate(lines) if line.bare and line.amount in totals}
-    readings = (sure, possible, recap | sure, {})
+    readings = (sure, possible, recap | sure, {at: sure[at] for at in sure if not lines[at].label})
     proved = next((one for one in readings if _compare(_omit(lines, one), stated).agrees), None)
     dropped = sure if proved is None else proved
     summaries = [Stated(lines[at].record.line, lines[at].amount) for at in sorted(dropped)]
@@ -142,9 +137,9 @@ def _list_taxes(stated: Iterable[Stated]) -> list[Money]:
 
 def _find_summaries(lines: Sequence[Line], taxes: Sequence[Money], *, strict: bool) -> dict[int, str]:
     """Reasons by position. ``strict``: a row must also look different from the rows that it adds up."""
-    found: dict[int, str] = {}
+    found = {at: TOTAL for at, line in enumerate(lines) if line.bare and not line.label}
     down = range(len(lines))
-    worded = {at for at in down if not lines[at].label or matches("mungkin_jumlah", lines[at].label)}
+    worded = {at for at in down if matches("mungkin_jumlah", lines[at].label)}
     # A heading may span closing rows and the reverse, so the plainest closing rows go first.
     for order, reason, only in ((down, TOTAL, worded), (down[::-1], SECTION, down), (down, TOTAL, down)):
         sums: list[Money] = [0]
@@ -157,7 +152,7 @@ def _find_summaries(lines: Sequence[Line], taxes: Sequence[Money], *, strict: bo
                 if reason == TOTAL and any(tax and _is_rounded(line.amount, sums[-1] + tax) for tax in taxes):
                     parts = len(sums)
                 alike = _are_siblings(line, near) or (parts == 1 and not (line.number or near.number or at in worded))
-                if (parts and not (strict and alike)) or not (line.label or reason == SECTION):
+                if parts and not (strict and alike):
                     found[at] = reason
                     continue
             if line.amount:
@@ -196,13 +191,14 @@ def _compare(items: Sequence[Line], stated: Sequence[Stated]) -> Sums:
     known: set[Money] = set()
     last: Money = 0
     tax: Money = 0
+    end = 0
     for one in sorted(stated):
         if one.is_tax:
             tax = one.amount
             continue
-        end = bisect_left(lines, one.line)
+        start, end = end, bisect_left(lines, one.line)
         ahead = bisect_left(sums, sums[end] + one.amount - len(lines), lo=end, hi=len(lines))
-        is_rounding = "bulat" in one.label.lower() or one.amount % _ROUNDING == 0
+        rounds = "bulat" in one.label.lower()
         slack = len(lines) + 1
         if any(abs(one.amount - total) <= slack for total in grand):
             whole = whole or one
@@ -210,34 +206,48 @@ def _compare(items: Sequence[Line], stated: Sequence[Stated]) -> Sums:
             spans.append((end - parts, end))
         elif abs(sums[ahead] - sums[end] - one.amount) <= slack:
             spans.append((end, ahead))
-        elif is_rounding and any(
+        elif (rounds or not one.amount % _ROUNDING) and any(
             _is_rounded(one.amount, total) and abs(one.amount - total) < _ROUNDING for total in grand
         ):
             whole = whole or one
         elif not (
             one.amount in known
             or (last and abs(one.amount - last - tax) <= slack)
-            or (whole and "bulat" in one.label.lower() and _is_rounded(one.amount, last))
-            or (whole and "bulat" in one.label.lower() and one.amount < _ROUNDING)
+            or (whole and rounds and (one.amount < _ROUNDING or _is_rounded(one.amount, last)))
             or (whole and includes_tax(one.label) and not tax)
             or (whole and abs(one.amount + tax - sums[-1]) <= slack)
         ):
-            strays.append(one)
-            continue
+            section = sums[end] - sums[start]
+            strays.append((one, min((*grand, section), key=lambda total: abs(total - one.amount))))
         known.add(last := one.amount)
-    reach = 0
-    for start, end in sorted(spans):
-        reach = max(reach, end) if start <= reach else reach
-    # A recap taken for items would be covered by its own total too.
-    in_parts = 0 < reach == len(lines) and len(spans) > 1 and not _has_bare_part(counted, spans)
     if whole:
-        strays = [one for one in strays if not lines or one.line > lines[-1]]
-    elif not (strays or in_parts):
-        strays = [one for one in stated if not one.is_tax]
-    nearest = min(strays, key=lambda one: abs(one.amount - sums[-1]), default=None)
-    return Sums(items, whole, in_parts, nearest)
+        strays = [one for one in strays if not lines or not lines[0] < one[0].line < lines[-1]]
+    elif not strays and len(spans) < 2:
+        strays = [(one, sums[-1]) for one in stated if not one.is_tax][-1:]
+    if strays:
+        stray, computed = max(strays, key=lambda one: one[1])
+        return Sums(items, whole, False, _describe_difference(stray, computed))
+    return Sums(items, whole, bool(spans), "" if whole or not spans else _check_parts(counted, spans))
 
 
-def _has_bare_part(items: Sequence[Line], spans: Iterable[tuple[int, int]]) -> bool:
+def _describe_difference(stray: Stated, computed: Money) -> str:
+    return (
+        f"Baris {stray.line} menyebut jumlah {rupiah(stray.amount)}, tetapi butirnya memberi {rupiah(computed)}: "
+        f"selisih {rupiah(abs(stray.amount - computed))}; periksa butirnya dan rumus jumlah itu."
+    )
+
+
+def _check_parts(items: Sequence[Line], spans: Sequence[tuple[int, int]]) -> str:
+    """Without a grand total, the subtotals must cover every item, and none may cover a recap."""
+    reach, left = 0, list[Line]()
+    for start, end in sorted((*spans, (len(items), len(items)))):
+        left += items[reach:start]
+        reach = max(reach, end)
+    if left:
+        gap = rupiah(sum(item.amount for item in left))
+        where = f"{len(left)} butir, mulai baris {left[0].record.line},"
+        return f"{where} tidak termasuk dalam jumlah mana pun di tabel: selisih {gap}; periksa butirnya."
     priced = [0, *accumulate(not item.bare for item in items)]
-    return priced[-1] > 0 and any(end - start > 1 and priced[end] == priced[start] for start, end in spans)
+    if priced[-1] and (recap := [start for start, end in spans if end - start > 1 and priced[end] == priced[start]]):
+        return f"Bagian mulai baris {items[recap[0]].record.line} tanpa volume; periksa apakah itu rekapitulasi."
+    return ""

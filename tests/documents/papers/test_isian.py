@@ -41,7 +41,7 @@ def test_the_full_sample_fits_what_is_declared() -> None:
         ({"kontrak": {"nilai": 1.505}}, "lebih kecil dari satu sen"),
         ({"kontrak": {"nilai": -1}}, "di luar batas"),
         ({"bapp": [{"tempat": "x"}, {"tempat": True}]}, "bapp[2].tempat"),
-        ({"adendum": {"perubahan": [{}] * 501}}, "daftar terlalu panjang"),
+        ({"adendum": {"perubahan": [{}] * 1001}}, "daftar terlalu panjang"),
     ],
 )
 def test_a_wrong_entry_is_refused_where_it_stands(isian: Any, words: str) -> None:

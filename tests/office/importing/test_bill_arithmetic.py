@@ -13,6 +13,7 @@ from pbj_rules.values.formatting import angka, rupiah
 from pbj_rules.values.quantities import quantity_amount
 from tests.office.importing.test_bills import HEAD, HPS, INPUTS, OFFICE, ROW, paste
 
+KEYS = ("uraian", "volume", "harga_satuan", "jumlah")
 ORDER = "isian.nota-pesanan.rincian"
 
 
@@ -54,7 +55,9 @@ def test_hand_made_bills(name, total, first, question):
     assert question in account
     assert ("periksa" in account) == bool(question)
     if name.endswith(".csv"):
-        assert paste(content.decode().replace(",", "|")) == [tuple(row.values()) for row in rows]
+        assert paste(content.decode().replace(",", "|")) == [
+            tuple(row[key] for key in KEYS if key in row) for row in rows
+        ]
 
 
 @pytest.mark.parametrize(
@@ -80,7 +83,7 @@ def test_hand_made_bills(name, total, first, question):
         ("Uraian|Vol|Harga|Jumlah (Rp juta)\nMeja|2|1.500.000|3", 3_000_000, ""),
         ("Uraian|Vol|Harga|Jumlah|PPN|Total\nMeja|2|50.000|100.000|11.000|111.000\nTotal|||||111.000", 100_000, ""),
         ("Uraian|Vol|Bahan|Upah|Jumlah\nMeja|2|50.000|20.000|140.000\nKursi|3|10.000||30.000", 170_000, ""),
-        (HEAD + "A|Tanah||||1.000.007\n" + ROW + "|Jumlah||||1.000.007", 1_000_000, ""),
+        (HEAD + "A|Tanah||||1.000.007\n" + ROW + "|Jumlah||||1.000.007", 1_000_000, "selisih Rp7,00"),
     ],
 )
 def test_the_total_is_right_or_the_cause_is_named(text, total, question):

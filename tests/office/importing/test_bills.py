@@ -131,8 +131,8 @@ def test_a_pasted_column_keeps_its_gaps():
 
 
 def test_a_bill_past_the_limit_is_refused():
-    with pytest.raises(InputError, match="500 baris"):
-        paste(HEAD + ROW * 501)
+    with pytest.raises(InputError, match="1.000 baris"):
+        paste(HEAD + ROW * 1001)
 
 
 NAMES = st.sampled_from(["Total Station", 'Pipa 3/4"', "Besi; polos, 8 mm", "Satuan", "Jumlah titik", "2 pintu"])
