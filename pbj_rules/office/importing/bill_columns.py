@@ -131,7 +131,8 @@ def _choose_product(figures: Figures, named: Sequence[Role | None], wants_tax: b
     def rank_factors(one: Product) -> tuple[float, ...]:
         agreement = (named[one.factors[0]] is Role.QUANTITY) + (named[one.prices[0]] is Role.PRICE)
         price_is_larger = figures.find_median(one.prices[0]) > max(map(figures.find_median, one.factors))
-        return one.hits, agreement, price_is_larger, one.exact, -len(one.columns), -abs(one.amount - one.prices[0])
+        spread = max(one.columns) - min(one.columns)
+        return one.hits, agreement, price_is_larger, one.exact, -len(one.columns), -spread
 
     def rank_amounts(one: Product) -> tuple[float, ...]:
         is_part = any(figures.is_part(one, whole, products) or set(one.prices) < set(whole.prices) for whole in best)

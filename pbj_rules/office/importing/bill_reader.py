@@ -1,16 +1,14 @@
-"""Reads the items of a bill, and chooses the sheet of a workbook that holds the bill."""
+"""Reads the items of a bill, with the result of its checks."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from decimal import Decimal
-from itertools import islice
 from typing import Any, Final
 
 from attrs import evolve, frozen
 
-from pbj_rules.documents.fields.declared import MAX_ROWS
 from pbj_rules.documents.tables.account import Account
 from pbj_rules.documents.tables.cells import BadCell, Row, cell_text
 from pbj_rules.documents.tables.layout import Field, Role
@@ -33,7 +31,7 @@ from pbj_rules.values.money import Money
 from pbj_rules.values.numbers import format_number
 from pbj_rules.values.quantities import quantity_amount, quantity_unit
 
-__all__ = ["Bill", "rank_sheets", "read_bill"]
+__all__ = ["Bill", "read_bill"]
 
 _ZERO: Final = Decimal(0)
 _FACTOR: Final = "_faktor"
@@ -133,37 +131,8 @@ def read_bill(table: Table, account: Account, *, one_of_several: bool = False) -
     )
 
 
-def rank_sheets(tables: Sequence[Table], account: Account) -> list[Table]:
-    """The bill first: of the sheets with volumes and prices, the largest that is not a price analysis.
-
-    An analysis is known by its totals, which are another sheet's unit prices.
-    """
-    if len(tables) < 2:
-        return list(tables)
-    bills = [read_bill(_shorten(table), Account()) for table in tables]
-    ranks = []
-    for table, bill in zip(tables, bills, strict=True):
-        priced = locate_roles(table).keys() >= {Role.QUANTITY, Role.PRICE} and bill.total > 0
-        others = [one for one in bills if one is not bill]
-        feeds = bill.total not in bill.subtotals or len(bill.subtotals) == 1
-        feeds = feeds and any(bill.subtotals & one.prices and not one.repeats for one in others)
-        ranks.append((priced and not (feeds or bill.repeats), not (feeds or bill.repeats), bill.total))
-    order = sorted(range(len(tables)), key=lambda at: (ranks[at], len(tables[at].header.places)), reverse=True)
-    first = ranks[order[0]]
-    # A summary sheet, which has no volumes, counts only if it holds more than the chosen sheet.
-    if rivals := [at for at in order[1:] if ranks[at][0] or (ranks[at][1] and ranks[at][2] > first[2] + MAX_ROWS)]:
-        sheets = ", ".join(f"“{tables[at].sheet.name}” {rupiah(bills[at].total)}" for at in (order[0], *rivals[:5]))
-        account.note(f"Beberapa lembar memuat biaya ({sheets}); periksa lembar mana yang perlu dicentang.")
-    return [tables[at] for at in order]
-
-
 def _adds_tax(gross: Product, net: Product) -> bool:
     return gross.tax is not None and (gross.factors, gross.prices) == (net.factors, net.prices)
-
-
-def _shorten(table: Table) -> Table:
-    rows = tuple(islice(table.sheet.rows(), 2 * MAX_ROWS))
-    return evolve(table, sheet=evolve(table.sheet, rows=rows.__iter__))
 
 
 def _check_columns(

@@ -218,6 +218,18 @@ def test_an_import_states_the_table_that_it_left(desk, program):
     assert "Tabel kini berisi 10 baris. Jumlah semua butir Rp3.851.500,00." in done.text
 
 
+def test_the_preview_shows_the_amounts_that_the_paper_will_have(desk, program):
+    by = begin_order(desk, ITEMS)
+    address = f"/paket/{by.package}/impor?ke={ORDER}"
+    table = HEADINGS + "1\tMeja\t2,5\tm\t100.000,50\t0\n"  # a formula that was stored as 0
+    preview = program.post(address, data={"tabel": table}).text
+    assert "<td>2,5 m</td>" in preview
+    assert "Yang akan disimpan: 1 baris, Rp250.001,25" in preview
+    seen = re.search(r'name="dilihat" value="([^"]*)"', preview)[1]
+    done = program.post(address, data={"tabel": table, "dilihat": seen, "ambil": "baru"}, follow_redirects=True)
+    assert "Jumlah semua butir Rp250.001,25." in done.text
+
+
 def test_a_cell_follows_a_table_that_the_same_edit_replaces(desk):
     number = desk.begin(load_unnumbered(PURCHASE), WHO).id
     changed = desk.fill(number, WHO, {ORDER: ITEMS, f"{ORDER}[2].uraian": "D"})

@@ -1,9 +1,11 @@
 """A RAB's reading is proved by its own arithmetic, or the account says `periksa` and why."""
 
+from io import BytesIO
 from math import prod
 from random import Random
 
 import pytest
+from openpyxl import Workbook
 
 from pbj_rules.documents.tables.account import Account
 from pbj_rules.office.importing.headings import Headings
@@ -104,7 +106,25 @@ def test_a_paper_that_wants_prices_with_tax_asks_the_other_way():
 
 def test_factors_are_multiplied_for_a_column_of_numbers():
     rows, _ = propose("Uraian|Orang|Hari|Satuan|Tarif|Nilai\nAhli|2|3|OH|50.000|300.000", "isian.kontrak.barang")
-    assert rows == [{"uraian": "Ahli", "kuantitas": 6, "satuan": "OH", "harga_satuan": 50_000}]
+    assert rows == [{"uraian": "Ahli", "kuantitas": "6", "satuan": "OH", "harga_satuan": 50_000}]
+
+
+def book(**sheets):
+    made, file = Workbook(write_only=True), BytesIO()
+    for name, text in sheets.items():
+        sheet = made.create_sheet(name)
+        for line in text.splitlines():
+            sheet.append([cell or None for cell in line.split("|")])
+    made.save(file)
+    return file.getvalue()
+
+
+def test_the_sheet_is_chosen_by_arithmetic():
+    analysis = HEAD + "1|Pekerja|0,4|OH|100.000|40.000\n|Jumlah||||40.000"
+    bill = "Komponen|Banyak|Tarif|Nilai\nGalian|10|40.000|400.000"
+    rows, account = propose(book(A=analysis, B=bill, C="Uraian|Jumlah\nTanah|400.000"))
+    assert (add_up(rows), "periksa" in account) == (400_000, False)
+    assert "periksa lembar mana" in propose(book(A=HEAD + ROW, B=bill))[1]
 
 
 def test_descriptions_keep_their_other_rows():
