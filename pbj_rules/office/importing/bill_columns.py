@@ -63,7 +63,9 @@ def list_rivals(figures: Figures, products: Sequence[Product], chosen: Product) 
     others = [one for one in products if one.amount not in chosen.columns and one.prices[0] not in chosen.factors]
     parts = [one for one in others if figures.is_part(one, chosen, products) or set(one.prices) < set(chosen.prices)]
     explained = {at for one in parts for at in one.columns} | taxed | chosen.columns
-    amounts = {one.amount for one in others if not figures.is_same(one.amount, chosen.prices[0])}
+    least = figures.find_median(chosen.amount) / 100
+    amounts = {one.amount for one in others if figures.find_median(one.amount) > least}
+    amounts = {at for at in amounts if not figures.is_same(at, chosen.prices[0])}
     prices = {at for one in products for at in one.prices} - amounts
     return [
         at
@@ -137,10 +139,10 @@ def _choose_product(figures: Figures, named: Sequence[Role | None], wants_tax: b
     def rank_amounts(one: Product) -> tuple[float, ...]:
         is_part = any(figures.is_part(one, whole, products) or set(one.prices) < set(whole.prices) for whole in best)
         suits_tax = includes_tax(figures.headings[one.prices[0]]) == wants_tax
-        # A volume of 1 or 1.000 multiplies out in several directions.
-        ordinary = rank_factors(one)[2] and named[one.amount] not in (Role.QUANTITY, Role.UNIT)
+        # The factors of a volume multiply out too, and a volume of 1 does so in several directions.
+        is_money = 100 * figures.find_median(one.amount) > max(figures.find_median(other.amount) for other in best)
         agreement = rank_factors(one)[1] + (named[one.amount] is Role.AMOUNT)
-        return ordinary, not is_part, suits_tax, one.tax is None, agreement, one.amount
+        return is_money, 2 * one.exact > one.hits, not is_part, suits_tax, one.tax is None, agreement, one.amount
 
     products = figures.find_products()
     best = [

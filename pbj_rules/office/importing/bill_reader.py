@@ -146,6 +146,8 @@ def _check_columns(
             f"Jumlah harga diambil dari kolom {name([product.amount])}, tetapi kolom {name(rivals)} memuat jumlah "
             "lain; periksa mana yang berlaku."
         )
+    if table.header.rows and Role.DESCRIPTION not in locate_roles(table):
+        yield "Kolom uraian tidak ditemukan, jadi baris jumlah tidak dikenali; periksa pilihan kolomnya."
     unused = [at for at in figures.columns if not table.fields[at] and (at or table.headings[at])]
     if product is None and unused and not sums.agrees:
         yield f"Angka di kolom {name(unused)} tidak dipakai; periksa apakah itu volume, harga, pajak, atau jumlah."

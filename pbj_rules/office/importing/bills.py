@@ -69,7 +69,7 @@ def guess_description(table: Table, columns: Sequence[Field], unknown: Sequence[
     for at in unknown:
         cells = [cell for row in rows for cell in row.cells[at : at + 1] if cell]
         words = [cell for cell in cells if not is_figure(cell) and re.search("[A-Za-z]{4}", cell_text(cell))]
-        if table.fields[at] is None and 2 * len(words) > len(rows):
+        if table.fields[at] is None and 2 * len(words) >= len(rows) > 0:
             return table.with_fields([*table.fields[:at], description, *table.fields[at + 1 :]])
     return table
 

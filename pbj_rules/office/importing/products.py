@@ -25,6 +25,7 @@ _MAX_COLUMNS: Final = 16  # the search is cubic in the columns of figures
 _MAX_FACTORS: Final = 4
 _MAX_PRICE_PARTS: Final = 3
 _TOLERANCE: Final = 0.005  # printed volumes are rounded; the exact check follows once the columns are chosen
+_SHARE_SLACK: Final = 0.2  # a wrong product still holds in rows whose volume is 1
 _SCALES: Final = (1, 1e3, 1e-3, 1e6, 1e-6)  # a column in thousands, or `1.500` with a decimal point
 _TAX: Final = r"(?:ppn|pajak|vat|tax)\b"
 _INCLUDED: Final = re.compile(
@@ -39,7 +40,8 @@ _Row = Mapping[int, float]
 class Product:
     """Columns by position: the ``factors`` times the sum of the ``prices`` give the ``amount`` in ``hits`` rows.
 
-    ``tax``: the column whose rate or amount comes on top. ``exact``: the hits that need no change of scale.
+    ``tax``: the column whose rate or amount comes on top. ``exact``: the hits that are right to the rupiah.
+    ``share``: the hits among the rows that could be tested.
     """
 
     factors: tuple[int, ...]
@@ -48,6 +50,7 @@ class Product:
     tax: int | None = None
     hits: int = 0
     exact: int = 0
+    share: float = 0
 
     @property
     def columns(self) -> set[int]:
@@ -83,7 +86,9 @@ class Figures:
         """The products that hold in most of their rows, the best proved first."""
         found = [one for candidate in self._list_candidates() if (one := self._test(candidate))]
         most = max((one.hits for one in found), default=0)
-        return sorted((one for one in found if 2 * one.hits >= most), key=lambda one: (-one.hits, -one.exact))
+        found = [one for one in found if 2 * one.hits >= most]
+        least = max((one.share for one in found if one.hits == most), default=0) - _SHARE_SLACK
+        return sorted((one for one in found if one.share >= least), key=lambda one: (-one.hits, -one.exact))
 
     def find_median(self, column: int) -> float:
         return median([row[column] for row in self.rows if column in row] or [0])
@@ -124,12 +129,16 @@ class Figures:
             net, tax = volume * price, 0 if one.tax is None else row.get(one.tax, 0)
             results = (net + tax, net + volume * tax, net * (1 + tax / 100), net * (1 + tax)) if tax else (net,)
             if scale := next((by for by in _SCALES for result in results if _is_close(result * by, amount)), 0):
-                hits, exact = hits + 1, exact + (scale == 1)
+                hits, exact = hits + 1, exact + any(abs(result - amount) <= volume / 2 + 1 for result in results)
                 used.update(row)
             elif (misses := misses + 1) > hits + 4:
                 return None
         holds = hits >= max(misses, 1) and used >= one.columns
-        return Product(one.factors, one.prices, one.amount, one.tax, hits, exact) if holds else None
+        return (
+            Product(one.factors, one.prices, one.amount, one.tax, hits, exact, hits / (hits + misses))
+            if holds
+            else None
+        )
 
 
 def read_number(cell: Cell) -> float:

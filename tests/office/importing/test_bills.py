@@ -131,7 +131,7 @@ def test_a_pasted_column_keeps_its_gaps():
 
 
 def test_a_bill_past_the_limit_is_refused():
-    with pytest.raises(InputError, match="1.000 baris"):
+    with pytest.raises(InputError, match=r"1\.000 baris"):
         paste(HEAD + ROW * 1001)
 
 
