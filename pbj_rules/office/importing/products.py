@@ -128,7 +128,7 @@ class Figures:
             volume, amount = prod(factors), row[one.amount]
             net, tax = volume * price, 0 if one.tax is None else row.get(one.tax, 0)
             results = (net + tax, net + volume * tax, net * (1 + tax / 100), net * (1 + tax)) if tax else (net,)
-            if scale := next((by for by in _SCALES for result in results if _is_close(result * by, amount)), 0):
+            if any(_is_close(result * scale, amount) for scale in _SCALES for result in results):
                 hits, exact = hits + 1, exact + any(abs(result - amount) <= volume / 2 + 1 for result in results)
                 used.update(row)
             elif (misses := misses + 1) > hits + 4:
