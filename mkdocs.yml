@@ -47,6 +47,7 @@ nav:
       - staf/metode.md
       - staf/lampiran.md
       - staf/impor.md
+      - staf/rab.md
       - staf/dari-ekspor.md
       - staf/nilai.md
       - staf/daftar-hitam.md

@@ -11,6 +11,7 @@ from attrs import evolve, frozen
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.repeats import Repeat
 from pbj_rules.app.workflow.route_papers import add_route_papers
+from pbj_rules.documents.fields.declared import MAX_ROWS
 from pbj_rules.documents.papers.bundling import bundle
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.errors import InputError
@@ -22,7 +23,7 @@ from pbj_rules.office.store import StoredCase
 __all__ = ["MAX_ITEMS", "MAX_PAPERS", "STATE_KEYS", "bundle_drafts", "describe_case", "open_unstored"]
 
 MAX_PAPERS: Final = 200  # a whole tender has about 30
-MAX_ITEMS: Final = 500  # of any list, such as the bidders
+MAX_ITEMS: Final = 500  # of any list but a paper's table, such as the bidders
 STATE_KEYS: Final = ("hasil", "pertanyaan", "naskah")
 
 
@@ -85,8 +86,9 @@ def _check_lists(value: Any, place: str) -> None:
         for key, one in value.items():
             _check_lists(one, f"{place}.{key}")
     elif isinstance(value, list):
-        if len(value) > MAX_ITEMS:
-            expected = f"paling banyak {MAX_ITEMS} butir"
+        limit = MAX_ROWS if place.startswith("isian.") and place.count(".") > 1 else MAX_ITEMS
+        if len(value) > limit:
+            expected = f"paling banyak {limit} butir"
             raise InputError.of("daftar terlalu panjang", path=place, expected=expected, kode="daftar-terlalu-panjang")
         for position, one in enumerate(value, 1):
             _check_lists(one, f"{place}[{position}]")

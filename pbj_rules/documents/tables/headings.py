@@ -10,7 +10,7 @@ from typing import Final
 from attrs import evolve, frozen
 
 from pbj_rules.documents.tables.cells import Row, cell_text
-from pbj_rules.documents.tables.layout import Field, Layout, is_unit, normalize_heading
+from pbj_rules.documents.tables.layout import Field, Layout, Role, is_unit, normalize_heading
 from pbj_rules.documents.tables.scales import find_unit
 from pbj_rules.values.columns import find_scale
 
@@ -56,6 +56,8 @@ def find_header(rows: Sequence[Row], layout: Layout) -> Header | None:
 
 def _rank(header: Header) -> tuple[int, int]:
     known = len(header.places)
+    if {one.role for one in header.fields if one} == {Role.AMOUNT} and not _count_words(header.rows[0]):
+        return 0, 0  # `Jumlah` beside a figure is a bill's total
     return known, _count_words(header.rows[0]) if known < 2 else 0
 
 

@@ -15,6 +15,8 @@ from pbj_rules.documents.tables.reader import Table, find_tables
 from pbj_rules.documents.tables.sources import Source
 from pbj_rules.documents.tables.vocabulary import ALIAS_FILE, UNUSED, load_aliases, matches, read_alias_file
 from pbj_rules.engine.case.writer import case_text
+from pbj_rules.office.importing.bill_columns import fit_columns
+from pbj_rules.office.importing.bill_sheets import find_unnamed_bills, rank_sheets
 from pbj_rules.office.importing.bills import bill_aliases, correct_fields, guess_description
 from pbj_rules.office.importing.exports import complete_portal_columns
 from pbj_rules.office.importing.targets import PACKAGES_PLACE, Target, target_named
@@ -51,6 +53,9 @@ class Headings:
             tables = [complete_portal_columns(table, aliases, fields.get, account) for table in tables]
         if self.target.in_paper:
             tables = [self._complete(table, layout, aliases) for table in tables]
+        if self.target.is_bill:
+            unnamed = find_unnamed_bills(source, layout, lambda table: self._complete(table, layout, aliases), account)
+            return rank_sheets([*tables, *unnamed], account)
         return sorted(tables, key=lambda table: -len(table.header.places))
 
     def remember(self, proposed: Table, places: Sequence[str]) -> None:
@@ -86,7 +91,7 @@ class Headings:
                     if one not in fields and one.place not in dict(table.header.doubts)
                 ]
                 fields[at] = _find_similar(heading, [one for one in free if one.role in (None, Role.DESCRIPTION)])
-        table = table.with_fields(fields)
+        table = fit_columns(table.with_fields(fields), self.target.columns, layout)
         unknown = [at for at, heading in enumerate(table.headings) if heading and not find_alias(aliases, heading)]
         return guess_description(table, self.target.columns, unknown)
 

@@ -13,6 +13,7 @@ from fastapi import APIRouter, Depends, Request, Response
 from fastapi.responses import RedirectResponse
 from starlette.datastructures import FormData, UploadFile
 
+from pbj_rules.app.admin.bill_preview import preview_bill
 from pbj_rules.app.admin.importing import Importing, settle_account
 from pbj_rules.app.desk import Desk
 from pbj_rules.app.editor.filling import Filling
@@ -213,6 +214,7 @@ def _brought(request: Request, who: str, into: Importing, sent: Sent, report: Re
         tender=tender if TENDER in places else None,
         contoh=_examples(tables[0], brought.records),
         datang=arrival,
+        butir=preview_bill(target, arrival.new),
         tanggal=start or format_value("tanggal", file["tanggal"]),
         tanggal_salah=[describe_problem(one) for one in unreadable.problems],
         salah=faults,
