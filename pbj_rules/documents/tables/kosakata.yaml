@@ -59,6 +59,9 @@ pola:
     - (setelah|sesudah)(?! ppn| pajak)( (perubahan|pergeseran|revisi|refocusing|efisiensi))?
     - menjadi|terbaru|baru
   kolom_versi: ["perubahan|pergeseran|revisi( [0-9iv]+)?|awal|akhir|apbd ?p|indikatif|definitif", "(ta |tahun )?20[0-9]{2}"]
+  kolom_tanpa_pajak: ["(sebelum|tanpa|non|di luar|(belum|tidak) termasuk|excl[a-z]*) (ppn|pajak)"]
+  # Judul yang, selain versinya, hanya berisi ini adalah versi lain dari kolom uang di kirinya.
+  kolom_uang: ["(anggaran|nilai|jumlah)?( ?rp)?"]
   kolom_orang: [direktur|pemilik|pengurus|pimpinan|penanggung jawab]
   # Baris yang menyebut perangkat daerah bagi paket di bawahnya.
   perangkat_daerah:

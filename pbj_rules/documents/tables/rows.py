@@ -96,7 +96,7 @@ class _Classifier:
             return "judul kolom yang diulang"
         if after_headings and _numbers_columns(cells):
             return "nomor kolom"
-        if not any(at in self.numbers and is_figure(cell) for at, cell in cells.items()) and find_unit_note(row):
+        if self.numbers and not any(is_figure(cells.get(at)) for at in self.numbers) and find_unit_note(row):
             return UNIT_NOTE
         if self.other_table:
             return ""

@@ -15,11 +15,13 @@ __all__ = ["find_unit", "find_unit_note", "select_unit"]
 _MAX_LENGTH: Final = 300
 _MAX_CELLS: Final = 3  # `Satuan | : | juta rupiah`
 _RP: Final = r"(?:(?:rp|idr)\.? ?)"
-# An amount is no unit: `di atas Rp200 juta`, `dua ratus juta rupiah`.
+_END: Final = r"(?= ?(?:$|rupiah|rp\b|[^\w ]))"
+_SAYS_MONEY: Final = re.compile(r"\b(?:rp|idr|rupiah|dalam|dlm|satuan)", re.IGNORECASE)
+# An amount is no unit: `di atas Rp200 juta`, `dua ratus juta rupiah`, `dalam 1.000 hari`.
 _UNIT: Final = re.compile(
     rf"(?:\b(?:dalam|dlm\.?|satuan ?[:=]?) ?{_RP}?|[(\[] ?{_RP}?|\b{_RP}|^:? ?)"
-    r"((?:ribu|juta|mil[iy]ar|triliun)(?:an)?|rb|jt)\b(?= ?(?:$|rupiah|rp\b|[^\w ]))"
-    rf"|(?:\b(?:dalam|dlm\.?|satuan ?[:=]?|x) ?{_RP}?1?|\( ?{_RP}?)[.']?(000(?:[.,]000)*)(?![0-9])"
+    rf"((?:ribu|juta|mil[iy]ar|triliun)(?:an)?|rb|jt)\b{_END}"
+    rf"|(?:\b(?:dalam|dlm\.?|satuan ?[:=]?|x(?= ?rp)|(?<=\()x) ?{_RP}?1?|\( ?{_RP}?)[.']?(000(?:[.,]000)*+){_END}"
 )
 
 
@@ -34,10 +36,10 @@ def find_unit(text: str) -> str:
 
 
 def find_unit_note(row: Row) -> str:
-    """The text of a row that only states a unit; else empty."""
+    """The text of a row that only states a unit; else empty. `Brosur (ribuan)` is an item."""
     cells = [cell for cell in row.cells if cell is not None]
     text = " ".join(map(cell_text, cells)) if len(cells) <= _MAX_CELLS else ""
-    return text[:_MAX_LENGTH] if text and find_unit(text) else ""
+    return text[:_MAX_LENGTH] if _SAYS_MONEY.search(text) and find_unit(text) else ""
 
 
 def select_unit(notes: Iterable[str], name: str, names: Iterable[str]) -> str:

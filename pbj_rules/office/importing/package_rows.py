@@ -109,7 +109,8 @@ class _Reader:
         """The number and title of a row that may head the rows below, with or without their subtotal."""
         if line.details - {"kode_rup"} or line.row.problem or line.reason == TOTAL or following is None:
             return "", ""
-        words = [one for one in line.row.cells if isinstance(one, str) and re.search(r"[^\W\d]{3}", one)]
+        cells = [line.cells[place] for place in ("nama", _AGENCY) if place in line.cells] or line.row.cells
+        words = [one for one in cells if isinstance(one, str) and re.search(r"[^\W\d]{3}", one)]
         words = [one for one in words if not is_ordinal(one) and (_LEADING_NUMBER.match(one) or not is_figure(one))]
         if len(words) == 2 and matches("label_perangkat_daerah", words[0]):
             words = [words[1].lstrip(": ")]

@@ -26,6 +26,9 @@ MEJA = [{"nama": "Meja", "pagu": 450_000}]
         ";Sebelum Perubahan;Setelah Perubahan\nNama Paket;Pagu;Pagu\nMeja;150000;450000",
         "Nama Paket;Pagu;Nilai Pagu\nMeja;450000;450000",
         "Nama Paket;Pagu;Nilai Pagu\nMeja;;450000",
+        "Nama Paket;Pagu Semula;Menjadi\nMeja;150000;450000",
+        "Nama Paket;Pagu Semula;Pagu Menjadi\nMeja;450000;450000",
+        "Nama Paket;Pagu sebelum PPN;Pagu (termasuk PPN)\nMeja;150000;450000",
         "Nama Paket;Pagu TA 2026\nMeja;450000",
     ],
 )
@@ -43,6 +46,17 @@ def test_an_unclear_choice_is_asked_and_answered(headings):
     for answer in ("c", headings.partition(";")[2]):
         (table,) = find_tables(evolve(open_source(text), choice=Choice((answer,))), LAYOUT, Account())
         assert [one.values for one in table.records(Account())] == MEJA
+
+
+@pytest.mark.parametrize(
+    ("heading", "cause"), [("Pagu (belum termasuk PPN)", "termasuk PPN"), ("Pagu Semula", "sebelum perubahan")]
+)
+def test_a_lone_column_with_other_amounts_is_asked_about(heading, cause):
+    text = f"Nama Paket;{heading}\nMeja;450000"
+    with pytest.raises(InputError, match=rf"\(B\) .*{cause}"):
+        read(text)
+    (table,) = find_tables(evolve(open_source(text), choice=Choice(("B",))), LAYOUT, Account())
+    assert [one.values for one in table.records(Account())] == MEJA
 
 
 def test_a_visible_column_beats_a_hidden_one():

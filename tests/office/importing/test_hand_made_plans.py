@@ -126,6 +126,8 @@ def test_portal_downloads(read):
         ("", "*) dalam jutaan rupiah", 450 * JUTA),
         ("", ";Keterangan: pagu dalam ribuan", 450_000),
         ("", "Catatan: HPS dalam ribuan", 450),
+        ("Gizi dalam 1.000 hari", "Catatan: brosur (ribuan)", 450),
+        ("RUP (x 1.000)", "Catatan: kertas 2 x 1.000", 450_000),
         ("Paket di atas Rp200 juta", "Terbilang: dua ratus juta rupiah", 450),
     ],
 )
@@ -163,6 +165,7 @@ def test_a_package_over_several_rows(read, rows, packages):
         "Nama Paket;Metode;Pagu\nOPD: Dinas A;;\nMeja;Tender;2\nKursi;Tender;3\nDinas B;;4\nMeja;Tender;4",
         "No;Nama Paket;Metode;Pagu\n1;Dinas A;;5\na;Meja;Tender;2\nb;Kursi;Tender;3\n2;Dinas B;;4\n2.1;Meja;Tender;4",
         "No;Nama Paket;Pagu\nI;Dinas A;5\nA;Bidang Umum;5\n1;Meja;2\n2;Kursi;3\nII;Dinas B;4\n1;Meja;4",
+        "No;Nama Paket;Pagu;Keterangan\nI;Dinas A;5;dua paket\n1;Meja;2\n2;Kursi;3\nII;Dinas B;4\n1;Meja;4",
         "OPD;Nama Paket;Pagu\nDinas A;Meja;2\n;Kursi;3\nDinas B;Meja;4",
         "OPD;Nama Paket;Pagu\nDinas A;Meja;2\ns.d.a.;Kursi;3\nDinas B;Meja;4",
         "OPD;Nama Paket;Pagu\nDinas A;;5\n;Meja;2\n;Kursi;3\nDinas B;;4\n;Meja;4",

@@ -180,7 +180,7 @@ def _brought(request: Request, who: str, into: Importing, sent: Sent, report: Re
     places = list_places(tables[0])
     tender = sent.tender or str(value_at(file, "paket.kode_tender") or "")
     try:
-        records, problems = read_rows(target, tables, account, tender, "pilih salah satunya di bawah “Kolomnya”"), []
+        records, problems = read_rows(target, tables, account, tender, "pilih kolomnya di bawah “Kolomnya”"), []
     except InputError as error:
         if len(found) == 1 and not tables[0].header.doubts:
             return _choosing(request, into, error.problems)
