@@ -2,7 +2,7 @@
 
 kata: # kata baku: sebutan lainnya
   nomor: ["no", nomer, nmr]
-  tanggal: [tgl, date]
+  tanggal: [tgl, date, tertanggal]
   tahun: [thn]
   bulan: [bln]
   nama: [nm]
@@ -26,7 +26,17 @@ abaikan:
   kata: [diisi, isikan, tulis, tuliskan, dengan, yang, ini, lengkap, dan, rp]
   isian: [koreksi., jenis_paket, pemenang.kualifikasi., pemenang.pembuktian., pemenang.harga_tertutup, pemenang.hasil,
           pemenang.penawaran.nilai_harga]
-  tanda: ["no", nilai, harga, total, pekerjaan] # terlalu umum untuk dipilihkan
+  tanda: [pekerjaan] # dapat berarti beberapa isian
+
+konteks:
+  # Tanda yang hanya memuat kata-kata ini dicocokkan satu per satu, menurut kata di sekitarnya.
+  umum: [nama, nip, nik, npwp, jabatan, pangkat, golongan, alamat, tempat, nomor, surat, hari, tanggal, bulan, tahun, nilai,
+         jumlah, biaya, uang, rupiah, persen, lama, waktu, jam, pukul, isi]
+  # Kalimat dengan kata ini merujuk naskah lain.
+  rujukan: [berdasarkan, berdasar, dasar, sesuai, menindaklanjuti, menunjuk, merujuk, sehubungan, memperhatikan, membalas,
+            menurut, sebagaimana, mengacu, saudara]
+  sambung: [dengan, dalam, dan, serta, atas, bahwa, untuk] # nama naskah yang dirujuk mulai sesudahnya
+  satuan: [rupiah, hari, kalender, kerja, bulan, tahun, persen, atau] # boleh berada di antara angka dan terbilangnya
 
 kelompok: # urutan pada halaman, dengan isian di luar yang dideklarasikan isian.yaml
   Surat ini: []

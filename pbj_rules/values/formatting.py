@@ -6,25 +6,30 @@ The filters of the Word templates are these functions, so a template reads
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Sequence
 from datetime import date
 from decimal import Decimal
 from typing import Final
 
+from pbj_rules.values.capitals import kapital_awal, title
 from pbj_rules.values.npwp import restore_npwp
 
 __all__ = [
+    "DAYS",
     "FILTERS",
     "LARGEST",
     "MONTHS",
     "ONES",
     "angka",
+    "angka_sen",
     "bulan",
     "bulan_romawi",
     "hari",
     "hari_tanggal",
     "hari_tanggal_terbilang",
     "jumlah_terbilang",
+    "kapital_awal",
     "nip",
     "npwp",
     "pilih",
@@ -37,9 +42,11 @@ __all__ = [
     "tahun_terbilang",
     "tanggal_angka",
     "tanggal_panjang",
+    "tanggal_pola",
     "tanggal_saja",
     "tanggal_terbilang",
     "terbilang",
+    "title",
     "ya_tidak",
 ]
 
@@ -55,7 +62,7 @@ _SCALES: Final = (
     (1_000_000, "juta"),
     (1_000, "ribu"),
 )
-_DAYS: Final = ("Senin", "Selasa", "Rabu", "Kamis", "Jumat", "Sabtu", "Minggu")
+DAYS: Final = ("Senin", "Selasa", "Rabu", "Kamis", "Jumat", "Sabtu", "Minggu")
 MONTHS: Final = (
     "Januari", "Februari", "Maret", "April", "Mei", "Juni",
     "Juli", "Agustus", "September", "Oktober", "November", "Desember",
@@ -124,6 +131,12 @@ def rupiah(amount: int | Decimal) -> str:
     return f"{'-' if amount < 0 else ''}Rp{angka(whole)},{sen:02}"
 
 
+def angka_sen(amount: int | Decimal, bulat: str = ",00") -> str:
+    """An amount without ``Rp``: ``1.000,50``. A whole amount ends in ``bulat``, such as ``,-``."""
+    whole, sen = _split_sen(amount)
+    return f"{'-' if amount < 0 else ''}{angka(whole)}{f',{sen:02}' if sen else bulat}"
+
+
 def rupiah_ringkas(amount: int | Decimal) -> str:
     """An amount at a glance, and never another one: ``Rp2,4 miliar``, ``Rp850 juta``, ``Rp1.234.567``."""
     for size, name in ((10**12, "triliun"), (10**9, "miliar"), (10**6, "juta")):
@@ -137,10 +150,10 @@ def rupiah_terbilang(amount: int | Decimal) -> str:
     return f"{rupiah(amount)} ({rupiah_huruf(amount)})"
 
 
-def rupiah_huruf(amount: int | Decimal) -> str:
+def rupiah_huruf(amount: int | Decimal, satuan: str = "rupiah") -> str:
     """Words alone: ``seribu rupiah``."""
     whole, sen = _split_sen(amount)
-    words = f"{terbilang(whole)} rupiah" + (f" {terbilang(sen)} sen" if sen else "")
+    words = f"{terbilang(whole)} {satuan}" + (f" {terbilang(sen)} sen" if sen else "")
     return f"minus {words}" if amount < 0 else words
 
 
@@ -156,7 +169,7 @@ def bulan_romawi(day: date) -> str:
 
 def hari(day: date) -> str:
     """The weekday: ``Rabu``."""
-    return _DAYS[day.weekday()]
+    return DAYS[day.weekday()]
 
 
 def tanggal_panjang(day: date) -> str:
@@ -167,6 +180,21 @@ def tanggal_panjang(day: date) -> str:
 def tanggal_angka(day: date) -> str:
     """``18/03/2020``."""
     return f"{day.day:02}/{day.month:02}/{day.year:04}"
+
+
+def tanggal_pola(day: date, pola: str) -> str:
+    """A date in a picture of Word's fields: ``dd-MM-yy`` is ``18-03-20``. Text in single quotes is printed as it is."""
+    parts = {
+        "d": (str(day.day), f"{day.day:02}", hari(day)[:3], hari(day)),
+        "m": (str(day.month), f"{day.month:02}", bulan(day)[:3], bulan(day)),
+        "y": (f"{day.year % 100:02}",) * 2 + (tahun(day),) * 2,
+    }
+    return re.sub(
+        r"'([^']*)'|d+|m+|y+",
+        lambda found: found[1] if found[1] is not None else parts[found[0][0].lower()][min(len(found[0]), 4) - 1],
+        pola,
+        flags=re.IGNORECASE,
+    )
 
 
 def tanggal_saja(day: date) -> str:
@@ -245,4 +273,5 @@ FILTERS: Final[dict[str, Callable[..., str]]] = {function.__name__: function for
     angka, bulan, bulan_romawi, hari, hari_tanggal_terbilang, jumlah_terbilang, nip, npwp, pilih, rangkai, rupiah,
     rupiah_terbilang, tanggal_angka, tanggal_panjang, terbilang, ya_tidak,
     hari_tanggal, rupiah_huruf, tahun, tahun_terbilang, tanggal_saja, tanggal_terbilang,
+    angka_sen, kapital_awal, tanggal_pola, title,
 )}  # fmt: skip

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from datetime import date
+from decimal import Decimal
 
 import pytest
 from hypothesis import example, given
@@ -296,3 +297,29 @@ def test_an_answer_is_said_in_words() -> None:
 
 def test_every_filter_is_a_function_of_this_module() -> None:
     assert {getattr(formatting, name) for name in formatting.FILTERS} == set(formatting.FILTERS.values())
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("CV Contoh mebel", "CV Contoh Mebel"),
+        ("CV. CONTOH MEBEL", "CV. Contoh Mebel"),
+        ("pt maju", "PT Maju"),
+        ("budi, S.STP., M.A.P", "Budi, S.STP., M.A.P"),
+        ("dr. SITI MA'RUF, SE, M.Kes", "dr. Siti Ma'ruf, SE, M.Kes"),
+        ("pengadaan AC (tahap II)", "Pengadaan AC (Tahap II)"),
+        ("REHAB SDN TAHAP III", "Rehab SDN Tahap III"),
+    ],
+)
+def test_capitals_keep_abbreviations_and_titles(text, expected) -> None:
+    assert formatting.title(text) == expected
+
+
+def test_a_date_follows_a_picture_of_word() -> None:
+    pictures = ("MM", "d/M/yy", "dddd, dd MMM yyyy", "d 'day' MMMM")
+    printed = [formatting.tanggal_pola(date(2020, 3, 8), picture) for picture in pictures]
+    assert printed == ["03", "8/3/20", "Minggu, 08 Mar 2020", "8 day Maret"]
+
+
+def test_sen_take_the_place_of_a_whole_amounts_ending() -> None:
+    assert [formatting.angka_sen(amount, ",-") for amount in (1000, Decimal("1000.4"))] == ["1.000,-", "1.000,40"]

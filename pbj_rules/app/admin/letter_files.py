@@ -27,9 +27,11 @@ from pbj_rules.documents.conversion.suggestions import (
     Candidate,
     Mark,
     Match,
+    complete_matches,
     list_candidates,
     list_names,
     suggest,
+    validate_followers,
 )
 from pbj_rules.documents.fields.declared import key_of
 from pbj_rules.documents.lint.linting import check_instead
@@ -106,12 +108,10 @@ class Conversion:
     @cached_property
     def matches(self) -> dict[str, Match]:
         """The match of every mark: the plan's, completed by the proposal."""
-        matches = {one.tanda: one.usul for one in self.reading[0]}
-        for mark, given in self.plan.cocok.items():
-            _require_known(mark, matches, "cocok")
-            proposed = matches[mark]
-            matches[mark] = evolve(given, judul=given.judul or proposed.judul, tipe=given.tipe or proposed.tipe)
-        return matches
+        marks = {one.tanda: one for one in self.reading[0]}
+        for mark in self.plan.cocok:
+            _require_known(mark, marks, "cocok")
+        return complete_matches(self.reading[0], self.plan.cocok, self.candidates)
 
     @cached_property
     def _targets(self) -> dict[str, Candidate]:
@@ -136,12 +136,16 @@ class Conversion:
                 message = f"“{target.judul}” berjenis {target.tipe}, jadi tidak dapat ditulis dalam bentuk itu"
                 raise InputError.of(message, path=mark, remedy="pilih bentuk lain, atau Otomatis")
             targets[mark] = target
+        validate_followers(self.reading[0], self.matches, {mark: one.tipe for mark, one in targets.items()})
         return targets
 
     def _build_text(self, place: Occurrence) -> str | None:
         match, target = self.matches[place.mark], self._targets.get(place.mark)
         if target is None:
             return "" if match.isian == REMOVE else None
+        if place.is_fixed:
+            remedy = "hapus tandanya, atau ganti WordArt itu dengan kotak teks di Word"
+            raise InputError.of("tanda dalam WordArt atau tanda air tidak dapat diisi", path=place.mark, remedy=remedy)
         return build_tag(place, target.nama, target.tipe, match.bentuk, required=target.wajib)
 
     @cached_property

@@ -5,9 +5,11 @@ from __future__ import annotations
 import re
 from typing import Final
 
-from pbj_rules.documents.conversion.marks import Occurrence
+from pbj_rules.documents.conversion.context import follows_rp, has_fixed_month, is_words
+from pbj_rules.documents.conversion.marks import Occurrence, Replacement
+from pbj_rules.documents.conversion.vocabulary import list_words, split_words
 
-__all__ = ["FORMATS", "NEW_KINDS", "build_tag", "list_formats", "split_words"]
+__all__ = ["FORMATS", "NEW_KINDS", "build_tag", "list_formats", "read_picture", "split_words"]
 
 NEW_KINDS: Final = {
     "teks": "teks satu baris",
@@ -39,22 +41,17 @@ FORMATS: Final = {
     },
     "teks": {"upper": "HURUF BESAR", "title": "Huruf Awal Besar", "lower": "huruf kecil"},
 }
-_CASES: Final = {"upper": "upper", "lower": "lower", "caps": "title", "firstcap": "capitalize"}
-_PICTURES: Final = {
-    "dddd?": "hari",
-    "dd?": "tanggal_saja",
-    "mmmm?": "bulan",
-    "y+": "tahun",
-    "ddd.*": "hari_tanggal",
-    ".*mmm.*": "tanggal_panjang",
-    ".*": "tanggal_angka",
-}
-_AFTER_RP: Final = re.compile(r"\bRp\.?\s*$", re.IGNORECASE)
+_CASES: Final = {"upper": "upper", "lower": "lower", "caps": "title", "firstcap": "kapital_awal"}
+_PICTURE: Final = re.compile(r"(?:[dDmMyY ,./()-]|'[\w ,.:-]*')+")
+_TYPED_SEN: Final = re.compile(r",(00(?!\d)|-+|–)")
+_TYPED_RUPIAH: Final = re.compile(r"\s*(rupiah)\b", re.IGNORECASE)
+_BEFORE_MONTH: Final = re.compile(r"\s*(\([^()]*\))?\W*(nama.?)?(bulan|bln)", re.IGNORECASE)
 
 
-def split_words(name: str) -> list[str]:
-    """Split ``Nama_PPK``, ``namaPPK`` or ``PPKNama`` into lower-case words."""
-    return re.findall(r"[^\W\d_]+|\d+", re.sub(r"(?<=[a-z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z]{2})", " ", name).lower())
+def read_picture(place: Occurrence) -> str:
+    """Return the date picture of a Word field, if a date can fill it."""
+    picture = dict(place.switches).get("@", "").strip()
+    return picture if _PICTURE.fullmatch(picture) else ""
 
 
 def list_formats(kind: str) -> list[str]:
@@ -72,14 +69,28 @@ def build_tag(place: Occurrence, variable: str, kind: str, chosen: str, *, requi
         case = "upper" if kind in ("teks", "paragraf") else ""
     # Braces in a switch must not become a tag.
     prefix, suffix = (re.sub("[{}]", "", dict(place.switches).get(sign, "")) for sign in "bf")
-    filters = [chosen or _infer_format(place, kind)]
-    if _AFTER_RP.search(place.before + prefix):
-        filters = {"rupiah": ["angka"], "rupiah_terbilang": ["angka", "rupiah_huruf"]}.get(filters[0], filters)
-    if filters == ["rupiah_huruf"] and (suffix + place.after).lstrip().lower().startswith("rupiah"):
-        filters = ["terbilang"]
-    first, *rest = ("{{ " + " | ".join(filter(None, (variable, name, case))) + " }}" for name in filters)
-    tag = prefix + first + "".join(f" ({one})" for one in rest) + suffix
-    return tag if required else f"{{% if {variable} is not none %}}{tag}{{% endif %}}"
+    name, absorbed = chosen or _infer_format(place, kind), 0
+
+    def show(name: str) -> str:
+        return "{{ " + " | ".join(filter(None, (variable, name, case))) + " }}"
+
+    has_rp = follows_rp((place.lead or place.before) + prefix)
+    sen, unit = _TYPED_SEN.match(suffix + place.after), _TYPED_RUPIAH.match(suffix + place.after)
+    # A typed ",00" or "rupiah" is only right for a whole amount, so the filter takes it over.
+    if kind in ("rupiah", "bilangan") and name in ("rupiah", "rupiah_terbilang", "angka") and (sen or kind == "rupiah"):
+        whole = sen[0] if sen else ",00" if re.search(r"[.,]00$", dict(place.switches).get("#", "")) else ""
+        tag = show(f'angka_sen("{whole}")' if has_rp or name == "angka" else "rupiah")
+        tag += f" ({show('rupiah_huruf')})" if name == "rupiah_terbilang" else ""
+        absorbed = sen.end() if sen else 0
+    elif kind in ("rupiah", "bilangan") and name in ("rupiah_huruf", "terbilang") and unit:
+        tag, absorbed = show(f'rupiah_huruf("{unit[1]}")'), unit.end()
+    elif name == "hari_tanggal_terbilang" and not chosen and "tanggal" in list_words(place.before)[-1:]:
+        tag = f"{show('tanggal_terbilang')} bulan {show('bulan')} tahun {show('tahun_terbilang')}"
+    else:
+        tag = show(name)
+    tag = prefix + tag + suffix[absorbed:]
+    tag = tag if required else f"{{% if {variable} is not none %}}{tag}{{% endif %}}"
+    return Replacement(tag, max(0, absorbed - len(suffix)))
 
 
 def _is_heading(place: Occurrence) -> bool:
@@ -89,11 +100,9 @@ def _is_heading(place: Occurrence) -> bool:
 
 
 def _infer_format(place: Occurrence, kind: str) -> str:
-    words = split_words(place.name)
-    switches = {word.lower() for sign, word in place.switches if sign == "*"}
-    in_words = bool({"terbilang", "huruf", "cardtext", "dollartext"} & {*words, *switches})
+    in_words = is_words(place)
     if kind == "tanggal":
-        return _infer_date_format(place, words, in_words=in_words)
+        return _infer_date_format(place, in_words=in_words)
     if kind == "rupiah":
         picture = dict(place.switches).get("#", "rp")
         return "rupiah_huruf" if in_words else "rupiah" if "rp" in picture.lower() else "angka"
@@ -102,14 +111,23 @@ def _infer_format(place: Occurrence, kind: str) -> str:
     return {"nip": "nip", "npwp": "npwp", "ya-tidak": "ya_tidak"}.get(kind, "")
 
 
-def _infer_date_format(place: Occurrence, words: list[str], *, in_words: bool) -> str:
-    if picture := dict(place.switches).get("@", "").strip().lower():
-        name = next(name for pattern, name in _PICTURES.items() if re.fullmatch(pattern, picture, re.DOTALL))
-    elif {"tanggal", "tgl"} & set(words):
-        is_part = re.match(r"\W*bulan", place.after, re.IGNORECASE)
+def _infer_date_format(place: Occurrence, *, in_words: bool) -> str:
+    words = list_words(place.name)
+    if in_words and not words:  # the words of the day or year before it
+        words = [word for word in list_words(place.before) if word in ("tanggal", "tahun")][-1:]
+    if picture := read_picture(place):
+        name = {"d": "tanggal_saja", "dd": "tanggal_saja", "yyyy": "tahun"}.get(picture.lower(), "")
+        if not (name and in_words):
+            return f'tanggal_pola("{picture}")'
+    elif "tanggal" in words:
+        is_part = _BEFORE_MONTH.match(place.after) or has_fixed_month(place)
         name = "hari_tanggal" if words[0] == "hari" else "tanggal_saja" if is_part else "tanggal_panjang"
-    elif "romawi" in words:
+    elif "romawi" in split_words(place.name):
         name = "bulan_romawi"
+    elif "bulan" in words and "tahun" in words:
+        return 'tanggal_pola("MMMM yyyy")'
+    elif "bulan" in words and "angka" in split_words(place.name):
+        return 'tanggal_pola("MM")'
     else:
         name = next((one for one in words if one in ("hari", "bulan", "tahun")), "tanggal_panjang")
     spelled = {"tanggal_saja": "tanggal", "tanggal_panjang": "hari_tanggal"}.get(name, name) + "_terbilang"

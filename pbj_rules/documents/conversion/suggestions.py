@@ -4,36 +4,34 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from difflib import get_close_matches
-from functools import cache
-from typing import Any, Final
+from typing import Final
 
 from attrs import evolve, frozen
 
-from pbj_rules.documents.conversion.formats import FORMATS, NEW_KINDS, split_words
+from pbj_rules.documents.conversion.formats import FORMATS, NEW_KINDS
 from pbj_rules.documents.conversion.marks import Occurrence
+from pbj_rules.documents.conversion.proposals import DATE_OF, NUMERIC, WORDS_OF, Proposer
+from pbj_rules.documents.conversion.vocabulary import fold, load_vocabulary
 from pbj_rules.documents.fields.declared import Fields, PaperFields
 from pbj_rules.documents.fields.meanings import Meaning, Parts, Value
 from pbj_rules.documents.fields.names import given_to, known_names, package_name
-from pbj_rules.inputs import read_file
+from pbj_rules.errors import InputError
 from pbj_rules.inputs.declarations import key
-from pbj_rules.inputs.shapes import Choice, MapOf, Text, TupleOf, parse_shape
-from pbj_rules.runtime.resources import templates_directory
+from pbj_rules.inputs.shapes import Choice, Text
 
-__all__ = ["KEEP", "LINE", "NEW", "REMOVE", "Candidate", "Mark", "Match", "list_candidates", "list_names", "suggest"]
+__all__ = [
+    "FOLLOW", "KEEP", "LINE", "NEW", "REMOVE", "Candidate", "Mark", "Match", "complete_matches", "list_candidates",
+    "list_names", "suggest", "validate_followers",
+]  # fmt: skip
 
-NEW, KEEP, REMOVE = ":baru", ":teks", ":hapus"
+NEW, KEEP, REMOVE, FOLLOW = ":baru", ":teks", ":hapus", ":ikut"
 LINE: Final = Text(longest=200, pattern=r"[^\x00-\x1f\x7f-\x9f]+", meaning="teks satu baris")
-_SHOWN: Final = 5
-_LEAST: Final = 0.4
-_FORMAT_WORDS: Final = frozenset({"terbilang", "huruf", "angka", "romawi", "dalam"})
-_DATE_PARTS: Final = frozenset({"hari", "bulan", "tahun"})
 _LOOP: Final = re.compile(r"[#/%]|Table(Start|End):", re.IGNORECASE)
 
 
 @frozen(kw_only=True)
 class Match:
-    """What becomes of a mark. ``isian``: a field's name, NEW (with ``judul`` and ``tipe``), KEEP or REMOVE."""
+    """What becomes of a mark. ``isian``: a field's name, NEW (with ``judul`` and ``tipe``), KEEP, REMOVE or FOLLOW."""
 
     isian: str = key(LINE)
     bentuk: str = key(Choice(tuple(name for group in FORMATS.values() for name in group)), default="")
@@ -54,7 +52,10 @@ class Candidate:
 
 @frozen
 class Mark:
-    """A mark, the words around its first use, the likeliest fields (``saran``) and the proposed match."""
+    """A mark, the words around its first use, the likeliest fields (``saran``) and the proposed match.
+
+    ``ragu``: why the user has to choose. ``ikut``: the mark whose match decides this one's, and ``hubungan`` how.
+    """
 
     tanda: str
     tempat: str
@@ -62,13 +63,9 @@ class Mark:
     sesudah: str
     saran: tuple[str, ...]
     usul: Match
-
-
-@cache
-def _load_vocabulary() -> Mapping[str, Mapping[str, tuple[str, ...]]]:
-    file = templates_directory() / "padanan.yaml"
-    vocabulary: dict[str, Any] = parse_shape(MapOf(MapOf(TupleOf(Text()))), read_file(file), str(file))
-    return vocabulary
+    ragu: str = ""
+    ikut: str = ""
+    hubungan: str = ""
 
 
 def list_names(fields: Fields, paper: str) -> dict[str, Meaning]:
@@ -80,7 +77,7 @@ def list_names(fields: Fields, paper: str) -> dict[str, Meaning]:
 
 def list_candidates(fields: Fields, paper: str, titles: Mapping[str, str]) -> dict[str, Candidate]:
     """Return a paper's single values by name, the commonest first. ``titles``: of the papers that it may cite."""
-    names, vocabulary = list_names(fields, paper), _load_vocabulary()
+    names, vocabulary = list_names(fields, paper), load_vocabulary()
     values = dict(_flatten(names))
     derived = fields.papers[paper].derived if paper in fields.papers else ()
     amounts = [one.name for one in derived if one.name in values and values[one.name].kind == "rupiah"]
@@ -117,80 +114,60 @@ def _flatten(names: Mapping[str, Meaning], prefix: str = "") -> Iterator[tuple[s
             yield from _flatten(meaning.names, f"{prefix}{name}.")
 
 
-@cache
-def _compile_synonyms() -> tuple[re.Pattern[str], dict[str, str]]:
-    synonyms = {other: word for word, others in _load_vocabulary()["kata"].items() for other in others}
-    return re.compile(rf"\b({'|'.join(sorted(synonyms, key=len, reverse=True))})\b"), synonyms
-
-
-def _fold(text: str) -> frozenset[str]:
-    pattern, synonyms = _compile_synonyms()
-    words = pattern.sub(lambda found: synonyms[found[0]], " ".join(split_words(text))).split()
-    return frozenset(words).difference(_FORMAT_WORDS, _load_vocabulary()["abaikan"]["kata"])
-
-
 def suggest(places: Iterable[Occurrence], candidates: Mapping[str, Candidate], title: str) -> tuple[Mark, ...]:
-    """Return each mark once, in reading order. ``title``: what the letter itself is called."""
-    aliases = _load_vocabulary()["isian"]
-    phrases = {name: [*map(_fold, (name, one.judul, *aliases.get(name, ())))] for name, one in candidates.items()}
-    marks: dict[str, Mark] = {}
-    kinds: dict[str, str] = {}  # of new fields, by title
-    amount: Match | None = None
-    for place in places:
-        if place.mark not in marks:
-            ranked, is_certain = _rank(place, phrases, _fold(title))
-            match = _propose_field(place)
-            match = evolve(match, tipe=kinds.setdefault(match.judul, match.tipe))
-            if _LOOP.match(place.name):
-                match = evolve(match, isian=REMOVE)
-            elif amount is not None and split_words(place.name) == ["terbilang"]:
-                match, ranked = amount, [amount.isian] if amount.isian in candidates else []
-            elif is_certain and not place.is_repeat:
-                match = evolve(match, isian=ranked[0])
-            marks[place.mark] = Mark(place.mark, place.place, place.before, place.after, tuple(ranked), match)
-        match = marks[place.mark].usul
-        if (candidates[match.isian].tipe if match.isian in candidates else match.tipe) in ("rupiah", "jumlah"):
-            amount = match
-    return tuple(marks.values())
+    """Return each mark once, in reading order. ``title``: what the letter itself is called.
 
-
-def _rank(
-    place: Occurrence, phrases: Mapping[str, Sequence[frozenset[str]]], title: frozenset[str]
-) -> tuple[list[str], bool]:
-    """Return the best names, and whether the first says exactly what the mark says."""
-    words = _fold(place.name)
-    known = {word for several in phrases.values() for phrase in several for word in phrase}
-    dated = words - _DATE_PARTS | {"tanggal"} if words & _DATE_PARTS else words
-    readings = [words, dated]
-    if len(words) == 1 and words < (label := _fold(" ".join(split_words(place.before)[-2:]))):
-        readings.insert(0, label)  # "Tahun Anggaran [tahun]"
-    if (own := dated - title) in ({"nomor"}, {"tanggal"}):  # "nomor undangan" in an invitation
-        readings.append(own)
-    exact = [name for reading in readings if reading for name, several in phrases.items() if reading in several]
-    spelled = {word if word in known else next(iter(get_close_matches(word, known, 1, 0.8)), word) for word in words}
-    scores = {
-        name: max(
-            2 * len(one & phrase) / (len(one) + len(phrase) or 1) for phrase in several for one in (spelled, dated)
-        )
-        for name, several in phrases.items()
+    A doubtful mark is proposed as a new field, so that no paper is issued until someone has stated its value.
+    """
+    aliases = load_vocabulary()["isian"]
+    phrases = {
+        name: [*map(fold, (name, one.judul, one.judul.partition("(")[0], *aliases.get(name, ())))]
+        for name, one in candidates.items()
     }
-    near = sorted((name for name in scores if scores[name] >= _LEAST), key=lambda name: -scores[name])
-    is_vague = " ".join(split_words(place.name)) in _load_vocabulary()["abaikan"]["tanda"]
-    return list(dict.fromkeys([*exact, *near]))[:_SHOWN], bool(exact) and not is_vague
+    proposer = Proposer(phrases, {name: one.tipe for name, one in candidates.items()}, title)
+    marks: list[Mark] = []
+    kinds: dict[str, str] = {}  # of new fields, by title
+    for mark, one in proposer.propose([*places]).items():
+        place, leader = one.place, one.leader.place.mark if one.leader else ""
+        match = Match(isian=one.chosen or NEW, judul=one.title, tipe=kinds.setdefault(one.title, one.kind))
+        if place.is_fixed or _LOOP.match(place.name):
+            match = evolve(match, isian=REMOVE)
+        context = (place.place, place.before, place.after)
+        marks.append(Mark(mark, *context, tuple(one.ranked), match, one.doubt, leader, one.relation))
+    matches = complete_matches(marks, {}, candidates)
+    return tuple(evolve(one, usul=matches[one.tanda]) for one in marks)
 
 
-def _propose_field(place: Occurrence) -> Match:
-    """Marks that differ only in format get one title, and so share one new field."""
-    words = split_words(place.mark if place.is_repeat else place.name)
-    words = ["tanggal" if word == "tgl" else word for word in words if word not in _FORMAT_WORDS] or words
-    if words[:1] == ["hari"] and not {"kerja", "kalender"} & set(words):
-        words = list(dict.fromkeys(["tanggal", *words[1:]]))
-    switches = dict(place.switches)
-    kind = next((kind for kind, hints in _load_vocabulary()["tipe"].items() if set(words[:1]) & set(hints)), "teks")
-    if re.search(r"\bRp\.?\s*$", place.before) or "Rp" in switches.get("#", ""):
-        kind = "rupiah"
-    elif "@" in switches:
-        kind = "tanggal"
-    elif "#" in switches and kind == "teks":
-        kind = "bilangan"
-    return Match(isian=NEW, judul=" ".join(words)[:200].strip() or "isian", tipe=kind)
+def complete_matches(
+    marks: Sequence[Mark], given: Mapping[str, Match], candidates: Mapping[str, Candidate]
+) -> dict[str, Match]:
+    """Return every mark's match: the given one, else what its leader's implies, else the proposal."""
+    by_name = {one.tanda: one for one in marks}
+
+    def complete(mark: Mark) -> Match:
+        own, proposed = given.get(mark.tanda, Match(isian=FOLLOW)), mark.usul
+        if own.isian != FOLLOW:
+            return evolve(own, judul=own.judul or proposed.judul, tipe=own.tipe or proposed.tipe)
+        if not mark.ikut:
+            return evolve(proposed, bentuk=own.bentuk)
+        leader = complete(by_name[mark.ikut])
+        if mark.hubungan != DATE_OF:
+            return evolve(leader, bentuk=own.bentuk)
+        dated = re.sub(r"\bnomor$", "tanggal", leader.isian)
+        is_known = dated != leader.isian and dated in candidates
+        return Match(isian=dated if is_known else NEW, bentuk=own.bentuk, judul=proposed.judul, tipe="tanggal")
+
+    return {one.tanda: complete(one) for one in marks}
+
+
+def validate_followers(marks: Sequence[Mark], matches: Mapping[str, Match], kinds: Mapping[str, str]) -> None:
+    """Raise InputError where a text would be printed in place of its words or its month. ``kinds``: by mark."""
+    for mark in marks:
+        own, leader = matches[mark.tanda], matches.get(mark.ikut)
+        if leader is None or mark.tanda not in kinds or evolve(own, bentuk="") != evolve(leader, bentuk=""):
+            continue
+        if kinds[mark.tanda] not in ("tanggal", *(NUMERIC if mark.hubungan == WORDS_OF else ())):
+            needed = "angka" if mark.hubungan == WORDS_OF else "tanggal"
+            message = f"tanda ini mengikuti {mark.ikut}, yang isiannya bukan {needed}"
+            remedy = f"pilih isian berjenis {needed} di sana, atau isian tersendiri di sini"
+            raise InputError.of(message, path=mark.tanda, remedy=remedy)

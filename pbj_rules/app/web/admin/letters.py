@@ -25,6 +25,7 @@ from pbj_rules.app.web.schema_parts import (
     describe_object,
 )
 from pbj_rules.documents.conversion.formats import FORMATS, NEW_KINDS
+from pbj_rules.documents.conversion.suggestions import FOLLOW
 from pbj_rules.documents.forms.stored_page import render_stored
 from pbj_rules.errors import InputError, Problem, Refusal
 
@@ -40,7 +41,7 @@ _MATCH: Final = add_optional(describe_object("isian", "judul", "tipe"), "bentuk"
 _MARKS: Final = describe_object(
     "id",
     "judul",
-    tanda=describe_list("tanda", "tempat", "sebelum", "sesudah", saran=TEXTS, usul=_MATCH),
+    tanda=describe_list("tanda", "tempat", "sebelum", "sesudah", "ragu", "ikut", "hubungan", saran=TEXTS, usul=_MATCH),
     isian=describe_map(describe_object("nama", "judul", "kelompok", "tipe", wajib=FLAG)),
     perubahan=TEXTS,
 )
@@ -98,13 +99,20 @@ def match_marks(request: Request, _: Managing, sent: _Sent) -> Response:
     if refusal.problems:
         is_name = all(one.path in _PLAN_KEYS for one in refusal.problems)
         return _render_upload(request, typed, refusal.problems, content if is_name else b"")
-    plan["cocok"] = {one["tanda"]: one["usul"] | _parse_match(typed, at) for at, one in enumerate(letter["tanda"])}
+    marks = letter["tanda"]
+    plan["cocok"] = {one["tanda"]: _parse_match(typed, at, one) for at, one in enumerate(marks)}
+    unchosen = {
+        one["tanda"]: one["ragu"] for at, one in enumerate(marks) if one["ragu"] and not typed.get(f"isian-{at}")
+    }
     plan["arsipkan"] = "arsipkan" in typed
     packages = {str(one.id): one.nama for one in desk.search(limit=100).kasus}
     number = typed.get("paket") or next(iter(packages), "")
     sheet = None
     with Refusal() as refusal:
         if typed.get("buat") == "simpan":
+            if unchosen:
+                remedy = f"pilih isiannya; {len(unchosen)} tanda belum dipilih"
+                raise InputError.of(next(iter(unchosen.values())), path=next(iter(unchosen)), remedy=remedy)
             return RedirectResponse(f"/templat/{desk.letters.save(content, plan)}", 303)
         if number:
             draft = desk.letters.preview(content, plan, number)
@@ -118,6 +126,7 @@ def match_marks(request: Request, _: Managing, sent: _Sent) -> Response:
         422 if refusal.problems and "buat" in typed else 200,
         surat=letter,
         rencana=plan,
+        belum=unchosen,
         potongan=_split_content(content),
         paket=packages,
         dipilih=number,
@@ -130,8 +139,9 @@ def match_marks(request: Request, _: Managing, sent: _Sent) -> Response:
     )
 
 
-def _parse_match(typed: Mapping[str, str], index: int) -> dict[str, str]:
-    return {key: value for key in ("isian", "bentuk", "judul", "tipe") if (value := typed.get(f"{key}-{index}"))}
+def _parse_match(typed: Mapping[str, str], index: int, mark: Mapping[str, Any]) -> dict[str, str]:
+    chosen = {key: value for key in ("isian", "bentuk", "judul", "tipe") if (value := typed.get(f"{key}-{index}"))}
+    return {**mark["usul"], **({"isian": FOLLOW} if mark["ikut"] else {}), **chosen}
 
 
 def _split_content(content: bytes) -> list[str]:

@@ -74,10 +74,12 @@ PRINTED = {
     simple(r'MERGEFIELD "Nama Paket" \* Upper \* MERGEFORMAT'): NAME.upper(),
     field(r'MERGEFIELD Pagu \# "#.##0" \b "senilai " \f "!"', "«Pa", "gu»"): "senilai 3.000.000.000!",
     field(r"MERGEFIELD Pagu \* CardText \* Caps"): "Tiga Miliar Rupiah",
-    field(r'MERGEFIELD Tanggal \@ "dddd, d MMMM yyyy"', "x"): "Senin, 6 Juli 2020",
+    field(r'MERGEFIELD Tanggal_Surat \@ "dddd, d MMMM yyyy"', "x"): "Senin, 6 Juli 2020",
     simple(r'DATE \@ "dd/MM/yyyy"'): "06/07/2020",
     field("IF 1 = ", "tetap", inner=field("MERGEFIELD Syarat", "1")): "tetap",
-    runs("[hari], [tanggal terbilang] bulan [bulan] [tahun terbilang]"): "Senin, enam bulan Juli dua ribu dua puluh",
+    runs("Hari ini [hari], [tanggal terbilang] bulan [bulan] [tahun terbilang]"): (
+        "Hari ini Senin, enam bulan Juli dua ribu dua puluh"
+    ),
     runs("[biaya rapat] / [biaya rapat terbilang]"): "Rp1.500,50 / seribu lima ratus rupiah lima puluh sen",
     simple("MERGEFIELD Nama_Paket", "$") + runs("{paket}?"): f"{NAME}?",
     text_box("[nama]"): "AniAni",

@@ -5,11 +5,13 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from tests.app.web.admin.test_letters import LETTER
+from tests.app.web.admin.test_letters import create_letter, runs
 from tests.app.web.admin.test_settings_browser import inspect
 from tests.app.web.test_browser import browser, serving  # noqa: F401
 
 pytestmark = pytest.mark.needs("Chromium")
+
+LETTER = create_letter(runs("Paket [nama paket], rapat di [ruang rapat] [sic]."), runs("Biaya [nilai] ([terbilang])"))
 
 
 def test_a_letter_becomes_a_paper_of_the_office(browser, tmp_path):  # noqa: F811
@@ -34,6 +36,11 @@ def test_a_letter_becomes_a_paper_of_the_office(browser, tmp_path):  # noqa: F81
         blank = page.locator("#lembar").get_by_text("tempat pertemuan")
         expect(blank).not_to_have_css("background-color", "rgba(0, 0, 0, 0)")
         inspect(page, tmp_path / "cocok")
+        expect(page.locator("#isian-5")).to_have_value("")
+        expect(page.locator("#isian-6 :checked")).to_have_text("Terbilang dari [nilai]")
+        page.get_by_role("button", name="Simpan templat").click()
+        expect(page.locator("#isian-5")).to_be_focused()
+        page.locator("#isian-5").select_option("pagu")
         page.get_by_role("button", name="Simpan templat").click()
         page.wait_for_url("**/templat/nota-rapat*")
         assert page.request.post("/api/kasus/1/pelengkap", data={"naskah": "nota-rapat"}).ok
