@@ -38,6 +38,9 @@ konteks:
   sambung: [dengan, dalam, dan, serta, atas, bahwa, untuk] # nama naskah yang dirujuk mulai sesudahnya
   satuan: [rupiah, hari, kalender, kerja, bulan, tahun, persen, atau] # boleh berada di antara angka dan terbilangnya
 
+ragu: # isian yang ditanyakan bila salah satu kata ini mendahului tandanya
+  pemenang.penawaran.harga: [disetujui, disepakati, negosiasi, terkoreksi]
+
 kelompok: # urutan pada halaman, dengan isian di luar yang dideklarasikan isian.yaml
   Surat ini: []
   Paket: [jenis_pengadaan]

@@ -117,6 +117,8 @@ class Proposer:
         """Other programs name marks after their own papers, so the place of a number or date must agree."""
         place, label = one.place, context.find_label(one.place)
         previous, cited = self._found.get(place.previous), set(label) - {"surat", *_OWN}
+        if said := set(label).intersection(load_vocabulary()["ragu"].get(one.chosen, ())):
+            one.ask(f"kata “{min(said)}” sebelumnya menunjuk isian yang lain daripada nama tanda ini")
         is_titled = label[:1] in (["surat"], ["ba"]) and label[-1] == "nomor"
         is_own = context.is_heading_number(place) if "nomor" in words else context.is_dateline(place)
         if len(own := words.intersection(_OWN)) != 1 or one.chosen in _OWN:
@@ -219,7 +221,8 @@ class Proposer:
             beside.pop(mark, None)  # a merge field in figures, and again in words
             is_named = not is_generic(one.place.name)
             source = one.chosen or one.title
-            differs = any((other.chosen or other.title) != source for other in beside.values())
+            others = [other for other in beside.values() if fold(other.place.name) != fold(one.place.name)]
+            differs = any((other.chosen or other.title) != source for other in others)
             if is_named and (len(beside) != 1 or (one.chosen and differs)):
                 if differs:
                     one.ask("nama terbilang ini tidak sama dengan nama angka di sebelahnya")

@@ -44,6 +44,7 @@ MATCHES = {
     "Surat Permintaan Harga Nomor [nomor penawaran] tanggal [tanggal penawaran]": "? ^",
     "SPK Nomor 027/[nomor]/SPK/[tahun] tanggal [tanggal]": "spk.nomor spk.tanggal",
     "SPK Nomor B-[nomor]": "?",
+    "Harga yang disetujui Rp {total_penawaran} ({total_penawaran_terbilang})": "? ^",
     "Paringin, [tanggal]": "tanggal",
     "Nomor: [nomor]\nTanggal: [tanggal]": "nomor tanggal",
     "Nomor: [nomor SPK]": "?",
