@@ -71,7 +71,8 @@ def is_dateline(place: Occurrence) -> bool:
     is_other = fold(line) & {*DATE_PARTS, "nomor", *map(str.lower, DAYS)} or ":" in line
     if town and town[1] == MASK and fold(place.previous).isdisjoint({"tempat", "kota"}):
         return False
-    return bool(town) and not is_other and not above.endswith(":")
+    goes_on = fold(re.split(r"[\[{$<«\n]", place.after)[0]).difference(DATE_PARTS)
+    return bool(town) and not goes_on and not is_other and not above.endswith(":")
 
 
 def dates_number(place: Occurrence) -> bool:

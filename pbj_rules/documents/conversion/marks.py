@@ -282,7 +282,7 @@ def _join_numbers(text: str, spans: list[_Span]) -> list[_Span]:
         names = [fold(found.name) for _, _, found in inside]
         heads = [found for (_, _, found), words in zip(inside, names, strict=True) if "nomor" in words]
         is_long = number[0].count("/") > 1 or re.search(r"\d", number[0]) or {"tahun"} in names
-        if len(heads) == 1 and is_long and not any(words & {"tanggal", "urut"} for words in names):
+        if len(heads) == 1 and is_long and not any("tanggal" in words for words in names):
             label = number[0]
             for start, end, found in reversed(inside):
                 label = label[: start - number.start()] + found.mark + label[end - number.start() :]

@@ -12,7 +12,7 @@ from attrs import define, field
 
 from pbj_rules.documents.conversion import context
 from pbj_rules.documents.conversion.formats import read_picture
-from pbj_rules.documents.conversion.marks import Occurrence
+from pbj_rules.documents.conversion.marks import MASK, Occurrence
 from pbj_rules.documents.conversion.vocabulary import (
     DATE_PARTS,
     FORMAT_WORDS,
@@ -152,7 +152,9 @@ class Proposer:
                 names = (name for name in names if name.rpartition(".")[2] in _OWN)
             one.chosen = next(names, "") or self._find_own(_date_whole(readings[0]))
         elif "surat" in words and len(subject) == 1 and subject.issubset(_OWN) and not context.is_cited(place):
-            (one.chosen,) = subject
+            in_line = previous if MASK in place.lead.rpartition("\n")[2] else None
+            if not (in_line and "nomor" in fold(in_line.place.name) and in_line.chosen != "nomor"):
+                (one.chosen,) = subject
         elif subject == {"nomor"} and context.is_heading_number(place):
             above = fold(place.lead.rpartition("\n")[0].rstrip().rpartition("\n")[2]) | subject
             is_other = not is_generic(" ".join(above)) and self._find_exact(above) and not self._find_own(above)

@@ -46,6 +46,8 @@ MATCHES = {
     "SPK Nomor B-[nomor]": "?",
     "Harga yang disetujui Rp {total_penawaran} ({total_penawaran_terbilang})": "? ^",
     "Paringin, [tanggal]": "tanggal",
+    "Selambatnya, [tanggal] barang dikirim": "?",
+    "SPK [nomor SPK] ditandatangani [tanggal surat]": "spk.nomor ?",
     "Nomor: [nomor]\nTanggal: [tanggal]": "nomor tanggal",
     "Nomor: [nomor SPK]": "?",
     "Paringin, [tanggal SPK]": "?",
