@@ -51,7 +51,7 @@ def check_rows(sums: Sums, places: Mapping[Role, str], *, taxed: bool) -> Iterat
             wrong.append((item, result))
     if wrong:
         item, result = wrong[0]
-        gap = rupiah(sum(abs(one.amount - right) for one, right in wrong))
+        gap = rupiah(sum(abs(Decimal(one.amount - right)) for one, right in wrong))
         yield (
             f"Volume kali harga satuan tidak sama dengan jumlahnya di baris {_name([one for one, _ in wrong])}, "
             f"mis. {rupiah(result)} tertulis {rupiah(item.amount)}; selisihnya {gap}. "
@@ -85,10 +85,10 @@ def check_tax(
     last_tax = max(taxes[-2:], default=0)
     slack = len(sums.items) + 1
     # Either the tax rows split the total into base and tax, or they add to it.
-    is_split = any(abs(one.amount + tax - sums.total) <= slack for one in stated[-4:] for tax in taxes[-2:])
+    is_split = any(abs(Decimal(one.amount + tax - sums.total)) <= slack for one in stated[-4:] for tax in taxes[-2:])
     is_added = taxed or (bool(last_tax) and not is_split)
     headings = [table.headings[roles[role]] for role in (Role.PRICE, Role.AMOUNT) if role in roles and not taxed]
-    labels = [one.label for one in stated if abs(one.amount - sums.total) <= slack]
+    labels = [one.label for one in stated if abs(Decimal(one.amount - sums.total)) <= slack]
     said = next(filter(includes_tax, (*headings, *(() if is_added else (*labels, *remarks)))), "")
     if includes_tax(field.title):
         if is_added and not said:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from itertools import count, islice, zip_longest
+from itertools import chain, count, islice, repeat
 from typing import Final
 
 from attrs import evolve
@@ -124,7 +124,7 @@ def _widen(table: Table) -> Table:
 def _name_roles(table: Table, layout: Layout) -> list[Role | None]:
     """The role that each heading names, even if another column has it."""
     lowest = table.header.rows[-1].cells if table.header.rows else ()
-    columns = zip_longest(table.fields, table.headings, map(cell_text, lowest), fillvalue="")
+    columns = zip(table.fields, table.headings, chain(map(cell_text, lowest), repeat("")), strict=False)
     fields = (field or layout.find_field(heading) or layout.find_field(lower) for field, heading, lower in columns)
     return [field.role if field else None for field in fields]
 

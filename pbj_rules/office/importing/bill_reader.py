@@ -88,8 +88,10 @@ def read_bill(table: Table, account: Account, *, one_of_several: bool = False) -
         stated.insert(0, Stated(0, net, is_tax=True))
         skips.note("Jumlah harga diambil tanpa pajak yang ditambahkan oleh kolom pajak.")
     elif product and (gross := next((one for one in products if _adds_tax(one, product)), None)):
-        cells = (row.cells[gross.amount :][:1] for row in table.sheet.rows() if row.line in stored)
-        added = sum(read_number(cell) for one in cells for cell in one) - float(sum(line.amount for line in lines))
+        gross_cells = (
+            cell for row in table.sheet.rows() if row.line in stored for cell in row.cells[gross.amount :][:1]
+        )
+        added = sum(map(read_number, gross_cells)) - float(sum(line.amount for line in lines))
         stated.insert(0, Stated(0, round(added), is_tax=True))
     sums = find_items(lines, stated, skips) if Role.DESCRIPTION in places else Sums(lines, None, False)
 

@@ -172,9 +172,9 @@ def _are_siblings(line: Line, other: Line) -> bool:
 def _count_parts(amount: Money, sums: Sequence[Money], end: int = -1) -> int:
     """How many rows before ``end`` add up to the amount, else 0. ``sums``: their running sums, from 0."""
     end %= len(sums)
-    slack = min(_ROUNDING, Decimal(amount) / 10_000) + 1  # applications round each level on its own
+    slack = min(Decimal(_ROUNDING), Decimal(amount) / 10_000) + 1  # applications round each level on its own
     start = bisect_left(sums, sums[end] - amount - slack, hi=end)
-    return end - start if abs(sums[end] - sums[start] - amount) <= slack else 0
+    return end - start if abs(Decimal(sums[end] - sums[start] - amount)) <= slack else 0
 
 
 def _is_rounded(amount: Money, exact: Money) -> bool:
@@ -200,25 +200,25 @@ def _compare(items: Sequence[Line], stated: Sequence[Stated]) -> Sums:
         ahead = bisect_left(sums, sums[end] + one.amount - len(lines), lo=end, hi=len(lines))
         rounds = "bulat" in one.label.lower()
         slack = len(lines) + 1
-        if any(abs(one.amount - total) <= slack for total in grand):
+        if any(abs(Decimal(one.amount - total)) <= slack for total in grand):
             whole = whole or one
         elif parts := _count_parts(one.amount, sums, end):
             spans.append((end - parts, end))
-        elif abs(sums[ahead] - sums[end] - one.amount) <= slack:
+        elif abs(Decimal(sums[ahead] - sums[end] - one.amount)) <= slack:
             spans.append((end, ahead))
         elif (rounds or not one.amount % _ROUNDING) and any(
-            _is_rounded(one.amount, total) and abs(one.amount - total) < _ROUNDING for total in grand
+            _is_rounded(one.amount, total) and abs(Decimal(one.amount - total)) < _ROUNDING for total in grand
         ):
             whole = whole or one
         elif not (
             one.amount in known
-            or (last and abs(one.amount - last - tax) <= slack)
+            or (last and abs(Decimal(one.amount - last - tax)) <= slack)
             or (whole and rounds and (one.amount < _ROUNDING or _is_rounded(one.amount, last)))
             or (whole and includes_tax(one.label) and not tax)
-            or (whole and abs(one.amount + tax - sums[-1]) <= slack)
+            or (whole and abs(Decimal(one.amount + tax - sums[-1])) <= slack)
         ):
             section = sums[end] - sums[start]
-            strays.append((one, min((*grand, section), key=lambda total: abs(total - one.amount))))
+            strays.append((one, min((*grand, section), key=lambda total: abs(Decimal(total - one.amount)))))
         known.add(last := one.amount)
     if whole:
         strays = [one for one in strays if not lines or not lines[0] < one[0].line < lines[-1]]
@@ -233,7 +233,7 @@ def _compare(items: Sequence[Line], stated: Sequence[Stated]) -> Sums:
 def _describe_difference(stray: Stated, computed: Money) -> str:
     return (
         f"Baris {stray.line} menyebut jumlah {rupiah(stray.amount)}, tetapi butirnya memberi {rupiah(computed)}: "
-        f"selisih {rupiah(abs(stray.amount - computed))}; periksa butirnya dan rumus jumlah itu."
+        f"selisih {rupiah(abs(Decimal(stray.amount - computed)))}; periksa butirnya dan rumus jumlah itu."
     )
 
 
