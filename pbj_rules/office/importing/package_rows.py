@@ -11,7 +11,7 @@ from typing import Any, Final
 from attrs import define
 
 from pbj_rules.documents.tables.account import Account
-from pbj_rules.documents.tables.cells import BadCell, Cell, Row, cell_text
+from pbj_rules.documents.tables.cells import Cell, Row, cell_text
 from pbj_rules.documents.tables.conversion import Converter
 from pbj_rules.documents.tables.reader import Table
 from pbj_rules.documents.tables.rows import SECTION, TOTAL, is_figure, is_ordinal, is_section_number
@@ -28,6 +28,7 @@ _FUNDING: Final = ("sumber_dana", "kode_rekening")
 _LISTED: Final = {"sumber_dana": ", ", "kode_rekening": ", ", "lokasi": "; ", "jenis": ";"}  # and what joins them
 _NUMBER: Final = "#"  # the running number, among a row's cells
 _LEADING_NUMBER: Final = re.compile(r"([IVX]{1,5}|[A-Z]|[0-9]{1,3})[.)] +")
+_SHORT_FIGURE: Final = re.compile(r"[0-9]{1,4}(?:[.,][0-9]+){0,2}")  # saves parsing most amounts twice
 _LABEL: Final = re.compile(r"^[^:]{2,25}: *")  # `OPD: Dinas Contoh`
 
 
@@ -96,7 +97,7 @@ class _Reader:
                 continue
             has_packages = True
             own, at = line.get_text(_AGENCY), self.columns.get(_AGENCY, len(line.row.cells))
-            is_ditto = own == '"' or (bool(own) and len(own) < 15 and matches("sama_dengan_atas", own))
+            is_ditto = own != agency and (own == '"' or matches("sama_dengan_atas", own))
             if own and not is_ditto:
                 # A table that repeats the agency on each row means nothing by an empty cell.
                 agency, is_repeated = own, is_repeated or own == agency
@@ -208,7 +209,7 @@ class _Reader:
 
     def _question_small_budget(self, line: _Line) -> None:
         cell = line.cells.get("pagu")
-        if cell is None or isinstance(cell, BadCell) or len(cell_text(cell)) > len("9.999,99"):
+        if cell is None or not _SHORT_FIGURE.fullmatch(cell_text(cell)):
             return
         if is_too_small(self.converter.convert(line.row).values.get(f"{self.prefix}pagu"), cell):
             question = "Ada pagu di bawah Rp10.000: apakah angkanya dalam ribuan atau jutaan rupiah?"
