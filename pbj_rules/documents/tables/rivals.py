@@ -76,7 +76,7 @@ def ask_about_rivals(header: Header, sheet: str, file: str | None, how: str = ""
             message = f"kolom {names}{where} {_find_caveat(place, header.headings[rivals[0]])}"
             remedies = ("perbaiki angka dan judulnya", how and f"bila tetap dipakai, {how}")
         remedy = ", atau ".join(filter(None, remedies))
-        questions.append(Problem(message, file, header.last_line, remedy=remedy, kode="kolom-ganda"))
+        questions.append(Problem(message, file, header.last_line if file else None, remedy=remedy, kode="kolom-ganda"))
     return questions
 
 

@@ -28,7 +28,7 @@ _FUNDING: Final = ("sumber_dana", "kode_rekening")
 _LISTED: Final = {"sumber_dana": ", ", "kode_rekening": ", ", "lokasi": "; ", "jenis": ";"}  # and what joins them
 _NUMBER: Final = "#"  # the running number, among a row's cells
 _LEADING_NUMBER: Final = re.compile(r"([IVX]{1,5}|[A-Z]|[0-9]{1,3})[.)] +")
-_SHORT_FIGURE: Final = re.compile(r"[0-9]{1,4}(?:[.,][0-9]+){0,2}")  # saves parsing most amounts twice
+_SHORT_FIGURE: Final = re.compile(r"[0-9]{1,4}(?:[.,][0-9]{3})?(?:[.,][0-9]{1,2})?")  # saves most a second parse
 _LABEL: Final = re.compile(r"^[^:]{2,25}: *")  # `OPD: Dinas Contoh`
 
 
