@@ -99,10 +99,21 @@ class Conversion:
         return list_candidates(self.office.templates.fields, self.paper, self._titles)
 
     @cached_property
+    def _joins_numbers(self) -> bool:
+        """False for a plan that names the pieces of ``027/[nomor]/[tahun]``, as programs of release 0.2 do."""
+        return self._knows_plan(join=True) or not self._knows_plan(join=False)
+
+    def _knows_plan(self, *, join: bool) -> bool:
+        places: list[Occurrence] = []
+        if self.plan.cocok:
+            replace_marks(self.content, places.append, join=join)
+        return {one.mark for one in places} >= self.plan.cocok.keys()
+
+    @cached_property
     def reading(self) -> tuple[tuple[Mark, ...], list[str]]:
         """The marks, and what else changes in the file."""
         places: list[Occurrence] = []
-        changes = replace_marks(self.content, places.append).changes
+        changes = replace_marks(self.content, places.append, join=self._joins_numbers).changes
         return suggest(places, self.candidates, f"surat {self.title} {self.paper}"), [*map(str, changes)]
 
     @cached_property
@@ -150,7 +161,7 @@ class Conversion:
 
     @cached_property
     def template(self) -> bytes:
-        return replace_marks(self.content, self._build_text).data
+        return replace_marks(self.content, self._build_text, join=self._joins_numbers).data
 
     def plan_files(self) -> dict[Path, bytes]:
         """Return the files to write. The template is last, so that no reader meets it without its fields."""

@@ -79,8 +79,11 @@ class Replacement(str):
         return made
 
 
-def replace_marks(content: bytes, replace: Callable[[Occurrence], str | None]) -> Normalised:
-    """Return the letter as a template. ``replace`` gives each mark's new text, or None. Raises InputError."""
+def replace_marks(content: bytes, replace: Callable[[Occurrence], str | None], *, join: bool = True) -> Normalised:
+    """Return the letter as a template. ``replace`` gives each mark's new text, or None. Raises InputError.
+
+    ``join``: the pieces of a paper's number make one mark.
+    """
     if len(content) > _MAX_BYTES:
         message = f"surat lebih besar dari {_MAX_BYTES // 1_000_000} MB"
         raise InputError.of(message, remedy="perkecil gambarnya di Word", kode="templat-rusak")
@@ -91,7 +94,7 @@ def replace_marks(content: bytes, replace: Callable[[Occurrence], str | None]) -
         notes = [part for kind, part in package.related(BODY).values() if kind in ("footnotes", "endnotes")]
         for part in filter(package.parts.__contains__, (*package.pages(), *notes)):
             root = parse(package.parts[part])
-            changes += _replace_in_part(root, words.get(part, ""), labels, replace)
+            changes += _replace_in_part(root, words.get(part, ""), labels, replace, join=join)
             package.parts[part] = write(root)
         changes += _report_graphics(package)
         normalised = normalise_template(pack(package.parts))
@@ -103,7 +106,7 @@ def replace_marks(content: bytes, replace: Callable[[Occurrence], str | None]) -
 
 
 def _replace_in_part(
-    root: Element, part: str, labels: _Labels, replace: Callable[[Occurrence], str | None]
+    root: Element, part: str, labels: _Labels, replace: Callable[[Occurrence], str | None], *, join: bool
 ) -> Iterator[Change]:
     fields = dict(_collapse_fields(root))
     if any(one.record for one in fields.values()):
@@ -115,7 +118,7 @@ def _replace_in_part(
         lead, previous = stories.get(story, ("", ""))
         lead += "\t" if _continues_row(paragraph) else "\n"
         text, done, edits = "".join(map(_read_text, nodes)), 0, []
-        for start, end, found in _find_marks(nodes, fields):
+        for start, end, found in _find_marks(nodes, fields, join=join):
             lead = (lead + text[done:start])[-_LEAD:]
             labelled = labels.assign(evolve(found, place=place, lead=lead, previous=previous), paragraph)
             edits.append((start, end, replace(labelled)))
@@ -241,16 +244,15 @@ def _read_text(node: Element) -> str:
     return node.text or "" if node.tag == w("t") else "\n" if node.tag == w("br") else " "
 
 
-def _find_marks(nodes: list[Element], fields: dict[Element, Occurrence]) -> Iterator[_Span]:
+def _find_marks(nodes: list[Element], fields: dict[Element, Occurrence], *, join: bool) -> Iterator[_Span]:
     text, masked, spans = "".join(map(_read_text, nodes)), "", []
     for node in nodes:
         piece = _read_text(node)
         if node in fields:
             spans.append((len(masked), len(masked) + len(piece), fields[node]))
         masked += "\0" * len(piece) if node in fields else piece
-    spans = _join_numbers(
-        text, sorted([*spans, *_match_marks(masked)], key=lambda span: span[0])[: _MAX_OCCURRENCES + 1]
-    )
+    spans = sorted([*spans, *_match_marks(masked)], key=lambda span: span[0])[: _MAX_OCCURRENCES + 1]
+    spans = _join_numbers(text, spans) if join else spans
     # A merge field is shown by its name, not by the old value that Word stored.
     pieces = [
         text[done:start]

@@ -146,3 +146,10 @@ def test_a_doubtful_mark_stops_saving_on_the_page_and_issuing_for_programs(desk,
     begin_spk(desk, {"isian.nd.tanggal": "2026-11-16"})
     with pytest.raises(InputError, match=r"jumlah.bulan"):
         desk.issue(1, WHO, "nd")
+
+
+def test_a_plan_may_name_the_pieces_of_a_number(desk):
+    begin_spk(desk, {})
+    plan = BAST | {"cocok": {"[nomor]": {"isian": "kode_rup"}, "[tahun]": {"isian": "tahun_anggaran"}}}
+    lines = read_lines(desk.letters.preview(create_letter(runs("RUP 027/[nomor]/RUP/[tahun]")), plan, 1))
+    assert "RUP 027/26100048/RUP/2026" in lines
