@@ -147,6 +147,12 @@ def test_running_tender_is_checked_with_the_newest_list(client):
     assert levels() == ["salah"]
 
 
+def test_the_page_takes_the_choice_of_a_column(client):
+    file = {"berkas": ("a.csv", (INPUTS / "hitam-dua-nama.csv").read_bytes())}
+    assert 'name="kolom"' in client.post("/daftar-hitam", files=file).text
+    assert client.post("/daftar-hitam", files=file, data={"kolom": "C"}).status_code == 200
+
+
 def test_two_columns_for_one_field_clear_nobody(folder, client, capsys):
     for name, status, told in (
         ("hitam-dua-nama.csv", (2, 422), "“Nama” (B) dan “Nama Perusahaan” (C)"),

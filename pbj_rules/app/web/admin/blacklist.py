@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Annotated, Any, Final
 
+from attrs import evolve
 from fastapi import APIRouter, Form, Request, Response, UploadFile
 from fastapi.responses import RedirectResponse
 
@@ -12,6 +13,7 @@ from pbj_rules.app.web.access import Asking, Managing, actor_of, desk_of
 from pbj_rules.app.web.rendering import page
 from pbj_rules.app.workflow.screening import reset_screening
 from pbj_rules.documents.tables.cells import Limits
+from pbj_rules.documents.tables.rivals import Choice
 from pbj_rules.documents.tables.sources import open_source
 from pbj_rules.engine.sanctions.blacklist import Blacklist
 from pbj_rules.engine.sanctions.notices import list_warnings
@@ -32,16 +34,18 @@ def show_list(request: Request, _: Asking) -> Response:
 
 
 @ROUTES.post("/daftar-hitam")
-def upload_list(request: Request, _: Managing, berkas: UploadFile, tanggal: Text = "") -> Response:
+def upload_list(request: Request, _: Managing, berkas: UploadFile, tanggal: Text = "", kolom: Text = "") -> Response:
     """Imports a list and shows the account; a refused one leaves the old list in use."""
     desk = desk_of(request)
     office, today = desk.office(), desk.now().date()
     with Refusal() as refusal:
         day = parse_value("tanggal", tanggal, today=today)
         source = open_source(berkas.file.read(), name=berkas.filename or "", limits=_LIMITS)
+        columns = tuple(filter(None, map(str.strip, kolom.split(","))))
+        source = evolve(source, choice=Choice(columns, "tulis huruf kolom yang dipakai, lalu pilih lagi berkasnya"))
         blacklist, account = import_blacklist(office, source, day, today, actor_of(request))
     if refusal.problems:
-        return _render(request, office.current_blacklist, 422, salah=refusal.problems, tanggal=tanggal)
+        return _render(request, office.current_blacklist, 422, salah=refusal.problems, tanggal=tanggal, kolom=kolom)
     return _render(request, blacklist, laporan=account.lines())
 
 
@@ -66,4 +70,9 @@ def _render(request: Request, blacklist: Blacklist | None, status: int = 200, **
         "peringatan": [*list_warnings(blacklist.source, desk.now().date())] if blacklist else (),
         "berfolder": desk.office().folder is not None,
     }
-    return page(request, "daftar_hitam.html", status, **{"salah": (), "laporan": (), "tanggal": "", **shown, **values})
+    return page(
+        request,
+        "daftar_hitam.html",
+        status,
+        **{"salah": (), "laporan": (), "tanggal": "", "kolom": "", **shown, **values},
+    )
