@@ -32,6 +32,16 @@ konteks:
   # Tanda yang hanya memuat kata-kata ini dicocokkan satu per satu, menurut kata di sekitarnya.
   umum: [nama, nip, nik, npwp, jabatan, pangkat, golongan, alamat, tempat, nomor, surat, hari, tanggal, bulan, tahun, nilai,
          jumlah, biaya, uang, rupiah, persen, lama, waktu, jam, pukul, isi]
+  # Kata-kata ini tidak menyebut milik siapa. Tandanya juga dicocokkan satu per satu, dan hanya dipilihkan bila kalimatnya
+  # menyebut `pemilik` isian itu dan selebihnya hanya memuat kata umum, sifat, atau netral.
+  sifat: [mulai, selesai, akhir, jangka, masa, lokasi, kegiatan, metode, perusahaan, badan, usaha, direktur, pimpinan, pemilik,
+          wakil, nib, email, bank, rekening, peringkat, teknis, sebelum, ppn, kantor, dinas, unit, kerja]
+  netral: [dari, sejak, sampai, hingga, s, d, selama, pada, di, oleh, kepada, yth, adalah, yaitu, terhitung, dimulai, berakhir,
+           berlaku, dilaksanakan, kalender, sesuai, berdasarkan, untuk, atas]
+  kelipatan: [ribu, ribuan, rb, juta, jutaan, jt, miliar, milyar, miliaran, triliun] # sesudah angka
+  # Baris kota dan tanggal di bawah kata ini dapat diisi pihak lain pada hari lain.
+  pihak_lain: [diterima, menerima, penerima, mengetahui, diketahui, menyetujui, disetujui, setuju, disahkan, mengesahkan,
+               diperiksa, diverifikasi, dibayar, lunas, salinan]
   # Kalimat dengan kata ini merujuk naskah lain.
   rujukan: [berdasarkan, berdasar, dasar, sesuai, menindaklanjuti, menunjuk, merujuk, sehubungan, memperhatikan, membalas,
             menurut, sebagaimana, mengacu, saudara]
@@ -40,6 +50,25 @@ konteks:
 
 ragu: # isian yang ditanyakan bila salah satu kata ini mendahului tandanya
   pemenang.penawaran.harga: [disetujui, disepakati, negosiasi, terkoreksi]
+
+pemilik: # isian atau induknya: kata yang menyebut pemiliknya
+  kontrak: [kontrak, spk, spmk, perjanjian, paket, pelaksanaan]
+  pemenang: [penyedia]
+  lokasi: [paket]
+  kegiatan: [paket, dpa]
+  metode: [paket, pengadaan]
+
+pemilik_lain: # isian atau induknya: ditanyakan bila kalimatnya memuat salah satu kata ini
+  pemenang: [lain, lainnya, cadangan, peserta, pembanding, pendukung, subkontraktor, subpenyedia, gugur, digugurkan, ditolak,
+             kalah, penyanggah, pengganti]
+
+naskah: # rujukan yang ditanyakan
+  # Naskah pelengkap dianggap dapat dibuat beberapa kali dalam satu paket, kecuali yang `tunggal`.
+  tunggal: [kontrak, spk, surat-pesanan, bast-pertama, bast-akhir, ba-uang-muka, ba-rapat-persiapan-kontrak,
+            ba-persiapan-pelaksanaan, pengumuman-hasil-teknis, penyerahan-ke-pa, sk-pejabat-pengadaan]
+  berulang: [adendum, kuitansi, pembayaran-swakelola, laporan-swakelola, usulan-perubahan, keputusan-ppk-perubahan,
+             ba-pembahasan-perselisihan, ba-pemeriksaan-hasil, survei-harga, tanda-terima-berkas, tanda-terima-surat]
+  mengubah_kontrak: [adendum-kontrak, pemutusan-kontrak, ba-keadaan-kahar, ba-pemeriksaan-bersama]
 
 kelompok: # urutan pada halaman, dengan isian di luar yang dideklarasikan isian.yaml
   Surat ini: []

@@ -29,6 +29,7 @@ from pbj_rules.documents.conversion.suggestions import (
     Match,
     complete_matches,
     list_candidates,
+    list_cautions,
     list_names,
     suggest,
     validate_followers,
@@ -114,7 +115,8 @@ class Conversion:
         """The marks, and what else changes in the file."""
         places: list[Occurrence] = []
         changes = replace_marks(self.content, places.append, join=self._joins_numbers).changes
-        return suggest(places, self.candidates, f"surat {self.title} {self.paper}"), [*map(str, changes)]
+        title, cautions = f"surat {self.title} {self.paper}", list_cautions(self.office.templates.fields)
+        return suggest(places, self.candidates, title, cautions), [*map(str, changes)]
 
     @cached_property
     def matches(self) -> dict[str, Match]:

@@ -5,14 +5,29 @@ from __future__ import annotations
 import re
 from typing import Final
 
-from pbj_rules.documents.conversion.marks import MASK, Occurrence
+from pbj_rules.documents.conversion.marks import CONTEXT, MASK, Occurrence
 from pbj_rules.documents.conversion.vocabulary import DATE_PARTS, fold, list_words, load_vocabulary, split_words
 from pbj_rules.values.formatting import DAYS, MONTHS
 
 __all__ = [
-    "continues_date", "dates_number", "find_date_part", "find_label", "follows_figure", "follows_rp",
-    "has_fixed_month", "is_cited", "is_count", "is_dateline", "is_fragment", "is_heading_number", "is_words",
+    "continues_date",
+    "dates_number",
+    "find_date_part",
+    "find_label",
+    "find_scale",
+    "follows_figure",
+    "follows_rp",
+    "has_fixed_month",
+    "is_cited",
+    "is_count",
+    "is_countersigned",
+    "is_dateline",
+    "is_fragment",
+    "is_heading_number",
+    "is_signing_line",
+    "is_words",
     "precedes_figure",
+    "read_sentence",
 ]  # fmt: skip
 
 _PICTURE_PARTS: Final = {"ddd": "hari", "d": "tanggal", "m": "bulan", "y": "tahun"}
@@ -40,6 +55,23 @@ def find_label(place: Occurrence) -> list[str]:
     return list_words(re.split(rf"[,.;:{MASK}]|\b(?:{stops})\b", line, flags=re.IGNORECASE)[-1])
 
 
+def read_sentence(place: Occurrence) -> str:
+    """Return the sentence or table row around a mark, as far as it is in sight, without its marks."""
+    stop = r"(?<=[a-z\0)]{4})\.\s|(?<=[\0)])\.\s|\n"
+    after = re.sub(r"\w+$", "", place.after) if len(place.after) >= CONTEXT else place.after  # a word cut in two
+    after = re.sub(r"\[[^\]]*\]*|\$?\{[^}]*\}*|«[^»]*»?|<<[^>]*>*", MASK, after)
+    return f"{re.split(stop, place.lead)[-1]} {re.split(stop, MASK + after)[0]}".replace(MASK, " ")
+
+
+def find_scale(place: Occurrence) -> str:
+    """Return the multiple that the text gives a figure, as in "[HPS] juta" or "(dalam juta rupiah): [HPS]"."""
+    scales = "|".join(load_vocabulary()["konteks"]["kelipatan"])
+    found = re.match(rf"{_BRACKETS}\(?(?:dalam )?({scales})\b", place.after, re.IGNORECASE) or re.search(
+        rf"(?:\bdalam |\((?:Rp\.? ?)?)({scales})\b[^.\0]*$", _split_lines(place)[1], re.IGNORECASE
+    )
+    return found[1] if found else ""
+
+
 def is_cited(place: Occurrence) -> bool:
     """Whether the mark stands in a reference to another paper."""
     above, line = _split_lines(place)
@@ -61,9 +93,20 @@ def is_heading_number(place: Occurrence) -> bool:
 
 def is_dateline(place: Occurrence) -> bool:
     """Whether the wording is one that only a letter's own date has."""
+    is_today = re.search(r"\bhari ini\W*((hari|tanggal)\W*)?$", _split_lines(place)[1], re.IGNORECASE)
+    return bool(is_today) or is_signing_line(place)
+
+
+def is_countersigned(place: Occurrence) -> bool:
+    """Whether the mark's line, or a caption just above it, says that someone receives or approves the letter."""
+    lines = [line for line in map(str.strip, place.lead.split("\n")) if line][-3:]
+    captions = " ".join(line for line in lines if not (line.endswith(".") and len(line.split()) > 6))
+    return not set(split_words(captions)).isdisjoint(load_vocabulary()["konteks"]["pihak_lain"])
+
+
+def is_signing_line(place: Occurrence) -> bool:
+    """Whether the mark is the date after a town, as above a signature."""
     above, line = _split_lines(place)
-    if re.search(r"\bhari ini\W*((hari|tanggal)\W*)?$", line, re.IGNORECASE):
-        return True
     signed = r"\b(ditetapkan|dikeluarkan|dibuat|ditandatangani) di\b[^.\n]{0,40}\s+(pada )?tanggal\W*$"
     if re.search(signed, f"{above}\n{line}", re.IGNORECASE) and not is_cited(place):
         return True

@@ -11,7 +11,7 @@ from typing import Final
 from attrs import evolve, frozen
 from lxml import etree
 
-from pbj_rules.documents.conversion.vocabulary import fold, is_generic
+from pbj_rules.documents.conversion.vocabulary import fold, is_ownerless
 from pbj_rules.documents.ooxml.markup import SPACE, STRAIGHT_QUOTES, Element, parse, w
 from pbj_rules.documents.ooxml.package import Package, write
 from pbj_rules.documents.ooxml.packing import BODY, pack, read_archive
@@ -24,13 +24,13 @@ from pbj_rules.documents.templates.signposts import own_nodes, part_words
 from pbj_rules.documents.templates.validation import validate_xml
 from pbj_rules.errors import InputError
 
-__all__ = ["MASK", "Occurrence", "Replacement", "replace_marks"]
+__all__ = ["CONTEXT", "MASK", "Occurrence", "Replacement", "replace_marks"]
 
 MASK: Final = "\0"  # stands for a mark in a text
 _MAX_BYTES: Final = 10_000_000
 _MAX_MARKS: Final = 200
 _MAX_OCCURRENCES: Final = 2_000
-_CONTEXT: Final = 50  # characters on each side
+CONTEXT: Final = 50  # characters on each side
 _LEAD: Final = 600
 _MARK: Final = re.compile(
     r"\{\{\s*(\w{1,80})\s*\}\}|\$?\{([#/%]?\w[\w .-]{0,80})\}"
@@ -176,7 +176,7 @@ class _Labels:
 
     def assign(self, found: Occurrence, paragraph: Element) -> Occurrence:
         name = found.mark.lower()
-        if is_generic(found.name) and not found.is_automatic:
+        if is_ownerless(found.name) and not found.is_automatic:
             # Word stores a text box twice, for new and old readers.
             branch = next(paragraph.iterancestors("{*}Choice", "{*}Fallback"), None)
             self._seen[name, branch] += 1
@@ -262,7 +262,7 @@ def _find_marks(nodes: list[Element], fields: dict[Element, Occurrence], *, join
     at = 0
     for piece, (start, end, found) in zip(pieces, spans, strict=False):
         first, at = at + len(piece), at + len(piece) + len(found.mark)
-        yield start, end, evolve(found, before=shown[max(0, first - _CONTEXT) : first], after=shown[at : at + _CONTEXT])
+        yield start, end, evolve(found, before=shown[max(0, first - CONTEXT) : first], after=shown[at : at + CONTEXT])
 
 
 def _match_marks(text: str) -> Iterator[_Span]:

@@ -16,8 +16,10 @@ from pbj_rules.documents.conversion.marks import MASK, Occurrence
 from pbj_rules.documents.conversion.vocabulary import (
     DATE_PARTS,
     FORMAT_WORDS,
+    drop_attributes,
     fold,
     is_generic,
+    is_ownerless,
     list_words,
     load_vocabulary,
     split_words,
@@ -58,10 +60,20 @@ class Proposal:
 
 
 class Proposer:
-    """``phrases``: the names of each field; ``kinds``: its type; ``title``: the letter's name, ending in its id."""
+    """``phrases``: the names of each field; ``kinds``: its type; ``title``: the letter's name, ending in its id.
 
-    def __init__(self, phrases: Mapping[str, Sequence[_Words]], kinds: Mapping[str, str], title: str) -> None:
-        self._phrases, self._kinds, self._title = phrases, kinds, title
+    ``cautions``: for a field or its parent, why only the user may choose it.
+    """
+
+    def __init__(
+        self,
+        phrases: Mapping[str, Sequence[_Words]],
+        kinds: Mapping[str, str],
+        title: str,
+        cautions: Mapping[str, str] | None = None,
+    ) -> None:
+        self._phrases, self._kinds, self._title, self._cautions = phrases, kinds, title, cautions or {}
+        self._is_signed = False
         self._known = {word for several in phrases.values() for phrase in several for word in phrase}
         self._found: dict[str, Proposal] = {}
 
@@ -71,10 +83,12 @@ class Proposer:
         for place in places:
             if place.mark not in self._found:
                 one = self._read(place)
-                if is_generic(place.name) or place.record or place.is_fixed:
+                if is_ownerless(place.name) or place.record or place.is_fixed:
                     titles[one.title] += 1
                     one.title += f" ke {titles[one.title]}" if titles[one.title] > 1 else ""
                 self._found[place.mark] = one
+            self._verify_choice(self._found[place.mark], place)
+            self._is_signed |= bool(context.find_date_part(place)) and context.is_signing_line(place)
         for group in self._group_dates(places):
             self._join_date(group)
         self._join_words(places)
@@ -84,7 +98,21 @@ class Proposer:
                 one.ask("tanda ini hanya sebagian dari sebuah nomor, sedangkan isian nomor memuat nomor lengkap")
             elif context.find_date_part(place) == "tanggal" and context.has_fixed_month(place):
                 one.ask("bulan sesudah tanda ini diketik tetap, jadi tidak akan mengikuti tanggalnya")
+            elif (scale := context.find_scale(place)) and self._may_be_number(one) and not one.leader:
+                one.kind = "bilangan"
+                one.ask(f"surat menulis angka ini dalam “{scale}”, sedangkan isian yang ada tercetak utuh")
         return self._found
+
+    def _verify_choice(self, one: Proposal, place: Occurrence) -> None:
+        """A mark has one value, so each of its places must agree with the choice."""
+        root = one.chosen.partition(".")[0]
+        if not root or one.leader:
+            return
+        others = load_vocabulary()["pemilik_lain"].get(root, ())
+        if root in self._cautions:
+            one.ask(self._cautions[root])
+        elif said := set(split_words(context.read_sentence(place))).intersection(others):
+            one.ask(f"kata “{min(said)}” dalam kalimat yang memuat tanda ini dapat menunjuk pihak lain")
 
     def _read(self, place: Occurrence) -> Proposal:
         one, words = _propose_field(place), fold(place.name)
@@ -110,6 +138,8 @@ class Proposer:
         else:
             one.chosen = exact[0] if exact else self._find_own(_date_whole(words))
             self._verify_name(one, _date_whole(words))
+            if is_ownerless(place.name):
+                _verify_owner(one)
         one.ranked = list(dict.fromkeys(filter(None, [one.chosen, *one.ranked])))[:_SHOWN]
         return one
 
@@ -141,6 +171,9 @@ class Proposer:
             one.follow(previous, DATE_OF)
             return
         if subject == {"tanggal"} and context.is_dateline(place):
+            if context.is_signing_line(place) and (self._is_signed or context.is_countersigned(place)):
+                one.ask("baris kota dan tanggal ini dapat diisi pihak lain, pada hari yang bukan tanggal surat ini")
+                return
             one.chosen = "tanggal"
         elif words & set(label) and not is_generic(" ".join(label)):
             # The noun comes first, so what stands before "Tahun Anggaran" does not change it.
@@ -151,6 +184,10 @@ class Proposer:
             if label[-1] in words:  # only a paper is named before its noun: "SPK tanggal", not "mulai tanggal"
                 names = (name for name in names if name.rpartition(".")[2] in _OWN)
             one.chosen = next(names, "") or self._find_own(_date_whole(readings[0]))
+            owners = fold(drop_attributes(context.read_sentence(place)))
+            matched = [said for said in readings if said in self._phrases.get(one.chosen, ())]
+            if matched and one.chosen not in _OWN and all(is_generic(" ".join(said & owners)) for said in matched):
+                _verify_owner(one)
         elif "surat" in words and len(subject) == 1 and subject.issubset(_OWN) and not context.is_cited(place):
             in_line = previous if MASK in place.lead.rpartition("\n")[2] else None
             if not (in_line and "nomor" in fold(in_line.place.name) and in_line.chosen != "nomor"):
@@ -160,7 +197,7 @@ class Proposer:
             is_other = not is_generic(" ".join(above)) and self._find_exact(above) and not self._find_own(above)
             if not is_other and all(other.chosen != "nomor" for other in self._found.values()):
                 one.chosen = "nomor"
-        if not one.chosen:
+        if not (one.chosen or one.doubt):
             whose = "naskah atau peristiwa yang mana" if subject & set(_OWN) else "siapa atau apa yang dimaksud"
             one.ask(f"tanda ini umum, dan kata di sekitarnya tidak memastikan {whose}")
 
@@ -257,6 +294,19 @@ class Proposer:
         if part := context.find_date_part(one.place):
             return part in ("tanggal", "tahun") or self._get_kind(one) in NUMERIC
         return self._get_kind(one) in NUMERIC or not (one.chosen or fold(one.place.name) & {"nama", "nomor"})
+
+
+def _verify_owner(one: Proposal) -> None:
+    """Keep the choice only if the sentence names the field's owner, and nothing else that could be one."""
+    if not one.chosen or one.leader:
+        return
+    vocabulary = load_vocabulary()
+    owners = vocabulary["pemilik"].get(one.chosen.partition(".")[0], ())
+    said = fold(drop_attributes(context.read_sentence(one.place)))
+    rest = said.difference(owners, vocabulary["konteks"]["umum"], vocabulary["konteks"]["netral"])
+    if said.isdisjoint(owners) or not all(map(str.isdigit, rest)):
+        one.ranked.insert(0, one.chosen)
+        one.ask("tanda ini tidak menyebut milik siapa atau apa, dan kalimatnya tidak memastikannya")
 
 
 def _date_whole(words: _Words) -> _Words:

@@ -11,7 +11,7 @@ from attrs import evolve, frozen
 from pbj_rules.documents.conversion.formats import FORMATS, NEW_KINDS
 from pbj_rules.documents.conversion.marks import Occurrence
 from pbj_rules.documents.conversion.proposals import DATE_OF, NUMERIC, WORDS_OF, Proposer
-from pbj_rules.documents.conversion.vocabulary import fold, load_vocabulary
+from pbj_rules.documents.conversion.vocabulary import fold, is_generic, load_vocabulary
 from pbj_rules.documents.fields.declared import Fields, PaperFields
 from pbj_rules.documents.fields.meanings import Meaning, Parts, Value
 from pbj_rules.documents.fields.names import given_to, known_names, package_name
@@ -21,7 +21,7 @@ from pbj_rules.inputs.shapes import Choice, Text
 
 __all__ = [
     "FOLLOW", "KEEP", "LINE", "NEW", "REMOVE", "Candidate", "Mark", "Match", "complete_matches", "list_candidates",
-    "list_names", "suggest", "validate_followers",
+    "list_cautions", "list_names", "suggest", "validate_followers",
 ]  # fmt: skip
 
 NEW, KEEP, REMOVE, FOLLOW = ":baru", ":teks", ":hapus", ":ikut"
@@ -106,6 +106,25 @@ def list_candidates(fields: Fields, paper: str, titles: Mapping[str, str]) -> di
     return found
 
 
+def list_cautions(fields: Fields) -> dict[str, str]:
+    """Return, by a paper's variable, why a citation of it is never chosen for the user."""
+    lists, found = load_vocabulary()["naskah"], {}
+    for name, paper in fields.citable.items():
+        extra = fields.papers[paper].extra if paper in fields.papers else None
+        if paper in lists["mengubah_kontrak"]:
+            found[name] = (
+                "naskah ini tidak selalu ada, dan dapat mengubah kontrak. Bila dipilih, mengisi nomor atau tanggalnya "
+                "membuat draf naskah itu pada paket yang belum mempunyainya, dan naskah lain dapat ikut menunggunya. "
+                "Untuk sekadar menyebutnya, pilih isian baru"
+            )
+        elif paper in lists["berulang"] or (extra and not extra.once and paper not in lists["tunggal"]):
+            found[name] = (
+                "satu paket dapat mempunyai beberapa naskah ini, sedangkan isiannya hanya mencetak yang terakhir. "
+                "Untuk menyebut salah satunya, pilih isian baru"
+            )
+    return found
+
+
 def _flatten(names: Mapping[str, Meaning], prefix: str = "") -> Iterator[tuple[str, Value]]:
     for name, meaning in names.items():
         if isinstance(meaning, Value):
@@ -114,7 +133,12 @@ def _flatten(names: Mapping[str, Meaning], prefix: str = "") -> Iterator[tuple[s
             yield from _flatten(meaning.names, f"{prefix}{name}.")
 
 
-def suggest(places: Iterable[Occurrence], candidates: Mapping[str, Candidate], title: str) -> tuple[Mark, ...]:
+def suggest(
+    places: Iterable[Occurrence],
+    candidates: Mapping[str, Candidate],
+    title: str,
+    cautions: Mapping[str, str] | None = None,
+) -> tuple[Mark, ...]:
     """Return each mark once, in reading order. ``title``: what the letter itself is called.
 
     A doubtful mark is proposed as a new field, so that no paper is issued until someone has stated its value.
@@ -124,7 +148,7 @@ def suggest(places: Iterable[Occurrence], candidates: Mapping[str, Candidate], t
         name: [*map(fold, (name, one.judul, one.judul.partition("(")[0], *aliases.get(name, ())))]
         for name, one in candidates.items()
     }
-    proposer = Proposer(phrases, {name: one.tipe for name, one in candidates.items()}, title)
+    proposer = Proposer(phrases, {name: one.tipe for name, one in candidates.items()}, title, cautions)
     marks: list[Mark] = []
     kinds: dict[str, str] = {}  # of new fields, by title
     for mark, one in proposer.propose([*places]).items():
@@ -145,7 +169,10 @@ def complete_matches(
     by_name = {one.tanda: one for one in marks}
 
     def complete(mark: Mark) -> Match:
-        own, proposed = given.get(mark.tanda, Match(isian=FOLLOW)), mark.usul
+        # A plan that names only "[tanggal mulai]" means all its places; "[tanggal]" means just the first.
+        first = re.sub(r" ke-\d+$", "", mark.tanda)
+        shared = None if is_generic(first) else given.get(first)
+        own, proposed = given.get(mark.tanda, shared or Match(isian=FOLLOW)), mark.usul
         if own.isian != FOLLOW:
             return evolve(own, judul=own.judul or proposed.judul, tipe=own.tipe or proposed.tipe)
         if not mark.ikut:

@@ -11,7 +11,10 @@ from pbj_rules.inputs import read_file
 from pbj_rules.inputs.shapes import MapOf, Text, TupleOf, parse_shape
 from pbj_rules.runtime.resources import templates_directory
 
-__all__ = ["DATE_PARTS", "FORMAT_WORDS", "fold", "is_generic", "list_words", "load_vocabulary", "split_words"]
+__all__ = [
+    "DATE_PARTS", "FORMAT_WORDS", "drop_attributes", "fold", "is_generic", "is_ownerless", "list_words",
+    "load_vocabulary", "split_words",
+]  # fmt: skip
 
 FORMAT_WORDS: Final = frozenset({"terbilang", "huruf", "angka", "romawi", "dalam"})
 DATE_PARTS: Final = ("hari", "tanggal", "bulan", "tahun")  # in the order in which a date is written
@@ -49,3 +52,13 @@ def fold(text: str) -> frozenset[str]:
 def is_generic(name: str) -> bool:
     """Whether a name leaves open whose value it is: each signer has a ``nama``, each paper a ``tanggal``."""
     return fold(name).issubset(load_vocabulary()["konteks"]["umum"])
+
+
+def drop_attributes(text: str) -> str:
+    """Remove the words that anything can have. Synonyms come later: not every "perusahaan" is the "penyedia"."""
+    return " ".join(word for word in split_words(text) if word not in load_vocabulary()["konteks"]["sifat"])
+
+
+def is_ownerless(name: str) -> bool:
+    """Whether a name is generic, or says what its value is but not whose: a contract and a leave both have a start."""
+    return is_generic(drop_attributes(name))

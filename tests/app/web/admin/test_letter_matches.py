@@ -8,7 +8,7 @@ from lxml import html
 
 from pbj_rules.app.admin.templates import templates_of
 from pbj_rules.documents.conversion.marks import replace_marks
-from pbj_rules.documents.conversion.suggestions import list_candidates, suggest
+from pbj_rules.documents.conversion.suggestions import Match, complete_matches, list_candidates, list_cautions, suggest
 from pbj_rules.documents.ooxml.packing import BODY, pack, unpack
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import with_values
@@ -37,7 +37,31 @@ MATCHES = {
     "Rapat pada\nHari: [hari]\nTanggal: [tanggal]": "? ^",
     "tanggal [tanggal SPK] Oktober 2020": "?",
     "Sesuai Surat Perintah Kerja No. {nomor} tertanggal {tanggal}": "spk.nomor spk.tanggal",
-    "Adendum Kontrak Nomor [nomor], tanggal [tanggal]": "adendum_kontrak.nomor adendum_kontrak.tanggal",
+    "Adendum Kontrak Nomor [nomor], tanggal [tanggal]": "? ^",
+    "Surat Pemutusan Kontrak Nomor [nomor] tanggal [tanggal]": "? ^",
+    "Lihat [nomor adendum kontrak] dan [tanggal adendum kontrak]": "? ?",
+    "Termin I dibayar dengan Berita Acara Pembayaran Nomor [nomor] tanggal [tanggal]": "? ^",
+    "Surat Peringatan tanggal [tanggal]": "?",
+    "Sesuai SPMK Nomor [nomor], pekerjaan dimulai [tanggal mulai] dan berakhir [tanggal selesai].": (
+        "spmk.nomor kontrak.mulai kontrak.selesai"
+    ),
+    "Jaminan pelaksanaan berlaku dari [tanggal mulai] sampai [tanggal selesai].": "? ?",
+    "Kontrak berlaku sejak [tanggal mulai]. Cuti/izin dari [tanggal mulai].": "kontrak.mulai ?",
+    "Jangka waktu pelaksanaan: [jangka waktu] ([terbilang]) hari kalender": "kontrak.masa_hari " * 2,
+    "Masa pemeliharaan pekerjaan selama [jangka waktu] ([terbilang]) hari": "? ^",
+    "Perpanjangan waktu selama [jangka waktu] hari.\nJaminan uang muka berlaku selama [jangka waktu] hari.": "? ?",
+    "Pekerjaan selama [jangka waktu] hari masa garansi": "?",
+    "Cuti\nTanggal mulai: [tanggal]\nNama perusahaan: [nama]\nNomor rekening: [nomor]": "? ? ?",
+    "Penyedia: [nama perusahaan]\nPenyedia lain, [nama perusahaan], ditolak.": "pemenang.nama ?",
+    "Yth. Direktur [nama penyedia]\nNama penyedia: [nama]": "pemenang.nama pemenang.nama",
+    "Yth. [nama penyedia]\nPemenang cadangan: [nama penyedia]": "?",
+    "Rapat di [lokasi] bersama [nama dinas] dan [nama direktur]": "? ? ?",
+    "Lokasi pekerjaan: [lokasi]": "lokasi",
+    "HPS [HPS] juta rupiah, pagu [pagu] ([terbilang]) miliar": "? ? ^",
+    "Pagu (dalam ribuan rupiah): [pagu]": "?",
+    "Diterima oleh penyedia\nBanjarbaru, [tanggal]": "?",
+    "Paringin, [tanggal]\nPenyedia\nBanjarbaru, [tanggal]": "tanggal ?",
+    "Pada hari ini [hari] kami bertemu.\nParingin, [tanggal]": "tanggal tanggal",
     "Jaminan Kontrak Nomor [nomor] tanggal [tanggal]": "? ^",
     "Membalas surat nomor [nomor surat] tanggal [tanggal surat]": "? ^",
     "Berdasarkan surat pesanan berikut:\nNomor: [nomor]\nTanggal: [tanggal]": "? ^",
@@ -85,11 +109,27 @@ def begin_spk(desk, values):
 def test_a_mark_is_matched_by_its_own_place_or_asked_about(desk):
     titles = {name: one.title for name, one in templates_of(desk.office()).items()}
     candidates, found = list_candidates(desk.office().templates.fields, "bast", titles), {}
+    cautions = list_cautions(desk.office().templates.fields)
     for text in MATCHES:
         places = []
         replace_marks(create_letter(*map(runs, text.split("\n"))), places.append)
-        found[text] = [*map(describe, suggest(places, candidates, "surat Berita acara serah terima bast"))]
+        found[text] = [*map(describe, suggest(places, candidates, "surat Berita acara serah terima bast", cautions))]
     assert found == {text: expected.split() for text, expected in MATCHES.items()}
+
+
+def test_a_plan_that_names_a_mark_once_fills_all_its_places():
+    places = []
+    replace_marks(create_letter(runs("[tanggal mulai], [tanggal mulai], [nama], [nama]")), places.append)
+    given = {"[tanggal mulai]": Match(isian="kontrak.mulai"), "[nama]": Match(isian="ppk.nama")}
+    matches = complete_matches(suggest(places, {}, "surat nd"), given, {})
+    assert [one.isian for one in matches.values()] == ["kontrak.mulai", "kontrak.mulai", "ppk.nama", ":baru"]
+
+
+def test_a_citation_left_unchosen_says_why(desk):
+    letter = create_letter(runs("Adendum Kontrak Nomor [nomor]; Berita Acara Pembayaran Nomor [nomor]"))
+    amendment, payment = desk.letters.read(letter, PLAN)["tanda"]
+    assert (amendment["saran"][0], "membuat draf" in amendment["ragu"]) == ("adendum_kontrak.nomor", True)
+    assert (payment["saran"][0], "yang terakhir" in payment["ragu"]) == ("ba_pembayaran.nomor", True)
 
 
 def test_letters_print_their_own_amounts_and_dates(desk):
