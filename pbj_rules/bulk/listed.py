@@ -17,6 +17,7 @@ from pbj_rules.bulk.columns import case_of_json
 from pbj_rules.bulk.sources import Lines
 from pbj_rules.documents.tables.account import Account
 from pbj_rules.documents.tables.cells import Row, Sheet, cell_text
+from pbj_rules.documents.tables.dittos import fill_dittos
 from pbj_rules.documents.tables.layout import RAW, Field, Layout
 from pbj_rules.documents.tables.reader import Record, find_tables
 from pbj_rules.documents.tables.sources import SUFFIXES, Source, open_source
@@ -106,7 +107,11 @@ def _read_table(source: Source, layout: Layout, account: Account) -> Iterator[En
     for table in tables:
         for note in table.converter.notes:
             account.note(note)
-        for row in table.rows(account):
+        columns = {field.place: at for at, field in enumerate(table.fields) if field}
+        for row, skipped in fill_dittos(table.classify(account), columns.values(), columns["nama"], account):
+            if skipped:
+                account.skip(row.line, skipped, table.sheet.name)
+                continue
             read[table.sheet.name].add(row.line)
             record = table.converter.convert(row)
             entry = _salvage_row(row) if row.problem else _convert_record(record)

@@ -69,7 +69,13 @@ pola:
     - (rsud|rumah sakit|puskesmas|uptd?|inspektorat|setda|setwan|bapp[a-z]+|bapenda|bpbd|bpk[a-z]+|bkp?sdm|bkd)( .*)?
     - (dinkes|dinsos|disdik[a-z]*|dishub|diskominfo[a-z]*|disnaker[a-z]*|disdukcapil|dispora|dlh|dpm[a-z]+|dpu[a-z]*)( .*)?
   label_perangkat_daerah: [(nama )?(opd|skpd|satker|satuan kerja|perangkat daerah|unit kerja)]
-  sama_dengan_atas: [sda|idem|sama dengan di atas]
+  semua_perangkat_daerah: ["(semua|seluruh)( .*)?"]
+  # Kata di awal dan akhir judul tabel yang bukan bagian dari nama perangkat daerah.
+  kata_judul: ["daftar|rencana|umum|pengadaan|paket|rup|barang|jasa|barang jasa|dan|pada|perubahan|tahun|anggaran|ta|t a|20[0-9]{2}|"]
+  # Label baris yang mengelompokkan paket, sebelum titik dua.
+  label_kelompok: ["(nama )?(program|(sub ?)?kegiatan|(sub ?)?bidang|urusan|seksi)( [0-9 ]+)?"]
+  # Ditulis tanpa spasi. Tanda petik seperti -"- juga dikenali.
+  sama_dengan_atas: ["sda|idem|ditt?o|idemditt?o|ibid|sama|(sama)?(dengan|dgn|dg|seperti|spt)?(yang)?diatas|samadenganatas"]
   # Judul unduhan INAPROC yang artinya bergantung pada kolom lain.
   nilai_portal: [total nilai]
   kode_portal: [kode paket]

@@ -87,3 +87,18 @@ def test_sheet_of_notes_warns_and_stops_nothing(tmp_path):
 
 def test_another_nik_is_another_person():
     assert screen(INPUTS / "hitam-nik-terpotong.csv", PERSON | {"npwp": "9901010101800011"})[0] == "tidak-masuk"
+
+
+@pytest.mark.parametrize("mark", ["sda", "S.D.A.", "idem", '"', '-"-', "- ,, -", "sama dgn di atas"])
+def test_ditto_marks_repeat_the_firm_above(tmp_path, mark):
+    ended = [*FIRM.values(), date(2020, 1, 1), date(2021, 1, 1)]
+    assert screen(save(tmp_path, [HEAD, FIRST, ended, [mark, mark, *DAYS]]), FIRM)[0] == "masuk"
+
+
+def test_ditto_marks_reach_no_further_than_the_row_above(tmp_path):
+    rows = [HEAD, ["sda", "sda", *DAYS], FIRST, [FIRM["nama"], None, "sda", "sda"], ["sda", "sda", *DAYS]]
+    listed = read_blacklist(save(tmp_path, rows))[0]
+    assert [(one["nama"], one.get("npwp"), one["mulai"]) for one in listed.entries[1:]] == [
+        (FIRM["nama"], None, DAYS[0])
+    ] * 2
+    assert listed.unread == 1
