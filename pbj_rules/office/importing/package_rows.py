@@ -5,19 +5,23 @@ from __future__ import annotations
 import re
 from collections import deque
 from collections.abc import Iterable, Iterator
-from itertools import chain, pairwise
+from decimal import Decimal
+from itertools import chain, pairwise, starmap
 from typing import Any, Final
 
-from attrs import define
+from attrs import define, evolve
 
 from pbj_rules.documents.tables.account import Account
 from pbj_rules.documents.tables.cells import Cell, Row, cell_text
 from pbj_rules.documents.tables.conversion import Converter
+from pbj_rules.documents.tables.dittos import fill_dittos, is_ditto
 from pbj_rules.documents.tables.reader import Table
 from pbj_rules.documents.tables.rows import SECTION, TOTAL, is_figure, is_ordinal, is_section_number
 from pbj_rules.documents.tables.vocabulary import is_blank, matches
 from pbj_rules.errors import Problem
+from pbj_rules.office.importing.agencies import find_title_agency, is_agency
 from pbj_rules.office.importing.exports import is_too_small
+from pbj_rules.office.importing.package_sums import Amount, Package, Sums, find_level
 
 __all__ = ["read_package_rows"]
 
@@ -28,17 +32,19 @@ _FUNDING: Final = ("sumber_dana", "kode_rekening")
 _LISTED: Final = {"sumber_dana": ", ", "kode_rekening": ", ", "lokasi": "; ", "jenis": ";"}  # and what joins them
 _NUMBER: Final = "#"  # the running number, among a row's cells
 _LEADING_NUMBER: Final = re.compile(r"([IVX]{1,5}|[A-Z]|[0-9]{1,3})[.)] +")
+_SUB_NUMBER: Final = re.compile(r"([-\u2013•*]|\(?[0-9a-z.]{1,7}[.)]|[0-9]+\.[0-9]{1,2}) ")  # typed before the name
 _SHORT_FIGURE: Final = re.compile(r"[0-9]{1,4}(?:[.,][0-9]{3})?(?:[.,][0-9]{1,2})?")  # saves most a second parse
 _LABEL: Final = re.compile(r"^[^:]{2,25}: *")  # `OPD: Dinas Contoh`
 
 
 @define
 class _Line:
-    """A row, the reason to skip it, and its filled cells by place."""
+    """A row, the reason to skip it, and its filled cells by place. ``opens``: it follows a section or a total."""
 
     row: Row
     reason: str
     cells: dict[str, Cell]
+    opens: bool = False
 
     @property
     def details(self) -> set[str]:
@@ -54,8 +60,12 @@ def read_package_rows(table: Table, converter: Converter, account: Account, pref
     reader = _Reader(table, converter, account, prefix)
     if "nama" not in reader.columns or "kasus" in reader.columns:  # named cases are no hand-made list
         return table.rows(account)
-    lines = (reader.read_line(row, reason) for row, reason in table.classify(account))
-    return map(reader.combine, reader.group(reader.join_names(reader.assign_agencies(lines))))
+    # The agency above may be that of a section, and a copied amount may count twice.
+    copied = (at for place, at in reader.columns.items() if place not in (_AGENCY, *_AMOUNTS))
+    rows = fill_dittos(table.classify(account), copied, reader.columns["nama"], account)
+    agency = find_title_agency(table, _AGENCY in reader.columns, account)
+    lines = reader.join_names(reader.assign_agencies(starmap(reader.read_line, rows), agency))
+    return reader.sums.check_totals(reader.sums.drop_parents(map(reader.measure, reader.group(lines))))
 
 
 class _Reader:
@@ -68,6 +78,9 @@ class _Reader:
         self.read = self.columns | ({_NUMBER: numbers[0]} if numbers else {})
         names = (merge for merge in table.sheet.merged() if merge.left == self.columns.get("nama"))
         self.merged = {merge.top: merge.bottom for merge in names}
+        self.sums = Sums(account, self.sheet)
+        budgets = tuple(one for one in converter.columns if one.field.place == f"{prefix}pagu")
+        self.budgets = evolve(converter, columns=budgets)
 
     def read_line(self, row: Row, reason: str) -> _Line:
         cells = row.cells
@@ -77,33 +90,42 @@ class _Reader:
     def skip(self, line: _Line, reason: str) -> None:
         self.account.skip(line.row.line, reason, self.sheet)
 
-    def assign_agencies(self, lines: Iterable[_Line]) -> Iterator[_Line]:
-        """Drop the rows that are no package, and give each package the agency of its section or of the row above."""
-        agency, style, is_repeated = "", "", False
+    def assign_agencies(self, lines: Iterable[_Line], agency: str) -> Iterator[_Line]:
+        """Drop the rows that are no package, and give each the agency of the title, its section or the row above."""
+        style, written, is_repeated, opens = "", "", False, False
         looks: tuple[bool, bool] | None = None  # of the last agency's row: numbered, in capitals
         has_packages = False
         for line, following in pairwise(chain(lines, [None])):
             assert line is not None
             number, title = self._read_section(line, following)
-            if has_packages and line.cells.keys() == {"nama"} and not number and looks != (False, title.isupper()):
+            is_bare = line.cells.keys() == {"nama"} and not number and ":" not in title
+            if has_packages and is_bare and looks != (False, title.isupper()):
                 title = ""  # `Kecamatan Contoh` may end the name above
-            if title and (_AGENCY in line.cells or _is_agency(title) or (style and _find_style(number) == style)):
+            if title and (_AGENCY in line.cells or is_agency(title) or (style and _find_style(number) == style)):
                 agency, style, is_repeated = _LABEL.sub("", title), _find_style(number), False
-                looks = bool(number), title.isupper()
+                looks, written, opens = (bool(number), title.isupper()), "", True
                 self.skip(line, "nama perangkat daerah bagi paket di bawahnya")
                 continue
             if line.reason or (title and is_section_number(number)):
+                if line.reason == TOTAL and (stated := self._read_budget(line.row)):
+                    self.sums.totals.append((line.row.line, stated))
+                opens = opens or line.reason == TOTAL or bool(title)
                 self.skip(line, line.reason or SECTION)
                 continue
             has_packages = True
             own, at = line.get_text(_AGENCY), self.columns.get(_AGENCY, len(line.row.cells))
-            is_ditto = own != agency and (own == '"' or matches("sama_dengan_atas", own))
-            if own and not is_ditto:
+            is_same = is_ditto(own)
+            if own and not is_same:
                 # A table that repeats the agency on each row means nothing by an empty cell.
-                agency, is_repeated = own, is_repeated or own == agency
-            elif agency and (is_ditto or not (is_repeated or any(line.row.cells[at : at + 1]))):
+                agency, written, is_repeated = own, own, is_repeated or own == written
+            elif agency and (is_same or not (is_repeated or any(line.row.cells[at : at + 1]))):
                 self._set(line, _AGENCY, agency)
                 self.account.note("Paket tanpa perangkat daerah mengikuti perangkat daerah yang disebut di atasnya.")
+            if self.columns.keys() - {"nama", _AGENCY} and _is_heading(line, following):
+                self.skip(line, SECTION)
+                opens = True
+                continue
+            line.opens, opens = opens, False
             yield line
 
     def _read_section(self, line: _Line, following: _Line | None) -> tuple[str, str]:
@@ -178,6 +200,17 @@ class _Reader:
         is_whole = "nama" in head.cells and not (head.row.problem or line.row.problem)
         return is_whole and all(line.cells[place] == head.cells.get(place) for place in own)
 
+    def measure(self, group: list[_Line]) -> Package:
+        """A package's one row, with what the sums need to know of it."""
+        row, head = self.combine(group), group[0]
+        lead = _SUB_NUMBER.match(head.get_text("nama"))
+        level = find_level(head.get_text(_NUMBER) or (lead[1] if lead else "")) if "nama" in head.cells else 0
+        return Package(row, self._read_budget(row), level, bool(head.details), head.opens, head.get_text(_AGENCY))
+
+    def _read_budget(self, row: Row) -> Amount | None:
+        amount = self.budgets.convert(row).values.get(f"{self.prefix}pagu")
+        return amount if isinstance(amount, int | Decimal) else None
+
     def combine(self, group: list[_Line]) -> Row:
         """One row with the sums of a package's rows, or with a question if they may not be added."""
         head, *rest = group
@@ -224,9 +257,13 @@ class _Reader:
             line.row = line.row._replace(cells=(*cells[:at], cell, *cells[at + 1 :]))
 
 
-def _is_agency(title: str) -> bool:
-    label, colon, _ = title.partition(":")
-    return matches("label_perangkat_daerah", label) if colon else matches("perangkat_daerah", title)
+def _is_heading(line: _Line, following: _Line | None) -> bool:
+    """Whether a lone name is labelled as a group, or stands unnumbered above a row number 1."""
+    if line.cells.keys() - {_NUMBER, _AGENCY} != {"nama"} or line.row.problem or following is None:
+        return False
+    label, colon, _ = line.get_text("nama").partition(":")
+    restarts = _NUMBER not in line.cells and following.get_text(_NUMBER).rstrip(".") == "1"
+    return (bool(colon) and matches("label_kelompok", label)) or (restarts and label[:1].isupper())
 
 
 def _find_style(number: str) -> str:

@@ -4,7 +4,7 @@ import json
 from pathlib import Path
 
 import pytest
-from openpyxl import load_workbook
+from openpyxl import Workbook, load_workbook
 
 from pbj_rules import Office
 from pbj_rules.bulk.case_table import CaseTable
@@ -28,7 +28,7 @@ def shipped():
 @pytest.fixture
 def read(shipped, tmp_path):
     def read(text, *places):
-        content = (INPUTS / text).read_bytes() if "\n" not in text else text.encode()
+        content = (INPUTS / text).read_bytes() if "\n" not in str(text) else text.encode()
         headings, account = Headings(None, target_named(shipped, "paket")), Account()
         records = read_rows(headings.target, headings.find_tables(load_source(content), account), account)
         uploaded = [ASKED if one.faults else tuple(map(one.value.get, places)) for one in records]
@@ -40,6 +40,8 @@ def read(shipped, tmp_path):
             except InputError:
                 batched.append(ASKED)
         assert uploaded == batched
+        read.doubts = [note for note in account.notes if "periksa" in note]
+        assert len(read.doubts) == sum("periksa" in note for note in table.account.notes)
         return uploaded
 
     return read
@@ -168,6 +170,9 @@ def test_a_package_over_several_rows(read, rows, packages):
         "No;Nama Paket;Pagu;Keterangan\nI;Dinas A;5;dua paket\n1;Meja;2\n2;Kursi;3\nII;Dinas B;4\n1;Meja;4",
         "OPD;Nama Paket;Pagu\nDinas A;Meja;2\n;Kursi;3\nDinas B;Meja;4",
         "OPD;Nama Paket;Pagu\nDinas A;Meja;2\ns.d.a.;Kursi;3\nDinas B;Meja;4",
+        'OPD;Nama Paket;Pagu\nDinas A;Meja;2\n-"-;Kursi;3\nDinas B;Meja;4',
+        "SKPD : Dinas A\nNama Paket;Pagu\nMeja;2\nKursi;3\nSKPD : Dinas B;\nNama Paket;Pagu\nMeja;4",
+        "SKPD : Dinas A\nOPD;Nama Paket;Pagu\nDinas A;Meja;2\n;Kursi;3\nDinas B;Meja;4",
         "OPD;Nama Paket;Pagu\nDinas A;;5\n;Meja;2\n;Kursi;3\nDinas B;;4\n;Meja;4",
     ],
 )
@@ -187,3 +192,59 @@ def test_agencies_reach_their_packages(read, text):
 )
 def test_names_stay_whole_and_apart(read, text, names):
     assert read(text, "nama") == [(name,) for name in names]
+
+
+def test_ditto_marks_repeat_the_row_above(read):
+    rows = 'Dinas A;Meja;Barang;2\n-"-;Kursi;sda;3\nidem;Rak;-,,-;4'
+    assert read(f"OPD;Nama Paket;Jenis;Pagu\n{rows}", "perangkat_daerah", "jenis") == [("Dinas A", "barang")] * 3
+
+
+@pytest.mark.parametrize(
+    ("title", "agency", "doubts"),
+    [
+        ("RENCANA 2026\nSKPD : Dinas Contoh", "Dinas Contoh", 0),
+        ("Nama OPD;:;1.06.01 - Dinas Contoh;Tahun: 2026", "Dinas Contoh", 0),
+        ("Satuan Kerja;: Dinas Contoh", "Dinas Contoh", 0),
+        ("Rencana Umum Pengadaan Dinas Contoh T.A. 2026", "Dinas Contoh", 1),
+        ("Sekretariat Daerah\nBagian Contoh", None, 1),
+        ("SKPD : Semua", None, 0),
+        ("SKPD : ......", None, 0),
+        ("Pengadaan Kendaraan Dinas Roda Dua", None, 0),
+    ],
+)
+def test_an_agency_above_the_table(read, title, agency, doubts):
+    assert read(f"{title}\nNo;Nama Paket;Metode;Pagu\n1;Meja;Tender;2", "perangkat_daerah") == [(agency,)]
+    assert len(read.doubts) == doubts
+
+
+def test_each_sheet_has_its_own_agency(read, tmp_path):
+    book = Workbook()
+    for name, title in (("Satu", "SKPD : Dinas A"), ("Dinas B", "RENCANA 2026")):
+        sheet = book.create_sheet(name)
+        for row in ([title], ["Nama Paket", "Pagu"], ["Meja", JUTA]):
+            sheet.append(row)
+    book.save(tmp_path / "rencana.xlsx")
+    assert read(tmp_path / "rencana.xlsx", "perangkat_daerah") == [("Dinas A",), ("Dinas B",)]
+
+
+@pytest.mark.parametrize(
+    ("rows", "budgets", "doubts"),
+    [
+        ("1;Lampu;;33\na;Desa A;Tender;15\nb;Desa B;Tender;18\n2;Meja;Tender;9\n;JUMLAH;;42", [15, 18, 9], 0),
+        ("1;Lampu;;33\n1.1;Desa A;;15\na;Hulu;;7\nb;Hilir;;8\n1.2;Desa B;;18", [7, 8, 18], 0),
+        ("1;Lampu;;33\n;- Desa A;Tender;15\n;- Desa B;Tender;18", [15, 18], 0),
+        ("1;Lampu;;\na;Desa A;Tender;15\nb;Desa B;Tender;18", [15, 18], 0),
+        ("1;Lampu;Tender;33\na;Tiang;;15\nb;Kabel;;18\n2;Meja;Tender;9", [33, 9], 0),
+        ("1;Lampu;;40\na;Desa A;Tender;15\nb;Desa B;Tender;18", [ASKED, 15, 18], 0),
+        ("1;Lampu;Tender;33\n2;Meja;Tender;15\n3;Kursi;Tender;18", [33, 15, 18], 0),
+        (";Kegiatan: Kantor;;\n1;Cat;Tender;4\n;Kegiatan: Taman;;\n2;Pot;Tender;5", [4, 5], 0),
+        (";Kegiatan: Kantor;;9\n1;Cat;Tender;4\n2;Pot;Tender;5", [4, 5], 0),
+        ("1;Cat;Tender;4\n;Jumlah;;4\n1;Pot;Tender;5\n;Jumlah;;5\n;Total;;9", [4, 5], 0),
+        (";Jumlah;;9\n1;Cat;Tender;4\n2;Pot;Tender;5", [4, 5], 0),
+        ("1;Cat;Tender;4\n2;Pot;Tender;5\n;Jumlah;;5", [4, 5], 1),
+    ],
+)
+def test_an_amount_counts_once(read, rows, budgets, doubts):
+    expected = [one if one == ASKED else (one * JUTA,) for one in budgets]
+    assert read(f"No;Nama Paket;Metode;Pagu (juta)\n{rows}", "pagu") == expected
+    assert len(read.doubts) == doubts

@@ -1,0 +1,74 @@
+"""Recognises the agency that a list of packages names in a title, a section or the name of its sheet."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from itertools import takewhile
+from typing import Final
+
+from pbj_rules.documents.tables.account import Account
+from pbj_rules.documents.tables.cells import Row, cell_text
+from pbj_rules.documents.tables.reader import Table
+from pbj_rules.documents.tables.vocabulary import matches
+
+__all__ = ["find_title_agency", "is_agency"]
+
+_CODE: Final = re.compile(r"^[-0-9.:() \u2013]+")  # `1.06.01 - Dinas Contoh`
+
+
+def is_agency(title: str) -> bool:
+    """Whether a text is labelled as an agency, or begins like the name of one."""
+    label, colon, _ = title.partition(":")
+    return matches("label_perangkat_daerah", label) if colon else matches("perangkat_daerah", title)
+
+
+def find_title_agency(table: Table, has_column: bool, account: Account) -> str:
+    """The agency named above the headings, or by the sheet; empty if there is none or it is in doubt.
+
+    One without a label may be a letterhead, so it gives way to a column of agencies.
+    """
+    first = table.header.rows[0].line if table.header.rows else 0
+    rows = takewhile(lambda row: row.line < first, table.sheet.rows()) if first > 1 else ()
+    titles = [title for row in rows for title in _list_titles(row)]
+    where = f"lembar “{table.sheet.name}”" if table.sheet.name else "tabel ini"
+    labelled = [_CODE.sub("", one.partition(":")[2]) for one in titles if ":" in one and is_agency(one)]
+    if names := [name for name in labelled if re.search(r"[^\W\d_]{2}", name)]:
+        if matches("semua_perangkat_daerah", names[-1]):
+            return ""
+        account.note(f"Perangkat daerah {where} diambil dari judulnya: {names[-1]}.")  # the last is the narrowest
+        return names[-1]
+    if has_column:
+        return ""
+    names = _list_unlabelled(titles) or _list_unlabelled([table.sheet.name])
+    if len(names) == 1:
+        account.note(f"Perangkat daerah {where} diambil dari judulnya: {names[0]}; periksa apakah itu benar.")
+        return names[0]
+    if names:
+        several = f"Judul {where} menyebut beberapa perangkat daerah ({', '.join(names):.200}), jadi tidak dipakai"
+        account.note(f"{several}; periksa, dan tulis “SKPD: …” di atas tabelnya.")
+    return ""
+
+
+def _list_titles(row: Row) -> Iterator[str]:
+    """The lines of a row's cells. A label is joined to its value: `SKPD | : | Dinas Contoh`."""
+    lines = (" ".join(line.split()) for cell in row.cells for line in cell_text(cell)[:1000].splitlines())
+    label = ""
+    for text in (line[:200] for line in lines if line.strip(": ")):
+        if ":" not in text.rstrip(":") and matches("label_perangkat_daerah", text):
+            label = f"{text.rstrip(':')}: "
+        else:
+            yield text if ":" in text[1:] else label + text
+            label = ""
+
+
+def _list_unlabelled(titles: list[str]) -> list[str]:
+    """The agencies in titles such as `Rencana Pengadaan Dinas Contoh Tahun 2026`."""
+    names = {}
+    for title in titles:
+        words = title.split()
+        kept = [at for at, word in enumerate(words) if not matches("kata_judul", word)]
+        name = " ".join(words[kept[0] : kept[-1] + 1]).rstrip(",") if kept else ""
+        if ":" not in name and is_agency(name):
+            names[name.casefold()] = name
+    return list(names.values())
