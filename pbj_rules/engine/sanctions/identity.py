@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from functools import lru_cache
 from typing import Any, Final, NamedTuple
 
-from pbj_rules.engine.sanctions.names import are_similar, name_ends, normalize_name
+from pbj_rules.engine.sanctions.names import are_similar, fold_spelling, name_ends, normalize_name
 from pbj_rules.values.npwp import HIDDEN, canonical_npwp, parse_mask
 
 __all__ = ["Identity", "Index", "compare_identities", "identify", "split_npwps"]
@@ -40,6 +40,10 @@ class Identity(NamedTuple):
     @property
     def whole(self) -> bool:
         return bool(self.digits) and HIDDEN not in self.digits
+
+    @property
+    def has_digits(self) -> bool:
+        return bool(self.digits[1:].strip(HIDDEN))
 
     @property
     def taxpayer(self) -> str:
@@ -101,9 +105,15 @@ def compare_identities(firm: Identity, entry: Identity) -> str | None:
     if firm.whole and HIDDEN in entry.digits and _fit(firm.digits, entry.digits):
         if _is_telling(entry.digits) or not entry.names[0]:
             return "angka NPWP yang terlihat cocok"
-        if entry.digits[1:].strip(HIDDEN) and are_similar(firm.names[0], entry.names[0]):
+        if entry.has_digits and are_similar(firm.names[0], entry.names[0]):
             return "namanya mirip dan angka NPWP yang terlihat cocok"
+    if not entry.has_digits and not set(_list_spellings(firm)).isdisjoint(_list_spellings(entry)):
+        return "namanya hanya berbeda ejaan, dan NPWP entri tidak ada atau tidak terbaca"
     return None
+
+
+def _list_spellings(identity: Identity) -> list[str]:
+    return [f"~{fold_spelling(name)}" for name in identity.names if name]
 
 
 def _is_truncated(one: Identity, other: Identity) -> bool:
@@ -154,7 +164,8 @@ class Index:
             masks = [digits for digits in (entry.digits, *entry.stray) if HIDDEN in digits]
             self._masks.update(re.sub("[0-9]", "0", mask) for mask in masks)
             by_digits = [mask for mask in masks if _is_telling(mask) or not entry.names[0]]
-            for key in (*_keys(entry, masks), *by_digits):
+            spellings = () if entry.has_digits else _list_spellings(entry)
+            for key in (*_keys(entry, masks), *by_digits, *spellings):
                 self._positions.setdefault(key, []).append(position)
 
     def find(self, record: Mapping[str, Any]) -> dict[int, str]:
@@ -164,7 +175,7 @@ class Index:
             "".join([HIDDEN if sign == HIDDEN else digit for digit, sign in zip(firm.digits, mask, strict=True)])
             for mask in (self._masks if firm.whole else ())
         ]
-        keys = (*_keys(firm, masks), *masks)
+        keys = (*_keys(firm, masks), *masks, *_list_spellings(firm))
         candidates = sorted({position for key in keys for position in self._positions.get(key, ())})
         doubts = ((position, compare_identities(firm, self._identities[position])) for position in candidates)
         return {position: doubt for position, doubt in doubts if doubt is not None}

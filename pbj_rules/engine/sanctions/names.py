@@ -4,19 +4,24 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable
-from functools import cache
+from functools import cache, lru_cache
 from typing import Final
 from unicodedata import category, normalize
 
 from pbj_rules.engine.sanctions.vocabulary import load_vocabulary
 
-__all__ = ["are_similar", "has_legal_form", "name_ends", "normalize_name"]
+__all__ = ["are_similar", "fold_spelling", "has_legal_form", "name_ends", "normalize_name"]
 
 _WORD: Final = re.compile(r"[^\W_]+")
 _PARTS: Final = re.compile(r"[(),/;]| [-\u2013] ")
 _MARKUP: Final = re.compile(r"</?[a-z]+/?>|&(?:amp|nbsp|quot|#[0-9]+);")  # left by copying from the portal
 _END: Final = 3  # letters
 _SHORTEST_SIMILAR: Final = 2 * _END + 1  # so one change leaves an end of the name intact
+_SHORTEST_FOLDED: Final = 5  # shorter names are mostly initials, where each letter counts
+_LIKE_LETTERS: Final = str.maketrans({"f": "p", "v": "p", "q": "k", "x": "ks", "z": "s", "j": "i", "y": "i"})
+# An h that is not between vowels, the e of `putera`, and the glides of `syukur` and `buwana`.
+_SILENT: Final = re.compile(r"(?<=[^aeiou])h|h(?![aeiou])|(?<=[bcdgkpst])e(?=[rl][aeiou])|(?<=s)i(?=[aeou])|(?<=u)w")
+_DOUBLED: Final = re.compile(r"([a-z])\1+")
 
 
 def normalize_name(written: str) -> tuple[str, ...]:
@@ -55,6 +60,19 @@ def has_legal_form(written: str) -> bool:
 def name_ends(key: str) -> tuple[str, str]:
     """The first and last letters of a key; similar keys share one of the two, so an index can find them."""
     return f"{key[:_END]}-", f"-{key[-_END:]}"
+
+
+@lru_cache(2**14)
+def fold_spelling(key: str) -> str:
+    """What the ordinary spellings of a key share.
+
+    >>> fold_spelling("tigaputera") == fold_spelling("tigaputra") != fold_spelling("tigaputri")
+    True
+    """
+    if len(key) < _SHORTEST_FOLDED:
+        return key
+    letters = key.replace("ch", "k").replace("ie", "i").replace("sant", "sent").translate(_LIKE_LETTERS)
+    return _DOUBLED.sub(r"\1", _SILENT.sub("", letters))
 
 
 def are_similar(one: str, other: str) -> bool:
