@@ -25,7 +25,7 @@ def is_ditto(cell: Cell) -> bool:
     >>> [is_ditto(cell) for cell in ('-"-', "s.d.a.", "(idem)", "-", "CV SDA")]
     [True, True, True, False, False]
     """
-    return isinstance(cell, str) and len(cell) <= _LONGEST and _is_mark(cell)
+    return isinstance(cell, str) and len(cell) <= _LONGEST and not cell[-1:].isdigit() and _is_mark(cell)
 
 
 def fill_dittos(

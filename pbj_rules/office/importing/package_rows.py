@@ -21,7 +21,7 @@ from pbj_rules.documents.tables.vocabulary import is_blank, matches
 from pbj_rules.errors import Problem
 from pbj_rules.office.importing.agencies import find_title_agency, is_agency
 from pbj_rules.office.importing.exports import is_too_small
-from pbj_rules.office.importing.package_sums import Amount, Package, Sums, find_level
+from pbj_rules.office.importing.package_sums import SUB_LEVEL, Amount, Package, Sums, find_level
 
 __all__ = ["read_package_rows"]
 
@@ -50,6 +50,12 @@ class _Line:
     def details(self) -> set[str]:
         """The places that only a package fills."""
         return self.cells.keys() - {_NUMBER, "nama", _AGENCY, *_AMOUNTS}
+
+    @property
+    def level(self) -> int:
+        """How deep a named row is numbered; 0 if it is not."""
+        lead = _SUB_NUMBER.match(self.get_text("nama"))
+        return find_level(self.get_text(_NUMBER) or (lead[1] if lead else "")) if "nama" in self.cells else 0
 
     def get_text(self, place: str) -> str:
         return cell_text(self.cells.get(place))
@@ -118,7 +124,9 @@ class _Reader:
             if own and not is_same:
                 # A table that repeats the agency on each row means nothing by an empty cell.
                 agency, written, is_repeated = own, own, is_repeated or own == written
-            elif agency and (is_same or not (is_repeated or any(line.row.cells[at : at + 1]))):
+            elif agency and (
+                is_same or not (any(line.row.cells[at : at + 1]) or (is_repeated and line.level < SUB_LEVEL))
+            ):
                 self._set(line, _AGENCY, agency)
                 self.account.note("Paket tanpa perangkat daerah mengikuti perangkat daerah yang disebut di atasnya.")
             if self.columns.keys() - {"nama", _AGENCY} and _is_heading(line, following):
@@ -203,9 +211,7 @@ class _Reader:
     def measure(self, group: list[_Line]) -> Package:
         """A package's one row, with what the sums need to know of it."""
         row, head = self.combine(group), group[0]
-        lead = _SUB_NUMBER.match(head.get_text("nama"))
-        level = find_level(head.get_text(_NUMBER) or (lead[1] if lead else "")) if "nama" in head.cells else 0
-        return Package(row, self._read_budget(row), level, bool(head.details), head.opens, head.get_text(_AGENCY))
+        return Package(row, self._read_budget(row), head.level, bool(head.details), head.opens, head.get_text(_AGENCY))
 
     def _read_budget(self, row: Row) -> Amount | None:
         amount = self.budgets.convert(row).values.get(f"{self.prefix}pagu")

@@ -16,9 +16,10 @@ from pbj_rules.documents.tables.cells import Row
 from pbj_rules.errors import Problem
 from pbj_rules.values.formatting import rupiah
 
-__all__ = ["Amount", "Package", "Sums", "find_level"]
+__all__ = ["SUB_LEVEL", "Amount", "Package", "Sums", "find_level"]
 
 Amount = int | Decimal
+SUB_LEVEL: Final = 3  # the first level below plain running numbers
 _WINDOW: Final = 2_000  # rows and sections that are remembered; memory must not grow with the table
 _MAX_NOTES: Final = 5
 _PART: Final = r"[.,](?:[1-9][0-9]?|0[1-9]|[a-z])"

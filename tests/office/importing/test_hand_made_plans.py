@@ -248,3 +248,8 @@ def test_an_amount_counts_once(read, rows, budgets, doubts):
     expected = [one if one == ASKED else (one * JUTA,) for one in budgets]
     assert read(f"No;Nama Paket;Metode;Pagu (juta)\n{rows}", "pagu") == expected
     assert len(read.doubts) == doubts
+
+
+def test_parts_keep_the_agency_of_their_parent(read):
+    text = "No;OPD;Nama Paket;Pagu\n1;Dinas A;Meja;2\n2;Dinas A;Lampu;7\na;;Hulu;3\nb;;Hilir;4"
+    assert read(text, "perangkat_daerah", "pagu") == [("Dinas A", 2), ("Dinas A", 3), ("Dinas A", 4)]
