@@ -100,7 +100,7 @@ class Sums:
                 line, stated = self.totals.popleft()
                 if stated != running and running - stated not in starts and len(doubts) < _WINDOW:
                     sums = [running, *(running - start for start in starts if start != running)]
-                    nearest = min(sums, key=lambda one: abs(one - stated))
+                    nearest = min(sums, key=lambda one: abs(Decimal(one - stated)))
                     doubts[running + stated] = self._describe_gap(line, stated, nearest)
 
         for package in packages:
