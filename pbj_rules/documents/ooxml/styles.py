@@ -12,7 +12,7 @@ from pbj_rules.documents.ooxml.markup import A, Element, W, parse, w
 from pbj_rules.documents.ooxml.package import STYLES, Package
 from pbj_rules.documents.ooxml.packing import BODY
 
-__all__ = ["flatten_styles", "is_default", "merge_properties", "read_style_name"]
+__all__ = ["StyleSheet", "flatten_styles", "is_default", "merge_properties", "read_style_name"]
 
 # Word requires the order of the schema.
 _SEQUENCES: Final = {
@@ -65,24 +65,32 @@ def merge_properties(kind: str, holders: Iterable[Element]) -> Element:
     return merged
 
 
+class StyleSheet:
+    """Finds the styles that apply to a paragraph, run or table."""
+
+    def __init__(self, sheet: Element) -> None:
+        self._styles = {style.get(w("styleId")): style for style in sheet.iter(w("style"))}
+        self._defaults = {style.get(w("type")): style for style in self._styles.values() if is_default(style)}
+
+    def list_styles(self, node: Element, prefix: str, kind: str) -> list[Element]:
+        """Return a node's style, after those that it is based on."""
+        named, default = node.find(f"{w(prefix + 'Pr')}/{w(prefix + 'Style')}"), self._defaults.get(kind)
+        style = default if named is None else self._styles.get(named.get(w("val")), default)
+        chain: list[Element] = []
+        while style is not None and len(chain) < _DEEPEST:
+            chain.insert(0, style)
+            parent = style.find(w("basedOn"))
+            style = None if parent is None else self._styles.get(parent.get(w("val")))
+        return chain
+
+
 def flatten_styles(package: Package, body: Element) -> None:
     """Replace paragraph and character styles, defaults and theme fonts by direct formatting."""
     sheet = parse(package.parts[STYLES])
     if theme := package.find(BODY, "theme"):
         _resolve_fonts(parse(package.parts[theme]), [*sheet.iter(w("rFonts")), *body.iter(w("rFonts"))])
-    styles = {style.get(w("styleId")): style for style in sheet.iter(w("style"))}
-    defaults = {style.get(w("type")): style for style in styles.values() if is_default(style)}
+    list_styles = StyleSheet(sheet).list_styles
     base = [parse(_IMPLIED), *sheet.iterfind(f"{w('docDefaults')}/*")]
-
-    def list_styles(node: Element, prefix: str, kind: str) -> list[Element]:
-        named = node.find(f"{w(prefix + 'Pr')}/{w(prefix + 'Style')}")
-        style = defaults.get(kind) if named is None else styles.get(named.get(w("val")), defaults.get(kind))
-        chain: list[Element] = []
-        while style is not None and len(chain) < _DEEPEST:
-            chain.insert(0, style)
-            parent = style.find(w("basedOn"))
-            style = None if parent is None else styles.get(parent.get(w("val")))
-        return chain
 
     for table in list(body.iter(w("tbl"))):
         _inherit(table, "tblPr", [*base, *list_styles(table, "tbl", "table")])

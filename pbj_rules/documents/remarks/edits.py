@@ -32,10 +32,8 @@ def list_edits(story: Story, original: Original, bind: Bind) -> Iterator[Remark]
             restored.append(_describe_cancelled(span, "dihapus, lalu diketik lagi", original))
     yield from _join_moves(edits)
     yield from restored
-    for is_withdrawn, group in groupby(story.chars, _is_withdrawn):
-        span = list(group)
-        if is_withdrawn and any(one.text.strip() for one in span):
-            yield _describe_cancelled(span, "ditambahkan, lalu dihapus lagi", original)
+    for span in _find_withdrawn(story.chars):
+        yield _describe_cancelled(span, "ditambahkan, lalu dihapus lagi", original)
     formats: dict[tuple[str, bool], list[Char]] = {}
     for one in chars:
         if one.formatted and not one.inserted and not one.deleted:
@@ -49,6 +47,19 @@ def list_edits(story: Story, original: Original, bind: Bind) -> Iterator[Remark]
 
 def _is_withdrawn(char: Char) -> bool:
     return bool(char.inserted and char.deleted)
+
+
+def _find_withdrawn(chars: list[Char]) -> Iterator[list[Char]]:
+    """Typing against a struck word makes alignment take both for one new word; its struck part was never added."""
+    for _, revised in groupby(chars, lambda one: bool(one.inserted or one.deleted)):
+        passage = list(revised)
+        replaced = join_old(passage)
+        for is_withdrawn, group in groupby(passage, _is_withdrawn):
+            span = list(group)
+            if is_withdrawn and (text := "".join(one.text for one in span).strip()):
+                is_tracked = any(one.inserted and one.inserted.is_tracked for one in span)
+                if is_tracked or text not in replaced:
+                    yield span
 
 
 def _describe_cancelled(span: list[Char], course: str, original: Original) -> Remark:

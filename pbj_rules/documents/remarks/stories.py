@@ -11,6 +11,7 @@ from attrs import define, field, frozen
 from pbj_rules.documents.ooxml.markup import Element, parse, w
 from pbj_rules.documents.ooxml.package import Package
 from pbj_rules.documents.ooxml.page_text import COUNTED
+from pbj_rules.documents.ooxml.styles import StyleSheet
 from pbj_rules.documents.redlines.versions import CHANGED, DELETED, INSERTED
 from pbj_rules.documents.review.clean_copy import is_watermark
 from pbj_rules.errors import InputError
@@ -92,8 +93,9 @@ def read_stories(parts: dict[str, bytes], body: str, file: str = "") -> list[Sto
     """Return the body, then each distinct header, footer and set of notes. Raises InputError for a huge text."""
     stories: dict[object, Story] = {}
     main, room = parse(parts[body]), MAX_CHARS
+    styles = StyleSheet(parse(parts.get(Package(parts).find(body, "styles") or "", b"<none/>")))
     for name, kind in list_parts(parts, body).items():
-        reader = _Reader(Story(kind, []), file, room)
+        reader = _Reader(Story(kind, []), file, room, styles)
         for root in _list_roots(main, parse(parts[name]), kind) if kind else [main]:
             reader.read(root, Char("", Place(_NAMES.get(kind, ""))))
         chars = reader.story.chars
@@ -139,9 +141,19 @@ def _is_counter(instruction: str) -> bool:
     return instruction.upper().strip().partition(" ")[0] in COUNTED
 
 
-def _has_format(run: Element, *names: str) -> bool:
-    found = (one for name in names for one in run.iterfind(f"{{*}}rPr/{{*}}{name}"))
-    return any(one.get(w("val")) not in ("0", "false", "off") for one in found)
+def _read_format(name: str, *holders: Element) -> bool | None:
+    """Return what the last of these runs or styles says of a format; None if none mentions it."""
+    found = [one for holder in holders for one in holder.iterfind(f"{{*}}rPr/{{*}}{name}")]
+    return found[-1].get(w("val")) not in ("0", "false", "off") if found else None
+
+
+def _is_struck(run: Element, styles: StyleSheet) -> bool:
+    paragraph = next(run.iterancestors(w("p")), run)
+    outer, inner = styles.list_styles(paragraph, "p", "paragraph"), styles.list_styles(run, "r", "character")
+    single = _read_format("strike", run)
+    if single is None:  # a toggle in Word: the strikes of a paragraph style and a character style cancel out
+        single = bool(_read_format("strike", *outer)) != bool(_read_format("strike", *inner))
+    return single or bool(_read_format("dstrike", *outer, *inner, run))
 
 
 def _find_numbering(paragraph: Element) -> Revision | None:
@@ -155,6 +167,7 @@ class _Reader:
     story: Story
     file: str
     room: int
+    styles: StyleSheet
     comments: frozenset[str] = frozenset()
     fields: list[str] = field(factory=list)  # the instructions of the open ones
     counts: Counter[object] = field(factory=Counter)
@@ -168,7 +181,7 @@ class _Reader:
             self._read_paragraph(element, style)
             return
         if name == "r":
-            style = style._replace(is_struck=_has_format(element, "strike", "dstrike"))
+            style = style._replace(is_struck=_is_struck(element, self.styles))
         if name in ("drawing", "pict") and is_watermark(element):
             return
         if name in ("tbl", "tr", "tc"):
@@ -180,7 +193,7 @@ class _Reader:
 
     def _get_text(self, element: Element, name: str, style: Char) -> str:
         if name in ("t", "delText"):
-            is_unseen = any(map(_is_counter, self.fields)) or _has_format(element.getparent(), "vanish")
+            is_unseen = any(map(_is_counter, self.fields)) or _read_format("vanish", element.getparent())
             return "" if is_unseen else (element.text or "").translate(_PLAIN)
         if name in ("drawing", "pict") and (style.inserted or style.deleted):
             return "[gambar]"

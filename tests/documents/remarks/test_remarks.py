@@ -9,6 +9,7 @@ import docx
 import pytest
 import yaml
 from attrs import evolve
+from docx.enum.style import WD_STYLE_TYPE
 from docx.oxml import OxmlElement
 
 from pbj_rules import Office
@@ -177,6 +178,31 @@ def test_struck_words_are_deleted(draft, state, kind, author):
             run._r.rPr.append(create_mark("rPrChange"))
     for (one,) in (read(draft, state), read(draft)):
         assert (one.summary, one.jenis) == ("dihapus “dan biaya tidak”", "terlacak" if author else "tak-terlacak")
+
+
+@pytest.mark.parametrize("kind", ["strike", "double_strike"])
+def test_words_struck_by_an_inherited_style_are_deleted(draft, state, kind):
+    base, style = (draft.document.styles.add_style(name, WD_STYLE_TYPE.CHARACTER) for name in ("Coret", "Turunan"))
+    setattr(base.font, kind, True)
+    style.base_style = base
+    for run in draft.select("dan biaya tidak"):
+        run.style = style
+    assert [one.summary for one in read(draft, state)] == ["dihapus “dan biaya tidak”"]
+
+
+def test_a_paragraph_style_strikes_all_but_the_words_that_undo_it(draft):
+    style = draft.document.styles.add_style("Coret", WD_STYLE_TYPE.PARAGRAPH)
+    style.font.strike = True
+    draft.document.add_paragraph("Dicoret", style).add_run(" tetap").font.strike = False
+    assert [one.dahulu for one in read(draft) if one.dahulu] == ["Dicoret"]
+
+
+@pytest.mark.parametrize("typed", ["Gudang<>", "<>Gudang"])
+def test_a_word_typed_against_a_struck_one_is_one_remark(draft, state, typed):
+    for run in draft.edit(typed, "Aula", None).select("Gudang"):
+        run.font.strike = True
+    (one,) = read(draft, state)
+    assert one.usulan == one.dahulu.replace("Gudang", "Aula")
 
 
 def test_what_the_template_strikes_through_is_no_remark():
