@@ -10,6 +10,7 @@ from typing import Any, Final
 
 from attrs import evolve, frozen
 
+from pbj_rules.app.admin.rule_cautions import list_cautions
 from pbj_rules.app.admin.rule_screening import screen_packages
 from pbj_rules.app.admin.rule_targets import find_target, name_law
 from pbj_rules.audit.proofs.periods import prove_periods
@@ -55,6 +56,7 @@ def build_preview(office: Office, change: RuleChange, report: Report) -> tuple[d
             if law in new.bunyi
         ],
         "berakhir": _describe_end(proposed, change),
+        "perhatian": list_cautions(office, old, new, change.sejak),
         "bukti": proof,
         "pertentangan": [{**one.to_dict(), "pesan": str(one)} for one in conflicts],
         "paket": screen_packages(office, proposed, change, report),

@@ -122,7 +122,9 @@ _OWN: Final[dict[str, Schema]] = {
     "naskah": _PAPER,
     "dampak": describe_object("dari", "ke", halangan=_PROBLEMS, dihapus=TEXTS, akibat=allow_null(_EFFECTS)),
     "usulan_ringkas": _BRIEF_PROPOSAL,
-    "usulan": describe_object(**_BRIEF_PROPOSAL["properties"], akibat=_PREVIEW, usang=FLAG),
+    "usulan": describe_object(
+        **_BRIEF_PROPOSAL["properties"], akibat=add_optional(_PREVIEW, perhatian=TEXTS), usang=FLAG
+    ),
     "impor": describe_object(
         **dict.fromkeys(("baru", "berbeda", "sama"), INTEGER),
         ditolak=describe_list("lembar", "kolom", "pesan", baris=INTEGER),

@@ -231,6 +231,9 @@ class CaseVariables:
             "fakta": self._known("fakta", declared.facts, stood.facts),
             "parameter": self._known("parameter", declared.parameters, stood.parameters),
             "dasar_setelan": {name: stood.cite_setting(name) for name in declared.parameters},
+            "dasar_syarat": {
+                key_of(one): stood.cite_condition(one) for one in (*declared.decisions, *declared.possible)
+            },
             "hasil": self._known("hasil", declared.outcomes, stood.outcomes),
         }
 

@@ -153,7 +153,8 @@ def _stated(made: Production, profile: Profile) -> tuple[Any, ...]:
         (paper.outcomes, stood.outcomes),
     )
     values = ([known.get(name) for name in names] for names, known in taken)
-    return made.title, paper.letterhead_for(stood.decisions), *values, *map(stood.cite_setting, paper.parameters)
+    cited = *map(stood.cite_setting, paper.parameters), *map(stood.cite_condition, (*paper.decisions, *paper.possible))
+    return made.title, paper.letterhead_for(stood.decisions), *values, *cited
 
 
 def describe_effect(of: Comparison, old: Regulation, new: Regulation) -> str:

@@ -48,8 +48,19 @@ class Conclusions:
     def cite_setting(self, parameter: str) -> str:
         """Return the basis and start date of the office's setting under which a parameter was read, if it has any."""
         bare = Setting("parameter", parameter).sumber
-        sources = (one.sumber for one in self.standing.values() if parameter in one.parameter and one.sumber)
+        readers = (one for name, one in self.standing.items() if not self.cite_condition(name))
+        sources = (one.sumber for one in readers if parameter in one.parameter and one.sumber)
         return next((one.pasal for one in sources if one.regulasi == "kantor" and one.pasal != bare), "")
+
+    def cite_condition(self, decision: str) -> str:
+        """Return the basis of the office's own condition by which a decision fell, if it did.
+
+        A template knows neither the comparison nor the threshold of such a condition.
+        """
+        one = self.standing.get(decision)
+        if one is None or one.sumber is None:
+            return ""
+        return one.sumber.pasal if (one.sumber.regulasi, one.sumber.pengecualian) == ("kantor", one.aturan) else ""
 
 
 @frozen
