@@ -9,6 +9,7 @@ from typing import Any, Final
 
 from attrs import evolve, frozen
 
+from pbj_rules.app.editor.paper_tax import add_tax_rule
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import entries_in
 from pbj_rules.documents.tables.account import Account
@@ -81,6 +82,7 @@ def parse_clipboard(text: str, headings: Headings, cursor: str, tender: str = ""
 def parse_table(package: Package, place: str, text: str) -> tuple[list[dict[str, Any]], str]:
     """Return the rows of a whole table that was pasted for a place, and the account of the read. Raises InputError."""
     target = build_target(place, "", entries_in(package, place), package.office.templates.fields.words)
+    target = add_tax_rule(target, package, place)
     tender = str(value_at(package.stored.file, "paket.kode_tender") or "")
     pasted = parse_clipboard(text, Headings(package.office.folder, target), target.columns[0].place, tender)
     return [with_values({}, cells) for cells in pasted.rows], pasted.message

@@ -11,15 +11,17 @@ from pbj_rules.documents.tables.layout import Role
 from pbj_rules.documents.tables.reader import Table
 from pbj_rules.office.importing.bill_columns import locate_roles
 from pbj_rules.office.importing.products import includes_tax
-from pbj_rules.office.importing.subtotals import Line, Stated, Sums
+from pbj_rules.office.importing.subtotals import Line, Stated, Sums, is_near
 from pbj_rules.values.formatting import rupiah
 from pbj_rules.values.money import Money, round_money
 from pbj_rules.values.quantities import quantity_amount
 
-__all__ = ["check_rows", "check_scale", "check_tax", "multiply"]
+__all__ = ["check_discounts", "check_rows", "check_scale", "check_tax", "find_tax", "multiply"]
 
 _EXAMPLES: Final = 5
 _SMALL_TOTAL: Final = 1_000
+_TAX_BASE: Final = re.compile(r"(?i)\W*(?:dpp|dasar)")
+_EXEMPT: Final = re.compile(r"(?i)bebas|nihil|tidak (?:di)?(?:pungut|kena)|ditanggung|(?<![0-9.,])0 ?%")
 _SCALE: Final = re.compile(r"(?i)\b(?:dalam|dlm|satuan|rp)\W*(?:rp\W*)?(?:ribu|juta|mil[iy]ar|000\b)")
 
 
@@ -49,6 +51,11 @@ def check_rows(sums: Sums, places: Mapping[Role, str], *, taxed: bool) -> Iterat
         # A printed price may be rounded to the rupiah.
         if abs(result - written) > abs(volume) / 2 + 1 and not (taxed and result < written):
             wrong.append((item, result))
+    empty = [item for item in sums.items if not (item.amount or item.record.problems)]
+    if not places.keys() >= {Role.QUANTITY, Role.PRICE}:
+        empty = []
+    elif sums.agrees:  # a written 0 is a price
+        empty = [item for item in empty if item.record.values.get(places[Role.PRICE]) != 0]
     if wrong:
         item, result = wrong[0]
         gap = rupiah(sum(abs(Decimal(one.amount - right)) for one, right in wrong))
@@ -57,18 +64,18 @@ def check_rows(sums: Sums, places: Mapping[Role, str], *, taxed: bool) -> Iterat
             f"mis. {rupiah(result)} tertulis {rupiah(item.amount)}; selisihnya {gap}. "
             "Yang diambil adalah angka yang tertulis; periksa angka, satuan uang, dan pilihan kolomnya."
         )
-    elif checked:
+    elif checked and not empty:
         yield f"Volume kali harga satuan cocok dengan jumlahnya di {checked} baris."
     if zeros:
         doubt = "; periksa apakah butir itu memang dibayar" if checked and not sums.agrees else ""
         yield f"Jumlah harga 0 di baris {_name(zeros)} dihitung ulang dari volume dan harga satuan{doubt}."
     if unread := [item for item in sums.items if item.record.problems]:
         yield f"Baris {_name(unread)} tidak terbaca utuh dan belum ikut dijumlahkan; periksa selnya."
-    empty = [item for item in sums.items if not (item.amount or item.record.problems)]
-    if empty and not sums.agrees and places.keys() >= {Role.QUANTITY, Role.PRICE}:
+    if empty:
         yield f"Jumlah harga baris {_name(empty)} kosong atau 0; periksa volume dan harga satuannya."
     if verdict := sums.describe():
-        yield verdict
+        if not (empty and sums.agrees):
+            yield verdict
     elif sums.items and Role.DESCRIPTION in places and len(places) > 1:
         yield "Tabel tidak menyebut jumlah seluruhnya" + ("." if checked else ", jadi tidak ada yang dapat dicocokkan.")
 
@@ -98,6 +105,33 @@ def check_tax(
         yield (
             f"Harga dalam tabel sudah termasuk PPN ({source}), padahal naskah menghitung PPN sendiri; "
             "periksa, dan pakai harga sebelum PPN supaya pajaknya tidak terhitung dua kali."
+        )
+
+
+def find_tax(sums: Sums, stated: Sequence[Stated], cuts: Sequence[Stated], net: Money) -> tuple[Money, Money] | None:
+    """The sum on which a bill charges PPN, and that PPN; None if it states none, or if its sums are wrong."""
+    rows = [one for one in stated if one.is_tax and not _TAX_BASE.match(one.label)]
+    rows = [one for one in rows if one.line and one.amount] or rows  # line 0 stands for a tax column
+    if not rows or sums.difference or not net:
+        return None
+    base, slack = net - sum(cut.amount for cut in cuts if cut.line < rows[-1].line), len(sums.items) + 1
+    totals = [one.amount for one in stated if not one.is_tax]
+    *others, last = (abs(Decimal(one.amount)) for one in rows)
+    if not (last or any(others)):  # it may be a formula without a value
+        is_meant = any(_EXEMPT.search(one.label) for one in rows) or any(
+            is_near(one, base, slack) for one in totals[-1:]
+        )
+        return (base, 0) if is_meant else None
+    is_whole = is_near(last, sum(others), slack) and not any(is_near(one, base + 2 * last, slack) for one in totals)
+    is_whole = is_whole or any(is_near(one, base + last, slack) for one in totals)
+    return base, round_money(last if is_whole else last + sum(others))
+
+
+def check_discounts(cuts: Sequence[Stated]) -> Iterator[str]:
+    for cut in cuts[:_EXAMPLES]:
+        yield (
+            f"Baris {cut.line} (“{cut.label:.40}”) adalah diskon {rupiah(cut.amount)} dan tidak diambil, karena naskah "
+            "tidak mempunyai baris diskon; periksa, dan turunkan harga satuannya supaya jumlahnya sama dengan RAB."
         )
 
 

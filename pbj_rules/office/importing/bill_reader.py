@@ -13,9 +13,16 @@ from pbj_rules.documents.tables.account import Account
 from pbj_rules.documents.tables.cells import BadCell, Row, cell_text
 from pbj_rules.documents.tables.layout import Field, Role
 from pbj_rules.documents.tables.reader import Record, Table
-from pbj_rules.documents.tables.rows import SECTION, is_figure, is_ordinal
+from pbj_rules.documents.tables.rows import SECTION, TOTAL, is_figure, is_ordinal
 from pbj_rules.documents.tables.vocabulary import is_blank, matches
-from pbj_rules.office.importing.bill_checks import check_rows, check_scale, check_tax, multiply
+from pbj_rules.office.importing.bill_checks import (
+    check_discounts,
+    check_rows,
+    check_scale,
+    check_tax,
+    find_tax,
+    multiply,
+)
 from pbj_rules.office.importing.bill_columns import (
     find_product,
     join_split_cells,
@@ -24,11 +31,13 @@ from pbj_rules.office.importing.bill_columns import (
     names_units,
 )
 from pbj_rules.office.importing.descriptions import Label, join_descriptions
+from pbj_rules.office.importing.discounts import find_discounts
 from pbj_rules.office.importing.products import Figures, Product, read_number
 from pbj_rules.office.importing.subtotals import Line, Stated, Sums, find_items
 from pbj_rules.values.formatting import rupiah
 from pbj_rules.values.money import Money
 from pbj_rules.values.numbers import format_number
+from pbj_rules.values.parse import parse_value
 from pbj_rules.values.quantities import quantity_amount, quantity_unit
 
 __all__ = ["Bill", "read_bill"]
@@ -37,6 +46,7 @@ _ZERO: Final = Decimal(0)
 _FACTOR: Final = "_faktor"
 _PRICE_PART: Final = "_harga"
 _ANALYSIS_ROWS: Final = 15  # a printed page of a long bill has more
+_LUMP_SUM: Final = re.compile(r"(?i)(?:1(?:[.,]0+)? ?)?(?:l[./]?s\.?|lump? ?sum|paket|pkt)")
 _CODE: Final = re.compile(r"[0-9]+(?:\.[0-9]+)+\.?")
 
 
@@ -45,6 +55,7 @@ class Bill:
     """``records``: the items as they are stored. ``prices``: the unit prices of those that are no lump sum.
 
     ``repeats``: it is many small tables under the same headings, without a grand total, as a price analysis is.
+    ``lumps``: the amounts of the items without a measured volume. ``tax``: as `find_tax` gives it.
     """
 
     records: Sequence[Record]
@@ -52,6 +63,8 @@ class Bill:
     prices: frozenset[int]
     subtotals: frozenset[int]
     repeats: bool
+    lumps: frozenset[int]
+    tax: tuple[Money, Money] | None
 
 
 class _Skips(Account):
@@ -78,9 +91,14 @@ def read_bill(table: Table, account: Account, *, one_of_several: bool = False) -
         account.unused = [one for one in account.unused if one in table.unused]
     places = {field.role: field.place for field in table.fields if field and field.role}
     records = (_excuse_lost_amount(_merge_helpers(one, table), places, skips) for one in table.records(skips))
-    lines = [Line.from_record(record, places, numbers[record.line]) for record in records]
+    lines = [Line.from_record(_complete_lump_sum(record, table), places, numbers[record.line]) for record in records]
     rows = {row.line: row for row in table.sheet.rows() if row.line in skips.reasons}
     stated = [one for row in rows.values() if row.line > table.line and (one := _read_stated(table, row))]
+    untaxed = [one for one in stated if not one.amount]
+    stated = [one for one in stated if one.amount]
+    lines, cuts, reduced = find_discounts(table, lines, stated)
+    stated = sorted((*stated, *reduced))
+    skips.reasons |= {one.line: "diskon" for one in cuts} | {one.line: TOTAL for one in reduced}
     taxed = product is not None and product.tax is not None
     stored = {line.record.line: _store(line, places, taxed=taxed) for line in lines}
     if taxed:  # the totals may be with or without the tax
@@ -93,7 +111,7 @@ def read_bill(table: Table, account: Account, *, one_of_several: bool = False) -
         )
         added = sum(map(read_number, gross_cells)) - float(sum(line.amount for line in lines))
         stated.insert(0, Stated(0, round(added), is_tax=True))
-    sums = find_items(lines, stated, skips) if Role.DESCRIPTION in places else Sums(lines, None, False)
+    sums = find_items(lines, stated, skips, cuts) if Role.DESCRIPTION in places else Sums(lines, None, False)
 
     items = {item.record.line: item for item in sums.items}
     labels = [Label(line, item.number, item.label, True) for line, item in items.items()]
@@ -110,11 +128,13 @@ def read_bill(table: Table, account: Account, *, one_of_several: bool = False) -
     heading = table.header.rows[0].cells if table.header.rows else None
     tables = 1 + sum(row.cells == heading for row in rows.values())
     repeats = sums.whole is None and tables > 1 and len(items) < tables * _ANALYSIS_ROWS
+    tax_doubts = list(check_tax(table, sums, stated, remarks, taxed=taxed))
     notes = [
         *skips.notes,
         *_check_columns(table, figures, products, product, sums),
         *check_rows(sums, places, taxed=taxed),
-        *check_tax(table, sums, stated, remarks, taxed=taxed),
+        *check_discounts(cuts),
+        *tax_doubts,
         *check_scale(table, sums, remarks),
     ]
     if repeats:
@@ -123,13 +143,15 @@ def read_bill(table: Table, account: Account, *, one_of_several: bool = False) -
     for note in (*notes, *([f"Jumlah semua butir {rupiah(total)}."] if total else ())):
         account.note(f"Lembar “{table.sheet.name}”: {note}" if one_of_several else note)
     described = {line: {places[Role.DESCRIPTION]: text} for line, text in texts.items() if text}
-    volumes = ((item, multiply(item.record.values, places)) for item in sums.items)
+    volumes = [(item, multiply(item.record.values, places)) for item in sums.items]
     return Bill(
         [evolve(item.record, values=stored[line][0] | described.get(line, {})) for line, item in items.items()],
         total,
         frozenset(round(item.record.values[places[Role.PRICE]]) for item, found in volumes if found and found[0] != 1),
         frozenset(round(one.amount) for one in stated),
         repeats,
+        frozenset(round(item.amount) for item, found in volumes if item.amount and (not found or found[0] == 1)),
+        None if tax_doubts else find_tax(sums, [*stated, *untaxed], cuts, total),
     )
 
 
@@ -210,7 +232,26 @@ def _read_stated(table: Table, row: Row) -> Stated | None:
     cell = next((one for one in cells if read_number(one) and "%" not in cell_text(one)), None)
     field = table.fields[column]
     amount = table.converter.convert(Row(row.line, (*[None] * column, cell))).values.get(field.place if field else "")
-    return Stated(row.line, amount, " ".join(labels), is_tax) if amount else None
+    return Stated(row.line, amount or 0, " ".join(labels), is_tax) if amount or (is_tax and cell is None) else None
+
+
+def _complete_lump_sum(record: Record, table: Table) -> Record:
+    """A lump sum is one unit at its amount."""
+    fields = {field.role: field for field in table.fields if field}
+    quantity, unit, price, amount = (
+        fields[role].place if role in fields else "" for role in (Role.QUANTITY, Role.UNIT, Role.PRICE, Role.AMOUNT)
+    )
+    values = dict(record.values)
+    volume = " ".join(str(values[place]) for place in (quantity, unit) if place in values)
+    cost = values.get(price) or values.get(amount)
+    if not (quantity and price and cost and _LUMP_SUM.fullmatch(volume)) or record.problems:
+        return record
+    if not volume.startswith("1"):
+        kind = fields[Role.QUANTITY].kind
+        values[quantity] = (
+            f"1 {volume}" if quantity in values and kind == "ukuran" else values.get(quantity) or parse_value(kind, "1")
+        )
+    return evolve(record, values=values | {price: cost})
 
 
 def _store(line: Line, places: Mapping[Role, str], *, taxed: bool) -> tuple[dict[str, Any], Money]:

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
-from itertools import islice
+from itertools import islice, permutations
 from typing import Final
 
 from attrs import evolve
@@ -19,7 +19,7 @@ from pbj_rules.office.importing.bill_columns import locate_roles
 from pbj_rules.office.importing.bill_reader import Bill, read_bill
 from pbj_rules.values.formatting import rupiah
 
-__all__ = ["find_unnamed_bills", "rank_sheets"]
+__all__ = ["check_overlap", "find_unnamed_bills", "rank_sheets"]
 
 _ROUNDING: Final = 1_000
 _EXAMPLES: Final = 5
@@ -56,6 +56,22 @@ def rank_sheets(tables: Sequence[Table], account: Account) -> list[Table]:
         sheets = ", ".join(f"“{tables[at].sheet.name}” {rupiah(bills[at].total)}" for at in named)
         account.note(f"Beberapa lembar memuat biaya ({sheets}); periksa lembar mana yang perlu dicentang.")
     return [tables[at] for at in order]
+
+
+def check_overlap(bills: Mapping[str, Bill]) -> Iterator[str]:
+    """Whether one of the chosen sheets, by name, sums up another."""
+    seen = set()
+    for (name, recap), (other, detail) in permutations(bills.items(), 2):
+        sums = {round(detail.total), *detail.subtotals}
+        shared = [one for one in sums if not {one - 1, one, one + 1}.isdisjoint(recap.lumps | recap.prices)]
+        if not recap.prices and detail.prices and round(detail.total) in {round(recap.total), *recap.subtotals}:
+            shared.append(round(detail.total))
+        if any(shared) and (other, name) not in seen:
+            seen.add((name, other))
+            yield (
+                f"Lembar “{name}” memuat jumlah {rupiah(max(shared))} dari lembar “{other}”, jadi biaya itu terhitung "
+                "dua kali; periksa, dan centang salah satu saja, atau hapus baris rekapnya setelah diambil."
+            )
 
 
 def _is_priced(table: Table) -> bool:

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from itertools import islice
-from typing import Final
+from typing import Final, NamedTuple
 
 from attrs import evolve
 
@@ -15,14 +15,29 @@ from pbj_rules.documents.tables.layout import Field, Role
 from pbj_rules.documents.tables.reader import Record, Table
 from pbj_rules.documents.tables.rows import is_figure
 from pbj_rules.documents.tables.vocabulary import matches
-from pbj_rules.office.importing.bill_reader import read_bill
+from pbj_rules.office.importing.bill_reader import Bill, read_bill
+from pbj_rules.office.importing.bill_sheets import check_overlap
+from pbj_rules.office.importing.subtotals import is_near
+from pbj_rules.values.formatting import rupiah
+from pbj_rules.values.money import Money
 
-__all__ = ["assign_roles", "bill_aliases", "correct_fields", "guess_description", "read_items"]
+__all__ = ["PaperTax", "TaxRule", "assign_roles", "bill_aliases", "correct_fields", "guess_description", "read_items"]
 
 _UNIT: Final = Field("_satuan", title="satuan", role=Role.UNIT)
 _AMOUNT: Final = Field("_jumlah", "rupiah", title="jumlah harga (tidak disimpan)", role=Role.AMOUNT)
 _SAMPLE_ROWS: Final = 20
 _ROLES: Final = {role.value: role for role in Role} | {"kuantitas": Role.QUANTITY}
+
+
+class PaperTax(NamedTuple):
+    """The PPN and the grand total that a paper shows. ``title``: of the field in which another PPN can be typed."""
+
+    amount: Money
+    total: Money
+    title: str
+
+
+TaxRule = Callable[[Money], PaperTax | None]  # from the sum of the items
 
 
 def assign_roles(columns: Sequence[Field]) -> list[Field]:
@@ -74,6 +89,26 @@ def guess_description(table: Table, columns: Sequence[Field], unknown: Sequence[
     return table
 
 
-def read_items(table: Table, account: Account, *, one_of_several: bool = False) -> Iterator[Record]:
-    """The items of a bill. Sections, totals and taxes are recorded in ``account``."""
-    return iter(read_bill(table, account, one_of_several=one_of_several).records)
+def read_items(tables: Sequence[Table], account: Account, rule: TaxRule | None = None) -> list[tuple[Table, Record]]:
+    """The items of a bill's sheets. Sections, totals, taxes and doubts are recorded in ``account``."""
+    bills = [(table, read_bill(table, account, one_of_several=len(tables) > 1)) for table in tables]
+    overlaps = list(check_overlap({table.sheet.name: bill for table, bill in bills}))
+    for note in overlaps:
+        account.note(note)
+    if rule and not overlaps and (note := _compare_tax([bill for _, bill in bills], rule)):
+        account.note(note)
+    return [(table, record) for table, bill in bills for record in bill.records]
+
+
+def _compare_tax(bills: Sequence[Bill], rule: TaxRule) -> str:
+    """The paper computes its own PPN, which must not silently replace the bill's."""
+    taxed = [bill.tax for bill in bills if bill.tax]
+    base, tax = sum(one[0] for one in taxed), sum(one[1] for one in taxed)
+    paper = rule(base) if taxed else None
+    if paper is None or is_near(tax, paper.amount, sum(len(bill.records) for bill in bills) + 1):
+        return ""
+    return (
+        f"RAB menyebut PPN {rupiah(tax)} dengan total {rupiah(base + tax)}, tetapi naskah akan memakai PPN "
+        f"{rupiah(paper.amount)} dengan total {rupiah(paper.total)}; periksa, dan bila RAB yang benar, ketik "
+        f"{rupiah(tax)} pada isian “{paper.title}” di naskahnya."
+    )

@@ -102,7 +102,14 @@ def read_rows(
     """
     if questions := [question for table in tables for question in table.list_questions(how)]:
         raise InputError(questions)
-    read = [(table, row) for table in tables for row in _read_table(target, table, account, len(tables))]
+    for table in tables:
+        account.ignore_columns(heading for heading in table.unused if not matches("nomor_urut", heading))
+        Limits(rows=row_limit(target)).check_size(sum(1 for _ in table.sheet.rows()) - _SPARE_ROWS, 0)
+    if target.is_bill:
+        read = read_items(tables, account, target.tax)
+    else:
+        read_table = _read_packages if target.place == PACKAGES_PLACE else Table.records
+        read = [(table, row) for table in tables for row in read_table(table, account)]
     Limits(rows=row_limit(target)).check_size(len(read), 0)
     tenders = {restore_code(row.values[TENDER]) for _, row in read if TENDER in row.values}
     records = []
@@ -149,14 +156,6 @@ def validate_rows(
 
 def _list_unknown_methods(records: Sequence[Record]) -> list[str]:
     return sorted({one.value.get("metode_pemilihan", "") for one in records if "metode" not in one.value} - {""})
-
-
-def _read_table(target: Target, table: Table, account: Account, sheets: int) -> Iterator[reader.Record]:
-    account.ignore_columns(heading for heading in table.unused if not matches("nomor_urut", heading))
-    Limits(rows=row_limit(target)).check_size(sum(1 for _ in table.sheet.rows()) - _SPARE_ROWS, 0)
-    if target.place == PACKAGES_PLACE:
-        return _read_packages(table, account)
-    return read_items(table, account, one_of_several=sheets > 1) if target.is_bill else table.records(account)
 
 
 def _read_packages(table: Table, account: Account) -> Iterator[reader.Record]:

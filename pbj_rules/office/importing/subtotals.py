@@ -21,7 +21,7 @@ from pbj_rules.values.formatting import rupiah
 from pbj_rules.values.money import Money, round_money
 from pbj_rules.values.quantities import quantity_amount
 
-__all__ = ["Line", "Stated", "Sums", "drop_subtotals", "find_items", "number_style"]
+__all__ = ["Line", "Stated", "Sums", "drop_subtotals", "find_items", "is_near", "number_style"]
 
 _ROUNDING: Final = 1_000  # a grand total is often rounded to thousands
 
@@ -46,7 +46,7 @@ class Line:
 
 
 class Stated(NamedTuple):
-    """A total or a tax that the bill states."""
+    """A total, a tax or a discount that the bill states."""
 
     line: int
     amount: Money
@@ -99,18 +99,21 @@ def drop_subtotals(lines: Sequence[Line], stated: Sequence[Money], account: Acco
     return list(find_items(lines, [Stated(end, amount) for amount in stated], account).items)
 
 
-def find_items(lines: Sequence[Line], stated: Sequence[Stated], account: Account) -> Sums:
-    """Drop the rows that add up others. Equal sums happen by chance, so the stated totals decide between readings."""
+def find_items(lines: Sequence[Line], stated: Sequence[Stated], account: Account, cuts: Sequence[Stated] = ()) -> Sums:
+    """Drop the rows that add up others. Equal sums happen by chance, so the stated totals decide between readings.
+
+    ``cuts``: the discounts, which the totals below them may subtract.
+    """
     stated = [*stated, *(Stated(one.record.line, one.amount) for one in lines if one.bare and not one.label)]
     taxes = _list_taxes(stated)
     sure, possible = (_find_summaries(lines, taxes, strict=strict) for strict in (True, False))
     totals = {one.amount for one in stated if not one.is_tax}
     recap = {at: TOTAL for at, line in enumerate(lines) if line.bare and line.amount in totals}
     readings = (sure, possible, recap | sure, {at: sure[at] for at in sure if not lines[at].label})
-    proved = next((one for one in readings if _compare(_omit(lines, one), stated).agrees), None)
+    proved = next((one for one in readings if _compare(_omit(lines, one), stated, cuts).agrees), None)
     dropped = sure if proved is None else proved
     summaries = [Stated(lines[at].record.line, lines[at].amount) for at in sorted(dropped)]
-    sums = _compare(_omit(lines, dropped), stated if totals else [*stated, *summaries])
+    sums = _compare(_omit(lines, dropped), stated if totals else [*stated, *summaries], cuts)
     priced = not all(line.bare for line in lines)
     for at, line in enumerate(lines):
         where = f"Baris {line.record.line} (“{line.label:.40}”)"
@@ -183,10 +186,16 @@ def _is_rounded(amount: Money, exact: Money) -> bool:
     return gap <= 1 or (100 * gap < exact and any(gap < step for step in steps))
 
 
-def _compare(items: Sequence[Line], stated: Sequence[Stated]) -> Sums:
+def is_near(amount: Money, exact: Money, slack: int) -> bool:
+    """Whether an amount is the exact one, but for the rounding of its rows or of itself to at most thousands."""
+    gap = abs(Decimal(amount - exact))
+    return gap <= slack or (gap < _ROUNDING and _is_rounded(amount, exact))
+
+
+def _compare(items: Sequence[Line], stated: Sequence[Stated], cuts: Sequence[Stated]) -> Sums:
     counted = [item for item in items if item.amount and not item.record.problems]
     lines, sums = [item.record.line for item in counted], [0, *accumulate(item.amount for item in counted)]
-    grand = [sums[-1] + tax for tax in _list_taxes(stated)]
+    taxes = _list_taxes(stated)
     whole, strays, spans = None, [], []
     known: set[Money] = set()
     last: Money = 0
@@ -200,9 +209,11 @@ def _compare(items: Sequence[Line], stated: Sequence[Stated]) -> Sums:
         ahead = bisect_left(sums, sums[end] + one.amount - len(lines), lo=end, hi=len(lines))
         rounds = "bulat" in one.label.lower()
         slack = len(lines) + 1
+        less = [0, *accumulate(cut.amount for cut in reversed(cuts) if cut.line < one.line)]
+        grand = [sums[-1] - less[-1] + added for added in taxes]
         if any(abs(Decimal(one.amount - total)) <= slack for total in grand):
             whole = whole or one
-        elif parts := _count_parts(one.amount, sums, end):
+        elif parts := max(_count_parts(one.amount + cut, sums, end) for cut in less):
             spans.append((end - parts, end))
         elif abs(Decimal(sums[ahead] - sums[end] - one.amount)) <= slack:
             spans.append((end, ahead))
@@ -217,23 +228,28 @@ def _compare(items: Sequence[Line], stated: Sequence[Stated]) -> Sums:
             or (whole and includes_tax(one.label) and not tax)
             or (whole and abs(Decimal(one.amount + tax - sums[-1])) <= slack)
         ):
-            section = sums[end] - sums[start]
-            strays.append((one, min((*grand, section), key=lambda total: abs(Decimal(total - one.amount)))))
+            # A total can only hold the taxes above it.
+            above = _list_taxes(other for other in stated if other.line < one.line)
+            bases = [((sums[end] or sums[-1]) - less[-1], added) for added in above]
+            bases += [(sums[end] - sums[start], 0)] * (start < end)
+            strays.append((one, *min(bases, key=lambda parts: abs(Decimal(sum(parts) - one.amount)))))
         known.add(last := one.amount)
     if whole:
         strays = [one for one in strays if not lines or not lines[0] < one[0].line < lines[-1]]
     elif not strays and len(spans) < 2:
-        strays = [(one, sums[-1]) for one in stated if not one.is_tax][-1:]
+        totals = sorted(one for one in stated if not one.is_tax)
+        closing = [one for one in totals if one.line > max(lines, default=0)]
+        strays = [(one, sums[-1], 0) for one in closing[:1] or totals[-1:]]
     if strays:
-        stray, computed = max(strays, key=lambda one: one[1])
-        return Sums(items, whole, False, _describe_difference(stray, computed))
+        return Sums(items, whole, False, _describe_difference(*strays[0]))
     return Sums(items, whole, bool(spans), "" if whole or not spans else _check_parts(counted, spans))
 
 
-def _describe_difference(stray: Stated, computed: Money) -> str:
+def _describe_difference(stray: Stated, net: Money, tax: Money) -> str:
+    computed = f"{rupiah(net)} ditambah pajak {rupiah(tax)}" if tax > 0 else rupiah(net + tax)
     return (
-        f"Baris {stray.line} menyebut jumlah {rupiah(stray.amount)}, tetapi butirnya memberi {rupiah(computed)}: "
-        f"selisih {rupiah(abs(Decimal(stray.amount - computed)))}; periksa butirnya dan rumus jumlah itu."
+        f"Baris {stray.line} menyebut jumlah {rupiah(stray.amount)}, tetapi butirnya memberi {computed}: "
+        f"selisih {rupiah(abs(Decimal(stray.amount - net - tax)))}; periksa butirnya dan rumus jumlah itu."
     )
 
 

@@ -13,7 +13,7 @@ from pbj_rules.documents.tables.layout import Field
 from pbj_rules.documents.tables.vocabulary import choice_spellings
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import strip_indexes
-from pbj_rules.office.importing.bills import assign_roles
+from pbj_rules.office.importing.bills import TaxRule, assign_roles
 from pbj_rules.office.importing.exports import BIDDER_HELPERS, PACKAGE_HELPERS, Spellings, list_method_spellings
 from pbj_rules.office.model import Office
 
@@ -25,13 +25,17 @@ BIDDERS_PLACE: Final = "penyedia"
 
 @frozen
 class Target:
-    """``place``: where in a case file its rows go. ``optional``: the places that a row may leave empty."""
+    """``place``: where in a case file its rows go. ``optional``: the places that a row may leave empty.
+
+    ``tax``: how the paper of one package computes PPN on these rows.
+    """
 
     place: str
     title: str
     columns: tuple[Field, ...]
     optional: frozenset[str] = frozenset()
     methods: Spellings = ()
+    tax: TaxRule | None = None
 
     @property
     def is_bill(self) -> bool:

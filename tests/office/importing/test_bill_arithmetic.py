@@ -16,6 +16,8 @@ from pbj_rules.values.quantities import quantity_amount
 from tests.office.importing.test_bills import HEAD, HPS, INPUTS, OFFICE, ROW, paste
 
 KEYS = ("uraian", "volume", "harga_satuan", "jumlah")
+SUMMED = HEAD + ROW + "|Jumlah||||1.000.000\n"
+CUT = "adalah diskon Rp50.000,00"
 ORDER = "isian.nota-pesanan.rincian"
 
 
@@ -86,6 +88,19 @@ def test_hand_made_bills(name, total, first, question):
         ("Uraian|Vol|Harga|Jumlah|PPN|Total\nMeja|2|50.000|100.000|11.000|111.000\nTotal|||||111.000", 100_000, ""),
         ("Uraian|Vol|Bahan|Upah|Jumlah\nMeja|2|50.000|20.000|140.000\nKursi|3|10.000||30.000", 170_000, ""),
         (HEAD + "A|Tanah||||1.000.007\n" + ROW + "|Jumlah||||1.000.007", 1_000_000, "selisih Rp7,00"),
+        (SUMMED + "|Diskon 5%||||50.000\n|Jumlah||||950.000\n|PPN||||104.500\n|Total||||1.054.500", 1_000_000, CUT),
+        (SUMMED + "|Diskon||||(50.000)\n|Total||||950.000", 1_000_000, CUT),
+        (SUMMED + "|Subsidi||||50.000\n|Dibayar||||950.000", 1_000_000, CUT),
+        (SUMMED + "|Ongkos||||20.000\n|Promo||||50.000\n|Total||||970.000", 1_020_000, CUT),
+        (SUMMED + "|PPN||||110.000\n|Promo||||50.000\n|Total||||1.060.000", 1_000_000, CUT),
+        (SUMMED + "|Promo|5|%|10.000|50.000\n|Total||||950.000", 1_000_000, CUT),
+        (HEAD + ROW + "2|Tukar tambah|1|ls|-50.000|-50.000", 1_000_000, CUT),
+        (HEAD + ROW + "|Potongan harga||||50.000", 1_000_000, CUT),
+        (HEAD + ROW + "2|Potongan rumput||ls||50.000\n|Jumlah||||1.050.000", 1_050_000, ""),
+        ("Uraian|Jumlah\nMeja|300.000\nKursi|100.000\nRak|200.000\nTotal|600.000", 600_000, ""),
+        (SUMMED + "|Jumlah 3 unit||||3.000.000\n|PPN||||330.000\n|Total||||3.330.000", 1_000_000, "h Rp2.000.000"),
+        (HEAD + ROW * 2 + "|Jumlah||||1.000.000\n|PPN||||110.000\n|Total||||1.110.000", 2_000_000, "Baris 4 menyebut"),
+        (HEAD + ROW + "2|Acian|5|m2\n|Jumlah||||1.000.000", 1_000_000, "baris 3 kosong"),
     ],
 )
 def test_the_total_is_right_or_the_cause_is_named(text, total, question):
@@ -93,6 +108,21 @@ def test_the_total_is_right_or_the_cause_is_named(text, total, question):
     assert add_up(rows) == total
     assert question in account
     assert ("periksa" in account) == bool(question), account
+    assert question != CUT or "selisih" not in account
+
+
+@pytest.mark.parametrize("cells", ["|Ls||50.000", "Ls|||50.000", "1|Ls||50.000", "|Ls|50.000|"])
+def test_a_lump_sum_is_one_unit_at_its_price(cells):
+    rows, account = propose(f"{HEAD}{ROW}2|Mobilisasi|{cells}\n|Jumlah||||1.050.000")
+    assert (rows[1]["volume"], rows[1]["harga_satuan"], "periksa" in account) == ("1 Ls", 50_000, False)
+
+
+@pytest.mark.parametrize(("amount", "twice"), [("1.000.000", True), ("700.000", False)])
+def test_a_recap_beside_its_detail_is_reported(amount, twice):
+    target, account = target_named(OFFICE, HPS), Account()
+    source = load_source(book(Rekap=f"Uraian|Jumlah\nTanah|{amount}\nSMKK|50.000", RAB=SUMMED))
+    read_rows(target, Headings(None, target).find_tables(source, account), account)
+    assert any("terhitung dua kali; periksa" in note for note in account.notes) == twice
 
 
 def test_a_bill_without_amounts_says_that_nothing_was_checked():

@@ -17,8 +17,10 @@ from pbj_rules.app.admin.bill_preview import preview_bill
 from pbj_rules.app.admin.importing import Importing, settle_account
 from pbj_rules.app.desk import Desk
 from pbj_rules.app.editor.filling import Filling
+from pbj_rules.app.editor.paper_tax import add_tax_rule
 from pbj_rules.app.packages.refusals import ReasonRequiredError
 from pbj_rules.app.web.access import Asking, desk_of
+from pbj_rules.app.web.admin.import_doubts import load_doubts, save_doubts
 from pbj_rules.app.web.jobs import run_page
 from pbj_rules.app.web.reasons import ask_reason
 from pbj_rules.app.web.rendering import describe_problem, page
@@ -142,6 +144,7 @@ def _choosing(request: Request, into: Importing, problems: Sequence[Problem] = (
     values = {"ke": target, "paket": into.package, "masuk": came, "batas": limits, "jenis": suffixes, "hasil": ""}
     if came and into.package is not None:
         values["hasil"] = describe_table(into.session.package(into.package), into.place)
+    values["ragu"] = load_doubts(request) if came else []
     return page(request, "impor.html", 422 if problems else 200, tujuan=_get_address(request), salah=problems, **values)
 
 
@@ -166,6 +169,8 @@ def _brought(request: Request, who: str, into: Importing, sent: Sent, report: Re
         into = evolve(into, start=parse_start(into.office(), start, into.session.now().date()))
     office, file, account = into.office(), into.beginning(), Account()
     target = target_named(office, into.place)
+    if into.package is not None and target.is_bill:
+        target = add_tax_rule(target, into.session.package(into.package), into.place)
     headings = Headings(office.folder, target)
     try:
         check_size(sent.content)
@@ -194,7 +199,10 @@ def _brought(request: Request, who: str, into: Importing, sent: Sent, report: Re
         if not refusal.problems:
             headings.remember(proposed[0], places)
             told = f"/paket/{into.package}/impor?ke={quote(into.place)}&masuk={len(brought.records)}"
-            return RedirectResponse("/" if into.package is None else told, 303)
+            answer = RedirectResponse("/" if into.package is None else told, 303)
+            if into.package is not None:
+                save_doubts(answer, into.package, account)
+            return answer
     arrival = into.arrival(brought.records)
     faults = sorted((*brought.faults, *arrival.faults), key=lambda fault: (fault.sheet, fault.row))
     settle_account(account, records, faults)
