@@ -10,6 +10,7 @@ from attrs import evolve, frozen
 
 from pbj_rules.app.editor.failed_bids import complete_failed_bids
 from pbj_rules.app.editor.field_list import FieldList
+from pbj_rules.app.editor.paper_tax import add_tax_rule
 from pbj_rules.app.editor.parties import Parties
 from pbj_rules.app.editor.pasting import Pasted, parse_clipboard
 from pbj_rules.app.editor.sheet import Sheet
@@ -126,6 +127,7 @@ class Filling:
             tender = str(value_at(package.stored.file, "paket.kode_tender") or "")
             printed = Sheet(package, self.paper).form.values if self.paper in package.produced else ()
             shown = [place.removeprefix(f"{row}].") for place in printed if place.startswith(f"{row}].")]
+            target = add_tax_rule(target, package, of)
             pasted = parse_clipboard(text, Headings(package.office.folder, target), cursor, tender, shown)
             told[:] = [pasted.message]
             return _place_pasted(package, of, number, pasted, mode)
