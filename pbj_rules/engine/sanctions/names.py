@@ -18,6 +18,7 @@ _MARKUP: Final = re.compile(r"</?[a-z]+/?>|&(?:amp|nbsp|quot|#[0-9]+);")  # left
 _END: Final = 3  # letters
 _SHORTEST_SIMILAR: Final = 2 * _END + 1  # so one change leaves an end of the name intact
 _SHORTEST_FOLDED: Final = 5  # shorter names are mostly initials, where each letter counts
+_VARIANTS: Final = {"ch": "k", "ie": "i", "sant": "sent", "rejek": "rezek"}
 _LIKE_LETTERS: Final = str.maketrans({"f": "p", "v": "p", "q": "k", "x": "ks", "z": "s", "j": "i", "y": "i"})
 # An h that is not between vowels, the e of `putera`, and the glides of `syukur` and `buwana`.
 _SILENT: Final = re.compile(r"(?<=[^aeiou])h|h(?![aeiou])|(?<=[bcdgkpst])e(?=[rl][aeiou])|(?<=s)i(?=[aeou])|(?<=u)w")
@@ -71,7 +72,9 @@ def fold_spelling(key: str) -> str:
     """
     if len(key) < _SHORTEST_FOLDED:
         return key
-    letters = key.replace("ch", "k").replace("ie", "i").replace("sant", "sent").translate(_LIKE_LETTERS)
+    for variant, usual in _VARIANTS.items():
+        key = key.replace(variant, usual)
+    letters = key.translate(_LIKE_LETTERS)
     return _DOUBLED.sub(r"\1", _SILENT.sub("", letters))
 
 

@@ -29,6 +29,7 @@ def test_unread_rows_are_a_warning():
         ("Bhakti Dharma", "Bakti Darma", True),
         ("Rizky Barokah", "Riski Barokah", True),
         ("Mulya Sentosa", "Mulia Santosa", True),
+        ("Sumber Rejeki", "Sumber Rezeki", True),
         ("Tiga Putri", "Tiga Putra", False),
         ("Tiga Putra Jaya", "Tiga Putra", False),
         ("Karya 11", "Karya 1", False),
