@@ -17,7 +17,7 @@ from tests.values.conventions import infer_convention
         ("rupiah", "Pagu (Rp juta)", ["2400"], 2_400_000_000, "1.000.000"),
         ("rupiah", "Pagu (dalam ribuan)", [2400.5], 2_400_500, "1.000"),
         ("rupiah", "Pagu (Rp miliar)", ["2.125", "0.5"], 2_125_000_000, "titik sebagai tanda desimal"),
-        ("rupiah", "Pagu (Rp juta)", ["2,4 miliar"], 2_400_000_000, "judul"),
+        ("rupiah", "Pagu (Rp juta)", ["2,4 miliar"], 2_400_000_000, "satuan yang tertulis"),
         ("rupiah", "Harga", [962.125], Decimal("962.13"), "dibulatkan"),
         ("rupiah", "Harga", ["962,125", "65000,5"], Decimal("962.13"), "dibulatkan"),
         ("rupiah", "Harga", ["962.125", "200.000"], 962_125, ""),
