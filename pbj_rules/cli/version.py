@@ -5,6 +5,8 @@ from __future__ import annotations
 import argparse
 import os
 import platform
+from importlib.util import find_spec
+from pathlib import Path
 from typing import TYPE_CHECKING
 
 from pbj_rules.runtime import cache
@@ -25,7 +27,9 @@ def arguments(_command: Parser) -> None:
 def run(_options: argparse.Namespace, office: Office) -> int:
     """Prints the versions of the program, the regulation and what evaluates."""
     # What was said stays true until the rules, this Python or its evaluator change: no rules are read to say it again.
-    key = cache.make_key([f"versi {os.environ.get('PBJ_EVALUATOR')}".encode(), office.library.key])
+    core = find_spec("durable_rules_engine")
+    build = [Path(core.origin)] if core and core.origin else []  # two builds of one version may differ
+    key = cache.make_key([f"versi {os.environ.get('PBJ_EVALUATOR')}".encode(), *build, office.library.key])
     told = cache.get(key)
     if told is None:
         told = [*_regulations(office.engine), _evaluator(office.engine)]

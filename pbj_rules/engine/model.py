@@ -48,33 +48,41 @@ __all__ = ["Engine"]
 
 
 _NO_DURABLE = "durable-rules tidak dapat dimuat"
+_WRONG_DURABLE = "durable-rules di komputer ini salah membandingkan jumlah uang yang besar"
 
 
 @cache
-def _announce_fallback() -> None:
+def _announce_fallback(reason: str) -> None:
     import logging
     from multiprocessing import current_process
 
     if current_process().name == "MainProcess":  # the workers of a batch would repeat it
-        logging.getLogger("pbj_rules").warning("%s; mesin Python murni dipakai, dengan hasil yang sama.", _NO_DURABLE)
+        logging.getLogger("pbj_rules").warning("%s; mesin Python murni dipakai, dengan hasil yang sama.", reason)
 
 
 def evaluator_named(name: str | None = None) -> Evaluator:
     """Return ``durable`` (forward chaining on durable-rules) or ``plain`` (compiled Python); results are identical.
 
-    Without a name, PBJ_EVALUATOR decides; else ``durable`` where it can be imported, which is never from Python 3.13.
+    Without a name, PBJ_EVALUATOR decides; else ``durable`` where it can be imported, which is never from Python 3.13,
+    and compares large amounts correctly.
     """
     name = name or environ.get("PBJ_EVALUATOR") or ("plain" if sys.version_info >= (3, 13) else None)
     if name in ("durable", None):
         try:
             from pbj_rules.engine.evaluation.durable import DurableEvaluator
+            from pbj_rules.engine.evaluation.durable_core import is_core_exact
         except ImportError as error:
             if name:
                 remedy = "pasang durable-rules (perlu kompiler C dan Python 3.11 atau 3.12), atau pilih evaluator plain"
                 raise InputError.of(_NO_DURABLE, remedy=remedy, kode="program-lain-tidak-ada") from error
-            _announce_fallback()
+            if sys.platform != "win32":  # where it is not installed with the program
+                _announce_fallback(_NO_DURABLE)
         else:
-            return DurableEvaluator()
+            if is_core_exact():
+                return DurableEvaluator()
+            if name:
+                raise InputError.of(_WRONG_DURABLE, remedy="pilih evaluator plain", kode="program-lain-tidak-ada")
+            _announce_fallback(_WRONG_DURABLE)
     if name in ("plain", None):
         from pbj_rules.engine.evaluation.plain import PlainEvaluator
 

@@ -8,7 +8,6 @@ from pathlib import Path
 from typing import Final
 
 from fastapi import FastAPI
-from fastapi.staticfiles import StaticFiles
 from starlette.routing import Route
 from starlette.types import ASGIApp, Receive, Scope, Send
 
@@ -31,6 +30,7 @@ from pbj_rules.app.web.admin import (
 )
 from pbj_rules.app.web.describing import name_operation
 from pbj_rules.app.web.editor import field_list, paper_sets, papers, stage
+from pbj_rules.app.web.files import StaticFolder
 from pbj_rules.app.web.guarding import Guard, refuse_size
 from pbj_rules.app.web.prefix import PrefixedApp, parse_prefix
 from pbj_rules.app.web.records import (
@@ -159,5 +159,5 @@ def application(
     app.state.entrance = Entrance(partial(follow_store, desk.office()), desk.now, key, owner, login, proxy)
     for part in PARTS:
         app.include_router(part.ROUTES)
-    app.mount("/static", StaticFiles(directory=HERE / "static"), name="static")
+    app.mount("/static", StaticFolder(directory=HERE / "static"), name="static")
     return app

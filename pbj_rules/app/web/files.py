@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import re
 from collections.abc import Iterator
 from typing import Any, Final
@@ -9,15 +10,31 @@ from urllib.parse import quote
 
 from attrs import frozen
 from fastapi import Request, Response
-from fastapi.responses import StreamingResponse
+from fastapi.responses import FileResponse, StreamingResponse
+from starlette.datastructures import Headers
+from starlette.staticfiles import NotModifiedResponse, StaticFiles
+from starlette.types import Scope
 
 from pbj_rules.app.web.access import SignedIn
 from pbj_rules.app.web.describing import BINARY, READING, gives_file
 from pbj_rules.errors import InputError
 
-__all__ = ["FILE_BODY", "Upload", "describe_download", "read_upload", "send_download", "take_single"]
+__all__ = ["FILE_BODY", "StaticFolder", "Upload", "describe_download", "read_upload", "send_download", "take_single"]
 
 FILE_BODY: Final = {"requestBody": {"required": True, "content": {"application/octet-stream": BINARY}}}
+_STATIC_TYPES: Final = {".css": "text/css", ".js": "text/javascript", ".woff2": "font/woff2", ".LICENSE": "text/plain"}
+
+
+class StaticFolder(StaticFiles):
+    """The page's own files, with fixed types: Starlette asks the machine, whose registry may call a script text."""
+
+    def file_response(
+        self, full_path: str | os.PathLike[str], stat_result: os.stat_result, scope: Scope, status_code: int = 200
+    ) -> Response:
+        media_type = _STATIC_TYPES.get(os.path.splitext(full_path)[1], "application/octet-stream")
+        response = FileResponse(full_path, status_code, media_type=media_type, stat_result=stat_result)
+        is_known = self.is_not_modified(response.headers, Headers(scope=scope))
+        return NotModifiedResponse(response.headers) if is_known else response
 
 
 @frozen

@@ -21,7 +21,7 @@ import re
 import weakref
 from collections import Counter
 from collections.abc import Callable, Container, Mapping, Sequence
-from functools import lru_cache
+from functools import cache, lru_cache
 from itertools import count
 from typing import Any, Final, TypeAlias
 
@@ -33,7 +33,7 @@ from pbj_rules.runtime.records import frozen
 
 __all__ = [
     "MAX_RULES_A_TYPE", "MAX_TEXT", "Comparison", "CoreError", "EncodedFact", "Fact", "Pattern", "Production",
-    "Reference", "RuleBase", "encode_fact",
+    "Reference", "RuleBase", "encode_fact", "is_core_exact",
 ]  # fmt: skip
 
 Fact: TypeAlias = "Mapping[str, bool | int | str]"
@@ -57,6 +57,8 @@ _BOOT_FACT: Final = json.dumps({"t": _BOOT, "sid": _SESSION, "id": "0"})
 _ALREADY_TOLD: Final = 2
 _FACTS_KEPT: Final = 4_000
 _NAMES: Final = count(1)
+# In sen: just beyond 31 and 32 bits, Rp100 miliar, and more than a float holds exactly.
+_LARGE_AMOUNTS: Final = (2**31, 2**32 + 1, 10**13, 2**53 + 1, -(10**13))
 # The core compares byte by byte, so rules and facts must escape alike.
 _json: Final = json.JSONEncoder(ensure_ascii=False, separators=(",", ":")).encode
 
@@ -257,6 +259,32 @@ class RuleBase:
             rule_set.end()
         self._idle.append(rule_set)
         return finished
+
+
+@cache
+def is_core_exact() -> bool:
+    """Whether this build compares large amounts as Python does. It does not where C's ``long`` has 32 bits: Windows."""
+    return all(_find_true_signs(amount) == {"below", "equal", "above", "other"} for amount in _LARGE_AMOUNTS)
+
+
+def _find_true_signs(amount: int) -> set[str]:
+    """Compare an amount with its neighbours, as constants and as a fact. Wrapping and saturating both show."""
+    tests = {
+        "below": Comparison("amount", "<", amount + 1),
+        "equal": Comparison("amount", "=", amount),
+        "above": Comparison("amount", ">", amount - 1),
+        "other": Comparison("amount", "!=", Reference("a", "wrapped")),
+        "false": Comparison("amount", "=", amount + 2**32),
+    }
+    fired: set[str] = set()
+
+    def conclude(name: str) -> _Facts:
+        fired.add(name)
+        return ()
+
+    base = RuleBase(tuple(Production(name, 0, (Pattern("a", "probe", (test,)),)) for name, test in tests.items()))
+    base.run((), [{"t": "probe", "amount": amount, "wrapped": amount + 2**32}], conclude, len(tests) + 1)
+    return fired
 
 
 @lru_cache(_FACTS_KEPT, typed=True)  # most facts are told of many cases; `1` is not `True`

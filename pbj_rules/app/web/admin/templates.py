@@ -6,11 +6,13 @@ import re
 from typing import Annotated, Final
 
 from fastapi import APIRouter, File, HTTPException, Request, Response
-from fastapi.responses import FileResponse, RedirectResponse
+from fastapi.responses import RedirectResponse
 from markupsafe import Markup, escape
 
 from pbj_rules.app.admin.templates import Template, put_back, take_in, templates_of
 from pbj_rules.app.web.access import Asking, Managing, actor_of, desk_of
+from pbj_rules.app.web.describing import WORD
+from pbj_rules.app.web.files import send_download
 from pbj_rules.app.web.rendering import page
 from pbj_rules.errors import Problem, Refusal
 
@@ -30,7 +32,7 @@ def templates(request: Request, _: Asking) -> Response:
 def download(request: Request, _: Asking, name: str) -> Response:
     """The template as it is used now."""
     template = _found(request, name)
-    return FileResponse(template.file, filename=template.file.name)
+    return send_download(template.file.name, template.file.read_bytes(), WORD)
 
 
 @ROUTES.get("/{name}")
