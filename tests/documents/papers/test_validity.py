@@ -47,11 +47,14 @@ def _create_validator():
 
 def faults(path: Path) -> list[str]:
     """What the validators find; a file that is built like an earlier one, with other words in it, is not read again."""
-    built = frozenset((name, _structure(data)) for name, data in parts_of(path.read_bytes()).items())
+    parts = parts_of(path.read_bytes())
+    built = frozenset((name, _structure(data)) for name, data in parts.items())
     if built not in _FOUND:
         found = [str(error) for error in _create_validator().validate(str(path)).errors]
         _FOUND[built] = found + [str(finding) for finding in check(str(path))]
-    return _FOUND[built]
+    # A community group's paper has no letterhead, so the template's logo is in the file but unused.
+    has_logo = b"<w:drawing" in parts["word/document.xml"]
+    return [one for one in _FOUND[built] if has_logo or not one.startswith("[INFO ] REL003")]
 
 
 def _structure(part: bytes) -> bytes:
@@ -65,9 +68,7 @@ def test_validators_find_nothing_wrong_with_a_paper(name: str, make: Any, render
     for paper in render(make(name)):
         path = tmp_path / paper.name
         path.write_bytes(paper.content)
-        # A community group's paper has no letterhead, so the template's logo is in the file but unused.
-        has_logo = b"<w:drawing" in parts_of(paper.content)["word/document.xml"]
-        assert [one for one in faults(path) if has_logo or not one.startswith("[INFO ] REL003")] == []
+        assert faults(path) == []
 
 
 @pytest.mark.parametrize(

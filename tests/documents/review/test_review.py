@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Iterator, Mapping
 from datetime import date, timedelta
-from difflib import SequenceMatcher
 from typing import Any
 
 import pytest
@@ -116,14 +116,13 @@ def test_whatever_would_read_otherwise_under_another_decision_stands_under_a_com
                 continue  # only another method takes this decision
             changed = {**one.context, kind: {**one.context[kind], key: other}}
             after = said_by(template.render(changed))
-            differing = {
-                at
-                for tag, start, end, _, _ in SequenceMatcher(None, before, after, autojunk=False).get_opcodes()
-                for at in range(start, end)
-                if tag != "equal" and before[at].strip()
-            }
-            assert differing <= commented, (one.paper.name, kind, key, [before[at] for at in differing - commented])
-            tried += len(differing)
+            # A subsequence, not a diff: of two equal table rows, a diff may blame the one that stayed.
+            remaining = iter(after)
+            lost = [
+                text for at, text in enumerate(before) if text.strip() and at not in commented and text not in remaining
+            ]
+            assert not lost, (one.paper.name, kind, key, lost[0])
+            tried += len(Counter(filter(str.strip, before)) - Counter(after))
     assert tried or name.startswith(("perencanaan", "persiapan", "auditor", "kontrak", "risiko-ditolerir", "pembelian"))
 
 

@@ -13,7 +13,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 from lxml import etree
 
-from pbj_rules import Engine
+from pbj_rules import Engine, Office
 from pbj_rules.documents import Profile
 from pbj_rules.documents.fields.template_folder import SHIPPED, TemplateFolder
 from pbj_rules.documents.ooxml.packing import pack, unpack
@@ -75,7 +75,7 @@ def by_code(template: CompiledTemplate, context: dict[str, Any]) -> dict[str, by
 @pytest.mark.slow
 @pytest.mark.parametrize("name", subset(CASES, TYPICAL))
 def test_every_paper_of_every_case_is_what_docxtpl_makes(name: str, engine: Engine, office: Profile) -> None:
-    case = engine.read(full_case(name))
+    case = Office.open().prepare(full_case(name)).case  # with the dates that it leaves to its schedule
     fields, files = SHIPPED.fields, SHIPPED.files
     produced = productions(engine.evaluate(case), fields, frozenset(files), case.isian)
     look, values = office.look, ValueGraph(case, office, None, produced)
