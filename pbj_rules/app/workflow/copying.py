@@ -14,13 +14,13 @@ from pbj_rules.documents.fields.declared import Entry
 from pbj_rules.documents.fields.proposed_rows import FOLLOWS
 from pbj_rules.engine.case.model import Case, written_value
 from pbj_rules.engine.case.parts import LINE, PACKAGE
+from pbj_rules.values.budget_years import move_budget_year
 from pbj_rules.values.formatting import MONTHS
 
 __all__ = ["like_earlier"]
 
 _KEPT: Final = ("sop", "regulasi", "pejabat")
 _OWN: Final = frozenset({"rupiah", "tanggal", "nip", "npwp"})  # what something cost, when it was, and who somebody was
-_FISCAL_YEAR: Final = re.compile(r"(?<=Tahun Anggaran )[0-9]{4}\b")
 # A text with a day or a letter's number in it tells what happened once.
 _HAPPENED: Final = re.compile(rf"\b[0-9]{{1,2}} (?:{'|'.join(MONTHS)}) [0-9]{{4}}\b|/[0-9]{{4}}\b")
 
@@ -87,7 +87,7 @@ class _Copying:
 
     def text(self, value: str) -> str:
         """A text with the fiscal year of the new package."""
-        return _FISCAL_YEAR.sub(lambda year: str(int(year[0]) + self.years), value)
+        return move_budget_year(value, lambda year: year + self.years)
 
     def is_own(self, entry: Entry, value: Any) -> bool:
         """Whether a value belongs to the earlier package alone."""

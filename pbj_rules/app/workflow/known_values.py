@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections import Counter
 from collections.abc import Iterator
 from datetime import date
@@ -22,6 +21,7 @@ from pbj_rules.office.model import Office
 from pbj_rules.office.store import StoredCase
 from pbj_rules.office.store.cases import CaseFiles
 from pbj_rules.office.store.package_list.filters import Filter
+from pbj_rules.values.budget_years import move_budget_year
 from pbj_rules.values.money import round_money
 from pbj_rules.values.parse import format_value
 
@@ -35,7 +35,6 @@ __all__ = [
     "propose_budget",
 ]
 
-_BUDGET_YEAR: Final = re.compile(r"(\b(?:Tahun Anggaran|T\.?A\.?|APB[DN](?:-P)?) )[0-9]{4}\b", re.IGNORECASE)
 _LATEST: Final = 10  # packages
 
 
@@ -56,7 +55,7 @@ def propose_budget(access: Access, unit: str, kind: str, start: date) -> dict[st
         # An earlier proposal must not outvote what somebody typed since.
         for place in (name, f"{PROPOSED}.{name}"):
             texts = filter(None, (value_at(one, place) for one in alike))
-            if counts := Counter(_BUDGET_YEAR.sub(rf"\g<1>{start.year}", one) for one in texts):
+            if counts := Counter(move_budget_year(one, lambda _: start.year) for one in texts):
                 found.setdefault(name, counts.most_common(1)[0][0])
     return found
 

@@ -191,6 +191,9 @@ def test_a_package_begins_like_an_earlier_one(desk: Desk) -> None:
     assert file["isian"]["hps"]["rincian"][1] == {"uraian": "Galian untuk selokan drainase", "volume": "1.200 m³"}
     assert set(re.findall(r"\d{4}-\d\d-\d\d", written)) == {"2021-03-01"}
     assert desk.begin(file, "Staf Contoh").case.tanggal == date(2021, 3, 1)
+    sample["paket"]["sumber_dana"] = "APBD TA 2020"
+    file = like_earlier(desk.begin(sample | {"kasus": "singkat"}, "Staf Contoh"), "lagi", date(2021, 3, 1))
+    assert file["paket"]["sumber_dana"] == "APBD TA 2021"
 
 
 KNOWN = Layout.from_fields(map(Field, ("nama paket", "pagu", "lokasi")), {})
