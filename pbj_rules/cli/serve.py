@@ -4,31 +4,36 @@ from __future__ import annotations
 
 import argparse
 import sys
+from collections.abc import Callable
 from contextlib import suppress
-from errno import EADDRINUSE
 from functools import partial
 from getpass import getuser
 from pathlib import Path
 from secrets import token_urlsafe
 from socket import IPPROTO_TCP, TCP_NODELAY, create_server, socket
+from threading import Thread
 from typing import TYPE_CHECKING, Any, Final
 
 from pbj_rules.cli.argument_parser import Parser, UsageError
 from pbj_rules.cli.init import write_office
-from pbj_rules.cli.workers import MAX_WORKERS, require_shared_store, run_server
+from pbj_rules.cli.workers import MAX_WORKERS, Lifetime, require_shared_store, run_server
 from pbj_rules.errors import InputError, StoreUnavailableError, explain_missing_extra, reason_of
-from pbj_rules.office.layout import require_office
+from pbj_rules.office.layout import require_office, require_readable
 from pbj_rules.office.model import Office, is_office
+from pbj_rules.runtime.browser import open_browser
+from pbj_rules.runtime.single_instance import Claim, claim_folder
 
 if TYPE_CHECKING:
     from pbj_rules.app.desk import Desk
+    from pbj_rules.app.web.stopping import Desktop
 
-__all__ = ["arguments", "run"]
+__all__ = ["arguments", "run", "serve_once"]
 
 _HOST: Final = "127.0.0.1"
 _PORT: Final = 8731
 _HOME: Final = "kantor-pbj"  # in the home folder of whoever names no office
 _PATIENCE: Final = 5  # seconds that what is under way has to end
+_BROWSER_SECONDS: Final = 5  # that a second start waits to hear whether a browser opened
 
 
 def arguments(command: Parser) -> None:
@@ -38,6 +43,8 @@ def arguments(command: Parser) -> None:
         "Dengan --kantor FOLDER yang baru atau kosong, halaman itu menyiapkan kantor Anda sendiri.\n"
         f"Ctrl-C menghentikannya. Tanpa --kantor, paket disimpan di folder {_HOME} milik Anda, dengan profil contoh."
     )
+    text = "buka peramban; bila kantor ini sudah dibuka begitu, pakai server yang sama; halaman dapat menghentikannya"
+    command.add_argument("--buka", action="store_true", help=text)
     text = f"porta; 0 memilih yang bebas (bawaan: {_PORT}, atau yang bebas bila sedang dipakai)"
     command.add_argument("--port", metavar="N", type=_port, help=text)
     text = "dengarkan di alamat ini, mis. 0.0.0.0 untuk seluruh jaringan kantor; perlu akun, atau --login-proxy"
@@ -61,22 +68,60 @@ def arguments(command: Parser) -> None:
 
 
 def run(options: argparse.Namespace, office: Office) -> int:
+    return serve_once(options, office, _tell_no_browser) if options.buka else _serve(options, office)
+
+
+def serve_once(options: argparse.Namespace, office: Office, tell_no_browser: Callable[[str], None]) -> int:
+    """Open the browser at the office's server, and be that server if none runs. Only ``--buka`` servers count."""
+    if options.layanan or options.proses > 1:
+        raise UsageError("--buka tidak dapat dipakai bersama --layanan atau --proses")
+
+    def browse(address: str, seconds: float) -> None:
+        if not open_browser(address, seconds):
+            tell_no_browser(address)
+
+    folder = _locate_folder(office)
+    with claim_folder(folder) as claim:
+        if isinstance(claim, Claim):
+
+            def announce(address: str) -> None:
+                claim.publish(address)
+                Thread(target=browse, args=(address, 6 * _BROWSER_SECONDS), daemon=True).start()
+
+            return _serve(options, office, lambda address: Lifetime(partial(announce, address), claim.withdraw))
+    print(claim, flush=True)
+    print(f"Kantor {folder} sudah dilayani di alamat itu; tidak ada server baru.", file=sys.stderr)
+    browse(claim, _BROWSER_SECONDS)
+    return 0
+
+
+def _tell_no_browser(_address: str) -> None:
+    print("Catatan: peramban tidak dapat dibuka; buka sendiri alamat di atas.", file=sys.stderr)
+
+
+def _locate_folder(office: Office) -> Path:
+    return (office.folder or Path.home() / _HOME).absolute()
+
+
+def _serve(options: argparse.Namespace, office: Office, follow: Callable[[str], Lifetime] | None = None) -> int:
     try:
         import uvicorn  # noqa: F401
 
         from pbj_rules.app.desk import Desk
         from pbj_rules.app.web.app import validate_prefix
         from pbj_rules.app.web.server_log import build_log_config, format_lines
+        from pbj_rules.app.web.stopping import Desktop
         from pbj_rules.app.workflow.beginning import example
         from pbj_rules.office.setup import create_blank_office
     except ModuleNotFoundError as error:
         raise explain_missing_extra("halaman kantor", error.name, "web") from None
     prefix = validate_prefix(options.awalan)
-    folder = (office.folder or Path.home() / _HOME).absolute()
+    folder = _locate_folder(office)
     if options.layanan:  # an empty mount point must not become a new office
         require_office(folder)
     if not is_office(folder):
         (write_office if options.contoh or office.folder is None else create_blank_office)(folder)
+    require_readable(folder)
     desk = Desk.open(folder, database=options.register)
     require_shared_store(desk.office(), options.proses)
     _check_folder(desk.office(), adopt=options.folder_utama)
@@ -100,10 +145,13 @@ def run(options: argparse.Namespace, office: Office) -> int:
                 print(f"Catatan: {note}", file=sys.stderr)
         login = {"login_header": options.login_proxy, "proxy": options.proxy}
         opened = desk if options.proses == 1 else None, folder, options.register
+        lifetime = follow(f"{address}?kunci={key}") if follow else None
+        desktop = Desktop(lifetime.stop, ()) if lifetime else None
         return run_server(
-            partial(_build_app, *opened, key, owner=_owner(), hosts=options.nama, prefix=prefix, **login),
+            partial(_build_app, *opened, key, desktop, owner=_owner(), hosts=options.nama, prefix=prefix, **login),
             door,
             options.proses,
+            lifetime,
             proxy_headers=not options.login_proxy,  # which would put the browser's address in place of the proxy's
             log_level="warning",
             log_config=build_log_config(access=options.layanan),
@@ -113,12 +161,16 @@ def run(options: argparse.Namespace, office: Office) -> int:
         )
 
 
-def _build_app(desk: Desk | None, folder: Path, database: str | None, key: str, **options: Any) -> Any:
+def _build_app(
+    desk: Desk | None, folder: Path, database: str | None, key: str, desktop: Desktop | None, **options: Any
+) -> Any:
     """A worker opens a desk of its own."""
     from pbj_rules.app.desk import Desk
     from pbj_rules.app.web.factory import create_app
 
-    return create_app(desk or Desk.open(folder, database=database), key, **options)
+    app: Any = create_app(desk or Desk.open(folder, database=database), key, **options)
+    app.state.desktop = desktop
+    return app
 
 
 def _check_folder(office: Office, *, adopt: bool) -> None:
@@ -178,12 +230,13 @@ def _owner() -> str:
 
 def _listening(address: str, port: int | None) -> socket:
     """Waits for browsers at this port; where nobody chose one, at the usual or any other that is free."""
+    if port is None:
+        with suppress(OSError):  # in use; Windows has other numbers for that, and one for a port that it reserves
+            return create_server((address, _PORT))
     try:
-        return create_server((address, _PORT if port is None else port))
+        return create_server((address, port or 0))
     except OSError as error:
-        if port is None and error.errno == EADDRINUSE:
-            return create_server((address, 0))
         remedy = "sebutkan porta lain, atau `--port 0` untuk yang bebas"
         raise InputError.of(
-            f"{address}:{port} tidak dapat dipakai: {reason_of(error)}", remedy=remedy, kode="sistem-menolak"
+            f"{address}:{port or 0} tidak dapat dipakai: {reason_of(error)}", remedy=remedy, kode="sistem-menolak"
         ) from None

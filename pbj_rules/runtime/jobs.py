@@ -41,7 +41,7 @@ class Job:
 
     def start(self, work: Callable[[Report], object]) -> None:
         """Run the work in a thread, in the caller's context."""
-        Thread(target=copy_context().run, args=(self.run, work), daemon=True).start()
+        Thread(target=copy_context().run, args=(self.run, work), name="pbj-proses", daemon=True).start()
 
     def run(self, work: Callable[[Report], object]) -> None:
         try:

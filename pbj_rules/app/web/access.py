@@ -48,6 +48,7 @@ __all__ = [
     "key_of",
     "let_in",
     "opened",
+    "require_operator",
     "who_asks",
 ]
 
@@ -209,6 +210,12 @@ def _identify(request: Request, _: Annotated[object, Security(_BEARER)]) -> Pers
     who = evolve(who, roles=actors, may=access.rights, separated=access.separated, is_prompted=is_prompted)
     request.state.person = who
     return who
+
+
+def require_operator(request: Request) -> None:
+    """Let through an administrator, or whoever started the server, even while the office cannot be read."""
+    if not entrance_of(request).is_owners(key_of(request)) and "mengelola" not in _identify(request, None).may:
+        raise NotAllowedError.of()
 
 
 async def _person(request: Request, who: Annotated[Person, Depends(_identify)]) -> Person:

@@ -12,7 +12,7 @@ from starlette.routing import Route
 from starlette.types import ASGIApp, Receive, Scope, Send
 
 from pbj_rules.app.desk import Desk
-from pbj_rules.app.web import api, evaluation, health, jobs, people, regulation
+from pbj_rules.app.web import api, evaluation, health, jobs, people, regulation, stopping
 from pbj_rules.app.web.access import Entrance
 from pbj_rules.app.web.admin import (
     accounts,
@@ -111,6 +111,7 @@ PARTS: Final = (
     schedules,
     series,
     settings,
+    stopping,
     templates,
     issued,
     officials,
@@ -156,6 +157,7 @@ def application(
     app.add_middleware(Turns)  # outside the guard, which must see a route read the body
     app.add_middleware(RequestLog)
     app.state.desk, app.state.jobs = desk, Jobs()
+    app.state.desktop = None  # `pbj serve --buka` sets it
     app.state.entrance = Entrance(partial(follow_store, desk.office()), desk.now, key, owner, login, proxy)
     for part in PARTS:
         app.include_router(part.ROUTES)

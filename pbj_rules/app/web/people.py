@@ -29,7 +29,8 @@ def ask_who(request: Request, refused: InputError | None = None, to: str = "") -
     with entrance_of(request).store.reading() as kept:
         has_accounts = bool(kept.people.all())
     wrong = refused.problems if refused else ()
-    return HTMLResponse(rendered("masuk.html", akun=has_accounts, salah=wrong, ke=to or _going(request)), 401)
+    shown = {"akun": has_accounts, "salah": wrong, "ke": to or _going(request), "desktop": request.app.state.desktop}
+    return HTMLResponse(rendered("masuk.html", **shown), 401)
 
 
 def _going(request: Request) -> str:

@@ -82,7 +82,9 @@ def refusal(request: Request, status: int, error: InputError | None = None) -> R
         return JSONResponse(error.to_dict(), status)
     if status == 401:
         return ask_who(request)
-    return HTMLResponse(rendered("ditolak.html", masalah=[_for_people(request, one) for one in error.problems]), status)
+    problems = [_for_people(request, one) for one in error.problems]
+    can_stop = status >= 500 and request.app.state.desktop and entrance_of(request).is_owners(key_of(request))
+    return HTMLResponse(rendered("ditolak.html", masalah=problems, dapat_berhenti=can_stop), status)
 
 
 def _for_people(request: Request, problem: Problem) -> Problem:

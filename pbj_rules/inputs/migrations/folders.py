@@ -21,6 +21,7 @@ from pbj_rules.inputs.migrations.rules import migrate_checks, migrate_regulation
 from pbj_rules.inputs.migrations.templates import migrate_overlay, migrate_templates
 from pbj_rules.runtime.files import write_files
 from pbj_rules.runtime.resources import HEAD_NAME, LAYER_NAME, rules_directory
+from pbj_rules.runtime.single_instance import SERVER_STATE
 from pbj_rules.runtime.sqlite_files import copy_file
 from pbj_rules.version import VERSION
 
@@ -56,7 +57,7 @@ def upgrade_folder(folder: Path, kind: Kind, validate: Callable[[Path], None]) -
     backup.mkdir()
     try:
         # One level down, so that the copy is not listed as another office or regulation.
-        _copy_folders(roots, backup)
+        _copy_folders(roots, backup, SERVER_STATE)
     except BaseException:
         shutil.rmtree(backup, ignore_errors=True)
         raise

@@ -47,6 +47,8 @@ MATRIX = [
     ("GET /masuk", set()),  # the login form is itself a 401
     ("POST /masuk", PUBLIC, {"nama": "ppk", "sandi": PASSWORD}),
     ("POST /keluar", PUBLIC),
+    ("GET /berhenti", set()),  # only with `pbj serve --buka`: test_desktop.py
+    ("POST /berhenti", set()),
     ("GET /sandi", ACCOUNTS),
     ("POST /sandi", ACCOUNTS),
     ("GET /", KNOWN),

@@ -1,0 +1,207 @@
+"""`pbj serve --buka` and the shortcut's launcher, as real processes with a stand-in browser."""
+
+import os
+import socket
+import subprocess
+import sys
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack, contextmanager
+from time import monotonic, sleep
+
+import httpx2
+import pytest
+
+from pbj_rules import Desk
+from pbj_rules.cli import desktop, serve
+from pbj_rules.cli.main import main
+from pbj_rules.office.store.tables import LAYOUT
+from pbj_rules.runtime.single_instance import Claim, claim_folder
+
+pytestmark = pytest.mark.slow
+posix = pytest.mark.skipif(os.name == "nt", reason="the stand-in browser is a shell script")
+
+
+def wait_for(find):
+    deadline = monotonic() + 120
+    while not (found := find()):
+        assert monotonic() < deadline
+        sleep(0.05)
+    return found
+
+
+class Computer:
+    """A home folder, and a browser that notes each address and stays open until the test ends."""
+
+    def __init__(self, home, stack):
+        self.home, self.office, self._stack = home, home / "PBJ" / "kantor", stack
+        self.browser = home / "peramban"
+        script = 'echo "$1" >> "$HOME/dibuka"; echo "$1" >&2; while [ -e "$0" ]; do sleep 0.2; done'
+        self.browser.write_text(f"#!/bin/sh\n{script}\n")
+        self.browser.chmod(0o700)
+        stack.callback(self.browser.unlink)
+
+    def run(self, module, *arguments, **variables):
+        variables = {"HOME": str(self.home), "BROWSER": str(self.browser), "PATH": os.environ["PATH"]} | variables
+        variables |= {name: value for name, value in os.environ.items() if name.startswith(("PBJ_", "PYTHON"))}
+        command = [sys.executable, "-m", f"pbj_rules.cli.{module}", *arguments]
+        process = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, env=variables)
+        self._stack.enter_context(process)
+        self._stack.callback(process.kill)
+        return process
+
+    def serve(self, **variables):
+        return self.run("main", "serve", "--kantor", str(self.office), "--buka", "--port", "0", **variables)
+
+    def list_opened(self, count):
+        file = self.home / "dibuka"
+        wait_for(lambda: file.exists() and file.read_text().count("\n") >= count)
+        return file.read_text().split()
+
+
+@pytest.fixture
+def computer(tmp_path):
+    with ExitStack() as stack:
+        yield Computer(tmp_path, stack)
+
+
+@contextmanager
+def browse(address):
+    with httpx2.Client(base_url=address.partition("?")[0], follow_redirects=True, timeout=120) as client:
+        client.get(address)
+        yield client
+
+
+@posix
+def test_two_starts_at_once_share_a_server_that_the_page_stops(computer):
+    both = computer.serve(), computer.serve()
+    first, second = (one.stdout.readline().strip() for one in both)
+    assert computer.list_opened(2) == [first, first] == [second, second]
+    (ended,) = wait_for(lambda: [one for one in both if one.poll() is not None])
+    assert (ended.communicate(timeout=60)[0], ended.returncode) == ("", 0)
+    state = computer.office / ".server"
+    assert [one.stat().st_mode & 0o077 for one in (state, state / "alamat")] == [0, 0]
+    with browse(first) as page:
+        assert 'href="/berhenti"' in page.get("/").text
+        assert first.partition("kunci=")[2].encode() not in page.post("/cadangan").content
+        assert "Ya, hentikan" in page.get("/berhenti").text
+        assert page.post("/berhenti", headers={"Origin": "http://lain.invalid"}).status_code == 403
+        stranger = httpx2.post(page.base_url.join("/berhenti"))
+        assert (stranger.status_code, "Klik dua kali" in stranger.text) == (401, True)
+        assert "Untuk memulai lagi" in page.post("/berhenti").text
+    assert [one.wait(60) for one in both] == [0, 0]
+    assert not list(computer.office.glob("*.sqlite-*"))
+    assert (state / "alamat").read_text() == ""
+
+
+@posix
+def test_a_killed_server_and_a_missing_browser_stop_nothing(computer):
+    killed = computer.serve()
+    (old,) = computer.list_opened(1)
+    killed.kill()
+    killed.wait()
+    server = computer.serve(BROWSER=str(computer.home / "tidak-ada"))
+    address = server.stdout.readline().strip()
+    assert address != old
+    assert any("peramban tidak dapat dibuka" in line for line in server.stderr)
+    with browse(address) as page:
+        (computer.office / "profil.yaml").write_text("kantor: [")
+        assert 'href="/berhenti"' in page.get("/").text, "a broken office can be stopped too"
+        assert page.post("/berhenti").status_code == 200
+    assert server.wait(60) == 0
+
+
+@posix
+def test_only_an_administrator_stops_it(computer):
+    assert main(["init", str(computer.office)]) == 0
+    accounts, keys = Desk.open(computer.office).accounts, {}
+    for role in ("administrator", "ppk"):
+        account = accounts.add(role, role, "sandi yang panjang sekali", [role])
+        keys[role] = {"Authorization": f"Bearer {accounts.create_key(account.id)}"}
+    server = computer.serve()
+    home = server.stdout.readline().partition("?")[0]
+    assert "/berhenti" not in httpx2.get(home, headers=keys["ppk"], timeout=120).text
+    assert httpx2.post(f"{home}berhenti", headers=keys["ppk"]).status_code == 403
+    assert httpx2.post(f"{home}berhenti", headers=keys["administrator"]).status_code == 200
+    assert server.wait(60) == 0
+
+
+def test_a_start_waits_for_a_server_that_is_stopping(tmp_path):
+    def start():
+        with claim_folder(tmp_path) as found:
+            return found
+
+    with ThreadPoolExecutor() as pool:
+        with claim_folder(tmp_path) as claim:
+            claim.publish("http://alamat")
+            assert start() == "http://alamat"
+            claim.withdraw()
+            waiting = pool.submit(start)
+        assert isinstance(waiting.result(60), Claim)
+
+
+def test_a_service_or_a_strangers_folder_is_not_opened(tmp_path, capsys):
+    assert main(["serve", "--kantor", str(tmp_path), "--buka", "--layanan"]) == 2
+    assert "--buka tidak dapat dipakai bersama" in capsys.readouterr().err
+    (tmp_path / "surat.txt").touch()
+    assert main(["serve", "--kantor", str(tmp_path), "--buka"]) == 2
+    assert [one.name for one in tmp_path.iterdir()] == ["surat.txt"]
+
+
+@pytest.mark.parametrize("number", [98, 10048, 10013])
+def test_a_busy_or_reserved_port_gives_way_to_a_free_one(monkeypatch, number):
+    def create_server(address):
+        if address[1]:
+            raise OSError(number, "dipakai")
+        return socket.create_server(address)
+
+    monkeypatch.setattr(serve, "create_server", create_server)
+    with serve._listening("127.0.0.1", None) as door:
+        assert door.getsockname()[1]
+
+
+@posix
+def test_the_launcher_serves_a_blank_office_and_logs_no_key(computer):
+    log = computer.home / "PBJ" / "pbj.log"
+    log.parent.mkdir()
+    log.write_text("baris lama\n" * 200_000)
+    launcher = computer.run("desktop")
+    (address,) = computer.list_opened(1)
+    with browse(address) as page:
+        assert "Siapkan kantor Anda" in page.get("/").text
+        page.post("/berhenti")
+    assert (launcher.communicate(timeout=60), launcher.returncode) == (("", ""), 0)
+    assert str(computer.office) in log.read_text()
+    assert address.partition("kunci=")[2] not in log.read_text()
+    assert log.stat().st_size < 1_000_000
+
+
+def damage_profile(office, _monkeypatch):
+    (office / "profil.yaml").write_text("kantor: [")
+
+
+def advance_store(office, _monkeypatch):
+    with Desk.open(office).office().store.writing() as kept:
+        kept.connection.execute(LAYOUT.update().values(versi=999))
+
+
+@pytest.mark.parametrize(
+    ("damage", "words"),
+    [
+        (damage_profile, ["profil.yaml", "Notepad", "Pulihkan dari cadangan"]),
+        (advance_store, ["lebih baru", "Pasang PBJ versi terbaru"]),
+        (lambda _, patch: patch.setitem(sys.modules, "uvicorn", None), ["uvicorn", "Pasang ulang"]),
+        (lambda _, patch: patch.setitem(sys.modules, "pbj_rules.cli.commands", None), ["Pasang ulang"]),
+    ],
+)
+def test_the_launcher_says_why_it_cannot_start(tmp_path, monkeypatch, damage, words):
+    office, shown = tmp_path / "PBJ" / "kantor", []
+    assert main(["init", str(office)]) == 0
+    for name in ("HOME", "USERPROFILE"):
+        monkeypatch.setenv(name, str(tmp_path))
+    monkeypatch.setattr(desktop, "show_message", shown.append)
+    damage(office, monkeypatch)
+    assert desktop.main() == 1
+    (message,) = shown
+    assert [one for one in (*words, "pbj.log") if one not in message] == []
+    assert "`pbj " not in message
+    assert "pip" not in message.split()
