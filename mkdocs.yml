@@ -110,5 +110,6 @@ nav:
       - development/design.md
       - development/one-save.md
       - development/caches.md
+      - development/windows.md
       - development/benchmarks.md
       - CONTRIBUTING.md

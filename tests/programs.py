@@ -55,6 +55,10 @@ PROGRAMS = {
         lambda: find_command(CLIENTS / "node_modules/.bin/tsc"),
         "apt install npm, then npm ci --ignore-scripts --prefix tests/app/web/clients",
     ),
+    "Wine": (lambda: find_command("/usr/lib/wine/wine64", "wine64"), "apt install wine wine64"),
+    "MinGW": (lambda: find_command("x86_64-w64-mingw32-gcc"), "apt install gcc-mingw-w64-x86-64-win32"),
+    "NSIS": (lambda: find_command("makensis"), "apt install nsis"),
+    "micromamba": (lambda: find_command("micromamba"), "no package; `python3 dev.py windows` says where to get it"),
     "Git": (lambda: find_command("git"), "apt install git"),
     "durable-rules": (find_durable_rules, "apt install gcc python3-dev, then delete .venv and run dev.py again"),
 }
