@@ -17,6 +17,7 @@ from pbj_rules.documents.tables.rivals import Choice
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import MAX_BYTES
 from pbj_rules.office.model import Office
+from pbj_rules.runtime.open_files import open_to_read
 from pbj_rules.runtime.resources import cases_in
 
 __all__ = ["Lines", "Piece", "Source", "open_cases"]
@@ -90,7 +91,7 @@ class Lines:
         return (self.path,)
 
     def pieces(self) -> Iterator[Piece]:
-        with self.path.open("rb") as stream:
+        with open_to_read(self.path) as stream:
             for number, line in enumerate(iter(lambda: _line(stream), b""), 1):
                 if not line.isspace():
                     yield number, line

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import glob
 import os
+import sys
 from collections.abc import Collection, Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
@@ -12,7 +13,8 @@ from typing import IO, Final
 from attrs import define
 
 from pbj_rules.errors import InputError
-from pbj_rules.runtime.files import lock
+from pbj_rules.runtime.file_names import require_usable_path
+from pbj_rules.runtime.files import lock, publish_file
 
 __all__ = ["Unfinished", "left_beside"]
 
@@ -36,6 +38,7 @@ class Unfinished:
     def opened(cls, target: Path, key: str) -> Iterator[Unfinished]:
         """``key``: what the lines come from, so that no run continues another. Raises InputError while one is at it."""
         path = target.with_name(f"{target.name}.{key[:12]}{_ENDING}")
+        require_usable_path(path)
         with path.open("a+b") as stream:
             try:
                 lock(stream.fileno(), alone=True)
@@ -49,7 +52,9 @@ class Unfinished:
                 yield file
             finally:
                 if not file.lines:
-                    with suppress(OSError):  # Windows removes no file that is open
+                    with suppress(OSError):
+                        if sys.platform == "win32":  # it removes no file that is open
+                            stream.close()
                         path.unlink()
 
     def add(self, lines: Collection[bytes]) -> None:
@@ -61,7 +66,7 @@ class Unfinished:
         """All lines are there: they take their place."""
         os.fsync(self._stream.fileno())
         self._stream.close()  # Windows moves no file that is open
-        os.replace(self.path, target)
+        publish_file(self.path, target)
 
 
 def left_beside(target: Path) -> list[str]:

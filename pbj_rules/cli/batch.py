@@ -36,7 +36,9 @@ from pbj_rules.documents.tables.sources import open_source
 from pbj_rules.errors import InputError, explain_missing_extra
 from pbj_rules.inputs import printable
 from pbj_rules.office.model import Office
+from pbj_rules.runtime.file_names import require_usable_path
 from pbj_rules.runtime.files import target_of, write_files
+from pbj_rules.runtime.open_files import require_closed
 from pbj_rules.values.formatting import angka
 from pbj_rules.values.parse import parse_value
 
@@ -89,6 +91,9 @@ def run(options: argparse.Namespace, office: Office) -> int:
             raise UsageError(f"hasilnya akan mengganti {given}: pilih nama lain setelah --out")
     if options.proses < 1:
         raise UsageError("--proses memerlukan bilangan mulai 1")
+    picture = Path(options.out).with_suffix(".svg")
+    require_usable_path(Path(options.out))
+    require_closed(dict.fromkeys((Path(options.out), book or picture)))  # before the work, which may take hours
     task = _task(options, office, defaults)
     target.parent.mkdir(parents=True, exist_ok=True)
     if book:
@@ -104,9 +109,8 @@ def run(options: argparse.Namespace, office: Office) -> int:
         if not file.lines:  # an empty input must not replace earlier results
             raise _nothing_read(task, "periksa apakah masukannya berisi kasus")
         report = report_of(counts, task)
-        picture = Path(options.out).with_suffix(".svg")
-        write_files([(picture, report_chart(report, task.source.path.resolve().name))])
-        file.finish(target)
+        chart = report_chart(report, task.source.path.resolve().name)
+        write_files([(picture, chart)], when_staged=partial(file.finish, target))
     _show(report, screen())
     print(f"ditulis: {options.out}\nditulis: {picture}")
     if left := left_beside(target):
@@ -144,6 +148,7 @@ def _check_plan(task: Task, options: argparse.Namespace, target: Path, book: Pat
             raise _nothing_read(task, "periksa apakah masukannya berisi paket")
         print_plan(ledger, title)
         if file:
+            require_closed([target, book])
             file.finish(target)
             print(f"ditulis: {options.out}")
         if find_spec("openpyxl"):

@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Final, Protocol, cast
 
 from pbj_rules.cli.argument_parser import Parser, UsageError
+from pbj_rules.cli.wildcards import expand_wildcards
 from pbj_rules.office.model import Office
 from pbj_rules.runtime.resources import EXPECTATIONS
 
@@ -70,6 +71,7 @@ _COMMANDS: Final = {
         "version": "versi program, peraturan dan mesin",
     },
 }
+_PATH_LISTS: Final = ("files", "folders", "catatan")
 _WITHOUT_OFFICE: Final = ("init", "upgrade")  # they take the folder as their argument
 
 
@@ -115,6 +117,9 @@ def parse(arguments: list[str]) -> tuple[Command, argparse.Namespace]:
     if getattr(options, "out", None) == "":
         what = "berkas" if options.command in ("batch", "why-not") else "folder"
         raise UsageError(f"nama {what} setelah --out kosong")
+    for name in _PATH_LISTS:
+        if given := getattr(options, name, None):
+            setattr(options, name, expand_wildcards(given))
     if len(getattr(options, "files", ())) > 1:
         # `*.yaml` in a folder of cases names also what is expected of them, which is no case.
         options.files = [file for file in options.files if Path(file).name != EXPECTATIONS] or options.files

@@ -12,6 +12,7 @@ from pbj_rules.cli.argument_parser import Parser
 from pbj_rules.errors import InputError
 from pbj_rules.office.model import PROFILE, STORE, Office
 from pbj_rules.office.setup import build_first_profile
+from pbj_rules.runtime.file_names import is_litter, quote_path
 from pbj_rules.runtime.files import write_files
 from pbj_rules.runtime.resources import default_profile
 from pbj_rules.runtime.sqlite_files import copy_file
@@ -61,13 +62,14 @@ def arguments(command: Parser) -> None:
 def run(options: argparse.Namespace, _office: Office) -> int:
     folder = Path(options.folder)
     write_office(folder, options.register, profile=None if options.register else build_first_profile())
-    print(f"Kantor dibuat di {folder}. Isi {folder / PROFILE}, lalu periksa: pbj check --kantor {folder}")
+    check = f"pbj check --kantor {quote_path(folder)}"
+    print(f"Kantor dibuat di {folder}. Isi {folder / PROFILE}, lalu periksa: {check}")
     return 0
 
 
 def write_office(folder: Path, register: str | None = None, *, profile: bytes | None = None) -> None:
     """Writes the whole folder, or nothing; never over one that holds something."""
-    if folder.exists() and (not folder.is_dir() or any(folder.iterdir())):
+    if folder.exists() and (not folder.is_dir() or not all(is_litter(one.name) for one in folder.iterdir())):
         raise InputError.of(
             "folder ini sudah berisi", str(folder), remedy="sebutkan folder baru", kode="berkas-sudah-ada"
         )

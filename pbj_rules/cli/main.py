@@ -23,6 +23,8 @@ from pbj_rules.errors import InputError, Problem, reason_of, refusal_of
 from pbj_rules.office.layout import is_office, require_readable
 from pbj_rules.office.model import Office
 from pbj_rules.runtime.credentials import redact
+from pbj_rules.runtime.file_names import is_litter, quote_path
+from pbj_rules.runtime.open_files import FileInUseError, describe_in_use
 from pbj_rules.runtime.resources import is_absent, require_folder
 
 __all__ = ["main"]
@@ -54,7 +56,13 @@ def main(arguments: list[str] | None = None) -> int:
     except UsageError as error:
         return refused(_BAD_INPUT, [Problem(redact(str(error)), kode="pemakaian-salah")])
     except InputError as error:
+        from pbj_rules.runtime.files import HALF_WRITTEN
+
+        ending = "" if any(one.kode == HALF_WRITTEN for one in error.problems) else ending
         return refused(_BAD_INPUT, error.problems, _problems(error, ending))
+    except FileInUseError as error:
+        problem = describe_in_use(error.filename)
+        return refused(_BAD_INPUT, [problem], str(problem))
     except BrokenPipeError:
         # The reader of our output has gone; what is still buffered must not raise again at exit.
         _silence(sys.stdout)
@@ -98,7 +106,7 @@ def _is_new(folder: Path) -> bool:
     if is_absent(folder) or os.path.isfile(folder):
         return is_absent(folder)
     require_folder(folder)
-    return all(name.startswith(".") for name in os.listdir(folder))
+    return all(name.startswith(".") or is_litter(name) for name in os.listdir(folder))
 
 
 def _tell_upgrade(folder: Path) -> None:
@@ -107,7 +115,7 @@ def _tell_upgrade(folder: Path) -> None:
 
     if changed := changed_beneath(folder):
         files = "\n".join(f"  {folder / name}  di atas  {shipped}" for name, shipped in changed.items())
-        look = f"Milik kantor tetap berlaku. Bandingkan keduanya, lalu periksa: pbj check --kantor {folder}"
+        look = f"Milik kantor tetap berlaku. Bandingkan keduanya, lalu periksa: pbj check --kantor {quote_path(folder)}"
         print(f"Pemutakhiran program mengubah bawaan di bawah berkas kantor ini:\n{files}\n{look}", file=sys.stderr)
 
 

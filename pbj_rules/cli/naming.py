@@ -50,7 +50,7 @@ def kind_of(name: str) -> Kind | None:
         require_folder(Path(name))
         if holds_rules(name) or (Path(name).resolve().name == RULES and any(Path(name).glob("*.yaml"))):
             return "aturan"
-        return "templat" if any(Path(name).rglob("*.do[ct]x")) else None
+        return "templat" if any(Path(name).rglob("[!~]*.do[ct]x")) else None
     ending = os.path.splitext(name)[1].lower()
     return "kasus" if ending in _CASES else "word" if ending in (".docx", ".dotx") else None
 

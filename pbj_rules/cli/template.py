@@ -11,7 +11,9 @@ from pbj_rules.cli.naming import name_user
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.office.model import Office
 from pbj_rules.office.store.events import Actor
-from pbj_rules.runtime.resources import BLOCKS, templates_directory
+from pbj_rules.runtime.file_names import is_safe_name
+from pbj_rules.runtime.open_files import read_whole
+from pbj_rules.runtime.resources import BLOCKS, list_files, templates_directory
 
 __all__ = ["arguments", "run"]
 
@@ -29,13 +31,15 @@ def run(options: argparse.Namespace, office: Office) -> int:
     """Copies it, never over a file that is there."""
     if office.folder is None:
         raise UsageError("sebutkan folder kantor: --kantor FOLDER (buat dengan `pbj init FOLDER`)")
+    if options.sebagai and not is_safe_name(options.sebagai):
+        raise UsageError(f"`{options.sebagai}` tidak dapat menjadi nama berkas di setiap komputer; pilih id lain")
     papers = office.templates.files
-    blocks = {file.stem.partition("(")[0]: file for file in (templates_directory() / BLOCKS).glob("*.docx")}
+    blocks = {file.stem.partition("(")[0]: file for file in list_files(templates_directory() / BLOCKS, "*.docx")}
     if options.id not in {**papers, **blocks}:
         raise unknown("templat naskah atau blok", options.id, {**papers, **blocks})
     if options.id in papers:
         name = options.sebagai or options.id
-        files = {office.folder / "naskah" / f"{name}.docx": papers[options.id].read_bytes()}
+        files = {office.folder / "naskah" / f"{name}.docx": read_whole(papers[options.id])}
         declared = templates_directory() / "isian" / f"{options.id}.yaml"
         if options.sebagai is not None and declared.is_file():
             text = re.sub(r"\A(#.*\n)+\n*", "", declared.read_text(encoding="utf-8"))  # it speaks of the paper copied

@@ -13,7 +13,7 @@ from pbj_rules.errors import InputError
 from pbj_rules.inputs.migrations.folders import Kind, find_rule_folders, upgrade_folder
 from pbj_rules.office.layout import require_readable
 from pbj_rules.office.model import PROFILE, RULES, STORE, Office, is_office
-from pbj_rules.runtime.resources import FIELDS, require_folder, template_paths, templates_directory
+from pbj_rules.runtime.resources import FIELDS, list_files, require_folder, template_paths, templates_directory
 
 __all__ = ["arguments", "run"]
 
@@ -72,7 +72,7 @@ def _detect_kind(name: str) -> Kind:
     # Not a folder above an office or a template folder: their Word files belong with their own declarations.
     is_parent = any(any(folder.rglob(part)) for part in (FIELDS, PROFILE))
     is_shipped = template_paths(folder).keys() & template_paths(templates_directory())
-    if (folder / FIELDS).is_file() or (not is_parent and (is_shipped or any(folder.glob("*.docx")))):
+    if (folder / FIELDS).is_file() or (not is_parent and (is_shipped or list_files(folder, "*.docx"))):
         return "templat"
     expected = f"folder yang memuat {PROFILE}, regulasi.yaml, lapisan.yaml, {FIELDS} atau templat .docx"
     raise InputError.of("ini bukan folder kantor, aturan atau templat", name, expected=expected)

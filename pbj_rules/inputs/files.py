@@ -15,6 +15,7 @@ from pbj_rules.inputs.json_text import read_json
 from pbj_rules.inputs.nodes import MAX_BYTES, MAX_PROBLEMS, Node, too_many_problems
 from pbj_rules.inputs.yaml_text import read_yaml
 from pbj_rules.runtime.file_views import read_bytes
+from pbj_rules.runtime.open_files import FileInUseError, describe_in_use
 
 __all__ = ["clean_pasted", "read_file", "read_text", "text_in"]
 
@@ -123,6 +124,8 @@ def _bytes_of(path: Path, name: str) -> bytes:
     except FileNotFoundError:
         remedy = "periksa nama dan foldernya"
         raise InputError.of("berkas tidak ditemukan", name, remedy=remedy, kode="berkas-tidak-ditemukan") from None
+    except FileInUseError:
+        raise InputError([describe_in_use(name)]) from None
     except (OSError, ValueError) as error:
         message, remedy = _READ_ERRORS.get(type(error), ("berkas tidak dapat dibaca", "periksa nama dan foldernya"))
         raise InputError.of(message, name, remedy=remedy, kode="berkas-tidak-terbaca") from None

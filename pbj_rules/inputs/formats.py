@@ -10,6 +10,7 @@ from typing import Any, Final
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.inputs.files import read_file
 from pbj_rules.inputs.nodes import Node
+from pbj_rules.runtime.file_names import quote_path
 
 __all__ = ["KEY", "allow_version", "current_tag", "old_folder", "parse_version", "read_versioned", "strip_version"]
 
@@ -66,6 +67,6 @@ def allow_version(schema: dict[str, Any], kind: str) -> dict[str, Any]:
 
 def old_folder(folder: Path, kind: str) -> Problem:
     """Return the one problem that is reported for a folder of an earlier release."""
-    name = f'"{folder}"' if " " in str(folder) else folder
+    name = quote_path(folder)
     message = f"folder {kind} ini berasal dari pbj-rules versi lama; mutakhirkan dengan `pbj upgrade {name}`"
     return Problem(message, str(folder), kode="format-lama")

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import logging
 import os
-from collections.abc import Mapping
-from contextlib import suppress
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager, suppress
 from datetime import datetime
 from os import PathLike
 from pathlib import Path
@@ -31,7 +31,9 @@ from pbj_rules.office.store.number_doubts import record_restore
 from pbj_rules.office.store.series import Series, SeriesBook
 from pbj_rules.office.store.tables import FILES, HISTORY, ISSUED, NUMBERS, PEOPLE, SIGNOFFS
 from pbj_rules.office.store.units import Roster
+from pbj_rules.runtime.file_names import is_litter, require_usable_path
 from pbj_rules.runtime.files import open_scratch, publish_file, write_files
+from pbj_rules.runtime.open_files import FileInUseError, describe_in_use, open_to_read
 from pbj_rules.runtime.resources import default_profile
 from pbj_rules.runtime.sqlite_files import strip_sidecar
 
@@ -125,6 +127,7 @@ def _back_up(
     store, now = office.store, datetime.now().astimezone()
     if os.path.lexists(file):
         raise InputError.of("berkas ini sudah ada", str(file), remedy="sebutkan berkas baru", kode="berkas-sudah-ada")
+    require_usable_path(file)
     files, notes = _select_files(office)
     if not store.exists():
         if office.register is not None or store.must_exist or not store.is_file or os.path.lexists(store.name):
@@ -135,8 +138,9 @@ def _back_up(
     try:
         with open_scratch(file.parent) as scratch:
             draft, contents = scratch / "cadangan", ((name, _read(path)) for name, path in files.items())
-            write_backup(store, contents, draft, {**label, "waktu": now.isoformat()})
-            counts = _count(Store(draft))
+            with _blame_target(Store(draft)):
+                write_backup(store, contents, draft, {**label, "waktu": now.isoformat()})
+                counts = _count(Store(draft))
             notes += _log_backup(store, who, now, file, key)
             publish_file(draft, file)
     except OSError as error:
@@ -144,6 +148,17 @@ def _back_up(
         message, remedy = f"cadangan tidak dapat ditulis: {reason}", "pilih tempat lain"
         raise InputError.of(message, str(file), remedy=remedy, kode="berkas-tidak-dapat-ditulis") from error
     return Inventory(store.name, counts, tuple(files), (*notes, *_list_faults(office)), now)
+
+
+@contextmanager
+def _blame_target(draft: Store) -> Iterator[None]:
+    """What is wrong with the draft is a fault of the place that was chosen, not of the office's store."""
+    try:
+        yield
+    except StoreUnavailableError as error:
+        if error.problems[0].file != draft.name:
+            raise
+        raise OSError(0, error.problems[0].message.rpartition(": ")[2]) from error
 
 
 def _log_backup(store: Store, who: str, when: datetime, file: Path, key: Credential | None) -> list[str]:
@@ -235,8 +250,10 @@ def _count(store: Store) -> dict[str, int]:
 
 def _read(file: Path, size: int = -1) -> bytes:
     try:
-        with file.open("rb") as stream:
+        with open_to_read(file) as stream:
             return stream.read(size)
+    except FileInUseError as error:
+        raise InputError([describe_in_use(file)]) from error
     except OSError as error:
         message = f"berkas kantor tidak terbaca: {reason_of(error)}"
         raise InputError.of(message, str(file), remedy="periksa izinnya", kode="berkas-tidak-terbaca") from error
@@ -249,7 +266,8 @@ def _select_files(office: Office) -> tuple[dict[str, Path], list[str]]:
         return {}, ["Profil, templat, dan aturan tidak ikut: sebutkan juga --kantor FOLDER."]
     files: dict[str, Path] = {}
     store = os.path.realpath(office.store.name)
-    skipped = [f"{one.name}/" for one in sorted(folder.glob("[!.]*")) if one.is_dir() and one.name not in FOLDERS]
+    visible = (one for one in sorted(folder.glob("[!.]*")) if not is_litter(one.name))
+    skipped = [f"{one.name}/" for one in visible if one.is_dir() and one.name not in FOLDERS]
     for path in walk_office(folder):
         name = path.relative_to(folder).as_posix()
         # Closing any handle on an SQLite file would release the locks that this process holds on it.

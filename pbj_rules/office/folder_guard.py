@@ -28,6 +28,7 @@ from pbj_rules.office.store.events import LIBRARY, EventLog
 from pbj_rules.office.store.locks import Lock, lock
 from pbj_rules.office.store.opening import Store
 from pbj_rules.office.store.shared.tables import FOLDERS
+from pbj_rules.runtime.open_files import open_to_read
 from pbj_rules.values.names import fold_name
 
 __all__ = ["FolderDiffersError", "FolderGuard"]
@@ -176,7 +177,7 @@ def _hash_files(folder: Path, stamps: tuple[tuple[Any, ...], ...]) -> Mapping[st
     digests = {}
     for file in (Path(stamp[0]) for stamp in stamps):
         if (name := file.relative_to(folder).as_posix()) not in _IGNORED:
-            with suppress(OSError), file.open("rb") as stream:  # loading it reports the cause
+            with suppress(OSError), open_to_read(file) as stream:  # loading it reports the cause
                 digests[name] = file_digest(stream, "sha256").hexdigest()
     return digests
 

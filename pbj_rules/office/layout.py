@@ -12,6 +12,8 @@ from pathlib import Path, PurePosixPath
 from typing import Final
 
 from pbj_rules.errors import OfficeError, Problem, RuleError, collect_problems
+from pbj_rules.runtime.file_names import quote_path
+from pbj_rules.runtime.open_files import retry
 from pbj_rules.runtime.resources import (
     BLOCKS,
     DEFINITIONS,
@@ -80,7 +82,7 @@ def require_office(folder: Path) -> None:
             "folder ini bukan kantor" if isdir(folder) else "folder kantor tidak ada",
             str(folder),
             expected=f"folder yang memuat {PROFILE}",
-            remedy=f"periksa namanya, atau buat dengan `pbj init {folder}`",
+            remedy=f"periksa namanya, atau buat dengan `pbj init {quote_path(folder)}`",
             kode="kantor-tidak-ditemukan",
         )
 
@@ -110,7 +112,7 @@ def _find_unreadable(file: Path) -> list[Problem]:
         mode = os.stat(file).st_mode
         if not stat.S_ISREG(mode):  # opening a pipe would wait for ever
             raise OSError(errno.EISDIR if stat.S_ISDIR(mode) else 0, "bukan berkas biasa")
-        os.close(os.open(file, os.O_RDONLY))
+        retry(lambda: os.close(os.open(file, os.O_RDONLY)), file, to_change=False)
     except OSError as error:
         return [] if is_absent(file) else [describe_unreadable(file, error)]
     return []

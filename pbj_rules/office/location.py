@@ -16,6 +16,7 @@ from pbj_rules.office.store import Store
 from pbj_rules.office.store.copying import count_rows
 from pbj_rules.office.store.tables import HISTORY, ISSUED, NUMBERS
 from pbj_rules.runtime.files import write_files
+from pbj_rules.runtime.open_files import read_whole
 
 if TYPE_CHECKING:
     from pbj_rules.office.model import Office
@@ -89,7 +90,7 @@ def _read_location(folder: Path) -> Store | None:
     if not lexists(file):
         return None
     try:
-        saved = json.loads(file.read_bytes())
+        saved = json.loads(read_whole(file))
         address = saved["alamat"].strip()
     except (OSError, ValueError, TypeError, KeyError, AttributeError):
         raise StoreUnavailableError.of(

@@ -21,7 +21,9 @@ from pbj_rules.office.store.events import commit_events, notify
 from pbj_rules.office.store.locks import lock_office
 from pbj_rules.office.store.number_doubts import find_last_restore
 from pbj_rules.office.store.upgrading import upgrade
+from pbj_rules.runtime.file_names import require_usable_path
 from pbj_rules.runtime.files import open_scratch, publish_file
+from pbj_rules.runtime.open_files import FileInUseError, delete_file, describe_in_use, move_aside
 from pbj_rules.values.formatting import tanggal_panjang
 
 __all__ = ["describe_accounts", "fill_store", "guard_folder", "is_filled"]
@@ -50,7 +52,7 @@ def guard_folder(folder: Path | None, target: Store) -> Iterator[None]:
         note = Problem(message, str(folder), remedy=remedy, kode="pemulihan-belum-selesai")
         raise type(error)((*error.problems, note)) from error
     if os.path.lexists(marker):
-        marker.unlink()
+        delete_file(marker)
 
 
 def _mark(marker: Path) -> None:
@@ -103,6 +105,7 @@ def fill_store(store: Store, fill: Callable[[Connection], object]) -> None:
 
 def _fill_file(store: Store, fill: Callable[[Connection], object]) -> None:
     file = Path(os.path.realpath(store.name))
+    require_usable_path(file)
     try:
         with open_scratch(file.parent) as scratch:
             draft = scratch / file.name
@@ -117,13 +120,15 @@ def _fill_file(store: Store, fill: Callable[[Connection], object]) -> None:
                 require_empty(kept.connection)
             for log in (Path(f"{file}-{suffix}") for suffix in ("wal", "shm", "journal")):
                 if log.exists():  # of a store that was moved away; SQLite would replay it into this one
-                    log.replace(f"{log}.lama")
+                    move_aside(log, Path(f"{log}.lama"))
             publish_file(draft, file)
     except OSError as error:
         raise _refuse_write(file, error) from error
 
 
 def _refuse_write(path: Path, error: OSError) -> InputError:
+    if isinstance(error, FileInUseError):
+        return InputError([describe_in_use(error.filename)])
     message, remedy = f"berkas tidak dapat ditulis: {reason_of(error)}", "perbaiki letak, izin, atau ruang disknya"
     return InputError.of(message, str(path), remedy=remedy, kode="berkas-tidak-dapat-ditulis")
 

@@ -12,6 +12,7 @@ from pathlib import Path
 from pbj_rules.errors import reason_of
 from pbj_rules.office.store import Store
 from pbj_rules.office.store.backup_file import read_label
+from pbj_rules.runtime.open_files import delete_file
 
 __all__ = ["label_scheduled", "name_backup", "prune_backups"]
 
@@ -35,13 +36,15 @@ def prune_backups(store: Store, newest: Path, keep: int) -> list[str]:
         if label_scheduled(store, file).items() <= label.items():
             with suppress(KeyError, ValueError):
                 older.append((datetime.fromisoformat(label["waktu"]), file, int(label["baris"])))
-    notes, records = [], int(read_label(newest)["baris"])
+    if not (own := read_label(newest)):
+        return [f"Cadangan lama tidak dihapus, karena {newest.name} tidak dapat dibuka lagi."]
+    notes, records = [], int(own["baris"])
     for _, file, held in sorted(older, reverse=True)[keep - 1 :]:
         if held > records:  # the store was emptied or set back, so this may be the last good copy
             notes.append(f"{file.name} tidak dihapus, karena memuat lebih banyak nomor dan riwayat daripada yang baru.")
             continue
         try:
-            file.unlink(missing_ok=True)
+            delete_file(file)
             notes.append(f"Cadangan lama dihapus: {file.name}.")
         except OSError as error:
             notes.append(f"{file.name} tidak dapat dihapus: {reason_of(error)}.")

@@ -3,16 +3,12 @@
 from __future__ import annotations
 
 from pathlib import Path
-from typing import Final
 
 from pbj_rules.errors import Problem
 from pbj_rules.inputs import printable
 from pbj_rules.runtime.resources import list_files
 
 __all__ = ["find_unread_rules"]
-
-_HARMLESS: Final = frozenset({"baca-saya.txt", "thumbs.db", "ehthumbs.db", "desktop.ini", "icon\r"})
-_SYSTEM_FOLDERS: Final = frozenset({"__MACOSX", "@eaDir"})
 
 
 def find_unread_rules(folder: Path) -> tuple[Problem, ...]:
@@ -36,7 +32,7 @@ def _is_read(name: Path) -> bool:
 
 def _is_litter(name: Path) -> bool:
     is_temporary = name.name.endswith(("~", "#", "Zone.Identifier"))
-    return is_temporary or name.name.lower() in _HARMLESS or not _SYSTEM_FOLDERS.isdisjoint(name.parts)
+    return is_temporary or name.name.lower() == "baca-saya.txt"
 
 
 def _advise(folder: Path, name: Path) -> str:

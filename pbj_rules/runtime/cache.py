@@ -142,6 +142,7 @@ def put(key: str, entry: Any) -> None:
         try:
             with os.fdopen(handle, "wb") as file:
                 file.write(hashlib.sha256(data).digest() + data)
+            # Never waits: whoever has the entry open is reading the same one.
             os.replace(temporary, folder / (key + _SUFFIX))
         except BaseException:
             with suppress(OSError):
@@ -157,7 +158,8 @@ def _evict_oldest(folder: Path) -> None:
     ours = (entry for entry in os.scandir(folder) if pattern.fullmatch(entry.name))
     entries = sorted(ours, key=lambda entry: entry.stat().st_mtime)
     for entry in entries[: MAX_ENTRIES // 10 - MAX_ENTRIES]:  # a tenth more, so that the next writes need not look
-        Path(entry).unlink(missing_ok=True)
+        with suppress(OSError):  # one that is being read stays
+            os.unlink(entry)
 
 
 def _folder() -> Path | None:

@@ -9,6 +9,8 @@ from contextvars import ContextVar
 from pathlib import Path
 from typing import Any, TypeVar
 
+from pbj_rules.runtime.open_files import open_to_read
+
 __all__ = ["View", "get_views", "open_views", "read_bytes", "recall"]
 
 T = TypeVar("T")
@@ -44,7 +46,7 @@ def read_bytes(path: Path, limit: int = -1) -> bytes:
     """Return a file's content; from the disk, at most ``limit`` bytes. Raises OSError."""
 
     def read() -> bytes:
-        with open(path, "rb", buffering=0 if limit < 0 else -1) as file:  # a buffer doubles the cost of a small file
+        with open_to_read(path, 0 if limit < 0 else -1) as file:  # a buffer doubles the cost of a small file
             return file.read(limit)
 
     return recall("content", path, read)

@@ -4,25 +4,32 @@ from __future__ import annotations
 
 import errno
 import os
-import re
 import shutil
 import stat
 import sys
-import tempfile
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import ExitStack, contextmanager, suppress
+from itertools import count
 from pathlib import Path
 from typing import Final
 
 from attrs import frozen
 
-from pbj_rules.errors import InputError, reason_of
+from pbj_rules.errors import InputError, Problem, reason_of
+from pbj_rules.runtime.file_names import require_usable_path
+from pbj_rules.runtime.open_files import (
+    FileInUseError,
+    delete_file,
+    describe_in_use,
+    move_aside,
+    replace_file,
+    require_closed,
+)
+from pbj_rules.runtime.staging import PRESERVED, SCRATCH, open_area
 
-__all__ = ["lock", "open_scratch", "publish_file", "target_of", "write_files"]
+__all__ = ["HALF_WRITTEN", "lock", "open_scratch", "publish_file", "target_of", "write_files"]
 
-_AREA: Final = ".pbj-"  # how the folders begin in which files wait for their place
-_SCRATCH: Final = f"{_AREA}sementara-"
-_STAGED: Final = re.compile(r"(baru|lama)-\d+")
+HALF_WRITTEN: Final = "penulisan-tidak-terbatalkan"
 _SPECIAL: Final = "itu bukan berkas biasa, melainkan perangkat, pipa atau soket"
 
 
@@ -37,7 +44,7 @@ def write_files(
     """Writes every file and removes the ``stale`` ones; a failure leaves all as it was.
 
     Everything is written aside first, then moved into place. Between the two ``when_staged`` is called: what it does
-    is done only if there is room for the files, and before anybody sees one.
+    is done only if there is room for the files and none is open in Word, and before anybody sees one.
     Missing folders are made, and so is ``folder``, even for no files. Files that are there are replaced;
     a link stays, what it leads to is replaced. A device, a pipe or a socket is refused, never replaced.
     ``mode``: the files' permissions, set before anybody can open them. By default a replaced file keeps its own.
@@ -47,16 +54,19 @@ def write_files(
     folders = {path.parent for path, _ in files} | ({folder} if folder is not None else set())
     made: list[Path] = []
     try:
+        for path, _ in files:
+            require_usable_path(path)
         for one in sorted(folders):
             _make(one, made)
         with ExitStack() as temporary:
-            moves = _moves(files, stale, temporary)
+            moves = _moves(files, stale, temporary, private=mode is not None)
             for move in moves:
                 if mode is not None and move.new is not None:
                     move.new.chmod(mode)
                 elif move.new is not None:
                     with suppress(OSError):  # a new file, or a disk without modes
                         shutil.copymode(move.real, move.new)
+            _require_replaceable(moves)
             if when_staged is not None:
                 when_staged()
             _exchange(moves)
@@ -65,10 +75,14 @@ def write_files(
             # One that holds something else by now is not ours to remove.
             with suppress(OSError):
                 one.rmdir()
+        if isinstance(error, FileInUseError):
+            raise InputError([describe_in_use(error.filename)]) from error
         if isinstance(error, OSError):
             # Where every folder has been made, "no such file" is how /proc and its like say that they take none.
             reason = "di sana tidak dapat dibuat berkas" if error.errno == errno.ENOENT else reason_of(error)
             remedy = "pilih tempat lain, atau perbaiki izin dan ruang disk"
+            if error.errno == errno.ENAMETOOLONG:
+                remedy = "perpendek nama berkas atau foldernya"
             raise _refuse(reason, error.filename, "folder yang dapat ditulis", remedy) from error
         raise
 
@@ -76,13 +90,14 @@ def write_files(
 @contextmanager
 def open_scratch(folder: Path) -> Iterator[Path]:
     """Yield a private folder for large drafts. After a kill, the next writer in ``folder`` removes it."""
-    with _held(folder), tempfile.TemporaryDirectory(prefix=_SCRATCH, dir=folder) as scratch:
-        yield Path(scratch)
+    with open_area(folder, SCRATCH) as scratch:
+        yield scratch
 
 
 def publish_file(draft: Path, file: Path) -> None:
-    """Rename a finished draft so that it survives a power cut."""
-    draft.replace(file)
+    """Rename a finished draft so that it survives a power cut. Raises OSError; FileInUseError for an open file."""
+    with _naming(file):
+        replace_file(draft, file)
     with suppress(OSError):  # Windows opens no folder
         handle = os.open(file.parent, os.O_RDONLY)
         try:
@@ -131,33 +146,57 @@ class _Move:
 
     def make(self) -> None:
         with _naming(self.path):
-            if self.new is None:
-                os.replace(self.real, self.aside)
-                return
-            if self.real.exists():
-                try:
-                    os.link(self.real, self.aside)  # so that at no moment there is no file
-                except OSError:  # a disk without links
-                    os.replace(self.real, self.aside)
-            os.replace(self.new, self.real)
+            if self.new is None or (self.real.exists() and not self._copy_aside()):
+                move_aside(self.real, self.aside)
+            if self.new is not None:
+                replace_file(self.new, self.real)
+
+    def _copy_aside(self) -> bool:
+        """A copy, so that at no moment there is no file. A hard link would be open whenever the file is."""
+        try:
+            shutil.copyfile(self.real, self.aside)
+        except OSError:  # no room, or not ours to read
+            return False
+        with suppress(OSError):  # a disk without modes
+            shutil.copystat(self.real, self.aside)
+        return True
 
     def undo(self) -> None:
-        """Undoes as much as was done."""
+        """Undoes as much as was done, and no more."""
+        is_placed = self.new is not None and not self.new.exists()
+        if os.path.lexists(self.aside) and (is_placed or not os.path.lexists(self.real)):
+            with suppress(OSError), self.aside.open("r+b") as copy:
+                os.fsync(copy.fileno())
+            replace_file(self.aside, self.real)
+        elif is_placed:
+            delete_file(self.real)
+
+    def rescue(self) -> Problem:
+        """After a failed `undo`, keep the old file where it is not swept, and say where."""
+        remedy = "tutup program yang membukanya, lalu ulangi"
         if os.path.lexists(self.aside):
-            os.replace(self.aside, self.real)
-        elif self.new is not None and not self.new.exists():
-            self.real.unlink()
+            names = (self.real.with_name(f"{self.real.name}.lama-{number}") for number in count(1))
+            kept = next(name for name in names if not os.path.lexists(name))
+            try:
+                replace_file(self.aside, kept)
+            except OSError:
+                kept = self.aside
+                with suppress(OSError):
+                    kept.with_name(PRESERVED).touch()
+            remedy += f"; isinya yang lama ada di {kept}"
+        message = "berkas ini sudah berubah dan tidak dapat dikembalikan"
+        return Problem(message, str(self.path), remedy=remedy, kode=HALF_WRITTEN)
 
 
-def _moves(files: Iterable[tuple[Path, bytes]], stale: Iterable[Path], temporary: ExitStack) -> list[_Move]:
+def _moves(
+    files: Iterable[tuple[Path, bytes]], stale: Iterable[Path], temporary: ExitStack, *, private: bool
+) -> list[_Move]:
     """Writes everything aside, into a temporary folder beside each file: a move between disks is none."""
     areas: dict[Path, Path] = {}
 
     def area(file: Path) -> Path:
         if file.parent not in areas:
-            temporary.enter_context(_held(file.parent))
-            made = tempfile.TemporaryDirectory(prefix=_AREA, dir=file.parent)
-            areas[file.parent] = Path(temporary.enter_context(made))
+            areas[file.parent] = temporary.enter_context(open_area(file.parent, private=private))
         return areas[file.parent]
 
     moves = []
@@ -173,29 +212,12 @@ def _moves(files: Iterable[tuple[Path, bytes]], stale: Iterable[Path], temporary
     return moves
 
 
-@contextmanager
-def _held(folder: Path) -> Iterator[None]:
-    """Removes what killed processes left in a folder, if nobody else writes there now.
-
-    Every writer holds a lock on the folder, which the system takes from whoever dies. Where there are no such locks
-    nothing is removed.
-    """
-    try:
-        handle = os.open(folder, os.O_RDONLY)
-    except OSError:  # may be written to, not listed; or Windows
-        yield
-        return
-    try:
-        with suppress(OSError):
-            lock(handle, alone=True)
-            for left in folder.glob(f"{_AREA}*"):
-                if left.name.startswith(_SCRATCH) or all(_STAGED.fullmatch(file.name) for file in left.iterdir()):
-                    shutil.rmtree(left)
-        with suppress(OSError):
-            lock(handle, alone=False)
-        yield
-    finally:
-        os.close(handle)
+def _require_replaceable(moves: list[_Move]) -> None:
+    require_closed(move.path for move in moves)
+    if sys.platform == "win32":  # which also keeps a file that is marked read-only
+        for move in moves:
+            if move.real.exists() and not os.access(move.real, os.W_OK):
+                raise _refuse("berkas ini bertanda Read-only", move.path, "", "hapus tanda itu di Properties")
 
 
 def lock(handle: int, *, alone: bool) -> None:
@@ -239,9 +261,19 @@ def _exchange(moves: Iterable[_Move]) -> None:
         for move in moves:
             begun.append(move)
             move.make()
-    except BaseException:  # an interruption too leaves everything as it was
+    except BaseException as error:  # an interruption too leaves everything as it was
+        problems = []
         for move in reversed(begun):
-            move.undo()
+            try:
+                move.undo()
+            except OSError:
+                problems.append(move.rescue())
+        if problems and isinstance(error, FileInUseError):
+            problems.insert(0, describe_in_use(error.filename))
+        elif problems and isinstance(error, OSError):
+            problems[:0] = _refuse(reason_of(error), error.filename, "", "").problems
+        if problems:
+            raise InputError(problems) from error
         raise
 
 

@@ -10,7 +10,9 @@ from pathlib import Path
 from typing import Final
 
 from pbj_rules.errors import OfficeError, Problem, reason_of
+from pbj_rules.runtime.file_names import is_litter
 from pbj_rules.runtime.file_views import get_views, recall
+from pbj_rules.runtime.open_files import FileInUseError, describe_in_use
 
 __all__ = [
     "BLOCKS",
@@ -121,6 +123,8 @@ def is_absent(path: Path) -> bool:
 
 def describe_unreadable(path: Path, error: OSError) -> Problem:
     """Return the problem of a file or folder that should be there and cannot be read."""
+    if isinstance(error, FileInUseError):
+        return describe_in_use(path)
     if error.errno == errno.ENOENT and not os.path.islink(path):
         message = f"{'berkas' if path.suffix else 'folder'} tidak ada"
         return Problem(message, str(path), remedy="periksa namanya", kode="berkas-tidak-ditemukan")
@@ -140,7 +144,8 @@ def require_folder(directory: Path, refusal: type[OfficeError] = OfficeError) ->
 def _scan(directory: Path) -> list[tuple[str, bool, bool]]:
     try:  # every start lists hundreds of files, for which Path.glob, is_dir and sorting paths are slow
         with os.scandir(directory) as listing:
-            return [(one.name, _is_folder(one), one.is_symlink()) for one in listing if one.name[0] not in "~."]
+            visible = (one for one in listing if one.name[0] not in "~." and not is_litter(one.name))
+            return [(one.name, _is_folder(one), one.is_symlink()) for one in visible]
     except OSError as error:
         if is_absent(directory):
             return []
@@ -174,7 +179,7 @@ def cases_in(directory: Path) -> tuple[Path, ...]:
         for path in sorted(directory.rglob("*"))
         if path.suffix in (".yaml", ".yml", ".json")
         and path.name != EXPECTATIONS
-        and not any(part.startswith((".", "__")) for part in path.relative_to(directory).parts)
+        and not any(part.startswith((".", "__")) or is_litter(part) for part in path.relative_to(directory).parts)
     )
 
 

@@ -6,13 +6,16 @@ import os
 import re
 import shutil
 import sqlite3
+import sys
 from collections.abc import Iterator
 from contextlib import closing, contextmanager, suppress
 from pathlib import Path
 from threading import Lock
 from typing import Final
+from urllib.parse import quote
 
 from pbj_rules.errors import StoreUnavailableError
+from pbj_rules.runtime.open_files import open_to_read, retry
 
 __all__ = [
     "build_uri",
@@ -29,6 +32,7 @@ _MOUNTS: Final = Path("/proc/self/mounts")
 _NETWORK: Final = re.compile(r"nfs|cifs|smb|9p|afs|ceph|lustre|gpfs|gfs|ocfs|vboxsf|virtiofs|drvfs|fuse(?!blk|.*overl)")
 _STEP: Final = 1024  # pages
 _WAL_ROOM: Final = 65_536  # bytes; even a reader creates the WAL's index, which takes half of this
+_REMOTE_DRIVE: Final = 4
 _CREATING: Final = Lock()
 
 
@@ -43,11 +47,16 @@ def create_private(file: str) -> None:
 def is_on_network(file: str) -> bool:
     """Whether a file is on a shared file system, where SQLite may accept WAL and then corrupt the database."""
     path, kinds = Path(file).resolve(), {}
+    if sys.platform == "win32":
+        import ctypes
+
+        drive = path.drive.removeprefix("\\\\?\\")
+        return not drive.endswith(":") or ctypes.windll.kernel32.GetDriveTypeW(f"{drive}\\") == _REMOTE_DRIVE
     with suppress(OSError):  # only Linux has the list
         for _, point, system, *_ in map(bytes.split, _MOUNTS.read_bytes().splitlines()):
             kinds[Path(os.fsdecode(point).replace(r"\040", " "))] = system.decode()
     kind = next((kinds[parent] for parent in (path, *path.parents) if parent in kinds), "")
-    return path.drive.startswith("\\\\") or bool(_NETWORK.match(kind))
+    return bool(_NETWORK.match(kind))
 
 
 @contextmanager
@@ -75,7 +84,9 @@ def guard_file(file: str, *, to_write: bool = False) -> Iterator[bool]:
 
 def build_uri(file: str, *, immutable: bool) -> str:
     """Return the URI of an existing file. With ``mode=ro``, SQLite would leave its -wal and -shm files behind."""
-    return f"{Path(file).absolute().as_uri()}?{'mode=ro&immutable=1' if immutable else 'mode=rw'}"
+    # Not `as_uri`: it makes the server of a network path the URI's host, which SQLite refuses.
+    path = quote(os.fsencode(Path(file).absolute().as_posix()), safe="/:")
+    return f"file://{'' if path.startswith('/') else '/'}{path}?{'mode=ro&immutable=1' if immutable else 'mode=rw'}"
 
 
 @contextmanager
@@ -110,10 +121,10 @@ def strip_sidecar(file: str) -> str:
 def copy_file(source: str, target: str | Path) -> None:
     """Copy any file. A database takes its WAL in, so its -wal and -shm files are skipped."""
     database, header = strip_sidecar(source), b""
-    with suppress(FileNotFoundError), Path(database).open("rb") as stream:
+    with suppress(FileNotFoundError), open_to_read(database) as stream:
         header = stream.read(19)
     if not (header.startswith(b"SQLite format 3") and header.endswith(b"\2")):  # 2: in WAL mode
-        shutil.copy2(source, target)
+        retry(lambda: shutil.copy2(source, target), Path(source), to_change=False)
     elif source == database:
         try:
             copy_pages(source, target)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-import shutil
 import unicodedata
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
@@ -43,6 +42,8 @@ from pbj_rules.inputs.shapes import Choice, Flag, MapOf, nearest
 from pbj_rules.office.layout import LOCATION, list_sources
 from pbj_rules.office.model import Office
 from pbj_rules.office.profile_file import apply_patch
+from pbj_rules.runtime.file_names import is_safe_name
+from pbj_rules.runtime.open_files import read_whole
 from pbj_rules.runtime.resources import OWN_TEMPLATES
 
 __all__ = ["Conversion", "LetterPlan"]
@@ -81,6 +82,9 @@ class Conversion:
         if not plan.judul or not paper[:1].isalpha():
             remedy = "tulis nama yang diawali huruf, atau pilih naskah yang diganti"
             raise InputError.of("naskah baru belum mempunyai nama yang dapat dipakai", path="judul", remedy=remedy)
+        if not is_safe_name(paper):
+            message = f"nama `{paper}` tidak dapat menjadi nama berkas di Windows"
+            raise InputError.of(message, path="kode", remedy="tulis singkatan lain", kode="berkas-tidak-dapat-ditulis")
         taken = {*templates_of(self.office), *fields.papers, *self.office.engine.regulation.dokumen}
         if paper in taken or key_of(paper) in list_names(fields, ""):
             remedy = "tulis singkatan lain, atau pilih naskah itu sebagai yang diganti"
@@ -182,7 +186,7 @@ class Conversion:
         file = self.office.templates.own_files.get(paper, self.folder / OWN_TEMPLATES / f"{paper}.docx")
         if file.exists():
             copies = (file.with_name(f"{file.name}.lama-{number}") for number in count(1))
-            files.write(next(one for one in copies if not one.exists()), file.read_bytes())
+            files.write(next(one for one in copies if not one.exists()), read_whole(file))
         return {**files.files, file.with_suffix(".docx"): self.template}
 
     @contextmanager
@@ -194,10 +198,7 @@ class Conversion:
             for file in {*list_sources(self.folder), *files} - {self.folder / LOCATION}:
                 copy = Path(aside, file.relative_to(self.folder))
                 copy.parent.mkdir(parents=True, exist_ok=True)
-                if file in files:
-                    copy.write_bytes(files[file])
-                else:
-                    shutil.copyfile(file, copy)
+                copy.write_bytes(files[file] if file in files else read_whole(file))
             templates = evolve(office.templates, own=Path(aside))
             load_policy(Office(Path(aside)))
             if problems := check_instead(self.paper, templates.files[self.paper], templates):

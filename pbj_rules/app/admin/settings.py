@@ -36,6 +36,7 @@ from pbj_rules.office.store.numbers import LARGEST
 from pbj_rules.office.store.units import sync_profile
 from pbj_rules.runtime.differences import differing
 from pbj_rules.runtime.files import write_files
+from pbj_rules.runtime.open_files import read_whole
 from pbj_rules.runtime.resources import default_profile
 
 __all__ = ["SETUP", "Settings"]
@@ -182,7 +183,7 @@ def _locate(office: Office) -> Path:
 
 def _read(office: Office) -> bytes:
     file = _locate(office)
-    return clean_pasted(text_in((file if file.exists() else default_profile()).read_bytes(), file.name)).encode()
+    return clean_pasted(text_in(read_whole(file if file.exists() else default_profile()), file.name)).encode()
 
 
 def _digest(content: bytes) -> str:

@@ -15,6 +15,7 @@ from pbj_rules.errors import Refusal
 from pbj_rules.inputs.places import values_at_places, with_values
 from pbj_rules.office.prepared import PreparedCase
 from pbj_rules.office.store import Change, Store, StoredCase
+from pbj_rules.runtime.open_files import read_whole
 
 __all__ = ["MOVED", "build_earlier", "list_earlier", "recover_values"]
 
@@ -83,7 +84,7 @@ def _render_again(then: PreparedCase, issued: Sequence[IssuedPaper], store: Stor
     corrects = (values.stated.get(f"{own}.koreksi") or {}).get("nomor", "")
     if corrects != paper.letter.corrects or values.stated.get(f"{own}.tanggal") not in (None, paper.letter.day):
         return None
-    amounts = read_amounts(draft.template.read_bytes(), *store.contents([paper]))
+    amounts = read_amounts(read_whole(draft.template), *store.contents([paper]))
     certain = {**numbers, **{f"{own}.{name}": amount for name, amount in amounts.items()}}
     settled = {place: one for place, one in certain.items() if place in values.settled}
     return PrintedValues(

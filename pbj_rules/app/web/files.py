@@ -18,6 +18,7 @@ from starlette.types import Scope
 from pbj_rules.app.web.access import SignedIn
 from pbj_rules.app.web.describing import BINARY, READING, gives_file
 from pbj_rules.errors import InputError
+from pbj_rules.runtime.file_names import make_safe_name
 
 __all__ = ["FILE_BODY", "StaticFolder", "Upload", "describe_download", "read_upload", "send_download", "take_single"]
 
@@ -66,6 +67,7 @@ def take_single(upload: Upload) -> tuple[str, bytes]:
 
 def send_download(name: str, content: bytes | Iterator[bytes], media_type: str) -> Response:
     """Return a file that a browser saves and never displays."""
+    name = make_safe_name(name, limit=200)  # an attachment keeps the name that it is listed by
     plain = re.sub(r"[^A-Za-z0-9 ._()-]", "_", name)
     disposition = f"attachment; filename=\"{plain}\"; filename*=UTF-8''{quote(name, safe='')}"
     kind: type[Response] = Response if isinstance(content, bytes) else StreamingResponse

@@ -9,6 +9,7 @@ from pbj_rules.audit.bpmn.process import name_process, process_of
 from pbj_rules.audit.bpmn.process_file import bpmn_file
 from pbj_rules.documents.papers.rendering import Paper
 from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.runtime.file_names import make_safe_name
 
 __all__ = ["bpmn_files"]
 
@@ -25,5 +26,5 @@ def bpmn_files(regulation: Regulation, sops: Iterable[str]) -> tuple[Paper, ...]
     for process in processes:
         name = process.sop.id
         content = bpmn_file(regulation, process, placed(regulation, process))
-        found.append(Paper(None, name, f"{name}.bpmn", content, ()))
+        found.append(Paper(None, name, make_safe_name(f"{name}.bpmn"), content, ()))
     return tuple(found)

@@ -9,6 +9,7 @@ from typing import Any, Final
 from pbj_rules.audit.matrix.contents import Orphan
 from pbj_rules.audit.matrix.sources import Accepted, Sources
 from pbj_rules.engine.evaluation.program import RuleKind
+from pbj_rules.runtime.file_names import quote_path
 
 __all__ = ["scenario_orphans"]
 
@@ -102,7 +103,8 @@ def _expected(sources: Sources, accepted: Accepted, kind: str, name: str, row_id
         None,
         message,
         "hasil yang sesuai dengan aturan dan skenarionya",
-        f"jalankan `pbj run {sources.samples.name}/{accepted.name}.yaml --json`, baca, dan terima hasilnya yang baru",
+        f"jalankan `pbj run {quote_path(f'{sources.samples.name}/{accepted.name}.yaml')} --json`, "
+        "baca, dan terima hasilnya yang baru",
     )
 
 

@@ -20,6 +20,7 @@ from pbj_rules.documents.ooxml.page_text import PageText
 from pbj_rules.documents.ooxml.shown_words import words_of
 from pbj_rules.errors import InputError, PbjError, reason_of
 from pbj_rules.inputs import printable
+from pbj_rules.runtime.open_files import FileInUseError, describe_in_use, open_to_read
 
 __all__ = ["OpenedPaper", "open_paper", "refuse_broken_xml"]
 
@@ -81,8 +82,10 @@ def refuse_broken_xml(name: str) -> Iterator[None]:
 
 def _read(path: Path, name: str) -> bytes:
     try:
-        with path.open("rb") as stream:
+        with open_to_read(path) as stream:
             data = stream.read(MAX_FILE_BYTES + 1)
+    except FileInUseError as error:
+        raise InputError([describe_in_use(name)]) from error
     except (OSError, ValueError) as error:
         reason = reason_of(error) if isinstance(error, OSError) else "namanya tidak sah"
         raise _refused(name, f"tidak dapat dibaca: {reason}") from error

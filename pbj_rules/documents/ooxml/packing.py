@@ -17,6 +17,7 @@ from typing import IO, TYPE_CHECKING, Final, NamedTuple
 
 if TYPE_CHECKING:
     from zipfile import ZipFile, ZipInfo
+from pbj_rules.runtime.open_files import open_to_read
 
 __all__ = [
     "BODY",
@@ -80,7 +81,7 @@ def read_archive(file: str | PathLike[str] | IO[bytes] | bytes) -> dict[str, byt
     import zipfile  # needed once a template, and never where it is in the cache
 
     if isinstance(file, str | PathLike):
-        with open(file, "rb") as opened:
+        with open_to_read(file) as opened:
             return read_archive(opened)
     if isinstance(file, bytes):
         file = io.BytesIO(file)

@@ -12,11 +12,14 @@ from pathlib import Path, PurePosixPath
 from typing import Final
 
 from pbj_rules.errors import InputError
+from pbj_rules.runtime.open_files import FileInUseError, describe_in_use, is_unreadable, read_whole
+from pbj_rules.runtime.resources import list_files
 
 __all__ = ["BESIDE", "avoid_original", "free_name", "sealed_page"]
 
 # What the name of a file that another had to make way for ends in, before its kind.
 BESIDE: Final = ".baru"
+_KINDS: Final = ".docx", ".pdf", ".zip", ".html"
 _PAGE_SEAL: Final = re.compile(rb"<!-- pbj-rules ([0-9a-f]{64}) -->\n\Z")
 
 
@@ -37,7 +40,7 @@ def avoid_original(file: Path, content: bytes) -> Path:
         return file
     from pbj_rules.documents.papers.adoption import read_original
 
-    if (old := file.read_bytes()) == content or read_original(file.name, old) is None:
+    if (old := _read(file)) == content or read_original(file.name, old) is None:
         return file
     return file.with_name(free_name(file.parent, file.name))
 
@@ -49,7 +52,16 @@ def sealed_page(page: bytes) -> bytes:
 
 def _is_changed(file: Path) -> bool:
     """Whether a file is there that is not, to the byte, what this program writes."""
-    return isfile(file) and not _is_as_written(file.name, file.read_bytes())
+    return isfile(file) and not _is_as_written(file.name, _read(file))
+
+
+def _read(file: Path) -> bytes:
+    """A file that cannot be read may hold somebody's work. All such papers are named, to be closed in one go."""
+    try:
+        return read_whole(file)
+    except FileInUseError as error:
+        others = filter(is_unreadable, (one for kind in _KINDS for one in list_files(file.parent, f"*{kind}")))
+        raise InputError(map(describe_in_use, sorted({file, *others}))) from error
 
 
 def _is_as_written(name: str, data: bytes) -> bool:

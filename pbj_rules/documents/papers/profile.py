@@ -45,6 +45,7 @@ from pbj_rules.inputs.shapes import (
     nearest,
     parse_shape,
 )
+from pbj_rules.runtime.open_files import read_whole
 from pbj_rules.values.names import fold_name
 from pbj_rules.values.zones import ZONES
 
@@ -111,7 +112,7 @@ class _Emblem(Text):
         remedy = "perbaiki `logo`, atau hapus bila kop tanpa lambang"
         refuse = partial(place.note, remedy=remedy, kode="gambar-tidak-sah")
         try:
-            data = Path(place.file or "").with_name(name).read_bytes()
+            data = read_whole(Path(place.file or "").with_name(name))
         except (OSError, ValueError) as error:
             reason = reason_of(error) if isinstance(error, OSError) else "namanya tidak sah"
             return refuse(f"`{name}` tidak dapat dibaca: {reason}", "berkas PNG di samping profil")

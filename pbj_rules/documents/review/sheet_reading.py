@@ -6,7 +6,6 @@ import json
 import re
 from itertools import zip_longest
 from os import PathLike, fspath
-from pathlib import Path
 from typing import Any, Final
 
 from lxml import etree
@@ -21,6 +20,7 @@ from pbj_rules.documents.review.sheet_rows import sheet_rows
 from pbj_rules.documents.review.statements import Statement
 from pbj_rules.errors import InputError, reason_of
 from pbj_rules.inputs.formats import parse_version
+from pbj_rules.runtime.open_files import read_whole
 
 __all__ = ["is_first_version", "is_whole", "read_embedded", "read_sheet", "sheet_data"]
 
@@ -37,9 +37,7 @@ def read_sheet(file: str | PathLike[str] | bytes) -> dict[str, Any]:
     try:
         if isinstance(file, bytes) and file.lstrip().startswith(b"{"):
             return _checked(file)
-        return (
-            _checked(Path(name).read_bytes()) if name.lower().endswith(".json") else sheet_data(open_paper(file, name))
-        )
+        return _checked(read_whole(name)) if name.lower().endswith(".json") else sheet_data(open_paper(file, name))
     except InputError as error:
         if error.problems[0].kode == "format-lebih-baru":
             raise

@@ -17,6 +17,7 @@ from pbj_rules.documents.tables import calamine, delimited
 from pbj_rules.documents.tables.cells import Limits, Merge, Row, Sheet
 from pbj_rules.documents.tables.rivals import Choice
 from pbj_rules.errors import InputError, explain_missing_extra
+from pbj_rules.runtime.open_files import FileInUseError, describe_in_use, open_to_read
 
 __all__ = ["SUFFIXES", "Source", "open_source"]
 
@@ -67,7 +68,7 @@ def open_source(
 
 
 def _open_binary(content: Path | bytes) -> BinaryIO:
-    return content.open("rb") if isinstance(content, Path) else io.BytesIO(content)
+    return open_to_read(content) if isinstance(content, Path) else io.BytesIO(content)
 
 
 def _detect_kind(head: bytes) -> Kind:
@@ -140,6 +141,8 @@ def _explain_errors(name: str, kind: Kind) -> Iterator[None]:
     except FileNotFoundError:
         message, remedy = "berkas tidak ditemukan", "periksa nama dan foldernya"
         raise InputError.of(message, file, remedy=remedy, kode="berkas-tidak-ditemukan") from None
+    except FileInUseError as error:
+        raise InputError([describe_in_use(error.filename)]) from None
     except ImportError as error:
         raise explain_missing_extra(file or "berkas ini", error.name, "bulk") from None
     except Exception as error:  # parsers raise almost anything for a damaged file

@@ -9,6 +9,7 @@ from typing import Any
 
 import yaml
 
+from pbj_rules.runtime.file_names import make_safe_name
 from pbj_rules.runtime.files import write_files
 
 __all__ = ["case_text", "write_cases"]
@@ -38,5 +39,5 @@ def write_cases(cases: Iterable[tuple[str, Mapping[str, Any]]], folder: Path) ->
     files = []
     for shows, case in cases:
         comment = f"# {shows}\n" if shows else ""
-        files.append((folder / f"{case['kasus']}.yaml", (comment + case_text(case)).encode()))
+        files.append((folder / make_safe_name(f"{case['kasus']}.yaml"), (comment + case_text(case)).encode()))
     write_files(files, folder=folder)

@@ -17,6 +17,7 @@ from pbj_rules.engine.regulation.library import Library, shipped_regulations
 from pbj_rules.errors import RuleError, reason_of
 from pbj_rules.inputs.formats import current_tag, parse_version
 from pbj_rules.runtime.cache import Key, make_key
+from pbj_rules.runtime.open_files import read_whole
 from pbj_rules.runtime.records import cached_property
 from pbj_rules.runtime.resources import DEFAULT_REGULATION, HEAD_NAME, list_files, regulation_directories
 
@@ -79,7 +80,7 @@ def read_rule_files(folder: Path) -> dict[str, bytes]:
             for one in list_files(folder, "*")
             if one.suffix.lower() in (".yaml", ".yml") or one.name == "naskah.txt"
         )
-        return {file.name: file.read_bytes().replace(b"\r\n", b"\n") for file in files if file.is_file()}
+        return {file.name: read_whole(file).replace(b"\r\n", b"\n") for file in files if file.is_file()}
     except OSError as error:
         message = f"berkas aturan tidak dapat dibaca: {reason_of(error)}"
         raise RuleError.of(message, str(error.filename), kode="berkas-tidak-terbaca") from error

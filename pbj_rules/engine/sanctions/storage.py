@@ -11,6 +11,7 @@ from pbj_rules.engine.case.model import written_value
 from pbj_rules.engine.sanctions.blacklist import Blacklist
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.formats import current_tag, parse_version
+from pbj_rules.runtime.open_files import read_whole
 
 __all__ = ["load_blacklist", "serialize_blacklist"]
 
@@ -27,7 +28,7 @@ def serialize_blacklist(blacklist: Blacklist) -> bytes:
 def load_blacklist(file: Path) -> Blacklist:
     """The list in such a file. Raises InputError for a damaged one, which must not pass for an empty list."""
     try:
-        content = json.loads(file.read_bytes(), object_hook=_parse_days)
+        content = json.loads(read_whole(file), object_hook=_parse_days)
         parse_version(content["skema"], "daftar-hitam", str(file))
         if content["skema"] == _FORMAT and all(isinstance(entry["nama"], str) for entry in content["entri"]):
             return Blacklist.of(content["entri"], content.get("tanggal"), int(content["tak_terbaca"]))

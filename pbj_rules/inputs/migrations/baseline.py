@@ -16,6 +16,7 @@ from attrs import frozen
 
 from pbj_rules.inputs.migrations.merge import Merge
 from pbj_rules.inputs.migrations.plan import Plan, drop_keys, parse_yaml
+from pbj_rules.runtime.open_files import read_whole
 
 __all__ = ["FIRST", "SECOND", "Baseline"]
 
@@ -39,7 +40,7 @@ class Baseline:
 
     def is_copy(self, name: str, file: Path) -> bool:
         """Return whether a file is as the release shipped it."""
-        content = file.read_bytes()
+        content = read_whole(file)
         if file.suffix == ".yaml":
             return self.files.get(name) == content.replace(b"\r\n", b"\n")
         return self.files.get(name) == sha256(content).hexdigest().encode()
@@ -52,7 +53,7 @@ class Baseline:
         is_outdated = name in self.files and new.is_file() and not self.is_copy(name, new)
         if is_outdated and self.is_copy(name, file):
             plan.write(file, new.read_bytes())
-        elif new.is_file() and new.read_bytes() == file.read_bytes():
+        elif new.is_file() and new.read_bytes() == read_whole(file):
             return
         elif file.suffix != ".yaml":
             if is_outdated:

@@ -19,7 +19,9 @@ from pbj_rules.inputs.migrations.layers import migrate_layer
 from pbj_rules.inputs.migrations.plan import Plan
 from pbj_rules.inputs.migrations.rules import migrate_checks, migrate_regulation
 from pbj_rules.inputs.migrations.templates import migrate_overlay, migrate_templates
+from pbj_rules.runtime.file_names import is_litter
 from pbj_rules.runtime.files import write_files
+from pbj_rules.runtime.open_files import FileInUseError, describe_in_use, require_closed
 from pbj_rules.runtime.resources import HEAD_NAME, LAYER_NAME, rules_directory
 from pbj_rules.runtime.single_instance import SERVER_STATE
 from pbj_rules.runtime.sqlite_files import copy_file
@@ -51,6 +53,7 @@ def upgrade_folder(folder: Path, kind: Kind, validate: Callable[[Path], None]) -
     if not plan.files:
         validate(folder)
         return Upgrade((), tuple(plan.notes), None)
+    require_closed(plan.files)  # before a copy is left beside the folder
     _try_out(plan, roots, validate)
     names = (f"{folder.name}.sebelum-{VERSION}{f'-{number}' if number > 1 else ''}" for number in count(1))
     backup = next(path for name in names if not (path := folder.with_name(name)).exists())
@@ -123,11 +126,18 @@ def _try_out(plan: Plan, roots: Sequence[Path], validate: Callable[[Path], None]
 
 
 def _copy_folders(folders: Sequence[Path], target: Path, *ignored: str) -> None:
+    def ignore(parent: str, names: list[str]) -> set[str]:
+        # Word's `~$` files cannot even be read while it runs.
+        return shutil.ignore_patterns(*ignored)(parent, names) | set(filter(is_litter, names))
+
+    def copy(source: str, copied: str) -> None:
+        try:
+            copy_file(source, copied)
+        except FileInUseError as error:  # `copytree` would reduce it to English text
+            raise InputError([describe_in_use(source)]) from error
+
     for folder in folders:
-        ignore = shutil.ignore_patterns(*ignored)
-        shutil.copytree(
-            folder, target / folder.name, ignore=ignore, copy_function=copy_file, ignore_dangling_symlinks=True
-        )
+        shutil.copytree(folder, target / folder.name, ignore=ignore, copy_function=copy, ignore_dangling_symlinks=True)
 
 
 @contextmanager

@@ -10,6 +10,7 @@ from attrs import Factory, frozen
 from ruamel.yaml import YAML
 
 from pbj_rules.inputs.formats import KEY, current_tag, read_versioned
+from pbj_rules.runtime.open_files import read_whole
 
 __all__ = ["Plan", "drop_keys", "parse_yaml", "stamp_version"]
 
@@ -23,7 +24,7 @@ class Plan:
 
     def read(self, file: Path) -> bytes:
         """Return the content that a file will have; empty if there is none."""
-        return self.files[file] if file in self.files else file.read_bytes() if file.is_file() else b""
+        return self.files[file] if file in self.files else read_whole(file) if file.is_file() else b""
 
     def write(self, file: Path, content: bytes) -> None:
         if content != self.read(file):

@@ -10,6 +10,7 @@ from typing import Any, Final
 from pbj_rules.inputs.formats import KEY, current_tag
 from pbj_rules.inputs.migrations.baseline import SECOND, Baseline
 from pbj_rules.inputs.migrations.plan import Plan, drop_keys, stamp_version
+from pbj_rules.runtime.file_names import quote_path
 from pbj_rules.runtime.resources import DEFAULT_REGULATION, HEAD_NAME, rules_directory
 from pbj_rules.values.number_words import find_numbers
 
@@ -74,7 +75,8 @@ def _convert(plan: Plan, folder: Path, head: Any) -> None:
         plan.note(
             folder,
             "keputusannya tetap seperti dahulu, tanpa pemeriksaan, tenggat dan perbaikan aturan bawaan yang baru; "
-            f"lihat bedanya dengan `pbj diff {folder} {rules_directory() / DEFAULT_REGULATION}`",
+            f"lihat bedanya dengan `pbj diff {quote_path(folder)} "
+            f"{quote_path(rules_directory() / DEFAULT_REGULATION)}`",
         )
 
 

@@ -11,7 +11,15 @@ from zipfile import ZipFile
 from pbj_rules.inputs.formats import KEY, current_tag
 from pbj_rules.inputs.migrations.baseline import FIRST, SECOND, Baseline
 from pbj_rules.inputs.migrations.plan import Plan, stamp_version
-from pbj_rules.runtime.resources import BLOCKS, FIELDS, OWN_TEMPLATES, SHEETS, template_paths, templates_directory
+from pbj_rules.runtime.resources import (
+    BLOCKS,
+    FIELDS,
+    OWN_TEMPLATES,
+    SHEETS,
+    list_files,
+    template_paths,
+    templates_directory,
+)
 
 __all__ = ["migrate_overlay", "migrate_templates"]
 
@@ -50,7 +58,7 @@ def migrate_overlay(plan: Plan, office: Path) -> None:
     """Update what an office copied from the shipped templates; it inherits the rest."""
     baseline = Baseline.load(SECOND, _KIND, templates_directory())
     parts = (FIELDS, "isian/*.yaml", f"{BLOCKS}/*.docx")
-    own = {file.relative_to(office).as_posix(): file for part in parts for file in sorted(office.glob(part))}
+    own = {file.relative_to(office).as_posix(): file for part in parts for file in list_files(office, part)}
     own |= {file.name: file for file in template_paths(office / OWN_TEMPLATES).values()}
     for name, file in own.items():
         baseline.update(plan, name, file, overlay=True, obsolete=_list_obsolete(name))
@@ -94,5 +102,5 @@ def _list_obsolete(name: str) -> tuple[str, ...]:
 def _list_files(folder: Path) -> dict[str, Path]:
     """List files by their shipped names; templates may be in subfolders. Profiles are an office's data, and stay."""
     parts = ("*.yaml", "*.html", "isian/**/*.yaml", "profil/penyiapan.yaml", f"{BLOCKS}/*.docx", f"{SHEETS}/*.docx")
-    files = {file.relative_to(folder).as_posix(): file for part in parts for file in sorted(folder.glob(part))}
+    files = {file.relative_to(folder).as_posix(): file for part in parts for file in list_files(folder, part)}
     return files | {file.name: file for file in template_paths(folder).values()}

@@ -18,16 +18,19 @@ from sqlalchemy.exc import DBAPIError
 
 from pbj_rules.errors import InputError
 from pbj_rules.office.store.copying import copy_tables, sum_rows
-from pbj_rules.office.store.faults import saying
+from pbj_rules.office.store.faults import REASONS, saying
 from pbj_rules.office.store.opening import CHECKSUMS, Store
 from pbj_rules.office.store.tables import HISTORY, ISSUED, NUMBERS
 from pbj_rules.runtime.files import open_scratch
+from pbj_rules.runtime.open_files import FileInUseError, describe_in_use, open_to_read
 from pbj_rules.runtime.sqlite_files import build_uri, copy_pages, open_database
 
 __all__ = ["Backup", "open_backup", "read_label", "refuse_backup", "write_backup"]
 
 _FILES: Final = "cadangan_berkas"
 _LABEL: Final = "cadangan_label"
+# Failures that say nothing about a file's content.
+_OBSTACLES: Final = REASONS | {sqlite3.SQLITE_BUSY: "sedang dipakai proses lain"}
 _GROWING: Final = HISTORY, ISSUED, NUMBERS  # the label's `baris` counts their rows
 
 
@@ -46,8 +49,7 @@ def write_backup(store: Store, files: Iterable[tuple[str, bytes]], file: Path, l
     file.touch(0o600)
     copy = Store(file)
     if store.is_file and store.exists():
-        with _explain_errors(store):
-            copy_pages(store.name, file, store.timeout)
+        _copy(store, copy)
         if copy.needs_migration():
             copy.create()
     else:
@@ -64,7 +66,7 @@ def write_backup(store: Store, files: Iterable[tuple[str, bytes]], file: Path, l
         database.executemany(f"INSERT INTO {_FILES} VALUES (?, ?, ?)", rows)
         database.execute(f"CREATE TABLE {CHECKSUMS} (tabel TEXT PRIMARY KEY, sidik TEXT NOT NULL)")
         database.executemany(f"INSERT INTO {CHECKSUMS} VALUES (?, ?)", _sum_tables(database).items())
-    with _explain_errors(store), open_database(file) as database:
+    with _explain_errors(copy), open_database(file) as database:
         if damage := _find_damage(database):
             remedy = "periksa disknya; jangan hapus cadangan yang lama"
             raise InputError.of(f"salinannya tidak utuh: {damage}", store.name, remedy=remedy, kode="cadangan-rusak")
@@ -73,8 +75,8 @@ def write_backup(store: Store, files: Iterable[tuple[str, bytes]], file: Path, l
 @contextmanager
 def open_backup(file: Path) -> Iterator[Backup]:
     """Verify a backup and yield it. An earlier version is migrated in a temporary copy."""
-    file.open("rb").close()  # a missing permission must not be reported as damage
     try:
+        open_to_read(file).close()  # SQLite would not say why it cannot
         with open_database(file) as database:
             if damage := _find_damage(database):
                 raise refuse_backup(file, damage)
@@ -82,14 +84,19 @@ def open_backup(file: Path) -> Iterator[Backup]:
             has_sums = CHECKSUMS in _list_tables(database)
             sums = database.execute(f"SELECT * FROM {CHECKSUMS}") if has_sums else _sum_tables(database).items()
             checksum = sum_rows(sums)
+    except FileInUseError as error:
+        raise InputError([describe_in_use(file)]) from error
     except sqlite3.DatabaseError as error:
+        if reason := _OBSTACLES.get(_get_code(error) & 0xFF):
+            message = f"cadangan ini belum dapat diperiksa: {reason}"
+            remedy = "periksa sambungan dan izinnya, atau salin dulu ke disk komputer ini"
+            raise InputError.of(message, str(file), remedy=remedy, kode="berkas-tidak-terbaca") from error
         raise refuse_backup(file, "terpotong, rusak, atau bukan buatan `pbj backup`") from error
     store = Store(file)
     with ExitStack() as stack:
         if store.needs_migration():  # refuses another program's database, or a newer version's, under its own name
             store = Store(stack.enter_context(open_scratch(Path(gettempdir()))) / file.name)
-            with _explain_errors(store):
-                copy_pages(file, store.name, store.timeout)
+            _copy(Store(file), store)
         yield Backup(store, files, read_label(file), checksum)
 
 
@@ -105,6 +112,21 @@ def refuse_backup(file: Path, reason: str) -> InputError:
     """Return the error for a backup that must not be restored."""
     message, remedy = f"cadangan ini tidak dapat dipulihkan: {reason}", "salin ulang, atau pakai cadangan lain"
     return InputError.of(message, str(file), remedy=remedy, kode="cadangan-rusak")
+
+
+def _copy(source: Store, target: Store) -> None:
+    """Copy a store that is known to open, and blame the file at fault."""
+    try:
+        copy_pages(source.name, target.name, source.timeout)
+    except sqlite3.Error as error:
+        code = _get_code(error)
+        is_target = code & 0xFF in REASONS and code != sqlite3.SQLITE_IOERR_READ
+        with _explain_errors(target if is_target else source):
+            raise
+
+
+def _get_code(error: sqlite3.Error) -> int:
+    return getattr(error, "sqlite_errorcode", 0)
 
 
 @contextmanager

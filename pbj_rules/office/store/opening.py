@@ -12,12 +12,12 @@ from threading import RLock
 from typing import Any, Final
 from weakref import WeakValueDictionary
 
-from attrs import field, frozen
+from attrs import evolve, field, frozen
 from sqlalchemy import URL, Connection, Engine, NullPool, create_engine, inspect
 from sqlalchemy.exc import OperationalError
 
 from pbj_rules.documents.papers.letters import IssuedPaper
-from pbj_rules.errors import explain_missing_extra
+from pbj_rules.errors import InputError, explain_missing_extra
 from pbj_rules.office.store.access import AccessRecords
 from pbj_rules.office.store.addresses import describe_address, parse_address
 from pbj_rules.office.store.attachments import AttachmentRecords
@@ -34,6 +34,8 @@ from pbj_rules.office.store.rule_changes import RuleChangeRecords
 from pbj_rules.office.store.signoffs import SignOffs
 from pbj_rules.office.store.snapshots import Snapshots
 from pbj_rules.office.store.upgrading import is_current, upgrade
+from pbj_rules.runtime.files import HALF_WRITTEN
+from pbj_rules.runtime.open_files import IN_USE
 from pbj_rules.runtime.sqlite_files import build_uri, create_private, guard_file, is_on_network
 
 __all__ = ["CHECKSUMS", "Kept", "Store"]
@@ -169,7 +171,12 @@ class Store:
                 if len(cases or ()) > 1:
                     lock(connection, Lock.WAITING)
                 numbers = Numbering(connection, committed=committed)
-                yield numbers
+                try:
+                    yield numbers
+                except InputError as error:
+                    if connection.closed and self.address != _MEMORY and error.problems[-1:]:
+                        _raise_if_unwritten(error)
+                    raise
                 numbers.keep()
         finally:  # an error after `keep` takes nothing back
             notify(self.address, committed)
@@ -320,6 +327,14 @@ class Store:
             connection.exec_driver_sql(f"DROP TABLE IF EXISTS {CHECKSUMS}")  # a backup in use is a plain store
         else:
             lock_office(connection, self.timeout, packages)
+
+
+def _raise_if_unwritten(error: InputError) -> None:
+    """A paper can be opened in the moment between the check and the move. Then say that the numbers stay."""
+    *others, last = error.problems
+    if last.kode in (IN_USE, HALF_WRITTEN, "berkas-tidak-dapat-ditulis"):
+        note = "Naskahnya sudah tercatat terbit; perintah yang sama menulisnya dengan nomor yang sama"
+        raise InputError([*others, evolve(last, remedy=f"{last.remedy}. {note}")]) from error
 
 
 def _set_journal(connection: Connection, file: str) -> None:

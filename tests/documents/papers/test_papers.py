@@ -69,11 +69,10 @@ def test_a_full_case_leaves_no_blank(name: str, render: Render) -> None:
 
 
 @pytest.mark.parametrize("name", CASES)
-def test_papers_of_a_full_case_read_as_they_were_last_read(
-    name: str, render: Render, paper_snapshot: SnapshotAssertion
-) -> None:
+def test_text(name: str, render: Render, paper_snapshot: SnapshotAssertion) -> None:
+    """The papers read as they were last read. The test's name is short because it begins every snapshot's."""
     for made in render(full_case(name), final=True):
-        assert outline(made.content) == paper_snapshot(name=f"{name}-{made.name.removesuffix('.docx')}")
+        assert outline(made.content) == paper_snapshot(name=made.name.removesuffix(".docx"))
 
 
 @pytest.mark.slow

@@ -45,7 +45,7 @@ def test_no_papers_still_make_the_folder(tmp_path: Path) -> None:
     assert (tmp_path / "kosong").is_dir()
 
 
-@pytest.mark.parametrize("failing", [1, 2])
+@pytest.mark.parametrize("failing", [1, 2, 3])
 def test_a_failure_while_moving_leaves_the_folder_as_it_was(
     failing: int, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -71,6 +71,7 @@ def test_a_failure_removes_the_folders_that_were_made(tmp_path: Path, monkeypatc
         raise OSError(13, "Permission denied", str(destination))
 
     monkeypatch.setattr(os, "replace", fails)
+    monkeypatch.setattr("pbj_rules.runtime.open_files.PATIENCE", 0)
     with pytest.raises(InputError, match="tidak ada izin"):
         write_papers(PAPERS, tmp_path / "a" / "b")
     assert list(tmp_path.iterdir()) == []
