@@ -25,7 +25,7 @@ from pbj_rules.runtime.single_instance import Claim, claim_folder
 
 if TYPE_CHECKING:
     from pbj_rules.app.desk import Desk
-    from pbj_rules.app.web.stopping import Desktop
+    from pbj_rules.app.web.stopping import Console
 
 __all__ = ["arguments", "run", "serve_once"]
 
@@ -110,7 +110,7 @@ def _serve(options: argparse.Namespace, office: Office, follow: Callable[[str], 
         from pbj_rules.app.desk import Desk
         from pbj_rules.app.web.app import validate_prefix
         from pbj_rules.app.web.server_log import build_log_config, format_lines
-        from pbj_rules.app.web.stopping import Desktop
+        from pbj_rules.app.web.stopping import Console
         from pbj_rules.app.workflow.beginning import example
         from pbj_rules.office.setup import create_blank_office
     except ModuleNotFoundError as error:
@@ -146,9 +146,9 @@ def _serve(options: argparse.Namespace, office: Office, follow: Callable[[str], 
         login = {"login_header": options.login_proxy, "proxy": options.proxy}
         opened = desk if options.proses == 1 else None, folder, options.register
         lifetime = follow(f"{address}?kunci={key}") if follow else None
-        desktop = Desktop(lifetime.stop, ()) if lifetime else None
+        console = Console(lifetime.stop, ()) if lifetime else None
         return run_server(
-            partial(_build_app, *opened, key, desktop, owner=_owner(), hosts=options.nama, prefix=prefix, **login),
+            partial(_build_app, *opened, key, console, owner=_owner(), hosts=options.nama, prefix=prefix, **login),
             door,
             options.proses,
             lifetime,
@@ -162,14 +162,14 @@ def _serve(options: argparse.Namespace, office: Office, follow: Callable[[str], 
 
 
 def _build_app(
-    desk: Desk | None, folder: Path, database: str | None, key: str, desktop: Desktop | None, **options: Any
+    desk: Desk | None, folder: Path, database: str | None, key: str, console: Console | None, **options: Any
 ) -> Any:
     """A worker opens a desk of its own."""
     from pbj_rules.app.desk import Desk
     from pbj_rules.app.web.factory import create_app
 
     app: Any = create_app(desk or Desk.open(folder, database=database), key, **options)
-    app.state.desktop = desktop
+    app.state.console = console
     return app
 
 

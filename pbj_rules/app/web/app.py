@@ -157,7 +157,7 @@ def application(
     app.add_middleware(Turns)  # outside the guard, which must see a route read the body
     app.add_middleware(RequestLog)
     app.state.desk, app.state.jobs = desk, Jobs()
-    app.state.desktop = None  # `pbj serve --buka` sets it
+    app.state.console = None  # `pbj serve --buka` sets it
     app.state.entrance = Entrance(partial(follow_store, desk.office()), desk.now, key, owner, login, proxy)
     for part in PARTS:
         app.include_router(part.ROUTES)

@@ -29,7 +29,7 @@ def ask_who(request: Request, refused: InputError | None = None, to: str = "") -
     with entrance_of(request).store.reading() as kept:
         has_accounts = bool(kept.people.all())
     wrong = refused.problems if refused else ()
-    shown = {"akun": has_accounts, "salah": wrong, "ke": to or _going(request), "desktop": request.app.state.desktop}
+    shown = {"akun": has_accounts, "salah": wrong, "ke": to or _going(request), "desktop": request.app.state.console}
     return HTMLResponse(rendered("masuk.html", **shown), 401)
 
 

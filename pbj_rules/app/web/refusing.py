@@ -83,7 +83,7 @@ def refusal(request: Request, status: int, error: InputError | None = None) -> R
     if status == 401:
         return ask_who(request)
     problems = [_for_people(request, one) for one in error.problems]
-    can_stop = status >= 500 and request.app.state.desktop and entrance_of(request).is_owners(key_of(request))
+    can_stop = status >= 500 and request.app.state.console and entrance_of(request).is_owners(key_of(request))
     return HTMLResponse(rendered("ditolak.html", masalah=problems, dapat_berhenti=can_stop), status)
 
 

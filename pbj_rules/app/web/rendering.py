@@ -68,7 +68,7 @@ def page(request: Request, name: str, status: int = 200, /, **values: Any) -> HT
     profile = office.profile
     if profile.belum_disiapkan and status == 200 and request.url.path not in (_SETUP, "/bantuan"):
         return HTMLResponse("", 303, {"Location": _SETUP})
-    known["desktop"] = request.app.state.desktop
+    known["desktop"] = request.app.state.console
     known["aturan_rusak"] = office.rule_problems
     known["tak_dibaca"] = office.unread_rules if request.state.person else ()
     known |= {"profil": profile, "lambang": profile.logo and f"/kantor/lambang.png?v={crc32(profile.logo)}"}

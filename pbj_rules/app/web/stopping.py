@@ -12,28 +12,28 @@ from fastapi.responses import HTMLResponse
 from pbj_rules.app.web.access import require_operator
 from pbj_rules.app.web.rendering import rendered
 
-__all__ = ["ROUTES", "Desktop"]
+__all__ = ["ROUTES", "Console"]
 
 ROUTES: Final = APIRouter(include_in_schema=False)
 
 
 @frozen
-class Desktop:
+class Console:
     """What the page does in place of a terminal: it stops the server, and shows the notes of its start."""
 
     stop: Callable[[], None]
     notes: Sequence[str]
 
 
-def _find_desktop(request: Request) -> Desktop:
-    desktop: Desktop | None = request.app.state.desktop
-    if desktop is None:
+def _find_console(request: Request) -> Console:
+    console: Console | None = request.app.state.console
+    if console is None:
         raise HTTPException(404)
     require_operator(request)
-    return desktop
+    return console
 
 
-_Operated = Annotated[Desktop, Depends(_find_desktop)]
+_Operated = Annotated[Console, Depends(_find_console)]
 
 
 @ROUTES.get("/berhenti")
@@ -42,6 +42,6 @@ def confirm_stop(_: _Operated) -> Response:
 
 
 @ROUTES.post("/berhenti")
-def stop_server(desktop: _Operated) -> Response:
-    desktop.stop()
+def stop_server(console: _Operated) -> Response:
+    console.stop()
     return HTMLResponse(rendered("dihentikan.html"))
