@@ -31,6 +31,7 @@ from pbj_rules.errors import InputError
 from pbj_rules.inputs import Node, node_from_python, read_file
 from pbj_rules.inputs.shapes import Day, TupleOf, parse_shape, read_shape
 from pbj_rules.runtime.file_names import is_litter
+from pbj_rules.runtime.resources import sort_paths
 from pbj_rules.values.dates import find_date
 from pbj_rules.values.formatting import angka
 from pbj_rules.values.npwp import parse_mask
@@ -73,7 +74,7 @@ def read_blacklist(
 
 def _read_path(path: Path, layout: Layout, account: Account) -> Iterator[Entry]:
     if path.is_dir():
-        for file in sorted(one for one in path.glob("[!.~]*") if not is_litter(one.name)):
+        for file in sort_paths(one for one in path.glob("[!.~]*") if not is_litter(one.name)):
             if file.is_dir() or file.suffix.lower() in (*SUFFIXES, *_LINES, *_DOCUMENTS):
                 yield from _read_path(file, layout, account)
             else:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import errno
 import os
 import signal
+import sys
 import threading
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator
@@ -19,6 +20,7 @@ from attrs import frozen
 __all__ = ["Workers", "cores"]
 
 _WAITING: Final = 2  # pieces of work for each worker: the one in hand, and one that it need not wait for
+_MOST_ON_WINDOWS: Final = 61  # a larger pool is refused there
 
 Work = TypeVar("Work")
 Done = TypeVar("Done")
@@ -47,6 +49,8 @@ class Workers:
             prepare(given)
             yield cls(None, number)
             return
+        if sys.platform == "win32":
+            number = min(number, _MOST_ON_WINDOWS)
         pool = ProcessPoolExecutor(number, get_context("spawn"), _begin, (prepare, given))
         try:
             yield cls(pool, number)

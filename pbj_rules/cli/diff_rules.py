@@ -141,7 +141,7 @@ def _cases(named: str | None, old: Version, new: Version) -> dict[str, Case]:
     problems = [] if files else [Problem("ini bukan folder berkas kasus", str(home))]
     found = {}
     for file in files:
-        name = str(file.relative_to(home)) if file != home else file.name
+        name = file.relative_to(home).as_posix() if file != home else file.name
         try:
             found[name] = new.engine.read(str(file))
         except InputError as error:

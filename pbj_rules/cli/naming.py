@@ -153,6 +153,6 @@ def name_user(command: str) -> str:
     """Return who runs a command, for the history and the event log."""
     from getpass import getuser
 
-    with suppress(KeyError, OSError):  # some systems do not know
+    with suppress(ImportError, KeyError, OSError):  # some systems do not know
         return f"{getuser()} (pbj {command})"
     return f"pbj {command}"

@@ -20,6 +20,7 @@ from pbj_rules.documents.review.cover_sheet import SHEET
 from pbj_rules.errors import InputError, Problem, collect_problems
 from pbj_rules.inputs import printable
 from pbj_rules.office.model import Office
+from pbj_rules.runtime.resources import sort_paths
 
 __all__ = ["list_remarks", "read_files", "show_returned"]
 
@@ -49,7 +50,7 @@ def read_files(names: Sequence[str], office: Office, given: Versions | None) -> 
     found: list[Returned] = []
     problems: list[Problem] = []
     for path in map(Path, names):
-        files = sorted(path.glob("[!~.]*.[dD][oO][cC][xX]")) if path.is_dir() else [path]
+        files = sort_paths(path.glob("[!~.]*.[dD][oO][cC][xX]")) if path.is_dir() else [path]
         if not files:
             problems.append(Problem("folder ini tidak memuat berkas Word (.docx)", str(path)))
         for file in files:

@@ -54,7 +54,7 @@ def remember_store(folder: Path, store: Store, *, exists: bool = True) -> list[s
         return []
     if store.is_file:  # relative where possible, so that the folder can be moved or copied
         file, home = Path(store.name), abspath(folder)
-        address = str(file.relative_to(home) if file.is_relative_to(home) else file)
+        address = file.relative_to(home).as_posix() if file.is_relative_to(home) else str(file)
     else:
         address = store.address.set(drivername="postgresql").render_as_string(hide_password=False)
     text = json.dumps({KEY: current_tag(_KIND), "alamat": address, "sudah_ada": store.must_exist}, indent=2)

@@ -44,6 +44,7 @@ from pbj_rules.runtime.resources import (
     regulation_directories,
     require_folder,
     rules_directory,
+    sort_paths,
     templates_directory,
 )
 
@@ -306,7 +307,9 @@ class Office:
     @cached_property
     def version(self) -> str:
         """A digest that changes with the program, the rules and templates that it ships, and the office's files."""
-        shipped = (file for home in (rules_directory(), templates_directory()) for file in sorted(home.rglob("*.*")))
+        shipped = (
+            file for home in (rules_directory(), templates_directory()) for file in sort_paths(home.rglob("*.*"))
+        )
         own = list_sources(home) if (home := self._home) is not None else ()
         return str(make_key([self._profile_file, *filter(Path.is_file, shipped), *own]))
 
@@ -580,7 +583,7 @@ class Offices(Mapping[str, Office]):
 
     def __iter__(self) -> Iterator[str]:
         require_folder(self._home)
-        return (folder.name for folder in sorted(self._home.iterdir()) if folder.name in self)
+        return (folder.name for folder in sort_paths(self._home.iterdir()) if folder.name in self)
 
     def __len__(self) -> int:
         return sum(1 for _ in self)

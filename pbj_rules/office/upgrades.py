@@ -18,6 +18,7 @@ from pbj_rules.runtime.resources import (
     DEFINITIONS,
     HEAD_NAME,
     rules_directory,
+    sort_paths,
     templates_directory,
 )
 
@@ -48,15 +49,15 @@ def _pairs(folder: Path) -> Iterator[tuple[str, Path]]:
     templates, rules = templates_directory(), rules_directory() / DEFAULT_REGULATION
     shipped = {"naskah": templates, BLOCKS: templates / BLOCKS, "isian": templates / "isian"}
     for part, home in shipped.items():
-        for file in sorted((folder / part).glob("*.*")):
+        for file in sort_paths((folder / part).glob("*.*")):
             if (home / file.name).is_file():
                 yield f"{part}/{file.name}", home / file.name
     if (folder / DEFINITIONS).is_file():
         yield DEFINITIONS, templates / DEFINITIONS
     if (folder / "aturan" / HEAD_NAME).is_file():  # a regulation of its own lies over nothing
         return
-    tables = {_rules_in(file): file for file in sorted(rules.glob("*.yaml"))}
-    for file in sorted((folder / "aturan").glob("*.yaml")):
+    tables = {_rules_in(file): file for file in sort_paths(rules.glob("*.yaml"))}
+    for file in sort_paths((folder / "aturan").glob("*.yaml")):
         if (name := _rules_in(file)) in tables:
             yield f"aturan/{file.name}", tables[name]
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import errno
 import fnmatch
 import os
+from collections.abc import Iterable
 from contextlib import suppress
 from pathlib import Path
 from typing import Final
@@ -36,6 +37,7 @@ __all__ = [
     "require_folder",
     "rules_directory",
     "samples_directory",
+    "sort_paths",
     "template_paths",
     "templates_directory",
 ]
@@ -71,13 +73,18 @@ def rules_directory() -> Path:
 def regulation_directories() -> tuple[Path, ...]:
     """The folders of the shipped regulations, the default one first."""
     home = rules_directory()
-    found = sorted(file.parent for name in (HEAD_NAME, LAYER_NAME) for file in home.glob(f"*/{name}"))
+    found = sort_paths(file.parent for name in (HEAD_NAME, LAYER_NAME) for file in home.glob(f"*/{name}"))
     return (home / DEFAULT_REGULATION, *(folder for folder in found if folder.name != DEFAULT_REGULATION))
 
 
 def templates_directory() -> Path:
     """The folder of the Word templates, their fields and the office profiles."""
     return _directory("doc_templates")
+
+
+def sort_paths(paths: Iterable[Path]) -> list[Path]:
+    """Return paths in the same order on every system; `sorted` ignores their case on Windows."""
+    return sorted(paths, key=lambda path: str(path).split(os.sep))
 
 
 def list_files(directory: Path, pattern: str) -> list[Path]:
@@ -90,9 +97,9 @@ def list_files(directory: Path, pattern: str) -> list[Path]:
     if first == "**":
         folders = [directory / name for name, is_folder, is_link in entries if is_folder and not is_link]
         found = list_files(directory, rest) + [path for one in folders for path in list_files(one, pattern)]
-        return sorted(found, key=lambda path: os.path.normcase(path).split(os.sep))
+        return sort_paths(found)
     names = fnmatch.filter([name for name, is_folder, _ in entries if is_folder == bool(rest)], first)
-    paths = [directory / name for name in sorted(names, key=os.path.normcase)]
+    paths = [directory / name for name in sorted(names)]
     if not rest:
         return paths
     if first == "*":  # a search among neighbours, which may be anybody's
@@ -176,7 +183,7 @@ def cases_in(directory: Path) -> tuple[Path, ...]:
     """The case files of a folder and its subfolders; hidden ones are left out."""
     return tuple(
         path
-        for path in sorted(directory.rglob("*"))
+        for path in sort_paths(directory.rglob("*"))
         if path.suffix in (".yaml", ".yml", ".json")
         and path.name != EXPECTATIONS
         and not any(part.startswith((".", "__")) or is_litter(part) for part in path.relative_to(directory).parts)

@@ -16,8 +16,8 @@ from pbj_rules.app.workflow.changes import issue_papers
 from pbj_rules.app.workflow.drafts import find_name
 from pbj_rules.documents.papers.bundling import bundle
 from pbj_rules.documents.papers.paper import Paper
-from pbj_rules.documents.papers.pdf import find_soffice, join_pdfs, to_pdf
-from pbj_rules.errors import InputError, Refusal
+from pbj_rules.documents.papers.pdf import has_soffice, join_pdfs, to_pdf
+from pbj_rules.errors import InputError
 
 __all__ = ["PaperSets", "can_make_pdf"]
 
@@ -71,9 +71,7 @@ class PaperSets:
 
 def can_make_pdf() -> bool:
     """Return whether LibreOffice and pypdf are installed; else a page offers only the ZIP."""
-    with Refusal():
-        return bool(find_soffice() and find_spec("pypdf"))
-    return False
+    return has_soffice() and find_spec("pypdf") is not None
 
 
 def _list_names(papers: Iterable[str]) -> list[str]:

@@ -67,12 +67,15 @@ def _detect_type(content: bytes) -> str:
 
     try:
         with ZipFile(io.BytesIO(content)) as archive:  # only the directory is read; nothing is inflated
-            parts = {name.lower() for name in archive.namelist()}
+            parts = {name.lower().replace("\\", "/") for name in archive.namelist()}  # as on Windows
+            has_backslash = any("\\" in member.orig_filename for member in archive.infolist())
     except Exception:  # zipfile raises many kinds for a damaged directory
         return ""
     if any(part.endswith("vbaproject.bin") for part in parts):
         return ""
     if parts.isdisjoint(("[content_types].xml", "mimetype", "meta-inf/manifest.mf")):  # no other format in disguise
         return "zip"
+    if has_backslash:  # programs disagree on what such a document holds
+        return ""
     mains = {"docx": "word/document", "xlsx": "xl/workbook.xml"}
     return next((kind for kind, main in mains.items() if any(part.startswith(main) for part in parts)), "")

@@ -63,6 +63,8 @@ _FOLDERS: Final = re.compile(r"(?<![^\s`\"])(?:[A-Za-z]:\\|/)(?:[^\s`\"/\\]+[/\\
 _GONE: Final = Problem(
     "paket ini tidak menghasilkan naskah itu", remedy="lihat naskahnya di halaman paket", kode="naskah-tidak-dihasilkan"
 )
+_WORD_FOR_PDF: Final = {"cetakan.pdf": "konsep.docx", "naskah.pdf": "naskah.zip"}
+_PDF_FAULTS: Final = ("pdf-gagal", "pdf-sibuk", "program-lain-tidak-ada")
 # What programs answer differently: an answer to a question that nobody asked is no wrong value.
 _STATUS: Final = {
     "fakta-tidak-ditanyakan": 409,
@@ -84,7 +86,16 @@ def refusal(request: Request, status: int, error: InputError | None = None) -> R
         return ask_who(request)
     problems = [_for_people(request, one) for one in error.problems]
     can_stop = status >= 500 and request.app.state.console and entrance_of(request).is_owners(key_of(request))
-    return HTMLResponse(rendered("ditolak.html", masalah=problems, dapat_berhenti=can_stop), status)
+    word = _find_word_address(request, error)
+    return HTMLResponse(rendered("ditolak.html", masalah=problems, dapat_berhenti=can_stop, word=word), status)
+
+
+def _find_word_address(request: Request, error: InputError) -> str:
+    """Return the relative address of the Word files of a PDF that could not be made, else nothing."""
+    word = _WORD_FOR_PDF.get(request.url.path.rpartition("/")[2])
+    if word is None or not any(one.kode in _PDF_FAULTS for one in error.problems):
+        return ""
+    return f"{word}?{request.url.query}".removesuffix("?")
 
 
 def _for_people(request: Request, problem: Problem) -> Problem:

@@ -15,6 +15,7 @@ from jinja2 import Environment, FileSystemLoader, StrictUndefined
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import name_quoted
 from pbj_rules.app.web.prefix import prefix_links
+from pbj_rules.documents.papers.pdf import has_soffice
 from pbj_rules.errors import Problem
 from pbj_rules.values.formatting import FILTERS, rupiah_ringkas, tanggal_panjang
 
@@ -59,6 +60,7 @@ _PAGES.filters |= FILTERS | {
     "rupiah_ringkas": rupiah_ringkas,
     "saat": moment,
 }
+_PAGES.globals["ada_libreoffice"] = has_soffice
 
 
 def page(request: Request, name: str, status: int = 200, /, **values: Any) -> HTMLResponse:

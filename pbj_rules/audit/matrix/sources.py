@@ -26,7 +26,7 @@ from pbj_rules.engine.result import Result
 from pbj_rules.errors import InputError, PbjError, Problem
 from pbj_rules.inputs import Node, read_file
 from pbj_rules.inputs.shapes import Day, read_shape
-from pbj_rules.runtime.resources import cases_in
+from pbj_rules.runtime.resources import cases_in, sort_paths
 
 __all__ = ["Accepted", "Sources", "Template"]
 
@@ -55,7 +55,7 @@ class Accepted:
 
     @classmethod
     def below(cls, folder: Path) -> tuple[Accepted, ...]:
-        return tuple(cls(_name(path, folder), path, _json(path)) for path in sorted(folder.rglob("*.json")))
+        return tuple(cls(_name(path, folder), path, _json(path)) for path in sort_paths(folder.rglob("*.json")))
 
 
 @frozen

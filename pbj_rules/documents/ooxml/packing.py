@@ -89,7 +89,7 @@ def read_archive(file: str | PathLike[str] | IO[bytes] | bytes) -> dict[str, byt
         raise ValueError(f"lebih besar dari {MAX_TEMPLATE_BYTES} bita")
     try:
         with zipfile.ZipFile(file) as archive:
-            members = [item for item in archive.infolist() if not item.is_dir()]
+            members = [item for item in archive.infolist() if not item.orig_filename.endswith("/")]
             why = _too_much(members) or _doubtful(members)
             parts = {} if why else {item.filename: _read(archive, item) for item in members}
     except Exception as error:  # a damaged archive fails in as many ways as there are bytes to change
@@ -121,7 +121,7 @@ def _doubtful(members: Sequence[ZipInfo]) -> str:
     """Why programs could disagree on what an archive holds, or nothing."""
     seen: set[str] = set()
     for item in members:
-        name = item.filename
+        name = item.orig_filename  # on Windows, `filename` has slashes for its backslashes
         if not _PLAIN_NAME.fullmatch(name) or any(part in (".", "..") for part in name.split("/")):
             return f"memuat bagian dengan nama yang tidak wajar: {name[:100]!r}"
         # Word finds parts whatever the case of their letters.

@@ -14,6 +14,7 @@ from pbj_rules.documents.templates.signatures import lacks_company
 from pbj_rules.documents.verification.verifying import verify_paper
 from pbj_rules.errors import InputError
 from pbj_rules.runtime.open_files import open_to_read, read_whole
+from pbj_rules.runtime.resources import sort_paths
 
 __all__ = ["find_originals", "is_first_release", "read_original"]
 
@@ -53,4 +54,6 @@ def _read_word_files(place: Path) -> Iterator[tuple[str, bytes]]:
             with open_to_read(place) as stream, ZipFile(stream) as archive:
                 yield from ((name, archive.read(name)) for name in archive.namelist() if name.endswith(".docx"))
         else:
-            yield from ((file.name, read_whole(file)) for file in sorted(place.glob("[!~]*.docx")) if file.is_file())
+            yield from (
+                (file.name, read_whole(file)) for file in sort_paths(place.glob("[!~]*.docx")) if file.is_file()
+            )

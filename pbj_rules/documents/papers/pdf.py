@@ -18,6 +18,7 @@ import tempfile
 import zipfile
 from collections.abc import Iterator, Sequence
 from contextlib import ExitStack, contextmanager, suppress
+from itertools import chain
 from pathlib import Path
 from threading import Semaphore
 from typing import Final
@@ -25,19 +26,22 @@ from typing import Final
 from attrs import evolve
 
 from pbj_rules.documents.papers.rendering import Paper
-from pbj_rules.errors import InputError, Problem, reason_of
+from pbj_rules.errors import InputError, Problem, Refusal, reason_of
+from pbj_rules.runtime.processes import NO_WINDOW
 
-__all__ = ["MAX_WAITING", "find_soffice", "is_as_made", "join_pdfs", "to_pdf"]
+__all__ = ["MAX_WAITING", "find_soffice", "has_soffice", "is_as_made", "join_pdfs", "to_pdf"]
 
 MAX_WAITING: Final = 8  # each holds one of a web server's 40 threads
 
 # Where LibreOffice is when the search path does not name it.
 _USUAL_PLACES: Final = (
     "/Applications/LibreOffice.app/Contents/MacOS/soffice",
-    r"C:\Program Files\LibreOffice\program\soffice.com",
     "/opt/libreoffice/program/soffice",
     "/snap/bin/libreoffice",
 )
+# On Windows: the variables that name the folders of programs, for everyone and for one user.
+_PROGRAM_FOLDERS: Final = ("PROGRAMW6432", "PROGRAMFILES", "PROGRAMFILES(X86)", "LOCALAPPDATA")
+_WINDOWS_NAMES: Final = ("soffice.com", "soffice.exe")
 # Seconds. A start takes two and a paper a fifth of one; a slow office computer may take twenty times that.
 _START_LIMIT: Final = 60.0
 _PAPER_LIMIT: Final = 5.0
@@ -45,6 +49,7 @@ _KILL_LIMIT: Final = 10.0
 # The filters are named: left to guess, LibreOffice takes a broken Word file for plain text and prints its bytes.
 _READ_AS: Final = "--infilter=MS Word 2007 XML"
 _WRITE_AS: Final = "pdf:writer_pdf_Export"
+_SCRATCH_VARIABLES: Final = ("TMPDIR", "TEMP", "TMP", "XDG_CACHE_HOME", "XDG_RUNTIME_DIR")
 # Where LibreOffice puts the socket by which a second start would find the first; it heeds no setting.
 _SOCKET_FOLDERS: Final = ("/tmp", "/var/tmp")
 
@@ -82,17 +87,39 @@ if sys.platform != "win32":
 
 def find_soffice() -> Path:
     """Return the path of LibreOffice. Raises InputError if it is not installed."""
-    named = shutil.which("soffice") or shutil.which("libreoffice")
-    for place in (named, *_USUAL_PLACES):
+    is_windows = sys.platform == "win32"
+    named = map(shutil.which, _WINDOWS_NAMES if is_windows else ("soffice", "libreoffice"))
+    for place in chain(named, _list_windows_places() if is_windows else _USUAL_PLACES):
         if place is not None and os.access(place, os.X_OK):
             return Path(place)
+    advice = "" if is_windows else " (Debian/Ubuntu: `apt install libreoffice-writer-nogui`)"
     raise InputError.of(
         "PDF dibuat oleh LibreOffice, yang tidak ditemukan di komputer ini",
-        expected="perintah `soffice`",
-        remedy="pasang LibreOffice Writer (Debian/Ubuntu: `apt install libreoffice-writer-nogui`; "
-        "Windows dan macOS: unduh dari libreoffice.org), atau jalankan tanpa PDF",
+        remedy=f"pasang LibreOffice dari libreoffice.org{advice}, "
+        "atau jalankan tanpa PDF lalu simpan berkas Word-nya sebagai PDF di Word",
         kode="program-lain-tidak-ada",
     )
+
+
+def has_soffice() -> bool:
+    """Whether LibreOffice is installed now: it may be while a server runs."""
+    with Refusal():
+        return bool(find_soffice())
+    return False
+
+
+def _list_windows_places() -> Iterator[Path]:
+    """Its installer leaves the search path alone, and notes the chosen folder in the registry."""
+    homes = filter(None, map(os.environ.get, _PROGRAM_FOLDERS))
+    folders = [Path(home, inner, "LibreOffice", "program") for home in homes for inner in ("", "Programs")]
+    if sys.platform == "win32":
+        import winreg
+
+        for root in (winreg.HKEY_CURRENT_USER, winreg.HKEY_LOCAL_MACHINE):
+            with suppress(OSError):
+                if noted := winreg.QueryValue(root, r"SOFTWARE\LibreOffice\UNO\InstallPath"):
+                    folders.append(Path(noted))
+    return (folder / name for folder in folders for name in _WINDOWS_NAMES)
 
 
 def to_pdf(papers: Sequence[Paper], *, limit: float | None = None) -> tuple[Paper, ...]:
@@ -108,7 +135,8 @@ def to_pdf(papers: Sequence[Paper], *, limit: float | None = None) -> tuple[Pape
     soffice = find_soffice()
     seconds = _START_LIMIT + _PAPER_LIMIT * len(papers) if limit is None else limit
     try:
-        with _QUEUE.take_turn(limit), tempfile.TemporaryDirectory(prefix="pbj-") as made:
+        # On Windows a file that is still held cannot be deleted, which must not cost the PDF.
+        with _QUEUE.take_turn(limit), tempfile.TemporaryDirectory(prefix="pbj-", ignore_cleanup_errors=True) as made:
             folder = Path(made).resolve()
             # Papers of several cases may have the same name; their numbers differ.
             sources = [folder / f"{number:05}.docx" for number in range(1, len(papers) + 1)]
@@ -149,11 +177,12 @@ def _convert(soffice: Path, folder: Path, names: Sequence[str], seconds: float) 
             *names,
         ],
         cwd=folder,
-        env={**os.environ, **dict.fromkeys(("TMPDIR", "XDG_CACHE_HOME", "XDG_RUNTIME_DIR"), str(folder)), "TZ": "UTC"},
+        env={**os.environ, **dict.fromkeys(_SCRATCH_VARIABLES, str(folder)), "TZ": "UTC"},
         stdin=subprocess.DEVNULL,
         stdout=subprocess.PIPE,
         stderr=subprocess.STDOUT,
         start_new_session=True,  # `soffice` starts others, and all of them must be reached
+        creationflags=NO_WINDOW,
     )
     try:
         process.communicate(timeout=seconds)
@@ -172,7 +201,8 @@ def _convert(soffice: Path, folder: Path, names: Sequence[str], seconds: float) 
 def _kill(process: subprocess.Popen[bytes]) -> None:
     """Ends the process and those that it started, and waits until the last of them is gone."""
     if sys.platform == "win32":
-        subprocess.run(["taskkill", "/F", "/T", "/PID", str(process.pid)], capture_output=True, check=False)
+        command = ["taskkill", "/F", "/T", "/PID", str(process.pid)]
+        subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, check=False, creationflags=NO_WINDOW)
     else:
         with suppress(ProcessLookupError):
             os.killpg(process.pid, signal.SIGKILL)

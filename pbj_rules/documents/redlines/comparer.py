@@ -16,6 +16,7 @@ from pathlib import Path
 from typing import Final
 
 from pbj_rules.errors import InputError, PbjError, explain_missing_extra, reason_of
+from pbj_rules.runtime.processes import NO_WINDOW
 
 __all__ = ["compare", "find_comparer"]
 
@@ -86,6 +87,7 @@ def compare(a: bytes, b: bytes, *, author: str, day: date, limit: float = _LIMIT
                 capture_output=True,
                 timeout=limit,
                 check=False,
+                creationflags=NO_WINDOW,
             )
         except subprocess.TimeoutExpired as error:
             raise PbjError(f"perbandingan tidak selesai dalam {limit:.0f} detik dan dihentikan") from error

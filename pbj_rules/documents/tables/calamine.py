@@ -17,6 +17,7 @@ from typing import Any, BinaryIO, Final
 
 from pbj_rules.documents.tables.cells import Cell, Limits, Merge, Row, Sheet, clean_text, trim_cells
 from pbj_rules.errors import InputError, explain_missing_extra
+from pbj_rules.runtime.processes import NO_WINDOW
 
 __all__ = ["describe_limits", "read_sheets"]
 
@@ -41,7 +42,9 @@ def read_sheets(open_file: Callable[[], BinaryIO], limits: Limits) -> list[Sheet
             raise explain_missing_extra("berkas .xls atau .ods", library.replace("_", "-"), "xlsx")
     command = [sys.executable, "-P", str(Path(__file__).with_name("calamine_worker.py"))]
     with open_file() as file:
-        done = subprocess.run(command, input=file.read(), capture_output=True, timeout=_SECONDS, check=False)
+        done = subprocess.run(
+            command, input=file.read(), capture_output=True, timeout=_SECONDS, check=False, creationflags=NO_WINDOW
+        )
     if done.returncode:
         is_locked = b"PasswordError" in done.stderr
         reason = "bersandi" if is_locked else "rusak, terlalu besar, atau bukan buku kerja"

@@ -34,7 +34,7 @@ from pbj_rules.inputs.shapes import (
     nearest,
     read_shape,
 )
-from pbj_rules.runtime.resources import EXPECTATIONS, cases_in
+from pbj_rules.runtime.resources import EXPECTATIONS, cases_in, sort_paths
 
 __all__ = ["Difference", "Tried", "described", "expectation_shape", "short_way", "try_cases"]
 
@@ -83,7 +83,7 @@ def try_cases(engine: Engine, folder: Path) -> tuple[Tried, ...]:
         with collect_problems(problems):
             cases[file] = engine.read(file)
     stated: dict[Path, tuple[Mapping[str, Any], Node]] = {}
-    for file in sorted(folder.rglob(EXPECTATIONS)):
+    for file in sort_paths(folder.rglob(EXPECTATIONS)):
         beside = [path for path in files if path.parent == file.parent]
         shapes = {path.stem: _shape_of(engine, cases[path]) if path in cases else Anything() for path in beside}
         try:

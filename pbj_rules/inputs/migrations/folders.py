@@ -22,7 +22,7 @@ from pbj_rules.inputs.migrations.templates import migrate_overlay, migrate_templ
 from pbj_rules.runtime.file_names import is_litter
 from pbj_rules.runtime.files import write_files
 from pbj_rules.runtime.open_files import FileInUseError, describe_in_use, require_closed
-from pbj_rules.runtime.resources import HEAD_NAME, LAYER_NAME, rules_directory
+from pbj_rules.runtime.resources import HEAD_NAME, LAYER_NAME, rules_directory, sort_paths
 from pbj_rules.runtime.single_instance import SERVER_STATE
 from pbj_rules.runtime.sqlite_files import copy_file
 from pbj_rules.version import VERSION
@@ -70,7 +70,7 @@ def upgrade_folder(folder: Path, kind: Kind, validate: Callable[[Path], None]) -
 
 def find_rule_folders(folder: Path) -> list[Path]:
     """Return the folder if it holds a regulation or a layer, else those directly in it that do."""
-    found = [one for one in (folder, *sorted(folder.iterdir())) if _holds_rules(one)]
+    found = [one for one in (folder, *sort_paths(folder.iterdir())) if _holds_rules(one)]
     return [folder] if folder in found else found
 
 

@@ -10,6 +10,7 @@ import re
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from contextvars import ContextVar
+from datetime import date
 from decimal import Decimal
 from functools import lru_cache, partial, wraps
 from html import unescape
@@ -18,11 +19,12 @@ from typing import Any, Final
 from attrs import define, field, frozen
 from jinja2 import StrictUndefined, Template, Undefined, nodes, pass_context
 from jinja2.runtime import Context, LoopContext, Macro
-from jinja2.sandbox import ImmutableSandboxedEnvironment
+from jinja2.sandbox import ImmutableSandboxedEnvironment, SandboxedFormatter
 from jinja2.utils import Cycler, Joiner, Namespace
 
 from pbj_rules.documents.fields.blanks import CLOSE, OPEN, Blank, MissingList
 from pbj_rules.documents.templates.jinja.budget import Budget, check_format, check_growth
+from pbj_rules.documents.templates.jinja.date_formats import format_date
 from pbj_rules.documents.templates.jinja.inserts import Picture, StyledText
 from pbj_rules.documents.templates.jinja.metering import HOOK, add_meters, validate_tree
 from pbj_rules.documents.templates.jinja.noting import Noter
@@ -233,6 +235,12 @@ def _run_hook(_: Context, value: Any, hook: str, *arguments: Any) -> Any:
     return getattr(_RUN.get(), hook)(value, *arguments)
 
 
+class _Formatter(SandboxedFormatter):
+    def format_field(self, value: Any, format_spec: str) -> Any:
+        is_dated = format_spec and isinstance(value, date)
+        return format_date(value, format_spec) if is_dated else super().format_field(value, format_spec)
+
+
 class _Environment(ImmutableSandboxedEnvironment):
     intercepted_binops = frozenset(OPERATORS)
 
@@ -282,9 +290,10 @@ class _Environment(ImmutableSandboxedEnvironment):
         method, given = getattr(obj, name), [*arguments, *named.values()]
         if name == "format":
             check_format(obj, given, braces=True)
-            method = self.wrap_str_format(method)
-        elif name == "strftime":
+            return _Formatter(self).vformat(obj, arguments, named)
+        if name == "strftime":
             check_format("".join(given), ())
+            method = partial(format_date, obj)
         else:
             check_growth(obj, given)
         if name == "join" and arguments and find_unknown(arguments[0]) is not None:
