@@ -10,7 +10,6 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from importlib.metadata import version
 from math import inf, log
 from pathlib import Path
-from resource import RUSAGE_CHILDREN, getrusage
 from statistics import linear_regression
 from time import process_time
 from typing import Any, Final
@@ -88,6 +87,8 @@ def here(work: Callable[[], object], pieces: int = 1) -> Turn:
 
 def python(program: str, *arguments: str | Path, **variables: str) -> Turn:
     """Starts Python with a program, and waits for its end."""
+    from resource import RUSAGE_CHILDREN, getrusage  # Windows has none, and tests import this module
+
     command = [sys.executable, "-P", "-c", program, *arguments]
 
     def turn() -> float:

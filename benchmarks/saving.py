@@ -11,8 +11,8 @@ from functools import partial
 from http import HTTPStatus
 from http.client import HTTPConnection
 from itertools import count, cycle, islice, takewhile
+from mmap import PAGESIZE
 from pathlib import Path
-from resource import getpagesize
 from subprocess import PIPE, Popen
 from tempfile import TemporaryDirectory
 from time import time_ns
@@ -132,7 +132,7 @@ def _time_server(process: int, request: Callable[[int], object], requests: int) 
 
 
 def _read_memory(process: int) -> int:
-    return int(Path(f"/proc/{process}/statm").read_text().split()[1]) * getpagesize()
+    return int(Path(f"/proc/{process}/statm").read_text().split()[1]) * PAGESIZE
 
 
 @define

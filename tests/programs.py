@@ -5,6 +5,7 @@ Mark a test with `@pytest.mark.needs("LibreOffice")`, or call `require` in a fix
 
 import os
 import shutil
+import sys
 from importlib import import_module
 from pathlib import Path
 
@@ -69,6 +70,8 @@ def require(name):
     find, remedy = PROGRAMS[name]
     if path := find():
         return Path(path)
+    if name == "durable-rules" and sys.platform == "win32":
+        pytest.skip("durable-rules is not used on Windows", allow_module_level=True)
     message = f"{name} is not installed (Debian, Ubuntu: {remedy})"
     if os.environ.get("CI"):
         pytest.fail(f"{message}; CI is set, so this test may not be skipped", pytrace=False)

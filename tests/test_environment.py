@@ -6,6 +6,7 @@ from types import SimpleNamespace
 
 import pytest
 
+from pbj_rules.engine import model
 from pbj_rules.engine.evaluation.plain import PlainEvaluator
 from pbj_rules.engine.model import _announce_fallback, evaluator_named
 from pbj_rules.runtime import cache
@@ -14,8 +15,12 @@ posix = pytest.mark.skipif(sys.platform == "win32", reason="needs POSIX file mod
 
 
 @pytest.mark.skipif(sys.version_info >= (3, 13), reason="durable-rules is not tried from Python 3.13")
-@pytest.mark.parametrize(("process", "warnings"), [("MainProcess", 1), ("SpawnProcess-1", 0)])
-def test_fallback_is_announced_once_by_the_main_process(process, warnings, monkeypatch, caplog):
+@pytest.mark.parametrize(
+    ("platform", "process", "warnings"),
+    [("linux", "MainProcess", 1), ("linux", "SpawnProcess-1", 0), ("win32", "MainProcess", 0)],
+)
+def test_fallback_is_announced_once_by_the_main_process(platform, process, warnings, monkeypatch, caplog):
+    monkeypatch.setattr(model, "sys", SimpleNamespace(platform=platform, version_info=sys.version_info))
     monkeypatch.delenv("PBJ_EVALUATOR", raising=False)
     monkeypatch.setitem(sys.modules, "pbj_rules.engine.evaluation.durable", None)
     monkeypatch.setattr(multiprocessing.current_process(), "name", process)

@@ -17,6 +17,7 @@ CASE = samples_directory() / "analisa-pelaku-usaha" / "dua-pelaku-usaha-memenuhi
 
 
 @pytest.mark.skipif(sys.version_info >= (3, 13), reason="plain is the default from Python 3.13")
+@pytest.mark.posix
 def test_plain_evaluator_takes_over_and_says_so_once(tmp_path):
     (tmp_path / "durable_rules_engine.py").write_text("raise ImportError('DLL load failed')")
     program = "from pbj_rules import Engine; from pbj_rules.cli.main import main; Engine.default(); main()"

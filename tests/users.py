@@ -1,15 +1,20 @@
 """Acts as a user whom file permissions stop; they do not stop root."""
 
 import os
+import sys
 import tempfile
 from contextlib import contextmanager
 from pathlib import Path
+
+import pytest
 
 NOBODY = 65534
 
 
 @contextmanager
 def ordinary_user():
+    if sys.platform == "win32":
+        pytest.skip("needs POSIX permissions")
     if os.getuid():
         yield
         return

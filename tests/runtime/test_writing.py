@@ -27,6 +27,10 @@ def tree(folder: Path) -> dict[str, bytes]:
     return {str(path.relative_to(folder)): path.read_bytes() for path in folder.rglob("*") if path.is_file()}
 
 
+def make_pipe(path: Path) -> None:
+    os.mkfifo(path)
+
+
 def make_socket(path: Path) -> None:
     os.mknod(path, stat.S_IFSOCK | 0o600)
 
@@ -44,7 +48,8 @@ def link_to_a_pipe(path: Path) -> None:
     path.symlink_to("pipa")
 
 
-@pytest.mark.parametrize("special", [os.mkfifo, make_socket, full_device, link_to_a_pipe])
+@pytest.mark.parametrize("special", [make_pipe, make_socket, full_device, link_to_a_pipe])
+@pytest.mark.posix
 def test_what_is_no_file_is_refused_and_stays(special: Callable[[Path], object], tmp_path: Path) -> None:
     place = tmp_path / "b.txt"
     special(place)
@@ -65,6 +70,7 @@ def test_a_link_stays_and_what_it_leads_to_is_replaced(tmp_path: Path) -> None:
     assert tree(tmp_path) == {"tautan.txt": b"baru", "jauh/asli.txt": b"baru"}
 
 
+@pytest.mark.posix
 def test_a_link_may_lead_to_another_disk(tmp_path: Path) -> None:
     other = Path("/dev/shm") / f"pbj-uji-{os.getpid()}.txt"
     if not other.parent.is_dir() or other.parent.stat().st_dev == tmp_path.stat().st_dev:
@@ -163,6 +169,7 @@ sys.exit(main(sys.argv[2:]))
 @pytest.mark.parametrize(
     ("command", "limit"), subset([(["prove"], 220), (["schema"], 20_000)], slice(1, 2)), ids=["prove", "schema"]
 )
+@pytest.mark.posix
 def test_a_full_disk_leaves_no_file_and_no_folder(command: list[str], limit: int, tmp_path: Path) -> None:
     arguments = [str(limit), *command, "--out", str(tmp_path / "a" / "b")]
     done = subprocess.run(

@@ -17,6 +17,7 @@ from pbj_rules.cli.main import main
 
 
 @pytest.mark.slow
+@pytest.mark.posix
 def test_it_opens_an_office_of_ones_own_and_keeps_it(tmp_path: Path) -> None:
     command = [sys.executable, "-m", "pbj_rules.cli.main", "serve", "--port", "0"]
     with subprocess.Popen(

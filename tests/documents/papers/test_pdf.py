@@ -124,6 +124,7 @@ def test_papers_of_the_same_name_are_kept_apart_and_folders_stay(papers: tuple[P
 
 
 @pytest.mark.needs("LibreOffice")
+@pytest.mark.posix
 def test_a_broken_word_file_is_named_and_not_printed_as_text(papers: tuple[Paper, ...], own_folder: Path) -> None:
     before = left_behind(own_folder)
     with pytest.raises(InputError, match=r"rusak\.docx.*tidak dapat membaca") as raised:
@@ -134,6 +135,7 @@ def test_a_broken_word_file_is_named_and_not_printed_as_text(papers: tuple[Paper
 
 @pytest.mark.needs("LibreOffice")
 @pytest.mark.lama
+@pytest.mark.posix
 def test_a_conversion_leaves_nothing_behind(papers: tuple[Paper, ...], own_folder: Path) -> None:
     before = left_behind(own_folder)
     to_pdf(papers[:1])
@@ -142,6 +144,7 @@ def test_a_conversion_leaves_nothing_behind(papers: tuple[Paper, ...], own_folde
 
 @pytest.mark.needs("LibreOffice")
 @pytest.mark.parametrize("limit", [0.3, 1.0])
+@pytest.mark.posix
 def test_too_little_time_is_said_and_leaves_nothing_behind(
     papers: tuple[Paper, ...], own_folder: Path, limit: float
 ) -> None:
@@ -178,6 +181,7 @@ def test_what_libreoffice_started_ends_with_it(
     assert not is_running(int((tmp_path / "child").read_text()))
 
 
+@pytest.mark.posix
 def test_any_number_of_papers_takes_one_start(
     papers: tuple[Paper, ...], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -191,6 +195,7 @@ def test_any_number_of_papers_takes_one_start(
     assert [paper.content for paper in made] == [b"%%PDF %05d.docx\n" % n for n in range(1, len(made) + 1)]
 
 
+@pytest.mark.posix
 def test_a_libreoffice_that_makes_nothing_is_an_error_for_every_paper(
     papers: tuple[Paper, ...], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

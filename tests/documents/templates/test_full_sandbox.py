@@ -35,6 +35,7 @@ def render(folder, *paragraphs):
         "{{ '%*d' | format(1000000000, 1) }}",
         "{{ '{:{}d}'.format(1, 1000000000) }}",
         "{{ hari.strftime('%1000000000Y') }}",
+        "{{ hari.strftime('%_1000000000Y') }}",
         "{{ 5 | round(1000000000, 'ceil') }}",
         "{{ ''.zfill(1000000000) }}",
         "{{ [1] | map('center', 1000000000) | first }}",
@@ -78,6 +79,16 @@ def test_a_value_cannot_grow_without_bound(tags, tmp_path):
 def test_faults_are_named(tags, message, tmp_path):
     with pytest.raises(TemplateFaultError, match=message):
         render(tmp_path, tags)
+
+
+def test_dates_are_not_left_to_the_c_library(tmp_path, monkeypatch):
+    class WindowsDate(date):
+        def strftime(self, _):
+            raise ValueError("Invalid format string")
+
+    monkeypatch.setitem(VALUES, "hari", WindowsDate(2020, 4, 2))
+    tags = "{{ hari.strftime('%-d/%-m %#d') }}, {{ '{:%-d %B} {h:%e} {h}'.format(hari, h=hari) }}"
+    assert "".join(render(tmp_path, tags).itertext()) == "2/4 02, 2 April  2 2020-04-02"
 
 
 def test_a_fault_names_its_paragraph(tmp_path):

@@ -51,7 +51,9 @@ def zipped(members: Iterable[tuple[str, bytes]], method: int = zipfile.ZIP_DEFLA
     with warnings.catch_warnings(), zipfile.ZipFile(made, "w", method) as archive:
         warnings.simplefilter("ignore")
         for name, data in members:
-            archive.writestr(name, data)
+            member = zipfile.ZipInfo()
+            member.filename = name  # on Windows the constructor would mend a backslash
+            archive.writestr(member, data, method)
     return made.getvalue()
 
 

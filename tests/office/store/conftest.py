@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import pwd
 import shutil
 import subprocess
 import tempfile
@@ -45,6 +44,7 @@ def postgresql_program(folder: str, program: str, *arguments: str) -> None:
 @pytest.fixture(scope="session")
 def postgresql() -> Iterator[str]:
     """The address of a server, without the name of a database."""
+    pwd = pytest.importorskip("pwd", reason="needs POSIX")
     require("PostgreSQL")
     with tempfile.TemporaryDirectory(prefix="pg-") as folder:
         if not os.getuid():

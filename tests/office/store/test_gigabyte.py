@@ -79,6 +79,7 @@ def measure_all(client, status, folder, idle):
         yield name, running.result(), median(beside) / alone
 
 
+@pytest.mark.posix
 def test_a_gigabyte_blocks_nobody(folder):
     desk, scan = Desk.open(folder), b"%PDF-" + os.urandom(20 * 2**20 - 5)
     desk.begin({"kasus": "a", "sop": "prakualifikasi", "tanggal": "2020-04-01"}, "Ani")

@@ -66,6 +66,7 @@ def old_store(store, tmp_path):
 
 
 @sizes("step", 12, 1)
+@pytest.mark.posix
 def test_killed_migration_loses_nothing_and_the_next_merges(step, old_store, address):
     _, before = read_tables(old_store.address)
     run = subprocess.run([sys.executable, "-c", KILL, address, str(step)], capture_output=True, text=True, check=True)

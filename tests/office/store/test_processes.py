@@ -158,6 +158,7 @@ def test_an_error_gives_back_the_new_numbers_and_leaves_the_earlier(error: BaseE
 
 @pytest.mark.slow
 @pytest.mark.parametrize("limit", subset([20_000, 0], [0]))
+@pytest.mark.posix
 def test_a_full_disk_leaves_no_papers_and_takes_no_number(limit: int, tmp_path: Path) -> None:
     """The higher limit has room for a store, the lower has none for anything."""
     address = str(tmp_path / "berkas.sqlite")
@@ -171,6 +172,7 @@ def test_a_full_disk_leaves_no_papers_and_takes_no_number(limit: int, tmp_path: 
 
 
 @pytest.mark.slow
+@pytest.mark.posix
 def test_a_store_that_cannot_grow_refuses_before_anything_is_rendered(tmp_path: Path) -> None:
     limit = "import resource; resource.setrlimit(resource.RLIMIT_FSIZE, (0, 0))\n"
     process = child(limit + TAKE_MANY, tmp_path / "berkas.sqlite", "a", 1)
@@ -196,6 +198,7 @@ def test_of_two_processes_one_waits_and_gets_the_next_number(address: str, tmp_p
 
 
 @pytest.mark.lama
+@pytest.mark.posix
 def test_a_waiting_process_gets_the_number_that_the_other_gives_back(address: str, tmp_path: Path) -> None:
     first = child(WRITE, address, "a", tmp_path)
     until(first, "belum ditetapkan")
@@ -229,6 +232,7 @@ def test_processes_that_hurry_together_use_every_number_once(each: int, address:
 @pytest.mark.slow
 @quick_on("sqlite")
 @pytest.mark.parametrize("place", subset(["merender", "belum ditetapkan"], ["belum ditetapkan"]))
+@pytest.mark.posix
 def test_a_process_killed_before_its_papers_could_be_written_took_nothing(
     place: str, address: str, tmp_path: Path
 ) -> None:
@@ -240,6 +244,7 @@ def test_a_process_killed_before_its_papers_could_be_written_took_nothing(
 
 @pytest.mark.lama
 @pytest.mark.parametrize("place", ["belum menulis", "sudah menulis"])
+@pytest.mark.posix
 def test_numbers_of_a_process_killed_at_its_writing_are_those_of_the_same_papers(
     place: str, address: str, tmp_path: Path
 ) -> None:
@@ -252,6 +257,7 @@ def test_numbers_of_a_process_killed_at_its_writing_are_those_of_the_same_papers
 
 
 @pytest.mark.lama
+@pytest.mark.posix
 def test_papers_left_by_a_killed_process_are_written_again_byte_by_byte(tmp_path: Path) -> None:
     address = tmp_path / "berkas.sqlite"
     killed = child(RENDER, address, "paket-1", tmp_path / "satu")
@@ -297,6 +303,7 @@ def test_whenever_processes_are_killed_no_number_is_used_twice_or_lost(runs: int
 
 
 @pytest.mark.slow
+@pytest.mark.posix
 def test_a_store_that_stays_busy_is_an_error_that_says_so(address: str, tmp_path: Path) -> None:
     process = child(WRITE, address, "a", tmp_path)
     until(process, "merender")

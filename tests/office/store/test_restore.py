@@ -1,7 +1,6 @@
 """A restore is all or nothing, and says what it may have lost. Retention deletes only its own backups."""
 
 import os
-import resource
 import shutil
 import signal
 from contextlib import contextmanager
@@ -40,6 +39,8 @@ def office(tmp_path, monkeypatch):
 
 @contextmanager
 def limit_files(size):
+    import resource
+
     before = resource.getrlimit(resource.RLIMIT_FSIZE)
     resource.setrlimit(resource.RLIMIT_FSIZE, (size, before[1]))
     try:
@@ -72,6 +73,7 @@ def list_events(store):
 
 
 @pytest.mark.parametrize(("room", "initialised"), [(0, False), (100_000, False), (100_000, True)])
+@pytest.mark.posix
 def test_full_disk_leaves_nothing_to_serve(office, room, initialised):
     back_up(office, "b")
     if initialised:
@@ -87,6 +89,7 @@ def test_full_disk_leaves_nothing_to_serve(office, room, initialised):
 @pytest.mark.slow
 @pytest.mark.filterwarnings("ignore:.*fork:DeprecationWarning")
 @pytest.mark.parametrize("step", ["record_restore", "remember_store"])
+@pytest.mark.posix
 def test_killed_restore_can_be_repeated(office, address, step):
     back_up(office, "b")
     kill_at(step, lambda: restore("b", "baru", address))
@@ -169,6 +172,7 @@ def test_page_asks_and_api_warns_after_a_restore(office):
     assert list_events(desk.office().store)[-1] == ("cadangan", "Staf Contoh")
 
 
+@pytest.mark.posix
 def test_health_fails_without_room_and_recovers():
     client = TestClient(create_app(Desk.open("k")), ADDRESS)
     with limit_files(1):
@@ -213,6 +217,7 @@ def rotate(office, keep=2):
 
 
 @pytest.mark.slow
+@pytest.mark.posix
 def test_retention_spares_foreign_files_and_the_last_good_backup(office):
     first = rotate(office)
     write_office(Path("lain"))
@@ -231,6 +236,7 @@ def test_retention_spares_foreign_files_and_the_last_good_backup(office):
 
 
 @pytest.mark.filterwarnings("ignore:.*fork:DeprecationWarning")
+@pytest.mark.posix
 def test_next_backup_removes_what_a_killed_one_left_but_not_a_running_one(office):
     kill_at("publish_file", lambda: rotate(office))
     assert [one.name[0] for one in Path("harian").iterdir()] == ["."]

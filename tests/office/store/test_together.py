@@ -92,6 +92,7 @@ def check(desk: Desk, acknowledged: Path) -> None:
 
 
 @pytest.mark.parametrize("kills", [5, pytest.param(300, marks=pytest.mark.lama)])
+@pytest.mark.posix
 def test_whoever_is_killed_loses_nothing_that_was_acknowledged(kills: int, desk: Desk, tmp_path: Path) -> None:
     notes, chance = tmp_path / "diakui", random.Random(7)
     with writer(desk, "tetap", notes):
@@ -103,6 +104,7 @@ def test_whoever_is_killed_loses_nothing_that_was_acknowledged(kills: int, desk:
 
 @pytest.mark.lama
 @pytest.mark.parametrize("address", ["postgresql"], indirect=True)
+@pytest.mark.posix
 def test_a_server_that_is_restarted_loses_nothing_that_was_acknowledged(
     desk: Desk, address: str, tmp_path: Path
 ) -> None:

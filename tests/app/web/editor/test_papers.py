@@ -211,6 +211,7 @@ def test_a_paper_is_seen_as_it_will_be_printed(clerk: Clerk) -> None:
     assert printed.content.startswith(b"%PDF-")
 
 
+@pytest.mark.posix
 def test_without_a_print_view_the_word_file_helps(
     clerk: Clerk, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
