@@ -35,7 +35,9 @@ def fit_columns(table: Table, columns: Sequence[Field], layout: Layout) -> Table
     wants_tax, wide = includes_tax(by_role[Role.PRICE].title), _widen(table)
     named = _name_roles(wide, layout)
     best = _choose_product(Figures.from_table(join_split_cells(wide)), named, wants_tax) if wide is not table else None
-    if best and best.factors[0] == len(table.headings) - 1:
+    last = len(table.headings) - 1
+    # A first factor of 1 proves nothing, so the volume may begin after the last heading.
+    if best and (best.factors[0] == last or best.factors[0] > last > max(best.prices[0], best.amount)):
         table = wide
     elif (best := _choose_product(Figures.from_table(join_split_cells(table)), named, wants_tax)) is None:
         return table

@@ -186,6 +186,12 @@ def _is_rounded(amount: Money, exact: Money) -> bool:
     return gap <= 1 or (100 * gap < exact and any(gap < step for step in steps))
 
 
+def _is_rounding_of(amount: Money, total: Money) -> bool:
+    """Whether a row that says that it rounds holds the remainder or the result, however small the total."""
+    to_thousands = not amount % _ROUNDING and abs(Decimal(amount - total)) < _ROUNDING
+    return amount < _ROUNDING or to_thousands or _is_rounded(amount, total)
+
+
 def is_near(amount: Money, exact: Money, slack: int) -> bool:
     """Whether an amount is the exact one, but for the rounding of its rows or of itself to at most thousands."""
     gap = abs(Decimal(amount - exact))
@@ -195,7 +201,7 @@ def is_near(amount: Money, exact: Money, slack: int) -> bool:
 def _compare(items: Sequence[Line], stated: Sequence[Stated], cuts: Sequence[Stated]) -> Sums:
     counted = [item for item in items if item.amount and not item.record.problems]
     lines, sums = [item.record.line for item in counted], [0, *accumulate(item.amount for item in counted)]
-    taxes = _list_taxes(stated)
+    taxes, above = _list_taxes(stated), _list_taxes(())
     whole, strays, spans = None, [], []
     known: set[Money] = set()
     last: Money = 0
@@ -204,6 +210,8 @@ def _compare(items: Sequence[Line], stated: Sequence[Stated], cuts: Sequence[Sta
     for one in sorted(stated):
         if one.is_tax:
             tax = one.amount
+            # A total below its items can only hold the taxes above it.
+            above = _list_taxes(other for other in stated if other.line <= one.line)
             continue
         start, end = end, bisect_left(lines, one.line)
         ahead = bisect_left(sums, sums[end] + one.amount - len(lines), lo=end, hi=len(lines))
@@ -218,18 +226,16 @@ def _compare(items: Sequence[Line], stated: Sequence[Stated], cuts: Sequence[Sta
         elif abs(Decimal(sums[ahead] - sums[end] - one.amount)) <= slack:
             spans.append((end, ahead))
         elif (rounds or not one.amount % _ROUNDING) and any(
-            _is_rounded(one.amount, total) and abs(Decimal(one.amount - total)) < _ROUNDING for total in grand
+            is_near(one.amount, sums[-1] - less[-1] + added, 0) for added in (above if end else taxes)
         ):
             whole = whole or one
         elif not (
             one.amount in known
             or (last and abs(Decimal(one.amount - last - tax)) <= slack)
-            or (whole and rounds and (one.amount < _ROUNDING or _is_rounded(one.amount, last)))
+            or (whole and rounds and _is_rounding_of(one.amount, last))
             or (whole and includes_tax(one.label) and not tax)
             or (whole and abs(Decimal(one.amount + tax - sums[-1])) <= slack)
         ):
-            # A total can only hold the taxes above it.
-            above = _list_taxes(other for other in stated if other.line < one.line)
             bases = [((sums[end] or sums[-1]) - less[-1], added) for added in above]
             bases += [(sums[end] - sums[start], 0)] * (start < end)
             strays.append((one, *min(bases, key=lambda parts: abs(Decimal(sum(parts) - one.amount)))))

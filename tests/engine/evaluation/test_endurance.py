@@ -10,8 +10,8 @@ from pathlib import Path
 import pytest
 
 from pbj_rules import Case, Engine
-from pbj_rules.runtime.resources import cases_in, samples_directory
 from tests.drawing import draw_case
+from tests.perbup_samples import PERBUP_SAMPLES
 from tests.programs import create_durable_evaluator
 
 WARM = 2_000
@@ -28,8 +28,7 @@ def resident_kilobytes() -> int:
 def test_ten_thousand_cases_leave_memory_and_threads_as_they_were(engine: Engine) -> None:
     engine = Engine(engine.regulation, create_durable_evaluator(), engine.templates)
     rng = random.Random(21)
-    files = cases_in(samples_directory())
-    cases: list[Case] = [engine.read(file) for file in files]
+    cases: list[Case] = [engine.read(file) for file in PERBUP_SAMPLES]
     cases += [engine.read(draw_case(engine.regulation, sop, rng)) for sop in engine.regulation.sop for _ in range(8)]
     threads = threading.active_count()
     before = 0

@@ -230,7 +230,9 @@ def generate(random):
     return "\n".join("|".join(one if isinstance(one, str) else write(one) for one in row) for row in cells), total, flaw
 
 
-@pytest.mark.parametrize("seeds", [range(150), pytest.param(range(150, 3000), marks=pytest.mark.lama)])
+@pytest.mark.parametrize(
+    "seeds", [(*range(150), 2639, 2873, 2919), pytest.param(range(150, 3000), marks=pytest.mark.lama)]
+)
 def test_generated_bills_give_their_total_or_a_question(seeds):
     for seed in seeds:
         text, total, flaw = generate(Random(seed))
