@@ -20,7 +20,7 @@ from typing import Final, NoReturn, TextIO
 from pbj_rules.cli.argument_parser import UsageError
 from pbj_rules.cli.commands import parse
 from pbj_rules.errors import InputError, Problem, reason_of, refusal_of
-from pbj_rules.office.layout import is_office, require_readable
+from pbj_rules.office.layout import UNFINISHED, is_office, require_readable
 from pbj_rules.office.model import Office
 from pbj_rules.runtime.credentials import redact
 from pbj_rules.runtime.file_names import is_litter, quote_path
@@ -87,8 +87,12 @@ def _office(options: argparse.Namespace) -> Office:
         return Office(Path(folder) if folder else None, register=given["register"])
     if given["command"] == "serve" and folder and _is_new(Path(folder)):
         return Office(Path(folder))  # it is set up on the page
-    if given["command"] == "serve" and folder and given["buka"] and is_office(Path(folder)):
-        return Office(Path(folder))  # it is read once no other server is starting there
+    if (
+        given["command"] == "serve"
+        and folder
+        and (is_office(Path(folder)) if given["buka"] else os.path.lexists(Path(folder, UNFINISHED)))
+    ):
+        return Office(Path(folder))  # it is read once other starts and an interrupted restore are settled
     # Not `Office.open`: a command keeps its working directory, and messages name files as they were typed.
     office = Office(Path(folder) if folder is not None else None, given.get("profile"), given.get("register"))
     if office.folder is not None:

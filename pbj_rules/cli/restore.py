@@ -47,18 +47,10 @@ def _describe(inventory: Inventory, file: str) -> Iterator[str]:
     else:
         changed = _format_time(datetime.fromtimestamp(getmtime(file)).astimezone())
         yield f"Cadangan ini tidak mencatat tanggalnya; berkasnya terakhir diubah {changed}."
-    series = [one for one in inventory.series if one.terakhir]
-    yield "Nomor terakhir setiap deret:" if series else "Belum ada nomor di dalamnya."
-    yield from (f"  {one.tahun}, {one.unit}, {one.naskah}: {one.terakhir}" for one in series)
-    yield "Akun dan kunci yang kembali:" if inventory.accounts else "Tidak ada akun atau kunci di dalamnya."
-    yield from (f"  {line}" for line in inventory.accounts)
-    yield (
-        "Peringatan: nomor yang terbit sesudah cadangan dibuat tidak ada di sini dan dapat terulang. "
-        "Cocokkan dengan arsip, lalu lanjutkan deretnya di halaman Nomor atau dengan `pbj register --lanjut`."
-    )
-    yield "Peringatan: id paket yang dibuat sesudahnya akan dipakai paket lain. Beri tahu program yang menyimpannya."
-    if inventory.accounts:
-        yield "Peringatan: akun, sandi, dan kunci yang dicabut sesudahnya berlaku lagi. Cabut ulang di halaman Akun."
+    for heading, lines in inventory.list_contents():
+        yield heading
+        yield from (f"  {line}" for line in lines)
+    yield from (f"Peringatan: {warning}" for warning in inventory.list_warnings("pbj register --lanjut"))
 
 
 def _format_time(when: datetime) -> str:

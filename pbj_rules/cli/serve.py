@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import argparse
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from contextlib import suppress
 from functools import partial
 from getpass import getuser
@@ -117,11 +117,14 @@ def _serve(options: argparse.Namespace, office: Office, follow: Callable[[str], 
         raise explain_missing_extra("halaman kantor", error.name, "web") from None
     prefix = validate_prefix(options.awalan)
     folder = _locate_folder(office)
+    said = []
+    for note in _prepare_office(folder, options):  # at once, as the start may still fail
+        print(format_lines(note) if options.layanan else f"Catatan: {note}", file=sys.stderr)
+        said.append(note)
     if options.layanan:  # an empty mount point must not become a new office
         require_office(folder)
     if not is_office(folder):
         (write_office if options.contoh or office.folder is None else create_blank_office)(folder)
-    require_readable(folder)
     desk = Desk.open(folder, database=options.register)
     require_shared_store(desk.office(), options.proses)
     _check_folder(desk.office(), adopt=options.folder_utama)
@@ -146,7 +149,7 @@ def _serve(options: argparse.Namespace, office: Office, follow: Callable[[str], 
         login = {"login_header": options.login_proxy, "proxy": options.proxy}
         opened = desk if options.proses == 1 else None, folder, options.register
         lifetime = follow(f"{address}?kunci={key}") if follow else None
-        console = Console(lifetime.stop, ()) if lifetime else None
+        console = Console(lifetime.stop, said) if lifetime else None
         return run_server(
             partial(_build_app, *opened, key, console, owner=_owner(), hosts=options.nama, prefix=prefix, **login),
             door,
@@ -159,6 +162,23 @@ def _serve(options: argparse.Namespace, office: Office, follow: Callable[[str], 
             server_header=False,
             timeout_graceful_shutdown=_PATIENCE,
         )
+
+
+def _prepare_office(folder: Path, options: argparse.Namespace) -> Iterator[str]:
+    """Settle a restore and back up, before anything migrates the store by reading it. Yield notes."""
+    from pbj_rules.app.admin.upgrading import migrate_store, record_version, upgrade_files, was_served_by_another
+    from pbj_rules.app.admin.uploaded_backups import settle_restore
+
+    is_new_here = options.buka and was_served_by_another(folder)
+    if is_office(folder):
+        yield from settle_restore(Office(folder, register=options.register), has_terminal=not options.buka)
+    if is_office(folder):
+        require_readable(folder)
+        yield from migrate_store(Office(folder, register=options.register), always_back_up=is_new_here)
+    if is_new_here:
+        record_version(folder)
+    if options.buka and is_office(folder):
+        yield from upgrade_files(folder, options.register, is_new_here=is_new_here)
 
 
 def _build_app(

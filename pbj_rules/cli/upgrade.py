@@ -6,6 +6,7 @@ import argparse
 from functools import partial
 from pathlib import Path
 
+from pbj_rules.app.admin.upgrading import validate_office
 from pbj_rules.cli.argument_parser import Parser
 from pbj_rules.documents.fields.template_folder import TemplateFolder
 from pbj_rules.engine.regulation.loading import load_regulation
@@ -81,9 +82,7 @@ def _detect_kind(name: str) -> Kind:
 def _validate(kind: Kind, folder: Path) -> None:
     """Load a folder as the other commands will. Raises InputError."""
     if kind == "kantor":
-        office = Office.open(folder)
-        _ = office.profile
-        office.checks(office.engine.regulation).prepare()
+        validate_office(folder)
     elif kind == "aturan":
         for one in find_rule_folders(folder):
             load_regulation(one)

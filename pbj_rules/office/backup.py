@@ -7,6 +7,7 @@ import os
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, suppress
 from datetime import datetime
+from functools import partial
 from os import PathLike
 from pathlib import Path
 from typing import Final
@@ -15,16 +16,33 @@ from attrs import evolve, frozen
 from sqlalchemy import Connection
 
 from pbj_rules.errors import InputError, StoreUnavailableError, reason_of
-from pbj_rules.office.layout import BASELINE, FOLDERS, LOCATION, PROFILE, STORE, UNFINISHED, is_portable, walk_office
+from pbj_rules.office.layout import (
+    BACKUPS,
+    BASELINE,
+    FOLDERS,
+    LOCATION,
+    PROFILE,
+    STORE,
+    UNFINISHED,
+    is_portable,
+    walk_office,
+)
 from pbj_rules.office.location import locate_store, remember_store
 from pbj_rules.office.model import Office
-from pbj_rules.office.restoring import describe_accounts, fill_store, guard_folder, is_filled
+from pbj_rules.office.restoring import (
+    describe_accounts,
+    fill_store,
+    guard_folder,
+    is_filled,
+    is_untouched,
+    require_unused,
+)
 from pbj_rules.office.retention import label_scheduled, name_backup, prune_backups
 from pbj_rules.office.store import Store
 from pbj_rules.office.store.attachments import ATTACHMENTS
-from pbj_rules.office.store.backup_file import Backup, open_backup, refuse_backup, write_backup
+from pbj_rules.office.store.backup_file import Backup, open_backup, refuse_backup, sum_contents, write_backup
 from pbj_rules.office.store.callers import Credential
-from pbj_rules.office.store.copying import copy_tables, count_rows
+from pbj_rules.office.store.copying import clear_tables, copy_tables, count_rows
 from pbj_rules.office.store.events import LIBRARY, EventLog
 from pbj_rules.office.store.faults import missing_store
 from pbj_rules.office.store.number_doubts import record_restore
@@ -37,7 +55,16 @@ from pbj_rules.runtime.open_files import FileInUseError, describe_in_use, open_t
 from pbj_rules.runtime.resources import default_profile
 from pbj_rules.runtime.sqlite_files import strip_sidecar
 
-__all__ = ["Inventory", "back_up", "back_up_rotating", "restore", "take_inventory"]
+__all__ = [
+    "Inventory",
+    "back_up",
+    "back_up_rotating",
+    "back_up_unmigrated",
+    "locate_backups",
+    "restore",
+    "restore_over",
+    "take_inventory",
+]
 
 _COUNTED: Final = {
     "paket": FILES,
@@ -78,6 +105,26 @@ class Inventory:
         counts = {**self.counts, "berkas kantor": len(self.files)}
         return ", ".join(f"{count} {label}" for label, count in counts.items())
 
+    def list_contents(self) -> list[tuple[str, list[str]]]:
+        """After a restore: the series' last numbers and the accounts, as lines under two headings."""
+        series = [f"{one.tahun}, {one.unit}, {one.naskah}: {one.terakhir}" for one in self.series if one.terakhir]
+        accounts = list(self.accounts)
+        return [
+            ("Nomor terakhir setiap deret:" if series else "Belum ada nomor di dalamnya.", series),
+            ("Akun dan kunci yang kembali:" if accounts else "Tidak ada akun atau kunci di dalamnya.", accounts),
+        ]
+
+    def list_warnings(self, command: str = "") -> list[str]:
+        """After a restore: what has become untrue since the backup. ``command``: one that continues a series."""
+        other_way = f" atau dengan `{command}`" if command else ""
+        revoked = "akun, sandi, dan kunci yang dicabut sesudahnya berlaku lagi. Cabut ulang di halaman Akun."
+        return [
+            "nomor yang terbit sesudah cadangan dibuat tidak ada di sini dan dapat terulang. "
+            f"Cocokkan dengan arsip, lalu lanjutkan deretnya di halaman Nomor{other_way}.",
+            "id paket yang dibuat sesudahnya akan dipakai paket lain. Beri tahu program yang menyimpannya.",
+            *([revoked] if self.accounts else []),
+        ]
+
 
 def take_inventory(office: Office) -> Inventory:
     """Return what a backup would hold now."""
@@ -106,6 +153,35 @@ def back_up_rotating(office: Office, folder: Path, keep: int, *, who: str = LIBR
     inventory = _back_up(office, file, who, label_scheduled(office.store, file))
     pruned = ["Karena itu cadangan lama tidak dihapus."] if has_faults else prune_backups(office.store, file, keep)
     return file, evolve(inventory, notes=(*inventory.notes, *pruned))
+
+
+def locate_backups(store: Store) -> Path:
+    """Return the folder of the backups that the program makes by itself. Beside an SQLite store it can write."""
+    return Path(store.name).absolute().with_name(BACKUPS)
+
+
+def back_up_unmigrated(office: Office, title: str) -> Path:
+    """Back up an SQLite office in the format that it has, so that its own release can restore it. Return the file.
+
+    Nothing is logged, and a sound backup of the same data under this title is returned instead of a new one.
+    """
+    folder, now = locate_backups(office.store), datetime.now().astimezone()
+    contents = ((name, _read(path)) for name, path in _select_files(office)[0].items())
+    try:
+        folder.mkdir(0o700, exist_ok=True)
+        with open_scratch(folder) as scratch:
+            draft = scratch / "cadangan"
+            write_backup(office.store, contents, draft, {"waktu": now.isoformat()}, migrate=False)
+            checksum = sum_contents(draft)
+            for earlier in folder.glob(f"{title}-*-{checksum[-8:]}.sqlite"):
+                if sum_contents(earlier) == checksum:
+                    return earlier
+            file = folder / f"{title}-{now:%Y-%m-%d-%H%M%S}-{checksum[-8:]}.sqlite"
+            publish_file(draft, file)
+    except OSError as error:
+        message, remedy = f"cadangan tidak dapat ditulis: {reason_of(error)}", "periksa izin dan ruang disknya"
+        raise InputError.of(message, str(folder), remedy=remedy, kode="berkas-tidak-dapat-ditulis") from error
+    return file
 
 
 def _list_faults(office: Office) -> list[str]:
@@ -203,23 +279,64 @@ def restore(
     if not file.is_file():
         raise InputError.of("salinan cadangan tidak ditemukan", str(file), kode="berkas-tidak-ditemukan")
     with guard_folder(home, store), open_backup(file) as backup:
-        for name, content in backup.files.items():
-            if not is_portable(name, content):
-                raise refuse_backup(file, f"{name!r} bukan berkas kantor")
+        _require_portable(backup, file)
         writes, notes = _plan_files(home, backup.files)
         now, is_resumed = datetime.now().astimezone(), is_filled(home, store, backup.checksum)
-
-        def fill(target: Connection) -> None:
-            with backup.store.reading() as source:
-                copy_tables(source.connection, target)
-            record_restore(target, backup.checksum, now)
-            details = {"berkas": _join([file.name]), "dibuat": backup.label.get("waktu")}
-            EventLog(target).add("pemulihan", who, now, None, details)
-
+        fill = partial(_copy_backup, backup, file, who, now)
         write_files(writes, mode=0o600, when_staged=None if is_resumed else lambda: fill_store(store, fill))
         if home is not None:
             notes += _adopt_store(home, store)
         return _describe_restored(backup, store, now, tuple(backup.files) if home is not None else (), notes)
+
+
+def restore_over(office: Office, file: Path, who: str, *, is_resumed: bool = False) -> Inventory:
+    """Restore in place of an office without packages or numbers, which is backed up first unless it is blank.
+
+    The store's rows are replaced and not its file, which a server may have open. ``is_resumed``: only files are left.
+    """
+    folder, store, now = office.folder, locate_store(office.folder, office.register), datetime.now().astimezone()
+    assert folder is not None
+    with guard_folder(folder, store, always=True), open_backup(file) as backup:
+        _require_portable(backup, file)
+        notes = []
+        if not is_resumed and not is_untouched(folder, store):
+            notes.append(f"Kantor yang digantikan dicadangkan ke {back_up_unmigrated(office, 'sebelum-pemulihan')}.")
+        if not backup.files:
+            notes.append("Cadangan ini tidak memuat profil, templat, dan aturan; salin dari folder kantor yang lama.")
+
+        def fill(target: Connection) -> None:
+            require_unused(target)
+            clear_tables(target)
+            _copy_backup(backup, file, who, now, target)
+
+        writes = [(_require_inside(folder / name, folder), content) for name, content in backup.files.items()]
+        kept = {os.path.normcase(path) for path, _ in writes}
+        stale = [path for path in _select_files(office)[0].values() if writes and os.path.normcase(path) not in kept]
+        write_files(
+            writes, stale=stale, mode=0o600, when_staged=None if is_resumed else lambda: fill_store(store, fill)
+        )
+        return _describe_restored(backup, store, now, tuple(backup.files), notes)
+
+
+def _require_portable(backup: Backup, file: Path) -> None:
+    for name, content in backup.files.items():
+        if not is_portable(name, content):
+            raise refuse_backup(file, f"{name!r} bukan berkas kantor")
+
+
+def _require_inside(path: Path, folder: Path) -> Path:
+    if not path.resolve().is_relative_to(folder.resolve()):
+        message, remedy = "tautan ini menuju ke luar folder kantor", "hapus tautannya, atau sebutkan folder baru"
+        raise InputError.of(message, str(path), remedy=remedy, kode="berkas-tidak-dapat-ditulis")
+    return path
+
+
+def _copy_backup(backup: Backup, file: Path, who: str, now: datetime, target: Connection) -> None:
+    with backup.store.reading() as source:
+        copy_tables(source.connection, target)
+    record_restore(target, backup.checksum, now)
+    details = {"berkas": _join([file.name]), "dibuat": backup.label.get("waktu")}
+    EventLog(target).add("pemulihan", who, now, None, details)
 
 
 def _adopt_store(folder: Path, store: Store) -> list[str]:
@@ -265,9 +382,9 @@ def _select_files(office: Office) -> tuple[dict[str, Path], list[str]]:
     if folder is None:
         return {}, ["Profil, templat, dan aturan tidak ikut: sebutkan juga --kantor FOLDER."]
     files: dict[str, Path] = {}
-    store = os.path.realpath(office.store.name)
+    store = os.path.realpath(locate_store(folder, office.register).name)
     visible = (one for one in sorted(folder.glob("[!.]*")) if not is_litter(one.name))
-    skipped = [f"{one.name}/" for one in visible if one.is_dir() and one.name not in FOLDERS]
+    skipped = [f"{one.name}/" for one in visible if one.is_dir() and one.name not in (*FOLDERS, BACKUPS)]
     for path in walk_office(folder):
         name = path.relative_to(folder).as_posix()
         # Closing any handle on an SQLite file would release the locks that this process holds on it.
@@ -297,10 +414,7 @@ def _plan_files(folder: Path | None, files: Mapping[str, bytes]) -> tuple[list[t
         if present is not None and not _is_replaceable(name, present):
             edited.append(name)
             path = folder / _CONFLICTS / name
-        if not path.resolve().is_relative_to(folder.resolve()):
-            message, remedy = "tautan ini menuju ke luar folder kantor", "hapus tautannya, atau sebutkan folder baru"
-            raise InputError.of(message, str(path), remedy=remedy, kode="berkas-tidak-dapat-ditulis")
-        writes.append((path, content))
+        writes.append((_require_inside(path, folder), content))
     note = f"Tidak ditimpa, karena isinya lain: {_join(edited)}. Versi cadangannya ada di {folder / _CONFLICTS}."
     notes = [note] if edited else []
     names = (path.relative_to(folder).as_posix() for path in walk_office(folder)) if folder.is_dir() else ()

@@ -26,6 +26,7 @@ from pbj_rules.runtime.resources import (
 )
 
 __all__ = [
+    "BACKUPS",
     "BASELINE",
     "BLACKLIST",
     "FOLDERS",
@@ -42,6 +43,7 @@ __all__ = [
     "walk_office",
 ]
 
+BACKUPS: Final = "cadangan-otomatis"  # beside the store
 BASELINE: Final = "dasar.json"
 BLACKLIST: Final = "daftar-hitam.json"
 LOCATION: Final = "simpanan.json"

@@ -13,20 +13,21 @@ from attrs import evolve
 from sqlalchemy import Connection
 
 from pbj_rules.errors import InputError, Problem, StoreUnavailableError, reason_of
-from pbj_rules.office.layout import UNFINISHED, is_office
+from pbj_rules.office.layout import BASELINE, PROFILE, UNFINISHED, is_office, is_portable, walk_office
 from pbj_rules.office.location import locate_store
 from pbj_rules.office.store import Kept, Store
 from pbj_rules.office.store.copying import count_rows, require_empty
 from pbj_rules.office.store.events import commit_events, notify
 from pbj_rules.office.store.locks import lock_office
 from pbj_rules.office.store.number_doubts import find_last_restore
+from pbj_rules.office.store.tables import FILES, ISSUED, NUMBERS
 from pbj_rules.office.store.upgrading import upgrade
 from pbj_rules.runtime.file_names import require_usable_path
 from pbj_rules.runtime.files import open_scratch, publish_file
 from pbj_rules.runtime.open_files import FileInUseError, delete_file, describe_in_use, move_aside
 from pbj_rules.values.formatting import tanggal_panjang
 
-__all__ = ["describe_accounts", "fill_store", "guard_folder", "is_filled"]
+__all__ = ["describe_accounts", "fill_store", "guard_folder", "is_filled", "is_untouched", "require_unused"]
 
 _EXPLANATION: Final = """\
 `pbj restore` ke folder ini belum selesai. Selama berkas ini ada, kantor tidak dapat dibuka, agar nomor tidak terulang.
@@ -35,14 +36,14 @@ Ulangi `pbj restore`. Hapus berkas ini hanya bila kantor memang hendak dimulai d
 
 
 @contextmanager
-def guard_folder(folder: Path | None, target: Store) -> Iterator[None]:
+def guard_folder(folder: Path | None, target: Store, *, always: bool = False) -> Iterator[None]:
     """Mark a folder as unfinished until the block succeeds. An office that has data goes on working instead."""
     if folder is None:
         yield
         return
     marker, is_known = folder / UNFINISHED, is_office(folder)
     try:
-        if not any(_has_data(one, default=is_known) for one in {locate_store(folder), target}):
+        if always or not any(_has_data(one, default=is_known) for one in {locate_store(folder), target}):
             _mark(marker)
         yield
     except InputError as error:
@@ -73,6 +74,30 @@ def _has_data(store: Store, *, default: bool) -> bool:
             return any(count_rows(kept.connection).values())
     except StoreUnavailableError as error:
         return default and error.problems[0].kode != "berkas-tidak-ditemukan"
+
+
+def is_untouched(folder: Path, store: Store) -> bool:
+    """Whether an office is as blank as a new one."""
+    from pbj_rules.office.setup import BLANK_PROFILE
+
+    names = {path.relative_to(folder).as_posix() for path in walk_office(folder)}
+    if PROFILE in names and (folder / PROFILE).read_bytes() != BLANK_PROFILE.encode():
+        return False
+    return not any(is_portable(name, b"") for name in names - {PROFILE, BASELINE}) and not _has_data(
+        store, default=True
+    )
+
+
+def require_unused(connection: Connection) -> None:
+    """Raise InputError if a store has a package, a number or an issued paper."""
+    rows = count_rows(connection)
+    if any(rows[table.name] for table in (FILES, NUMBERS, ISSUED)):
+        remedy = (
+            "untuk kembali ke cadangan, hentikan PBJ, ganti nama folder kantor (jangan dihapus), "
+            "mulai PBJ lagi, lalu pilih “Pulihkan dari cadangan”"
+        )
+        message = "kantor ini sudah mempunyai paket atau nomor, sehingga tidak ditimpa"
+        raise InputError.of(message, remedy=remedy, kode="simpanan-sudah-berisi")
 
 
 def is_filled(folder: Path | None, target: Store, checksum: str) -> bool:

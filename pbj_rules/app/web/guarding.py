@@ -16,7 +16,7 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 from pbj_rules.app.web.access import READING, opened, who_asks
 from pbj_rules.app.web.form_encoding import has_broken_text
 from pbj_rules.app.web.refusing import refusal
-from pbj_rules.app.web.uploads import MAX_TABLE_REQUEST
+from pbj_rules.app.web.uploads import MAX_BACKUP_GB, MAX_TABLE_REQUEST, RESTORE
 from pbj_rules.errors import InputError, StoreUnavailableError
 
 __all__ = ["MAX_CASE_MB", "Guard", "refuse_size"]
@@ -70,6 +70,12 @@ class Guard:
 
 def refuse_size(request: Request, _: Exception) -> Response:
     """Answer a request that is too long, naming the limit of its route."""
+    if request.scope["path"] == RESTORE:
+        expected, remedy = f"paling besar {MAX_BACKUP_GB} GB", "pulihkan dengan `pbj restore`"
+        error = InputError.of(
+            "cadangan ini terlalu besar", expected=expected, remedy=remedy, kode="berkas-terlalu-besar"
+        )
+        return refusal(request, 413, error)
     if not request.scope["path"].startswith(_STATELESS):
         return refusal(request, 413)
     expected, remedy = f"paling besar {MAX_CASE_MB} MB", "simpan sebagai paket dengan `POST /api/kasus`"
@@ -122,6 +128,8 @@ def _limited(request: Request, receive: Receive) -> Receive:
     largest = MAX_TABLE_REQUEST if request.scope["path"].endswith(("/impor", "/lampiran")) else _LARGEST
     if request.scope["path"].startswith(_STATELESS):
         largest = MAX_CASE_MB * 1_000_000
+    elif request.scope["path"] == RESTORE:
+        largest = MAX_BACKUP_GB * 1_000_000_000
 
     async def received() -> Message:
         nonlocal size
@@ -146,10 +154,11 @@ def _validate_form(request: Request, receive: Receive) -> Receive:
 
     async def received() -> Message:
         message = await receive()
+        if getattr(state, "is_raw_body", False):
+            return message
         chunks.append(message.get("body", b""))
         is_last = message["type"] == "http.request" and not message.get("more_body")
-        is_raw = getattr(state, "is_raw_body", False)
-        if is_last and not is_raw and has_broken_text(request.headers.get("content-type", ""), b"".join(chunks)):
+        if is_last and has_broken_text(request.headers.get("content-type", ""), b"".join(chunks)):
             raise HTTPException(400)
         return message
 

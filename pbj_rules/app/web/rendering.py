@@ -15,6 +15,7 @@ from jinja2 import Environment, FileSystemLoader, StrictUndefined
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import name_quoted
 from pbj_rules.app.web.prefix import prefix_links
+from pbj_rules.app.web.uploads import MAX_BACKUP_GB
 from pbj_rules.documents.papers.pdf import has_soffice
 from pbj_rules.errors import Problem
 from pbj_rules.values.formatting import FILTERS, rupiah_ringkas, tanggal_panjang
@@ -54,6 +55,7 @@ def moment(when: datetime) -> str:
     return f"{tanggal_panjang(when.date())} pukul {when:%H.%M}"
 
 
+_PAGES.globals["batas_cadangan"] = MAX_BACKUP_GB
 _PAGES.filters |= FILTERS | {
     "kalimat": _sentence,
     "lugas": _say_plainly,

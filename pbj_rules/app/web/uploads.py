@@ -9,8 +9,10 @@ from typing import Final
 
 from pbj_rules.errors import InputError
 
-__all__ = ["MAX_TABLE_BYTES", "MAX_TABLE_REQUEST", "pack_upload", "unpack_upload"]
+__all__ = ["MAX_BACKUP_GB", "MAX_TABLE_BYTES", "MAX_TABLE_REQUEST", "RESTORE", "pack_upload", "unpack_upload"]
 
+RESTORE: Final = "/cadangan/pulihkan"
+MAX_BACKUP_GB: Final = 20  # it goes to disk, never whole into memory
 MAX_TABLE_BYTES: Final = 60_000_000  # room for 50,000 rows of a wide export
 MAX_TABLE_REQUEST: Final = MAX_TABLE_BYTES * 4 // 3 + 1_000_000  # the same in base64, with the rest of its form
 

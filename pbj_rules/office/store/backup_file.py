@@ -25,7 +25,7 @@ from pbj_rules.runtime.files import open_scratch
 from pbj_rules.runtime.open_files import FileInUseError, describe_in_use, open_to_read
 from pbj_rules.runtime.sqlite_files import build_uri, copy_pages, open_database
 
-__all__ = ["Backup", "open_backup", "read_label", "refuse_backup", "write_backup"]
+__all__ = ["Backup", "open_backup", "read_label", "refuse_backup", "sum_contents", "write_backup"]
 
 _FILES: Final = "cadangan_berkas"
 _LABEL: Final = "cadangan_label"
@@ -44,13 +44,15 @@ class Backup:
     checksum: str
 
 
-def write_backup(store: Store, files: Iterable[tuple[str, bytes]], file: Path, label: Mapping[str, str]) -> None:
+def write_backup(
+    store: Store, files: Iterable[tuple[str, bytes]], file: Path, label: Mapping[str, str], *, migrate: bool = True
+) -> None:
     """Write a new backup and verify it. An SQLite source is left as it is, even one of an earlier version."""
     file.touch(0o600)
     copy = Store(file)
     if store.is_file and store.exists():
         _copy(store, copy)
-        if copy.needs_migration():
+        if migrate and copy.needs_migration():
             copy.create()
     else:
         with store.reading() as source, copy.writing() as target:
@@ -58,7 +60,8 @@ def write_backup(store: Store, files: Iterable[tuple[str, bytes]], file: Path, l
     with _explain_errors(copy), closing(sqlite3.connect(file)) as database, database:
         for table in (_FILES, _LABEL, CHECKSUMS):  # the source may itself have been a backup
             database.execute(f"DROP TABLE IF EXISTS {table}")
-        records = sum(database.execute(f"SELECT count(*) FROM {one.name}").fetchone()[0] for one in _GROWING)
+        growing = _list_tables(database) & {one.name for one in _GROWING}
+        records = sum(database.execute(f"SELECT count(*) FROM {name}").fetchone()[0] for name in growing)
         database.execute(f"CREATE TABLE {_LABEL} (nama TEXT PRIMARY KEY, isi TEXT NOT NULL)")
         database.executemany(f"INSERT INTO {_LABEL} VALUES (?, ?)", {**label, "baris": str(records)}.items())
         database.execute(f"CREATE TABLE {_FILES} (nama TEXT PRIMARY KEY, isi BLOB NOT NULL, sidik TEXT NOT NULL)")
@@ -106,6 +109,14 @@ def read_label(file: Path) -> dict[str, str]:
         if CHECKSUMS in _list_tables(database):
             return dict(database.execute(f"SELECT nama, isi FROM {_LABEL}"))
     return {}
+
+
+def sum_contents(file: Path) -> str:
+    """Return a checksum that backups of the same data share, whatever their dates; empty for a damaged one."""
+    with suppress(sqlite3.Error), open_database(file) as database:
+        if not _find_damage(database):
+            return sum_rows(database.execute(f"SELECT * FROM {CHECKSUMS} WHERE tabel != '{_LABEL}'"))
+    return ""
 
 
 def refuse_backup(file: Path, reason: str) -> InputError:

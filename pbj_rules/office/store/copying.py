@@ -30,7 +30,16 @@ from pbj_rules.office.store.faults import saying
 from pbj_rules.office.store.tables import LAYOUT, TABLES
 from pbj_rules.runtime.deprecation import forward_old_names
 
-__all__ = ["advance_sequence", "copy_tables", "count_rows", "read_blob", "require_empty", "stream_blob", "sum_rows"]
+__all__ = [
+    "advance_sequence",
+    "clear_tables",
+    "copy_tables",
+    "count_rows",
+    "read_blob",
+    "require_empty",
+    "stream_blob",
+    "sum_rows",
+]
 __getattr__ = forward_old_names(__name__)
 
 _BATCH: Final = 100  # rows; those that hold a file go one at a time
@@ -47,6 +56,11 @@ def require_empty(target: Connection) -> None:
     if any(count_rows(target).values()):
         message, remedy = "simpanan tujuan sudah berisi", "pindahkan berkasnya, atau sebutkan database baru yang kosong"
         raise InputError.of(message, remedy=remedy, kode="simpanan-sudah-berisi")
+
+
+def clear_tables(connection: Connection) -> None:
+    for table in reversed(_list_tables()):
+        connection.execute(table.delete())
 
 
 def stream_blob(connection: Connection, column: Column[bytes], *row: ColumnElement[bool]) -> Iterator[bytes]:

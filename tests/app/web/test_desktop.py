@@ -1,21 +1,27 @@
 """`pbj serve --buka` and the shortcut's launcher, as real processes with a stand-in browser."""
 
+import json
 import os
 import socket
+import sqlite3
 import subprocess
 import sys
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack, closing, contextmanager
 from time import monotonic, sleep
 
 import httpx2
 import pytest
 
-from pbj_rules import Desk
+from pbj_rules import Desk, InputError, Office, restore
+from pbj_rules.app.admin.upgrading import migrate_store, upgrade_files
 from pbj_rules.cli import desktop, serve
 from pbj_rules.cli.main import main
+from pbj_rules.office.store import upgrading
 from pbj_rules.office.store.tables import LAYOUT
 from pbj_rules.runtime.single_instance import Claim, claim_folder
+from tests.releases.fixtures import unpack
+from tests.releases.full_office import describe_office, open_desk
 
 pytestmark = pytest.mark.slow
 posix = pytest.mark.skipif(os.name == "nt", reason="the stand-in browser is a shell script")
@@ -173,6 +179,77 @@ def test_the_launcher_serves_a_blank_office_and_logs_no_key(computer):
     assert str(computer.office) in log.read_text()
     assert address.partition("kunci=")[2] not in log.read_text()
     assert log.stat().st_size < 1_000_000
+
+
+def read_format(file):
+    with closing(sqlite3.connect(file)) as database:
+        return database.execute("SELECT versi FROM pbj_rules").fetchone()[0]
+
+
+def list_backups(office):
+    return sorted((office / "cadangan-otomatis").glob("*.sqlite"))
+
+
+@posix
+def test_an_office_of_another_version_is_backed_up_once_and_opens(computer):
+    home, office = unpack("e8163de/office.tar.xz", computer.office.parent), computer.office
+
+    def visit():
+        server = computer.serve()
+        with browse(server.stdout.readline().strip()) as page:
+            shown = page.get("/").text + page.get("/cadangan").text
+            page.post("/berhenti")
+        assert server.wait(60) == 0
+        return shown
+
+    (office / "dasar.json").write_text('{"aturan/parameter.yaml": "lain"}')
+    shown = visit()
+    (backup,) = list_backups(office)
+    assert (read_format(backup), read_format(office / "berkas.sqlite") > 7) == (7, True)
+    assert f"dicadangkan ke {backup}" in shown
+    assert "Pemutakhiran program mengubah bawaan" in shown
+    assert "Catatan saat PBJ dimulai" not in visit()
+    assert list_backups(office) == [backup]
+    (office / ".server" / "versi").write_text("0.0.1")
+    assert "dicadangkan ke" in visit()
+    assert len(list_backups(office)) == 2
+    restore(backup, home / "pulih")
+    for folder in (office, home / "pulih"):
+        assert describe_office(open_desk(folder)) == json.loads((home / "expected.json").read_text())
+
+
+def test_nothing_migrates_without_its_backup(tmp_path, capsys):
+    office = unpack("e8163de/office.tar.xz", tmp_path) / "kantor"
+    (office / "cadangan-otomatis").touch()
+    assert main(["serve", "--kantor", str(office), "--port", "0"]) == 2
+    assert "cadangannya tidak dapat dibuat" in capsys.readouterr().err
+    assert read_format(office / "berkas.sqlite") == 7
+
+
+def test_failing_migrations_keep_one_backup_of_the_same_data(tmp_path, monkeypatch):
+    office = unpack("e8163de/office.tar.xz", tmp_path) / "kantor"
+    monkeypatch.setitem(upgrading.STEPS, 9, lambda _: int("rusak"))
+
+    def start():
+        with pytest.raises(InputError):
+            list(migrate_store(Office(office), always_back_up=False))
+        return {file: file.read_bytes() for file in list_backups(office)}
+
+    first = start()
+    assert (len(first), start()) == (1, first)
+    (office / "logo.png").unlink()  # work went on in the old release
+    assert start().items() > first.items()
+
+
+def test_an_upgrades_copy_has_no_key(tmp_path):
+    office = unpack("0be4d61/files.tar.xz", tmp_path / "lama").parent / "kantor"
+    assert main(["init", str(office)]) == 0
+    (office / "naskah" / "hps.docx").write_bytes(next(tmp_path.glob("lama/doc_templates/hps.docx")).read_bytes())
+    with claim_folder(office) as claim:
+        claim.publish("http://alamat/?kunci=rahasia")
+        assert any("Salinan yang lama" in note for note in upgrade_files(office, None, is_new_here=True))
+    (copy,) = tmp_path.glob("kantor.sebelum-*/kantor")
+    assert not (copy / ".server").exists()
 
 
 def damage_profile(office, _monkeypatch):

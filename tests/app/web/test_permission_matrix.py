@@ -123,6 +123,7 @@ MATRIX = [
     ("GET /bantuan", KNOWN),
     ("GET /kantor", KNOWN),
     ("GET /kantor/lambang.png", KNOWN),
+    ("POST /cadangan/pulihkan", ADMINS),
     ("GET /kantor/mulai", ADMINS),
     ("POST /kantor/mulai", ADMINS),
     ("GET /kantor/kop", ADMINS),

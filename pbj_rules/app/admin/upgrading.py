@@ -1,0 +1,86 @@
+"""Brings an office of another version up to this one when its server starts, after backing it up."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterator
+from pathlib import Path
+
+from pbj_rules.errors import InputError, Problem, reason_of
+from pbj_rules.inputs.migrations.folders import upgrade_folder
+from pbj_rules.office.backup import back_up_unmigrated
+from pbj_rules.office.model import Office
+from pbj_rules.office.series import report_series
+from pbj_rules.office.upgrades import changed_beneath
+from pbj_rules.runtime.single_instance import open_state_file
+from pbj_rules.version import VERSION
+
+__all__ = ["migrate_store", "record_version", "upgrade_files", "validate_office", "was_served_by_another"]
+
+
+def was_served_by_another(folder: Path) -> bool:
+    """Whether `record_version` was last called by another version, or never."""
+    with open_state_file(folder, "versi") as handle:
+        os.lseek(handle, 0, os.SEEK_SET)
+        return os.read(handle, 100) != VERSION.encode()
+
+
+def record_version(folder: Path) -> None:
+    with open_state_file(folder, "versi") as handle:
+        os.ftruncate(handle, 0)
+        os.write(handle, VERSION.encode())
+
+
+def migrate_store(office: Office, *, always_back_up: bool) -> Iterator[str]:
+    """Back up an SQLite store of an older format, then migrate it. Yield notes. Raises InputError."""
+    store = office.store
+    if not (store.is_file and store.exists()):
+        return
+    is_old = store.needs_migration()
+    if is_old or always_back_up:
+        try:
+            file = back_up_unmigrated(office, f"sebelum-{VERSION}")
+        except InputError as error:
+            message = "kantor tidak dimutakhirkan, karena cadangannya tidak dapat dibuat dahulu; datanya tidak diubah"
+            raise InputError([Problem(message, kode=error.problems[0].kode), *error.problems]) from error
+        yield f"Sebelum dibuka versi {VERSION}, kantor dicadangkan ke {file}."
+    if is_old:
+        store.create()
+        yield "Simpanan dimutakhirkan. Versi lama tidak dapat membukanya lagi, tetapi dapat memulihkan cadangan itu."
+
+
+def upgrade_files(folder: Path, database: str | None, *, is_new_here: bool) -> Iterator[str]:
+    """Do what ``pbj upgrade`` does, and yield notes. A failure is a note too: the office may well work as it is.
+
+    ``is_new_here``: this version has not seen the office, so it is checked even if there is nothing to write.
+    """
+
+    def validate(copy: Path) -> None:
+        if is_new_here or copy != folder.resolve():
+            validate_office(copy)
+
+    try:
+        done = upgrade_folder(folder, "kantor", validate)
+        if done.backup is not None:
+            yield f"{len(done.files)} berkas kantor dimutakhirkan. Salinan yang lama: {done.backup}."
+        if is_new_here or done.backup is not None:
+            yield from done.notes
+            office = Office.open(folder, register=database)
+            office.pins.pin_release_packages()
+            yield from (f"{warning}." for warning in report_series(office).list_warnings())
+    except InputError as error:
+        yield f"Berkas kantor belum dimutakhirkan atau diperiksa: {error.problems[0]}"
+    except OSError as error:
+        yield f"Berkas kantor belum dimutakhirkan, karena salinannya tidak dapat dibuat: {reason_of(error)}."
+    if changed := changed_beneath(folder):
+        yield (
+            f"Pemutakhiran program mengubah bawaan di bawah berkas kantor ini: {', '.join(changed)}. "
+            "Milik kantor tetap berlaku; periksa apakah isinya masih sesuai."
+        )
+
+
+def validate_office(folder: Path) -> None:
+    """Load an office as the commands will. Raises InputError."""
+    office = Office.open(folder)
+    _ = office.profile
+    office.checks(office.engine.regulation).prepare()
