@@ -83,7 +83,7 @@ def write_office(folder: Path, register: str | None = None, *, profile: bytes | 
 
 def _brought_over(register: str) -> bytes:
     """The numbers of an earlier register as this version keeps them; the register itself stays as it is."""
-    with tempfile.TemporaryDirectory() as aside:
+    with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as aside:
         copy = Path(aside, STORE)
         if Path(register).is_file():
             copy_file(register, copy)

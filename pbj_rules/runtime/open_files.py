@@ -10,9 +10,11 @@ import os
 import sys
 import time
 from collections.abc import Callable, Iterable
+from contextlib import suppress
 from functools import partial
+from io import BufferedReader
 from pathlib import Path
-from typing import BinaryIO, Final, TypeVar
+from typing import Final, TypeVar, cast
 
 from pbj_rules.errors import InputError, Problem
 
@@ -42,6 +44,8 @@ _PROGRAMS: Final = {
 }
 _ACCESS_DENIED: Final = 5
 _SHARING_VIOLATION: Final = 32
+# The files that this process is about to change. Its readers wait, or overlapping reads would never leave a gap.
+_WANTED: Final[list[str]] = []
 
 
 class FileInUseError(PermissionError):
@@ -61,6 +65,22 @@ def retry(step: Callable[[], T], file: Path, *, to_change: bool = True, until: f
     ``until``: when to give up, by `time.monotonic`, for steps that share one wait.
     """
     until = time.monotonic() + PATIENCE if until is None else until
+    if not to_change:
+        while _WANTED and _identify(file) in _WANTED and time.monotonic() < until:
+            time.sleep(_PAUSE)
+        return _repeat(step, file, to_change, until)
+    _WANTED.append(name := _identify(file))
+    try:
+        return _repeat(step, file, to_change, until)
+    finally:
+        _WANTED.remove(name)
+
+
+def _identify(file: Path) -> str:
+    return os.path.normcase(os.path.realpath(file))
+
+
+def _repeat(step: Callable[[], T], file: Path, to_change: bool, until: float) -> T:
     while True:
         try:
             return step()
@@ -75,12 +95,12 @@ def retry(step: Callable[[], T], file: Path, *, to_change: bool = True, until: f
         time.sleep(_PAUSE)
 
 
-def open_to_read(file: str | os.PathLike[str], buffering: int = -1) -> BinaryIO:
+def open_to_read(file: str | os.PathLike[str], buffering: int = -1) -> BufferedReader:
     """Open a file for its bytes. Raises OSError."""
-    try:
-        return open(file, "rb", buffering)  # every start reads hundreds, so the first try is bare
-    except PermissionError:
-        return retry(lambda: open(file, "rb", buffering), Path(file), to_change=False)
+    if not _WANTED:
+        with suppress(PermissionError):  # every start reads hundreds, so the first try is bare
+            return cast(BufferedReader, open(file, "rb", buffering))
+    return cast(BufferedReader, retry(lambda: open(file, "rb", buffering), Path(file), to_change=False))
 
 
 def read_whole(file: str | os.PathLike[str]) -> bytes:

@@ -50,8 +50,9 @@ def is_on_network(file: str) -> bool:
     if sys.platform == "win32":
         import ctypes
 
-        drive = path.drive.removeprefix("\\\\?\\")
-        return not drive.endswith(":") or ctypes.windll.kernel32.GetDriveTypeW(f"{drive}\\") == _REMOTE_DRIVE
+        drives = {one.drive.removeprefix("\\\\?\\") for one in (path, Path(file).absolute())}
+        get_type = ctypes.windll.kernel32.GetDriveTypeW
+        return any(not drive.endswith(":") or get_type(f"{drive}\\") == _REMOTE_DRIVE for drive in drives)
     with suppress(OSError):  # only Linux has the list
         for _, point, system, *_ in map(bytes.split, _MOUNTS.read_bytes().splitlines()):
             kinds[Path(os.fsdecode(point).replace(r"\040", " "))] = system.decode()

@@ -8,6 +8,7 @@ import io
 import os
 import sqlite3
 from pathlib import Path
+from threading import Event, Thread
 from types import SimpleNamespace
 
 import pytest
@@ -15,7 +16,7 @@ import pytest
 from pbj_rules import InputError
 from pbj_rules.cli.main import main
 from pbj_rules.office.store import backup_file
-from pbj_rules.runtime import staging
+from pbj_rules.runtime import open_files, staging
 from pbj_rules.runtime.files import write_files
 from tests.runtime.held_files import HeldFileTests, make_files, read_tree
 
@@ -68,6 +69,22 @@ class TestImitated(HeldFileTests):
             close()
         write_files([(tmp_path / "c.docx", b"")])
         assert [one.read_bytes() for one in tmp_path.glob(".pbj-*/lama-0")] == [b"lama"]
+
+    def test_our_own_readers_make_way_for_a_waiting_writer(self, tmp_path, monkeypatch):
+        (file,) = make_files(tmp_path, "profil.yaml")
+        is_waiting, read = Event(), []
+        reader = Thread(target=lambda: read.append(open_files.read_whole(file)))
+        monkeypatch.setattr(open_files, "PATIENCE", 60)
+        monkeypatch.setattr(open_files.time, "sleep", lambda _: is_waiting.set())
+
+        def change():
+            reader.start()
+            assert is_waiting.wait(30)
+            file.write_bytes(b"baru")
+
+        open_files.retry(change, file)
+        reader.join()
+        assert read == [b"baru"]
 
     def test_windows_sweeps_only_what_has_no_living_writer(self, hold, tmp_path, monkeypatch):
         make_files(tmp_path, ".pbj-mati/dipakai", ".pbj-mati/baru-0", ".pbj-sementara-x/cadangan")

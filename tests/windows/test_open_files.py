@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import ctypes
 import os
+import shutil
 import stat
 import subprocess
 import sys
@@ -93,14 +94,15 @@ def test_a_path_that_windows_cannot_take_is_refused_in_words(tmp_path, monkeypat
 
 @pytest.fixture
 def share():
-    """A network path to a local folder: Wine takes it from a link in its prefix."""
+    """A network path to a local folder: Wine takes its shares from a folder of its prefix."""
     home = os.environ.get("WINECONFIGDIR", "").removeprefix("\\??\\")
     if not home:
         pytest.skip("needs Wine, to make a share")
     name = f"pbj-{os.urandom(4).hex()}"
     folder = Path(home, "dosdevices", "unc", name, "arsip")
     folder.mkdir(parents=True)
-    return Path(f"\\\\{name}\\arsip\\")
+    yield Path(f"\\\\{name}\\arsip\\")
+    shutil.rmtree(folder.parent)
 
 
 def test_a_backup_goes_to_a_share_and_comes_back(share, tmp_path):

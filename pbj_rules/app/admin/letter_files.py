@@ -193,7 +193,7 @@ class Conversion:
     def stage(self) -> Iterator[Office]:
         """Yield the office with the checked template, from a temporary copy of its files."""
         office = self.office
-        with TemporaryDirectory() as aside:
+        with TemporaryDirectory(ignore_cleanup_errors=True) as aside:
             files = self.plan_files()
             for file in {*list_sources(self.folder), *files} - {self.folder / LOCATION}:
                 copy = Path(aside, file.relative_to(self.folder))

@@ -191,7 +191,7 @@ def _digest(content: bytes) -> str:
 
 
 def _validate(office: Office, name: str, files: Mapping[str, bytes]) -> Profile:
-    with TemporaryDirectory() as folder:
+    with TemporaryDirectory(ignore_cleanup_errors=True) as folder:
         for one, content in files.items():
             Path(folder, one).write_bytes(content)
         try:

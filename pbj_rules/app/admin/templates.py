@@ -76,7 +76,7 @@ def templates_of(office: Office) -> dict[str, Template]:
 def take_in(office: Office, template: Template, content: bytes, by: Actor | None = None) -> None:
     """Makes a file the office's own template. Raises InputError with all its faults; then nothing is kept."""
     assert template.own is not None
-    with TemporaryDirectory() as aside:
+    with TemporaryDirectory(ignore_cleanup_errors=True) as aside:
         file = Path(aside, template.own.name)
         file.write_bytes(content)
         if problems := check_instead(template.name, file, office.templates):

@@ -58,7 +58,7 @@ def find_comparer() -> Path:
 def _unpack(engine: type, home: Path) -> None:
     """Unpacks aside and moves into place: an interruption leaves nothing that looks finished."""
     home.parent.mkdir(parents=True, exist_ok=True)
-    with tempfile.TemporaryDirectory(prefix=".pbj-", dir=home.parent) as folder:
+    with tempfile.TemporaryDirectory(prefix=".pbj-", dir=home.parent, ignore_cleanup_errors=True) as folder:
         made = Path(folder) / "baru"
         engine(target_path=str(made))
         with suppress(OSError):  # another process may have been first
@@ -73,7 +73,7 @@ def compare(a: bytes, b: bytes, *, author: str, day: date, limit: float = _LIMIT
     Raises InputError where the program is missing, PbjError where it fails or takes too long.
     """
     comparer = find_comparer()
-    with tempfile.TemporaryDirectory(prefix="pbj-") as name:
+    with tempfile.TemporaryDirectory(prefix="pbj-", ignore_cleanup_errors=True) as name:
         folder = Path(name)
         (folder / "a.docx").write_bytes(a)
         (folder / "b.docx").write_bytes(b)

@@ -61,7 +61,7 @@ class RuleSnapshot:
     def unpack(self) -> Iterator[Path]:
         """Write the files to a temporary folder. Raises InputError for a newer format."""
         parse_version(self.skema, "aturan")  # once there is a third version, migrate the unpacked folder here
-        with TemporaryDirectory(prefix="pbj-aturan-") as folder:
+        with TemporaryDirectory(prefix="pbj-aturan-", ignore_cleanup_errors=True) as folder:
             home = Path(folder).resolve()
             for name, content in self.files.items():
                 file = (home / name).resolve()

@@ -112,7 +112,7 @@ def _list_beneath(folder: Path) -> list[Path]:
 
 def _try_out(plan: Plan, roots: Sequence[Path], validate: Callable[[Path], None]) -> None:
     home = roots[-1].parent
-    with TemporaryDirectory() as name:
+    with TemporaryDirectory(ignore_cleanup_errors=True) as name:
         _copy_folders(roots, Path(name), "*.sqlite*", ".*")
         write_files((Path(name, file.relative_to(home)), content) for file, content in plan.files.items())
         try:

@@ -15,6 +15,7 @@ from pbj_rules.app.web.describing import WORD
 from pbj_rules.app.web.files import send_download
 from pbj_rules.app.web.rendering import page
 from pbj_rules.errors import Problem, Refusal
+from pbj_rules.runtime.open_files import read_whole
 
 __all__ = ["ROUTES"]
 
@@ -32,7 +33,7 @@ def templates(request: Request, _: Asking) -> Response:
 def download(request: Request, _: Asking, name: str) -> Response:
     """The template as it is used now."""
     template = _found(request, name)
-    return send_download(template.file.name, template.file.read_bytes(), WORD)
+    return send_download(template.file.name, read_whole(template.file), WORD)
 
 
 @ROUTES.get("/{name}")
