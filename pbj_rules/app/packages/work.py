@@ -5,6 +5,7 @@ Nothing here reads a clock: a task has the day from which it can be done, and re
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from datetime import date
@@ -81,7 +82,7 @@ class _Finder:
             return Work((task,), result.status, find_ending(result))
         termination = next(filter(self._is_terminated_by, load_endings().penghentian), None)
         questions = [self._describe_question()] if result.menunggu else []
-        follow_ups = [] if termination else list(filter(None, map(self._find_follow_up, load_endings().susulan)))
+        follow_ups = [] if termination else self._list_follow_ups()
         replaced = {paper_named(one.naskah or "") for one in follow_ups}
         papers = self._list_papers(termination.gugur if termination else ())
         tasks = (
@@ -194,7 +195,17 @@ class _Finder:
             return _get_day(day)
         return next((one.selesai for one in reversed(self._stages) if one.baris == row), None) if row else None
 
-    def _find_follow_up(self, rule: FollowUp) -> Task | None:
+    def _list_follow_ups(self) -> list[Task]:
+        """Papers of one kind are added in turn: the retention is known only after the last instalment."""
+        tasks: list[Task] = []
+        unmade: Counter[str] = Counter()
+        for rule in load_endings().susulan:
+            if task := self._find_follow_up(rule, unmade[rule.naskah]):
+                tasks.append(task)
+                unmade[rule.naskah] += task.jenis == "susulan"
+        return tasks
+
+    def _find_follow_up(self, rule: FollowUp, unmade: int) -> Task | None:
         package, issued = self.package, self.package.issued
         earlier = self._list_made(rule.sesudah)
         if not earlier or rule.naskah not in package.office.templates.files or not self._applies(rule):
@@ -209,8 +220,9 @@ class _Finder:
             return None
         latest = others[-1] if rule.sisa else earlier[-1]
         day = _get_day(self._read(latest, rule.tanggal))
-        waits = not issued.issuperset((earlier[-1], *others))
-        name = f"{rule.naskah}.{len(others) + 1}" if others else rule.naskah
+        ahead = 0 if has_draft else unmade
+        waits = bool(ahead) or not issued.issuperset((earlier[-1], *others))
+        name = f"{rule.naskah}.{len(others) + ahead + 1}" if others or ahead else rule.naskah
         task = self._describe_paper("naskah" if has_draft else "susulan", rule.judul, name, tenggat=day, menunggu=waits)
         # The amount of a draft may come from a secret bid.
         return evolve(task, mulai=day if rule.baru_dapat else None, jumlah=None if waits else amount)

@@ -124,6 +124,28 @@ def test_retention_becomes_due_and_overdue_without_an_edit(desk):
 
 
 @pytest.mark.slow
+def test_retention_waits_for_the_last_instalment(desk):
+    desk, file = on_day(desk, 2026, 12, 1), load_unnumbered(CONSTRUCTION)
+    file["isian"]["ba-pembayaran"] = {"tagihan": "15/TAG/2026", "persen": 60}
+    desk.begin(file, WHO)
+    assert issue_all(desk, 1) == []
+
+    def list_payments():
+        return [(one.naskah, one.menunggu, one.jumlah) for title, one in list_tasks(desk).items() if "bayar" in title]
+
+    owed = [("ba-pembayaran.2", False, 128_760_000), ("ba-pembayaran.3", True, None)]
+    assert list_payments() == owed
+    assert read(desk, "/paket/1", "//*[@id='pekerjaan']//button[contains(., 'Pembayaran')]") == (
+        "Pembayaran sisa kontrak Rp128.760.000,00"
+    )
+    desk.drafts.add(1, WHO, "ba-pembayaran.2")
+    assert list_payments() == owed
+    desk.fill(1, WHO, {"isian.ba-pembayaran[2]": {"tanggal": "2026-12-01", "tagihan": "16/TAG/2026"}})
+    assert issue_all(desk, 1) == []
+    assert list_payments() == [("ba-pembayaran.3", False, 16_095_000)]
+
+
+@pytest.mark.slow
 def test_a_terminated_contract_waits_for_no_inspection(desk):
     desk = on_day(desk, 2020, 9, 20)
     desk.begin(load_unnumbered("pelaksanaan-kontrak/kontrak-diputus"), WHO)
