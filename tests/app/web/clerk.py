@@ -92,6 +92,8 @@ class Clerk:
         if value is True:
             field.check()
         elif field.evaluate("field => field.tagName") == "SELECT":
+            options = field.evaluate("field => [...field.options].flatMap(one => [one.value, one.label])")
+            assert value in options, f"{name} has no option {value!r}"
             field.select_option(value)
         else:
             field.fill(value)

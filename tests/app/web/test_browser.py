@@ -253,7 +253,7 @@ def test_mistakes_are_told_where_they_are_made_and_mended_there(screen: Page) ->
     expect(screen.locator(".tersimpan")).to_contain_text("tidak diperlukan")
 
     press(screen, screen.locator(".naskah-paket li:has(.konsep) a").first)
-    go_to(screen, screen.locator("#lembar").get_by_role("button", name="Tahun anggaran").first)
+    go_to(screen, screen.locator("#lembar").get_by_role("button", name=re.compile("^Tahun anggaran")).first)
     screen.keyboard.press("Enter")
     screen.keyboard.press("Control+A")  # the year is proposed
     screen.keyboard.type("20")

@@ -175,8 +175,9 @@ class SiteClerk(Clerk):
         """Add a supplementary paper and issue it."""
         kind, _, number = name.partition(".")
         self.page.goto(self.package_url)
-        self.page.get_by_text("Tambah naskah pelengkap").click()
-        self.follow(self.page.locator(f'button[name="naskah"][value="{name}"]'))
+        menu = self.page.locator("details", has_text="Tambah naskah pelengkap")
+        menu.locator("summary").click()
+        self.follow(menu.locator(f'button[name="naskah"][value="{name}"]'))
         self.list_fields(f"isian.{kind}[{number}]" if number else f"isian.{kind}", fields)
         self.fill_paper()
         self.issue_paper()

@@ -3,17 +3,22 @@
 from datetime import UTC, datetime
 
 import pytest
+from attrs import evolve
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
 from pbj_rules.app.desk import Desk
 from pbj_rules.app.packages.places import called
+from pbj_rules.cli.init import write_office
 from tests.app.web.clerk import Clerk
+from tests.app.web.conftest import KEY
 from tests.app.web.test_browser import browser, photograph, serving  # noqa: F401
+from tests.app.web.test_tender_browser import serve
 from tests.app.web.workflow.test_purchases import STATIONERY
 
 pytestmark = pytest.mark.needs("Chromium")
 
+NOW = datetime(2026, 10, 5, 3, tzinfo=UTC)  # early enough for the order to end within its budget year
 VALUES = {
     "*tanggal": "hari ini",
     "penyedia[1].nama": "Toko Contoh",
@@ -26,11 +31,12 @@ VALUES = {
 }
 # Above the limit of the Pejabat Pengadaan, with an HPS and a guarantee.
 CATALOGUE_VALUES = {
+    "*.permohonan_tanggal": "9/10/2026",  # the day after the order
     "isian.hps.*.harga_satuan": "3 juta",
     "*.harga_satuan": "3.330.000",
     **{place: text for place, text in VALUES.items() if "harga" not in place},
     "paket.hps": "333 juta",
-    "paket.tahun_anggaran": str(datetime.now(UTC).year),
+    "paket.tahun_anggaran": str(NOW.year),
     "*.harga": "333 juta",
     "*.nilai": "333 juta",
     "*.jaminan_nilai": "16.650.000",
@@ -41,7 +47,7 @@ CATALOGUE_VALUES = {
     "*.masa_hari": "1",
     "*.volume_diterima": "100 rim",
     "*.sesuai": "ya",
-    "*.pemungut_pajak": "bendahara",
+    "*.ba-pembayaran.cara_pembayaran": "LS",
     "*": "Contoh",
 }
 
@@ -126,9 +132,15 @@ def test_a_repeat_purchase_takes_at_most_4_clicks_and_3_page_loads(page, tmp_pat
 
 
 @pytest.mark.lama
-def test_a_catalogue_purchase_reaches_payment(page):
-    clerk = Clerk(page, CATALOGUE_VALUES, {"katalog elektronik": "tersedia", "?": "ya"})
-    buy(clerk, "e-purchasing", "350 juta")
-    assert clerk.issued[2] == "surat-pesanan"
-    assert clerk.issued[-1] == "ba-pembayaran"
-    expect(page.locator("#lembar")).to_contain_text("Rp295.500.000,00")
+def test_a_catalogue_purchase_reaches_payment(browser, tmp_path):  # noqa: F811
+    write_office(tmp_path / "kantor")
+    desk = evolve(Desk.open(tmp_path / "kantor"), now=lambda: NOW)
+    with serve(desk) as address, browser.new_context(base_url=address) as context:
+        page = context.new_page()
+        page.set_default_timeout(60_000)
+        page.goto(f"/?kunci={KEY}")
+        clerk = Clerk(page, CATALOGUE_VALUES, {"katalog elektronik": "tersedia", "?": "ya"})
+        buy(clerk, "e-purchasing", "350 juta")
+        assert clerk.issued[2] == "surat-pesanan"
+        assert clerk.issued[-1] == "ba-pembayaran"
+        expect(page.locator("#lembar")).to_contain_text("Rp295.500.000,00")
