@@ -20,7 +20,7 @@ from pbj_rules.cli.main import main
 from pbj_rules.office.store import upgrading
 from pbj_rules.office.store.tables import LAYOUT
 from pbj_rules.runtime.single_instance import Claim, claim_folder
-from tests.releases.fixtures import unpack
+from tests.releases.fixtures import read_archive, unpack
 from tests.releases.full_office import describe_office, open_desk
 
 pytestmark = pytest.mark.slow
@@ -129,6 +129,26 @@ def test_only_an_administrator_stops_it(computer):
     assert httpx2.post(f"{home}berhenti", headers=keys["ppk"]).status_code == 403
     assert httpx2.post(f"{home}berhenti", headers=keys["administrator"]).status_code == 200
     assert server.wait(60) == 0
+
+
+@posix
+def test_a_stop_lets_a_restore_finish_and_a_new_start_follows_it(computer):
+    server = computer.serve()
+    address, later = server.stdout.readline().strip(), []
+
+    def send_slowly():
+        yield b'--batas\r\nContent-Disposition: form-data; name="cadangan"; filename="a"\r\n\r\n'
+        with browse(address) as other:
+            other.post("/berhenti").raise_for_status()
+        later.append(computer.serve())
+        yield read_archive("e8163de/office.tar.xz")["cadangan.sqlite"] + b"\r\n--batas--\r\n"
+
+    with browse(address) as page:
+        kind = {"Content-Type": "multipart/form-data; boundary=batas"}
+        assert "Kantor dipulihkan" in page.post("/cadangan/pulihkan", content=send_slowly(), headers=kind).text
+    assert server.wait(60) == 0
+    with browse(later[0].stdout.readline().strip()) as page:
+        assert len(page.get("/api/kasus").json()["kasus"]) == 3
 
 
 def test_a_start_waits_for_a_server_that_is_stopping(tmp_path):
