@@ -1,4 +1,4 @@
-"""The shortcut's icon, a stamped paper, drawn here so that the repository holds no binary for it."""
+"""The shortcut's icon, a ticked paper, drawn here so that the repository holds no binary for it."""
 
 from __future__ import annotations
 
@@ -15,15 +15,15 @@ _PICTURE: Final = """
 ..#----------#..
 ..#-========-#..
 ..#----------#..
-..#-===--oo--#..
-..#-----oooo-#..
-..#-----oooo-#..
-..#------oo--#..
+..#-------oo-#..
+..#--oo--oo--#..
+..#---oooo---#..
+..#----oo----#..
 ..#----------#..
 ..############..
 ................
 """
-_COLOURS: Final = {".": "00000000", "#": "5f3a1eff", "-": "ffffffff", "=": "b09a88ff", "o": "2b39c0ff"}  # BGRA
+_COLOURS: Final = {".": "00000000", "#": "5f3a1eff", "-": "ffffffff", "=": "b09a88ff", "o": "4a8a1fff"}  # BGRA
 _SIZES: Final = (16, 32, 48, 64, 128)
 
 

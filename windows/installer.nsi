@@ -32,7 +32,9 @@ Var BuildName
 
 !define MUI_ICON "${TREE}/pbj.ico"
 !define MUI_UNICON "${TREE}/pbj.ico"
-!define MUI_WELCOMEPAGE_TITLE "Pasang PBJ ${VERSION}"
+!define MUI_WELCOMEFINISHPAGE_BITMAP "${NSISDIR}/Contrib/Graphics/Wizard/nsis3-metro.bmp"
+!define MUI_UNWELCOMEFINISHPAGE_BITMAP "${MUI_WELCOMEFINISHPAGE_BITMAP}"
+!define MUI_WELCOMEPAGE_TITLE "Pasang PBJ"
 !define MUI_WELCOMEPAGE_TEXT "PBJ menyusun naskah pengadaan barang/jasa. Program ini dipasang hanya untuk Anda, \
   tanpa hak administrator.$\n$\nData kantor disimpan terpisah, di$\n${DATA}$\n$\nBila PBJ sudah terpasang, \
   programnya diganti dan datanya tetap ada.$\n$\nKlik Pasang untuk memulai."
@@ -103,7 +105,7 @@ UninstallButtonText "&Hapus"
       Call ${UN}DetectUse
       ${IfThen} $1 = 0 ${|} Return ${|}
       ${If} ${Cmd} `MessageBox MB_RETRYCANCEL|MB_ICONEXCLAMATION "PBJ masih berjalan, jadi belum ada yang diubah.$\n$\n\
-        Buka PBJ lewat ikonnya dan hentikan dari halamannya. Lalu coba lagi." /SD IDCANCEL IDCANCEL`
+        Buka PBJ lewat ikonnya, dan klik “Hentikan PBJ” di halamannya. Lalu coba lagi." /SD IDCANCEL IDCANCEL`
         SetErrorLevel 2
         Quit
       ${EndIf}
