@@ -49,7 +49,7 @@ def main() -> int:
     home = Path.home() / "PBJ"  # not Documents, which OneDrive may synchronise
     with suppress(OSError):  # serving reports the cause
         home.mkdir(0o700, exist_ok=True)
-    with redirect_stdout(io.StringIO()), redirect_stderr(_Log(home / "pbj.log")):  # type: ignore[type-var]
+    with redirect_stdout(io.StringIO()), redirect_stderr(_Log(home / "pbj.log")):
         print(f"{datetime.now().astimezone():%Y-%m-%d %H:%M:%S} PBJ dimulai.", file=sys.stderr)
         try:
             return _serve(home / "kantor")

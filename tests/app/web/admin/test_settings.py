@@ -38,7 +38,7 @@ def connect(desk):
 
 def submit(client, address, values):
     """Send the form of a page with some values changed."""
-    (form,) = fromstring(client.get(address).text).forms
+    (form,) = (one for one in fromstring(client.get(address).text).forms if one.action != "/cadangan/pulihkan")
     return client.post(address, data=dict(form.form_values()) | values)
 
 
