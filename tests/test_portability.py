@@ -110,3 +110,12 @@ def test_libreoffice_is_found_on_windows_as_soon_as_it_is_installed(variable, in
     program.parent.mkdir(parents=True)
     program.touch(0o755)
     assert pdf.find_soffice() == program
+
+
+@pytest.mark.posix
+def test_libreoffice_is_found_in_the_folder_that_the_registry_names(tmp_path, monkeypatch):
+    registry = SimpleNamespace(HKEY_CURRENT_USER=1, HKEY_LOCAL_MACHINE=2, QueryValue=lambda *_: str(tmp_path))
+    monkeypatch.setitem(pdf.sys.modules, "winreg", registry)
+    monkeypatch.setattr(pdf, "sys", SimpleNamespace(platform="win32"))
+    (tmp_path / "soffice.exe").touch(0o755)
+    assert pdf.find_soffice() == tmp_path / "soffice.exe"

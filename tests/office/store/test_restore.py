@@ -124,6 +124,7 @@ def test_log_of_a_removed_store_is_not_replayed(office):
 
 
 @pytest.mark.slow
+@pytest.mark.posix
 def test_restore_states_what_it_brings_back_and_is_logged_and_private(office, capsys):
     with office.store.writing() as kept:
         sari = kept.people.add("sari", "Sari", "sandi", frozenset({"ppk"}))

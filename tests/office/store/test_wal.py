@@ -80,6 +80,7 @@ def test_restore_ignores_the_wal_of_a_lost_store(store, crashed):
 
 
 @pytest.mark.parametrize(("kind", "mode"), [("cifs", "delete"), ("fuse.sshfs", "delete"), ("fuseblk", "wal")])
+@pytest.mark.posix
 def test_a_network_drive_gets_no_wal_and_one_warning(kind, mode, store, tmp_path, monkeypatch, caplog):
     take(store, letter("a"))
     moved = Store(Path("k").rename("di sana") / "berkas.sqlite")
