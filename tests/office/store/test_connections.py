@@ -59,6 +59,7 @@ def test_an_inner_read_joins_the_transaction_of_its_own_thread_and_store(store, 
     assert len(store.numbers()) == 2
 
 
+@pytest.mark.posix
 def test_a_missing_or_replaced_file_is_noticed_within_a_request(file_store, tmp_path):
     with share_connections():
         assert file_store.numbers() == ()
