@@ -56,6 +56,7 @@ nav:
       - staf/jadwal.md
       - staf/borongan.md
   - Kantor:
+      - kantor/windows.md
       - kantor/profil.md
       - kantor/server-dan-akun.md
       - kantor/pemisahan-tugas.md
