@@ -19,6 +19,8 @@ from pbj_rules.documents.lint.linting import read_template
 from pbj_rules.documents.ooxml.packing import BODY, pack, unpack
 from pbj_rules.documents.ooxml.seal import qr_picture
 from pbj_rules.documents.templates.compiled import compile_template
+from pbj_rules.documents.templates.jinja.sandbox import environment
+from pbj_rules.documents.templates.jinja.templating import needs_docxtpl, parsed
 from tests.documents.cases import CASES, COVERING, TYPICAL, full_case, minimal_case
 from tests.trials import subset
 
@@ -247,3 +249,10 @@ def test_both_renderers_give_the_same_text_blanks_and_code(build, name, monkeypa
     others = select_docxtpl(office).prepare(build(name)).render()
     assert len(calls) == len(compiled)
     assert [(one.id, one.kode, one.kosong) for one in others] == [(one.id, one.kode, one.kosong) for one in compiled]
+
+
+def test_a_race_for_the_environment_does_not_change_the_renderer():
+    """The choice is cached on disk, and the verification code depends on it."""
+    covered, other = parsed("<a>{{ nama }}</a>"), parsed("<a>{% macro m() %}{% endmacro %}</a>")
+    environment.cache_clear()  # as if another thread's had been kept
+    assert (needs_docxtpl(covered), needs_docxtpl(other)) == (False, True)

@@ -89,7 +89,8 @@ def _restore_typed(tag: re.Match[str]) -> str:
 
 def needs_docxtpl(template: nodes.Template) -> bool:
     """Return whether a tree from `parsed` uses more than the compiled renderer covers."""
-    return template.environment is not environment()
+    # By class: threads that ask at the same moment each make an environment of their own.
+    return not isinstance(template.environment, type(environment()))
 
 
 def with_whole_tables(xml: str) -> str:
