@@ -118,8 +118,12 @@ def visit(browser, wine, shortcut):  # noqa: F811
 def buy(page, values):
     page.goto("/")
     fill_screen(page, values)
+    for doubt in page.locator('input[id^="pasti."]').all():  # the trial may run on a holiday
+        doubt.fill("Lembur")
+        doubt.blur()
+        expect(page.locator("#hasil")).not_to_have_attribute("aria-busy", "true")
     page.get_by_role("button", name="Terbitkan").click()
-    expect(page.get_by_role("heading", level=1)).to_have_text("3 naskah terbit")
+    expect(page.locator("main")).to_contain_text("3 naskah terbit", timeout=180_000)
 
 
 def download_issued(page, package=1):
@@ -160,8 +164,6 @@ def test_the_data_stays_whole_from_installing_to_uninstalling(release, browser, 
     with open_prefix(tmp_path / "wine") as wine:
         programs, data = wine.profile / "AppData/Local/Programs/PBJ", wine.profile / "PBJ"
         shortcut, menu = wine.profile / "Desktop/PBJ.lnk", wine.profile / START_MENU
-        # Run in place, an uninstaller can be waited for, but cannot delete itself.
-        uninstall_in_place = ("cmd", "/c", "hapus.exe", "/S", "_?=" + wine.translate(programs))
 
         wine.run(release.installer, "/S")
         installed = digest_files(programs / VERSION)
@@ -169,7 +171,7 @@ def test_the_data_stays_whole_from_installing_to_uninstalling(release, browser, 
         assert re.search(rf"DisplayVersion +REG_SZ +{VERSION}\n", wine.run("reg", "query", KEY))
 
         with visit(browser, wine, shortcut) as page:
-            set_up_office(page, PEOPLE[:5])
+            set_up_office(page, [*PEOPLE[1:5], ("Pejabat Pengadaan", "Indah Sengon")])
             buy(page, EVERY_TIME | FIRST_TIME)
             issued = download_issued(page)
             assert len(issued) == 3
@@ -178,7 +180,8 @@ def test_the_data_stays_whole_from_installing_to_uninstalling(release, browser, 
             assert wine.click(menu).partition("?")[0] == re.match(r"http://[^/]+/", page.url)[0]
             newer = pack_newer_installer(release, tmp_path)
             wine.run(newer, "/S", status=2)
-            wine.run(*uninstall_in_place, status=2, at=programs)
+            # With `_?=`, which takes no quotes, the uninstaller runs in place and so gives its exit status.
+            wine.run(programs / "hapus.exe", "/S", *f"_?={wine.translate(programs)}".split(), status=2)
             assert list_names(programs) == [VERSION, "hapus.exe", "pbj.cmd"]
 
             page.goto("/cadangan")

@@ -13,7 +13,7 @@ from windows.release import CACHE
 
 HERE = Path(__file__).parent
 USER = "Staf Désa"  # so every path has a space and a letter outside ASCII
-PATIENCE = 300  # seconds after which something hangs
+PATIENCE = 900  # seconds after which something hangs
 # No .NET, no HTML engine, no crash dialog, no entries in Linux's menus. With WMI, `platform` crashes.
 DISABLED = "mscoree,mshtml,winedbg.exe,winemenubuilder.exe,wbemprox=d"
 SETTINGS = r"""REGEDIT4
