@@ -16,7 +16,7 @@ from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
 
 from windows.interpreter import SERIES, VERSION
-from windows.licences import Component
+from windows.licences import Component, list_embedded_texts
 from windows.tools import PROJECT, BuildError, run_tool
 
 SOURCES: Final = ("pbj_rules", "rules", "doc_templates", "samples", "setup.cfg", "pyproject.toml", "README.md")
@@ -110,6 +110,8 @@ def unpack_wheel(wheel: Path, site: Path) -> Component:
         names = [name for name in archive.namelist() if not re.match(r"[^/]+\.data/(scripts|data|headers)/|.*/$", name)]
         archive.extractall(site, names)
     texts = tuple(site / name for name in names if _LICENCE.search(name.partition(".dist-info/")[2]))
+    for bill in (name for name in names if re.search(r"\.dist-info/sboms/.*\.json$", name)):
+        texts += tuple(list_embedded_texts(site / bill))
     metadata = read_metadata(wheel)
     classified = (one.rpartition(" :: ")[2] for one in metadata.get_all("Classifier", []) if one.startswith("License"))
     licence = str(metadata["License-Expression"] or metadata["License"] or ", ".join(classified))

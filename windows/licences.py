@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import json
+import re
 from collections.abc import Iterable
 from dataclasses import dataclass
 from pathlib import Path
@@ -11,6 +13,8 @@ from windows.tools import HERE, BuildError
 
 # NAME.txt: what a component's own archive leaves out.
 SUPPLEMENTS: Final = HERE / "licences"
+# The standard texts, from the SPDX License List, for what is compiled into a wheel.
+STANDARD: Final = SUPPLEMENTS / "spdx"
 INDEX: Final = "DAFTAR.txt"
 PREFACE: Final = """\
 Lisensi perangkat lunak di dalam PBJ
@@ -40,6 +44,26 @@ def list_page_components(static: Path) -> list[Component]:
     files = (file for file in static.iterdir() if "".join(file.suffixes) not in (".css", ".js"))
     names = sorted({file.name.partition(".")[0] for file in files})
     return [Component(name, "", "", tuple(static.glob(f"{name}.LICENSE"))) for name in names]
+
+
+def list_embedded_texts(bill: Path) -> list[Path]:
+    """Write a list of the parts in a wheel's CycloneDX bill, beside it. Return that list and their licences' texts.
+
+    Raises BuildError if a part's licence has no standard text here.
+    """
+    lines, texts = [], set()
+    for part in json.loads(bill.read_bytes()).get("components", ()):
+        named = (one.get("expression") or one["license"].get("id", "") for one in part.get("licenses", ()))
+        licence = " AND ".join(named)
+        lines.append(f"{part['name']} {part.get('version', '')}: {licence}; {part.get('author', '-')}\n")
+        for choices in licence.split(" AND "):  # of alternatives, one is enough
+            offered = (STANDARD / f"{name}.txt" for name in re.findall(r"[\w.-]+", choices))
+            if not (text := next(filter(Path.is_file, offered), None)):
+                raise BuildError(f"{bill.name}: {part['name']} needs a text of `{choices}` in windows/licences/spdx/.")
+            texts.add(text)
+    listing = bill.with_suffix(".txt")
+    listing.write_text("".join(lines), encoding="utf-8", newline="\r\n")
+    return [listing, *sorted(texts)]
 
 
 def write_licences(components: Iterable[Component], folder: Path) -> None:

@@ -1,5 +1,6 @@
 """The build's own logic, without Wine, micromamba or a network. test_release.py tries what it builds."""
 
+import json
 import re
 import shutil
 import subprocess
@@ -11,7 +12,7 @@ import pytest
 from packaging.requirements import Requirement
 
 from windows import interpreter, libraries, packing
-from windows.licences import INDEX, Component, list_page_components, write_licences
+from windows.licences import INDEX, Component, list_embedded_texts, list_page_components, write_licences
 from windows.tools import PROJECT, BuildError
 
 
@@ -123,3 +124,16 @@ def test_a_large_installer_stops_the_build(tmp_path):
         installer.truncate(40_000_001)
     with pytest.raises(BuildError, match="40,000,001 bytes, and may have 40,000,000"):
         packing.check_size(tmp_path / "pasang.exe")
+
+
+def test_what_is_compiled_into_a_wheel_gets_its_licence(tmp_path):
+    def write_bill(licence):
+        part = {"name": "bagian", "version": "1.0", "author": "Pembuat", "licenses": [{"expression": licence}]}
+        (tmp_path / "isi.json").write_text(json.dumps({"components": [part]}))
+        return tmp_path / "isi.json"
+
+    listing, *texts = list_embedded_texts(write_bill("(Unlicense OR MIT) AND Zlib"))
+    assert listing.read_text() == "bagian 1.0: (Unlicense OR MIT) AND Zlib; Pembuat\n"
+    assert [text.name for text in texts] == ["MIT.txt", "Zlib.txt"]
+    with pytest.raises(BuildError, match=r"bagian needs a text of `GPL-3\.0-only`"):
+        list_embedded_texts(write_bill("MIT AND GPL-3.0-only"))
