@@ -12,7 +12,7 @@ from pbj_rules.app.packages.places import called
 from pbj_rules.cli.init import write_office
 from tests.app.web.clerk import Clerk
 from tests.app.web.conftest import KEY
-from tests.app.web.test_browser import browser, photograph, serving  # noqa: F401
+from tests.app.web.test_browser import browser, photograph  # noqa: F401
 from tests.app.web.test_tender_browser import serve
 from tests.app.web.workflow.test_purchases import STATIONERY
 
@@ -54,10 +54,12 @@ CATALOGUE_VALUES = {
 
 @pytest.fixture
 def page(browser, tmp_path):  # noqa: F811
-    with serving(tmp_path) as address, browser.new_context(base_url=address.partition("?")[0]) as context:
+    write_office(tmp_path / "kantor")
+    desk = evolve(Desk.open(tmp_path / "kantor"), now=lambda: NOW)  # on a day off, the screen asks for a reason
+    with serve(desk) as address, browser.new_context(base_url=address) as context:
         page = context.new_page()
         page.set_default_timeout(60_000)
-        page.goto(address)
+        page.goto(f"/?kunci={KEY}")
         yield page
 
 
