@@ -120,6 +120,12 @@ def parse(arguments: list[str]) -> tuple[Command, argparse.Namespace]:
     for name in _PATH_LISTS:
         if given := getattr(options, name, None):
             setattr(options, name, expand_wildcards(given))
+    for name in ("file", "a", "b") if options.command != "backup" else ():  # a backup's file is a new one
+        if isinstance(given := getattr(options, name, None), str):
+            first, *others = expand_wildcards([given])
+            if others:
+                raise UsageError(f"`{given}` cocok dengan {len(others) + 1} berkas; sebutkan satu saja")
+            setattr(options, name, first)
     if len(getattr(options, "files", ())) > 1:
         # `*.yaml` in a folder of cases names also what is expected of them, which is no case.
         options.files = [file for file in options.files if Path(file).name != EXPECTATIONS] or options.files

@@ -103,8 +103,15 @@ def _explain_failure(error: Exception, folder: Path) -> str:
     said = "\n".join(_describe_problem(one) for one in problems[:_SHOWN])
     if any("yang lebih baru" in one.message for one in problems):
         return f"{said}\n\nPasang PBJ versi terbaru, lalu buka lagi. Data kantor tidak diubah."
+    file = problems[0].file or ""
+    if file.endswith(".sqlite"):
+        advice = "Berkas itu memuat semua paket dan naskah. Bila terpindah atau terhapus, kembalikan ke tempatnya"
+    elif file.endswith(".yaml") and Path(file).exists():
+        advice = "Perbaiki yang disebut di atas dengan Notepad dan simpan dengan nama yang sama"
+    else:
+        advice = "Perbaiki yang disebut di atas"
     return (
-        f"{said}\n\nPerbaiki yang disebut di atas (berkas .yaml dapat dibuka dengan Notepad), lalu buka PBJ lagi.\n\n"
+        f"{said}\n\n{advice}, lalu buka PBJ lagi.\n\n"
         f"Bila tidak dapat: ganti nama folder {folder} menjadi kantor-lama, jangan dihapus. "
         "Lalu buka PBJ dan pilih “Pulihkan dari cadangan”."
     )

@@ -18,7 +18,7 @@ from pbj_rules.cli.argument_parser import Parser, UsageError
 from pbj_rules.cli.init import write_office
 from pbj_rules.cli.workers import MAX_WORKERS, Lifetime, require_shared_store, run_server
 from pbj_rules.errors import InputError, StoreUnavailableError, explain_missing_extra, reason_of
-from pbj_rules.office.layout import require_office, require_readable
+from pbj_rules.office.layout import HAD_PROFILE, PROFILE, require_office, require_readable
 from pbj_rules.office.model import Office, is_office
 from pbj_rules.runtime.browser import open_browser
 from pbj_rules.runtime.single_instance import Claim, claim_folder
@@ -125,6 +125,8 @@ def _serve(options: argparse.Namespace, office: Office, follow: Callable[[str], 
         require_office(folder)
     if not is_office(folder):
         (write_office if options.contoh or office.folder is None else create_blank_office)(folder)
+    if options.buka and (folder / PROFILE).is_file():
+        (folder / HAD_PROFILE).touch()
     desk = Desk.open(folder, database=options.register)
     require_shared_store(desk.office(), options.proses)
     _check_folder(desk.office(), adopt=options.folder_utama)

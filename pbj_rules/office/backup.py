@@ -20,6 +20,7 @@ from pbj_rules.office.layout import (
     BACKUPS,
     BASELINE,
     FOLDERS,
+    HAD_PROFILE,
     LOCATION,
     PROFILE,
     STORE,
@@ -298,8 +299,11 @@ def restore_over(office: Office, file: Path, who: str, *, is_resumed: bool = Fal
     assert folder is not None
     with guard_folder(folder, store, always=True), open_backup(file) as backup:
         _require_portable(backup, file)
-        notes = []
-        if not is_resumed and not is_untouched(folder, store):
+        notes, is_blank = [], not is_resumed and is_untouched(folder, store)
+        if is_blank and not backup.files:  # its packages would be out of reach behind the set-up page
+            remedy = "pilih berkas dari “Unduh cadangan”; untuk cadangan versi 0.1.0, siapkan kantor dahulu"
+            raise InputError.of("berkas ini tidak memuat profil kantor", remedy=remedy, kode="cadangan-rusak")
+        if not is_resumed and not is_blank:
             notes.append(f"Kantor yang digantikan dicadangkan ke {back_up_unmigrated(office, 'sebelum-pemulihan')}.")
         if not backup.files:
             notes.append("Cadangan ini tidak memuat profil, templat, dan aturan; salin dari folder kantor yang lama.")
@@ -315,6 +319,8 @@ def restore_over(office: Office, file: Path, who: str, *, is_resumed: bool = Fal
         write_files(
             writes, stale=stale, mode=0o600, when_staged=None if is_resumed else lambda: fill_store(store, fill)
         )
+        if writes and PROFILE not in backup.files:  # that office used the example's
+            (folder / HAD_PROFILE).unlink(missing_ok=True)
         return _describe_restored(backup, store, now, tuple(backup.files), notes)
 
 

@@ -12,7 +12,7 @@ from pathlib import Path, PurePosixPath
 from typing import Final
 
 from pbj_rules.errors import OfficeError, Problem, RuleError, collect_problems
-from pbj_rules.runtime.file_names import quote_path
+from pbj_rules.runtime.file_names import SERVER_STATE, quote_path
 from pbj_rules.runtime.open_files import retry
 from pbj_rules.runtime.resources import (
     BLOCKS,
@@ -30,11 +30,13 @@ __all__ = [
     "BASELINE",
     "BLACKLIST",
     "FOLDERS",
+    "HAD_PROFILE",
     "LOCATION",
     "PROFILE",
     "RULES",
     "STORE",
     "UNFINISHED",
+    "find_profile",
     "is_office",
     "is_portable",
     "list_sources",
@@ -50,9 +52,12 @@ LOCATION: Final = "simpanan.json"
 PROFILE: Final = "profil.yaml"
 RULES: Final = "aturan"
 STORE: Final = "berkas.sqlite"
+HAD_PROFILE: Final = f"{SERVER_STATE}/berprofil"  # a mark that `pbj serve --buka` leaves
 UNFINISHED: Final = "PEMULIHAN-BELUM-SELESAI.txt"
 FOLDERS: Final = (OWN_TEMPLATES, BLOCKS, "isian", RULES)
 _SETTINGS: Final = (PROFILE, BLACKLIST, DEFINITIONS, FIELDS, "impor.yaml", "wewenang.yaml")
+# As Notepad and Explorer leave it.
+_RENAMED_PROFILE: Final = re.compile(r"profil(\.ya?ml)?(\.txt|\.ya?ml)?", re.IGNORECASE)
 _SOURCE_TYPES: Final = (".yaml", ".yml", ".png", ".docx", ".dotx")
 # Not hidden, not `..`, and with nothing that Windows reads as a drive or a separator.
 _SAFE_NAME: Final = re.compile(r"(?![.~])[^\\:\x00-\x1f\ud800-\udfff]+(?<![. ])")
@@ -87,6 +92,18 @@ def require_office(folder: Path) -> None:
             remedy=f"periksa namanya, atau buat dengan `pbj init {quote_path(folder)}`",
             kode="kantor-tidak-ditemukan",
         )
+
+
+def find_profile(folder: Path) -> Path | None:
+    """Return an office's profile; None if it uses the example's. Raises OfficeError if it has lost its own."""
+    if not is_absent(folder / PROFILE):
+        return folder / PROFILE
+    renamed = [file.name for file in list_files(folder, "*") if _RENAMED_PROFILE.fullmatch(file.name)]
+    if renamed or lexists(folder / HAD_PROFILE):
+        remedy = f"ganti nama {renamed[0]} menjadi {PROFILE}" if renamed else "kembalikan, mis. dari Recycle Bin"
+        message = "profil kantor hilang; tanpa itu naskah akan terbit dengan kop dan pola nomor kantor contoh"
+        raise OfficeError.of(message, str(folder / PROFILE), remedy=remedy, kode="berkas-tidak-ditemukan")
+    return None
 
 
 def require_readable(folder: Path) -> None:

@@ -27,6 +27,7 @@ from pbj_rules.office.layout import (
     PROFILE,
     RULES,
     STORE,
+    find_profile,
     is_office,
     list_sources,
     require_office,
@@ -195,7 +196,7 @@ class Office:
         if self.own_profile is not None:
             return Path(self.own_profile)
         home = self._home
-        return default_profile() if home is None or is_absent(home / PROFILE) else home / PROFILE
+        return (home and find_profile(home)) or default_profile()
 
     @cached_property
     def zone(self) -> str | None:

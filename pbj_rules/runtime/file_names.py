@@ -11,8 +11,9 @@ from typing import Final
 
 from pbj_rules.errors import InputError
 
-__all__ = ["is_litter", "is_safe_name", "make_safe_name", "quote_path", "require_usable_path"]
+__all__ = ["SERVER_STATE", "is_litter", "is_safe_name", "make_safe_name", "quote_path", "require_usable_path"]
 
+SERVER_STATE: Final = ".server"  # hidden, so no part of the office
 MAX_NAME: Final = 100  # characters; leaves room in Windows' 259 for the user's folder and for a paper's name
 _MAX_BYTES: Final = 230
 _MAX_PATH: Final = 259

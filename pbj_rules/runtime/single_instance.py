@@ -15,11 +15,11 @@ from typing import Final
 from attrs import frozen
 
 from pbj_rules.errors import InputError, reason_of
+from pbj_rules.runtime.file_names import SERVER_STATE
 from pbj_rules.runtime.files import lock
 
-__all__ = ["SERVER_STATE", "Claim", "claim_folder", "open_state_file"]
+__all__ = ["Claim", "claim_folder", "open_state_file"]
 
-SERVER_STATE: Final = ".server"  # hidden, so no part of the office
 _WAIT_SECONDS: Final = 600  # the other may be backing up and migrating a large store
 _POLL_SECONDS: Final = 0.1
 

@@ -102,3 +102,10 @@ def test_a_template_cannot_be_named_as_a_device(capsys):
     assert main(["init", "kantor"]) == 0
     assert main(["template", "bapp", "--sebagai", "aux", "--kantor", "kantor"]) == 2
     assert "`aux` tidak dapat menjadi nama berkas" in capsys.readouterr().err
+
+
+def test_a_pattern_for_one_file_must_match_one(capsys):
+    make_files(Path(), "a.sqlite", "b.sqlite")
+    assert parse(["restore", "a*.sqlite"])[1].file == "a.sqlite"
+    assert main(["restore", "*.sqlite", "--kantor", "kantor"]) == 2
+    assert "cocok dengan 2 berkas" in capsys.readouterr().err

@@ -18,14 +18,15 @@ from attrs import evolve
 from pbj_rules.app.admin.upgrading import upgrade_files
 from pbj_rules.errors import InputError, Problem, reason_of
 from pbj_rules.office.backup import Inventory, restore_over
-from pbj_rules.office.layout import PROFILE, UNFINISHED
+from pbj_rules.office.layout import PROFILE, STORE, UNFINISHED
 from pbj_rules.office.location import locate_store
 from pbj_rules.office.model import Office
 from pbj_rules.office.restoring import is_untouched, require_unused
 from pbj_rules.office.store.events import LIBRARY
 from pbj_rules.office.store.number_doubts import find_last_restore
+from pbj_rules.runtime.file_names import SERVER_STATE
 from pbj_rules.runtime.files import lock
-from pbj_rules.runtime.single_instance import SERVER_STATE, open_state_file
+from pbj_rules.runtime.single_instance import open_state_file
 
 __all__ = ["restore_upload", "settle_restore"]
 
@@ -41,6 +42,10 @@ def restore_upload(office: Office, name: str, content: BinaryIO, who: str) -> In
     if folder is None or not office.store.is_file:
         message, remedy = "halaman ini hanya memulihkan ke simpanan SQLite", "pakai `pbj restore --database ALAMAT`"
         raise InputError.of(message, remedy=remedy, kode="pemakaian-salah")
+    if name.lower() == STORE:  # it may lack the latest changes, which lie beside it
+        message = f"{STORE} adalah simpanan sebuah kantor, bukan cadangannya"
+        remedy = "pilih berkas dari “Unduh cadangan”; atau hentikan PBJ, lalu pakai seluruh folder kantor itu"
+        raise InputError.of(message, remedy=remedy, kode="cadangan-rusak")
     with _hold_journal(folder) as journal:
         with office.store.reading() as kept:
             require_unused(kept.connection)

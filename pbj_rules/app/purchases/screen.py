@@ -75,7 +75,7 @@ class Screen:
         for warning in preview.date_warnings:
             names = ", ".join(map(package.called, warning.papers))
             yield Finding(f"{names} {warning.item.text}.", f"pasti.{warning.item.day}")
-        yield from (Finding(one.item) for one in preview.number_warnings)
+        yield from (Finding(f"{one.item}.", "pasti.nomor") for one in preview.number_warnings)
         if lacking := dict.fromkeys(called(package, place) for one in preview.skipped for place in one.item.kurang):
             yield Finding(f"Sebagian pemeriksaan tidak dapat dijalankan tanpa: {'; '.join(lacking)}.")
         yield from map(Finding, package.doubts)

@@ -19,11 +19,10 @@ from pbj_rules.inputs.migrations.layers import migrate_layer
 from pbj_rules.inputs.migrations.plan import Plan
 from pbj_rules.inputs.migrations.rules import migrate_checks, migrate_regulation
 from pbj_rules.inputs.migrations.templates import migrate_overlay, migrate_templates
-from pbj_rules.runtime.file_names import is_litter
+from pbj_rules.runtime.file_names import SERVER_STATE, is_litter
 from pbj_rules.runtime.files import write_files
 from pbj_rules.runtime.open_files import FileInUseError, describe_in_use, require_closed
 from pbj_rules.runtime.resources import HEAD_NAME, LAYER_NAME, rules_directory, sort_paths
-from pbj_rules.runtime.single_instance import SERVER_STATE
 from pbj_rules.runtime.sqlite_files import copy_file
 from pbj_rules.version import VERSION
 

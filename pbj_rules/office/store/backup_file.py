@@ -94,7 +94,7 @@ def open_backup(file: Path) -> Iterator[Backup]:
             message = f"cadangan ini belum dapat diperiksa: {reason}"
             remedy = "periksa sambungan dan izinnya, atau salin dulu ke disk komputer ini"
             raise InputError.of(message, str(file), remedy=remedy, kode="berkas-tidak-terbaca") from error
-        raise refuse_backup(file, "terpotong, rusak, atau bukan buatan `pbj backup`") from error
+        raise refuse_backup(file, "terpotong, rusak, atau bukan buatan PBJ") from error
     store = Store(file)
     with ExitStack() as stack:
         if store.needs_migration():  # refuses another program's database, or a newer version's, under its own name

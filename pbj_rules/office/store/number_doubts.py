@@ -82,8 +82,8 @@ def _describe_restore(connection: Connection, unit: int, paper: str, year: int, 
     if not connection.scalar(select(issued | continued)):
         yield (
             f"Kantor dipulihkan dari cadangan pada {tanggal_panjang(when.date())}, sehingga nomor urut {number} dan "
-            "sesudahnya mungkin sudah pernah terbit. Cocokkan dengan arsip; bila sudah, lanjutkan deretnya di "
-            "halaman Nomor"
+            "sesudahnya mungkin sudah pernah terbit. Cocokkan dengan arsip; bila nomor itu terpakai, lanjutkan "
+            "deretnya di halaman Nomor"
         )
 
 

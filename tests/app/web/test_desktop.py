@@ -302,3 +302,26 @@ def test_the_launcher_says_why_it_cannot_start(tmp_path, monkeypatch, damage, wo
     assert [one for one in (*words, "pbj.log") if one not in message] == []
     assert "`pbj " not in message
     assert "pip" not in message.split()
+
+
+@pytest.mark.parametrize("name", ["profil.yaml.txt", "Profil.yml", "profil.txt", "profil"])
+def test_a_renamed_profile_does_not_become_the_example(tmp_path, name):
+    assert main(["init", str(tmp_path / "k")]) == 0
+    desk = Desk.open(tmp_path / "k")
+    assert desk.office().profile
+    (tmp_path / "k/profil.yaml").rename(tmp_path / "k" / name)
+    for load in (desk.office, lambda: Office.open(tmp_path / "k").profile):
+        with pytest.raises(InputError, match=f"profil kantor hilang.*Ganti nama {name} "):
+            load()
+    assert main(["check", "--kantor", str(tmp_path / "k")]) != 0
+    (tmp_path / "k" / name).unlink()
+    assert Office.open(tmp_path / "k").profile.examples.is_demo
+
+
+@posix
+def test_a_profile_that_was_served_may_not_vanish(computer):
+    computer.serve()
+    with browse(computer.list_opened(1)[0]) as client:
+        (computer.office / "profil.yaml").unlink()
+        refused = client.get("/")
+    assert (refused.status_code, "profil kantor hilang" in refused.text) == (503, True)

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import AsyncIterator, Iterator
+from contextlib import suppress
 from pathlib import Path
 from tempfile import gettempdir
 from threading import Lock
 from typing import Annotated, Final
 
+from attrs import evolve
 from fastapi import APIRouter, Depends, Request, Response
 from fastapi.responses import FileResponse, HTMLResponse
 from starlette.datastructures import UploadFile
@@ -88,4 +90,7 @@ def restore_backup(
     except InputError as error:
         can_retry = error.problems[0].kode not in ("simpanan-sudah-berisi", "pemulihan-belum-selesai")
         return HTMLResponse(rendered("pemulihan.html", salah=error.problems, dapat_diulang=can_retry), 422)
+    with suppress(InputError):  # the backup's profile may be broken
+        zone = desk_of(request).office().now().tzinfo  # as in the name of a download
+        inventory = evolve(inventory, made=inventory.made and inventory.made.astimezone(zone))
     return HTMLResponse(rendered("pemulihan.html", salah=(), isi=inventory))

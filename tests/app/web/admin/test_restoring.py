@@ -6,6 +6,7 @@ import subprocess
 import sys
 import tracemalloc
 from contextlib import closing
+from datetime import datetime, timedelta, timezone
 
 import anyio
 import httpx2
@@ -16,6 +17,7 @@ from pbj_rules import Desk, InputError, Office, restore
 from pbj_rules.app.admin.uploaded_backups import settle_restore
 from pbj_rules.office.layout import UNFINISHED
 from pbj_rules.office.setup import create_blank_office
+from pbj_rules.office.store.backup_file import read_label
 from tests.app.web.admin.test_settings import ANSWERS
 from tests.app.web.conftest import ADDRESS, KEY, create_app
 from tests.releases.fixtures import read_archive
@@ -143,3 +145,16 @@ def test_the_commands_mark_on_a_blank_office_is_lifted_only_without_a_terminal(f
     assert (folder / UNFINISHED).exists()
     assert settle_restore(Office(folder), has_terminal=False)
     assert Office.open(folder).profile.belum_disiapkan
+
+
+def test_a_store_or_a_backup_without_a_profile_leaves_a_blank_office_blank(client):
+    assert "bukan cadangannya" in upload(client, name="berkas.sqlite").text
+    assert "tidak memuat profil" in upload(client, RELEASED["kantor/berkas.sqlite"]).text
+    assert upload(client).status_code == 200
+
+
+def test_a_backups_time_is_shown_in_the_offices_zone(client, tmp_path):
+    client.post("/api/kantor/mulai", json=ANSWERS | {"zona_waktu": "WIT"}).raise_for_status()
+    (tmp_path / "c").write_bytes(client.post("/cadangan").content)
+    made = datetime.fromisoformat(read_label(tmp_path / "c")["waktu"]).astimezone(timezone(timedelta(hours=9)))
+    assert f"pukul {made:%H.%M}" in upload(client, (tmp_path / "c").read_bytes()).text

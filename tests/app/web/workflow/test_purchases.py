@@ -17,6 +17,7 @@ from pbj_rules.app.admin.importing import import_packages
 from pbj_rules.app.packages.refusals import ReasonRequiredError
 from pbj_rules.app.purchases import service
 from pbj_rules.app.purchases.service import Purchases
+from pbj_rules.office.store.number_doubts import record_restore
 from tests.app.packages_in_work import WHO, read_words
 from tests.app.web.conftest import ADDRESS, KEY, create_app
 from tests.staff import PASSWORD, UNIT, staff_office
@@ -394,3 +395,12 @@ def test_a_payment_before_the_order_is_named_as_the_cause(client):
     screen = Screen(client).fill(FIRST | {"isian.kuitansi.tanggal": "1/12/2026"})
     assert "Tanggal dibayar mendahului tanggal pesanan" in screen.text
     assert "Harga penawaran" not in screen.text
+
+
+def test_the_first_purchase_after_a_restore_is_held_for_its_numbers(desk, client):
+    with desk.office().store.writing() as kept:
+        record_restore(kept.connection, "sidik", NOW)
+    screen = Screen(client).fill(FIRST)
+    assert "mungkin sudah pernah terbit" in screen.send("terbit").text
+    assert desk.packages() == ()
+    assert list_issued(desk, screen.issue({"pasti.nomor": "sudah dicocokkan dengan arsip"})) == PAPERS
