@@ -26,10 +26,13 @@ def codes() -> list[str]:
     found = {Problem("").kode}
     for file in PACKAGE.rglob("*.py"):
         source = file.read_text(encoding="utf-8")
-        for node in ast.walk(ast.parse(source)) if "kode" in source or "unknown" in source else ():
+        tree = ast.parse(source if "kode" in source or "unknown" in source else "")
+        constants = {ast.unparse(one.target): one.value for one in tree.body if isinstance(one, ast.AnnAssign)}
+        for node in ast.walk(tree):
             given = [one.value for one in getattr(node, "keywords", ()) if one.arg in ("kode", "unknown")]
             if isinstance(node, ast.AnnAssign) and ast.unparse(node.target) == "unknown":
                 given.append(node.value)
+            given = [constants.get(one.id) if isinstance(one, ast.Name) else one for one in given]
             found |= {one.value for one in given if isinstance(one, ast.Constant) and one.value}
     return sorted(found)
 

@@ -46,7 +46,12 @@ turunan:
   banyak_penawar: {judul: jumlah penawaran, banyak: {dari: penawar}}
   belum_dinilai: {judul: penawaran yang belum dinilai, saring: {dari: penawar, kolom: hasil, selain: [Lulus, Gugur]}}
   banyak_belum_dinilai: {judul: jumlah penawaran yang belum dinilai, banyak: {dari: belum_dinilai}}
-  semua_dinilai: {judul: selesainya penilaian, menurut: {nilai: banyak_belum_dinilai, isi: {"0": 1}, lain: 0}}
+  yang_gugur: {judul: penawaran yang gugur, saring: {dari: penawar, kolom: hasil, sama: [Gugur]}}
+  tanpa_tahap: {judul: gugur tanpa tahap, saring: {dari: yang_gugur, kolom: penawaran.tahap_gugur, kosong: true}}
+  banyak_tanpa_tahap: {judul: jumlah yang gugur tanpa tahap, banyak: {dari: tanpa_tahap}}
+  # Tanpa tahap gugurnya, jumlah yang lulus di setiap tahap tidak diketahui.
+  belum_jelas: {judul: penawaran yang hasilnya belum jelas, hitung: {tambah: [banyak_belum_dinilai, banyak_tanpa_tahap]}}
+  semua_dinilai: {judul: selesainya penilaian, menurut: {nilai: belum_jelas, isi: {"0": 1}, lain: 0}}
   sampai_teknis: {judul: lulus administrasi, saring: {dari: penawar, kolom: penawaran.tahap_gugur, selain: [administrasi]}}
   sampai_harga: {judul: lulus teknis, saring: {dari: sampai_teknis, kolom: penawaran.tahap_gugur, selain: [teknis]}}
   sampai_kualifikasi: {judul: lulus harga, saring: {dari: sampai_harga, kolom: penawaran.tahap_gugur, selain: [harga]}}

@@ -35,6 +35,8 @@ turunan:
   diserahkan: {judul: adanya serah terima, menurut: {nilai: akhir, isi: {"1": 1}}}
   banyak_laporan: {judul: banyaknya laporan, banyak: {dari: sebelumnya.laporan_swakelola}}
   dilaporkan: {judul: adanya laporan, menurut: {nilai: banyak_laporan, sejak: {"1": 1}}}
+  # Dicetak supaya ditanyakan: tanpa tanggalnya, tidak diketahui apakah laporan itu mendahului pembayaran ini.
+  tanggal_laporan: {judul: tanggal laporan terakhir, pakai: {yang_ada: [sebelumnya.laporan_swakelola.tanggal]}}
   dibayar: {judul: adanya pembayaran, menurut: {nilai: membayar, isi: {"1": 1}}}
   ke_rekening: {judul: pembayaran ke rekening pelaksana, tabel: {baris: [{bila: {membayar: 1, berkontrak: 1}, maka: 1}]}}
   bersisa: {judul: adanya sisa dana, tabel: {baris: [{bila: {akhir: 1, keadaan: lebih}, maka: 1}]}}
@@ -46,7 +48,7 @@ turunan:
         - {dokumen: Kerangka acuan kerja dan rencana anggaran biaya, berlaku: selalu}
         - {dokumen: Kontrak swakelola, berlaku: "{berkontrak}"}
         - {dokumen: Permintaan dana dan rencana penggunaannya, berlaku: "{bertahap}"}
-        - {dokumen: Laporan Tim Pelaksana dan hasil pengawasan, berlaku: "{dilaporkan}"}
+        - {dokumen: "Laporan Tim Pelaksana sampai {tanggal_laporan} dan hasil pengawasan", berlaku: "{dilaporkan}"}
         - {dokumen: "Bukti belanja, daftar hadir, dan tanda terima upah atau honor", berlaku: "{dilaporkan}"}
         - {dokumen: Foto pelaksanaan pekerjaan, berlaku: "{dilaporkan}"}
         - {dokumen: Berita acara serah terima, berlaku: "{diserahkan}"}

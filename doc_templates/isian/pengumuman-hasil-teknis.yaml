@@ -10,3 +10,13 @@ isian:
 turunan:
   gugur_teknis: {judul: peserta yang tidak lulus, saring: {dari: penawar, kolom: penawaran.tahap_gugur, sama: [administrasi, teknis]}}
   lulus_teknis: {judul: peserta yang lulus, saring: {dari: penawar, kolom: penawaran.tahap_gugur, selain: [administrasi, teknis]}}
+  lulus_diumumkan: # yang gugur tanpa tahap ditanyakan, bukan diumumkan lulus
+    judul: peserta yang diumumkan lulus
+    setiap:
+      dari: lulus_teknis
+      turunan:
+        diumumkan:
+          tabel:
+            baris:
+              - {bila: {penawaran.gugur: {ada: tidak}}, maka: "{nama}"}
+              - {bila: {penawaran.tahap_gugur: {selain: [administrasi, teknis]}}, maka: "{nama}"}

@@ -20,4 +20,7 @@ isian:
 turunan:
   tanpa_waktu: {judul: tahap tanpa waktu, saring: {dari: jadwal, kolom: waktu, kosong: true}}
   peserta_lulus: {judul: peserta yang lulus, saring: {dari: peserta_pembuktian, kolom: pembuktian.sesuai, selain: [false]}}
+  peserta_diundang: # yang hasil pembuktiannya belum diketahui ditanyakan, bukan diundang
+    judul: peserta yang diundang
+    setiap: {dari: peserta_lulus, turunan: {diundang: {tabel: {baris: [{bila: {pembuktian.sesuai: ya}, maka: "{nama}"}]}}}}
   uraian_singkat: {pakai: {yang_ada: [sebelumnya.pengumuman_prakualifikasi.uraian_singkat]}}

@@ -279,7 +279,8 @@ def test_a_redline_is_not_compared_again(old: str, new: str, tmp_path: Path, cap
     assert main(["diff", old, new, "--out", str(tmp_path / "beda")]) == 0
     capsys.readouterr()
     made = str(tmp_path / "beda" / "03-surat-info-akun-redline.docx")
-    said = refused([made, made, "--out", str(tmp_path / "lagi")], capsys, tmp_path / "lagi")
+    again = str(shutil.copy(made, tmp_path / "salinan.docx"))
+    said = refused([made, again, "--out", str(tmp_path / "lagi")], capsys, tmp_path / "lagi")
     assert said.count("sudah memuat perubahan terlacak") == 2
 
 

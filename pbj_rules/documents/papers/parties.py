@@ -171,6 +171,9 @@ def bidders(case: Case, filler: Filler, usual: Mapping[str, Any], definitions: D
             row["harga_disepakati"] = filler.blanks.blank(path, "harga negosiasi")
         if bid.get("harga_tertutup") and "peringkat" not in bid:
             _withhold_price(row)
+        if one.get("pembuktian", {}).get("wakil") is None and (agent := one.get("wakil", {}).get("nama")):
+            present = Assumption(f"{_PATH}[{number}].pembuktian.wakil", None, agent)
+            row["pembuktian"] = MarkingRecord(row["pembuktian"], {"wakil": [present]})
         rows[number - 1] = _mark_assumed(row, bid, f"{_PATH}[{number}].penawaran", definitions.prices)
     # The applicant of a registration is the first of the bidders.
     return {"peserta": rows, "pemohon": rows[0], **_sorted(case, filler, rows, definitions)}

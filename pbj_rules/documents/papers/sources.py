@@ -113,9 +113,9 @@ def load_assumptions(section: str = "anggapan") -> Mapping[str, Mapping[str, str
 
 
 def is_assumed(place: str) -> bool:
-    """Return whether a place may hold an assumption: for its missing value, or as the reason of a failed bid."""
+    """Return whether a place may hold an assumption: its missing value, a failed bid's reason, or who attended."""
     record, _, name = strip_indexes(place).rpartition(".")
-    return name in load_assumptions().get(record, ()) or place.endswith(".penawaran.gugur")
+    return name in load_assumptions().get(record, ()) or place.endswith((".penawaran.gugur", ".pembuktian.wakil"))
 
 
 def find_assumptions(place: str, stated: Any) -> Iterator[Assumption]:

@@ -131,3 +131,23 @@ def test_a_reason_that_only_restates_the_stage_is_a_proposal(office):
     for reason, is_proposed in (("Tidak lulus evaluasi teknis", True), ("Sasis tidak sesuai", False)):
         (minutes,) = office.prepare(with_values(file, {place: reason})).render_drafts(["ba-evaluasi"])
         assert (place in minutes.usulan) == is_proposed
+
+
+@pytest.mark.parametrize(
+    ("sample", "place"),
+    [
+        ("pengadaan-lengkap-jalan", "penyedia[3].penawaran.tahap_gugur"),
+        ("pengadaan-lengkap-konsultansi", "penyedia[3].pembuktian.wakil"),
+        ("pengadaan-lengkap-konsultansi", "penyedia[4].kualifikasi.lulus"),
+        ("swakelola-tipe-iv-lengkap", "isian.laporan-swakelola[1].tanggal"),
+    ],
+)
+def test_an_unknown_outcome_attendee_or_order_is_not_guessed(office, sample, place):
+    assert find_silent_changes(office, office.engine.read(SAMPLES[sample]).to_dict(), [place]) == {}
+
+
+def test_a_bid_that_failed_at_an_unknown_stage_is_not_announced_as_passed(office):
+    file = office.engine.read(SAMPLES["pengadaan-lengkap-konsultansi"]).to_dict()
+    bid = "penyedia[2].penawaran"
+    failed = with_values(file, {f"{bid}.gugur": "Tidak sah", f"{bid}.peringkat": None})
+    assert f"{bid}.tahap_gugur" in office.prepare(failed).render_drafts(["pengumuman-hasil-teknis"])[0].kosong

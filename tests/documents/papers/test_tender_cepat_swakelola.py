@@ -42,9 +42,7 @@ def test_complete_sample_issues_without_foreign_words(name, tmp_path):
         assert not re.findall(foreign, every_text(paper.content).lower()), paper.name
         if name == GROUP or "cepat" in paper.name:
             (tmp_path / paper.name).write_bytes(paper.content)
-            # A community group's decree has its own letterhead, which leaves the office's logo unused.
-            notes = ["[INFO ] REL003"] if "sk-tim" in paper.name else []
-            assert [fault.partition("  ")[0] for fault in faults(tmp_path / paper.name)] == notes
+            assert faults(tmp_path / paper.name) == []
 
 
 @pytest.mark.parametrize(
