@@ -9,6 +9,7 @@ anggapan:
   isian.kontrak.bentuk: belum ditentukan, jadi disebut “Kontrak”
   isian.kontrak.uang_muka_persen: tidak diberikan
   isian.hps.batas_akhir: belum direncanakan
+  isian.surat-pesanan.pelaksana: pejabat yang berwenang menurut nilai paket
   isian.ba-pemeriksaan-bersama.pengawas.jabatan: Pengawas Pekerjaan
   isian.ba-pemeriksaan-termin.pengawas.jabatan: Pengawas Pekerjaan
   isian.ba-persiapan-pelaksanaan.pengawas.jabatan: Pengawas Pekerjaan

@@ -140,6 +140,7 @@ def test_a_reason_that_only_restates_the_stage_is_a_proposal(office):
         ("pengadaan-lengkap-konsultansi", "penyedia[3].pembuktian.wakil"),
         ("pengadaan-lengkap-konsultansi", "penyedia[4].kualifikasi.lulus"),
         ("swakelola-tipe-iv-lengkap", "isian.laporan-swakelola[1].tanggal"),
+        ("katalog-oleh-pokja", "isian.surat-pesanan.pelaksana"),
     ],
 )
 def test_an_unknown_outcome_attendee_or_order_is_not_guessed(office, sample, place):
