@@ -88,7 +88,7 @@ def with_other_words(case: dict[str, Any]) -> dict[str, Any]:
 
     # Some of the short texts of papers are chosen from a list.
     parts = {"paket": 0, "pejabat": 0, "isian": 30}
-    return deepcopy(case) | {part: other(case[part], shortest) for part, shortest in parts.items()}
+    return deepcopy(case) | {part: other(case[part], shortest) for part, shortest in parts.items() if part in case}
 
 
 def with_bidders(case: dict[str, Any], count: int) -> dict[str, Any]:
