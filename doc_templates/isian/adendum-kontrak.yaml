@@ -81,7 +81,8 @@ turunan:
         harga_berubah: {tabel: {baris: [{bila: {harga_satuan: {bukan: harga_lama}}, maka: 1}, {maka: 0}]}}
         jumlah_semula: {hitung: {tambah: [harga_lama], kali: [semula]}}
         jumlah_menjadi: {hitung: {tambah: [harga_satuan], kali: [menjadi]}}
-        selisih_harga: {hitung: {tambah: [jumlah_menjadi], kurang: [jumlah_semula]}}
+        beda_jumlah: {hitung: {tambah: [jumlah_menjadi], kurang: [jumlah_semula]}}
+        selisih_harga: {hitung: {tambah: [beda_jumlah]}} # tanpa `kurang`: salinan lama berkas ini akan mewarisinya
   selisih_nilai: {jumlah: {dari: perubahan_volume, kolom: selisih_harga}}
   nilai_semula: {pakai: {yang_ada: [sebelumnya.adendum_kontrak.nilai_baru, kontrak.nilai]}}
   nilai_baru: {hitung: {tambah: [nilai_semula, selisih_nilai]}}

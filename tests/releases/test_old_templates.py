@@ -83,6 +83,16 @@ def test_office_copies_still_derive_the_income_tax(old, home, copied):
     assert "pajak-belum-dapat-dihitung" not in {one.id for one in office.prepare(case).findings}
 
 
+def test_a_copied_addendum_formula_inherits_no_term_of_the_shipped_one(old, home):
+    def compute():
+        draft = Office.open(home).prepare(load_sample("pengadaan-lengkap-jalan")).render_drafts(["adendum-kontrak.1"])
+        return draft[0].context["nilai_baru"]
+
+    shipped = compute()
+    copy_into(home, old, ["isian/adendum-kontrak.yaml"])
+    assert compute() == shipped > 0
+
+
 @pytest.mark.lama
 @pytest.mark.parametrize("copied", [["*.docx"], ["isian.yaml", "isian/*.yaml", "blok/*"]], ids=["papers", "fields"])
 def test_old_copies_fit_the_shipped_rest(old, home, copied):
