@@ -37,7 +37,7 @@ naskah:
     pembayaran-tanpa-denda: [perhitungan-denda]
     pembayaran-melebihi-yang-diterima: [adendum-kontrak]
   ditawarkan: # naskah pelengkap hanya untuk paket yang memenuhi semua syarat salah satu barisnya; yang tidak disebut untuk semua
-    - {naskah: [jawaban-sanggah, pengumuman-hasil-teknis], metode: [tender, seleksi]}
+    - {naskah: [jawaban-sanggah, jawaban-sanggah-kualifikasi, pengumuman-hasil-teknis], metode: [tender, seleksi]}
     - {naskah: [jawaban-sanggah-banding], metode: [tender], jenis: [konstruksi]}
     - {naskah: [ba-tender-gagal], metode: [tender, seleksi, tender-cepat]}
     - {naskah: [surat-pesanan], metode: [e-purchasing]}
@@ -106,7 +106,7 @@ nomor:
   urutan: ["{seri}/{urut}/{seri...}/{bulan}/{tahun}", "{seri}/{urut}/{seri}/{seri...}/{tahun}"]
   # Naskah Pejabat Pengadaan dihitung per perangkat daerah. Dengan kop perangkat daerah yang tanpa `pola_nomor`, nomornya memuat nama unit itu.
   bertanda_unit: [ba-reviu-dpp, pakta-integritas, survei-harga, undangan-langsung, bapp, ba-pembukaan-penawaran, ba-evaluasi, ba-pembuktian,
-                  ba-klarifikasi-negosiasi, ba-hasil-langsung, pengumuman-penunjukan, nota-pesanan, surat-pesanan]
+                  ba-klarifikasi-negosiasi, ba-hasil-langsung, pengumuman-penunjukan, nota-pesanan, surat-pesanan, nota-pengembalian]
 
 penawaran_disebut: # kalimat seperti "dua penawaran memenuhi syarat", yang dibandingkan dengan data penyedia
   kolom: [bahp.ringkasan.hasil, laporan-hasil-pemilihan.kronologi.keterangan]

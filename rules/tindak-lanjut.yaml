@@ -97,16 +97,6 @@ susulan:
     tanggal: akhir_pemeliharaan
     baru_dapat: true
 
-# Naskah yang ditambahkan begitu suatu jawaban memunculkan tandanya.
-naskah:
-  - {id: jawaban-sanggah, bila: [hasil-sanggah=diterima], isi: {benar: true}}
-  - {id: jawaban-sanggah, bila: [hasil-sanggah=ditolak], isi: {benar: false}}
-  - {id: jawaban-sanggah-banding, bila: [sanggah-banding=diterima, sanggah-banding=ditolak]}
-  - id: ba-tender-gagal
-    bila: [kuorum-penawaran-perpanjangan=gagal, tender-seleksi/10b, jawaban-pa=ditolak, negosiasi-biaya=tidak-tercapai,
-           keputusan-pa=tender-ulang, hasil-sanggah=diterima, sanggah-banding=diterima, sanggah-banding=dianggap-diterima,
-           cepat-penawaran=gagal, cepat-perpanjangan=gagal, cepat-verifikasi=gagal, cepat-verifikasi=gagal-oleh-pa-kpa]
-
 # Berlaku pada setiap putaran baru: yang dikosongkan, yang tetap, dan naskah yang isiannya dibawa selain nomor dan tanggal.
 hapus: [isian.bahp, isian.ba-penetapan-pemenang, isian.pengumuman-pemenang] # juga bila hanya dirujuk
 tetap: [isian.sk-pejabat-pengadaan, isian.pakta-integritas, isian.penyelenggara, isian.kontrak.lingkup, isian.kontrak.masa_hari,

@@ -84,6 +84,12 @@ naskah:
   ba-pembukaan-penawaran: [pokja]
   ba-tender-gagal: [pokja]
   jawaban-sanggah: [pokja]
+  jawaban-sanggah-kualifikasi: [pokja]
+  ba-pembatalan: [pejabat-penandatangan-kontrak]
+  ba-penyelesaian-penolakan: [pejabat-penandatangan-kontrak]
+  catatan-katalog: [ppk]
+  catatan-metode: [ppk]
+  nota-pengembalian: [ppk]
   pengumuman-hasil-teknis: [pokja]
   jawaban-sanggah-banding: [pa-kpa]
   sk-pejabat-pengadaan: [pa]
@@ -121,6 +127,20 @@ naskah_menurut_keputusan:
   ba-evaluasi: pelaksana-pemilihan
   ba-pembuktian: pelaksana-pemilihan
   ba-klarifikasi-negosiasi: pelaksana-pemilihan
+
+# Naskah yang penerbitnya lain bila suatu keputusan bernilai tertentu; mendahului kedua daftar di atas.
+naskah_menurut_hasil:
+  ba-penetapan-pemenang: {jawaban-pa=dianggap-setuju: [pokja]}
+  ba-pembatalan: {ketersediaan-anggaran=tidak-tersedia: [pa-kpa]}
+  ba-tender-gagal:
+    pernyataan-gagal=pa-kpa: [pa-kpa]
+    jawaban-pa=ditolak: [pa]
+    keputusan-pa=tender-ulang: [pa-kpa]
+    cepat-verifikasi=gagal-oleh-pa-kpa: [pa-kpa]
+  nota-pengembalian:
+    persetujuan-rencana-kinerja=perbaikan: [kepala-ukpbj]
+    pelaksana-pemilihan=pejabat-pengadaan: [pejabat-pengadaan]
+    pelaksana-pemilihan=pokja: [pokja]
 
 # Naskah lain yang bunyinya bergantung pada nilai rahasia ikut dirahasiakan, kecuali yang berikut.
 naskah_terbuka: [pengumuman-pemenang, pengumuman-penunjukan, kontrak, spk, spp, bast, nota-pesanan, bast-pembelian, kuitansi, surat-pesanan]

@@ -7,6 +7,7 @@ pelengkap:
   kapan: "selama masa kontrak, pada pelaksanaan-kontrak/11"
   dasar: Pasal 54 sampai dengan Pasal 56 Peraturan Presiden Nomor 16 Tahun 2018
 kop: perangkat-daerah
+tahap: kontrak
 isian:
   ke: {judul: adendum ke-, tipe: jumlah}
   sebab:

@@ -3,6 +3,7 @@
 keputusan: [adendum]
 mungkin: [persetujuan-adendum]
 fakta: [perubahan_dokumen]
+premis: {persetujuan-adendum: [disetujui]}
 isian:
   tempat: {judul: tempat, tipe: teks}
   nomor_adendum: {judul: nomor urut adendum, tipe: teks}

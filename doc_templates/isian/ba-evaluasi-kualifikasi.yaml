@@ -4,6 +4,9 @@ keputusan: [kuorum-peserta]
 mungkin: [kuorum-peserta-perpanjangan]
 fakta: [jumlah_peserta, jumlah_peserta_perpanjangan]
 parameter: [kuorum_peserta]
+premis:
+  kuorum-peserta: [terpenuhi, kurang]
+  kuorum-peserta-perpanjangan: [terpenuhi]
 isian:
   tempat: {judul: tempat evaluasi, tipe: teks}
   persyaratan:

@@ -1,11 +1,21 @@
 # Isian naskah ba-evaluasi: lihat ../isian.yaml untuk arti kuncinya.
 
 keputusan: [kuorum-penawaran]
-mungkin: [kuorum-penawaran-perpanjangan]
-fakta: [jumlah_penawaran, jumlah_penawaran_perpanjangan]
+mungkin: [kuorum-penawaran-perpanjangan, pemilik-manfaat]
+fakta: [jumlah_penawaran, jumlah_penawaran_perpanjangan, sebab_gagal]
 parameter: [kuorum_penawaran]
 tanpa_keputusan_bila: [pelaksana-pemilihan]
 kop_menurut: {pelaksana-pemilihan: {pejabat-pengadaan: perangkat-daerah}}
+lanjutan: [pernyataan-gagal, harga-penawaran]
+premis:
+  kuorum-penawaran: [terpenuhi, kurang]
+  kuorum-penawaran-perpanjangan: [terpenuhi]
+  pemilik-manfaat: [belum-dievaluasi, tidak-ada, {nilai: digugurkan, kecuali: tanpa_gugur}]
+  pernyataan-gagal:
+    - {nilai: tidak-gagal, kecuali: semua_gugur}
+    - {nilai: pokja, kecuali: sebab_dibantah, bercabang: ya}
+    - {nilai: pa-kpa, bercabang: ya}
+  harga-penawaran: [menurut-penawaran, negosiasi, e-reverse-auction]
 isian:
   tempat: {judul: tempat evaluasi, tipe: teks}
   tanggal_pembukaan: {judul: tanggal pembukaan penawaran, tipe: tanggal}
@@ -18,3 +28,21 @@ turunan:
   penawar_gugur: {judul: penawaran yang gugur, saring: {dari: penawar, kolom: penawaran.gugur, ada: true}}
   penawar_belum_lulus: {judul: penawaran yang belum lulus, saring: {dari: penawar, kolom: hasil, selain: [Lulus]}}
   tempat: {cadangan: true, pakai: {yang_ada: [sebelumnya.ba_reviu_dpp.tempat]}}
+  kode_sebab: {tabel: {baris: [{bila: {fakta.sebab_gagal: {ada: ya, selain: [tidak-ada]}}, maka: "{fakta.sebab_gagal}"}]}}
+  sebab: {sertakan: sebab_gagal}
+  tak_terunduh: {tabel: {baris: [{bila: {kode_sebab: penawaran-tidak-dapat-diunduh}, maka: true}, {maka: false}]}}
+  banyak_penawar: {banyak: {dari: penawar}}
+  banyak_gugur: {banyak: {dari: penawar_gugur}}
+  banyak_tersisa: {hitung: {tambah: [banyak_penawar], kurang: [banyak_gugur]}}
+  semua_gugur:
+    judul: semua penawaran dalam naskah ini gugur
+    tabel: {baris: [{bila: {pemilih: {ada: tidak}, banyak_tersisa: {ada: ya, sampai: 0}}, maka: true}, {maka: false}]}
+  tanpa_gugur:
+    judul: tidak ada penawaran yang gugur dalam naskah ini
+    tabel: {baris: [{bila: {banyak_gugur: {ada: ya, sampai: 0}}, maka: true}]}
+  sebab_dibantah:
+    judul: naskah ini memuat penawaran yang tidak gugur
+    tabel:
+      baris:
+        - {bila: {kode_sebab: tidak-ada-yang-lulus, banyak_tersisa: {ada: ya, di_atas: 0}}, maka: true}
+        - {bila: {kode_sebab: penawaran-di-atas-hps, pemenang.harga: {ada: ya, sampai: hps}}, maka: true}

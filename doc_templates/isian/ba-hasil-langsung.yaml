@@ -4,6 +4,12 @@
 mungkin: [pelaksana-pemilihan, kewajiban-hps, penunjukan-penetap]
 fakta: [hasil_penawaran]
 kop_menurut: {pelaksana-pemilihan: {pejabat-pengadaan: perangkat-daerah}}
+lanjutan: [penunjukan-calon-lain]
+premis:
+  spk-hasil: [disepakati, tidak-menawar, tidak-memenuhi-syarat, tidak-sepakat]
+  penunjukan-hasil: [disepakati, tidak-menawar, tidak-memenuhi-syarat, tidak-sepakat]
+  penunjukan-calon-lain: [ada, tidak-ada]
+  penunjukan-penetap: [pelaksana, pa]
 isian:
   tempat: {judul: tempat pembuatan berita acara, tipe: teks}
   perpajakan:

@@ -5,6 +5,7 @@ pelengkap:
   kapan: "paling lambat 14 hari setelah kejadian, selama pelaksanaan-kontrak/11"
   dasar: Pasal 55 Peraturan Presiden Nomor 16 Tahun 2018
 kop: perangkat-daerah
+tahap: kontrak
 isian:
   pemberitahuan: {judul: nomor dan tanggal surat pemberitahuan, tipe: teks}
   kejadian: {judul: kejadian, tipe: paragraf}

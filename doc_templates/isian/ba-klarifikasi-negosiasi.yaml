@@ -3,6 +3,12 @@
 # dan alasannya hanya bila tidak ada. `klarifikasi: []` berarti tidak ada yang perlu diklarifikasi.
 
 kop_menurut: {pelaksana-pemilihan: {pejabat-pengadaan: perangkat-daerah}}
+lanjutan: [pernyataan-gagal, harga-penawaran, negosiasi-biaya]
+fakta: [sebab_gagal]
+dilewati: {pernyataan-gagal: [pokja, pa-kpa]}
+premis:
+  pernyataan-gagal: [tidak-gagal, {nilai: pokja, kecuali: tanpa_calon}, pa-kpa]
+  negosiasi-biaya: [tercapai, {nilai: tidak-tercapai, bercabang: ya}]
 isian:
   tempat: {judul: tempat klarifikasi, tipe: teks}
   klarifikasi:
@@ -41,3 +47,12 @@ turunan: # di luar tender, harga yang tidak dirinci dinegosiasikan sebagai satu 
         semula: {pakai: {yang_ada: [butir.semula]}}
         menjadi: {pakai: {yang_ada: [butir.menjadi]}}
   tempat: {cadangan: true, pakai: {yang_ada: [sebelumnya.ba_reviu_dpp.tempat]}}
+  dinegosiasikan:
+    tabel:
+      baris:
+        - {bila: {keputusan.negosiasi_biaya: {ada: ya}}, maka: true}
+        - {bila: {keputusan.harga_penawaran: negosiasi}, maka: true}
+        - {maka: false}
+  tanpa_calon:
+    judul: tidak ada calon pemenang yang dapat diklarifikasi
+    tabel: {baris: [{bila: {fakta.sebab_gagal: [tidak-ada-yang-lulus, penawaran-tidak-dapat-diunduh]}, maka: true}]}

@@ -1,6 +1,7 @@
 # Isian naskah ba-pembahasan-perselisihan: lihat ../isian.yaml untuk arti kuncinya.
 
 keputusan: [pembahasan-perselisihan]
+premis: {pembahasan-perselisihan: [sepakat, tidak-sepakat]}
 isian:
   tempat: {judul: tempat pembahasan, tipe: teks}
   perselisihan:

@@ -7,6 +7,10 @@ pelengkap:
   kapan: "setelah serah terima pada pelaksanaan-kontrak/13, atau setelah pemeriksaan setiap termin"
   dasar: Pasal 53 ayat (1) Peraturan Presiden Nomor 16 Tahun 2018
 kop: perangkat-daerah
+tahap: kontrak
+premis:
+  pemeriksaan-hasil: [sesuai, {nilai: tidak-sesuai, kecuali: membayar_serah_terima}]
+  kontrak-pemeriksaan: [sesuai, {nilai: tidak-sesuai, kecuali: membayar_serah_terima}]
 isian:
   tagihan: {judul: nomor dan tanggal surat permohonan pembayaran, tipe: teks}
   ke: {judul: pembayaran ke-, tipe: jumlah}
@@ -231,3 +235,14 @@ turunan:
     tabel: {baris: [{bila: {macam_pembayaran: retensi}, maka: 1}, {bila: {banyak_lintas_tahun: 0}, maka: 0}, {maka: 1}]}
   hari_perikatan: {pakai: {yang_ada: [kontrak.tanggal]}}
   bukti: {sertakan: bukti-bayar}
+
+  # ======== untuk premis: termin atas kemajuan yang sudah diterima tetap boleh dibayar selama perbaikan
+  kemajuan_belum: {hitung: {tambah: [100], kurang: [kemajuan]}}
+  membayar_serah_terima:
+    judul: naskah ini membayar pekerjaan sebagai telah diterima seluruhnya
+    tabel:
+      baris:
+        - {bila: {banyak_bast: {ada: ya, di_atas: 0}}, maka: true}
+        - {bila: {persen_belum: {ada: ya, sampai: 0}}, maka: true}
+        - {bila: {sisa_kontrak: {ada: ya, sampai: 0}}, maka: true}
+        - {bila: {kemajuan_belum: {ada: ya, sampai: 0}, banyak_pemeriksaan: 0}, maka: true}

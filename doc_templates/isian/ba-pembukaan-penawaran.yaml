@@ -5,6 +5,10 @@ mungkin: [kuorum-penawaran, kuorum-penawaran-perpanjangan]
 fakta: [jumlah_penawaran, jumlah_penawaran_perpanjangan]
 parameter: [kuorum_penawaran]
 kop_menurut: {pelaksana-pemilihan: {pejabat-pengadaan: perangkat-daerah}}
+tahap: penawaran
+premis:
+  cepat-penawaran: [cukup, {nilai: kurang, lalu: [cepat-perpanjangan]}]
+  cepat-perpanjangan: [cukup]
 isian:
   tempat: {judul: tempat pembukaan, tipe: teks}
   waktu: {judul: waktu pembukaan, tipe: teks}

@@ -6,6 +6,7 @@ pelengkap:
   kapan: "pada awal pelaksanaan pekerjaan, setelah pelaksanaan-kontrak/10"
   dasar: Pasal 54 ayat (1) Peraturan Presiden Nomor 16 Tahun 2018
 kop: perangkat-daerah
+tahap: kontrak
 isian:
   pengawas:
     judul: pengawas pekerjaan

@@ -3,6 +3,9 @@
 keputusan: [pemeriksaan-hasil]
 keputusan_setara: {pemeriksaan-hasil: kontrak-pemeriksaan}
 kop: perangkat-daerah
+premis:
+  pemeriksaan-hasil: [sesuai, tidak-sesuai]
+  kontrak-pemeriksaan: [sesuai, tidak-sesuai]
 isian:
   tempat: {judul: tempat pemeriksaan, tipe: teks}
   permohonan_nomor: {judul: nomor pengajuan serah terima, tipe: teks}

@@ -6,6 +6,7 @@ pelengkap:
   kapan: "setiap kali penyedia mengajukan pembayaran termin, selama pelaksanaan-kontrak/11"
   dasar: Pasal 53 Peraturan Presiden Nomor 16 Tahun 2018
 kop: perangkat-daerah
+tahap: kontrak
 isian:
   tempat: {judul: tempat pemeriksaan, tipe: teks}
   permohonan: {judul: nomor dan tanggal surat permohonan penyedia, tipe: teks}

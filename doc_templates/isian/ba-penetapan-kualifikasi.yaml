@@ -3,6 +3,10 @@
 keputusan: [kuorum-lulus]
 fakta: [jumlah_lulus]
 parameter: [kuorum_lulus]
+lanjutan: [prakualifikasi-ulang]
+premis:
+  kuorum-lulus: [terpenuhi, gagal]
+  prakualifikasi-ulang: [gagal, {nilai: dilanjutkan, bercabang: ya}, {nilai: penunjukan-langsung, bercabang: ya}]
 isian:
   tempat: {judul: tempat penetapan, tipe: teks}
 turunan:

@@ -3,10 +3,19 @@
 keputusan: [penetap-pemenang]
 mungkin: [cepat-penawaran]
 keputusan_setara: {penetap-pemenang: cepat-penetap}
-kop_menurut: {penetap-pemenang: {pa-kpa: perangkat-daerah, pa: perangkat-daerah}}
+kop_menurut: {jawaban-pa: {dianggap-setuju: kantor}, penetap-pemenang: {pa-kpa: perangkat-daerah, pa: perangkat-daerah}}
 parameter: [ambang_pa_umum, ambang_pa_konsultansi]
+lanjutan: [jawaban-pa, negosiasi-biaya]
+premis:
+  penetap-pemenang: [pokja, pa-kpa, pa]
+  cepat-penetap: [pokja, pa]
+  jawaban-pa: [ditetapkan, {nilai: dianggap-setuju, bercabang: ya}, {nilai: ditolak, bercabang: ya}]
 isian:
   tempat: {judul: tempat penetapan, tipe: teks}
+  alasan_penolakan: {judul: alasan PA menolak usulan, tipe: paragraf, dinilai: true, wajib: false}
 turunan: # negosiasi jasa konsultansi dilakukan setelah masa sanggah (Pasal 50 ayat (3) Perpres 16/2018), menurut Perbup sebelumnya
-  negosiasi_terdahulu: {judul: negosiasi sebelum naskah ini, banyak: {dari: sebelumnya.ba_klarifikasi_negosiasi}}
+  banyak_negosiasi: {banyak: {dari: sebelumnya.ba_klarifikasi_negosiasi}}
+  negosiasi_terdahulu:
+    judul: negosiasi sebelum naskah ini
+    tabel: {baris: [{bila: {keputusan.negosiasi_biaya: tidak-tercapai}, maka: 0}, {maka: "{banyak_negosiasi}"}]}
   tempat: {cadangan: true, pakai: {yang_ada: [sebelumnya.ba_reviu_dpp.tempat]}}

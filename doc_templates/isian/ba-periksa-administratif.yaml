@@ -3,6 +3,9 @@
 keputusan: [pemeriksaan-administratif]
 keputusan_setara: {pemeriksaan-administratif: kontrak-administrasi}
 kop: perangkat-daerah
+premis:
+  pemeriksaan-administratif: [sesuai]
+  kontrak-administrasi: [sesuai]
 isian:
   tempat: {judul: tempat pemeriksaan, tipe: teks}
   perbaikan: {judul: nomor dan tanggal surat perbaikan administrasi, tipe: teks, wajib: false}

@@ -4,6 +4,7 @@ pelengkap:
   judul: Berita acara rapat persiapan pelaksanaan kontrak
   kapan: "setelah surat perintah mulai kerja pada pelaksanaan-kontrak/10, sebelum pekerjaan dimulai"
 kop: perangkat-daerah
+tahap: kontrak
 isian:
   tempat: {judul: tempat rapat, tipe: teks}
   pengawas:

@@ -2,6 +2,7 @@
 
 pelengkap: {judul: Berita acara rapat persiapan penandatanganan kontrak, kapan: "setelah pelaksanaan-kontrak/6, sebelum kontrak ditandatangani pada pelaksanaan-kontrak/9"}
 kop: perangkat-daerah
+tahap: penunjukan
 isian:
   tempat: {judul: tempat rapat, tipe: teks}
   waktu: {judul: waktu rapat, tipe: teks}

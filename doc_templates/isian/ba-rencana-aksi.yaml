@@ -2,6 +2,7 @@
 
 keputusan: [ketersediaan-pelaku-usaha]
 fakta: [jumlah_pelaku_usaha_memenuhi]
+premis: {ketersediaan-pelaku-usaha: [tersedia, tidak-tersedia]}
 isian:
   tempat: {judul: tempat pembahasan, tipe: teks}
   hadir:

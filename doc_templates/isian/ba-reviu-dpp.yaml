@@ -3,6 +3,12 @@
 keputusan: [reviu-dokumen-persiapan]
 tanpa_keputusan_bila: [pelaksana-pemilihan]
 kop_menurut: {pelaksana-pemilihan: {pejabat-pengadaan: perangkat-daerah}}
+lanjutan: [perbedaan-pendapat-reviu]
+premis:
+  reviu-dokumen-persiapan: [lengkap, tidak-lengkap]
+  perbedaan-pendapat-reviu: [tidak-ada, diperbaiki, {nilai: diterima, bercabang: ya}]
+  spk-reviu: [lengkap]
+  penunjukan-reviu: [lengkap]
 isian:
   tempat: {judul: tempat reviu, tipe: teks}
   butir_reviu:

@@ -1,8 +1,41 @@
-# Isian naskah ba-tender-gagal: lihat ../isian.yaml untuk arti kuncinya. Dibuat bila `isian` kasus memuat id ini.
+# Isian naskah ba-tender-gagal: lihat ../isian.yaml untuk arti kuncinya.
 
-pelengkap: {judul: Berita acara tender/seleksi gagal, kapan: "setelah tender-seleksi/9 huruf b, atau bila tender/seleksi gagal karena sebab lain"}
-mungkin: [kuorum-penawaran-perpanjangan, cepat-penawaran, cepat-perpanjangan]
-fakta: [jumlah_penawaran, jumlah_penawaran_perpanjangan]
+pelengkap:
+  judul: Berita acara tender/seleksi gagal
+  kapan: "setelah tender-seleksi/9 huruf b, atau bila tender/seleksi gagal karena sebab lain"
+  dipicu:
+    kuorum-penawaran-perpanjangan: [gagal]
+    pernyataan-gagal: [pokja, pa-kpa]
+    jawaban-pa: [ditolak]
+    hasil-sanggah: [diterima]
+    sanggah-banding: [diterima, dianggap-diterima]
+    negosiasi-biaya: [tidak-tercapai]
+    keputusan-pa: [tender-ulang]
+    cepat-penawaran: [gagal]
+    cepat-perpanjangan: [gagal]
+    cepat-verifikasi: [gagal, gagal-oleh-pa-kpa]
+kop_menurut:
+  pernyataan-gagal: {pa-kpa: perangkat-daerah}
+  jawaban-pa: {ditolak: perangkat-daerah}
+  keputusan-pa: {tender-ulang: perangkat-daerah}
+  cepat-verifikasi: {gagal-oleh-pa-kpa: perangkat-daerah}
+mungkin: [kuorum-penawaran-perpanjangan, cepat-penawaran, cepat-perpanjangan, cepat-verifikasi, pernyataan-gagal, jawaban-pa,
+          hasil-sanggah, sanggah-banding, negosiasi-biaya, keputusan-pa, tindak-lanjut-gagal, tindak-lanjut-dokumen-salah,
+          tindak-lanjut-penolakan-pa, penawaran-ulang, tender-ulang, penunjukan-langsung]
+fakta: [jumlah_penawaran, jumlah_penawaran_perpanjangan, sebab_gagal, sebab_gagal_tender_cepat]
+premis: # tanpa pemicu, naskah ini hanya benar bila tidak ada lagi penawar yang dapat menang, atau hasilnya belum diputuskan
+  pernyataan-gagal: [pokja, {nilai: pa-kpa, bercabang: ya}, {nilai: tidak-gagal, kecuali: masih_ada_penawar}]
+  cepat-verifikasi: [gagal, {nilai: gagal-oleh-pa-kpa, bercabang: ya}, {nilai: lulus, kecuali: masih_ada_penawar}]
+  jawaban-pa: [{nilai: ditolak, bercabang: ya}, {nilai: ditetapkan, kecuali: masih_ada_penawar}, {nilai: dianggap-setuju, kecuali: masih_ada_penawar}]
+  sanggah: [ada, {nilai: tidak-ada, kecuali: masih_ada_penawar}]
+  hasil-sanggah: [diterima, {nilai: ditolak, kecuali: masih_ada_penawar}]
+  ketersediaan-anggaran: [tidak-tersedia, {nilai: tersedia, kecuali: masih_ada_penawar}]
+  tindak-lanjut-gagal: [evaluasi-ulang, penawaran-ulang, tender-ulang, menurut-kualifikasi, dipilih-pokja, dibatalkan, tidak-ada]
+  tindak-lanjut-dokumen-salah: [penawaran-ulang, tender-ulang]
+  tindak-lanjut-penolakan-pa: [evaluasi-ulang, penawaran-ulang, tender-ulang]
+  penawaran-ulang: [penawaran-ulang, tender-ulang]
+  tender-ulang: [gagal-pertama, gagal-lagi]
+  penunjukan-langsung: [disetujui, tidak-disetujui]
 parameter: [kuorum_penawaran]
 isian:
   tempat: {judul: tempat rapat, tipe: teks}
@@ -22,3 +55,45 @@ isian:
     tipe: daftar
     kolom:
       uraian: {judul: tindak lanjut, tipe: paragraf}
+turunan:
+  banyak_sebab: {banyak: {dari: sebab}}
+  banyak_langkah: {banyak: {dari: tindak_lanjut}}
+  kode_sebab:
+    tabel:
+      baris:
+        - {bila: {keputusan.pernyataan_gagal: [pokja, pa-kpa]}, maka: "{fakta.sebab_gagal}"}
+        - {bila: {keputusan.cepat_verifikasi: gagal, fakta.sebab_gagal_tender_cepat: tidak-ada-yang-lulus}, maka: tidak-lulus-verifikasi}
+        - {bila: {keputusan.cepat_verifikasi: [gagal, gagal-oleh-pa-kpa]}, maka: "{fakta.sebab_gagal_tender_cepat}"}
+        - {bila: {keputusan.jawaban_pa: ditolak}, maka: pemenang-ditolak-pa}
+        - {bila: {keputusan.hasil_sanggah: diterima}, maka: sanggah-diterima}
+        - {bila: {keputusan.sanggah_banding: diterima}, maka: banding-diterima}
+        - {bila: {keputusan.sanggah_banding: dianggap-diterima}, maka: banding-tidak-dijawab}
+        - {bila: {keputusan.negosiasi_biaya: tidak-tercapai}, maka: negosiasi-gagal}
+        - {bila: {keputusan.keputusan_pa: tender-ulang}, maka: hasil-ditolak-pa}
+  bunyi_sebab: {sertakan: sebab_gagal}
+  langkah_diputus:
+    judul: tindak lanjut yang diputuskan
+    tabel:
+      baris:
+        - bila: {keputusan.penunjukan_langsung: disetujui}
+          maka: Karena yang gagal adalah tender/seleksi ulang, pengadaan dilanjutkan dengan Penunjukan Langsung yang telah disetujui Pengguna Anggaran/Kuasa Pengguna Anggaran.
+        - bila: {keputusan.penunjukan_langsung: tidak-disetujui}
+          maka: Yang gagal adalah tender/seleksi ulang, dan Pengguna Anggaran/Kuasa Pengguna Anggaran tidak menyetujui Penunjukan Langsung.
+        - bila: {keputusan.tender_ulang: gagal-lagi}
+          maka: Yang gagal adalah tender/seleksi ulang. Penunjukan Langsung hanya dapat dilakukan dengan persetujuan Pengguna Anggaran/Kuasa Pengguna Anggaran.
+        - {bila: {keputusan.tender_ulang: gagal-pertama}, maka: Kegagalan ini ditindaklanjuti dengan tender/seleksi ulang.}
+        - {bila: {keputusan.keputusan_pa: tender-ulang}, maka: Kegagalan ini ditindaklanjuti dengan tender/seleksi ulang.}
+        - {bila: {keputusan.tindak_lanjut_gagal: evaluasi-ulang}, maka: Kegagalan ini ditindaklanjuti dengan evaluasi ulang.}
+        - {bila: {keputusan.tindak_lanjut_penolakan_pa: evaluasi-ulang}, maka: Kegagalan ini ditindaklanjuti dengan evaluasi ulang.}
+        - {bila: {keputusan.tindak_lanjut_gagal: penawaran-ulang}, maka: Peserta diminta menyampaikan penawaran ulang.}
+        - {bila: {keputusan.tindak_lanjut_dokumen_salah: penawaran-ulang}, maka: Peserta diminta menyampaikan penawaran ulang.}
+        - {bila: {keputusan.tindak_lanjut_penolakan_pa: penawaran-ulang}, maka: Peserta diminta menyampaikan penawaran ulang.}
+        - {bila: {keputusan.penawaran_ulang: penawaran-ulang}, maka: Peserta diminta menyampaikan penawaran ulang.}
+        - {bila: {keputusan.tindak_lanjut_gagal: dibatalkan}, maka: Tender/seleksi dibatalkan.}
+        - {bila: {keputusan.tindak_lanjut_gagal: tidak-ada}, maka: Tender/seleksi tidak diulang.}
+  penawar_gugur: {saring: {dari: penawar, kolom: penawaran.gugur, ada: true}}
+  banyak_penawar: {banyak: {dari: penawar}}
+  banyak_gugur: {banyak: {dari: penawar_gugur}}
+  masih_ada_penawar:
+    judul: naskah ini menyatakan pemilihan gagal, dan belum semua penawar dicatat gugur
+    tabel: {baris: [{bila: {banyak_gugur: {ada: ya, di_atas: 0}, banyak_penawar: {ada: ya, sampai: banyak_gugur}}, maka: false}, {maka: true}]}

@@ -5,6 +5,7 @@ pelengkap:
   kapan: "setelah jaminan uang muka diterima, sesudah pelaksanaan-kontrak/10"
   dasar: Pasal 29 Peraturan Presiden Nomor 16 Tahun 2018
 kop: perangkat-daerah
+tahap: kontrak
 isian:
   permohonan: {judul: nomor dan tanggal surat permohonan uang muka, tipe: teks}
   # Ditanyakan bila kontrak.jaminan tidak memuat jaminan uang muka.

@@ -6,6 +6,10 @@ tanpa_keputusan_bila: [cepat-penawaran]
 keputusan_setara: {penetap-pemenang: cepat-penetap}
 fakta: [jumlah_penawaran, jumlah_penawaran_perpanjangan]
 parameter: [ambang_pa_umum, ambang_pa_konsultansi]
+lanjutan: [negosiasi-biaya]
+premis:
+  penetap-pemenang: [pokja, pa-kpa, pa]
+  cepat-penetap: [pokja, pa]
 isian:
   tempat: {judul: tempat, tipe: teks}
   ringkasan: # bila tidak diketik: naskah pemilihan yang sudah dibuat

@@ -4,6 +4,7 @@ keputusan: [adendum]
 fakta: [perubahan_dokumen]
 tanpa_keputusan_bila: [pelaksana-pemilihan]
 kop_menurut: {pelaksana-pemilihan: {pejabat-pengadaan: perangkat-daerah}}
+premis: {adendum: [tanpa-perubahan, adendum, persetujuan-ppk]}
 isian:
   tempat: {judul: tempat pemberian penjelasan, tipe: teks}
   waktu: {judul: waktu pemberian penjelasan, tipe: teks}

@@ -6,6 +6,7 @@ pelengkap:
   kapan: setelah masa pemeliharaan berakhir
   dasar: Pasal 53 ayat (2) dan Pasal 57 Peraturan Presiden Nomor 16 Tahun 2018
 kop: perangkat-daerah
+tahap: serah-terima
 isian:
   tempat: {judul: tempat serah terima, tipe: teks}
   permohonan: {judul: nomor dan tanggal surat pengajuan serah terima akhir, tipe: teks}

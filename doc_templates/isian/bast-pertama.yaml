@@ -7,6 +7,8 @@ pelengkap:
   dasar: Pasal 53 ayat (2) dan Pasal 57 Peraturan Presiden Nomor 16 Tahun 2018
   menggantikan: [bast]
 kop: perangkat-daerah
+tahap: serah-terima
+premis: {kontrak-serah-terima: [pertama, sekaligus]} # jasa lain pun dapat mempunyai masa pemeliharaan
 isian:
   tempat: {judul: tempat serah terima, tipe: teks}
   cacat_kecil: # `[]` bila tidak ada

@@ -2,6 +2,7 @@
 
 kop: perangkat-daerah
 keputusan: [swakelola-tipe]
+premis: {swakelola-hasil: [sesuai]}
 isian:
   keluaran: {judul: hasil yang diserahkan, tipe: paragraf}
   catatan: {judul: catatan, tipe: paragraf, wajib: false}

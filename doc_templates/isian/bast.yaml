@@ -1,6 +1,10 @@
 # Isian naskah bast: lihat ../isian.yaml untuk arti kuncinya.
 
 kop: perangkat-daerah
+premis:
+  pemeriksaan-hasil: [sesuai]
+  kontrak-pemeriksaan: [sesuai]
+  kontrak-serah-terima: [sekaligus]
 isian:
   tempat: {judul: tempat serah terima, tipe: teks}
   masa_pemeliharaan: {judul: masa pemeliharaan atau garansi, tipe: teks, wajib: false}

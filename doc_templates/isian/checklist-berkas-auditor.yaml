@@ -2,6 +2,7 @@
 # Berkas yang tidak lengkap menambah surat kekurangan di depan ceklisnya. Satu isian per pemeriksaan (baris 4).
 
 keputusan: [kelengkapan-berkas-auditor]
+premis: {kelengkapan-berkas-auditor: [{nilai: lengkap, kecuali: ada_kekurangan}, tidak-lengkap]}
 isian:
   sifat: {judul: sifat surat, tipe: teks, wajib: false}
   surat_permohonan:
@@ -30,3 +31,14 @@ isian:
     tipe: daftar
     kolom:
       uraian: {judul: kekurangan, tipe: paragraf}
+turunan:
+  ada_kekurangan:
+    judul: ceklisnya mencatat berkas yang tidak ada atau belum sesuai aslinya
+    tabel:
+      baris:
+        - {bila: {surat_permohonan.ada: {ada: ya, sama: [tidak]}}, maka: true}
+        - {bila: {surat_permohonan.bentuk: {ada: ya, sama: [salinan belum sesuai asli]}}, maka: true}
+        - {bila: {formulir.ada: {ada: ya, sama: [tidak]}}, maka: true}
+        - {bila: {formulir.bentuk: {ada: ya, sama: [salinan belum sesuai asli]}}, maka: true}
+        - {bila: {surat_tugas.ada: {ada: ya, sama: [tidak]}}, maka: true}
+        - {bila: {surat_tugas.bentuk: {ada: ya, sama: [salinan belum sesuai asli]}}, maka: true}

@@ -3,6 +3,7 @@
 # yang sudah sesuai pada verifikasi sebelumnya tidak diisi lagi, kecuali berubah.
 
 keputusan: [verifikasi-berkas]
+premis: {verifikasi-berkas: [{nilai: sesuai, kecuali: ada_kekurangan}, tidak-sesuai]}
 isian:
   ktp:
     judul: fotokopi KTP
@@ -45,3 +46,17 @@ turunan:
   tdp_nib: {ambil: {dari: sebelumnya.checklist_penyedia, kolom: tdp_nib, bila: tdp_nib.sesuai_asli}}
   izin_usaha: {ambil: {dari: sebelumnya.checklist_penyedia, kolom: izin_usaha, bila: izin_usaha.sesuai_asli}}
   akta: {ambil: {dari: sebelumnya.checklist_penyedia, kolom: akta, bila: akta.sesuai_asli}}
+  ada_kekurangan:
+    judul: ceklisnya mencatat berkas yang tidak ada atau tidak sesuai aslinya
+    tabel:
+      baris:
+        - {bila: {ktp.ada: {ada: ya, sama: [tidak]}}, maka: true}
+        - {bila: {ktp.sesuai_asli: {ada: ya, sama: [tidak]}}, maka: true}
+        - {bila: {npwp.ada: {ada: ya, sama: [tidak]}}, maka: true}
+        - {bila: {npwp.sesuai_asli: {ada: ya, sama: [tidak]}}, maka: true}
+        - {bila: {tdp_nib.ada: {ada: ya, sama: [tidak]}}, maka: true}
+        - {bila: {tdp_nib.sesuai_asli: {ada: ya, sama: [tidak]}}, maka: true}
+        - {bila: {izin_usaha.ada: {ada: ya, sama: [tidak]}}, maka: true}
+        - {bila: {izin_usaha.sesuai_asli: {ada: ya, sama: [tidak]}}, maka: true}
+        - {bila: {akta.ada: {ada: ya, sama: [tidak]}}, maka: true}
+        - {bila: {akta.sesuai_asli: {ada: ya, sama: [tidak]}}, maka: true}

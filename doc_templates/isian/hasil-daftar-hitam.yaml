@@ -2,6 +2,7 @@
 # Pemohon adalah penyedia yang pertama dalam kasus. Sanksi yang tidak diketik diambil dari entri daftar hitamnya.
 
 keputusan: [daftar-hitam]
+premis: {daftar-hitam: [tidak-masuk, masuk]}
 isian:
   sifat: {judul: sifat surat, tipe: teks, wajib: false}
   jam: {judul: pukul pengecekan, tipe: teks}

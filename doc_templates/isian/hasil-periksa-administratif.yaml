@@ -3,6 +3,9 @@
 keputusan: [pemeriksaan-administratif]
 keputusan_setara: {pemeriksaan-administratif: kontrak-administrasi}
 kop: perangkat-daerah
+premis:
+  pemeriksaan-administratif: [sesuai, tidak-sesuai]
+  kontrak-administrasi: [sesuai, tidak-sesuai]
 isian:
   perbaikan: {judul: nomor dan tanggal surat perbaikan administrasi, tipe: teks, wajib: false}
   dokumen_diperiksa:

@@ -3,6 +3,9 @@
 
 kop: perangkat-daerah
 mungkin: [persetujuan-spek-rab, pendampingan-hps]
+premis:
+  persetujuan-spek-rab: [disetujui]
+  pendampingan-hps: [diperlukan, tidak-diperlukan]
 isian:
   sumber_data:
     judul: sumber data

@@ -1,8 +1,16 @@
-# Isian naskah jawaban-sanggah-banding: lihat ../isian.yaml untuk arti kuncinya. Dibuat bila `isian` kasus memuat id ini.
+# Isian naskah jawaban-sanggah-banding: lihat ../isian.yaml untuk arti kuncinya.
 
-pelengkap: {judul: Jawaban sanggah banding, kapan: "setelah jawaban sanggah pekerjaan konstruksi, bila ada sanggah banding"}
+pelengkap:
+  judul: Jawaban sanggah banding
+  kapan: "setelah jawaban sanggah pekerjaan konstruksi, bila ada sanggah banding"
+  dipicu: {sanggah-banding: [ditolak, diterima]}
 kop: perangkat-daerah
-mungkin: [sanggah]
+mungkin: [sanggah, sanggah-banding]
+tahap: pemenang
+premis:
+  sanggah: [ada, {nilai: tidak-ada, kecuali: menerima}]
+  hasil-sanggah: [ditolak]
+  sanggah-banding: [{nilai: ditolak, kecuali: menerima}, {nilai: diterima, kecuali: menolak}]
 isian:
   sifat: {judul: sifat surat, tipe: teks, wajib: false}
   lampiran: {judul: lampiran surat, tipe: teks, wajib: false}
@@ -25,3 +33,11 @@ isian:
     judul: tindak lanjut sanggah banding yang benar
     tipe: pilihan
     pilihan: [evaluasi ulang, penyampaian penawaran ulang, tender ulang]
+turunan:
+  benar: # dari beberapa jawaban atas sanggah yang diterima, pejabat menyebut yang mana
+    tabel:
+      baris:
+        - {bila: {keputusan.sanggah_banding: ditolak}, maka: false}
+        - {bila: {keputusan.sanggah_banding: diterima, naskah_sejenis: 1}, maka: true}
+  diterima_sebelumnya: {saring: {dari: sebelumnya.jawaban_sanggah_banding, kolom: benar, sama: [true]}}
+  kesimpulan: {sertakan: sanggah}

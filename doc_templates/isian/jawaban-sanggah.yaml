@@ -1,7 +1,14 @@
-# Isian naskah jawaban-sanggah: lihat ../isian.yaml untuk arti kuncinya. Dibuat bila `isian` kasus memuat id ini.
+# Isian naskah jawaban-sanggah: lihat ../isian.yaml untuk arti kuncinya.
 
-pelengkap: {judul: Jawaban sanggah, kapan: "setelah tender-seleksi/14, bila ada sanggah"}
-mungkin: [sanggah]
+pelengkap:
+  judul: Jawaban sanggah
+  kapan: "setelah tender-seleksi/14, bila ada sanggah"
+  dipicu: {hasil-sanggah: [ditolak, diterima]}
+mungkin: [sanggah, hasil-sanggah]
+tahap: pemenang
+premis:
+  sanggah: [ada, {nilai: tidak-ada, kecuali: menerima}]
+  hasil-sanggah: [{nilai: ditolak, kecuali: menerima}, {nilai: diterima, kecuali: menolak}]
 isian:
   sifat: {judul: sifat surat, tipe: teks, wajib: false}
   lampiran: {judul: lampiran surat, tipe: teks, wajib: false}
@@ -24,3 +31,10 @@ isian:
 turunan:
   peserta_penyanggah: {judul: peserta yang menyanggah, saring: {dari: peserta, kolom: nama, seperti: penyanggah}}
   alamat_penyanggah: {pakai: {yang_ada: [peserta_penyanggah.alamat]}}
+  benar: # dari beberapa jawaban atas sanggah yang diterima, pejabat menyebut yang mana
+    tabel:
+      baris:
+        - {bila: {keputusan.hasil_sanggah: ditolak}, maka: false}
+        - {bila: {keputusan.hasil_sanggah: diterima, naskah_sejenis: 1}, maka: true}
+  diterima_sebelumnya: {saring: {dari: sebelumnya.jawaban_sanggah, kolom: benar, sama: [true]}}
+  kesimpulan: {sertakan: sanggah}

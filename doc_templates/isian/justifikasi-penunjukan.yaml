@@ -4,6 +4,10 @@ kop: perangkat-daerah
 keputusan: [penunjukan-kriteria]
 mungkin: [kewajiban-hps, penunjukan-persetujuan, penunjukan-berulang]
 fakta: [kriteria_penunjukan, permintaan_berulang_ke]
+premis:
+  penunjukan-kriteria: [terpenuhi, permintaan-berulang]
+  penunjukan-persetujuan: [disetujui]
+  penunjukan-berulang: [boleh]
 isian:
   keadaan: {judul: uraian keadaan yang memenuhi kriteria, tipe: paragraf, dinilai: true}
   bukti: {judul: bukti pendukung, tipe: paragraf}

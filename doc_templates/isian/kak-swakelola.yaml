@@ -3,6 +3,7 @@
 kop: perangkat-daerah
 keputusan: [swakelola-tipe]
 mungkin: [swakelola-bahan]
+premis: {swakelola-bahan: [e-purchasing, menurut-kesiapan]}
 isian:
   latar_belakang: {judul: latar belakang, tipe: paragraf}
   sasaran: {judul: sasaran yang ditetapkan PA/KPA, tipe: paragraf}

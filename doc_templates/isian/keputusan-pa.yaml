@@ -2,6 +2,12 @@
 
 keputusan: [keputusan-pa]
 kop: perangkat-daerah
+mungkin: [pa-merangkap-ppk]
+lanjutan: [dasar-penawaran-ulang]
+premis:
+  keputusan-pa: [menerima, evaluasi-ulang, penawaran-ulang, tender-ulang]
+  pa-merangkap-ppk: [ppk, {nilai: pa-kpa, bercabang: ya}]
+  dasar-penawaran-ulang: [ada, {nilai: tidak-ada, bercabang: ya}]
 isian:
   pertimbangan: # tiap butir melanjutkan kata "bahwa"
     judul: pertimbangan

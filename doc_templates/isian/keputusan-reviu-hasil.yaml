@@ -3,6 +3,11 @@
 keputusan: [reviu-hasil-pemilihan]
 keputusan_setara: {reviu-hasil-pemilihan: kontrak-reviu}
 kop: perangkat-daerah
+lanjutan: [pa-merangkap-ppk]
+premis:
+  reviu-hasil-pemilihan: [disetujui, ditolak]
+  kontrak-reviu: [ditolak]
+  pa-merangkap-ppk: [ppk, {nilai: pa-kpa, bercabang: ya}]
 isian:
   sifat: {judul: sifat surat, tipe: teks, wajib: false}
   lampiran: {judul: lampiran surat, tipe: teks, wajib: false}

@@ -3,6 +3,7 @@
 kop: perangkat-daerah
 keputusan: [swakelola-tipe]
 mungkin: [swakelola-kesepakatan, swakelola-bahan]
+premis: {swakelola-kesepakatan: [disepakati, tanpa-kesepakatan]}
 isian:
   kesepakatan: {judul: nomor dan tanggal kesepakatan kerja sama, tipe: teks}
   nilai: {judul: nilai kontrak swakelola, tipe: rupiah}

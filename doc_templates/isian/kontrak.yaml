@@ -7,6 +7,10 @@ pelengkap:
   menetapkan: {kontrak.bentuk: surat perjanjian}
 kop: perangkat-daerah
 mungkin: [kewajiban-jaminan-pelaksanaan]
+premis:
+  ketersediaan-anggaran: [tersedia]
+  kontrak-anggaran: [tersedia]
+  kontrak-bentuk: [surat-perjanjian]
 isian:
   urutan_dokumen: # bila tidak diisi: urutan baku
     judul: urutan dokumen kontrak

@@ -2,6 +2,8 @@
 
 keputusan: [ketersediaan-pelaku-usaha]
 fakta: [jumlah_pelaku_usaha_memenuhi]
+premis:
+  ketersediaan-pelaku-usaha: [{nilai: tersedia, kecuali: tanpa_yang_memenuhi}, {nilai: tidak-tersedia, kecuali: ada_yang_memenuhi}]
 isian:
   metode: {judul: metode analisa, tipe: paragraf}
   sumber:
@@ -39,3 +41,15 @@ isian:
 turunan:
   pelaku_usaha_memenuhi: {judul: pelaku usaha yang memenuhi, saring: {dari: pelaku_usaha, kolom: memenuhi, selain: [false]}}
   pelaku_usaha_tidak_memenuhi: {judul: pelaku usaha yang tidak memenuhi, saring: {dari: pelaku_usaha, kolom: memenuhi, sama: [false]}}
+  banyak_memenuhi: {banyak: {dari: pelaku_usaha_memenuhi}}
+  dinyatakan_memenuhi: {saring: {dari: pelaku_usaha, kolom: memenuhi, sama: [true]}}
+  tanpa_yang_memenuhi:
+    judul: laporan ini tidak memuat pelaku usaha yang memenuhi syarat
+    tabel:
+      baris:
+        - {bila: {banyak_memenuhi: {ada: ya, sampai: 0}}, maka: true}
+  ada_yang_memenuhi:
+    judul: laporan ini memuat pelaku usaha yang memenuhi syarat
+    tabel:
+      baris:
+        - {bila: {dinyatakan_memenuhi.memenuhi: {ada: ya}}, maka: true}

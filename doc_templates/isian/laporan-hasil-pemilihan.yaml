@@ -1,6 +1,10 @@
 # Isian naskah laporan-hasil-pemilihan: lihat ../isian.yaml untuk arti kuncinya.
 
-mungkin: [sanggah]
+mungkin: [sanggah, hasil-sanggah, sanggah-banding]
+premis:
+  sanggah: [tidak-ada, ada]
+  hasil-sanggah: [ditolak]
+  sanggah-banding: [tidak-ada, ditolak]
 isian:
   kronologi: # bila tidak diketik: naskah pemilihan yang sudah dibuat
     judul: kronologi

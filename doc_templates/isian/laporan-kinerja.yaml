@@ -2,6 +2,7 @@
 # Dibuat setiap kali baris 16 dilalui, dan sekali lagi pada baris 18 bila indikator selesai: isi dengan daftar.
 
 mungkin: [tindak-lanjut-kinerja]
+premis: {tindak-lanjut-kinerja: [rekomendasi-disetujui, indikator-selesai]}
 isian:
   jenis_laporan: {judul: frekuensi pelaporan, tipe: pilihan, pilihan: [bulanan, triwulanan, semesteran, tahunan]}
   periode: {judul: periode, tipe: teks}

@@ -2,6 +2,9 @@
 # Dibuat setiap kali baris 10 dilalui: bila lebih dari sekali, isi dengan daftar.
 
 mungkin: [tindak-lanjut-risiko, keputusan-eskalasi]
+premis:
+  tindak-lanjut-risiko: [lanjut, eskalasi]
+  keputusan-eskalasi: [penanganan-lanjutan]
 isian:
   periode: {judul: periode, tipe: teks}
   ringkasan: {judul: ringkasan, tipe: paragraf}

@@ -2,6 +2,7 @@
 # Dibuat sebagai draf (setiap kali baris 3 dilalui), laporan yang disahkan (baris 4), dan arsipnya (baris 5): isi dengan daftar.
 
 mungkin: [pengesahan-laporan]
+premis: {pengesahan-laporan: [disetujui, dikembalikan]}
 isian:
   periode: {judul: periode laporan, tipe: teks}
   daftar_paket:

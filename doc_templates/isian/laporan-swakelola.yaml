@@ -2,6 +2,7 @@
 
 kop: perangkat-daerah
 keputusan: [swakelola-tipe, swakelola-kemajuan]
+premis: {swakelola-kemajuan: [{nilai: selesai, kecuali: belum_seratus}, berlanjut]}
 isian:
   mulai: {judul: awal periode, tipe: tanggal}
   selesai: {judul: akhir periode, tipe: tanggal}
@@ -25,3 +26,9 @@ turunan:
   sisa: {judul: sisa anggaran, hitung: {tambah: [anggaran], kurang: [belanja_seluruhnya]}}
   melampaui: {judul: belanja di atas anggaran, hitung: {tambah: [belanja_seluruhnya], kurang: [anggaran]}}
   terlampaui: {judul: terlampauinya anggaran, menurut: {nilai: melampaui, sejak: {"0,01": 1}, lain: 0}}
+  kemajuan_belum: {hitung: {tambah: [100], kurang: [kemajuan]}}
+  belum_seratus:
+    judul: kemajuan dalam laporan ini belum 100%
+    tabel:
+      baris:
+        - {bila: {kemajuan_belum: {ada: ya, di_atas: 0}}, maka: true}

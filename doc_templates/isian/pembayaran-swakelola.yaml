@@ -3,6 +3,7 @@
 kop: perangkat-daerah
 keputusan: [swakelola-tipe]
 mungkin: [swakelola-hasil]
+premis: {swakelola-dana: [dibayarkan, kemudian]}
 isian:
   jumlah: {judul: dana tahap ini, tipe: rupiah} # sebelum serah terima
   biaya_diakui: {judul: biaya seluruhnya yang diakui, tipe: rupiah} # setelah serah terima

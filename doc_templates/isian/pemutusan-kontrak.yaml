@@ -6,6 +6,7 @@ pelengkap:
   kapan: "setelah peringatan ketiga atau sebab lain; pemutusannya paling cepat 14 hari setelah pemberitahuan"
   dasar: Pasal 52 ayat (1) huruf h Peraturan Presiden Nomor 16 Tahun 2018
 kop: perangkat-daerah
+tahap: kontrak
 isian:
   tahap: {judul: pemberitahuan atau pemutusan, tipe: pilihan, pilihan: [pemberitahuan, pemutusan]}
   sebab:

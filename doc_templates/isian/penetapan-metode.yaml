@@ -2,6 +2,7 @@
 
 keputusan: [metode-kualifikasi]
 fakta: [metode_kualifikasi]
+premis: {metode-kualifikasi: [prakualifikasi, pascakualifikasi]}
 isian:
   tempat: {judul: tempat penetapan, tipe: teks}
   pertimbangan:

@@ -4,6 +4,8 @@ pelengkap:
   judul: Pengumuman hasil evaluasi administrasi dan teknis
   kapan: "pada tender-seleksi/10 dengan dua file, sebelum file harga dibuka"
   dasar: Pasal 43 ayat (2) Peraturan Presiden Nomor 16 Tahun 2018
+tahap: penawaran
+premis: {kuorum-penawaran-perpanjangan: [terpenuhi]}
 isian:
   pembukaan_harga: {judul: tanggal pembukaan file harga, tipe: tanggal}
   waktu: {judul: waktu pembukaan file harga, tipe: teks, wajib: false}

@@ -1,8 +1,12 @@
 # Isian naskah pengumuman-pemenang: lihat ../isian.yaml untuk arti kuncinya.
 
 mungkin: [cepat-penawaran]
+lanjutan: [negosiasi-biaya]
 isian:
   sanggah_mulai: {judul: awal masa sanggah, tipe: tanggal}
   sanggah_akhir: {judul: akhir masa sanggah, tipe: tanggal}
 turunan: # negosiasi jasa konsultansi dilakukan setelah masa sanggah (Pasal 50 ayat (3) Perpres 16/2018), menurut Perbup sebelumnya
-  negosiasi_terdahulu: {judul: negosiasi sebelum naskah ini, banyak: {dari: sebelumnya.ba_klarifikasi_negosiasi}}
+  banyak_negosiasi: {banyak: {dari: sebelumnya.ba_klarifikasi_negosiasi}}
+  negosiasi_terdahulu:
+    judul: negosiasi sebelum naskah ini
+    tabel: {baris: [{bila: {keputusan.negosiasi_biaya: tidak-tercapai}, maka: 0}, {maka: "{banyak_negosiasi}"}]}

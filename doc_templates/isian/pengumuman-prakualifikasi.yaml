@@ -1,5 +1,7 @@
 # Isian naskah pengumuman-prakualifikasi: lihat ../isian.yaml untuk arti kuncinya.
 
+mungkin: [domisili-penyedia]
+premis: {domisili-penyedia: [kabupaten-kota, provinsi, nasional]}
 isian:
   uraian_singkat: {judul: uraian singkat pekerjaan, tipe: paragraf}
   syarat_kualifikasi:

@@ -1,6 +1,7 @@
 # Isian naskah pengumuman-tender: lihat ../isian.yaml untuk arti kuncinya.
 
-mungkin: [metode-kualifikasi]
+mungkin: [metode-kualifikasi, domisili-penyedia]
+premis: {domisili-penyedia: [kabupaten-kota, provinsi, nasional]}
 isian:
   uraian_singkat: {judul: uraian singkat pekerjaan, tipe: paragraf}
   syarat_peserta:

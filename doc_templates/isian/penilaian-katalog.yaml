@@ -2,6 +2,12 @@
 
 kop: perangkat-daerah
 fakta: [katalog_elektronik]
+premis:
+  katalog-ketersediaan: [tersedia, tidak-tersedia, dikecualikan]
+  pembelian-katalog: [dikecualikan]
+  spk-katalog: [dikecualikan]
+  penunjukan-katalog: [dikecualikan]
+  cepat-katalog: [dikecualikan]
 isian:
   ditelusuri: {judul: tanggal penelusuran, tipe: tanggal}
   kata_kunci: {judul: kata kunci penelusuran, tipe: teks, wajib: false}

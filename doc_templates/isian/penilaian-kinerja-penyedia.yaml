@@ -2,6 +2,7 @@
 
 pelengkap: {judul: Penilaian kinerja penyedia, kapan: "setelah serah terima pada pelaksanaan-kontrak/13"}
 kop: perangkat-daerah
+tahap: serah-terima
 isian:
   aspek:
     judul: aspek penilaian

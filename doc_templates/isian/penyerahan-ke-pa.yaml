@@ -5,6 +5,7 @@ pelengkap:
   kapan: pada pelaksanaan-kontrak/14
   disebut: true
 kop: perangkat-daerah
+tahap: serah-terima
 isian:
   tempat: {judul: tempat penyerahan, tipe: teks, wajib: false}
   hasil_pekerjaan: # bila tidak diisi: barang dalam kontrak, atau hasil pekerjaan dalam BAST

@@ -5,6 +5,7 @@ pelengkap:
   kapan: "bila serah terima diajukan pada pelaksanaan-kontrak/11 sesudah kontrak berakhir"
   dasar: Pasal 79 ayat (4) dan ayat (5) Peraturan Presiden Nomor 16 Tahun 2018
 kop: perangkat-daerah
+tahap: kontrak
 isian:
   diserahkan: {judul: tanggal serah terima diajukan, tipe: tanggal}
   hari: {judul: hari terlambat, tipe: jumlah}

@@ -3,6 +3,7 @@
 # belum dicetak pada suatu tahap boleh dikosongkan.
 
 mungkin: [penanganan-risiko]
+premis: {penanganan-risiko: [ditangani]}
 isian:
   tahap: {judul: tahap register, tipe: pilihan, pilihan: [identifikasi, analisis]}
   unit: {judul: unit pemilik risiko, tipe: teks}

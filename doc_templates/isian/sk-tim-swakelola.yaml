@@ -2,5 +2,6 @@
 
 kop: perangkat-daerah
 keputusan: [swakelola-tipe]
+premis: {swakelola-tipe: [i, ii, iii, iv]}
 isian:
   sk_pelaksana: {judul: nomor dan tanggal keputusan penetapan Tim Pelaksana, tipe: teks} # tipe II dan III

@@ -9,6 +9,8 @@ pelengkap:
   menetapkan: {kontrak.bentuk: surat perintah kerja}
 kop: perangkat-daerah
 mungkin: [kewajiban-jaminan-pelaksanaan]
+tahap: kontrak
+premis: {kontrak-bentuk: [spk, surat-pesanan]} # SPK boleh menyertai surat pesanan
 isian:
   undangan: {judul: nomor dan tanggal undangan pengadaan langsung, tipe: teks}
   bahpl: {judul: nomor dan tanggal berita acara hasil pengadaan langsung, tipe: teks}

@@ -2,6 +2,7 @@
 
 kop: perangkat-daerah
 mungkin: [kewajiban-jaminan-pelaksanaan]
+premis: {kontrak-reviu: [disetujui, {nilai: ditolak, lalu: [kontrak-perselisihan]}]}
 isian:
   sifat: {judul: sifat surat, tipe: teks, wajib: false}
   lampiran: {judul: lampiran surat, tipe: teks, wajib: false}

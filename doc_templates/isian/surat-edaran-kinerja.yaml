@@ -1,6 +1,7 @@
 # Isian naskah surat-edaran-kinerja: lihat ../isian.yaml untuk arti kuncinya.
 
 keputusan: [persetujuan-rencana-kinerja]
+premis: {persetujuan-rencana-kinerja: [disetujui]}
 isian:
   sifat: {judul: sifat surat, tipe: teks, wajib: false}
   lampiran: {judul: lampiran surat, tipe: teks, wajib: false}

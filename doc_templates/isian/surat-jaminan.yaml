@@ -6,6 +6,7 @@ pelengkap:
   kapan: "setelah jaminan diterima, sebelum pelaksanaan-kontrak/9; pencairan setelah penyedia cidera janji"
   dasar: Pasal 30 Peraturan Presiden Nomor 16 Tahun 2018
 kop: perangkat-daerah
+tahap: pemenang
 isian:
   jaminan_ke: {judul: jaminan keberapa dalam daftar jaminan, tipe: jumlah}
   alamat_penerbit: {judul: alamat penerbit jaminan, tipe: teks, wajib: false}

@@ -5,6 +5,7 @@ pelengkap:
   judul: Surat peringatan kontrak kritis dan berita acara rapat pembuktian
   kapan: "bila kemajuan pekerjaan tertinggal sampai batas kritis, selama pelaksanaan-kontrak/11"
 kop: perangkat-daerah
+tahap: kontrak
 isian:
   ke: {judul: peringatan ke-, tipe: jumlah}
   rencana: {judul: kemajuan menurut jadwal dalam persen, tipe: bilangan}

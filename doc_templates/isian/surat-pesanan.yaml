@@ -9,6 +9,14 @@ pelengkap:
   menetapkan: {kontrak.bentuk: surat pesanan}
 kop: perangkat-daerah
 mungkin: [pelaksana-pemilihan, kewajiban-jaminan-pelaksanaan, katalog-penetap]
+tahap: kontrak
+premis:
+  kontrak-bentuk: [surat-pesanan]
+  katalog-kesepakatan: [sepakat]
+  katalog-penetap: [pembeli, pa]
+  katalog-pembeli: [pejabat-pengadaan, ppk, pokja]
+  pelaksana-pemilihan: [pejabat-pengadaan, ppk, pokja]
+  kewajiban-jaminan-pelaksanaan: [wajib, tidak-wajib]
 isian:
   nomor_katalog: {judul: nomor pesanan dalam katalog elektronik, tipe: teks}
   cara_pembelian: {judul: cara pembelian, tipe: pilihan, pilihan: [pembelian langsung, negosiasi, mini kompetisi]}

@@ -1,6 +1,7 @@
 # Isian naskah surat-tugas-jf: lihat ../isian.yaml untuk arti kuncinya.
 # Tanpa `petugas` yang ditugaskan adalah pejabat.jf_ppbj dari kasus atau profil kantor.
 
+premis: {asistensi-perencanaan: [diperlukan]}
 isian:
   petugas:
     judul: pengelola pengadaan yang ditugaskan

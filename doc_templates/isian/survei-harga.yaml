@@ -1,6 +1,7 @@
 # Isian naskah survei-harga: lihat ../isian.yaml untuk arti kuncinya.
 
 kop: perangkat-daerah
+premis: {spk-survei: [dilakukan]}
 isian:
   harga: # satu baris setiap barang/jasa dan sumbernya
     judul: harga yang ditemukan

@@ -1,6 +1,9 @@
 # Isian naskah tanda-terima-berkas: lihat ../isian.yaml untuk arti kuncinya.
 # Pemohon adalah penyedia yang pertama dalam kasus.
 
+premis:
+  verifikasi-berkas: [sesuai]
+  pendaftaran-lpse-lain: [belum]
 isian:
   berkas:
     judul: berkas yang diterima

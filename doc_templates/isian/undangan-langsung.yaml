@@ -3,6 +3,9 @@
 
 mungkin: [pelaksana-pemilihan, kewajiban-hps, penunjukan-kriteria, penunjukan-kualifikasi]
 kop_menurut: {pelaksana-pemilihan: {pejabat-pengadaan: perangkat-daerah}}
+premis:
+  kewajiban-hps: [wajib, tidak-wajib]
+  penunjukan-kualifikasi: [prakualifikasi, pascakualifikasi]
 isian:
   uraian: {judul: uraian pekerjaan, tipe: paragraf}
   tempat: {judul: alamat penyampaian penawaran, tipe: teks}

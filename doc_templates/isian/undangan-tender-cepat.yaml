@@ -1,6 +1,9 @@
 # Isian naskah undangan-tender-cepat: lihat ../isian.yaml untuk arti kuncinya.
 
 mungkin: [kewajiban-jaminan-penawaran]
+premis:
+  cepat-syarat: [terpenuhi]
+  kewajiban-jaminan-penawaran: [wajib, tidak-wajib]
 isian:
   uraian_singkat: {judul: uraian singkat pekerjaan, tipe: paragraf}
   syarat_peserta:

@@ -6,6 +6,7 @@ pelengkap:
   kapan: setelah kontrak diputus karena kesalahan penyedia
   dasar: Pasal 78 ayat (3) huruf a dan Pasal 79 ayat (3) Peraturan Presiden Nomor 16 Tahun 2018
 kop: perangkat-daerah
+tahap: kontrak
 isian:
   nomor_pemutusan: {judul: nomor surat pemutusan kontrak, tipe: teks}
   tanggal_pemutusan: {judul: tanggal surat pemutusan kontrak, tipe: tanggal}

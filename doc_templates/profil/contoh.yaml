@@ -292,6 +292,8 @@ nomor: # {urut} selalu tempat kosong sampai nomor diambil dari buku register; {k
     ba-pembukaan-penawaran: BA-PEMBUKAAN
     pengumuman-hasil-teknis: PENG-TEKNIS
     ba-tender-gagal: BA-GAGAL
+    jawaban-sanggah-kualifikasi: JAWAB-SANGGAH-KUAL
+    nota-pengembalian: NOTA-KEMBALI
     pakta-integritas: PAKTA
     daftar-hadir: DAFTAR-HADIR
   pola_naskah:
@@ -329,6 +331,10 @@ nomor: # {urut} selalu tempat kosong sampai nomor diambil dari buku register; {k
     ba-periksa-administratif: "027/{urut}/BA-ADM/{tahun}"
     tanda-terima-surat: "{urut}/{bulan}/{tahun}" # nomor agenda
     jawaban-sanggah-banding: "027/{urut}/JSB/{tahun}"
+    ba-pembatalan: "027/{urut}/BA-BATAL/{tahun}"
+    ba-penyelesaian-penolakan: "027/{urut}/BA-PENOLAKAN/{tahun}"
+    catatan-katalog: "027/{urut}/CAT-KATALOG/{tahun}"
+    catatan-metode: "027/{urut}/CAT-METODE/{tahun}"
     ba-rapat-persiapan-kontrak: "027/{urut}/BA-RAPAT-KONTRAK/{tahun}"
     penilaian-kinerja-penyedia: "027/{urut}/KINERJA-PENYEDIA/{tahun}"
 

@@ -53,6 +53,7 @@ nomor:
     keputusan-reviu-hasil: REVIU-HASIL, keputusan-pa: KEP-PA, ba-pemeriksaan-hasil: BA-PERIKSA, hasil-periksa-administratif: LK-ADM,
     ba-periksa-administratif: BA-ADM, jawaban-sanggah-banding: JSB, ba-rapat-persiapan-kontrak: BA-RAPAT-KONTRAK,
     penilaian-kinerja-penyedia: KINERJA-PENYEDIA, ba-pembayaran: BAP, penyerahan-ke-pa: PENYERAHAN, usulan-daftar-hitam: USUL-DH,
+    ba-pembatalan: BA-BATAL, ba-penyelesaian-penolakan: BA-PENOLAKAN, catatan-katalog: CAT-KATALOG, catatan-metode: CAT-METODE,
   }
   pola_naskah: # bukan naskah paket
     undangan-sosialisasi: "005/{urut}/PBJ/{bulan_romawi}/{tahun}"

@@ -83,7 +83,7 @@ def _print_papers(console: Console, result: Result) -> None:
 def _print_written(console: Console, result: Result, folder: str) -> None:
     papers: list[Dokumen | NaskahTambahan] = [*result.dokumen, *result.naskah_tambahan]
     written = len({paper.berkas for paper in papers if paper.berkas})
-    blanks = sum(len(paper.kosong) for paper in papers)
+    blanks = sum({paper.berkas: len(paper.kosong) for paper in papers}.values())  # rows may share one sheet
     marked = f"; {blanks} isian masih kosong dan ditandai kuning" if blanks else ""
     console.print(f"\n{written} naskah Word di {folder}{marked}", style="bold")
 
@@ -93,7 +93,10 @@ def _hints(result: Result, folder: str | None) -> Iterator[str]:
     yield "Alasan tiap baris: pbj explain BERKAS"
     if any(one.nilai_berlaku == "" for one in result.perbedaan or ()):
         yield "Pertanyaan hukum nasional yang belum dijawab: pbj missing BERKAS"
-    if any(one.tingkat == "salah" and one.alasan is None for one in result.pemeriksaan or ()):
+    blocking = [one for one in result.pemeriksaan or () if one.tingkat == "salah" and one.alasan is None]
+    if any(one.takes_reason for one in blocking):
         yield "Yang salah menahan naskah final. Bila memang benar: `alasan: {ID: sebabnya}` dalam berkas kasus"
+    if not all(one.takes_reason for one in blocking):
+        yield "Naskah yang bertentangan dengan keputusan tidak dapat terbit, dengan alasan apa pun"
     if folder is None and any(paper.templat for paper in result.dokumen):
         yield "Naskah Word: pbj run BERKAS --out FOLDER"

@@ -18,6 +18,7 @@ from pbj_rules.inputs.formats import parse_version
 from pbj_rules.runtime.deprecation import OldMember, accept_old_calls
 
 __all__ = [
+    "FALSE_PREMISE",
     "LEFT_OUT",
     "SCHEMA",
     "Bunyi",
@@ -34,6 +35,8 @@ __all__ = [
 ]
 
 SCHEMA: Final = "pbj-hasil/1"
+# The id of the finding on a paper whose premise is false. Its first place is that paper.
+FALSE_PREMISE: Final = "naskah-bertentangan-dengan-keputusan"
 
 
 def _filled(instance: object, attribute: Attribute[Any], value: object) -> None:
@@ -200,6 +203,11 @@ class Pemeriksaan:
     dasar: tuple[Bunyi, ...]
     alasan: str | None
     seharusnya: Mapping[str, Any] = field(factory=dict, eq=_encode_amounts)
+
+    @property
+    def takes_reason(self) -> bool:
+        """Whether an ``alasan`` can lift it. None lifts a paper's contradiction of a decision."""
+        return self.id != FALSE_PREMISE
 
 
 @frozen

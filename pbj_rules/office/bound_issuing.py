@@ -31,7 +31,7 @@ def issue_bound(
     binding = bind()
     if not binding.pending:
         return binding.bound.issue_as_is(only, numbers, originals)
-    wanted = chosen(prepared.productions, only, prepared.typed.kasus)
+    wanted = chosen(prepared.productions, only, prepared.typed.kasus, final=True)
     order = [(one.id, one.number) for one in prepared.productions if (one.id, one.number) in wanted]
     old, new = ([key for key in order if (key in binding.in_force) is is_old] for is_old in (True, False))
     papers = dict(zip(old, binding.corrected.issue_as_is(map(_name, old), numbers, originals), strict=True))

@@ -124,8 +124,28 @@ class PreparedCase:
 
     @property
     def findings(self) -> tuple[Pemeriksaan, ...]:
-        """The checks that fail on the values that the papers print."""
-        return self._checked[0] if self._stored is None else self._stored.failed
+        """The checks that fail on the values that the papers print, then the papers that contradict a decision."""
+        return self._checked[0] + self._false_premises if self._stored is None else self._stored.failed
+
+    @cached_property
+    def _false_premises(self) -> tuple[Pemeriksaan, ...]:
+        if not self.case.isian and not any(one.get("penawaran") for one in self.case.penyedia):
+            return ()  # it only asks for decisions
+        from pbj_rules.documents.papers.premises import find_false_premises
+
+        return tuple(find_false_premises(self._graph, self.regulation))
+
+    @property
+    def unfilled_warnings(self) -> tuple[str, ...]:
+        """A warning for each triggered paper that a final call without ``only`` skips."""
+        return tuple(
+            dict.fromkeys(
+                f"naskah `{one.id}` ({one.title}) mencatat sebuah keputusan, tetapi tidak diterbitkan karena kasus "
+                f"belum memuat `isian.{one.id}`; isilah bagian itu, lalu terbitkan lagi"
+                for one in self.productions
+                if one.is_unasked
+            )
+        )
 
     @cached_property
     def _checked(self) -> tuple[tuple[Pemeriksaan, ...], CheckedValues | None]:
@@ -232,6 +252,7 @@ class PreparedCase:
         Args:
             only: Paper ids: ``sppbj`` selects all of that kind, ``sppbj.2`` the second.
             final: Issue numbered papers instead of drafts. A paper issued before is returned unchanged.
+                Without ``only``, a triggered paper that has no ``isian`` is skipped: see `unfilled_warnings`.
             numbers: A register to use in place of the office's store.
 
         Raises:
@@ -245,13 +266,14 @@ class PreparedCase:
         own = self.office.numbering(final=numbers is None, cases=[self.typed.kasus])
         with own if numbers is None else nullcontext(source_of(numbers)) as source:
             papers = self.issue(only, source)
-            if named := ", ".join(one.id for one in papers if one.nilai_contoh):
-                import logging
+        warnings = [f"Peringatan: {one}" for one in self.unfilled_warnings] if only is None else []
+        if named := ", ".join(one.id for one in papers if one.nilai_contoh):
+            warnings.append(f"Naskah jadi memuat nilai contoh (Paper.nilai_contoh): {named}")
+        for warning in warnings:
+            import logging  # commands start without it
 
-                logging.getLogger("pbj_rules").warning(
-                    "Naskah jadi memuat nilai contoh (Paper.nilai_contoh): %s", named
-                )
-            return papers
+            logging.getLogger("pbj_rules").warning("%s", warning)
+        return papers
 
     def issue(
         self,

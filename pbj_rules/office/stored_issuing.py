@@ -82,7 +82,8 @@ def issue_stored(
         problems, added = _compare(given.typed, Binding(own, before), cases.history(stored.id))
     if problems and any(_asks_new(view, only, before, originals) for view in (given, own)):
         raise InputError(problems)
-    wanted, made = chosen(own.productions, only, own.typed.kasus), {(one.id, one.number) for one in own.productions}
+    wanted = chosen(own.productions, only, own.typed.kasus, final=True)
+    made = {(one.id, one.number) for one in own.productions}
     names = {key: "{}.{}".format(*key) if (key[0], 2) in made else key[0] for key in sorted(wanted)}
     records = {key: (authorize or _record_library)(name) for key, name in names.items()}
     if issuer := next(iter(records.values()), None):
@@ -139,7 +140,8 @@ def _asks_new(
 ) -> bool:
     """Return whether a case asks for a paper that was neither issued nor left an original."""
     binding, old = Binding(prepared, issued), {one.paper for one in originals if one.case == prepared.typed.kasus}
-    made: list[PaperKey] = [(one.id, one.number) for one in prepared.productions]
+    asked = (one for one in prepared.productions if only is not None or not one.is_unasked)
+    made: list[PaperKey] = [(one.id, one.number) for one in asked]
     wanted = (key for key in made if only is None or key[0] in only or "{}.{}".format(*key) in only)
     return any(binding.is_begun(key) or (key not in binding.in_force and key[0] not in old) for key in wanted)
 

@@ -114,7 +114,8 @@ class StageForm:
         for one in preview.awaited:
             found.append(f"{name([one])} menyebut nomor {package.called(one.item)}; centang juga naskah itu.")
         if held := [one for one in preview.findings if one.item.tingkat == "salah" and one.item.alasan is None]:
-            found.append(f"Perbaiki temuan pada {name(held)}, atau tulis alasannya.")
+            other_way = ", atau tulis alasannya" if all(one.item.takes_reason for one in held) else ""
+            found.append(f"Perbaiki temuan pada {name(held)}{other_way}.")
         if len(screen.chosen) != len(self.papers):
             found.append("Sebagian naskah yang dicentang tidak dapat Anda terbitkan lagi. Periksa pilihannya.")
         if self.pasted or self.picked:

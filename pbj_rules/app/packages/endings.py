@@ -23,7 +23,6 @@ __all__ = [
     "Step",
     "Termination",
     "find_ending",
-    "list_due_papers",
     "load_endings",
 ]
 
@@ -102,20 +101,12 @@ class FollowUp:
 
 
 @frozen(kw_only=True)
-class _DuePaper:
-    id: str = key(Text())
-    bila: tuple[str, ...] = key(_NAMES)
-    isi: Mapping[str, bool] = key(MapOf(Flag()), "", {})
-
-
-@frozen(kw_only=True)
 class Endings:
     """The whole file."""
 
     akhir: tuple[Ending, ...] = key(TupleOf(Made(Ending)))
     penghentian: tuple[Termination, ...] = key(TupleOf(Made(Termination)))
     susulan: tuple[FollowUp, ...] = key(TupleOf(Made(FollowUp)))
-    naskah: tuple[_DuePaper, ...] = key(TupleOf(Made(_DuePaper)))
     tetap: tuple[str, ...] = key(_NAMES)
     hapus: tuple[str, ...] = key(_NAMES)
     disalin: tuple[str, ...] = key(_NAMES)
@@ -136,12 +127,6 @@ def find_ending(result: Result) -> Ending | None:
         return None
     marks = _collect_marks(result)
     return next(one for one in load_endings().akhir if not marks.isdisjoint(one.bila))
-
-
-def list_due_papers(result: Result) -> dict[str, dict[str, bool]]:
-    """Return the supplementary papers that the decisions call for, each with the values that they imply."""
-    marks = _collect_marks(result)
-    return {one.id: dict(one.isi) for one in load_endings().naskah if not marks.isdisjoint(one.bila)}
 
 
 def _collect_marks(result: Result) -> set[str]:

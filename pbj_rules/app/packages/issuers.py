@@ -14,9 +14,14 @@ def find_issuers(policy: Policy, package: Package, paper: str) -> tuple[str, ...
     """Return who may issue a paper, named as for `--only`. None means anybody who works on the package."""
     kind, number = paper_named(paper)
     made = next((one for one in package.produced.values() if (one.id, one.number) == (kind, number)), None)
+    decisions = made.conclusions.decisions if made is not None else {}
+    for outcome, actors in policy.naskah_menurut_hasil.get(kind, {}).items():
+        decision, _, value = outcome.partition("=")
+        if decisions.get(decision) == value:
+            return actors
     decision = policy.naskah_menurut_keputusan.get(kind, "")
-    if made is not None and decision in made.conclusions.decisions:
-        return (made.conclusions.decisions[decision],)
+    if decision in decisions:
+        return (decisions[decision],)
     if kind in policy.naskah:
         return policy.naskah[kind]
 

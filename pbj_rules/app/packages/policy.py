@@ -59,6 +59,7 @@ class Policy:
     tindakan: Mapping[str, tuple[str, ...]] = key(MapOf(_NAMES))
     naskah: Mapping[str, tuple[str, ...]] = key(MapOf(_NAMES))
     naskah_menurut_keputusan: Mapping[str, str] = key(MapOf(Text()))
+    naskah_menurut_hasil: Mapping[str, Mapping[str, tuple[str, ...]]] = key(MapOf(MapOf(_NAMES)))
     pelaku_menurut_keputusan: Mapping[str, str] = key(MapOf(Text()))
     naskah_terbuka: tuple[str, ...] = key(_NAMES)
     rahasia: Mapping[str, Secret] = key(MapOf(Made(Secret)))

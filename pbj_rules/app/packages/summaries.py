@@ -73,7 +73,7 @@ def list_outdated(office: Office, kept: Kept, limit: int) -> list[int]:
 
 def _digest_settings(office: Office) -> str:
     calendar, policy = office.calendar, load_policy(office)
-    issuers = (dict(policy.naskah), dict(policy.naskah_menurut_keputusan), policy.lainnya)
+    issuers = (dict(policy.naskah), dict(policy.naskah_menurut_keputusan), policy.naskah_menurut_hasil, policy.lainnya)
     parts = (*sorted(calendar.days_off), "|", *calendar.own.masuk, *issuers)
     return sha256(" ".join(map(str, parts)).encode()).hexdigest()[:16]
 

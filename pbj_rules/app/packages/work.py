@@ -172,6 +172,8 @@ class _Finder:
         made, issued = package.produced, package.issued
         reached = max((one.index or 0 for one in made.values() if (one.id, one.number) in issued), default=-1)
         left = {name: one for name, one in made.items() if (one.id, one.number) not in issued and one.id not in void}
+        if package.evaluated.status == "selesai":  # a package that an earlier release finished stays finished
+            left = {name: one for name, one in left.items() if not one.is_unasked}
         steps = {name: self._find_step(one) for name, one in left.items()}
         ahead = min((step for step in steps.values() if step is not None and step >= reached), default=None)
         for name in sorted(left, key=lambda one: len(entries) if steps[one] is None else steps[one] or 0):

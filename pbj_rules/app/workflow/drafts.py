@@ -10,7 +10,7 @@ from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.changes import fill_package
-from pbj_rules.documents.papers.production import chosen
+from pbj_rules.documents.papers.production import chosen, find_triggered
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import value_at
 from pbj_rules.inputs.shapes import nearest
@@ -63,7 +63,10 @@ def find_addable(package: Package, kind: str) -> Addable | None:
     extra = fields.papers[kind].extra if kind in fields.papers else None
     if extra is None or kind not in templates.files:
         return None
-    count = _count(package.case.isian.get(kind))
+    triggered = len(find_triggered(package.evaluated, fields).get(kind, ()))
+    if not (extra.on_request or triggered):
+        return None
+    count = max(triggered, _count(package.case.isian.get(kind)))
     if not count:
         return Addable(kind, extra.title, extra.when)
     is_single = kind in fields.shared or extra.instead or kind in templates.definitions.papers.single
@@ -85,6 +88,8 @@ def explain_kept(package: Package, paper: str) -> str:
         return "naskah ini sudah terbit; buat koreksinya bila ada yang salah"
     if (name := find_name(package, paper)) is None or package.produced[name].index is not None:
         return "naskah ini diminta oleh prosedur paket"
+    if number <= len(find_triggered(package.evaluated, package.office.templates.fields).get(kind, ())):
+        return "naskah ini mencatat sebuah keputusan paket"
     if any(other == kind and later > number for other, later in package.issued):
         return "naskah sejenis sesudahnya sudah terbit, sehingga urutannya tidak dapat berubah"
     return ""

@@ -1,15 +1,16 @@
 """What a stored package's answers imply: supplementary papers that fall due, and answers known from its rounds.
 
-Drafts are written into the case file, so its export makes the same papers and a removed draft stays removed.
+Drafts are written into the case file, so that they become tasks and its export issues the same papers.
 """
 
 from __future__ import annotations
 
-from pbj_rules.app.packages.endings import list_due_papers, load_endings
+from pbj_rules.app.packages.endings import load_endings
 from pbj_rules.app.packages.package import Package, evaluate_case
 from pbj_rules.app.permissions.access import Access
 from pbj_rules.app.workflow.reports import carry_report
 from pbj_rules.app.workflow.route_papers import list_route_papers
+from pbj_rules.documents.papers.production import find_triggered
 from pbj_rules.engine.case.model import Case
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import value_at, with_values
@@ -30,12 +31,11 @@ def apply_follow_ups(access: Access, before: Package, case: Case) -> Case:
         return case
     if case.fakta != before.typed.fakta:
         case = _answer_from_rounds(access, before, case)
-    due, file, values = _list_due(office, case), case.to_dict(), {}
-    for paper in sorted(due.keys() | was_due.keys()):
+    due, file, values = _list_due(office, case), case.to_dict(), dict[str, object]()
+    for paper in sorted(due ^ was_due):
         place = f"isian.{paper}"
-        is_untouched = value_at(file, place) in (None, {}, [{}], was_due.get(paper))
-        if is_untouched and due.get(paper) != was_due.get(paper) and (paper, 1) not in before.issued:
-            values[place] = due.get(paper)
+        if value_at(file, place) in (None, {}, [{}]) and (paper, 1) not in before.issued:
+            values[place] = {} if paper in due else None
     return carry_report(before, office.engine.read(with_values(file, values)) if values else case)
 
 
@@ -47,10 +47,9 @@ def _has_new_facts(before: Package, case: Case) -> bool:
     return any(value_at(old, place) != value_at(new, place) for place in places)
 
 
-def _list_due(office: Office, case: Case) -> dict[str, dict[str, bool]]:
-    due = list_due_papers(evaluate_case(office.engine, case))
-    due |= {paper: {} for paper in list_route_papers(office, case)}
-    return {paper: values for paper, values in due.items() if paper in office.templates.files}
+def _list_due(office: Office, case: Case) -> set[str]:
+    triggered = find_triggered(evaluate_case(office.engine, case), office.templates.fields)
+    return {*triggered, *list_route_papers(office, case)} & office.templates.files.keys()
 
 
 def _answer_from_rounds(access: Access, before: Package, case: Case) -> Case:

@@ -44,6 +44,8 @@ class PaperReader(Protocol):
 
     def complete(self, paper: str, number: int, name: str, stated: Any) -> Any: ...
 
+    def find_answer(self, paper: str, number: int, fact: str) -> Any: ...
+
 
 class CaseValues(dict[str, Any]):
     """The values of a case by the names that checks use, each found when it is first asked for.
@@ -249,7 +251,10 @@ def papers(name: str, title: str, fact: str, follows: Mapping[str, str], known: 
     alone = isinstance(given, Mapping)
     made: list[Row] = []
     for number, one in enumerate([given] if alone else given, 1):
-        stated = answers[number - 1] if number <= len(answers) else None
+        # Some rows make no paper after a refusal, so the n-th paper need not state the n-th answer.
+        stated = known.printed.find_answer(name, number, fact) if known.printed and fact else None
+        if stated is None and number <= len(answers):
+            stated = answers[number - 1]
         about = {"id": name, "judul": title, "ke": number, "jawaban": stated}
         path = f"isian.{name}" if alone else f"isian.{name}[{number}]"
         made.append(Paper(about, one, path, follows, known))

@@ -5,12 +5,12 @@ A name that does not would otherwise be met when a paper is rendered, by somebod
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterable, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping
 from typing import Any
 
 from attrs import define, field
 
-from pbj_rules.documents.fields.declared import BIDS, Entry, Fields, Revision, entry_at
+from pbj_rules.documents.fields.declared import BIDS, Entry, Fields, PaperFields, Revision, entry_at
 from pbj_rules.documents.fields.derived import Derived, Each
 from pbj_rules.documents.fields.meanings import ANYTHING, Items, Meaning, Parts, Value, columns_of, meaning_at
 from pbj_rules.documents.fields.names import given_to, known_names, scoring_names, shared_names
@@ -37,10 +37,24 @@ def unknown_names(fields: Fields) -> list[Problem]:
         if paper.derived:
             check = _Check(fields, paper.file, "turunan", fields.entries_of(paper.id), found)
             check.run(paper.derived, given_to(fields, paper))
+        found += _validate_premises(fields, paper)
     for name, shared in fields.shared.items():
         if not found and shared.revision is not None:
             found += _validate_revision(fields, name, shared.revision)
     return found
+
+
+def _validate_premises(fields: Fields, paper: PaperFields) -> Iterator[Problem]:
+    """Yield a problem for a stage, or a value under ``kecuali``, that does not exist."""
+    if paper.stage and fields.stages and paper.stage not in fields.stages:
+        remedy = nearest(paper.stage, fields.stages)
+        yield Problem(f"tahap `{paper.stage}` tidak dikenal", paper.file, path="tahap", remedy=remedy)
+    names = [one.name for one in (*paper.entries, *paper.derived)]
+    for decision, premises in paper.premises.items():
+        for one in premises:
+            if one.unless and one.unless not in names:
+                message, remedy = f"`{one.unless}` bukan isian atau turunan naskah ini", nearest(one.unless, names)
+                yield Problem(message, paper.file, path=f"premis.{decision}", remedy=remedy)
 
 
 def _validate_revision(fields: Fields, name: str, revision: Revision) -> list[Problem]:

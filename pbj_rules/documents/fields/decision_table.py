@@ -127,8 +127,9 @@ class _ConditionShape:
 
 
 _COLUMNS: Final = MapOf(NUMBER_OR_TEXT)
+_SHAPES: Final[Mapping[type, shapes.Shape]] = {dict: _COLUMNS, bool: Flag()}
 _RESULT: Final = shapes.Either(
-    lambda node: _COLUMNS if isinstance(node.value, dict) else NUMBER_OR_TEXT, (NUMBER_OR_TEXT, _COLUMNS)
+    lambda node: _SHAPES.get(type(node.value), NUMBER_OR_TEXT), (NUMBER_OR_TEXT, *_SHAPES.values())
 )
 
 
@@ -195,7 +196,7 @@ class DecisionTable(Way):
 
     def meaning(self, names: Mapping[str, Meaning]) -> Meaning:
         columns = {
-            name: Worded(words=cell).meaning(names) if _is_text(cell) else Value("bilangan")
+            name: Worded(words=cell).meaning(names) if _is_text(cell) else Value(_name_kind(cell))
             for name, cell in self.lines[0].cells.items()
         }
         if self.lists_all:
@@ -215,6 +216,10 @@ def _space_words(text: str) -> str:
 
 def _is_text(cell: Any) -> bool:
     return isinstance(cell, str) and not shapes.Number.is_one(cell)
+
+
+def _name_kind(cell: Any) -> str:
+    return "ya-tidak" if isinstance(cell, bool) else "bilangan"
 
 
 def _to_number(value: Any) -> Any:

@@ -53,14 +53,16 @@ def drop_replaced(lower: Node, upper: Node) -> Node:
 
 
 def keep_decisions(lower: Node, upper: Node) -> Node:
-    """Return an overlay that adds to the optional decisions beneath it, which the shipped template still reads."""
+    """Return an overlay that adds to the optional decisions and facts beneath it, which the shipped template reads."""
     if not isinstance(lower.value, dict) or not isinstance(upper.value, dict):
         return upper
-    shipped, own = (node.value.get("mungkin", Node(None)) for node in (lower, upper))
-    if not isinstance(shipped.value, list) or not isinstance(own.value, list):
-        return upper
-    both = [*own.value, *(one for one in shipped.value if one.plain() not in own.plain())]
-    return _with_value(upper, upper.value | {"mungkin": Node(both, own.line)})
+    sections = dict(upper.value)
+    for key in ("mungkin", "fakta"):
+        shipped, own = lower.value.get(key, Node(None)), upper.value.get(key, Node(None))
+        if isinstance(shipped.value, list) and isinstance(own.value, list):
+            added = [one for one in shipped.value if one.plain() not in own.plain()]
+            sections[key] = Node([*own.value, *added], own.line)
+    return _with_value(upper, sections)
 
 
 def _drop_operation(lower: Node, upper: Node) -> Node:

@@ -217,7 +217,8 @@ def _unused(path: Path, paper: str, fields: Fields, used: set[str]) -> list[Prob
     if declared.is_partial:
         return []
     is_set = path.parent == Path(declared.file).parent.parent  # template and fields come from one folder
-    used = read_through(declared.derived, used)
+    conditions = {one.unless for listed in declared.premises.values() for one in listed}
+    used = read_through(declared.derived, used | conditions)
     names = {f"isian.{entry.name}": entry.name for entry in declared.entries}
     for entry in declared.entries:
         for column in entry.columns:
@@ -242,7 +243,7 @@ def _unused(path: Path, paper: str, fields: Fields, used: set[str]) -> list[Prob
 
 
 def _is_inherited(paper: str, where: str) -> bool:
-    """Return whether an office's template may ignore a shipped name: a decision, or a field newer than its copy."""
+    """Return whether an office's template may ignore a shipped name: one of the rules, or a newer field."""
     from pbj_rules.inputs.migrations.baseline import SECOND, Baseline
 
     kind, name, *_ = where.split(".")
@@ -250,7 +251,9 @@ def _is_inherited(paper: str, where: str) -> bool:
         return False
     if kind == "keputusan":
         return name in shipped.possible
+    if kind == "fakta" and name in shipped.facts:
+        return True
     old = Baseline.load(SECOND, "templat", templates_directory()).files.get(f"isian/{paper}.yaml", b"").decode()
     old = old.partition("\nturunan:")[0]
-    is_shipped = entry_at(shipped.entries, where.partition(".")[2]) or name in (*shipped.facts, *shipped.parameters)
+    is_shipped = entry_at(shipped.entries, where.partition(".")[2]) or name in shipped.parameters
     return bool(old and is_shipped and not all(re.search(rf"\b{part}[:,\]]", old) for part in where.split(".")))

@@ -55,6 +55,11 @@ class CheckedGraph:
         printed = drop_blanks(read_unmarked(node.read, name)) if name in node.entries else None
         return stated if printed == () else merge_typed(stated, printed)
 
+    def find_answer(self, paper: str, number: int, fact: str) -> Any:
+        """Return the answer that stood when a paper was made; None for a paper that is only typed."""
+        made = self.graph.produced.get((paper, number))
+        return None if made is None else made.conclusions.facts.get(fact)
+
     def outline(self, reached: Collection[str]) -> Case:
         """Return the case with an entry for each paper that it makes, and with the profile's officials and bidders.
 

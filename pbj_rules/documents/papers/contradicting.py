@@ -6,7 +6,7 @@ import re
 from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 from functools import cache, lru_cache, partial
 from itertools import accumulate
-from typing import Any
+from typing import Any, Final
 
 from attrs import frozen
 
@@ -19,6 +19,8 @@ from pbj_rules.engine.result import Pemeriksaan
 from pbj_rules.errors import Problem
 
 __all__ = ["Signers", "SkippedCheck", "kept_back", "match_printed", "reasons_of", "touching"]
+
+_NO_REASON: Final = "perbaiki jawabannya, atau perbaiki atau hapus isian naskah itu; `alasan` tidak membebaskannya"
 
 
 @frozen
@@ -58,11 +60,12 @@ def kept_back(
     unanswered = [one for one in failed if one.tingkat == "salah" and one.alasan is None]
     printed = [(paper, match_printed(paper, template, templates, by)) for paper, template, by in papers if unanswered]
     for one in unanswered:
-        if touched := dict.fromkeys(f"`{paper.id}`" for paper, prints in printed if any(map(prints, one.tempat))):
+        if touched := dict.fromkeys(f"`{paper.id}`" for paper, prints in printed if _touches(one, paper, prints)):
+            remedy = f"perbaiki yang salah; bila kali ini memang benar, tulis sebabnya: `alasan: {{{one.id}: …}}`"
             yield Problem(
                 f"{one.pesan} Karena itu belum menjadi naskah final: {', '.join(touched)}",
                 path=next(iter(one.tempat), ""),
-                remedy=f"perbaiki yang salah; bila kali ini memang benar, tulis sebabnya: `alasan: {{{one.id}: …}}`",
+                remedy=remedy if one.takes_reason else _NO_REASON,
                 kode="pemeriksaan-salah",
             )
 
@@ -88,7 +91,15 @@ def touching(
 ) -> tuple[Pemeriksaan, ...]:
     """The failed checks that are about something which a paper says."""
     prints = match_printed(paper, template, templates, signers) if failed else None
-    return tuple(one for one in failed if prints and any(map(prints, one.tempat)))
+    return tuple(one for one in failed if prints and _touches(one, paper, prints))
+
+
+def _touches(finding: Pemeriksaan, paper: Production, prints: Callable[[str], bool]) -> bool:
+    """A false premise concerns one paper: the others that print the same values may be true."""
+    if finding.takes_reason:
+        return any(map(prints, finding.tempat))
+    place = finding.tempat[0]
+    return place == f"isian.{paper.id}[{paper.number}]" or (place, paper.number) == (f"isian.{paper.id}", 1)
 
 
 def match_printed(

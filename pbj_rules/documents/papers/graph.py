@@ -58,7 +58,9 @@ class ValueGraph:
 
     @cached_property
     def typed(self) -> TypedPapers:
-        return TypedPapers(self.case, self.fields, {one.id: one.number for one in self.papers})
+        # A triggered paper that nobody has filled in is not yet one that others can read or check.
+        made = {one.id: one.number for one in self.papers if not one.is_unasked}
+        return TypedPapers(self.case, self.fields, made)
 
     @cached_property
     def variables(self) -> CaseVariables:

@@ -10,13 +10,14 @@ from typing import TYPE_CHECKING, Any, Final
 from attrs import evolve
 
 from pbj_rules.documents.fields.blanks import Blank
+from pbj_rules.documents.fields.conclusions import Conclusions
 from pbj_rules.documents.fields.declared import Entry
 from pbj_rules.documents.fields.derived import Derived
 from pbj_rules.documents.fields.filling import Filler
 from pbj_rules.documents.fields.records import LazyRecord
 from pbj_rules.documents.fields.typed_papers import Before
 from pbj_rules.documents.fields.ways import is_known
-from pbj_rules.documents.papers.production import Conclusions, Production
+from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.sources import (
     Assumption,
     ValueSource,

@@ -2,65 +2,30 @@
 
 from __future__ import annotations
 
-import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
-from datetime import date
+from collections.abc import Iterable, Mapping, Sequence
 from functools import lru_cache
 from math import inf
-from operator import call, itemgetter
-from typing import Any, Final
+from operator import call
+from typing import Any, Final, TypeAlias
 
-from attrs import define, field, frozen
+from attrs import field, frozen
 
-from pbj_rules.documents.fields.declared import Fields
+from pbj_rules.documents.fields.conclusions import Conclusions, Walk
+from pbj_rules.documents.fields.declared import Fields, PaperFields
+from pbj_rules.documents.fields.outcomes import has_outcome
 from pbj_rules.documents.fields.single_sheet import is_single_sheet
-from pbj_rules.engine.regulation.citations import Setting
-from pbj_rules.engine.result import Keputusan, Result
+from pbj_rules.engine.case.model import PlannedDay
+from pbj_rules.engine.result import Result
 from pbj_rules.errors import InputError, Problem
+from pbj_rules.inputs.places import values_at_places
 from pbj_rules.inputs.shapes import nearest
 from pbj_rules.runtime.tracking import Recall
 
-__all__ = ["Conclusions", "Production", "chosen", "productions"]
+__all__ = ["Production", "chosen", "find_triggered", "productions"]
+
+Triggered: TypeAlias = Mapping[str, Sequence[int]]
 
 _KEPT: Final = 50  # cases
-
-
-@define
-class Conclusions:
-    """What stood when a paper was made: decisions by id, the latest one counts, and what they rest on.
-
-    ``standing``: the decisions themselves; ``decisions``: their values.
-    """
-
-    standing: dict[str, Keputusan] = field(factory=dict)
-    decisions: dict[str, str] = field(factory=dict)
-    facts: dict[str, Any] = field(factory=dict)
-    parameters: dict[str, Any] = field(factory=dict)
-    outcomes: dict[str, Any] = field(factory=dict)
-
-    def add(self, decision: Keputusan) -> None:
-        self.standing[decision.id] = decision
-        self.decisions[decision.id] = decision.nilai
-        self.facts |= {name: _day_or_itself(value) for name, value in decision.fakta.items()}
-        self.parameters |= decision.parameter
-        self.outcomes |= {name: _day_or_itself(value) for name, value in decision.hasil.items()}
-
-    def cite_setting(self, parameter: str) -> str:
-        """Return the basis and start date of the office's setting under which a parameter was read, if it has any."""
-        bare = Setting("parameter", parameter).sumber
-        readers = (one for name, one in self.standing.items() if not self.cite_condition(name))
-        sources = (one.sumber for one in readers if parameter in one.parameter and one.sumber)
-        return next((one.pasal for one in sources if one.regulasi == "kantor" and one.pasal != bare), "")
-
-    def cite_condition(self, decision: str) -> str:
-        """Return the basis of the office's own condition by which a decision fell, if it did.
-
-        A template knows neither the comparison nor the threshold of such a condition.
-        """
-        one = self.standing.get(decision)
-        if one is None or one.sumber is None:
-            return ""
-        return one.sumber.pasal if (one.sumber.regulasi, one.sumber.pengecualian) == ("kantor", one.aturan) else ""
 
 
 @frozen
@@ -69,7 +34,8 @@ class Production:
 
     ``index``: its entry in the result, None for a paper that no row produces. ``earlier``: how many papers
     of each kind were made before it. ``copies``: the indexes of the entries that are the same sheet.
-    ``before``: the productions made earlier, for lists of enclosures.
+    ``before``: the productions made earlier, for lists of enclosures. ``order``: the number in its file name.
+    ``is_unasked``: a decision triggered it, and the case has no ``isian`` for it.
     """
 
     index: int | None
@@ -80,6 +46,8 @@ class Production:
     copies: tuple[int, ...]
     before: tuple[Production, ...] = field(repr=False)  # each would repeat all before it
     conclusions: Conclusions
+    order: int = 0
+    is_unasked: bool = False
 
 
 def productions(
@@ -89,24 +57,32 @@ def productions(
     isian: Mapping[str, Any] | None = None,
     recall: Recall = call,
 ) -> tuple[Production, ...]:
-    """The papers to render, in the order of the case; then those that only its ``isian`` asks for."""
+    """The papers to render, in the order of the case; then those that its ``isian`` asks for; then triggered ones."""
     # A case that was read has every key of the shape; those that it did not write are None.
     typed = {paper: value for paper, value in (isian or {}).items() if value is not None and paper in templates}
     counts = {paper: len(value) if isinstance(value, list) else 1 for paper, value in typed.items()}
     single = frozenset(paper for paper, value in typed.items() if is_single_sheet(value))
-    return recall(_produced, result, fields, templates, frozenset(counts.items()), single)
+    avoidable = (paper for paper in typed if paper in fields.papers and fields.papers[paper].skipped_after)
+    stated = frozenset(paper for paper in avoidable if _is_stated(typed[paper]))
+    return recall(_produced, result, fields, templates, frozenset(counts.items()), single, stated)
 
 
 @lru_cache(_KEPT)
 def _produced(
-    result: Result, fields: Fields, templates: frozenset[str], typed: frozenset[tuple[str, int]], single: frozenset[str]
+    result: Result,
+    fields: Fields,
+    templates: frozenset[str],
+    typed: frozenset[tuple[str, int]],
+    single: frozenset[str],
+    stated: frozenset[str],
 ) -> tuple[Production, ...]:
     """Remembered, as what a paper says makes no other. ``typed``: how many papers of each kind the case types."""
     asked = dict(typed)
     made: list[Production] = []
     counts: dict[str, int] = {}
     copies = _copies(result)
-    walk = _Walk(result)
+    walk = Walk(result)
+    order = 0
     for index, entry in enumerate(result.dokumen):
         if entry.id not in templates or entry.id not in fields.papers:
             continue
@@ -115,13 +91,13 @@ def _produced(
             continue
         if entry.salinan_dari is not None and _source_is_in(result, entry.salinan_dari):
             continue
-        conclusions = walk.conclusions(walk.position(entry.baris, entry.kunjungan))
-        for name, other in fields.papers[entry.id].equivalents.items():
-            if other in conclusions.standing:
-                conclusions.standing[name] = conclusions.standing[other]
-                conclusions.decisions[name] = conclusions.decisions[other]
+        paper = fields.papers[entry.id]
+        conclusions = _conclude(paper, walk, walk.position(entry.baris, entry.kunjungan))
         # A paper that states a decision cannot be written where this case has not taken it.
-        if not fields.papers[entry.id].is_decided(conclusions.decisions):
+        if not paper.is_decided(conclusions.decisions):
+            continue
+        order += 1  # also for one that is skipped, so that the others keep their file names
+        if entry.id not in stated and has_outcome(conclusions.decisions, paper.skipped_after):
             continue
         earlier = dict(counts)
         counts[entry.id] = counts.get(entry.id, 0) + 1
@@ -130,9 +106,10 @@ def _produced(
         if number == most:  # the rows after this one pass on the same sheet
             later = enumerate(result.dokumen[index + 1 :], index + 1)
             same += tuple(at for at, other in later if other.id == entry.id and other.salinan_dari is None)
-        made.append(Production(index, entry.id, entry.judul, number, earlier, same, tuple(made), conclusions))
+        made.append(Production(index, entry.id, entry.judul, number, earlier, same, tuple(made), conclusions, order))
     if result.jalur:
-        made += _extras(fields, asked, made, walk.conclusions(len(result.jalur)))
+        triggered = {paper: at for paper, at in find_triggered(result, fields).items() if paper in templates}
+        _add_extras(made, order, fields, asked, triggered, walk)
     return tuple(made)
 
 
@@ -143,14 +120,17 @@ def _most(paper: str, fields: Fields, asked: Mapping[str, int]) -> float:
     return inf if fields.papers[paper].extra is None else asked.get(paper, 0)
 
 
-def chosen(made: Sequence[Production], only: Iterable[str] | None, case: str) -> frozenset[tuple[str, int]]:
+def chosen(
+    made: Sequence[Production], only: Iterable[str] | None, case: str, *, final: bool = False
+) -> frozenset[tuple[str, int]]:
     """Id and number of the papers that ``only`` names: ``ID`` is all of that id, ``ID.2`` the second; None is all.
 
+    For ``final`` papers, "all" leaves out the triggered ones that the case has no ``isian`` for.
     Raises InputError for each name that is no paper of this case.
     """
-    every = frozenset((one.id, one.number) for one in made)
     if only is None:
-        return every
+        return frozenset((one.id, one.number) for one in made if not (final and one.is_unasked))
+    every = frozenset((one.id, one.number) for one in made)
     only = [only] if isinstance(only, str) else only
     names = [one.id if (one.id, 2) not in every else f"{one.id}.{one.number}" for one in made]
     wanted = {name: {one for one in every if name in (one[0], f"{one[0]}.{one[1]}")} for name in only}
@@ -169,62 +149,61 @@ def chosen(made: Sequence[Production], only: Iterable[str] | None, case: str) ->
     return frozenset().union(*wanted.values())
 
 
-class _Walk:
-    """Where in a case's path each row and decision stands."""
+def _add_extras(
+    made: list[Production], order: int, fields: Fields, asked: Mapping[str, int], triggered: Triggered, walk: Walk
+) -> None:
+    """Add the papers that no row makes. ``order``: that of the last row's paper.
 
-    def __init__(self, result: Result) -> None:
-        self.visits: dict[str, list[int]] = {}
-        for at, row in enumerate(result.jalur):
-            self.visits.setdefault(row, []).append(at)
-        rounds: dict[tuple[str, str], int] = {}
-        self.decided: list[tuple[int, Keputusan]] = []
-        for decision in result.keputusan:
-            key = (decision.baris, decision.id)
-            rounds[key] = rounds.get(key, 0) + 1
-            self.decided.append((self.position(decision.baris, rounds[key]), decision))
-        # A row that waited for the conditions of its papers lists their facts as it goes on.
-        onward = (step for step in result.jejak if step.premis and step.jenis in ("lanjut", "akhir"))
-        self.gates = [(self.position(step.baris, step.kunjungan), step.premis) for step in onward]
-
-    def position(self, row: str, visit: int) -> int:
-        """Where the ``visit``-th visit of a row stands in the path; the latest, where there are not so many."""
-        visits = self.visits.get(row, [-1])
-        return visits[min(visit, len(visits)) - 1]
-
-    def conclusions(self, here: int) -> Conclusions:
-        """What had been concluded there: a paper of the first round of a loop must not cite a later round."""
-        made = Conclusions()
-        for at, one in sorted((*self.decided, *self.gates), key=itemgetter(0)):
-            if at <= here and isinstance(one, Keputusan):
-                made.add(one)
-            elif at <= here and isinstance(one, Mapping):
-                made.facts |= {name: _day_or_itself(value) for name, value in one.items()}
-        return made
+    Those that the case asks for come first, so that a triggered one changes no other's file name or number.
+    """
+    earlier = {one.id: one.number for one in made}
+    final = walk.conclusions(len(walk.path))
+    for is_unasked in (False, True):
+        for paper in fields.papers.values():
+            if paper.extra is None or paper.id in fields.shared:  # what several papers share asks for none
+                continue
+            causes = triggered.get(paper.id, ())
+            count = len(causes) if is_unasked else asked.get(paper.id, 0)
+            if not paper.extra.on_request:
+                count = min(count, len(causes))
+            if not count or not paper.is_decided(final.decisions):
+                continue
+            for number in range(earlier.get(paper.id, 0) + 1, count + 1):
+                stood = walk.conclusions(walk.find_round_end(causes[number - 1])) if number <= len(causes) else final
+                order += 1
+                title, before = paper.extra.title, tuple(made)
+                made.append(
+                    Production(None, paper.id, title, number, dict(earlier), (), before, stood, order, is_unasked)
+                )
+                earlier[paper.id] = number
 
 
-def _day_or_itself(value: Any) -> Any:
-    """A result says days as ISO text; papers write them out, so here they are days again."""
-    if isinstance(value, str) and re.fullmatch(r"[0-9]{4}-[0-9]{2}-[0-9]{2}", value):
-        return date.fromisoformat(value)
-    return value
+def find_triggered(result: Result, fields: Fields) -> Triggered:
+    """Return the supplementary papers that the decisions call for, each with the positions of those decisions."""
+    found: dict[str, list[int]] = {}
+    for at, decision in Walk(result).decided:
+        for paper, extra in fields.triggered_by.get((decision.id, decision.nilai), ()):
+            if not extra.status or extra.status == result.status:
+                found.setdefault(paper, []).append(at)
+    return found
 
 
-def _extras(
-    fields: Fields, asked: Mapping[str, int], made: Sequence[Production], conclusions: Conclusions
-) -> Iterator[Production]:
-    """The papers that no row names, in the order of the fields; several entries are several papers."""
-    before = tuple(made)
-    earlier = {one.id: one.number for one in before}
-    for paper in fields.papers.values():
-        if paper.extra is None or paper.id not in asked or paper.id in fields.shared:
-            continue  # what several papers share asks for none
-        if not paper.is_decided(conclusions.decisions):
-            continue
-        for number in range(earlier.get(paper.id, 0) + 1, asked[paper.id] + 1):
-            production = Production(None, paper.id, paper.extra.title, number, dict(earlier), (), before, conclusions)
-            yield production
-            before = (*before, production)
-            earlier[paper.id] = number
+def _conclude(paper: PaperFields, walk: Walk, here: int) -> Conclusions:
+    """Return what the paper of a row knows: the decisions so far, and the following ones that it records."""
+    conclusions = walk.conclusions(here)
+    for name in paper.following:
+        conclusions.look_ahead(name, walk.find_next(name, here))
+    for name, other in paper.equivalents.items():
+        if other in conclusions.standing:
+            conclusions.standing[name] = conclusions.standing[other]
+            conclusions.decisions[name] = conclusions.decisions[other]
+    return conclusions
+
+
+def _is_stated(entries: Any) -> bool:
+    """Return whether somebody typed a value of a paper. The schedule dates every paper, so its days do not count."""
+    values = (value for _, value in values_at_places(entries))
+    return any(value not in (None, {}, []) and not isinstance(value, PlannedDay) for value in values)
 
 
 def _source_is_in(result: Result, row: str) -> bool:

@@ -50,8 +50,8 @@ from pbj_rules.values.names import fold_name
 from pbj_rules.values.zones import ZONES
 
 if TYPE_CHECKING:
-    from pbj_rules.documents.papers.case_pictures import PictureSource
     from pbj_rules.documents.papers.examples import Examples
+    from pbj_rules.documents.templates.case_pictures import PictureSource
 
 __all__ = ["LegalBasis", "Letterhead", "Profile", "values_at"]
 

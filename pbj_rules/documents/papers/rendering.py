@@ -17,7 +17,6 @@ from attrs import define, evolve, field, frozen
 from pbj_rules.documents.fields.blanks import OPEN, Blanks
 from pbj_rules.documents.fields.declared import with_entries_read
 from pbj_rules.documents.ooxml.properties import file_properties
-from pbj_rules.documents.papers.case_pictures import ATTACHMENTS, CasePictures
 from pbj_rules.documents.papers.contradicting import Signers, kept_back, match_printed, reasons_of
 from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.issuing import Issuing, Original
@@ -30,6 +29,7 @@ from pbj_rules.documents.papers.printed_values import collect_printed, drop_conf
 from pbj_rules.documents.papers.production import Production, chosen, productions
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.documents.papers.sources import ValueSource, is_assumed, list_proposals
+from pbj_rules.documents.templates.case_pictures import ATTACHMENTS, CasePictures
 from pbj_rules.documents.templates.compiled import CompiledTemplate, Stamp, compile_template, stamps_of
 from pbj_rules.documents.templates.jinja.printing import TemplateFaultError
 from pbj_rules.documents.templates.jinja.printout import Printout
@@ -228,16 +228,16 @@ def rendered_papers(
     case = with_entries_read(case, profile.templates.fields, profile.zona_waktu)
     files = profile.templates.files
     produced = productions(result, profile.templates.fields, frozenset(files), case.isian)
-    wanted = chosen(produced, only, case.kasus)
+    wanted = chosen(produced, only, case.kasus, final=final)
     with numbers.issue() if final and numbers is not None else nullcontext() as issued:
         issuing = Issuing.of(case, numbers if final else None, profile)
         known = None if numbers is None or issued is None else _numbers(numbers, issued, wanted, issuing)
         values = ValueGraph(case, profile, known, produced)
         batch = _Batch(values, issuing, final, preflight, originals, entered or case, confirmed)
         load = make_loader(profile)
-        for order, production in enumerate(produced, 1):
+        for production in produced:
             if (production.id, production.number) in wanted:
-                batch.add(order, production, load)
+                batch.add(production, load)
         return batch.finish(result)
 
 
@@ -256,9 +256,9 @@ class _Batch:
     _unissued: list[tuple[Production, CompiledTemplate, Signers]] = field(factory=list)
     _problems: list[Problem] = field(factory=list)
 
-    def add(self, order: int, production: Production, load: Callable[[Production], CompiledTemplate]) -> None:
+    def add(self, production: Production, load: Callable[[Production], CompiledTemplate]) -> None:
         try:
-            self._render(order, production, load(production))
+            self._render(production, load(production))
         except InputError as error:
             reraise_outage(error)
             self._problems += error.problems
@@ -270,7 +270,7 @@ class _Batch:
             raise InputError(dict.fromkeys(self._problems))
         return tuple(self._issue(made, signers, result) for made, signers in self._made)
 
-    def _render(self, order: int, production: Production, template: CompiledTemplate) -> None:
+    def _render(self, production: Production, template: CompiledTemplate) -> None:
         values, corrects = self.values, self.values.register.corrects(production)
         is_issued = (production.id, production.number, corrects) in self.issuing.before
         is_checked = self.final and self.preflight and not is_issued
@@ -297,7 +297,7 @@ class _Batch:
             self._problems += _unfilled(ready)
             self._problems += (faults or check_output(production.id, template, changed)) if is_checked else []
         if not self._problems:
-            name = f"{order:02}-{production.id}{'-koreksi' if corrects else ''}.docx"
+            name = f"{production.order:02}-{production.id}{'-koreksi' if corrects else ''}.docx"
             kosong, printed = values.blanks.paths(), str(context["nomor"]) if self.final else ""
             proposed = drop_confirmed(ready.select_proposals(sources), self.confirmed)
             sealed = partial(_paper, name, ready, changed, kosong, printed, tuple(proposed))

@@ -29,6 +29,7 @@ from pbj_rules.engine.regulation.in_force import IN_FORCE
 from pbj_rules.engine.regulation.library import in_force
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.vocabulary import Fact
+from pbj_rules.engine.result import FALSE_PREMISE
 from pbj_rules.engine.sanctions.blacklist import Blacklist
 from pbj_rules.errors import RuleError
 from pbj_rules.inputs import Node
@@ -219,7 +220,8 @@ def _answers_to(fact: Fact) -> Shape:
 
 
 def _declare_reasons(regulation: Regulation) -> dict[str, Field]:
-    return dict.fromkeys(regulation.pemeriksaan, Field(REASON, False))
+    # A reason for a false premise lifts nothing, but must not make the case unreadable.
+    return dict.fromkeys((*regulation.pemeriksaan, FALSE_PREMISE), Field(REASON, False))
 
 
 def _settings(regulation: Regulation) -> Shape:

@@ -10,7 +10,7 @@ from fastapi import APIRouter, Form, Request, Response
 from fastapi.responses import JSONResponse, RedirectResponse
 
 from pbj_rules.app.desk import Desk
-from pbj_rules.app.packages.endings import ARCHIVED, CANCELLED, list_due_papers
+from pbj_rules.app.packages.endings import ARCHIVED, CANCELLED
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.work import find_work
 from pbj_rules.app.web.access import Asking, Requested, desk_of
@@ -25,6 +25,7 @@ from pbj_rules.app.web.schema_parts import (
     describe_object,
 )
 from pbj_rules.app.workflow.closing import REOPENED
+from pbj_rules.documents.papers.production import find_triggered
 from pbj_rules.errors import Refusal
 from pbj_rules.inputs import node_from_python
 from pbj_rules.inputs.shapes import Choice, Field, Record, Text, parse_shape
@@ -53,13 +54,13 @@ _CHANGED: Final = gives("paket") | WRITING
 
 def describe_ending(desk: Desk, package: Package) -> dict[str, Any]:
     """Return the values of `_akhir.html` and `_pekerjaan.html`."""
-    closed, declared = package.stored.closed, package.office.templates.fields.papers
+    closed, fields = package.stored.closed, package.office.templates.fields
     work = find_work(package)
     return {
         "akhir": work.ending,
         "kerja": work,
         "hari_ini": desk.now().date(),
-        "penutup": [declared[paper] for paper in list_due_papers(package.evaluated) if paper in declared],
+        "penutup": [fields.papers[paper] for paper in find_triggered(package.evaluated, fields)],
         "putaran": desk.rounds.list(package.id),
         "ditutup": next(one for one in desk.history(package.id) if one.act == closed) if closed else None,
     }

@@ -1,0 +1,115 @@
+"""What the rules had concluded at each point of a case's path."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from datetime import date
+from operator import itemgetter
+from typing import Any
+
+from attrs import define, field
+
+from pbj_rules.engine.regulation.citations import Setting
+from pbj_rules.engine.result import Keputusan, Result
+
+__all__ = ["Conclusions", "Walk"]
+
+
+@define
+class Conclusions:
+    """What stood when a paper was made: decisions by id, the latest one counts, and what they rest on.
+
+    ``standing``: the decisions themselves; ``decisions``: their values.
+    ``is_open``: the case waits, so a following decision may still come.
+    """
+
+    standing: dict[str, Keputusan] = field(factory=dict)
+    decisions: dict[str, str] = field(factory=dict)
+    facts: dict[str, Any] = field(factory=dict)
+    parameters: dict[str, Any] = field(factory=dict)
+    outcomes: dict[str, Any] = field(factory=dict)
+    is_open: bool = False
+
+    def add(self, decision: Keputusan) -> None:
+        self.standing[decision.id] = decision
+        self.decisions[decision.id] = decision.nilai
+        self.facts |= {name: _day_or_itself(value) for name, value in decision.fakta.items()}
+        self.parameters |= decision.parameter
+        self.outcomes |= {name: _day_or_itself(value) for name, value in decision.hasil.items()}
+
+    def look_ahead(self, name: str, decision: Keputusan | None) -> None:
+        """Put a decision of the following rows in place of an earlier round's. None: it is not taken."""
+        self.standing.pop(name, None)
+        self.decisions.pop(name, None)
+        if decision is not None:
+            self.add(decision)
+
+    def cite_setting(self, parameter: str) -> str:
+        """Return the basis and start date of the office's setting under which a parameter was read, if it has any."""
+        bare = Setting("parameter", parameter).sumber
+        readers = (one for name, one in self.standing.items() if not self.cite_condition(name))
+        sources = (one.sumber for one in readers if parameter in one.parameter and one.sumber)
+        return next((one.pasal for one in sources if one.regulasi == "kantor" and one.pasal != bare), "")
+
+    def cite_condition(self, decision: str) -> str:
+        """Return the basis of the office's own condition by which a decision fell, if it did.
+
+        A template knows neither the comparison nor the threshold of such a condition.
+        """
+        one = self.standing.get(decision)
+        if one is None or one.sumber is None:
+            return ""
+        return one.sumber.pasal if (one.sumber.regulasi, one.sumber.pengecualian) == ("kantor", one.aturan) else ""
+
+
+class Walk:
+    """Where in a case's path each row and decision stands."""
+
+    def __init__(self, result: Result) -> None:
+        self.path = result.jalur
+        self.is_open = bool(result.menunggu)
+        self.visits: dict[str, list[int]] = {}
+        for at, row in enumerate(result.jalur):
+            self.visits.setdefault(row, []).append(at)
+        rounds: dict[tuple[str, str], int] = {}
+        self.decided: list[tuple[int, Keputusan]] = []
+        for decision in result.keputusan:
+            key = (decision.baris, decision.id)
+            rounds[key] = rounds.get(key, 0) + 1
+            self.decided.append((self.position(decision.baris, rounds[key]), decision))
+        # A row that waited for the conditions of its papers lists their facts as it goes on.
+        onward = (step for step in result.jejak if step.premis and step.jenis in ("lanjut", "akhir"))
+        self.gates = [(self.position(step.baris, step.kunjungan), step.premis) for step in onward]
+
+    def position(self, row: str, visit: int) -> int:
+        """Where the ``visit``-th visit of a row stands in the path; the latest, where there are not so many."""
+        visits = self.visits.get(row, [-1])
+        return visits[min(visit, len(visits)) - 1]
+
+    def find_round_end(self, here: int) -> int:
+        """Return the last position before the path comes back to the same row, or the end of the path."""
+        again = (at - 1 for at in self.visits[self.path[here]] if at > here)
+        return next(again, len(self.path))
+
+    def find_next(self, name: str, here: int) -> Keputusan | None:
+        """Return the first decision of an id after a position, within the same round."""
+        end = self.find_round_end(here)
+        return next((one for at, one in self.decided if one.id == name and here < at <= end), None)
+
+    def conclusions(self, here: int) -> Conclusions:
+        """What had been concluded there: a paper of the first round of a loop must not cite a later round."""
+        made = Conclusions(is_open=self.is_open)
+        for at, one in sorted((*self.decided, *self.gates), key=itemgetter(0)):
+            if at <= here and isinstance(one, Keputusan):
+                made.add(one)
+            elif at <= here and isinstance(one, Mapping):
+                made.facts |= {name: _day_or_itself(value) for name, value in one.items()}
+        return made
+
+
+def _day_or_itself(value: Any) -> Any:
+    """A result says days as ISO text; papers write them out, so here they are days again."""
+    if isinstance(value, str) and re.fullmatch(r"[0-9]{4}-[0-9]{2}-[0-9]{2}", value):
+        return date.fromisoformat(value)
+    return value

@@ -1,0 +1,90 @@
+"""Finds the papers of a case that contradict one of its decisions.
+
+Premises stand in the field files, not in the rules, so they also hold for packages that are pinned to older rules.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from pbj_rules.documents.fields.outcomes import Premise, has_outcome
+from pbj_rules.documents.fields.template_folder import SHIPPED
+from pbj_rules.documents.papers.checked_values import CheckedGraph
+from pbj_rules.documents.papers.production import Production
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.result import FALSE_PREMISE, Bunyi, Keputusan, Pemeriksaan
+
+__all__ = ["find_false_premises"]
+
+
+def find_false_premises(values: CheckedGraph, regulation: Regulation) -> Iterator[Pemeriksaan]:
+    """Yield a finding for each paper that is false under the decisions that stood when it was made."""
+    for paper in values.graph.papers:
+        premises = _list_premises(values, paper)
+        for name, decision in paper.conclusions.standing.items():
+            # An equivalent decision stands under two names.
+            if name != decision.id or name not in premises:
+                continue
+            fault = _find_fault(values, paper, decision, premises[name])
+            if fault is not None:
+                yield _describe(values, regulation, paper, decision, fault)
+                break
+
+
+def _list_premises(values: CheckedGraph, paper: Production) -> dict[str, tuple[Premise, ...]]:
+    """A triggered paper records its outcome, whatever was decided before: only its branches must be there."""
+    fields = values.graph.fields
+    premises = dict(fields.collect_premises(paper.id))
+    extra = fields.papers[paper.id].extra
+    decisions = paper.conclusions.decisions
+    if extra is None or not has_outcome(decisions, extra.triggers):
+        return premises
+    return {name: one for name, one in premises.items() if decisions.get(name) in extra.triggers.get(name, ())}
+
+
+def _find_fault(
+    values: CheckedGraph, paper: Production, decision: Keputusan, premises: tuple[Premise, ...]
+) -> str | None:
+    """Return None if the paper is true; else the end of a sentence that says why not, which may be empty."""
+    premise = next((one for one in premises if one.value == decision.nilai), None)
+    if premise is None:
+        return ""
+    if premise.until and paper.conclusions.decisions.keys().isdisjoint(premise.until):
+        return ", dan kelanjutannya belum diputuskan"
+    if premise.needs_branch and not _reads_decision(values, paper, decision):
+        return ", sedangkan templatnya belum mempunyai kalimat untuk itu"
+    if premise.unless and values.read(paper.id, paper.number, premise.unless):
+        declared = values.graph.fields.papers[paper.id]
+        title = next(one.title for one in (*declared.entries, *declared.derived) if one.name == premise.unless)
+        return f", padahal {title}"
+    return None
+
+
+def _reads_decision(values: CheckedGraph, paper: Production, decision: Keputusan) -> bool:
+    """An office's copy of a template may be older than the decision."""
+    from pbj_rules.documents.papers.contradicting import match_printed  # few cases get here
+    from pbj_rules.documents.papers.rendering import make_loader
+
+    profile = values.graph.profile
+    template = make_loader(profile)(paper)
+    return match_printed(paper, template, profile.templates)(f"keputusan.{decision.id}")
+
+
+def _describe(
+    values: CheckedGraph, regulation: Regulation, paper: Production, decision: Keputusan, fault: str
+) -> Pemeriksaan:
+    title = next(one.judul for one in regulation.row(decision.baris).keputusan if one.id == decision.id)
+    message = f"{paper.title} bertentangan dengan keputusan `{decision.id}` ({title}): {decision.nilai}{fault}."
+    level = "salah"
+    if not fault and _is_new_outcome(decision):
+        level = "periksa"
+        message = f"{paper.title} belum tentu benar untuk keputusan `{decision.id}` ({title}): {decision.nilai}."
+    facts = [regulation.fakta[name].place for name in decision.fakta if name in regulation.fakta]
+    places = (values.graph.typed.locate(paper.id, paper.number), *facts)
+    return Pemeriksaan(FALSE_PREMISE, level, message, places, (Bunyi(decision.baris, decision.rumusan),), None)
+
+
+def _is_new_outcome(decision: Keputusan) -> bool:
+    """Return whether an office added this value to a shipped decision: no shipped premise can have meant it."""
+    values = {value for name, value in SHIPPED.fields.declared_outcomes if name == decision.id}
+    return bool(values) and decision.nilai not in values
