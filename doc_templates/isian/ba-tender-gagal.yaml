@@ -23,12 +23,12 @@ mungkin: [kuorum-penawaran-perpanjangan, cepat-penawaran, cepat-perpanjangan, ce
           hasil-sanggah, sanggah-banding, negosiasi-biaya, keputusan-pa, tindak-lanjut-gagal, tindak-lanjut-dokumen-salah,
           tindak-lanjut-penolakan-pa, penawaran-ulang, tender-ulang, penunjukan-langsung]
 fakta: [jumlah_penawaran, jumlah_penawaran_perpanjangan, sebab_gagal, sebab_gagal_tender_cepat]
-premis: # tanpa pemicu, naskah ini hanya benar bila tidak ada lagi penawar yang dapat menang, atau hasilnya belum diputuskan
+premis: # tanpa pemicu, naskah ini mencatat kegagalan karena sebab yang tidak ditanyakan aturan
   pernyataan-gagal: [pokja, {nilai: pa-kpa, bercabang: ya}, {nilai: tidak-gagal, kecuali: masih_ada_penawar}]
   cepat-verifikasi: [gagal, {nilai: gagal-oleh-pa-kpa, bercabang: ya}, {nilai: lulus, kecuali: masih_ada_penawar}]
-  jawaban-pa: [{nilai: ditolak, bercabang: ya}, {nilai: ditetapkan, kecuali: masih_ada_penawar}, {nilai: dianggap-setuju, kecuali: masih_ada_penawar}]
-  sanggah: [ada, {nilai: tidak-ada, kecuali: masih_ada_penawar}]
-  hasil-sanggah: [diterima, {nilai: ditolak, kecuali: masih_ada_penawar}]
+  jawaban-pa: [{nilai: ditolak, bercabang: ya}, ditetapkan, dianggap-setuju]
+  sanggah: [ada, {nilai: tidak-ada, kecuali: tanpa_sebab}] # pemenang masih dapat mengundurkan diri
+  hasil-sanggah: [diterima, {nilai: ditolak, kecuali: tanpa_sebab}]
   ketersediaan-anggaran: [tidak-tersedia, {nilai: tersedia, kecuali: masih_ada_penawar}]
   tindak-lanjut-gagal: [evaluasi-ulang, penawaran-ulang, tender-ulang, menurut-kualifikasi, dipilih-pokja, dibatalkan, tidak-ada]
   tindak-lanjut-dokumen-salah: [penawaran-ulang, tender-ulang]
@@ -96,4 +96,11 @@ turunan:
   banyak_gugur: {banyak: {dari: penawar_gugur}}
   masih_ada_penawar:
     judul: naskah ini menyatakan pemilihan gagal, dan belum semua penawar dicatat gugur
-    tabel: {baris: [{bila: {banyak_gugur: {ada: ya, di_atas: 0}, banyak_penawar: {ada: ya, sampai: banyak_gugur}}, maka: false}, {maka: true}]}
+    tabel:
+      baris:
+        - {bila: {banyak_gugur: {ada: ya, di_atas: 0}, banyak_penawar: {ada: ya, sampai: banyak_gugur}}, maka: false}
+        - {bila: {tanggal: {ada: ya, sebelum: pengumuman_tender.tanggal}}, maka: false} # tentang tender sebelumnya
+        - {maka: true}
+  tanpa_sebab:
+    judul: naskah ini menyatakan pemilihan gagal tanpa menyebut sebabnya
+    tabel: {baris: [{bila: {masih_ada_penawar: ya, banyak_sebab: {ada: tidak}}, maka: true}]}

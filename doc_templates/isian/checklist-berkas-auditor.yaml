@@ -42,3 +42,14 @@ turunan:
         - {bila: {formulir.bentuk: {ada: ya, sama: [salinan belum sesuai asli]}}, maka: true}
         - {bila: {surat_tugas.ada: {ada: ya, sama: [tidak]}}, maka: true}
         - {bila: {surat_tugas.bentuk: {ada: ya, sama: [salinan belum sesuai asli]}}, maka: true}
+  tanpa_kekurangan:
+    tabel:
+      baris:
+        - bila:
+            surat_permohonan.ada: {ada: ya, sama: [ya]}
+            surat_permohonan.bentuk: {ada: ya, selain: [salinan belum sesuai asli]}
+            formulir.ada: {ada: ya, sama: [ya]}
+            formulir.bentuk: {ada: ya, selain: [salinan belum sesuai asli]}
+            surat_tugas.ada: {ada: ya, sama: [ya]}
+            surat_tugas.bentuk: {ada: ya, selain: [salinan belum sesuai asli]}
+          maka: true

@@ -60,3 +60,18 @@ turunan:
         - {bila: {izin_usaha.sesuai_asli: {ada: ya, sama: [tidak]}}, maka: true}
         - {bila: {akta.ada: {ada: ya, sama: [tidak]}}, maka: true}
         - {bila: {akta.sesuai_asli: {ada: ya, sama: [tidak]}}, maka: true}
+  tanpa_kekurangan:
+    tabel:
+      baris:
+        - bila:
+            ktp.ada: {ada: ya, sama: [ya]}
+            ktp.sesuai_asli: {ada: ya, sama: [ya]}
+            npwp.ada: {ada: ya, sama: [ya]}
+            npwp.sesuai_asli: {ada: ya, sama: [ya]}
+            tdp_nib.ada: {ada: ya, sama: [ya]}
+            tdp_nib.sesuai_asli: {ada: ya, sama: [ya]}
+            izin_usaha.ada: {ada: ya, sama: [ya]}
+            izin_usaha.sesuai_asli: {ada: ya, sama: [ya]}
+            akta.ada: {ada: ya, sama: [ya]}
+            akta.sesuai_asli: {ada: ya, sama: [ya]}
+          maka: true

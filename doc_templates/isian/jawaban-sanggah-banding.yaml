@@ -9,7 +9,7 @@ mungkin: [sanggah, sanggah-banding]
 tahap: pemenang
 premis:
   sanggah: [ada, {nilai: tidak-ada, kecuali: menerima}]
-  hasil-sanggah: [ditolak]
+  hasil-sanggah: [ditolak, {nilai: diterima, kecuali: menolak}] # Perbup hanya menanyakan hasil akhirnya
   sanggah-banding: [{nilai: ditolak, kecuali: menerima}, {nilai: diterima, kecuali: menolak}]
 isian:
   sifat: {judul: sifat surat, tipe: teks, wajib: false}

@@ -8,7 +8,7 @@ mungkin: [sanggah, hasil-sanggah]
 tahap: pemenang
 premis:
   sanggah: [ada, {nilai: tidak-ada, kecuali: menerima}]
-  hasil-sanggah: [{nilai: ditolak, kecuali: menerima}, {nilai: diterima, kecuali: menolak}]
+  hasil-sanggah: [{nilai: ditolak, kecuali: menerima}, {nilai: diterima, kecuali: menolak_tanpa_banding}]
 isian:
   sifat: {judul: sifat surat, tipe: teks, wajib: false}
   lampiran: {judul: lampiran surat, tipe: teks, wajib: false}
@@ -38,3 +38,6 @@ turunan:
         - {bila: {keputusan.hasil_sanggah: diterima, naskah_sejenis: 1}, maka: true}
   diterima_sebelumnya: {saring: {dari: sebelumnya.jawaban_sanggah, kolom: benar, sama: [true]}}
   kesimpulan: {sertakan: sanggah}
+  menolak_tanpa_banding: # menurut Perbup, sanggah yang baru diterima dalam banding juga "diterima"
+    judul: surat ini menyatakan sanggah, atau semua pokoknya, tidak benar
+    tabel: {baris: [{bila: {menolak: ya, jawaban_sanggah_banding.tanggal: {ada: tidak}}, maka: true}]}

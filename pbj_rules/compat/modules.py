@@ -31,7 +31,7 @@ _REGROUPED: Final = {
         "officials overview planned_days progress questioning reports rescheduling restart rounds screening"
     ),
     ("documents", "documents.papers"): (
-        "adoption amendment_sheet bundling case_pictures contradicting defaults effects examples "
+        "adoption amendment_sheet bundling contradicting defaults effects examples "
         "issuing keeping letters numbering paper parties pdf plain_context preflight production profile "
         "rendering template_fields"
     ),
@@ -64,6 +64,7 @@ MOVED: Final = {
     "audit.matrix.captions": "audit.matrix.contents",
     "audit.matrix.leavings": "audit.matrix.collecting",
     "audit.matrix.refusals": "audit.matrix.collecting",
+    "documents.case_pictures": "documents.templates.case_pictures",
     "audit.proofs.findings": "audit.proofs.prover",
     "blacklist": "engine.sanctions.blacklist",
     "bulk.json_case": "bulk.columns",

@@ -1545,6 +1545,27 @@ pemeriksaan:
         pesan: "Pemeriksaan administratif ke-{p.ke} disimpulkan sesuai, padahal \"{b.dokumen}\" tidak sesuai atau tidak ada."
       - bila: p.jawaban = tidak dan tidak ada b dalam p.dokumen_diperiksa dengan (b.ada = tidak atau b.sesuai = tidak)
         pesan: "Pemeriksaan administratif ke-{p.ke} disimpulkan tidak sesuai, padahal semua dokumennya ada dan sesuai."
+  - id: kesimpulan-tidak-didukung-rincian # yang pasti bertentangan dengan keputusannya ditahan oleh `premis` naskah
+    tingkat: periksa
+    dasar: [naskah]
+    temuan:
+      - setiap: p dalam checklist-berkas-auditor
+        bila: p.jawaban = tidak dan p.tanpa_kekurangan = ya
+        pesan: "Pemeriksaan berkas ke-{p.ke} disimpulkan tidak lengkap, padahal menurut ceklisnya semua berkas ada dan sesuai aslinya."
+      - setiap: p dalam checklist-penyedia
+        bila: p.jawaban = tidak dan p.tanpa_kekurangan = ya
+        pesan: "Verifikasi ke-{p.ke} disimpulkan tidak sesuai, padahal menurut ceklisnya semua berkas ada dan sesuai aslinya."
+      - nilai: {tercatat: banyaknya u dalam laporan-analisa-penyedia.pelaku_usaha dengan u.memenuhi = ya}
+        bila: tercatat > 0 dan jumlah_pelaku_usaha_memenuhi > 0 dan jumlah_pelaku_usaha_memenuhi != tercatat
+        pesan: "Jawaban menyebut {jumlah_pelaku_usaha_memenuhi} pelaku usaha memenuhi syarat, tetapi laporan analisa memuat {tercatat}."
+  - id: hasil-pemilihan-dibantah-naskah-lain
+    tingkat: periksa
+    dasar: [naskah]
+    temuan:
+      - bila: ba-tender-gagal.tanggal >= pengumuman-pemenang.tanggal dan ada laporan-hasil-pemilihan.tanggal
+        pesan: "Pemilihan dinyatakan gagal {ba-tender-gagal.tanggal}, tetapi menurut jawaban kasus pemenangnya dilaporkan {laporan-hasil-pemilihan.tanggal}."
+      - bila: jawaban-sanggah-banding.benar = ya dan laporan-hasil-pemilihan.tanggal >= jawaban-sanggah-banding.tanggal
+        pesan: "Sanggah banding dinyatakan benar {jawaban-sanggah-banding.tanggal}, tetapi hasil pemilihan tetap dilaporkan {laporan-hasil-pemilihan.tanggal}."
   - id: reviu-tidak-sesuai-tanpa-rekomendasi
     tingkat: periksa
     dasar: [naskah]

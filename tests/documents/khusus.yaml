@@ -174,6 +174,27 @@ penyedia-berkas-kurang:
     tdp_nib: {ada: true, sesuai_asli: true}
     izin_usaha: {ada: true, sesuai_asli: true}
     akta: {ada: false, catatan: Akta perubahan terakhir belum dilampirkan}
+analisa-tidak-tersedia:
+  laporan-analisa-penyedia:
+    nomor: 027/11/LAP-ANALISA/PBJ/2020
+    tanggal: 2020-04-07
+    metode: Analisa dilakukan dengan membandingkan data pelaku usaha terhadap syarat kualifikasi yang diturunkan dari draf spesifikasi teknis, dilengkapi kuesioner kepada pelaku usaha di wilayah Kalimantan
+      Selatan.
+    sumber:
+    - {nama: SPSE, data: Riwayat pemenang paket sejenis tiga tahun terakhir, tanggal: 2020-04-02}
+    - {nama: SIKAP, data: 'Izin usaha, pengalaman, tenaga ahli, dan kinerja penyedia', tanggal: 2020-04-02}
+    - {nama: Kuesioner analisa pasar, data: Kesanggupan dan kisaran harga dari lima pelaku usaha, tanggal: 2020-04-03}
+    syarat_kualifikasi:
+    - {uraian: memiliki izin usaha jasa konstruksi bangunan kesehatan subkualifikasi menengah}
+    - {uraian: memiliki pengalaman pekerjaan sejenis dalam empat tahun terakhir}
+    - {uraian: memiliki kemampuan dasar sekurang-kurangnya sebesar nilai HPS}
+    temuan:
+    - {uraian: pelaku usaha dengan pengalaman gedung kesehatan bertingkat masih terbatas}
+    - {uraian: harga satuan bahan bangunan naik rata-rata 6% dibandingkan tahun sebelumnya}
+    pelaku_usaha:
+    - {nama: CV Contoh Empat, alamat: 'Jalan Rekaan Nomor 14, Tanjung', sumber: SIKAP, memenuhi: false, keterangan: Belum memiliki pengalaman pekerjaan sejenis}
+    rekomendasi:
+    - {uraian: syarat pengalaman ditinjau kembali}
 tender-sanggah-adendum-lain:
   jawaban-sanggah:
     nomor: 027/46/JAWAB-SANGGAH/PBJ/2020

@@ -34,8 +34,7 @@ def test_every_ending_under_every_law_has_its_own_next_step():
     covered = {mark for ending in endings.akhir if ending.steps for mark in ending.bila}
     assert len(stops) > 40
     assert (stops | set(STATUSES)) - covered == set()
-    named = {mark for paper in endings.naskah for mark in paper.bila}
-    named |= {row for step in endings.langkah.values() for row in step.dari}
+    named = {row for step in endings.langkah.values() for row in step.dari}
     assert (covered | named) - marks == set()
 
 

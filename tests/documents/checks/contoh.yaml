@@ -421,6 +421,12 @@
 - pemeriksaan: hasil-administratif-tidak-cocok
   salah: {kasus: barang, ubah: {'isian.hasil-periksa-administratif.dokumen_diperiksa[4].ada': false}}
   boleh: {kasus: barang, ubah: {'isian.hasil-periksa-administratif.dokumen_diperiksa[4].catatan': Salinan jaminan dilegalisasi}, karena: catatan saja}
+- pemeriksaan: kesimpulan-tidak-didukung-rincian
+  salah: {kasus: akun-auditor-dengan-surat-lengkap, ubah: {fakta.berkas_lengkap: false}}
+  boleh: {kasus: akun-auditor-dengan-surat-lengkap, ubah: {fakta.berkas_lengkap: false, isian.checklist-berkas-auditor.formulir.ada: false}, karena: formulirnya memang tidak ada}
+- pemeriksaan: hasil-pemilihan-dibantah-naskah-lain
+  salah: {kasus: barang, ubah: {isian.ba-tender-gagal: {tanggal: 2020-12-01, sebab: [{uraian: pemenang mengundurkan diri}]}}}
+  boleh: {kasus: barang, ubah: {isian.ba-tender-gagal: {tanggal: 2020-01-06, sebab: [{uraian: tidak ada penawaran}]}}, karena: yang gagal adalah tender sebelumnya}
 - pemeriksaan: reviu-tidak-sesuai-tanpa-rekomendasi
   salah: {kasus: barang, hapus: ['isian.laporan-reviu-spek-rab.butir_reviu[2].rekomendasi']}
   boleh: {kasus: barang, karena: tidak sesuai dengan rekomendasi perbaikan}

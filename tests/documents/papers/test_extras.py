@@ -16,7 +16,9 @@ from tests.documents.cases import full_case, minimal_case
 from tests.documents.conftest import Render
 from tests.documents.reading_word import every_text
 
-EXTRAS = sorted(paper.id for paper in SHIPPED.fields.papers.values() if paper.extra and not paper.extra.named)
+SUPPLEMENTARY = [paper for paper in SHIPPED.fields.papers.values() if paper.extra and not paper.extra.named]
+# Those that any case can ask for. The others need their decision: see test_premises.py.
+EXTRAS = sorted(paper.id for paper in SUPPLEMENTARY if paper.extra.on_request and not paper.decisions)
 MARK = "Naskah pelengkap"
 
 
