@@ -39,6 +39,7 @@ nav:
   - Start:
       - Overview: README.md
       - installation.md
+      - reference/scope.md
       - reference/compatibility.md
       - reference/glossary.md
       - CHANGELOG.md

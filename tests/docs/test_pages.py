@@ -33,7 +33,11 @@ def test_contributing_lists_the_layers_in_order():
     assert listed == re.findall(r"\w+", " ".join(reversed(contract["layers"])))
 
 
-def test_readme_counts_are_current():
+def test_readme_is_short():
+    assert len(PAGES["README.md"].split()) <= 600
+
+
+def test_counts_are_current():
     office = Office.open()
     regulation = office.engine.regulation
     rows = [row for sop in regulation.sop.values() for row in sop.baris.values()]
@@ -47,4 +51,4 @@ def test_readme_counts_are_current():
         "templates": office.templates.files,
     }
     for name, items in counted.items():
-        assert f" {len(items)} {name}" in PAGES["README.md"]
+        assert f" {len(items)} {name}" in PAGES["docs/reference/scope.md"]
