@@ -31,7 +31,7 @@ def cases(engine: Engine, number: int) -> pa.Table:
     return pa.table({"berkas": [json.dumps(case) if rng.random() < 0.99 else "{" for case in drawn]})
 
 
-def run_beside(engine: Engine, folder: Path, name: str, number: int) -> None:
+def run_beside(engine: Engine, folder: Path, code: str, number: int) -> None:
     """Runs the code in a process of its own, and compares its results with ours."""
     given = cases(engine, number)
     (folder / "kasus").mkdir()
@@ -39,7 +39,7 @@ def run_beside(engine: Engine, folder: Path, name: str, number: int) -> None:
         parquet.write_table(
             given[part * number // FILES : (part + 1) * number // FILES], folder / "kasus" / f"{part}.parquet"
         )
-    (folder / "program.py").write_text(CODE[name].replace("/bersama", str(folder)), "utf-8")
+    (folder / "program.py").write_text(code.replace("/bersama", str(folder)), "utf-8")
     subprocess.run([sys.executable, "program.py"], cwd=folder, check=True, timeout=900)
     assert len([*(folder / "hasil").glob("*.parquet")]) > 1, "the work must be shared out"
     ours = pa.Table.from_batches(evaluate_batches(given.to_batches()))
@@ -53,7 +53,7 @@ def rows(results: pa.Table) -> list[str]:
 
 @pytest.mark.slow
 def test_arrow_alone(engine: Engine, tmp_path: Path) -> None:
-    run_beside(engine, tmp_path, "Arrow", 200)
+    run_beside(engine, tmp_path, CODE["Arrow"], 200)
 
 
 @pytest.fixture
@@ -73,12 +73,12 @@ def ray_workers(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
 @pytest.mark.lama
 @pytest.mark.usefixtures("ray_workers")
 def test_ray(engine: Engine, tmp_path: Path) -> None:
-    run_beside(engine, tmp_path, "Ray", 4_000)
+    run_beside(engine, tmp_path, CODE["Ray"], 4_000)
 
 
 @pytest.mark.lama
 def test_dask(engine: Engine, tmp_path: Path) -> None:
-    run_beside(engine, tmp_path, "Dask", 4_000)
+    run_beside(engine, tmp_path, CODE["Dask"], 4_000)
 
 
 @pytest.mark.lama
@@ -86,4 +86,4 @@ def test_spark(engine: Engine, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) 
     pytest.importorskip("pyspark", reason="it is large, and needs Java: pip install pyspark")
     monkeypatch.setenv("PYSPARK_PYTHON", sys.executable)
     monkeypatch.setenv("PYSPARK_SUBMIT_ARGS", "--master local[2] pyspark-shell")
-    run_beside(engine, tmp_path, "Spark", 4_000)
+    run_beside(engine, tmp_path, CODE["Spark"], 4_000)

@@ -1,18 +1,32 @@
 """Describe the public surface of the installed package: names, signatures, flags and routes.
 
-Run this file with a release's interpreter to write that release's ``surface.json``.
+Run this file in a release's checkout to write that release's ``surface.json``.
 """
 
 import argparse
 import inspect
 import json
-from contextlib import suppress
+import re
+from contextlib import redirect_stdout, suppress
 from importlib import import_module
 from importlib.util import find_spec
-from pkgutil import walk_packages
+from io import StringIO
+from pathlib import Path
+from tempfile import TemporaryDirectory
 from unittest.mock import patch
 
+import attrs
+
+DOCS = Path(__file__).resolve().parents[2] / "docs"
 MODULES = ("pbj_rules", "pbj_rules.documents", "pbj_rules.assurance", "pbj_rules.bulk")
+CASE = {"kasus": "contoh", "sop": "prakualifikasi", "tanggal": "2020-04-01", "fakta": {"jumlah_peserta": 5}}
+# The manual teaches only these members of theirs.
+PARTLY_PUBLIC = {
+    "office.store": ("numbering", "on_event", "writing"),
+    "office.templates": ("files", "isian_shape"),
+    "prepared.reference": ("changes_since", "sheet"),
+}
+WIRING = ("session", "dump_review")
 
 
 def describe_parameters(function):
@@ -28,23 +42,71 @@ def describe_parameters(function):
     ]
 
 
+def list_members(value):
+    """Return the public members that a class has from this package."""
+    members = set()
+    for base in getattr(value, "__mro__", ()):
+        if base.__module__.startswith("pbj_rules"):
+            members.update(vars(base))
+    if isinstance(value, type) and attrs.has(value):
+        members.update(attrs.fields_dict(value))
+    return sorted(name for name in members if not name.startswith("_"))
+
+
 def list_names():
+    """Return the exported names. A class whose members the API page lists has only those that the manual names."""
+    pages = (page for page in DOCS.rglob("*.md") if page.parent.name != "development")
+    manual = "".join(page.read_text("utf-8") for page in pages)
+    documented = set(re.findall(r"[.`](\w+)", manual))
+    api_page = (DOCS / "reference/api.md").read_text("utf-8")
+    with_listed_members = re.findall(r"^\| `(\w+)` \|.*\| `.*` \|$", api_page, re.MULTILINE)
     names = {}
     for module in map(import_module, filter(find_spec, MODULES)):
         for name in module.__all__:
             value = getattr(module, name)
             names[f"{module.__name__}:{name}"] = describe_parameters(value)
-            ours = [base for base in getattr(value, "__mro__", ()) if base.__module__.startswith("pbj_rules")]
-            for member in sorted({key for base in ours for key in vars(base) if not key.startswith("_")}):
-                names[f"{module.__name__}:{name}.{member}"] = describe_parameters(getattr(value, member, None))
+            for member in list_members(value):
+                if member in documented or name not in with_listed_members:
+                    names[f"{module.__name__}:{name}.{member}"] = describe_parameters(getattr(value, member, None))
     return names
 
 
-def list_modules():
-    """Return each module with the names that it exports."""
-    package = import_module("pbj_rules")
-    found = (one.name for one in walk_packages(package.__path__, "pbj_rules.") if ".data." not in one.name)
-    return {name: getattr(import_module(name), "__all__", []) for name in found}
+def reach_objects(folder):
+    """Return the objects whose classes are not exported, by the expression that gives them to a program."""
+    from pbj_rules import Desk
+    from pbj_rules.cli.main import main
+
+    with redirect_stdout(StringIO()):
+        main(["init", str(folder / "kantor")])
+    desk = Desk.open(folder / "kantor")
+    office = desk.office()
+    desk.begin(CASE, "Staf Contoh")
+    prepared = office.prepare(CASE)
+    (draft, *_) = prepared.render()
+    objects = {
+        "desk.events()": desk.events(),
+        "desk.events().peristiwa[0]": desk.events().peristiwa[0],
+        "desk.recap.read()": desk.recap.read(),
+        "desk.verify()": desk.verify(draft.content),
+        "office.store": office.store,
+        "office.templates": office.templates,
+        "prepared.reference": prepared.reference,
+    }
+    for name, member in inspect.getmembers(Desk):
+        if isinstance(member, property):
+            objects[f"desk.{name}"] = getattr(desk, name)
+    return objects
+
+
+def list_reached(folder):
+    """Return the public members of `reach_objects`, without what a service is constructed from."""
+    members = {}
+    for expression, owner in reach_objects(folder).items():
+        for name in PARTLY_PUBLIC.get(expression, dir(owner)):
+            if name.startswith("_") or name in WIRING:
+                continue
+            members[f"{expression}:{name}"] = describe_parameters(getattr(owner, name))
+    return members
 
 
 def capture_parser(*words):
@@ -78,7 +140,8 @@ def list_routes():
 
 if __name__ == "__main__":
     surface = {"names": list_names(), "flags": list_flags(), "routes": dict.fromkeys(list_routes())}
-    surface["modules"] = list_modules()
+    with TemporaryDirectory() as scratch:
+        surface["reached"] = list_reached(Path(scratch))
     # One entry a line, so that the file can be searched and compared.
     lines = {key: ",\n".join(json.dumps({k: v})[1:-1] for k, v in part.items()) for key, part in surface.items()}
     print("{" + ",\n".join(f'"{key}": {{\n{text}\n}}' for key, text in lines.items()) + "}")

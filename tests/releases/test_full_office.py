@@ -1,53 +1,153 @@
-"""An office and a backup written by release e8163de open whole, and its manual's programs run."""
+"""An office and a backup written by each release since 0.2.0 open whole, and work in them goes on."""
 
 import json
-import re
-from pathlib import Path
+from collections import Counter
+from io import BytesIO
 
+import docx
 import pytest
 
-from pbj_rules import restore
-from tests.docs.harness import PAGES, PageRunner
+from pbj_rules import InputError, restore
+from pbj_rules.cli.main import main
 from tests.releases.fixtures import unpack
-from tests.releases.full_office import LOGIN, PASSWORD, WHO, describe_office, open_desk
+from tests.releases.full_office import (
+    LATER,
+    LOGIN,
+    PASSWORD,
+    WHO,
+    buy_on_plan_line,
+    describe_office,
+    describe_work,
+    list_papers,
+    open_desk,
+)
 
 pytestmark = pytest.mark.slow
 
-_, *PARTS = re.split(
-    r"^## (\S+)$", Path(__file__).with_name("e8163de").joinpath("pages.md").read_text("utf-8"), flags=re.M
-)
-RELEASED_PAGES = dict(zip(PARTS[::2], PARTS[1::2], strict=True))
+EVERY_RELEASE = pytest.mark.parametrize("release", ["e8163de", "194497f"])
+# The ids of the packages that `build_office` adds since 0.3.0.
+WAITING, FAILED, OWN_RULES, PLAN_LINE = 4, 5, 7, 8
 
 
 @pytest.fixture
-def home(tmp_path):
-    return unpack("e8163de/office.tar.xz", tmp_path)
+def release():
+    return "194497f"
 
 
-@pytest.mark.parametrize("folder", ["kantor", "dipulihkan"])
+@pytest.fixture
+def home(release, tmp_path):
+    return unpack(f"{release}/office.tar.xz", tmp_path)
+
+
+@pytest.fixture(params=["kantor", "dipulihkan"])
+def folder(request, home):
+    """The office as the release left it, and as its backup restores it."""
+    if request.param == "dipulihkan":
+        restore(home / "cadangan.sqlite", home / request.param)
+    return home / request.param
+
+
+@EVERY_RELEASE
 def test_every_record_is_kept(home, folder):
-    if folder == "dipulihkan":
-        restore(home / "cadangan.sqlite", home / folder)
-    desk = open_desk(home / folder)
+    desk = open_desk(folder)
     assert describe_office(desk) == json.loads((home / "expected.json").read_text())
     assert [(one.agreed, one.note) for one in desk.review(2).signed] == [(True, "Sudah sesuai")]
-    assert not desk.review(2).has_changed
     assert not desk.rule_changes.read(1)["usang"]
     with desk.office().store.reading() as store:
         assert store.people.with_password(LOGIN, PASSWORD).name == "Hukum Contoh"
 
 
-def test_ended_rounds_stay_ended_and_numbers_continue(home):
+@pytest.mark.parametrize("release", ["e8163de"])
+def test_a_legal_approval_still_holds(folder):
+    """An approval of 0.3.0 is left out: it rightly lapses when the wording of a draft changes."""
+    assert not open_desk(folder).review(2).has_changed
+
+
+@pytest.mark.parametrize(("release", "next_number"), [("e8163de", "3"), ("194497f", "4")])
+def test_ended_rounds_stay_ended_and_numbers_continue(home, next_number):
     desk = open_desk(home / "kantor")
     ended, current = desk.list_issued(1)
     assert (ended.ended_round, current.ended_round) == (1, 0)
     assert desk.download(1, "pengumuman-tender") == current.paper.content
-    assert desk.issue(2, WHO, "pengumuman-tender").nomor.split("/")[1] == "3"
+    assert desk.issue(2, WHO, "pengumuman-tender").nomor.split("/")[1] == next_number
 
 
-@pytest.mark.filterwarnings("ignore:.* is deprecated; use :DeprecationWarning")
-@pytest.mark.parametrize("page", RELEASED_PAGES)
-def test_released_page_runs(page, tmp_path, monkeypatch):
-    monkeypatch.chdir(tmp_path)
-    monkeypatch.setitem(PAGES, page, RELEASED_PAGES[page])
-    PageRunner(page).run()
+def test_decisions_payments_and_events_are_the_same(home, folder):
+    recorded = json.loads((home / "work.json").read_text())
+    found = describe_work(open_desk(folder, LATER))
+    del found["peristiwa"][len(recorded["peristiwa"]) :]  # a restore or an upgrade adds its own
+    assert found == recorded
+
+
+def test_papers_keep_their_numbers_and_need_no_correction(home):
+    desk = open_desk(home / "kantor", LATER)
+    for number, recorded in json.loads((home / "papers.json").read_text()).items():
+        package = desk.package(number)
+        papers = list_papers(package)  # a later release may offer more drafts
+        assert [paper for paper in recorded if paper not in papers] == []
+        assert not package.pending
+
+
+def test_issued_papers_verify(home):
+    desk = open_desk(home / "kantor", LATER)
+    verdicts = []
+    for package in desk.packages():
+        for issued in desk.list_issued(package.id):
+            verdict = desk.verify(issued.paper.content)
+            assert (verdict.putusan, verdict.nomor) == ("asli", issued.paper.nomor)
+            verdicts.append(verdict.catatan_kantor)
+    assert Counter(verdicts) == {"terbit": 33, "diganti": 3}
+
+
+def test_a_waiting_tender_goes_on_under_its_own_rules(home):
+    desk = open_desk(home / "kantor")
+    with pytest.raises(InputError) as refusal:
+        desk.fill(WAITING, WHO, {"paket.lokasi": "Juai"}, key="ubah-lokasi")
+    assert refusal.value.problems[0].kode == "kunci-ulang-sudah-dipakai"
+    package = desk.answer(WAITING, WHO, "jumlah_penawaran", 4)
+    assert [one.fakta for one in package.questions] == ["ada_sanggah"]
+    assert "nota-inspektorat" not in [paper.id for paper in package.papers]
+    assert desk.issue(WAITING, WHO, "pengumuman-tender").nomor.split("/")[1] == "4"
+    moved = desk.move_rules(WAITING, WHO, "Mengikuti aturan kantor")
+    assert "nota-inspektorat" in [paper.id for paper in moved.papers]
+    assert not moved.pending
+
+
+def test_a_failed_tender_is_tendered_again(home):
+    desk = open_desk(home / "kantor")
+    before = [issued.paper.content for issued in desk.list_issued(FAILED)]
+    assert desk.rounds.start(FAILED, WHO, "tender-ulang").result.status == "menunggu"
+    assert [issued.paper.content for issued in desk.list_issued(FAILED)] == before
+    assert [issued.ended_round for issued in desk.list_issued(FAILED)] == [1, 1]
+
+
+def test_own_dated_rule_template_field_and_block_serve_a_new_package(folder):
+    desk = open_desk(folder, LATER)
+    case = desk.package(OWN_RULES).case.to_dict() | {"kasus": "tender-berikutnya"}
+    package = desk.begin(case, WHO)
+    assert ("kuorum-penawaran", "terpenuhi") in [(one.id, one.nilai) for one in package.result.keputusan]
+    paper = desk.issue(package.id, WHO, "nota-inspektorat")
+    assert [line.text for line in docx.Document(BytesIO(paper.content)).paragraphs[:3]] == [
+        "Nomor: 027/42/NOTA-INSPEKTORAT/PBJ/II/2027",
+        "Jembatan Contoh menerima 2 penawaran. Mohon diperiksa.",
+        "Atas perhatian Saudara kami ucapkan terima kasih.",
+    ]
+
+
+def test_a_second_purchase_draws_on_what_is_left_of_the_plan_line(home):
+    desk = open_desk(home / "kantor", LATER)
+    assert "Rp2.500.000,00" in buy_on_plan_line(desk, PLAN_LINE)
+    payments = desk.recap.read(2027).to_dict()["pembayaran"]
+    assert sorted(one["nomor"].split("/")[1] for one in payments) == ["41", "42"]
+
+
+def test_the_blacklist_is_kept(folder, capsys):
+    assert main(["blacklist", "--kantor", str(folder)]) == 0
+    assert "4 entri, data per 1 Juli 2026" in capsys.readouterr().out
+
+
+def test_the_office_upgrades_and_passes_its_check(home):
+    folder = str(home / "kantor")
+    assert main(["upgrade", folder]) == 0
+    assert main(["check", "--kantor", folder]) == 0
+    assert describe_office(open_desk(folder)) == json.loads((home / "expected.json").read_text())

@@ -8,7 +8,7 @@ from pathlib import Path
 import attrs
 import pytest
 
-from tests.releases.surface import describe_parameters, list_flags, list_routes
+from tests.releases.surface import describe_parameters, list_flags, list_routes, reach_objects
 
 pytestmark = pytest.mark.filterwarnings("ignore::DeprecationWarning")
 
@@ -17,11 +17,18 @@ REMOVED = {
     f"pbj_rules.{name}"
     for name in ("documents.context", "documents.proposed", "fields.computed", "fields.shared_formulas")
 }
+HERE = Path(__file__).parent
+SURFACES = {file.parent.name: json.loads(file.read_bytes()) for file in sorted(HERE.glob("*/surface.json"))}
 
 
-@pytest.fixture(params=sorted(Path(__file__).parent.glob("*/surface.json")), ids=lambda path: path.parent.name)
+@pytest.fixture(params=SURFACES)
 def released(request):
-    return json.loads(request.param.read_text())
+    return SURFACES[request.param]
+
+
+def list_releases(part):
+    """Return the releases whose surface records this part."""
+    return [release for release, surface in SURFACES.items() if part in surface]
 
 
 def accepts_calls(old, new):
@@ -45,24 +52,36 @@ def list_signatures(value):
     return [describe_parameters(value), *adapted]
 
 
-def test_names_are_still_exported(released):
-    names = (name.split(":") for name in released["names"])
-    assert [path for module, path in names if path.split(".")[0] not in import_module(module).__all__] == []
-
-
-def test_names_accept_their_released_arguments(released):
+def find_broken(names, find_owner):
+    """Return the names, written ``owner:path``, that are gone or refuse a call that their release took."""
     broken = {}
-    for name, old in released["names"].items():
-        module, path = name.split(":")
+    for name, old in names.items():
+        owner, path = name.split(":")
         try:
-            value = reduce(find_member, path.split("."), import_module(module))
+            value = reduce(find_member, path.split("."), find_owner(owner))
         except AttributeError:
             broken[name] = "missing"
             continue
         new = list_signatures(value)
         if old is not None and not any(one is not None and accepts_calls(old, one) for one in new):
             broken[name] = (old, new)
-    assert broken == {}
+    return broken
+
+
+def test_names_are_still_exported(released):
+    names = (name.split(":") for name in released["names"])
+    assert [path for module, path in names if path.split(".")[0] not in import_module(module).__all__] == []
+
+
+def test_names_accept_their_released_arguments(released):
+    assert find_broken(released["names"], import_module) == {}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("released", list_releases("reached"), indirect=True)
+def test_services_and_their_results_keep_their_members(released, tmp_path):
+    objects = reach_objects(tmp_path)
+    assert find_broken(released["reached"], objects.get) == {}
 
 
 def test_commands_keep_their_flags(released):
@@ -76,9 +95,10 @@ def test_routes_remain(released):
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("released", list_releases("modules"), indirect=True)
 def test_modules_import_by_their_released_paths(released):
     """Every path imports. A package keeps its names too; those of other modules are private."""
-    modules, lost = released.get("modules", {}), []
+    modules, lost = released["modules"], []
     for path, names in modules.items():
         if path in REMOVED:
             continue

@@ -1,0 +1,87 @@
+"""The Python examples in the README and manual of each release since 0.2.0 run unchanged."""
+
+import re
+import shutil
+from pathlib import Path
+
+import httpx2
+import pytest
+from starlette.testclient import TestClient
+
+from pbj_rules import create_app
+from pbj_rules.runtime.resources import default_profile
+from tests.app.web.conftest import KEY
+from tests.docs.harness import FENCE, PAGES, PageRunner
+from tests.docs.test_data_engineers import CODE, run_beside
+
+pytestmark = pytest.mark.filterwarnings("ignore:.* is deprecated; use :DeprecationWarning")
+
+HTTP = "docs/integration/http.md"
+PACKAGES = "docs/integration/packages.md"
+BULK = "docs/integration/data-engineers.md"
+
+
+def read_released_pages():
+    """Return the text of each page, by its release and path."""
+    pages = {}
+    for file in sorted(Path(__file__).parent.glob("*/pages.md")):
+        _, *parts = re.split(r"^## (\S+)$", file.read_text("utf-8"), flags=re.MULTILINE)
+        for page, text in zip(parts[::2], parts[1::2], strict=True):
+            pages[file.parent.name, page] = text
+    return pages
+
+
+RELEASED = read_released_pages()
+
+
+def list_releases(page):
+    return [release for release, path in RELEASED if path == page]
+
+
+def list_examples(release, page):
+    return [code for _, _, code in FENCE.findall(RELEASED[release, page])]
+
+
+@pytest.fixture
+def open_page(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+
+    def create_runner(release, page):
+        monkeypatch.setitem(PAGES, page, RELEASED[release, page])
+        runner = PageRunner(page)
+        if page in (HTTP, PACKAGES):  # the number that they print has the example's pattern, not that of `pbj init`
+            shutil.copy(default_profile(), "kantor/profil.yaml")
+        return runner
+
+    return create_runner
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("release", "page"), [key for key in RELEASED if key[1] not in (HTTP, BULK)])
+def test_released_page_runs(release, page, open_page):
+    open_page(release, page).run()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("release", list_releases(HTTP))
+def test_http_client_and_mounted_application_run(release, open_page, monkeypatch):
+    runner = open_page(release, HTTP)
+    app = create_app("kantor", KEY)
+    monkeypatch.setenv("KUNCI", KEY)
+    monkeypatch.setattr(httpx2, "Client", lambda base_url, headers, **_: TestClient(app, base_url, headers=headers))
+    runner.run()
+    host = TestClient(runner.variables["app"], "http://pengadaan.example", headers=runner.variables["key"])
+    assert host.get("/pbj/api/kasus/1").json()["kasus"]["paket"]["lokasi"] == "Paringin"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("release", list_releases(BULK))
+def test_arrow_program_runs(release, engine, tmp_path):
+    arrow, *_ = list_examples(release, BULK)
+    run_beside(engine, tmp_path, arrow, 200)
+
+
+@pytest.mark.parametrize("release", list_releases(BULK))
+def test_cluster_programs_are_still_run_by_the_manual(release):
+    _, *programs = list_examples(release, BULK)
+    assert programs == [CODE["Ray"], CODE["Spark"], CODE["Dask"]], "the manual changed: run the released code here"
