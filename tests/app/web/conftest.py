@@ -20,6 +20,7 @@ from pbj_rules.cli.init import write_office
 from pbj_rules.office.store import people
 from tests.app.offices import borrow_office
 from tests.app.web.answers import validate_answers
+from tests.app.web.clock import fix_clock
 
 NOW = datetime(2020, 4, 1, 9, 30, tzinfo=UTC)
 KEY = "kunci-untuk-uji"
@@ -44,6 +45,18 @@ def share_routes(app: FastAPI) -> FastAPI:
 def cheap_passwords(monkeypatch: pytest.MonkeyPatch) -> None:
     """Lower the cost of scrypt; tests/office/store/test_people.py runs the real one."""
     monkeypatch.setattr(people, "_COST", (16, 8, 1))
+
+
+@pytest.fixture(autouse=True)
+def fixed_clock(request: pytest.FixtureRequest) -> Iterator[None]:
+    """Stop the clock for a test in Chromium, because the page questions days off and dates outside the budget year."""
+    needs_browser = any("Chromium" in mark.args for mark in request.node.iter_markers("needs"))
+    if not needs_browser:
+        yield
+        return
+    own_time = request.node.get_closest_marker("clock")
+    with fix_clock(*own_time.args) if own_time else fix_clock():
+        yield
 
 
 @pytest.fixture

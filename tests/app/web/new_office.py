@@ -1,13 +1,12 @@
 """Another district, set up from an empty folder through the page alone. Its names are invented."""
 
 import subprocess
-import sys
 from contextlib import contextmanager
-from pathlib import Path
 
 from playwright.sync_api import expect
 
 from tests.app.web.clerk import Clerk
+from tests.app.web.clock import PBJ
 
 UNIT, GROUP = "Dinas Kesehatan", "Kelompok Kerja Pemilihan 1"
 OFFICE = {
@@ -34,7 +33,7 @@ PEOPLE = (
 @contextmanager
 def serve_empty_folder(folder):
     """Yield the address that `pbj serve` prints."""
-    command = [Path(sys.executable).with_name("pbj"), "serve", "--kantor", folder, "--port", "0"]
+    command = [*PBJ, "serve", "--kantor", folder, "--port", "0"]
     with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as server:
         try:
             yield server.stdout.readline().strip()

@@ -5,7 +5,6 @@ from __future__ import annotations
 import os
 import re
 import subprocess
-import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -15,6 +14,7 @@ from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, Locator, Page, expect, sync_playwright
 
 from pbj_rules.cli.init import write_office
+from tests.app.web.clock import PBJ
 from tests.programs import require
 from tests.trials import subset
 
@@ -22,7 +22,6 @@ from tests.trials import subset
 WITHOUT_SANDBOX = ["--no-sandbox"] if os.name == "posix" and os.geteuid() == 0 else []
 pytestmark = pytest.mark.needs("Chromium")
 
-PBJ = Path(sys.executable).with_name("pbj")
 DESK, TABLET, PHONE = 1440, 820, 390
 SCREENS = (
     "/",
@@ -64,7 +63,7 @@ def photograph(page: Page, path: Path | str) -> None:
 def serving(home: Path) -> Iterator[str]:
     """What `pbj serve` prints for a new office; its first package is the example."""
     write_office(home / "kantor")
-    command = [PBJ, "serve", "--kantor", home / "kantor", "--port", "0", "--contoh"]
+    command = [*PBJ, "serve", "--kantor", home / "kantor", "--port", "0", "--contoh"]
     owner = {**os.environ, "LOGNAME": "Staf Contoh"}
     with subprocess.Popen(command, stdout=subprocess.PIPE, text=True, env=owner) as server:
         try:

@@ -5,7 +5,6 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
-from attrs import evolve
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
@@ -260,9 +259,10 @@ def archive(clerk):
     clerk.check_screen()
 
 
+@pytest.mark.clock(datetime(2026, 12, 25, 9, tzinfo=UTC))  # the clerk records work that is finished
 def test_an_spk_reaches_payment_in_30_clicks_and_25_loads(browser, tmp_path):  # noqa: F811
     create_blank_office(tmp_path / "kantor")
-    desk = evolve(Desk.open(tmp_path / "kantor"), now=lambda: datetime(2026, 12, 25, 9, tzinfo=UTC))
+    desk = Desk.open(tmp_path / "kantor")
     with tender.serve(desk) as address, browser.new_context(base_url=address) as context:
         page = context.new_page()
         page.set_default_timeout(60_000)
@@ -293,9 +293,10 @@ def test_an_spk_reaches_payment_in_30_clicks_and_25_loads(browser, tmp_path):  #
 
 
 @pytest.mark.lama
+@tender.IN_JANUARY
 def test_a_retendered_building_is_amended_twice_and_paid_in_three_instalments(browser, tmp_path):  # noqa: F811
     create_blank_office(tmp_path / "kantor")
-    desk = evolve(Desk.open(tmp_path / "kantor"), now=lambda: tender.NOW)
+    desk = Desk.open(tmp_path / "kantor")
     with tender.serve(desk) as address, browser.new_context(base_url=address) as context:
         page = context.new_page()
         page.set_default_timeout(60_000)

@@ -1,9 +1,6 @@
 """In Chromium: what a small purchase costs the clerk, from the home page to printed papers."""
 
-from datetime import UTC, datetime
-
 import pytest
-from attrs import evolve
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
@@ -11,6 +8,7 @@ from pbj_rules.app.desk import Desk
 from pbj_rules.app.packages.places import called
 from pbj_rules.cli.init import write_office
 from tests.app.web.clerk import Clerk
+from tests.app.web.clock import NOW
 from tests.app.web.conftest import KEY
 from tests.app.web.test_browser import browser, photograph  # noqa: F401
 from tests.app.web.test_tender_browser import serve
@@ -18,7 +16,6 @@ from tests.app.web.workflow.test_purchases import STATIONERY
 
 pytestmark = pytest.mark.needs("Chromium")
 
-NOW = datetime(2026, 10, 5, 3, tzinfo=UTC)  # early enough for the order to end within its budget year
 VALUES = {
     "*tanggal": "hari ini",
     "penyedia[1].nama": "Toko Contoh",
@@ -55,7 +52,7 @@ CATALOGUE_VALUES = {
 @pytest.fixture
 def page(browser, tmp_path):  # noqa: F811
     write_office(tmp_path / "kantor")
-    desk = evolve(Desk.open(tmp_path / "kantor"), now=lambda: NOW)  # on a day off, the screen asks for a reason
+    desk = Desk.open(tmp_path / "kantor")
     with serve(desk) as address, browser.new_context(base_url=address) as context:
         page = context.new_page()
         page.set_default_timeout(60_000)
@@ -136,7 +133,7 @@ def test_a_repeat_purchase_takes_at_most_4_clicks_and_3_page_loads(page, tmp_pat
 @pytest.mark.lama
 def test_a_catalogue_purchase_reaches_payment(browser, tmp_path):  # noqa: F811
     write_office(tmp_path / "kantor")
-    desk = evolve(Desk.open(tmp_path / "kantor"), now=lambda: NOW)
+    desk = Desk.open(tmp_path / "kantor")
     with serve(desk) as address, browser.new_context(base_url=address) as context:
         page = context.new_page()
         page.set_default_timeout(60_000)

@@ -61,8 +61,9 @@ def test_the_editor_and_the_issue_button_ask_for_a_reason(browser, tmp_path):  #
             expect(page.locator("main")).to_contain_text(words)
 
 
+@pytest.mark.clock(datetime(2026, 12, 2, 3, tzinfo=UTC))  # the day of the sample's receipt
 def test_three_accounts_take_a_purchase_to_its_receipt_by_their_turns(browser, staffed, tmp_path):  # noqa: F811
-    desk = evolve(staffed, now=lambda: datetime(2026, 12, 2, 3, tzinfo=UTC))
+    desk = evolve(staffed, now=staffed.office().now)
     desk.accounts.separate_duties("administrator")
     file = load_unnumbered("pembelian-langsung/pembelian-lengkap-nota-toko")
     del file["fakta"]

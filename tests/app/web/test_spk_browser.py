@@ -1,7 +1,5 @@
 """In Chromium: what a direct procurement by SPK costs the clerk, from the new-package form to payment."""
 
-from datetime import UTC, datetime, timedelta
-
 import pytest
 from playwright.sync_api import expect
 
@@ -14,10 +12,10 @@ PACKAGE = {"Nama paket": "Kursi Tunggu", "Perangkat daerah": "Dinas Kesehatan", 
 ANSWERS = {"katalog elektronik": "tidak-tersedia", "yang diundang": "disepakati", "?": "ya"}
 CORRECTIONS = {
     "paket.sumber_dana": "APBD",
-    "paket.tahun_anggaran": str((datetime.now(UTC) + timedelta(days=90)).year),  # the contract must end in it
+    "paket.tahun_anggaran": "2026",
 }
 VALUES = {
-    "*.penawaran.tanggal": f"{datetime.now(UTC) + timedelta(days=25):%d/%m/%Y}",
+    "*.penawaran.tanggal": "14/10/2026",
     "paket.hps": "133.200.000",
     "*.volume*": "40 unit",
     "*.harga_satuan": "3 juta",
@@ -27,7 +25,7 @@ VALUES = {
     "*.npwp": "00.212.313.5-735.000",
     "*.perpajakan": "patuh",
     "*.masa_hari": "30",
-    "*.permohonan_tanggal": f"{datetime.now(UTC) + timedelta(days=50):%d/%m/%Y}",
+    "*.permohonan_tanggal": "16/11/2026",
     "*.sesuai": "ya",
     "*.pkp": "ya",
     "*].jumlah": "",  # computed

@@ -13,7 +13,6 @@ from threading import Thread
 from zipfile import ZipFile
 
 import pytest
-from attrs import evolve
 from playwright.sync_api import expect
 from uvicorn import Config, Server
 
@@ -26,7 +25,8 @@ from tests.app.web.test_browser import browser  # noqa: F401
 
 pytestmark = pytest.mark.needs("Chromium")
 
-NOW = datetime(2027, 1, 4, 9, tzinfo=UTC)
+# A tender takes months, and its contract must end within the budget year.
+IN_JANUARY = pytest.mark.clock(datetime(2027, 1, 4, 9, tzinfo=UTC))
 PACKAGE = {"Nama paket": "Pengadaan Laptop Puskesmas", "Perangkat daerah": UNIT, "Barang": True, "Pagu": "850 juta"}
 ANSWERS = {
     "perlu_asistensi": "tidak",
@@ -153,7 +153,7 @@ class TenderClerk(Clerk):
 
 @contextmanager
 def serve(desk):
-    """Serve in this process, for a fixed clock: numbers restart and contracts must end with the year."""
+    """Serve a desk in this process, and yield its address."""
     server = Server(Config(create_app(desk), log_config=None))
     with create_server(("127.0.0.1", 0)) as door:
         door.setsockopt(IPPROTO_TCP, TCP_NODELAY, 1)  # as `pbj serve` does; else a body may wait 40 ms
@@ -172,9 +172,10 @@ def read_text(content):
     return re.sub("<[^>]*>", "", xml.replace("</w:p>", "\n"))
 
 
+@IN_JANUARY
 def test_a_new_district_pays_its_first_tender_with_at_most_80_values(browser, tmp_path):  # noqa: F811
     create_blank_office(tmp_path / "kantor")  # as `pbj serve` does with an empty folder
-    desk = evolve(Desk.open(tmp_path / "kantor"), now=lambda: NOW)
+    desk = Desk.open(tmp_path / "kantor")
     with serve(desk) as address, browser.new_context(base_url=address) as context:
         page = context.new_page()
         page.set_default_timeout(60_000)

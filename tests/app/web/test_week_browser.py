@@ -1,12 +1,13 @@
 """In Chromium: three small purchases, one corrected and one copied. No proposal is issued unseen."""
 
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 
 import pytest
 from playwright.sync_api import expect
 
 from pbj_rules.values.formatting import tanggal_panjang
 from tests.app.web.clerk import Clerk
+from tests.app.web.clock import NOW
 from tests.app.web.test_browser import browser, photograph, serving  # noqa: F401
 from tests.app.web.test_tender_browser import PASTE
 from tests.app.web.workflow.test_purchases import STATIONERY
@@ -111,7 +112,7 @@ def test_stationery_is_corrected_as_a_set_and_copied_for_snacks(hire, tmp_path):
     assert ("Rp7.721.500,00" in receipt, "8.031.500" in receipt) == (True, False)
     assert next(one["nomor"] for one in state["naskah"] if one["id"] == SET[0]) in receipt
 
-    start = datetime.now(UTC).date() + timedelta(40)
+    start = NOW.date() + timedelta(40)
     copier = hire({"penyedia[1].nama": "Warung Sedap", "isian.belanja.jenis": "makanan dari restoran atau warung"})
     page.goto(clerk.package_url)
     copier.follow(page.get_by_role("link", name="Paket baru seperti ini"))
