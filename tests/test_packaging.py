@@ -19,6 +19,7 @@ import pytest
 from pbj_rules.runtime.resources import cases_in
 from tests.app.web.admin.test_real_input import BLOCKS, follow_guide
 from tests.programs import require
+from tests.test_first_samples import OUTCOMES, assert_outcome
 from tests.trials import sizes, subset
 
 pytestmark = pytest.mark.slow
@@ -129,6 +130,13 @@ def test_the_installed_command_runs_a_sample_of_its_own_and_writes_its_papers(na
     assert ("naskah_tambahan" in result) is name.startswith("pengadaan-lengkap")
     named = {paper["berkas"] for paper in papers if paper["berkas"]}
     assert named == {path.name for path in (tmp_path / "keluaran").iterdir()}
+
+
+def test_the_installed_command_takes_the_first_samples_to_final_papers(pbj: Path, tmp_path: Path) -> None:
+    _run(pbj, "samples", "--out", "contoh", at=tmp_path)
+    for name, outcome in OUTCOMES.items():
+        printed = _run(pbj, "run", f"contoh/mulai/{name}.yaml", "--json", "--final", "--out", name, at=tmp_path)
+        assert_outcome(outcome, json.loads(printed), tmp_path / name)
 
 
 def test_the_installed_page_takes_the_sample_exports_to_final_papers(pbj: Path, tmp_path: Path) -> None:
