@@ -95,6 +95,8 @@ naskah_berurutan: # naskah, dan yang dirujuk atau dinilainya: tidak boleh lebih 
   ba-evaluasi-kualifikasi: [sk-pokja]
   ba-evaluasi: [dok-pemilihan, undangan-langsung, sk-pokja]
   ba-klarifikasi-negosiasi: [ba-evaluasi, undangan-langsung, dok-pemilihan, sk-pokja]
+  ba-pembatalan: [sppbj]
+  ba-penyelesaian-penolakan: [keputusan-reviu-hasil]
   ba-pembahasan-perselisihan: [keputusan-reviu-hasil, laporan-hasil-pemilihan, sk-pokja]
   ba-pembukaan-penawaran: [sk-pokja]
   ba-pembuktian: [ba-evaluasi-kualifikasi, sk-pokja]
@@ -110,6 +112,7 @@ naskah_berurutan: # naskah, dan yang dirujuk atau dinilainya: tidak boleh lebih 
   bast: [ba-pemeriksaan-hasil, kontrak]
   bast-pembelian: [nota-pesanan]
   kuitansi: [bast-pembelian, nota-pesanan]
+  nota-pengembalian: [usulan-perubahan]
   nota-pesanan: [hps, penilaian-katalog]
   surat-pesanan: [hps, penilaian-katalog, survei-harga, kontrak]
   checklist-berkas-auditor: [permohonan-akun-auditor, surat-tugas-audit]
@@ -119,6 +122,7 @@ naskah_berurutan: # naskah, dan yang dirujuk atau dinilainya: tidak boleh lebih 
   hps: [persetujuan-spek-rab]
   jadwal-pemilihan: [dok-persiapan-pengadaan, penetapan-metode, sk-pokja]
   jawaban-sanggah: [pengumuman-pemenang]
+  jawaban-sanggah-kualifikasi: [pengumuman-kualifikasi]
   keputusan-pa: [ba-pembahasan-perselisihan, keputusan-reviu-hasil, laporan-hasil-pemilihan]
   keputusan-reviu-hasil: [laporan-hasil-pemilihan, ba-hasil-langsung, bahp]
   laporan-hasil-pemilihan: [ba-penetapan-pemenang, sk-pokja]
@@ -1550,10 +1554,10 @@ pemeriksaan:
     dasar: [naskah]
     temuan:
       - setiap: p dalam checklist-berkas-auditor
-        bila: p.jawaban = tidak dan p.tanpa_kekurangan = ya
+        bila: ada p dan p.jawaban = tidak dan p.tanpa_kekurangan = ya
         pesan: "Pemeriksaan berkas ke-{p.ke} disimpulkan tidak lengkap, padahal menurut ceklisnya semua berkas ada dan sesuai aslinya."
       - setiap: p dalam checklist-penyedia
-        bila: p.jawaban = tidak dan p.tanpa_kekurangan = ya
+        bila: ada p dan p.jawaban = tidak dan p.tanpa_kekurangan = ya
         pesan: "Verifikasi ke-{p.ke} disimpulkan tidak sesuai, padahal menurut ceklisnya semua berkas ada dan sesuai aslinya."
       - nilai: {tercatat: banyaknya u dalam laporan-analisa-penyedia.pelaku_usaha dengan u.memenuhi = ya}
         bila: tercatat > 0 dan jumlah_pelaku_usaha_memenuhi > 0 dan jumlah_pelaku_usaha_memenuhi != tercatat
