@@ -17,6 +17,7 @@ from pbj_rules.app.packages.places import name_quoted
 from pbj_rules.app.web.prefix import prefix_links
 from pbj_rules.app.web.uploads import MAX_BACKUP_GB
 from pbj_rules.documents.papers.pdf import has_soffice
+from pbj_rules.engine.result import Pemeriksaan
 from pbj_rules.errors import Problem
 from pbj_rules.values.formatting import FILTERS, rupiah_ringkas, tanggal_panjang
 
@@ -50,6 +51,11 @@ def _say_plainly(message: object, package: Package | None = None) -> str:
     return re.sub(r"`([^`]*)`", r"“\1”", name_quoted(package, str(message)) if package else str(message))
 
 
+def _say_finding(finding: Pemeriksaan) -> str:
+    """Return a finding's message without the id of a decision, which only programs need."""
+    return re.sub(r" \(`[^`]*`\)", "", finding.pesan)
+
+
 def moment(when: datetime) -> str:
     """``1 April 2020 pukul 09.30``."""
     return f"{tanggal_panjang(when.date())} pukul {when:%H.%M}"
@@ -59,6 +65,7 @@ _PAGES.globals["batas_cadangan"] = MAX_BACKUP_GB
 _PAGES.filters |= FILTERS | {
     "kalimat": _sentence,
     "lugas": _say_plainly,
+    "temuan": _say_finding,
     "rupiah_ringkas": rupiah_ringkas,
     "saat": moment,
 }

@@ -74,11 +74,13 @@ def _describe(
     values: CheckedGraph, regulation: Regulation, paper: Production, decision: Keputusan, fault: str
 ) -> Pemeriksaan:
     title = next(one.judul for one in regulation.row(decision.baris).keputusan if one.id == decision.id)
-    message = f"{paper.title} bertentangan dengan keputusan `{decision.id}` ({title}): {decision.nilai}{fault}."
+    named = f"keputusan “{title}” (`{decision.id}`)"
+    outcome = f"hasilnya {decision.nilai}"
+    message = f"{paper.title} bertentangan dengan {named}: {outcome}{fault}."
     level = "salah"
     if not fault and _is_new_outcome(decision):
         level = "periksa"
-        message = f"{paper.title} belum tentu benar untuk keputusan `{decision.id}` ({title}): {decision.nilai}."
+        message = f"{paper.title} belum tentu benar untuk {named}: {outcome}."
     facts = [regulation.fakta[name].place for name in decision.fakta if name in regulation.fakta]
     places = (values.graph.typed.locate(paper.id, paper.number), *facts)
     return Pemeriksaan(FALSE_PREMISE, level, message, places, (Bunyi(decision.baris, decision.rumusan),), None)

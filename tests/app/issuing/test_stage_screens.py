@@ -30,6 +30,7 @@ VALUES = {
     "*.harga_satuan": "30 juta",
     "*.rincian[1].jumlah": "",
     "*.tahap_gugur": "",
+    "*.kemajuan": "100",
     **{f"penyedia[{at}].penawaran.peringkat": str(at) for at in (1, 2, 3)},
 }
 BY_KIND = {"hari/bulan/tahun": "2/11/2026", "Rp": "300 juta"}

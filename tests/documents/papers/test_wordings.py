@@ -93,6 +93,14 @@ WORDINGS: dict[tuple[str, str], Wordings] = {
         None: ("tender-tanpa-perubahan-pa", 1, "Tender/seleksi dinyatakan gagal karena:"),
         "gagal": ("tender-gagal", 1, "waktu terdapat 2 (dua) penawaran, tetap kurang dari 3 (tiga) penawaran"),
     },
+    ("ba-tender-gagal", "keputusan-pa"): {
+        None: ("tender-sanggah-diterima", 1, "yang ditetapkan dengan Keputusan"),
+        "tender-ulang": ("perselisihan-tender-ulang", 1, "yang bertanda tangan di bawah ini"),
+    },
+    ("laporan-hasil-pemilihan", "hasil-sanggah"): {
+        None: ("tender", 1, "tidak ada sanggah"),
+        "ditolak": ("tender-sanggah-adendum-lain", 1, "Sanggah dinyatakan tidak benar dan ditolak."),
+    },
     ("bahp", "kuorum-penawaran"): {
         "terpenuhi": ("tender", 1, "batas akhir pemasukan berjumlah 3 (tiga) penawaran, dengan hasil evaluasi"),
         "kurang": ("tender-perpanjangan", 1, "pemasukan berjumlah 2 (dua) penawaran, dan setelah perpanjangan waktu"),
@@ -234,6 +242,8 @@ WORDINGS: dict[tuple[str, str], Wordings] = {
     },
 }  # fmt: skip
 
+ONLY_TRIGGERED = {"ba-pembatalan", "nota-pengembalian"}
+
 Made = Callable[[str], dict[tuple[str, int], tuple[Production, str]]]
 
 
@@ -283,12 +293,14 @@ def decisions_read(paper: str) -> set[str]:
 
 def test_no_value_that_a_paper_can_meet_is_without_its_words(engine: Engine) -> None:
     """The samples take every value of every decision, so what they make is what papers can meet."""
-    reading = {paper: decisions_read(paper) for paper in SHIPPED.files}
+    own = {decision.id for row in engine.regulation.rows() for decision in row.keputusan}
+    # The outcome book reads the decisions of national law, and the papers that only a failure triggers.
+    tabled = {(*key, value) for key, wordings in WORDINGS.items() for value in wordings if key[1] in own}
+    reading = {paper: decisions_read(paper) & own for paper in SHIPPED.files.keys() - ONLY_TRIGGERED}
     met = {
         (made.id, decision, made.conclusions.decisions.get(decision))
         for made in productions_of(engine)
-        for decision in reading[made.id]
+        for decision in reading.get(made.id, ())
     }
-    tabled = {(*key, value) for key, wordings in WORDINGS.items() for value in wordings}
     assert sorted(met - tabled, key=str) == []
     assert sorted(tabled - met, key=str) == []
