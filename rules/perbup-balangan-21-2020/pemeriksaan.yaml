@@ -1517,7 +1517,7 @@ pemeriksaan:
     tingkat: salah
     dasar: [naskah]
     setiap: b dalam bast.hasil_pekerjaan, h dalam ba-pemeriksaan-hasil.hasil_periksa
-    bila: b.uraian = h.uraian dan b.volume != h.volume_diterima
+    bila: b.uraian = h.uraian dan b.volume != h.volume_diterima dan (tidak ada hasil_sesuai atau hasil_sesuai = ya)
     pesan: "{b.uraian}: BAST menyebut {b.volume}, berita acara pemeriksaan {h.volume_diterima}."
   - id: hasil-reviu-dokumen-tidak-cocok
     tingkat: salah
@@ -1563,12 +1563,15 @@ pemeriksaan:
         bila: tercatat > 0 dan jumlah_pelaku_usaha_memenuhi > 0 dan jumlah_pelaku_usaha_memenuhi != tercatat
         pesan: "Jawaban menyebut {jumlah_pelaku_usaha_memenuhi} pelaku usaha memenuhi syarat, tetapi laporan analisa memuat {tercatat}."
   - id: hasil-pemilihan-dibantah-naskah-lain
-    tingkat: periksa
+    tingkat: salah
     dasar: [naskah]
     temuan:
-      - bila: ba-tender-gagal.tanggal >= pengumuman-pemenang.tanggal dan ada laporan-hasil-pemilihan.tanggal
+      - bila: ba-tender-gagal.tanggal antara ba-evaluasi.tanggal dan laporan-hasil-pemilihan.tanggal
         pesan: "Pemilihan dinyatakan gagal {ba-tender-gagal.tanggal}, tetapi menurut jawaban kasus pemenangnya dilaporkan {laporan-hasil-pemilihan.tanggal}."
-      - bila: jawaban-sanggah-banding.benar = ya dan laporan-hasil-pemilihan.tanggal >= jawaban-sanggah-banding.tanggal
+      - bertanya: true # pemenang dapat mundur sesudah dilaporkan
+        bila: ba-tender-gagal.tanggal > laporan-hasil-pemilihan.tanggal
+        pesan: "Pemilihan dinyatakan gagal {ba-tender-gagal.tanggal}, sesudah pemenangnya dilaporkan {laporan-hasil-pemilihan.tanggal}."
+      - bila: jawaban-sanggah-banding.benar = ya dan jawaban-sanggah-banding.tanggal antara ba-evaluasi.tanggal dan laporan-hasil-pemilihan.tanggal
         pesan: "Sanggah banding dinyatakan benar {jawaban-sanggah-banding.tanggal}, tetapi hasil pemilihan tetap dilaporkan {laporan-hasil-pemilihan.tanggal}."
   - id: reviu-tidak-sesuai-tanpa-rekomendasi
     tingkat: periksa
@@ -1665,8 +1668,13 @@ pemeriksaan:
     tingkat: salah
     dasar: [pedoman-6-3-1-e]
     setiap: s dalam surat-jaminan
-    bila: s.jawaban_penerbit = "tidak benar" dan s.jenis = "pelaksanaan" dan ada kontrak.tanggal
-    pesan: "Penerbit menyatakan jaminan {s.nomor_jaminan} tidak benar, tetapi kontrak ditandatangani {kontrak.tanggal}."
+    temuan:
+      - bila: s.jawaban_penerbit = "tidak benar" dan s.jenis = "pelaksanaan" dan ada kontrak.tanggal
+        pesan: "Penerbit menyatakan jaminan {s.nomor_jaminan} tidak benar, tetapi kontrak ditandatangani {kontrak.tanggal}."
+      - setiap: s dalam surat-jaminan, u dalam ba-uang-muka, j dalam kontrak.jaminan
+        bila: >-
+          s.jawaban_penerbit = "tidak benar" dan j.jenis = "uang muka" dan j.nomor = s.nomor_jaminan dan u.tanggal >= s.tanggal
+        pesan: "Penerbit menyatakan jaminan {s.nomor_jaminan} tidak benar, tetapi uang muka dibayar {u.tanggal} dengan jaminan itu."
   - id: uang-muka-di-atas-batas
     tingkat: salah
     dasar: [pasal-29-2]
@@ -1929,6 +1937,19 @@ pemeriksaan:
     nilai: {lama: hari dari a.tanggal sampai b.tanggal}
     bila: a.tahap = "pemberitahuan" dan b.tahap = "pemutusan" dan lama < 14
     pesan: "Kontrak diputus {b.tanggal}, hanya {lama} hari setelah rencananya diberitahukan {a.tanggal}; paling cepat 14 hari."
+  - id: diterima-sesudah-gagal
+    tingkat: salah
+    dasar: [naskah]
+    temuan:
+      - setiap: s dalam pemutusan-kontrak, n dalam [bast, bast-pertama]
+        bila: s.tahap = "pemutusan" dan n.tanggal > s.tanggal
+        pesan: "Kontrak diputus {s.tanggal}, tetapi {n.judul} {n.tanggal} menerima hasilnya sesuai dengan kontrak."
+      - setiap: s dalam pemutusan-kontrak, p dalam ba-pemeriksaan-hasil
+        bila: s.tahap = "pemutusan" dan p.jawaban = ya dan p.tanggal > s.tanggal
+        pesan: "Kontrak diputus {s.tanggal}, tetapi pemeriksaan {p.tanggal} menyatakan hasilnya sesuai dengan kontrak."
+      - setiap: t dalam ba-pemeriksaan-termin
+        bila: ba-pemeriksaan-hasil.jawaban = tidak dan t.kemajuan >= 100 dan t.tanggal > ba-pemeriksaan-hasil.tanggal
+        pesan: "Hasil pekerjaan dinyatakan tidak sesuai dan belum diperiksa lagi, tetapi pemeriksaan kemajuan {t.tanggal} menerimanya seluruhnya."
   - id: pemutusan-tanpa-tiga-peringatan
     tingkat: salah
     dasar: [pedoman-6-18]

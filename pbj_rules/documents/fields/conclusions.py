@@ -21,7 +21,7 @@ class Conclusions:
     """What stood when a paper was made: decisions by id, the latest one counts, and what they rest on.
 
     ``standing``: the decisions themselves; ``decisions``: their values.
-    ``is_open``: the case waits, so a following decision may still come.
+    ``status``: that of the whole case. While it waits, a following decision may still come.
     """
 
     standing: dict[str, Keputusan] = field(factory=dict)
@@ -29,7 +29,7 @@ class Conclusions:
     facts: dict[str, Any] = field(factory=dict)
     parameters: dict[str, Any] = field(factory=dict)
     outcomes: dict[str, Any] = field(factory=dict)
-    is_open: bool = False
+    status: str = ""
 
     def add(self, decision: Keputusan) -> None:
         self.standing[decision.id] = decision
@@ -68,7 +68,7 @@ class Walk:
 
     def __init__(self, result: Result) -> None:
         self.path = result.jalur
-        self.is_open = bool(result.menunggu)
+        self.status = result.status
         self.visits: dict[str, list[int]] = {}
         for at, row in enumerate(result.jalur):
             self.visits.setdefault(row, []).append(at)
@@ -99,7 +99,7 @@ class Walk:
 
     def conclusions(self, here: int) -> Conclusions:
         """What had been concluded there: a paper of the first round of a loop must not cite a later round."""
-        made = Conclusions(is_open=self.is_open)
+        made = Conclusions(status=self.status)
         for at, one in sorted((*self.decided, *self.gates), key=itemgetter(0)):
             if at <= here and isinstance(one, Keputusan):
                 made.add(one)

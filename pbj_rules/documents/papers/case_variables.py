@@ -82,7 +82,7 @@ class CaseVariables:
             "dasar_pelengkap": declared.extra.ground if declared.extra is not None else "",
             "naskah_ke": production.number,
             "naskah_sejenis": max(production.number, self.typed.made.get(paper, 0)),
-            "kasus_menunggu": production.conclusions.is_open,
+            "kasus_menunggu": production.conclusions.status == "menunggu",
             "peserta_ini": self._find_bidder(production.number),
         }
         if (invited := production.earlier.get(definitions.winner.invitations.get(paper, ""), 0)) > 1:

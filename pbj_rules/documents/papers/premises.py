@@ -78,7 +78,7 @@ def _describe(
     outcome = f"hasilnya {decision.nilai}"
     message = f"{paper.title} bertentangan dengan {named}: {outcome}{fault}."
     level = "salah"
-    if not fault and _is_new_outcome(decision):
+    if not fault and _is_new_outcome(decision) and paper.conclusions.status in ("selesai", "menunggu"):
         level = "periksa"
         message = f"{paper.title} belum tentu benar untuk {named}: {outcome}."
     facts = [regulation.fakta[name].place for name in decision.fakta if name in regulation.fakta]

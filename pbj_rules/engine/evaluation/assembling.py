@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from datetime import date
 from functools import lru_cache
 from itertools import accumulate, count
 
@@ -15,6 +16,7 @@ from pbj_rules.engine.evaluation.question import Question
 from pbj_rules.engine.evaluation.trace import PARTS_KEPT, Firing, Leg, Trace, said
 from pbj_rules.engine.language.tree import Symbol
 from pbj_rules.engine.regulation.citations import Basis, Citation
+from pbj_rules.engine.regulation.in_force import IN_FORCE
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import Dokumen, Jejak, Keputusan, Menunggu, Result, Sumber, Versi
 from pbj_rules.engine.sanctions.notices import applicant_warnings, list_warnings
@@ -203,11 +205,13 @@ def _left_over(regulation: Regulation, case: Case, asked: list[str], trace: Trac
     latest = next(reversed([*trace.numbers.values()]), {})
     for name, answers in case.fakta.items():
         left = len(answers) - min(asked.count(name), latest.get(name, len(answers)))
-        if left > 0 and name in regulation.fakta:  # else only another law asks for it
+        if left > 0 and name in regulation.fakta:  # else it may serve the comparison with national law
             rows = regulation.fakta[name].baris
             why = "kasus selesai tanpa menanyakannya lagi" if finished else "kasus menunggu sebelum menanyakannya"
             place = f" ({', '.join(rows)}): {why}" if rows else f": {regulation.id} tidak menanyakannya"
             yield f"{left} jawaban `{name}` tidak terpakai{place}"
+        elif left > 0 and case.regulasi == IN_FORCE and not isinstance(answers[0], date):  # a day may choose the law
+            yield f"{left} jawaban `{name}` tidak terpakai: hukum yang berlaku pada hari kasus tidak menanyakannya"
 
 
 def _overruled(derived: Iterable[Firing], memory: Memory, trace: Trace) -> Iterable[str]:

@@ -508,7 +508,26 @@
   boleh: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.kontrak.jaminan[2].nilai': 80000000}, karena: penerbit membulatkan ke atas}
 - pemeriksaan: jaminan-tidak-benar
   salah: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[1].jawaban_penerbit': tidak benar}}
-  boleh: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[2].jawaban_penerbit': tidak benar}, karena: jaminan uang muka diganti sebelum uang muka dibayar}
+  boleh: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[2].jawaban_penerbit': tidak benar, 'isian.surat-jaminan[2].nomor_jaminan': JUM-LAMA}, karena: jaminan uang muka diganti sebelum uang muka dibayar}
+- pemeriksaan: jaminan-tidak-benar
+  pokok: uang-muka-dengan-jaminan-tidak-benar
+  salah: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[2].jawaban_penerbit': tidak benar}}
+  boleh: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[2].jawaban_penerbit': tidak benar}, hapus: [isian.ba-uang-muka], karena: uang muka tidak dibayar}
+- pemeriksaan: diterima-sesudah-gagal
+  salah: {kasus: kontrak-diputus, ubah: {fakta.hasil_sesuai: true, isian.bast: {tanggal: 2020-12-21}}}
+  boleh: {kasus: kontrak-diputus, ubah: {fakta.hasil_sesuai: true, isian.bast: {tanggal: 2020-08-03}}, karena: diputus dalam masa pemeliharaan}
+- pemeriksaan: diterima-sesudah-gagal
+  pokok: termin-penuh-sesudah-ditolak
+  salah: {kasus: kontrak-sampai-pembayaran, ubah: {fakta.hasil_sesuai: false, 'isian.ba-pemeriksaan-termin[1].kemajuan': 100, 'isian.ba-pemeriksaan-termin[1].tanggal': 2020-12-01}}
+  boleh: {kasus: kontrak-sampai-pembayaran, ubah: {fakta.hasil_sesuai: false, 'isian.ba-pemeriksaan-termin[1].kemajuan': 100}, karena: benar pada harinya}
+- pemeriksaan: volume-serah-terima-berbeda
+  pokok: volume-pada-pemeriksaan-yang-gagal
+  salah: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.ba-pemeriksaan-hasil.hasil_periksa[2].volume_diterima': 2 puskesmas}}
+  boleh: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.ba-pemeriksaan-hasil.hasil_periksa[2].volume_diterima': 2 puskesmas, fakta.hasil_sesuai: false}, karena: BAST tidak dibuat}
+- pemeriksaan: hasil-pemilihan-dibantah-naskah-lain
+  pokok: gagal-sebelum-dilaporkan
+  salah: {kasus: barang, ubah: {isian.ba-tender-gagal: {tanggal: 2020-08-10, sebab: [{uraian: tidak ada yang lulus}]}}}
+  boleh: {kasus: barang, karena: tidak gagal}
 - pemeriksaan: uang-muka-di-atas-batas
   salah: {kasus: kontrak-sampai-pembayaran, ubah: {isian.kontrak.uang_muka_persen: 40}}
   boleh: {kasus: kontrak-sampai-pembayaran, ubah: {isian.kontrak.uang_muka_persen: 30}, karena: tepat pada batas usaha kecil}
