@@ -1,0 +1,92 @@
+"""Renders the case of each outcome once, and keeps what its papers say."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import cache
+from typing import Any
+
+from attrs import field, frozen
+
+from pbj_rules.documents.papers.production import Production
+from pbj_rules.engine.result import Pemeriksaan
+from pbj_rules.office.prepared import PreparedCase
+from tests.documents.outcomes.choosing import Outcome, choose_walks, list_values
+from tests.documents.outcomes.composing import compose_case
+from tests.documents.outcomes.reading import Reading, read_draft
+from tests.documents.outcomes.stories import LAWS
+from tests.documents.outcomes.walks import Walk
+
+
+@frozen
+class RenderedCase:
+    """What is kept of a case's drafts. ``decided``: each decision with its value."""
+
+    case: dict[str, Any] = field(repr=False)
+    status: str
+    decided: frozenset[tuple[str, str]]
+    blanks: tuple[str, ...]
+    errors: tuple[Pemeriksaan, ...]
+    papers: tuple[tuple[Production, Reading], ...] = field(repr=False)
+
+    def find_reading(self, paper: str) -> Reading | None:
+        """Return what the first paper of a kind says."""
+        return next((reading for _, reading in self.papers if reading.paper == paper), None)
+
+
+@frozen
+class Shown:
+    """An outcome under a law, with the case that shows it."""
+
+    law: str
+    outcome: Outcome
+    rendered: RenderedCase
+
+    def __str__(self) -> str:
+        return f"{self.outcome.decision}: {self.outcome} under {self.law}"
+
+    @property
+    def readings(self) -> dict[str, Reading]:
+        """The papers that record it, by id. Of several rounds, the first."""
+        found: dict[str, Reading] = {}
+        for production, reading in self.rendered.papers:
+            if self.outcome.is_recorded_by(production):
+                found.setdefault(production.id, reading)
+        return found
+
+
+def show_sop(sop: str) -> Iterator[list[Shown]]:
+    """Yield the outcomes of each decision of an SOP, law by law."""
+    for law in LAWS:
+        for decision in list_values(law, sop):
+            yield show_decision(law, sop, decision)
+
+
+def show_decision(law: str, sop: str, decision: str) -> list[Shown]:
+    """Return the outcomes of a decision that a story reaches, in the order of its branches."""
+    values = list_values(law, sop)[decision]
+    shown = []
+    for outcome, walk in choose_walks(law, decision).items():
+        shown.append(Shown(law, outcome, _render_walk(walk)))
+    return sorted(shown, key=lambda one: (values.index(one.outcome.value), one.outcome.cause))
+
+
+def render_case(case: dict[str, Any], prepared: PreparedCase) -> RenderedCase:
+    blanks = []
+    papers = []
+    for draft in prepared.drafts:
+        blanks += draft.kosong
+        papers.append((draft.production, read_draft(draft)))
+    return RenderedCase(
+        case=case,
+        status=prepared.evaluated.status,
+        decided=frozenset((one.id, one.nilai) for one in prepared.evaluated.keputusan),
+        blanks=tuple(blanks),
+        errors=tuple(one for one in prepared.findings if one.tingkat == "salah" and one.alasan is None),
+        papers=tuple(papers),
+    )
+
+
+@cache
+def _render_walk(walk: Walk) -> RenderedCase:
+    return render_case(*compose_case(walk))

@@ -1,0 +1,67 @@
+"""The packages that the book's cases are about, and the answers that they may give."""
+
+from __future__ import annotations
+
+from datetime import date, timedelta
+from pathlib import Path
+from typing import Any
+
+from attrs import frozen
+
+from pbj_rules.engine.regulation.vocabulary import Fact
+from tests.yaml_files import load_yaml
+
+_FILE = load_yaml(Path(__file__).with_name("stories.yaml").read_text(encoding="utf-8"))
+LAWS: dict[str, dict[str, Any]] = _FILE["laws"]
+CHAPTERS: list[str] = _FILE["chapters"]
+NEEDS: dict[str, dict[str, Any]] = _FILE["needs"]
+CAUSES: dict[str, str] = _FILE["causes"]
+
+
+@frozen
+class Story:
+    """A package that starts in an SOP. Without a ``kind`` there is no package; ``law`` limits it to one law."""
+
+    sop: str
+    kind: str = ""
+    ceiling: int = 0
+    method: str = ""
+    buyer: str = ""
+    law: str = ""
+    day: date | None = None
+
+    @property
+    def net_estimate(self) -> int:
+        """The HPS before VAT."""
+        return self.ceiling * 8 // 10
+
+    def get_day(self, law: str) -> date:
+        return self.day or LAWS[law]["day"]
+
+    def start_case(self, law: str) -> dict[str, Any]:
+        """Return a case with what the decisions read of the package, and no answers."""
+        case = {"kasus": "buku", "sop": self.sop, "regulasi": law, "tanggal": self.get_day(law)}
+        case["paket"] = {}
+        if self.kind:
+            estimate = self.net_estimate * (100 + LAWS[law]["vat"]) // 100
+            case["paket"] = {"jenis": self.kind, "pagu": self.ceiling, "hps": estimate}
+        if self.method:
+            case["paket"]["metode"] = self.method
+        if self.buyer:
+            case["isian"] = {"surat-pesanan": {"pelaksana": self.buyer}}
+        return case
+
+    def list_answers(self, fact: Fact, law: str) -> list[Any]:
+        """Return the answers to try, the ordinary one first."""
+        listed = _FILE["answers"] | _FILE["answers_in"].get(self.sop, {})
+        if fact.tipe.value == "tanggal":
+            return [None if days is None else self.get_day(law) + timedelta(days) for days in listed[fact.id]]
+        if fact.id in listed:
+            return listed[fact.id]
+        if fact.tipe.value == "ya-tidak":
+            return [True, False]
+        assert fact.nilai, f"list some answers to `{fact.id}` in stories.yaml"
+        return list(fact.nilai)
+
+
+STORIES = tuple(Story(**one) for one in _FILE["stories"])
