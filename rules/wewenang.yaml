@@ -85,7 +85,7 @@ naskah:
   ba-tender-gagal: [pokja]
   jawaban-sanggah: [pokja]
   jawaban-sanggah-kualifikasi: [pokja]
-  ba-pembatalan: [pejabat-penandatangan-kontrak]
+  ba-pembatalan: [pa-kpa]
   ba-penyelesaian-penolakan: [pejabat-penandatangan-kontrak]
   catatan-katalog: [ppk]
   catatan-metode: [ppk]
@@ -131,7 +131,6 @@ naskah_menurut_keputusan:
 # Naskah yang penerbitnya lain bila suatu keputusan bernilai tertentu; mendahului kedua daftar di atas.
 naskah_menurut_hasil:
   ba-penetapan-pemenang: {jawaban-pa=dianggap-setuju: [pokja]}
-  ba-pembatalan: {ketersediaan-anggaran=tidak-tersedia: [pa-kpa]}
   ba-tender-gagal:
     pernyataan-gagal=pa-kpa: [pa-kpa]
     jawaban-pa=ditolak: [pa]

@@ -1,7 +1,7 @@
 # Isian naskah ba-pembukaan-penawaran: lihat ../isian.yaml untuk arti kuncinya. Dibuat bila `isian` kasus memuat id ini.
 
 pelengkap: {judul: Berita acara pembukaan penawaran, kapan: "pada tender-seleksi/10, ketika penawaran dibuka", sekali: ya}
-mungkin: [kuorum-penawaran, kuorum-penawaran-perpanjangan]
+mungkin: [kuorum-penawaran, kuorum-penawaran-perpanjangan, cepat-perpanjangan]
 fakta: [jumlah_penawaran, jumlah_penawaran_perpanjangan]
 parameter: [kuorum_penawaran]
 kop_menurut: {pelaksana-pemilihan: {pejabat-pengadaan: perangkat-daerah}}

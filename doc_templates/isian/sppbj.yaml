@@ -1,8 +1,10 @@
 # Isian naskah sppbj: lihat ../isian.yaml untuk arti kuncinya.
 
 kop: perangkat-daerah
-mungkin: [kewajiban-jaminan-pelaksanaan]
-premis: {kontrak-reviu: [disetujui, {nilai: ditolak, lalu: [kontrak-perselisihan]}]}
+mungkin: [kewajiban-jaminan-pelaksanaan, kontrak-perselisihan]
+premis:
+  kontrak-reviu: [disetujui, {nilai: ditolak, lalu: [kontrak-perselisihan]}]
+  kewajiban-jaminan-pelaksanaan: [wajib, tidak-wajib]
 isian:
   sifat: {judul: sifat surat, tipe: teks, wajib: false}
   lampiran: {judul: lampiran surat, tipe: teks, wajib: false}

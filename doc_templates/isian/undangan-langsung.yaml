@@ -4,6 +4,7 @@
 mungkin: [pelaksana-pemilihan, kewajiban-hps, penunjukan-kriteria, penunjukan-kualifikasi]
 kop_menurut: {pelaksana-pemilihan: {pejabat-pengadaan: perangkat-daerah}}
 premis:
+  pelaksana-pemilihan: [pejabat-pengadaan, pokja]
   kewajiban-hps: [wajib, tidak-wajib]
   penunjukan-kualifikasi: [prakualifikasi, pascakualifikasi]
 isian:
