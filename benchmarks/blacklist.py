@@ -24,6 +24,15 @@ def blacklist() -> Iterator[Measurement]:
         assert len(listed.about(asked)) >= 500  # this also builds the index, which is not measured
         turns[f"among {size:,}"] = here(partial(listed.about, asked), len(asked))
     yield Measurement("A look-up in a masked blacklist", turns, [costs("among 100,000", "among 1,000", 2)])
+    turns = {}
+    for size in (1000, 100_000):
+        entries = [mask_entry(firm) for firm in firms[:size]]
+        for entry in entries[: size // 100]:
+            del entry["npwp"]
+        listed = Blacklist.of(entries)
+        assert len(listed.about(asked)) >= 500
+        turns[f"among {size:,}"] = here(partial(listed.about, asked), len(asked))
+    yield Measurement("A look-up where 1% has no NPWP", turns, [costs("among 100,000", "among 1,000", 2)])
 
 
 def draw_firm(random: Random) -> dict[str, str]:

@@ -22,6 +22,9 @@ status:
   dibatalkan: [dibatalkan, batal, pembatalan, canceled, cancelled, dicabut]
   ditunda: [ditunda, penundaan, canceled temporary, cancelled temporary, dibatalkan sementara, ditangguhkan, suspended]
 
+# Sanksi yang masih berjalan hanya dapat dijawab `tidak` bila entrinya berketerangan atau dicoret, dengan `alasan` untuk pemeriksaan ini.
+alasan_bantahan: daftar-hitam-dibantah
+
 # Daftar disebut usang bila lebih tua daripada tanggal kasus sebanyak hari ini. Ini kebiasaan, bukan ketentuan hukum.
 usang_setelah_hari: 30
 usang_tanpa_tanggal_setelah_hari: 365 # dihitung dari entri terbarunya

@@ -14,6 +14,7 @@ from typing import Any, Final
 from attrs import evolve
 
 from pbj_rules.bulk.columns import case_of_json
+from pbj_rules.bulk.listed_marks import MARKS, RowMarks
 from pbj_rules.bulk.sources import Lines
 from pbj_rules.documents.tables.account import Account
 from pbj_rules.documents.tables.cells import Row, Sheet, cell_text
@@ -48,6 +49,7 @@ _FIELDS: Final = (
     *(
         Field(key, "tanggal" if isinstance(field.shape, Day) else _KINDS.get(key, "teks"))
         for key, field in ENTRY.fields.items()
+        if key not in MARKS
     ),
     Field("masa"),  # both days in one cell
 )
@@ -110,6 +112,7 @@ def _read_table(source: Source, layout: Layout, account: Account) -> Iterator[En
         for note in table.converter.notes:
             account.note(note)
         columns = {field.place: at for at, field in enumerate(table.fields) if field}
+        marks = RowMarks.of(table, account)
         for row, skipped in fill_dittos(table.classify(account), columns.values(), columns["nama"], account):
             if skipped:
                 account.skip(row.line, skipped, table.sheet.name)
@@ -126,7 +129,7 @@ def _read_table(source: Source, layout: Layout, account: Account) -> Iterator[En
             if (record.problems or reversed_days) and (damaged := damaged + 1) <= _EXAMPLES:
                 reason = record.problems[0].message if record.problems else "sanksinya selesai sebelum mulai"
                 account.note(f"Baris {row.line}{f' lembar “{record.sheet}”' if record.sheet else ''}: {reason}.")
-            yield _complete_entry(entry)
+            yield _complete_entry(entry | marks.read(row))
     if damaged:
         account.note(f"{angka(damaged)} baris tidak terbaca utuh, tetapi diambil: yang meragukan akan ditanyakan.")
     for sheet in source.sheets:

@@ -7,11 +7,13 @@ from typing import Any
 from attrs import frozen
 
 from pbj_rules.app.packages.package import Package
+from pbj_rules.app.permissions.access import require_reason
 from pbj_rules.engine.evaluation.blacklist_excerpt import derived_facts
 from pbj_rules.engine.sanctions.notices import applicant_warnings, describe_source, list_warnings
-from pbj_rules.engine.sanctions.screening import Match, screen_applicant, screen_bidders
+from pbj_rules.engine.sanctions.screening import Match, can_be_contested, screen_applicant, screen_bidders
+from pbj_rules.engine.sanctions.vocabulary import get_denial_key
 
-__all__ = ["Screening", "reset_screening", "screen_package"]
+__all__ = ["Screening", "contest_screening", "reset_screening", "screen_package"]
 
 
 @frozen
@@ -19,6 +21,7 @@ class Screening:
     """``source``: the date of the list in words. ``applicant``: entries behind the question or decision of its SOP.
 
     ``bidders``: doubtful entries, each a question of its own. ``outdated``: whether a newer list says something else.
+    ``can_be_contested``: the applicant's sanction has a remark, and nobody has denied it yet.
     """
 
     source: str | None
@@ -26,6 +29,7 @@ class Screening:
     applicant: tuple[Match, ...]
     bidders: tuple[Match, ...]
     outdated: bool
+    can_be_contested: bool = False
 
 
 def screen_package(package: Package) -> Screening:
@@ -37,7 +41,15 @@ def screen_package(package: Package) -> Screening:
     if facts and not applicant:
         warnings += applicant_warnings(case, case.fakta.get(facts[0], ()))
     bidders = () if facts else tuple(one for one in screen_bidders(case) if one.doubt and one.last >= case.tanggal)
-    return Screening(describe_source(source, case.tanggal), tuple(warnings), applicant, bidders, "perubahan" in source)
+    is_open = bool(facts) and can_be_contested(case) and False not in case.fakta.get(facts[0], ())
+    dated = describe_source(source, case.tanggal)
+    return Screening(dated, tuple(warnings), applicant, bidders, "perubahan" in source, is_open)
+
+
+def contest_screening(package: Package, reason: str) -> dict[str, Any]:
+    """Return the values that deny the applicant's sanction. Raises InputError without a reason."""
+    answers = {f"fakta.{name}": False for name in derived_facts(package.regulation, package.case.sop)}
+    return {**answers, f"alasan.{get_denial_key()}": require_reason(reason)}
 
 
 def reset_screening(package: Package) -> dict[str, Any]:

@@ -54,6 +54,7 @@ class Row(NamedTuple):
 
     ``width`` counts trailing empty cells too, in formats where a stray separator can shift cells; elsewhere it is 0.
     ``added``: values by place that other rows give it, such as the agency of its section.
+    ``struck``: one of its cells is struck through.
     """
 
     line: int
@@ -62,6 +63,7 @@ class Row(NamedTuple):
     hidden: bool = False
     width: int = 0
     added: dict[str, Any] | None = None
+    struck: bool = False
 
 
 class Merge(NamedTuple):

@@ -59,6 +59,7 @@ pola:
     - (setelah|sesudah)(?! ppn| pajak)( (perubahan|pergeseran|revisi|refocusing|efisiensi))?
     - menjadi|terbaru|baru
   kolom_versi: ["perubahan|pergeseran|revisi( [0-9iv]+)?|awal|akhir|apbd ?p|indikatif|definitif", "(ta |tahun )?20[0-9]{2}"]
+  kolom_keterangan: ["keterangan|ket|catatan|komentar|perubahan|notes?|remarks?|comments?"] # dalam daftar hitam
   kolom_tanpa_pajak: ["(sebelum|tanpa|non|di luar|(belum|tidak) termasuk|excl[a-z]*) (ppn|pajak)"]
   # Judul yang, selain versinya, hanya berisi ini adalah versi lain dari kolom uang di kirinya.
   kolom_uang: ["(anggaran|nilai|jumlah)?( ?rp)?"]

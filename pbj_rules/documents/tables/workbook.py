@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import posixpath
 import re
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence, Set
 from datetime import datetime, time, timedelta
 from functools import cache, partial
 from typing import Any, BinaryIO, Final
@@ -63,7 +63,13 @@ def read_sheets(open_file: Callable[[], BinaryIO], limits: Limits) -> list[Sheet
     strings = parts.elements(by_type["sharedStrings"], "si") if "sharedStrings" in by_type else ()
     mac = any(one.get("date1904") in _TRUE for one in parts.elements(main, "workbookPr", until="sheets"))
     formats = _read_formats(parts, by_type["styles"]) if "styles" in by_type else {}
-    book = _Workbook(parts, list(map(_join_text, strings)), formats, MAC_EPOCH if mac else WINDOWS_EPOCH, limits)
+    texts, struck_texts = [], set()
+    for at, string in enumerate(strings):
+        texts.append(_join_text(string))
+        if len(string) and len(string[0]) and _has_strike(string):  # only a text with runs has a font
+            struck_texts.add(str(at))
+    struck = _Strikes(_read_struck_styles(parts, by_type["styles"]) if "styles" in by_type else set(), struck_texts)
+    book = _Workbook(parts, texts, formats, MAC_EPOCH if mac else WINDOWS_EPOCH, limits, struck)
     sheets = []
     for sheet in parts.elements(main, "sheet", until="sheets"):
         kind, part = links.get(next(value for key, value in sheet.items() if key.endswith("}id")), ("", ""))
@@ -115,6 +121,24 @@ class _Parts:
 
 
 @frozen
+class _Strikes:
+    """The numbers of the styles, and of the shared strings, that are struck through."""
+
+    styles: Set[str]
+    strings: Set[str]
+
+    def is_struck(self, row: Any) -> bool:
+        if not self.styles and not self.strings:
+            return False
+        for cell in row:
+            if len(cell) and cell.get("s", "0") in self.styles:
+                return True
+            if cell.get("t") == "s" and cell.findtext("{*}v") in self.strings:
+                return True
+        return False
+
+
+@frozen
 class _Workbook:
     """``formats``: by style number, ``date``, ``%`` or a run of zeros, where the format changes what a number means."""
 
@@ -123,6 +147,7 @@ class _Workbook:
     formats: Mapping[str, str]
     epoch: datetime
     limits: Limits
+    strikes: _Strikes
 
     def read_rows(self, part: str) -> Iterator[Row]:
         line = 0
@@ -136,7 +161,7 @@ class _Workbook:
                 if len(element):
                     cells += [None] * (column + 1 - len(cells))
                     cells[column] = self._read_cell(element, line, column)
-            yield Row(line, trim_cells(cells), hidden=row.get("hidden") in _TRUE)
+            yield Row(line, trim_cells(cells), hidden=row.get("hidden") in _TRUE, struck=self.strikes.is_struck(row))
 
     def _read_cell(self, element: Any, line: int, column: int) -> Cell:
         kind, text, formula = element.get("t", "n"), None, None
@@ -227,6 +252,20 @@ def _read_formats(parts: _Parts, part: str) -> dict[str, str]:
             styles.append(int(element.get("numFmtId", 0)))
     kinds = {number: _classify_format(code[:255]) for number, code in codes.items()}
     return {str(at): kinds[number] for at, number in enumerate(styles) if kinds.get(number)}
+
+
+def _read_struck_styles(parts: _Parts, part: str) -> set[str]:
+    fonts, styles = [], []
+    for element in parts.elements(part, "font", "xf", until="cellXfs"):
+        if element.tag.endswith("font"):
+            fonts.append(_has_strike(element))
+        elif element.getparent().tag.endswith("cellXfs"):
+            styles.append(int(element.get("fontId", 0)))
+    return {str(at) for at, font in enumerate(styles) if font < len(fonts) and fonts[font]}
+
+
+def _has_strike(element: Any) -> bool:
+    return any(one.get("val", "1") in _TRUE for one in element.iter("{*}strike"))
 
 
 def _classify_format(code: str) -> str:

@@ -51,6 +51,9 @@ ENTRY: Final = _Entry(
         "tanggal_status": Field(Day(), False, "sejak kapan status itu"),
         "penetap": Field(LINE, False, "instansi yang menetapkan sanksi"),
         "alamat": Field(LINE, False, "alamat penyedia"),
+        "keterangan": Field(LINE, False, "catatan pada barisnya; dikutip, tidak ditafsirkan"),
+        "dicoret": Field(Flag(), False, "barisnya dicoret dalam tabel"),
+        "tanggal_campur": Field(Flag(), False, "kolom tanggalnya bercampur teks dan tanggal hasil konversi"),
     },
     title=BLACKLISTED.title,
 )

@@ -31,6 +31,8 @@ from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.vocabulary import Fact
 from pbj_rules.engine.result import FALSE_PREMISE
 from pbj_rules.engine.sanctions.blacklist import Blacklist
+from pbj_rules.engine.sanctions.screening import can_be_contested
+from pbj_rules.engine.sanctions.vocabulary import get_denial_key
 from pbj_rules.errors import RuleError
 from pbj_rules.inputs import Node
 from pbj_rules.inputs.declarations import Made
@@ -142,14 +144,19 @@ class CaseFile(Record):
         given = facts.value if isinstance(facts.value, dict) else {}
         if not any(name in known and known[name].turunan is not None for name in given):
             return
-        for name, truth in memory_of(case, self.regulation).derived(self.regulation).items():
+        remedy = "hapus jawaban ini, atau perbaiki daftarnya"
+        if can_be_contested(case):
+            if get_denial_key() in case.alasan:
+                return
+            remedy = f"bila sanksinya memang tidak berlaku lagi, tulis sebabnya: `alasan: {{{get_denial_key()}: …}}`"
+        for name, truth in memory_of(evolve(case, fakta={}), self.regulation).derived(self.regulation).items():
             answers = given[name].value if name in given else []
             for answer in answers if isinstance(answers, list) else [given[name]]:
                 if truth and Flag.meant(answer.value) is False:
                     place.key(name, answer.line).note(
                         "jawaban bertentangan dengan `daftar_hitam` kasus ini",
                         "ya menurut daftar itu",
-                        "hapus jawaban ini, atau perbaiki daftarnya",
+                        remedy,
                         kode="jawaban-bertentangan",
                     )
 
@@ -221,7 +228,7 @@ def _answers_to(fact: Fact) -> Shape:
 
 def _declare_reasons(regulation: Regulation) -> dict[str, Field]:
     # A reason for a false premise lifts nothing, but must not make the case unreadable.
-    return dict.fromkeys((*regulation.pemeriksaan, FALSE_PREMISE), Field(REASON, False))
+    return dict.fromkeys((*regulation.pemeriksaan, FALSE_PREMISE, get_denial_key()), Field(REASON, False))
 
 
 def _settings(regulation: Regulation) -> Shape:

@@ -15,7 +15,7 @@ from pbj_rules.engine.language.tree import Source, Symbol
 from pbj_rules.engine.regulation.derivations import list_derived
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.vocabulary import Fact
-from pbj_rules.engine.sanctions.screening import entries_for_rules
+from pbj_rules.engine.sanctions.screening import can_be_contested, entries_for_rules
 from pbj_rules.runtime.records import frozen
 from pbj_rules.values.npwp import canonical_npwp
 
@@ -87,4 +87,6 @@ def memory_of(case: Case, regulation: Regulation) -> Memory:
     decided = [name for name in case.fakta if name in regulation.fakta and memory.decides(regulation.fakta[name])]
     if any(True in case.fakta[name] and not memory.derived(regulation)[name] for name in decided):
         return evolve(memory, collections={})  # the officer may know of a sanction that the list lacks
+    if any(False in case.fakta[name] for name in decided) and can_be_contested(case):
+        return evolve(memory, collections={})  # reading the case made sure of the officer's reason
     return evolve(memory, answers={**case.fakta, **dict.fromkeys(decided, ())}) if decided else memory

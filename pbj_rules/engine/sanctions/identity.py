@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
-from functools import lru_cache
+from functools import cached_property, lru_cache
 from typing import Any, Final, NamedTuple
 
 from pbj_rules.engine.sanctions.names import are_similar, fold_spelling, name_ends, normalize_name
+from pbj_rules.engine.sanctions.slips import is_slip, list_slip_keys, may_be_slip
 from pbj_rules.values.npwp import HIDDEN, canonical_npwp, parse_mask
 
 __all__ = ["Identity", "Index", "compare_identities", "identify", "split_npwps"]
@@ -28,7 +29,7 @@ class Identity(NamedTuple):
 
     ``digits``: the 16 positions of its NPWP, empty where there are none. ``number``: its NPWP unless that is masked or
     a placeholder; it may be misspelt or foreign. ``restored``: whether leading zeros were assumed.
-    ``stray``: NPWPs that stand among other text, in its name or its NPWP's cell.
+    ``stray``: NPWPs that stand among other text, in its name or its NPWP's cell. ``written``: its name as typed.
     """
 
     names: tuple[str, ...]
@@ -36,6 +37,7 @@ class Identity(NamedTuple):
     number: str
     restored: bool
     stray: tuple[str, ...] = ()
+    written: str = ""
 
     @property
     def whole(self) -> bool:
@@ -86,7 +88,7 @@ def _identify(name: str, npwp: str) -> Identity:
     elif not re.search("[1-9]", number) or (digits and len(set(digits[1:])) == 1 and digits[1] == "9"):
         digits = number = ""  # a placeholder: two firms without an NPWP are not the same firm
     restored = bool(number) and sum(map(str.isdecimal, npwp)) < 15
-    return Identity(normalize_name(name), digits, number, restored, stray)
+    return Identity(normalize_name(name), digits, number, restored, stray, name)
 
 
 def compare_identities(firm: Identity, entry: Identity) -> str | None:
@@ -109,6 +111,9 @@ def compare_identities(firm: Identity, entry: Identity) -> str | None:
             return "namanya mirip dan angka NPWP yang terlihat cocok"
     if not entry.has_digits and not set(_list_spellings(firm)).isdisjoint(_list_spellings(entry)):
         return "namanya hanya berbeda ejaan, dan NPWP entri tidak ada atau tidak terbaca"
+    if not (entry.has_digits and firm.has_digits) and is_slip(firm.written, entry.written):
+        lacking = "penyedia" if entry.has_digits else "entri"
+        return f"namanya hampir sama, mungkin salah ketik, dan NPWP {lacking} tidak ada atau tidak terbaca"
     return None
 
 
@@ -154,12 +159,13 @@ def _is_telling(mask: str) -> bool:
 
 
 class Index:
-    """Finds the entries that are or may be a firm, in a time that does not grow with the list."""
+    """Finds the entries that are or may be a firm, for a firm with an NPWP in a time that does not grow."""
 
     def __init__(self, entries: Sequence[Mapping[str, Any]]) -> None:
         self._identities = [identify(entry) for entry in entries]
         self._positions: dict[str, list[int]] = {}
         self._masks: set[str] = set()  # which digits are hidden: a list has very few such patterns
+        self._slips: dict[str, list[int]] = {}  # only of entries without an NPWP, as each has many keys
         for position, entry in enumerate(self._identities):
             masks = [digits for digits in (entry.digits, *entry.stray) if HIDDEN in digits]
             self._masks.update(re.sub("[0-9]", "0", mask) for mask in masks)
@@ -167,6 +173,8 @@ class Index:
             spellings = () if entry.has_digits else _list_spellings(entry)
             for key in (*_keys(entry, masks), *by_digits, *spellings):
                 self._positions.setdefault(key, []).append(position)
+            for key in () if entry.has_digits else list_slip_keys(entry.written):
+                self._slips.setdefault(key, []).append(position)
 
     def find(self, record: Mapping[str, Any]) -> dict[int, str]:
         """By the position of each such entry, from 0, what `compare_identities` says."""
@@ -176,9 +184,28 @@ class Index:
             for mask in (self._masks if firm.whole else ())
         ]
         keys = (*_keys(firm, masks), *masks, *_list_spellings(firm))
-        candidates = sorted({position for key in keys for position in self._positions.get(key, ())})
-        doubts = ((position, compare_identities(firm, self._identities[position])) for position in candidates)
+        candidates = {position for key in keys for position in self._positions.get(key, ())}
+        for key in self._slips.keys() & list_slip_keys(firm.written):
+            candidates.update(self._slips[key])
+        if not firm.has_digits:
+            candidates.update(self._find_alike(firm.names[0]))
+        doubts = ((position, compare_identities(firm, self._identities[position])) for position in sorted(candidates))
         return {position: doubt for position, doubt in doubts if doubt is not None}
+
+    def _find_alike(self, name: str) -> Iterator[int]:
+        """Yield the entries whose name may be one slip away: any may be a firm that has no NPWP."""
+        for end in name_ends(name):
+            for position in self._by_ends.get(end, ()):
+                if may_be_slip(name, self._identities[position].names[0]):
+                    yield position
+
+    @cached_property
+    def _by_ends(self) -> dict[str, list[int]]:
+        found: dict[str, list[int]] = {}
+        for position, entry in enumerate(self._identities):
+            for end in name_ends(entry.names[0]):
+                found.setdefault(end, []).append(position)
+        return found
 
 
 def _keys(identity: Identity, masks: Sequence[str]) -> Iterator[str]:

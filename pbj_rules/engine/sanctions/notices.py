@@ -50,6 +50,10 @@ def applicant_warnings(case: Case, answers: tuple[bool, ...]) -> Iterator[str]:
     name = firm.get("nama", "Pemohon")
     if not matches and True in answers:
         yield f"{name} dijawab masuk daftar hitam, padahal tidak ada entrinya yang berlaku: jawaban itu dipakai"
+    for match in matches:
+        if match.remark and not match.doubt:
+            step = "Petugas menjawab tidak" if False in answers else "Bila tak berlaku lagi, jawab tidak dengan alasan"
+            yield f"Sanksi {name} masih berjalan, tetapi ada catatan. Entrinya: {match.description}. {step}"
     if all(match.doubt for match in matches):
         step = f"Petugas menjawab {'ya' if answers[-1] else 'tidak'}" if answers else "Pastikan di portal, lalu jawab"
         for match in matches:

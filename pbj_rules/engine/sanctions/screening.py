@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from datetime import date
+from datetime import date, timedelta
 from hashlib import sha256
-from typing import Any
+from typing import Any, Final
 
 from attrs import evolve
 
@@ -17,7 +17,16 @@ from pbj_rules.runtime.records import frozen
 from pbj_rules.values.formatting import tanggal_panjang
 from pbj_rules.values.npwp import canonical_npwp
 
-__all__ = ["Match", "applicant_sanctions", "entries_for_rules", "screen_applicant", "screen_bidders"]
+__all__ = [
+    "Match",
+    "applicant_sanctions",
+    "can_be_contested",
+    "entries_for_rules",
+    "screen_applicant",
+    "screen_bidders",
+]
+
+_DAY: Final = timedelta(days=1)
 
 
 @frozen
@@ -38,13 +47,27 @@ class Match:
     answer: bool | None = None
 
     @property
+    def is_listed(self) -> bool | None:
+        """Whether the sanction is the firm's: the officer's answer, else None while it is in doubt."""
+        return self.answer if self.doubt else True
+
+    @property
+    def remark(self) -> str:
+        """What the entry's row says besides its columns. It is quoted and never interpreted."""
+        said = [f"keterangan “{self.entry['keterangan']}”"] if "keterangan" in self.entry else []
+        if self.entry.get("dicoret"):
+            said.append("barisnya dicoret")
+        return ", ".join(said)
+
+    @property
     def description(self) -> str:
         """The entry in one line, with all that helps to recognise the firm."""
         entry = self.entry
         days = (tanggal_panjang(entry[key]) if key in entry else "(tidak diketahui)" for key in ("mulai", "selesai"))
         labels = {"status": "status", "nomor_sk": "SK", "penetap": "oleh", "alamat": "alamat"}
         more = [f"{label} {entry[key]}" for key, label in labels.items() if key in entry]
-        return ", ".join([entry["nama"], f"NPWP {entry.get('npwp', 'tidak ada')}", " sampai ".join(days), *more])
+        parts = [entry["nama"], f"NPWP {entry.get('npwp', 'tidak ada')}", " sampai ".join(days), *more, self.remark]
+        return ", ".join(filter(None, parts))
 
     @property
     def code(self) -> str:
@@ -67,6 +90,12 @@ def applicant_sanctions(case: Case) -> list[Entry]:
     return [entry for entry in cited if entry.get("mulai", date.min) <= entry.get("selesai", date.max)]
 
 
+def can_be_contested(case: Case) -> bool:
+    """Return whether the applicant's certain sanctions all have a remark, so that an officer may deny them."""
+    certain = [match for match in screen_applicant(case) if not match.doubt]
+    return bool(certain) and all(match.remark for match in certain)
+
+
 def screen_bidders(case: Case) -> Iterator[Match]:
     """The sanctions of every firm of a case, on any day, with the officer's answer to each doubtful one."""
     if not case.daftar_hitam:
@@ -74,7 +103,7 @@ def screen_bidders(case: Case) -> Iterator[Match]:
     index = Index(case.daftar_hitam)
     for bidder, firm in enumerate(case.penyedia, 1):
         for position, doubt in index.find(firm).items():
-            if match := _match(case, bidder, position + 1, doubt):
+            for match in _list_matches(case, bidder, position + 1, doubt):
                 yield evolve(match, answer=case.jawaban_daftar_hitam.get(match.code)) if match.doubt else match
 
 
@@ -107,8 +136,32 @@ def _applicant_matches(case: Case) -> Iterator[Match]:
     firm = identify(case.penyedia[0])
     for number, entry in enumerate(case.daftar_hitam, 1):
         doubt = compare_identities(firm, identify(entry))
-        if doubt is not None and (match := _match(case, 1, number, doubt)):
-            yield match
+        if doubt is not None:
+            yield from _list_matches(case, 1, number, doubt)
+
+
+def _list_matches(case: Case, bidder: int, number: int, identity_doubt: str) -> list[Match]:
+    """Return the match for an entry's own days, and doubtful ones for other days on which it may be in force."""
+    match = _match(case, bidder, number, identity_doubt)
+    if match is None:
+        return []
+    first, last = match.first, match.last
+    if match.entry.get("tanggal_campur"):
+        first, last = date.min, date.max
+        doubt = "kolom tanggalnya bercampur teks dan tanggal, jadi hari dan bulannya mungkin tertukar"
+    elif "keterangan" in match.entry:
+        last = date.max
+        doubt = "entrinya berketerangan, jadi sanksinya mungkin berlanjut sesudah tanggal selesainya"
+    else:
+        return [match]
+    if match.doubt:
+        return [evolve(match, first=first, last=last, doubt=f"{match.doubt}; {doubt}")]
+    matches = [match]
+    if first < match.first and case.tanggal < match.first:
+        matches.append(evolve(match, first=first, last=match.first - _DAY, doubt=doubt))
+    if last > match.last:
+        matches.append(evolve(match, first=match.last + _DAY, last=last, doubt=doubt))
+    return matches
 
 
 def _match(case: Case, bidder: int, number: int, identity_doubt: str) -> Match | None:

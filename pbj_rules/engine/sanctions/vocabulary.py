@@ -13,12 +13,13 @@ from pbj_rules.inputs.shapes import Field, Integer, MapOf, Record, Text, TupleOf
 from pbj_rules.runtime.cache import get_or_build, make_key
 from pbj_rules.runtime.resources import rules_directory
 
-__all__ = ["VOCABULARY_FILE", "load_vocabulary", "parse_status"]
+__all__ = ["VOCABULARY_FILE", "get_denial_key", "load_vocabulary", "parse_status"]
 
 _WORDS: Final = Field(TupleOf(Text(), 1))
 VOCABULARY_FILE: Final = Record(
     {
         **dict.fromkeys(("bentuk_usaha", "gelar", "kantor_cabang"), _WORDS),
+        "alasan_bantahan": Field(Text()),
         "ejaan": Field(MapOf(Text(blank=True))),
         "status": Field(Record(dict.fromkeys(("berlaku", "berakhir", "dibatalkan", "ditunda"), _WORDS))),
         **dict.fromkeys(("usang_setelah_hari", "usang_tanpa_tanggal_setelah_hari"), Field(Integer(0, 10_000))),
@@ -38,6 +39,12 @@ def load_vocabulary() -> Mapping[str, Any]:
         return dict(values)
 
     return get_or_build(make_key([b"daftar-hitam", file]), parse)
+
+
+def get_denial_key() -> str:
+    """Return the key in `alasan` that says why a running sanction with a remark does not count."""
+    key: str = load_vocabulary()["alasan_bantahan"]
+    return key
 
 
 def parse_status(written: str | None) -> str | None:

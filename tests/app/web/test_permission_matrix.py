@@ -241,6 +241,7 @@ MATRIX = [
     ("POST /paket/{number}/impor/urung", EDITORS),
     ("POST /paket/{number}/perbaiki", EDITORS),
     ("POST /paket/{number}/daftar-hitam/ulang", EDITORS),
+    ("POST /paket/{number}/daftar-hitam/bantah", EDITORS),
     ("POST /api/kasus/{kasus}/urung", EDITORS),
     ("POST /paket/{number}/daftar-hitam", EDITORS, {"kode": "a"}),
     ("POST /paket/{number}/aturan", EDITORS, {"ke": "a", "revisi": 1, "alasan": "a"}),

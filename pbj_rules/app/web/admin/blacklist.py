@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import Annotated, Any, Final
 
 from attrs import evolve
@@ -11,7 +12,7 @@ from fastapi.responses import RedirectResponse
 from pbj_rules.app.admin.blacklist import import_blacklist, summarize_blacklist
 from pbj_rules.app.web.access import Asking, Managing, actor_of, desk_of
 from pbj_rules.app.web.rendering import page
-from pbj_rules.app.workflow.screening import reset_screening
+from pbj_rules.app.workflow.screening import contest_screening, reset_screening
 from pbj_rules.documents.tables.cells import Limits
 from pbj_rules.documents.tables.rivals import Choice
 from pbj_rules.documents.tables.sources import open_source
@@ -53,6 +54,13 @@ def upload_list(request: Request, _: Managing, berkas: UploadFile, tanggal: Text
 def settle_doubt(request: Request, who: Asking, number: int, kode: Text, nilai: Text = "") -> Response:
     """Stores whether an entry is about a bidder; without a value, withdraws the answer."""
     desk_of(request).fill(number, who.name, {f"jawaban_daftar_hitam.{kode}": nilai or None})
+    return RedirectResponse(f"/paket/{number}", 303)
+
+
+@ROUTES.post("/paket/{number}/daftar-hitam/bantah")
+def contest_sanction(request: Request, who: Asking, number: int, alasan: Text = "") -> Response:
+    """Stores why the applicant's sanction, which has a remark, does not count."""
+    desk_of(request).fill_by(number, who.name, partial(contest_screening, reason=alasan))
     return RedirectResponse(f"/paket/{number}", 303)
 
 

@@ -1,0 +1,79 @@
+"""What a blacklist's row says besides its values: a remark, a strike, or dates that a spreadsheet half converted."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection
+from typing import Any, Final
+
+from attrs import frozen
+
+from pbj_rules.documents.tables.account import Account
+from pbj_rules.documents.tables.cells import Cell, Row, cell_text
+from pbj_rules.documents.tables.reader import Table
+from pbj_rules.documents.tables.vocabulary import is_blank, mentions
+from pbj_rules.values.dates import find_date
+
+__all__ = ["MARKS", "RowMarks"]
+
+MARKS: Final = ("keterangan", "dicoret", "tanggal_campur")  # the keys of an entry that no single column gives
+_DAYS: Final = ("mulai", "selesai")
+_ISO: Final = re.compile(r"[0-9]{4}-[0-9]{2}-[0-9]{2}")  # how a converted date is saved as CSV
+
+
+@frozen
+class RowMarks:
+    """``remarks``: the columns with remarks; those from ``width`` on have no heading, and count too."""
+
+    remarks: Collection[int]
+    width: int
+    has_mixed_dates: bool
+
+    @classmethod
+    def of(cls, table: Table, account: Account) -> RowMarks:
+        """Examine a table, and record in the account what it found."""
+        remarks = []
+        for at, (heading, field) in enumerate(zip(table.headings, table.fields, strict=True)):
+            if field is None and mentions("kolom_keterangan", heading):
+                remarks.append(at)
+                account.unused = [one for one in account.unused if one != heading]
+        if mixed := _list_mixed_columns(table):
+            names = " dan ".join(mixed)
+            account.note(
+                f"Kolom {names} bercampur teks dan tanggal, jadi hari dan bulannya mungkin tertukar: "
+                "sanksi yang tampak sudah lewat akan ditanyakan. Tulis semuanya dalam satu bentuk, lalu impor lagi."
+            )
+        return cls(remarks, len(table.headings), bool(mixed))
+
+    def read(self, row: Row) -> dict[str, Any]:
+        """Return the keys that a row's entry gets."""
+        cells = (cell for at, cell in enumerate(row.cells) if at in self.remarks or at >= self.width)
+        remark = "" if row.problem else "; ".join(cell_text(cell) for cell in cells if not is_blank(cell))
+        marks = dict(zip(MARKS, (remark, row.struck, self.has_mixed_dates), strict=True))
+        return {key: value for key, value in marks.items() if value}
+
+
+def _list_mixed_columns(table: Table) -> list[str]:
+    """Return the headings of the date columns that hold dates in more than one form."""
+    forms: dict[int, set[str]] = {
+        at: set() for at, field in enumerate(table.fields) if field is not None and field.place in _DAYS
+    }
+    for row in table.sheet.rows():
+        if row.line <= table.line or row.problem:
+            continue
+        for at, found in forms.items():
+            cell = row.cells[at] if at < len(row.cells) else None
+            if (form := _name_form(cell)) and form not in found and _is_date(cell):
+                found.add(form)
+    return [table.headings[at] for at, found in forms.items() if len(found) > 1]
+
+
+def _name_form(cell: Cell) -> str:
+    if isinstance(cell, str):
+        return "iso" if _ISO.match(cell) else "text"
+    return "" if cell is None else "converted"
+
+
+def _is_date(cell: Cell) -> bool:
+    """A word such as "seterusnya" is not a date that a spreadsheet failed to convert."""
+    return not isinstance(cell, str) or find_date(cell).day is not None
