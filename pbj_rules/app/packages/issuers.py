@@ -1,13 +1,13 @@
-"""Who issues a paper, and what people call an actor."""
+"""Who issues a paper or answers a question, and what people call an actor."""
 
 from __future__ import annotations
 
 from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.package import Package
-from pbj_rules.app.packages.policy import Policy
+from pbj_rules.app.packages.policy import Policy, load_policy
 from pbj_rules.engine.regulation.tables import Row
 
-__all__ = ["find_issuers", "list_actors", "name_actor"]
+__all__ = ["find_answerers", "find_issuers", "list_actors", "name_actor", "name_turn"]
 
 
 def find_issuers(policy: Policy, package: Package, paper: str) -> tuple[str, ...]:
@@ -35,6 +35,18 @@ def find_issuers(policy: Policy, package: Package, paper: str) -> tuple[str, ...
     rows = (row for rules in (package.regulation, package.office.engine.regulation) for row in rules.rows())
     first = next(filter(makes, rows), None)
     return (list_actors(first) if first else ()) or policy.lainnya
+
+
+def find_answerers(policy: Policy, row: Row, fact: str) -> tuple[str, ...]:
+    """Return who answers a row's question: its actors, unless they only raise it, as a bidder raises an objection."""
+    return policy.tempat.get(f"fakta.{fact}") or list_actors(row)
+
+
+def name_turn(package: Package, row: Row, fact: str) -> str:
+    """Return whose turn a question is, as pages say it; empty where nobody is named."""
+    policy = load_policy(package.home)
+    actors = find_answerers(policy, row, fact)
+    return package.names.doer(row) if actors == list_actors(row) else name_actor(policy, package, actors[0])
 
 
 def list_actors(row: Row) -> tuple[str, ...]:

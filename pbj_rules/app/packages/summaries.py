@@ -12,6 +12,7 @@ from typing import Any, Final
 
 from attrs import evolve
 
+from pbj_rules.app.packages.issuers import find_answerers, name_turn
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.policy import load_policy
 from pbj_rules.app.packages.repair import describe_fault
@@ -74,7 +75,7 @@ def list_outdated(office: Office, kept: Kept, limit: int) -> list[int]:
 def _digest_settings(office: Office) -> str:
     calendar, policy = office.calendar, load_policy(office)
     issuers = (dict(policy.naskah), dict(policy.naskah_menurut_keputusan), policy.naskah_menurut_hasil, policy.lainnya)
-    parts = (*sorted(calendar.days_off), "|", *calendar.own.masuk, *issuers)
+    parts = (*sorted(calendar.days_off), "|", *calendar.own.masuk, *issuers, dict(policy.tempat))
     return sha256(" ".join(map(str, parts)).encode()).hexdigest()[:16]
 
 
@@ -143,11 +144,11 @@ def _summarize(package: Package) -> dict[str, Any]:
         }
         if not questions:
             return columns
-        row = package.regulation.row(questions[0].baris)
+        row, fact = package.regulation.row(questions[0].baris), questions[0].fakta
         return columns | {
             "pertanyaan": questions[0].pertanyaan,
-            "peran": row.pelaksana.peran if row.pelaksana is not None else None,
-            "giliran": package.names.doer(row) or None,
+            "peran": next(iter(find_answerers(load_policy(package.home), row, fact)), None),
+            "giliran": name_turn(package, row, fact) or None,
             "tenggat": work.question_due,
         }
     except StoreUnavailableError:

@@ -16,7 +16,7 @@ from attrs import evolve, frozen
 
 from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.endings import Ending, FollowUp, Termination, find_ending, load_endings
-from pbj_rules.app.packages.issuers import find_issuers, list_actors, name_actor
+from pbj_rules.app.packages.issuers import find_answerers, find_issuers, name_actor
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.policy import Policy, load_policy
 from pbj_rules.documents.papers.checked_values import CheckedGraph
@@ -100,6 +100,9 @@ class _Finder:
         return Work(tasks, state, ending, questions[0].tenggat if questions else None)
 
     def _describe(self, kind: str, title: str, actors: tuple[str, ...], **more: Any) -> Task:
+        with_account = {actor for role in self.policy.peran.values() for actor in role.pelaku}
+        if actors and with_account.isdisjoint(actors):  # else nobody would ever see it
+            actors = (*actors, *self.policy.lainnya)
         names = tuple(name_actor(self.policy, self.package, one) for one in actors)
         return Task(jenis=kind, judul=title, pelaku=actors, nama_pelaku=names, **more)
 
@@ -115,7 +118,7 @@ class _Finder:
         if stage := next(stages, None):
             deadlines = (limit.selesai for limit in stage.tenggat if limit.batas == Limit.MOST)
             due = min(filter(None, (stage.selesai, *deadlines)), default=None)
-        actors = list_actors(package.regulation.row(question.baris))
+        actors = find_answerers(self.policy, package.regulation.row(question.baris), question.fakta)
         return self._describe("pertanyaan", question.pertanyaan, actors, tenggat=due)
 
     @property

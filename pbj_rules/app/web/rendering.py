@@ -12,6 +12,7 @@ from fastapi import Request
 from fastapi.responses import HTMLResponse
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 
+from pbj_rules.app.packages.issuers import name_turn
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import name_quoted
 from pbj_rules.app.web.prefix import prefix_links
@@ -61,6 +62,7 @@ def moment(when: datetime) -> str:
     return f"{tanggal_panjang(when.date())} pukul {when:%H.%M}"
 
 
+_PAGES.globals["giliran"] = name_turn
 _PAGES.globals["batas_cadangan"] = MAX_BACKUP_GB
 _PAGES.filters |= FILTERS | {
     "kalimat": _sentence,

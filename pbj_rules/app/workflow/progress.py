@@ -6,6 +6,7 @@ from collections.abc import Mapping
 
 from attrs import frozen
 
+from pbj_rules.app.packages.issuers import name_turn
 from pbj_rules.app.packages.package import Package, PaperState
 from pbj_rules.app.packages.work import Work
 from pbj_rules.app.workflow.drafts import Addable, find_addable
@@ -57,7 +58,7 @@ def stages(package: Package, work: Work | None = None) -> tuple[Stage, ...]:
 
 def before(package: Package) -> Before:
     """What rows that the package has passed left incomplete."""
-    turn = package.names.doer(package.waiting) if package.waiting is not None else ""
+    turn = name_turn(package, package.waiting, package.questions[0].fakta) if package.waiting is not None else ""
     drafts = [one for one in package.papers if one.keadaan == "konsep" and one.own_blanks and one.baris]
     told = [(one, package.names.doer(package.regulation.row(one.baris))) for one in drafts]
     route = list_route_papers(package.office, package.typed)
