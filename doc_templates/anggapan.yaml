@@ -5,6 +5,7 @@ anggapan:
   penyedia.penawaran.harga_terkoreksi: sama dengan harga penawaran
   penyedia.penawaran.harga_negosiasi: tidak ada negosiasi
   penyedia.penawaran.nilai_teknis: tidak diberi nilai
+  penyedia.penawaran.memenuhi: lulus semua tahap evaluasi
   paket.bentuk_kontrak: yang paling sederhana
   isian.kontrak.bentuk: belum ditentukan, jadi disebut “Kontrak”
   isian.kontrak.uang_muka_persen: tidak diberikan

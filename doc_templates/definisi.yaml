@@ -28,6 +28,7 @@ naskah:
   bertanggal_kasus: [surat-info-akun] # tanggalnya hari kasus, bila tidak diketik
   sesudah_penawaran: [kontrak] # naskah sejak tanggalnya tidak disalin ke paket baru, bila penawaran tidak bertanggal
   dalam_alur: # naskah pelengkap: dokumen yang, begitu tercapai, menambahkan konsepnya pada paket tersimpan
+    ba-pembuktian: ba-evaluasi # hanya pada pascakualifikasi
     kontrak: kontrak
     ba-pembayaran: bast
   pengganti_dalam_alur: # begitu pula menurut jenis pengadaan, selama dokumen yang digantikannya belum diisi
@@ -59,6 +60,12 @@ diketahui: # yang tidak ditanyakan dua kali di halaman
   menurut_metode: # mengikuti nilai naskah itu, sampai diketik lain; nama penyedia sampai ada data lain tentangnya
     e-purchasing: {"penyedia[1].nama": penilaian-katalog.penyedia_tunggal, isian.kontrak.nilai: surat-pesanan.nilai_butir}
   jawaban: {tanggal_pengumuman: [pengumuman-prakualifikasi.tanggal, pengumuman-tender.tanggal]} # diusulkan pada pertanyaannya
+  banyak_penyedia: # diusulkan pada pertanyaannya: berapa penyedia yang mempunyai isian ini
+    jumlah_peserta: nama
+    jumlah_peserta_perpanjangan: nama
+    jumlah_lulus: pembuktian.sesuai
+    jumlah_penawaran: penawaran
+    jumlah_penawaran_perpanjangan: penawaran
   satu_lembar: [dok-persiapan-pengadaan] # dalam paket baru
   penyedia: # yang diketik pada naskah tentang pemenang, dan ikut bersamanya ke paket lain sebagai data penyedia
     rekening: kontrak.rekening

@@ -119,3 +119,13 @@ def test_the_blacklist_samples_leave_the_answer_to_their_list(name: str) -> None
     case = load_yaml((FOLDER / f"{name}.yaml").read_text(encoding="utf-8"))
     assert case["daftar_hitam"]
     assert "masuk_daftar_hitam" not in case.get("fakta", {})
+
+
+def test_a_terminal_lists_them_first_and_a_pipe_gets_paths(capsys, monkeypatch):
+    assert main(["samples"]) == 0
+    assert all(Path(line).is_file() for line in capsys.readouterr().out.splitlines())
+    monkeypatch.setattr("sys.stdout.isatty", lambda: True)
+    assert main(["samples"]) == 0
+    shown = capsys.readouterr().out
+    assert max(shown.index(name) for name in OUTCOMES) < shown.index("tender-seleksi")
+    assert len(shown.splitlines()) < 60

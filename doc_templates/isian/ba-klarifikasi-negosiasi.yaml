@@ -47,6 +47,9 @@ turunan: # di luar tender, harga yang tidak dirinci dinegosiasikan sebagai satu 
         semula: {pakai: {yang_ada: [butir.semula]}}
         menjadi: {pakai: {yang_ada: [butir.menjadi]}}
   tempat: {cadangan: true, pakai: {yang_ada: [sebelumnya.ba_reviu_dpp.tempat]}}
+  cadangan_lulus: {banyak: {dari: cadangan}}
+  alasan_tanpa_negosiasi:
+    tabel: {baris: [{bila: {keputusan.harga_penawaran: menurut-penawaran, cadangan_lulus: {ada: ya, di_atas: 0}}, maka: penawaran yang lulus lebih dari satu}]}
   dinegosiasikan:
     tabel:
       baris:

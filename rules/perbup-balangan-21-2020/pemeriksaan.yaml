@@ -388,6 +388,12 @@ dasar_pemeriksaan:
       - tempat: Lampiran I 4.2.7 huruf f
         kutipan: >-
           dalam hal terdapat indikasi pada angka 2) dan angka 3), maka dianggap sebagai persekongkolan antar peserta
+  - id: pedoman-4-2-7-koreksi
+    menurut:
+      - tempat: Lampiran I 4.2.7 koreksi aritmatik
+        kutipan: >-
+          Untuk Kontrak harga satuan, item pekerjaan dengan harga satuan pada Kontrak gabungan lumsum dan harga satuan, dan Kontrak
+          waktu penugasan dilakukan koreksi aritmatik
   - id: pedoman-4-2-7-hps
     menurut:
       - tempat: Lampiran I 4.2.7 evaluasi harga angka 1
@@ -747,6 +753,14 @@ pemeriksaan:
     bila: ada sppbj.jaminan_nilai dan sppbj.jaminan_hari < kontrak.masa_hari
     pesan: "Jaminan pelaksanaan berlaku {sppbj.jaminan_hari} hari, lebih pendek daripada masa kontrak {kontrak.masa_hari} hari."
     seharusnya: {sppbj.jaminan_hari: kontrak.masa_hari}
+  - id: koreksi-aritmatik-pada-lumsum
+    tingkat: periksa
+    dasar: [pedoman-4-2-7-koreksi]
+    setiap: p dalam penawar
+    bila: kontrak.jenis = "lumsum" dan p.penawaran.harga_terkoreksi != p.penawaran.harga
+    pesan: >-
+      Koreksi aritmatik mengubah harga {p.nama} dari {p.penawaran.harga} menjadi {p.penawaran.harga_terkoreksi}, padahal kontraknya
+      lumsum. Bila kontraknya harga satuan atau gabungan, sebutkan jenis kontrak itu.
   - id: gugur-karena-jaminan-penawaran
     tingkat: salah
     dasar: [pasal-30-2, pasal-31-1]
@@ -865,8 +879,25 @@ pemeriksaan:
     tingkat: salah
     dasar: [naskah]
     setiap: p dalam penawar
-    bila: ada p.gugur dan ada p.peringkat
+    bila: ada p.gugur dan ada p.peringkat dan ada p.nama # namanya: agar setiap naskah tentang pemenang ikut tertahan
     pesan: "{p.nama} dinyatakan gugur ({p.gugur}), tetapi berperingkat {p.peringkat}."
+  - id: hasil-peserta-bertentangan
+    tingkat: salah
+    dasar: [naskah]
+    setiap: p dalam semua_peserta
+    temuan:
+      - bila: p.kualifikasi.lulus = tidak dan p.pembuktian.sesuai = ya dan ada p.nama
+        pesan: "{p.nama} tidak lulus evaluasi kualifikasi, tetapi dicatat lulus pembuktiannya."
+      - bila: p.tahap_gugur = kualifikasi dan p.pembuktian.sesuai = ya dan ada p.nama
+        pesan: "{p.nama} gugur pada tahap kualifikasi, tetapi dicatat lulus pembuktian kualifikasi."
+      - bila: p.tahap_gugur = kualifikasi dan p.kualifikasi.lulus = ya dan tidak ada p.pembuktian.sesuai dan ada p.nama
+        pesan: "{p.nama} gugur pada tahap kualifikasi, tetapi dicatat lulus kualifikasi. Bila ia gugur dalam pembuktian, isi hasil pembuktiannya."
+      # Yang lulus evaluasi masih dapat gugur dalam pembuktian.
+      - bila: p.memenuhi = ya dan ada p.gugur dan ada p.nama dan (tidak ada p.pembuktian.sesuai atau p.pembuktian.sesuai = ya)
+        pesan: "Lulus evaluasi penawaran dijawab {p.memenuhi} untuk {p.nama}, padahal ia gugur ({p.gugur})."
+      - setiap: p dalam semua_peserta, n dalam [sppbj, kontrak, spk, surat-pesanan, nota-pesanan]
+        bila: ada p.gugur dan ada p.nama dan ada n dan banyaknya q dalam semua_peserta = 1
+        pesan: "Satu-satunya penyedia, {p.nama}, gugur ({p.gugur}), sehingga {n.judul} tidak dapat menunjuknya."
   - id: harga-dibuka-sebelum-lulus-teknis
     tingkat: salah
     dasar: [pedoman-3-8-file2, pasal-43-2]
@@ -1360,8 +1391,12 @@ pemeriksaan:
     dasar: [daftar-hitam]
     setiap: h dalam cek_daftar_hitam
     temuan:
-      - bila: h.kedudukan = "penawar" dan h.tercantum = ya dan ba-evaluasi.tanggal antara h.mulai dan h.selesai
+      - bila: h.kedudukan salah satu dari ["pemenang", "penawar"] dan h.tercantum = ya dan ba-evaluasi.tanggal antara h.mulai dan h.selesai
         pesan: "{h.nama} masih dalam daftar hitam ({h.entri}), tetapi tidak gugur pada evaluasi {ba-evaluasi.tanggal}."
+      - bila: h.lulus_kualifikasi = ya dan h.tercantum = ya dan ba-evaluasi-kualifikasi.tanggal antara h.mulai dan h.selesai
+        pesan: "{h.nama} masih dalam daftar hitam ({h.entri}), tetapi lulus evaluasi kualifikasi {ba-evaluasi-kualifikasi.tanggal}."
+      - bila: h.kedudukan != "gugur" dan h.tercantum = ya dan ba-pembuktian.tanggal antara h.mulai dan h.selesai
+        pesan: "{h.nama} masih dalam daftar hitam ({h.entri}), tetapi tidak gugur pada pembuktian kualifikasi {ba-pembuktian.tanggal}."
       - bertanya: true # belum dievaluasi
         bila: (h.kedudukan = "penawar" atau h.kedudukan = "peserta") dan h.tercantum = ya dan h.selesai >= tanggal dan tidak ada ba-evaluasi.tanggal
         pesan: "Peserta {h.nama} dalam daftar hitam ({h.entri}) dan belum digugurkan."
@@ -1370,6 +1405,17 @@ pemeriksaan:
           (h.kedudukan = "penawar" atau h.kedudukan = "peserta") dan ada h.keraguan dan h.selesai >= tanggal
           dan (tidak ada ba-evaluasi.tanggal atau h.mulai <= ba-evaluasi.tanggal)
         pesan: "Peserta {h.nama} mungkin dalam daftar hitam ({h.keraguan}). Entrinya: {h.entri}. Pastikan di portal, lalu jawab ya atau tidak (jawaban_daftar_hitam.{h.kode})."
+      - bertanya: true # sebelum penetapannya bertanggal, pemeriksaan di atas sudah menanyakannya
+        bila: >-
+          h.kedudukan = "pemenang" dan ada h.keraguan dan ba-evaluasi.tanggal antara h.mulai dan h.selesai
+          dan ada ba-penetapan-pemenang.tanggal
+        pesan: "Peserta {h.nama} mungkin dalam daftar hitam ({h.keraguan}) pada evaluasi {ba-evaluasi.tanggal}. Entrinya: {h.entri}. Pastikan di portal, lalu jawab ya atau tidak (jawaban_daftar_hitam.{h.kode})."
+  - id: daftar-hitam-dibantah # hanya mungkin bila entrinya berketerangan atau dicoret
+    tingkat: salah
+    dasar: [daftar-hitam]
+    setiap: h dalam cek_daftar_hitam
+    bila: h.kedudukan = "pemohon" dan h.tercantum = ya dan tanggal antara h.mulai dan h.selesai dan masuk_daftar_hitam = tidak
+    pesan: "{h.nama} dijawab tidak masuk daftar hitam, padahal sanksinya masih berjalan ({h.entri})."
 
   # ======== metode
   - id: pengadaan-langsung-di-atas-batas

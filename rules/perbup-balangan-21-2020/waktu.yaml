@@ -169,6 +169,7 @@ tahapan: # tahap pemilihan seperti disebut naskah, selama sebuah baris atau teng
       - Pembukaan dan evaluasi penawaran
       - Pembukaan dan evaluasi penawaran, termasuk kualifikasi
       - Klarifikasi dan negosiasi
+  - {id: pembuktian-pascakualifikasi, judul: Pembuktian kualifikasi calon pemenang, selama: tender-seleksi/10, kecuali: prakualifikasi/9}
   - {id: penetapan-pemenang, judul: Penetapan pemenang, selama: tender-seleksi/11}
   - id: pengumuman-pemenang
     judul: Pengumuman pemenang

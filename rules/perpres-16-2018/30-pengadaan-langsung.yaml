@@ -370,6 +370,9 @@ pengecualian:
               pesan: >-
                 Harga disepakati dengan {ba-hasil-langsung.diundang}, tetapi belum ada penyedia terpilih. Beri
                 penawarannya peringkat 1, tanpa alasan gugur.
+            - setiap: p dalam semua_peserta
+              bila: hasil_penawaran = disepakati dan p.nama = ba-hasil-langsung.diundang dan ada p.gugur
+              pesan: Harga disepakati dengan {p.nama}, padahal ia gugur ({p.gugur}).
             - bila: ba-hasil-langsung.perpajakan = "tidak patuh"
               bertanya: true
               pesan: "Hasil klarifikasi perpajakan: tidak patuh. Apakah pelaku usaha ini tetap memenuhi syarat?"

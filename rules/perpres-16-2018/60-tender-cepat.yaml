@@ -405,14 +405,8 @@ pengecualian:
         - id: tender-cepat-tidak-lulus-verifikasi
           tingkat: salah
           dasar: [cepat-terkualifikasi]
-          temuan:
-            - setiap: p dalam penawar
-              bila: paket.metode = tender-cepat dan p.pembuktian.sesuai = tidak dan tidak ada p.gugur
-              pesan: >-
-                {p.nama} tidak lulus verifikasi. Isi alasan gugur penawarannya, supaya peringkat berikutnya naik.
-            - bila: >-
-                paket.metode = tender-cepat dan ada bahp.tanggal dan ada pemenang dan tidak ada pemenang.pembuktian.sesuai
-              pesan: Hasil verifikasi {pemenang.nama} belum diisi pada data pembuktiannya.
+          bila: paket.metode = tender-cepat dan ada bahp.tanggal dan ada pemenang dan tidak ada pemenang.pembuktian.sesuai
+          pesan: Hasil verifikasi {pemenang.nama} belum diisi pada data pembuktiannya.
         - id: tender-cepat-kewajaran
           tingkat: periksa
           dasar: [pedoman-4-2-7-wajar]

@@ -385,6 +385,7 @@ isian:
   kontrak:
     nomor: 600/314/KONTRAK/PPK-Dinkes/IX/2020
     tanggal: 2020-09-02
+    jenis: harga satuan # koreksi aritmatik tidak mengubah harga lumsum
     nilai: 2295000000
     lingkup: pengadaan empat unit mobil ambulans beserta kelengkapan medisnya
     mulai: 2020-09-03

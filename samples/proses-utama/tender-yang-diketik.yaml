@@ -112,6 +112,7 @@ isian:
       - {sesuai: ya, catatan: "Satu sanggah, telah dijawab"}
   sppbj: {jaminan_nilai: 114750000}
   kontrak:
+    jenis: harga satuan
     lingkup: pengadaan empat unit mobil ambulans beserta kelengkapan medisnya
     masa_hari: 90
     barang:

@@ -213,6 +213,11 @@ class Sheet:
         return () if self.issued is not None else list_shown_proposals(self.package, self.form.proposals)
 
     @property
+    def unstated(self) -> list[str]:
+        """The places at which it passes a bidder whom nobody passed."""
+        return [at for one in self.proposals for at in one.places if at.endswith(".penawaran.memenuhi")]
+
+    @property
     def proposals_digest(self) -> str:
         """Changes with any proposal, so that nobody confirms one that they did not see."""
         return sha256(repr(self.proposals).encode()).hexdigest()[:16]

@@ -111,6 +111,8 @@ class StageForm:
         found = [] if screen.chosen else ["Centang sedikitnya satu naskah."]
         if preview.blanks:
             found.append(f"Masih ada isian kosong pada {name(preview.blanks)}.")
+        if screen.unstated:
+            found.append("Pilih lulus atau gugur untuk setiap peserta.")
         for one in preview.awaited:
             found.append(f"{name([one])} menyebut nomor {package.called(one.item)}; centang juga naskah itu.")
         if held := [one for one in preview.findings if one.item.tingkat == "salah" and one.item.alasan is None]:

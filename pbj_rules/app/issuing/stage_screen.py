@@ -11,6 +11,7 @@ from attrs import evolve, frozen
 
 from pbj_rules.app.editor.confirmations import Proposal
 from pbj_rules.app.editor.parties import Parties, Party
+from pbj_rules.app.issuing.bid_table import BidRow, list_bid_rows
 from pbj_rules.app.issuing.preview import SetPreview, Shared
 from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.package import Package, PaperState
@@ -142,6 +143,24 @@ class StageScreen:
         return self._list_inputs(at for at in self.blanks if not _find_table(at))
 
     @cached_property
+    def unstated(self) -> tuple[str, ...]:
+        """The places of the results that the chosen papers print although nobody gave them."""
+        return tuple(dict.fromkeys(at for sheet in self.preview.sheets for at in sheet.unstated))
+
+    @cached_property
+    def bids(self) -> tuple[BidRow, ...]:
+        """The bidders' results, if a chosen paper records them or lacks one."""
+        scoring = self.package.office.templates.fields.scoring
+        kinds = {paper_named(name)[0] for name in self.preview.papers}
+        is_recorded = scoring is not None and not kinds.isdisjoint(scoring.recorded_in)
+        is_asked = self.unstated or (is_recorded and len(self.package.typed.penyedia) > 1)
+        return list_bid_rows(self.package) if is_asked else ()
+
+    @cached_property
+    def _bid_texts(self) -> dict[str, str]:
+        return {place: text for row in self.bids for place, text in row.texts.items()}
+
+    @cached_property
     def tables(self) -> tuple[Table, ...]:
         """The tables that have blanks, then those that are typed."""
         cells: dict[str, list[str]] = {}
@@ -160,7 +179,7 @@ class StageScreen:
     @cached_property
     def elsewhere(self) -> tuple[str, ...]:
         """The blanks that another page fills in, such as those of the office's profile."""
-        here = {one.place for one in self.inputs} | {one.place for one in self.tables}
+        here = {one.place for one in (*self.inputs, *self.tables)} | self._bid_texts.keys()
         rest = (at for at in self.blanks if at not in here and not _find_table(at))
         return tuple(at for at in rest if not any(one.startswith((f"{at}.", f"{at}[")) for one in here))
 
@@ -174,6 +193,8 @@ class StageScreen:
         """The proposals by the title of the paper that holds them; under an empty one, those of the package."""
         found: dict[str, list[Shared[Proposal]]] = {}
         for one in self.preview.proposals:
+            if one.item.places[0] in self.unstated:  # the table of results asks for these
+                continue
             found.setdefault(one.item.title.partition(": ")[0] if ": " in one.item.title else "", []).append(one)
         return found
 
@@ -200,7 +221,8 @@ class StageScreen:
     def texts(self) -> dict[str, str]:
         """What each input says before anything is typed."""
         cells = (cell for table in self.tables for row in table.rows.values() for cell in row)
-        return {one.place: one.text for one in (*self.inputs, *cells, *self.typed, *self.replacements.values())}
+        inputs = (*self.inputs, *cells, *self.typed, *self.replacements.values())
+        return {one.place: one.text for one in inputs} | self._bid_texts
 
     @cached_property
     def _typed_places(self) -> tuple[str, ...]:
@@ -213,8 +235,8 @@ class StageScreen:
         )
 
     def _list_inputs(self, places: Iterable[str]) -> tuple[Input, ...]:
-        package = self.package
-        entries = ((place, entry_of(package, place)) for place in places if place not in _OWN_CONTROL)
+        package, taken = self.package, {*_OWN_CONTROL, *self._bid_texts}
+        entries = ((place, entry_of(package, place)) for place in places if place not in taken)
         return tuple(
             Input(place, called(package, place), entry, format_value(entry.kind, value_at(package.stored.file, place)))
             for place, entry in entries

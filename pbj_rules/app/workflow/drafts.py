@@ -60,8 +60,13 @@ def find_addable(package: Package, kind: str) -> Addable | None:
     """Return the next paper of a kind, if it can be added."""
     templates = package.office.templates
     fields = templates.fields
-    extra = fields.papers[kind].extra if kind in fields.papers else None
-    if extra is None or kind not in templates.files:
+    if kind not in fields.papers or kind not in templates.files:
+        return None
+    extra, off_row = fields.papers[kind].extra, fields.papers[kind].off_row
+    if off_row is not None and find_name(package, kind) is None:
+        decisions = {one.id: one.nilai for one in package.evaluated.keputusan}
+        return Addable(kind, off_row.title, off_row.when) if off_row.is_open(decisions) else None
+    if extra is None:
         return None
     triggered = len(find_triggered(package.evaluated, fields).get(kind, ()))
     if not (extra.on_request or triggered):

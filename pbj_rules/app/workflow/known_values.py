@@ -100,8 +100,12 @@ def carry_values(before: Package, file: dict[str, Any], cases: CaseFiles) -> Cas
 
 
 def propose_answer(package: Package, question: Question) -> str:
-    """Return the answer that a paper already states, as people type it; else an empty text."""
-    places = package.office.templates.definitions.known.answers.get(question.fakta, ())
+    """Return the answer that a paper or the bidders already give, as people type it; else an empty text."""
+    known = package.office.templates.definitions.known
+    if (record := known.counts.get(question.fakta)) is not None:
+        count = sum(bool(value_at(bidder, record)) for bidder in package.case.penyedia)
+        return str(count) if count else ""
+    places = known.answers.get(question.fakta, ())
     stated = (value_at(package.case.isian, place.replace(".", f"[{question.kunjungan}].", 1)) for place in places)
     return next((format_value(question.tipe, written_value(one)) for one in stated if one is not None), "")
 

@@ -22,8 +22,16 @@ def list_route_papers(office: Office, case: Case) -> dict[str, str]:
     templates = office.templates
     if case.paket.get("metode") in templates.fields.methods:  # a national procedure lists them in its own rows
         return {}
-    rows = {one.id: one.baris for one in reversed(evaluate_case(office.engine, case).dokumen)}
+    result = evaluate_case(office.engine, case)
+    rows = {one.id: one.baris for one in reversed(result.dokumen)}
     papers = templates.definitions.papers
     stand_ins = papers.on_route_by_kind.get(str(case.paket.get("jenis")), {})
     route = {paper: step for paper, step in stand_ins.items() if not case.isian.get(step)} | dict(papers.on_route)
-    return {paper: rows[step] for paper, step in route.items() if step in rows and paper in templates.files}
+    decisions = {one.id: one.nilai for one in result.keputusan}
+    reached = {}
+    for paper, step in route.items():
+        if step in rows and paper in templates.files:
+            off_row = templates.fields.papers[paper].off_row
+            if off_row is None or off_row.is_open(decisions):
+                reached[paper] = rows[step]
+    return reached

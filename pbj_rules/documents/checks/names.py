@@ -226,6 +226,7 @@ def _bidders(_: Regulation, __: Fields, definitions: Definitions) -> Names:
     every = Subject("penawar", parts=parts, many=True)
     yield "penawar", Name(every, partial(values.bidders, "penawaran", tuple(offered), definitions.prices), "penyedia")
     yield "peserta", Name(every, partial(values.bidders, "kualifikasi", tuple(offered), definitions.prices), "penyedia")
+    yield "semua_peserta", Name(every, partial(values.bidders, "nama", tuple(offered), definitions.prices), "penyedia")
     yield "urut_peringkat", Name(every, partial(values.ranked, tuple(offered), definitions.prices), "penyedia")
     told = {"kalimat": _value("kalimat", Kind.TEXT)}
     told |= {name: _value(f"jumlah {name}", Kind.COUNT) for name in ("tertulis", "tercatat")}

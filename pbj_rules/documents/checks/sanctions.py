@@ -9,6 +9,7 @@ from typing import Any, Final
 
 from pbj_rules.documents.checks.compiling import Row
 from pbj_rules.documents.checks.values import CaseValues, Name
+from pbj_rules.engine.case.bids import find_failure
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.evaluation.blacklist_excerpt import derived_facts
 from pbj_rules.engine.language.statements import Subject
@@ -22,6 +23,7 @@ __all__ = ["declare_screening"]
 _COLUMNS: Final = {
     "nama": ("nama penyedia", Kind.TEXT),
     "kedudukan": ("kedudukan penyedia", Kind.TEXT),  # pemenang, penawar, peserta, gugur or pemohon
+    "lulus_kualifikasi": ("dinyatakan lulus kualifikasi", Kind.FLAG),
     "tercantum": ("tercantum dalam daftar hitam", Kind.FLAG),  # no value where that is not known
     "keraguan": ("keraguan yang belum dijawab", Kind.TEXT),
     "entri": ("entri daftar hitam", Kind.TEXT),
@@ -49,23 +51,31 @@ def _build_rows(registrations: Collection[str], known: CaseValues) -> tuple[Row,
     for number, firm in enumerate(case.penyedia, 1):
         path = f"penyedia[{number}]"
         role = "pemohon" if case.sop in registrations else "pemenang" if winner and winner.path == path else _role(firm)
-        for row in [_match_row(match, path) for match in matches.get(number, ())] or [_clear_row(case, firm, path)]:
-            row.update(nama=firm.get("nama"), kedudukan=role)
+        for row in [_match_row(match, path, role) for match in matches.get(number, ())] or [
+            _clear_row(case, firm, path)
+        ]:
+            row.update(nama=firm.get("nama"), kedudukan=role, lulus_kualifikasi=_is_qualified(firm))
             rows.append(row)
     return tuple(rows)
 
 
 def _role(firm: Mapping[str, Any]) -> str:
-    passed = (firm.get("kualifikasi", {}).get("lulus"), firm.get("pembuktian", {}).get("sesuai"))
-    if bid := firm.get("penawaran"):
-        return "gugur" if bid.get("gugur") else "penawar"
-    return "gugur" if False in passed else "peserta"
+    if find_failure(firm) is not None:
+        return "gugur"
+    return "penawar" if firm.get("penawaran") else "peserta"
 
 
-def _match_row(match: Match, path: str) -> Row:
-    listed = match.answer if match.doubt else True
+def _is_qualified(firm: Mapping[str, Any]) -> bool:
+    """Return whether the papers of a prequalification pass the firm."""
+    return firm.get("kualifikasi", {}).get("lulus") is True and firm.get("pembuktian", {}).get("sesuai") is not False
+
+
+def _match_row(match: Match, path: str, role: str) -> Row:
+    listed = match.is_listed
     values = {"tercantum": listed, "entri": match.description, "mulai": match.first, "selesai": match.last}
     places = _NO_PLACES | {key: f"daftar_hitam[{match.number}].{key}" for key in ("mulai", "selesai")}
+    if listed and role == "penawar":  # so that the papers which name it as a reserve are held back too
+        places["kedudukan"] = f"{path}.penawaran.peringkat"
     if listed is None:
         values |= {"keraguan": match.doubt, "kode": match.code}
         places |= {"keraguan": f"{path}.npwp", "tercantum": f"jawaban_daftar_hitam.{match.code}"}

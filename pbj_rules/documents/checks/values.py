@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any, Final, Protocol, TypeVar
 
 from pbj_rules.documents.checks.compiling import Row, elements_of
 from pbj_rules.documents.fields.number_patterns import NumberPattern, parse_letter_number
-from pbj_rules.engine.case.bids import choose_price, find_winner, rank_bidders
+from pbj_rules.engine.case.bids import ORIGIN, choose_price, find_failure, find_winner, rank_bidders
 from pbj_rules.engine.case.model import Case, PlannedDay
 from pbj_rules.engine.case.terms import PLACE
 from pbj_rules.engine.evaluation.memory import memory_of
@@ -323,6 +323,10 @@ def _build_bidder(case: Case, index: int, position: int, offered: tuple[str, ...
     places |= {"harga": f"{here}.penawaran.{valid}", "harga_akhir": f"{here}.penawaran.{final}"}
     places |= {"ke": "", "nilai_hitungan": ""}
     places["lulus_kualifikasi"] = f"{here}.pembuktian.sesuai" if refuted else f"{here}.kualifikasi.lulus"
+    if (failure := find_failure(one, here)) is not None:
+        values["gugur"], places["gugur"] = failure.reason, failure.place
+    if ORIGIN in bid:
+        values["tahap_gugur"] = None  # checks compare what was typed; this one only follows
     return Row(values, here, places)
 
 

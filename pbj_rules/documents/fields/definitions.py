@@ -153,6 +153,7 @@ class Known:
         MapOf(MapOf(Text()), ID.pattern), default={}, name="menurut_metode"
     )
     answers: Mapping[str, tuple[str, ...]] = key(MapOf(_PHRASES), default={}, name="jawaban")
+    counts: Mapping[str, str] = key(MapOf(Text()), default={}, name="banyak_penyedia")
     single_sheets: tuple[str, ...] = key(TupleOf(PAPER), default=(), name="satu_lembar")
     supplier: Mapping[str, str] = key(MapOf(Text()), default={}, name="penyedia")
     of_unit: tuple[str, ...] = key(

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from datetime import date
 from decimal import Decimal
 from functools import lru_cache
 from typing import Any, Final
 
 from attrs import evolve, frozen
 
+from pbj_rules.documents.fields.bid_results import find_evaluation_day, mark_results
 from pbj_rules.documents.fields.blanks import Blanks
 from pbj_rules.documents.fields.declared import BIDS, Entry, Fields
 from pbj_rules.documents.fields.names import package_name
@@ -36,7 +38,8 @@ def scored(case: Case, fields: Fields) -> Scored:
     if fields.scoring is None:
         return Scored({}, case)
     paper = fields.scoring.paper
-    found = _scored(evolve(case.ruled, isian={paper: case.isian.get(paper) or {}}), fields)
+    day = find_evaluation_day(case, fields.scoring.recorded_in if case.daftar_hitam else ())
+    found = _scored(evolve(case.ruled, isian={paper: case.isian.get(paper) or {}}), fields, day)
     return evolve(found, case=evolve(case, penyedia=found.case.penyedia))
 
 
@@ -58,10 +61,11 @@ def score_with_usual(case: Case, fields: Fields, usual: Mapping[str, Any]) -> Sc
 
 
 @lru_cache(_KEPT)
-def _scored(case: Case, fields: Fields) -> Scored:
+def _scored(case: Case, fields: Fields, day: date) -> Scored:
     """Remembered, as papers and checks both ask, and few values of a case are about its bids."""
     scoring = fields.scoring
     assert scoring is not None
+    case = mark_results(case, day, is_prequalified=scoring.prequalified_by in case.fakta)
     given = case.isian[scoring.paper]
     latest = given[-1] if isinstance(given, list | tuple) else given
     entries = fields.entries_of(scoring.paper)

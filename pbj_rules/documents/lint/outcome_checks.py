@@ -54,6 +54,8 @@ def check_premises(regulations: Sequence[Regulation], templates: TemplateFolder)
         problems += _find_unknown(dict.fromkeys(paper.following, ()), known, paper.file, "lanjutan")
         if paper.extra is not None:
             problems += _find_unknown(paper.extra.triggers, known, paper.file, "pelengkap.dipicu")
+        if paper.off_row is not None:
+            problems += _find_unknown(paper.off_row.after, known, paper.file, "di_luar_baris.sesudah")
         problems += _find_missing_branches(paper, templates)
     return problems
 

@@ -13,7 +13,7 @@ from pbj_rules.documents.fields.blanks import Blank, Blanks
 from pbj_rules.documents.fields.declared import BIDDERS, Fields, key_of
 from pbj_rules.documents.fields.filling import Filler
 from pbj_rules.documents.fields.names import package_name
-from pbj_rules.documents.fields.scoring import score_with_usual
+from pbj_rules.documents.fields.scoring import Scored, score_with_usual
 from pbj_rules.documents.fields.typed_papers import TypedPapers
 from pbj_rules.documents.fields.ways import Sparse
 from pbj_rules.documents.ooxml.seal import VerificationCode
@@ -142,13 +142,24 @@ class CaseVariables:
         return found
 
     def _list_ranking(self) -> list[ValueSource]:
-        """Return what is assumed of the prices that rank the bids, unless ranks are typed or only one bid passed."""
-        bids = {at: one.get("penawaran") for at, one in enumerate(self.case.penyedia, 1)}
-        passed = {at: bid for at, bid in bids.items() if bid and bid.get("gugur") is None}
-        if len(passed) < 2 or any("peringkat" in bid for bid in passed.values()):
+        """Return what is assumed of the results and prices that rank the bids, unless ranks are typed."""
+        typed = [one["penawaran"] for one in self.case.penyedia if one.get("penawaran")]
+        if len(typed) < 2 or any("peringkat" in bid for bid in typed):
             return []
+        bids = {at: one.get("penawaran") for at, one in enumerate(self._score_bids().case.penyedia, 1)}
+        passed = {at: bid for at, bid in bids.items() if bid and bid.get("gugur") is None}
+        prices = self.profile.templates.definitions.prices.evaluated if len(passed) > 1 else ()
         found = (one for at, bid in passed.items() for one in find_assumptions(f"penyedia[{at}].penawaran", bid))
-        return [one for one in found if one.place.endswith(self.profile.templates.definitions.prices.evaluated)]
+        return [one for one in found if one.place.endswith((*prices, ".memenuhi"))]
+
+    def _score_bids(self) -> Scored:
+        scoring = self.fields.scoring
+        terms = scoring.paper if scoring is not None else ""
+        note_read(terms)
+        if scoring is not None and self.case.daftar_hitam:
+            for paper in scoring.recorded_in:
+                note_read(paper, "tanggal")
+        return score_with_usual(self.case, self.fields, self.get_usual(terms) if terms in self.typed.made else {})
 
     def _list_terms(self, *, is_printed: bool) -> list[ValueSource]:
         """Return the terms by which bids are ranked, unless ranks are typed and the terms are not printed."""
@@ -190,9 +201,7 @@ class CaseVariables:
         filler.printable(self.case.kasus, "kasus")
         package = filler.record(self.fields.package, self.case.paket, "paket")
         package = filler.completed(self.fields.package, package, self.case.paket, self.get_usual("paket"), "paket")
-        terms = self.fields.scoring.paper if self.fields.scoring is not None else ""
-        note_read(terms)
-        bids = score_with_usual(self.case, self.fields, self.get_usual(terms) if terms in self.typed.made else {})
+        bids = self._score_bids()
         parts = {part: entries for part, entries in self.fields.case_parts.items() if part != "paket"}
         return {
             **{part: filler.record(entries, self.case.part(part), part) for part, entries in parts.items()},

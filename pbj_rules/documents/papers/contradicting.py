@@ -61,7 +61,10 @@ def kept_back(
     printed = [(paper, match_printed(paper, template, templates, by)) for paper, template, by in papers if unanswered]
     for one in unanswered:
         if touched := dict.fromkeys(f"`{paper.id}`" for paper, prints in printed if _touches(one, paper, prints)):
-            remedy = f"perbaiki yang salah; bila kali ini memang benar, tulis sebabnya: `alasan: {{{one.id}: …}}`"
+            places = f" ({', '.join(f'`{place}`' for place in one.tempat)})" if len(one.tempat) > 1 else ""
+            remedy = (
+                f"perbaiki yang salah{places}; bila kali ini memang benar, tulis sebabnya: `alasan: {{{one.id}: …}}`"
+            )
             yield Problem(
                 f"{one.pesan} Karena itu belum menjadi naskah final: {', '.join(touched)}",
                 path=next(iter(one.tempat), ""),

@@ -15,7 +15,7 @@ from pbj_rules.documents.papers.contradicting import Signers
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.documents.papers.sources import Assumption, MarkingRecord, find_assumptions
-from pbj_rules.engine.case.bids import choose_price, find_winner, rank_bidders
+from pbj_rules.engine.case.bids import ORIGIN, choose_price, find_winner, rank_bidders
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.case.terms import TEAM, Post, has_terms
 from pbj_rules.errors import Problem
@@ -217,7 +217,8 @@ def _contradictions(case: Case) -> Iterator[Problem]:
                 kode="peringkat-ganda",
             )
     for rank, number in ranked:
-        if case.penyedia[number]["penawaran"].get("gugur") is not None:
+        bid = case.penyedia[number]["penawaran"]
+        if bid.get("gugur") is not None and ORIGIN not in bid:  # a check names the other record, and drafts still open
             yield Problem(
                 f"penawaran yang gugur tidak berperingkat, di sini {rank}",
                 path=f"{_PATH}[{number + 1}].penawaran",
@@ -244,8 +245,12 @@ def _mark_assumed(row: dict[str, Any], bid: Mapping[str, Any], place: str, price
         marks["gugur"] = [Assumption(f"{place}.gugur", None, bid["gugur"])]
     if row["harga_tertutup"]:
         marks = {name: one for name, one in marks.items() if name not in prices.final}
+    unstated = marks.pop("memenuhi", [])
+    if bid.get("gugur") is not None:
+        unstated = []
     passed_over = [one for name in takewhile(marks.__contains__, prices.final) for one in marks[name]]
-    return MarkingRecord({**row, "penawaran": MarkingRecord(row["penawaran"], marks)}, {"harga": passed_over})
+    marked = {**row, "penawaran": MarkingRecord(row["penawaran"], marks)}
+    return MarkingRecord(marked, {"harga": passed_over, "hasil": unstated})
 
 
 def _withhold_price(row: dict[str, Any]) -> None:

@@ -160,22 +160,30 @@ def _add_extras(
     final = walk.conclusions(len(walk.path))
     for is_unasked in (False, True):
         for paper in fields.papers.values():
-            if paper.extra is None or paper.id in fields.shared:  # what several papers share asks for none
-                continue
             causes = triggered.get(paper.id, ())
             count = len(causes) if is_unasked else asked.get(paper.id, 0)
-            if not paper.extra.on_request:
+            if paper.extra is not None and not paper.extra.on_request:
                 count = min(count, len(causes))
-            if not count or not paper.is_decided(final.decisions):
+            title = _name_extra(paper, final.decisions) if count else None
+            if title is None or paper.id in fields.shared:  # what several papers share asks for none
                 continue
             for number in range(earlier.get(paper.id, 0) + 1, count + 1):
                 stood = walk.conclusions(walk.find_round_end(causes[number - 1])) if number <= len(causes) else final
                 order += 1
-                title, before = paper.extra.title, tuple(made)
+                before = tuple(made)
                 made.append(
                     Production(None, paper.id, title, number, dict(earlier), (), before, stood, order, is_unasked)
                 )
                 earlier[paper.id] = number
+
+
+def _name_extra(paper: PaperFields, decisions: Mapping[str, str]) -> str | None:
+    """Return the title of a paper that can be made without a row after these decisions, else None."""
+    if paper.extra is not None and paper.is_decided(decisions):
+        return paper.extra.title
+    if paper.off_row is not None and paper.off_row.is_open(decisions):
+        return paper.off_row.title
+    return None
 
 
 def find_triggered(result: Result, fields: Fields) -> Triggered:

@@ -184,7 +184,7 @@ class _Giving:
     def row(self, stage: Stage, paper: str, number: int, columns: Iterable[Entry]) -> dict[str, Any]:
         """A stage in the columns of a paper's table; empty where the case does not come to it."""
         one = self.first_of((stage.selama,), paper, number)
-        if one is None or one.mulai is None or one.selesai is None:
+        if one is None or one.mulai is None or one.selesai is None or stage.kecuali in self.by_name:
             return {}
         told: dict[str, Any] = {
             **dict.fromkeys(("tahap", "tahapan"), stage.judul),

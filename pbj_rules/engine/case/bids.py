@@ -1,17 +1,53 @@
-"""Ranking, winner and valid price: the one implementation behind rules, papers and checks."""
+"""Result, ranking, winner and valid price of bidders: the one implementation behind rules, papers and checks."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Any
+from typing import Any, Final
 
-__all__ = ["choose_price", "find_winner", "rank_bidders"]
+from pbj_rules.runtime.records import frozen
+
+__all__ = ["ORIGIN", "QUALIFICATION", "Failure", "choose_price", "find_failure", "find_winner", "rank_bidders"]
+
+ORIGIN: Final = "asal_gugur"  # in a scored bid whose `gugur` nobody typed: the place of the record that fails it
+QUALIFICATION: Final = "kualifikasi"
+
+
+@frozen
+class Failure:
+    """Why a bidder is out. ``stage``: None where nobody named it. ``place``: that of the record in the case file."""
+
+    stage: str | None
+    reason: str
+    place: str
+
+
+def find_failure(bidder: Mapping[str, Any], path: str = "penyedia") -> Failure | None:
+    """Return the first record that fails the bidder at ``path``, or None if none does."""
+    bid = bidder.get("penawaran") or {}
+    qualification = bidder.get("kualifikasi") or {}
+    proof = bidder.get("pembuktian") or {}
+    if bid.get("gugur") is not None:
+        return Failure(bid.get("tahap_gugur"), bid["gugur"], bid.get(ORIGIN, f"{path}.penawaran.gugur"))
+    if qualification.get("lulus") is False:
+        reason = qualification.get("alasan") or "Tidak lulus evaluasi kualifikasi"
+        return Failure(QUALIFICATION, reason, f"{path}.kualifikasi.lulus")
+    if proof.get("sesuai") is False:
+        reason = proof.get("alasan") or "Tidak lulus pembuktian kualifikasi"
+        return Failure(QUALIFICATION, reason, f"{path}.pembuktian.sesuai")
+    if bid.get("memenuhi") is False:
+        return Failure(bid.get("tahap_gugur"), "Tidak lulus evaluasi penawaran", f"{path}.penawaran.memenuhi")
+    return None
 
 
 def rank_bidders(bidders: Sequence[Mapping[str, Any]]) -> list[tuple[int, int]]:
-    """Return rank and index of every ranked bidder whose bid did not fail, best first."""
-    bids = enumerate(bidder.get("penawaran", {}) for bidder in bidders)
-    return sorted((bid["peringkat"], index) for index, bid in bids if bid.get("peringkat") and bid.get("gugur") is None)
+    """Return rank and index of every ranked bidder that did not fail, best first."""
+    ranked = []
+    for index, bidder in enumerate(bidders):
+        rank = bidder.get("penawaran", {}).get("peringkat")
+        if rank and find_failure(bidder) is None:
+            ranked.append((rank, index))
+    return sorted(ranked)
 
 
 def find_winner(bidders: Sequence[Mapping[str, Any]], *, sole_bidder: bool) -> int | None:
@@ -19,7 +55,7 @@ def find_winner(bidders: Sequence[Mapping[str, Any]], *, sole_bidder: bool) -> i
     ranked = rank_bidders(bidders)
     if ranked and ranked[0][0] == 1:
         return ranked[0][1]
-    alone = len(bidders) == 1 and bidders[0].get("penawaran", {}).get("gugur") is None
+    alone = len(bidders) == 1 and find_failure(bidders[0]) is None
     return 0 if alone and sole_bidder else None
 
 

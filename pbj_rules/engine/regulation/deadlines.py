@@ -98,12 +98,14 @@ class Stage:
     """A stage of the selection as papers call it: as long as a row or a limit (``selama``) takes.
 
     ``juga``: what else staff call it. ``jam_mulai``, ``jam_selesai``: when the office usually begins and ends.
+    ``kecuali``: a case that comes to this row does not have the stage.
     """
 
     id: str = key(Single("tahapan", ID, "id"))
     judul: str = key(WORDS)
     selama: str = key(WORDS, "baris sop/label, atau id tenggat")
     juga: tuple[str, ...] = key(TupleOf(WORDS), "sebutan lain yang diketik staf", ())
+    kecuali: str = key(WORDS, "baris yang, bila dilalui, meniadakan tahap ini", "")
     jam_mulai: str = key(WORDS, "", "")
     jam_selesai: str = key(WORDS, "", "")
 
@@ -117,6 +119,8 @@ class Stage:
     def check(self, at: Place) -> None:
         if not at.known.without(self.selama):
             _note_unknown(self.selama, at.at("selama"))
+        if self.kecuali and not at.known.without(self.kecuali):
+            _note_unknown(self.kecuali, at.at("kecuali"))
 
 
 class Edge(enum.StrEnum):

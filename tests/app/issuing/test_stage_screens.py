@@ -59,6 +59,7 @@ class Screen:
 
     def fill(self, pasted):
         typed = {one.name: "Memang demikian" for one in self.page.xpath("//*[@id='temuan']//textarea")}
+        typed |= dict.fromkeys(self.page.xpath("//*[@id='hasil-peserta']//select/@name[contains(., 'memenuhi')]"), "ya")
         for one in self.page.xpath("//*[@id='kosong']//*[self::input or self::select or self::textarea]"):
             if one.name == "tanpa_butir":
                 continue

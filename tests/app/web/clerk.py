@@ -66,6 +66,7 @@ class Clerk:
 
     def fill_paper(self):
         """Fill in the open paper's blanks. Numbers come from the register."""
+        self.state_results()
         while (button := self.page.locator("[data-berikut]")).count():
             if not self.page.locator(".sunting").count():
                 button.click()
@@ -75,6 +76,16 @@ class Clerk:
             field.press("Tab")
             self.page.wait_for_function("field => !field.isConnected || field.ariaInvalid", arg=field)
             assert not field.get_attribute("aria-invalid"), self.page.locator(".sunting").inner_text()
+            self.state_results()
+
+    def state_results(self):
+        """Pass all bidders at once, if the open paper asks for their results, and come back."""
+        link, url = self.page.get_by_role("link", name="Isi hasil setiap peserta"), self.page.url
+        if link.count():
+            self.follow(link)
+            self.entered.append("luluskan")
+            self.follow(self.page.get_by_role("button", name="semuanya lulus"))
+            self.page.goto(url)
 
     def issue_paper(self):
         button = self.page.locator("form.tindakan [data-terbit]")

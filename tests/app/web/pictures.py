@@ -1,4 +1,4 @@
-"""Draws the pictures of the README and of the staff guide anew: ``.venv/bin/python -m tests.app.web.pictures``."""
+"""Draws the pictures of the staff guide anew: ``.venv/bin/python -m tests.app.web.pictures``."""
 
 from __future__ import annotations
 

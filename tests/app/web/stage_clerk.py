@@ -34,19 +34,25 @@ class StageClerk(Clerk):
 
     def work(self, look=lambda: None):
         """``look`` is called on each screen with papers, before it is sent."""
-        page = self.page
         for _ in range(40):
-            if page.locator("#tahap").count():
-                self.fill_stage()
-                look()
-                self.issue_stage()
-            elif (link := page.get_by_role("link", name="Isi dan terbitkan bersama")).count():
-                self.follow(link)
-            elif page.locator("#pertanyaan").count():
-                self.answer_question()
-            else:
+            if not self.take_step(look):
                 return
-        raise AssertionError(page.locator("main").inner_text())
+        raise AssertionError(self.page.locator("main").inner_text())
+
+    def take_step(self, look=lambda: None):
+        """Do what the page offers next; return False if it offers nothing."""
+        page = self.page
+        if page.locator("#tahap").count():
+            self.fill_stage()
+            look()
+            self.issue_stage()
+        elif (link := page.get_by_role("link", name="Isi dan terbitkan bersama")).count():
+            self.follow(link)
+        elif page.locator("#pertanyaan").count():
+            self.answer_question()
+        else:
+            return False
+        return True
 
     def fill_stage(self):
         page = self.page
@@ -56,11 +62,20 @@ class StageClerk(Clerk):
             is_table, is_pasted = name.startswith("tempel:"), name.startswith(tuple(f"{one}[" for one in tables))
             if not is_pasted and (text := self.values.get(name) if is_table else find_value(self.values, name)):
                 self.enter(page.locator(f'[name="{name}"]'), name, text)
+        self.fill_results()
         for place in [*self.corrections]:
             if (field := page.locator(f'#usulan [name="{place}"]')).count():
                 self.enter(field, place, self.corrections.pop(place))
         if (box := page.locator('[name="pasti"]:not(:checked)')).count():
             self.enter(box, "pasti", True)
+
+    def fill_results(self):
+        """Pass each bidder that has no result, unless ``values`` says otherwise by exact place."""
+        for field in self.page.locator("#hasil-peserta :is(input, select)").all():
+            place = field.get_attribute("name")
+            value = self.values.get(place, "ya" if place.endswith(".memenuhi") else "")
+            if value and not field.input_value():
+                self.enter(field, place, value)
 
     def issue_stage(self):
         page = self.page

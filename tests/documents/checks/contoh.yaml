@@ -516,6 +516,17 @@
 - pemeriksaan: diterima-sesudah-gagal
   salah: {kasus: kontrak-diputus, ubah: {fakta.hasil_sesuai: true, isian.bast: {tanggal: 2020-12-21}}}
   boleh: {kasus: kontrak-diputus, ubah: {fakta.hasil_sesuai: true, isian.bast: {tanggal: 2020-08-03}}, karena: diputus dalam masa pemeliharaan}
+- pemeriksaan: hasil-peserta-bertentangan
+  salah: {kasus: konsultansi, ubah: {'penyedia[1].kualifikasi.lulus': false}}
+  boleh: {kasus: konsultansi, ubah: {'penyedia[1].pembuktian.sesuai': false}, karena: yang lulus evaluasi dapat gugur dalam pembuktian}
+- pemeriksaan: koreksi-aritmatik-pada-lumsum
+  salah: {kasus: barang, ubah: {isian.kontrak.jenis: lumsum}}
+  boleh: {kasus: barang, ubah: {isian.kontrak.jenis: lumsum, 'penyedia[2].penawaran.harga': 2295000000}, karena: harganya tetap}
+- pemeriksaan: daftar-hitam-dibantah
+  salah:
+    kasus: daftar-hitam-ditolak
+    ubah: {'daftar_hitam[1].keterangan': dicabut, fakta.masuk_daftar_hitam: false, alasan.daftar-hitam-dibantah: dicabut}
+  boleh: {kasus: daftar-hitam-ditolak, ubah: {'daftar_hitam[1].keterangan': dicabut}, karena: tidak dibantah}
 - pemeriksaan: diterima-sesudah-gagal
   pokok: termin-penuh-sesudah-ditolak
   salah: {kasus: kontrak-sampai-pembayaran, ubah: {fakta.hasil_sesuai: false, 'isian.ba-pemeriksaan-termin[1].kemajuan': 100, 'isian.ba-pemeriksaan-termin[1].tanggal': 2020-12-01}}

@@ -36,14 +36,17 @@ def test_no_listed_winner_passes():
 def test_officer_settles_a_doubt_for_that_sanction_alone(firms, check, level):
     masked = {**ENTRY, "npwp": MASK}
     case = tender(*firms, daftar_hitam=[masked])
-    (doubt,) = findings(case)
+    doubt, *earlier = findings(case)
+    evaluation = [(BIDDER, "periksa")] if check == WINNER else []  # the first paper that passes it is flagged too
+    assert [(one.id, one.tingkat) for one in earlier] == evaluation
     assert (doubt.id, doubt.tingkat, MASK in doubt.pesan) == (check, level, True)
+    listed = [(one, "salah") for one in dict.fromkeys((check, BIDDER))]
     code = re.search(r"jawaban_daftar_hitam\.(\w+)", doubt.pesan)[1]
-    assert levels({**case, "jawaban_daftar_hitam": {code: "ya"}}) == [(check, "salah")]
+    assert levels({**case, "jawaban_daftar_hitam": {code: "ya"}}) == listed
     denied = {**case, "jawaban_daftar_hitam": {code: "tidak"}}
     assert levels(denied) == []
-    assert levels({**denied, "daftar_hitam": [{**masked, "mulai": "2026-06-01"}]}) == [(check, level)]
-    assert levels({**denied, "daftar_hitam": [ENTRY]}) == [(check, "salah")]
+    assert levels({**denied, "daftar_hitam": [{**masked, "mulai": "2026-06-01"}]}) == [(check, level), *evaluation]
+    assert levels({**denied, "daftar_hitam": [ENTRY]}) == listed
 
 
 @pytest.mark.slow
@@ -85,7 +88,7 @@ def test_cancelled_or_past_sanction_is_no_finding(change):
 @pytest.mark.parametrize("year", ["2020", "2023", "2026"])
 def test_listed_firms_block_under_every_perpres(year):
     case = json.dumps(tender(FIRM, OTHER, daftar_hitam=[ENTRY, {**ENTRY, **OTHER}])).replace("2026", year)
-    assert levels(json.loads(case)) == [(WINNER, "salah"), (BIDDER, "salah")]
+    assert levels(json.loads(case)) == [(WINNER, "salah"), (BIDDER, "salah"), (BIDDER, "salah")]
 
 
 def test_applicant_is_no_winner():

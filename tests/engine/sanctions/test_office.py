@@ -140,11 +140,11 @@ def test_running_tender_is_checked_with_the_newest_list(client):
     code = re.search(r'name="kode" value="(\w+)"', page)[1]
     assert "lalu jawab ya atau tidak." in page
     assert f"(jawaban_daftar_hitam.{code})" in client.get("/api/kasus/1").text
-    for answer, expected in (("tidak", []), ("", ["salah"]), ("ya", ["salah"])):
+    for answer, expected in (("tidak", []), ("", ["salah", "periksa"]), ("ya", ["salah", "salah"])):
         assert client.post("/paket/1/daftar-hitam", data={"kode": code, "nilai": answer}).status_code == 200
         assert levels() == expected
     upload(client, "19/6/2026", OTHER, {**FIRM, "npwp": MASK})
-    assert levels() == ["salah"]
+    assert levels() == ["salah", "salah"]
 
 
 def test_the_page_takes_the_choice_of_a_column(client):

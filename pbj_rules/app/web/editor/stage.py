@@ -95,6 +95,10 @@ def _parse_form(sent: FormData) -> StageForm:
     def select(prefix: str) -> dict[str, str]:
         return {at.removeprefix(prefix): text for at, text in fields.items() if at.startswith(prefix) and text.strip()}
 
+    for place in fields.get("luluskan", "").split():
+        bid = place.rpartition(".")[0]
+        if not any(fields.get(f"{bid}.{name}", "").strip() for name in ("memenuhi", "tahap_gugur", "gugur")):
+            texts[place] = "ya"
     added = fields.get("tambah_naskah", "")
     return StageForm(
         tuple(dict.fromkeys(filter(None, (*map(str, sent.getlist("naskah")), added)))),

@@ -101,7 +101,7 @@ def _render(
         jadwal=planned,
         tahap=shown_stages(planned),
         dapat_diubah=list_editable(package, planned),
-        sebutan={one.selama: one.judul for one in package.regulation.tahapan.values()},
+        sebutan={one.selama: one.judul for one in package.regulation.tahapan.values() if not one.kecuali},
         peringatan=warnings,
         ditolak=refused or {},
         hari=days_said,

@@ -1,0 +1,156 @@
+"""The page asks for each bidder's result, and an objection is the Pokja's work."""
+
+import shutil
+from datetime import UTC, date, datetime
+
+import pytest
+from attrs import evolve
+from playwright.sync_api import expect
+from starlette.testclient import TestClient
+
+from pbj_rules import Desk, InputError
+from pbj_rules.app.packages.work import find_work
+from pbj_rules.engine.result import FALSE_PREMISE
+from tests.app.issuing.test_stage_screens import Screen, open_stage
+from tests.app.web.conftest import ADDRESS, KEY, create_app
+from tests.app.web.stage_clerk import StageClerk
+from tests.app.web.test_browser import browser  # noqa: F401
+from tests.app.web.test_tender_browser import serve
+from tests.documents.bidders.tender import INPUTS, NAMES, load_award, load_tender
+from tests.documents.reading_word import whole_text
+from tests.engine.sanctions.firms import ENTRY, registration
+
+pytestmark = pytest.mark.slow
+
+WHO = "Pokja"
+RESULTS = {f"penyedia[{number}].penawaran.memenuhi": "ya" for number in (1, 2, 4, 5)}
+
+
+@pytest.fixture
+def desk(tmp_path):
+    shutil.copy(INPUTS / "profil.yaml", tmp_path)
+    return evolve(Desk.open(tmp_path), now=lambda: datetime(2026, 5, 4, tzinfo=UTC))
+
+
+@pytest.fixture
+def client(desk):
+    return TestClient(create_app(desk), ADDRESS, headers={"Authorization": f"Bearer {KEY}"})
+
+
+def read_bid(desk, number):
+    bid = desk.package(1).stored.file["penyedia"][number - 1]["penawaran"]
+    return {key: bid[key] for key in ("memenuhi", "tahap_gugur", "gugur") if key in bid}
+
+
+def test_the_page_issues_no_evaluation_until_every_bidder_has_a_result(desk, client):
+    desk.begin(load_award(), WHO)
+    assert "Isi hasil setiap peserta" in Screen(client, client.get("/paket/1/naskah/ba-evaluasi")).text
+    screen = open_stage(client)
+    assert "Gugur pada tahap kualifikasi: Sedang dikenai sanksi daftar hitam" in screen.text
+    screen = screen.send()
+    assert "Pilih lulus atau gugur untuk setiap peserta" in screen.text
+    assert not desk.package(1).left
+    screen = screen.send("simpan", RESULTS).send()
+    assert screen.has("terbit"), screen.text
+
+
+def test_one_button_passes_the_rest_and_keeps_what_was_chosen(desk, client):
+    desk.begin(load_award(), WHO)
+    screen = open_stage(client)
+    (rest,) = screen.page.xpath("//*[@id='hasil-peserta']//button/@value")
+    screen.send("luluskan", {"penyedia[2].penawaran.memenuhi": "tidak", "penyedia[4].penawaran.gugur": "Alat"}, rest)
+    assert [read_bid(desk, number).get("memenuhi") for number in range(1, 6)] == [True, False, None, None, True]
+
+
+def test_a_new_result_replaces_the_old_one(desk, client):
+    desk.begin(load_award(), WHO)
+    bid = "penyedia[2].penawaran"
+    screen = open_stage(client).send("simpan", {f"{bid}.memenuhi": "ya"})
+    screen = screen.send("simpan", {f"{bid}.tahap_gugur": "teknis", f"{bid}.gugur": "Alat kurang"})
+    assert read_bid(desk, 2) == {"tahap_gugur": "teknis", "gugur": "Alat kurang"}
+    assert screen.read(f"{bid}.memenuhi") == "tidak"
+    screen = screen.send("simpan", {f"{bid}.memenuhi": "ya"})
+    assert read_bid(desk, 2) == {"memenuhi": True}
+    screen.send("simpan", {f"{bid}.memenuhi": "tidak"}).send("simpan", {f"{bid}.tahap_gugur": "harga"})
+    assert read_bid(desk, 2) == {"memenuhi": False, "tahap_gugur": "harga", "gugur": "Tidak lulus evaluasi harga"}
+
+
+def test_the_page_proposes_the_number_of_bids_and_the_result_still_waits(desk, client):
+    desk.begin(load_award({"fakta.jumlah_penawaran": None}), WHO)
+    assert desk.package(1).result.menunggu[0].fakta == "jumlah_penawaran"
+    assert Screen(client, client.get("/paket/1")).page.xpath("//input[@name='nilai']/@value") == ["5"]
+
+
+def test_an_objection_is_the_pokjas_task_from_its_receipt(desk, client):
+    desk.begin(load_award(), WHO)
+    package = desk.answer(1, WHO, "ada_sanggah", True)
+    (task,) = (one for one in find_work(package).tasks if one.jenis == "pertanyaan")
+    assert task.pelaku == ("pokja",)
+    assert task.tenggat == date(2026, 4, 28)
+    assert "Giliran Pokja" in Screen(client, client.get("/paket/1")).text
+
+
+def test_a_task_of_somebody_without_an_account_is_also_the_offices(desk):
+    package = desk.begin({"kasus": "Akun auditor", "sop": "registrasi-auditor", "tanggal": "2026-05-04"}, WHO)
+    (task,) = (one for one in find_work(package).tasks if one.naskah == "tanda-terima-surat")
+    assert task.pelaku == ("bupati-wabup-sekda", "kepala-ukpbj")
+
+
+def test_the_page_takes_the_reason_against_a_sanction_with_a_remark(desk, client):
+    desk.begin(registration(daftar_hitam=[ENTRY | {"keterangan": "dicabut"}]), WHO)
+    assert "keterangan “dicabut”" in Screen(client, client.get("/paket/1")).text
+    assert client.post("/paket/1/daftar-hitam/bantah", data={"alasan": ""}).status_code == 422
+    client.post("/paket/1/daftar-hitam/bantah", data={"alasan": "Dicabut menurut portal"})
+    assert desk.package(1).result.keputusan[0].nilai == "tidak-masuk"
+
+
+def test_no_route_issues_a_paper_against_its_decision(desk, client):
+    desk.begin(load_tender({"fakta.hasil_sesuai": False}), WHO)
+    desk.fill(1, WHO, {f"alasan.{FALSE_PREMISE}": "Tetap dibayar"})
+    with pytest.raises(InputError, match="pemeriksaan-hasil"):
+        desk.issue(1, WHO, "ba-pembayaran")
+    refused = client.post("/api/kasus/1/naskah/ba-pembayaran/terbit")
+    assert refused.status_code == 422
+    assert "pemeriksaan-hasil" in refused.text
+    page = Screen(client, client.get("/paket/1"))
+    assert "bertentangan dengan keputusan “Pemeriksaan hasil" in page.text
+    for link in page.page.xpath("//*[@class='temuan']//a/@href"):
+        assert client.get(link).status_code == 200
+
+
+@pytest.mark.needs("Chromium")
+def test_five_bidders_reach_the_right_winner_without_the_list_of_all_fields(browser, desk):  # noqa: F811
+    unanswered = dict.fromkeys(("fakta.jumlah_penawaran", "fakta.sebab_gagal", "daftar_hitam", "penyedia"))
+    desk.begin(load_award(unanswered), WHO)
+    values = {
+        "tempel:penyedia": (INPUTS / "peserta.tsv").read_text("utf-8"),
+        "penyedia[2].penawaran.memenuhi": "tidak",
+        "penyedia[2].penawaran.tahap_gugur": "teknis",
+        "penyedia[2].penawaran.gugur": "Peralatan utama tidak memenuhi",
+        "*.penawaran.nomor": "01/PNW/IV/2026",
+        "*.penawaran.tanggal": "13/4/2026",
+        **{f"penyedia[{number}].wakil.nama": f"Direktur {name}" for number, name in enumerate(NAMES, 1)},
+        "*.wakil.jabatan": "Direktur",
+        "*.pembuktian.sesuai": "ya",
+    }
+    answers = {"memasukkan penawaran": "5", "gagal": "tidak-ada", "sanggah": "tidak"}
+    with serve(desk) as address, browser.new_context(base_url=address) as context:
+        page, visited = context.new_page(), []
+        page.on("request", lambda request: visited.append(request.url))
+        page.goto(f"/?kunci={KEY}")
+        page.goto("/daftar-hitam")
+        clerk = StageClerk(page, values, answers)
+        page.locator('[name="berkas"]').set_input_files(INPUTS / "daftar-hitam.csv")
+        page.locator("#tanggal").fill("2/3/2026")
+        clerk.follow(page.locator('form:has([name="berkas"]) button'))
+        page.goto("/paket/1/tahap")
+        for _ in range(15):
+            if "pengumuman-pemenang" in clerk.issued:
+                break
+            clerk.take_step()
+        expect(page.locator("#terbit")).to_contain_text("Pengumuman pemenang")
+    assert not [url for url in visited if "/semua" in url]
+    assert "ba-pembuktian" in clerk.issued
+    award = whole_text(desk.download(1, "ba-penetapan-pemenang"))
+    assert [name for name in NAMES if name in award] == [NAMES[0], NAMES[3], NAMES[4]]
+    assert award.index(NAMES[0]) < award.index(NAMES[3])
