@@ -23,6 +23,7 @@ from mailmerge import MailMerge
 
 from benchmarks.measuring import ROOT, LeftOutError, Measurement, Turn, Worker, costs, here, list_versions
 from pbj_rules import Office
+from pbj_rules.cli.init import write_office
 from pbj_rules.documents.templates.compiled import compile_template
 
 LOGO: Final = ROOT / "docs" / "contoh" / "kabupaten-andai" / "logo.png"
@@ -69,10 +70,18 @@ def papers() -> Iterator[Measurement]:
     file = office.engine.read(FINISHED).to_dict()
     names = count(1)  # a package of its own each time: what was made of one is remembered
 
-    def render() -> int:
-        return len(office.render({**file, "kasus": f"paket {next(names)}"}))
+    def render(by: Office) -> int:
+        return len(by.render({**file, "kasus": f"paket {next(names)}"}))
 
-    yield Measurement(f"The {render()} papers of a complete package", {"all papers": here(render)}, unit="ms")
+    with TemporaryDirectory() as folder:
+        write_office(Path(folder))
+        with Path(folder, "profil.yaml").open("a", encoding="utf-8") as profile:
+            profile.write("\nperender: docxtpl\n")
+        slow = Office.open(folder)
+        assert render(slow) == render(office)
+        turns = {"all papers": here(partial(render, office)), "with docxtpl alone": here(partial(render, slow))}
+        note = "docxtpl alone is the same package with `perender: docxtpl` in the profile."
+        yield Measurement(f"The {render(office)} papers of a complete package", turns, unit="ms", note=note)
 
 
 def ways(folder: Path) -> Iterator[tuple[str, Turn]]:
