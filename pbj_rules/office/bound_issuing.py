@@ -13,6 +13,7 @@ from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.documents.papers.production import chosen
 from pbj_rules.errors import InputError
 from pbj_rules.office.binding import Binding, PaperKey
+from pbj_rules.office.late_failures import find_failed_winner
 
 if TYPE_CHECKING:
     from pbj_rules.office.prepared import PreparedCase
@@ -29,7 +30,7 @@ def issue_bound(
         return Binding(prepared, tuple(Issuing.of(prepared.typed, numbers, prepared.profile).before.values()))
 
     binding = bind()
-    if not binding.pending:
+    if not binding.pending and find_failed_winner(binding) is None:
         return binding.bound.issue_as_is(only, numbers, originals)
     wanted = chosen(prepared.productions, only, prepared.typed.kasus, final=True)
     order = [(one.id, one.number) for one in prepared.productions if (one.id, one.number) in wanted]
@@ -38,7 +39,11 @@ def issue_bound(
     binding = bind() if old else binding
     if new:
         drafts = binding.bound.render_drafts(map(_name, new))
-        if problems := [problem for one in drafts for problem in binding.list_conflicts(one.sources)]:
+        problems = [problem for one in drafts for problem in binding.list_conflicts(one.sources)]
+        names_bidders = any(source.place == "penyedia" for one in drafts for source in one.sources)
+        if names_bidders and (failed := find_failed_winner(binding)) is not None:
+            problems.insert(0, failed)
+        if problems:
             raise InputError(dict.fromkeys(problems))
         issued = binding.bound.issue_as_is(map(_name, new), numbers, originals)
         for key, paper, draft in zip(new, issued, drafts, strict=True):

@@ -815,7 +815,7 @@ pemeriksaan:
     tingkat: salah
     dasar: [pasal-44-5]
     setiap: p dalam penawar
-    bila: ada jumlah_lulus dan p.lulus_kualifikasi = tidak
+    bila: ada jumlah_lulus dan p.lulus_kualifikasi = tidak dan ada p.nama
     pesan: "{p.nama} tidak lulus kualifikasi, tetapi penawarannya tercatat dan ikut dievaluasi."
   - id: jumlah-dalam-kalimat-berbeda
     tingkat: periksa

@@ -366,7 +366,9 @@ pengecualian:
               pesan: >-
                 Harga disepakati dengan {ba-hasil-langsung.diundang}, tetapi peringkat pertama {pemenang.nama}.
                 Urutkan penyedia menurut undangannya, dan beri peringkat 1 kepada yang disepakati.
-            - bila: hasil_penawaran = disepakati dan ada ba-hasil-langsung.diundang dan tidak ada pemenang
+            - bila: >-
+                hasil_penawaran = disepakati dan ada ba-hasil-langsung.diundang dan tidak ada pemenang
+                dan tidak ada p dalam semua_peserta dengan (p.nama = ba-hasil-langsung.diundang dan ada p.gugur)
               pesan: >-
                 Harga disepakati dengan {ba-hasil-langsung.diundang}, tetapi belum ada penyedia terpilih. Beri
                 penawarannya peringkat 1, tanpa alasan gugur.

@@ -164,7 +164,6 @@ isian:
       - uraian: Koreksi aritmatik atas penawaran pemenang mengubah harga penawaran.
         jawaban: Koreksi aritmatik dilakukan sesuai dengan dokumen pemilihan dan tidak mengubah peringkat.
         benar: tidak
-    benar: tidak
   ba-rapat-persiapan-kontrak:
     pembahasan:
       - kesepakatan: Rancangan kontrak disesuaikan dengan adendum dokumen pemilihan; harga tidak berubah.

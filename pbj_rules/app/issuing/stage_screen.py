@@ -179,7 +179,7 @@ class StageScreen:
     @cached_property
     def elsewhere(self) -> tuple[str, ...]:
         """The blanks that another page fills in, such as those of the office's profile."""
-        here = {one.place for one in (*self.inputs, *self.tables)} | self._bid_texts.keys()
+        here = {one.place for one in self.inputs} | {one.place for one in self.tables} | self._bid_texts.keys()
         rest = (at for at in self.blanks if at not in here and not _find_table(at))
         return tuple(at for at in rest if not any(one.startswith((f"{at}.", f"{at}[")) for one in here))
 

@@ -76,6 +76,8 @@ def _match_row(match: Match, path: str, role: str) -> Row:
     places = _NO_PLACES | {key: f"daftar_hitam[{match.number}].{key}" for key in ("mulai", "selesai")}
     if listed and role == "penawar":  # so that the papers which name it as a reserve are held back too
         places["kedudukan"] = f"{path}.penawaran.peringkat"
+    if listed:
+        places["lulus_kualifikasi"] = f"{path}.nama"  # every paper that names it rests on its qualification
     if listed is None:
         values |= {"keraguan": match.doubt, "kode": match.code}
         places |= {"keraguan": f"{path}.npwp", "tercantum": f"jawaban_daftar_hitam.{match.code}"}

@@ -49,7 +49,7 @@ def _validate_premises(fields: Fields, paper: PaperFields) -> Iterator[Problem]:
     if paper.stage and fields.stages and paper.stage not in fields.stages:
         remedy = nearest(paper.stage, fields.stages)
         yield Problem(f"tahap `{paper.stage}` tidak dikenal", paper.file, path="tahap", remedy=remedy)
-    names = [one.name for one in (*paper.entries, *paper.derived)]
+    names = [one.name for one in paper.entries] + [one.name for one in paper.derived]
     for decision, premises in paper.premises.items():
         for one in premises:
             if one.unless and one.unless not in names:

@@ -248,6 +248,9 @@ def _mark_assumed(row: dict[str, Any], bid: Mapping[str, Any], place: str, price
     unstated = marks.pop("memenuhi", [])
     if bid.get("gugur") is not None:
         unstated = []
+    if ORIGIN in bid and bid.get("memenuhi") is not False:  # nobody named its stage
+        unstated = [Assumption(f"{place}.tahap_gugur", None, bid["tahap_gugur"])]
+        marks["gugur"] = unstated
     passed_over = [one for name in takewhile(marks.__contains__, prices.final) for one in marks[name]]
     marked = {**row, "penawaran": MarkingRecord(row["penawaran"], marks)}
     return MarkingRecord(marked, {"harga": passed_over, "hasil": unstated})

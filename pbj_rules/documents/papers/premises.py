@@ -55,8 +55,8 @@ def _find_fault(
         return ", sedangkan templatnya belum mempunyai kalimat untuk itu"
     if premise.unless and values.read(paper.id, paper.number, premise.unless):
         declared = values.graph.fields.papers[paper.id]
-        title = next(one.title for one in (*declared.entries, *declared.derived) if one.name == premise.unless)
-        return f", padahal {title}"
+        titles = {one.name: one.title for one in declared.derived} | {one.name: one.title for one in declared.entries}
+        return f", padahal {titles[premise.unless]}"
     return None
 
 

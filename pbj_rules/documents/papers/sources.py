@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Mapping, Sequence
 from functools import cache, cached_property
 from itertools import takewhile
-from typing import Any
+from typing import Any, Final
 
 from attrs import frozen
 
@@ -31,6 +31,8 @@ __all__ = [
     "merge_typed",
     "read_unmarked",
 ]
+
+_ASSUMED: Final = (".penawaran.gugur", ".penawaran.tahap_gugur", ".pembuktian.wakil")
 
 
 @frozen(eq=False)
@@ -113,9 +115,9 @@ def load_assumptions(section: str = "anggapan") -> Mapping[str, Mapping[str, str
 
 
 def is_assumed(place: str) -> bool:
-    """Return whether a place may hold an assumption: its missing value, a failed bid's reason, or who attended."""
+    """Return whether a place may hold an assumption: a missing value, why or where a bid failed, who attended."""
     record, _, name = strip_indexes(place).rpartition(".")
-    return name in load_assumptions().get(record, ()) or place.endswith((".penawaran.gugur", ".pembuktian.wakil"))
+    return name in load_assumptions().get(record, ()) or place.endswith(_ASSUMED)
 
 
 def find_assumptions(place: str, stated: Any) -> Iterator[Assumption]:

@@ -75,6 +75,29 @@ def test_a_new_result_replaces_the_old_one(desk, client):
     assert read_bid(desk, 2) == {"memenuhi": False, "tahap_gugur": "harga", "gugur": "Tidak lulus evaluasi harga"}
 
 
+@pytest.mark.parametrize(
+    "late",
+    [
+        {"penyedia[2].pembuktian.sesuai": False},
+        {"penyedia[2].penawaran.gugur": "Akta palsu"},
+        {"daftar_hitam[2]": ENTRY | {"nama": NAMES[1], "npwp": "02.222.222.2-733.000"}},
+    ],
+)
+def test_a_winner_who_fails_after_the_evaluation_stops_new_papers_until_it_is_corrected(desk, late):
+    names = [one.id for one in desk.begin(load_award(), WHO).papers]
+    desk.paper_sets.issue(1, WHO, names[: names.index("ba-evaluasi") + 1])
+    desk.fill(1, WHO, late)
+    with pytest.raises(InputError, match=f"{NAMES[1]} gugur .* masih meluluskannya"):
+        desk.issue(1, WHO, "ba-penetapan-pemenang")
+    desk.corrections.begin(1, WHO, "ba-evaluasi", "Pemenang gugur")
+    desk.fill(1, WHO, {"penyedia[2].penawaran.tahap_gugur": "kualifikasi"} if "penawaran" in str(late) else {})
+    desk.issue(1, WHO, "ba-evaluasi")
+    desk.issue(1, WHO, "ba-penetapan-pemenang")
+    award = whole_text(desk.download(1, "ba-penetapan-pemenang"))
+    assert NAMES[0] in award
+    assert NAMES[1] not in award
+
+
 def test_the_page_proposes_the_number_of_bids_and_the_result_still_waits(desk, client):
     desk.begin(load_award({"fakta.jumlah_penawaran": None}), WHO)
     assert desk.package(1).result.menunggu[0].fakta == "jumlah_penawaran"

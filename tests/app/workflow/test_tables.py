@@ -65,7 +65,7 @@ def test_one_cell_keeps_the_other_stages(desk, program, route):
         "desk": lambda: desk.fill(number, WHO, {cell: "Pengumuman"}),
         "api": lambda: program.patch(f"/api/kasus/{number}", json={cell: "Pengumuman"}),
     }[route]()
-    assert len(before) == 8
+    assert len(before) == 9
     assert read_rows(desk, number, STAGES, *columns) == [("Pengumuman", *before[0][1:]), *before[1:]]
     package = desk.package(number)
     assert {name for row in value_at(package.stored.file, STAGES)[1:] for name in row} == {"ikut_baris"}

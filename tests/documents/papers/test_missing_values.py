@@ -102,7 +102,7 @@ def test_a_fallback_is_a_proposal(office, sample, place, paper, words):
 
 def test_only_the_prices_that_rank_or_are_printed_are_assumed(office):
     (letter,) = office.prepare(SAMPLES["tender-yang-diketik"]).render_drafts(["sppbj"])
-    assert [one for one in letter.usulan if ".penawaran." in one] == [
+    assert [one for one in letter.usulan if ".penawaran.harga" in one] == [
         "penyedia[3].penawaran.harga_terkoreksi",
         "penyedia[2].penawaran.harga_negosiasi",
     ]

@@ -135,7 +135,7 @@ def test_schedule_follows_the_planned_end():
         (ORMAS, "isian.pembayaran-swakelola[2].tanggal", "2025-11-28", "tanggal-tidak-urut"),
         (GROUP, "isian.kontrak-swakelola.termin[1].persen", 50, "persen-tidak-cocok"),
         (CEPAT, "penyedia[1].penawaran.tahap_gugur", "teknis", "bukan-harga-terendah"),
-        (CEPAT, "penyedia[2].pembuktian.sesuai", False, "tidak-lulus-verifikasi"),
+        (CEPAT, "penyedia[2].pembuktian.sesuai", None, "tidak-lulus-verifikasi"),
         (CEPAT, "penyedia[2].penawaran.tanggal", "2026-10-23", "tanggal-tidak-urut"),
         (CEPAT, "isian.undangan-tender-cepat.batas_akhir", "2026-10-24", "waktu-tidak-sesuai"),
     ],

@@ -62,6 +62,11 @@ WORDINGS: dict[tuple[str, str], Wordings] = {
         "terpenuhi": ("tender-perpanjangan", 1, "waktu terdapat 3 (tiga) penawaran, memenuhi jumlah paling sedikit"),
         "gagal": ("tender-gagal", 1, "kurang dari 3 (tiga) penawaran, sehingga tender/seleksi dinyatakan gagal"),
     },
+    # The proof after a postqualification is in tests/documents/bidders.
+    ("ba-pembuktian", "metode-kualifikasi"): {
+        None: ("prakualifikasi", 1, "terhadap peserta yang lulus evaluasi dokumen kualifikasi"),
+        "prakualifikasi": ("proses-undangan-seleksi", 1, "terhadap peserta yang lulus evaluasi dokumen kualifikasi"),
+    },
     ("ba-pembuktian", "kuorum-lulus"): {
         "terpenuhi": ("prakualifikasi", 1, "sehingga dilanjutkan dengan penetapan hasil kualifikasi"),
         "gagal": ("prakualifikasi-lulus-kurang", 1, "sehingga prakualifikasi dinyatakan gagal dan dilaporkan kepada"),

@@ -83,6 +83,7 @@ def test_a_contract_is_ended_after_a_notice_that_names_its_warnings(road: dict[s
         },
         {"nomor": "P-2", "tanggal": date(2020, 9, 4)},
     ]
+    road["alasan"] = {**road.get("alasan", {}), "diterima-sesudah-gagal": "Berkas uji ini juga memuat serah terimanya"}
     papers = render(road, final=True)
     assert "peringatan ketiga" in text_of_paper(papers, "surat-peringatan", 3)
     notice, end = (text_of_paper(papers, "pemutusan-kontrak", number) for number in (1, 2))

@@ -1,0 +1,80 @@
+"""Finds a winner who failed although the issued evaluation passed it: new papers must wait for its correction."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from typing import Any
+
+from attrs import evolve
+
+from pbj_rules.documents.fields.scoring import score_with_usual
+from pbj_rules.documents.papers.letters import IssuedPaper
+from pbj_rules.engine.case.bids import find_failure, find_winner
+from pbj_rules.engine.case.model import Case
+from pbj_rules.errors import Problem
+from pbj_rules.inputs.places import value_at
+from pbj_rules.office.binding import Binding, describe_issued
+
+__all__ = ["find_failed_winner"]
+
+
+def find_failed_winner(binding: Binding) -> Problem | None:
+    """Return why no new paper may name the bidders, or None if the issued evaluation still has its winner."""
+    evaluation = _find_evaluation(binding)
+    if evaluation is None:
+        return None
+    case = binding.prepared.case
+    bidders = _score(binding, case)
+    failed = {
+        index: failure
+        for index, bidder in enumerate(bidders)
+        if (failure := find_failure(bidder, f"penyedia[{index + 1}]")) and _was_passed(binding, evaluation, index + 1)
+    }
+    if not failed:
+        return None
+    winner = find_winner(_score(binding, _restore(case, failed)), sole_bidder=True)
+    if winner is None or winner not in failed:
+        return None
+    name, failure = bidders[winner].get("nama", "Pemenang"), failed[winner]
+    return Problem(
+        f"{name} gugur ({failure.reason}), tetapi {describe_issued(evaluation)} masih meluluskannya",
+        path=failure.place,
+        remedy="terbitkan dahulu koreksi naskah itu dan naskah yang mengulangnya, atau perbaiki catatan ini",
+        kode="koreksi-tertunda",
+    )
+
+
+def _find_evaluation(binding: Binding) -> IssuedPaper | None:
+    """Return the latest issued paper of the first kind that records who passed and that the case makes."""
+    scoring = binding.prepared.profile.templates.fields.scoring
+    made = {one.id for one in binding.prepared.productions}
+    kind = next((one for one in (scoring.recorded_in if scoring else ()) if one in made), None)
+    return next((paper for key, paper in reversed(binding.in_force.items()) if key[0] == kind), None)
+
+
+def _was_passed(binding: Binding, evaluation: IssuedPaper, number: int) -> bool:
+    """A failure from another record leaves no trace in the bid, but its stage was a proposal that issuing confirmed."""
+    invitations = binding.prepared.profile.templates.definitions.winner.invitations.values()
+    if sum(one.id in invitations for one in binding.prepared.productions) > number:
+        return False  # the next firm was invited in its place
+    place = f"penyedia[{number}].penawaran"
+    bid = value_at(evaluation.values.stated, place) if evaluation.values else None
+    if not bid or bid.get("gugur") is not None or bid.get("memenuhi") is False:
+        return False
+    return not any(f"{place}.tahap_gugur" in one.usulan for one in binding.issued)
+
+
+def _score(binding: Binding, case: Case) -> tuple[Mapping[str, Any], ...]:
+    profile = binding.prepared.profile
+    fields = profile.templates.fields
+    usual = profile.usual(fields.scoring.paper, case.paket) if fields.scoring else {}
+    return score_with_usual(case, fields, usual).case.penyedia
+
+
+def _restore(case: Case, passed: Collection[int]) -> Case:
+    """Return the case as if these bidders had never failed."""
+    bidders = list(case.penyedia)
+    for index in passed:
+        bid = {key: one for key, one in bidders[index].get("penawaran", {}).items() if not key.endswith("gugur")}
+        bidders[index] = {"penawaran": {**bid, "memenuhi": True}}
+    return evolve(case, penyedia=tuple(bidders))
