@@ -81,12 +81,13 @@ def test_no_sample_is_wrong() -> None:
     assert wrong == {(name, "metode-bukan-untuk-jenis-ini") for name in unfit}
 
 
-# Without them another price of the same bid counts, what is left to pay, or the day that the SPPBJ then computes.
+# Without them another price of the same bid counts, what is left to pay, a computed day, or the usual contract.
 REPLACED = {
     ("penyedia", 1, "penawaran", "harga_terkoreksi"),
     ("penyedia", 0, "penawaran", "harga_negosiasi"),
     ("isian", "kontrak", "termin", 0, "persen"),
     ("isian", "sppbj", "batas_tanda_tangan"),
+    ("isian", "kontrak", "jenis"),
 }
 
 
