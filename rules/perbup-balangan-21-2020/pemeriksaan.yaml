@@ -892,6 +892,9 @@ pemeriksaan:
         pesan: "{p.nama} gugur pada tahap kualifikasi, tetapi dicatat lulus pembuktian kualifikasi."
       - bila: p.tahap_gugur = kualifikasi dan p.kualifikasi.lulus = ya dan tidak ada p.pembuktian.sesuai dan ada p.nama
         pesan: "{p.nama} gugur pada tahap kualifikasi, tetapi dicatat lulus kualifikasi. Bila ia gugur dalam pembuktian, isi hasil pembuktiannya."
+      - setiap: p dalam penawar
+        bila: ada jumlah_lulus dan p.lulus_kualifikasi = tidak dan ada pengumuman-hasil-teknis.tanggal
+        pesan: "{p.nama} tidak lulus kualifikasi, tetapi ikut dalam pengumuman hasil teknis {pengumuman-hasil-teknis.tanggal}."
       # Yang lulus evaluasi masih dapat gugur dalam pembuktian.
       - bila: p.memenuhi = ya dan ada p.gugur dan ada p.nama dan (tidak ada p.pembuktian.sesuai atau p.pembuktian.sesuai = ya)
         pesan: "Lulus evaluasi penawaran dijawab {p.memenuhi} untuk {p.nama}, padahal ia gugur ({p.gugur})."
@@ -1395,6 +1398,8 @@ pemeriksaan:
         pesan: "{h.nama} masih dalam daftar hitam ({h.entri}), tetapi tidak gugur pada evaluasi {ba-evaluasi.tanggal}."
       - bila: h.lulus_kualifikasi = ya dan h.tercantum = ya dan ba-evaluasi-kualifikasi.tanggal antara h.mulai dan h.selesai
         pesan: "{h.nama} masih dalam daftar hitam ({h.entri}), tetapi lulus evaluasi kualifikasi {ba-evaluasi-kualifikasi.tanggal}."
+      - bila: h.lulus_kualifikasi = ya dan h.tercantum = ya dan pengumuman-hasil-teknis.tanggal antara h.mulai dan h.selesai
+        pesan: "{h.nama} masih dalam daftar hitam ({h.entri}), tetapi ikut dalam pengumuman hasil teknis {pengumuman-hasil-teknis.tanggal}."
       - bila: h.kedudukan != "gugur" dan h.tercantum = ya dan ba-pembuktian.tanggal antara h.mulai dan h.selesai
         pesan: "{h.nama} masih dalam daftar hitam ({h.entri}), tetapi tidak gugur pada pembuktian kualifikasi {ba-pembuktian.tanggal}."
       - bertanya: true # belum dievaluasi

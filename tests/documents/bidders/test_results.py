@@ -87,6 +87,13 @@ def test_a_listed_bidder_whom_somebody_passed_holds_the_evaluation_back():
         render(load_award({"penyedia[3].penawaran.memenuhi": True}), "ba-evaluasi", final=True)
 
 
+@pytest.mark.parametrize("record", ["kualifikasi.lulus", "pembuktian.sesuai"])
+def test_the_technical_announcement_passes_no_firm_that_failed_prequalification(record):
+    case = changed("konsultansi", {f"penyedia[1].{record}": False})
+    with pytest.raises(InputError, match="tidak lulus kualifikasi"):
+        Office.open().render(case, only=["pengumuman-hasil-teknis"], final=True)
+
+
 def test_a_listed_firm_is_flagged_when_its_qualification_is_evaluated():
     case = changed("konsultansi", {}).to_dict()
     firm = {key: case["penyedia"][1][key] for key in ("nama", "npwp")}

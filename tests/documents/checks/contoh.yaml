@@ -518,7 +518,7 @@
   boleh: {kasus: kontrak-diputus, ubah: {fakta.hasil_sesuai: true, isian.bast: {tanggal: 2020-08-03}}, karena: diputus dalam masa pemeliharaan}
 - pemeriksaan: hasil-peserta-bertentangan
   salah: {kasus: konsultansi, ubah: {'penyedia[1].kualifikasi.lulus': false}}
-  boleh: {kasus: konsultansi, ubah: {'penyedia[1].pembuktian.sesuai': false}, karena: yang lulus evaluasi dapat gugur dalam pembuktian}
+  boleh: {kasus: barang, ubah: {'penyedia[2].kualifikasi.lulus': true, 'penyedia[2].pembuktian.sesuai': false}, karena: yang lulus evaluasi dapat gugur dalam pembuktian}
 - pemeriksaan: koreksi-aritmatik-pada-lumsum
   salah: {kasus: barang, ubah: {isian.kontrak.jenis: lumsum}}
   boleh: {kasus: barang, ubah: {isian.kontrak.jenis: lumsum, 'penyedia[2].penawaran.harga': 2295000000}, karena: harganya tetap}
