@@ -10,7 +10,15 @@ from unicodedata import category, normalize
 
 from pbj_rules.engine.sanctions.vocabulary import load_vocabulary
 
-__all__ = ["are_similar", "fold_spelling", "has_legal_form", "name_ends", "normalize_name"]
+__all__ = [
+    "are_similar",
+    "count_shared",
+    "fold_spelling",
+    "has_legal_form",
+    "name_ends",
+    "normalize_name",
+    "trim_shared",
+]
 
 _WORD: Final = re.compile(r"[^\W_]+")
 _PARTS: Final = re.compile(r"[(),/;]| [-\u2013] ")
@@ -82,12 +90,23 @@ def are_similar(one: str, other: str) -> bool:
     """Whether two keys differ by one typing error, or by one piece that was left out."""
     if min(len(one), len(other)) < _SHORTEST_SIMILAR or set(name_ends(one)).isdisjoint(name_ends(other)):
         return False
-    for _ in ("start", "end"):
-        shared = [*map(str.__eq__, one, other), False].index(False)
-        one, other = one[shared:][::-1], other[shared:][::-1]
+    one, other = trim_shared(one, other)
     if (one + other).isdecimal():  # "Karya 1" and "Karya 2" are two firms
         return False
     return not one or not other or len(one) == len(other) == 1 or (len(one) == 2 and one == other[::-1])
+
+
+def trim_shared(one: str, other: str) -> tuple[str, str]:
+    """Return what is left of two keys without the start and the end that they share."""
+    for _ in ("start", "end"):
+        shared = count_shared(one, other)
+        one, other = one[shared:][::-1], other[shared:][::-1]
+    return one, other
+
+
+def count_shared(one: str, other: str) -> int:
+    """Return how many letters two keys share from their start."""
+    return [*map(str.__eq__, one, other), False].index(False)
 
 
 @cache

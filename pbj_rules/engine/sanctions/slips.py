@@ -6,7 +6,7 @@ import re
 from functools import lru_cache
 from typing import Final, NamedTuple
 
-from pbj_rules.engine.sanctions.names import normalize_name
+from pbj_rules.engine.sanctions.names import count_shared, normalize_name, trim_shared
 from pbj_rules.engine.sanctions.vocabulary import load_vocabulary
 
 __all__ = ["is_slip", "list_slip_keys", "may_be_slip"]
@@ -67,22 +67,14 @@ def is_slip(one: str, other: str) -> bool:
 
 def may_be_slip(one: str, other: str) -> bool:
     """A quick test on two keys, which every slip passes: they share nearly all of the shorter one."""
-    shared = _count_shared(one, other) + _count_shared(one[::-1], other[::-1])
+    shared = count_shared(one, other) + count_shared(one[::-1], other[::-1])
     return shared + _LEEWAY >= min(len(one), len(other))
-
-
-def _count_shared(one: str, other: str) -> int:
-    """Return how many letters two texts share from their start."""
-    return [*map(str.__eq__, one, other), False].index(False)
 
 
 def _differ_by_a_letter(one: str, other: str) -> bool:
     if max(len(one), len(other)) < _SHORTEST:
         return False
-    start = _count_shared(one, other)
-    one, other = one[start:], other[start:]
-    end = _count_shared(one[::-1], other[::-1])
-    one, other = one[: len(one) - end], other[: len(other) - end]
+    one, other = trim_shared(one, other)
     if (one + other).isdecimal():  # "Karya 1" and "Karya 2" are two firms
         return False
     return max(len(one), len(other)) <= 1 or (len(one) == 2 and one == other[::-1])
