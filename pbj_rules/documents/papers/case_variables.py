@@ -146,13 +146,14 @@ class CaseVariables:
         typed = [one["penawaran"] for one in self.case.penyedia if one.get("penawaran")]
         if len(typed) < 2 or any("peringkat" in bid for bid in typed):
             return []
-        bids = {at: one.get("penawaran") for at, one in enumerate(self._score_bids().case.penyedia, 1)}
+        bids = {at: one.get("penawaran") for at, one in enumerate(self.score_bids().case.penyedia, 1)}
         passed = {at: bid for at, bid in bids.items() if bid and bid.get("gugur") is None}
         prices = self.profile.templates.definitions.prices.evaluated if len(passed) > 1 else ()
         found = (one for at, bid in passed.items() for one in find_assumptions(f"penyedia[{at}].penawaran", bid))
         return [one for one in found if one.place.endswith((*prices, ".memenuhi"))]
 
-    def _score_bids(self) -> Scored:
+    def score_bids(self) -> Scored:
+        """Return the bids as the papers of this case rank them."""
         scoring = self.fields.scoring
         terms = scoring.paper if scoring is not None else ""
         note_read(terms)
@@ -201,7 +202,7 @@ class CaseVariables:
         filler.printable(self.case.kasus, "kasus")
         package = filler.record(self.fields.package, self.case.paket, "paket")
         package = filler.completed(self.fields.package, package, self.case.paket, self.get_usual("paket"), "paket")
-        bids = self._score_bids()
+        bids = self.score_bids()
         parts = {part: entries for part, entries in self.fields.case_parts.items() if part != "paket"}
         return {
             **{part: filler.record(entries, self.case.part(part), part) for part, entries in parts.items()},

@@ -7,7 +7,6 @@ from typing import Any
 
 from attrs import define, evolve
 
-from pbj_rules.documents.fields.scoring import score_with_usual
 from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.nodes import Node
 from pbj_rules.documents.papers.sources import drop_blanks, merge_typed, read_unmarked
@@ -80,11 +79,9 @@ class CheckedGraph:
             is_used = holder in graph.typed.made or name in (reached if holder in fields.papers else read)
             if isian.get(name) is None and is_used:
                 isian[name] = {}
-        usual, terms = graph.variables.get_usual("penyedia"), fields.scoring.paper if fields.scoring else ""
+        usual = graph.variables.get_usual("penyedia")
         if any(one.get("penawaran") for one in case.penyedia):
-            case = score_with_usual(
-                case, fields, graph.variables.get_usual(terms) if terms in graph.typed.made else {}
-            ).case
+            case = graph.variables.score_bids().case
         bidders = tuple(_complete_bidder(one, usual) for one in case.penyedia)
         return graph.profile.defaults.complete_case(evolve(case, isian=isian, penyedia=bidders))
 
