@@ -15,6 +15,7 @@ from pbj_rules.app.admin.accounts import Accounts, parse_group
 from pbj_rules.app.editor.failed_bids import complete_failed_bids
 from pbj_rules.app.editor.parties import Parties
 from pbj_rules.app.issuing.paper_sets import PaperSets
+from pbj_rules.app.issuing.service import issue_papers
 from pbj_rules.app.packages.copies import copy_of, draft_of
 from pbj_rules.app.packages.issued import IssuedCopy
 from pbj_rules.app.packages.listing import PAGE_SIZE, PackageList, build_filter, list_packages
@@ -31,7 +32,6 @@ from pbj_rules.app.records.recap import Recaps
 from pbj_rules.app.workflow.beginning import begin_package, new_package
 from pbj_rules.app.workflow.changes import (
     fill_package,
-    issue_paper,
     move_to_current_rules,
     require_visit,
     save_change,
@@ -61,6 +61,7 @@ from pbj_rules.engine.case.model import Case
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import flatten_merge_patch, value_at, with_values
 from pbj_rules.office.backup import Inventory, back_up
+from pbj_rules.office.issuing.consent import Caller, Consent
 from pbj_rules.office.model import Office, Offices
 from pbj_rules.office.series import SeriesReport, add_unit_name, continue_series, report_series, waive_originals
 from pbj_rules.office.store.access import Membership
@@ -119,7 +120,7 @@ class Desk(Session):
         return evolve(self, reasons=evolve(self.reasons, actors=named, acting=reason))
 
     def despite_return(self, reason: str) -> Desk:
-        """Return a desk that may issue papers of a package that the legal team returned, recording the reason."""
+        """Return a desk that issues despite the legal team's return or an overdrawn plan line, recording the reason."""
         return evolve(self, reasons=evolve(self.reasons, returned=reason))
 
     @property
@@ -389,7 +390,7 @@ class Desk(Session):
 
     def issue(self, number: int | str, who: str, paper: str, seen: int | None = None) -> Paper:
         """Number and store a final paper. One issued before is returned unchanged. Raises InputError."""
-        return issue_paper(self, number, who, paper, seen)
+        return issue_papers(self, number, who, [paper], seen, Consent(Caller.PROGRAM))[0]
 
     def preview_rules(self, number: int | str) -> Impact:
         """Return what the office's current rules would change in a package. Raises RuleError if they are invalid."""

@@ -28,7 +28,7 @@ _REGROUPED: Final = {
     ("desk", "app.records"): ("archive attachments file_types legal numbers points remarks versions"),
     ("desk", "app.workflow"): (
         "beginning changes closing copying decided drafts follow_ups impact known_values laws methods "
-        "officials overview planned_days progress questioning reports rescheduling restart rounds screening"
+        "officials overview progress questioning reports rescheduling restart rounds screening"
     ),
     ("documents", "documents.papers"): (
         "adoption amendment_sheet bundling contradicting defaults effects examples "
@@ -78,6 +78,7 @@ MOVED: Final = {
     "desk": "compat.desk",
     "desk.desk": "app.desk",
     "desk.mending": "app.packages.places",
+    "desk.planned_days": "office.issuing.stored",
     "desk.reconsidering": "app.workflow.decided",
     "differing": "runtime.differences",
     "documents.blanks": "documents.fields.blanks",

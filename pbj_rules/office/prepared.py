@@ -14,7 +14,6 @@ from typing import TYPE_CHECKING, Any, TypeVar
 from attrs import evolve, field, frozen
 
 from pbj_rules.errors import InputError
-from pbj_rules.runtime.logs import log
 from pbj_rules.runtime.tracking import Memo, Recall
 
 if TYPE_CHECKING:  # imported where they are used: a command that only evaluates needs none of them
@@ -35,9 +34,9 @@ if TYPE_CHECKING:  # imported where they are used: a command that only evaluates
     from pbj_rules.engine.regulation.model import Regulation
     from pbj_rules.engine.result import Pemeriksaan, Result
     from pbj_rules.office.edit_cache import EditCache
+    from pbj_rules.office.issuing.stored import Authorize
     from pbj_rules.office.model import Office
     from pbj_rules.office.skipped_checks import SkippedChecks, StoredChecks
-    from pbj_rules.office.stored_issuing import Authorize
 
 __all__ = ["PreparedCase"]
 
@@ -289,38 +288,29 @@ class PreparedCase:
         ``today``, by default the office's, decides only whether ``catatan`` warns of a date in the future.
         A package of that store issues its own papers, and records them as ``authorize`` says.
         """
-        from pbj_rules.office.bound_issuing import issue_bound
-        from pbj_rules.office.date_doubts import add_date_doubts
+        from pbj_rules.office.issuing.consent import Caller, Consent
+        from pbj_rules.office.issuing.gate import Request, issue
 
-        self.profile.require_set_up()
-        fresh = self if self._cache is None else evolve(self, cache=None)  # no final paper rests on a cached check
-        today = today or self.office.now().date()
+        names = [only] if isinstance(only, str) else None if only is None else list(only)
+        day = today or self.office.now().date()
+        request = Request(names, Consent(Caller.LIBRARY), day, originals=originals, authorize=authorize)
+        return tuple(issue(self, numbers, request).values())
 
-        def issue_file() -> tuple[Paper, ...]:
-            return issue_bound(fresh._refresh(), only, numbers, originals)
+    def refresh(self) -> PreparedCase:
+        """Return the case to issue from: without cached checks, or a result that is outdated or another case's.
 
-        only = None if only is None else tuple(only)  # `run_issue` may read it twice
-        if hasattr(numbers, "connection"):  # else no store, so spare its imports
-            from pbj_rules.office.store import Kept, Numbering
-            from pbj_rules.office.store.locks import run_issue
-            from pbj_rules.office.stored_issuing import issue_stored
-
-            if isinstance(numbers, Numbering) and (stored := Kept(numbers.connection).cases.find(self.typed.kasus)):
-                pinned = fresh._apply_pin(numbers)._refresh()
-                case, papers = issue_stored(pinned, stored, only, numbers, originals, authorize)
-                # By id: a case's name may not stand in the log.
-                log("final papers made: %s (package %s)", ", ".join(one.id for one in papers), stored.id)
-                return add_date_doubts(papers, case, today)
-            papers = run_issue(numbers.connection, issue_file) if isinstance(numbers, Numbering) else issue_file()
-        else:
-            papers = issue_file()
-        log("final papers made: %s (no stored package)", ", ".join(one.id for one in papers))
-        return add_date_doubts(papers, self.typed, today)
+        A result of this case by other rules stands: the caller chose that engine, and we cannot run it.
+        """
+        given, current = self._evaluated, self._current
+        same_case = (given.kasus, given.sop, given.regulasi) == (current.kasus, current.sop, current.regulasi)
+        if given != current and not (same_case and given.versi.aturan != current.versi.aturan):
+            return PreparedCase(self.office, self.typed, current)
+        return self if self._cache is None else evolve(self, cache=None)
 
     def issue_as_is(
         self, only: Iterable[str] | None, numbers: NumberSource | None, originals: Sequence[Original]
-    ) -> tuple[Paper, ...]:
-        """Return final papers of exactly this view of the case. Only `issue` knows which view a paper needs."""
+    ) -> dict[tuple[str, int], Paper]:
+        """Return final papers of exactly this view of the case, by id and position. Only the gate calls it."""
         from pbj_rules.documents.papers.rendering import rendered_papers
 
         made = rendered_papers(
@@ -334,16 +324,12 @@ class PreparedCase:
             entered=self._entered or self.typed,
             confirmed=self._confirmed,
         )
-        search = self.profile.examples.search_file
-        return tuple(
-            evolve(
-                one.paper,
-                tanggal=one.day,
-                tak_terperiksa=self.find_skipped(one),
-                nilai_contoh=search(one.paper.content),
-            )
-            for one in made
-        )
+        papers = {}
+        for one in made:
+            examples = self.profile.examples.search_file(one.paper.content)
+            paper = evolve(one.paper, tanggal=one.day, tak_terperiksa=self.find_skipped(one), nilai_contoh=examples)
+            papers[one.production.id, one.production.number] = paper
+        return papers
 
     def find_examples(self, paper: str | Rendered) -> tuple[str, ...]:
         """Return the shipped example's fictitious values that a paper would print. Ask before issuing it."""
@@ -438,22 +424,6 @@ class PreparedCase:
     @cached_property
     def _current(self) -> Result:
         return self.office.engine.evaluate(self.typed, perbedaan=True)
-
-    def _apply_pin(self, numbers: NumberSource | None) -> PreparedCase:
-        """A stored package is issued under its own rules, whichever route brings its file."""
-        office = self.office.pins.resolve_issuing(self.typed.kasus, numbers)
-        return self if office is self.office else office.prepare(self.typed.to_dict())
-
-    def _refresh(self) -> PreparedCase:
-        """Drop a result that the caller kept from before a change, or from another case.
-
-        One of this case by other rules stands: the caller chose that engine, and we cannot run it.
-        """
-        given, current = self._evaluated, self._current
-        same_case = (given.kasus, given.sop, given.regulasi) == (current.kasus, current.sop, current.regulasi)
-        if given == current or (same_case and given.versi.aturan != current.versi.aturan):
-            return self
-        return PreparedCase(self.office, self.typed, current)
 
     @property
     def _reader(self) -> CheckedGraph | None:

@@ -20,7 +20,7 @@ from pbj_rules.app.packages.places import entries_in, entry_of
 from pbj_rules.app.permissions.access import require_reason
 from pbj_rules.app.permissions.loading import StaleError
 from pbj_rules.app.permissions.session import Session
-from pbj_rules.app.workflow.changes import fill_package, issue_paper, undo_change
+from pbj_rules.app.workflow.changes import fill_package, undo_change
 from pbj_rules.app.workflow.corrections import Corrections
 from pbj_rules.app.workflow.tables import describe_table, insert_row, list_rows
 from pbj_rules.documents.fields.declared import Entry
@@ -55,7 +55,6 @@ class Filling:
     package: int
     paper: str
     who: str
-    plain: bool = False  # released; the sheet and the list of all fields now write alike
 
     def type(self, texts: Mapping[str, str], seen: Mapping[str, str]) -> Sheet:
         """Takes what was typed at these places. ``seen``: what stood there when the page was shown.
@@ -151,22 +150,9 @@ class Filling:
         """Begin the correction of the issued paper, and of ``others``."""
         return Sheet(Corrections(self.session).begin(self.package, self.who, self.paper, reason, others), self.paper)
 
-    def issue(self, reasons: Mapping[str, str], shown: str | None = None, confirmed_date: str | None = None) -> None:
-        """Issue the paper. ``reasons``: by the ids of failed checks. ``shown``: a `Sheet.proposals_digest`."""
-        if reasons:
-            self._fill(lambda _: {f"alasan.{check}": require_reason(reason) for check, reason in reasons.items()})
-        sheet = Sheet(self.session.package(self.package), self.paper)
-        if shown is not None and sheet.issued is None and shown != sheet.proposals_digest:
-            message = "usulan pada naskah ini berubah sejak halamannya dibuka; periksa lagi, lalu terbitkan"
-            raise InputError.of(message, kode="sudah-berubah")
-        issue_paper(
-            self.session,
-            self.package,
-            self.who,
-            self.paper,
-            None if shown is None or sheet.issued else sheet.package.revision,
-            confirmed_date=confirmed_date,
-        )
+    def explain(self, reasons: Mapping[str, str]) -> Sheet:
+        """Store why failed checks are right after all, by the ids of those checks."""
+        return self._fill(lambda _: {f"alasan.{check}": require_reason(reason) for check, reason in reasons.items()})
 
     def plan(self, package: Package, texts: Mapping[str, str]) -> dict[str, Any]:
         """Return the values that `type` would store, for a caller with its own transaction."""

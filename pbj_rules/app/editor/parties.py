@@ -17,7 +17,6 @@ from pbj_rules.app.permissions.loading import load_case
 from pbj_rules.app.permissions.redaction import Redaction
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.changes import fill_package
-from pbj_rules.app.workflow.renamed_suppliers import find_mixed_suppliers
 from pbj_rules.documents.fields.definitions import Definitions
 from pbj_rules.engine.case.bids import find_winner
 from pbj_rules.errors import InputError
@@ -117,7 +116,7 @@ def _is_mixed(access: Access, key: str) -> bool:
     if not key.startswith("penyedia") or len(cases := index.list_cases(key, 2)) != 1:
         return False
     stored = load_case(access.kept, cases[0])
-    names = (value_at(stored.file, f"{place}.nama") for place in find_mixed_suppliers(access, stored))
+    names = (value_at(stored.file, f"{place}.nama") for place in access.find_mixed_suppliers(stored))
     return any(f"{key} ".startswith(f"penyedia{fold_words(str(name))} ") for name in names)
 
 

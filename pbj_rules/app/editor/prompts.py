@@ -2,20 +2,10 @@
 
 from __future__ import annotations
 
-from datetime import date
-
 from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.inputs.places import strip_indexes
-from pbj_rules.office.date_doubts import describe_date
 
-__all__ = ["find_date_doubt", "group_open_ticks"]
-
-
-def find_date_doubt(sheet: Sheet, today: date) -> tuple[str, str] | None:
-    """Return a draft's date in ISO form and what is doubtful about it, if it must be confirmed."""
-    day = sheet.form.draft.context["tanggal"] if sheet.form.draft is not None else None
-    doubt = describe_date(day, sheet.prepared.case, today)
-    return (str(day), doubt) if doubt else None
+__all__ = ["group_open_ticks"]
 
 
 def group_open_ticks(sheet: Sheet) -> list[list[str]]:

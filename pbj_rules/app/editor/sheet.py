@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from functools import cached_property
-from hashlib import sha256
 from typing import Final
 
 from attrs import frozen
@@ -86,23 +85,13 @@ class Sheet:
     @cached_property
     def repeat(self) -> Repeat | None:
         """Another paper with the number that this one has or, once complete, would get."""
-        if self.issued is None:
-            return self._forecast[0]
+        draft = self.form.draft if self.issued is None else None
         with self.package.office.store.reading() as kept:
-            return Repeat.find(kept.numbers, self.issued.letter, self.issued.number)
-
-    @property
-    def number_doubt(self) -> str:
-        """Why the number that a complete draft would get looks mistyped; else an empty text."""
-        return self._forecast[1]
-
-    @cached_property
-    def _forecast(self) -> tuple[Repeat | None, str]:
-        if self.issued is not None or self.blanks or self.elsewhere or (draft := self.form.draft) is None:
-            return None, ""
-        with self.package.office.store.reading() as kept:
-            forecast = NumberForecast(self.prepared, kept)
-            return forecast.predict_repeats({self.name: draft}).get(self.name), forecast.question_number(draft)
+            if self.issued is not None:
+                return Repeat.find(kept.numbers, self.issued.letter, self.issued.number)
+            if draft is None or self.blanks or self.elsewhere:
+                return None
+            return NumberForecast(self.prepared, kept).predict_repeats({self.name: draft}).get(self.name)
 
     @cached_property
     def prepared(self) -> PreparedCase:
@@ -216,11 +205,6 @@ class Sheet:
     def unstated(self) -> list[str]:
         """The places at which it passes a bidder whom nobody passed."""
         return [at for one in self.proposals for at in one.places if at.endswith(".penawaran.memenuhi")]
-
-    @property
-    def proposals_digest(self) -> str:
-        """Changes with any proposal, so that nobody confirms one that they did not see."""
-        return sha256(repr(self.proposals).encode()).hexdigest()[:16]
 
     @cached_property
     def repeating(self) -> tuple[PaperState, ...]:

@@ -9,15 +9,17 @@ from typing import Final
 from attrs import evolve, frozen
 
 from pbj_rules.app.issuing.preview import SetPreview
+from pbj_rules.app.issuing.service import issue_papers
 from pbj_rules.app.packages.copies import copy_of, one_paper, paper_named
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.permissions.session import Session
-from pbj_rules.app.workflow.changes import issue_papers
 from pbj_rules.app.workflow.drafts import find_name
 from pbj_rules.documents.papers.bundling import bundle
 from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.documents.papers.pdf import has_soffice, join_pdfs, to_pdf
 from pbj_rules.errors import InputError
+from pbj_rules.office.issuing.consent import Caller, Consent
+from pbj_rules.office.issuing.doubts import DATE, SUPPLIER
 
 __all__ = ["PaperSets", "can_make_pdf"]
 
@@ -36,7 +38,7 @@ class PaperSets:
         """Return their blanks, proposals, amounts, findings and warnings, each once. Raises InputError."""
         package = self.session.package(number)
         names = tuple(find_name(package, one_paper(package, one)) or one for one in _list_names(papers))
-        return SetPreview(package, names, self.session.now().date())
+        return SetPreview(self.session, package, names)
 
     def issue(
         self,
@@ -50,9 +52,13 @@ class PaperSets:
         """Issue all the papers or none, and return them in the order given. Raises InputError.
 
         They cite each other's numbers, whatever their order. One that was issued before is returned unchanged.
-        With ``confirmed_dates``, a doubtful date is refused unless it is among them, in ISO form.
+        With ``confirmed_dates``, a doubtful date is refused unless it is among them, in ISO form, and a renamed
+        supplier needs a reason.
         """
-        return issue_papers(self.session, number, who, _list_names(papers), seen, confirmed_dates)
+        consent = Consent(Caller.PROGRAM)
+        if confirmed_dates is not None:
+            consent = Consent(Caller.PROGRAM, confirmed_dates, as_person=(DATE, SUPPLIER))
+        return issue_papers(self.session, number, who, _list_names(papers), seen, consent)
 
     def download(self, number: int | str, papers: Iterable[str], *, pdf: bool = False) -> bytes:
         """Return one ZIP of their Word files, or one PDF, which needs LibreOffice. Raises InputError.

@@ -11,18 +11,23 @@ from hashlib import sha256
 from itertools import cycle
 from typing import Any, Final, Generic, TypeVar
 
-from attrs import frozen
+from attrs import field, frozen
 
 from pbj_rules.app.editor.confirmations import Proposal, list_shown_proposals
-from pbj_rules.app.editor.prompts import find_date_doubt
 from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.repeats import NumberForecast
+from pbj_rules.app.permissions.session import Session
 from pbj_rules.documents.papers.contradicting import SkippedCheck
 from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.engine.result import Pemeriksaan
+from pbj_rules.errors import InputError
+from pbj_rules.office.issuing.consent import DEMANDS, Caller
+from pbj_rules.office.issuing.doubts import DATE, NUMBER, Candidate, Doubt, Subject, list_doubts
+from pbj_rules.office.store import Kept
 
-__all__ = ["Amount", "DateWarning", "SetPreview", "Shared", "list_marks"]
+__all__ = ["Amount", "SetPreview", "Shared", "join_marks", "list_marks", "require_shown"]
 
 _T = TypeVar("_T")
 _ROW: Final = re.compile(r"isian\.[^.]+\.[^\[]+\[[0-9]+\]")
@@ -46,25 +51,25 @@ class Amount:
 
 
 @frozen
-class DateWarning:
-    """``day``: in ISO form, as `PaperSets.issue` takes it. ``text``: such as "bertanggal …, sesudah hari ini"."""
-
-    day: str
-    text: str
-
-
-@frozen
 class SetPreview:
     """The drafts among ``papers``, named as for `--only`. Raises InputError for one that the package lacks."""
 
+    session: Session
     package: Package
     papers: tuple[str, ...]
-    today: date
+    _opened: Sheet | None = field(default=None, kw_only=True)
+    _line: int | None = field(default=None, kw_only=True)  # the plan line of a purchase that is not stored yet
+
+    @classmethod
+    def of_sheet(cls, session: Session, sheet: Sheet) -> SetPreview:
+        """Return the preview of one paper, without rendering it again."""
+        return cls(session, sheet.package, (sheet.name,), opened=sheet)
 
     @cached_property
     def sheets(self) -> tuple[Sheet, ...]:
         """The papers that are not issued yet."""
-        return tuple(sheet for name in self.papers if (sheet := Sheet(self.package, name)).issued is None)
+        sheets = [self._opened] if self._opened else [Sheet(self.package, name) for name in self.papers]
+        return tuple(one for one in sheets if one.issued is None)
 
     @cached_property
     def blanks(self) -> tuple[Shared[str], ...]:
@@ -109,21 +114,39 @@ class SetPreview:
         return self._merge(lambda one: one.skipped, lambda one: one.id)
 
     @cached_property
-    def date_warnings(self) -> tuple[Shared[DateWarning], ...]:
-        """The dates in the future or outside the budget year."""
-        return self._merge(lambda one: [DateWarning(*doubt)] if (doubt := find_date_doubt(one, self.today)) else [])
+    def doubts(self) -> tuple[Doubt, ...]:
+        """The doubts that the gate would raise if the papers were issued now."""
+        if not self.sheets:
+            return ()
+        stored, today = self.package.stored, self.session.now().date()
+        with self.session.open_access() as access:
+            kept = access.kept
+            papers = [_describe_draft(one, kept) for one in self.sheets]
+            line = self._line or kept.purchases.get_line(stored.id)
+            if self.package.withheld:  # the amount may follow from a secret; the gate tells whoever may issue
+                line = None
+            viewer = access.build_viewer(stored)
+            return list_doubts(Subject(self.package.binding, papers, today, kept, stored, line, viewer))
 
-    @cached_property
+    @property
+    def date_warnings(self) -> tuple[Shared[Doubt], ...]:
+        """The doubts about dates. `PaperSets.issue` takes their ``day``."""
+        return tuple(Shared(one, one.papers) for one in self.doubts if one.kind == DATE)
+
+    @property
     def number_warnings(self) -> tuple[Shared[str], ...]:
-        """Why a number that a complete paper would get looks mistyped."""
-        return self._merge(lambda one: filter(None, [one.number_doubt]))
+        """Why a number looks mistyped."""
+        return tuple(Shared(one.text, one.papers) for one in self.doubts if one.kind == NUMBER)
+
+    def list_demanding(self, *demands: str) -> list[Doubt]:
+        """Return the doubts that ask one of these of a person. A template names each `Demand`, such as ``TICK``."""
+        return [one for one in self.doubts if DEMANDS[one.level][Caller.PERSON].name in demands]
 
     @cached_property
     def marks(self) -> frozenset[str]:
-        """A short digest of each proposal, amount, finding and warning, for a page to say what it showed."""
-        items: list[Shared[Any]] = [*self.proposals, *self.amounts, *self.findings]
-        items += [*self.date_warnings, *self.number_warnings]
-        return frozenset(mark for one in items for mark in list_marks(one))
+        """A short digest of each proposal, amount, finding and doubt, for a page to say what it showed."""
+        shared: list[Shared[Any]] = [*self.proposals, *self.amounts, *self.findings]
+        return list_marks(*(one.item for one in shared), *self.doubts)
 
     def _merge(
         self, list_items: Callable[[Sheet], Iterable[_T]], key: Callable[[_T], Hashable] = lambda one: one
@@ -141,19 +164,46 @@ class SetPreview:
         return next((name for name, one in self.package.produced.items() if (one.id, one.number) == key), "")
 
 
-def list_marks(shared: Shared[Any]) -> frozenset[str]:
-    """Return the digests that stand for an item in `SetPreview.marks`.
+def list_marks(*items: object) -> frozenset[str]:
+    """Return the digests that stand for what a page shows.
 
     A proposed table has one for each cell, as its other cells are no news once somebody types one.
     """
-    item = shared.item
-    shown: list[object] = [item.pesan if isinstance(item, Pemeriksaan) else item]
-    if isinstance(item, Proposal):
-        cells = zip(cycle(item.places), item.texts)
-        shown = [
-            (_locate_row(place, at), cell) for at, (place, text) in enumerate(cells, 1) for cell in text.split(" · ")
-        ]
+    shown: list[object] = []
+    for item in items:
+        if isinstance(item, Proposal):
+            for position, (place, text) in enumerate(zip(cycle(item.places), item.texts), 1):
+                shown += [(_locate_row(place, position), cell) for cell in text.split(" · ")]
+        elif isinstance(item, Pemeriksaan):
+            shown.append(item.pesan)
+        elif isinstance(item, Doubt):
+            shown.append(item.text)
+        else:
+            shown.append(item)
     return frozenset(sha256(repr(one).encode()).hexdigest()[:10] for one in shown)
+
+
+def join_marks(marks: Iterable[str]) -> str:
+    """Return one word for many marks, for a page that does not point out which of them are new."""
+    return sha256(" ".join(sorted(marks)).encode()).hexdigest()[:24]
+
+
+def require_shown(marks: Iterable[str], shown: str) -> None:
+    """Raise InputError unless a page showed exactly these marks. ``shown``: what it sent of `join_marks`."""
+    if join_marks(marks) != shown:
+        message = "ada yang berubah sejak terakhir ditampilkan; periksa lagi, lalu terbitkan"
+        raise InputError.of(message, kode="sudah-berubah")
+
+
+def _describe_draft(sheet: Sheet, kept: Kept) -> Candidate:
+    draft, proposed = sheet.form.draft, tuple(sheet.form.proposals)
+    if draft is None:
+        return Candidate(paper_named(sheet.name), sheet.name, None, proposed, "")
+    day = draft.context["tanggal"]
+    number_doubt = NumberForecast(sheet.prepared, kept).question_number(draft)
+    return Candidate(
+        paper_named(sheet.name), sheet.name, day if isinstance(day, date) else None, proposed, number_doubt
+    )
 
 
 def _locate_row(place: str, position: int) -> str:

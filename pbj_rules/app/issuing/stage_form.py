@@ -10,19 +10,21 @@ from attrs import evolve, frozen
 from pbj_rules.app.editor.filling import Filling
 from pbj_rules.app.editor.parties import Parties
 from pbj_rules.app.editor.pasting import parse_table
-from pbj_rules.app.issuing.preview import SetPreview, Shared
+from pbj_rules.app.issuing.preview import Shared
+from pbj_rules.app.issuing.service import issue_papers
 from pbj_rules.app.issuing.stage_screen import StageScreen, can_be_none
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import called, entry_of
 from pbj_rules.app.permissions.access import require_reason
 from pbj_rules.app.permissions.loading import StaleError
 from pbj_rules.app.permissions.session import Session
-from pbj_rules.app.workflow.changes import fill_package, issue_papers
+from pbj_rules.app.workflow.changes import fill_package
 from pbj_rules.app.workflow.drafts import plan_addition
 from pbj_rules.app.workflow.tables import insert_row, list_rows
 from pbj_rules.errors import InputError, Problem, collect_problems
+from pbj_rules.office.issuing.consent import Caller, Consent
 
-__all__ = ["StageForm", "list_doubts"]
+__all__ = ["StageForm"]
 
 
 @frozen
@@ -36,7 +38,7 @@ class StageForm:
         pasted: Whole tables, by place.
         picked: The keys of earlier suppliers, by place.
         reasons: By the ids of failed checks.
-        confirmed: Those of `list_doubts` that were confirmed.
+        confirmed: The keys of the doubts that were ticked.
         extended: A table that gets an empty row.
         emptied: The tables of which it was said that they have no rows.
         added: A supplementary paper to add.
@@ -124,19 +126,12 @@ class StageForm:
             found.append("Periksa hasil tempelan atau salinan di bawah, lalu terbitkan.")
         elif not preview.marks <= self.marks:
             found.append("Ada yang belum Anda lihat, bertanda “baru” di bawah. Periksa, lalu terbitkan.")
-        elif not set(list_doubts(preview)) <= set(self.confirmed):
-            found.append(f"Pastikan tanggal atau nomor {name([*preview.date_warnings, *preview.number_warnings])}.")
         return found
 
     def issue(self, screen: StageScreen, who: str) -> None:
         """Issue the screen's papers at the revision that it has. Raises as `PaperSets.issue` does."""
-        package = screen.package
-        issue_papers(screen.session, package.id, who, screen.preview.papers, package.revision, self.confirmed)
-
-
-def list_doubts(preview: SetPreview) -> list[str]:
-    """Return a word for each date and number that needs a confirmation."""
-    return [*(one.item.day for one in preview.date_warnings), *(one.papers[0] for one in preview.number_warnings)]
+        package, consent = screen.package, Consent(Caller.PERSON, self.confirmed)
+        issue_papers(screen.session, package.id, who, screen.preview.papers, package.revision, consent)
 
 
 def _require_table(package: Package, place: str) -> None:

@@ -16,8 +16,6 @@ from pbj_rules.app.issuing.preview import SetPreview, Shared
 from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.package import Package, PaperState
 from pbj_rules.app.packages.places import called, entries_in, entry_of
-from pbj_rules.app.packages.refusals import NotAllowedError, ReasonRequiredError
-from pbj_rules.app.permissions.access import Reasons
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.drafts import Addable, find_addable
 from pbj_rules.app.workflow.progress import papers_by_sop
@@ -88,15 +86,11 @@ class StageScreen:
         route = list_route_papers(package.office, package.typed)
         drafts = [one for group in papers_by_sop(package).values() for one in group if one.keadaan != "terbit"]
         found = []
-        with evolve(self.session, reasons=Reasons()).open_access() as access:
+        with self.session.open_access() as access:
             for one in drafts:
-                owners, is_open = {}, not package.stored.closed and not package.withholds(one.id)
-                try:
-                    access.authorize_issue(package, one.id)
-                except ReasonRequiredError as error:
-                    owners = error.actors
-                except NotAllowedError:
-                    is_open = False
+                is_open = not package.stored.closed and access.may_issue(package, one.id)
+                owner = access.find_owner(package, one.id) if is_open else None
+                owners = {} if owner is None else {owner.actor: owner.name}
                 row = one.baris or route.get(paper_named(one.id)[0], "")
                 found.append(StagePaper(one, stages.get(row, "Naskah pelengkap"), owners, is_open))
         return tuple(found)
@@ -121,7 +115,7 @@ class StageScreen:
     @cached_property
     def preview(self) -> SetPreview:
         """What the chosen papers lack, propose and contradict."""
-        return SetPreview(self.package, tuple(one.state.id for one in self.chosen), self.session.now().date())
+        return SetPreview(self.session, self.package, tuple(one.state.id for one in self.chosen))
 
     @cached_property
     def blanks(self) -> tuple[str, ...]:

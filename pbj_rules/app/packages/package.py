@@ -37,10 +37,10 @@ from pbj_rules.errors import InputError, Problem, reraise_outage
 from pbj_rules.inputs.places import value_at
 from pbj_rules.office.binding import Binding
 from pbj_rules.office.edit_cache import EditCache
+from pbj_rules.office.issuing.stored import read_stored
 from pbj_rules.office.model import Office
 from pbj_rules.office.prepared import PreparedCase
 from pbj_rules.office.store import StoredCase
-from pbj_rules.office.stored_issuing import read_stored
 from pbj_rules.runtime.tracking import Recall
 
 __all__ = ["Package", "PaperState", "evaluate_case"]

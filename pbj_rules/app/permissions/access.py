@@ -21,6 +21,9 @@ from pbj_rules.app.permissions.redaction import RedactedPackage, Redaction
 from pbj_rules.errors import InputError, Problem, reraise_outage
 from pbj_rules.inputs import UNPRINTABLE
 from pbj_rules.inputs.places import value_at, values_at_places
+from pbj_rules.office.issuing.consent import NEEDS_REASON
+from pbj_rules.office.issuing.doubts import Viewer
+from pbj_rules.office.issuing.renamed_suppliers import find_mixed_suppliers
 from pbj_rules.office.model import Office
 from pbj_rules.office.store import Kept, StoredCase
 from pbj_rules.office.store import Person as Account
@@ -30,7 +33,18 @@ from pbj_rules.office.store.events import LIBRARY, Actor
 from pbj_rules.office.store.package_list.listing import Filter
 from pbj_rules.values.names import fold_name
 
-__all__ = ["GROUP", "LONGEST_REASON", "UNIT", "Access", "Note", "Owner", "Reasons", "add_reason", "require_reason"]
+__all__ = [
+    "GROUP",
+    "LONGEST_REASON",
+    "UNIT",
+    "Access",
+    "Note",
+    "Owner",
+    "Reasons",
+    "add_reason",
+    "ask_reasons",
+    "require_reason",
+]
 
 LONGEST_REASON: Final = 1000
 UNIT: Final = "paket.perangkat_daerah"
@@ -83,6 +97,17 @@ def require_reason(text: str) -> str:
 def add_reason(note: Note, reason: str) -> Note:
     """Return a note with the reason for the act itself before that for doing another's duty."""
     return {**note, "reason": " · ".join(filter(None, (reason, note.get("reason"))))}
+
+
+@contextmanager
+def ask_reasons() -> Iterator[None]:
+    """Turn the gate's demand for a reason into the error by which pages and the API ask for one."""
+    try:
+        yield
+    except InputError as error:
+        if any(one.kode == NEEDS_REASON for one in error.problems):
+            raise ReasonRequiredError(error.problems, returned=True) from None
+        raise
 
 
 @frozen
@@ -206,6 +231,14 @@ class Access:
         secrets = tuple(secret for secret in hidden if issued.isdisjoint(secret.terbuka_setelah))
         return Redaction(secrets, self.policy.naskah_terbuka)
 
+    def build_viewer(self, stored: StoredCase) -> Viewer:
+        """Return what a doubt about a package may tell the caller."""
+        return Viewer(self.scope, self.find_redaction(stored).hides)
+
+    def find_mixed_suppliers(self, stored: StoredCase) -> dict[str, str]:
+        """Return the doubts about a package's renamed suppliers that the caller may read, by the supplier's place."""
+        return find_mixed_suppliers(self.office, self.kept, stored, self.scope, self.find_redaction(stored).hides)
+
     def view(self, package: Package) -> Package:
         """Return a package as the caller sees it."""
         return self.find_redaction(package.stored).redact_package(package)
@@ -269,6 +302,14 @@ class Access:
         duty = {Duties(self.policy, package).find_issuers(name): f"menerbitkan {package.called(name)}"}
         latest = self.kept.signoffs.of(package.stored.id)[:1]
         return self._authorize(package, duty, [one.who for one in latest if not one.agreed])
+
+    def may_issue(self, package: Package, paper: str) -> bool:
+        """Return whether the caller can issue a paper at all, be it in another's name or with a reason."""
+        try:
+            self.require("mengisi", package.stored.file)
+        except NotAllowedError:
+            return False
+        return not self.view(package).withholds(paper, issuing=True)
 
     def find_owner(self, package: Package, paper: str) -> Owner | None:
         """Return whom the caller must act for to issue a paper; None if they need not."""
@@ -340,7 +381,7 @@ class Access:
         if returned_by and not given.returned:
             message = f"paket ini dikembalikan oleh {returned_by[0]} dalam tinjauan hukum"
             remedy = "minta tinjauan ulang, atau sertakan `alasan_terbit`"
-            problems.append(Problem(message, remedy=remedy, kode="perlu-alasan-terbit"))
+            problems.append(Problem(message, remedy=remedy, kode=NEEDS_REASON))
         if problems:
             raise ReasonRequiredError(problems, represented, bool(returned_by))
         reasons = [given.acting] if represented else []

@@ -17,12 +17,12 @@ from pbj_rules.app.permissions.closed_views import store_missing_findings
 from pbj_rules.app.permissions.loading import load_visible, parse_id, read_history
 from pbj_rules.engine.case.model import Case
 from pbj_rules.errors import InputError
+from pbj_rules.office.issuing.stored import require_open
 from pbj_rules.office.model import Office
 from pbj_rules.office.store import Change, Kept
 from pbj_rules.office.store.callers import Credential
 from pbj_rules.office.store.connections import find_held
 from pbj_rules.office.store.requests import KeyedRequest
-from pbj_rules.office.stored_issuing import require_open
 
 __all__ = ["Session", "store_recovered"]
 

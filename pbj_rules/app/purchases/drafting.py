@@ -13,13 +13,12 @@ from pbj_rules.app.issuing.preview import SetPreview
 from pbj_rules.app.packages.issuers import name_actor
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import called
-from pbj_rules.app.packages.purchase_terms import build_graph, load_definition, read_amount, to_amount
 from pbj_rules.app.permissions.access import UNIT, Access
 from pbj_rules.app.permissions.duties import Duties
+from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.purchases.form import Field, Form, Items, read_items
-from pbj_rules.app.purchases.plan_lines import Finding, PlanLine, list_lines, load_line
+from pbj_rules.app.purchases.plan_lines import PlanLine, list_lines, load_line
 from pbj_rules.app.workflow.known_values import find_only_unit, list_presets, propose_budget
-from pbj_rules.app.workflow.renamed_suppliers import is_respelled, parse_npwp
 from pbj_rules.app.workflow.unstored import open_unstored
 from pbj_rules.documents.fields.declared import Entry
 from pbj_rules.documents.fields.places import find_entry, list_entries
@@ -28,6 +27,9 @@ from pbj_rules.engine.case.parts import PROPOSED
 from pbj_rules.engine.explanation.short_names import ShortNames
 from pbj_rules.errors import Problem, Refusal, collect_problems
 from pbj_rules.inputs.places import strip_indexes, value_at, values_at_places, with_values
+from pbj_rules.office.issuing.doubts import Doubt, Level
+from pbj_rules.office.issuing.renamed_suppliers import is_respelled, parse_npwp
+from pbj_rules.office.purchase_terms import build_graph, load_definition, read_amount, to_amount
 from pbj_rules.values.money import Money
 from pbj_rules.values.names import fold_name
 from pbj_rules.values.parse import format_value, parse_value
@@ -55,6 +57,7 @@ class Draft:
     the purchase is small and the rules ask nothing more. ``detour``: why it must go the ordinary way.
     """
 
+    session: Session
     access: Access
     form: Form
     items: Items
@@ -67,14 +70,14 @@ class Draft:
     preview: SetPreview | None = None
     detour: str = ""
     waits_for: str = ""  # the owner of a question that was left to them
-    findings: list[Finding] = Factory(list)  # about the shop
+    doubts: list[Doubt] = Factory(list)  # about the shop
 
     @classmethod
-    def read(cls, access: Access, parties: Parties, form: Form) -> Draft:
+    def read(cls, session: Session, access: Access, form: Form) -> Draft:
         """Read a form, and add to it every field that the screen must show."""
-        draft = cls(access, form, read_items(form, access.office))
+        draft = cls(session, access, form, read_items(form, access.office))
         draft._ask_line()
-        draft._ask_fields(parties)
+        draft._ask_fields(Parties(session))
         with collect_problems(form.problems):
             draft._evaluate()
         if draft.preview is None:  # what was typed stays, whatever stopped the papers
@@ -194,7 +197,7 @@ class Draft:
                 self.values |= dict.fromkeys(places)
                 if any(_fold(one) not in _fold(typed.text) for one in parts):
                     changes.append(f"{typed.title}: dahulu {', '.join(parts)}, kini {typed.text}")
-        self.findings += (Finding(f"Berbeda dari belanja sebelumnya: {one}.") for one in changes)
+        self.doubts += (Doubt(_SHOP, Level.NOTE, f"Berbeda dari belanja sebelumnya: {one}") for one in changes)
 
     def _check_npwp(self, parties: Parties) -> None:
         """Ask about a typed NPWP that the office knows under another name, and tell of a namesake with another."""
@@ -211,11 +214,11 @@ class Draft:
                 return
             if owners and (others or not any(is_respelled(name, one) for one in owners)):
                 text = f"NPWP {typed} dikenal sebagai milik “{owners[0]}”, bukan “{name}”. "
-                text += "Kosongkan NPWP, PKP, dan rekeningnya untuk memakai data toko yang diingat."
-                self.findings.append(Finding(text, "pasti.toko"))
+                text += "Kosongkan NPWP, PKP, dan rekeningnya untuk memakai data toko yang diingat"
+                self.doubts.append(Doubt(_SHOP, Level.CONFIRM, text))
             elif others:
-                text = f"Berbeda dari belanja sebelumnya: NPWP “{name}” dahulu {others[0]}, kini {typed}."
-                self.findings.append(Finding(text))
+                text = f"Berbeda dari belanja sebelumnya: NPWP “{name}” dahulu {others[0]}, kini {typed}"
+                self.doubts.append(Doubt(_SHOP, Level.NOTE, text))
 
     def _evaluate(self) -> None:
         """Each step needs the one before: the total chooses the procedure, and the answers choose the papers."""
@@ -254,7 +257,7 @@ class Draft:
             self._propose_budget(is_stated, max(self.total or 0, *filter(None, carried.values())))
             package = self._open()
         if self._is_small(package):
-            self.preview = SetPreview(package, due, self.form.today)
+            self.preview = SetPreview(self.session, package, due, line=self.line.package.id if self.line else None)
             self._ask_blanks(self.preview, totals)
 
     def _add_items(self, package: Package) -> None:

@@ -10,7 +10,6 @@ from typing import Any, Final
 from attrs import Factory, define, evolve, frozen
 
 from pbj_rules.app.editor.pasting import parse_clipboard
-from pbj_rules.app.packages.purchase_terms import load_definition
 from pbj_rules.documents.fields.declared import MAX_ROWS, Entry
 from pbj_rules.documents.fields.places import list_entries
 from pbj_rules.engine.case.model import written_value
@@ -19,6 +18,7 @@ from pbj_rules.inputs.places import with_values
 from pbj_rules.office.importing.headings import Headings
 from pbj_rules.office.importing.targets import build_target
 from pbj_rules.office.model import Office
+from pbj_rules.office.purchase_terms import load_definition
 from pbj_rules.values.parse import format_value, parse_value
 
 __all__ = ["PASTED", "Field", "Form", "Items", "read_items"]

@@ -9,15 +9,16 @@ from attrs import frozen
 
 from pbj_rules.app.packages.listing import list_unit_names
 from pbj_rules.app.packages.package import Package
-from pbj_rules.app.packages.purchase_terms import load_definition
 from pbj_rules.app.permissions.access import Access
 from pbj_rules.app.permissions.loading import UnknownPackageError, load_case, load_visible
-from pbj_rules.app.workflow.overspending import load_purchases, read_budget, read_spent
 from pbj_rules.app.workflow.overview import name_method
 from pbj_rules.engine.analysis.methods import find_referral, judge_method
 from pbj_rules.engine.result import Keputusan
 from pbj_rules.errors import InputError, Refusal
 from pbj_rules.inputs.places import value_at
+from pbj_rules.office.issuing.doubts import Doubt, Level
+from pbj_rules.office.issuing.plan_lines import load_purchases, read_budget, read_spent
+from pbj_rules.office.purchase_terms import load_definition
 from pbj_rules.office.store.package_list.filters import ARCHIVED, CANCELLED, Filter
 from pbj_rules.office.store.package_list.purchases import PurchaseBook
 from pbj_rules.values.formatting import rupiah
@@ -25,7 +26,6 @@ from pbj_rules.values.money import Money
 
 __all__ = [
     "Draw",
-    "Finding",
     "PlanLine",
     "describe_decision",
     "find_line",
@@ -35,14 +35,6 @@ __all__ = [
 ]
 
 _MOST_LINES: Final = 200
-
-
-@frozen
-class Finding:
-    """Something to read before issuing. With a ``key``, it stops the issue until a reason is given under that key."""
-
-    text: str
-    key: str = ""
 
 
 @frozen
@@ -66,7 +58,7 @@ class PlanLine:
     @property
     def budget(self) -> Money:
         """Its pagu."""
-        return read_budget(self.package)
+        return read_budget(self.package.stored)
 
     @property
     def remaining(self) -> Money:
@@ -81,25 +73,29 @@ class PlanLine:
         """Return the ids of the checks that advise a procurement of its own to a line that purchases draw on."""
         return load_definition()["rencana"]["tanpa_pemeriksaan"] if self.is_spent_by_purchases(package) else []
 
-    def check(self, purchase: Package, amount: Money) -> Iterator[Finding]:
-        """Yield what speaks against a purchase. The law's limits are judged on the whole line too."""
+    def check(self, purchase: Package) -> Iterator[Doubt]:
+        """Yield what speaks against buying from it in parts. The law's limits are judged on the whole line too."""
         definition, line = load_definition(), self.package
         method, engine = definition["metode"], line.office.engine
         planned = value_at(line.stored.file, "paket.metode") or method
-        words = {"nilai": rupiah(amount), "sisa": rupiah(max(self.remaining, 0)), "pagu": rupiah(self.budget)}
-        words |= {"metode": name_method(planned), "kini": name_method(method)}
         texts = definition["rencana"]["temuan"]
-        found = {"melebihi": amount > self.remaining, "metode": planned != method, "pemecahan": False}
-        own, others = {one.id: one.nilai for one in purchase.evaluated.keputusan}, list[str]()
+        words = {"pagu": rupiah(self.budget), "metode": name_method(planned), "kini": name_method(method)}
+        if planned != method:
+            yield Doubt("rencana.metode", Level.EXPLAIN, texts["metode"].format(**words))
+        whole = None
         with Refusal():  # a line without a kind cannot be judged
             if referral := find_referral(engine):
                 whole = judge_method(engine, line.typed, referral, method)
-                found["pemecahan"] = whole.dilarang
-                shown = (one for one in whole.keputusan if one.id in definition["keputusan"] and whole.boleh)
-                others = [" ".join(describe_decision(line, one)) for one in shown if own.get(one.id) != one.nilai]
-        yield from (Finding(texts[name].format(**words), f"rencana.{name}") for name, fails in found.items() if fails)
+        if whole is None:
+            return
+        if whole.dilarang:
+            yield Doubt("rencana.pemecahan", Level.EXPLAIN, texts["pemecahan"].format(**words))
+        own = {one.id: one.nilai for one in purchase.evaluated.keputusan}
+        shown = [one for one in whole.keputusan if one.id in definition["keputusan"] and whole.boleh]
+        others = [" ".join(describe_decision(line, one)) for one in shown if own.get(one.id) != one.nilai]
         if others:
-            yield Finding(texts["sekaligus"].format(**words, keputusan="; ".join(others)))
+            text = texts["sekaligus"].format(**words, keputusan="; ".join(others))
+            yield Doubt("rencana.sekaligus", Level.NOTE, text)
 
 
 def describe_decision(package: Package, decision: Keputusan) -> tuple[str, str]:
@@ -112,7 +108,7 @@ def describe_decision(package: Package, decision: Keputusan) -> tuple[str, str]:
 def is_plan(package: Package) -> bool:
     """Return whether a package is open, has a budget, and has not begun a procurement of its own."""
     stored = package.stored
-    return bool(read_budget(package)) and not (stored.closed or stored.file.get("fakta") or package.left)
+    return bool(read_budget(stored)) and not (stored.closed or stored.file.get("fakta") or package.left)
 
 
 def list_lines(access: Access, unit: str) -> dict[int, str]:
@@ -157,8 +153,9 @@ def _suits_purchases(package: Package) -> bool:
 
 def _load_draws(access: Access, line: Package) -> PlanLine:
     draws = []
-    for package in load_purchases(access, line.id):
-        stored, number = package.stored, package.id
+    for stored in load_purchases(access.kept, line.id):
         title = (value_at(stored.file, "paket.nama") or stored.file["kasus"]) if access.sees(stored.file) else ""
-        draws.append(Draw(number, title, read_spent(package), bool(package.left), stored.closed == CANCELLED))
+        amount = read_spent(access.office, access.kept, stored)
+        is_issued = bool(access.kept.numbers.issued_in(stored.id))
+        draws.append(Draw(stored.id, title, amount, is_issued, stored.closed == CANCELLED))
     return PlanLine(line, tuple(draws))

@@ -4,21 +4,22 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from functools import cached_property
-from hashlib import sha256
 
-from attrs import evolve, frozen
+from attrs import frozen
 
+from pbj_rules.app.issuing.preview import SetPreview, list_marks
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import called
-from pbj_rules.app.packages.purchase_terms import build_graph, load_definition, read_amount
-from pbj_rules.app.packages.refusals import NotAllowedError, ReasonRequiredError
-from pbj_rules.app.permissions.access import Access, Reasons
+from pbj_rules.app.permissions.access import Access
 from pbj_rules.app.purchases.drafting import Draft
-from pbj_rules.app.purchases.plan_lines import Finding, describe_decision
+from pbj_rules.app.purchases.plan_lines import describe_decision
 from pbj_rules.app.workflow.overview import name_method
+from pbj_rules.office.issuing.doubts import OVERDRAFT, Doubt, Level
+from pbj_rules.office.issuing.plan_lines import describe_overdraft
+from pbj_rules.office.purchase_terms import build_graph, load_definition, read_amount
 from pbj_rules.values.money import Money
 
-__all__ = ["Screen", "find_owner", "review_draft"]
+__all__ = ["Screen", "name_owner", "review_draft"]
 
 
 @frozen
@@ -56,29 +57,35 @@ class Screen:
         return tuple((title, read_amount(graph, source)) for source, title in load_definition()["angka"].items())
 
     @cached_property
-    def findings(self) -> tuple[Finding, ...]:
-        """Those of the plan line, the checks and the dates."""
-        return tuple(dict.fromkeys(self._list_findings()))
-
-    def _list_findings(self) -> Iterator[Finding]:
+    def doubts(self) -> tuple[Doubt, ...]:
+        """Those about the shop and the plan line, the failed checks, and the doubts of the gate."""
         draft, preview = self.draft, self.draft.preview
-        yield from draft.findings
-        if draft.line and draft.package and draft.total:
-            found = draft.line.check(draft.package, draft.total)
-            yield from (one for one in found if not draft.detour or one.key == "rencana.melebihi")
-        if preview is None:
-            return
-        package = preview.package
-        blocking = {one.item.id for one in preview.findings if one.item.tingkat == "salah"}
-        for check in package.result.pemeriksaan or ():
-            yield Finding(package.names.plain(check.pesan), f"alasan.{check.id}" if check.id in blocking else "")
-        for warning in preview.date_warnings:
-            names = ", ".join(map(package.called, warning.papers))
-            yield Finding(f"{names} {warning.item.text}.", f"pasti.{warning.item.day}")
-        yield from (Finding(f"{one.item}.", "pasti.nomor") for one in preview.number_warnings)
-        if lacking := dict.fromkeys(called(package, place) for one in preview.skipped for place in one.item.kurang):
-            yield Finding(f"Sebagian pemeriksaan tidak dapat dijalankan tanpa: {'; '.join(lacking)}.")
-        yield from map(Finding, package.doubts)
+        found = list(draft.doubts)
+        gate = preview.doubts if preview else ()
+        if all(one.kind != OVERDRAFT for one in gate):
+            found += self.find_overdraft(0)
+        if draft.line and draft.package and draft.total and not draft.detour:
+            found += draft.line.check(draft.package)
+        if preview is not None:
+            found += _list_checks(preview)
+        return tuple(dict.fromkeys((*found, *gate)))
+
+    def find_overdraft(self, purchase: int) -> list[Doubt]:
+        """Return the doubt if its items overdraw the plan line: a draft already holds its share.
+
+        ``purchase``: its id once it is stored, so that it is not counted twice.
+        """
+        draft, access = self.draft, self.draft.access
+        if not (draft.line and draft.package and draft.total):
+            return []
+        text = describe_overdraft(access.office, access.kept, draft.line.package.id, purchase, draft.total)
+        return [Doubt(OVERDRAFT, Level.JUSTIFY, text)] if text else []
+
+    def describe(self, doubt: Doubt) -> str:
+        """Return a doubt's sentence."""
+        preview = self.draft.preview
+        names = ", ".join(map(preview.package.called, doubt.papers)) if preview else ""
+        return f"{doubt.describe(names).rstrip('.')}."
 
     @property
     def missing(self) -> list[str]:
@@ -91,33 +98,47 @@ class Screen:
     @property
     def hidden(self) -> dict[str, str]:
         """What was typed in fields that are not asked at the moment. It is back when they are."""
-        form, reasons = self.draft.form, {one.key for one in self.findings}
+        form, reasons = self.draft.form, {one.field for one in self.doubts}
         typed = {name: text for name, text in form.texts.items() if "." in name and text.strip()}
         return {name: text for name, text in typed.items() if name not in form.fields and name not in reasons}
 
     @cached_property
-    def digest(self) -> str:
-        """Changes with anything that the screen shows or the papers would print."""
+    def marks(self) -> frozenset[str]:
+        """These change with anything that the screen shows or the papers would print."""
         preview = self.draft.preview
-        printed = (sorted(preview.marks), [str(one.form.html) for one in preview.sheets]) if preview else ()
-        return sha256(ascii((self.draft.build_file(), printed, self.findings, self.own)).encode()).hexdigest()[:24]
+        own = list_marks(self.draft.build_file(), self.own, *self.doubts)
+        if preview is None:
+            return own
+        return own | preview.marks | list_marks(*(str(one.form.html) for one in preview.sheets))
 
 
 def review_draft(draft: Draft) -> Screen:
     """Return the screen of a draft. Call it within the draft's transaction."""
     preview = draft.preview
-    owners = {name: find_owner(draft.access, preview.package, name) for name in preview.papers} if preview else {}
+    owners = {name: name_owner(draft.access, preview.package, name) for name in preview.papers} if preview else {}
     screen = Screen(draft, {name: owner for name, owner in owners.items() if owner})
-    _ = screen.digest  # it reads the register
+    _ = screen.marks  # they read the store
     return screen
 
 
-def find_owner(access: Access, package: Package, paper: str) -> str:
+def name_owner(access: Access, package: Package, paper: str) -> str:
     """Return whose duty a paper is; an empty text if it is the caller's own."""
-    try:
-        evolve(access, reasons=Reasons()).authorize_issue(package, paper)
-    except ReasonRequiredError as error:
-        return " dan ".join(error.actors.values())
-    except NotAllowedError:
+    if not access.may_issue(package, paper):
         return "pejabat yang berwenang"
-    return ""
+    owner = access.find_owner(package, paper)
+    return "" if owner is None else owner.name
+
+
+def _list_checks(preview: SetPreview) -> Iterator[Doubt]:
+    """This screen asks for a failed check's reason as it does for a doubt's. The case file keeps that reason."""
+    package = preview.package
+    blocking = {one.item.id for one in preview.findings if one.item.tingkat == "salah"}
+    for check in package.result.pemeriksaan or ():
+        level = Level.JUSTIFY if check.id in blocking else Level.NOTE
+        yield Doubt(f"alasan.{check.id}", level, package.names.plain(check.pesan))
+    lacking = dict.fromkeys(called(package, place) for one in preview.skipped for place in one.item.kurang)
+    if lacking:
+        text = f"Sebagian pemeriksaan tidak dapat dijalankan tanpa: {'; '.join(lacking)}"
+        yield Doubt("tak-terperiksa", Level.NOTE, text)
+    for text in package.doubts:
+        yield Doubt("bacaan", Level.NOTE, text)

@@ -10,21 +10,22 @@ from typing import Any, Final, Literal
 
 from attrs import frozen
 
-from pbj_rules.app.editor.parties import Parties
+from pbj_rules.app.issuing.preview import require_shown
+from pbj_rules.app.issuing.service import issue_opened
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.summaries import refresh_summaries
-from pbj_rules.app.permissions.access import Access, require_reason
-from pbj_rules.app.permissions.loading import load_case, load_visible
+from pbj_rules.app.permissions.access import Access, ask_reasons, require_reason
+from pbj_rules.app.permissions.loading import load_case, load_visible, parse_id
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.purchases.drafting import LINE, Draft
 from pbj_rules.app.purchases.form import Form
 from pbj_rules.app.purchases.plan_lines import PlanLine, find_line
-from pbj_rules.app.purchases.screen import Screen, find_owner, review_draft
+from pbj_rules.app.purchases.screen import Screen, name_owner, review_draft
 from pbj_rules.app.workflow.beginning import store_package
-from pbj_rules.app.workflow.changes import fill_package, issue_opened
+from pbj_rules.app.workflow.changes import fill_package
 from pbj_rules.engine.case.model import written_value
 from pbj_rules.errors import InputError, Refusal
-from pbj_rules.office.store.package_list.purchases import PurchaseBook
+from pbj_rules.office.issuing.consent import Caller, Consent
 from pbj_rules.values.parse import parse_value
 
 __all__ = ["KEY", "USED_KEY", "Act", "Purchases"]
@@ -53,16 +54,16 @@ class Purchases:
         """Store a purchase and return its id. After an error there is no package, and no number is used.
 
         ``texts`` also hold the form's random ``kunci``, with which a repeated call returns the same purchase, and
-        ``dilihat``, the `Screen.digest` that was shown. Raises InputError and NotAllowedError.
+        ``dilihat``, the joined `Screen.marks` that were shown. Raises InputError and NotAllowedError.
         """
         key, line = texts.get(KEY, ""), texts.get(LINE, "").strip()
         if not _KEY_FORM.fullmatch(key):
             raise InputError.of("formulir ini sudah usang; periksa lagi, lalu ulangi", kode=USED_KEY)
         content = sorted(one for one in texts.items() if one[0] not in _NOT_CONTENT and one[1].strip())
         digest = sha256(ascii((who, act, content)).encode()).hexdigest()
-        locked = [line] if re.fullmatch("[1-9][0-9]{0,8}", line) else []  # so that two clerks take turns
+        locked = [parse_id(line)] if parse_id(line) else []  # its row in the list changes
         with self.session.open_access(who, "mengisi", write=True, packages=locked) as access:
-            book = PurchaseBook(access.kept.connection)
+            book = access.kept.purchases
             access.kept.cases.lock_named([key])
             if earlier := book.find(key):
                 if earlier[1] == digest:
@@ -70,20 +71,26 @@ class Purchases:
                 message = "formulir ini sudah pernah disimpan; bila ini belanja yang lain, ulangi"
                 raise InputError.of(message, kode=USED_KEY)
             screen = self._review(access, texts)
-            package, draft = self._store(screen, act), screen.draft
+            _validate(screen, act)
+            reasons = _read_reasons(screen, act)
+            package, draft = self._store(screen, act, reasons), screen.draft
             book.add(package.id, draft.line.package.id if draft.line else None, key, digest)
+            consent = _build_consent(screen, reasons)
             if draft.line:
                 access.kept.listing.change(package.id, package.stored.file)  # its budget is the line's
                 access.kept.listing.change(draft.line.package.id, draft.line.package.stored.file)
+                book.lock_line(package.id)
+                with ask_reasons():  # a correction may have taken the rest since the review
+                    consent.require(screen.find_overdraft(package.id))
             if papers := {"terbit": screen.own, "wakili": screen.papers}.get(act):
-                issue_opened(access, package, papers, self.session.now(), is_reviewed=True)
-        refresh_summaries(access.office, [package.id, *map(int, locked)])
+                issue_opened(self.session, access, package, papers, consent)
+        refresh_summaries(access.office, [package.id, *locked])
         return package.id
 
     def find_stored(self, key: str) -> Package | None:
         """Return the purchase that the form with this ``kunci`` has made."""
         with self.session.open_access() as access:
-            earlier = PurchaseBook(access.kept.connection).find(key) if _KEY_FORM.fullmatch(key) else None
+            earlier = access.kept.purchases.find(key) if _KEY_FORM.fullmatch(key) else None
             if earlier is None or not access.sees((stored := load_case(access.kept, earlier[0])).file):
                 return None
             return access.view(Package(stored, access.office, left=access.kept.numbers.issued_in(stored.id)))
@@ -103,22 +110,20 @@ class Purchases:
         """Return whose duty each unissued paper of a package is; an empty text for the caller's own."""
         with self.session.open_access(who) as access:
             package = Package(load_visible(access, number), access.office)
-            return {one.id: find_owner(access, package, one.id) for one in package.papers if one.keadaan != "terbit"}
+            return {one.id: name_owner(access, package, one.id) for one in package.papers if one.keadaan != "terbit"}
 
     def _review(self, access: Access, texts: Mapping[str, str]) -> Screen:
         form = Form(texts, self.session.now().date())
-        return review_draft(Draft.read(access, Parties(self.session), form))
+        return review_draft(Draft.read(self.session, access, form))
 
-    def _store(self, screen: Screen, act: Act) -> Package:
+    def _store(self, screen: Screen, act: Act, reasons: Mapping[str, str]) -> Package:
         draft, access = screen.draft, screen.draft.access
-        _validate(screen, act)
-        reasons = _read_reasons(screen, act)
         file: dict[str, Any] = draft.build_ordinary_file() if act == "biasa" else draft.build_file()
         if of_checks := {key.removeprefix("alasan."): one for key, one in reasons.items() if key.startswith("alasan.")}:
             file["alasan"] = of_checks
         # The rules know no check for the plan line or a doubtful date, so the history keeps those reasons.
-        others = (one for one in screen.findings if one.key in reasons and not one.key.startswith("alasan."))
-        note = " · ".join(f"{one.text} Alasan: {reasons[one.key]}" for one in others)
+        others = (one for one in screen.doubts if one.field in reasons and not one.field.startswith("alasan."))
+        note = " · ".join(f"{screen.describe(one)} Alasan: {reasons[one.field]}" for one in others)
         names = (f"{file['kasus']} ({number})" if number > 1 else file["kasus"] for number in count(1))
         access.kept.cases.lock_named([file["kasus"]])
         file["kasus"] = next(name for name in names if access.kept.cases.find(name) is None)
@@ -136,21 +141,25 @@ def _validate(screen: Screen, act: Act) -> None:
         if screen.missing or draft.preview is None:
             message = draft.detour.rstrip(".") or "masih ada yang belum diisi"
             raise InputError.of(message, kode="kunci-wajib-tidak-ada")
-        if form.get_text(_SHOWN) != screen.digest:
-            message = "ada yang berubah sejak terakhir ditampilkan; periksa lagi, lalu terbitkan"
-            raise InputError.of(message, kode="sudah-berubah")
+        require_shown(screen.marks, form.get_text(_SHOWN))
     elif not draft.values.get("paket.nama"):
         raise InputError.of("nama paket belum ditulis", path="paket.nama", kode="kunci-wajib-tidak-ada")
 
 
 def _read_reasons(screen: Screen, act: Act) -> dict[str, str]:
-    """A draft already holds its share of the plan line, so it needs those reasons too."""
+    """Return the reasons by their fields. A draft already holds its share of the plan line, so it needs those too."""
     reasons, is_issuing = {}, act in ("terbit", "wakili")
-    for key in (one.key for one in screen.findings if one.key):
-        text = screen.draft.form.get_text(key)
-        if text or is_issuing or key.startswith(f"{LINE}."):
+    for name in (one.field for one in screen.doubts if one.field):
+        text = screen.draft.form.get_text(name)
+        if text or is_issuing or name.startswith(f"{LINE}."):
             with Refusal() as refusal:
-                reasons[key] = require_reason(text)
+                reasons[name] = require_reason(text)
             if refusal.problems:
-                raise InputError.of(refusal.problems[0].message, path=key, kode=refusal.problems[0].kode)
+                raise InputError.of(refusal.problems[0].message, path=name, kode=refusal.problems[0].kode)
     return reasons
+
+
+def _build_consent(screen: Screen, reasons: Mapping[str, str]) -> Consent:
+    """This screen has no ticks: a written reason also confirms."""
+    by_key = {one.key: reasons[one.field] for one in screen.doubts if one.field in reasons}
+    return Consent(Caller.PERSON, confirmed=tuple(by_key), reasons=by_key, reason=screen.draft.access.reasons.returned)

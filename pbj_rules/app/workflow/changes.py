@@ -2,46 +2,34 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
 from attrs import evolve
 
-from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.recovery import MOVED
-from pbj_rules.app.packages.refusals import NotAllowedError, ReasonRequiredError
 from pbj_rules.app.packages.summaries import save_summary
-from pbj_rules.app.permissions.access import Access, Reasons, add_reason, require_reason
+from pbj_rules.app.permissions.access import Access, require_reason
 from pbj_rules.app.permissions.loading import StaleError
-from pbj_rules.app.permissions.session import Session, store_recovered
+from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.date_warnings import list_date_warnings
 from pbj_rules.app.workflow.follow_ups import apply_follow_ups
 from pbj_rules.app.workflow.impact import preview_impact
 from pbj_rules.app.workflow.known_values import carry_values
-from pbj_rules.app.workflow.overspending import describe_overspending
-from pbj_rules.app.workflow.renamed_suppliers import find_mixed_suppliers, list_supplier_names
 from pbj_rules.app.workflow.rounds import ROUND_ACTS
 from pbj_rules.app.workflow.tables import apply_values
-from pbj_rules.documents.papers.issuing import describe_missing_original
-from pbj_rules.documents.papers.rendering import Paper
 from pbj_rules.engine.case.model import Case
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.inputs.places import list_dropped, values_at_places, with_values
-from pbj_rules.office.date_doubts import require_confirmed_date
-from pbj_rules.office.model import Office
-from pbj_rules.office.store import Change, Kept, StoredCase
+from pbj_rules.office.issuing.renamed_suppliers import list_supplier_names
+from pbj_rules.office.store import Change
 from pbj_rules.office.store.requests import KeyedRequest
-from pbj_rules.office.stored_issuing import Authorize, IssueRecord
 
 __all__ = [
     "fill_package",
-    "issue_opened",
-    "issue_paper",
-    "issue_papers",
     "move_to_current_rules",
-    "open_for_command",
     "require_visit",
     "save_change",
     "save_patch",
@@ -108,7 +96,7 @@ def save_change(access: Access, before: Package, now: datetime, case: Case, undo
     shown = access.view(after if is_typing else save_summary(kept, after))
     moved = list_date_warnings(before, after)
     if not is_typing and list_supplier_names(stored.file) not in ([], list_supplier_names(after.stored.file)):
-        moved += tuple(f"{one}." for one in find_mixed_suppliers(access, after.stored).values())
+        moved += tuple(f"{one}." for one in access.find_mixed_suppliers(after.stored).values())
     return evolve(shown, moved=moved) if moved else shown
 
 
@@ -128,116 +116,6 @@ def undo_change(
         return save_change(access, package, session.now(), case, undoes=change.revision)
 
     return session.edit_once(number, who, seen, KeyedRequest.parse(key, "urung"), undo)
-
-
-def issue_paper(
-    session: Session,
-    number: int | str,
-    who: str,
-    paper: str,
-    seen: int | None = None,
-    *,
-    confirmed_date: str | None = None,
-) -> Paper:
-    """Issue a paper, and record it unless it was issued before.
-
-    A doubtful date is refused unless it is ``confirmed_date``; with None it only gets a warning.
-    """
-    return issue_papers(session, number, who, [paper], seen, None if confirmed_date is None else [confirmed_date])[0]
-
-
-def issue_papers(
-    session: Session,
-    number: int | str,
-    who: str,
-    papers: Sequence[str],
-    seen: int | None = None,
-    confirmed_dates: Collection[str] | None = None,
-) -> tuple[Paper, ...]:
-    """Issue all the papers or none, as `issue_paper` does one, and return them in the order given."""
-    with session.edit(number, who, seen) as (access, package):
-        return issue_opened(access, package, papers, session.now(), confirmed_dates)
-
-
-def issue_opened(
-    access: Access,
-    package: Package,
-    papers: Sequence[str],
-    now: datetime,
-    confirmed_dates: Collection[str] | None = None,
-    *,
-    is_reviewed: bool = False,
-) -> tuple[Paper, ...]:
-    """Do `issue_papers` within a transaction that holds the package.
-
-    Overdrawing a plan line needs a reason. So does a renamed supplier where dates are confirmed; elsewhere it gets
-    a warning. ``is_reviewed``: the caller has asked about both.
-    """
-    numbers, before = access.kept.numbers, len(package.left)
-    drafts = [key for key in map(paper_named, papers) if package.place_of(*key) not in package.standing]
-    mixed, doubts = list[str](), list[str]()
-    if drafts and not is_reviewed:
-        mixed += find_mixed_suppliers(access, package.stored).values()
-        doubts += filter(None, [describe_overspending(access, package, drafts)])
-    if confirmed_dates is not None:
-        mixed, doubts = [], doubts + mixed
-    records = _authorize_papers(access, package, papers, now, doubts)
-    only = ["{}.{}".format(*key) for key in records]
-    issued = package.prepared.issue(only, numbers, today=now.date(), authorize=lambda name: records[paper_named(name)])
-    names = {paper_named(name): name for name in package.produced}
-    made = dict(zip((key for key in names if key in records), issued, strict=True))
-    if lost := [describe_missing_original(one.id) for one in issued if one.dibuat_ulang]:
-        raise InputError(lost)
-    for new in numbers.issued_in(package.id)[before:] if confirmed_dates is not None else ():
-        key = new.letter.place[:2]
-        title = package.called(names[key]) if len(records) > 1 else "naskah ini"
-        require_confirmed_date(made[key], package.typed, now.date(), confirmed_dates or (), title)
-    if mixed:
-        made = {key: evolve(one, catatan=". ".join(filter(None, (one.catatan, *mixed)))) for key, one in made.items()}
-    return tuple(made[key] for key in records)
-
-
-def _authorize_papers(
-    access: Access, package: Package, papers: Sequence[str], now: datetime, doubts: Sequence[str]
-) -> dict[tuple[str, int], IssueRecord]:
-    """One refusal names everybody whom the caller must act for, and every doubt that needs a reason."""
-    records, refusals, reason = {}, [], access.reasons.returned
-    if doubts and not reason:
-        remedy = "perbaiki dahulu, atau sertakan `alasan_terbit`"
-        asked = (Problem(one, remedy=remedy, kode="perlu-alasan-terbit") for one in doubts)
-        refusals.append(ReasonRequiredError(asked, returned=True))
-    told = " · ".join(f"{one.partition('. Bila ')[0]}. Alasan: {reason}" for one in doubts)
-    for paper in papers:
-        try:
-            note = access.authorize_issue(package, paper)
-            records[paper_named(paper)] = IssueRecord(paper, access.who, now, **add_reason(note, told))
-        except ReasonRequiredError as error:
-            refusals.append(error)
-    if refusals:
-        problems = dict.fromkeys(problem for one in refusals for problem in one.problems)
-        actors = {actor: name for one in refusals for actor, name in one.actors.items()}
-        raise ReasonRequiredError(problems, actors, any(one.returned for one in refusals))
-    return records
-
-
-def open_for_command(office: Office, kept: Kept, stored: StoredCase, who: str) -> tuple[Package, Authorize]:
-    """Return a package, and the page's guard for issuing it, to a command that holds the write lock.
-
-    Once duties are separated, ``who`` must be the name of an account. Raises InputError.
-    """
-    package = Package(stored, office)
-
-    def authorize(paper: str) -> IssueRecord:
-        try:
-            access = Access.load(office, kept, None, who, Reasons())
-            note = access.authorize_issue(package, paper)
-        except NotAllowedError as error:
-            remedy = "tugas di kantor ini dipisahkan: sebutkan nama akun penerbitnya dengan --oleh, atau pakai halaman"
-            raise InputError(evolve(one, expected="", remedy=remedy) for one in error.problems) from None
-        return IssueRecord(paper, access.who, office.now(), **note)
-
-    store_recovered(kept, package)
-    return package, authorize
 
 
 def move_to_current_rules(

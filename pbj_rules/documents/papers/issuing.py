@@ -126,8 +126,7 @@ class Issuing:
                 else f"Itu wajar bila {letter.office} unit lain; bila sama, catat aliasnya dan koreksi naskah ini"
             )
             paper = evolve(paper, catatan=f"{message}. {advice}")
-        if doubt := store.question_number(letter, self.profile, typed=typed):
-            paper = evolve(paper, catatan=". ".join(filter(None, (paper.catatan, doubt))))
+        paper = evolve(paper, nomor_diragukan=store.question_number(letter, self.profile, typed=typed))
         store.keep_paper(issued, paper.content, may_repeat=same_series)
         return paper
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import date
 
-from attrs import field, frozen
+from attrs import evolve, field, frozen
 
 from pbj_rules.documents.papers.contradicting import SkippedCheck
 
@@ -21,13 +21,14 @@ class Paper:
         usulan: The paths of the proposed values that it prints or computes from. Issuing it confirms them.
         salinan: The positions of other entries that are the same sheet.
         kode: The printed verification code.
-        catatan: For a paper issued earlier, how its case has changed since; for a new one, a doubt about its number.
+        catatan: For a paper issued earlier, how its case has changed since; for a new one, the doubts about issuing it.
             For either, a warning if it is dated in the future or outside the budget year.
         tak_terperiksa: For a final paper, the blocking and money checks that could not run.
         nilai_contoh: For a final paper, the shipped example's fictitious values that it prints.
         nomor: The official number of a final paper.
         tanggal: The date that the case gives a final paper.
         dibuat_ulang: It bears an old register's number, but is not the original and was not stored.
+        nomor_diragukan: Why the number of a new final paper looks mistyped; ``catatan`` says it too.
     """
 
     index: int | None
@@ -45,3 +46,8 @@ class Paper:
     nilai_contoh: tuple[str, ...] = field(default=(), eq=False, kw_only=True)
     usulan: tuple[str, ...] = field(default=(), eq=False, kw_only=True)
     tanggal: date | None = field(default=None, eq=False, kw_only=True)
+    nomor_diragukan: str = field(default="", eq=False, kw_only=True)
+
+    def add_notes(self, *notes: str) -> Paper:
+        """Return it with more sentences in ``catatan``. Empty ones are left out."""
+        return evolve(self, catatan=". ".join(filter(None, (self.catatan, *notes))))

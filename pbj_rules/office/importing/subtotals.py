@@ -21,7 +21,7 @@ from pbj_rules.values.formatting import rupiah
 from pbj_rules.values.money import Money, round_money
 from pbj_rules.values.quantities import quantity_amount
 
-__all__ = ["Line", "Stated", "Sums", "drop_subtotals", "find_items", "is_near", "number_style"]
+__all__ = ["Line", "Stated", "Sums", "find_items", "is_near", "number_style"]
 
 _ROUNDING: Final = 1_000  # a grand total is often rounded to thousands
 
@@ -91,12 +91,6 @@ def number_style(number: str) -> str:
     ['1', '1.1', 'A', 'a', '']
     """
     return re.sub("[0-9]+", "1", re.sub("[A-Z]+", "A", re.sub("[a-z]+", "a", number)))
-
-
-def drop_subtotals(lines: Sequence[Line], stated: Sequence[Money], account: Account) -> list[Line]:
-    """The lines that are items. ``stated``: the amounts of the totals below them."""
-    end = max((line.record.line for line in lines), default=0) + 1
-    return list(find_items(lines, [Stated(end, amount) for amount in stated], account).items)
 
 
 def find_items(lines: Sequence[Line], stated: Sequence[Stated], account: Account, cuts: Sequence[Stated] = ()) -> Sums:

@@ -50,6 +50,7 @@ class Lock(IntEnum):
     PRINTED = auto()  # (printed number)
     SHARED = auto()  # (table) one of the tables in `shared`
     TASK = auto()  # (name) work that only one process may do, under no other lock
+    PLAN_LINE = auto()  # (id) taken between NAME and WAITING; listed last, as running servers share the numbers
 
 
 class _ContendedError(BaseException):

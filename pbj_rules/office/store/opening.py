@@ -28,6 +28,7 @@ from pbj_rules.office.store.faults import busy, missing_store, saying
 from pbj_rules.office.store.locks import Lock, lock, lock_office, lock_unshared, try_lock
 from pbj_rules.office.store.numbers import GivenNumber, Numbering
 from pbj_rules.office.store.package_list.listing import Listing
+from pbj_rules.office.store.package_list.purchases import PurchaseBook
 from pbj_rules.office.store.people import People
 from pbj_rules.office.store.requests import Requests
 from pbj_rules.office.store.rule_changes import RuleChangeRecords
@@ -67,6 +68,10 @@ class Kept:
     @property
     def listing(self) -> Listing:
         return Listing(self.connection)
+
+    @property
+    def purchases(self) -> PurchaseBook:
+        return PurchaseBook(self.connection)
 
     @property
     def access(self) -> AccessRecords:
@@ -169,6 +174,7 @@ class Store:
                 self._take_turn(connection, None if cases is None else ())
                 CaseFiles(connection).lock_named(cases or ())
                 if len(cases or ()) > 1:
+                    PurchaseBook(connection).lock_lines(cases or ())
                     lock(connection, Lock.WAITING)
                 numbers = Numbering(connection, committed=committed)
                 try:

@@ -114,11 +114,6 @@ class People:
         self.connection.execute(insert(KEYS).values(sidik=_digest_of_key(key), orang=person.id, sampai=until, **made))
         return key
 
-    def with_key(self, key: str, now: datetime) -> Person | None:
-        """Whom a key lets in."""
-        found = self.find_key(key, now)
-        return found.holder if found else None
-
     def find_key(self, key: str, now: datetime) -> Key | None:
         """Return what is known of a key, if it lets somebody in."""
         row = self.connection.execute(_BY_KEY, {"digest": _digest_of_key(key), "now": int(now.timestamp())}).first()

@@ -36,7 +36,7 @@ def test_all_of_an_office_is_backed_up_and_restored(
         assert then.cases.all() == before.cases.all()
         assert then.cases.history(number) == before.cases.history(number)
         assert then.signoffs.of(number) == before.signoffs.of(number)
-        assert then.people.with_key(key, NOW) == before.people.with_key(key, NOW) is not None
+        assert then.people.find_key(key, NOW) == before.people.find_key(key, NOW) is not None
     assert take(back, letter("paket-2")) == ["1"]  # a case, with an id of its own
 
     capsys.readouterr()

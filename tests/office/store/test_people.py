@@ -35,9 +35,9 @@ def test_a_key_lets_in_until_its_day_or_until_it_is_void(store: Store, budi: Per
         first, second = (kept.people.give_key(budi, NOW, DAY) for _ in range(2))
         kept.people.void_key(second)
     with store.reading() as kept:
-        assert kept.people.with_key(first, NOW) == budi
-        assert kept.people.with_key(first, NOW + DAY) is None
-        assert kept.people.with_key(second, NOW) is None
+        assert kept.people.find_key(first, NOW).holder == budi
+        assert kept.people.find_key(first, NOW + DAY) is None
+        assert kept.people.find_key(second, NOW) is None
 
 
 @pytest.mark.slow
@@ -47,9 +47,9 @@ def test_who_leaves_or_changes_the_password_has_no_key_any_more(change: str, sto
     with store.writing() as kept:
         key = kept.people.give_key(budi, NOW, DAY)
         kept.people.change(evolve(budi, active=change != "inactive"), "yang baru" if change == "password" else None)
-        assert kept.people.with_key(key, NOW) is None
+        assert kept.people.find_key(key, NOW) is None
         kept.people.change(budi)
-        assert kept.people.with_key(key, NOW) is None
+        assert kept.people.find_key(key, NOW) is None
         assert (kept.people.with_password("budi", "yang baru") == budi) is (change == "password")
 
 

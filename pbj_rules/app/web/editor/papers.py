@@ -12,9 +12,11 @@ from fastapi import APIRouter, Depends, Form, HTTPException, Request, Response
 from fastapi.responses import JSONResponse, RedirectResponse
 
 from pbj_rules.app.editor.filling import Filling, OvertakenError
-from pbj_rules.app.editor.prompts import find_date_doubt, group_open_ticks
+from pbj_rules.app.editor.prompts import group_open_ticks
 from pbj_rules.app.editor.proposals import load_earlier, proposals
 from pbj_rules.app.editor.sheet import Sheet
+from pbj_rules.app.issuing.paper_form import issue_sheet
+from pbj_rules.app.issuing.preview import SetPreview, join_marks
 from pbj_rules.app.packages.places import called, remedy
 from pbj_rules.app.permissions.access import LONGEST_REASON
 from pbj_rules.app.web.access import Asking, desk_of
@@ -28,6 +30,7 @@ from pbj_rules.documents.forms.form import FormValue
 from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.errors import InputError, Refusal, reraise_outage
 from pbj_rules.inputs.places import value_at
+from pbj_rules.office.issuing.consent import list_unconfirmed
 from pbj_rules.values.parse import format_value
 
 __all__ = ["ROUTES"]
@@ -149,11 +152,15 @@ def issue(
     pemeriksaan: SomeTexts = (),
     alasan: SomeTexts = (),
     usulan: Annotated[str | None, Form()] = None,
-    tanggal: Text = "",
+    tanggal: SomeTexts = (),
+    pasti: SomeTexts = (),
 ) -> Response:
-    """Issue the paper, with the reasons for what a check calls wrong. ``usulan``: the digest of the proposals shown."""
+    """Issue the paper, with the reasons for what a check calls wrong.
+
+    ``usulan``: the digest of what was shown. ``tanggal``, ``pasti``: the keys of the ticked doubts.
+    """
     with Refusal() as refusal:
-        by.issue(_paired(pemeriksaan, alasan), usulan, tanggal)
+        issue_sheet(by, _paired(pemeriksaan, alasan), usulan, (*tanggal, *pasti))
         return _back(request)
     return _page(request, Sheet(by.session.package(by.package), by.paper), 422, InputError(refusal.problems))
 
@@ -188,7 +195,9 @@ def _told(
         "salah": refused.problems if refused else (),
         "sebut": partial(called, sheet.package),
         "perbaikan": partial(remedy, sheet.package),
-        "tanggal_ragu": find_date_doubt(sheet, desk_of(request).now().date()),
+        "lihat": SetPreview.of_sheet(desk_of(request), sheet),
+        "tanda": join_marks,
+        "ditagih": list_unconfirmed(refused.problems if refused else ()),
         "sekolom": group_open_ticks(sheet),
         "berikutnya": find_addable(sheet.package, form.id),
         "dapat_dihapus": sheet.is_supplementary and not explain_kept(sheet.package, sheet.name),

@@ -16,7 +16,7 @@ from starlette.datastructures import FormData
 from pbj_rules.app.desk import StaleError
 from pbj_rules.app.issuing.paper_sets import can_make_pdf
 from pbj_rules.app.issuing.preview import list_marks
-from pbj_rules.app.issuing.stage_form import StageForm, list_doubts
+from pbj_rules.app.issuing.stage_form import StageForm
 from pbj_rules.app.issuing.stage_screen import StageScreen
 from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.package import Package, PaperState
@@ -28,6 +28,7 @@ from pbj_rules.app.web.rendering import describe_problem, page
 from pbj_rules.app.workflow.methods import describe_method
 from pbj_rules.app.workflow.questioning import asked_now
 from pbj_rules.errors import Problem, Refusal
+from pbj_rules.office.issuing.consent import list_unconfirmed
 
 __all__ = ["ROUTES"]
 
@@ -80,8 +81,15 @@ def submit_stage(
     except StaleError:
         problems, obstacles, status = (), [_STALE], 409
     screen = StageScreen(desk, desk.package(package.id), form.papers)
+    if unconfirmed := list_unconfirmed(problems):
+        obstacles = [
+            "Pastikan tanggal, nomor, atau hal berikut.",
+            *(_describe(screen.package, one) for one in problems),
+        ]
+        problems, status = (), 200
     errors = {one.path or f"#{at}": _describe(screen.package, one) for at, one in enumerate(problems)}
     shown = {"halangan": obstacles, "dilihat": form.marks, "dipastikan": form.confirmed, "salah": errors}
+    shown["ditagih"] = unconfirmed
     return _render(request, screen, status, needs, kiriman=form if unsaved else None, **shown)
 
 
@@ -138,11 +146,10 @@ def _render(
         "layar": screen,
         "paket": package,
         "dulu": urlencode(screen.texts),
-        "ragu": list_doubts(screen.preview),
         "tanya": asked_now(package) if is_asking else None,
         "ada_pdf": can_make_pdf(),
         "wakil": {**actors, **(needs.actors if needs else {})},
-        "dikembalikan": bool(reasons.returned or (needs and needs.returned)),
+        "dikembalikan": bool(reasons.returned or (needs and needs.returned) or screen.preview.list_demanding("REASON")),
         "alasan": reasons,
         "batas": LONGEST_REASON,
         "sebut": partial(called, package),
@@ -150,4 +157,6 @@ def _render(
         "tanda": list_marks,
     }
     empty: dict[str, Any] = {"terbit": (), "kabar": (), "halangan": (), "salah": {}, "dipastikan": ()}
-    return page(request, "tahap.html", status, **values, **(empty | {"kiriman": None, "dilihat": None} | shown))
+    return page(
+        request, "tahap.html", status, **values, **(empty | {"kiriman": None, "dilihat": None, "ditagih": []} | shown)
+    )

@@ -10,7 +10,7 @@ from fastapi import APIRouter, Depends, Form, Request, Response
 from fastapi.responses import RedirectResponse
 
 from pbj_rules.app.issuing.paper_sets import can_make_pdf
-from pbj_rules.app.packages.purchase_terms import load_definition
+from pbj_rules.app.issuing.preview import join_marks
 from pbj_rules.app.packages.refusals import NotAllowedError, ReasonRequiredError
 from pbj_rules.app.purchases.drafting import LINE
 from pbj_rules.app.purchases.service import KEY, USED_KEY, Act, Purchases
@@ -18,6 +18,7 @@ from pbj_rules.app.web.access import Asking, Requested, desk_of
 from pbj_rules.app.web.rendering import describe_problem, page
 from pbj_rules.errors import InputError, Problem, reraise_outage
 from pbj_rules.inputs.places import value_at
+from pbj_rules.office.purchase_terms import load_definition
 from pbj_rules.values.parse import format_value
 
 __all__ = ["ROUTES"]
@@ -92,5 +93,6 @@ def _render(
     for problem in dict.fromkeys((*screen.draft.form.problems, *refused)):
         errors.setdefault(problem.path or "", []).append(describe_problem(problem).replace("`", ""))
     shown = {"kunci": texts.get(KEY) or token_urlsafe(18), "definisi": load_definition(), "tulis": format_value}
+    shown["dilihat"] = join_marks(screen.marks)
     shown["tersimpan"] = Purchases(desk_of(request)).find_stored(texts.get(KEY, ""))
     return page(request, "belanja.html", status, layar=screen, salah=errors, ditolak=bool(refused), **shown)

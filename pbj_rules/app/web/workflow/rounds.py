@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from datetime import datetime
+from functools import partial
 from typing import Annotated, Any, Final
 
 from fastapi import APIRouter, Form, Request, Response
@@ -29,6 +30,7 @@ from pbj_rules.documents.papers.production import find_triggered
 from pbj_rules.errors import Refusal
 from pbj_rules.inputs import node_from_python
 from pbj_rules.inputs.shapes import Choice, Field, Record, Text, parse_shape
+from pbj_rules.office.issuing.consent import Caller
 
 __all__ = ["ROUTES", "describe_ending"]
 
@@ -115,7 +117,7 @@ def submit_state(
 ) -> Response:
     """Close or reopen a package."""
     with Refusal() as refusal:
-        _find_action(desk_of(request), keadaan)(package.id, who.name, alasan, None)
+        _find_action(desk_of(request), keadaan, Caller.PERSON)(package.id, who.name, alasan, None)
         return RedirectResponse(f"/paket/{package.id}", 303)
     problem = describe_problem(refusal.problems[0])
     return _render_state(request, package, 422, dipilih=keadaan, alasan=alasan, salah=problem)
@@ -156,10 +158,14 @@ def set_state(
     request: Request, who: Asking, kasus: int, given: Annotated[dict[str, Any], sent(_STATE)], seen: SeenRevision
 ) -> JSONResponse:
     """Cancel, archive or reopen a package."""
-    action = _find_action(desk_of(request), given["keadaan"])
+    action = _find_action(desk_of(request), given["keadaan"], Caller.PROGRAM)
     return respond_with(action(kasus, who.name, given["alasan"], seen))
 
 
-def _find_action(desk: Desk, state: str) -> Callable[[int, str, str, int | None], Package]:
-    actions = {CANCELLED: desk.closing.cancel, ARCHIVED: desk.closing.archive, REOPENED: desk.closing.reopen}
+def _find_action(desk: Desk, state: str, caller: Caller) -> Callable[[int, str, str, int | None], Package]:
+    actions: dict[str, Callable[[int, str, str, int | None], Package]] = {
+        CANCELLED: desk.closing.cancel,
+        ARCHIVED: desk.closing.archive,
+        REOPENED: partial(desk.closing.reopen, caller=caller),
+    }
     return actions[parse_shape(_STATES, node_from_python(state), None, path="keadaan")]

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from typing import Any, Final
 
 from attrs import frozen
 from sqlalchemy import Column, Connection, ForeignKey, Select, Table, Text, insert, select, update
 
+from pbj_rules.inputs import UNPRINTABLE
+from pbj_rules.office.store.locks import Lock, is_shared, lock
 from pbj_rules.office.store.package_list.filters import CANCELLED
 from pbj_rules.office.store.package_list.listing_tables import LISTING
 from pbj_rules.office.store.tables import CASES, TABLES
@@ -46,6 +48,20 @@ class PurchaseBook:
         """Return the plan line that a package draws on."""
         line: int | None = self.connection.scalar(select(_OF.rencana).where(_OF.kasus == case))
         return line
+
+    def lock_line(self, case: int) -> int | None:
+        """Return the plan line that a package draws on, after waiting for whoever else is taking from it."""
+        line = self.get_line(case)
+        if line is not None:
+            lock(self.connection, Lock.PLAN_LINE, [line])
+        return line
+
+    def lock_lines(self, names: Collection[str]) -> None:
+        """Lock the plan lines of the packages with these case names at once, and so in order."""
+        if is_shared(self.connection):
+            drawn = select(_OF.rencana).join(CASES, CASES.c.id == _OF.kasus).where(_OF.rencana.is_not(None))
+            printable = [name for name in names if not UNPRINTABLE.search(name)]
+            lock(self.connection, Lock.PLAN_LINE, self.connection.scalars(drawn.where(CASES.c.nama.in_(printable))))
 
     def list_drawn(self, line: int | None = None) -> list[int]:
         """Return the purchases of a plan line, oldest first; by default those of all lines."""

@@ -31,7 +31,8 @@ def issue(desk: Desk, package: int, paper: str) -> None:
     while place := next(iter((*sheet.blanks, *(one.place for one in sheet.waits_for))), ""):
         values = {**sheet.form.values, **{one.place: one for one in sheet.unseen}}
         sheet = clerk.type({place: typed(values[place])}, {})
-    clerk.issue({one.id: "Isinya hanya contoh" for one in sheet.held_back_by})
+    clerk.explain({one.id: "Isinya hanya contoh" for one in sheet.held_back_by})
+    desk.issue(package, WHO, paper)
 
 
 def typed(one: FormValue) -> str:

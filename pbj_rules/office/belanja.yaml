@@ -66,9 +66,9 @@ rencana:
   terpakai: [kuitansi.jumlah_pembayaran, nota-pesanan.nilai] # yang pertama terbit; selama konsep, nilai konsepnya; tanpa itu pagunya
   tanpa_pemeriksaan: [metode-belum-dipilih] # tidak ditampilkan pada rencana yang sedang dibelanjakan
   temuan:
-    melebihi: Belanja {nilai} melebihi sisa rencana, {sisa}.
-    metode: Rencana ini diumumkan dengan metode {metode}, bukan {kini}.
+    melebihi: Belanja {nilai} melebihi sisa rencana, {sisa}
+    metode: Rencana ini diumumkan dengan metode {metode}, bukan {kini}
     pemecahan: >-
       Pagu rencana ini, {pagu}, melampaui batas {kini}. Memecah pengadaan untuk menghindari tender atau seleksi
-      dilarang (Pasal 20 ayat (2) huruf d Perpres 16/2018).
-    sekaligus: "Belanja ini dinilai menurut nilainya sendiri. Dibeli sekaligus, rencana {pagu} ini diputuskan lain: {keputusan}."
+      dilarang (Pasal 20 ayat (2) huruf d Perpres 16/2018)
+    sekaligus: "Belanja ini dinilai menurut nilainya sendiri. Dibeli sekaligus, rencana {pagu} ini diputuskan lain: {keputusan}"

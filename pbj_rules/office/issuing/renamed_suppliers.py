@@ -3,16 +3,19 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from difflib import SequenceMatcher
 from itertools import takewhile
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
-from pbj_rules.app.permissions.access import Access
 from pbj_rules.inputs.places import strip_indexes, value_at, values_at_places
-from pbj_rules.office.store import StoredCase
+from pbj_rules.office.store import Kept, StoredCase
+from pbj_rules.office.store.access import Membership
 from pbj_rules.office.store.package_list.parties import PartyIndex
 from pbj_rules.office.store.package_list.search import fold_words
+
+if TYPE_CHECKING:
+    from pbj_rules.office.model import Office
 
 __all__ = ["find_mixed_suppliers", "is_respelled", "list_supplier_names", "parse_npwp"]
 
@@ -21,11 +24,16 @@ _SIMILAR: Final = 0.85
 _MOST_RECORDS: Final = 20
 
 
-def find_mixed_suppliers(access: Access, stored: StoredCase) -> dict[str, str]:
-    """Return, by the supplier's place, what to ask about the renames since the package's last issue."""
+def find_mixed_suppliers(
+    office: Office, kept: Kept, stored: StoredCase, scope: Membership | None, hides: Callable[[str], bool]
+) -> dict[str, str]:
+    """Return, by the supplier's place, what to ask about the renames since the package's last issue.
+
+    The reader sees the packages in ``scope``, and no place that it ``hides``.
+    """
     if not stored.file.get("penyedia"):
         return {}
-    recent = list(takewhile(lambda one: not one.issued, access.kept.cases.history(stored.id)))
+    recent = list(takewhile(lambda one: not one.issued, kept.cases.history(stored.id)))
     renamed: dict[str, tuple[str, set[str]]] = {}  # the first name, and the places that were changed since
     for change in reversed(recent):
         for place, (old, _) in change.values.items():
@@ -33,8 +41,11 @@ def find_mixed_suppliers(access: Access, stored: StoredCase) -> dict[str, str]:
                 renamed.setdefault(found[1], (str(old), set()))
         for _, touched in renamed.values():
             touched.update(change.values)
-    shown = (one for one in renamed if not access.find_redaction(stored).hides(f"{one}.nama"))
-    return {place: text for place in shown if (text := _describe(access, stored, place, *renamed[place]))}
+    index, mixed = PartyIndex(kept.connection, scope), {}
+    for place, (old, touched) in renamed.items():
+        if not hides(f"{place}.nama") and (text := _describe(office, kept, index, stored, place, old, touched)):
+            mixed[place] = text
+    return mixed
 
 
 def list_supplier_names(file: Mapping[str, Any]) -> list[Any]:
@@ -54,12 +65,14 @@ def parse_npwp(text: object) -> str:
     return re.sub(r"\D", "", str(text or "")).lstrip("0")
 
 
-def _describe(access: Access, stored: StoredCase, place: str, old: str, touched: set[str]) -> str:
+def _describe(
+    office: Office, kept: Kept, index: PartyIndex, stored: StoredCase, place: str, old: str, touched: set[str]
+) -> str:
     name, npwp = (str(value_at(stored.file, f"{place}.{one}") or "") for one in ("nama", "npwp"))
     if not fold_words(name).strip() or fold_words(name) == fold_words(old):
         return ""
-    kept = [f"NPWP {npwp}"] if npwp and f"{place}.npwp" not in touched else []
-    typed = tuple(f"isian.{one}" for one in access.office.templates.definitions.known.supplier.values())
+    stale = [f"NPWP {npwp}"] if npwp and f"{place}.npwp" not in touched else []
+    typed = tuple(f"isian.{one}" for one in office.templates.definitions.known.supplier.values())
 
     def is_account(at: str) -> bool:
         return at.startswith(f"{place}.rekening") or strip_indexes(at).startswith(typed)
@@ -67,26 +80,25 @@ def _describe(access: Access, stored: StoredCase, place: str, old: str, touched:
     if any(value and is_account(at) for at, value in values_at_places(stored.file)) and not any(
         map(is_account, touched)
     ):
-        kept.append("rekening")
-    if not kept:
+        stale.append("rekening")
+    if not stale:
         return ""
-    numbers = {parse_npwp(one.get("npwp")) for one in _list_known(access, stored.id, name)}
+    numbers = {parse_npwp(one.get("npwp")) for one in _list_known(index, stored.id, name)}
     if npwp and parse_npwp(npwp) in numbers and f"{place}.npwp" not in touched:  # the office knows this very pair
         return ""
-    is_old_known = bool(access.kept.numbers.issued_in(stored.id)) or any(_list_known(access, stored.id, old))
+    is_old_known = bool(kept.numbers.issued_in(stored.id)) or any(_list_known(index, stored.id, old))
     is_other = bool(numbers - {""}) if is_respelled(old, name) else bool(numbers) or is_old_known
     if not is_other:
         return ""
     return (
-        f"Nama penyedia diganti dari “{old}” menjadi “{name}”, tetapi {' dan '.join(kept)} masih milik “{old}”. "
+        f"Nama penyedia diganti dari “{old}” menjadi “{name}”, tetapi {' dan '.join(stale)} masih milik “{old}”. "
         f"Bila penyedianya memang lain, ketik lagi namanya di naskah dan pilih “{name}” dari saran yang muncul, "
         "atau ganti sendiri NPWP, rekening, dan status PKP-nya"
     )
 
 
-def _list_known(access: Access, case: int, name: str) -> Iterator[Mapping[str, Any]]:
+def _list_known(index: PartyIndex, case: int, name: str) -> Iterator[Mapping[str, Any]]:
     """Yield the suppliers of this name in the other packages that the caller sees."""
-    index = PartyIndex(access.kept.connection, access.scope)
     for key in index.find_keys("penyedia", name, _MOST_RECORDS):
         if set(index.list_cases(key, 2)) - {case}:
             records = (one for _, one in index.load_records(key, 1))

@@ -6,12 +6,14 @@ from collections.abc import Mapping
 from decimal import Decimal
 from functools import cache
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.inputs import read_file
-from pbj_rules.office.prepared import PreparedCase
 from pbj_rules.values.money import Money, round_money
+
+if TYPE_CHECKING:
+    from pbj_rules.office.prepared import PreparedCase
 
 __all__ = ["build_graph", "load_definition", "read_amount", "to_amount"]
 
@@ -19,7 +21,7 @@ __all__ = ["build_graph", "load_definition", "read_amount", "to_amount"]
 @cache
 def load_definition() -> Mapping[str, Any]:
     """Return the content of belanja.yaml."""
-    definition: Mapping[str, Any] = read_file(Path(__file__).parents[1] / "purchases" / "belanja.yaml").plain()
+    definition: Mapping[str, Any] = read_file(Path(__file__).with_name("belanja.yaml")).plain()
     return definition
 
 

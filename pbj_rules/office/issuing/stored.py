@@ -1,4 +1,4 @@
-"""Issues the papers of a stored package, whichever route brings its case: from the store, and into its history."""
+"""What issuing adds for a stored package: its case comes from the store, and its papers go into the history."""
 
 from __future__ import annotations
 
@@ -17,17 +17,16 @@ from pbj_rules.engine.evaluation.blacklist_excerpt import protect_answer
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.inputs.places import value_at, values_at_places, with_values
 from pbj_rules.office.binding import Binding, PaperKey
-from pbj_rules.office.bound_issuing import issue_bound
-from pbj_rules.office.store import Change, Numbering, StoredCase
+from pbj_rules.office.issuing.bound import name_paper
+from pbj_rules.office.store import Change, Kept, Numbering, StoredCase
 from pbj_rules.office.store.cases import CaseFiles
 from pbj_rules.office.store.events import LIBRARY
-from pbj_rules.office.store.locks import run_issue
 
 if TYPE_CHECKING:
     from pbj_rules.office.model import Office
     from pbj_rules.office.prepared import PreparedCase
 
-__all__ = ["Authorize", "IssueRecord", "fix_days", "issue_stored", "read_stored", "require_open"]
+__all__ = ["Authorize", "IssueRecord", "StoredIssue", "read_stored", "require_open"]
 
 _ADOPTED: Final = "naskah-lama"
 _SHOWN: Final = 10  # differences
@@ -61,51 +60,82 @@ def read_stored(office: Office, stored: StoredCase) -> Mapping[str, Any]:
     return stored.file if engine.blacklist is None else protect_answer(stored.file, engine.regulation)
 
 
-def issue_stored(
-    given: PreparedCase,
-    stored: StoredCase,
-    only: Iterable[str] | None,
-    numbers: Numbering,
-    originals: Sequence[Original],
-    authorize: Authorize | None,
-) -> tuple[Case, tuple[Paper, ...]]:
-    """Issue all the papers or none, and return them with the stored case. Raises InputError.
+@frozen
+class StoredIssue:
+    """An issue for a stored package. Its papers come from the store, whatever file the caller brought.
 
-    ``given``: the caller's copy of the package.
+    Attributes:
+        prepared: The stored case, under its own rules.
+        before: The package's papers that were issued earlier.
+        records: What the history will say of each paper.
+        differences: Where the caller's file says something else than the package.
+        added: The places that people added to the package, and that the caller's file lacks.
     """
-    require_open(stored)
-    only = None if only is None else tuple(only)
-    cases, before = CaseFiles(numbers.connection), numbers.issued_in(stored.id)
-    own, problems, added = given, list[Problem](), list[str]()
-    if given.typed.to_dict() != stored.file:
-        own = given.office.prepare(read_stored(given.office, stored))
-        problems, added = _compare(given.typed, Binding(own, before), cases.history(stored.id))
-    if problems and any(_asks_new(view, only, before, originals) for view in (given, own)):
-        raise InputError(problems)
-    wanted = chosen(own.productions, only, own.typed.kasus, final=True)
-    made = {(one.id, one.number) for one in own.productions}
-    names = {key: "{}.{}".format(*key) if (key[0], 2) in made else key[0] for key in sorted(wanted)}
-    records = {key: (authorize or _record_library)(name) for key, name in names.items()}
-    if issuer := next(iter(records.values()), None):
-        numbers = evolve(numbers, who=issuer.who, when=issuer.when)
-    with numbers.connection.begin_nested():  # a caller may catch an error and go on with its transaction
-        papers = run_issue(numbers.connection, lambda: issue_bound(own, only, numbers, originals))
-        adopted, new = {one.code for one in originals}, numbers.issued_in(stored.id)[len(before) :]
-        codes = {one.code for one in new} - adopted
-        if problems and (codes or any(one.dibuat_ulang for one in papers)):
-            raise InputError(problems)
+
+    kept: Kept
+    stored: StoredCase
+    prepared: PreparedCase
+    before: Sequence[IssuedPaper]
+    originals: Sequence[Original]
+    records: Mapping[PaperKey, IssueRecord]
+    differences: Sequence[Problem]
+    added: Sequence[str]
+
+    @classmethod
+    def begin(
+        cls,
+        given: PreparedCase,
+        stored: StoredCase,
+        kept: Kept,
+        only: Sequence[str] | None,
+        originals: Sequence[Original],
+        authorize: Authorize | None,
+    ) -> StoredIssue:
+        """Check that the caller may issue these papers with ``given``, their copy of the package. Raises InputError."""
+        office = given.office.pins.resolve_issuing(given.typed.kasus, kept.numbers)
+        given = given.refresh() if office is given.office else office.prepare(given.typed.to_dict())
+        require_open(stored)
+        before = kept.numbers.issued_in(stored.id)
+        own, differences, added = given, list[Problem](), list[str]()
+        if given.typed.to_dict() != stored.file:
+            own = office.prepare(read_stored(office, stored))
+            differences, added = _compare(given.typed, Binding(own, before), kept.cases.history(stored.id))
+        if differences and any(_asks_new(view, only, before, originals) for view in (given, own)):
+            raise InputError(differences)
+        records = {}
+        for key in sorted(chosen(own.productions, only, own.typed.kasus, final=True)):
+            records[key] = (authorize or _record_library)(name_paper(own, key))
+        return cls(kept, stored, own, before, originals, records, differences, added)
+
+    def sign(self, numbers: Numbering) -> Numbering:
+        """Return a register whose events name the issuer."""
+        issuer = next(iter(self.records.values()), None)
+        return numbers if issuer is None else evolve(numbers, who=issuer.who, when=issuer.when)
+
+    def record(self, papers: Iterable[Paper], reasons: str) -> str:
+        """Write the new papers into the history with the ``reasons`` for their doubts. Raises InputError.
+
+        Return a warning if the caller's file differs from the package; else an empty text.
+        """
+        new = self.kept.numbers.issued_in(self.stored.id)[len(self.before) :]
+        adopted = {one.code for one in self.originals}
+        has_made = any(one.code not in adopted for one in new)
+        if self.differences and (has_made or any(one.dibuat_ulang for one in papers)):
+            raise InputError(self.differences)
+        stored = self.stored
         for paper in new:
-            key = paper.letter.place[:2]
-            stored = _record(cases, stored, own, paper, records[key], is_adopted=paper.code in adopted)
-    if problems:
-        places = _list_places([one.path for one in problems if one.path])
-        note = f"Berkas kasus berbeda dari paket yang tersimpan ({places}); naskah terbit tetap berlaku"
-        return own.typed, _add_note(papers, note)
-    note = f"Naskah mengikuti paket yang tersimpan, yang juga memuat {_list_places(added)}"
-    return own.typed, _add_note(papers, note) if added and codes else papers
+            by = self.records[paper.letter.place[:2]]
+            by = evolve(by, reason=" · ".join(filter(None, (reasons, by.reason))))
+            stored = _record(self.kept.cases, stored, self.prepared, paper, by, is_adopted=paper.code in adopted)
+        if self.differences:
+            places = _list_places([one.path for one in self.differences if one.path])
+            return f"Berkas kasus berbeda dari paket yang tersimpan ({places}); naskah terbit tetap berlaku"
+        if self.added and has_made:
+            return f"Naskah mengikuti paket yang tersimpan, yang juga memuat {_list_places(self.added)}"
+        return ""
 
 
-def fix_days(prepared: PreparedCase, file: Mapping[str, Any], paper: str, number: int) -> Case:
+def _fix_days(prepared: PreparedCase, file: Mapping[str, Any], paper: str, number: int) -> Case:
     """Return a file with a paper's scheduled dates and tables written in, so that nothing can move them."""
     entries = value_at(prepared.case.isian, f"{paper}[{number}]") or {}
     is_listed = number > 1 or isinstance(value_at(file, f"isian.{paper}"), list)
@@ -127,7 +157,7 @@ def _record(
     if is_adopted:  # it was issued long ago, so the package as it is now says nothing of its values
         details = {"ringkasan": f"Naskah asli `{by.paper}` dari versi lama didaftarkan"}
         return cases.record(stored, by.who, by.when, _ADOPTED, by.reason, by.acting_for, details)
-    dated = fix_days(own, read_stored(own.office, stored), *paper.letter.place[:2])
+    dated = _fix_days(own, read_stored(own.office, stored), *paper.letter.place[:2])
     return cases.change(stored, dated, by.who, by.when, issued=by.paper, reason=by.reason, acting_for=by.acting_for)
 
 
@@ -196,7 +226,3 @@ def _quote(values: Mapping[str, tuple[str, Any]], place: str) -> str:
 
 def _list_places(places: Sequence[str]) -> str:
     return ", ".join(places[:3]) + (", dan lain-lain" if len(places) > 3 else "")
-
-
-def _add_note(papers: Sequence[Paper], note: str) -> tuple[Paper, ...]:
-    return tuple(evolve(one, catatan=". ".join(filter(None, (one.catatan, note)))) for one in papers)

@@ -1,0 +1,78 @@
+"""Numbers and renders the papers of a case so that none contradicts one in force."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import TYPE_CHECKING
+
+from attrs import frozen
+
+from pbj_rules.documents.papers.issuing import Issuing, Original
+from pbj_rules.documents.papers.letters import NumberSource
+from pbj_rules.documents.papers.paper import Paper
+from pbj_rules.documents.papers.production import chosen
+from pbj_rules.errors import InputError
+from pbj_rules.office.binding import Binding, PaperKey
+from pbj_rules.office.issuing.late_failures import find_failed_winner
+
+if TYPE_CHECKING:
+    from pbj_rules.office.prepared import PreparedCase
+
+__all__ = ["Numbered", "issue_bound", "name_paper"]
+
+
+@frozen
+class Numbered:
+    """Final ``papers`` in the order of their case, and the ``binding`` of the papers that were issued before them."""
+
+    binding: Binding
+    papers: dict[PaperKey, Paper]
+
+
+def issue_bound(
+    prepared: PreparedCase, only: Sequence[str] | None, numbers: NumberSource | None, originals: Sequence[Original]
+) -> Numbered:
+    """Issue corrections from the case as entered, then new papers from what is in force. Raises InputError."""
+    before = _bind(prepared, numbers)
+    if not before.pending and find_failed_winner(before) is None:
+        return Numbered(before, before.bound.issue_as_is(only, numbers, originals))
+    wanted = chosen(prepared.productions, only, prepared.typed.kasus, final=True)
+    order = [(one.id, one.number) for one in prepared.productions if (one.id, one.number) in wanted]
+    old = ["{}.{}".format(*key) for key in order if key in before.in_force]
+    new = ["{}.{}".format(*key) for key in order if key not in before.in_force]
+    papers = before.corrected.issue_as_is(old, numbers, originals)
+    if new:
+        binding = _bind(prepared, numbers) if old else before
+        papers |= _issue_new(binding, new, numbers, originals)
+    return Numbered(before, {key: papers[key] for key in order})
+
+
+def name_paper(prepared: PreparedCase, key: PaperKey) -> str:
+    """Return a paper's name as for ``--only``: with its position only if the case makes several of its kind."""
+    paper, number = key
+    has_several = any(one.id == paper and one.number > 1 for one in prepared.productions)
+    return f"{paper}.{number}" if has_several else paper
+
+
+def _bind(prepared: PreparedCase, numbers: NumberSource | None) -> Binding:
+    issued = Issuing.of(prepared.typed, numbers, prepared.profile).before
+    return Binding(prepared, tuple(issued.values()))
+
+
+def _issue_new(
+    binding: Binding, names: Sequence[str], numbers: NumberSource | None, originals: Sequence[Original]
+) -> dict[PaperKey, Paper]:
+    """Issue new papers unless one rests on a value that waits for a correction."""
+    drafts = binding.bound.render_drafts(names)
+    problems = []
+    names_bidders = any(source.place == "penyedia" for draft in drafts for source in draft.sources)
+    if names_bidders and (failed := find_failed_winner(binding)) is not None:
+        problems.append(failed)
+    for draft in drafts:
+        problems += binding.list_conflicts(draft.sources)
+    if problems:
+        raise InputError(dict.fromkeys(problems))
+    papers = binding.bound.issue_as_is(names, numbers, originals)
+    for key, draft in zip(papers, drafts, strict=True):
+        papers[key] = papers[key].add_notes(binding.describe_overruled(draft.sources))
+    return papers

@@ -1,0 +1,220 @@
+"""The doubts about issuing some papers. A finder in `FINDERS` reaches every page, the API, the command and the library.
+
+A doubt may be right or wrong, so somebody can consent to it. A blank or a failed check is an error of rendering.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+from datetime import date
+from enum import Enum, auto
+from typing import TYPE_CHECKING, Final
+
+from attrs import Factory, evolve, frozen
+
+from pbj_rules.office.binding import Binding, PaperKey
+from pbj_rules.values.formatting import tanggal_panjang
+
+if TYPE_CHECKING:  # the store is imported only for a stored package
+    from pbj_rules.office.store import Kept, StoredCase
+    from pbj_rules.office.store.access import Membership
+
+__all__ = [
+    "DATE",
+    "NUMBER",
+    "OVERDRAFT",
+    "SUPPLIER",
+    "Candidate",
+    "Doubt",
+    "Level",
+    "Subject",
+    "Viewer",
+    "list_doubts",
+]
+
+DATE: Final = "tanggal"
+NUMBER: Final = "nomor"
+SUPPLIER: Final = "penyedia"
+OVERDRAFT: Final = "rencana.melebihi"
+UNSTATED: Final = "hasil-peserta"
+
+
+class Level(Enum):
+    """How serious a doubt is. `consent.DEMANDS` says what each level asks of each kind of caller."""
+
+    NOTE = auto()
+    CONFIRM = auto()
+    EXPLAIN = auto()
+    JUSTIFY = auto()
+    FIX = auto()
+
+
+@frozen
+class Doubt:
+    """Something to know before issuing.
+
+    Attributes:
+        kind: A short name of its finder, such as ``tanggal``.
+        text: An Indonesian sentence without its last full stop.
+        papers: The papers that it concerns, named as for ``--only``.
+        day: The doubtful date in ISO form, for a doubt about a date.
+    """
+
+    kind: str
+    level: Level
+    text: str
+    papers: tuple[str, ...] = ()
+    day: str = ""
+
+    @property
+    def key(self) -> str:
+        """The word by which a caller consents to it. Confirming one date does not confirm another."""
+        return self.day or self.kind
+
+    @property
+    def field(self) -> str:
+        """The name of the form field that asks for that consent; empty if none is needed, or none helps."""
+        if self.level in (Level.NOTE, Level.FIX):
+            return ""
+        return f"pasti.{self.key}" if self.level is Level.CONFIRM else self.key
+
+    def describe(self, names: str) -> str:
+        """Return its sentence. That about a date begins with ``names``, the papers as the reader calls them."""
+        return f"{names} {self.text}" if self.day else self.text
+
+
+@frozen
+class Candidate:
+    """A paper that is about to be issued.
+
+    Attributes:
+        key: Its id, and its position among the papers of that id.
+        name: Its name as for ``--only``.
+        day: Its date; None while that is blank.
+        proposed: The places of the values that it prints although nobody stated them.
+        number_doubt: What the register says against its number; else empty.
+    """
+
+    key: PaperKey
+    name: str
+    day: date | None
+    proposed: tuple[str, ...]
+    number_doubt: str
+
+
+@frozen
+class Viewer:
+    """What a doubt may tell its reader: the packages in ``scope`` (None for all), and no place that it ``hides``."""
+
+    scope: Membership | None = None
+    hides: Callable[[str], bool] = lambda _place: False
+
+
+@frozen
+class Subject:
+    """What the finders look at.
+
+    Attributes:
+        binding: The case as entered (``binding.prepared.case``), with the papers that were issued before these.
+        kept: The open transaction; None for a case that is no stored package.
+        stored: The stored package; None likewise.
+        line: The id of the plan line that the package draws on.
+    """
+
+    binding: Binding
+    papers: Sequence[Candidate]
+    today: date
+    kept: Kept | None = None
+    stored: StoredCase | None = None
+    line: int | None = None
+    viewer: Viewer = Factory(Viewer)
+
+    @property
+    def new(self) -> list[Candidate]:
+        """The papers without those that were issued before and are only asked for again."""
+        binding = self.binding
+        return [one for one in self.papers if one.key not in binding.in_force or binding.is_begun(one.key)]
+
+    @property
+    def new_names(self) -> tuple[str, ...]:
+        """The names of `new`."""
+        return tuple(one.name for one in self.new)
+
+
+def list_doubts(subject: Subject) -> tuple[Doubt, ...]:
+    """Return all doubts. One that several papers share stands once, with all their names."""
+    papers: dict[Doubt, tuple[str, ...]] = {}
+    for find in FINDERS:
+        for doubt in find(subject):
+            shared = evolve(doubt, papers=())
+            papers[shared] = papers.get(shared, ()) + doubt.papers
+    return tuple(evolve(doubt, papers=names) for doubt, names in papers.items())
+
+
+def _find_odd_numbers(subject: Subject) -> Iterator[Doubt]:
+    for paper in subject.papers:
+        if paper.number_doubt:
+            yield Doubt(NUMBER, Level.CONFIRM, paper.number_doubt, (paper.name,))
+
+
+def _find_odd_dates(subject: Subject) -> Iterator[Doubt]:
+    year = subject.binding.prepared.typed.paket.get("tahun_anggaran")
+    new = subject.new_names
+    for paper in subject.papers:
+        if paper.day is None:
+            continue
+        oddities = _list_oddities(paper.day, subject.today, year)
+        if oddities:
+            text = f"bertanggal {tanggal_panjang(paper.day)}, {' dan '.join(oddities)}"
+            level = Level.CONFIRM if paper.name in new else Level.NOTE
+            yield Doubt(DATE, level, text, (paper.name,), paper.day.isoformat())
+
+
+def _list_oddities(day: date, today: date, year: int | None) -> list[str]:
+    found = []
+    if day > today:
+        found.append("sesudah hari ini")
+    if year and day.year < year:
+        found.append(f"sebelum Tahun Anggaran {year} (wajar untuk persiapan dan pemilihan dini)")
+    if year and day.year > year:
+        found.append(f"di luar Tahun Anggaran {year} (wajar untuk serah terima akhir, retensi, dan tahun jamak)")
+    return found
+
+
+def _find_unstated_results(subject: Subject) -> Iterator[Doubt]:
+    for paper in subject.new:
+        if any(place.endswith(".penawaran.memenuhi") for place in paper.proposed):
+            text = "Ada peserta yang tertulis lulus, padahal belum ada yang menyatakan hasilnya"
+            yield Doubt(UNSTATED, Level.FIX, text, (paper.name,))
+
+
+def _find_overdraft(subject: Subject) -> Iterator[Doubt]:
+    if subject.kept is None or subject.stored is None or subject.line is None:
+        return
+    from pbj_rules.office.issuing.plan_lines import describe_overdraft, read_raised_amount
+
+    amount = read_raised_amount(subject.binding, [one.key for one in subject.new])
+    if amount is None:
+        return
+    text = describe_overdraft(subject.binding.prepared.office, subject.kept, subject.line, subject.stored.id, amount)
+    if text:
+        yield Doubt(OVERDRAFT, Level.JUSTIFY, text, subject.new_names)
+
+
+def _find_renamed_suppliers(subject: Subject) -> Iterator[Doubt]:
+    if subject.kept is None or subject.stored is None or not subject.new:
+        return
+    from pbj_rules.office.issuing.renamed_suppliers import find_mixed_suppliers
+
+    office, viewer = subject.binding.prepared.office, subject.viewer
+    for text in find_mixed_suppliers(office, subject.kept, subject.stored, viewer.scope, viewer.hides).values():
+        yield Doubt(SUPPLIER, Level.EXPLAIN, text, subject.new_names)
+
+
+FINDERS: Final[list[Callable[[Subject], Iterator[Doubt]]]] = [
+    _find_odd_numbers,
+    _find_odd_dates,
+    _find_unstated_results,
+    _find_overdraft,
+    _find_renamed_suppliers,
+]
