@@ -15,7 +15,7 @@ from pbj_rules.documents.forms.form import Form as Form
 from pbj_rules.documents.forms.form import FormNote as FormNote
 from pbj_rules.documents.forms.form import FormValue as FormValue
 from pbj_rules.documents.papers.contradicting import SkippedCheck as SkippedCheck
-from pbj_rules.documents.papers.rendering import Paper as Paper
+from pbj_rules.documents.papers.paper import Paper as Paper
 from pbj_rules.documents.schedule import Dianggap as Dianggap
 from pbj_rules.documents.schedule import Schedule as Schedule
 from pbj_rules.documents.schedule import Tahap as Tahap

@@ -51,8 +51,8 @@ from pbj_rules.app.workflow.questioning import asked_again
 from pbj_rules.app.workflow.reports import Reports
 from pbj_rules.app.workflow.rescheduling import Stages
 from pbj_rules.app.workflow.rounds import Rounds, filter_readable, list_issued
+from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.documents.papers.pdf import to_pdf
-from pbj_rules.documents.papers.rendering import Paper
 from pbj_rules.documents.schedule import Schedule
 from pbj_rules.documents.schedule.calendar_file import Revision
 from pbj_rules.documents.schedule.export import export_schedule

@@ -25,8 +25,8 @@ if TYPE_CHECKING:
     from pbj_rules.documents.ooxml.opened import OpenedPaper
     from pbj_rules.documents.ooxml.seal import Seal
     from pbj_rules.documents.papers.letters import Letter, Package
+    from pbj_rules.documents.papers.paper import Paper
     from pbj_rules.documents.papers.profile import Profile
-    from pbj_rules.documents.papers.rendering import Paper
     from pbj_rules.documents.review.basis import Change
     from pbj_rules.documents.review.cover_sheet import ReviewSheet
     from pbj_rules.documents.review.reviewing import Review

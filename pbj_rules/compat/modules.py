@@ -22,7 +22,7 @@ _REGROUPED: Final = {
         "accounts blacklist import_batches importing letter_files letters rule_changes rule_preview "
         "rule_screening rule_targets settings templates"
     ),
-    ("desk", "app.editor"): ("failed_bids field_list filling parties pasting prompts proposals sheet"),
+    ("desk", "app.editor"): ("failed_bids field_list filling parties pasting proposals sheet"),
     ("desk", "app.packages"): ("copies endings issued listing package places policy refusals repair repeats summaries"),
     ("desk", "app.permissions"): ("access duties loading redaction"),
     ("desk", "app.records"): ("archive attachments file_types legal numbers points remarks versions"),
@@ -79,6 +79,7 @@ MOVED: Final = {
     "desk.desk": "app.desk",
     "desk.mending": "app.packages.places",
     "desk.planned_days": "office.issuing.stored",
+    "desk.prompts": "app.editor.sheet",
     "desk.reconsidering": "app.workflow.decided",
     "differing": "runtime.differences",
     "documents.blanks": "documents.fields.blanks",
@@ -93,6 +94,7 @@ MOVED: Final = {
     "documents.word.ooxml_fixed": "documents.ooxml.ooxml",
     "documents.workbooks": "documents.ooxml.workbooks",
     "expectations": "engine.analysis.expectations",
+    "fields.ways": "documents.fields.formulas.base",
     "formatting": "values.formatting",
     "logs": "runtime.logs",
     "migrations": "inputs.migrations",

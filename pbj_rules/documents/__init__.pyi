@@ -17,10 +17,10 @@ from pbj_rules.documents.papers.letters import NotingSource as NotingSource
 from pbj_rules.documents.papers.letters import NumberFunction as NumberFunction
 from pbj_rules.documents.papers.letters import NumberSource as NumberSource
 from pbj_rules.documents.papers.letters import Package as Package
+from pbj_rules.documents.papers.paper import Paper as Paper
 from pbj_rules.documents.papers.pdf import find_soffice as find_soffice
 from pbj_rules.documents.papers.pdf import to_pdf as to_pdf
 from pbj_rules.documents.papers.profile import Profile as Profile
-from pbj_rules.documents.papers.rendering import Paper as Paper
 from pbj_rules.documents.redlines.pairing import Difference as Difference
 from pbj_rules.documents.redlines.pairing import Pair as Pair
 from pbj_rules.documents.redlines.pairing import differences as differences

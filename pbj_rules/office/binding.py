@@ -17,7 +17,7 @@ from pbj_rules.engine.case.terms import has_terms
 from pbj_rules.errors import Problem
 from pbj_rules.inputs.places import value_at
 from pbj_rules.office.disagreements import Difference, Trials, agrees, is_within, select_printed, split_difference
-from pbj_rules.runtime.tracking import Memo, note_read, track
+from pbj_rules.runtime.tracking import Memo, isolate, note_read
 
 if TYPE_CHECKING:
     from pbj_rules.office.prepared import PreparedCase
@@ -313,7 +313,7 @@ class Binding:
             return {}
         dates = self._dates | {place: day for place, day in values.settled.items() if place in self._dates}
         question, trial = (paper.code, repr(differences)), (self._trials, paper.letter, differences, dates)
-        printed, _ = track(self.prepared.remember, question, select_printed, *trial)
+        printed = isolate(self.prepared.remember, question, select_printed, *trial)
         return {place: differences[place] for place in printed}
 
     @cached_property

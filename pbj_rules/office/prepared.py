@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING, Any, TypeVar
 from attrs import evolve, field, frozen
 
 from pbj_rules.errors import InputError
+from pbj_rules.runtime.logs import log
 from pbj_rules.runtime.tracking import Memo, Recall
 
 if TYPE_CHECKING:  # imported where they are used: a command that only evaluates needs none of them
@@ -24,9 +25,10 @@ if TYPE_CHECKING:  # imported where they are used: a command that only evaluates
     from pbj_rules.documents.papers.draft_states import DraftState
     from pbj_rules.documents.papers.issuing import Original
     from pbj_rules.documents.papers.letters import NumberFunction, NumberSource
+    from pbj_rules.documents.papers.paper import Paper
     from pbj_rules.documents.papers.production import Production
     from pbj_rules.documents.papers.profile import Profile
-    from pbj_rules.documents.papers.rendering import Paper, Ready, Rendered
+    from pbj_rules.documents.papers.rendering import BoundTemplate, Rendered
     from pbj_rules.documents.review.reviewing import Review
     from pbj_rules.documents.verification.by_case import CaseReference
     from pbj_rules.documents.verification.verifying import Verification
@@ -38,7 +40,6 @@ if TYPE_CHECKING:  # imported where they are used: a command that only evaluates
     from pbj_rules.office.model import Office
     from pbj_rules.office.skipped_checks import SkippedChecks, StoredChecks
 
-__all__ = ["PreparedCase"]
 
 T = TypeVar("T")
 
@@ -235,10 +236,11 @@ class PreparedCase:
         """Raise InputError for what would stop every paper, such as two bidders of one rank. Nothing is rendered."""
         _ = self.result
         papers = self.productions
-        if papers and (
-            problems := self._parties.get("problems", lambda: self._graph.graph.build_context(papers[0], ())[1])
-        ):
-            raise InputError(dict.fromkeys(problems))
+        if not papers:
+            return
+        problems = self._parties.get("problems", lambda: self._graph.graph.build_context(papers[0], ()).problems)
+        if problems:
+            raise InputError(problems)
 
     def render(
         self,
@@ -258,10 +260,11 @@ class PreparedCase:
             InputError: A paper cannot be rendered, or a final one has a blank or fails a blocking check.
         """
         from pbj_rules.documents.papers.letters import source_of
-        from pbj_rules.documents.papers.rendering import render_papers
 
         if not final:
-            return render_papers(self.case, self._evaluated, self.profile, only=only, confirmed=self._confirmed)
+            papers = tuple(one.paper for one in self.render_drafts(only))
+            log("drafts made: %s", ", ".join(one.id for one in papers))
+            return papers
         own = self.office.numbering(final=numbers is None, cases=[self.typed.kasus])
         with own if numbers is None else nullcontext(source_of(numbers)) as source:
             papers = self.issue(only, source)
@@ -339,14 +342,14 @@ class PreparedCase:
         )
 
     def find_skipped(
-        self, paper: str | Rendered | Ready | DraftState, blanks: tuple[str, ...] | None = None
+        self, paper: str | Rendered | BoundTemplate | DraftState, blanks: tuple[str, ...] | None = None
     ) -> tuple[SkippedCheck, ...]:
         """Return the blocking checks on a paper that cannot run, as issuing it now would report them.
 
         ``blanks``: the `Form.lacks` of a form whose draft is given, which spares printing it again.
         """
         from pbj_rules.documents.papers.contradicting import match_printed
-        from pbj_rules.documents.papers.rendering import Ready, Rendered, ready_paper
+        from pbj_rules.documents.papers.rendering import BoundTemplate, Rendered, ready_paper
 
         made = ready_paper(self.case, self._evaluated, self.profile, paper) if isinstance(paper, str) else paper
         if self._stored is not None:
@@ -355,8 +358,8 @@ class PreparedCase:
         is_printed = (
             match_printed(made.production, made.compiled, templates) if isinstance(made, Rendered) else made.is_printed
         )
-        if not isinstance(paper, Ready):
-            skipped = self._skipped if isinstance(made, Rendered | Ready) else self._skipped_in_drafts
+        if not isinstance(paper, BoundTemplate):
+            skipped = self._skipped if isinstance(made, Rendered | BoundTemplate) else self._skipped_in_drafts
             return skipped.find(made.production, is_printed)
         # A form asks about its paper alone, after every change. An edited template may print other names.
         names = {name for part in made.compiled.parts for site in part.sites for name in site}

@@ -15,8 +15,6 @@ from pbj_rules.values.money import Money, round_money
 if TYPE_CHECKING:
     from pbj_rules.office.prepared import PreparedCase
 
-__all__ = ["build_graph", "load_definition", "read_amount", "to_amount"]
-
 
 @cache
 def load_definition() -> Mapping[str, Any]:

@@ -8,8 +8,8 @@ from functools import lru_cache
 from attrs import define, evolve, field, frozen
 
 from pbj_rules.documents.papers.letters import NumberSource
+from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.documents.papers.profile import Profile
-from pbj_rules.documents.papers.rendering import Paper
 from pbj_rules.documents.review import cover_sheet, reviewing
 from pbj_rules.documents.verification import by_case
 from pbj_rules.engine.case.model import Case

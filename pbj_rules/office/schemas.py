@@ -25,6 +25,7 @@ from pbj_rules.engine.result import LEFT_OUT, Result
 from pbj_rules.engine.sanctions.vocabulary import VOCABULARY_FILE
 from pbj_rules.inputs.formats import allow_version
 from pbj_rules.inputs.shapes import MapOf, Shape
+from pbj_rules.office.schema_repeats import share_repeats
 from pbj_rules.runtime.files import write_files
 
 __all__ = ["answers", "schemas", "write_schemas"]
@@ -52,7 +53,7 @@ def schemas(engine: Engine, more: Mapping[str, Shape] | None = None) -> dict[str
     made["hari-libur.schema.json"] = file_schema(HOLIDAY_FILE)
     made["daftar-hitam.schema.json"] = file_schema(VOCABULARY_FILE)
     made |= {f"{name}.schema.json": file_schema(shape) for name, shape in (more or {}).items()}
-    made["kasus.schema.json"] = engine.schema()
+    made["kasus.schema.json"] = share_repeats(engine.schema())
     expected = MapOf(expectation_shape(engine.regulations.values(), ""))
     made["harapan.schema.json"] = allow_version(file_schema(expected), "harapan")
     return made | answers()

@@ -32,8 +32,6 @@ from pbj_rules.office.importing.targets import build_target
 from pbj_rules.office.store import Change
 from pbj_rules.values.parse import format_value, parse_value
 
-__all__ = ["Filling", "OvertakenError"]
-
 _ROW: Final = re.compile(r"(.+)\[([1-9][0-9]{0,3})\]")
 _SUM: Final = "Jumlah semua butir"
 

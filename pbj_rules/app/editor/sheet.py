@@ -21,10 +21,8 @@ from pbj_rules.documents.forms.form import Form, FormValue
 from pbj_rules.documents.forms.stored_page import render_stored
 from pbj_rules.documents.papers.contradicting import SkippedCheck
 from pbj_rules.engine.result import Dokumen, Pemeriksaan
-from pbj_rules.inputs.places import value_at
+from pbj_rules.inputs.places import strip_indexes, value_at
 from pbj_rules.office.prepared import PreparedCase
-
-__all__ = ["Sheet"]
 
 _BLANK: Final = re.compile(r'class="isi kosong" data-p="([^"]+)"')
 
@@ -157,6 +155,15 @@ class Sheet:
                 if entry.kind == "daftar" and type(rows := values[entry.name]) is list:
                     found[f"{place}.{entry.name}"] = "" if rows else entry.title
         return {place: title for place, title in found.items() if title}
+
+    @property
+    def open_ticks(self) -> list[list[str]]:
+        """The blank cells of each yes/no column that has several, so that one act can answer them."""
+        columns: dict[str, list[str]] = {}
+        for one in self.form.values.values():
+            if one.kind == "ya-tidak" and one.source == "kosong" and one.place.startswith(f"{self.place}."):
+                columns.setdefault(strip_indexes(one.place), []).append(one.place)
+        return [places for places in columns.values() if len(places) > 1]
 
     @property
     def elsewhere(self) -> tuple[str, ...]:

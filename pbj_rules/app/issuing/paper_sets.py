@@ -21,8 +21,6 @@ from pbj_rules.errors import InputError
 from pbj_rules.office.issuing.consent import Caller, Consent
 from pbj_rules.office.issuing.doubts import DATE, SUPPLIER
 
-__all__ = ["PaperSets", "can_make_pdf"]
-
 _PDF_SECONDS: Final = 120
 _MAX_PAPERS: Final = 100
 _INSTEAD: Final = "unduh ZIP berisi berkas Word-nya"

@@ -27,8 +27,6 @@ from pbj_rules.office.issuing.consent import DEMANDS, Caller
 from pbj_rules.office.issuing.doubts import DATE, NUMBER, Candidate, Doubt, Subject, list_doubts
 from pbj_rules.office.store import Kept
 
-__all__ = ["Amount", "SetPreview", "Shared", "join_marks", "list_marks", "require_shown"]
-
 _T = TypeVar("_T")
 _ROW: Final = re.compile(r"isian\.[^.]+\.[^\[]+\[[0-9]+\]")
 _NUMBER: Final = re.compile(r"isian\.([a-z0-9-]+)\[([0-9]+)\]\.nomor")

@@ -2,26 +2,28 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime
 
 from attrs import evolve
 
-from pbj_rules.app.issuing.preview import SetPreview
+from pbj_rules.app.editor.filling import Filling
+from pbj_rules.app.editor.sheet import Sheet
+from pbj_rules.app.issuing.preview import SetPreview, require_shown
 from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.package import Package
-from pbj_rules.app.packages.refusals import ReasonRequiredError
-from pbj_rules.app.permissions.access import Access, ask_reasons
-from pbj_rules.app.permissions.session import Session
+from pbj_rules.app.packages.refusals import NotAllowedError, ReasonRequiredError
+from pbj_rules.app.permissions.access import Access, Reasons, ask_reasons
+from pbj_rules.app.permissions.session import Session, store_recovered
 from pbj_rules.documents.papers.issuing import describe_missing_original
 from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.errors import InputError, Problem, Refusal
 from pbj_rules.office.binding import PaperKey
-from pbj_rules.office.issuing.consent import Consent
+from pbj_rules.office.issuing.consent import NEEDS_REASON, Caller, Consent
 from pbj_rules.office.issuing.gate import Request, issue
-from pbj_rules.office.issuing.stored import IssueRecord
-
-__all__ = ["issue_opened", "issue_papers"]
+from pbj_rules.office.issuing.stored import Authorize, IssueRecord
+from pbj_rules.office.model import Office
+from pbj_rules.office.store import Kept, StoredCase
 
 
 def issue_papers(
@@ -80,3 +82,44 @@ def _add_doubts(error: ReasonRequiredError, preview: SetPreview, consent: Consen
         unexplained = consent.list_unexplained(preview.doubts)
         return ReasonRequiredError((*unexplained, *error.problems), error.actors, error.returned or bool(unexplained))
     return error
+
+
+def issue_sheet(by: Filling, reasons: Mapping[str, str], shown: str | None, confirmed: Collection[str]) -> None:
+    """Issue a paper from its own page, with the ``reasons`` for failed checks.
+
+    ``shown``: the joined `SetPreview.marks`, if the page sent them. ``confirmed``: the keys of the ticked doubts.
+    """
+    session = by.session
+    if reasons:
+        by.explain(reasons)
+    sheet = Sheet(session.package(by.package), by.paper)
+    seen = None
+    if shown is not None and sheet.issued is None:
+        require_shown(SetPreview.of_sheet(session, sheet).marks, shown)
+        seen = sheet.package.revision
+    issue_papers(session, by.package, by.who, [by.paper], seen, Consent(Caller.PERSON, confirmed))
+
+
+def open_for_command(
+    office: Office, kept: Kept, stored: StoredCase, who: str, reason: str
+) -> tuple[Package, Authorize]:
+    """Return a package, and the guard for issuing it, to a command that holds the write lock. Raises InputError.
+
+    Once duties are separated, ``who`` must be the name of an account. ``reason``: why a returned package is issued.
+    """
+    package = Package(stored, office)
+
+    def authorize(paper: str) -> IssueRecord:
+        try:
+            access = Access.load(office, kept, None, who, Reasons(returned=reason))
+            note = access.authorize_issue(package, paper)
+        except NotAllowedError as error:
+            remedy = "tugas di kantor ini dipisahkan: sebutkan nama akun penerbitnya dengan --oleh, atau pakai halaman"
+            problems = []
+            for one in error.problems:
+                problems.append(one if one.kode == NEEDS_REASON else evolve(one, expected="", remedy=remedy))
+            raise InputError(problems) from None
+        return IssueRecord(paper, access.who, office.now(), **note)
+
+    store_recovered(kept, package)
+    return package, authorize

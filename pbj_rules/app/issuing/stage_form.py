@@ -24,8 +24,6 @@ from pbj_rules.app.workflow.tables import insert_row, list_rows
 from pbj_rules.errors import InputError, Problem, collect_problems
 from pbj_rules.office.issuing.consent import Caller, Consent
 
-__all__ = ["StageForm"]
-
 
 @frozen
 class StageForm:

@@ -26,8 +26,6 @@ from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.inputs.places import value_at
 from pbj_rules.values.parse import format_value
 
-__all__ = ["Input", "StagePaper", "StageScreen", "Table", "can_be_none"]
-
 _MAX_BLANKS: Final = 400  # shown at once, as a form may have 1,000 fields
 _CELL: Final = re.compile(r"(isian\.[^.]+\.[^\[]+)\[([0-9]+)\]\..+")
 _BIDDERS: Final = "penyedia"

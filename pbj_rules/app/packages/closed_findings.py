@@ -3,35 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from pbj_rules.documents.papers.contradicting import SkippedCheck
 from pbj_rules.engine.result import Result
 from pbj_rules.office.skipped_checks import StoredChecks
-
-if TYPE_CHECKING:
-    from pbj_rules.app.packages.package import Package
-
-__all__ = ["dump_findings", "load_findings", "select_findings"]
-
-
-def dump_findings(package: Package, views: Mapping[frozenset[str], Package], late: date | None) -> dict[str, Any]:
-    """Return a package's findings as JSON values.
-
-    A finding may quote a secret or a sum of secrets, so it cannot be filtered later. ``views``: the package by
-    what is hidden in it, the fullest first. ``late``: today, if the package was closed earlier.
-    """
-    skipped = {
-        "{}.{}".format(*key): {one.id: list(one.kurang) for one in found}
-        for key, found in package.find_skipped().items()
-        if found
-    }
-    found = [
-        {"tanpa": sorted(hidden), "temuan": [] if view.faults else view.result.to_dict()["pemeriksaan"]}
-        for hidden, view in views.items()
-    ]
-    return {"pembaca": found, "tak_terperiksa": skipped, "dihitung": late and late.isoformat()}
 
 
 def select_findings(stored: Mapping[str, Any] | None, hidden: frozenset[str]) -> dict[str, Any] | None:

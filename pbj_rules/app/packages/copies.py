@@ -6,9 +6,8 @@ import re
 from typing import Final
 
 from pbj_rules.app.packages.package import Package
+from pbj_rules.documents.papers.contradicting import match_printed
 from pbj_rules.documents.papers.production import chosen
-
-__all__ = ["copy_of", "draft_of", "one_paper", "paper_named"]
 
 _NAME: Final = re.compile(r"(.+?)(?:\.([1-9][0-9]{0,5}))?")
 
@@ -32,6 +31,19 @@ def draft_of(package: Package, name: str) -> bytes:
     one_paper(package, name)
     made = {(one.production.id, one.production.number): one.paper.content for one in package.drafts.values()}
     return made[paper_named(name)]
+
+
+def paper_with(package: Package, place: str) -> str | None:
+    """The first paper on which the value of a place can be filled in: its own, else a draft before an issued one."""
+    templates = package.office.templates
+    own = re.match(r"isian\.([a-z0-9-]+)(?:\[([0-9]{1,3})\])?", place)
+
+    def rank(name: str) -> tuple[bool, bool]:
+        paper = paper_named(name)
+        return own is None or paper != (own[1], int(own[2] or 1)), package.place_of(*paper) in package.standing
+
+    made = sorted(package.drafts.items(), key=lambda one: rank(one[0]))
+    return next((name for name, one in made if match_printed(one.production, one.compiled, templates)(place)), None)
 
 
 def paper_named(name: str) -> tuple[str, int]:

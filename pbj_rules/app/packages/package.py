@@ -43,8 +43,6 @@ from pbj_rules.office.prepared import PreparedCase
 from pbj_rules.office.store import StoredCase
 from pbj_rules.runtime.tracking import Recall
 
-__all__ = ["Package", "PaperState", "evaluate_case"]
-
 _KEPT: Final = 200  # results
 _Draft = TypeVar("_Draft", Rendered, DraftState)
 
@@ -152,8 +150,12 @@ class Package:
         if not self.left or self.stored.closed:
             return ()
         names = {(one.id, one.number): name for name, one in self.produced.items()}
-        found = self.binding.pending.values()
-        return tuple(describe_pending(self, one, names.get(one.key, "{}.{}".format(*one.key))) for one in found)
+        described = []
+        for key, pending in self.binding.pending.items():
+            name = names.get(key, "{}.{}".format(*key))
+            title = self.called(name) if key in names else self.names.paper(key[0])
+            described.append(describe_pending(self, pending, name, title, is_secret=bool(self.withheld)))
+        return tuple(described)
 
     def recover_left(self) -> tuple[IssuedPaper, ...]:
         """Return `left`, with the values of earlier releases' papers recovered from the history."""

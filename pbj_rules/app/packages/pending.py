@@ -4,18 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from itertools import islice
-from typing import TYPE_CHECKING, Any, Final
+from typing import Any, Final
 
 from attrs import asdict, frozen
 
+from pbj_rules.app.packages.places import Vocabulary, called, quoted
 from pbj_rules.documents.papers.printed_values import locate_paper
 from pbj_rules.engine.case.model import written_value
+from pbj_rules.inputs.places import value_at
 from pbj_rules.office.binding import PendingCorrection
-
-if TYPE_CHECKING:
-    from pbj_rules.app.packages.package import Package
-
-__all__ = ["ChangedValue", "Pending", "describe_pending"]
 
 _MOST_SHOWN: Final = 5  # values of one paper
 
@@ -57,9 +54,10 @@ class Pending:
         return {**asdict(self), "perubahan": list(map(asdict, self.perubahan))}
 
 
-def describe_pending(package: Package, pending: PendingCorrection, name: str) -> Pending:
-    """Return a pending correction as a reader of the package may see it."""
-    from pbj_rules.app.packages.places import called, quoted  # they need the package's class
+def describe_pending(
+    package: Vocabulary, pending: PendingCorrection, name: str, title: str, *, is_secret: bool
+) -> Pending:
+    """Return a pending correction in words. ``is_secret``: the reader may see which values differ, but not how."""
 
     def say(place: str, value: Any) -> str:
         if isinstance(value, dict | list):
@@ -74,21 +72,19 @@ def describe_pending(package: Package, pending: PendingCorrection, name: str) ->
     }
     cells = (cell for place, one in differences.items() for cell in _list_cells(_spell(package, place), *one))
     changed = tuple(
-        ChangedValue(
-            place, called(package, place), *(("", "") if package.withheld else (say(place, old), say(place, new)))
-        )
+        ChangedValue(place, called(package, place), *(("", "") if is_secret else (say(place, old), say(place, new))))
         for place, old, new in islice(cells, _MOST_SHOWN)
     )
-    title = package.called(name) if name in package.produced else package.names.paper(pending.key[0])
     return Pending(name, title, pending.paper.number, pending.is_begun, changed)
 
 
-def _spell(package: Package, place: str) -> str:
+def _spell(package: Vocabulary, place: str) -> str:
     """Return a place as the package's file has it: a single paper has no position."""
     paper, found, rest = place.removeprefix("isian.").partition("[1].")
-    return (
-        f"{package.place_of(paper, 1)}.{rest}" if found and place.startswith("isian.") and "." not in paper else place
-    )
+    if not found or not place.startswith("isian.") or "." in paper:
+        return place
+    is_listed = isinstance(value_at(package.stored.file, f"isian.{paper}"), list)
+    return place if is_listed else f"isian.{paper}.{rest}"
 
 
 def _list_cells(place: str, issued: Any, now: Any) -> Iterator[tuple[str, Any, Any]]:

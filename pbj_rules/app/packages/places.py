@@ -1,28 +1,43 @@
-"""The places of a package's file, for people who have never seen it: what each is called, and which paper has it."""
+"""The places of a package's file, for people who have never seen it: what each is called, and what it holds."""
 
 from __future__ import annotations
 
 import re
-from typing import Any
+from typing import Any, Protocol
 
 from attrs import frozen
 
-from pbj_rules.app.packages.copies import paper_named
-from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.titles import list_titles
 from pbj_rules.documents.fields.declared import Entry
 from pbj_rules.documents.fields.places import find_entry, list_entries
 from pbj_rules.documents.fields.proposed_rows import FOLLOWS
-from pbj_rules.documents.papers.contradicting import match_printed
+from pbj_rules.engine.explanation.short_names import ShortNames
 from pbj_rules.engine.language.saying import say_choice
+from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import Pemeriksaan
 from pbj_rules.inputs.places import strip_indexes, value_at
+from pbj_rules.office.model import Office
+from pbj_rules.office.store import StoredCase
 from pbj_rules.values.parse import format_value
 
-__all__ = ["Remedy", "called", "entries_in", "entry_of", "name_quoted", "paper_with", "quoted", "remedy"]
+
+class Vocabulary(Protocol):
+    """What naming a place needs of a `Package`, which itself names the places of its pending corrections."""
+
+    @property
+    def stored(self) -> StoredCase: ...
+
+    @property
+    def office(self) -> Office: ...
+
+    @property
+    def regulation(self) -> Regulation: ...
+
+    @property
+    def names(self) -> ShortNames: ...
 
 
-def called(package: Package, place: str) -> str:
+def called(package: Vocabulary, place: str) -> str:
     """What a place is called: ``BA hasil pemilihan (BAHP): tanggal``."""
     part, _, rest = strip_indexes(place).partition(".")
     if part == "fakta" and rest in package.regulation.fakta:
@@ -48,7 +63,7 @@ def called(package: Package, place: str) -> str:
     return f"{said} {name}" if name else f"{said} peserta {number[1]}"
 
 
-def name_quoted(package: Package, text: str) -> str:
+def name_quoted(package: Vocabulary, text: str) -> str:
     """Return a message with the names of the papers, places and facts that it quotes by their ids."""
 
     def name(found: re.Match[str]) -> str:
@@ -64,13 +79,13 @@ def name_quoted(package: Package, text: str) -> str:
     return re.sub(r"`([^`]+)`", name, text)
 
 
-def _name_paper(package: Package, paper: str) -> str:
+def _name_paper(package: Vocabulary, paper: str) -> str:
     declared = package.office.templates.fields.papers.get(paper)
     own = package.names.paper(paper, declared.extra.title if declared and declared.extra else "")
     return own or list_titles(package.office).get(paper, (paper.replace("-", " "),))[0]
 
 
-def quoted(package: Package, place: str, value: Any) -> str:
+def quoted(package: Vocabulary, place: str, value: Any) -> str:
     """The value of a place in words: an answer as the rules are told, anything else as people type it."""
     if value == {} or (value == [] and not place.startswith("fakta.")):
         return "belum diisi"
@@ -82,27 +97,14 @@ def quoted(package: Package, place: str, value: Any) -> str:
     return format_value(entry.kind if entry is not None else "", value)
 
 
-def entry_of(package: Package, place: str) -> Entry | None:
+def entry_of(package: Vocabulary, place: str) -> Entry | None:
     """What stands at a place, as papers declare it."""
     return find_entry(package.office.templates.fields, place)
 
 
-def entries_in(package: Package, place: str) -> tuple[Entry, ...]:
+def entries_in(package: Vocabulary, place: str) -> tuple[Entry, ...]:
     """What the record at a place holds, or each row of the list there."""
     return list_entries(package.office.templates.fields, place)
-
-
-def paper_with(package: Package, place: str) -> str | None:
-    """The first paper on which the value of a place can be filled in: its own, else a draft before an issued one."""
-    templates = package.office.templates
-    own = re.match(r"isian\.([a-z0-9-]+)(?:\[([0-9]{1,3})\])?", place)
-
-    def rank(name: str) -> tuple[bool, bool]:
-        paper = paper_named(name)
-        return own is None or paper != (own[1], int(own[2] or 1)), package.place_of(*paper) in package.standing
-
-    made = sorted(package.drafts.items(), key=lambda one: rank(one[0]))
-    return next((name for name, one in made if match_printed(one.production, one.compiled, templates)(place)), None)
 
 
 @frozen
@@ -114,7 +116,7 @@ class Remedy:
     now: str
 
 
-def remedy(package: Package, finding: Pemeriksaan) -> tuple[Remedy, ...]:
+def remedy(package: Vocabulary, finding: Pemeriksaan) -> tuple[Remedy, ...]:
     """What to write where; nothing where there is no single way to mend it."""
     file = package.stored.file
     return tuple(

@@ -11,6 +11,7 @@ from typing import Any, Final
 from pbj_rules.documents.fields.payments import AMOUNTS, TEXTS, Payment, PaymentForm, PaymentLabels
 from pbj_rules.documents.ooxml.markup import parse, w
 from pbj_rules.documents.ooxml.packing import BODY, unpack
+from pbj_rules.documents.ooxml.text import join_text
 from pbj_rules.values.convention import FORM
 from pbj_rules.values.money import Money, parse_money
 
@@ -72,7 +73,7 @@ def _list_lines(content: bytes) -> Iterator[str]:
 def _list_rows(content: bytes) -> Iterator[tuple[str, str]]:
     """Yield the label and the last cell of each table row."""
     for row in parse(unpack(content)[BODY]).iter(w("tr")):
-        texts = ("".join(one.text or "" for one in cell.iter(w("t"))) for cell in row.iter(w("tc")))
+        texts = (join_text(cell) for cell in row.iter(w("tc")))
         cells = [text for text in texts if text != ":"]
         if len(cells) > 1:
             yield cells[-2], cells[-1]

@@ -9,7 +9,7 @@ from attrs import evolve
 
 from pbj_rules.app.packages.printed_amounts import read_amounts
 from pbj_rules.documents.papers.letters import IssuedPaper
-from pbj_rules.documents.papers.printed_values import PrintedValues, collect_printed, locate_paper, write_places
+from pbj_rules.documents.papers.printed_values import PrintedValues, locate_paper, write_places
 from pbj_rules.documents.papers.rendering import rendered_papers
 from pbj_rules.errors import Refusal
 from pbj_rules.inputs.places import values_at_places, with_values
@@ -75,7 +75,7 @@ def _render_again(then: PreparedCase, issued: Sequence[IssuedPaper], store: Stor
     (draft,) = rendered_papers(
         numbered.case, numbered.evaluated, then.profile, only=["{}.{}".format(*paper.letter.place)]
     )
-    values = collect_printed(draft, then.typed)
+    values = draft.collect_values(then.typed)
     if draft.paper.kode == paper.code:
         return evolve(values, usulan=())
     # The template or the profile has changed since: what was typed is certain, and so are the amounts in the file.

@@ -14,7 +14,7 @@ from pbj_rules.documents.papers.draft_states import DraftState
 from pbj_rules.documents.papers.letters import Letter
 from pbj_rules.documents.papers.numbering import has_running_number, paper_number, running_number
 from pbj_rules.documents.papers.paper_numbers import PaperNumbers
-from pbj_rules.documents.papers.rendering import Ready, Rendered
+from pbj_rules.documents.papers.rendering import BoundTemplate, Rendered
 from pbj_rules.office.prepared import PreparedCase
 from pbj_rules.office.store import Kept, Numbering
 from pbj_rules.office.store.number_doubts import describe_doubts, find_last_restore
@@ -22,8 +22,6 @@ from pbj_rules.office.store.numbers import parse_running
 from pbj_rules.office.store.series import find_next, has_printed, select_printed
 from pbj_rules.office.store.tables import CASES
 from pbj_rules.office.store.units import Roster
-
-__all__ = ["NumberForecast", "Repeat", "predict_repeats"]
 
 
 @frozen
@@ -41,7 +39,7 @@ class Repeat:
         return None if found is None else cls(number, found[0].office, found[1])
 
 
-def predict_repeats(prepared: PreparedCase, drafts: Mapping[str, DraftState | Ready]) -> dict[str, Repeat]:
+def predict_repeats(prepared: PreparedCase, drafts: Mapping[str, DraftState | BoundTemplate]) -> dict[str, Repeat]:
     """Return, by the names of complete drafts, the repeat that each would be if it were issued next."""
     with prepared.office.store.reading() as kept:
         return NumberForecast(prepared, kept).predict_repeats(drafts)
@@ -55,7 +53,7 @@ class NumberForecast:
     kept: Kept
     _running: dict[Letter, int] = field(factory=dict, init=False)
 
-    def predict_repeats(self, drafts: Mapping[str, DraftState | Ready]) -> dict[str, Repeat]:
+    def predict_repeats(self, drafts: Mapping[str, DraftState | BoundTemplate]) -> dict[str, Repeat]:
         """Return, by the names of drafts, the repeat that each would be."""
         if not has_printed(self.kept.connection):
             return {}
@@ -64,7 +62,7 @@ class NumberForecast:
         found = {name: Repeat.find(self.kept.numbers, *one) for name, one in planned.items() if one[1] in taken}
         return {name: repeat for name, repeat in found.items() if repeat}
 
-    def question_number(self, draft: Rendered | Ready) -> str:
+    def question_number(self, draft: Rendered | BoundTemplate) -> str:
         """Return what to ask before a draft is issued, as `Paper.catatan` would then say it; else nothing."""
         profile, number, day = self.prepared.profile, draft.context["nomor"], draft.context["tanggal"]
         letter = self._register.letter(draft.production, day)
@@ -102,7 +100,7 @@ class NumberForecast:
             self._running[letter] = find_next(self.kept.connection, unit, letter.paper, letter.day.year, letter)
         return self._running[letter]
 
-    def _plan(self, draft: DraftState | Ready) -> tuple[Letter, str]:
+    def _plan(self, draft: DraftState | BoundTemplate) -> tuple[Letter, str]:
         letter, number = self._register.letter(draft.production, draft.context["tanggal"]), draft.context["nomor"]
 
         def find_running(_: date) -> str:

@@ -33,19 +33,6 @@ from pbj_rules.office.store.events import LIBRARY, Actor
 from pbj_rules.office.store.package_list.listing import Filter
 from pbj_rules.values.names import fold_name
 
-__all__ = [
-    "GROUP",
-    "LONGEST_REASON",
-    "UNIT",
-    "Access",
-    "Note",
-    "Owner",
-    "Reasons",
-    "add_reason",
-    "ask_reasons",
-    "require_reason",
-]
-
 LONGEST_REASON: Final = 1000
 UNIT: Final = "paket.perangkat_daerah"
 GROUP: Final = "paket.kelompok_kerja"

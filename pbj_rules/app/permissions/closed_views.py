@@ -2,19 +2,17 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from contextlib import suppress
 from datetime import date
 from typing import Any, Final
 
 from attrs import evolve
 
-from pbj_rules.app.packages.closed_findings import dump_findings
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.policy import load_policy
 from pbj_rules.app.permissions.redaction import Redaction
 from pbj_rules.errors import InputError
-
-__all__ = ["collect_findings", "store_missing_findings"]
 
 _LOCK_TIMEOUT: Final = 0.2  # seconds
 
@@ -27,7 +25,25 @@ def collect_findings(package: Package, late: date | None = None) -> dict[str, An
     every = tuple(policy.rahasia.values())
     in_force = tuple(one for one in every if issued.isdisjoint(one.terbuka_setelah))
     readers = (Redaction(secrets, policy.naskah_terbuka) for secrets in ((), in_force, every))
-    return dump_findings(package, {one.hidden: one.redact_package(package) for one in readers}, late)
+    return _dump_findings(package, {one.hidden: one.redact_package(package) for one in readers}, late)
+
+
+def _dump_findings(package: Package, views: Mapping[frozenset[str], Package], late: date | None) -> dict[str, Any]:
+    """Return a package's findings as JSON values.
+
+    A finding may quote a secret or a sum of secrets, so it cannot be filtered later. ``views``: the package by
+    what is hidden in it, the fullest first. ``late``: today, if the package was closed earlier.
+    """
+    skipped = {
+        "{}.{}".format(*key): {one.id: list(one.kurang) for one in found}
+        for key, found in package.find_skipped().items()
+        if found
+    }
+    found = [
+        {"tanpa": sorted(hidden), "temuan": [] if view.faults else view.result.to_dict()["pemeriksaan"]}
+        for hidden, view in views.items()
+    ]
+    return {"pembaca": found, "tak_terperiksa": skipped, "dihitung": late and late.isoformat()}
 
 
 def store_missing_findings(package: Package, today: date) -> Package:

@@ -34,8 +34,6 @@ from pbj_rules.values.money import Money
 from pbj_rules.values.names import fold_name
 from pbj_rules.values.parse import format_value, parse_value
 
-__all__ = ["LINE", "Draft"]
-
 LINE: Final = "rencana"
 _RECEIVED: Final = "diterima"
 _SHOP: Final = "toko"

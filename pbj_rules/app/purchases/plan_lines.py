@@ -24,16 +24,6 @@ from pbj_rules.office.store.package_list.purchases import PurchaseBook
 from pbj_rules.values.formatting import rupiah
 from pbj_rules.values.money import Money
 
-__all__ = [
-    "Draw",
-    "PlanLine",
-    "describe_decision",
-    "find_line",
-    "is_plan",
-    "list_lines",
-    "load_line",
-]
-
 _MOST_LINES: Final = 200
 
 

@@ -19,8 +19,6 @@ from pbj_rules.office.issuing.plan_lines import describe_overdraft
 from pbj_rules.office.purchase_terms import build_graph, load_definition, read_amount
 from pbj_rules.values.money import Money
 
-__all__ = ["Screen", "name_owner", "review_draft"]
-
 
 @frozen
 class Screen:

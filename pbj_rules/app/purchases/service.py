@@ -28,8 +28,6 @@ from pbj_rules.errors import InputError, Refusal
 from pbj_rules.office.issuing.consent import Caller, Consent
 from pbj_rules.values.parse import parse_value
 
-__all__ = ["KEY", "USED_KEY", "Act", "Purchases"]
-
 # Issue the caller's own papers, or all in their owners' names; keep a draft; go the ordinary way.
 Act = Literal["terbit", "wakili", "konsep", "biasa"]
 KEY: Final = "kunci"

@@ -15,7 +15,7 @@ from pbj_rules.app.packages.issued import IssuedCopy
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.permissions.loading import StaleError
 from pbj_rules.app.permissions.session import Session
-from pbj_rules.app.records.attachments import load_files
+from pbj_rules.app.records.package_files import PackageFiles
 from pbj_rules.app.records.points import read_points
 from pbj_rules.app.workflow.rounds import describe_decisions
 from pbj_rules.documents.papers.bundling import INDEX, index_page, load_page, stream_bundle
@@ -25,17 +25,13 @@ from pbj_rules.office.store.rounds import RoundBook
 from pbj_rules.values.formatting import tanggal_panjang
 from pbj_rules.values.parse import format_value
 
-__all__ = ["build_archive", "stream_archive"]
 
+def stream_archive(loaded: PackageFiles) -> Iterator[bytes]:
+    """Return the ZIP in chunks, even of a package that cannot be evaluated. Raises StaleError if it changes meanwhile.
 
-def build_archive(session: Session, number: int | str) -> bytes:
-    """Return the ZIP, even of a package that cannot be evaluated. Raises StaleError if it changes meanwhile."""
-    return b"".join(stream_archive(session, number))
-
-
-def stream_archive(session: Session, number: int | str) -> Iterator[bytes]:
-    """Return the ZIP in chunks, holding one attachment at a time. Only one that is removed meanwhile fails later."""
-    loaded = load_files(session, number)
+    One attachment is held at a time. Only one that is removed meanwhile fails later.
+    """
+    session, number = loaded.session, loaded.package.id
     package, history = loaded.package, session.history(number)
     copies, attachments = loaded.copies, loaded.attachments
     rounds, files = _load_rounds(session, package)

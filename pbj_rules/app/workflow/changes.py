@@ -27,16 +27,6 @@ from pbj_rules.office.issuing.renamed_suppliers import list_supplier_names
 from pbj_rules.office.store import Change
 from pbj_rules.office.store.requests import KeyedRequest
 
-__all__ = [
-    "fill_package",
-    "move_to_current_rules",
-    "require_visit",
-    "save_change",
-    "save_patch",
-    "save_values",
-    "undo_change",
-]
-
 
 def fill_package(
     session: Session,

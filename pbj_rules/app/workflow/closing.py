@@ -19,8 +19,6 @@ from pbj_rules.office.issuing.doubts import OVERDRAFT, Doubt, Level
 from pbj_rules.office.issuing.plan_lines import describe_overdraft, read_spent
 from pbj_rules.office.store import Kept, StoredCase
 
-__all__ = ["REOPENED", "Closing"]
-
 REOPENED: Final = "dibuka"
 _VERBS: Final = {CANCELLED: "membatalkan", ARCHIVED: "mengarsipkan", REOPENED: "membuka kembali"}
 

@@ -11,8 +11,8 @@ from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import entries_in, entry_of
 from pbj_rules.app.workflow.officials import copy_terms
 from pbj_rules.documents.fields.blanks import MissingList
+from pbj_rules.documents.fields.formulas.operands import is_known
 from pbj_rules.documents.fields.proposed_rows import FOLLOWS, is_linked
-from pbj_rules.documents.fields.ways import is_known
 from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.printed_values import write_places
 from pbj_rules.documents.tables.layout import Role

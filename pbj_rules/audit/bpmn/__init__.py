@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from pbj_rules.audit.bpmn.diagram import placed
 from pbj_rules.audit.bpmn.process import name_process, process_of
 from pbj_rules.audit.bpmn.process_file import bpmn_file
-from pbj_rules.documents.papers.rendering import Paper
+from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.runtime.file_names import make_safe_name
 

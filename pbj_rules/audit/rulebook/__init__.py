@@ -15,7 +15,7 @@ from pbj_rules.documents.charts.printed import naskah_lines
 from pbj_rules.documents.charts.svg import sheet_svg
 from pbj_rules.documents.checks.telling import ToldCheck
 from pbj_rules.documents.ooxml.report import report_docx
-from pbj_rules.documents.papers.rendering import Paper
+from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.engine.explanation.departures import Departures
 
 __all__ = ["RuleBook", "rule_book"]

@@ -12,9 +12,11 @@ from attrs import define, field
 
 from pbj_rules.documents.fields.declared import BIDS, Entry, Fields, PaperFields, Revision, entry_at
 from pbj_rules.documents.fields.derived import Derived, Each
+from pbj_rules.documents.fields.formulas.base import NUMBERS, Use
+from pbj_rules.documents.fields.formulas.tables import Picked
+from pbj_rules.documents.fields.formulas.wording import Worded
 from pbj_rules.documents.fields.meanings import ANYTHING, Items, Meaning, Parts, Value, columns_of, meaning_at
 from pbj_rules.documents.fields.names import given_to, known_names, scoring_names, shared_names
-from pbj_rules.documents.fields.ways import NUMBERS, Picked, Use, Worded
 from pbj_rules.errors import Problem
 from pbj_rules.inputs.shapes import nearest, shown
 

@@ -12,8 +12,10 @@ from operator import ge, gt, le, lt
 from typing import Any, Final
 
 from pbj_rules.documents.fields.blanks import Blank
+from pbj_rules.documents.fields.formulas.base import NAME, NUMBER_OR_TEXT, Formula, Use
+from pbj_rules.documents.fields.formulas.operands import Values, is_known, look_up
+from pbj_rules.documents.fields.formulas.wording import Worded
 from pbj_rules.documents.fields.meanings import Items, Meaning, Parts, Value
-from pbj_rules.documents.fields.ways import NAME, NUMBER_OR_TEXT, Use, Values, Way, Worded, is_known, look_up
 from pbj_rules.inputs import Node, shapes
 from pbj_rules.inputs.declarations import Made, key
 from pbj_rules.inputs.shapes import Flag, MapOf, Text, TupleOf
@@ -165,7 +167,7 @@ class _Rows(TupleOf):
 
 
 @frozen(kw_only=True)
-class DecisionTable(Way):
+class DecisionTable(Formula):
     """Gives one value, or a record where the rows have columns; nothing where no row holds.
 
     With ``lists_all`` it gives a record for every row that is known to hold, and asks for nothing.

@@ -10,8 +10,8 @@ from attrs import define, evolve, field
 
 from pbj_rules.documents.fields.blanks import Blanks, MissingList
 from pbj_rules.documents.fields.declared import Entry
+from pbj_rules.documents.fields.formulas.operands import is_known
 from pbj_rules.documents.fields.proposed_rows import list_followed
-from pbj_rules.documents.fields.ways import is_known
 from pbj_rules.errors import Problem
 from pbj_rules.inputs import told_unprintable
 from pbj_rules.values.formatting import nip, npwp

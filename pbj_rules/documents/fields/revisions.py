@@ -13,8 +13,9 @@ from attrs import define, field
 from pbj_rules.documents.fields.blanks import Blank, Blanks, MissingList, PartlyBlank
 from pbj_rules.documents.fields.declared import Fields, Revision, RowRevision, entry_at
 from pbj_rules.documents.fields.derived import Derived
+from pbj_rules.documents.fields.formulas.operands import is_known, is_same
+from pbj_rules.documents.fields.formulas.wording import Worded
 from pbj_rules.documents.fields.typed_papers import TypedPapers
-from pbj_rules.documents.fields.ways import Worded, is_known, is_same
 from pbj_rules.runtime.tracking import Memo
 
 __all__ = ["Revised", "Reviser", "select_revisions"]

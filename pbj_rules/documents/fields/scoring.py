@@ -13,8 +13,8 @@ from attrs import evolve, frozen
 from pbj_rules.documents.fields.bid_results import find_evaluation_day, mark_results
 from pbj_rules.documents.fields.blanks import Blanks
 from pbj_rules.documents.fields.declared import BIDS, Entry, Fields
+from pbj_rules.documents.fields.formulas.operands import is_known
 from pbj_rules.documents.fields.names import package_name
-from pbj_rules.documents.fields.ways import is_known
 from pbj_rules.engine.case.model import Case
 from pbj_rules.values.quantities import quantity_amount
 
@@ -72,7 +72,7 @@ def _scored(case: Case, fields: Fields, day: date) -> Scored:
     package = {package_name(name): value for name, value in _known(fields.package, case.paket).items()}
     names = {**package, **_known(entries, latest), "penawar": list(_bids(case))}
     for one in scoring.derived:
-        names[one.name] = one.unless(names.get(one.name), names)
+        names[one.name] = one.resolve(names.get(one.name), names)
     told = (*(entry.name for entry in entries), *(one.name for one in scoring.derived))
     terms = {name: names[name] if is_known(names[name]) else None for name in told}
     return Scored(terms, evolve(case, penyedia=_completed(case, (*names["penawar"], *names["peringkat"]))))

@@ -21,7 +21,7 @@ from pbj_rules.documents.papers.contradicting import touching
 from pbj_rules.documents.papers.parties import find_signers
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.profile import Profile
-from pbj_rules.documents.papers.rendering import Ready, ready_paper
+from pbj_rules.documents.papers.rendering import BoundTemplate, ready_paper
 from pbj_rules.documents.review.explaining import find_foreign
 from pbj_rules.documents.review.origins import SCHEDULE, Origins
 from pbj_rules.documents.review.reviewing import explainer_of
@@ -32,8 +32,6 @@ from pbj_rules.engine.result import Keputusan, Pemeriksaan, Result
 from pbj_rules.inputs.places import value_at
 from pbj_rules.values.money import round_money
 from pbj_rules.values.numbers import format_number
-
-__all__ = ["Form", "FormNote", "FormValue", "form_of"]
 
 
 @frozen
@@ -91,7 +89,7 @@ class Form:
     lists: tuple[str, ...]
     findings: tuple[Pemeriksaan, ...]
     _notes: Callable[[], tuple[FormNote, ...]] = field(eq=False, repr=False)
-    draft: Ready | None = field(default=None, eq=False, repr=False)  # what the page was printed from
+    draft: BoundTemplate | None = field(default=None, eq=False, repr=False)  # what the page was printed from
     proposals: Mapping[str, Any] = field(factory=dict, kw_only=True)
     amounts: tuple[tuple[str, str], ...] = field(default=(), kw_only=True)
 
@@ -123,7 +121,8 @@ def form_of(
         printouts = made.compiled.printouts(first=0)
     else:
         printouts = {part.name: FormPrintout(part.sites, binder, printed) for part in made.compiled.parts}
-    pages, sources = made.trace(printouts)
+    traced = made.trace(printouts)
+    pages, sources = traced.value, traced.origins
     proposals = made.select_proposals(sources)
     lacks = made.blanks.paths()
     digest = made.compiled.digest({name: unmarked(data) for name, data in pages.items()})
@@ -158,7 +157,7 @@ def _is_amount(one: Bound) -> bool:
     return is_computed and str(one.shown).startswith("Rp")
 
 
-def _file_of(made: Ready, changed: Mapping[str, bytes], digest: str) -> Package:
+def _file_of(made: BoundTemplate, changed: Mapping[str, bytes], digest: str) -> Package:
     """The Word file around the pages. ``digest``: that of their words."""
     parts = {**made.compiled.unpack(), **changed}
     code = {QR_PICTURE: qr_picture(made.production.id, digest)} if QR_PICTURE in parts else {}
@@ -212,7 +211,7 @@ class _Values:
         source = origin.asal if origin is not None else ""
         return {OFFICE: "profil", SCHEDULE: "jadwal"}.get(source, "lazim" if HABIT in source else "turunan")
 
-    def optional(self, made: Ready, binder: Binder) -> Iterator[FormValue]:
+    def optional(self, made: BoundTemplate, binder: Binder) -> Iterator[FormValue]:
         """What the paper itself reads, and nobody gave."""
         paper = made.production.id
         for entry in self.origins.fields.entries_of(paper):
@@ -236,7 +235,7 @@ def _written(value: Any, kind: str) -> Any:
 
 
 def _notes(
-    noted: Mapping[int, tuple[str, ...]], result: Result, profile: Profile, regulation: Regulation, made: Ready
+    noted: Mapping[int, tuple[str, ...]], result: Result, profile: Profile, regulation: Regulation, made: BoundTemplate
 ) -> Iterator[FormNote]:
     explainer = explainer_of(result, profile, regulation, made.production)
     for number, names in noted.items():

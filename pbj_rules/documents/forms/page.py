@@ -19,7 +19,7 @@ from pbj_rules.documents.fields.blanks import DOTS
 from pbj_rules.documents.forms.binding import VALUE, VALUE_END
 from pbj_rules.documents.forms.shapes import SHAPES, find_boxes, list_shown, read_symbol, render_shape
 from pbj_rules.documents.ooxml.list_numbers import format_count, number_paragraphs
-from pbj_rules.documents.ooxml.markup import Element, parse_rendered, w
+from pbj_rules.documents.ooxml.markup import Element, parse, parse_rendered, w
 from pbj_rules.documents.ooxml.package import STYLES, Package
 from pbj_rules.documents.ooxml.packing import BODY
 from pbj_rules.documents.ooxml.page_text import COUNTED
@@ -329,7 +329,7 @@ def _find_counters(root: Element) -> Iterator[Element]:
 @lru_cache(maxsize=64)
 def _styles(part: bytes) -> str:
     """The paragraph styles of a template as CSS."""
-    root = etree.fromstring(part)
+    root = parse(part)
     found = {style.get(w("styleId")): style for style in root.iter(w("style"))}
     rules = [_FIXED]
     for name, style in found.items():

@@ -18,6 +18,7 @@ from pbj_rules.documents.lint.block_reading import read_shelf
 from pbj_rules.documents.lint.closed_values import checked_names, closed_values
 from pbj_rules.documents.lint.template_reading import ReadTemplate, read_parts
 from pbj_rules.documents.ooxml.packing import unpack
+from pbj_rules.documents.ooxml.text import strip_tags
 from pbj_rules.engine.regulation.library import shipped_regulations
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.runtime import cache
@@ -160,7 +161,7 @@ def _mentions(path: Path, blocks: Iterable[str]) -> bool:
         pages = [page.decode(errors="replace") for name, page in unpack(path).items() if name.endswith(".xml")]
     except ValueError:  # a damaged one says nothing of its blocks
         return True
-    words = "".join(re.sub("<[^>]*>", "", page) for page in pages)
+    words = "".join(map(strip_tags, pages))
     return re.search(rf"p\s+(?:{'|'.join(map(re.escape, blocks))})\b", words) is not None
 
 

@@ -7,21 +7,6 @@ from typing import Any, Final
 
 from lxml import etree
 
-__all__ = [
-    "QR",
-    "SPACE",
-    "STRAIGHT_QUOTES",
-    "WP",
-    "A",
-    "Element",
-    "R",
-    "W",
-    "columns_in",
-    "parse",
-    "parse_rendered",
-    "w",
-]
-
 W: Final = "http://schemas.openxmlformats.org/wordprocessingml/2006/main"
 WP: Final = "http://schemas.openxmlformats.org/drawingml/2006/wordprocessingDrawing"
 A: Final = "http://schemas.openxmlformats.org/drawingml/2006/main"
@@ -40,12 +25,6 @@ def w(name: str) -> str:
     return f"{{{W}}}{name}"
 
 
-def columns_in(row: Element) -> int:
-    """How many columns of its table the cells of a row take."""
-    spans = (cell.find(f"{w('tcPr')}/{w('gridSpan')}") for cell in row.findall(w("tc")))
-    return sum(1 if span is None else int(span.get(w("val"))) for span in spans)
-
-
 def parse(data: bytes) -> Element:
     """The tree of a part. Strict: what is not well-formed is an error, never repaired in silence.
 
@@ -60,3 +39,8 @@ def parse(data: bytes) -> Element:
 def parse_rendered(data: bytes) -> Element:
     """Like `parse`, but keeps the processing instructions that anchor review comments in a rendered page."""
     return etree.fromstring(data, etree.XMLParser(resolve_entities=False, no_network=True, remove_comments=True))
+
+
+def parse_whole(xml: str | bytes) -> Element:
+    """Like `parse_rendered`, but keeps comments too, for a page that is written back."""
+    return etree.fromstring(xml, etree.XMLParser(resolve_entities=False, no_network=True))

@@ -15,9 +15,9 @@ from pbj_rules.documents.fields.filling import Filler
 from pbj_rules.documents.ooxml.properties import file_properties
 from pbj_rules.documents.ooxml.seal import VerificationCode
 from pbj_rules.documents.papers.effects import Version
+from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.documents.papers.parties import head_of
 from pbj_rules.documents.papers.profile import Profile
-from pbj_rules.documents.papers.rendering import Paper
 from pbj_rules.documents.templates.compiled import compile_template
 from pbj_rules.engine.case.terms import Post
 from pbj_rules.engine.explanation.amendments import Amendment, by_reason

@@ -12,10 +12,10 @@ from attrs import asdict, define, field
 from pbj_rules.documents.fields.blanks import Blank, Blanks
 from pbj_rules.documents.fields.declared import BIDDERS, Fields, key_of
 from pbj_rules.documents.fields.filling import Filler
+from pbj_rules.documents.fields.formulas.operands import Sparse
 from pbj_rules.documents.fields.names import package_name
 from pbj_rules.documents.fields.scoring import Scored, score_with_usual
 from pbj_rules.documents.fields.typed_papers import TypedPapers
-from pbj_rules.documents.fields.ways import Sparse
 from pbj_rules.documents.ooxml.seal import VerificationCode
 from pbj_rules.documents.papers.parties import appointed, bidders, blank_bidder, holder_of, narrow_bidders, officials
 from pbj_rules.documents.papers.production import Production
@@ -26,9 +26,8 @@ from pbj_rules.engine.case.terms import TEAM
 from pbj_rules.engine.result import Keputusan
 from pbj_rules.engine.sanctions.notices import describe_source
 from pbj_rules.engine.sanctions.screening import applicant_sanctions
-from pbj_rules.runtime.tracking import Memo, note_mark, note_read, track
-
-__all__ = ["CaseVariables"]
+from pbj_rules.errors import Problem
+from pbj_rules.runtime.tracking import Memo, isolate, note_read
 
 _OF_BIDDERS: Final = frozenset(
     {"peserta", "peserta_pembuktian", "penawar", "cadangan", "pemenang", "pemohon", "peserta_ini", "penilaian"}
@@ -39,13 +38,17 @@ _ALIASES: Final = {"jenis_pengadaan": "jenis_paket", "kop": "perangkat_daerah"}
 
 @define(eq=False)
 class CaseVariables:
-    """``memo`` holds only plain values, so it may come from an earlier revision of the case."""
+    """``memo`` holds only plain values, so it may come from an earlier revision of the case.
+
+    ``problems``: the values met so far that cannot be printed. They stop every paper.
+    """
 
     case: Case
     profile: Profile
     typed: TypedPapers
     memo: Memo
     blanks: Blanks = field(init=False)
+    problems: dict[Problem, None] = field(factory=dict, init=False)
 
     @blanks.default
     def _get_blanks(self) -> Blanks:
@@ -99,7 +102,7 @@ class CaseVariables:
 
     @cached_property
     def _names(self) -> frozenset[str]:
-        return frozenset(track(self._get_common)[0])
+        return frozenset(isolate(self._get_common))
 
     def list_sources(self, name: str, production: Production | None) -> list[ValueSource]:
         """Return the values of the case that a variable stands for."""
@@ -183,15 +186,16 @@ class CaseVariables:
         return self.profile.pengesah.get(paper) or self.profile.templates.definitions.roles.head
 
     def _fill(self, key: Hashable, build: Callable[[Filler], Any]) -> Any:
-        """Return what ``build`` gives, built once. Each reader gets its unprintable values as marks."""
+        """Return what ``build`` gives, built once, and add its unprintable values to `problems`."""
 
-        def run() -> Any:
+        def run() -> tuple[Any, list[Problem]]:
             filler = Filler(self.blanks)
-            built = build(filler)
-            note_mark(*filler.problems)
-            return built
+            return build(filler), filler.problems
 
-        return self.memo.get(key, run)
+        built, problems = self.memo.get(key, run)
+        for problem in problems:
+            self.problems[problem] = None
+        return built
 
     def _get_common(self) -> dict[str, Any]:
         common: dict[str, Any] = self._fill("kasus", self._build_common)

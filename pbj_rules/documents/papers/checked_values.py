@@ -9,8 +9,9 @@ from attrs import define, evolve
 
 from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.nodes import Node
-from pbj_rules.documents.papers.sources import drop_blanks, merge_typed, read_unmarked
+from pbj_rules.documents.papers.sources import drop_blanks, merge_typed
 from pbj_rules.engine.case.model import Case, PlannedDay
+from pbj_rules.runtime.tracking import drop_origins
 
 __all__ = ["CheckedGraph"]
 
@@ -36,11 +37,11 @@ class CheckedGraph:
 
     def read(self, paper: str, number: int, name: str) -> Any:
         """Return a value that has a formula."""
-        return drop_blanks(read_unmarked(self._get_node(paper, number).read, name))
+        return drop_blanks(drop_origins(self._get_node(paper, number).read, name))
 
     def calculate(self, paper: str, number: int, name: str) -> Any:
         """Return what a formula gives, whatever is stated in its place."""
-        return drop_blanks(read_unmarked(self._get_node(paper, number).calculate, name))
+        return drop_blanks(drop_origins(self._get_node(paper, number).calculate, name))
 
     def complete(self, paper: str, number: int, name: str, stated: Any) -> Any:
         """Return an entry without a formula: as stated, with the usual wording in its gaps if the paper is made."""
@@ -51,7 +52,7 @@ class CheckedGraph:
         if not is_open or (number and (paper, number) not in graph.produced):
             return stated
         node = self._get_node(paper, number)
-        printed = drop_blanks(read_unmarked(node.read, name)) if name in node.entries else None
+        printed = drop_blanks(drop_origins(node.read, name)) if name in node.entries else None
         return stated if printed == () else merge_typed(stated, printed)
 
     def find_answer(self, paper: str, number: int, fact: str) -> Any:

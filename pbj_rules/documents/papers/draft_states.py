@@ -11,20 +11,16 @@ from attrs import define, evolve, frozen
 from pbj_rules.documents.fields.blanks import Blank
 from pbj_rules.documents.fields.declared import Fields
 from pbj_rules.documents.fields.names import package_name
-from pbj_rules.documents.papers.graph import ValueGraph
-from pbj_rules.documents.papers.nodes import VARIABLE
+from pbj_rules.documents.papers.graph import VARIABLE, ValueGraph
 from pbj_rules.documents.papers.printed_values import drop_confirmed
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.documents.papers.rendering import make_loader, prepare_draft
-from pbj_rules.documents.papers.sources import find_assumptions, list_proposals, read_unmarked
+from pbj_rules.documents.papers.sources import find_assumptions, list_proposals
 from pbj_rules.documents.templates.compiled import CompiledTemplate
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.case.parts import PACKAGE_CHOICES
-from pbj_rules.errors import Problem
-from pbj_rules.runtime.tracking import Memo, note_read, track
-
-__all__ = ["DraftInputs", "DraftState", "list_draft_states", "list_free_texts"]
+from pbj_rules.runtime.tracking import Memo, drop_origins, isolate, note_read
 
 _TEXT: Final = "teks"  # the input that stands for a free text, whatever its words
 
@@ -64,7 +60,7 @@ class DraftInputs:
             *(graph.get_paper(one.id, one.number) for one in self.papers),
             *map(graph.get_shared, graph.fields.shared),
         ]
-        every, marks = track(lambda: [node.get_variables() for node in nodes])
+        every = isolate(lambda: [node.get_variables() for node in nodes])
         values: dict[str, list[Any]] = {}
         for variables in every:
             for name, value in variables.items():
@@ -82,7 +78,7 @@ class DraftInputs:
             [(one.id, one.number, one.index is None, graph.register.letter(one, None).office) for one in self.papers],
             (case.tanggal, case.paket.get("metode"), list(defaults.find_wordings(case.paket))),
             [one.place for one in find_assumptions("paket", case.paket)],
-            [one for one in marks if isinstance(one, Problem)],
+            list(graph.variables.problems),
         )
         return common, inputs
 
@@ -93,7 +89,7 @@ def list_draft_states(inputs: DraftInputs, memo: Memo, confirmed: Collection[str
     for paper, template in zip(inputs.papers, map(make_loader(inputs.profile), inputs.papers), strict=True):
         own = Memo() if template.needs_docxtpl else memo  # it may print an attachment, which is no part of the case
         # A state holds its template, so that id cannot come to mean another.
-        state = own.get((paper.id, paper.number, id(template)), read_unmarked, _describe, graph, paper, template)
+        state = own.get((paper.id, paper.number, id(template)), drop_origins, _describe, graph, paper, template)
         if confirmed or state.production is not paper:
             state = evolve(
                 state, production=paper, usulan=tuple(drop_confirmed(dict.fromkeys(state.usulan), confirmed))
@@ -110,7 +106,8 @@ def list_free_texts(fields: Fields) -> set[str]:
 
 def _describe(graph: ValueGraph, paper: Production, template: CompiledTemplate) -> DraftState:
     ready, shipped = prepare_draft(graph, paper, template), graph.profile.templates.shipped
-    changed, sources = ready.trace()
+    printed = ready.trace()
+    changed, sources = printed.value, printed.origins
     is_shipped = template.path.parent == shipped and all(one.parent.parent == shipped for one in template.blocks)
     texts = list_free_texts(graph.fields) if is_shipped else ()
     for name in template.variables:

@@ -9,9 +9,9 @@ from typing import Any, Final
 
 from attrs import evolve, frozen
 
+from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.documents.papers.production import Production, productions
 from pbj_rules.documents.papers.profile import Profile
-from pbj_rules.documents.papers.rendering import Paper
 from pbj_rules.documents.redlines.pairing import pair_papers
 from pbj_rules.engine.analysis.comparing import Comparison, compared
 from pbj_rules.engine.case.model import Case

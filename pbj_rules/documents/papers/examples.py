@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from functools import cache
 from html import unescape
 from io import BytesIO
-from typing import TYPE_CHECKING, Any, Final
+from typing import Any, Final
 from zipfile import ZipFile
 
 from attrs import frozen
@@ -15,11 +15,6 @@ from attrs import frozen
 from pbj_rules.inputs import read_file
 from pbj_rules.inputs.places import values_at_places
 from pbj_rules.runtime.resources import default_profile
-
-if TYPE_CHECKING:
-    from pbj_rules.documents.papers.profile import Profile
-
-__all__ = ["LOGO", "Examples", "list_example_values", "load_setup_data"]
 
 LOGO: Final = "lambang contoh"
 
@@ -51,17 +46,15 @@ class Examples:
     is_demo: bool
 
     @classmethod
-    def find(cls, profile: Profile) -> Examples:
-        """Compare a profile with the example."""
+    def find(cls, written: Mapping[str, Any], name: str, letterhead: str, logo: bytes | None) -> Examples:
+        """Compare a profile, as its file has it, with the example. ``name``, ``letterhead``, ``logo``: its office's."""
         example = load_setup_data(default_profile().name)
-        is_local = load_setup_data()["daerah"].upper() in " ".join((*profile.kop.induk, profile.kop.nama)).upper()
+        is_local = load_setup_data()["daerah"].upper() in letterhead.upper()
         known = set(list_example_values("rekaan", "khas_paket", *(() if is_local else ("khas_daerah",))))
-        places = {
-            at: one for at, one in values_at_places(profile.as_written()) if isinstance(one, str) and one in known
-        }
-        has_logo = profile.logo == default_profile().with_name(example["logo"]).read_bytes()
-        is_demo = profile.kantor.nama == example["kantor"]["nama"] and "kop.alamat[1]" in places
-        return cls(places | ({"logo": LOGO} if has_logo else {}), profile.logo if has_logo else None, is_demo)
+        places = {at: one for at, one in values_at_places(written) if isinstance(one, str) and one in known}
+        has_logo = logo == default_profile().with_name(example["logo"]).read_bytes()
+        is_demo = name == example["kantor"]["nama"] and "kop.alamat[1]" in places
+        return cls(places | ({"logo": LOGO} if has_logo else {}), logo if has_logo else None, is_demo)
 
     def search_markup(self, markup: str) -> tuple[str, ...]:
         """Return the example values in a paper's HTML or XML. Fictitious people count even if the case names them."""

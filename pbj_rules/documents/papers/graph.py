@@ -1,32 +1,58 @@
 """The one computation of a case's values. Papers, checks, forms and the API all read it.
 
-Each paper is a node, and so are shared entries. A value is computed when it is first read, and marks its readers with
-the `ValueSource` of all that it rests on. So whoever tracks a computation learns which of its inputs are only proposed.
+Each paper is a node, and so are shared entries. A value is computed when it is first read. `ValueGraph.compute` runs
+whatever reads values, such as a template, and returns what it rested on and which of those values cannot be printed.
 """
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping, Sequence
-from functools import cached_property
-from typing import Any
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from functools import cached_property, partial
+from typing import Any, Final, Generic, TypeVar
 
-from attrs import define, field
+from attrs import define, evolve, field, frozen
 
-from pbj_rules.documents.fields.blanks import Blanks
+from pbj_rules.documents.fields.blanks import Blank, Blanks
+from pbj_rules.documents.fields.conclusions import Conclusions
 from pbj_rules.documents.fields.declared import Fields
+from pbj_rules.documents.fields.filling import Filler
+from pbj_rules.documents.fields.formulas.operands import is_known
 from pbj_rules.documents.fields.records import LazyRecord
 from pbj_rules.documents.fields.revisions import Revised, Reviser
-from pbj_rules.documents.fields.typed_papers import TypedPapers
+from pbj_rules.documents.fields.typed_papers import Before, TypedPapers
 from pbj_rules.documents.papers.case_variables import CaseVariables
-from pbj_rules.documents.papers.nodes import PaperNode, SharedNode
+from pbj_rules.documents.papers.nodes import Node, ProblemTable
 from pbj_rules.documents.papers.paper_numbers import Numbers, PaperNumbers
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.profile import Profile
+from pbj_rules.documents.papers.sources import ValueSource
 from pbj_rules.engine.case.model import Case
-from pbj_rules.errors import Problem
-from pbj_rules.runtime.tracking import Memo, note_mark, track
+from pbj_rules.errors import InputError, Problem
+from pbj_rules.runtime.tracking import Memo, drop_origins, isolate, note_origins, note_read, track
 
-__all__ = ["ValueGraph"]
+T = TypeVar("T")
+VARIABLE: Final = "variabel"  # under this name `note_read` knows the variables that formulas read
+
+
+@frozen
+class Computation(Generic[T]):
+    """The result of reading a case's values.
+
+    Attributes:
+        dependencies: The names of the inputs that it read. A cached result holds until one of them changes.
+        origins: The values of the case that went into it, each with its place and whether it is only proposed.
+        problems: Why some of those values cannot be printed.
+    """
+
+    value: T
+    dependencies: Collection[str]
+    origins: Sequence[ValueSource]
+    problems: Sequence[Problem]
+
+    def require_printable(self) -> None:
+        """Raise InputError if it has problems."""
+        if self.problems:
+            raise InputError(self.problems)
 
 
 @define(eq=False)
@@ -45,7 +71,7 @@ class ValueGraph:
     _papers: dict[tuple[str, int], PaperNode] = field(factory=dict, init=False)
     _shared: dict[str, SharedNode] = field(factory=dict, init=False)
     _revisers: dict[str, Reviser] = field(factory=dict, init=False)
-    _is_refused: bool = field(default=False, init=False)
+    problems: ProblemTable = field(factory=ProblemTable, init=False)
 
     @property
     def fields(self) -> Fields:
@@ -86,30 +112,31 @@ class ValueGraph:
             self._shared[name] = SharedNode(self, name)
         return self._shared[name]
 
-    def build_context(self, production: Production, read: Collection[str]) -> tuple[dict[str, Any], list[Problem]]:
-        """Return the variables of a paper, and the values of the case that cannot be printed.
+    def compute(self, read: Callable[..., T], *arguments: Any) -> Computation[T]:
+        """Run something that reads values of this graph."""
+        tracked = track(read, *arguments)
+        problems = [*self.variables.problems, *self.problems.select(tracked.dependencies)]
+        return Computation(tracked.value, tracked.dependencies, list(tracked.origins), list(dict.fromkeys(problems)))
 
-        ``read``: the variables that its template reads. Papers must come in their order, as they take numbers.
+    def build_context(self, production: Production, read: Collection[str]) -> Computation[dict[str, Any]]:
+        """Compute the variables of a paper. Papers must come in their order, as they take numbers.
+
+        ``read``: the variables that its template reads.
         """
         self.blanks.met.clear()
         node = self.get_paper(production.id, production.number, production)
-        context, marks = track(node.build_context, read)
-        note_mark(*marks)
-        return context, [one for one in marks if isinstance(one, Problem)]
+        return self.compute(node.build_context, read)
 
-    def mark_variables(self, production: Production, names: Iterable[str]) -> None:
-        """Make the running computation depend on variables of a paper, as a template that names them does."""
+    def note_variables(self, production: Production, names: Iterable[str]) -> None:
+        """Make the running computation rest on variables of a paper, as a template that names them does."""
         node = self.get_paper(production.id, production.number, production)
         for name in names:
             node.read_printed(name)
 
-    def report(self, problems: Sequence[Problem]) -> None:
-        """Give unprintable values to whoever reads them. From then on no running number is taken."""
-        self._is_refused |= bool(problems)
-        note_mark(*problems)
-
     def get_numbers(self) -> Numbers | None:
-        return None if self._is_refused else self.numbers
+        """Return the source of running numbers; None once a paper is sure to be refused."""
+        is_refused = self.problems.stops_numbering or self.variables.problems
+        return None if is_refused else self.numbers
 
     def read_amended(self, name: str, reader: Production, *, printed: bool = False) -> Mapping[str, Any]:
         """Return shared entries as amended on a paper's date."""
@@ -141,3 +168,146 @@ class ValueGraph:
         made = (paper, number) == (reader.id, reader.number) or number <= reader.earlier.get(paper, 0)
         # Supplementary papers are not listed in order of time, so a later one may have its number already.
         return node.read("nomor") if made or (node.made and node.made.index is None) else node.read_later_number()
+
+
+class PaperNode(Node):
+    """One paper. ``made``: None if the case only types or cites it."""
+
+    def __init__(self, graph: ValueGraph, paper: str, number: int, made: Production | None) -> None:
+        declared = graph.fields.papers.get(paper)
+        derived = declared.derived if declared else ()
+        super().__init__(graph.variables, graph.problems, paper, graph.typed.locate(paper, number), derived)
+        self.graph, self.number, self.made = graph, number, made
+
+    def build_context(self, read: Collection[str]) -> dict[str, Any]:
+        """Return all its variables, with the other papers and shared entries that ``read`` names."""
+        graph, fields = self.graph, self.graph.fields
+        variables = isolate(self.get_variables)  # `read_printed` notes those that the template names
+        for name in self.entries.keys() - {"nomor"}:  # first, so that a paper which is refused takes no number
+            self.read_given(name)
+        context = {**variables, "sebelumnya": self.read("sebelumnya"), **{name: self.read(name) for name in self.names}}
+        if "berkas_terdahulu" in read or graph.numbers is not None:  # the register takes note of all earlier numbers
+            context["berkas_terdahulu"] = self.read("berkas_terdahulu")
+        for name in sorted({*read, *(name for one in self._derived for name in one.variables)} - context.keys()):
+            if name in fields.shared or name in fields.citable:
+                context[name] = self.read_printed(name)
+                for key in ("nomor", "tanggal"):  # now, as numbers are taken in order
+                    context[name].get(key)
+        return context
+
+    def read_printed(self, name: str) -> Any:
+        """Return a variable as its template reads it; None for an unknown name."""
+        if name in self.graph.fields.shared and name not in self.names:
+            return self._memo.get((name, "cetak"), partial(self.graph.read_amended, printed=True), name, self._reader)
+        if name not in self.names and name in (variables := self.get_variables()):
+            note_origins(*self.graph.variables.list_sources(name, self._reader))
+            return variables[name]  # whoever caches by the template notes how that depends on it
+        try:
+            return self.read(name)
+        except KeyError:
+            return None
+
+    def read_later_number(self) -> Any:
+        """Return its number as an earlier paper sees it."""
+        return self._memo.get(("nomor", "nanti"), self._note_later_number)
+
+    def _note_later_number(self) -> Any:
+        value, stated = self._number(None), self._find_stated("nomor").get("nomor")
+        note_origins(ValueSource(self._locate("nomor"), stated, value, self.entries["nomor"]))
+        return value
+
+    @property
+    def _reader(self) -> Production:
+        last = self.graph.papers[-1] if self.graph.papers else Production(None, "", "", 1, {}, (), (), Conclusions())
+        return self.made or evolve(last, id=self.paper, number=self.number)
+
+    def _fill(self, name: str) -> Any:
+        if name == "nomor":
+            return self._number(self.made)
+        value = super()._fill(name)
+        by_case = self.graph.profile.templates.definitions.papers.dated_by_case
+        return self.graph.case.tanggal if name == "tanggal" and self.paper in by_case and not is_known(value) else value
+
+    def _number(self, made: Production | None) -> Any:
+        graph, stated = self.graph, super()._fill("nomor")
+        if self.paper not in graph.fields.papers:  # a paper from elsewhere does not follow the office's pattern
+            return stated
+        day = self.read_given("tanggal") if isinstance(stated, Blank) else drop_origins(self.read_given, "tanggal")
+        filler = Filler(graph.blanks)
+        number = graph.register.assign(self.paper, made, stated, day, graph.get_numbers(), filler)
+        # Other papers' numbers are still checked.
+        self.problems.add(self.paper, "nomor", filler.problems, stops_numbering=False)
+        return number
+
+    def _find_stated(self, name: str) -> Mapping[str, Any]:
+        return self.graph.typed.given(self.paper, self.number, name)[0] or {}
+
+    def _locate(self, name: str) -> str:
+        return self.graph.typed.locate_entry(self.paper, self.number, name)
+
+    def get_variables(self) -> dict[str, Any]:
+        return self._memo.get(
+            PaperNode, lambda: self.graph.variables.collect(self._reader, drop_origins(self.read_given, "tanggal"))
+        )
+
+    def _read_outer(self, name: str) -> Any:
+        graph, reader = self.graph, self._reader
+        if name == "sebelumnya":
+            return Before(graph.typed, self.paper, self.number, graph.get_record)
+        if name == "berkas_terdahulu":
+            return [self._enclose(one) for one in {one.id: one for one in reader.before}.values()]
+        if name in graph.fields.shared:
+            return graph.read_amended(name, reader)
+        if name not in graph.fields.citable or name in self.get_variables():
+            note_read(VARIABLE, name)
+            note_origins(*graph.variables.list_sources(name, reader))
+            return self.get_variables()[name]
+        paper = graph.typed.holder(graph.fields.citable[name])
+        number = reader.earlier.get(paper) or graph.typed.count(paper) or 1  # the latest so far, else as typed
+        return LazyRecord([one.name for one in graph.fields.common], partial(self._cite, paper, number))
+
+    def _cite(self, paper: str, number: int, name: str) -> Any:
+        if name == "nomor":
+            return self.graph.read_number(paper, number, self._reader)
+        if all(one.name != name for one in self.graph.fields.common):
+            raise KeyError(name)
+        return self.graph.get_paper(paper, number).read_given(name)
+
+    def _enclose(self, earlier: Production) -> dict[str, Any]:
+        node = self.graph.get_paper(earlier.id, earlier.number, earlier)
+        return {
+            "naskah": earlier.id,
+            "dokumen": earlier.title,
+            "nomor": node.read("nomor"),
+            "tanggal": node.read_given("tanggal"),
+        }
+
+
+class SharedNode(Node):
+    """Entries that are given once and read by several papers."""
+
+    def __init__(self, graph: ValueGraph, name: str) -> None:
+        super().__init__(graph.variables, graph.problems, name, f"isian.{name}", graph.fields.shared[name].derived)
+        self.graph = graph
+
+    def _find_stated(self, name: str) -> Mapping[str, Any]:
+        return self.graph.typed.given_to_several(self.paper, name)
+
+    def _locate(self, name: str) -> str:
+        is_common = any(one.name == name for one in self.graph.fields.common)
+        holder = self.graph.typed.holder(self.paper)
+        return self.graph.typed.locate_entry(holder, 1, name) if is_common else super()._locate(name)
+
+    def _read_outer(self, name: str) -> Any:
+        graph = self.graph
+        if name == "sebelumnya":  # as given: the formulas of those papers may read these entries
+            return Before(graph.typed, graph.typed.holder(self.paper), 1, partial(graph.get_record, derived=False))
+        if name in graph.fields.shared:
+            other = graph.get_shared(name)
+            return LazyRecord(other.names, other.read)
+        note_read(VARIABLE, name)
+        note_origins(*graph.variables.list_sources(name, None))
+        return self.get_variables()[name]
+
+    def get_variables(self) -> dict[str, Any]:
+        return self.graph.variables.collect_shared(drop_origins(self.read_given, "tanggal"))

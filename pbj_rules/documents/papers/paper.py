@@ -8,8 +8,6 @@ from attrs import evolve, field, frozen
 
 from pbj_rules.documents.papers.contradicting import SkippedCheck
 
-__all__ = ["Paper"]
-
 
 @frozen
 class Paper:

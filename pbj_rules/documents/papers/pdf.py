@@ -25,7 +25,7 @@ from typing import Final
 
 from attrs import evolve
 
-from pbj_rules.documents.papers.rendering import Paper
+from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.errors import InputError, Problem, Refusal, reason_of
 from pbj_rules.runtime.processes import NO_WINDOW
 

@@ -10,7 +10,6 @@ from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.production import Production, chosen
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.engine.case.model import Case
-from pbj_rules.errors import InputError
 
 __all__ = ["build_plain_context"]
 
@@ -29,10 +28,9 @@ def build_plain_context(case: Case, profile: Profile, papers: Sequence[Productio
     wanted = chosen(papers, [name], case.kasus)
     paper = next(one for one in papers if (one.id, one.number) in wanted)
     names = profile.templates.names(paper.id)
-    context, problems = ValueGraph(case, profile, None, papers).build_context(paper, names)
-    if problems:
-        raise InputError(dict.fromkeys(problems))
-    # Only a paper that we seal has a code.
+    variables = ValueGraph(case, profile, None, papers).build_context(paper, names)
+    variables.require_printable()
+    context = variables.value
     return {key: _simplify(value) for key, value in context.items() if key in names} | {"kode_verifikasi": ""}
 
 

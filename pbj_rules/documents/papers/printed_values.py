@@ -8,28 +8,15 @@ from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from datetime import date
 from decimal import Decimal
 from functools import lru_cache
-from typing import TYPE_CHECKING, Any, Final
+from typing import Any, Final
 
 from attrs import evolve, field, frozen
 
 from pbj_rules.documents.fields.blanks import PartlyBlank
-from pbj_rules.documents.papers.sources import Assumption, merge_typed
+from pbj_rules.documents.papers.sources import Assumption, ValueSource, merge_typed
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.case.terms import has_terms
 from pbj_rules.inputs.places import steps_to, value_at
-
-if TYPE_CHECKING:
-    from pbj_rules.documents.papers.rendering import Rendered
-
-__all__ = [
-    "PrintedValues",
-    "collect_printed",
-    "drop_confirmed",
-    "index_place",
-    "locate_paper",
-    "read_place",
-    "write_places",
-]
 
 _UNINDEXED: Final = re.compile(r"^(isian\.[^.\[]+)(?=\.)")
 _PLAIN: Final = frozenset({str, int, bool, date, Decimal})
@@ -65,24 +52,34 @@ class PrintedValues:
         return PrintedValues(parts["tertulis"], parts["ditetapkan"], tuple(parts["usulan"]))
 
 
-def collect_printed(paper: Rendered, case: Case) -> PrintedValues:
-    """Return what a paper rests on. ``case``: as it was entered, without what the schedule or other papers add."""
-    own = locate_paper((paper.production.id, paper.production.number))
+def collect_printed(
+    case: Case,
+    key: tuple[str, int],
+    origins: Iterable[ValueSource],
+    number: Any,
+    amounts: Mapping[str, Any],
+    proposed: Iterable[str],
+) -> PrintedValues:
+    """Return what a paper rests on: its ``origins``, its ``number``, and the ``amounts`` that it computed, by name.
+
+    ``case``: as it was entered, without what the schedule or other papers add.
+    """
+    own = locate_paper(key)
     used: dict[str, Any] = {}
-    sources = (one for one in paper.sources if not isinstance(one, Assumption))
+    sources = (one for one in origins if not isinstance(one, Assumption))
     for source in sorted(sources, key=lambda one: one.formula is not None):  # a formula's result comes last
         value = _join(source.value) if source.place.endswith(".nomor") else source.known
         is_dated_post = source.place.startswith("pejabat.") and has_terms(source.place.partition(".")[2], value)
         is_settled = source.can_be_stated and not is_dated_post
         used[index_place(source.place)] = merge_typed(source.stated, value) if is_settled else None
-    used[f"{own}.nomor"] = _join(paper.context["nomor"])
-    for name in paper.amounts:  # so that later papers keep them when a tax table changes
-        used[f"{own}.{name}"] = paper.context[name]
+    used[f"{own}.nomor"] = _join(number)
+    for name, amount in amounts.items():  # so that later papers keep them when a tax table changes
+        used[f"{own}.{name}"] = amount
     stated = {place: read_place(case, place) for place in used}
     settled = {
         place: plain for place, value in used.items() if (plain := _simplify(value)) not in (None, stated[place])
     }
-    return PrintedValues(stated, settled, tuple(paper.usulan))
+    return PrintedValues(stated, settled, tuple(proposed))
 
 
 def drop_confirmed(proposals: Mapping[str, Any], confirmed: Collection[str]) -> dict[str, Any]:

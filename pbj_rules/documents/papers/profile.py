@@ -275,7 +275,7 @@ class Profile:
         """What it still has of the shipped example."""
         from pbj_rules.documents.papers.examples import Examples
 
-        return Examples.find(self)
+        return Examples.find(self.as_written(), self.kantor.nama, " ".join((*self.kop.induk, self.kop.nama)), self.logo)
 
     def _index_units(self) -> dict[str, str]:
         units = self.perangkat_daerah

@@ -1,4 +1,4 @@
-"""Papers of a result: which, in what order, under what name, with what in them."""
+"""Renders the papers of a case. `rendered_papers` chooses them, and `_Batch._render` takes each through its steps."""
 
 from __future__ import annotations
 
@@ -17,15 +17,16 @@ from attrs import define, evolve, field, frozen
 from pbj_rules.documents.fields.blanks import OPEN, Blanks
 from pbj_rules.documents.fields.declared import with_entries_read
 from pbj_rules.documents.ooxml.properties import file_properties
+from pbj_rules.documents.ooxml.text import strip_tags
 from pbj_rules.documents.papers.contradicting import Signers, kept_back, match_printed, reasons_of
-from pbj_rules.documents.papers.graph import ValueGraph
+from pbj_rules.documents.papers.graph import Computation, ValueGraph
 from pbj_rules.documents.papers.issuing import Issuing, Original
 from pbj_rules.documents.papers.letters import Letter, NotingSource, NumberSource
 from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.documents.papers.paper_numbers import Numbers
 from pbj_rules.documents.papers.parties import find_signers
 from pbj_rules.documents.papers.preflight import check_output, check_template
-from pbj_rules.documents.papers.printed_values import collect_printed, drop_confirmed, index_place
+from pbj_rules.documents.papers.printed_values import PrintedValues, collect_printed, drop_confirmed, index_place
 from pbj_rules.documents.papers.production import Production, chosen, productions
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.documents.papers.sources import ValueSource, is_assumed, list_proposals
@@ -37,19 +38,6 @@ from pbj_rules.documents.templates.jinja.sandbox import PICTURES
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.result import Result
 from pbj_rules.errors import InputError, OfficeError, Problem, reraise_outage
-from pbj_rules.runtime.logs import log
-from pbj_rules.runtime.tracking import note_mark, track
-
-__all__ = [
-    "Paper",
-    "Ready",
-    "Rendered",
-    "make_loader",
-    "prepare_draft",
-    "ready_paper",
-    "render_papers",
-    "rendered_papers",
-]
 
 _CITED = re.compile(r"isian\.([a-z0-9-]+)\[(\d+)\]\.nomor")
 _TAG = "\ufdef"  # a noncharacter, which no text of a case may hold
@@ -95,10 +83,16 @@ class Rendered:
         """The file of its template."""
         return self.compiled.path
 
+    def collect_values(self, entered: Case) -> PrintedValues:
+        """Return what is stored with it when it is issued. ``entered``: its case without what the schedule adds."""
+        key = (self.production.id, self.production.number)
+        amounts = {name: self.context[name] for name in self.amounts}
+        return collect_printed(entered, key, self.sources, self.context["nomor"], amounts, self.usulan)
+
 
 @frozen
-class Ready:
-    """A draft that is to be printed in another way than as a Word file."""
+class BoundTemplate:
+    """A template with its variables, not yet rendered."""
 
     production: Production
     compiled: CompiledTemplate
@@ -116,22 +110,20 @@ class Ready:
         return match_printed(self.production, self.compiled, self.values.profile.templates)
 
     def pages(self, printouts: Mapping[str, Printout]) -> dict[str, bytes]:
-        """Its pages, of which the printouts take the record. Raises InputError for a template that fails."""
-        return self.trace(printouts)[0]
+        """Render it, and have the printouts take the record. Raises InputError."""
+        return self.trace(printouts).value
 
-    def trace(self, printouts: Mapping[str, Printout] | None = None) -> tuple[dict[str, bytes], list[ValueSource]]:
-        """Return the parts that its values change, and the values of the case that they rest on. Raises InputError."""
+    def trace(self, printouts: Mapping[str, Printout] | None = None) -> Computation[dict[str, bytes]]:
+        """Render it: the value is the XML parts that change, by name. Raises InputError."""
         try:
-            changed, marks = track(self._render, printouts)
+            printed = self.values.compute(self._render, printouts)
         except TemplateFaultError as fault:
             raise OfficeError([_fault(self.compiled.path, fault)]) from fault
-        note_mark(*marks)
-        if problems := [one for one in marks if isinstance(one, Problem)]:  # shared values are computed only now
-            raise InputError(problems)
-        return changed, [one for one in marks if isinstance(one, ValueSource)]
+        printed.require_printable()  # shared values are computed only now
+        return printed
 
     def _render(self, printouts: Mapping[str, Printout] | None) -> dict[str, bytes]:
-        self.values.mark_variables(self.production, ("tanggal", *sorted(self.compiled.variables)))
+        self.values.note_variables(self.production, ("tanggal", *sorted(self.compiled.variables)))
         return self.compiled.render(self.context, printouts)
 
     def select_proposals(self, sources: Iterable[ValueSource]) -> dict[str, Any]:
@@ -142,7 +134,9 @@ class Ready:
         return dict(sorted(found.items(), key=lambda one: not one[0].startswith((f"{own}.", f"{own}["))))
 
 
-def ready_paper(case: Case, result: Result, profile: Profile, name: str, produced: Sequence[Production] = ()) -> Ready:
+def ready_paper(
+    case: Case, result: Result, profile: Profile, name: str, produced: Sequence[Production] = ()
+) -> BoundTemplate:
     """A draft by its name, as ``only`` has it. Raises InputError where the case has none, or it cannot be printed.
 
     ``produced``: the papers of the case, if the caller has them.
@@ -171,36 +165,11 @@ def make_loader(profile: Profile) -> Callable[[Production], CompiledTemplate]:
     return load
 
 
-def prepare_draft(values: ValueGraph, production: Production, template: CompiledTemplate) -> Ready:
+def prepare_draft(values: ValueGraph, production: Production, template: CompiledTemplate) -> BoundTemplate:
     """Return a draft with its variables. Raises InputError for values that cannot be printed."""
-    context, problems = _build_context(values, production, template)
-    if problems:
-        raise InputError(dict.fromkeys(problems))
-    return Ready(production, template, context, values)
-
-
-def render_papers(
-    case: Case,
-    result: Result,
-    profile: Profile,
-    *,
-    only: Iterable[str] | None = None,
-    final: bool = False,
-    numbers: NumberSource | None = None,
-    confirmed: Collection[str] = (),
-) -> tuple[Paper, ...]:
-    """The papers that the result's rows produce, in their order; nothing is written.
-
-    ``only``: these alone, whatever the others lack: all papers of an id (``sppbj``), or the second (``sppbj.2``).
-    In a draft a missing value is a marked blank, listed in ``Paper.kosong``. With ``final`` it is an
-    error, but for running numbers that ``numbers`` gives; so is a failed check of the result that says `salah` and has
-    no reason. A paper that ``numbers`` has kept since it was issued is given as it left. Raises InputError with every
-    problem of every paper.
-    """
-    rendered = rendered_papers(case, result, profile, only=only, final=final, numbers=numbers, confirmed=confirmed)
-    papers = tuple(one.paper for one in rendered)
-    log("%s: %s", "final papers made" if final else "drafts made", ", ".join(paper.id for paper in papers))
-    return papers
+    variables = values.build_context(production, template.variables)
+    variables.require_printable()
+    return _bind(values, production, template, variables.value)
 
 
 def rendered_papers(
@@ -216,8 +185,11 @@ def rendered_papers(
     entered: Case | None = None,
     confirmed: Collection[str] = (),
 ) -> tuple[Rendered, ...]:
-    """The same papers, each with its production, template and values. ``originals``: old finals to adopt.
+    """Render the papers of a case in their order, writing nothing. Raises InputError with the problems of all.
 
+    ``only``: these alone, whatever the others lack: all papers of an id (``sppbj``), or the second (``sppbj.2``).
+    ``final``: a blank is an error, and so is a `salah` finding without a reason. ``numbers`` then gives the running
+    numbers, and a paper that it has kept is returned as it was issued. ``originals``: old finals to adopt.
     ``preflight``: whether a faulty template or output refuses a final paper.
     ``entered``: the case without what its schedule and issued papers add; it is stored with a final paper.
     ``confirmed``: the places of assumptions that issued papers confirmed.
@@ -271,62 +243,70 @@ class _Batch:
         return tuple(self._issue(made, signers, result) for made, signers in self._made)
 
     def _render(self, production: Production, template: CompiledTemplate) -> None:
-        values, corrects = self.values, self.values.register.corrects(production)
-        is_issued = (production.id, production.number, corrects) in self.issuing.before
+        """Check the template, bind its variables, print it, and keep the result unless some paper has a problem."""
+        values = self.values
+        is_issued = (production.id, production.number, values.register.corrects(production)) in self.issuing.before
         is_checked = self.final and self.preflight and not is_issued
         faults = check_template(production.id, template, values.profile.templates) if is_checked else []
         if faults and not self.originals:  # before the values, which ask for a number
             self._problems += faults
             return
-        context, problems = _build_context(values, production, template)
-        if self.originals and not is_issued and not problems:
-            number = str(context["nomor"]) if "nomor" in template.variables else ""
-            is_issued = self.issuing.adopt(
-                self.originals, values.register.letter(production, context["tanggal"]), number
-            )
-        signers = find_signers(values.case, values.profile, production, context["tanggal"]) if self.final else None
-        if signers is not None and not is_issued:
-            self._unissued.append((production, template, signers))
-        if problems:
-            self._problems += problems
-            return
-        ready = Ready(production, template, context, values)
-        changed, sources = ready.trace()
-        pages = {part.name: changed[part.name] for part in template.parts}
+        variables = values.build_context(production, template.variables)
+        bound = _bind(values, production, template, variables.value)
+        if self.originals and not is_issued and not variables.problems:
+            is_issued = self._adopt(bound)
+        signers = None
+        if self.final:
+            signers = find_signers(values.case, values.profile, production, bound.context["tanggal"])
+            if not is_issued:
+                self._unissued.append((production, template, signers))
+        variables.require_printable()
+        printed = bound.trace()
         if self.final and not is_issued:
-            self._problems += _unfilled(ready)
-            self._problems += (faults or check_output(production.id, template, changed)) if is_checked else []
+            self._problems += _unfilled(bound)
+            if is_checked:
+                self._problems += faults or check_output(production.id, template, printed.value)
         if not self._problems:
-            name = f"{production.order:02}-{production.id}{'-koreksi' if corrects else ''}.docx"
-            kosong, printed = values.blanks.paths(), str(context["nomor"]) if self.final else ""
-            proposed = drop_confirmed(ready.select_proposals(sources), self.confirmed)
-            sealed = partial(_paper, name, ready, changed, kosong, printed, tuple(proposed))
-            node = values.get_paper(production.id, production.number)
-            computed = [name for name in node.names if name in template.variables and name not in node.entries]
-            made = Rendered(production, template, context, kosong, sealed, pages, sources, proposed, computed)
-            self._made.append((made, signers))
+            self._made.append((self._describe(bound, printed), signers))
+
+    def _adopt(self, bound: BoundTemplate) -> bool:
+        """Keep a paper's original from the first release as issued; return whether there is one."""
+        number = str(bound.context["nomor"]) if "nomor" in bound.compiled.variables else ""
+        letter = self.values.register.letter(bound.production, bound.context["tanggal"])
+        return self.issuing.adopt(self.originals, letter, number)
+
+    def _describe(self, bound: BoundTemplate, printed: Computation[dict[str, bytes]]) -> Rendered:
+        values, production, template = self.values, bound.production, bound.compiled
+        suffix = "-koreksi" if values.register.corrects(production) else ""
+        name = f"{production.order:02}-{production.id}{suffix}.docx"
+        kosong = values.blanks.paths()
+        number = str(bound.context["nomor"]) if self.final else ""
+        proposed = drop_confirmed(bound.select_proposals(printed.origins), self.confirmed)
+        sealed = partial(_paper, name, bound, printed.value, kosong, number, tuple(proposed))
+        pages = {part.name: printed.value[part.name] for part in template.parts}
+        node = values.get_paper(production.id, production.number)
+        computed = [one for one in node.names if one in template.variables and one not in node.entries]
+        return Rendered(production, template, bound.context, kosong, sealed, pages, printed.origins, proposed, computed)
 
     def _issue(self, made: Rendered, signers: Signers | None, result: Result) -> Rendered:
+        """Store a final paper with its values, or put the one that was issued before in its place."""
         if signers is None or self.issuing.source is None:
             return made
-        letter, templates = (
-            self.values.register.letter(made.production, made.context["tanggal"]),
-            self.values.profile.templates,
-        )
+        templates = self.values.profile.templates
+        letter = self.values.register.letter(made.production, made.context["tanggal"])
         reasons = reasons_of(result.pemeriksaan or (), made.production, made.compiled, templates, signers)
-        printed = collect_printed(made, self.entered)
+        printed = made.collect_values(self.entered)
         payment = templates.definitions.payments.extract(made.production.id, made.compiled.variables, made.context)
         paper = self.issuing.issued(made.paper, letter, made.context["nomor"], reasons, printed, payment)
         return evolve(made, sealed=lambda: paper)
 
 
-def _build_context(
-    values: ValueGraph, production: Production, template: CompiledTemplate
-) -> tuple[dict[str, Any], list[Problem]]:
-    context, problems = values.build_context(production, template.variables)
+def _bind(
+    values: ValueGraph, production: Production, template: CompiledTemplate, context: dict[str, Any]
+) -> BoundTemplate:
     if template.needs_docxtpl:
         context = {**context, PICTURES: CasePictures(values.case.kasus, values.profile.pictures, values.blanks)}
-    return context, problems
+    return BoundTemplate(production, template, context, values)
 
 
 def _numbers(
@@ -345,10 +325,15 @@ def _numbers(
 
 
 def _paper(
-    name: str, ready: Ready, changed: dict[str, bytes], kosong: tuple[str, ...], number: str, proposed: tuple[str, ...]
+    name: str,
+    bound: BoundTemplate,
+    changed: dict[str, bytes],
+    kosong: tuple[str, ...],
+    number: str,
+    proposed: tuple[str, ...],
 ) -> Paper:
     """The Word file of a paper, sealed, from the parts that its values changed."""
-    production, template, case, profile = ready.production, ready.compiled, ready.values.case, ready.values.profile
+    production, template, case, profile = bound.production, bound.compiled, bound.values.case, bound.values.profile
     properties = file_properties(
         title=production.title, subject=case.kasus, creator=profile.kantor.nama, day=case.tanggal
     )
@@ -379,11 +364,11 @@ def _fault(file: Path, fault: TemplateFaultError) -> Problem:
     )
 
 
-def _unfilled(ready: Ready) -> Iterator[Problem]:
+def _unfilled(bound: BoundTemplate) -> Iterator[Problem]:
     """One problem per path, with the words around the first blank that prints it."""
-    first, paper = {one.path: one for one in reversed(ready.blanks.met)}, ready.production
-    quotes = _quote_blanks(ready) if first else {}
-    for path in ready.blanks.paths():
+    first, paper = {one.path: one for one in reversed(bound.blanks.met)}, bound.production
+    quotes = _quote_blanks(bound) if first else {}
+    for path in bound.blanks.paths():
         blank, cited = first[path], _CITED.fullmatch(index_place(path))
         remedy = _ATTACH if path == ATTACHMENTS else f"isi `{path}`" + _whereabouts(path)
         if cited and blank.reason and (cited[1], int(cited[2])) != (paper.id, paper.number):  # the register lacks it
@@ -394,20 +379,20 @@ def _unfilled(ready: Ready) -> Iterator[Problem]:
         yield Problem(message, path=path, expected="terisi", remedy=remedy, kode="naskah-belum-lengkap")
 
 
-def _quote_blanks(ready: Ready) -> dict[str, str]:
+def _quote_blanks(bound: BoundTemplate) -> dict[str, str]:
     """Return the passages by path. Blanks of different paths read alike, so it prints again with each one tagged."""
-    paths = ready.blanks.paths()
-    reasons = {id(one): (one, one.reason) for one in ready.blanks.met}.values()
+    paths = bound.blanks.paths()
+    reasons = {id(one): (one, one.reason) for one in bound.blanks.met}.values()
     try:
         for one, _ in reasons:
             one.reason = f"{_TAG}{paths.index(one.path)}{_TAG}{one.text[1:-1]}"
-        parts = ready.trace()[0]
+        parts = bound.trace().value
     finally:
         for one, reason in reasons:
             one.reason = reason
     quotes: dict[str, str] = {}
-    for markup in (one for part in ready.compiled.parts for one in parts[part.name].decode().split("</w:p>")):
-        pieces = unescape(re.sub("<[^>]+>", "", markup)).split(_TAG)  # text, tag, text and so on
+    for markup in (one for part in bound.compiled.parts for one in parts[part.name].decode().split("</w:p>")):
+        pieces = unescape(strip_tags(markup)).split(_TAG)  # text, tag, text and so on
         for at in range(1, len(pieces), 2):
             before, after = "".join(pieces[:at:2]), "".join(pieces[at + 1 :: 2])
             end = after.find("]") + _AROUND

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from functools import cache, cached_property
 from itertools import takewhile
 from typing import Any, Final
@@ -12,25 +12,14 @@ from attrs import frozen
 from pbj_rules.documents.fields.blanks import Blank, MissingList, PartlyBlank
 from pbj_rules.documents.fields.declared import Entry
 from pbj_rules.documents.fields.derived import Derived, Each
-from pbj_rules.documents.fields.ways import Calculated, Counted, Days, First, Later, Summed
+from pbj_rules.documents.fields.formulas.arithmetic import Calculated, Days, Later
+from pbj_rules.documents.fields.formulas.tables import Counted, Summed
+from pbj_rules.documents.fields.formulas.wording import First
 from pbj_rules.engine.case.model import PlannedDay
 from pbj_rules.inputs import read_file
 from pbj_rules.inputs.places import strip_indexes
 from pbj_rules.runtime.resources import templates_directory
-from pbj_rules.runtime.tracking import note_mark, track
-
-__all__ = [
-    "Assumption",
-    "MarkingRecord",
-    "ValueSource",
-    "drop_blanks",
-    "find_assumptions",
-    "is_assumed",
-    "list_proposals",
-    "load_assumptions",
-    "merge_typed",
-    "read_unmarked",
-]
+from pbj_rules.runtime.tracking import note_origins
 
 _ASSUMED: Final = (".penawaran.gugur", ".penawaran.tahap_gugur", ".pembuktian.wakil")
 
@@ -44,7 +33,7 @@ class ValueSource:
         value: What papers print.
         entry: Its declaration; None for a value that is never proposed.
         formula: The one of ``formulas`` that gave the value, or its missing cells.
-        reads: The marks of what it was computed from.
+        inputs: The origins of what it was computed from.
     """
 
     place: str
@@ -53,7 +42,7 @@ class ValueSource:
     entry: Entry | None = None
     formula: Derived | None = None
     formulas: Sequence[Derived] = ()
-    reads: Collection[Hashable] = ()
+    inputs: Collection[ValueSource] = ()
 
     @property
     def known(self) -> Any:
@@ -73,7 +62,7 @@ class ValueSource:
         if entry is None or (not entry.columns and self.stated is not None and not isinstance(self.stated, PlannedDay)):
             return {}
         if formula is not None and _is_exact(formula, self.formulas):
-            inputs = (one for one in self.reads if type(one) is ValueSource)  # assumptions are listed by themselves
+            inputs = (one for one in self.inputs if type(one) is ValueSource)  # assumptions are listed by themselves
             if not any(one.proposals for one in inputs):
                 return {}
         columns = formula.how.derived if formula is not None and isinstance(formula.how, Each) else ()
@@ -100,7 +89,7 @@ class MarkingRecord(dict[str, Any]):
 
     def __getitem__(self, name: str) -> Any:
         if name in self._marks:
-            note_mark(*self._marks[name])
+            note_origins(*self._marks[name])
         return super().__getitem__(name)
 
 
@@ -134,13 +123,6 @@ def find_assumptions(place: str, stated: Any) -> Iterator[Assumption]:
 def list_proposals(sources: Iterable[ValueSource]) -> dict[str, Any]:
     """Return the proposed values, by place, among those that a computation read."""
     return {place: value for one in sources for place, value in one.proposals.items()}
-
-
-def read_unmarked(read: Callable[..., Any], *arguments: Any) -> Any:
-    """Return a value without making the reader rest on its sources. Edits of it still invalidate the reader."""
-    value, marks = track(read, *arguments)
-    note_mark(*(one for one in marks if not isinstance(one, ValueSource)))
-    return value
 
 
 def _is_exact(formula: Derived, siblings: Sequence[Derived]) -> bool:

@@ -10,7 +10,7 @@ from typing import Final, Literal
 from attrs import evolve, frozen
 
 from pbj_rules.documents.ooxml.packing import unpack
-from pbj_rules.documents.papers.rendering import Paper
+from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.documents.redlines.redlining import blank, redline, same_pages
 from pbj_rules.documents.redlines.versions import changes_of
 from pbj_rules.errors import InputError, PbjError

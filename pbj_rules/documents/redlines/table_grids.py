@@ -11,7 +11,8 @@ from typing import Any, Final
 
 from lxml import etree
 
-from pbj_rules.documents.ooxml.markup import Element, columns_in, w
+from pbj_rules.documents.ooxml.columns import count_filled_columns
+from pbj_rules.documents.ooxml.markup import Element, w
 
 __all__ = ["with_fitting_columns"]
 
@@ -33,7 +34,7 @@ def _is_mixed(table: Element) -> bool:
 
 def _fits(table: Element) -> bool:
     columns = len(table.findall(f"{w('tblGrid')}/{w('gridCol')}"))
-    return all(columns_in(row) == columns for row in table.findall(w("tr")))
+    return all(count_filled_columns(row) == columns for row in table.findall(w("tr")))
 
 
 def _fit(table: Element) -> bool:

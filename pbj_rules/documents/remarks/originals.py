@@ -15,7 +15,7 @@ from pbj_rules.documents.forms.binding import VALUE, VALUE_END, Binder, Bound, F
 from pbj_rules.documents.ooxml.markup import parse
 from pbj_rules.documents.ooxml.packing import BODY
 from pbj_rules.documents.ooxml.seal import CODE_MARK, short_code, swapped
-from pbj_rules.documents.papers.rendering import Ready
+from pbj_rules.documents.papers.rendering import BoundTemplate
 from pbj_rules.documents.remarks.model import Source, shorten
 from pbj_rules.documents.remarks.proposals import PrintedValue
 from pbj_rules.documents.remarks.stories import Char, Story, join_old, read_comment, read_stories
@@ -80,12 +80,12 @@ class _PriceBinder(Binder):
         return found
 
 
-def compute_code(made: Ready) -> str:
+def compute_code(made: BoundTemplate) -> str:
     """Return the verification code of a draft. Raises InputError."""
     return short_code(made.compiled.digest(made.pages({})))
 
 
-def render_original(state: CaseReference, made: Ready) -> Original:
+def render_original(state: CaseReference, made: BoundTemplate) -> Original:
     """Render a draft with its sources. Raises InputError."""
     origins, code = Origins(state.case, state.profile, made.production, made.context["tanggal"]), compute_code(made)
     pages, printout, printed = _render_marked(made, origins, code)
@@ -110,7 +110,7 @@ def render_original(state: CaseReference, made: Ready) -> Original:
     return Original(name, made.compiled.path.name, stories, values, rules, notes)
 
 
-def _render_marked(made: Ready, origins: Origins, code: str) -> tuple[dict[str, bytes], Printout, list[Bound]]:
+def _render_marked(made: BoundTemplate, origins: Origins, code: str) -> tuple[dict[str, bytes], Printout, list[Bound]]:
     """A docxtpl template may compute with what it printed; if marks then alter the text, its values stay unmarked."""
     binder, printed = _PriceBinder(origins, made.context, made.values), list[Bound]()
     marking = {part.name: FormPrintout(part.sites, binder, printed) for part in made.compiled.parts}

@@ -7,6 +7,7 @@ from collections.abc import Container, Iterator
 from html import unescape
 from typing import Final, NamedTuple
 
+from pbj_rules.documents.ooxml.text import strip_tags
 from pbj_rules.documents.review.marks import finish, in_runs, marks, renumbered, start, unmarked
 from pbj_rules.documents.templates.jinja.printout import Printout
 
@@ -52,7 +53,7 @@ class _Mark(NamedTuple):
 
 def words_of(xml: str) -> str:
     """The words of a piece of XML."""
-    return " ".join(unescape(re.sub("<[^>]+>", "", _GAP.sub(" ", xml))).split())
+    return " ".join(unescape(strip_tags(_GAP.sub(" ", xml))).split())
 
 
 def placed(xml: str, printout: Printout, omitted: Container[int] = ()) -> tuple[str, list[Anchor]]:

@@ -12,6 +12,7 @@ from pbj_rules.documents.ooxml.markup import R, W, parse, w
 from pbj_rules.documents.ooxml.package import WORD_TYPE, Package, write
 from pbj_rules.documents.ooxml.packing import BODY
 from pbj_rules.documents.ooxml.sections import list_page_kinds
+from pbj_rules.documents.ooxml.text import join_text
 
 __all__ = ["spread_code"]
 
@@ -22,10 +23,7 @@ _PLACES: Final = {"first": "kaki halaman pertama", "default": "kaki halaman", "e
 
 def spread_code(package: Package, *, always: bool = False) -> Iterator[tuple[str, str]]:
     """If any header or footer prints the code, or ``always``, make every page print it. Yields place and change."""
-    texts = {
-        name: "".join(node.text or "" for node in parse(package.parts[name]).iter(w("t")))
-        for name in package.pages()[1:]
-    }
+    texts = {name: join_text(parse(package.parts[name])) for name in package.pages()[1:]}
     coded = {name for name, text in texts.items() if _CODE.search(text)}
     if not coded and not always:
         return

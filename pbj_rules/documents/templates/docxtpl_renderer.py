@@ -12,7 +12,7 @@ from docxtpl import DocxTemplate
 from jinja2 import Template
 from lxml import etree
 
-from pbj_rules.documents.ooxml.markup import W
+from pbj_rules.documents.ooxml.markup import W, parse_whole
 from pbj_rules.documents.ooxml.package import TYPES, Package
 from pbj_rules.documents.ooxml.packing import BODY
 from pbj_rules.documents.ooxml.seal import digest_of
@@ -28,7 +28,6 @@ from pbj_rules.errors import reraise_outage
 if TYPE_CHECKING:
     from pbj_rules.documents.templates.compiled import CompiledTemplate
 
-__all__ = ["render_with_docxtpl"]
 
 MAX_PICTURES_MB: Final = 15
 _TEXT: Final = '<w:t xml:space="preserve">'
@@ -104,7 +103,7 @@ class _Document(DocxTemplate):  # type: ignore[misc]  # docxtpl ships no types
 
         placed = INSERT.sub(place, xml)
         try:  # docxtpl would drop what it cannot parse
-            is_broken = _parse(placed).xpath(_MISPLACED, namespaces={"w": W})
+            is_broken = parse_whole(placed).xpath(_MISPLACED, namespaces={"w": W})
         except etree.XMLSyntaxError:
             is_broken = True
         if is_broken:
@@ -113,7 +112,7 @@ class _Document(DocxTemplate):  # type: ignore[misc]  # docxtpl ships no types
 
     def fix_tables(self, xml: str) -> Any:
         """Only parse: `CompiledTemplate.render` has docxtpl fix the uneven tables of every page, for both renderers."""
-        return _parse(xml)
+        return parse_whole(xml)
 
     def map_tree(self, tree: Any) -> None:
         """Keep the body apart: lxml moves a large tree between documents in quadratic time."""
@@ -137,8 +136,3 @@ class _Document(DocxTemplate):  # type: ignore[misc]  # docxtpl ships no types
 
     def _list_parts(self) -> dict[str, Any]:
         return {part.partname.membername: part for part in self.docx.part.package.iter_parts()}
-
-
-def _parse(xml: str) -> Any:
-    """Unlike `markup.parse`, this keeps the marks of review comments."""
-    return etree.fromstring(xml, etree.XMLParser(resolve_entities=False, no_network=True))

@@ -8,10 +8,9 @@ from typing import Final
 
 from lxml import etree
 
-from pbj_rules.documents.ooxml.markup import Element, w
+from pbj_rules.documents.ooxml.markup import Element, parse_whole, w
 from pbj_rules.documents.ooxml.structure import lacks_paragraph, may_be_hollow
-
-__all__ = ["may_empty_table", "repair_tables"]
+from pbj_rules.documents.ooxml.text import join_text
 
 _CONTAINERS: Final = (w("tc"), w("hdr"), w("ftr"), w("txbxContent"))
 _CHILDREN: Final = {w("tbl"): "tr", w("tr"): "tc", **dict.fromkeys(_CONTAINERS, "p")}
@@ -29,10 +28,10 @@ def may_empty_table(root: Element) -> bool:
 def _is_guarded(cell: Element) -> bool:
     """Return whether a cell's only condition is also that of its row, and leaves a paragraph when it holds."""
     before = cell.getparent().getprevious() if cell.tag == w("tc") else None
-    if before is None or not (guard := "".join(before.itertext(w("t")))).startswith("{%tr if "):
+    if before is None or not (guard := join_text(before)).startswith("{%tr if "):
         return False
     children = cell.iterchildren(w("p"), w("tbl"))
-    first = "".join(next(children, cell).itertext(w("t")))
+    first = join_text(next(children, cell))
     return first == guard.replace("{%tr", "{%p") and _keeps_child(children, "p")[0]
 
 
@@ -40,7 +39,7 @@ def _keeps_child(children: Iterator[Element], kind: str) -> tuple[bool, str]:
     """Read one branch. Return whether it always leaves a child, and the tag that ends it."""
     kept = False
     for child in children:
-        tag = re.search(rf"\{{[%#{{]{kind}\s+(\w*)", "".join(child.itertext(w("t"))))
+        tag = re.search(rf"\{{[%#{{]{kind}\s+(\w*)", join_text(child))
         if tag is None or child.tag == w("tbl"):
             kept = child.tag != w("tbl")  # a paragraph must follow an inner table
         elif tag[1] in ("elif", "else", "endif", "endfor"):
@@ -57,8 +56,7 @@ def repair_tables(xml: str) -> str:
     """Drop rows without cells and tables without rows, and give every emptied cell an empty paragraph."""
     if not may_be_hollow(xml):
         return xml
-    # Not `markup.parse`: a review draft's anchors are processing instructions at this point.
-    root = etree.fromstring(xml.encode(), etree.XMLParser(resolve_entities=False))
+    root = parse_whole(xml.encode())  # a review draft's anchors are processing instructions at this point
     changed = False
     for element in reversed(list(root.iter(*_CHILDREN))):  # inner ones first
         if element.tag in _CONTAINERS:

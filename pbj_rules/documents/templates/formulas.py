@@ -5,7 +5,7 @@ from __future__ import annotations
 import ast
 import operator
 import re
-from collections.abc import Callable, Collection, Iterator
+from collections.abc import Callable, Collection
 from decimal import ROUND_HALF_UP, Decimal
 from math import prod
 from typing import Final
@@ -13,11 +13,9 @@ from typing import Final
 from attrs import field, frozen
 
 from pbj_rules.documents.fields.blanks import DOTS
+from pbj_rules.documents.ooxml.columns import iter_cell_ends, list_own
 from pbj_rules.documents.ooxml.markup import Element, w
-from pbj_rules.documents.ooxml.sections import read_number
 from pbj_rules.documents.ooxml.word_fields import read_text
-
-__all__ = ["Formula", "IncompleteError"]
 
 _NUMBER: Final = re.compile(r"[0-9]{1,3}(?:\.[0-9]{3})+(?:,[0-9]+)?|[0-9]+(?:,[0-9]+)?")
 _CELL: Final = re.compile(r"([A-Z])([0-9]{1,4})(?:_([A-Z])([0-9]{1,4}))?")
@@ -95,39 +93,27 @@ class Formula:
         if self.home is None:
             raise ValueError(name)
         row = next(self.home.iterancestors(w("tr")))
-        rows = _list_own(next(row.iterancestors(w("tbl"))), "tr")
+        rows = list_own(next(row.iterancestors(w("tbl"))), "tr")
         if found := _CELL.fullmatch(name):
             first, last = (ord(letter) - ord("A") for letter in (found[1], found[3] or found[1]))
             chosen = rows[int(found[2]) - 1 : int(found[4] or found[2])]
-            return [cell for one in chosen for cell in _list_own(one, "tc")[first : last + 1] if cell is not self.home]
+            return [cell for one in chosen for cell in list_own(one, "tc")[first : last + 1] if cell is not self.home]
         if name == "LEFT":
-            cells = _list_own(row, "tc")
+            cells = list_own(row, "tc")
             return _drop_row_number(cells[: cells.index(self.home)])
         if name != "ABOVE":
             raise ValueError(name)
-        column = next(at for at, cell in _iter_columns(row) if cell is self.home)
+        column = next(at for at, cell in iter_cell_ends(row) if cell is self.home)
         above = (one for one in rows[: rows.index(row)] if not _is_heading(one, rows[0]))
-        cells = [cell for one in above for at, cell in _iter_columns(one) if at == column]
+        cells = [cell for one in above for at, cell in iter_cell_ends(one) if at == column]
         if any(cell in self.totals for cell in cells):  # a new section, or a sum of sums?
             raise ValueError(name)
         return cells
 
 
-def _list_own(parent: Element, name: str) -> list[Element]:
-    return [node for node in parent.iter(w(name)) if next(node.iterancestors(parent.tag)) is parent]
-
-
-def _iter_columns(row: Element) -> Iterator[tuple[int, Element]]:
-    """Yield each cell with the column at which it ends."""
-    at = read_number(row.find(f"{w('trPr')}/{w('gridBefore')}"), "val")
-    for cell in _list_own(row, "tc"):
-        at += read_number(cell.find(f"{w('tcPr')}/{w('gridSpan')}"), "val") or 1
-        yield at, cell
-
-
 def _is_heading(row: Element, first: Element) -> bool:
     """Return whether a row names or numbers the columns."""
-    texts = [read_text(cell).strip("() ") for cell in _list_own(row, "tc")]
+    texts = [read_text(cell).strip("() ") for cell in list_own(row, "tc")]
     is_numbering = len(texts) > 2 and all(re.match(rf"{at}($|\s*[=(])", text) for at, text in enumerate(texts, 1))
     is_words = all(re.match(r"(?i)(?!rp\.?\s*-?[0-9])[a-z]|$", text) for text in texts)
     return is_numbering or (row is first and is_words)

@@ -17,6 +17,7 @@ from attrs import frozen
 from lxml import etree
 
 from pbj_rules.documents.ooxml.markup import SPACE, Element, parse, w
+from pbj_rules.documents.ooxml.text import join_text
 from pbj_rules.documents.templates.jinja.sandbox import NOTES
 from pbj_rules.documents.templates.jinja.tags import BrokenTagError, Tag, tags_of
 from pbj_rules.documents.templates.signposts import own_nodes
@@ -84,7 +85,7 @@ def mend_tags(root: Element) -> None:
 
 def list_macros(root: Element) -> set[str]:
     """Return the names of a page's macros of whole paragraphs."""
-    return set(re.findall(r"\{%p\s+macro\s+(\w+)", "".join(root.itertext(w("t"), with_tail=False))))
+    return set(re.findall(r"\{%p\s+macro\s+(\w+)", join_text(root)))
 
 
 def calls_macro(tag: str, macros: Collection[str]) -> bool:

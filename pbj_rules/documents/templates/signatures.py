@@ -7,6 +7,8 @@ from collections.abc import Iterator, Sequence
 from itertools import chain, islice
 from typing import Final
 
+from pbj_rules.documents.ooxml.text import strip_tags
+
 __all__ = ["lacks_company", "with_company"]
 
 _LINES: Final = 6  # with a signature about a quarter of a page
@@ -23,7 +25,6 @@ _SPAN: Final = "<w:gridSpan "
 _KEEP: Final = "<w:keepNext/>"
 _STYLE: Final = re.compile(r'(<w:pStyle w:val="[^"]*"/>)(?!<w:keepNext)')
 _ROW: Final = re.compile("<w:tr[ >]")
-_TAG: Final = re.compile(r"<[^>]*>")
 
 
 def with_company(xml: str) -> str:
@@ -62,7 +63,7 @@ def _find_company(paragraphs: Sequence[str], signature: int) -> int:
         if _TABLE_END in paragraphs[at]:
             return at if lines >= _CLOSING_LINES else min(islice(_list_rows(paragraphs, at), _ROWS), default=at)
         at -= 1
-        text = _TAG.sub("", paragraphs[at])
+        text = strip_tags(paragraphs[at])
         lines += 1 + len(text) // _WIDTH if text else 0
     return at
 

@@ -18,8 +18,6 @@ from pbj_rules.office.issuing.late_failures import find_failed_winner
 if TYPE_CHECKING:
     from pbj_rules.office.prepared import PreparedCase
 
-__all__ = ["Numbered", "issue_bound", "name_paper"]
-
 
 @frozen
 class Numbered:

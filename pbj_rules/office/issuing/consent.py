@@ -11,8 +11,6 @@ from attrs import field, frozen
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.office.issuing.doubts import DATE, Doubt, Level
 
-__all__ = ["DEMANDS", "NEEDS_REASON", "Caller", "Consent", "Demand", "list_unconfirmed"]
-
 NEEDS_REASON: Final = "perlu-alasan-terbit"
 
 

@@ -19,18 +19,6 @@ if TYPE_CHECKING:  # the store is imported only for a stored package
     from pbj_rules.office.store import Kept, StoredCase
     from pbj_rules.office.store.access import Membership
 
-__all__ = [
-    "DATE",
-    "NUMBER",
-    "OVERDRAFT",
-    "SUPPLIER",
-    "Candidate",
-    "Doubt",
-    "Level",
-    "Subject",
-    "Viewer",
-    "list_doubts",
-]
 
 DATE: Final = "tanggal"
 NUMBER: Final = "nomor"
@@ -116,8 +104,8 @@ class Subject:
 
     Attributes:
         binding: The case as entered (``binding.prepared.case``), with the papers that were issued before these.
-        kept: The open transaction; None for a case that is no stored package.
-        stored: The stored package; None likewise.
+        kept: The open transaction; None if the numbers come from no store.
+        stored: The stored package; None for a case that is only a file.
         line: The id of the plan line that the package draws on.
     """
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import date
 from functools import partial
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, TypeGuard
 
 from attrs import field, frozen
 
@@ -15,15 +15,13 @@ from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.office.binding import PaperKey
 from pbj_rules.office.issuing.bound import Numbered, issue_bound, name_paper
 from pbj_rules.office.issuing.consent import Consent
-from pbj_rules.office.issuing.doubts import Candidate, Doubt, Subject, Viewer, list_doubts
+from pbj_rules.office.issuing.doubts import Candidate, Subject, Viewer, list_doubts
 from pbj_rules.runtime.logs import log
 
 if TYPE_CHECKING:
-    from pbj_rules.office.issuing.stored import Authorize
+    from pbj_rules.office.issuing.stored import Authorize, StoredIssue
     from pbj_rules.office.prepared import PreparedCase
-    from pbj_rules.office.store import Numbering, StoredCase
-
-__all__ = ["Request", "issue"]
+    from pbj_rules.office.store import Numbering
 
 
 @frozen
@@ -51,63 +49,56 @@ def issue(prepared: PreparedCase, numbers: NumberSource | None, request: Request
     incomplete or wrong, and for a doubt that lacks the caller's consent.
     """
     prepared.profile.require_set_up()
-    store = _find_store(numbers)
-    if store is None:
-        return _issue_file(prepared, numbers, request)
-    from pbj_rules.office.store.cases import CaseFiles
-
-    stored = CaseFiles(store.connection).find(prepared.typed.kasus)
-    # The doubts are listed after numbering, under its locks and on the very papers. A refusal takes the numbers back,
-    # also where the caller catches it and goes on with its transaction.
-    with store.connection.begin_nested():
-        if stored is None:
-            return _issue_file(prepared, store, request)
-        return _issue_package(prepared, stored, store, request)
+    if not _is_store(numbers):
+        numbered = issue_bound(prepared.refresh(), request.only, numbers, request.originals)
+        return _admit(numbered, Subject(numbered.binding, _list_candidates(numbered), request.today), request)
+    # A refusal takes the numbers back, also where the caller catches it and goes on with its transaction.
+    with numbers.connection.begin_nested():
+        return _issue_in_store(prepared, numbers, request)
 
 
-def _issue_file(prepared: PreparedCase, numbers: NumberSource | None, request: Request) -> dict[PaperKey, Paper]:
-    numbered = _number(prepared.refresh(), numbers, request)
-    doubts = list_doubts(Subject(numbered.binding, _list_candidates(numbered), request.today))
-    request.consent.require(doubts)
-    log("final papers made: %s (no stored package)", ", ".join(paper for paper, _ in numbered.papers))
-    return _add_warnings(numbered, doubts)
-
-
-def _issue_package(
-    prepared: PreparedCase, stored: StoredCase, numbers: Numbering, request: Request
-) -> dict[PaperKey, Paper]:
+def _issue_in_store(prepared: PreparedCase, numbers: Numbering, request: Request) -> dict[PaperKey, Paper]:
+    """The doubts are listed after numbering: under its locks, and on the very papers that will leave."""
     from pbj_rules.office.issuing.stored import StoredIssue
     from pbj_rules.office.store import Kept
-
-    kept = Kept(numbers.connection)
-    package = StoredIssue.begin(prepared, stored, kept, request.only, request.originals, request.authorize)
-    line = kept.purchases.lock_line(stored.id)
-    numbered = _number(package.prepared, package.sign(numbers), request)
-    subject = Subject(numbered.binding, _list_candidates(numbered), request.today, kept, stored, line, request.viewer)
-    doubts = list_doubts(subject)
-    reasons = request.consent.require(doubts)
-    note = package.record(numbered.papers.values(), reasons)
-    # By id: a case's name may not stand in the log.
-    log("final papers made: %s (package %s)", ", ".join(paper for paper, _ in numbered.papers), stored.id)
-    return _add_warnings(numbered, doubts, note)
-
-
-def _find_store(numbers: NumberSource | None) -> Numbering | None:
-    if not hasattr(numbers, "connection"):  # no store, so spare its imports
-        return None
-    from pbj_rules.office.store import Numbering
-
-    return numbers if isinstance(numbers, Numbering) else None
-
-
-def _number(prepared: PreparedCase, numbers: NumberSource | None, request: Request) -> Numbered:
-    run = partial(issue_bound, prepared, request.only, numbers, request.originals)
-    store = _find_store(numbers)
-    if store is None:
-        return run()
     from pbj_rules.office.store.locks import run_issue
 
-    return run_issue(store.connection, run)
+    kept, package, line = Kept(numbers.connection), None, None
+    stored = kept.cases.find(prepared.typed.kasus)
+    if stored is None:
+        prepared = prepared.refresh()
+    else:
+        package = StoredIssue.begin(prepared, stored, kept, request.only, request.originals, request.authorize)
+        prepared, numbers = package.prepared, package.sign(numbers)
+        line = kept.purchases.lock_line(stored.id)
+    numbered = run_issue(kept.connection, partial(issue_bound, prepared, request.only, numbers, request.originals))
+    subject = Subject(numbered.binding, _list_candidates(numbered), request.today, kept, stored, line, request.viewer)
+    return _admit(numbered, subject, request, package)
+
+
+def _admit(
+    numbered: Numbered, subject: Subject, request: Request, package: StoredIssue | None = None
+) -> dict[PaperKey, Paper]:
+    """Require the caller's consent to the doubts, record the papers, and add the doubts to them as warnings."""
+    doubts = list_doubts(subject)
+    reasons = request.consent.require(doubts)
+    note = package.record(numbered.papers.values(), reasons) if package else ""
+    papers = {}
+    for candidate in subject.papers:
+        paper = numbered.papers[candidate.key]
+        warnings = [one.describe(f"`{paper.id}`") for one in doubts if candidate.name in one.papers]
+        papers[candidate.key] = paper.add_notes(note, *warnings)
+    owner = f"package {package.stored.id}" if package else "no stored package"  # a case's name may not stand in the log
+    log("final papers made: %s (%s)", ", ".join(one.id for one in papers.values()), owner)
+    return papers
+
+
+def _is_store(numbers: object) -> TypeGuard[Numbering]:
+    if not hasattr(numbers, "connection"):  # spare the store's imports
+        return False
+    from pbj_rules.office.store import Numbering
+
+    return isinstance(numbers, Numbering)
 
 
 def _list_candidates(numbered: Numbered) -> list[Candidate]:
@@ -116,12 +107,3 @@ def _list_candidates(numbered: Numbered) -> list[Candidate]:
         name = name_paper(numbered.binding.prepared, key)
         candidates.append(Candidate(key, name, paper.tanggal, paper.usulan, paper.nomor_diragukan))
     return candidates
-
-
-def _add_warnings(numbered: Numbered, doubts: Sequence[Doubt], note: str = "") -> dict[PaperKey, Paper]:
-    papers = {}
-    for key, paper in numbered.papers.items():
-        name = name_paper(numbered.binding.prepared, key)
-        own = [one.describe(f"`{paper.id}`") for one in doubts if name in one.papers]
-        papers[key] = paper.add_notes(note, *own)
-    return papers

@@ -15,8 +15,6 @@ from pbj_rules.errors import Problem
 from pbj_rules.inputs.places import value_at
 from pbj_rules.office.binding import Binding, describe_issued
 
-__all__ = ["find_failed_winner"]
-
 
 def find_failed_winner(binding: Binding) -> Problem | None:
     """Return why no new paper may name the bidders, or None if the issued evaluation still has its winner."""

@@ -21,8 +21,6 @@ from pbj_rules.values.money import Money, parse_exact_amount
 if TYPE_CHECKING:
     from pbj_rules.office.model import Office
 
-__all__ = ["describe_overdraft", "load_purchases", "read_budget", "read_raised_amount", "read_spent"]
-
 
 def describe_overdraft(office: Office, kept: Kept, line: int, purchase: int, amount: Money) -> str:
     """Return by how much a purchase of this amount overdraws its plan line; an empty text if it fits."""

@@ -17,7 +17,6 @@ from pbj_rules.office.store.package_list.search import fold_words
 if TYPE_CHECKING:
     from pbj_rules.office.model import Office
 
-__all__ = ["find_mixed_suppliers", "is_respelled", "list_supplier_names", "parse_npwp"]
 
 _NAME: Final = re.compile(r"(penyedia\[[0-9]+\])\.nama")
 _SIMILAR: Final = 0.85

@@ -26,7 +26,6 @@ if TYPE_CHECKING:
     from pbj_rules.office.model import Office
     from pbj_rules.office.prepared import PreparedCase
 
-__all__ = ["Authorize", "IssueRecord", "StoredIssue", "read_stored", "require_open"]
 
 _ADOPTED: Final = "naskah-lama"
 _SHOWN: Final = 10  # differences

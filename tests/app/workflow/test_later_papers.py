@@ -4,7 +4,7 @@ import pytest
 
 from pbj_rules.app.admin.importing import import_packages
 from pbj_rules.app.editor.sheet import Sheet
-from pbj_rules.app.packages.places import paper_with
+from pbj_rules.app.packages.copies import paper_with
 from pbj_rules.runtime.jobs import ignore_progress
 from pbj_rules.runtime.resources import samples_directory
 from tests.app.web.conftest import desk, program  # noqa: F401

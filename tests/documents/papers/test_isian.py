@@ -63,7 +63,8 @@ def test_the_vocabulary_for_linting_is_what_papers_are_given(engine: Engine) -> 
         values = ValueGraph(case, office)
         for made in productions(engine.evaluate(case), fields, frozenset(fields.papers), case.isian):
             vocabulary = known_names(fields, made.id)
-            context, problems = values.build_context(made, vocabulary)
+            variables = values.build_context(made, vocabulary)
+            context, problems = variables.value, variables.problems
             assert problems == []
             assert set(context) == set(vocabulary)
 

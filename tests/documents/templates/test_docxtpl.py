@@ -81,7 +81,7 @@ def test_every_paper_of_every_case_is_what_docxtpl_makes(name: str, engine: Engi
     look, values = office.look, ValueGraph(case, office, None, produced)
     for made in produced:
         template = compile_template(files[made.id], look)
-        context, _ = values.build_context(made, template.variables)
+        context = values.build_context(made, template.variables).value
         context["kode_verifikasi"] = "0000-0000-0000-0000"
         assert comparable(by_code(template, context)) == comparable(by_docxtpl(files[made.id], look, context))
 
@@ -96,10 +96,10 @@ def test_drafts_hold_the_same_words_and_blanks(name: str, engine: Engine, office
     values = ValueGraph(case, office, None, produced)
     for made in produced:
         template = compile_template(files[made.id])
-        ours = template.render(values.build_context(made, template.variables)[0] | {"kode_verifikasi": "x"})
+        ours = template.render(values.build_context(made, template.variables).value | {"kode_verifikasi": "x"})
         blanks = set(values.blanks.paths())
         theirs = by_docxtpl(
-            files[made.id], Look(), values.build_context(made, template.variables)[0] | {"kode_verifikasi": "x"}
+            files[made.id], Look(), values.build_context(made, template.variables).value | {"kode_verifikasi": "x"}
         )
         assert words(ours["word/document.xml"]) == words(theirs["word/document.xml"])
         assert blanks == set(values.blanks.paths())

@@ -12,11 +12,10 @@ from fastapi import APIRouter, Depends, Form, HTTPException, Request, Response
 from fastapi.responses import JSONResponse, RedirectResponse
 
 from pbj_rules.app.editor.filling import Filling, OvertakenError
-from pbj_rules.app.editor.prompts import group_open_ticks
 from pbj_rules.app.editor.proposals import load_earlier, proposals
 from pbj_rules.app.editor.sheet import Sheet
-from pbj_rules.app.issuing.paper_form import issue_sheet
 from pbj_rules.app.issuing.preview import SetPreview, join_marks
+from pbj_rules.app.issuing.service import issue_sheet
 from pbj_rules.app.packages.places import called, remedy
 from pbj_rules.app.permissions.access import LONGEST_REASON
 from pbj_rules.app.web.access import Asking, desk_of
@@ -32,8 +31,6 @@ from pbj_rules.errors import InputError, Refusal, reraise_outage
 from pbj_rules.inputs.places import value_at
 from pbj_rules.office.issuing.consent import list_unconfirmed
 from pbj_rules.values.parse import format_value
-
-__all__ = ["ROUTES"]
 
 ROUTES: Final = APIRouter(prefix="/paket/{number}/naskah/{paper}", include_in_schema=False)
 # Seconds that somebody waits for the print view, and what they do where there is none.
@@ -198,7 +195,7 @@ def _told(
         "lihat": SetPreview.of_sheet(desk_of(request), sheet),
         "tanda": join_marks,
         "ditagih": list_unconfirmed(refused.problems if refused else ()),
-        "sekolom": group_open_ticks(sheet),
+        "sekolom": sheet.open_ticks,
         "berikutnya": find_addable(sheet.package, form.id),
         "dapat_dihapus": sheet.is_supplementary and not explain_kept(sheet.package, sheet.name),
         "kabar": news,

@@ -30,8 +30,6 @@ from pbj_rules.app.workflow.questioning import asked_now
 from pbj_rules.errors import Problem, Refusal
 from pbj_rules.office.issuing.consent import list_unconfirmed
 
-__all__ = ["ROUTES"]
-
 ROUTES: Final = APIRouter(prefix="/paket/{number}/tahap", include_in_schema=False)
 _STALE: Final = "Paket ini baru saja berubah. Ketikan Anda masih ada di bawah; periksa lagi, lalu ulangi."
 _QUOTED: Final = re.compile(r"`([^`]*)`")

@@ -10,8 +10,9 @@ from attrs import asdict
 from fastapi import APIRouter, Depends, Form, Query, Request, Response
 from fastapi.responses import JSONResponse, RedirectResponse
 
-from pbj_rules.app.records.attachments import MAX_PACKAGE_MB, load_files
+from pbj_rules.app.records.attachments import MAX_PACKAGE_MB
 from pbj_rules.app.records.file_types import MAX_FILE_MB, MEDIA_TYPES, TYPE_NAMES
+from pbj_rules.app.records.package_files import load_files
 from pbj_rules.app.web.access import Asking, desk_of
 from pbj_rules.app.web.api import Seen, parse_revision
 from pbj_rules.app.web.describing import READING, WRITING, gives

@@ -16,6 +16,7 @@ from fastapi.responses import RedirectResponse
 from pbj_rules.app.desk import Desk
 from pbj_rules.app.editor.proposals import list_models
 from pbj_rules.app.packages import places
+from pbj_rules.app.packages.copies import paper_with
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import remedy
 from pbj_rules.app.permissions.redaction import HIDDEN
@@ -149,7 +150,7 @@ def lead(package: Requested, p: str) -> Response:
     if p.startswith("fakta."):
         fact, _bracket, visit = p.removeprefix("fakta.").rstrip("]").partition("[")
         return _to(package, f"/ubah/{quote(fact)}/{quote(visit) or 1}")
-    if (paper := places.paper_with(package, p)) is not None:
+    if (paper := paper_with(package, p)) is not None:
         view = f"/semua?p={quote(p)}" if package.drafts[paper].compiled.needs_docxtpl else ""
         return _to(package, "" if package.withholds(paper) else f"/naskah/{paper}{view}#{quote(p)}")
     if p == "paket.pagu":
@@ -225,7 +226,7 @@ def _package(request: Request, package: Package, message: str = "", status: int 
     }
     far["dahulu"] = progress.before(package)
     more: dict[str, Any] = {"luar": progress.from_elsewhere(package), "pelengkap": list_addable(package)}
-    more |= {"perbaikan": partial(remedy, package), "naskah_dengan": partial(places.paper_with, package)}
+    more |= {"perbaikan": partial(remedy, package), "naskah_dengan": partial(paper_with, package)}
     more["sebut"] = partial(places.called, package)
     more["tidak_dimuat"] = describe_omitted(history)
     return page(request, "paket.html", status, paket=package, terakhir=history[0], **told, **far, **more)

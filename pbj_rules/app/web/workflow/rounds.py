@@ -32,8 +32,6 @@ from pbj_rules.inputs import node_from_python
 from pbj_rules.inputs.shapes import Choice, Field, Record, Text, parse_shape
 from pbj_rules.office.issuing.consent import Caller
 
-__all__ = ["ROUTES", "describe_ending"]
-
 ROUTES: Final = APIRouter()
 Typed = Annotated[str, Form()]
 Revision = Annotated[int | None, Form()]

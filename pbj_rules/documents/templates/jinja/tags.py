@@ -12,6 +12,8 @@ from typing import Final
 
 from attrs import frozen
 
+from pbj_rules.documents.ooxml.text import strip_tags
+
 __all__ = ["MAX_TAGS", "BrokenTagError", "Tag", "joined_braces", "own_kind", "tags_of"]
 
 # A template of thirty pages has a few hundred.
@@ -21,7 +23,6 @@ _MARK: Final = re.compile(r"\{[{%#]|[}%#]\}")
 _CLOSING: Final = {"{{": "}}", "{%": "%}", "{#": "#}"}
 # Long white space inside a tag only makes searching slow.
 _WIDE: Final = re.compile(r"\s{40}")
-_ELEMENTS: Final = re.compile(r"<[^>]*>")
 _SPLIT: Final = re.compile(r"(?<=\{)(?:<[^>]*>)+(?=[{%#])|(?<=[%}#])(?:<[^>]*>)+(?=\})")
 _OWN: Final = re.compile(r"\{[{%#](p|tr|tc)\s")
 
@@ -64,7 +65,7 @@ def tags_of(text: str, *, is_xml: bool = False) -> Iterator[Tag]:
         end = text.find(closing, found.end()) + 2
         inside = text[found.start() : end] if end > 1 else ""
         if is_xml:
-            inside = _ELEMENTS.sub("", inside)
+            inside = strip_tags(inside)
         if len(inside) > MAX_TAG_LENGTH or _WIDE.search(inside):
             raise BrokenTagError(f"tanda lebih panjang dari {MAX_TAG_LENGTH} huruf, atau berisi banyak spasi", text)
         if not inside or (inside.find(found[0], 2) > 0 and found[0] != "{#"):

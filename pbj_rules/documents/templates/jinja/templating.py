@@ -12,14 +12,12 @@ from attrs import frozen
 from jinja2 import TemplateSyntaxError, nodes
 from lxml import etree
 
-from pbj_rules.documents.ooxml.markup import Element, W, parse, w
-from pbj_rules.documents.ooxml.sections import read_number
+from pbj_rules.documents.ooxml.columns import count_columns, list_own
+from pbj_rules.documents.ooxml.markup import W, parse, w
 from pbj_rules.documents.templates.jinja.printing import TemplateFaultError
 from pbj_rules.documents.templates.jinja.sandbox import NotCompiledError, environment
 from pbj_rules.documents.templates.jinja.sayings import unclosed
 from pbj_rules.documents.templates.jinja.tags import BrokenTagError, joined_braces, tags_of
-
-__all__ = ["Cut", "cuts_of", "needs_docxtpl", "parsed", "patched", "with_whole_tables"]
 
 _ELEMENT: Final = re.compile(r"<(/?)([A-Za-z][\w:.-]*)((?:[^<>\"']|\"[^\"]*\"|'[^']*')*?)(/?)>")
 # What people call the elements that a tag may cut; a run is none of their business.
@@ -98,23 +96,12 @@ def with_whole_tables(xml: str) -> str:
     root = parse(xml.encode())
     for grid in root.findall(f".//{w('tbl')}/{w('tblGrid')}"):
         table = grid.getparent()
-        needed = max(map(_count_columns, _find_own(table, "tr")), default=0)
+        needed = min(max([0, *map(count_columns, list_own(table, "tr"))]), _MAX_COLUMNS)
         if needed and needed != len(grid.findall(w("gridCol"))):
             # docxtpl sees only an outline: it would count the cells of nested tables and miss skipped columns.
             outline = f"{etree.tostring(grid, encoding='unicode')}<w:tr>{'<w:tc><w:tcPr/></w:tc>' * needed}</w:tr>"
             table.replace(grid, _patcher().fix_tables(f'<w:tbl xmlns:w="{W}">{outline}</w:tbl>')[0])
     return str(etree.tostring(root, encoding="unicode"))
-
-
-def _find_own(parent: Element, name: str) -> list[Element]:
-    """Return the rows of a table or the cells of a row, also those inside content controls."""
-    return [node for node in parent.iter(w(name)) if next(node.iterancestors(parent.tag)) is parent]
-
-
-def _count_columns(row: Element) -> int:
-    spans = [read_number(cell.find(f"{w('tcPr')}/{w('gridSpan')}"), "val") or 1 for cell in _find_own(row, "tc")]
-    skipped = [read_number(row.find(f"{w('trPr')}/{w(side)}"), "val") for side in ("gridBefore", "gridAfter")]
-    return max(0, min(sum(spans + skipped), _MAX_COLUMNS))
 
 
 def _flat(xml: str) -> str:

@@ -14,8 +14,6 @@ from pbj_rules.office.store.package_list.filters import CANCELLED
 from pbj_rules.office.store.package_list.listing_tables import LISTING
 from pbj_rules.office.store.tables import CASES, TABLES
 
-__all__ = ["PurchaseBook"]
-
 _PURCHASES: Final = Table(
     "belanja",
     TABLES,

@@ -1,0 +1,102 @@
+"""Reads the values that formulas compute with, any of which may be missing."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from datetime import date
+from decimal import Decimal
+from typing import Any, TypeAlias
+
+from pbj_rules.documents.fields.blanks import Blank, MissingList, PartlyBlank, Withheld
+from pbj_rules.values.formatting import angka, tanggal_panjang
+from pbj_rules.values.quantities import quantity_amount
+
+Values: TypeAlias = Mapping[str, Any]
+Term: TypeAlias = str | int
+
+
+class Sparse(dict[str, Any]):
+    """A record that says nothing of what it does not have."""
+
+    def __missing__(self, key: str) -> None:
+        return None
+
+
+class Scope(dict[str, Any]):
+    """Names that hide those of an ``outer`` scope. Formulas read it several times faster than a ChainMap."""
+
+    __slots__ = ("_outer",)
+
+    def __init__(self, names: Values, outer: Values) -> None:
+        super().__init__(names)
+        self._outer = outer
+
+    def __missing__(self, name: str) -> Any:
+        return self._outer[name]
+
+
+def is_known(value: Any) -> bool:
+    """Whether somebody gave it: an empty list is none, nor is a record without any value."""
+    if isinstance(value, dict):
+        return any(map(is_known, value.values()))
+    if isinstance(value, list):
+        return bool(value) and not isinstance(value, MissingList)
+    return value is not None and not isinstance(value, Blank)
+
+
+def is_same(one: Any, other: Any) -> bool:
+    """Return whether two values are equal, ignoring the case and spacing of text."""
+    if isinstance(one, Blank) or isinstance(other, Blank):
+        return isinstance(one, Blank) and isinstance(other, Blank) and one.path == other.path
+    if isinstance(one, str) and isinstance(other, str):
+        return one.casefold().split() == other.casefold().split()
+    return bool(one == other)
+
+
+def look_up(record: Values, path: Term) -> Any:
+    """The value of a dotted name, of a list that of its last row, if it has any; a number is itself."""
+    if isinstance(path, int):
+        return path
+    if "." not in path:  # most names: time is spent here
+        return record[path]
+    found: Any = record
+    for part in path.split("."):
+        if isinstance(found, MissingList):
+            found = found.row
+        elif isinstance(found, list):
+            found = found[-1] if found else None
+        if found is None or isinstance(found, Blank):
+            return found  # nothing is known of what is missing
+        found = found[part]
+    return found
+
+
+def read_amount(record: Values, path: Term) -> Any:
+    """The number that stands there, or that of a quantity such as `120 orang bulan`."""
+    value = look_up(record, path)
+    if isinstance(value, PartlyBlank):
+        return next((one for one in value.pieces if isinstance(one, Blank)), None)
+    return quantity_amount(value) if isinstance(value, str) else value
+
+
+def format_operand(value: Any) -> Any:
+    """A value as a sentence has it; what is blank stays so until it is printed."""
+    if isinstance(value, date):
+        return tanggal_panjang(value)
+    return angka(value) if isinstance(value, int | Decimal) else value
+
+
+def list_rows(rows: Any) -> list[Any]:
+    """The rows, without noting that a missing list was looked at."""
+    return [rows.row] if isinstance(rows, MissingList) else list(rows or ())
+
+
+def add_up(values: Iterable[Any]) -> Any:
+    """The sum of what is there and may be told; a blank is the sum of all that it is among."""
+    total: Any = 0
+    for value in values:
+        if isinstance(value, Blank):
+            return value
+        if value is not None and not isinstance(value, Withheld):
+            total += value
+    return total

@@ -1,0 +1,159 @@
+"""Formulas that choose a value or put values into words."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+from datetime import date
+from functools import cached_property
+from itertools import chain
+from typing import Any, Final
+
+from pbj_rules.documents.fields.blanks import Blank, PartlyBlank
+from pbj_rules.documents.fields.formulas.base import COUNT, NAME, NUMBER_OR_TEXT, TERMS, Formula, Use
+from pbj_rules.documents.fields.formulas.operands import (
+    Sparse,
+    Term,
+    Values,
+    format_operand,
+    is_known,
+    list_rows,
+    look_up,
+)
+from pbj_rules.documents.fields.meanings import Items, Meaning, Parts, Value, columns_of, meaning_at
+from pbj_rules.inputs import shapes
+from pbj_rules.inputs.declarations import key
+from pbj_rules.inputs.shapes import MapOf, Text, TupleOf
+from pbj_rules.runtime.records import frozen
+from pbj_rules.values.quantities import quantity_amount, quantity_unit
+
+_AMONG_WORDS: Final = re.compile(r"\{([a-z0-9_.]+)\}")
+_CELLS: Final = MapOf(Text())
+_START: Final = r"[0-9]{4}-[0-9]{2}-[0-9]{2}|[0-9]+(,[0-9]+)?"
+
+
+@frozen(kw_only=True)
+class First(Formula):
+    """The first of several values that is there."""
+
+    terms: tuple[Term, ...] = key(TERMS, name="yang_ada", looks_at="")
+
+    def value(self, known: Values) -> Any:
+        first = None
+        for term in self.terms:  # one at a time: the result must not rest on what it does not use
+            if is_known(value := look_up(known, term)):
+                return value
+            first = value if first is None else first
+        return first
+
+    def meaning(self, names: Mapping[str, Meaning]) -> Meaning:
+        return next((meaning_at(names, one.name) for one in self.uses()), COUNT)
+
+
+@frozen(kw_only=True)
+class Looked(Formula):
+    """What a table says of a value: of just this one, or since the latest start that it has reached; else the rest.
+
+    Words are the same in capitals.
+    """
+
+    name: str = key(NAME, name="nilai", looks_at="nilai")
+    exact: Mapping[str, Any] = key(MapOf(NUMBER_OR_TEXT), default={}, name="isi")
+    since: Mapping[str, Any] = key(MapOf(NUMBER_OR_TEXT, _START), default={}, name="sejak")
+    rest: Any = key(NUMBER_OR_TEXT, default=None, name="lain")
+
+    @cached_property
+    def _folded(self) -> dict[str, Any]:
+        return {said.casefold(): told for said, told in self.exact.items()}
+
+    def value(self, known: Values) -> Any:
+        value = look_up(known, self.name)
+        if value is None or isinstance(value, Blank):
+            return self.rest if value is None else value
+        reached = [start for start in self.since if _start(start, value) <= value]
+        latest = max(reached, key=lambda start: _start(start, value), default=None)
+        told = self._folded.get(str(value).casefold(), self.rest if latest is None else self.since[latest])
+        return quantity_amount(told) if shapes.Number.is_one(told) else told
+
+    def meaning(self, names: Mapping[str, Meaning]) -> Meaning:  # noqa: ARG002  # every way has this signature
+        told = next(iter((*self.exact.values(), *self.since.values(), self.rest)))
+        return Value("teks" if isinstance(told, str) else "bilangan")
+
+
+@frozen(kw_only=True)
+class Unit(Formula):
+    """What a quantity counts: `unit` in `3 unit`."""
+
+    name: str = key(NAME, name="dari", looks_at="nilai")
+    gives = Value("teks")
+
+    def value(self, known: Values) -> Any:
+        value = look_up(known, self.name)
+        return quantity_unit(value) if isinstance(value, str) else value
+
+
+@frozen(kw_only=True)
+class Worded(Formula):
+    """Words with values among them, as papers write them: `{nomor} tanggal {tanggal}`; nothing where one is absent."""
+
+    words: str = key(Text(), name="bunyi")
+
+    def uses(self) -> Iterator[Use]:
+        yield from (Use("bunyi", name, "nilai") for name in _AMONG_WORDS.findall(self.words))
+
+    def value(self, known: Values) -> Any:
+        parts = _AMONG_WORDS.split(self.words)
+        if len(parts) == 1:
+            return self.words
+        words, values = parts[::2], [look_up(known, name) for name in parts[1::2]]
+        if any(value is None for value in values):
+            return None
+        if words == ["", ""] or (values and all(isinstance(value, Blank) for value in values)):
+            return values[0]
+        pieces = (*chain.from_iterable(zip(words, map(format_operand, values))), words[-1])  # noqa: B905  # one word more
+        return "".join(pieces) if all(isinstance(one, str) for one in pieces) else PartlyBlank(pieces)
+
+    def meaning(self, names: Mapping[str, Meaning]) -> Meaning:
+        alone = _AMONG_WORDS.fullmatch(self.words)
+        return meaning_at(names, alone[1]) if alone else Value("teks")
+
+
+@frozen(kw_only=True)
+class Listed(Formula):
+    """Rows as they are written here, with values among their words; a name is a record, or all rows of a list."""
+
+    entries: tuple[str | Mapping[str, str], ...] = key(
+        TupleOf(shapes.Either(lambda node: NAME if isinstance(node.value, str) else _CELLS, (NAME, _CELLS))),
+        name="isi",
+    )
+
+    def uses(self) -> Iterator[Use]:
+        for entry in self.entries:
+            if isinstance(entry, str):
+                yield Use("isi", entry)
+            else:
+                yield from (Use("isi", name, "nilai") for cell in entry.values() for name in _AMONG_WORDS.findall(cell))
+
+    def value(self, known: Values) -> Any:
+        made: list[Any] = []
+        for entry in self.entries:
+            if isinstance(entry, str):
+                found = look_up(known, entry)
+                made += [found] if isinstance(found, Mapping) else list_rows(found)
+            else:
+                made.append(Sparse({name: Worded(words=cell).value(known) for name, cell in entry.items()}))
+        return made
+
+    def meaning(self, names: Mapping[str, Meaning]) -> Meaning:
+        columns: dict[str, Meaning] = {}
+        for entry in self.entries:
+            if isinstance(entry, str):
+                columns |= columns_of(meaning_at(names, entry))
+            else:
+                columns |= {name: Worded(words=cell).meaning(names) for name, cell in entry.items()}
+        return Items(Parts(columns))
+
+
+def _start(written: str, value: Any) -> Any:
+    """Where a line of a table begins: a day beside days, else a number."""
+    return date.fromisoformat(written) if isinstance(value, date) else quantity_amount(written)

@@ -1,0 +1,300 @@
+"""Every kind of doubt, on every route to a final paper."""
+
+import json
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
+from datetime import UTC, date, datetime, timedelta
+from threading import Barrier, BrokenBarrierError
+
+import pytest
+from lxml import html
+from starlette.testclient import TestClient
+
+from pbj_rules import Desk, InputError, Office, ReasonRequiredError
+from pbj_rules.cli.init import write_office
+from pbj_rules.cli.main import main
+from pbj_rules.office.issuing import doubts, plan_lines
+from pbj_rules.office.issuing.consent import DEMANDS, Caller
+from pbj_rules.office.issuing.doubts import Doubt, Level
+from pbj_rules.office.store.number_doubts import record_restore
+from tests.app.issuing.test_stage_screens import Screen as Stage
+from tests.app.packages_in_work import WHO
+from tests.app.web.conftest import ADDRESS, KEY, create_app
+from tests.app.web.workflow.test_purchases import FIRST, PAPERS, Screen, plan, row
+from tests.documents.bidders.tender import INPUTS, load_award
+from tests.office.store.conftest import address, postgresql  # noqa: F401
+
+pytestmark = pytest.mark.slow
+
+# The command and the library read the real clock.
+TODAY = date.today()
+LATER = TODAY + timedelta(2)
+ORDER = "isian.nota-pesanan"
+REASON = "Sudah dibahas dengan PPK"
+# kind: the words that name it, what a person needs, and what a program needs
+KINDS = {
+    "date": ("sesudah hari ini", "tick", None),
+    "number": ("mungkin sudah pernah terbit", "tick", None),
+    "supplier": ("milik “Toko Contoh”", "reason", None),
+    "overdraft": ("melebihi sisa rencana", "reason", "reason"),
+    "added tick": ("Keraguan percobaan", "tick", None),
+    "added reason": ("Keraguan percobaan", "reason", "reason"),
+}
+
+
+class Work:
+    """An office, and the routes by which the order of a purchase can be issued."""
+
+    def __init__(self, folder, register=None):
+        self.folder, self.office = folder, Office.open(folder, register=register)
+        now = datetime(TODAY.year, TODAY.month, TODAY.day, 9, tzinfo=UTC)
+        self.desk = Desk(lambda: self.office, lambda: now)
+        self.client = TestClient(create_app(self.desk), ADDRESS, headers={"Authorization": f"Bearer {KEY}"})
+
+    def plan(self, budget):
+        line = plan(self.desk, budget)
+        self.desk.fill(line, WHO, {"paket.tahun_anggaran": TODAY.year})
+        return line
+
+    def fill(self, line, price="4 juta", **more):
+        values = FIRST | {"tempelan": "", "diterima": "tidak"} | row("Kertas", "1 dus", price) | more
+        return Screen(self.client, f"/belanja?rencana={line}").fill(values)
+
+    def draft(self, line):
+        number = int(self.fill(line).send("konsep").answer.url.path.split("/")[2])
+        assert not self.has_issued(number)
+        return number
+
+    def has_issued(self, number):
+        return bool(self.desk.package(number).left)
+
+    def by_paper_page(self, number, consents):
+        path = f"/paket/{number}/naskah/{PAPERS[0]}"
+        (form,) = html.fromstring(self.client.get(path).text).xpath("//form[contains(@action, '/terbit')]")
+        sent = dict(form.form_values())
+        if consents:
+            sent |= {box.name: box.get("value") for box in form.xpath(".//input[@type='checkbox']")}
+        answer = self.client.post(form.action, data=sent)
+        if consents and answer.status_code == 403:
+            (form,) = html.fromstring(answer.text).xpath("//main//form")
+            answer = self.client.post(form.action, data=dict(form.form_values()) | {"alasan_terbit": REASON})
+        return html.fromstring(answer.text).text_content()
+
+    def by_stage_page(self, number, consents):
+        screen = Stage(self.client, self.client.get(f"/paket/{number}/tahap?hanya={PAPERS[0]}"))
+        typed = {"alasan_terbit": REASON} if consents and screen.has("alasan_terbit") else {}
+        return screen.send(typed=typed if consents else {"pasti": ""}).text
+
+    def by_api(self, number, consents):
+        query = {"alasan_terbit": REASON} if consents else {}
+        answer = self.client.post(f"/api/kasus/{number}/naskah/{PAPERS[0]}/terbit", params=query).json()
+        return json.dumps(answer.get("peringatan") or answer.get("kesalahan"), ensure_ascii=False)
+
+    def by_api_set(self, number, consents):
+        query = {"alasan_terbit": REASON} if consents else {}
+        answer = self.client.post(f"/api/kasus/{number}/terbit", json={"naskah": PAPERS[:1]}, params=query).json()
+        return json.dumps(answer.get("peringatan") or answer.get("kesalahan"), ensure_ascii=False)
+
+    def by_desk(self, number, consents):
+        try:
+            return (self.desk.despite_return(REASON) if consents else self.desk).issue(number, WHO, PAPERS[0]).catatan
+        except ReasonRequiredError as error:
+            return str(error)
+
+    def by_command(self, number, consents, capsys):
+        file = self.folder.parent / "kasus.yaml"
+        file.write_bytes(self.client.get(f"/paket/{number}/berkas").content)
+        options = ["--kantor", str(self.folder), "--final", "--only", PAPERS[0], "--out", str(file.parent / "keluar")]
+        status = main(["run", str(file), *options, *(["--alasan-terbit", REASON] if consents else [])])
+        assert status == (0 if self.has_issued(number) else 2)
+        return " ".join(capsys.readouterr().err.split())
+
+    def by_library(self, number, _consents):
+        (paper,) = self.office.render(self.desk.package(number).stored.file, only=PAPERS[:1], final=True)
+        return paper.catatan
+
+
+@pytest.fixture
+def work(tmp_path):
+    write_office(tmp_path / "kantor")
+    return Work(tmp_path / "kantor")
+
+
+def raise_everywhere(kind, work, monkeypatch):
+    """Bring about the doubts that do not depend on one package."""
+    if kind == "number":
+        with work.office.store.writing() as kept:
+            record_restore(kept.connection, "sidik", datetime.now(UTC))
+    if kind.startswith("added"):
+        level = Level.CONFIRM if kind == "added tick" else Level.JUSTIFY
+
+        def find(subject):
+            yield Doubt("percobaan", level, "Keraguan percobaan", subject.new_names)
+
+        monkeypatch.setattr(doubts, "FINDERS", [*doubts.FINDERS, find])
+
+
+@pytest.mark.parametrize("route", ["paper_page", "stage_page", "api", "api_set", "desk", "command", "library"])
+@pytest.mark.parametrize("kind", KINDS)
+def test_each_route_treats_each_doubt_as_the_table_says(kind, route, work, monkeypatch, capsys):
+    words, of_person, of_program = KINDS[kind]
+    line = work.plan(5_000_000)
+    if kind == "supplier":
+        work.fill(line, "1 juta").issue()
+    number = work.draft(line)
+    changes = {
+        "date": {f"{ORDER}.tanggal": LATER.isoformat()},
+        "supplier": {"penyedia[1].nama": "Warung Lain"},
+        "overdraft": {f"{ORDER}.rincian[1].harga_satuan": 7_000_000, "paket.pagu": 7_000_000},
+    }
+    work.desk.fill(number, WHO, changes.get(kind, {}))
+    raise_everywhere(kind, work, monkeypatch)
+    extra = (capsys,) if route == "command" else ()
+    needs = None if route == "library" else of_person if route.endswith("page") else of_program
+    taken = len(work.office.store.numbers())
+
+    assert words in getattr(work, f"by_{route}")(number, False, *extra)
+    assert work.has_issued(number) == (needs is None)
+    if needs is not None:
+        assert len(work.office.store.numbers()) == taken
+        getattr(work, f"by_{route}")(number, True, *extra)
+        assert work.has_issued(number)
+        assert (REASON in work.desk.history(number)[0].reason) == (needs == "reason")
+
+
+@pytest.mark.parametrize("kind", KINDS)
+def test_the_purchase_screen_asks_a_reason_for_each_doubt(kind, work, monkeypatch):
+    line = work.plan(5_000_000)
+    if kind == "supplier":
+        work.fill(line, "1 juta").issue()
+        work.fill(line, "0,5 juta", **{"penyedia[1].nama": "Warung Lain", "penyedia[1].npwp": "00.555.666.7-735.000"})
+    raise_everywhere(kind, work, monkeypatch)
+    typed = {"date": {"tanggal": LATER.isoformat()}, "supplier": {"penyedia[1].nama": "Warung Lain"}}.get(kind, {})
+    screen = work.fill(line, "7 juta" if kind == "overdraft" else "3 juta", **typed)
+    count = len(work.desk.packages())
+    assert KINDS[kind][0] in screen.text
+    assert (screen.send("terbit").answer.status_code, len(work.desk.packages())) == (422, count)
+    number = screen.issue(dict.fromkeys(screen.tree.xpath("//*[@id='temuan']//input/@name"), REASON))
+    assert REASON in work.desk.history(number)[-1].reason
+
+
+@pytest.mark.parametrize("route", ["page", "api", "desk", "library"])
+def test_only_a_person_must_state_each_bidders_result(route, tmp_path):
+    (tmp_path / "profil.yaml").write_bytes((INPUTS / "profil.yaml").read_bytes())
+    work = Work(tmp_path)
+    case = work.desk.begin(load_award(), WHO).stored.file
+    issue = {
+        "page": lambda: work.client.post("/paket/1/naskah/ba-evaluasi/terbit").text,
+        "api": lambda: work.client.post("/api/kasus/1/naskah/ba-evaluasi/terbit").json()["peringatan"][0],
+        "desk": lambda: work.desk.issue(1, WHO, "ba-evaluasi").catatan,
+        "library": lambda: work.office.render(case, only=["ba-evaluasi"], final=True)[0].catatan,
+    }
+    assert "belum ada yang menyatakan hasilnya" in issue[route]()
+    assert work.has_issued(1) == (route != "page")
+
+
+def test_the_table_has_every_caller_at_every_level():
+    assert {level: set(row) for level, row in DEMANDS.items()} == {level: set(Caller) for level in Level}
+
+
+def test_a_doubt_that_only_numbering_shows_can_still_be_confirmed(work, monkeypatch):
+    number = work.draft(work.plan(5_000_000))
+    raise_everywhere("number", work, monkeypatch)
+    monkeypatch.setattr("pbj_rules.app.packages.repeats.NumberForecast.question_number", lambda *_: "")
+    refused = work.client.post(f"/paket/{number}/naskah/{PAPERS[0]}/terbit")
+    assert html.fromstring(refused.text).xpath("//input[@name='pasti']/@value") == ["nomor"]
+    screen = Stage(work.client, work.client.get(f"/paket/{number}/tahap?hanya={PAPERS[0]}")).send()
+    assert "mungkin sudah pernah terbit" in screen.text
+    assert screen.send().has("terbit")
+
+
+def test_confirmed_dates_ask_a_program_about_dates_but_not_about_numbers(work, monkeypatch):
+    number = work.draft(work.plan(5_000_000))
+    work.desk.fill(number, WHO, {f"{ORDER}.tanggal": LATER.isoformat()})
+    raise_everywhere("number", work, monkeypatch)
+    with pytest.raises(InputError, match="sesudah hari ini"):
+        work.desk.paper_sets.issue(number, WHO, PAPERS[:1], confirmed_dates=[])
+    shown = work.desk.paper_sets.preview(number, PAPERS[:1])
+    days = [one.item.day for one in shown.date_warnings]
+    (paper,) = work.desk.paper_sets.issue(number, WHO, PAPERS[:1], confirmed_dates=days)
+    assert shown.number_warnings[0].item in paper.catatan
+
+
+def test_the_command_does_not_overdraw_a_line_by_a_correction(work, capsys):
+    number = work.fill(work.plan(5_000_000), diterima="ya").issue()
+    work.desk.corrections.begin(number, WHO, PAPERS[0], "Salah harga", PAPERS[1:])
+    work.desk.fill(number, WHO, {f"{ORDER}.rincian[1].harga_satuan": 7_000_000, "paket.pagu": 7_000_000})
+    file = work.folder.parent / "kasus.yaml"
+    file.write_bytes(work.client.get(f"/paket/{number}/berkas").content)
+    status = main(["run", str(file), "--kantor", str(work.folder), "--final", "--out", str(file.parent / "keluar")])
+    said = " ".join(capsys.readouterr().err.split())
+    assert (status, len(work.desk.list_issued(number))) == (2, 3)
+    assert "melebihi sisa rencana" in said
+    assert "--alasan-terbit" in said
+
+
+def test_reopening_a_cancelled_purchase_checks_its_line(work):
+    line = work.plan(10_000_000)
+    first = work.fill(line, "6 juta").issue()
+    work.desk.closing.cancel(first, WHO, "Toko tutup")
+    work.fill(line, "6 juta").issue()
+    form = {"keadaan": "dibuka", "alasan": "Toko buka lagi"}
+    asked = work.client.post(f"/paket/{first}/keadaan", data=form)
+    assert (asked.status_code, work.desk.package(first).stored.closed) == (403, "dibatalkan")
+    assert "Rp6.000.000,00 melebihi sisa rencana, Rp4.000.000,00" in asked.text
+    work.client.post(f"/paket/{first}/keadaan?beralasan=1", data=form | {"alasan_terbit": REASON})
+    assert REASON in work.desk.history(first)[0].reason
+    work.desk.closing.cancel(first, WHO, "Tutup lagi")
+    answer = work.client.post(f"/api/kasus/{first}/keadaan", json=form)
+    assert (answer.status_code, "melebihi sisa rencana" in answer.json()["peringatan"][0]) == (200, True)
+
+
+@pytest.mark.parametrize("address", ["postgresql"], indirect=True)
+class TestRaces:
+    """Two acts that each fit a line of Rp10 million, but not together."""
+
+    @pytest.fixture
+    def work(self, tmp_path, address):  # noqa: F811
+        write_office(tmp_path / "kantor")
+        return Work(tmp_path / "kantor", address)
+
+    @staticmethod
+    def race(monkeypatch, *acts):
+        """Without the line's lock, both acts would read the line before either commits."""
+        both, load = Barrier(len(acts)), plan_lines.load_purchases
+
+        def load_and_wait(*arguments):
+            found = load(*arguments)
+            with suppress(BrokenBarrierError):  # under the lock the other cannot get here
+                both.wait(1)
+            return found
+
+        monkeypatch.setattr(plan_lines, "load_purchases", load_and_wait)
+        with ThreadPoolExecutor() as pool:
+            return sorted(pool.map(lambda act: act().status_code, acts))
+
+    def test_two_corrections(self, work, monkeypatch):
+        line = work.plan(10_000_000)
+        numbers = [work.fill(line, diterima="ya").issue() for _ in range(2)]
+        for number in numbers:
+            work.desk.corrections.begin(number, WHO, PAPERS[0], "Salah harga", PAPERS[1:])
+            work.desk.fill(number, WHO, {f"{ORDER}.rincian[1].harga_satuan": 5_500_000, "paket.pagu": 5_500_000})
+        acts = [lambda n=n: work.client.post(f"/api/kasus/{n}/terbit", json={"naskah": PAPERS}) for n in numbers]
+        assert self.race(monkeypatch, *acts) == [200, 403]
+
+    @pytest.mark.parametrize(("spelling", "act"), [("{}", "terbit"), ("{}", "konsep"), ("0{}", "konsep")])
+    def test_two_new_purchases(self, work, monkeypatch, spelling, act):
+        line = spelling.format(work.plan(10_000_000))
+        forms = [work.fill(line, "6 juta").fields | {"aksi": act} for _ in range(2)]
+        acts = [lambda form=form: work.client.post("/belanja", data=form) for form in forms]
+        assert self.race(monkeypatch, *acts) == [200, 422]
+        assert len(work.desk.packages()) == 2
+
+    def test_two_reopenings(self, work, monkeypatch):
+        line, numbers = work.plan(10_000_000), []
+        for _ in range(2):
+            numbers.append(work.fill(line, "6 juta").issue())
+            work.desk.closing.cancel(numbers[-1], WHO, "Toko tutup")
+        form = {"keadaan": "dibuka", "alasan": "Toko buka lagi"}
+        acts = [lambda n=n: work.client.post(f"/paket/{n}/keadaan", data=form) for n in numbers]
+        assert self.race(monkeypatch, *acts) == [200, 403]
