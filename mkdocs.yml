@@ -110,6 +110,7 @@ nav:
       - reference/matrix.md
   - Development:
       - development/design.md
+      - development/one-value.md
       - development/one-save.md
       - development/caches.md
       - development/windows.md
