@@ -52,7 +52,7 @@ def test_no_result_lets_a_failing_case_issue_a_final_paper(origin):
 def test_the_renderer_refuses_an_unchecked_result():
     case = changed("barang", {})
     with pytest.raises(InputError, match="belum diperiksa"):
-        rendering.render_papers(case, OFFICE.engine.evaluate(case), OFFICE.profile, final=True)
+        rendering.rendered_papers(case, OFFICE.engine.evaluate(case), OFFICE.profile, final=True)
 
 
 def test_a_final_paper_ignores_the_decisions_and_findings_of_a_stale_result():
