@@ -46,7 +46,7 @@ def run(options: argparse.Namespace, office: Office) -> int:
     if extra is not None:
         console.print(Text(f"Naskah pelengkap, tidak disebut dalam Perbup: {extra.title}."))
         console.print(Text(f"Dibuat bila kasus memuat `isian.{options.id}`, meskipun kosong ({{}}): {extra.when}."))
-    table = plain_table("Isian templat", "Jenis", "Diisi di", "Asal", "Wajib", whole=(0, 2))
+    table = plain_table("Isian templat", "Jenis", "Diisi di", "Asal", "Wajib", whole=(0,))
     for field in fields:
         needed = "ya" if field.wajib else "bila dicetak" if field.bersyarat else "–"
         table.add_row(Text(field.nama, style="cyan"), field.tipe, field.isi, field.asal, needed)

@@ -66,7 +66,7 @@ rencana:
   terpakai: [kuitansi.jumlah_pembayaran, nota-pesanan.nilai] # yang pertama terbit; selama konsep, nilai konsepnya; tanpa itu pagunya
   tanpa_pemeriksaan: [metode-belum-dipilih] # tidak ditampilkan pada rencana yang sedang dibelanjakan
   temuan:
-    melebihi: Belanja {nilai} melebihi sisa rencana, {sisa}
+    melebihi: Belanja {nilai} melebihi sisa rencana, {sisa}. Bila ada konsep belanja lain yang tidak jadi, batalkan agar sisanya kembali
     metode: Rencana ini diumumkan dengan metode {metode}, bukan {kini}
     pemecahan: >-
       Pagu rencana ini, {pagu}, melampaui batas {kini}. Memecah pengadaan untuk menghindari tender atau seleksi

@@ -83,7 +83,8 @@ class Screen:
         """Return a doubt's sentence."""
         preview = self.draft.preview
         names = ", ".join(map(preview.package.called, doubt.papers)) if preview else ""
-        return f"{doubt.describe(names).rstrip('.')}."
+        text = doubt.describe(names)
+        return text if text.endswith((".", "?")) else f"{text}."
 
     @property
     def missing(self) -> list[str]:

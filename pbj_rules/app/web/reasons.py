@@ -17,7 +17,7 @@ __all__ = ["PARAMETERS", "ask_reason", "read_reasons"]
 PARAMETERS: Final = {
     "atas_nama": "pelaku yang diwakili, dipisah koma: `seharusnya` dari kesalahan `perlu-atas-nama`",
     "alasan_wakil": "mengapa pelaku itu diwakili",
-    "alasan_terbit": "mengapa naskah diterbitkan meski tinjauan hukum mengembalikan paketnya",
+    "alasan_terbit": "mengapa naskah tetap diterbitkan: jawaban atas kesalahan `perlu-alasan-terbit`",
 }
 _IN_FORM: Final = "beralasan"  # in the query: the form has the reasons. Other forms are left for their routes to read
 

@@ -64,7 +64,7 @@ class Consent:
 
     def list_unexplained(self, doubts: Iterable[Doubt]) -> list[Problem]:
         """Return a problem for each doubt that needs a reason and has none."""
-        remedy = "perbaiki dahulu, atau sertakan `alasan_terbit`"
+        remedy = "perbaiki dahulu, atau sertakan `alasan_terbit` (di API: parameter alamat)"
         problems = []
         for doubt in doubts:
             if self.get_demand(doubt) is Demand.REASON and not self._get_reason(doubt):
@@ -74,7 +74,7 @@ class Consent:
     def require(self, doubts: Collection[Doubt]) -> str:
         """Return the doubts that took a reason, with those reasons, for the history. Raises InputError if one stands.
 
-        An error has one kind of demand. Asking for a reason is pointless while something must be changed.
+        An error has one kind of demand. The reason is asked last, as a later refusal would lose it.
         """
         unchanged, unconfirmed, explained = [], [], []
         for doubt in doubts:
@@ -86,7 +86,7 @@ class Consent:
             elif demand is Demand.REASON:
                 summary = _describe(doubt).partition(". Bila ")[0]  # without the advice
                 explained.append(f"{summary}. Alasan: {self._get_reason(doubt)}")
-        problems = unchanged or self.list_unexplained(doubts) or unconfirmed
+        problems = unchanged or unconfirmed or self.list_unexplained(doubts)
         if problems:
             raise InputError(problems)
         return " · ".join(explained)

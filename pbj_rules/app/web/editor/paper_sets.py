@@ -29,7 +29,8 @@ def issue_papers(
     """Issue several papers, all or none. `peringatan` lists warnings."""
     desk = desk_of(request)
     issued = desk.paper_sets.issue(kasus, who.name, given["naskah"], seen)
-    return respond_with(desk.package(kasus), warning=". ".join(one.catatan for one in issued if one.catatan))
+    notes = dict.fromkeys(one.catatan for one in issued if one.catatan)
+    return respond_with(desk.package(kasus), warning=". ".join(notes))
 
 
 @ROUTES.get("/paket/{kasus}/naskah.zip", include_in_schema=False)
