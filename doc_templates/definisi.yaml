@@ -36,7 +36,11 @@ naskah:
   sekali: [bast-akhir, penyerahan-ke-pa, penilaian-kinerja-penyedia] # naskah pelengkap yang tidak ditawarkan lagi
   untuk_temuan: # naskah pelengkap yang ditawarkan di samping temuan suatu pemeriksaan
     pembayaran-tanpa-denda: [perhitungan-denda]
+    uang-muka-tanpa-naskah: [ba-uang-muka]
     pembayaran-melebihi-yang-diterima: [adendum-kontrak]
+  tidak_mundur: # bertanggal sebelum naskah terbit ini dan mengubah nilai yang dicetaknya: perlu alasan
+    adendum-kontrak: [bast, bast-pertama, bast-akhir, penyerahan-ke-pa, perhitungan-denda, pemutusan-kontrak, ba-uang-muka, ba-pembayaran]
+  dipilih_petugas: [isian.belanja.jenis] # di halaman selalu dipilih orang; usulannya hanya berlaku bagi program
   ditawarkan: # naskah pelengkap hanya untuk paket yang memenuhi semua syarat salah satu barisnya; yang tidak disebut untuk semua
     - {naskah: [jawaban-sanggah, jawaban-sanggah-kualifikasi, pengumuman-hasil-teknis], metode: [tender, seleksi]}
     - {naskah: [jawaban-sanggah-banding], metode: [tender], jenis: [konstruksi]}
@@ -83,9 +87,10 @@ pembayaran: # yang masuk rekap bendahara
   # Variabel templat untuk setiap jumlah; bentuk pertama yang `bila`-nya cocok berlaku, dan tanpa itu naskah tidak membayar.
   # Bruto adalah jumlah pada kuitansinya, sesudah uang muka dan retensi, supaya tidak ada yang terhitung dua kali.
   naskah:
+    # `jenis_pph`, dan untuk suku cadang `pph_bahan` dengan `jenis_pph_bahan`, dibaca dari variabel senama bila tidak disebut.
     kuitansi: [{bruto: jumlah_pembayaran, ppn: ppn, pph: pph, bersih: diterima}]
     ba-uang-muka: [{bruto: nilai, ppn: ppn, pph: pph, bersih: diterima}]
-    ba-pembayaran: [{bruto: jumlah_pembayaran, ppn: ppn, pph: pph, bersih: diterima}]
+    ba-pembayaran: [{bruto: jumlah_pembayaran, ppn: ppn, pph: pph, denda: denda, bersih: diterima}]
     pembayaran-swakelola: # pajaknya tidak dirinci, jadi masuk potongan lain
       - {bila: {akhir: 0}, bruto: jumlah, bersih: diterima_tahap, penyedia: penyelenggara.pelaksana.nama}
       - {bila: {membayar: 1}, bruto: kekurangan, bersih: diterima_akhir, penyedia: penyelenggara.pelaksana.nama}
@@ -95,6 +100,7 @@ pembayaran: # yang masuk rekap bendahara
     bruto: [Jumlah uang, Pembayaran Ini]
     ppn: [PPN yang dipungut, Potongan PPN]
     pph: [PPh yang dipungut, Potongan PPh, "PPh Pasal * yang dipungut atas *"]
+    denda: [Denda keterlambatan, Potongan denda]
     bersih: [Diterima bersih, Jumlah Diterima]
     penyedia: ["Yang menerima:", "Yang menerima,", Pelaksana]
     npwp: [NPWP/NIK Penyedia]

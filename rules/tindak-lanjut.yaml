@@ -61,7 +61,7 @@ akhir:
   - {bila: [dibatalkan], judul: Proses dihentikan, langkah: [batalkan]}
   - {bila: [ditolak], judul: Permohonan ditolak, langkah: [ulangi, arsipkan]}
 
-# Naskah yang, begitu terbit, mengakhiri paket sebelum langkah terakhirnya. Pertanyaan, `susulan`, dan konsep `gugur` bukan pekerjaan lagi.
+# Naskah yang, begitu terbit, mengakhiri paket sebelum langkah terakhirnya. Pertanyaan dan konsep `gugur` bukan pekerjaan lagi.
 penghentian:
   - naskah: pemutusan-kontrak
     isi: {tahap: [pemutusan]}
@@ -70,14 +70,15 @@ penghentian:
     gugur: [ba-pemeriksaan-hasil, bast, bast-pertama, bast-akhir, penyerahan-ke-pa]
     langkah: [arsipkan]
 
-# Pekerjaan sesudah serah terima: Lampiran II 7.1 huruf h dan 7.2 Peraturan LKPP 3/2026.
+# Pekerjaan sesudah kontrak, serah terima, atau pemutusan: Lampiran II 7.1 huruf h dan 7.2 Peraturan LKPP 3/2026.
 # Arti kuncinya: `FollowUp` dalam pbj_rules/app/packages/endings.py.
 susulan:
+  - {judul: Pembayaran uang muka, naskah: ba-uang-muka, sesudah: kontrak, jumlah: kontrak.uang_muka, sampai: [ba-pembayaran, bast, bast-pertama]}
   - judul: Pembayaran sisa kontrak
     naskah: ba-pembayaran
     sesudah: bast
     kecuali: kontrak.retensi_bertermin
-    sisa: {tambah: [sisa_kontrak]}
+    sisa: {tambah: [sisa_terutang]}
     konsep: {macam_pembayaran: [termin, pelunasan]}
     tanggal: awal_pemeliharaan
   - {judul: Serah terima akhir, naskah: bast-akhir, sesudah: bast-pertama, tanggal: pemeliharaan_selesai, baru_dapat: true}
@@ -92,10 +93,28 @@ susulan:
     naskah: ba-pembayaran
     sesudah: bast
     jika: kontrak.retensi_bertermin
-    sisa: {tambah: [sisa_kontrak]}
+    sisa: {tambah: [sisa_terutang]}
     konsep: {macam_pembayaran: [retensi]}
     tanggal: akhir_pemeliharaan
     baru_dapat: true
+  - judul: Perhitungan akhir dan penagihan utang penyedia
+    naskah: ba-pembayaran
+    sesudah: pemutusan-kontrak
+    dihentikan: true
+    jumlah: utang_penyedia
+    konsep: {macam_pembayaran: [pemutusan]}
+  - judul: Perhitungan akhir kontrak yang diputus
+    naskah: ba-pembayaran
+    sesudah: pemutusan-kontrak
+    dihentikan: true
+    jika: perlu_diperhitungkan
+    konsep: {macam_pembayaran: [pemutusan]}
+  - judul: Menagih setoran penyedia
+    naskah: ba-pembayaran
+    sesudah: pemutusan-kontrak
+    dihentikan: true
+    sisa: {tambah: [harus_disetor], kurang: [kontrak.disetor]}
+    tempat: isian.kontrak.disetor
 
 # Berlaku pada setiap putaran baru: yang dikosongkan, yang tetap, dan naskah yang isiannya dibawa selain nomor dan tanggal.
 hapus: [isian.bahp, isian.ba-penetapan-pemenang, isian.pengumuman-pemenang] # juga bila hanya dirujuk

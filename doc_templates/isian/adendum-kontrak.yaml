@@ -33,13 +33,28 @@ isian:
       semula: {judul: volume semula, tipe: bilangan}
       menjadi: {judul: volume menjadi, tipe: bilangan}
       harga_satuan: {judul: harga satuan, tipe: rupiah}
-  nilai_baru: {judul: nilai kontrak setelah adendum, tipe: rupiah}
-  selesai_baru: {judul: tanggal selesai setelah adendum, tipe: tanggal}
+  nilai_baru: {judul: nilai kontrak setelah adendum, tipe: rupiah, utama: true}
+  selesai_baru: {judul: tanggal selesai setelah adendum, tipe: tanggal, utama: true}
   tanpa_denda_sampai: {judul: hari terakhir tanpa denda keterlambatan, tipe: tanggal}
   jaminan_baru: {judul: jaminan pelaksanaan berlaku sampai, tipe: tanggal}
 turunan:
   banyak_terdahulu: {banyak: {dari: sebelumnya.adendum_kontrak}}
   ke: {hitung: {tambah: [banyak_terdahulu, 1]}}
+  perubahan:
+    setiap:
+      dari: perubahan
+      turunan:
+        menyebut: # nilai dan waktu mempunyai isiannya sendiri
+          tabel:
+            baris:
+              - {bila: {hal: {ada: ya, sama: [nilai, harga, nilai kontrak, harga kontrak, nilai pekerjaan, nilai spk, biaya pekerjaan, total harga]}}, maka: nilai}
+              - bila:
+                  hal:
+                    ada: ya
+                    sama: [waktu, jangka waktu, tanggal selesai, tanggal penyelesaian, waktu penyelesaian, waktu pelaksanaan, masa pelaksanaan,
+                           jangka waktu pelaksanaan, masa kontrak]
+                maka: waktu
+              - maka: lain
   karena_lapangan: {menurut: {nilai: sebab, isi: {kondisi lapangan: 1}, lain: 0}}
   # Yang dipakai pemeriksaan bersama terakhir, kecuali adendum terdahulu sudah memuatnya.
   lapangan_terdahulu: {saring: {dari: sebelumnya.adendum_kontrak, kolom: sebab, sama: [kondisi lapangan]}}
@@ -86,7 +101,16 @@ turunan:
         selisih_harga: {hitung: {tambah: [beda_jumlah]}} # tanpa `kurang`: salinan lama berkas ini akan mewarisinya
   selisih_nilai: {jumlah: {dari: perubahan_volume, kolom: selisih_harga}}
   nilai_semula: {pakai: {yang_ada: [sebelumnya.adendum_kontrak.nilai_baru, kontrak.nilai]}}
-  nilai_baru: {hitung: {tambah: [nilai_semula, selisih_nilai]}}
+  permil_butir: {hitung: {tambah: [kontrak.jumlah_barang], kali: [1000], bagi: [kontrak.nilai_sebelum_ppn], desimal: 0}}
+  ppn_atas_selisih: {hitung: {tambah: [selisih_nilai], kali: [kontrak.ppn], bagi: [kontrak.nilai_sebelum_ppn]}}
+  ppn_selisih: # harga satuan belum termasuk PPN bila jumlahnya, dalam satu persen, sama dengan nilai sebelum PPN
+    judul: PPN atas perubahan volume
+    tabel:
+      baris:
+        - {bila: {selisih_nilai: {ada: ya, selain: [0]}, permil_butir: {ada: ya, di_atas: 989, sampai: 1010}}, maka: "{ppn_atas_selisih}"}
+        - maka: 0
+  selisih_dengan_ppn: {hitung: {tambah: [selisih_nilai, ppn_selisih]}}
+  nilai_baru: {hitung: {tambah: [nilai_semula, selisih_dengan_ppn]}}
   beda_nilai: {hitung: {tambah: [nilai_baru], kurang: [nilai_semula]}}
   persen_awal: {hitung: {tambah: [nilai_baru], kali: [100], bagi: [kontrak.nilai], desimal: 2}}
   selesai_semula: {pakai: {yang_ada: [sebelumnya.adendum_kontrak.selesai_baru, kontrak.selesai]}}

@@ -8,6 +8,7 @@ kop: perangkat-daerah
 tahap: kontrak
 isian:
   pemberitahuan: {judul: nomor dan tanggal surat pemberitahuan, tipe: teks}
+  pemberitahuan_tanggal: {judul: tanggal surat pemberitahuan, tipe: tanggal, wajib: false}
   kejadian: {judul: kejadian, tipe: paragraf}
   mulai: {judul: keadaan kahar mulai, tipe: tanggal}
   berakhir: {judul: keadaan kahar berakhir, tipe: tanggal, wajib: false} # kosong selama masih berlangsung

@@ -13,6 +13,7 @@ premis:
   kontrak-pemeriksaan: [sesuai, {nilai: tidak-sesuai, kecuali: membayar_serah_terima}]
 isian:
   tagihan: {judul: nomor dan tanggal surat permohonan pembayaran, tipe: teks}
+  tagihan_tanggal: {judul: tanggal surat permohonan pembayaran, tipe: tanggal, wajib: false}
   ke: {judul: pembayaran ke-, tipe: jumlah}
   kemajuan: {judul: kemajuan pekerjaan yang diterima dalam persen, tipe: bilangan}
   persen: {judul: persen nilai kontrak yang dibayar, tipe: bilangan}
@@ -39,34 +40,42 @@ turunan:
   # Sejak serah terima pekerjaan selesai seluruhnya, kecuali masih ada pemeriksaan termin sesudah tanggal itu.
   jeda_pemeriksaan: {hari: {dari: bast_tanggal, sampai: pemeriksaan_tanggal}}
   sudah_diserahkan: {menurut: {nilai: jeda_pemeriksaan, isi: {"0": 1}}}
-  # Tanggal serah terima mungkin baru usulan jadwal, jadi pemeriksaan yang belum dibayar tetap menjadi batas.
+  keterlambatan: {sertakan: keterlambatan}
+  hasil: {sertakan: diterima}
+  # Tanggal serah terima mungkin baru usulan jadwal. Sampai pengajuannya diketik, pemeriksaan yang belum dibayar tetap menjadi batas.
   banyak_pemeriksaan: {banyak: {dari: sebelumnya.ba_pemeriksaan_termin}}
   ke_sesudah_termin: {hitung: {tambah: [ke], kurang: [banyak_pemeriksaan]}}
-  termin_sudah_dibayar: {menurut: {nilai: ke_sesudah_termin, sejak: {"1": 1}}}
+  termin_sudah_dibayar:
+    tabel: {baris: [{bila: {ke_sesudah_termin: {di_atas: 0}}, maka: 1}, {bila: {tanggal: {ada: ya, sejak: diajukan}}, maka: 1}]}
   kemajuan_akhir: {hitung: {tambah: [100], kali: [sudah_diserahkan, termin_sudah_dibayar]}}
   banyak_bast: {banyak: {dari: sebelumnya.bast}}
   kemajuan_serah_terima: {menurut: {nilai: banyak_bast, sejak: {"1": 100}}}
 
   # ======== prestasi
-  pemutusan: {saring: {dari: sebelumnya.pemutusan_kontrak, kolom: tahap, sama: [pemutusan]}}
-  banyak_pemutusan: {banyak: {dari: pemutusan}}
-  diputus:
-    tabel:
-      baris:
-        - {bila: {banyak_pemutusan: 0}, maka: tidak}
-        - {bila: {bast_tanggal: {ada: ya, sebelum: pemutusan.tanggal}}, maka: dalam pemeliharaan}
-        - {bila: {pemutusan.tanggal: {sejak: 2000-01-01}}, maka: sebelum selesai} # tanpa tanggal belum diketahui mana yang lebih dahulu
   prestasi_diputus: {judul: prestasi pada pemutusan, tabel: {baris: [{bila: {diputus: sebelum selesai}, maka: "{pemutusan.prestasi}"}]}}
   kemajuan: {pakai: {yang_ada: [prestasi_diputus, kemajuan_akhir, sebelumnya.ba_pemeriksaan_termin.kemajuan, kemajuan_serah_terima]}}
   termin_ke: {tabel: {baris: [{bila: {diputus: sebelum selesai}, maka: 0}, {maka: "{ke}"}]}}
-  tahapan: {ambil: {dari: kontrak.termin, kolom: tahapan, ke: termin_ke}}
   persen_termin: {ambil: {dari: kontrak.termin, kolom: persen, ke: termin_ke}}
   persen_sebelumnya: {jumlah: {dari: sebelumnya.ba_pembayaran, kolom: persen}}
   persen_sisa: {hitung: {tambah: [kemajuan], kurang: [persen_sebelumnya], paling_sedikit: 0}}
-  persen: {pakai: {yang_ada: [persen_termin, persen_sisa]}}
+  # Satu tagihan sesudah serah terima mencakup semua termin, kecuali yang dijadikan retensi.
+  persen_jatuh_tempo: {hitung: {tambah: [persen_sisa], kurang: [kontrak.retensi_bertermin], paling_sedikit: 0}}
+  sesudah_serah_terima:
+    tabel: {baris: [{bila: {diputus: {selain: [sebelum selesai]}, tanggal: {ada: ya, sejak: bast_tanggal}, kemajuan: {ada: ya, sama: [100]}}, maka: 1}, {maka: 0}]}
+  persen_pelunasan:
+    tabel:
+      baris:
+        - {bila: {sesudah_serah_terima: 1, persen_jatuh_tempo: {di_atas: 0}}, maka: "{persen_jatuh_tempo}"}
+        - {bila: {sesudah_serah_terima: 1}, maka: "{persen_sisa}"}
+  persen: {pakai: {yang_ada: [persen_pelunasan, persen_termin, persen_sisa]}}
+  tahapan_ke: {tabel: {baris: [{bila: {persen_pelunasan: {bukan: persen_termin}}, maka: 0}, {maka: "{termin_ke}"}]}}
+  tahapan: {ambil: {dari: kontrak.termin, kolom: tahapan, ke: tahapan_ke}}
+  dibayar_kurang: # yang tidak diterima pada serah terima tidak dibayar
+    tabel: {baris: [{bila: {banyak_bast: {di_atas: 0}, kemajuan: {ada: ya, sama: [100]}, kurang_diterima: 1}, maka: 1}, {maka: 0}]}
+  nilai_hak: {judul: nilai pekerjaan yang diterima, tabel: {baris: [{bila: {dibayar_kurang: 1}, maka: "{nilai_diterima}"}, {maka: "{nilai_kontrak}"}]}}
   persen_sampai_kini: {hitung: {tambah: [persen_sebelumnya, persen], paling_banyak: prestasi_diputus}}
   # Dihitung dari awal setiap kali, supaya pembulatan tidak menyisakan satu rupiah pun pada pembayaran terakhir.
-  prestasi_sampai_kini: {hitung: {tambah: [nilai_kontrak], kali: [persen_sampai_kini], bagi: [100]}}
+  prestasi_sampai_kini: {hitung: {tambah: [nilai_hak], kali: [persen_sampai_kini], bagi: [100]}}
   bruto_sebelumnya: {jumlah: {dari: sebelumnya.ba_pembayaran, kolom: bruto}}
   lebih_sebelumnya: {jumlah: {dari: sebelumnya.ba_pembayaran, kolom: lebih_bayar}}
   dibayar_sebelumnya: {hitung: {tambah: [bruto_sebelumnya], kurang: [lebih_sebelumnya], paling_sedikit: 0}}
@@ -78,61 +87,54 @@ turunan:
   prestasi_dibayar: {judul: prestasi sampai pembayaran ini, hitung: {tambah: [dibayar_sebelumnya, bruto], kurang: [lebih_bayar], paling_sedikit: 0}}
   persen_hitungan: {hitung: {tambah: [prestasi_dibayar], kali: [100], bagi: [nilai_kontrak], desimal: 2}}
   persen_dibayar:
-    tabel: {baris: [{bila: {prestasi_dibayar: {bukan: prestasi_sampai_kini}}, maka: "{persen_hitungan}"}, {maka: "{persen_sampai_kini}"}]}
-  sisa_kontrak: {hitung: {tambah: [nilai_kontrak], kurang: [prestasi_dibayar], paling_sedikit: 0}}
-  penutup: {tabel: {baris: [{bila: {diputus: sebelum selesai}, maka: 1}, {bila: {sisa_kontrak: 0}, maka: 1}, {maka: 0}]}}
+    tabel:
+      baris:
+        - {bila: {prestasi_dibayar: {bukan: prestasi_sampai_kini}}, maka: "{persen_hitungan}"}
+        - {bila: {dibayar_kurang: 1}, maka: "{persen_hitungan}"}
+        - maka: "{persen_sampai_kini}"
+  sisa_kontrak: {hitung: {tambah: [nilai_hak], kurang: [prestasi_dibayar], paling_sedikit: 0}}
+  penutup:
+    tabel:
+      baris:
+        - {bila: {diputus: sebelum selesai}, maka: 1}
+        - {bila: {sisa_kontrak: 0}, maka: 1}
+        - {bila: {banyak_bast: {di_atas: 0}, persen_belum: {sampai: 0}, butir_tak_ternilai: {ada: ya, di_atas: 0}}, maka: 1} # nilainya diketik
+        - maka: 0
+  sisa_terutang: {judul: prestasi yang masih akan dibayar, tabel: {baris: [{bila: {penutup: 1}, maka: 0}, {maka: "{sisa_kontrak}"}]}}
   adendum_dinilai:
     setiap:
       dari: sebelumnya.adendum_kontrak
       turunan:
-        sesudah_serah_terima: {tabel: {baris: [{bila: {tanggal: {ada: ya}, bast_tanggal: {ada: ya, sebelum: tanggal}}, maka: 1}]}}
-  adendum_terdahulu: {saring: {dari: adendum_dinilai, kolom: sesudah_serah_terima, kosong: true}}
+        terlambat: {tabel: {baris: [{bila: {tanggal: {ada: ya}, bast_tanggal: {ada: ya, sebelum: tanggal}}, maka: 1}]}}
+  adendum_terdahulu: {saring: {dari: adendum_dinilai, kolom: terlambat, kosong: true}}
   nilai_diserahkan: {pakai: {yang_ada: [adendum_terdahulu.nilai_baru, kontrak.nilai_awal]}}
   tambahan_belum_diterima: {hitung: {tambah: [prestasi_dibayar], kurang: [nilai_diserahkan], paling_sedikit: 0}}
   tinggal_retensi: {menurut: {nilai: bruto, isi: {"0": 1}, lain: 0}}
 
   # ======== hanya untuk pemeriksaan: volume yang kurang, dan keterlambatan
-  hasil_diperiksa:
-    setiap:
-      dari: sebelumnya.ba_pemeriksaan_hasil.hasil_periksa
-      turunan:
-        dipesan: {hitung: {tambah: [1], kali: [volume_kontrak], desimal: 12}}
-        datang: {hitung: {tambah: [1], kali: [volume_diterima], desimal: 12}}
-        kurang: {hitung: {tambah: [dipesan], kurang: [datang]}}
-        tidak_lengkap: {tabel: {baris: [{bila: {datang: {ada: ya}, kurang: {ada: ya, di_atas: 0}}, maka: 1}, {maka: 0}]}}
-  butir_kurang: {judul: banyaknya butir yang diterima kurang, jumlah: {dari: hasil_diperiksa, kolom: tidak_lengkap}}
-  butir_dinilai:
-    setiap:
-      dari: kontrak.barang
-      turunan:
-        senama: {saring: {dari: hasil_diperiksa, kolom: uraian, seperti: uraian}}
-        sejenis: {saring: {dari: kontrak.barang, kolom: uraian, seperti: uraian}}
-        banyak_kurang: {jumlah: {dari: senama, kolom: tidak_lengkap}}
-        semua_datang: {jumlah: {dari: senama, kolom: datang}}
-        semua_dipesan: {jumlah: {dari: sejenis, kolom: kuantitas}}
-        harga: {hitung: {tambah: [kuantitas], kali: [harga_satuan]}}
-        harga_sebagian: {hitung: {tambah: [harga], kali: [semua_datang], bagi: [semua_dipesan], paling_banyak: harga}}
-        harga_diterima: {tabel: {baris: [{bila: {banyak_kurang: 0}, maka: "{harga}"}, {maka: "{harga_sebagian}"}]}}
-  harga_butir: {jumlah: {dari: butir_dinilai, kolom: harga}}
-  harga_butir_diterima: {jumlah: {dari: butir_dinilai, kolom: harga_diterima}}
-  # Sebanding dengan nilai kontrak, karena harga satuannya mungkin belum termasuk PPN.
-  nilai_diterima: {judul: nilai pekerjaan yang diterima, hitung: {tambah: [nilai_kontrak], kali: [harga_butir_diterima], bagi: [harga_butir]}}
   # Temuan menahan naskah yang mencetak sumber pertama nilainya. Karena itu `bruto` disebut lebih dahulu, di sini dan di bawah.
   di_atas_diterima: {hitung: {tambah: [bruto, dibayar_sebelumnya], kurang: [nilai_diterima], paling_sedikit: 0}}
   diterima_belum_dibayar: {hitung: {tambah: [nilai_diterima], kurang: [dibayar_sebelumnya], paling_sedikit: 0}}
   nilai_awal: {pakai: {yang_ada: [kontrak.nilai_awal]}}
-  harus_selesai: {pakai: {yang_ada: [sebelumnya.adendum_kontrak.tanpa_denda_sampai, kontrak.selesai]}}
-  diajukan: {ambil: {dari: sebelumnya.ba_pemeriksaan_hasil, kolom: permohonan_tanggal}}
-  hari_lewat: {hari: {dari: harus_selesai, sampai: diajukan}}
+  hari_lewat: {hari: {dari: harus_selesai, sampai: akhir_pekerjaan}}
   banyak_surat_denda: {banyak: {dari: sebelumnya.perhitungan_denda}}
+  didenda_sampai: {pakai: {yang_ada: [sebelumnya.perhitungan_denda.diserahkan, harus_selesai]}}
+  hari_sampai_denda: {hari: {dari: harus_selesai, sampai: didenda_sampai}}
+  hari_sesudah_denda: {hari: {dari: didenda_sampai, sampai: akhir_pekerjaan}}
+  hari_belum_didenda: {hitung: {tambah: [hari_lewat], paling_banyak: hari_sesudah_denda}}
+  menagih_denda:
+    tabel:
+      baris:
+        - {bila: {kontrak.banyak_adendum: 0, kontrak.perubahan: {ada: ya}}, maka: 0} # akhir masa kontraknya tidak diketahui
+        - {bila: {banyak_surat_denda: {di_atas: 0}, sebelumnya.perhitungan_denda.diserahkan: {ada: tidak}}, maka: 0}
+        - {bila: {diputus: sebelum selesai}, maka: 1}
+        - {bila: {bruto: 0}, maka: 0}
+        - maka: 1
   hari_tanpa_denda:
     judul: hari terlambat yang belum didenda
     tabel:
       baris:
-        - {bila: {bruto: 0}, maka: 0}
-        - {bila: {banyak_surat_denda: {di_atas: 0}}, maka: 0}
-        - {bila: {kontrak.banyak_adendum: 0, kontrak.perubahan: {ada: ya}}, maka: 0} # akhir masa kontraknya tidak diketahui
-        - {bila: {hari_lewat: {ada: ya, di_atas: 0}}, maka: "{hari_lewat}"}
+        - {bila: {bruto: {ada: ya}, menagih_denda: 1, hari_belum_didenda: {ada: ya}}, maka: "{hari_belum_didenda}"}
         - maka: 0
 
   # ======== pelepasan retensi: Pasal 35 dan 53 ayat (2) Perpres; Lampiran II 7.1 huruf h dan 7.2 Peraturan LKPP 3/2026
@@ -140,7 +142,7 @@ turunan:
   retensi_dilepas: {jumlah: {dari: sebelumnya.ba_pembayaran, kolom: retensi_dibayarkan}}
   retensi_tersisa: {judul: retensi yang masih ditahan, hitung: {tambah: [retensi_ditahan], kurang: [retensi_dilepas], paling_sedikit: 0}}
   persen_dijamin: {hitung: {tambah: [kontrak.retensi_persen], paling_sedikit: kontrak.retensi_bertermin}}
-  retensi_kontrak: {judul: retensi menurut kontrak, hitung: {tambah: [nilai_kontrak], kali: [persen_dijamin], bagi: [100]}}
+  retensi_kontrak: {judul: retensi menurut kontrak, hitung: {tambah: [nilai_hak], kali: [persen_dijamin], bagi: [100]}}
   awal_pemeliharaan: {tabel: {baris: [{bila: {banyak_bast: {di_atas: 0}}, maka: "{bast_tanggal}"}, {maka: "{kontrak.selesai}"}]}}
   akhir_menurut_kontrak: {tanggal: {sesudah: awal_pemeliharaan, hari: kontrak.pemeliharaan_hari}}
   akhir_pemeliharaan: {judul: akhir masa pemeliharaan, pakai: {yang_ada: [sebelumnya.bast_pertama.pemeliharaan_selesai, akhir_menurut_kontrak]}}
@@ -180,7 +182,7 @@ turunan:
 
   # ======== potongan, sejauh pembayarannya cukup: uang muka, retensi, pajak, lalu denda
   uang_muka: {jumlah: {dari: sebelumnya.ba_uang_muka, kolom: nilai}}
-  uang_muka_sebanding: {hitung: {tambah: [uang_muka], kali: [prestasi_dibayar], bagi: [nilai_kontrak], paling_banyak: uang_muka}}
+  uang_muka_sebanding: {hitung: {tambah: [uang_muka], kali: [prestasi_dibayar], bagi: [nilai_hak], paling_banyak: uang_muka}}
   uang_muka_sampai_kini: {tabel: {baris: [{bila: {penutup: 1}, maka: "{uang_muka}"}, {maka: "{uang_muka_sebanding}"}]}}
   uang_muka_dikembalikan: {jumlah: {dari: sebelumnya.ba_pembayaran, kolom: potongan_uang_muka}}
   uang_muka_sudah_disetor: {jumlah: {dari: sebelumnya.ba_pembayaran, kolom: uang_muka_disetor}}
@@ -192,14 +194,19 @@ turunan:
   potongan_uang_muka: {hitung: {tambah: [uang_muka_terutang], paling_banyak: hak_penyedia, paling_sedikit: 0}}
   uang_muka_disetor: {hitung: {tambah: [uang_muka_terutang], kurang: [hak_penyedia], kali: [penutup], paling_sedikit: 0}}
   sesudah_uang_muka: {hitung: {tambah: [bruto], kurang: [potongan_uang_muka], paling_sedikit: 0}}
-  retensi_sampai_kini: {hitung: {tambah: [prestasi_dibayar], kali: [kontrak.retensi_persen], bagi: [100]}}
+  persen_ditahan: {hitung: {tambah: [kontrak.retensi_persen], kurang: [kontrak.retensi_bertermin], paling_sedikit: 0}} # ditahan sekali saja
+  retensi_sampai_kini: {hitung: {tambah: [prestasi_dibayar], kali: [persen_ditahan], bagi: [100]}}
   retensi_terutang: {hitung: {tambah: [retensi_sampai_kini], kurang: [retensi_tersisa], kali: [ditahan], paling_sedikit: 0}}
   retensi: {hitung: {tambah: [retensi_terutang], paling_banyak: sesudah_uang_muka, paling_sedikit: 0}}
   jumlah_pembayaran: {hitung: {tambah: [bruto, retensi_dibayarkan], kurang: [potongan_uang_muka, retensi], paling_sedikit: 0}}
   tanggal_penyerahan: {pakai: {yang_ada: [bast_tanggal, tanggal]}}
   ppn_menurut_kontrak: {pakai: {yang_ada: [1]}}
+  # Status penyedia yang diubah pada satu pembayaran berlaku seterusnya.
+  ppn_terdahulu: {saring: {dari: sebelumnya.ba_pembayaran, kolom: perlakuan_ppn, ada: true}}
+  pph_terdahulu: {saring: {dari: sebelumnya.ba_pembayaran, kolom: perlakuan_pph, ada: true}}
   pajak: {sertakan: pajak}
-  perlakuan_pph: {pakai: {yang_ada: [pemenang.status_pph, sebelumnya.ba_pembayaran.perlakuan_pph, sebelumnya.ba_uang_muka.perlakuan_pph, status_penyedia]}}
+  perlakuan_ppn_lalu: {pakai: {yang_ada: [ppn_terdahulu.perlakuan_ppn, sebelumnya.ba_uang_muka.perlakuan_ppn]}}
+  perlakuan_pph: {pakai: {yang_ada: [pph_terdahulu.perlakuan_pph, sebelumnya.ba_uang_muka.perlakuan_pph, status_penyedia]}}
   pph_persen_lalu: {ambil: {dari: sebelumnya.ba_pembayaran, kolom: pph_persen}}
   denda_seluruhnya: {jumlah: {dari: sebelumnya.perhitungan_denda, kolom: jumlah}}
   denda_dipotong: {jumlah: {dari: sebelumnya.ba_pembayaran, kolom: denda}}

@@ -11,6 +11,7 @@ isian:
   permohonan_nomor: {judul: nomor pengajuan serah terima, tipe: teks}
   permohonan_tanggal: {judul: tanggal pengajuan serah terima, tipe: tanggal}
   laporan_penyedia: {judul: nomor dan tanggal laporan penyedia, tipe: teks, wajib: false}
+  laporan_penyedia_tanggal: {judul: tanggal laporan penyedia, tipe: tanggal, wajib: false}
   pemeriksaan_terdahulu: {judul: nomor dan tanggal berita acara pemeriksaan terdahulu, tipe: teks, wajib: false}
   hasil_periksa:
     judul: hasil pemeriksaan

@@ -10,6 +10,7 @@ tahap: kontrak
 isian:
   tempat: {judul: tempat pemeriksaan, tipe: teks}
   permohonan: {judul: nomor dan tanggal surat permohonan penyedia, tipe: teks}
+  permohonan_tanggal: {judul: tanggal surat permohonan penyedia, tipe: tanggal, wajib: false}
   pengawas:
     judul: pengawas pekerjaan
     tipe: kelompok

@@ -9,6 +9,7 @@ premis:
 isian:
   tempat: {judul: tempat pemeriksaan, tipe: teks}
   perbaikan: {judul: nomor dan tanggal surat perbaikan administrasi, tipe: teks, wajib: false}
+  perbaikan_tanggal: {judul: tanggal surat perbaikan administrasi, tipe: tanggal, wajib: false}
   hasil_tahap:
     judul: hasil pemeriksaan setiap tahap
     tipe: daftar

@@ -8,6 +8,7 @@ kop: perangkat-daerah
 tahap: kontrak
 isian:
   permohonan: {judul: nomor dan tanggal surat permohonan uang muka, tipe: teks}
+  permohonan_tanggal: {judul: tanggal surat permohonan uang muka, tipe: tanggal, wajib: false}
   # Ditanyakan bila kontrak.jaminan tidak memuat jaminan uang muka.
   jaminan_nomor: {judul: nomor jaminan uang muka, tipe: teks}
   jaminan_penerbit: {judul: penerbit jaminan uang muka, tipe: teks}

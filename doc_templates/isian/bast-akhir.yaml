@@ -10,6 +10,7 @@ tahap: serah-terima
 isian:
   tempat: {judul: tempat serah terima, tipe: teks}
   permohonan: {judul: nomor dan tanggal surat pengajuan serah terima akhir, tipe: teks}
+  permohonan_tanggal: {judul: tanggal surat pengajuan serah terima akhir, tipe: tanggal, wajib: false}
   perbaikan: # `[]` bila pada serah terima pertama tidak ada
     judul: perbaikan yang disepakati pada serah terima pertama
     tipe: daftar

@@ -32,7 +32,9 @@ turunan:
   pemeliharaan_selesai: {tanggal: {sesudah: pemeliharaan_mulai, hari: kontrak.pemeliharaan_hari}}
   pemeliharaan_hari: {hari: {dari: pemeliharaan_mulai, sampai: pemeliharaan_selesai}}
   nilai_kontrak: {pakai: {yang_ada: [kontrak.nilai]}}
-  nilai_retensi: {hitung: {tambah: [nilai_kontrak], kali: [kontrak.retensi_persen], bagi: [100]}}
+  keterlambatan: {sertakan: keterlambatan}
+  hasil: {sertakan: diterima}
+  nilai_retensi: {hitung: {tambah: [nilai_hasil], kali: [kontrak.retensi_persen], bagi: [100]}}
   # Pilihan `cara_retensi` tersimpan dalam kasus dengan kata "5%"; besarnya dicetak dari kontrak.
   bentuk_retensi:
     judul: retensi atau jaminan pemeliharaan

@@ -24,4 +24,10 @@ turunan:
         uraian: {pakai: {yang_ada: [diperiksa.uraian]}}
         volume: {pakai: {yang_ada: [diperiksa.volume_diterima]}}
   tempat: {cadangan: true, pakai: {yang_ada: [sebelumnya.ba_pemeriksaan_hasil.tempat]}}
-  butir: {sertakan: butir-kontrak}
+  keterlambatan: {sertakan: keterlambatan}
+  hasil: {sertakan: diterima}
+  jumlah_butir:
+    judul: jumlah butir
+    tabel: {baris: [{bila: {kurang_diterima: 1}, maka: "{harga_butir_diterima}"}, {maka: "{kontrak.jumlah_barang}"}]}
+  jumlah_akhir: {judul: nilai pekerjaan yang diterima, pakai: {yang_ada: [nilai_hasil]}}
+  selisih: {sertakan: selisih-kontrak}

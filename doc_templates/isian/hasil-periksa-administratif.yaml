@@ -8,6 +8,7 @@ premis:
   kontrak-administrasi: [sesuai, tidak-sesuai]
 isian:
   perbaikan: {judul: nomor dan tanggal surat perbaikan administrasi, tipe: teks, wajib: false}
+  perbaikan_tanggal: {judul: tanggal surat perbaikan administrasi, tipe: tanggal, wajib: false}
   dokumen_diperiksa:
     judul: dokumen yang diperiksa
     tipe: daftar

@@ -12,6 +12,7 @@ isian:
   keadaan: {judul: uraian keadaan yang memenuhi kriteria, tipe: paragraf, dinilai: true}
   bukti: {judul: bukti pendukung, tipe: paragraf}
   kontrak_sebelumnya: {judul: nomor dan tanggal kontrak sebelumnya, tipe: teks}
+  kontrak_sebelumnya_tanggal: {judul: tanggal kontrak sebelumnya, tipe: tanggal, wajib: false}
 turunan:
   kriteria:
     menurut:

@@ -6,6 +6,7 @@ mungkin: [swakelola-kesepakatan, swakelola-bahan]
 premis: {swakelola-kesepakatan: [disepakati, tanpa-kesepakatan]}
 isian:
   kesepakatan: {judul: nomor dan tanggal kesepakatan kerja sama, tipe: teks}
+  kesepakatan_tanggal: {judul: tanggal kesepakatan kerja sama, tipe: tanggal, wajib: false}
   nilai: {judul: nilai kontrak swakelola, tipe: rupiah}
   mulai: {judul: tanggal mulai, tipe: tanggal}
   selesai: {judul: tanggal selesai, tipe: tanggal}

@@ -5,6 +5,7 @@ mungkin: [bentuk-kontrak]
 isian:
   jumlah_pembayaran: {judul: jumlah pembayaran termasuk pajak, tipe: rupiah}
   bukti_pembelian: {judul: nomor dan tanggal nota atau faktur penyedia, tipe: teks, wajib: false}
+  bukti_pembelian_tanggal: {judul: tanggal nota atau faktur penyedia, tipe: tanggal, wajib: false}
   rekening: {judul: bank dan nomor rekening penyedia, tipe: teks, wajib: false}
   wakil: {judul: nama penanda tangan dari penyedia, tipe: teks, wajib: false}
 turunan:

@@ -37,3 +37,5 @@ turunan:
   ppn_terpisah: {judul: PPN di luar harga satuan, pakai: {yang_ada: [0]}}
   sebab_selisih: {judul: sebab selisih, kalimat: {bunyi: selisih menurut kesepakatan}}
   selisih: {sertakan: selisih}
+  teks_belanja: {setiap: {dari: rincian, turunan: {teks: {pakai: {yang_ada: [uraian]}}}}}
+  petunjuk: {sertakan: petunjuk-belanja}

@@ -59,3 +59,18 @@ turunan:
     tabel: {baris: [{bila: {sebelumnya.bast.tanggal: {ada: ya, sebelum: tanggal}, kontrak.pemeliharaan_hari: {di_atas: 0}}, maka: 1}, {maka: 0}]}
   jaminan_pelaksanaan: {saring: {dari: kontrak.jaminan, kolom: jenis, sama: [pelaksanaan]}}
   pencairan: {jumlah: {dari: jaminan_pelaksanaan, kolom: nilai}}
+
+  # ======== untuk daftar pekerjaan: yang diselesaikan perhitungan akhir
+  keterlambatan: {sertakan: keterlambatan}
+  hari_lewat: {hari: {dari: harus_selesai, sampai: tanggal}}
+  retensi_ditahan: {jumlah: {dari: sebelumnya.ba_pembayaran, kolom: retensi}}
+  belum_selesai: {tabel: {baris: [{bila: {sebelumnya.bast.tanggal: {ada: ya, sebelum: tanggal}}, maka: 0}, {maka: 1}]}}
+  hak_penyedia: {hitung: {tambah: [belum_dibayar, retensi_ditahan], kali: [belum_selesai]}}
+  utang_penyedia: {hitung: {tambah: [sisa_uang_muka, lebih_bayar], kurang: [hak_penyedia], kali: [belum_selesai], paling_sedikit: 0}}
+  perlu_diperhitungkan:
+    tabel:
+      baris:
+        - {bila: {utang_penyedia: {di_atas: 0}}, maka: false}
+        - {bila: {hak_penyedia: {di_atas: 0}}, maka: true}
+        - {bila: {belum_selesai: 1, hari_lewat: {ada: ya, di_atas: 0}}, maka: true}
+        - maka: false

@@ -19,11 +19,16 @@ isian:
   nilai_perolehan: {judul: nilai perolehan untuk pencatatan aset, tipe: rupiah}
 turunan:
   hasil_bast: {judul: hasil pekerjaan dalam BAST, ambil: {dari: sebelumnya.bast, kolom: hasil_pekerjaan}}
-  nilai_perolehan: {hitung: {tambah: [kontrak.nilai]}}
+  hasil: {sertakan: diterima}
+  nilai_perolehan: {hitung: {tambah: [nilai_hasil]}}
   jumlah_diketik: {judul: jumlah hasil pekerjaan, jumlah: {dari: hasil_pekerjaan, kolom: nilai}}
   banyak_diketik: {judul: banyaknya hasil pekerjaan, banyak: {dari: hasil_pekerjaan}}
   jumlah_butir:
     judul: jumlah butir
-    tabel: {baris: [{bila: {banyak_diketik: 0}, maka: "{kontrak.jumlah_barang}"}, {maka: "{jumlah_diketik}"}]}
+    tabel:
+      baris:
+        - {bila: {banyak_diketik: 0, kurang_diterima: 1}, maka: "{harga_butir_diterima}"}
+        - {bila: {banyak_diketik: 0}, maka: "{kontrak.jumlah_barang}"}
+        - maka: "{jumlah_diketik}"
   jumlah_akhir: {judul: nilai perolehan, pakai: {yang_ada: [nilai_perolehan]}}
   selisih: {sertakan: selisih-kontrak}

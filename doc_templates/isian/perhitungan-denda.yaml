@@ -2,22 +2,33 @@
 
 pelengkap:
   judul: Perhitungan dan surat pengenaan denda keterlambatan
-  kapan: "bila serah terima diajukan pada pelaksanaan-kontrak/11 sesudah kontrak berakhir"
+  kapan: "bila serah terima diajukan pada pelaksanaan-kontrak/11 sesudah kontrak berakhir, atau kontrak yang terlambat diputus"
   dasar: Pasal 79 ayat (4) dan ayat (5) Peraturan Presiden Nomor 16 Tahun 2018
 kop: perangkat-daerah
 tahap: kontrak
 isian:
-  diserahkan: {judul: tanggal serah terima diajukan, tipe: tanggal}
+  diserahkan: {judul: tanggal serah terima diajukan atau akhir hitungan denda, tipe: tanggal}
+  sudah_didenda: {judul: hari yang sudah didenda dengan surat terdahulu, tipe: jumlah}
   hari: {judul: hari terlambat, tipe: jumlah}
   nilai_bagian: {judul: nilai bagian kontrak yang terlambat sebelum PPN, tipe: rupiah, wajib: false}
   jumlah: {judul: jumlah denda, tipe: rupiah}
 turunan:
-  diserahkan: {ambil: {dari: sebelumnya.ba_pemeriksaan_hasil, kolom: permohonan_tanggal}}
-  harus_selesai: {pakai: {yang_ada: [sebelumnya.adendum_kontrak.tanpa_denda_sampai, kontrak.selesai]}}
-  hari: {hari: {dari: harus_selesai, sampai: diserahkan}}
-  nilai_kontrak: {pakai: {yang_ada: [kontrak.nilai]}}
-  nilai_sebelum_ppn: {hitung: {tambah: [nilai_kontrak], kali: [kontrak.nilai_sebelum_ppn], bagi: [kontrak.nilai]}}
+  keterlambatan: {sertakan: keterlambatan}
+  diserahkan: {pakai: {yang_ada: [akhir_pekerjaan]}}
+  akhir_hitungan:
+    tabel:
+      baris:
+        - {bila: {diserahkan: {bukan: akhir_pekerjaan}}, maka: sementara}
+        - {bila: {diputus: sebelum selesai}, maka: pemutusan}
+        - {bila: {diajukan: {ada: ya}}, maka: serah terima}
+        - {bila: {sebelumnya.bast.tanggal: {ada: ya}}, maka: serah terima}
+        - maka: sementara
+  hari_terlambat: {judul: hari terlambat seluruhnya, hari: {dari: harus_selesai, sampai: diserahkan}}
   atas_bagian: # dasarnya ditetapkan kontrak: Lampiran II 6.21 Peraturan LKPP 3/2026
     tabel: {baris: [{bila: {nilai_bagian: {ada: ya}, kontrak.denda_atas_bagian: 1}, maka: 1}, {maka: 0}]}
+  sudah_didenda: {hitung: {tambah: [hari_didenda]}}
+  hari: {hitung: {tambah: [hari_terlambat], kurang: [sudah_didenda], paling_sedikit: 0}}
+  nilai_kontrak: {pakai: {yang_ada: [kontrak.nilai]}}
+  nilai_sebelum_ppn: {hitung: {tambah: [nilai_kontrak], kali: [kontrak.nilai_sebelum_ppn], bagi: [kontrak.nilai]}}
   dasar_denda: {tabel: {baris: [{bila: {atas_bagian: 1}, maka: "{nilai_bagian}"}, {maka: "{nilai_sebelum_ppn}"}]}}
   jumlah: {hitung: {tambah: [dasar_denda], kali: [hari], bagi: [1000]}}

@@ -13,7 +13,9 @@ tahap: kontrak
 premis: {kontrak-bentuk: [spk, surat-pesanan]} # SPK boleh menyertai surat pesanan
 isian:
   undangan: {judul: nomor dan tanggal undangan pengadaan langsung, tipe: teks}
+  undangan_tanggal: {judul: tanggal undangan pengadaan langsung, tipe: tanggal, wajib: false}
   bahpl: {judul: nomor dan tanggal berita acara hasil pengadaan langsung, tipe: teks}
+  bahpl_tanggal: {judul: tanggal berita acara hasil pengadaan langsung, tipe: tanggal, wajib: false}
   cacat_mutu_bulan: {judul: tanggung jawab cacat mutu dalam bulan, tipe: jumlah}
 turunan:
   cacat_mutu_bulan: {hitung: {tambah: [6]}}

@@ -22,6 +22,7 @@ isian:
   cara_pembelian: {judul: cara pembelian, tipe: pilihan, pilihan: [pembelian langsung, negosiasi, mini kompetisi]}
   pelaksana: {judul: pelaksana E-purchasing, tipe: pilihan, wajib: false, pilihan: [menurut-nilai, pokja]} # dibaca aturan sebagai `paket.pelaksana_katalog`
   penetapan_pa: {judul: nomor dan tanggal penetapan penyedia oleh PA, tipe: teks}
+  penetapan_pa_tanggal: {judul: tanggal penetapan penyedia oleh PA, tipe: tanggal, wajib: false}
   produk:
     judul: asal produk
     tipe: daftar

@@ -18,7 +18,7 @@ bagian:
     - {tempat: paket.nama, judul: Untuk keperluan apa, petunjuk: Menjadi nama paket, wajib: true}
     - {tempat: paket.perangkat_daerah, judul: Perangkat daerah, wajib: true}
     - {tempat: paket.jenis, judul: Jenis pengadaan, wajib: true}
-    - {tempat: isian.belanja.jenis, judul: Apa yang dibeli, petunjuk: Menentukan pajaknya}
+    - {tempat: isian.belanja.jenis, judul: Apa yang dibeli, petunjuk: Menentukan pajaknya, wajib: true}
     - {tempat: paket.kode_rekening, judul: Kode rekening}
     - {tempat: paket.sumber_dana, judul: Sumber dana}
     - {tempat: paket.pagu, judul: Pagu untuk belanja ini}

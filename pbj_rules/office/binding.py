@@ -311,7 +311,7 @@ class Binding:
                     differences[place] = Difference(issued, latest)
         if not differences:
             return {}
-        dates = self._dates | {place: day for place, day in values.settled.items() if place in self._dates}
+        dates = self.dates | {place: day for place, day in values.settled.items() if place in self.dates}
         question, trial = (paper.code, repr(differences)), (self._trials, paper.letter, differences, dates)
         printed = isolate(self.prepared.remember, question, select_printed, *trial)
         return {place: differences[place] for place in printed}
@@ -321,7 +321,7 @@ class Binding:
         return Trials(self.prepared)
 
     @cached_property
-    def _dates(self) -> dict[str, Any]:
+    def dates(self) -> dict[str, Any]:
         """The dates that issuing confirmed. With them in place, the schedule does not move between trials."""
         settled = (one for values in self._values.values() for one in values.settled.items())
         dates = {place: day for place, day in settled if place.endswith(".tanggal")}

@@ -154,9 +154,12 @@ class PreparedCase:
         checks = self.office.checks(self.regulation)
         known = None
         found: list[Pemeriksaan] = []
+        entered = self._entered or self.case  # what issuing only confirmed was not typed
         for roster, case in enumerate(self._staffed):
-            recall = None if self._cache is None or self._is_bare else partial(self._recall, ("checks", roster))
-            known = checks.collect_values(case, self._reader, self.case, recall)
+            recall = (
+                None if self._cache is None or self._is_bare else partial(self._recall, ("checks", roster), entered)
+            )
+            known = checks.collect_values(case, self._reader, entered, recall)
             found += [one for one in checks.failed(case, known) if one not in found]
         return tuple(found), known
 

@@ -600,6 +600,7 @@ dasar_pemeriksaan:
   - {id: pajak-lokapasar, isi: "Pasal 4 ayat (1) huruf e angka 1 butir h PMK 51/2025: bendahara tidak memungut lagi hanya bila belanja lewat lokapasar dibayar dari uang persediaan"}
   - {id: pajak-umkm, isi: "Pasal 56 ayat (3) dan Pasal 57 PP 55/2022 jo. PP 20/2026: siapa yang boleh memakai tarif final 0,5%"}
   - {id: tahun-anggaran, isi: "Pasal 152 PP 12/2019: sesudah tahun anggaran berakhir tidak boleh terbit perintah membayar yang membebaninya"}
+  - {id: awal-tahun-anggaran, isi: "Pasal 124 PP 12/2019: pengeluaran hanya boleh membebani anggaran yang sudah tersedia"}
   - {id: prestasi, isi: Yang dibayar hanya pekerjaan yang telah diterima}
   - {id: kinerja-penyedia, isi: "Peraturan LKPP 4/2021 tentang pembinaan pelaku usaha: kategori kinerja penyedia"}
   - {id: rangkap, isi: "Pedoman LKPP sejak 9/2018: PPK tidak merangkap Pokja Pemilihan untuk paket yang sama"}
@@ -992,6 +993,104 @@ pemeriksaan:
     dasar: [pasal-52-2, pedoman-6-5]
     bila: kontrak.mulai < kontrak.tanggal
     pesan: "Pekerjaan mulai {kontrak.mulai}, sebelum kontrak ditandatangani {kontrak.tanggal}."
+  - id: surat-dirujuk-lebih-baru # tanggal di dalam teks bebas hanya ditanyakan, karena dapat keliru dibaca
+    tingkat: salah
+    dasar: [urutan]
+    temuan:
+      - setiap: n dalam [hasil-periksa-administratif, ba-periksa-administratif]
+        bila: n.perbaikan_tanggal > n.tanggal
+        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang lebih baru, {n.perbaikan_tanggal}."
+      - bertanya: true
+        setiap: n dalam [hasil-periksa-administratif, ba-periksa-administratif]
+        bila: tidak ada n.perbaikan_tanggal dan hari dari n.tanggal sampai n.perbaikan > 0
+        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang tampaknya lebih baru: {n.perbaikan}."
+      - setiap: n dalam ba-pembayaran
+        bila: n.tagihan_tanggal > n.tanggal
+        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang lebih baru, {n.tagihan_tanggal}."
+      - bertanya: true
+        setiap: n dalam ba-pembayaran
+        bila: tidak ada n.tagihan_tanggal dan hari dari n.tanggal sampai n.tagihan > 0
+        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang tampaknya lebih baru: {n.tagihan}."
+      - setiap: n dalam kuitansi
+        bila: n.bukti_pembelian_tanggal > n.tanggal
+        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang lebih baru, {n.bukti_pembelian_tanggal}."
+      - bertanya: true
+        setiap: n dalam kuitansi
+        bila: tidak ada n.bukti_pembelian_tanggal dan hari dari n.tanggal sampai n.bukti_pembelian > 0
+        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang tampaknya lebih baru: {n.bukti_pembelian}."
+      - setiap: n dalam sk-tim-swakelola
+        bila: n.sk_pelaksana_tanggal > n.tanggal
+        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang lebih baru, {n.sk_pelaksana_tanggal}."
+      - bertanya: true
+        setiap: n dalam sk-tim-swakelola
+        bila: tidak ada n.sk_pelaksana_tanggal dan hari dari n.tanggal sampai n.sk_pelaksana > 0
+        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang tampaknya lebih baru: {n.sk_pelaksana}."
+      - setiap: n dalam justifikasi-penunjukan
+        bila: n.kontrak_sebelumnya_tanggal > n.tanggal
+        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang lebih baru, {n.kontrak_sebelumnya_tanggal}."
+      - bertanya: true
+        setiap: n dalam justifikasi-penunjukan
+        bila: tidak ada n.kontrak_sebelumnya_tanggal dan hari dari n.tanggal sampai n.kontrak_sebelumnya > 0
+        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang tampaknya lebih baru: {n.kontrak_sebelumnya}."
+      - setiap: n dalam [ba-pemeriksaan-termin, ba-uang-muka, bast-akhir]
+        bila: n.permohonan_tanggal > n.tanggal
+        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang lebih baru, {n.permohonan_tanggal}."
+      - bertanya: true
+        setiap: n dalam [ba-pemeriksaan-termin, ba-uang-muka, bast-akhir]
+        bila: tidak ada n.permohonan_tanggal dan hari dari n.tanggal sampai n.permohonan > 0
+        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang tampaknya lebih baru: {n.permohonan}."
+      - setiap: n dalam ba-pemeriksaan-hasil
+        bila: n.laporan_penyedia_tanggal > n.tanggal
+        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang lebih baru, {n.laporan_penyedia_tanggal}."
+      - bertanya: true
+        setiap: n dalam ba-pemeriksaan-hasil
+        bila: tidak ada n.laporan_penyedia_tanggal dan hari dari n.tanggal sampai n.laporan_penyedia > 0
+        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang tampaknya lebih baru: {n.laporan_penyedia}."
+      - setiap: n dalam kontrak-swakelola
+        bila: n.kesepakatan_tanggal > n.tanggal
+        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang lebih baru, {n.kesepakatan_tanggal}."
+      - bertanya: true
+        setiap: n dalam kontrak-swakelola
+        bila: tidak ada n.kesepakatan_tanggal dan hari dari n.tanggal sampai n.kesepakatan > 0
+        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang tampaknya lebih baru: {n.kesepakatan}."
+      - setiap: n dalam ba-keadaan-kahar
+        bila: n.pemberitahuan_tanggal > n.tanggal
+        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang lebih baru, {n.pemberitahuan_tanggal}."
+      - bertanya: true
+        setiap: n dalam ba-keadaan-kahar
+        bila: tidak ada n.pemberitahuan_tanggal dan hari dari n.tanggal sampai n.pemberitahuan > 0
+        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang tampaknya lebih baru: {n.pemberitahuan}."
+      - setiap: n dalam permohonan-pemilihan
+        bila: n.rka_dpa_tanggal > n.tanggal
+        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang lebih baru, {n.rka_dpa_tanggal}."
+      - bertanya: true
+        setiap: n dalam permohonan-pemilihan
+        bila: tidak ada n.rka_dpa_tanggal dan hari dari n.tanggal sampai n.rka_dpa > 0
+        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang tampaknya lebih baru: {n.rka_dpa}."
+      - setiap: n dalam spk
+        bila: n.undangan_tanggal > n.tanggal
+        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang lebih baru, {n.undangan_tanggal}."
+      - bertanya: true
+        setiap: n dalam spk
+        bila: tidak ada n.undangan_tanggal dan hari dari n.tanggal sampai n.undangan > 0
+        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang tampaknya lebih baru: {n.undangan}."
+      - setiap: n dalam spk
+        bila: n.bahpl_tanggal > n.tanggal
+        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang lebih baru, {n.bahpl_tanggal}."
+      - bertanya: true
+        setiap: n dalam spk
+        bila: tidak ada n.bahpl_tanggal dan hari dari n.tanggal sampai n.bahpl > 0
+        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang tampaknya lebih baru: {n.bahpl}."
+      - setiap: n dalam surat-pesanan
+        bila: n.penetapan_pa_tanggal > n.tanggal
+        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang lebih baru, {n.penetapan_pa_tanggal}."
+      - bertanya: true
+        setiap: n dalam surat-pesanan
+        bila: tidak ada n.penetapan_pa_tanggal dan hari dari n.tanggal sampai n.penetapan_pa > 0
+        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang tampaknya lebih baru: {n.penetapan_pa}."
+      - setiap: n dalam ba-pembayaran
+        bila: n.tanggal < n.pembayaran_lalu_tanggal
+        pesan: "Pembayaran ke-{n.ke} bertanggal {n.tanggal}, sebelum pembayaran yang dirujuknya, {n.pembayaran_lalu_tanggal}."
   - id: pemeriksaan-sebelum-permohonan
     tingkat: salah
     dasar: [pasal-57]
@@ -1192,6 +1291,12 @@ pemeriksaan:
         nilai: {lama: hari dari a.tanpa_denda_sampai sampai ba-pemeriksaan-hasil.permohonan_tanggal}
         bila: lama > 0 dan tidak ada perhitungan-denda dan tidak ada ba-pembayaran dan (tidak ada b dalam adendum-kontrak dengan b.ke > a.ke)
         pesan: "Serah terima diajukan {ba-pemeriksaan-hasil.permohonan_tanggal}, {lama} hari setelah {a.tanpa_denda_sampai}, akhir masa kontrak menurut adendumnya; catat dendanya."
+      - setiap: b dalam [bast, bast-pertama]
+        nilai: {lama: hari dari b.harus_selesai sampai b.diketik.tanggal}
+        bila: >-
+          lama > 0 dan tidak ada b.diajukan dan (ada adendum-kontrak atau tidak ada kontrak.perubahan)
+          dan tidak ada perhitungan-denda dan tidak ada ba-pembayaran
+        pesan: "Pekerjaan diserahterimakan {lama} hari sesudah batasnya, {b.harus_selesai}. Isi tanggal pengajuan serah terima pada berita acara pemeriksaan hasil, supaya dendanya dapat dihitung."
       # Bila sudah ada pembayaran, yang dilihat potongannya: konsep perhitungan denda saja belum memotong apa pun.
       - nilai:
           lama: hari dari kontrak.selesai sampai ba-pemeriksaan-hasil.permohonan_tanggal
@@ -1804,6 +1909,12 @@ pemeriksaan:
         bila: p.jumlah_pembayaran > 0 dan tidak ada p.pph dan p.jenis_pph = "PPh Pasal 21"
         pesan: "PPh Pasal 21 atas penyedia perorangan tidak dihitung di sini. Ketik tarifnya terhadap imbalan sebelum PPN, atau jumlah seluruh PPh, menurut hitungan bendahara."
       - setiap: *pembayaran
+        bila: p.jumlah_pembayaran > 0 dan tidak ada p.pph dan p.jenis_pph = "PPh Pasal 15"
+        pesan: "PPh Pasal 15 atas carter kapal atau pesawat tidak dihitung di sini. Ketik tarifnya, atau jumlahnya, menurut hitungan bendahara."
+      - setiap: *pembayaran
+        bila: p.jumlah_pembayaran > 0 dan tidak ada p.ppn dan p.perlakuan_ppn = "menurut faktur"
+        pesan: "PPN atas belanja ini dapat lebih rendah daripada tarif umum, dan tidak dihitung di sini. Ketik PPN menurut faktur pajak penyedia."
+      - setiap: *pembayaran
         bila: p.jumlah_pembayaran > 0 dan p.sebut_npwp = 1 dan tidak ada pemenang.npwp dan ada p.ppn
         pesan: "NPWP atau NIK penyedia belum diisi. Bila ia tidak mempunyai keduanya, pilih status PPh \"tanpa NPWP\": PPh Pasal 22 dan 23 menjadi dua kali lipat."
       - setiap: *pembayaran
@@ -1819,10 +1930,38 @@ pemeriksaan:
       - bila: tidak ada belanja.jenis dan belanja.dugaan != "-"
         pesan: "Menurut nama paket atau kode rekeningnya, yang dibeli mungkin {belanja.dugaan}, yang pajaknya berbeda. Pilih apa yang dibeli."
         seharusnya: {belanja.jenis: belanja.dugaan}
+      - setiap: h dalam belanja.petunjuk
+        bila: >-
+          tidak ada belanja.diketik.jenis dan h.jenis != "-" dan h.jenis != "biasa"
+          dan (ada belanja.jenis dan h.jenis != belanja.jenis atau tidak ada belanja.jenis dan h.jenis != belanja.dugaan)
+        pesan: "Menurut {h.asal}, yang dibeli mungkin {h.jenis}, yang pajaknya berbeda. Pilih apa yang dibeli."
+        seharusnya: {belanja.jenis: h.jenis}
+      - setiap: n dalam [nota-pesanan, kontrak], h dalam n.macam_khusus
+        bila: tidak ada belanja.diketik.jenis dan n.banyak_dikenal = 1 dan (tidak ada x dalam belanja.petunjuk dengan x.jenis = h.nama)
+        pesan: "Menurut uraian butirnya, yang dibeli mungkin {h.nama}, yang pajaknya berbeda. Pilih apa yang dibeli."
+        seharusnya: {belanja.jenis: h.nama}
       - bila: belanja.aturan_ppn.bebas = 1 dan kontrak.ppn > 0
         pesan: "Kontrak memuat PPN {kontrak.ppn}, padahal {belanja.jenis} tidak dikenai PPN. Pembayaran tidak memungutnya; periksa harga kontraknya."
       - bila: belanja.aturan_ppn.bebas = 1 dan hps.ppn > 0
         pesan: "HPS memuat PPN {hps.ppn}, padahal {belanja.jenis} tidak dikenai PPN."
+  - id: belanja-berlainan-jenis
+    tingkat: periksa
+    dasar: [pajak]
+    setiap: n dalam [nota-pesanan, kontrak]
+    bila: ada n.sebutan_khusus dan (n.banyak_dikenal > 1 atau n.banyak_macam > 1 dan ada belanja.diketik.jenis dan n.sebutan_khusus != belanja.jenis)
+    pesan: "Butirnya tampaknya berlainan jenis, antara lain {n.sebutan_khusus}, padahal pajak satu kuitansi dihitung menurut satu jenis. Pisahkan menjadi pesanan dan kuitansi tersendiri untuk setiap jenis."
+  - id: ppn-berbeda-dari-faktur
+    tingkat: periksa
+    dasar: [pajak]
+    setiap: *pembayaran
+    bila: selisih p.ppn_faktur dan p.ppn_dalam_harga > Rp1.000
+    pesan: "PPN menurut faktur pajak penyedia {p.ppn_faktur}, sedangkan naskah menghitung {p.ppn_dalam_harga}. Periksa apa yang dibeli. Bila fakturnya benar, ubah perlakuan PPN menjadi \"menurut faktur\"."
+  - id: tabel-pajak-belum-ditinjau # retensi menutup pekerjaan lama; naskahnya tetap menyebut tahun tabelnya
+    tingkat: periksa
+    dasar: [pajak]
+    setiap: *pembayaran
+    bila: p.jumlah_pembayaran > 0 dan p.belum_ditinjau = 1 dan (p.macam_pembayaran != "retensi" atau p.tahun_perikatan > p.tahun_ditinjau)
+    pesan: "Pembayaran tanggal {p.tanggal} jatuh sesudah tahun tabel pajak terakhir ditinjau. Pastikan tarifnya belum berubah."
   - id: pajak-berdasarkan-asumsi
     tingkat: periksa
     dasar: [pajak]
@@ -1928,12 +2067,12 @@ pemeriksaan:
         pesan: "Adendum kontrak bertanggal {b.tanggal} ditulis sesudah yang bertanggal {a.tanggal}; naskah mengurutkannya menurut tanggal. Pastikan tanggalnya benar."
       - setiap: a dalam adendum-kontrak
         nilai: {total: jumlah b.kuantitas kali b.harga_satuan untuk setiap b dalam kontrak.barang}
-        bila: ada kontrak.barang dan selisih total dan kontrak.nilai <= 1% dari kontrak.nilai dan selisih a.nilai_baru dan a.dihitung.nilai_baru > Rp1.000
+        bila: ada kontrak.barang dan (selisih total dan kontrak.nilai <= 1% dari kontrak.nilai atau a.ppn_selisih != 0) dan selisih a.nilai_baru dan a.dihitung.nilai_baru > Rp1.000
         pesan: "Adendum kontrak ke-{a.ke} menjadikan nilainya {a.nilai_baru}, tetapi menurut volume yang berubah {a.dihitung.nilai_baru}; tulis volumenya supaya daftar barang ikut berubah."
       - setiap: a dalam adendum-kontrak
         nilai: {total: jumlah b.kuantitas kali b.harga_satuan untuk setiap b dalam kontrak.barang}
-        bila: ada kontrak.barang dan selisih total dan kontrak.nilai > 1% dari kontrak.nilai dan a.nilai_baru != a.nilai_semula dan a.nilai_baru = a.dihitung.nilai_baru
-        pesan: "Harga satuan dalam kontrak tampaknya belum termasuk PPN, tetapi nilai {a.nilai_baru} dalam adendum ke-{a.ke} tidak memperhitungkan PPN atas perubahannya; ketik nilai barunya."
+        bila: ada kontrak.barang dan selisih total dan kontrak.nilai > 1% dari kontrak.nilai dan a.nilai_baru != a.nilai_semula dan a.nilai_baru = a.dihitung.nilai_baru dan a.ppn_selisih = 0
+        pesan: "Butir kontrak berjumlah {total}, bukan nilai kontraknya, jadi nilai {a.nilai_baru} dalam adendum ke-{a.ke} mungkin keliru; ketik nilai barunya."
       - setiap: a dalam adendum-kontrak, v dalam a.volume
         bila: v.semula > 0 dan (ada b dalam kontrak.barang dengan b.uraian = v.uraian) dan (tidak ada b dalam kontrak.barang dengan (b.uraian = v.uraian dan b.harga_satuan = v.harga_satuan))
         pesan: "Harga satuan {v.uraian} dalam adendum ke-{a.ke}, {v.harga_satuan}, berbeda dari kontrak; naskah sesudahnya memakainya untuk seluruh volume."
@@ -1962,6 +2101,26 @@ pemeriksaan:
       - bertanya: true
         bila: ada v.uraian dan v.padanan = "tidak ada" dan ada a.nilai_baru
         pesan: "{v.uraian} dalam adendum ke-{a.ke} tidak ada dalam rincian kontrak, jadi perubahan harga satuannya tidak terhitung. Samakan uraiannya; butir baru ditulis dengan volume semula 0."
+  - id: adendum-kosong-atau-bertentangan
+    tingkat: salah
+    dasar: [naskah]
+    setiap: a dalam adendum-kontrak
+    temuan:
+      - bila: >-
+          ada a.sebab dan a.nilai_baru = a.nilai_semula dan a.selesai_baru = a.selesai_semula dan tidak ada a.perubahan dan tidak ada a.volume
+        pesan: "Adendum ke-{a.ke} tidak mengubah apa pun. Isi nilai kontrak, tanggal selesai, volume, atau ketentuan lain yang berubah."
+      - setiap: a dalam adendum-kontrak, p dalam a.perubahan
+        bila: a.nilai_baru = a.nilai_semula dan p.menyebut = "nilai"
+        pesan: "Adendum ke-{a.ke} menyebut nilai kontrak tetap, tetapi juga mengubah \"{p.hal}\" menjadi {p.menjadi}. Ketik nilai barunya pada nilai kontrak setelah adendum, dan hapus baris itu."
+      - setiap: a dalam adendum-kontrak, p dalam a.perubahan
+        bila: a.selesai_baru = a.selesai_semula dan p.menyebut = "waktu"
+        pesan: "Adendum ke-{a.ke} menyebut tanggal selesai tetap, tetapi juga mengubah \"{p.hal}\" menjadi {p.menjadi}. Ketik tanggalnya pada tanggal selesai setelah adendum, dan hapus baris itu."
+      - bertanya: true
+        setiap: a dalam adendum-kontrak, p dalam a.perubahan
+        bila: a.nilai_baru != a.nilai_semula dan p.menyebut = "nilai" atau a.selesai_baru != a.selesai_semula dan p.menyebut = "waktu"
+        pesan: "Adendum ke-{a.ke} menyebut \"{p.hal}\" dua kali. Pastikan keduanya sama, atau hapus dari ketentuan lain."
+      - bila: a.sebab = "pemberian kesempatan" dan a.selesai_baru <= a.selesai_semula dan (ada a.perubahan atau ada a.volume atau a.selesai_baru < a.selesai_semula)
+        pesan: "Adendum ke-{a.ke} memberi kesempatan menyelesaikan pekerjaan, tetapi tanggal selesainya, {a.selesai_baru}, tidak diundur."
   - id: adendum-mengubah-persaingan
     tingkat: salah
     dasar: [pedoman-6-14-isi]
@@ -2024,12 +2183,26 @@ pemeriksaan:
         pesan: "Denda keterlambatan tertulis {d.jumlah}; {d.hari} hari x 1/1000 dari nilainya {d.dihitung.jumlah}."
         seharusnya: {d.jumlah: d.dihitung.jumlah}
       - setiap: a dan b dalam perhitungan-denda
-        bila: a.jumlah > 0 dan b.jumlah > 0 dan a.atas_bagian = 0 dan b.atas_bagian = 0
+        bila: b.jumlah >= 0 dan a.atas_bagian = 0 dan b.atas_bagian = 0 dan a.jumlah > 0 dan (a.diserahkan = b.diserahkan atau b.hari = 0)
         pesan: "Dua surat mendenda keterlambatan yang sama atas seluruh kontrak, {a.jumlah} dan {b.jumlah}. Hapus salah satunya, atau koreksi yang pertama."
       - setiap: p dalam ba-pembayaran
-        nilai: {surat: banyaknya s dalam perhitungan-denda dengan (s.jumlah > 0 dan s.atas_bagian = 0 dan s.tanggal <= p.tanggal)}
-        bila: p.denda + p.denda_disetor > 0 dan surat > 1
+        bila: p.denda + p.denda_disetor > 0 dan p.banyak_surat_denda > 1 dan p.hari_didenda > p.hari_sampai_denda
         pesan: "Denda pada pembayaran ke-{p.ke}, {p.denda} dipotong dan {p.denda_disetor} disetor, menjumlahkan dua surat atas keterlambatan yang sama."
+      - bila: d.sudah_didenda < d.dihitung.sudah_didenda
+        pesan: "Surat terdahulu sudah mendenda {d.dihitung.sudah_didenda} hari, tetapi surat ini hanya mengurangkan {d.sudah_didenda} hari."
+        seharusnya: {d.sudah_didenda: d.dihitung.sudah_didenda}
+      - bertanya: true
+        setiap: a dan b dalam perhitungan-denda
+        bila: b.jumlah > 0 dan a.jumlah > 0 dan a.atas_bagian = 1 dan tidak ada b.diketik.sudah_didenda
+        pesan: "Surat terdahulu sudah mendenda {a.hari} hari atas sebuah bagian. Bila denda {b.jumlah} mengenai bagian yang sama, ketik hari yang sudah didenda; bila tidak, ketik 0."
+      - bila: d.diserahkan > d.tanggal
+        pesan: "Denda dihitung sampai {d.diserahkan}, sesudah tanggal suratnya, {d.tanggal}."
+      - bila: d.diserahkan > d.akhir_pekerjaan dan d.diputus = "sebelum selesai"
+        pesan: "Denda dihitung sampai {d.diserahkan}, sesudah kontrak diputus {d.akhir_pekerjaan}."
+        seharusnya: {d.diserahkan: d.akhir_pekerjaan}
+      - bertanya: true
+        bila: d.jumlah > 0 dan kontrak.denda_atas_bagian = 1 dan tidak ada d.nilai_bagian
+        pesan: "Kontrak mendenda bagian yang terlambat, tetapi denda {d.jumlah} dihitung dari seluruh kontrak. Ketik nilai bagian yang terlambat sebelum PPN."
       - bila: d.atas_bagian = 1 dan d.nilai_bagian > d.nilai_sebelum_ppn + 1
         pesan: "Bagian yang terlambat tertulis {d.nilai_bagian}, lebih dari seluruh kontrak sebelum PPN. Denda {d.jumlah} perlu dihitung ulang."
       - bertanya: true
@@ -2081,19 +2254,54 @@ pemeriksaan:
     setiap: p dalam ba-pembayaran
     temuan:
       - bila: >-
-          ada p.butir_kurang dan p.butir_kurang > 0 dan p.bruto > 0 dan ada p.di_atas_diterima
+          ada p.butir_kurang dan (p.butir_kurang > 0 atau p.dibayar_kurang = 1) dan p.bruto > 0 dan ada p.di_atas_diterima
           dan p.harga_butir_diterima < p.harga_butir dan p.di_atas_diterima > 1
         pesan: "Volume yang diterima bernilai {p.nilai_diterima}, jadi dengan pembayaran ke-{p.ke} sebesar {p.bruto} penyedia dibayar lebih {p.di_atas_diterima}. Buat adendum kontrak yang mengurangi volumenya, atau ketik nilai prestasi paling banyak {p.diterima_belum_dibayar}."
+      - bertanya: true
+        bila: p.bruto > 0 dan p.dibayar_kurang = 1 dan p.di_atas_diterima <= 1
+        pesan: "Yang diterima bernilai {p.nilai_diterima} dari kontrak {p.nilai_kontrak}, dan hanya itu yang dibayar. Volume yang berubah seharusnya dimuat dalam adendum kontrak."
       - bila: >-
           ada p.butir_kurang dan p.butir_kurang > 0 dan p.bruto > 0 dan p.sisa_kontrak = 0 dan p.nilai_kontrak >= p.nilai_awal
-          dan (tidak ada p.nilai_diterima atau p.harga_butir_diterima >= p.harga_butir)
+          dan (tidak ada p.nilai_diterima atau p.harga_butir_diterima >= p.harga_butir atau p.butir_tak_ternilai > 0)
         pesan: "Pembayaran ke-{p.ke} sebesar {p.bruto} melunasi kontrak, padahal {p.butir_kurang} butir diterima kurang dari volumenya. Nilainya tidak dapat dihitung dari daftar barang kontrak. Buat adendum kontrak, atau ketik nilai prestasi yang diterima."
+  - id: aset-melebihi-yang-diterima
+    tingkat: salah
+    dasar: [prestasi]
+    setiap: p dalam penyerahan-ke-pa
+    temuan:
+      - bila: p.nilai_perolehan >= kontrak.nilai dan p.kurang_diterima = 1
+        pesan: "Nilai perolehan tertulis {p.nilai_perolehan}, padahal yang diterima bernilai {p.nilai_diterima}."
+        seharusnya: {p.nilai_perolehan: p.nilai_diterima}
+      - bila: p.nilai_perolehan >= p.nilai_hasil dan p.butir_tak_ternilai > 0 dan tidak ada adendum-kontrak
+        pesan: "Nilai perolehan tertulis {p.nilai_perolehan}, padahal {p.butir_tak_ternilai} butir diterima kurang dan harganya tidak ada dalam kontrak. Ketik hasil pekerjaan yang diterima dan nilainya."
+  - id: pembayaran-sebagian-pada-kontrak-sekaligus
+    tingkat: periksa
+    dasar: [pasal-53-4]
+    setiap: p dalam ba-pembayaran
+    bila: p.bruto > 0 dan kontrak.cara_bayar = "sekaligus" dan p.banyak_bast = 0 dan p.penutup = 0
+    pesan: "Kontrak dibayar sekaligus sesudah pekerjaan selesai, tetapi pembayaran ke-{p.ke} membayar sebagian, {p.bruto}, sebelum serah terima."
+  - id: uang-muka-tanpa-naskah
+    tingkat: periksa
+    dasar: [pasal-53-1]
+    setiap: p dalam ba-pembayaran
+    bila: p.penutup = 1 dan p.bruto > 0 dan p.uang_muka = 0 dan kontrak.uang_muka > 0 dan p.uang_muka_dikembalikan + p.potongan_uang_muka = 0 dan tidak ada p.diketik.potongan_uang_muka
+    pesan: "Kontrak menjanjikan uang muka {kontrak.uang_muka}, tetapi berita acaranya tidak ada, jadi pembayaran ke-{p.ke} tidak memotongnya. Sudahkah uang muka itu dibayarkan? Bila ya, tambahkan berita acaranya; bila tidak, ketik 0 pada pengembalian uang muka."
   - id: pembayaran-tanpa-denda
     tingkat: salah
     dasar: [pasal-53-1, pasal-79-4]
     setiap: p dalam ba-pembayaran
-    bila: ada p.hari_tanpa_denda dan p.hari_tanpa_denda > 0 dan p.denda + p.denda_disetor + p.denda_dipotong + p.denda_sudah_disetor = 0
-    pesan: "Pembayaran ke-{p.ke} mencetak denda {p.denda}, padahal pekerjaan terlambat {p.hari_tanpa_denda} hari. Tambahkan perhitungan denda, bertanggal paling lambat pada hari pembayaran, atau tulis mengapa tidak didenda."
+    temuan:
+      - bila: >-
+          ada p.hari_tanpa_denda dan p.hari_tanpa_denda > 0
+          dan p.denda + p.denda_disetor + p.denda_dipotong + p.denda_sudah_disetor <= p.denda_seluruhnya
+        pesan: "Pembayaran ke-{p.ke} mencetak denda {p.denda}, padahal pekerjaan terlambat {p.hari_tanpa_denda} hari yang belum didenda. Tambahkan perhitungan denda, bertanggal paling lambat pada hari pembayaran, atau tulis mengapa tidak didenda."
+      - bertanya: true
+        setiap: p dalam ba-pembayaran, b dalam [bast, bast-pertama]
+        nilai: {lama: hari dari p.harus_selesai sampai b.diketik.tanggal}
+        bila: >-
+          p.bruto > 0 dan p.menagih_denda = 1 dan p.banyak_bast > 0 dan tidak ada p.akhir_pekerjaan dan lama > 0
+          dan b.tanggal > p.didenda_sampai
+        pesan: "Pekerjaan diserahterimakan {lama} hari sesudah batasnya, {p.harus_selesai}, tetapi tanggal pengajuannya kosong, jadi denda pada pembayaran ke-{p.ke} belum pasti. Isi tanggal pengajuan serah terima pada berita acara pemeriksaan hasil."
   - id: pembayaran-terakhir-sebelum-serah-terima
     tingkat: salah
     dasar: [pasal-53-4]
@@ -2185,6 +2393,12 @@ pemeriksaan:
       - bertanya: true
         bila: p.keadaan_tahun = "berakhir" dan p.macam_pembayaran = "retensi" dan ada p.tahun_beban dan ada p.tanggal
         pesan: "Retensi dibayarkan {p.tanggal}, tetapi kuitansinya menyebut tahun anggaran yang sudah berakhir."
+  - id: pembayaran-sebelum-tahun-anggaran
+    tingkat: salah
+    dasar: [awal-tahun-anggaran]
+    setiap: *pembayaran
+    bila: p.keadaan_tahun = "belum" dan ada p.tahun_beban dan ada p.tanggal
+    pesan: "Pembayaran tanggal {p.tanggal} membebani tahun anggaran yang belum dimulai. Pemilihan boleh mendahuluinya, pembayaran tidak."
   - id: pembayaran-sudah-ditutup
     tingkat: salah
     dasar: [prestasi, pasal-53-1]
@@ -2217,8 +2431,11 @@ pemeriksaan:
         bila: a.nilai_baru > a.nilai_semula dan (ada b dalam [bast, bast-pertama] dengan b.tanggal < a.tanggal)
         pesan: "Adendum kontrak ke-{a.ke} menaikkan nilainya dari {a.nilai_semula} menjadi {a.nilai_baru} sesudah pekerjaan diserahterimakan; tambahannya belum pernah diterima."
       - setiap: p dalam ba-pembayaran
-        bila: p.bruto > 0 dan p.tambahan_belum_diterima > 1 dan ada adendum-kontrak dan p.prestasi_dibayar <= p.nilai_kontrak
+        bila: p.bruto > 0 dan p.tambahan_belum_diterima > 1 dan p.prestasi_dibayar <= p.nilai_kontrak dan (ada a dalam adendum-kontrak dengan a.nilai_baru > a.nilai_semula)
         pesan: "Pembayaran ke-{p.ke} sebesar {p.bruto} memuat tambahan {p.tambahan_belum_diterima} dari adendum sesudah serah terima, yang belum pernah diterima."
+      - bertanya: true
+        bila: ba-pembayaran.prestasi_dibayar > adendum-kontrak.nilai_baru + 1 dan adendum-kontrak.nilai_baru < adendum-kontrak.nilai_semula
+        pesan: "Yang sudah dibayar, {ba-pembayaran.prestasi_dibayar}, melebihi nilai kontrak menurut adendumnya, {adendum-kontrak.nilai_baru}. Tagih kelebihannya dengan satu berita acara pembayaran lagi."
       - bertanya: true
         setiap: p dalam ba-pembayaran
         bila: p.bruto = 0 dan p.retensi_tersisa = 0 dan p.retensi_dibayarkan = 0 dan p.harus_disetor = 0

@@ -14,6 +14,8 @@ isian:
       - bahan pokok lain
       - buku pelajaran atau kitab suci
       - makanan dari restoran atau warung
+      - bibit, benih, atau pakan
+      - gula konsumsi
       - barang lain yang bebas PPN
       - jasa biasa
       - jasa boga
@@ -25,8 +27,13 @@ isian:
       - telekomunikasi
       - kesenian atau hiburan
       - honorarium
+      - jasa asuransi, kesehatan, atau pendidikan
       - jasa lain yang bebas PPN
+      - jasa pengiriman
+      - jasa biro perjalanan
+      - jasa carter kapal atau pesawat
       - pekerjaan konstruksi
+      - konstruksi tempat ibadah
   dana_bos: {judul: dibayar dari dana BOS atau BOP pendidikan, tipe: ya-tidak}
   imbalan_jasa: {judul: "imbalan jasa seluruh paket, tanpa upah, bahan, dan PPN", tipe: rupiah}
   penanda_tangan: # kantor memilihnya sekali dalam `lazim` pada profilnya; tanpa itu yang pertama
@@ -60,48 +67,11 @@ turunan:
         - {bila: {kode_rekening: {awalan: [5.1.02.02.04]}}, maka: sewa kendaraan atau alat}
         - {bila: {kode_rekening: {awalan: [5.2.05.01.01]}}, maka: buku pelajaran atau kitab suci}
         - maka: "-"
-  disewa: {tabel: {baris: [{bila: {nama_paket: {kata: [sewa, penyewaan, persewaan, rental]}}, maka: 1}, {maka: 0}]}}
-  peralatan: # "rak buku" dan "mesin penggiling beras" adalah barang biasa
-    tabel:
-      baris:
-        - {bila: {jenis_paket: barang, nama_paket: {kata: [alat, peralatan, mesin, rak, lemari, meja, kursi, tangki, pompa, panel, lampu, kompor, bibit, benih]}}, maka: 1}
-        - maka: 0
-  menurut_nama:
-    tabel:
-      baris:
-        - {bila: {nama_paket: {ada: tidak}}, maka: "-"}
-        - {bila: {nama_paket: {kata: [hotel, penginapan, akomodasi, fullboard, fullday, halfday, paket meeting]}}, maka: hotel}
-        - bila: {disewa: 1, nama_paket: {kata: [gedung, aula, ruang, ruangan, tempat, tanah, lahan, lapangan, rumah, ruko, gudang, bangunan, sewa kantor]}}
-          maka: sewa tanah atau gedung
-        - {bila: {disewa: 1}, maka: sewa kendaraan atau alat}
-        - bila: {jenis_paket: jasa-lainnya, nama_paket: {kata: [suku cadang, sparepart, spare part, onderdil]}}
-          maka: perbaikan dengan suku cadang
-        - bila: {nama_paket: {kata: [bbm, bahan bakar, bensin, solar, biosolar, pertalite, pertamax, dexlite, avtur]}, peralatan: 0}
-          maka: bahan bakar minyak
-        - bila: {nama_paket: {kata: [pelumas, oli, lpg, elpiji, bbg, benda pos, meterai, materai, prangko, perangko]}, peralatan: 0}
-          maka: "pelumas, gas, atau benda pos"
-        - bila: {nama_paket: {kata: [tagihan air, tagihan listrik, rekening air, rekening listrik, token listrik, pemakaian air, pemakaian listrik, belanja listrik]}}
-          maka: air atau listrik
-        - {bila: {nama_paket: {kata: [beras, gabah]}, peralatan: 0}, maka: beras atau gabah}
-        - bila:
-            nama_paket: {kata: [sembako, bahan pokok, kebutuhan pokok, bahan makanan, bahan pangan, natura, jagung, sagu, kedelai, garam, daging, telur, susu, buah buahan, buah segar, sayur, sayuran]}
-            peralatan: 0
-          maka: bahan pokok lain
-        - {bila: {nama_paket: {kata: [buku tulis, buku agenda, buku tamu, buku kas]}}, maka: "-"}
-        - {bila: {nama_paket: {kata: [buku, kitab, quran, alquran, alkitab]}, peralatan: 0}, maka: buku pelajaran atau kitab suci}
-        - {bila: {nama_paket: {kata: [restoran, rumah makan, warung]}, peralatan: 0}, maka: makanan dari restoran atau warung}
-        - bila: {nama_paket: {kata: [boga, jasaboga, katering, catering, makan, makanan, mamin, konsumsi, snack, kudapan, nasi, prasmanan, jamuan]}, peralatan: 0}
-          maka: jasa boga
-        - {bila: {nama_paket: {kata: [honor, honorarium, narasumber]}}, maka: honorarium}
-        - bila:
-            nama_paket:
-              kata: [tenaga kebersihan, tenaga keamanan, tenaga pengamanan, jasa kebersihan, jasa keamanan, jasa pengamanan, jasa tenaga,
-                     cleaning service, satpam, alih daya, outsourcing, upah]
-            jenis_paket: jasa-lainnya
-          maka: tenaga kerja dengan imbalan jasa
-        - {bila: {nama_paket: {kata: [telekomunikasi, telepon, internet, bandwidth]}, jenis_paket: jasa-lainnya}, maka: telekomunikasi}
-        - {bila: {nama_paket: {kata: [kesenian, hiburan]}, jenis_paket: jasa-lainnya}, maka: kesenian atau hiburan}
-        - maka: "-"
+  teks_belanja: {baris: {isi: [{teks: "{nama_paket}"}]}}
+  nama: {sertakan: petunjuk-belanja}
+  disewa: {ambil: {dari: teks_dibaca, kolom: disewa}}
+  peralatan: {ambil: {dari: teks_dibaca, kolom: peralatan}}
+  menurut_nama: {ambil: {dari: teks_dibaca, kolom: menurut_kata}}
   dugaan:
     judul: jenis belanja menurut nama paket atau kode rekening
     tabel:
@@ -116,6 +86,20 @@ turunan:
         - {bila: {dugaan: "-", jenis_paket: barang}, maka: barang biasa}
         - {bila: {dugaan: "-"}, maka: jasa biasa}
         - {bila: {dugaan: sewa kendaraan atau alat, jenis_paket: jasa-lainnya}, maka: "{dugaan}"} # pajaknya seperti jasa biasa
+  # ======== petunjuk lain: hanya menjadi temuan, selama jenisnya tidak diketik
+  petunjuk_rekening:
+    tabel:
+      baris:
+        - {bila: {jenis_paket: [konstruksi, konsultansi]}, maka: "-"}
+        - {bila: {kode_rekening: {ada: ya, awalan: [5.1.02.01.01.0008]}}, maka: "bibit, benih, atau pakan"}
+        - {bila: {kode_rekening: {ada: ya, awalan: [5.1.02.02.02]}}, maka: "jasa asuransi, kesehatan, atau pendidikan"}
+        - {bila: {kode_rekening: {ada: ya, awalan: [5.1.02.02.01.0064]}}, maka: jasa pengiriman}
+        - {bila: {menurut_rekening: {selain: [sewa kendaraan atau alat]}}, maka: "{menurut_rekening}"}
+        - maka: "-"
+  petunjuk_lain: {tabel: {baris: [{bila: {petunjuk_rekening: {bukan: teks_dibaca.petunjuk}}, maka: "{petunjuk_rekening}"}, {maka: "-"}]}}
+  petunjuk:
+    baris: {isi: [{asal: kode rekening, jenis: "{petunjuk_lain}"}, {asal: nama paket, jenis: "{teks_dibaca.petunjuk}"}]}
+  berbutir: {tabel: {baris: [{bila: {jenis_paket: [barang, jasa-lainnya]}, maka: 1}]}} # uraian butirnya juga dibaca
   dugaan_bos:
     tabel:
       baris:
@@ -130,7 +114,7 @@ turunan:
   objek:
     tabel:
       baris:
-        - {bila: {jenis: pekerjaan konstruksi}, maka: konstruksi}
+        - {bila: {jenis: [pekerjaan konstruksi, konstruksi tempat ibadah]}, maka: konstruksi}
         - {bila: {jenis: sewa tanah atau gedung}, maka: bangunan}
         - {bila: {jenis: sewa kendaraan atau alat}, maka: sewa}
         - {bila: {jenis: honorarium}, maka: honorarium}
@@ -160,9 +144,21 @@ turunan:
           maka: {bebas: 1, sumber: Pasal 6 ayat (2) huruf l dan m PP 49/2022, kepastian: naskah}
         - bila: {jenis: air atau listrik}
           maka: {bebas: 1, sumber: "air bersih dan listrik, Pasal 16B UU PPN", kepastian: sekunder}
+        - bila: {jenis: ["bibit, benih, atau pakan"], hari_akun: {sejak: 2022-04-01}}
+          maka: {bebas: 1, sumber: "Pasal 6 ayat (2) huruf e, f, dan g PP 49/2022", kepastian: naskah}
+        - bila: {jenis: gula konsumsi, hari_akun: {sejak: 2022-04-01}}
+          maka: {bebas: 1, sumber: Pasal 6 ayat (2) huruf r PP 49/2022, kepastian: naskah}
+        - bila: {jenis: ["jasa asuransi, kesehatan, atau pendidikan"], hari_akun: {sejak: 2022-04-01}}
+          maka: {bebas: 1, sumber: "Pasal 10 huruf a, e, dan f PP 49/2022", kepastian: naskah}
+        - bila: {jenis: konstruksi tempat ibadah, hari_akun: {sejak: 2022-04-01}}
+          maka: {bebas: 1, sumber: Pasal 4 huruf a PP 49/2022, kepastian: naskah}
+        - bila: {jenis: ["bibit, benih, atau pakan", gula konsumsi, "jasa asuransi, kesehatan, atau pendidikan", konstruksi tempat ibadah]}
+          maka: {bebas: 1, sumber: keterangan petugas, kepastian: asumsi}
         - bila: {jenis: [honorarium, barang lain yang bebas PPN, jasa lain yang bebas PPN]}
           maka: {bebas: 1, sumber: keterangan petugas, kepastian: naskah}
         - maka: {bebas: 0, sumber: keterangan petugas, kepastian: naskah}
+  menurut_faktur: # PPN-nya dapat berupa besaran tertentu, yang peraturannya belum dibaca
+    tabel: {baris: [{bila: {jenis: [jasa pengiriman, jasa biro perjalanan]}, maka: 1}, {maka: 0}]}
   kena_pajak_daerah: # Pasal 50 UU 1/2022; tarif dan ambangnya menurut peraturan daerah, jadi diketik
     tabel: {baris: [{bila: {jenis: [makanan dari restoran atau warung, jasa boga, hotel, kesenian atau hiburan]}, maka: 1}, {maka: 0}]}
 

@@ -30,6 +30,8 @@ turunan:
       baris:
         - {bila: {jumlah_pembayaran: {ada: ya, sampai: 0}}, maka: berjalan}
         - {bila: {tahun_bayar: {di_atas: tahun_beban}}, maka: berakhir}
+        - {bila: {tahun_beban: {di_atas: tahun_bayar}}, maka: belum}
+        - {bila: {tahun_anggaran: {ada: ya, di_atas: tahun_bayar}, tahun_jamak: {ada: tidak}, lintas_tahun: 1}, maka: belum}
         - {bila: {tahun_jamak: ya}, maka: berjalan}
         - {bila: {tahun_bayar: {ada: ya, di_atas: tahun_paket}}, maka: berikutnya}
         - maka: berjalan
@@ -61,7 +63,7 @@ turunan:
         - {bila: {belanja.jenis: [jasa boga, makanan dari restoran atau warung, hotel]}, maka: "Undangan, daftar hadir, dan notulen, atau daftar penerima"}
         - {bila: {belanja.jenis: tenaga kerja dengan imbalan jasa}, maka: Kontrak kerja dan daftar pembayaran upah}
         - {bila: {belanja.jenis: perbaikan dengan suku cadang}, maka: Tagihan yang merinci jasa dan suku cadang}
-        - {bila: {belanja.jenis: [pekerjaan konstruksi, tenaga kerja dengan imbalan jasa]}, maka: Bukti iuran jaminan sosial tenaga kerja}
+        - {bila: {belanja.jenis: [pekerjaan konstruksi, konstruksi tempat ibadah, tenaga kerja dengan imbalan jasa]}, maka: Bukti iuran jaminan sosial tenaga kerja}
         - {bila: {harus_disetor: {di_atas: 0}}, maka: Bukti setor dari Penyedia ke kas umum daerah}
         - {bila: {berkuitansi: 1, bermeterai: 1}, maka: Kuitansi bermeterai yang ditandatangani Penyedia}
         - {bila: {berkuitansi: 1, bermeterai: 0}, maka: Kuitansi yang ditandatangani Penyedia}

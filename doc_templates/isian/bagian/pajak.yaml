@@ -12,9 +12,10 @@ isian:
   cara_pembayaran: {judul: dibayar langsung (LS) atau dari uang persediaan (UP), tipe: pilihan, pilihan: [LS, UP, kartu kredit pemerintah]}
   pemungut_pajak: {judul: pemungut pajak, tipe: pilihan, pilihan: [bendahara, lokapasar]}
   tanggal_faktur: {judul: tanggal PPN terutang menurut faktur pajak, tipe: tanggal}
-  perlakuan_ppn: {judul: perlakuan PPN, tipe: pilihan, pilihan: [tarif umum, barang mewah, tanpa PPN, sebanding kontrak]}
+  perlakuan_ppn: {judul: perlakuan PPN, tipe: pilihan, pilihan: [tarif umum, barang mewah, tanpa PPN, sebanding kontrak, menurut faktur]}
+  ppn_faktur: {judul: PPN menurut faktur pajak penyedia, tipe: rupiah, wajib: false}
   ppn: {judul: PPN yang dipungut, tipe: rupiah}
-  jenis_pph: {judul: jenis PPh, tipe: pilihan, pilihan: [PPh Pasal 21, PPh Pasal 22, PPh Pasal 23, PPh Pasal 4 ayat (2)]}
+  jenis_pph: {judul: jenis PPh, tipe: pilihan, pilihan: [PPh Pasal 21, PPh Pasal 22, PPh Pasal 23, PPh Pasal 4 ayat (2), PPh Pasal 15]}
   perlakuan_pph: {judul: perlakuan PPh, tipe: pilihan, pilihan: [tarif umum, surat keterangan UMKM, surat keterangan bebas, tanpa NPWP]}
   pph_persen: {judul: tarif PPh dalam persen, tipe: bilangan}
   pph: {judul: PPh yang dipungut, tipe: rupiah}
@@ -24,6 +25,9 @@ isian:
   alasan_pajak: {judul: alasan pajak berbeda dari tabel, tipe: teks}
 
 turunan:
+  tahun_ditinjau: {judul: tahun tabel pajak terakhir ditinjau, pakai: {yang_ada: [2026]}}
+  tahun_pajak: {tahun: {dari: tanggal}}
+  belum_ditinjau: {tabel: {baris: [{bila: {tahun_pajak: {ada: ya, di_atas: tahun_ditinjau}}, maka: 1}, {maka: 0}]}}
   lewat_katalog:
     tabel:
       baris:
@@ -46,14 +50,17 @@ turunan:
   tanggal_faktur: {pakai: {yang_ada: [tanggal_penyerahan]}}
   hari_tarif: {pakai: {yang_ada: [tanggal_faktur]}}
   tarif: {sertakan: tarif-ppn}
+  perlakuan_ppn_lalu: {kalimat: {bunyi: "-"}} # naskah yang mengikuti pembayaran terdahulu menggantinya
   perlakuan_ppn:
     tabel:
       baris:
+        - {bila: {perlakuan_ppn_lalu: {ada: ya, selain: ["-"]}}, maka: "{perlakuan_ppn_lalu}"}
         - {bila: {pemenang.pkp: {ada: ya, sama: [tidak]}}, maka: tanpa PPN}
         - {bila: {belanja.aturan_ppn.bebas: 1}, maka: tanpa PPN}
         - {bila: {kontrak.ppn: {ada: ya, sampai: 0}}, maka: tanpa PPN}
         - {bila: {kontrak.ppn: {bukan: kontrak.ppn_umum, toleransi: 1000}}, maka: sebanding kontrak}
         - {bila: {ppn_menurut_kontrak: 1}, maka: tarif umum}
+        - {bila: {pemenang.pkp: ya, belanja.menurut_faktur: 1}, maka: menurut faktur}
         - {bila: {pemenang.pkp: ya}, maka: tarif umum}
   harga_kontrak: {hitung: {tambah: [kontrak.nilai], kurang: [kontrak.ppn]}}
   persen_kontrak: {hitung: {tambah: [kontrak.ppn], kali: [100], bagi: [harga_kontrak], desimal: 12}}
@@ -63,13 +70,22 @@ turunan:
       baris:
         - bila: {perlakuan_ppn: tanpa PPN}
           maka: {persen: 0, sumber: "{belanja.aturan_ppn.sumber}", kepastian: "{belanja.aturan_ppn.kepastian}"}
+        - bila: {perlakuan_ppn: menurut faktur}
+          maka: {persen: 0, sumber: faktur pajak penyedia, kepastian: naskah}
         - bila: {perlakuan_ppn: sebanding kontrak}
           maka: {persen: "{persen_kontrak}", sumber: PPN dalam kontrak, kepastian: naskah}
         - bila: {perlakuan_ppn: barang mewah, hari_tarif: {sejak: 2025-01-01}}
           maka: {persen: 12, sumber: Pasal 2 PMK 131/2024, kepastian: naskah}
         - maka: {persen: "{aturan_ppn.persen}", sumber: "{aturan_ppn.sumber}", kepastian: "{aturan_ppn.kepastian}"}
   bagian_ppn: {hitung: {tambah: [tarif_ppn.persen], kali: [1000000], bagi: [100, tarif_ppn.persen], desimal: 12}} # per sejuta rupiah
-  ppn_terutang: {judul: PPN terutang, hitung: {tambah: [jumlah_pembayaran], kurang: [ppnbm], kali: [bagian_ppn], bagi: [1000000], paling_sedikit: 0}}
+  ppn_hitungan: {judul: PPN terutang, hitung: {tambah: [jumlah_pembayaran], kurang: [ppnbm], kali: [bagian_ppn], bagi: [1000000], paling_sedikit: 0}}
+  ppn_terutang:
+    judul: PPN terutang
+    tabel:
+      baris:
+        - {bila: {perlakuan_ppn: {ada: ya, sama: [menurut faktur]}, ppn_faktur: {ada: ya}}, maka: "{ppn_faktur}"}
+        - {bila: {perlakuan_ppn: {ada: tidak}}, maka: "{ppn_hitungan}"}
+        - {bila: {perlakuan_ppn: {selain: [menurut faktur]}}, maka: "{ppn_hitungan}"}
 
   # ======== belanja kecil: diukur dari seluruh transaksi, karena termin adalah pembayaran yang dipecah
   transaksi: {pakai: {yang_ada: [kontrak.nilai, jumlah_pembayaran]}}
@@ -103,7 +119,7 @@ turunan:
         - bila: {transaksi: {sampai: 1000000}}
           maka: {dipungut: 0, sumber: "belanja kecil yang tidak dipecah, KMK 563/2003", kepastian: asumsi}
         - maka: {dipungut: 1, sumber: PMK 231/2019, kepastian: naskah}
-  ppn_tabel: {judul: PPN menurut tabel, hitung: {tambah: [ppn_terutang], kali: [pungutan_ppn.dipungut]}}
+  ppn_tabel: {judul: PPN menurut tabel, hitung: {tambah: [1], kali: [ppn_terutang, pungutan_ppn.dipungut]}}
   ppn: {pakai: {yang_ada: [ppn_tabel]}}
   ppn_dalam_harga:
     judul: PPN dalam harga
@@ -141,13 +157,14 @@ turunan:
         - {bila: {objek_pph: barang}, maka: PPh Pasal 22}
         - {bila: {objek_pph: [konstruksi, konsultansi konstruksi, bangunan]}, maka: PPh Pasal 4 ayat (2)}
         - {bila: {objek_pph: honorarium}, maka: PPh Pasal 21}
+        - {bila: {belanja.jenis: jasa carter kapal atau pesawat}, maka: PPh Pasal 15}
         - {bila: {objek_pph: jasa, bentuk_penyedia: perorangan}, maka: PPh Pasal 21}
         - maka: PPh Pasal 23
   jenis_pph: {pakai: {yang_ada: [jenis_pph_tabel]}}
   golongan_konstruksi:
     tabel:
       baris:
-        - {bila: {jenis_pph: [PPh Pasal 21, PPh Pasal 22, PPh Pasal 23]}, maka: bukan}
+        - {bila: {jenis_pph: [PPh Pasal 21, PPh Pasal 22, PPh Pasal 23, PPh Pasal 15]}, maka: bukan}
         - {bila: {objek_pph: {selain: [konstruksi, konsultansi konstruksi]}}, maka: bukan}
         - {bila: {objek_pph: konsultansi konstruksi, pemenang.sertifikat_konstruksi: ya}, maka: konsultan bersertifikat}
         - {bila: {objek_pph: konsultansi konstruksi}, maka: konsultan tanpa sertifikat}
@@ -159,7 +176,7 @@ turunan:
   tagihan_dirinci:
     tabel:
       baris:
-        - bila: {belanja.jenis: [tenaga kerja dengan imbalan jasa, perbaikan dengan suku cadang], jenis_pph: [PPh Pasal 21, PPh Pasal 23]}
+        - bila: {belanja.jenis: [tenaga kerja dengan imbalan jasa, perbaikan dengan suku cadang, jasa biro perjalanan], jenis_pph: [PPh Pasal 21, PPh Pasal 23]}
           maka: 1
         - maka: 0
   bagian_jasa: {hitung: {tambah: [jumlah_pembayaran], kali: [belanja.imbalan_jasa], bagi: [transaksi], paling_banyak: dasar_pajak}}
@@ -193,7 +210,7 @@ turunan:
         - bila: {ber_npwp: 0}
           maka: {persen: 3, sumber: "dua kali tarif umum, Pasal 22 ayat (3) UU PPh", kepastian: naskah}
         - maka: {persen: "1,5", sumber: "{aturan_pph_22.tarif}", kepastian: "{aturan_pph_22.kepastian}"}
-  tarif_pph: # tanpa baris yang cocok, seperti pada PPh Pasal 21, tarifnya diketik
+  tarif_pph: # tanpa baris yang cocok, seperti pada PPh Pasal 21 dan 15, tarifnya diketik
     judul: tarif PPh
     tabel:
       baris:
@@ -241,6 +258,7 @@ turunan:
   pph_bahan:
     judul: PPh Pasal 22 atas suku cadang
     tabel: {baris: [{bila: {belanja.jenis: perbaikan dengan suku cadang, tagihan_dirinci: 1, oleh_lokapasar: 0}, maka: "{pph_atas_bahan}"}, {maka: 0}]}
+  jenis_pph_bahan: {kalimat: {bunyi: PPh Pasal 22}}
   pph_pokok: {hitung: {tambah: [dasar_pph], kali: [pph_persen], bagi: [100]}}
   pph_hitungan: {judul: PPh menurut tarifnya, hitung: {tambah: [pph_pokok, pph_bahan]}}
   pph: {pakai: {yang_ada: [pph_hitungan]}}
@@ -279,7 +297,12 @@ turunan:
         - {bila: {pph: {bukan: pph_hitungan, toleransi: 100}}, maka: 0}
         - maka: 1
   sebut_pkp:
-    tabel: {baris: [{bila: {pemenang.pkp: {ada: ya}}, maka: 1}, {bila: {asal_ppn: tabel, perlakuan_ppn: {ada: tidak}, belanja.jenis: {ada: ya}}, maka: 1}, {maka: 0}]}
+    tabel:
+      baris:
+        - {bila: {pemenang.pkp: {ada: ya, sama: [tidak]}, ppn: {ada: ya, di_atas: 0}}, maka: 0} # statusnya mungkin sudah berubah
+        - {bila: {pemenang.pkp: {ada: ya}}, maka: 1}
+        - {bila: {asal_ppn: tabel, perlakuan_ppn: {ada: tidak}, belanja.jenis: {ada: ya}}, maka: 1}
+        - maka: 0
   sebut_perorangan:
     tabel:
       baris:
@@ -318,7 +341,7 @@ turunan:
         - {bila: {asal_ppn: [tabel, tidak dirinci], pungutan_ppn.dipungut: 0, pungutan_ppn.kepastian: [sekunder, asumsi]}, maka: "PPN tidak dipungut ({pungutan_ppn.sumber})"}
         - {bila: {asal_pph: tabel, tarif_pph.kepastian: [sekunder, asumsi]}, maka: "PPh {tarif_pph.persen}% ({tarif_pph.sumber})"}
         - {bila: {pph_bahan: {di_atas: 0}}, maka: PPh Pasal 22 atas suku cadang dalam tagihan perbaikan}
-        - {bila: {asal_pph: tabel, pph: {di_atas: 0}, belanja.jenis: [hotel, telekomunikasi]}, maka: "PPh Pasal 23 atas {belanja.jenis}, sebagai jasa yang dibayar dari APBD"}
+        - {bila: {asal_pph: tabel, pph: {di_atas: 0}, belanja.jenis: [hotel, telekomunikasi, "jasa asuransi, kesehatan, atau pendidikan"]}, maka: "PPh Pasal 23 atas {belanja.jenis}, sebagai jasa yang dibayar dari APBD"}
         - bila: {asal_ppn: tabel, ppn: {di_atas: 0}, belanja.jenis: tenaga kerja dengan imbalan jasa}
           maka: "PPN atas seluruh tagihan (bila faktur pajak memisahkan upah, ketik PPN menurut faktur itu)"
   asumsi: {judul: asumsi pajak, gabung: {dari: daftar_asumsi, kolom: nilai, pemisah: ";"}}

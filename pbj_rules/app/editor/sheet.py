@@ -23,6 +23,7 @@ from pbj_rules.documents.papers.contradicting import SkippedCheck
 from pbj_rules.engine.result import Dokumen, Pemeriksaan
 from pbj_rules.inputs.places import strip_indexes, value_at
 from pbj_rules.office.prepared import PreparedCase
+from pbj_rules.values.parse import format_value
 
 _BLANK: Final = re.compile(r'class="isi kosong" data-p="([^"]+)"')
 
@@ -212,6 +213,27 @@ class Sheet:
     def unstated(self) -> list[str]:
         """The places at which it passes a bidder whom nobody passed."""
         return [at for one in self.proposals for at in one.places if at.endswith(".penawaran.memenuhi")]
+
+    @property
+    def unchosen(self) -> list[str]:
+        """The proposed places at which a person must choose."""
+        chosen = self.package.office.templates.definitions.papers.chosen
+        return [place for place in chosen if self.issued is None and place in self.form.proposals]
+
+    @property
+    def main(self) -> list[str]:
+        """The places of its main values, which are asked first although they are not blank."""
+        return [f"{self.place}.{one.name}" for one in entries_in(self.package, self.place) if one.is_main]
+
+    @property
+    def asked_first(self) -> list[FormValue]:
+        """The controls for `unchosen` and `main`, with what was typed in them."""
+        found = []
+        for place in (*self.unchosen, *self.main):
+            if (entry := entry_of(self.package, place)) is not None:
+                text = format_value(entry.kind, value_at(self.package.stored.file, place))
+                found.append(FormValue(place, entry.title, entry.kind, entry.choices, text, "kosong"))
+        return found
 
     @cached_property
     def repeating(self) -> tuple[PaperState, ...]:

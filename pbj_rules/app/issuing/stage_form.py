@@ -23,6 +23,7 @@ from pbj_rules.app.workflow.drafts import plan_addition
 from pbj_rules.app.workflow.tables import insert_row, list_rows
 from pbj_rules.errors import InputError, Problem, collect_problems
 from pbj_rules.office.issuing.consent import Caller, Consent
+from pbj_rules.office.issuing.doubts import UNCHOSEN
 
 
 @frozen
@@ -113,6 +114,7 @@ class StageForm:
             found.append(f"Masih ada isian kosong pada {name(preview.blanks)}.")
         if screen.unstated:
             found.append("Pilih lulus atau gugur untuk setiap peserta.")
+        found += (f"{one.text}." for one in preview.doubts if one.kind == UNCHOSEN)
         for one in preview.awaited:
             found.append(f"{name([one])} menyebut nomor {package.called(one.item)}; centang juga naskah itu.")
         if held := [one for one in preview.findings if one.item.tingkat == "salah" and one.item.alasan is None]:

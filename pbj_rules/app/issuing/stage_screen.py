@@ -127,7 +127,11 @@ class StageScreen:
         bidders = range(1, max(1, len(self.package.typed.penyedia)) + 1)
         # A value that any one bidder must have, such as the winner's rank, is offered for each.
         each = (re.sub(rf"^{_BIDDERS}(?=\.)", f"{_BIDDERS}[{number}]", at) for at in needed for number in bidders)
-        return tuple(dict.fromkeys(each))[:_MAX_BLANKS]
+        return tuple(dict.fromkeys((*self._asked_first, *each)))[:_MAX_BLANKS]
+
+    @cached_property
+    def _asked_first(self) -> tuple[str, ...]:
+        return tuple(one.place for sheet in self.preview.sheets for one in sheet.asked_first)
 
     @cached_property
     def inputs(self) -> tuple[Input, ...]:
@@ -185,7 +189,7 @@ class StageScreen:
         """The proposals by the title of the paper that holds them; under an empty one, those of the package."""
         found: dict[str, list[Shared[Proposal]]] = {}
         for one in self.preview.proposals:
-            if one.item.places[0] in self.unstated:  # the table of results asks for these
+            if one.item.places[0] in (*self.unstated, *self._asked_first):  # these are asked outright
                 continue
             found.setdefault(one.item.title.partition(": ")[0] if ": " in one.item.title else "", []).append(one)
         return found

@@ -87,16 +87,20 @@ class _Balance:
 
 @frozen(kw_only=True)
 class FollowUp:
-    """A paper that is owed after another. Without ``sisa``, one of its kind settles it."""
+    """A paper that is owed after another. Without ``sisa``, one of its kind that fits ``konsep`` settles it."""
 
     judul: str = key(Text())
     naskah: str = key(Text())
     sesudah: str = key(Text(), "naskah yang mendahuluinya, atau penggantinya")
-    jika: str = key(Text(), "isian bersama yang harus terisi dan bukan nol", "")
+    jika: str = key(Text(), "isian bersama, atau nilai naskah `sesudah`, yang harus terisi dan bukan nol", "")
     kecuali: str = key(Text(), "isian bersama yang harus kosong atau nol", "")
     sisa: _Balance | None = key(Made(_Balance), "yang masih terutang menurut `naskah` yang terakhir", None)
     konsep: Mapping[str, tuple[str, ...]] = key(MapOf(_NAMES), "nilai yang menandai konsepnya", {})
-    tanggal: str = key(Text(), "tenggatnya: nilai naskah `sesudah`; dengan `sisa`, nilai `naskah` yang terakhir")
+    jumlah: str = key(Text(), "yang terutang menurut naskah `sesudah`; bila nol, tidak ada pekerjaan", "")
+    sampai: tuple[str, ...] = key(_NAMES, "naskah yang, begitu terbit, meniadakannya", ())
+    dihentikan: bool = key(Flag(), "berlaku sesudah penghentian; yang lain hanya sebelumnya", False)
+    tempat: str = key(Text(), "diselesaikan dengan mengisi tempat ini, bukan dengan naskah baru", "")
+    tanggal: str = key(Text(), "tenggatnya: nilai naskah `sesudah`; dengan `sisa`, nilai `naskah` yang terakhir", "")
     baru_dapat: bool = key(Flag(), "tidak dapat dikerjakan sebelum tanggal itu", False)
 
 

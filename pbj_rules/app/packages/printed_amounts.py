@@ -8,7 +8,7 @@ from collections.abc import Iterator, Sequence
 from itertools import pairwise
 from typing import Any, Final
 
-from pbj_rules.documents.fields.payments import AMOUNTS, TEXTS, Payment, PaymentForm, PaymentLabels
+from pbj_rules.documents.fields.payments import AMOUNTS, TEXTS, Payment, PaymentForm, PaymentLabels, name_pph
 from pbj_rules.documents.ooxml.markup import parse, w
 from pbj_rules.documents.ooxml.packing import BODY, unpack
 from pbj_rules.documents.ooxml.text import join_text
@@ -54,6 +54,8 @@ def read_payment(issued: bytes, labels: PaymentLabels, form: PaymentForm) -> Pay
     found: dict[str, Any] = {name: next(iter(find(getattr(labels, name))), "").rstrip(",") for name in TEXTS}
     if find(labels.settlement) and not find((*labels.bruto, *labels.bersih)):
         return Payment(0, 0, 0, 0, **{name: found[name] for name in TEXTS})
+    lines = (line for label, values in following.items() for line in (label, *values))
+    found["jenis_pph"] = next(filter(None, map(name_pph, lines)), "")
     for name in AMOUNTS:
         amounts = {amount[0] for amount in map(_AMOUNT.match, find(getattr(labels, name))) if amount}
         if not getattr(form, name):

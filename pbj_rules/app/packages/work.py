@@ -82,7 +82,7 @@ class _Finder:
             return Work((task,), result.status, find_ending(result))
         termination = next(filter(self._is_terminated_by, load_endings().penghentian), None)
         questions = [self._describe_question()] if result.menunggu else []
-        follow_ups = [] if termination else self._list_follow_ups()
+        follow_ups = self._list_follow_ups(is_terminated=termination is not None)
         replaced = {paper_named(one.naskah or "") for one in follow_ups}
         papers = self._list_papers(termination.gugur if termination else ())
         tasks = (
@@ -200,12 +200,12 @@ class _Finder:
             return _get_day(day)
         return next((one.selesai for one in reversed(self._stages) if one.baris == row), None) if row else None
 
-    def _list_follow_ups(self) -> list[Task]:
+    def _list_follow_ups(self, *, is_terminated: bool) -> list[Task]:
         """Papers of one kind are added in turn: the retention is known only after the last instalment."""
         tasks: list[Task] = []
         unmade: Counter[str] = Counter()
         for rule in load_endings().susulan:
-            if task := self._find_follow_up(rule, unmade[rule.naskah]):
+            if rule.dihentikan == is_terminated and (task := self._find_follow_up(rule, unmade[rule.naskah])):
                 tasks.append(task)
                 unmade[rule.naskah] += task.jenis == "susulan"
         return tasks
@@ -213,18 +213,22 @@ class _Finder:
     def _find_follow_up(self, rule: FollowUp, unmade: int) -> Task | None:
         package, issued = self.package, self.package.issued
         earlier = self._list_made(rule.sesudah)
-        if not earlier or rule.naskah not in package.office.templates.files or not self._applies(rule):
+        if not earlier or rule.naskah not in package.office.templates.files or not self._applies(rule, earlier[-1]):
             return None
         made = self._list_made(rule.naskah)
         has_draft = bool(made) and made[-1] not in issued and self._has_values(made[-1], rule.konsep)
         others, amount = made[:-1] if has_draft else made, None
-        if rule.sisa is None:
-            if others:
-                return None
-        elif not others or (amount := self._add_up(others[-1], rule)) <= 0:
+        if rule.sisa is None and any(self._has_values(one, rule.konsep) for one in others):
             return None
+        if rule.sisa is not None and (not others or (amount := self._add_up(others[-1], rule)) <= 0):
+            return None
+        if rule.jumlah and (amount := self._read_amount(earlier[-1], rule.jumlah)) <= 0:
+            return None
+        if rule.tempat:
+            actors = find_issuers(self.policy, package, "{}.{}".format(*made[-1]))
+            return self._describe("isian", rule.judul, actors, tempat=rule.tempat, jumlah=amount)
         latest = others[-1] if rule.sisa else earlier[-1]
-        day = _get_day(self._read(latest, rule.tanggal))
+        day = _get_day(self._read(latest, rule.tanggal)) if rule.tanggal else None
         ahead = 0 if has_draft else unmade
         waits = bool(ahead) or not issued.issuperset((earlier[-1], *others))
         name = f"{rule.naskah}.{len(others) + ahead + 1}" if others or ahead else rule.naskah
@@ -232,18 +236,22 @@ class _Finder:
         # The amount of a draft may come from a secret bid.
         return evolve(task, mulai=day if rule.baru_dapat else None, jumlah=None if waits else amount)
 
-    def _applies(self, rule: FollowUp) -> bool:
-        def is_set(place: str) -> bool:
-            shared, _, name = place.partition(".")
-            return bool(self._read((shared, 0), name))
+    def _applies(self, rule: FollowUp, earlier: _Key) -> bool:
+        if any(key[0] in rule.sampai for key in self.package.issued):
+            return False
+        if rule.kecuali and self._read_amount(earlier, rule.kecuali):
+            return False
+        return not rule.jika or bool(self._read_amount(earlier, rule.jika))
 
-        return (not rule.jika or is_set(rule.jika)) and not (rule.kecuali and is_set(rule.kecuali))
+    def _read_amount(self, paper: _Key, name: str) -> Any:
+        """A dotted name is that of a shared entry."""
+        shared, dot, entry = name.partition(".")
+        return (self._read((shared, 0), entry) if dot else self._read(paper, name)) or 0
 
     def _add_up(self, paper: _Key, rule: FollowUp) -> Any:
         assert rule.sisa is not None
-        plus, minus = (
-            sum(self._read(paper, name) or 0 for name in names) for names in (rule.sisa.tambah, rule.sisa.kurang)
-        )
+        plus = sum(self._read_amount(paper, name) for name in rule.sisa.tambah)
+        minus = sum(self._read_amount(paper, name) for name in rule.sisa.kurang)
         return plus - minus
 
 

@@ -18,7 +18,7 @@ from pbj_rules.app.permissions.duties import Duties
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.purchases.form import Field, Form, Items, read_items
 from pbj_rules.app.purchases.plan_lines import PlanLine, list_lines, load_line
-from pbj_rules.app.workflow.known_values import find_only_unit, list_presets, propose_budget
+from pbj_rules.app.workflow.known_values import GUESSED_BUDGET, find_only_unit, list_presets, propose_budget
 from pbj_rules.app.workflow.unstored import open_unstored
 from pbj_rules.documents.fields.declared import Entry
 from pbj_rules.documents.fields.places import find_entry, list_entries
@@ -97,7 +97,7 @@ class Draft:
         table = load_definition()["biasa"]["tabel"]
         dropped = dict.fromkeys(one for one in self.values if re.match(r"fakta\.|isian\..*\.tanggal$", one))
         moved = {} if table in self.values else {table: self.items.rows, self.items.place: None}
-        return self.build_file(dropped | {_METHOD: None} | moved)
+        return self.build_file(dropped | {_METHOD: None, GUESSED_BUDGET: None} | moved)
 
     def list_known(self) -> Iterator[tuple[str, str, str]]:
         """Yield title, text and origin of what was taken over without a field of its own."""
@@ -269,7 +269,7 @@ class Draft:
     def _propose_budget(self, is_stated: bool, amount: Money | None) -> None:
         self.form.update(_BUDGET, fallback=format_value("rupiah", written_value(amount)), origin="sebesar belanjanya")
         if not is_stated:
-            self.values[_BUDGET] = written_value(amount)
+            self.values[_BUDGET] = self.values[GUESSED_BUDGET] = written_value(amount)
 
     def _is_small(self, package: Package) -> bool:
         self.package = package
@@ -336,7 +336,8 @@ class Draft:
                 if other and other not in form.fields and (instead := self._find_entry(other)):
                     self._ask_extra(other, instead)
         for proposal in (one.item for one in preview.proposals):
-            if (field := form.fields.get(proposal.places[0])) and not field.fallback and len(proposal.texts) == 1:
+            field = form.fields.get(proposal.places[0])
+            if field and not field.fallback and not field.is_missing and len(proposal.texts) == 1:
                 form.update(field.name, fallback=proposal.texts[0], origin="diusulkan")
 
     def _refuse_early_dates(self) -> bool:

@@ -14,7 +14,7 @@ from pbj_rules.app.permissions.access import Access
 from pbj_rules.app.purchases.drafting import Draft
 from pbj_rules.app.purchases.plan_lines import describe_decision
 from pbj_rules.app.workflow.overview import name_method
-from pbj_rules.office.issuing.doubts import OVERDRAFT, Doubt, Level
+from pbj_rules.office.issuing.doubts import OVERDRAFT, UNCHOSEN, Doubt, Level
 from pbj_rules.office.issuing.plan_lines import describe_overdraft
 from pbj_rules.office.purchase_terms import build_graph, load_definition, read_amount
 from pbj_rules.values.money import Money
@@ -59,7 +59,7 @@ class Screen:
         """Those about the shop and the plan line, the failed checks, and the doubts of the gate."""
         draft, preview = self.draft, self.draft.preview
         found = list(draft.doubts)
-        gate = preview.doubts if preview else ()
+        gate = [one for one in preview.doubts if one.kind != UNCHOSEN] if preview else []  # its field asks
         if all(one.kind != OVERDRAFT for one in gate):
             found += self.find_overdraft(0)
         if draft.line and draft.package and draft.total and not draft.detour:

@@ -93,11 +93,15 @@ class Purchases:
                 return None
             return access.view(Package(stored, access.office, left=access.kept.numbers.issued_in(stored.id)))
 
+    def set_amount(self, number: int, who: str, text: str, place: str) -> Package:
+        """Change an amount of a package to a typed one. Raises InputError."""
+        if (amount := parse_value("rupiah", text, (), self.session.now().date(), place)) is None:
+            raise InputError.of("jumlahnya belum ditulis", path=place, kode="kunci-wajib-tidak-ada")
+        return fill_package(self.session, number, who, lambda _: {place: written_value(amount)})
+
     def set_budget(self, number: int, who: str, text: str) -> Package:
         """Change a package's pagu to a typed amount. Raises InputError."""
-        if (amount := parse_value("rupiah", text, (), self.session.now().date(), "paket.pagu")) is None:
-            raise InputError.of("pagu belum ditulis", path="paket.pagu", kode="kunci-wajib-tidak-ada")
-        return fill_package(self.session, number, who, lambda _: {"paket.pagu": written_value(amount)})
+        return self.set_amount(number, who, text, "paket.pagu")
 
     def find_line(self, number: int | str) -> PlanLine | None:
         """Return the plan line that a package is, or draws on."""

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from datetime import date
 from functools import cache
 from hashlib import sha256
-from typing import Final
+from typing import Any, Final
 
 from attrs import evolve, frozen
 
@@ -24,7 +24,7 @@ from pbj_rules.office.store.package_list.filters import CANCELLED
 from pbj_rules.office.store.package_list.search import fold_words, join_words
 from pbj_rules.office.store.package_list.summaries import from_sen
 from pbj_rules.office.store.payments.queries import PaymentQueries, PaymentRow
-from pbj_rules.office.store.payments.table import save_payment
+from pbj_rules.office.store.payments.table import complete_payment, save_payment
 from pbj_rules.values.npwp import canonical_npwp, parse_npwp
 
 __all__ = ["Recaps", "filter_recap"]
@@ -32,6 +32,8 @@ __all__ = ["Recaps", "filter_recap"]
 _BATCH: Final = 200  # old files read for one write
 _UNREAD: Final = "Ada jumlah yang tidak terbaca; lihat naskahnya"
 _UNBALANCED: Final = "Pajak dan jumlah bersih pada naskah melebihi brutonya"
+_PAID: Final = "Dibayar sebelum paketnya dibatalkan"
+_UNNAMED: Final = "PPh tanpa sebutan pasal"
 _UNSPLIT: Final = "Pajak tidak dirinci naskah; masuk potongan lain"
 
 
@@ -57,7 +59,7 @@ class Recaps:
                 office, terms = access.office, access.office.templates.definitions.payments
                 queries, digest = PaymentQueries(access.kept.connection, terms.papers, access.scope), _digest(terms)
                 rows, related = queries.list_between(*period), queries.list_repeatable(*period, terms.repeats)
-                unread = [one for one in (*rows, *related) if one.labels not in ("", digest)]
+                unread = [one for one in (*rows, *related) if one.labels not in ("", digest) or one.pph_kind is None]
                 if not unread:
                     rows = _drop_secret(access, rows)
                     break
@@ -122,10 +124,16 @@ def _read_files(office: Office, terms: Payments, rows: Sequence[PaymentRow]) -> 
             for row in rows[start : start + _BATCH]:
                 content, letterhead = PaymentQueries(kept.connection, (), None).load_file(row.id)
                 payment = read_payment(content, terms.labels, terms.forms[row.paper][0])
-                found[row.id] = evolve(payment, perangkat_daerah=payment.perangkat_daerah or row.unit or letterhead)
+                found[row.id] = (
+                    row,
+                    evolve(payment, perangkat_daerah=payment.perangkat_daerah or row.unit or letterhead),
+                )
         with office.store.writing() as kept:
-            for issued, payment in found.items():
-                save_payment(kept.connection, issued, payment, _digest(terms))
+            for row, payment in found.values():
+                if row.labels == "":
+                    complete_payment(kept.connection, row.id, payment)
+                else:
+                    save_payment(kept.connection, row.id, payment, _digest(terms))
 
 
 def _drop_secret(access: Access, rows: list[PaymentRow]) -> list[PaymentRow]:
@@ -166,16 +174,28 @@ def _build_entries(
         else:
             other = gross - ppn - pph - net
             note = _UNBALANCED if other < 0 else _UNSPLIT if other and row.paper in unsplit else ""
+        reason, kinds = _find_reason(row, repeated), _split_pph(row)
+        if row.closed == CANCELLED and not reason:
+            note = note or _PAID
         yield RecapEntry(
             row.package, row.case_name, row.title, row.paper, titles.get(row.paper, "Pembayaran"), row.number, row.day,
             units[row.unit] or "", row.account, suppliers[row.supplier, row.npwp], row.npwp,
             from_sen(gross), from_sen(ppn), from_sen(pph), from_sen(other), from_sen(net),
-            note, _find_reason(row, repeated),
+            note, reason,
+            " dan ".join(kinds) or None, from_sen(row.fine), kinds,
         )  # fmt: skip
 
 
+def _split_pph(row: PaymentRow) -> dict[str, Any]:
+    """Return a payment's PPh by its kind. A repair's bill may have two."""
+    parts = min(row.parts_pph or 0, row.pph or 0)
+    kinds = Counter({row.pph_kind or _UNNAMED: (row.pph or 0) - parts})
+    kinds[row.parts_pph_kind or _UNNAMED] += parts
+    return {kind: from_sen(amount) for kind, amount in kinds.items() if amount}
+
+
 def _find_reason(row: PaymentRow, repeated: set[int]) -> str:
-    if row.closed == CANCELLED:
+    if row.closed == CANCELLED and f"{row.paper}.{row.position}" not in (row.paid or ()):
         return "dibatalkan"
     if row.ended_round:
         return "putaran-lama"

@@ -14,7 +14,18 @@ from attrs import frozen
 from pbj_rules.engine.case.model import written_value
 from pbj_rules.values.formatting import MONTHS
 
-__all__ = ["GROUPINGS", "MONEY", "REASONS", "Recap", "RecapEntry", "RecapTotal", "get_amounts", "name_group"]
+__all__ = [
+    "GROUPINGS",
+    "MONEY",
+    "REASONS",
+    "Recap",
+    "RecapEntry",
+    "RecapTotal",
+    "get_amounts",
+    "name_group",
+    "sum_fines",
+    "sum_pph",
+]
 
 MONEY: Final = {"bruto": "Bruto", "ppn": "PPN", "pph": "PPh", "potongan_lain": "Potongan lain", "bersih": "Bersih"}
 GROUPINGS: Final = {
@@ -38,6 +49,8 @@ class RecapEntry(NamedTuple):
         potongan_lain: All that the paper withholds besides PPN and PPh, such as a penalty.
         catatan: What a reader must know of its amounts.
         sebab: Why it does not count, a key of `REASONS`; empty if it counts.
+        jenis_pph: Such as ``PPh 22``; None without PPh. ``pph_menurut_jenis`` divides ``pph`` by kind.
+        denda: The part of ``potongan_lain`` that is a fine.
     """
 
     kasus: int | None
@@ -58,12 +71,16 @@ class RecapEntry(NamedTuple):
     bersih: int | Decimal | None
     catatan: str
     sebab: str
+    jenis_pph: str | None = None
+    denda: int | Decimal | None = None
+    pph_menurut_jenis: Mapping[str, int | Decimal] = {}
 
     def to_dict(self) -> dict[str, Any]:
         """Return it as JSON values."""
         values = self._asdict()
         values["kasus"], values["tanggal"] = self.kasus and str(self.kasus), self.tanggal.isoformat()
-        for name in MONEY:
+        values["pph_menurut_jenis"] = written_value(dict(self.pph_menurut_jenis))
+        for name in (*MONEY, "denda"):
             if type(values[name]) is Decimal:
                 values[name] = written_value(values[name])
         return values
@@ -109,11 +126,15 @@ class Recap:
 
         The key "" holds the payments that name none.
         """
+        return {key: _add_up(entries) for key, entries in self.group_by(grouping).items()}
+
+    def group_by(self, grouping: str) -> dict[str, list[RecapEntry]]:
+        """Return the payments under the keys of `sum_by`."""
         name: Callable[[RecapEntry], str] = _name_month if grouping == "bulan" else attrgetter(grouping)
         groups: dict[str, list[RecapEntry]] = {}
         for one in self.pembayaran:
             groups.setdefault(name(one), []).append(one)
-        return {key: _add_up(groups[key]) for key in sorted(groups, key=lambda key: (not key, key.casefold()))}
+        return {key: groups[key] for key in sorted(groups, key=lambda key: (not key, key.casefold()))}
 
     def count_left_out(self) -> dict[str, int]:
         """Return how many papers do not count, for each of `REASONS`."""
@@ -127,6 +148,8 @@ class Recap:
             "bulan": self.bulan,
             "pembayaran": [one.to_dict() for one in self.pembayaran],
             "jumlah": self.jumlah.to_dict(),
+            "pph_menurut_jenis": written_value(sum_pph(self.pembayaran)),
+            "denda": written_value(sum_fines(self.pembayaran)),
             "menurut": {name: _dump(self.sum_by(name)) for name in groupings},
             "tidak_dihitung": [one.to_dict() for one in self.tidak_dihitung],
         }
@@ -137,12 +160,30 @@ def name_group(grouping: str, key: str) -> str:
     return f"{MONTHS[int(key[5:]) - 1]} {key[:4]}" if grouping == "bulan" else key or "Tidak disebut"
 
 
+def sum_pph(entries: Iterable[RecapEntry]) -> dict[str, int | Decimal]:
+    """Return the total of each kind of PPh, as each is remitted on its own."""
+    totals: dict[str, int | Decimal] = {}
+    for entry in entries:
+        for kind, amount in entry.pph_menurut_jenis.items():
+            totals[kind] = totals.get(kind, 0) + amount
+    return {kind: _drop_zero_sen(totals[kind]) for kind in sorted(totals)}
+
+
+def sum_fines(entries: Iterable[RecapEntry]) -> int | Decimal:
+    """Return the total of the fines that were deducted."""
+    return _drop_zero_sen(sum(one.denda or 0 for one in entries))
+
+
+def _drop_zero_sen(amount: int | Decimal) -> int | Decimal:
+    return amount if amount % 1 else int(amount)
+
+
 def _add_up(entries: Sequence[RecapEntry]) -> RecapTotal:
     rows = list(map(get_amounts, entries))
     if len(rows) == 1 and None not in rows[0]:  # most suppliers of a month
         return RecapTotal(1, 0, *rows[0])
     sums = [sum(filter(None, column)) for column in zip(*rows, strict=True)] or [0] * len(MONEY)
-    return RecapTotal(len(rows), sum([None in row for row in rows]), *(one if one % 1 else int(one) for one in sums))
+    return RecapTotal(len(rows), sum([None in row for row in rows]), *map(_drop_zero_sen, sums))
 
 
 def _name_month(entry: RecapEntry) -> str:

@@ -15,6 +15,8 @@ from pbj_rules.app.records.recap_model import (
     RecapTotal,
     get_amounts,
     name_group,
+    sum_fines,
+    sum_pph,
 )
 from pbj_rules.documents.ooxml.long_sheets import LongSheet, pack_sheets
 
@@ -23,9 +25,10 @@ __all__ = ["write_recap"]
 _AMOUNTS: Final = dict.fromkeys(MONEY.values(), 20)
 _COLUMNS: Final = {
     "Tanggal": 13, "Nomor": 28, "Naskah": 20, "Paket": 36, "Perangkat daerah": 26, "Kode rekening": 22,
-    "Penyedia": 28, "NPWP": 25, **_AMOUNTS, "Catatan": 30,
+    "Penyedia": 28, "NPWP": 25, **_AMOUNTS, "Catatan": 30, "Jenis PPh": 20, "Denda dalam potongan lain": 20,
 }  # fmt: skip
-_FORMATS: Final = {"Tanggal": "dd/mm/yyyy_)", **dict.fromkeys(_AMOUNTS, "#,##0.00_)")}
+_MONEY: Final = "#,##0.00_)"
+_FORMATS: Final = {"Tanggal": "dd/mm/yyyy_)", **dict.fromkeys((*_AMOUNTS, "Denda dalam potongan lain"), _MONEY)}
 
 
 def write_recap(recap: Recap, today: date, filters: Mapping[str, str]) -> bytes:
@@ -35,6 +38,7 @@ def write_recap(recap: Recap, today: date, filters: Mapping[str, str]) -> bytes:
         rows = [_list_sums(name_group(grouping, key), total) for key, total in recap.sum_by(grouping).items()]
         columns = {title: 40, "Banyak": 10, **_AMOUNTS, "Catatan": 30}
         sheets.append(LongSheet(f"Per {title.lower()}", columns, [*rows, _list_sums("Jumlah", recap.jumlah)], _FORMATS))
+    sheets.append(_build_kinds_sheet(recap))
     if recap.tidak_dihitung:
         sheets.append(LongSheet("Tidak dihitung", _COLUMNS, list(map(_list_cells, recap.tidak_dihitung)), _FORMATS))
     about = [("Periode, menurut tanggal naskah", recap.period)]
@@ -46,7 +50,18 @@ def write_recap(recap: Recap, today: date, filters: Mapping[str, str]) -> bytes:
 
 def _list_cells(one: RecapEntry) -> tuple[Any, ...]:
     about = (one.tanggal, one.nomor, one.judul, one.paket, one.perangkat_daerah, one.kode_rekening, one.penyedia)
-    return *about, one.npwp, *get_amounts(one), REASONS.get(one.sebab, one.catatan)
+    return *about, one.npwp, *get_amounts(one), REASONS.get(one.sebab, one.catatan), one.jenis_pph, one.denda
+
+
+def _build_kinds_sheet(recap: Recap) -> LongSheet:
+    kinds = list(sum_pph(recap.pembayaran))
+    groups = {name_group("bulan", month): entries for month, entries in recap.group_by("bulan").items()}
+    rows = []
+    for name, entries in {**groups, "Jumlah": recap.pembayaran}.items():
+        totals = sum_pph(entries)
+        rows.append((name, *(totals.get(kind, 0) for kind in kinds), sum_fines(entries)))
+    columns = dict.fromkeys((*kinds, "Denda"), 20)
+    return LongSheet("PPh dan denda", {"Bulan": 40, **columns}, rows, dict.fromkeys(columns, _MONEY))
 
 
 def _list_sums(name: str, total: RecapTotal) -> tuple[Any, ...]:

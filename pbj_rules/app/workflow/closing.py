@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from typing import Any, Final
 
 from attrs import evolve, frozen
 
+from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.endings import ARCHIVED, CANCELLED
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.work import find_work
@@ -21,6 +22,11 @@ from pbj_rules.office.store import Kept, StoredCase
 
 REOPENED: Final = "dibuka"
 _VERBS: Final = {CANCELLED: "membatalkan", ARCHIVED: "mengarsipkan", REOPENED: "membuka kembali"}
+_ANSWERS: Final = {True: "sudah dibayarkan", False: "tidak dibayarkan"}
+_ASSUMED: Final = (
+    "Pembatalan tidak menarik kembali pembayaran: {} dianggap sudah dibayarkan dan tetap dalam rekap. "
+    "Bila tidak dibayarkan, buka kembali paketnya, lalu batalkan dengan `dibayar`"
+)
 
 
 @frozen
@@ -33,9 +39,21 @@ class Closing:
     session: Session
     dump_review: Callable[[Kept, Package], dict[str, Any]] = lambda _kept, _package: {}
 
-    def cancel(self, number: int, who: str, reason: str, seen: int | None = None) -> Package:
-        """Close a package that will not be procured."""
-        return self._set_state(number, who, CANCELLED, reason, seen)
+    def cancel(
+        self,
+        number: int,
+        who: str,
+        reason: str,
+        seen: int | None = None,
+        *,
+        paid: bool | Mapping[str, bool] | None = None,
+    ) -> Package:
+        """Close a package that will not be procured.
+
+        ``paid``: whether its issued payments were paid, for all or for each by its name. Paid ones stay in the recap.
+        Without it they count as paid, and `warnings` say so.
+        """
+        return self._set_state(number, who, CANCELLED, reason, seen, paid=paid)
 
     def archive(self, number: int, who: str, reason: str, seen: int | None = None) -> Package:
         """Close a package that needs no more work. If some is left, the result's `warnings` name it."""
@@ -51,7 +69,14 @@ class Closing:
         return self._set_state(number, who, REOPENED, reason, seen, caller)
 
     def _set_state(
-        self, number: int, who: str, act: str, reason: str, seen: int | None, caller: Caller = Caller.PROGRAM
+        self,
+        number: int,
+        who: str,
+        act: str,
+        reason: str,
+        seen: int | None,
+        caller: Caller = Caller.PROGRAM,
+        paid: bool | Mapping[str, bool] | None = None,
     ) -> Package:
         state = "" if act == REOPENED else act
         with self.session.edit(number, who, seen, even_closed=not state) as (access, package):
@@ -72,12 +97,47 @@ class Closing:
                     explained = Consent(caller, reason=access.reasons.returned).require([doubt])
                 reason = f"{reason} · {explained or doubt.text}"
                 warnings.append(doubt.text)
+            payments = list_payments(package) if state == CANCELLED else {}
+            answers = _read_answers(payments, paid)
+            summary = f"Paket {state or 'dibuka kembali'}"
+            if payments and paid is None:
+                warnings.append(_ASSUMED.format(", ".join(payments.values())))
+            elif payments:
+                summary += "".join(f"; {payments[one]} {_ANSWERS[answers[one]]}" for one in payments)
             findings = collect_findings(package) if state else None
             findings = findings and findings | self.dump_review(access.kept, package)
-            closed = Package(access.kept.cases.set_closed(package.stored, state, findings), access.office)
-            details, duty = {"ringkasan": f"Paket {state or 'dibuka kembali'}"}, f"{_VERBS[act]} paket"
+            stored = access.kept.cases.set_closed(
+                package.stored, state, findings, [one for one in answers if answers[one]]
+            )
+            closed = Package(stored, access.office)
+            details, duty = {"ringkasan": summary}, f"{_VERBS[act]} paket"
             shown = self.session.record_act(access, closed, act, details, duty=duty, kind=state or was, reason=reason)
             return evolve(shown, moved=tuple(warnings)) if warnings else shown
+
+
+def list_payments(package: Package) -> dict[str, str]:
+    """Return how people know each issued payment paper of a package, by its name as `ID.N`."""
+    terms = package.office.templates.definitions.payments
+    found = {}
+    for one in package.left:  # a correction replaces its original
+        paper, position = one.letter.place[:2]
+        if paper in terms.papers and not one.letter.ended_round:
+            found[f"{paper}.{position}"] = f"{terms.titles.get(paper, 'Pembayaran')} {one.number or ''}".strip()
+    return found
+
+
+def _read_answers(payments: Mapping[str, str], paid: bool | Mapping[str, bool] | None) -> dict[str, bool]:
+    """Raises InputError unless every payment, and nothing else, is answered."""
+    if not isinstance(paid, Mapping):
+        return dict.fromkeys(payments, paid is not False)
+    answers = {"{}.{}".format(*paper_named(name)): answer for name, answer in paid.items()}
+    if unknown := sorted(answers.keys() - payments.keys()):
+        message = f"`{unknown[0]}` bukan pembayaran yang terbit dalam paket ini"
+        raise InputError.of(message, path="dibayar", kode="pilihan-tidak-dikenal")
+    if lacking := [title for name, title in payments.items() if name not in answers]:
+        message = f"sebutkan apakah {', '.join(lacking)} sudah dibayarkan"
+        raise InputError.of(message, path="dibayar", kode="kunci-wajib-tidak-ada")
+    return answers
 
 
 def _find_overdraft(access: Access, purchase: StoredCase) -> Doubt | None:

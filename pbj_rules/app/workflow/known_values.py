@@ -18,14 +18,17 @@ from pbj_rules.engine.case.parts import PACKAGE, PROPOSED
 from pbj_rules.engine.evaluation.question import Question
 from pbj_rules.inputs.places import value_at, with_values
 from pbj_rules.office.model import Office
+from pbj_rules.office.purchase_terms import load_definition
 from pbj_rules.office.store import StoredCase
 from pbj_rules.office.store.cases import CaseFiles
 from pbj_rules.office.store.package_list.filters import Filter
 from pbj_rules.values.budget_years import move_budget_year
-from pbj_rules.values.money import round_money
+from pbj_rules.values.convention import FILE
+from pbj_rules.values.money import parse_exact_amount, round_money
 from pbj_rules.values.parse import format_value
 
 __all__ = [
+    "GUESSED_BUDGET",
     "carry_values",
     "find_only_unit",
     "find_source_paper",
@@ -36,6 +39,8 @@ __all__ = [
 ]
 
 _LATEST: Final = 10  # packages
+_BUDGET: Final = "paket.pagu"
+GUESSED_BUDGET: Final = f"paket.{PROPOSED}.pagu"  # equals the pagu until somebody types another
 
 
 def find_only_unit(access: Access) -> str:
@@ -96,7 +101,25 @@ def carry_values(before: Package, file: dict[str, Any], cases: CaseFiles) -> Cas
             continue
         if total := _read_source(before, case, source):
             values[place] = total
-    return office.engine.read(with_values(file, values)) if values else case
+    if values:
+        file = with_values(file, values)
+        case = office.engine.read(file)
+    return _raise_guessed_budget(before, case, file)
+
+
+def _raise_guessed_budget(before: Package, case: Case, file: dict[str, Any]) -> Case:
+    """Let a pagu that only repeated an order grow with it, as long as the purchase keeps its procedure."""
+    guess = value_at(file, GUESSED_BUDGET)
+    if guess is None or guess != value_at(file, _BUDGET) or before.faults:
+        return case
+    items, engine = load_definition()["butir"], before.office.engine
+    order = _read_source(before, case, f"{items['naskah']}.{items['jumlah']}")
+    totals = (value_at(file, place) for place in before.office.templates.definitions.known.totals)
+    needed = max(parse_exact_amount(one, FILE) for one in (guess, order, *totals) if one is not None)
+    if needed == parse_exact_amount(guess, FILE):
+        return case
+    raised = engine.read(with_values(file, dict.fromkeys((_BUDGET, GUESSED_BUDGET), written_value(needed))))
+    return raised if engine.ruling(raised).sop == engine.ruling(case).sop else case
 
 
 def propose_answer(package: Package, question: Question) -> str:

@@ -113,6 +113,8 @@ class Papers:
     single: tuple[str, ...] = key(TupleOf(PAPER), default=(), name="sekali")
     remedies: Mapping[str, tuple[str, ...]] = key(MapOf(TupleOf(PAPER), ID.pattern), default={}, name="untuk_temuan")
     offers: tuple[Offer, ...] = key(TupleOf(Made(Offer)), default=(), name="ditawarkan")
+    not_before: Mapping[str, tuple[str, ...]] = key(MapOf(TupleOf(PAPER), ID.pattern), default={}, name="tidak_mundur")
+    chosen: tuple[str, ...] = key(TupleOf(Text()), default=(), name="dipilih_petugas")
 
 
 @frozen(kw_only=True)

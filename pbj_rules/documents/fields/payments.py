@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Mapping
 from decimal import Decimal
 from typing import Any, Final
@@ -12,16 +13,20 @@ from pbj_rules.inputs.declarations import Made, key
 from pbj_rules.inputs.shapes import Integer, MapOf, Place, Text, TupleOf
 from pbj_rules.runtime.records import frozen
 
-__all__ = ["AMOUNTS", "TEXTS", "Payment", "PaymentForm", "PaymentLabels", "Payments"]
+__all__ = ["AMOUNTS", "TEXTS", "Payment", "PaymentForm", "PaymentLabels", "Payments", "name_pph"]
 
-AMOUNTS: Final = ("bruto", "ppn", "pph", "bersih")
+AMOUNTS: Final = ("bruto", "ppn", "pph", "bersih", "denda")
 TEXTS: Final = ("penyedia", "npwp", "kode_rekening", "perangkat_daerah")
+_PPH: Final = re.compile(r"PPh Pasal ([0-9]+)(?: ayat (\([0-9]\)))?", re.IGNORECASE)
 _LABELS: Final = TupleOf(Text(longest=300))
 
 
 @frozen
 class Payment:
-    """What a paper pays, and to whom. An amount that it does not print is None; ``bruto`` is 0 if it pays nothing."""
+    """What a paper pays, and to whom. An amount that it does not print is None; ``bruto`` is 0 if it pays nothing.
+
+    ``pph_bahan``: the part of ``pph`` that is of another kind, ``jenis_pph_bahan``.
+    """
 
     bruto: int | Decimal | None = None
     ppn: int | Decimal | None = None
@@ -31,6 +36,10 @@ class Payment:
     npwp: str = ""
     kode_rekening: str = ""
     perangkat_daerah: str = ""
+    denda: int | Decimal | None = None
+    jenis_pph: str = ""
+    pph_bahan: int | Decimal | None = None
+    jenis_pph_bahan: str = ""
 
 
 @frozen(kw_only=True)
@@ -41,6 +50,10 @@ class PaymentForm:
     bruto: str = key(Text())
     ppn: str = key(Text(), default="")
     pph: str = key(Text(), default="")
+    jenis_pph: str = key(Text(), default="jenis_pph")
+    pph_bahan: str = key(Text(), default="pph_bahan")
+    jenis_pph_bahan: str = key(Text(), default="jenis_pph_bahan")
+    denda: str = key(Text(), default="")
     bersih: str = key(Text())
     penyedia: str = key(Text(), default="pemenang.nama")
     npwp: str = key(Text(), default="pemenang.npwp")
@@ -55,6 +68,7 @@ class PaymentLabels:
     bruto: tuple[str, ...] = key(_LABELS, default=())
     ppn: tuple[str, ...] = key(_LABELS, default=())
     pph: tuple[str, ...] = key(_LABELS, default=())
+    denda: tuple[str, ...] = key(_LABELS, default=())
     bersih: tuple[str, ...] = key(_LABELS, default=())
     penyedia: tuple[str, ...] = key(_LABELS, default=())
     npwp: tuple[str, ...] = key(_LABELS, default=())
@@ -103,6 +117,15 @@ class Payments:
         form = next((one for one in forms if all(read(name, (int,)) == one.when[name] for name in one.when)), None)
         texts: dict[str, Any] = {name: str(read(getattr(form or forms[0], name), (str,)) or "") for name in TEXTS}
         if form is not None:
-            return Payment(**{name: read_amount(getattr(form, name)) for name in AMOUNTS}, **texts)
+            amounts = {name: read_amount(getattr(form, name)) for name in AMOUNTS}
+            texts["jenis_pph"] = name_pph(read(form.jenis_pph, (str,)) or "")
+            texts["jenis_pph_bahan"] = name_pph(read(form.jenis_pph_bahan, (str,)) or "")
+            return Payment(**amounts, **texts, pph_bahan=read(form.pph_bahan, (int, Decimal)))
         is_known = all(read(name, (int,)) is not None for one in forms for name in one.when)
         return Payment(**dict.fromkeys(AMOUNTS, 0 if is_known else None), **texts)
+
+
+def name_pph(text: str) -> str:
+    """Return the first kind of PPh in a text as treasurers write it, such as `PPh 4(2)`; else an empty text."""
+    found = _PPH.search(text)
+    return f"PPh {found[1]}{found[2] or ''}" if found else ""

@@ -87,6 +87,7 @@ _BUDGET: Final = {
     "kode_rekening": Field(Text(), False, "kode rekening"),
 }
 PROPOSED: Final = "usulan"  # the package's own `lazim`: papers print it as a proposal, and rules never read it
+_GUESSED_BUDGET: Final = Field(AMOUNT, False, "pagu yang hanya mengikuti pesanannya")
 # A title also names the blank that a draft leaves where the value is missing.
 PACKAGE: Final = Given(
     {
@@ -108,7 +109,7 @@ PACKAGE: Final = Given(
         "bentuk_kontrak": _line("bentuk kontrak yang dipilih"),
         "konsultansi_konstruksi": Field(Flag(), False, "jasa konsultansi konstruksi"),
         "tahun_jamak": Field(Flag(), False, "kontrak tahun jamak"),
-        PROPOSED: Field(Given(_BUDGET), False, "yang diusulkan selama tidak diketik"),
+        PROPOSED: Field(Given({**_BUDGET, "pagu": _GUESSED_BUDGET}), False, "yang diusulkan selama tidak diketik"),
     },
     title="Paket",
 )

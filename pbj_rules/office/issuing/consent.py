@@ -23,8 +23,9 @@ class Caller(Enum):
 
 
 class Demand(Enum):
-    """What lifts a doubt. In every case the issued papers carry it as a warning."""
+    """What lifts a doubt. Unless it is ignored, the issued papers carry it as a warning."""
 
+    IGNORE = auto()  # it concerns only a person
     NOTHING = auto()
     TICK = auto()
     REASON = auto()
@@ -37,6 +38,7 @@ DEMANDS: Final = {
     Level.EXPLAIN: {Caller.PERSON: Demand.REASON, Caller.PROGRAM: Demand.NOTHING, Caller.LIBRARY: Demand.NOTHING},
     Level.JUSTIFY: {Caller.PERSON: Demand.REASON, Caller.PROGRAM: Demand.REASON, Caller.LIBRARY: Demand.NOTHING},
     Level.FIX: {Caller.PERSON: Demand.CHANGE, Caller.PROGRAM: Demand.NOTHING, Caller.LIBRARY: Demand.NOTHING},
+    Level.CHOOSE: {Caller.PERSON: Demand.CHANGE, Caller.PROGRAM: Demand.IGNORE, Caller.LIBRARY: Demand.IGNORE},
 }
 
 

@@ -12,7 +12,9 @@ from typing import TYPE_CHECKING, Final
 
 from attrs import Factory, evolve, frozen
 
+from pbj_rules.documents.fields.places import find_entry
 from pbj_rules.office.binding import Binding, PaperKey
+from pbj_rules.office.issuing.backdating import list_overtaken
 from pbj_rules.values.formatting import tanggal_panjang
 
 if TYPE_CHECKING:  # the store is imported only for a stored package
@@ -25,6 +27,8 @@ NUMBER: Final = "nomor"
 SUPPLIER: Final = "penyedia"
 OVERDRAFT: Final = "rencana.melebihi"
 UNSTATED: Final = "hasil-peserta"
+UNCHOSEN: Final = "belum-dipilih"
+BACKDATED: Final = "tanggal-mundur"
 
 
 class Level(Enum):
@@ -35,6 +39,7 @@ class Level(Enum):
     EXPLAIN = auto()
     JUSTIFY = auto()
     FIX = auto()
+    CHOOSE = auto()
 
 
 @frozen
@@ -62,7 +67,7 @@ class Doubt:
     @property
     def field(self) -> str:
         """The name of the form field that asks for that consent; empty if none is needed, or none helps."""
-        if self.level in (Level.NOTE, Level.FIX):
+        if self.level in (Level.NOTE, Level.FIX, Level.CHOOSE):
             return ""
         return f"pasti.{self.key}" if self.level is Level.CONFIRM else self.key
 
@@ -147,23 +152,25 @@ def _find_odd_numbers(subject: Subject) -> Iterator[Doubt]:
 
 def _find_odd_dates(subject: Subject) -> Iterator[Doubt]:
     year = subject.binding.prepared.typed.paket.get("tahun_anggaran")
+    payments = subject.binding.prepared.office.templates.definitions.payments.papers
     new = subject.new_names
     for paper in subject.papers:
         if paper.day is None:
             continue
-        oddities = _list_oddities(paper.day, subject.today, year)
+        oddities = _list_oddities(paper.day, subject.today, year, is_payment=paper.key[0] in payments)
         if oddities:
             text = f"bertanggal {tanggal_panjang(paper.day)}, {' dan '.join(oddities)}"
             level = Level.CONFIRM if paper.name in new else Level.NOTE
             yield Doubt(DATE, level, text, (paper.name,), paper.day.isoformat())
 
 
-def _list_oddities(day: date, today: date, year: int | None) -> list[str]:
+def _list_oddities(day: date, today: date, year: int | None, *, is_payment: bool) -> list[str]:
     found = []
     if day > today:
         found.append("sesudah hari ini")
     if year and day.year < year:
-        found.append(f"sebelum Tahun Anggaran {year} (wajar untuk persiapan dan pemilihan dini)")
+        excuse = "" if is_payment else " (wajar untuk persiapan dan pemilihan dini)"
+        found.append(f"sebelum Tahun Anggaran {year}{excuse}")
     if year and day.year > year:
         found.append(f"di luar Tahun Anggaran {year} (wajar untuk serah terima akhir, retensi, dan tahun jamak)")
     return found
@@ -174,6 +181,27 @@ def _find_unstated_results(subject: Subject) -> Iterator[Doubt]:
         if any(place.endswith(".penawaran.memenuhi") for place in paper.proposed):
             text = "Ada peserta yang tertulis lulus, padahal belum ada yang menyatakan hasilnya"
             yield Doubt(UNSTATED, Level.FIX, text, (paper.name,))
+
+
+def _find_unchosen_values(subject: Subject) -> Iterator[Doubt]:
+    templates = subject.binding.prepared.office.templates
+    for place in templates.definitions.papers.chosen:
+        papers = tuple(one.name for one in subject.new if place in one.proposed)
+        entry = find_entry(templates.fields, place)
+        if papers and entry is not None:
+            yield Doubt(UNCHOSEN, Level.CHOOSE, f"Pilih dahulu {entry.title}", papers)
+
+
+def _find_backdated_papers(subject: Subject) -> Iterator[Doubt]:
+    for paper in subject.papers:
+        if paper.day is None or paper.key in subject.binding.in_force:
+            continue
+        overtaken = list_overtaken(subject.binding, paper.key, paper.day)
+        if overtaken:
+            names = "; ".join(overtaken)
+            text = f"Tanggal {tanggal_panjang(paper.day)} mendahului naskah terbit yang nilainya ikut berubah: {names}"
+            advice = "Bila tanggalnya keliru, perbaiki; naskah yang sudah terbit tetap seperti ketika terbit"
+            yield Doubt(BACKDATED, Level.JUSTIFY, f"{text}. {advice}", (paper.name,))
 
 
 def _find_overdraft(subject: Subject) -> Iterator[Doubt]:
@@ -203,6 +231,8 @@ FINDERS: Final[list[Callable[[Subject], Iterator[Doubt]]]] = [
     _find_odd_numbers,
     _find_odd_dates,
     _find_unstated_results,
+    _find_unchosen_values,
+    _find_backdated_papers,
     _find_overdraft,
     _find_renamed_suppliers,
 ]

@@ -14,7 +14,7 @@ from pbj_rules.documents.papers.letters import NumberSource
 from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.office.binding import PaperKey
 from pbj_rules.office.issuing.bound import Numbered, issue_bound, name_paper
-from pbj_rules.office.issuing.consent import Consent
+from pbj_rules.office.issuing.consent import Consent, Demand
 from pbj_rules.office.issuing.doubts import Candidate, Subject, Viewer, list_doubts
 from pbj_rules.runtime.logs import log
 
@@ -80,7 +80,7 @@ def _admit(
     numbered: Numbered, subject: Subject, request: Request, package: StoredIssue | None = None
 ) -> dict[PaperKey, Paper]:
     """Require the caller's consent to the doubts, record the papers, and add the doubts to them as warnings."""
-    doubts = list_doubts(subject)
+    doubts = [one for one in list_doubts(subject) if request.consent.get_demand(one) is not Demand.IGNORE]
     reasons = request.consent.require(doubts)
     note = package.record(numbered.papers.values(), reasons) if package else ""
     papers = {}

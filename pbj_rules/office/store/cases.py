@@ -220,11 +220,14 @@ class CaseFiles:
             details["membatalkan"] = undoes
         EventLog(self.connection).add(kind, who, when, now.id, details)
 
-    def set_closed(self, stored: StoredCase, state: str, findings: Mapping[str, Any] | None = None) -> StoredCase:
-        """Close a case, or reopen it with an empty state."""
+    def set_closed(
+        self, stored: StoredCase, state: str, findings: Mapping[str, Any] | None = None, paid: Sequence[str] = ()
+    ) -> StoredCase:
+        """Close a case, or reopen it with an empty state. ``paid``: the payment papers that outlast a cancellation."""
         self.connection.execute(delete(CLOSED).where(CLOSED.c.kasus == stored.id))
         if state:
-            self.connection.execute(insert(CLOSED), {"kasus": stored.id, "keadaan": state, "temuan": findings})
+            row = {"kasus": stored.id, "keadaan": state, "temuan": findings, "dibayar": list(paid) or None}
+            self.connection.execute(insert(CLOSED), row)
         return evolve(stored, closed=state, findings=findings)
 
     def add_findings(self, stored: StoredCase, findings: Mapping[str, Any]) -> None:

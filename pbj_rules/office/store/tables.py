@@ -44,7 +44,7 @@ __all__ = [
 ]
 
 # The number of the last of `upgrading.STEPS`.
-VERSION: Final = 9
+VERSION: Final = 10
 
 TABLES: Final = MetaData()
 LAYOUT: Final = Table("pbj_rules", TABLES, Column("versi", Integer, nullable=False))
@@ -196,6 +196,7 @@ CLOSED: Final = Table(
     Column("keadaan", Text, nullable=False),
     # Its findings at closing. A package that an earlier release closed gets them when it is first read.
     Column("temuan", JSON(none_as_null=True)),
+    Column("dibayar", JSON(none_as_null=True)),  # of a cancelled one: the payment papers that were paid, as `ID.N`
 )
 # Rule files, compressed with zlib, by their SHA-256; snapshots, which list them by name; and each package's snapshot.
 RULE_FILES: Final = Table(

@@ -131,5 +131,6 @@ STEPS: Final[dict[int, Callable[[Connection], None]]] = {
     7: _migrate_to_7,
     8: extend_tables,
     9: extend_tables,  # the event log starts empty; earlier acts are in each package's history
+    10: extend_tables,  # the recap completes its rows from their Word files
 }
 assert list(STEPS) == list(range(7, VERSION + 1))

@@ -34,7 +34,11 @@ def test_a_payment_is_told_the_value_of_what_was_received(price):
 def test_an_addendum_or_a_typed_amount_settles_it():
     less = {"isian.adendum-kontrak.volume[1].menjadi": 95, "isian.adendum-kontrak.volume[1].harga_satuan": 1_110_000}
     assert not list_said(receive("95", less))
-    assert not list_said(receive("95", {**ADDENDUM, "isian.ba-pembayaran.bruto": 105_450_000}))
+    typed = receive("95", {**ADDENDUM, "isian.ba-pembayaran.bruto": 105_450_000})
+    assert [one.tingkat for one in typed.findings if one.id == SHORT] == ["periksa"]
+    assert "salah" in [
+        one.tingkat for one in receive("95", {**ADDENDUM, "isian.ba-pembayaran.bruto": 111_000_000}).findings
+    ]
     assert not list_said(receive("lengkap", ADDENDUM))
 
 

@@ -33,6 +33,7 @@ VALUES = {
     "*.kemajuan": "100",
     **{f"penyedia[{at}].penawaran.peringkat": str(at) for at in (1, 2, 3)},
 }
+KIND = "isian.belanja.jenis"
 BY_KIND = {"hari/bulan/tahun": "2/11/2026", "Rp": "300 juta"}
 
 
@@ -54,6 +55,8 @@ class Screen:
         for name, text in form.form_values():
             fields.setdefault(name, []).append(text)
         doubts = {"pasti": form.xpath(".//input[@name='pasti']/@value")}
+        if fields.get(KIND) == [""]:  # a person always chooses it
+            fields[KIND] = ["barang biasa"]
         sent = fields | doubts | dict(typed) | {button: value}
         return Screen(self.client, self.client.post(form.action, data=sent))
 
@@ -151,6 +154,7 @@ def test_refusals_keep_what_was_typed_and_name_the_cause(desk, screen):  # noqa:
 
 
 def test_a_cited_paper_and_a_doubtful_date_are_asked_for(desk, screen):  # noqa: F811
+    screen = screen.send("simpan")  # stores the kind of spending
     assert "Kuitansi menyebut nomor Nota pesanan" in screen.send(typed={"naskah": "kuitansi"}).text
     assert "Pastikan tanggal" in screen.send(typed={"pasti": ""}).text
     assert "Centang sedikitnya satu" in screen.send(typed={"naskah": []}).text

@@ -247,7 +247,7 @@ def test_callers_see_only_their_packages_and_no_secret_bidder(desk, monkeypatch)
 def test_api_page_and_workbook_agree_and_text_stays_text(desk, program):
     name = '=HYPERLINK("x") <b>Toko</b>'
     buy(desk, changes={"penyedia[1].nama": name, "paket.nama": "@SUM(A1)", "paket.kode_rekening": "+5.2"})
-    desk.closing.cancel(buy(desk, "batal"), WHO, "tidak jadi")
+    desk.closing.cancel(buy(desk, "batal"), WHO, "tidak jadi", paid=False)
     answer = program.get("/api/rekap?tahun=2026&menurut=penyedia").json()
     amounts = {"bruto": 22_200_000, "ppn": 2_200_000, "pph": 300_000, "potongan_lain": 0, "bersih": 19_700_000}
     (row,) = answer["pembayaran"]

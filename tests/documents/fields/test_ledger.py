@@ -80,11 +80,15 @@ def test_the_contract_sets_the_base_of_the_fine():
     assert (read(on_part, "denda"), list_findings(on_part)) == ((200_000,), {})
 
 
-@pytest.mark.parametrize("paper", ["perhitungan-denda.2", "ba-pembayaran"])
-def test_one_delay_is_not_fined_twice(paper):
+def test_one_delay_is_not_fined_twice():
     letters = [{"nomor": f"{number}/DENDA", "tanggal": "2026-11-19"} for number in (1, 2)]
+    prepared = prepare("04a", {"isian.perhitungan-denda": letters})
+    assert read(prepared, "denda") == (2_000_000,)
     with pytest.raises(InputError, match="keterlambatan yang sama"):
-        issue(prepare("04a", {"isian.perhitungan-denda": letters}), paper)
+        issue(prepared, "perhitungan-denda.2")
+    letters[1] |= {"hari": 20}
+    with pytest.raises(InputError, match="keterlambatan yang sama"):
+        issue(prepare("04a", {"isian.perhitungan-denda": letters}))
 
 
 def test_a_fine_is_deducted_or_paid_in():
@@ -114,7 +118,9 @@ def test_paying_after_the_budget_year():
     with pytest.raises(InputError, match="tahun anggaran yang sudah berakhir"):
         issue(prepare("06a"), "kuitansi")
     for changes in ({"isian.kuitansi.tahun_beban": 2027}, {"paket.tahun_anggaran": None}):
-        assert list_findings(prepare("06a", changes)) == {"pembayaran-sesudah-tahun-anggaran": "periksa"}
+        assert list_findings(prepare("06a", changes)) == dict.fromkeys(
+            ("pembayaran-sesudah-tahun-anggaran", "tabel-pajak-belum-ditinjau"), "periksa"
+        )
     assert list_findings(prepare("06b"))["kontrak-melewati-tahun-anggaran"] == "periksa"
     grace = list_findings(prepare("06b", {"isian.adendum-kontrak.sebab": "pemberian kesempatan"}))
     assert grace["pembayaran-sesudah-tahun-anggaran"] == "periksa"

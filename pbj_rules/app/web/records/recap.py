@@ -9,7 +9,7 @@ from fastapi import APIRouter, Depends, Query, Request, Response
 from fastapi.responses import JSONResponse
 
 from pbj_rules.app.records.recap import filter_recap
-from pbj_rules.app.records.recap_model import GROUPINGS, MONEY, REASONS, name_group
+from pbj_rules.app.records.recap_model import GROUPINGS, MONEY, REASONS, name_group, sum_fines, sum_pph
 from pbj_rules.app.web.access import Asking, desk_of
 from pbj_rules.app.web.describing import READING, gives
 from pbj_rules.app.web.files import describe_download, send_download
@@ -32,12 +32,15 @@ __all__ = ["ROUTES"]
 ROUTES: Final = APIRouter()
 _PAGE_SIZE: Final = 50
 _AMOUNTS: Final = dict.fromkeys(MONEY, AMOUNT)
+_KINDS: Final = {"pph_menurut_jenis": describe_map(AMOUNT), "denda": AMOUNT}
 _ENTRIES: Final = describe_list(
     *("nama_kasus", "paket", "naskah", "judul", "nomor", "tanggal", "perangkat_daerah", "kode_rekening"),
     *("penyedia", "npwp", "catatan"),
     kasus=OPTIONAL_TEXT | {"description": "id paket; null bila terbit dari berkas kasus"},
+    jenis_pph=OPTIONAL_TEXT | {"description": "mis. PPh 22; null tanpa PPh"},
     sebab={"enum": ["", *REASONS], "description": "mengapa tidak dihitung"},
     **_AMOUNTS,
+    **_KINDS,
 )
 _TOTAL: Final = describe_object(banyak=INTEGER, tak_terbaca=INTEGER, **_AMOUNTS)
 _RECAP: Final = describe_object(
@@ -47,6 +50,7 @@ _RECAP: Final = describe_object(
     jumlah=_TOTAL,
     menurut=describe_map(describe_map(_TOTAL)),
     tidak_dihitung=_ENTRIES,
+    **_KINDS,
 )
 
 
@@ -118,5 +122,6 @@ def show_recap(
         number = min(halaman, last)
         values |= {"baris": rows[(number - 1) * _PAGE_SIZE : number * _PAGE_SIZE], "halaman": number, "akhir": last}
         values |= {"uang": MONEY, "kelompok": GROUPINGS, "sebab": REASONS, "nama_kelompok": name_group}
+        values |= {"pph": sum_pph(recap.pembayaran), "denda": sum_fines(recap.pembayaran)}
         return page(request, "rekap.html", rekap=recap, salah=None, daftar=None if menurut else daftar, **values)
     return page(request, "rekap.html", 422, rekap=None, salah=refusal.problems[0], **values)

@@ -6,11 +6,13 @@ from collections.abc import Mapping, Sequence
 from secrets import token_urlsafe
 from typing import Annotated, Final, get_args
 
-from fastapi import APIRouter, Depends, Form, Request, Response
+from fastapi import APIRouter, Depends, Form, HTTPException, Request, Response
 from fastapi.responses import RedirectResponse
 
 from pbj_rules.app.issuing.paper_sets import can_make_pdf
 from pbj_rules.app.issuing.preview import join_marks
+from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.places import called, entry_of
 from pbj_rules.app.packages.refusals import NotAllowedError, ReasonRequiredError
 from pbj_rules.app.purchases.drafting import LINE
 from pbj_rules.app.purchases.service import KEY, USED_KEY, Act, Purchases
@@ -24,6 +26,7 @@ from pbj_rules.values.parse import format_value
 __all__ = ["ROUTES"]
 
 ROUTES: Final = APIRouter(include_in_schema=False)
+_BUDGET: Final = "paket.pagu"
 
 
 async def _read_form(request: Request) -> dict[str, str]:
@@ -65,24 +68,37 @@ def show_outcome(request: Request, who: Asking, package: Requested) -> Response:
 
 
 @ROUTES.get("/paket/{number}/pagu")
-def show_budget(request: Request, package: Requested) -> Response:
-    """Offer the pagu for changing, where no paper prints it."""
-    text = format_value("rupiah", value_at(package.stored.file, "paket.pagu"))
-    return page(request, "pagu.html", paket=package, teks=text, salah=())
+@ROUTES.get("/paket/{number}/jumlah")
+def show_amount(request: Request, package: Requested, p: str = _BUDGET) -> Response:
+    """Offer an amount for changing that no paper prints, such as the pagu."""
+    text = format_value("rupiah", value_at(package.stored.file, _require_amount(package, p)))
+    return page(request, "pagu.html", paket=package, tempat=p, judul=called(package, p), teks=text, salah=())
 
 
 @ROUTES.post("/paket/{number}/pagu")
-def save_budget(request: Request, who: Asking, package: Requested, pagu: Annotated[str, Form()] = "") -> Response:
-    """Store the pagu."""
+@ROUTES.post("/paket/{number}/jumlah")
+def save_amount(
+    request: Request, who: Asking, package: Requested, pagu: Annotated[str, Form()] = "", p: str = _BUDGET
+) -> Response:
+    """Store the amount."""
     try:
-        Purchases(desk_of(request)).set_budget(package.id, who.name, pagu)
+        Purchases(desk_of(request)).set_amount(package.id, who.name, pagu, _require_amount(package, p))
     except NotAllowedError:
         raise
     except InputError as error:
         reraise_outage(error)
         errors = [describe_problem(one).replace("`", "") for one in error.problems]
-        return page(request, "pagu.html", 422, paket=package, teks=pagu, salah=errors)
+        return page(
+            request, "pagu.html", 422, paket=package, tempat=p, judul=called(package, p), teks=pagu, salah=errors
+        )
     return RedirectResponse(f"/paket/{package.id}", 303)
+
+
+def _require_amount(package: Package, place: str) -> str:
+    entry = entry_of(package, place)
+    if entry is None or entry.kind != "rupiah":
+        raise HTTPException(404)
+    return place
 
 
 def _render(

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping, Sequence
 from datetime import datetime
 from functools import partial
 from typing import Annotated, Any, Final
@@ -25,18 +25,27 @@ from pbj_rules.app.web.schema_parts import (
     describe_list,
     describe_object,
 )
-from pbj_rules.app.workflow.closing import REOPENED
+from pbj_rules.app.workflow.closing import REOPENED, list_payments
 from pbj_rules.documents.papers.production import find_triggered
 from pbj_rules.errors import Refusal
 from pbj_rules.inputs import node_from_python
-from pbj_rules.inputs.shapes import Choice, Field, Record, Text, parse_shape
+from pbj_rules.inputs.shapes import Choice, Either, Field, Flag, MapOf, Record, Text, parse_shape
 from pbj_rules.office.issuing.consent import Caller
 
 ROUTES: Final = APIRouter()
 Typed = Annotated[str, Form()]
 Revision = Annotated[int | None, Form()]
 _STATES: Final = Choice((CANCELLED, ARCHIVED, REOPENED))
-_STATE: Final = Record({"keadaan": Field(_STATES, True, "keadaan baru"), "alasan": Field(Text(), True, "alasan")})
+_PAID: Final = Either(lambda node: MapOf(Flag()) if isinstance(node.value, dict) else Flag(), (Flag(), MapOf(Flag())))
+_STATE: Final = Record(
+    {
+        "keadaan": Field(_STATES, True, "keadaan baru"),
+        "alasan": Field(Text(), True, "alasan"),
+        "dibayar": Field(
+            _PAID, False, "pada pembatalan: apakah pembayaran yang terbit dibayarkan; semua, atau tiap naskah"
+        ),
+    }
+)
 _STEP: Final = Record({"langkah": Field(Text(), True, "id langkah"), "alasan": Field(Text(), False, "alasan")})
 _ROUNDS: Final = describe_object(
     putaran=INTEGER,
@@ -111,21 +120,26 @@ def show_state(request: Request, package: Requested, keadaan: str = "") -> Respo
 
 @ROUTES.post("/paket/{number}/keadaan", include_in_schema=False)
 def submit_state(
-    request: Request, who: Asking, package: Requested, keadaan: Typed = "", alasan: Typed = ""
+    request: Request,
+    who: Asking,
+    package: Requested,
+    keadaan: Typed = "",
+    alasan: Typed = "",
+    dibayar: Annotated[Sequence[str], Form()] = (),
 ) -> Response:
-    """Close or reopen a package."""
+    """Close or reopen a package. ``dibayar``: for each issued payment, its name and `=ya` or `=tidak`."""
+    paid = {name: answer == "ya" for name, _, answer in (one.partition("=") for one in dibayar) if answer}
     with Refusal() as refusal:
-        _find_action(desk_of(request), keadaan, Caller.PERSON)(package.id, who.name, alasan, None)
+        _find_action(desk_of(request), keadaan, Caller.PERSON, paid)(package.id, who.name, alasan, None)
         return RedirectResponse(f"/paket/{package.id}", 303)
     problem = describe_problem(refusal.problems[0])
-    return _render_state(request, package, 422, dipilih=keadaan, alasan=alasan, salah=problem)
+    return _render_state(request, package, 422, dipilih=keadaan, alasan=alasan, salah=problem, dijawab=dibayar)
 
 
-def _render_state(request: Request, package: Package, status: int, **values: str) -> Response:
+def _render_state(request: Request, package: Package, status: int, **values: Any) -> Response:
     tasks = () if package.faults else find_work(package).tasks
-    return page(
-        request, "keadaan.html", status, paket=package, sisa=tasks, hari_ini=desk_of(request).now().date(), **values
-    )
+    values = {"dijawab": (), "pembayaran": list_payments(package), "hari_ini": desk_of(request).now().date(), **values}
+    return page(request, "keadaan.html", status, paket=package, sisa=tasks, **values)
 
 
 @ROUTES.get("/api/kasus/{kasus}/putaran", responses=gives(_ROUNDS) | READING)
@@ -156,13 +170,15 @@ def set_state(
     request: Request, who: Asking, kasus: int, given: Annotated[dict[str, Any], sent(_STATE)], seen: SeenRevision
 ) -> JSONResponse:
     """Cancel, archive or reopen a package."""
-    action = _find_action(desk_of(request), given["keadaan"], Caller.PROGRAM)
+    action = _find_action(desk_of(request), given["keadaan"], Caller.PROGRAM, given.get("dibayar"))
     return respond_with(action(kasus, who.name, given["alasan"], seen))
 
 
-def _find_action(desk: Desk, state: str, caller: Caller) -> Callable[[int, str, str, int | None], Package]:
+def _find_action(
+    desk: Desk, state: str, caller: Caller, paid: bool | Mapping[str, bool] | None
+) -> Callable[[int, str, str, int | None], Package]:
     actions: dict[str, Callable[[int, str, str, int | None], Package]] = {
-        CANCELLED: desk.closing.cancel,
+        CANCELLED: partial(desk.closing.cancel, paid=paid),
         ARCHIVED: desk.closing.archive,
         REOPENED: partial(desk.closing.reopen, caller=caller),
     }

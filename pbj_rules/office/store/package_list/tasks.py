@@ -21,7 +21,8 @@ class Task:
     """Something that is left to do in a package.
 
     Attributes:
-        jenis: ``pertanyaan``, ``naskah`` (a draft), ``koreksi``, or ``susulan`` (a paper that has no draft yet).
+        jenis: ``pertanyaan``, ``naskah`` (a draft), ``koreksi``, ``susulan`` (a paper that has no draft yet),
+            or ``isian`` (a value to fill in at ``tempat``).
         naskah: The paper's name in the package.
         pelaku: The ids of those who may do it; none means anybody. ``nama_pelaku`` has their names.
         mulai: The first day on which it can be done, if that is fixed.
@@ -38,6 +39,7 @@ class Task:
     tenggat: date | None = None
     menunggu: bool = False
     jumlah: int | Decimal | None = None
+    tempat: str | None = None
 
     @property
     def giliran(self) -> str:

@@ -41,6 +41,12 @@ class PaymentRow(NamedTuple):
     ppn: int | None
     pph: int | None
     net: int | None
+    fine: int | None
+    pph_kind: str | None  # None until it is stored
+    parts_pph: int | None
+    parts_pph_kind: str | None
+    position: int
+    paid: list[str] | None  # the papers of a cancelled package that were paid
 
 
 @frozen
@@ -76,6 +82,7 @@ class PaymentQueries:
         columns += [func.coalesce(LISTING.c.judul, CASES.c.sebutan, CASES.c.nama), LISTING.c.kasus, CLOSED.c.keadaan]
         columns += [func.coalesce(func.nullif(paid.perangkat_daerah, ""), LISTING.c.perangkat_daerah)]
         columns += [paid.penyedia, paid.npwp, paid.kode_rekening, paid.label, *(paid[f"{one}_sen"] for one in AMOUNTS)]
+        columns += [paid.jenis_pph, paid.pph_bahan_sen, paid.jenis_pph_bahan, own.pembuatan, CLOSED.c.dibayar]
         tables = ISSUED.join(CASES).outerjoin(PAYMENTS)
         for table in (LISTING, CLOSED):
             tables = tables.outerjoin(table, table.c.kasus == own.kasus)

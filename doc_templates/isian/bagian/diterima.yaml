@@ -1,0 +1,65 @@
+# Yang diterima menurut pemeriksaan hasil terakhir, dan nilainya: untuk serah terima, penyerahan kepada PA/KPA, dan pembayaran.
+
+turunan:
+  hasil_diperiksa:
+    setiap:
+      dari: sebelumnya.ba_pemeriksaan_hasil.hasil_periksa
+      turunan:
+        dipesan: {hitung: {tambah: [1], kali: [volume_kontrak], desimal: 12}}
+        datang: {hitung: {tambah: [1], kali: [volume_diterima], desimal: 12}}
+        kurang: {hitung: {tambah: [dipesan], kurang: [datang], desimal: 12}}
+        tidak_lengkap: {tabel: {baris: [{bila: {datang: {ada: ya}, kurang: {ada: ya, di_atas: 0}}, maka: 1}, {maka: 0}]}}
+        satuan_datang: {satuan: {dari: volume_diterima}}
+        dalam_kontrak: {saring: {dari: kontrak.barang, kolom: uraian, seperti: uraian}}
+        tak_ternilai: {tabel: {baris: [{bila: {tidak_lengkap: 1, dalam_kontrak.jumlah: {ada: tidak}}, maka: 1}, {maka: 0}]}}
+  butir_kurang: {judul: banyaknya butir yang diterima kurang, jumlah: {dari: hasil_diperiksa, kolom: tidak_lengkap}}
+  butir_tak_ternilai: {judul: banyaknya butir kurang yang tanpa harga, jumlah: {dari: hasil_diperiksa, kolom: tak_ternilai}}
+  butir_dinilai:
+    setiap:
+      dari: kontrak.barang
+      dengan: {setempat: hasil_diperiksa}
+      turunan:
+        senama: {saring: {dari: hasil_diperiksa, kolom: uraian, seperti: uraian}}
+        sejenis: {saring: {dari: kontrak.barang, kolom: uraian, seperti: uraian}}
+        banyak_senama: {banyak: {dari: senama}}
+        banyak_sejenis: {banyak: {dari: sejenis}}
+        banyak_kurang: {jumlah: {dari: senama, kolom: tidak_lengkap}}
+        semua_datang: {jumlah: {dari: senama, kolom: datang}}
+        semua_diperiksa: {jumlah: {dari: senama, kolom: dipesan}}
+        semua_dipesan: {jumlah: {dari: sejenis, kolom: kuantitas}}
+        # Butir senama dikenali dari tempatnya; tanpa itu kekurangannya dibagi sebanding.
+        cara_menilai:
+          tabel:
+            baris:
+              - {bila: {semua_datang: {ada: tidak}}, maka: lengkap}
+              - {bila: {banyak_senama: 0}, maka: lengkap}
+              - {bila: {banyak_kurang: 0, kontrak.banyak_adendum: 0}, maka: lengkap}
+              - {bila: {banyak_kurang: 0, senama.satuan_datang: {bukan: satuan}}, maka: lengkap}
+              - {bila: {senama.satuan_datang: {bukan: satuan}}, maka: satuan lain}
+              - {bila: {banyak_senama: {bukan: banyak_sejenis}}, maka: sebanding}
+              - {bila: {setempat.uraian: {bukan: uraian}}, maka: sebanding}
+              - {bila: {setempat.datang: {ada: ya}}, maka: setempat}
+              - maka: sebanding
+        bagian_pemeriksaan: {hitung: {tambah: [kuantitas], kali: [semua_datang], bagi: [semua_diperiksa], desimal: 6}}
+        bagian_kontrak: {hitung: {tambah: [kuantitas], kali: [semua_datang], bagi: [semua_dipesan], desimal: 6}}
+        kuantitas_datang:
+          tabel:
+            baris:
+              - {bila: {cara_menilai: lengkap}, maka: "{kuantitas}"}
+              - {bila: {cara_menilai: setempat}, maka: "{setempat.datang}"}
+              - {bila: {cara_menilai: satuan lain}, maka: "{bagian_pemeriksaan}"}
+              - maka: "{bagian_kontrak}"
+        kuantitas_diterima: {judul: kuantitas yang diterima, hitung: {tambah: [kuantitas_datang], paling_banyak: kuantitas, desimal: 12}}
+        harga: {hitung: {tambah: [kuantitas], kali: [harga_satuan]}}
+        harga_diterima: {judul: harga yang diterima, hitung: {tambah: [kuantitas_diterima], kali: [harga_satuan]}}
+  harga_butir: {jumlah: {dari: butir_dinilai, kolom: harga}}
+  harga_butir_diterima: {judul: harga butir yang diterima, jumlah: {dari: butir_dinilai, kolom: harga_diterima}}
+  # Sebanding dengan nilai kontrak, karena harga satuannya mungkin belum termasuk PPN.
+  nilai_diterima: {judul: nilai pekerjaan yang diterima, hitung: {tambah: [kontrak.nilai], kali: [harga_butir_diterima], bagi: [harga_butir]}}
+  kurang_diterima:
+    tabel:
+      baris:
+        - {bila: {butir_kurang: {ada: ya, sampai: 0}, kontrak.banyak_adendum: 0}, maka: 0}
+        - {bila: {harga_butir_diterima: {bukan: harga_butir}}, maka: 1}
+        - maka: 0
+  nilai_hasil: {judul: nilai pekerjaan yang diterima, tabel: {baris: [{bila: {kurang_diterima: 1}, maka: "{nilai_diterima}"}, {maka: "{kontrak.nilai}"}]}}
