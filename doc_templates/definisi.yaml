@@ -41,6 +41,9 @@ naskah:
   tidak_mundur: # bertanggal sebelum naskah terbit ini dan mengubah nilai yang dicetaknya: perlu alasan
     adendum-kontrak: [bast, bast-pertama, bast-akhir, penyerahan-ke-pa, perhitungan-denda, pemutusan-kontrak, ba-uang-muka, ba-pembayaran]
   dipilih_petugas: [isian.belanja.jenis] # di halaman selalu dipilih orang; usulannya hanya berlaku bagi program
+  # Naskah lain menyebut nomor ketentuan kontrak hanya bila kontraknya memakai syarat bawaan edisi ini. Isiannya bernilai `lain` bila
+  # kontrak terbit tanpa isian itu. Variabel `syarat_bawaan` salah bila kantor mengganti templat kontrak atau blok yang berawalan demikian.
+  syarat_kontrak: {naskah: kontrak, isian: edisi_syarat, lain: lain, blok: [syarat_]}
   ditawarkan: # naskah pelengkap hanya untuk paket yang memenuhi semua syarat salah satu barisnya; yang tidak disebut untuk semua
     - {naskah: [jawaban-sanggah, jawaban-sanggah-kualifikasi, pengumuman-hasil-teknis], metode: [tender, seleksi]}
     - {naskah: [jawaban-sanggah-banding], metode: [tender], jenis: [konstruksi]}

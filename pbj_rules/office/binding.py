@@ -229,7 +229,18 @@ class Binding:
                 continue
             if not self._is_left_open(place, key, issued):
                 settled[place] = merge_typed(now, issued)
-        return settled
+        return self._find_other_terms(holders) | settled
+
+    def _find_other_terms(self, holders: Mapping[str, PaperKey]) -> dict[str, Any]:
+        """A contract that was issued without naming an edition has older terms, or the office's own."""
+        templates = self.prepared.profile.templates
+        terms = templates.definitions.papers.terms
+        if terms is None:
+            return {}
+        contract = (templates.fields.standing_for(terms.paper, self.prepared.typed.isian), 1)
+        place = f"{locate_paper((terms.paper, 1))}.{terms.entry}"
+        is_unnamed = contract in holders.values() and place not in self._values[contract].stated
+        return {place: terms.other} if is_unnamed and self._read(place) is None else {}
 
     def _is_left_open(self, place: str, key: PaperKey, issued: Any) -> bool:
         """Terms of office are a lawful change, and what the profile still says stays the profile's."""

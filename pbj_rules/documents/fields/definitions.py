@@ -103,6 +103,16 @@ class Offer:
 
 
 @frozen(kw_only=True)
+class ContractTerms:
+    """The shared paper that prints the shipped terms, its entry that names their edition, and the blocks with them."""
+
+    paper: str = key(PAPER, name="naskah")
+    entry: str = key(Text(), name="isian")
+    other: str = key(Text(), name="lain")
+    blocks: tuple[str, ...] = key(TupleOf(Text()), name="blok")
+
+
+@frozen(kw_only=True)
 class Papers:
     dated_by_case: tuple[str, ...] = key(TupleOf(PAPER), name="bertanggal_kasus")
     after_bids: tuple[str, ...] = key(TupleOf(PAPER), name="sesudah_penawaran")
@@ -115,6 +125,7 @@ class Papers:
     offers: tuple[Offer, ...] = key(TupleOf(Made(Offer)), default=(), name="ditawarkan")
     not_before: Mapping[str, tuple[str, ...]] = key(MapOf(TupleOf(PAPER), ID.pattern), default={}, name="tidak_mundur")
     chosen: tuple[str, ...] = key(TupleOf(Text()), default=(), name="dipilih_petugas")
+    terms: ContractTerms | None = key(Made(ContractTerms), default=None, name="syarat_kontrak")
 
 
 @frozen(kw_only=True)

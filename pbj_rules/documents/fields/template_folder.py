@@ -85,6 +85,14 @@ class TemplateFolder:
             return {self.place.stem: self.place}
         return template_paths(self.place) | self.own_files
 
+    def is_shipped(self, paper: str, blocks: tuple[str, ...]) -> bool:
+        """Return whether a paper's template is the shipped one, and so is every block whose name begins like these."""
+        shipped, template = templates_directory(), self.files.get(paper)
+        if template is None or template.parent != shipped:
+            return False
+        used = (file for name, file in self.blocks_of(template).items() if name.startswith(blocks))
+        return all(file.parent == shipped / BLOCKS for file in used)
+
     @property
     def own_files(self) -> dict[str, Path]:
         """The office's own templates."""

@@ -216,11 +216,21 @@ class CaseVariables:
             "penilaian": bids.terms,
             "jenis_pengadaan": self._word(package["jenis"]),
             "hari_akun": self.case.tanggal,
+            "syarat_bawaan": self._has_shipped_terms(),
             "tanggal_daftar_hitam": describe_source(self.case.sumber_daftar_hitam, self.case.tanggal),
             "sanksi_pemohon": [Sparse(entry) for entry in applicant_sanctions(self.case)],
             "kantor": asdict(self.profile.kantor),
             "kode_verifikasi": VerificationCode(),
         }
+
+    def _has_shipped_terms(self) -> bool:
+        """Return whether the case makes its contract, and from the shipped template and terms."""
+        templates = self.profile.templates
+        terms = templates.definitions.papers.terms
+        if terms is None:
+            return False
+        paper = self.typed.holder(terms.paper)
+        return paper in self.typed.made and templates.is_shipped(paper, terms.blocks)
 
     def _find_officials(self, day: date | Blank) -> Any:
         """Return the officials on a paper's date; nothing if they are the same on every date."""
