@@ -43,7 +43,16 @@ naskah:
   dipilih_petugas: [isian.belanja.jenis] # di halaman selalu dipilih orang; usulannya hanya berlaku bagi program
   # Naskah lain menyebut nomor ketentuan kontrak hanya bila kontraknya memakai syarat bawaan edisi ini. Isiannya bernilai `lain` bila
   # kontrak terbit tanpa isian itu. Variabel `syarat_bawaan` salah bila kantor mengganti templat kontrak atau blok yang berawalan demikian.
-  syarat_kontrak: {naskah: kontrak, isian: edisi_syarat, lain: lain, blok: [syarat_]}
+  syarat_kontrak:
+    naskah: kontrak
+    isian: edisi_syarat
+    lain: lain
+    blok: [syarat_]
+    keterangan: >- # dalam draf dan lembar tinjauan naskah berikut
+      Syarat kontrak ini susunan pbj-rules, bukan model dokumen LKPP. Kantor dapat memakai syaratnya sendiri sebagai templat atau blok
+      dalam folder kantor, dan menambah ketentuan untuk satu paket pada isian ketentuan tambahan.
+    keterangan_pada: [kontrak, spk, surat-pesanan, kontrak-swakelola]
+  kalimat_tambahan: ketentuan_tambahan # tabel yang menampung kalimat yang disisipkan peninjau dalam draf
   ditawarkan: # naskah pelengkap hanya untuk paket yang memenuhi semua syarat salah satu barisnya; yang tidak disebut untuk semua
     - {naskah: [jawaban-sanggah, jawaban-sanggah-kualifikasi, pengumuman-hasil-teknis], metode: [tender, seleksi]}
     - {naskah: [jawaban-sanggah-banding], metode: [tender], jenis: [konstruksi]}
@@ -113,6 +122,10 @@ pembayaran: # yang masuk rekap bendahara
 
 singkatan: # nama pendek peraturan; tanpa ini dipakai judulnya
   perbup-balangan-21-2020: Perbup 21/2020
+
+hukum_pengubah: # naskah dan tinjauan menyebut pasal dari peraturan yang memuatnya, bukan dari yang mengubahnya
+  Perpres 12/2021: Perpres 16/2018 sebagaimana diubah dengan Perpres 12/2021
+  Perpres 46/2025: Perpres 16/2018 sebagaimana diubah terakhir dengan Perpres 46/2025
 
 # Cara pemeriksaan membaca nomor naskah; pola pertama yang cocok berlaku.
 # `*` satu bagian apa saja, `.../` nol bagian atau lebih. Nomor dengan {seri} dan {tahun} yang sama diurutkan menurut {urut}.

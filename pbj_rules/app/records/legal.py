@@ -21,6 +21,7 @@ from pbj_rules.app.permissions.loading import StaleError
 from pbj_rules.app.permissions.redaction import HIDDEN
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.records.points import Point, count_open, read_points
+from pbj_rules.app.records.wording_changes import describe_unapplied, list_unapplied
 from pbj_rules.app.workflow.decided import Decided, decisions
 from pbj_rules.documents import ReviewSheet
 from pbj_rules.documents.ooxml.opened import open_paper
@@ -100,6 +101,11 @@ class LegalReview:
     def open_count(self) -> int:
         """How many points must be closed before it can be approved."""
         return sum(one.is_open for one in self.points)
+
+    @cached_property
+    def unapplied(self) -> list[Point]:
+        """The changes of wording that were closed as done, and do not stand in their papers."""
+        return list_unapplied(self.package, self.points)
 
     @cached_property
     def national(self) -> tuple[Perbedaan, ...]:
@@ -245,6 +251,7 @@ class LegalReview:
             "segel": self.seal,
             "keadaan": state,
             "catatan_terbuka": self.open_count,
+            "tidak_diterapkan": [one.id for one in self.unapplied],
             "berubah": self.has_changed,
             "perubahan": [{"judul": one.title, "dahulu": one.then, "kini": one.now} for one in changed],
             "tak_terbandingkan": self.unchecked,
@@ -319,6 +326,8 @@ def sign(session: Session, number: int | str, who: str, *, agreed: bool, note: s
         if agreed and (count := count_open(access.kept.cases.history(now.id))):
             remedy = "selesaikan atau tolak dahulu setiap catatan yang masih terbuka"
             raise InputError.of(f"{count} catatan masih terbuka", remedy=remedy, kode="catatan-masih-terbuka")
+        if agreed:
+            note = " ".join(filter(None, (note, describe_unapplied(review.unapplied))))
         access.kept.signoffs.add(int(number), SignOff(access.who, session.now(), agreed, note, review.basis))
 
 

@@ -11,22 +11,22 @@ from attrs import evolve, frozen
 
 from pbj_rules.app.editor.filling import Filling
 from pbj_rules.app.editor.sheet import Sheet
-from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.places import entries_in
 from pbj_rules.app.permissions.access import Access, Note, require_reason
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.records.file_types import clean_name
 from pbj_rules.app.records.legal import require_whole
 from pbj_rules.app.records.points import ACT, Point, describe_act, read_points
 from pbj_rules.app.records.versions import list_versions
+from pbj_rules.app.records.wording_changes import NOT_APPLIED, list_unapplied, render_paper
 from pbj_rules.app.workflow.changes import save_values
 from pbj_rules.app.workflow.date_warnings import list_date_warnings
 from pbj_rules.app.workflow.drafts import find_name
-from pbj_rules.app.workflow.tables import apply_values
+from pbj_rules.app.workflow.tables import apply_values, list_rows
 from pbj_rules.documents.ooxml.opened import open_paper
-from pbj_rules.documents.papers.rendering import ready_paper
 from pbj_rules.documents.remarks.model import Remark, Returned, shorten
-from pbj_rules.documents.remarks.originals import Original, render_original
+from pbj_rules.documents.remarks.originals import Original
 from pbj_rules.documents.remarks.reader import read_returned
 from pbj_rules.errors import InputError, Refusal
 from pbj_rules.inputs import node_from_python
@@ -85,7 +85,7 @@ class Remarks:
             text, quote = _parse_text(text, "teks"), quote.strip() and _parse_text(quote, "kutipan")
             remark = Remark("komentar", access.who, teks=text, kutipan=shorten(quote))
             if paper:
-                remark = _tie_quote(remark, _render(package, paper), quote)
+                remark = _tie_quote(remark, render_paper(package, paper), quote)
             points = read_points(access.kept.cases.history(package.id))
             if same := [one for one in points if one.is_open and one.remark == remark]:  # a form sent twice
                 return same[0]
@@ -100,7 +100,7 @@ class Remarks:
             if not (point.is_open and remark.usulan):
                 continue
             with Refusal():  # accepting says why a value cannot be used
-                place = remark.sumber[0].tempat
+                place = _locate_proposal(package, remark)
                 values = Filling(self.session, package.id, remark.formulir, "").plan(package, {place: remark.usulan})
                 stored = evolve(package.stored, file=apply_values(package, values))
                 after = Package(stored, package.home, view=("usulan",), left=package.left)
@@ -124,7 +124,10 @@ class Remarks:
             return self._record(access, after, closed, "diterima", {})
 
     def resolve(self, number: int | str, who: str, point: int, reason: str) -> Point:
-        """Close a point, saying what was done about it. Raises InputError."""
+        """Close a point, saying what was done about it. Raises InputError.
+
+        If it is an edit and its paper does not read so, the remark's ``keterangan`` says that.
+        """
         return self._close(number, who, point, "selesai", reason)
 
     def decline(self, number: int | str, who: str, point: int, reason: str) -> Point:
@@ -140,6 +143,8 @@ class Remarks:
         with self._edit(number, who) as (access, package):
             found = _find_open(read_points(access.kept.cases.history(package.id)), point)
             closed = evolve(found, keadaan=state, ditutup_oleh=access.who, alasan=require_reason(reason))
+            if list_unapplied(package, [closed]):
+                closed = evolve(closed, remark=evolve(closed.remark, keterangan=NOT_APPLIED))
             places = [one.tempat for one in found.remark.sumber if one.jenis == "nilai"]
             note = access.authorize_reply(package, find_name(package, found.remark.naskah), places)
             return self._record(access, package, closed, state, note)
@@ -175,16 +180,28 @@ def _validate_proposal(package: Package, remark: Remark) -> str:
     """Return the place of a proposed value, unless accepting it would overwrite newer work or alter no paper."""
     if not remark.usulan:
         raise InputError.of("catatan ini tidak mengusulkan nilai", remedy=_BY_HAND, kode="catatan-tanpa-nilai")
-    place = remark.sumber[0].tempat
-    if any(place.startswith(f"{issued}.") for issued in package.standing):
+    place = _locate_proposal(package, remark)
+    is_issued = remark.adds_clause and Sheet(package, remark.formulir).issued is not None
+    if is_issued or any(place.startswith(f"{issued}.") for issued in package.standing):
         remedy = "buat koreksi naskah itu dahulu"
         raise InputError.of("nilai ini milik naskah yang sudah terbit", remedy=remedy, kode="usulan-naskah-terbit")
-    values = _render(package, remark.formulir).values if find_name(package, remark.formulir) else ()
+    if remark.adds_clause:
+        return place
+    values = render_paper(package, remark.formulir).values if find_name(package, remark.formulir) else ()
     now = [one for one in values if one.source.tempat == place]
     if not any(one.state == remark.acuan or one.typed == remark.usulan for one in now):
         message = "nilai itu atau tabelnya sudah berubah sejak draf dibuat" + (f"; kini “{now[0].text}”" if now else "")
         raise InputError.of(message, remedy=_BY_HAND, kode="usulan-usang")
     return place
+
+
+def _locate_proposal(package: Package, remark: Remark) -> str:
+    """Return the place of a proposed value; for a clause, that of a new row."""
+    place = remark.sumber[0].tempat
+    if not remark.adds_clause:
+        return place
+    row = f"{place}[{len(list_rows(package, place)) + 1}]"
+    return f"{row}.{entries_in(package, place)[0].name}"
 
 
 def _close_if_resolved(point: Point) -> Point:
@@ -219,11 +236,6 @@ def _parse_text(text: str, path: str) -> str:
 def _name_paper(package: Package, paper: str, otherwise: str) -> str:
     name = find_name(package, paper)
     return package.called(name) if name else otherwise or paper
-
-
-def _render(package: Package, paper: str) -> Original:
-    state, name = Sheet(package, paper).prepared.reference, "{}.{}".format(*paper_named(paper))
-    return render_original(state, ready_paper(state.case, state.result, state.profile, name))
 
 
 def _tie_quote(remark: Remark, original: Original, quote: str) -> Remark:

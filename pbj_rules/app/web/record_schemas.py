@@ -97,6 +97,7 @@ REVIEW: Final = describe_object(
     "segel",
     keadaan={"enum": ["belum-ditinjau", "disetujui", "dikembalikan"]},
     catatan_terbuka=INTEGER,
+    tidak_diterapkan=describe_array(INTEGER) | {"description": "id catatan yang selesai tanpa perubahan katanya"},
     berubah=FLAG,
     perubahan=describe_list("judul", "dahulu", "kini"),
     tak_terbandingkan=TEXTS | {"description": "naskah yang tulisannya tidak dicatat oleh persetujuan versi lama"},

@@ -5,6 +5,7 @@ The shipped file is always the base, so template folders and offices need to sta
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Mapping, Sequence
 from functools import lru_cache
 from pathlib import Path
@@ -110,6 +111,8 @@ class ContractTerms:
     entry: str = key(Text(), name="isian")
     other: str = key(Text(), name="lain")
     blocks: tuple[str, ...] = key(TupleOf(Text()), name="blok")
+    notice: str = key(Text(), name="keterangan")
+    noticed: tuple[str, ...] = key(TupleOf(PAPER), name="keterangan_pada")
 
 
 @frozen(kw_only=True)
@@ -126,6 +129,7 @@ class Papers:
     not_before: Mapping[str, tuple[str, ...]] = key(MapOf(TupleOf(PAPER), ID.pattern), default={}, name="tidak_mundur")
     chosen: tuple[str, ...] = key(TupleOf(Text()), default=(), name="dipilih_petugas")
     terms: ContractTerms | None = key(Made(ContractTerms), default=None, name="syarat_kontrak")
+    clauses: str = key(Text(), default="", name="kalimat_tambahan")
 
 
 @frozen(kw_only=True)
@@ -174,6 +178,9 @@ class Known:
     )
 
 
+_ARTICLE: Final = (
+    r"Pasal [0-9]+[A-Z]?(?:,? (?:ayat|huruf|angka|dan|Pasal|sampai|dengan|\(\w+\)|[a-z]\w?|[0-9]+[A-Z]?))*"
+)
 _DATES: Final = TupleOf(Reference(meaning="isian tanggal"))
 
 
@@ -196,6 +203,7 @@ class Definitions:
     roles: Roles = key(Made(Roles), name="pejabat")
     papers: Papers = key(Made(Papers), name="naskah")
     short_titles: Mapping[str, str] = key(MapOf(Text(), ID.pattern), name="singkatan")
+    amended_laws: Mapping[str, str] = key(MapOf(Text()), default={}, name="hukum_pengubah")
     numbers: LetterNumbers = key(Made(LetterNumbers), name="nomor")
     offer_counts: OfferCounts = key(Made(OfferCounts), name="penawaran_disebut")
     stages: Stages = key(Made(Stages), name="jadwal")
@@ -209,6 +217,12 @@ class Definitions:
         """Combine the stage names of a regulation with the phrases defined here."""
         phrases = tuple(self.stages.phrases.items())
         return _build_stage_names(tuple(regulation.tahapan.values()), phrases, self.stages.ignored)
+
+    def cite_as_amended(self, text: str) -> str:
+        """Return a text whose articles are cited from the law that holds them, and not from a law that amends it."""
+        for amending, holder in self.amended_laws.items():
+            text = re.sub(rf"({_ARTICLE}) {re.escape(amending)}", rf"\1 {holder}", text)
+        return text
 
     def shorten_title(self, regulation: Regulation) -> str:
         """Return the short title of a regulation; for a national layer, that of the regulation beneath it."""

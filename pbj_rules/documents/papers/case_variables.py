@@ -252,7 +252,8 @@ class CaseVariables:
         return {
             "keputusan": {key_of(one): stood.decisions.get(one) for one in (*declared.decisions, *declared.possible)},
             "pasal": {
-                key_of(one): _cite_article(stood.standing.get(one)) for one in (*declared.decisions, *declared.possible)
+                key_of(one): self._cite_article(stood.standing.get(one))
+                for one in (*declared.decisions, *declared.possible)
             },
             "fakta": self._known("fakta", declared.facts, stood.facts),
             "parameter": self._known("parameter", declared.parameters, stood.parameters),
@@ -262,6 +263,14 @@ class CaseVariables:
             },
             "hasil": self._known("hasil", declared.outcomes, stood.outcomes),
         }
+
+    def _cite_article(self, decision: Keputusan | None) -> str | None:
+        """Return the article of national law behind a decision, else its row."""
+        if decision is None:
+            return None
+        if decision.sumber is None:
+            return decision.baris
+        return self.profile.templates.definitions.cite_as_amended(decision.sumber.pasal)
 
     def _known(self, of: str, names: tuple[str, ...], values: Mapping[str, Any]) -> dict[str, Any]:
         found: dict[str, Any] = {}
@@ -299,10 +308,3 @@ class CaseVariables:
 def _keep(value: Any, usual: Any) -> Any:
     """Return the parts of a value for which there is a usual wording."""
     return {name: _keep(value[name], part) for name, part in usual.items()} if isinstance(usual, Mapping) else value
-
-
-def _cite_article(decision: Keputusan | None) -> str | None:
-    """Return the article of national law behind a decision, else its row."""
-    if decision is None:
-        return None
-    return decision.sumber.pasal if decision.sumber is not None else decision.baris

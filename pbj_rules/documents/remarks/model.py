@@ -6,9 +6,10 @@ from typing import Any, Final, Literal
 
 from attrs import asdict, frozen
 
-__all__ = ["Remark", "Returned", "Source", "State", "shorten"]
+__all__ = ["ADDED", "Remark", "Returned", "Source", "State", "shorten"]
 
 State = Literal["terkini", "lama", "paket-lain", "tidak-dikenal", "tidak-dibandingkan"]
+ADDED: Final = "butir baru"  # the `rincian` of a table to which accepting adds a row
 _KINDS: Final = {
     "komentar": "Komentar",
     "terlacak": "Perubahan terlacak",
@@ -81,6 +82,11 @@ class Remark:
         if self.dahulu and self.kini:
             return f"“{self.dahulu}” menjadi “{self.kini}”"
         return f"ditambahkan “{self.kini}”" if self.kini else f"dihapus “{self.dahulu}”"
+
+    @property
+    def adds_clause(self) -> bool:
+        """Whether its ``usulan`` is one more clause, and no new value."""
+        return bool(self.usulan) and self.sumber[0].rincian == ADDED
 
     def __str__(self) -> str:
         return f"{self.heading}{f' ({self.letak})' if self.letak else ''}: {self.summary}"

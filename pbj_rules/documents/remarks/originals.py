@@ -16,14 +16,14 @@ from pbj_rules.documents.ooxml.markup import parse
 from pbj_rules.documents.ooxml.packing import BODY
 from pbj_rules.documents.ooxml.seal import CODE_MARK, short_code, swapped
 from pbj_rules.documents.papers.rendering import BoundTemplate
-from pbj_rules.documents.remarks.model import Source, shorten
+from pbj_rules.documents.remarks.model import ADDED, Source, shorten
 from pbj_rules.documents.remarks.proposals import PrintedValue
 from pbj_rules.documents.remarks.stories import Char, Story, join_old, read_comment, read_stories
 from pbj_rules.documents.review.explaining import Explainer
 from pbj_rules.documents.review.origins import Origins
 from pbj_rules.documents.review.parts import COMMENTS
 from pbj_rules.documents.review.placing import TITLE, Anchor, placed
-from pbj_rules.documents.review.reviewing import explainer_of, list_findings
+from pbj_rules.documents.review.reviewing import explainer_of, list_findings, write_comments
 from pbj_rules.documents.templates.jinja.printout import Printout
 from pbj_rules.documents.verification.by_case import CaseReference
 from pbj_rules.engine.explanation.cases import CaseTeller
@@ -39,7 +39,10 @@ _MAX_SOURCES: Final = 6
 
 @frozen
 class Original:
-    """``values`` and ``rules`` are what `Char.value` and `Char.rules` refer to. ``notes``: its own comments."""
+    """``values`` and ``rules`` are what `Char.value` and `Char.rules` refer to. ``notes``: its own comments.
+
+    ``clauses``: the table that takes a sentence which a reviewer inserts.
+    """
 
     name: str = ""
     template: str = ""
@@ -47,6 +50,7 @@ class Original:
     values: Sequence[PrintedValue] = ()
     rules: Mapping[str, Sequence[Source]] = field(factory=dict)
     notes: Sequence[str] = ()
+    clauses: Source | None = None
 
     def find_sources(self, chars: Sequence[Char]) -> tuple[Source, ...]:
         """Return the values, rules and template sentence beneath some characters."""
@@ -105,9 +109,23 @@ def render_original(state: CaseReference, made: BoundTemplate) -> Original:
     comments = [explainer.comment(one) for one in anchors]
     findings = list_findings(state.case, state.result, state.profile, made)
     comments += [explainer.comment(one) + findings for one in anchors if one.names == (TITLE,)]
+    comments += write_comments(explainer, anchors, state.profile, findings)  # those above: of earlier releases
     notes = [" ".join(" ".join(one).split()) for one in comments]
     notes += (" ".join(read_comment(one).split()) for one in parse(made.compiled.unpack().get(COMMENTS, b"<none/>")))
-    return Original(name, made.compiled.path.name, stories, values, rules, notes)
+    return Original(name, made.compiled.path.name, stories, values, rules, notes, _find_clauses(state, made))
+
+
+def _find_clauses(state: CaseReference, made: BoundTemplate) -> Source | None:
+    """Return the table of additional clauses, if the paper's template prints one."""
+    templates, of = state.profile.templates, made.production
+    table = templates.definitions.papers.clauses
+    printed = (name for part in made.compiled.parts for names in part.sites for name in names)
+    name = next((one for one in printed if table and table in one.replace("[]", "").split(".")), None)
+    if name is None:
+        return None
+    owner = name.partition(".")[0]
+    record = f"isian.{owner}" if owner in templates.fields.shared else made.values.typed.locate(of.id, of.number)
+    return Source("nilai", table.replace("_", " "), f"{record}.{table}", ADDED)
 
 
 def _render_marked(made: BoundTemplate, origins: Origins, code: str) -> tuple[dict[str, bytes], Printout, list[Bound]]:

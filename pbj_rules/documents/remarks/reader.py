@@ -26,6 +26,7 @@ from pbj_rules.documents.remarks.proposals import PrintedValue
 from pbj_rules.documents.remarks.rejection import is_intact
 from pbj_rules.documents.remarks.sheets import rebuild_sheet, split_sheet
 from pbj_rules.documents.remarks.stories import Revision, Story, join_old, read_stories
+from pbj_rules.documents.remarks.wording import propose_clause
 from pbj_rules.documents.review.cover_sheet import SHEET
 from pbj_rules.documents.review.sheet_reading import read_embedded
 from pbj_rules.documents.verification.by_case import CaseReference
@@ -181,7 +182,7 @@ def _list_remarks(file: OpenedPaper, stories: Sequence[Story], original: Origina
     edits: dict[object, Remark] = {}
     for at, one in enumerate(one for story in stories for one in list_edits(story, original, bind)):
         edits.setdefault((one.penulis, one.sumber[0].tempat, one.usulan) if one.usulan else at, one)
-    return [*list_comments(file, stories, original), *edits.values()]
+    return [*list_comments(file, stories, original), *(propose_clause(one, original) for one in edits.values())]
 
 
 def _fingerprint(found: Returned) -> Iterator[Remark]:

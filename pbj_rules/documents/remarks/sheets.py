@@ -27,7 +27,8 @@ def rebuild_sheet(data: Mapping[str, Any]) -> Original:
     for paper in data["naskah"]:
         kind = re.sub(r"^\d+-|(-koreksi)?\.docx$", "", paper["berkas"])
         for one in (Statement(**values) for values in paper["pernyataan"]):
-            rows[one.kelompok or one.hal].append((one, kind))
+            label = one.kelompok or one.hal
+            rows[data.get("sebutan", {}).get(label, label)].append((one, kind))
     chars, values, label = list[Char](), list[PrintedValue](), ""
     for line in (re.sub("[\u200b\xad]", "", line) for line in data["halaman"]):
         numbers: dict[int, int] = {}

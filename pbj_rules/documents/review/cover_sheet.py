@@ -21,7 +21,6 @@ from pbj_rules.documents.ooxml.seal import (
     CODE_MARK,
     SEAL_PART,
     Seal,
-    VerificationCode,
     digest_of,
     file_digest,
     seal_part,
@@ -32,11 +31,9 @@ from pbj_rules.documents.ooxml.shown_words import without_comments, words_of
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.documents.review.basis import basis_of, digest_of_data
 from pbj_rules.documents.review.reviewing import Review
-from pbj_rules.documents.review.sheet_rows import SheetRow, breakable, sheet_rows
+from pbj_rules.documents.review.sheet_pages import SheetPages
 from pbj_rules.documents.templates.compiled import compile_template
 from pbj_rules.engine.case.model import Case
-from pbj_rules.engine.explanation.cases import CaseTeller, readings_used
-from pbj_rules.engine.explanation.national import differences, title
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import Result
 from pbj_rules.inputs.formats import current_tag
@@ -84,7 +81,8 @@ def review_sheet(
 ) -> ReviewSheet:
     """The sheet of a review. ``file``, ``profile_file``: of the case and the office, for whoever verifies it later."""
     template = compile_template(profile.templates.sheets[SHEET], profile.look._replace(qr=False))
-    changed = template.render(_context(case, result, profile, regulation, reviews))
+    pages = SheetPages(case, result, profile, regulation, reviews)
+    changed = template.render(pages.build_context())
     changed |= file_properties(
         title="Lembar tinjauan konsep naskah", subject=case.kasus, creator=profile.kantor.nama, day=case.tanggal
     )
@@ -100,6 +98,7 @@ def review_sheet(
             }
             for review in reviews
         ],
+        "sebutan": pages.group_names,
         "halaman": stated(words_of(changed[BODY]).words, CODE_MARK),
     }
     data |= {"segel": seal_of(data), "berkas": Path(file).name, "profil": Path(profile_file).name}
@@ -134,55 +133,3 @@ def _sealed(content: bytes, data: Mapping[str, Any]) -> bytes:
     code = short_code(data["segel"])
     parts = {name: swapped(name, part, CODE_MARK, code) for name, part in package.parts.items()}
     return pack({**parts, SEAL_PART: seal_part(Seal(SHEET, data["segel"], whole))})
-
-
-def _context(
-    case: Case,
-    result: Result,
-    profile: Profile,
-    regulation: Regulation,
-    reviews: Sequence[Review],
-) -> dict[str, Any]:
-    shared, own = sheet_rows([review.statements for review in reviews])
-    anomalies = [regulation.anomali[name] for name in readings_used((*result.keputusan, *result.dokumen))]
-    return {
-        "kop": attrs.asdict(profile.kop),
-        "kode_verifikasi": VerificationCode(),
-        "pelengkap": False,
-        "koreksi": {"nomor": None, "sebab": None},
-        "kasus": case.kasus,
-        "sop": regulation.sop[case.sop].sebutan,
-        "peraturan": regulation.judul,
-        "tanggal": case.tanggal,
-        "paket": case.paket.get("nama"),
-        "segel": VerificationCode(),
-        "bersama": [attrs.asdict(row) for row in shared],
-        "naskah": [_paper(result, review, rows) for review, rows in zip(reviews, own, strict=True)],
-        "hukum": title(result),
-        "perbedaan": [
-            {"baris": breakable(one.baris), "kata": one.kata, "kutipan": one.kutipan} for one in differences(result)
-        ],
-        "pemeriksaan": [
-            {"tingkat": one.tingkat, "pesan": one.pesan, "tempat": ", ".join(one.tempat), "alasan": one.alasan or "–"}
-            for one in result.pemeriksaan or ()
-        ],
-        "tafsir": [{"id": one.id, "bacaan": one.bacaan, "alternatif": one.alternatif} for one in anomalies],
-        "setelan": [
-            {"judul": title, "kasus": own, "peraturan": written}
-            for title, own, written in CaseTeller(regulation).settings(case)
-        ],
-    }
-
-
-def _paper(result: Result, review: Review, rows: Sequence[SheetRow]) -> dict[str, Any]:
-    index, context = review.paper.index, review.rendered.context
-    ground = f" Dasar: {context['dasar_pelengkap']}." if context["dasar_pelengkap"] else ""
-    return {
-        "judul": review.paper.title,
-        "berkas": review.paper.name,
-        "baris": "pelengkap" if index is None else breakable(result.dokumen[index].baris),
-        "pelengkap": f"Naskah pelengkap: tidak disebut dalam peraturan.{ground}" if context["pelengkap"] else "",
-        "kode": review.paper.kode,
-        "templat": review.rendered.template.name,
-        "pernyataan": [attrs.asdict(row) for row in rows],
-    }

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from itertools import groupby, takewhile
-from typing import Any, Final
+from typing import Any, Final, TypeAlias
 
 from attrs import frozen
 
@@ -17,6 +17,7 @@ __all__ = ["SheetRow", "breakable", "sheet_rows"]
 _LONGEST: Final = 320
 _HEAD: Final = 200
 _TAIL: Final = 80
+Namer: TypeAlias = Callable[[Sequence[Statement]], str]
 
 
 @frozen
@@ -29,10 +30,13 @@ class SheetRow:
     naskah: str
 
 
-def sheet_rows(papers: Sequence[Sequence[Statement]]) -> tuple[list[SheetRow], list[list[SheetRow]]]:
+def sheet_rows(
+    papers: Sequence[Sequence[Statement]], name_origin: Namer | None = None
+) -> tuple[list[SheetRow], list[list[SheetRow]]]:
     """The rows of what several papers say alike, then those of each paper alone.
 
-    What five papers say of the package is read once, not five times.
+    What five papers say of the package is read once, not five times. Without ``name_origin`` a row gives the keys of
+    its statements, as sheets of version 1 did.
     """
     said: dict[Statement, tuple[int, ...]] = {}
     for number, statements in enumerate(papers, 1):
@@ -40,22 +44,21 @@ def sheet_rows(papers: Sequence[Sequence[Statement]]) -> tuple[list[SheetRow], l
             said[one] = (*said.get(one, ()), number)
     shared = [one for one, numbers in said.items() if len(numbers) > 1]
     own = [[one for one in dict.fromkeys(statements) if len(said[one]) == 1] for statements in papers]
-    return _rows(shared, said), [_rows(statements, said) for statements in own]
+    name = name_origin or _name_keys
+    return _rows(shared, said, name), [_rows(statements, said, name) for statements in own]
 
 
-def _rows(statements: Iterable[Statement], said: Mapping[Statement, tuple[int, ...]]) -> list[SheetRow]:
+def _rows(statements: Iterable[Statement], said: Mapping[Statement, tuple[int, ...]], name: Namer) -> list[SheetRow]:
     """The rows, in the order in which the papers first speak of each record."""
     groups: dict[tuple[Any, ...], list[Statement]] = {}
     for one in statements:
         key = (one.kelompok,) if one.kelompok else ("", one.hal, one.isi, one.sumber)
         groups.setdefault((said[one], *key), []).append(one)
-    return [_row(group, said[group[0]]) for group in groups.values()]
+    return [_row(group, said[group[0]], name(group)) for group in groups.values()]
 
 
-def _row(group: Sequence[Statement], papers: tuple[int, ...]) -> SheetRow:
+def _row(group: Sequence[Statement], papers: tuple[int, ...], where: str) -> SheetRow:
     first = group[0]
-    asal = ", ".join(dict.fromkeys(one.asal for one in group))
-    sources = list(dict.fromkeys(one.sumber for one in group if one.sumber))
     words: dict[str, list[str]] = {}
     for one in group:
         words.setdefault(one.hal, []).append(one.isi)
@@ -63,8 +66,13 @@ def _row(group: Sequence[Statement], papers: tuple[int, ...]) -> SheetRow:
         isi = "; ".join(text for texts in words.values() for text in texts)
     else:
         isi = "; ".join(f"{hal}: {' / '.join(dict.fromkeys(texts))}" for hal, texts in words.items())
-    where = breakable(": ".join(filter(None, [asal, _common(sources)])))
     return SheetRow(first.kelompok or first.hal, isi if first.kelompok else _short(isi), where, _numbers(papers))
+
+
+def _name_keys(group: Sequence[Statement]) -> str:
+    asal = ", ".join(dict.fromkeys(one.asal for one in group))
+    sources = list(dict.fromkeys(one.sumber for one in group if one.sumber))
+    return breakable(": ".join(filter(None, [asal, _common(sources)])))
 
 
 def _numbers(papers: Sequence[int]) -> str:

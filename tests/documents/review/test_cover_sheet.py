@@ -21,6 +21,7 @@ from pbj_rules.documents.fields.template_folder import TemplateFolder
 from pbj_rules.documents.ooxml.packing import pack, unpack
 from pbj_rules.documents.ooxml.seal import short_code
 from pbj_rules.documents.review import cover_sheet
+from pbj_rules.engine.explanation.short_names import ShortNames
 from pbj_rules.values.formatting import rupiah, tanggal_panjang
 from tests.documents.cases import CASES, TYPICAL, every_case, full_case
 from tests.documents.libreoffice import convert
@@ -174,7 +175,7 @@ def test_what_several_papers_say_alike_is_listed_once(engine: Engine, office: Pr
     tables = docx.Document(io.BytesIO(content)).tables
     rows = {row.cells[1].text: row.cells[3].text for table in tables for row in table.rows if len(row.cells) == 5}
     assert rows["kop surat"] == "1–10"
-    assert rows["sk-pokja"] == "2, 4–8, 10"
+    assert rows[ShortNames(engine.regulation, {}).paper("sk-pokja")] == "2, 4–8, 10"
 
 
 @pytest.mark.slow
