@@ -97,6 +97,11 @@ susulan:
     konsep: {macam_pembayaran: [retensi]}
     tanggal: akhir_pemeliharaan
     baru_dapat: true
+  - judul: Menagih setoran penyedia
+    naskah: ba-pembayaran
+    sesudah: bast
+    sisa: {tambah: [utang_penyedia], kurang: [kontrak.disetor]}
+    tempat: isian.kontrak.disetor
   - judul: Perhitungan akhir dan penagihan utang penyedia
     naskah: ba-pembayaran
     sesudah: pemutusan-kontrak

@@ -218,6 +218,8 @@ turunan:
   denda: {hitung: {tambah: [denda_terpotong]}}
   denda_disetor: {hitung: {tambah: [denda_terutang], kurang: [denda_terpotong]}}
   diterima: {hitung: {tambah: [sesudah_pajak], kurang: [denda], paling_sedikit: 0}}
+  uang_muka_tak_terpotong: {hitung: {tambah: [uang_muka_terutang], kurang: [hak_penyedia], kali: [penutup], paling_sedikit: 0}}
+  utang_penyedia: {hitung: {tambah: [lebih_bayar, uang_muka_tak_terpotong, denda_terutang], kurang: [denda_terpotong]}}
   harus_disetor: {judul: jumlah yang disetor penyedia, hitung: {tambah: [lebih_bayar, uang_muka_disetor, denda_disetor]}}
 
   # ======== naskah yang dirujuk: tanpa nomornya pembayaran tidak dapat terbit, jadi konsep tidak pernah terpotong

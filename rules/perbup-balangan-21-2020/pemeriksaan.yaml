@@ -2068,7 +2068,7 @@ pemeriksaan:
       - setiap: a dalam adendum-kontrak
         nilai: {total: jumlah b.kuantitas kali b.harga_satuan untuk setiap b dalam kontrak.barang}
         bila: ada kontrak.barang dan (selisih total dan kontrak.nilai <= 1% dari kontrak.nilai atau a.ppn_selisih != 0) dan selisih a.nilai_baru dan a.dihitung.nilai_baru > Rp1.000
-        pesan: "Adendum kontrak ke-{a.ke} menjadikan nilainya {a.nilai_baru}, tetapi menurut volume yang berubah {a.dihitung.nilai_baru}; tulis volumenya supaya daftar barang ikut berubah."
+        pesan: "Adendum kontrak ke-{a.ke} menjadikan nilainya {a.nilai_baru}, tetapi menurut volume yang berubah {a.dihitung.nilai_baru}; tulis volumenya selengkapnya supaya daftar barang ikut berubah, atau hapus nilai yang diketik."
       - setiap: a dalam adendum-kontrak
         nilai: {total: jumlah b.kuantitas kali b.harga_satuan untuk setiap b dalam kontrak.barang}
         bila: ada kontrak.barang dan selisih total dan kontrak.nilai > 1% dari kontrak.nilai dan a.nilai_baru != a.nilai_semula dan a.nilai_baru = a.dihitung.nilai_baru dan a.ppn_selisih = 0
@@ -2119,6 +2119,11 @@ pemeriksaan:
         setiap: a dalam adendum-kontrak, p dalam a.perubahan
         bila: a.nilai_baru != a.nilai_semula dan p.menyebut = "nilai" atau a.selesai_baru != a.selesai_semula dan p.menyebut = "waktu"
         pesan: "Adendum ke-{a.ke} menyebut \"{p.hal}\" dua kali. Pastikan keduanya sama, atau hapus dari ketentuan lain."
+      - bila: a.selisih_nilai < 0 dan a.nilai_baru >= a.nilai_semula atau a.selisih_nilai > 0 dan a.nilai_baru < a.nilai_semula
+        pesan: "Adendum ke-{a.ke} menjadikan nilainya {a.nilai_baru}, padahal menurut volume yang diubahnya nilai itu menjadi {a.dihitung.nilai_baru}."
+        seharusnya: {a.nilai_baru: a.dihitung.nilai_baru}
+      - bila: a.selesai_baru < kontrak.mulai
+        pesan: "Adendum ke-{a.ke} menetapkan tanggal selesai {a.selesai_baru}, sebelum pekerjaan mulai {kontrak.mulai}."
       - bila: a.sebab = "pemberian kesempatan" dan a.selesai_baru <= a.selesai_semula dan (ada a.perubahan atau ada a.volume atau a.selesai_baru < a.selesai_semula)
         pesan: "Adendum ke-{a.ke} memberi kesempatan menyelesaikan pekerjaan, tetapi tanggal selesainya, {a.selesai_baru}, tidak diundur."
   - id: adendum-mengubah-persaingan
@@ -2258,12 +2263,22 @@ pemeriksaan:
           dan p.harga_butir_diterima < p.harga_butir dan p.di_atas_diterima > 1
         pesan: "Volume yang diterima bernilai {p.nilai_diterima}, jadi dengan pembayaran ke-{p.ke} sebesar {p.bruto} penyedia dibayar lebih {p.di_atas_diterima}. Buat adendum kontrak yang mengurangi volumenya, atau ketik nilai prestasi paling banyak {p.diterima_belum_dibayar}."
       - bertanya: true
-        bila: p.bruto > 0 dan p.dibayar_kurang = 1 dan p.di_atas_diterima <= 1
+        bila: p.bruto > 0 dan p.dibayar_kurang = 1 dan p.di_atas_diterima <= 1 dan p.nilai_diterima < p.nilai_kontrak
         pesan: "Yang diterima bernilai {p.nilai_diterima} dari kontrak {p.nilai_kontrak}, dan hanya itu yang dibayar. Volume yang berubah seharusnya dimuat dalam adendum kontrak."
       - bila: >-
           ada p.butir_kurang dan p.butir_kurang > 0 dan p.bruto > 0 dan p.sisa_kontrak = 0 dan p.nilai_kontrak >= p.nilai_awal
           dan (tidak ada p.nilai_diterima atau p.harga_butir_diterima >= p.harga_butir atau p.butir_tak_ternilai > 0)
         pesan: "Pembayaran ke-{p.ke} sebesar {p.bruto} melunasi kontrak, padahal {p.butir_kurang} butir diterima kurang dari volumenya. Nilainya tidak dapat dihitung dari daftar barang kontrak. Buat adendum kontrak, atau ketik nilai prestasi yang diterima."
+  - id: butir-tidak-seluruhnya-diperiksa
+    tingkat: periksa
+    dasar: [prestasi]
+    temuan:
+      - setiap: b dalam [bast, bast-pertama]
+        bila: ada b.tanggal dan ada b.sebutan_diragukan
+        pesan: "Serah terima menerima seluruh kontrak, padahal pemeriksaan hasil terakhir tidak memuat seluruh volume kontrak untuk {b.sebutan_diragukan}. Tulis di sana setiap butir kontrak dengan volume kontraknya dan yang diterima, juga bila 0."
+      - setiap: p dalam ba-pembayaran
+        bila: p.bruto > 0 dan p.banyak_bast > 0 dan ada p.sebutan_diragukan
+        pesan: "Pembayaran ke-{p.ke} menganggap {p.sebutan_diragukan} diterima seluruhnya, padahal pemeriksaan hasil terakhir tidak memuat seluruh volumenya."
   - id: aset-melebihi-yang-diterima
     tingkat: salah
     dasar: [prestasi]

@@ -10,8 +10,16 @@ turunan:
         kurang: {hitung: {tambah: [dipesan], kurang: [datang], desimal: 12}}
         tidak_lengkap: {tabel: {baris: [{bila: {datang: {ada: ya}, kurang: {ada: ya, di_atas: 0}}, maka: 1}, {maka: 0}]}}
         satuan_datang: {satuan: {dari: volume_diterima}}
+        satuan_dipesan: {satuan: {dari: volume_kontrak}}
         dalam_kontrak: {saring: {dari: kontrak.barang, kolom: uraian, seperti: uraian}}
-        tak_ternilai: {tabel: {baris: [{bila: {tidak_lengkap: 1, dalam_kontrak.jumlah: {ada: tidak}}, maka: 1}, {maka: 0}]}}
+        dikenal: {tabel: {baris: [{bila: {dalam_kontrak.uraian: {ada: ya}}, maka: 1}, {maka: 0}]}}
+        tak_ternilai:
+          tabel:
+            baris:
+              - {bila: {tidak_lengkap: 1, dalam_kontrak.jumlah: {ada: tidak}}, maka: 1}
+              - {bila: {tidak_lengkap: 1, satuan_datang: {bukan: satuan_dipesan}}, maka: 1}
+              - maka: 0
+  banyak_dikenal: {jumlah: {dari: hasil_diperiksa, kolom: dikenal}}
   butir_kurang: {judul: banyaknya butir yang diterima kurang, jumlah: {dari: hasil_diperiksa, kolom: tidak_lengkap}}
   butir_tak_ternilai: {judul: banyaknya butir kurang yang tanpa harga, jumlah: {dari: hasil_diperiksa, kolom: tak_ternilai}}
   butir_dinilai:
@@ -33,6 +41,7 @@ turunan:
             baris:
               - {bila: {semua_datang: {ada: tidak}}, maka: lengkap}
               - {bila: {banyak_senama: 0}, maka: lengkap}
+              - {bila: {senama.tak_ternilai: 1}, maka: lengkap}
               - {bila: {banyak_kurang: 0, kontrak.banyak_adendum: 0}, maka: lengkap}
               - {bila: {banyak_kurang: 0, senama.satuan_datang: {bukan: satuan}}, maka: lengkap}
               - {bila: {senama.satuan_datang: {bukan: satuan}}, maka: satuan lain}
@@ -50,12 +59,24 @@ turunan:
               - {bila: {cara_menilai: satuan lain}, maka: "{bagian_pemeriksaan}"}
               - maka: "{bagian_kontrak}"
         kuantitas_diterima: {judul: kuantitas yang diterima, hitung: {tambah: [kuantitas_datang], paling_banyak: kuantitas, desimal: 12}}
+        diragukan: # mungkin diterima pada pemeriksaan lain
+          tabel:
+            baris:
+              - {bila: {banyak_senama: 0, banyak_dikenal: {ada: ya, di_atas: 0}, kuantitas: {ada: ya, di_atas: 0}}, maka: 1}
+              - {bila: {banyak_senama: 0}, maka: 0}
+              - {bila: {senama.satuan_datang: {bukan: satuan}}, maka: 0}
+              - {bila: {cara_menilai: lengkap, banyak_kurang: 0, semua_dipesan: {ada: ya, di_atas: semua_datang}}, maka: 1}
+              - maka: 0
         harga: {hitung: {tambah: [kuantitas], kali: [harga_satuan]}}
         harga_diterima: {judul: harga yang diterima, hitung: {tambah: [kuantitas_diterima], kali: [harga_satuan]}}
   harga_butir: {jumlah: {dari: butir_dinilai, kolom: harga}}
   harga_butir_diterima: {judul: harga butir yang diterima, jumlah: {dari: butir_dinilai, kolom: harga_diterima}}
-  # Sebanding dengan nilai kontrak, karena harga satuannya mungkin belum termasuk PPN.
-  nilai_diterima: {judul: nilai pekerjaan yang diterima, hitung: {tambah: [kontrak.nilai], kali: [harga_butir_diterima], bagi: [harga_butir]}}
+  butir_diragukan: {saring: {dari: butir_dinilai, kolom: diragukan, sama: [1]}}
+  sebutan_diragukan: {judul: butir yang tidak seluruhnya diperiksa, gabung: {dari: butir_diragukan, kolom: uraian, pemisah: ";"}}
+  # Sebanding dengan kontrak seperti ditandatangani: harga satuan mungkin belum termasuk PPN, dan adendum mungkin hanya mengubah nilainya.
+  nilai_menurut_awal: {hitung: {tambah: [kontrak.nilai_awal], kali: [harga_butir_diterima], bagi: [kontrak.jumlah_barang_awal], paling_banyak: kontrak.nilai}}
+  nilai_menurut_kini: {hitung: {tambah: [kontrak.nilai], kali: [harga_butir_diterima], bagi: [harga_butir]}}
+  nilai_diterima: {judul: nilai pekerjaan yang diterima, pakai: {yang_ada: [nilai_menurut_awal, nilai_menurut_kini]}}
   kurang_diterima:
     tabel:
       baris:

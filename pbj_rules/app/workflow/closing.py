@@ -19,6 +19,7 @@ from pbj_rules.office.issuing.consent import Caller, Consent
 from pbj_rules.office.issuing.doubts import OVERDRAFT, Doubt, Level
 from pbj_rules.office.issuing.plan_lines import describe_overdraft, read_spent
 from pbj_rules.office.store import Kept, StoredCase
+from pbj_rules.values.formatting import rupiah
 
 REOPENED: Final = "dibuka"
 _VERBS: Final = {CANCELLED: "membatalkan", ARCHIVED: "mengarsipkan", REOPENED: "membuka kembali"}
@@ -87,10 +88,7 @@ class Closing:
                 names = ", ".join(one.sebutan for one in package.pending)
                 remedy = "terbitkan koreksinya, atau kembalikan nilainya"
                 raise InputError.of(f"masih ada koreksi tertunda: {names}", remedy=remedy, kode="koreksi-tertunda")
-            left = find_work(package).tasks if state == ARCHIVED and not package.faults else ()
-            warnings = (
-                [f"Paket diarsipkan dengan pekerjaan tersisa: {'; '.join(one.judul for one in left)}"] if left else []
-            )
+            warnings = _describe_work_left(package, state)
             reason = require_reason(reason)
             if was == CANCELLED and (doubt := _find_overdraft(access, package.stored)):
                 with ask_reasons():
@@ -113,6 +111,14 @@ class Closing:
             details, duty = {"ringkasan": summary}, f"{_VERBS[act]} paket"
             shown = self.session.record_act(access, closed, act, details, duty=duty, kind=state or was, reason=reason)
             return evolve(shown, moved=tuple(warnings)) if warnings else shown
+
+
+def _describe_work_left(package: Package, state: str) -> list[str]:
+    """Cancelling ends the work, but not what anybody owes."""
+    tasks = find_work(package).tasks if state and not package.faults else ()
+    left = [one for one in tasks if state == ARCHIVED or one.jumlah]
+    names = "; ".join(f"{one.judul} {rupiah(one.jumlah)}" if one.jumlah else one.judul for one in left)
+    return [f"Paket {state} dengan pekerjaan tersisa: {names}"] if left else []
 
 
 def list_payments(package: Package) -> dict[str, str]:
