@@ -601,11 +601,14 @@
   salah: {kasus: jalan, ubah: {'isian.kontrak.termin[1].persen': 70, 'isian.kontrak.termin[2].persen': 30}}
   boleh: {kasus: jalan, ubah: {'isian.kontrak.termin[1].persen': "58,35", 'isian.kontrak.termin[2].persen': "41,65"}, karena: tepat sebesar kemajuannya}
 - pemeriksaan: pembayaran-melebihi-yang-diterima
-  salah: {kasus: spk-lengkap-barang, ubah: {'isian.ba-pemeriksaan-hasil.hasil_periksa[1].volume_diterima': 38 unit}}
+  salah: {kasus: spk-lengkap-barang, ubah: {'isian.ba-pemeriksaan-hasil.hasil_periksa[1].volume_diterima': 38 unit, isian.ba-pembayaran.bruto: 128760000}}
   boleh:
     kasus: spk-lengkap-barang
-    ubah: {'isian.ba-pemeriksaan-hasil.hasil_periksa[1].volume_diterima': 38 unit, isian.ba-pembayaran.bruto: 100000000}
-    karena: yang dibayar tidak melebihi yang diterima
+    ubah:
+      isian.adendum-kontrak: {tanggal: 2026-11-02, sebab: kondisi lapangan, volume: [{uraian: Kursi tunggu empat dudukan, satuan: unit, semula: 40, menjadi: 38, harga_satuan: 3219000}]}
+      isian.ba-pemeriksaan-hasil.hasil_periksa[1].volume_kontrak: 38 unit
+      isian.ba-pemeriksaan-hasil.hasil_periksa[1].volume_diterima: 38 unit
+    karena: volumenya dikurangi dengan adendum
 - pemeriksaan: pembayaran-tanpa-denda
   salah: {kasus: jalan, ubah: {isian.ba-pemeriksaan-hasil.permohonan_tanggal: 2020-10-19}}
   boleh: {kasus: jalan, ubah: {isian.ba-pemeriksaan-hasil.permohonan_tanggal: 2020-10-17}, karena: hari terakhir menurut adendum}
@@ -688,3 +691,38 @@
 - pemeriksaan: adendum-bukan-butir-kontrak
   salah: {kasus: jalan, ubah: {'isian.adendum-kontrak[1].volume': [{uraian: Pagar, satuan: m, semula: 20, menjadi: 60, harga_satuan: 1000}]}}
   boleh: {kasus: jalan, ubah: {'isian.adendum-kontrak[1].volume': [{uraian: Pagar, satuan: m, semula: 0, menjadi: 60, harga_satuan: 1000}]}, karena: butir baru}
+- pemeriksaan: surat-dirujuk-lebih-baru
+  salah: {kasus: jalan, ubah: {'isian.ba-pembayaran[1].tanggal': 2020-09-07, 'isian.ba-pembayaran[1].tagihan_tanggal': 2020-09-08}}
+  boleh: {kasus: jalan, ubah: {'isian.ba-pembayaran[1].tanggal': 2020-09-07, 'isian.ba-pembayaran[1].tagihan_tanggal': 2020-09-07}, karena: dibayar pada hari tagihannya}
+- pemeriksaan: surat-dirujuk-lebih-baru
+  pokok: tanggal-surat-di-dalam-teks
+  salah: {kasus: jalan, ubah: {'isian.ba-pembayaran[1].tanggal': 2020-09-07, 'isian.ba-pembayaran[1].tagihan': 22/AN/IX/2020 tanggal 8 September 2020}}
+  boleh: {kasus: jalan, ubah: {'isian.ba-pembayaran[1].tanggal': 2020-09-07, 'isian.ba-pembayaran[1].tagihan': 22/AN/IX/2020}, karena: nomor tanpa tanggal}
+- pemeriksaan: belanja-berlainan-jenis
+  salah: {kasus: pembelian-lengkap-kuitansi, ubah: {isian.nota-pesanan.rincian: [{uraian: Nasi kotak katering}, {uraian: Sewa aula}]}}
+  boleh: {kasus: pembelian-lengkap-kuitansi, ubah: {isian.nota-pesanan.rincian: [{uraian: Map}, {uraian: Kertas}]}, karena: semuanya barang biasa}
+- pemeriksaan: ppn-berbeda-dari-faktur
+  salah: {kasus: pembelian-lengkap-kuitansi, ubah: {isian.kuitansi.ppn_faktur: 50000}}
+  boleh: {kasus: pembelian-lengkap-kuitansi, ubah: {isian.kuitansi.ppn_faktur: 50000, isian.kuitansi.perlakuan_ppn: menurut faktur}, karena: angka faktur yang dipakai}
+- pemeriksaan: tabel-pajak-belum-ditinjau
+  salah: {kasus: pembelian-lengkap-kuitansi, ubah: {isian.kuitansi.tanggal: 2027-01-04}}
+  boleh: {kasus: pembelian-lengkap-kuitansi, ubah: {isian.kuitansi.tanggal: 2026-12-31}, karena: hari terakhir tahun peninjauan}
+- pemeriksaan: adendum-kosong-atau-bertentangan
+  salah: {kasus: spk-lengkap-barang, ubah: {isian.adendum-kontrak: {sebab: administrasi}}}
+  boleh: {kasus: spk-lengkap-barang, ubah: {isian.adendum-kontrak: {sebab: administrasi, perubahan: [{hal: Nomor rekening, semula: '0001', menjadi: '0002'}]}}, karena: nilai dan waktunya boleh tetap}
+- pemeriksaan: adendum-kosong-atau-bertentangan
+  pokok: nilai-tetap-tetapi-berubah
+  salah: {kasus: spk-lengkap-barang, ubah: {isian.adendum-kontrak: {sebab: administrasi, perubahan: [{hal: Nilai kontrak, semula: Rp90.000.000, menjadi: Rp80.000.000}]}}}
+  boleh: {kasus: spk-lengkap-barang, ubah: {isian.adendum-kontrak: {sebab: kondisi lapangan, nilai_baru: 80000000}}, karena: nilai baru diketik pada isiannya}
+- pemeriksaan: aset-melebihi-yang-diterima
+  salah: {kasus: spk-lengkap-barang, ubah: {'isian.ba-pemeriksaan-hasil.hasil_periksa[1].volume_diterima': 38 unit, isian.penyerahan-ke-pa: {nilai_perolehan: 200000000}}}
+  boleh: {kasus: spk-lengkap-barang, ubah: {'isian.ba-pemeriksaan-hasil.hasil_periksa[1].volume_diterima': 38 unit, isian.penyerahan-ke-pa: {}}, karena: nilainya dihitung dari yang diterima}
+- pemeriksaan: pembayaran-sebagian-pada-kontrak-sekaligus
+  salah: {kasus: kontrak-sampai-pembayaran, ubah: {isian.kontrak.cara_bayar: sekaligus}}
+  boleh: {kasus: spk-lengkap-barang, ubah: {isian.kontrak.cara_bayar: sekaligus}, karena: dibayar sesudah serah terima}
+- pemeriksaan: uang-muka-tanpa-naskah
+  salah: {kasus: spk-lengkap-barang, ubah: {isian.kontrak.uang_muka_persen: 20}}
+  boleh: {kasus: spk-lengkap-barang, ubah: {isian.kontrak.uang_muka_persen: 20, isian.ba-pembayaran.potongan_uang_muka: 0}, karena: uang mukanya tidak pernah diminta}
+- pemeriksaan: pembayaran-sebelum-tahun-anggaran
+  salah: {kasus: pembelian-lengkap-kuitansi, ubah: {paket.tahun_anggaran: 2027, isian.kuitansi.tanggal: 2026-12-31}}
+  boleh: {kasus: pembelian-lengkap-kuitansi, ubah: {paket.tahun_anggaran: 2027, isian.kuitansi.tanggal: 2027-01-04}, karena: pesanannya boleh mendahului tahun anggaran}
