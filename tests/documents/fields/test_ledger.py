@@ -5,6 +5,7 @@ import random
 import re
 from datetime import date, timedelta
 from decimal import ROUND_HALF_UP, Decimal
+from typing import NamedTuple
 
 import docx
 import pytest
@@ -207,15 +208,40 @@ def test_an_addendum_must_start_from_the_contracts_volume():
         issue(prepare("09", {"isian.adendum-kontrak.volume[1].semula": 95}), "adendum-kontrak")
 
 
+class Drawn(NamedTuple):
+    """A random contract: its terms, its events in order of date, and what its papers must come to."""
+
+    terms: dict
+    events: list
+    earned: Decimal
+    daily_fine: Decimal
+    late_days: int
+    received: int | None  # of 100 units; None if it was terminated
+
+    def prepare(self, events):
+        changes = dict(self.terms)
+        for event in events:
+            changes |= event
+        return prepare("02a", changes)
+
+
+def take_percent(value, percent):
+    """A value without sen gives whole rupiah."""
+    return (Decimal(value) * percent / 100).quantize(Decimal("0.01" if value % 1 else 1), ROUND_HALF_UP)
+
+
 def draw_contract(rng):
-    """Return the terms of a contract, its events in order of date, and the value that its supplier earns."""
+    """Return a contract that may be amended, late, fined in stages, delivered short, or terminated."""
     start, days = date(2026, 2, 2), iter(range(3, 300, 7))
+    deadline = start + timedelta(59)
     value = Decimal(rng.randrange(6_000_000_000, 19_000_000_000)) / 100 if rng.random() < 0.5 else 111_000_000
     terms = {"paket.jenis": rng.choice(["konstruksi", "konstruksi", "barang"]), "tanggal": start}
     terms |= {"penyedia[1].penawaran.harga": value, "isian.ba-pembayaran": None, "isian.bast-pertama": None}
     terms |= {"isian.ba-pemeriksaan-hasil": None, "fakta.hasil_sesuai": None, "isian.kontrak.masa_hari": 60}
     terms |= {f"isian.kontrak.{name}": start for name in ("tanggal", "mulai")}
-    terms["isian.kontrak.selesai"] = start + timedelta(59)
+    terms["isian.kontrak.selesai"] = deadline
+    item = {"uraian": "Panel", "kuantitas": 100, "satuan": "unit", "harga_satuan": int(value // 100)}
+    terms["isian.kontrak.barang"] = [item]
     events, counts = [], {}
 
     def add(paper, day=None, more=None, **entries):
@@ -226,20 +252,37 @@ def draw_contract(rng):
     if rng.random() < 0.6:
         terms["isian.kontrak.uang_muka_persen"] = rng.choice([20, 30, "33,33", 50, 97])
         add("ba-uang-muka")
+    progress = 5
     for progress in sorted(rng.sample(range(5, 99), rng.randrange(3))):
         add("ba-pembayaran", kemajuan=progress)
         if rng.random() < 0.4:
             value = int(value * rng.randrange(60, 110) / 100)
             add("adendum-kontrak", sebab="administrasi", nilai_baru=value)
+    daily_fine = Decimal(value) / Decimal("1.11") / 1000
+    late_days = rng.choice([0, 11, 141])
+    day = deadline + timedelta(late_days)
+    if late_days:
+        for after in sorted(rng.sample(range(1, late_days), rng.randrange(3))):
+            interim = deadline + timedelta(after)
+            add("perhitungan-denda", interim, diserahkan=interim)
+            if rng.random() < 0.5:
+                progress = rng.randint(progress, 99)
+                add("ba-pembayaran", interim, kemajuan=progress)
     if rng.random() < 0.3:
         done = rng.randrange(100)
-        add("pemutusan-kontrak", tahap="pemutusan", prestasi=done)
-        add("ba-pembayaran")
-        return terms, events, (Decimal(value) * done / 100).quantize(Decimal("0.01" if value % 1 else 1), ROUND_HALF_UP)
-    day = start + timedelta(rng.choice([59, 70, 200]))
+        if not late_days:
+            day = start + timedelta(next(days))
+        add("pemutusan-kontrak", day, tahap="pemutusan", prestasi=done)
+        if late_days:
+            add("perhitungan-denda", day)
+        add("ba-pembayaran", day + timedelta(1))
+        return Drawn(terms, events, take_percent(value, done), daily_fine, late_days, None)
+    received = rng.choice([100, rng.randrange(40, 100)])
+    row = {"uraian": "Panel", "volume_kontrak": "100 unit", "volume_diterima": f"{received} unit", "sesuai": True}
+    inspection = {"tanggal": day, "permohonan_tanggal": day, "hasil_periksa": [row]}
     handover = "bast-pertama" if terms["paket.jenis"] == "konstruksi" else "bast"
-    inspection = {"isian.ba-pemeriksaan-hasil": {"tanggal": day, "permohonan_tanggal": day}, "fakta.hasil_sesuai": True}
-    add(handover, day, inspection)
+    add(handover, day, {"isian.ba-pemeriksaan-hasil": inspection, "fakta.hasil_sesuai": True})
+    add("penyerahan-ke-pa", day)
     add("perhitungan-denda", day)
     for after in sorted(rng.sample([1, 30, 200], rng.randrange(1, 4))):
         if rng.random() < 0.3 and not any("isian.kontrak.jaminan" in one for one in events):
@@ -247,7 +290,7 @@ def draw_contract(rng):
             bond |= {"mulai": day + timedelta(after), "selesai": day + timedelta(rng.choice([90, 220]))}
             events.append({"isian.kontrak.jaminan": [bond]})
         add("ba-pembayaran", day + timedelta(after))
-    return terms, events, value
+    return Drawn(terms, events, take_percent(value, received), daily_fine, late_days, received)
 
 
 def read_rows(prepared):
@@ -268,23 +311,37 @@ def read_rows(prepared):
     return papers
 
 
+def check_certified(prepared, drawn, seed):
+    """The handover and the asset record name what was received."""
+    handover = "bast-pertama" if drawn.terms["paket.jenis"] == "konstruksi" else "bast"
+    earned = f"Rp{drawn.earned:,.2f}".translate(str.maketrans(",.", ".,"))
+    for paper in prepared.render(only=[handover, "penyerahan-ke-pa"]):
+        text = whole_text(paper.content)
+        assert earned in text, (seed, paper.id)
+        assert set(re.findall(r"([0-9]+) unit", text)) <= {str(drawn.received)}, (seed, paper.id)
+
+
 @pytest.mark.slow
 @sizes("seeds", range(12), range(12, 400))
 def test_random_contracts_add_up(seeds):
     for seed in seeds:
         rng = random.Random(seed)
-        terms, events, earned = draw_contract(rng)
-        papers = read_rows(prepare("02a", terms | {place: one for event in events for place, one in event.items()}))
+        drawn = draw_contract(rng)
+        prepared = drawn.prepare(drawn.events)
+        papers = read_rows(prepared)
 
         def total(pattern, papers=papers):
             return sum(one for rows in papers.values() for label, one in rows.items() if re.match(pattern, label))
 
         kept = total("Retensi yang ditahan") - total("Retensi yang dibayarkan")
         net = total("Jumlah yang diterima") - total("Jumlah yang disetor")
-        paid = net + total("PP[Nh] ") + total("Denda keterlambatan") + kept
+        fined = total("Denda keterlambatan")
         assert kept >= 0, seed
-        assert paid == earned, seed
-        first = 1 + next(at for at, one in enumerate(events) if "isian.ba-pembayaran[1]" in one)
-        earlier = events[: rng.randint(first, len(events))]
-        before = read_rows(prepare("02a", terms | {place: one for event in earlier for place, one in event.items()}))
+        assert net + total("PP[Nh] ") + fined + kept == drawn.earned, seed
+        assert abs(fined - drawn.daily_fine * drawn.late_days) < 2, seed  # each of three letters is rounded
+        assert "pembayaran-tanpa-denda" not in list_findings(prepared), seed
+        if drawn.received:
+            check_certified(prepared, drawn, seed)
+        first = 1 + next(at for at, one in enumerate(drawn.events) if "isian.ba-pembayaran[1]" in one)
+        before = read_rows(drawn.prepare(drawn.events[: rng.randint(first, len(drawn.events))]))
         assert before == {key: papers[key] for key in before}, seed
