@@ -78,9 +78,13 @@ susulan:
     naskah: ba-pembayaran
     sesudah: bast
     kecuali: kontrak.retensi_bertermin
-    sisa: {tambah: [sisa_terutang]}
+    sisa: {tambah: [sisa_terutang, sudah_dikurangkan], kurang: [sesudah.nilai_tidak_diterima]}
     konsep: {macam_pembayaran: [termin, pelunasan]}
     tanggal: awal_pemeliharaan
+  - judul: Perhitungan akhir atas kelebihan pembayaran
+    naskah: ba-pembayaran
+    sesudah: bast
+    sisa: {tambah: [sesudah.nilai_tidak_diterima], kurang: [sisa_terutang, sudah_dikurangkan]}
   - {judul: Serah terima akhir, naskah: bast-akhir, sesudah: bast-pertama, tanggal: pemeliharaan_selesai, baru_dapat: true}
   - judul: Pembayaran retensi
     naskah: ba-pembayaran

@@ -73,6 +73,7 @@ turunan:
   dibayar_kurang: # yang tidak diterima pada serah terima tidak dibayar
     tabel: {baris: [{bila: {banyak_bast: {di_atas: 0}, kemajuan: {ada: ya, sama: [100]}, kurang_diterima: 1}, maka: 1}, {maka: 0}]}
   nilai_hak: {judul: nilai pekerjaan yang diterima, tabel: {baris: [{bila: {dibayar_kurang: 1}, maka: "{nilai_diterima}"}, {maka: "{nilai_kontrak}"}]}}
+  sudah_dikurangkan: {hitung: {tambah: [nilai_kontrak], kurang: [nilai_hak]}}
   persen_sampai_kini: {hitung: {tambah: [persen_sebelumnya, persen], paling_banyak: prestasi_diputus}}
   # Dihitung dari awal setiap kali, supaya pembulatan tidak menyisakan satu rupiah pun pada pembayaran terakhir.
   prestasi_sampai_kini: {hitung: {tambah: [nilai_hak], kali: [persen_sampai_kini], bagi: [100]}}
@@ -128,7 +129,7 @@ turunan:
         - {bila: {kontrak.banyak_adendum: 0, kontrak.perubahan: {ada: ya}}, maka: 0} # akhir masa kontraknya tidak diketahui
         - {bila: {banyak_surat_denda: {di_atas: 0}, sebelumnya.perhitungan_denda.diserahkan: {ada: tidak}}, maka: 0}
         - {bila: {diputus: sebelum selesai}, maka: 1}
-        - {bila: {bruto: 0}, maka: 0}
+        - {bila: {bruto: 0, lebih_bayar: 0}, maka: 0}
         - maka: 1
   hari_tanpa_denda:
     judul: hari terlambat yang belum didenda

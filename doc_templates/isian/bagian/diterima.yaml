@@ -84,3 +84,4 @@ turunan:
         - {bila: {harga_butir_diterima: {bukan: harga_butir}}, maka: 1}
         - maka: 0
   nilai_hasil: {judul: nilai pekerjaan yang diterima, tabel: {baris: [{bila: {kurang_diterima: 1}, maka: "{nilai_diterima}"}, {maka: "{kontrak.nilai}"}]}}
+  nilai_tidak_diterima: {hitung: {tambah: [kontrak.nilai], kurang: [nilai_hasil]}}

@@ -18,6 +18,7 @@ __all__ = [
     "ARCHIVED",
     "CANCELLED",
     "ROUND",
+    "Balance",
     "Ending",
     "FollowUp",
     "Step",
@@ -80,7 +81,7 @@ class Termination(Ending):
 
 
 @frozen(kw_only=True)
-class _Balance:
+class Balance:
     tambah: tuple[str, ...] = key(_NAMES)
     kurang: tuple[str, ...] = key(_NAMES, "", ())
 
@@ -94,7 +95,7 @@ class FollowUp:
     sesudah: str = key(Text(), "naskah yang mendahuluinya, atau penggantinya")
     jika: str = key(Text(), "isian bersama, atau nilai naskah `sesudah`, yang harus terisi dan bukan nol", "")
     kecuali: str = key(Text(), "isian bersama yang harus kosong atau nol", "")
-    sisa: _Balance | None = key(Made(_Balance), "yang masih terutang menurut `naskah` yang terakhir", None)
+    sisa: Balance | None = key(Made(Balance), "yang masih terutang menurut `naskah` yang terakhir", None)
     konsep: Mapping[str, tuple[str, ...]] = key(MapOf(_NAMES), "nilai yang menandai konsepnya", {})
     jumlah: str = key(Text(), "yang terutang menurut naskah `sesudah`; bila nol, tidak ada pekerjaan", "")
     sampai: tuple[str, ...] = key(_NAMES, "naskah yang, begitu terbit, meniadakannya", ())

@@ -15,7 +15,7 @@ from typing import Any, Final
 from attrs import evolve, frozen
 
 from pbj_rules.app.packages.copies import paper_named
-from pbj_rules.app.packages.endings import Ending, FollowUp, Termination, find_ending, load_endings
+from pbj_rules.app.packages.endings import Balance, Ending, FollowUp, Termination, find_ending, load_endings
 from pbj_rules.app.packages.issuers import find_answerers, find_issuers, name_actor
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.policy import Policy, load_policy
@@ -220,7 +220,7 @@ class _Finder:
         others, amount = made[:-1] if has_draft else made, None
         if rule.sisa is None and any(self._has_values(one, rule.konsep) for one in others):
             return None
-        if rule.sisa is not None and (not others or (amount := self._add_up(others[-1], rule)) <= 0):
+        if rule.sisa is not None and (not others or (amount := self._add_up(others[-1], earlier[-1], rule.sisa)) <= 0):
             return None
         if rule.jumlah and (amount := self._read_amount(earlier[-1], rule.jumlah)) <= 0:
             return None
@@ -248,11 +248,12 @@ class _Finder:
         shared, dot, entry = name.partition(".")
         return (self._read((shared, 0), entry) if dot else self._read(paper, name)) or 0
 
-    def _add_up(self, paper: _Key, rule: FollowUp) -> Any:
-        assert rule.sisa is not None
-        plus = sum(self._read_amount(paper, name) for name in rule.sisa.tambah)
-        minus = sum(self._read_amount(paper, name) for name in rule.sisa.kurang)
-        return plus - minus
+    def _add_up(self, paper: _Key, earlier: _Key, balance: Balance) -> Any:
+        def read(name: str) -> Any:
+            own = name.removeprefix("sesudah.")
+            return self._read_amount(paper if own == name else earlier, own)
+
+        return sum(map(read, balance.tambah)) - sum(map(read, balance.kurang))
 
 
 def _get_day(value: Any) -> date | None:

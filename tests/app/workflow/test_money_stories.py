@@ -75,6 +75,27 @@ def test_a_short_delivery_is_certified_and_paid_as_received(desk):
     assert "Pembayaran sisa kontrak" not in story.list_tasks()
 
 
+def test_goods_paid_for_that_never_came_are_settled_and_claimed_back(desk):
+    story = Story(desk, contract("Pengadaan Meja Rapat", [("Meja", 50, 2_220_000)], SHORT, cara_bayar="bulanan"))
+    story.progress("2026-08-03", 90)
+    story.pay("2026-08-04")
+    story.issue(story.hand_over("2026-09-02", 40))
+    tasks = story.list_tasks()
+    assert "Pembayaran sisa kontrak" not in tasks
+    assert tasks["Perhitungan akhir atas kelebihan pembayaran"] == 11_100_000
+    assert story.pay("2026-09-04").owed == 11_100_000
+    tasks = story.list_tasks()
+    assert "Perhitungan akhir atas kelebihan pembayaran" not in tasks
+    assert tasks["Menagih setoran penyedia"] == 11_100_000
+
+
+def test_a_shortfall_that_an_addendum_took_off_the_value_is_not_deducted_again(desk):
+    story = Story(desk, contract("Pengadaan Meja Lipat", [("Meja", 40, 2_220_000)], SHORT))
+    story.record("adendum-kontrak", "2026-08-20", sebab="kondisi lapangan", nilai_baru=77_700_000)
+    story.hand_over("2026-09-02", 35)
+    assert story.pay("2026-09-04").gross == 77_700_000
+
+
 def test_a_short_delivery_at_prices_before_ppn_is_paid_with_ppn(desk):
     with_ppn = dict.fromkeys(("penyedia[1].penawaran.harga", "paket.pagu", "paket.hps"), 88_800_000)
     story = Story(desk, contract("Pengadaan Meja Tulis", [("Meja", 40, 2_000_000)], with_ppn | SHORT))

@@ -609,6 +609,13 @@
       isian.ba-pemeriksaan-hasil.hasil_periksa[1].volume_kontrak: 38 unit
       isian.ba-pemeriksaan-hasil.hasil_periksa[1].volume_diterima: 38 unit
     karena: volumenya dikurangi dengan adendum
+- pemeriksaan: butir-tidak-seluruhnya-diperiksa
+  salah:
+    kasus: spk-lengkap-barang
+    ubah:
+      isian.ba-pemeriksaan-hasil.hasil_periksa[1].volume_kontrak: 38 unit
+      isian.ba-pemeriksaan-hasil.hasil_periksa[1].volume_diterima: 38 unit
+  boleh: {kasus: spk-lengkap-barang, karena: seluruh volume kontrak diperiksa}
 - pemeriksaan: pembayaran-tanpa-denda
   salah: {kasus: jalan, ubah: {isian.ba-pemeriksaan-hasil.permohonan_tanggal: 2020-10-19}}
   boleh: {kasus: jalan, ubah: {isian.ba-pemeriksaan-hasil.permohonan_tanggal: 2020-10-17}, karena: hari terakhir menurut adendum}

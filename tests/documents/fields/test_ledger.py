@@ -321,6 +321,13 @@ def check_certified(prepared, drawn, seed):
         assert set(re.findall(r"([0-9]+) unit", text)) <= {str(drawn.received)}, (seed, paper.id)
 
 
+def check_missed_fine(drawn, seed):
+    """Without the last fine letter, a finding names the lateness."""
+    letters = [one for one in drawn.events if next(iter(one)).startswith("isian.perhitungan-denda")]
+    others = [one for one in drawn.events if one is not letters[-1]]
+    assert {"pembayaran-tanpa-denda", "terlambat-tanpa-denda"} & set(list_findings(drawn.prepare(others))), seed
+
+
 @pytest.mark.slow
 @sizes("seeds", range(12), range(12, 400))
 def test_random_contracts_add_up(seeds):
@@ -340,6 +347,8 @@ def test_random_contracts_add_up(seeds):
         assert net + total("PP[Nh] ") + fined + kept == drawn.earned, seed
         assert abs(fined - drawn.daily_fine * drawn.late_days) < 2, seed  # each of three letters is rounded
         assert "pembayaran-tanpa-denda" not in list_findings(prepared), seed
+        if drawn.late_days:
+            check_missed_fine(drawn, seed)
         if drawn.received:
             check_certified(prepared, drawn, seed)
         first = 1 + next(at for at, one in enumerate(drawn.events) if "isian.ba-pembayaran[1]" in one)
