@@ -26,6 +26,7 @@ from pbj_rules.engine.analysis.methods import MethodOption as MethodOption
 from pbj_rules.engine.analysis.methods import list_methods as list_methods
 from pbj_rules.engine.analysis.nearest import why_not as why_not
 from pbj_rules.engine.analysis.needs import missing as missing
+from pbj_rules.engine.case.editing import with_values as with_values
 from pbj_rules.engine.case.model import Case as Case
 from pbj_rules.engine.case.model import PlannedDay as PlannedDay
 from pbj_rules.engine.evaluation.question import Question as Question
@@ -48,7 +49,6 @@ from pbj_rules.errors import PbjError as PbjError
 from pbj_rules.errors import Problem as Problem
 from pbj_rules.errors import RuleError as RuleError
 from pbj_rules.errors import StoreUnavailableError as StoreUnavailableError
-from pbj_rules.inputs.places import with_values as with_values
 from pbj_rules.office.backup import Inventory as Inventory
 from pbj_rules.office.backup import back_up as back_up
 from pbj_rules.office.backup import restore as restore

@@ -143,8 +143,14 @@ class DuplicatePackageError(InputError):
         return super().to_dict() | ({} if self.id is None else {"id": str(self.id)})
 
 
-class EvaluationError(PbjError, RuntimeError):
-    """The rules gave no answer, or two, for valid facts: a defect of the rules, never a guess."""
+class EvaluationError(OfficeError, RuntimeError):
+    """The rules gave no answer, or two, for valid facts: a defect of the office's rules, never a guess."""
+
+    def __init__(self, problems: str | Iterable[Problem] = "") -> None:
+        super().__init__([Problem(problems, kode="aturan-tidak-menjawab")] if isinstance(problems, str) else problems)
+
+    def __str__(self) -> str:
+        return "\n".join(one.message for one in self.problems)
 
 
 def refusal_of(error: Exception) -> InputError:

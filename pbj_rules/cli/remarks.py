@@ -68,7 +68,7 @@ def _load_versions(office: Office, case: str) -> Versions | None:
     from pbj_rules.app.records.versions import list_versions
     from pbj_rules.office.store.lookup import find_package
 
-    with office.store.reading() as kept:
+    with office.store.inspecting() as kept:
         number = find_package(kept.connection, case) or 0
         stored, history = kept.cases.case(number), kept.cases.history(number)
     return list_versions(Package(stored, office), history) if stored else None

@@ -151,9 +151,11 @@ class Engine:
         return cls.with_regulations(*shipped, over=(own,), evaluator=evaluator)
 
     @classmethod
-    def from_directory(cls, directory: str | PathLike[str]) -> Engine:
+    def from_directory(
+        cls, directory: str | PathLike[str], *, evaluator: Literal["plain", "durable"] | None = None
+    ) -> Engine:
         """Return an engine for one rule folder and the shipped templates. Raises RuleError for invalid rules."""
-        return cls.with_regulations(directory)
+        return cls.with_regulations(directory, evaluator=evaluator)
 
     @classmethod
     def with_regulations(
@@ -321,7 +323,7 @@ class Engine:
         shape = self._case_file(regulation).answer(fact)
         node = node_from_python(nilai)
         value = parse_shape(shape, node, None, path=fact.place, host=None if node.is_blank() else Host(self.zone))
-        return case.with_answer(fact.symbol, asked[fakta].kunjungan, value)
+        return case.with_answer(fact.symbol, asked[fakta].kunjungan, value).copy()
 
     def ruling(self, case: Case) -> Ruling:
         """Return the regulation that decides a case, with its warnings. Raises InputError for an unknown one."""

@@ -16,6 +16,7 @@ from attrs.validators import in_
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.formats import parse_version
 from pbj_rules.runtime.deprecation import OldMember, accept_old_calls
+from pbj_rules.runtime.sharing import freeze_mapping
 
 __all__ = [
     "FALSE_PREMISE",
@@ -97,7 +98,11 @@ class Sumber:
 class Keputusan(_Part):
     """A decision and its grounds. In its mappings an amount with sen is a Decimal and a date is ISO text.
 
+    Results share their decisions, so the mappings refuse a write.
+
     Attributes:
+        id: The decision, such as ``penetap-pemenang``; ``nilai`` is its outcome.
+        baris: The row that decides it, as ``SOP/LABEL``; ``aturan`` is the id of the rule that fired.
         lanjut: The next row.
         dasar: ``tersurat``, ``setelan-lokal``, or ``tafsir`` of the anomalies in ``anomali``.
         kutipan: The regulation's words, verbatim.
@@ -113,9 +118,9 @@ class Keputusan(_Part):
     aturan: str = field(validator=_filled)
     kutipan: str = field(validator=_filled)
     anomali: tuple[str, ...]
-    fakta: Mapping[str, Any] = field(eq=_encode_amounts)
-    parameter: Mapping[str, int | Decimal]
-    hasil: Mapping[str, Any]
+    fakta: Mapping[str, Any] = field(eq=_encode_amounts, converter=freeze_mapping)
+    parameter: Mapping[str, int | Decimal] = field(converter=freeze_mapping)
+    hasil: Mapping[str, Any] = field(converter=freeze_mapping)
     sumber: Sumber | None = None
 
     def __attrs_post_init__(self) -> None:
@@ -172,8 +177,8 @@ class Jejak(_Part):
     aturan: str
     baris: str
     kunjungan: int
-    premis: Mapping[str, Any] = field(eq=_encode_amounts)
-    kesimpulan: Mapping[str, Any]
+    premis: Mapping[str, Any] = field(eq=_encode_amounts, converter=freeze_mapping)
+    kesimpulan: Mapping[str, Any] = field(converter=freeze_mapping)
     catatan: tuple[str, ...]
 
 
@@ -202,7 +207,7 @@ class Pemeriksaan:
     tempat: tuple[str, ...]
     dasar: tuple[Bunyi, ...]
     alasan: str | None
-    seharusnya: Mapping[str, Any] = field(factory=dict, eq=_encode_amounts)
+    seharusnya: Mapping[str, Any] = field(factory=dict, eq=_encode_amounts, converter=freeze_mapping)
 
     @property
     def takes_reason(self) -> bool:

@@ -24,7 +24,8 @@ def key(shape: Shape, title: str = "", default: Any = attrs.NOTHING, *, name: st
     """
     needed = default is attrs.NOTHING
     field = Field(shape, needed, title, None if needed else default)
-    return attrs.field(default=default, metadata={"key": field, "name": name, **told})
+    own: Any = attrs.Factory(dict) if default == {} else default  # instances must not share one mapping
+    return attrs.field(default=own, metadata={"key": field, "name": name, **told})
 
 
 def inline(of: type, **defaults: Any) -> Any:

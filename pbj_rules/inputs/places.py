@@ -13,6 +13,7 @@ from pbj_rules.errors import InputError, Problem
 
 __all__ = [
     "copy_values",
+    "describe_shifted",
     "flatten_merge_patch",
     "list_dropped",
     "steps_to",
@@ -30,11 +31,9 @@ _Steps: TypeAlias = tuple[str | int, ...]
 
 
 def with_values(file: Mapping[str, Any], values: Mapping[str, Any]) -> dict[str, Any]:
-    """Return a copy of a case mapping with values set by path, such as ``penyedia[2].npwp``.
+    """Return a copy of a case mapping with values set by path, such as ``penyedia[2].npwp``. None removes one.
 
-    None removes a value. Missing parents are created; a single record counts as a list of one. Every index refers to
-    the case as it was, so the order of the paths does not matter. Raises InputError for each invalid path, and for
-    two that contradict each other.
+    Every index refers to the case as it was. Raises InputError.
 
     >>> with_values({"a": ["A", "B", "C"]}, {"a[1]": None, "a[2]": "b", "a[4]": "D"})
     {'a': ['b', 'C', 'D']}
@@ -57,6 +56,23 @@ def with_values(file: Mapping[str, Any], values: Mapping[str, Any]) -> dict[str,
     for rows in shortened:
         rows[:] = [row for row in rows if row is not _REMOVED]
     return made
+
+
+def describe_shifted(values: Mapping[str, Any]) -> list[str]:
+    """Return a warning for each removed row with a later one that the change also addresses.
+
+    Release 0.2.0 counted such a row after the removal.
+    """
+    warnings = []
+    for removed in (place for place, value in values.items() if value is None and place.endswith("]")):
+        *table, row = steps_to(removed) or ("",)
+        for place in values:
+            steps = steps_to(place)
+            other = steps[len(table)] if list(steps[: len(table)]) == table and len(steps) > len(table) else None
+            if isinstance(row, int) and isinstance(other, int) and other > row:
+                warnings.append(f"`{place}` dihitung menurut urutan sebelum `{removed}` dihapus.")
+                break
+    return warnings
 
 
 def flatten_merge_patch(target: Mapping[str, Any], patch: Mapping[str, Any], parent: str = "") -> dict[str, Any]:

@@ -657,7 +657,14 @@ class Record:
 
     def absent(self) -> dict[str, Any]:
         """The value of each key that a node leaves out."""
-        return self._defaults.copy()
+        values = self._defaults.copy()
+        for key in self._mappings:
+            values[key] = dict(values[key])  # each reader gets its own
+        return values
+
+    @cached_property
+    def _mappings(self) -> tuple[str, ...]:
+        return tuple(key for key, default in self._defaults.items() if type(default) is dict)
 
     @cached_property
     def _defaults(self) -> dict[str, Any]:

@@ -24,7 +24,7 @@ from pbj_rules.runtime.tracking import Memo, Recall
 if TYPE_CHECKING:
     from pbj_rules.documents.papers.draft_states import DraftInputs
 
-__all__ = ["EditCache", "EditCaches"]
+__all__ = ["EDIT_CACHES", "EditCache", "EditCaches"]
 
 T = TypeVar("T")
 
@@ -170,6 +170,9 @@ class EditCaches:
         """Drop them all."""
         with self._lock:
             self._caches.clear()
+
+
+EDIT_CACHES: Final = EditCaches()  # one for the process, however many offices and sets of rules it has
 
 
 def _count_papers(case: Case) -> object:

@@ -1,4 +1,4 @@
-"""Tells whether a store can save, without taking a writer's lock and without leaving anything."""
+"""Tells whether a store can save, without leaving anything."""
 
 from __future__ import annotations
 
@@ -20,11 +20,12 @@ from pbj_rules.office.store.tables import LAYOUT
 __all__ = ["require_writable"]
 
 _ROOM: Final = 2**18  # bytes; about what one save writes
+_TURN_SECONDS: Final = 4  # for each of two locks, within the health check's own limit
 _SECONDS: Final = 10  # between real writes to a healthy server, however often a stranger asks
 
 
 def require_writable(store: Store) -> None:
-    """Raise StoreUnavailableError if the store is unreachable, read-only or out of room."""
+    """Raise StoreUnavailableError if the store is unreachable, read-only, out of room or locked for long."""
     exists = store.exists()
     if not store.is_file:
         _probe_server(store, exists=exists)
@@ -34,6 +35,8 @@ def require_writable(store: Store) -> None:
         except OSError as error:
             message, remedy = f"simpanan tidak dapat ditulis: {reason_of(error)}", "perbaiki izin atau ruang disknya"
             raise refused(store.address, message, remedy=remedy) from error
+    if exists:
+        store.require_turn(_TURN_SECONDS)
 
 
 def _probe_file(file: Path) -> None:

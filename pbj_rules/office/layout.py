@@ -18,6 +18,7 @@ from pbj_rules.runtime.resources import (
     BLOCKS,
     DEFINITIONS,
     FIELDS,
+    OWN_RULES,
     OWN_TEMPLATES,
     describe_unreadable,
     is_absent,
@@ -50,7 +51,7 @@ BASELINE: Final = "dasar.json"
 BLACKLIST: Final = "daftar-hitam.json"
 LOCATION: Final = "simpanan.json"
 PROFILE: Final = "profil.yaml"
-RULES: Final = "aturan"
+RULES: Final = OWN_RULES
 STORE: Final = "berkas.sqlite"
 HAD_PROFILE: Final = f"{SERVER_STATE}/berprofil"  # a mark that `pbj serve --buka` leaves
 UNFINISHED: Final = "PEMULIHAN-BELUM-SELESAI.txt"

@@ -12,7 +12,7 @@ from datetime import date, datetime
 from functools import cache, cached_property, partial
 from operator import call
 from os import PathLike
-from os.path import abspath
+from os.path import abspath, lexists
 from pathlib import Path
 from stat import S_ISDIR
 from threading import Lock
@@ -39,6 +39,7 @@ from pbj_rules.runtime.credentials import redact
 from pbj_rules.runtime.logs import log
 from pbj_rules.runtime.resources import (
     HEAD_NAME,
+    JOURNAL,
     default_profile,
     is_absent,
     list_files,
@@ -119,6 +120,10 @@ class Office:
         # Absolute, because a worker that gets the office may have another working directory.
         home = Path(abspath(folder)) if folder is not None else None
         office = cls(home, profile and abspath(profile), _anchor_store(register))
+        if home is not None and lexists(home / JOURNAL):
+            from pbj_rules.office.publishing import finish_publishing  # commands start without it
+
+            finish_publishing(office)
         log("office opened: %s", office.name or "the shipped example")
         return office
 

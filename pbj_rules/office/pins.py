@@ -11,7 +11,6 @@ from pbj_rules.engine.regulation.snapshot import RuleSnapshot, SnapshotLibrary
 from pbj_rules.errors import InputError, RuleError
 from pbj_rules.inputs import read_file
 from pbj_rules.inputs.shapes import Text, read_shape
-from pbj_rules.office.edit_cache import EditCaches
 from pbj_rules.office.model import Office
 from pbj_rules.office.store import Numbering
 from pbj_rules.office.store.snapshots import Snapshots
@@ -29,8 +28,7 @@ class Pins:
         self._home = home
         self._all_pinned = home.folder is None  # without the folder, the office's own rules are unknown
         self._slot = lru_cache(MAX_ENGINES)(_create_slot)
-        # By view of a package that is pinned to this instance's own rules.
-        self.edit_caches = EditCaches()
+        self.token = object()  # stands for this instance's rules in the keys of the edit caches
 
     def resolve(self, digest: str, snapshots: Snapshots | None = None) -> Office:
         """Return the office under a stored snapshot: itself for its current rules. Raises InputError.

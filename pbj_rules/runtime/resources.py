@@ -22,7 +22,9 @@ __all__ = [
     "EXPECTATIONS",
     "FIELDS",
     "HEAD_NAME",
+    "JOURNAL",
     "LAYER_NAME",
+    "OWN_RULES",
     "OWN_TEMPLATES",
     "PACKAGE",
     "SHEETS",
@@ -43,6 +45,8 @@ __all__ = [
 ]
 
 # The folder, beside the templates, of the blocks that they share.
+JOURNAL: Final = ".pbj-jurnal"  # an administrator's files, between their staging and their place
+OWN_RULES: Final = "aturan"
 BLOCKS: Final = "blok"
 # And of sheets about papers, which no document id names.
 SHEETS: Final = "lembar"

@@ -4,6 +4,7 @@ from contextlib import contextmanager
 
 from pbj_rules import Office
 from pbj_rules.cli.init import write_office
+from pbj_rules.office.edit_cache import EDIT_CACHES
 from pbj_rules.office.layout import STORE
 
 _IDLE = []
@@ -14,7 +15,7 @@ def borrow_office(tmp_path_factory):
     """Yield an office as `pbj init` makes it, with an empty store. Only the store may be changed."""
     office, empty, files = entry = _IDLE.pop() if _IDLE else _create_office(tmp_path_factory.mktemp("bersama"))
     restore_store(office.folder, empty)
-    office.pins.edit_caches.clear()
+    EDIT_CACHES.clear()
     yield office
     assert _read_files(office.folder) == files, "a test that changes the office's files needs the fixture `own_folder`"
     _IDLE.append(entry)

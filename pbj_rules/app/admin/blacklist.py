@@ -19,9 +19,9 @@ from pbj_rules.engine.sanctions.storage import serialize_blacklist
 from pbj_rules.engine.sanctions.vocabulary import parse_status
 from pbj_rules.errors import InputError
 from pbj_rules.office.model import BLACKLIST, Office
+from pbj_rules.office.publishing import publish_with_commit
 from pbj_rules.office.store import Kept
 from pbj_rules.office.store.events import Actor
-from pbj_rules.runtime.files import write_files
 from pbj_rules.values.formatting import angka, tanggal_panjang
 from pbj_rules.values.npwp import parse_npwp
 
@@ -48,7 +48,7 @@ def import_blacklist(
     with office.store.writing() as kept:
         _store_excerpts(office, kept)
         (by or Actor(when=office.now())).log(kept.connection, "daftar-hitam-diimpor", details)
-        write_files([(office.folder / BLACKLIST, content)])
+        publish_with_commit(office, kept, {office.folder / BLACKLIST: content})
     return blacklist, account
 
 

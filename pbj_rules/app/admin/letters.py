@@ -17,7 +17,7 @@ from pbj_rules.inputs.declarations import Made
 from pbj_rules.inputs.places import with_values
 from pbj_rules.inputs.shapes import parse_shape
 from pbj_rules.office.model import stamps_of
-from pbj_rules.runtime.files import write_files
+from pbj_rules.office.publishing import publish_with_commit
 
 __all__ = ["Letters"]
 
@@ -70,10 +70,10 @@ class Letters:
         with conversion.stage(), self._session.open_access(right="mengelola", write=True) as access:
             if stamps != stamps_of(conversion.folder):
                 raise InputError.of("berkas kantor baru saja berubah", remedy="simpan lagi", kode="sudah-berubah")
-            files = conversion.plan_files().items()
-            details = describe_template(conversion.paper, files)
+            files = conversion.plan_files()
+            details = describe_template(conversion.paper, files.items())
             access.act(self._session.now()).log(access.kept.connection, "templat-dipasang", details)
-            write_files(files)
+            publish_with_commit(access.office, access.kept, files)
         return conversion.paper
 
     def _convert(self, content: bytes, plan: Mapping[str, Any]) -> Conversion:

@@ -19,8 +19,8 @@ from pbj_rules.engine.regulation.snapshot import read_rule_files
 from pbj_rules.errors import InputError, RuleError
 from pbj_rules.office.layout import RULES
 from pbj_rules.office.model import Office
+from pbj_rules.office.publishing import publish_with_commit
 from pbj_rules.office.rule_edits import DECISION, RuleChange, add_change, has_change, remove_change
-from pbj_rules.runtime.files import write_files
 from pbj_rules.runtime.jobs import Report, ignore_progress
 
 __all__ = ["PROPOSED", "RuleChanges"]
@@ -121,7 +121,7 @@ class RuleChanges:
                 raise InputError.of("usulan ini baru saja diubah", remedy="baca lagi akibatnya", kode="sudah-berubah")
             reason = require_reason(reason) if preview["pertentangan"] or reason.strip() else ""
             self._record(access, record, _APPROVED, reason)
-            _write(office, add_change(office.own_rule_files, change), change.file)
+            _write(access, add_change(office.own_rule_files, change), change.file)
         return self.read(number)
 
     def withdraw(self, number: int | str, who: str, reason: str) -> dict[str, Any]:
@@ -134,7 +134,7 @@ class RuleChanges:
             self._record(access, _load(access, number, record["keadaan"]), _WITHDRAWN, reason)
             if files is not None:
                 _require_current(office)
-                _write(office, files, change.file)
+                _write(access, files, change.file)
         return self.read(number)
 
     @contextmanager
@@ -202,9 +202,10 @@ def _plan_removal(office: Office, change: RuleChange) -> dict[str, bytes]:
     return files
 
 
-def _write(office: Office, files: Mapping[str, bytes], name: str) -> None:
+def _write(access: Access, files: Mapping[str, bytes], name: str) -> None:
+    office = access.office
     file = _locate(office) / name
     if name not in files:
-        write_files((), stale=[file] if file.exists() else ())
+        publish_with_commit(office, access.kept, {}, [file] if file.exists() else ())
     elif files[name] != office.own_rule_files.get(name):
-        write_files([(file, files[name])])
+        publish_with_commit(office, access.kept, {file: files[name]})

@@ -30,12 +30,12 @@ from pbj_rules.inputs.shapes import Choice, Field, Flag, Integer, Record, TupleO
 from pbj_rules.office.layout import PROFILE
 from pbj_rules.office.model import Office
 from pbj_rules.office.profile_file import apply_patch, parse_profile, rewrite_profile
+from pbj_rules.office.publishing import publish_with_commit
 from pbj_rules.office.series import YEARS, continue_series
 from pbj_rules.office.setup import apply_setup, follow_district, put_zone, remove_examples, unify_numbers
 from pbj_rules.office.store.numbers import LARGEST
 from pbj_rules.office.store.units import sync_profile
 from pbj_rules.runtime.differences import differing
-from pbj_rules.runtime.files import write_files
 from pbj_rules.runtime.open_files import read_whole
 from pbj_rules.runtime.resources import default_profile
 
@@ -156,7 +156,7 @@ class Settings:
             if details := _describe_change(parse_profile(content), values, office.profile.logo, profile.logo):
                 by = evolve(access, who=access.who or who).act(self._session.now())
                 by.log(access.kept.connection, "kantor-disiapkan" if base else "profil-diubah", details)
-            write_files((file.with_name(one), data) for one, data in files.items())
+            publish_with_commit(office, access.kept, {file.with_name(one): data for one, data in files.items()})
 
 
 def _describe_change(

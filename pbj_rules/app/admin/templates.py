@@ -6,6 +6,7 @@ from collections.abc import Iterable, Mapping
 from hashlib import sha256
 from pathlib import Path
 from tempfile import TemporaryDirectory
+from typing import Final
 
 from attrs import field, frozen
 
@@ -18,11 +19,13 @@ from pbj_rules.documents.templates.normalising import Change
 from pbj_rules.documents.templates.opening import list_changes
 from pbj_rules.errors import InputError
 from pbj_rules.office.model import Office
+from pbj_rules.office.publishing import publish_with_commit
 from pbj_rules.office.store.events import Actor
-from pbj_rules.runtime.files import write_files
 from pbj_rules.runtime.resources import BLOCKS, OWN_TEMPLATES
 
 __all__ = ["Template", "describe_template", "put_back", "take_in", "templates_of", "write_template"]
+
+_BLOCK: Final = "blok-"  # a block's own name has no hyphen
 
 
 @frozen
@@ -51,7 +54,7 @@ class Template:
 
 
 def templates_of(office: Office) -> dict[str, Template]:
-    """Every one, by its name: papers by their titles, then blocks."""
+    """Every one, by its name: papers by their titles, then blocks. A block named like a paper is `blok-NAME`."""
     folder, here = office.folder, office.templates
     titles = list_titles(office)
     found = [
@@ -61,7 +64,7 @@ def templates_of(office: Office) -> dict[str, Template]:
     blocks = here.blocks_of(here.place).items()
     shared = [
         Template(
-            name,
+            f"{_BLOCK}{name}" if name in here.files else name,
             name.replace("_", " ").capitalize(),
             file,
             folder and folder / BLOCKS / f"{file.stem}.docx",
@@ -79,7 +82,8 @@ def take_in(office: Office, template: Template, content: bytes, by: Actor | None
     with TemporaryDirectory(ignore_cleanup_errors=True) as aside:
         file = Path(aside, template.own.name)
         file.write_bytes(content)
-        if problems := check_instead(template.name, file, office.templates):
+        name = template.name.removeprefix(_BLOCK) if template.shared else template.name
+        if problems := check_instead(name, file, office.templates, is_block=template.shared):
             raise InputError(problems)
     parts = read_archive(content)  # Word does not open a .dotx that is merely named .docx
     files = {template.own: pack(parts) if convert_dotx(parts) else content}
@@ -90,7 +94,7 @@ def write_template(office: Office, name: str, files: Mapping[Path, bytes], by: A
     """Write the files of a template, and log it. Raises InputError."""
     with office.store.writing() as kept:
         by.log(kept.connection, "templat-dipasang", describe_template(name, files.items()))
-        write_files(files.items())
+        publish_with_commit(office, kept, files)
 
 
 def describe_template(name: str, files: Iterable[tuple[Path, bytes]]) -> dict[str, object]:
@@ -108,4 +112,4 @@ def put_back(template: Template, by: Actor | None = None) -> None:
         own = [file for file in (template.own, template.own.with_suffix(".dotx")) if file.exists()]
         with office.store.writing() as kept:
             (by or Actor(when=office.now())).log(kept.connection, "templat-dikembalikan", {"templat": template.name})
-            write_files([], stale=own)
+            publish_with_commit(office, kept, {}, own)

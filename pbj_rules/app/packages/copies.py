@@ -16,7 +16,7 @@ def one_paper(package: Package, name: str) -> str:
     """The whole name of a paper that the package has now; ``ba`` is its first. Raises InputError where it has none."""
     paper, number = paper_named(name)
     whole = f"{paper}.{number}"
-    chosen(package.prepared.productions, [whole], package.case.kasus)
+    chosen(package.prepared.productions, [whole], package.case.kasus, result=package.result)
     return whole
 
 

@@ -36,7 +36,7 @@ from pbj_rules.engine.result import Result
 from pbj_rules.errors import InputError, Problem, reraise_outage
 from pbj_rules.inputs.places import value_at
 from pbj_rules.office.binding import Binding
-from pbj_rules.office.edit_cache import EditCache
+from pbj_rules.office.edit_cache import EDIT_CACHES, EditCache
 from pbj_rules.office.issuing.stored import read_stored
 from pbj_rules.office.model import Office
 from pbj_rules.office.prepared import PreparedCase
@@ -175,7 +175,7 @@ class Package:
 
     @property
     def _cache(self) -> EditCache:
-        return self.office.pins.edit_caches.get((self.stored.id, self.withheld, self._view))
+        return EDIT_CACHES.get((self.office.pins.token, self.stored.id, self.withheld, self._view))
 
     @cached_property
     def typed(self) -> Case:
@@ -201,10 +201,10 @@ class Package:
             return describe_fault(error)
         return ()
 
-    @property
+    @cached_property
     def case(self) -> Case:
         """Its file, with the days that its schedule gives."""
-        return self.prepared.case
+        return self.prepared.case.copy()  # the edit cache keeps the original for the next revision
 
     @cached_property
     def result(self) -> Result:

@@ -19,6 +19,7 @@ from pbj_rules.engine.case.model import Case
 from pbj_rules.errors import InputError
 from pbj_rules.office.issuing.stored import require_open
 from pbj_rules.office.model import Office
+from pbj_rules.office.publishing import finish_publishing
 from pbj_rules.office.store import Change, Kept
 from pbj_rules.office.store.callers import Credential
 from pbj_rules.office.store.connections import find_held
@@ -63,8 +64,12 @@ class Session:
         ``packages``: the ids of the stored packages that a writer will change; by default it locks the whole office.
         """
         office = self.office()
+        if finish_publishing(office):
+            office = self.office()
         ids = None if packages is None else [parse_id(one) for one in packages]
         with _begin(office, partial(office.store.writing, ids) if write else office.store.reading) as kept:
+            if write:  # the writer before may have committed, and not yet published its files
+                finish_publishing(office)
             access = Access.load(office, kept, self.login, who, self.reasons, self.credential)
             if write:
                 access.sign()

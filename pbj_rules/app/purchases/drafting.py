@@ -42,9 +42,10 @@ _KIND: Final = "paket.jenis"
 _BUDGET: Final = "paket.pagu"
 _METHOD: Final = "paket.metode"
 _FLAGS: Final = {"ya": "ya", "tidak": "tidak"}
-_PLACE: Final = re.compile(r"(?:isian\.([a-z0-9-]+)|paket|pejabat|penyedia\[1\])(?:\.\w+(?:\[([1-9][0-9]?)\])?){1,3}")
+_PLACE: Final = re.compile(
+    r"(?:isian\.([a-z0-9-]+)|paket|pejabat|penyedia\[1\])(?:\.\w+(?:\[([1-9][0-9]{0,3})\])?){1,3}"
+)
 _LONGEST_NAME: Final = 180  # leaves room for a number
-_MOST_FIELDS: Final = 300
 
 
 @define
@@ -304,7 +305,7 @@ class Draft:
     def _ask_typed(self, package: Package | None) -> None:
         """Keep the fields that an earlier screen added, unless their paper or item is gone."""
         fields, copies = self.access.office.templates.fields, load_definition()["salin"]
-        for place in list(filter(self.form.get_text, self.form.texts))[:_MOST_FIELDS]:
+        for place in list(filter(self.form.get_text, self.form.texts)):
             if place in self.form.fields or place == _METHOD or not (found := _PLACE.fullmatch(place)):
                 continue
             paper, row = found[1], int(found[2] or 0)

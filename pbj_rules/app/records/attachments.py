@@ -32,6 +32,10 @@ class Attachments:
         """Return the attachments of all rounds, the oldest first."""
         return load_files(self.session, number).attachments
 
+    def list_slots(self, number: int | str) -> tuple[Slot, ...]:
+        """Return the documents and issued papers that take files."""
+        return load_files(self.session, number).slots
+
     def list_missing(self, number: int | str) -> dict[Slot, str]:
         """Return the expected slots without a file, each with a remark if only an earlier round has one."""
         return load_files(self.session, number).missing

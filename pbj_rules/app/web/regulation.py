@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from functools import lru_cache
 from typing import Annotated, Any, Final
 
 from fastapi import APIRouter, Depends, HTTPException, Request, Response
@@ -18,6 +17,7 @@ from pbj_rules.engine.regulation.in_force import IN_FORCE
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Sop
 from pbj_rules.office.model import Office
+from pbj_rules.runtime.rule_caches import cache_with_rules
 
 __all__ = ["ROUTES"]
 
@@ -59,6 +59,6 @@ def table(request: Request, read: Read, name: str, bagan: str | None = None) -> 
     return page(request, "sop.html", **read, sop=sop, semua=rows, aturan=RuleTeller(regulation), bagan=chart)
 
 
-@lru_cache(maxsize=64)  # one takes up to a second
+@cache_with_rules(64)  # one takes up to a second
 def _chart(regulation: Regulation, sop: Sop) -> str:
     return sheet_svg(laid_out(printed_table(regulation, sop, (), {}), _WIDTH), sop.judul)

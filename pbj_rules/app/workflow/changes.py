@@ -21,8 +21,8 @@ from pbj_rules.app.workflow.known_values import carry_values
 from pbj_rules.app.workflow.rounds import ROUND_ACTS
 from pbj_rules.app.workflow.tables import apply_values
 from pbj_rules.engine.case.model import Case
-from pbj_rules.errors import InputError, Problem
-from pbj_rules.inputs.places import list_dropped, values_at_places, with_values
+from pbj_rules.errors import InputError, Problem, Refusal
+from pbj_rules.inputs.places import describe_shifted, list_dropped, value_at, values_at_places, with_values
 from pbj_rules.office.issuing.renamed_suppliers import list_supplier_names
 from pbj_rules.office.store import Change
 from pbj_rules.office.store.requests import KeyedRequest
@@ -48,14 +48,31 @@ def save_values(access: Access, package: Package, now: datetime, values: Mapping
 
 
 def save_patch(access: Access, package: Package, now: datetime, values: Mapping[str, Any]) -> Package:
-    """Save a program's values, with a warning for each object that they replace by one with fewer values."""
+    """Save a program's values, with a warning for each that may not do what the program meant."""
     saved = save_values(access, package, now, values)
     dropped = list_dropped(access.find_redaction(package.stored).redact_case(package.stored).file, values)
     warnings = [
         f"`{place}` diganti seluruhnya, sehingga ini terhapus: {', '.join(map('`{}`'.format, lost))}."
         for place, lost in dropped.items()
     ]
+    warnings += describe_shifted(values)
+    warnings += _describe_misspelt(package, [place for place, value in values.items() if value is None])
     return evolve(saved, moved=(*saved.moved, *warnings)) if warnings else saved
+
+
+def _describe_misspelt(package: Package, removed: list[str]) -> list[str]:
+    """Return a warning for each removal of a place that no case can have."""
+    file, warnings = package.file, []
+    for place in removed:
+        if value_at(file, place) is not None:
+            continue
+        with Refusal() as refusal:
+            package.office.engine.read(with_values(file, {place: "?"}))
+        for one in refusal.problems:
+            if one.kode.endswith("-tidak-dikenal") and not one.kode.startswith(("pilihan", "nilai")):
+                remedy = f" {one.remedy[0].upper()}{one.remedy[1:]}." if one.remedy else ""
+                warnings.append(f"`{place}` tidak dikenal, jadi tidak ada yang dihapus.{remedy}")
+    return warnings
 
 
 def require_visit(package: Package, fact: str, visit: int) -> None:

@@ -13,7 +13,6 @@ from pbj_rules.app.workflow.changes import fill_package
 from pbj_rules.documents.papers.production import chosen, find_triggered
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import value_at
-from pbj_rules.inputs.shapes import nearest
 from pbj_rules.office.store.package_list.summaries import get_kind
 
 __all__ = ["Addable", "Drafts", "explain_kept", "find_addable", "find_name", "list_addable", "plan_addition"]
@@ -108,9 +107,9 @@ def plan_addition(package: Package, paper: str) -> dict[str, Any]:
     """Return the values that add a paper. Raises InputError."""
     kind, number = paper_named(paper)
     fields = package.office.templates.fields
-    if kind not in (known := (*fields.papers, *fields.shared)):
-        message = f"naskah `{kind:.80}` tidak dikenal"
-        raise InputError.of(message, path="naskah", remedy=nearest(kind, known), kode="nilai-tidak-dikenal")
+    if kind not in (*fields.papers, *fields.shared):
+        message, remedy = f"naskah `{kind:.80}` tidak dikenal", "lihat nama naskah dengan `pbj fields`"
+        raise InputError.of(message, path="naskah", remedy=remedy, kode="nilai-tidak-dikenal")
     typed = _count(value_at(package.stored.file, f"isian.{kind}"))
     if number <= typed:
         return {}

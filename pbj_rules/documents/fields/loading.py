@@ -21,7 +21,16 @@ from pbj_rules.inputs import Node, merge_nodes, read_file, shapes
 from pbj_rules.inputs.declarations import Made
 from pbj_rules.inputs.formats import KEY, old_folder, read_versioned
 from pbj_rules.runtime.cache import get_or_build, make_key
-from pbj_rules.runtime.resources import FIELDS, OWN_TEMPLATES, is_file, list_files, template_paths, templates_directory
+from pbj_rules.runtime.resources import (
+    FIELDS,
+    HEAD_NAME,
+    OWN_RULES,
+    OWN_TEMPLATES,
+    is_file,
+    list_files,
+    template_paths,
+    templates_directory,
+)
 
 __all__ = ["read_fields", "read_part_values"]
 
@@ -35,6 +44,7 @@ def read_fields(folder: Path, own: Path | None = None) -> Fields:
     """The fields that a folder declares in ``isian.yaml``, and in ``isian/<id>.yaml`` for each paper.
 
     ``own``: an office's folder, whose files of the same names hold what differs. A template of its own needs none.
+    Under a regulation of its own, the field file of its own template replaces the shipped one.
     Raises InputError with all faults of all files.
     """
     homes = (folder,) if own is None else (folder, own)
@@ -43,6 +53,8 @@ def read_fields(folder: Path, own: Path | None = None) -> Fields:
     for file in (file for home in homes for file in list_files(home / "isian", "*.yaml")):
         papers[file.stem] = (*papers.get(file.stem, ()), file)
     own_files = {} if own is None else template_paths(own / OWN_TEMPLATES)
+    if own is not None and is_file(own / OWN_RULES / HEAD_NAME):  # its papers only share their names with ours
+        papers |= {name: files[-1:] for name, files in papers.items() if name in own_files}
     bare = tuple(file for name, file in own_files.items() if name not in papers)
     # An office's paper may include a part that its older template folder lacks.
     base = folder if list_files(folder / _PARTS, "*.yaml") else templates_directory()

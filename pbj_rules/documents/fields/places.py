@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-from functools import lru_cache
-
 from pbj_rules.documents.fields.declared import BIDDERS, MEMBERS, OFFICIALS, Entry, Fields
 from pbj_rules.inputs.places import strip_indexes
+from pbj_rules.runtime.rule_caches import cache_with_rules
 
 __all__ = ["find_entry", "list_entries"]
 
 
-@lru_cache(maxsize=1024)  # a form asks for every value that it prints
+@cache_with_rules(1024)  # a form asks for every value that it prints
 def find_entry(fields: Fields, place: str) -> Entry | None:
     """Return the entry at a place; None where a case file has none."""
     if place == "tanggal":  # of the case itself, which a paper may print

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from decimal import Decimal
-from functools import lru_cache
 from typing import Any, Final
 
 from attrs import evolve, frozen
@@ -16,6 +15,7 @@ from pbj_rules.documents.fields.declared import BIDS, Entry, Fields
 from pbj_rules.documents.fields.formulas.operands import is_known
 from pbj_rules.documents.fields.names import package_name
 from pbj_rules.engine.case.model import Case
+from pbj_rules.runtime.rule_caches import cache_with_rules
 from pbj_rules.values.quantities import quantity_amount
 
 __all__ = ["Scored", "score_with_usual", "scored"]
@@ -39,7 +39,7 @@ def scored(case: Case, fields: Fields) -> Scored:
         return Scored({}, case)
     paper = fields.scoring.paper
     day = find_evaluation_day(case, fields.scoring.recorded_in if case.daftar_hitam else ())
-    found = _scored(evolve(case.ruled, isian={paper: case.isian.get(paper) or {}}), fields, day)
+    found = _scored(evolve(case.ruled, isian={paper: case.isian.get(paper) or {}}).copy(), fields, day)
     return evolve(found, case=evolve(case, penyedia=found.case.penyedia))
 
 
@@ -60,7 +60,7 @@ def score_with_usual(case: Case, fields: Fields, usual: Mapping[str, Any]) -> Sc
     return found
 
 
-@lru_cache(_KEPT)
+@cache_with_rules(_KEPT)
 def _scored(case: Case, fields: Fields, day: date) -> Scored:
     """Remembered, as papers and checks both ask, and few values of a case are about its bids."""
     scoring = fields.scoring

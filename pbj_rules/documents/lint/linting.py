@@ -50,9 +50,9 @@ def check_templates(given: TemplateFolder | str | PathLike[str]) -> list[Problem
     return _check(templates, fields)
 
 
-def check_instead(name: str, file: Path, templates: TemplateFolder) -> list[Problem]:
+def check_instead(name: str, file: Path, templates: TemplateFolder, *, is_block: bool = False) -> list[Problem]:
     """What is wrong with a file that is to take the place of a paper's template, or of a block, of this folder."""
-    if name in templates.files:
+    if name in templates.files and not is_block:
         faults = BlockFaults(read_shelf(templates.blocks_of(templates.files[name])))
         known = checked_names(templates.fields, name, closed_values(templates.regulations))
         problems = _read(file, name, templates.fields, known, faults).problems

@@ -9,7 +9,7 @@ from attrs import evolve, field, frozen
 from pbj_rules.documents.papers.contradicting import SkippedCheck
 
 
-@frozen
+@frozen(repr=False)
 class Paper:
     """A rendered file: its ``name`` and ``content``.
 
@@ -45,6 +45,9 @@ class Paper:
     usulan: tuple[str, ...] = field(default=(), eq=False, kw_only=True)
     tanggal: date | None = field(default=None, eq=False, kw_only=True)
     nomor_diragukan: str = field(default="", eq=False, kw_only=True)
+
+    def __repr__(self) -> str:
+        return f"Paper(name={self.name!r}, nomor={self.nomor!r}, {len(self.content)} bytes, {len(self.kosong)} blanks)"
 
     def add_notes(self, *notes: str) -> Paper:
         """Return it with more sentences in ``catatan``. Empty ones are left out."""

@@ -14,6 +14,7 @@ from pbj_rules.engine.regulation.library import shipped_regulations
 from pbj_rules.errors import Problem
 from pbj_rules.runtime import cache
 from pbj_rules.runtime.resources import templates_directory
+from pbj_rules.runtime.rule_caches import cache_with_rules
 
 __all__ = ["check_output", "check_template"]
 
@@ -46,7 +47,7 @@ def _is_shipped(path: Path, blocks: tuple[Path, ...]) -> bool:
     return all(file.is_relative_to(home) for file in (path, *blocks))
 
 
-@lru_cache(maxsize=512)
+@cache_with_rules(512)
 def _lint(paper: str, templates: TemplateFolder, _key: str, _stamps: tuple[Stamp, ...]) -> tuple[Problem, ...]:
     """Every argument is part of the memory cache's key. A pass is also cached on disk."""
 

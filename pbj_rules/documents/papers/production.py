@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from functools import lru_cache
 from math import inf
 from operator import call
 from typing import Any, Final, TypeAlias
@@ -18,7 +17,7 @@ from pbj_rules.engine.case.model import PlannedDay
 from pbj_rules.engine.result import Result
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.inputs.places import values_at_places
-from pbj_rules.inputs.shapes import nearest
+from pbj_rules.runtime.rule_caches import cache_with_rules
 from pbj_rules.runtime.tracking import Recall
 
 __all__ = ["Production", "chosen", "find_triggered", "productions"]
@@ -67,7 +66,7 @@ def productions(
     return recall(_produced, result, fields, templates, frozenset(counts.items()), single, stated)
 
 
-@lru_cache(_KEPT)
+@cache_with_rules(_KEPT)
 def _produced(
     result: Result,
     fields: Fields,
@@ -121,7 +120,12 @@ def _most(paper: str, fields: Fields, asked: Mapping[str, int]) -> float:
 
 
 def chosen(
-    made: Sequence[Production], only: Iterable[str] | None, case: str, *, final: bool = False
+    made: Sequence[Production],
+    only: Iterable[str] | None,
+    case: str,
+    *,
+    final: bool = False,
+    result: Result | None = None,
 ) -> frozenset[tuple[str, int]]:
     """Id and number of the papers that ``only`` names: ``ID`` is all of that id, ``ID.2`` the second; None is all.
 
@@ -135,11 +139,14 @@ def chosen(
     names = [one.id if (one.id, 2) not in every else f"{one.id}.{one.number}" for one in made]
     wanted = {name: {one for one in every if name in (one[0], f"{one[0]}.{one[1]}")} for name in only}
     expected = f"salah satu dari {', '.join(names)}" if names else "tidak satu pun: kasus ini belum menghasilkan naskah"
+    # No hint at a similar name: that would be another official paper.
+    facts = ", ".join(f"`{one.fakta}`" for one in result.menunggu) if result else ""
+    waiting = f"kasus ini masih menunggu {facts}" if facts else ""
     if problems := [
         Problem(
             f"kasus `{case}` tidak menghasilkan naskah `{name}`",
             expected=expected,
-            remedy=nearest(name, names),
+            remedy=waiting,
             kode="naskah-tidak-dihasilkan",
         )
         for name, found in wanted.items()

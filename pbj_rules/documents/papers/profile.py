@@ -130,7 +130,7 @@ class Identity:
 
     nama: str = key(LINE)
     tempat: str = key(LINE)
-    laman_spse: str = key(LINE)
+    laman_spse: str = key(LINE, default="")
 
 
 @frozen(kw_only=True)

@@ -144,7 +144,7 @@ def ready_paper(
     case = with_entries_read(case, profile.templates.fields, profile.zona_waktu)
     files = profile.templates.files
     produced = produced or productions(result, profile.templates.fields, frozenset(files), case.isian)
-    wanted = chosen(produced, [name], case.kasus)
+    wanted = chosen(produced, [name], case.kasus, result=result)
     production = next(one for one in produced if (one.id, one.number) in wanted)
     return prepare_draft(ValueGraph(case, profile, None, produced), production, make_loader(profile)(production))
 
@@ -200,7 +200,7 @@ def rendered_papers(
     case = with_entries_read(case, profile.templates.fields, profile.zona_waktu)
     files = profile.templates.files
     produced = productions(result, profile.templates.fields, frozenset(files), case.isian)
-    wanted = chosen(produced, only, case.kasus, final=final)
+    wanted = chosen(produced, only, case.kasus, final=final, result=result)
     with numbers.issue() if final and numbers is not None else nullcontext() as issued:
         issuing = Issuing.of(case, numbers if final else None, profile)
         known = None if numbers is None or issued is None else _numbers(numbers, issued, wanted, issuing)

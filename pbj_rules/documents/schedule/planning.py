@@ -6,7 +6,7 @@ from calendar import monthrange
 from collections import Counter
 from collections.abc import Container, Iterable, Iterator, Mapping
 from datetime import date, timedelta
-from functools import cache, lru_cache
+from functools import cache
 from itertools import takewhile
 from operator import call
 from typing import TYPE_CHECKING, Any, Final
@@ -28,6 +28,7 @@ from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Row
 from pbj_rules.engine.result import Dokumen, Result
 from pbj_rules.inputs.places import value_at
+from pbj_rules.runtime.rule_caches import cache_with_rules
 
 if TYPE_CHECKING:
     from pbj_rules.documents.fields.definitions import Definitions
@@ -60,7 +61,8 @@ def schedule_of(
     days = {paper: _days_in(given) for paper, given in drop_interim_payments(case, papers).items() if given is not None}
     stated = list_stated_days(case, engine.ruling(case).regulation, definitions) if definitions is not None else ()
     execution = AS_SIGNED if as_signed else read_execution(case, papers)
-    return recall(_scheduled, repr(days), engine, calendar, evolve(case.ruled, isian=days), result, stated, execution)
+    dated = evolve(case.ruled, isian=days).copy()  # it becomes a cache's key, and the caller may change its own
+    return recall(_scheduled, repr(days), engine, calendar, dated, result, stated, execution)
 
 
 def _days_in(given: Any) -> Any:
@@ -70,7 +72,7 @@ def _days_in(given: Any) -> Any:
     return [_days_in(one) for one in given] if isinstance(given, list | tuple) else None
 
 
-@lru_cache(_KEPT)
+@cache_with_rules(_KEPT)
 def _scheduled(
     _days: str,  # the versions of a case share one hash, so a lookup would compare them all
     engine: Engine,
@@ -217,7 +219,7 @@ class Timing:
     moments: tuple[tuple[str, Moment], ...]
 
 
-@lru_cache(maxsize=2048)
+@cache_with_rules(2048)
 def read_timing(regulation: Regulation, row_id: str) -> Timing:
     """Return a row's timing. Cached: one edit lays out every row several times."""
     row = regulation.row(row_id)

@@ -6,7 +6,6 @@ The tables name the ordinary outcome first; one that ends the procurement is tak
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from functools import lru_cache
 
 from attrs import evolve
 
@@ -20,6 +19,7 @@ from pbj_rules.engine.evaluation.program import Program
 from pbj_rules.engine.model import Engine
 from pbj_rules.engine.result import Result
 from pbj_rules.errors import PbjError
+from pbj_rules.runtime.rule_caches import cache_with_rules
 
 __all__ = ["carried_on", "evaluate_under"]
 
@@ -27,7 +27,7 @@ _MOST = 500  # decisions; only rules that loop by themselves reach it
 _KEPT = 200  # cases
 
 
-@lru_cache(_KEPT)
+@cache_with_rules(_KEPT)
 def carried_on(program: Program, case: Case) -> tuple[Case, tuple[Dianggap, ...]]:
     """The case with the usual answers to all that it still waits for, and what they decide.
 

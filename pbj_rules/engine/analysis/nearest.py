@@ -20,7 +20,7 @@ from attrs import evolve, field, frozen
 from pbj_rules.engine.analysis.changes import Change, Step, applied, case_file, items_at, steps_at
 from pbj_rules.engine.analysis.enumerating import Enumeration
 from pbj_rules.engine.analysis.guesses import Guesses, settled
-from pbj_rules.engine.analysis.walks import Asked, Walk, Walks
+from pbj_rules.engine.analysis.walks import Asked, HasEngine, Walk, Walks, get_engine
 from pbj_rules.engine.analysis.wanted import Wanted, wanted_of
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.language.saying import say
@@ -75,13 +75,16 @@ class WhyNot:
         return sum(change.hitungan for change in self.ways[0].perubahan) if self.ways else None
 
 
-def why_not(engine: Engine, case: Case | Mapping[str, Any] | str | PathLike[str], wanted: Wanted | str) -> WhyNot:
+def why_not(
+    engine: Engine | HasEngine, case: Case | Mapping[str, Any] | str | PathLike[str], wanted: Wanted | str
+) -> WhyNot:
     """Return the smallest changes of facts that give the ``wanted`` value, such as ``kuorum-peserta=terpenuhi``.
 
     Raises:
         InputError: The case or ``wanted`` is invalid.
         EvaluationError: The rules give no answer, or two.
     """
+    engine = get_engine(engine)
     case = engine.read(case)
     regulation = engine.ruling(case).regulation
     case = evolve(case, regulasi=regulation.id)  # another day must not change the law too

@@ -14,7 +14,7 @@ from typing import Any, Final, TypeAlias
 from attrs import field, frozen
 
 from pbj_rules.engine.analysis.guesses import Guesses
-from pbj_rules.engine.analysis.walks import Asked, Walk, Walks
+from pbj_rules.engine.analysis.walks import Asked, HasEngine, Walk, Walks, get_engine
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.evaluation.memory import memory_of
 from pbj_rules.engine.language.tree import Source, Symbol
@@ -67,13 +67,14 @@ class Missing:
     boleh: tuple[Needed, ...]
 
 
-def missing(engine: Engine, case: Case | Mapping[str, Any] | str | PathLike[str]) -> Missing:
+def missing(engine: Engine | HasEngine, case: Case | Mapping[str, Any] | str | PathLike[str]) -> Missing:
     """Return the facts that a case needs now or may need later.
 
     Raises:
         InputError: The case is invalid.
         PbjError: There are too many paths to explore.
     """
+    engine = get_engine(engine)
     case = engine.read(case)
     result = engine.evaluate(case)
     found = _Search(Walks.of(engine, case))

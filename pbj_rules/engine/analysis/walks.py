@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 from functools import cached_property
-from typing import Any, Final
+from typing import Any, Final, Protocol
 
 from attrs import field, frozen
 
@@ -25,7 +25,7 @@ from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Row
 from pbj_rules.values.money import Money
 
-__all__ = ["Asked", "Walk", "Walks", "names_read"]
+__all__ = ["Asked", "HasEngine", "Walk", "Walks", "get_engine", "names_read"]
 
 _PERSONAL: Final = frozenset({Source.PACKAGE, Source.APPLICANT, Source.CASE})
 # Both evaluators give the same walk; this one gives thousands of them sooner.
@@ -211,3 +211,15 @@ def names_read(regulation: Regulation, decision: Decision) -> tuple[Symbol, ...]
 
 def _frozen(entries: Iterable[Mapping[str, Any]] | None) -> tuple[Any, ...] | None:
     return None if entries is None else tuple(tuple(sorted(entry.items())) for entry in entries)
+
+
+class HasEngine(Protocol):
+    """An office, which the engine does not know."""
+
+    @property
+    def engine(self) -> Engine: ...
+
+
+def get_engine(source: Engine | HasEngine) -> Engine:
+    """Return an engine, or an office's."""
+    return source if isinstance(source, Engine) else source.engine

@@ -15,6 +15,7 @@ from pbj_rules.engine.language.tree import Source, Symbol
 from pbj_rules.inputs.declarations import key
 from pbj_rules.inputs.shapes import Anything, Day, Text, TupleOf
 from pbj_rules.runtime.deprecation import OldMember, accept_old_calls
+from pbj_rules.runtime.sharing import copy_nested
 from pbj_rules.values.money import Money
 
 __all__ = ["Case", "PlannedDay", "written_value"]
@@ -63,12 +64,17 @@ class Case:
 
     def to_dict(self) -> dict[str, Any]:
         """Return the case as JSON values; `Engine.read` reverses this."""
-        parts = asdict(self, recurse=False, filter=lambda item, part: item.name != "doubts" and part != item.default)
-        parts |= parts.pop("bagian")
+        parts = asdict(self, recurse=False, filter=lambda item, part: part not in (item.default, {}))
+        parts.pop("doubts", None)
+        parts |= parts.pop("bagian", {})
         if self.fakta:
             parts["fakta"] = {name: given[0] if len(given) == 1 else given for name, given in self.fakta.items()}
         file: dict[str, Any] = written_value(parts)
         return file
+
+    def copy(self) -> Case:
+        """Return an equal case that shares no mapping with this one."""
+        return evolve(self, **copy_nested(asdict(self, recurse=False)))
 
     @property
     def ruled(self) -> Case:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from datetime import date
-from functools import lru_cache
 from itertools import accumulate, count
 
 from attrs import evolve
@@ -22,6 +21,7 @@ from pbj_rules.engine.result import Dokumen, Jejak, Keputusan, Menunggu, Result,
 from pbj_rules.engine.sanctions.notices import applicant_warnings, list_warnings
 from pbj_rules.errors import EvaluationError
 from pbj_rules.runtime.records import frozen
+from pbj_rules.runtime.rule_caches import cache_with_rules
 from pbj_rules.version import VERSION
 
 __all__ = ["assemble", "awaited", "passed_over"]
@@ -107,7 +107,7 @@ class _Told:
     derived: tuple[Firing, ...]
 
 
-@lru_cache(PARTS_KEPT)
+@cache_with_rules(PARTS_KEPT)
 def _told(regulation: Regulation, templates: frozenset[str], settings: frozenset[str], start: int, leg: Leg) -> _Told:
     """``settings``: the parameters that the case sets. ``start``: the number of the first step."""
     decided = [firing for firing in leg if firing.rule.branch is not None]
@@ -129,7 +129,7 @@ def _row(firing: Firing) -> str:
     return target.name if target is not None and target.kind == "di" else ""
 
 
-@lru_cache
+@cache_with_rules()
 def _version(regulation: Regulation) -> Versi:
     return Versi(VERSION, regulation.versi)
 

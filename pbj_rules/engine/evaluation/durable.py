@@ -18,7 +18,6 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from datetime import date
 from decimal import Decimal
-from functools import lru_cache
 from itertools import product
 from string import ascii_lowercase
 from typing import Any, Final
@@ -54,6 +53,7 @@ from pbj_rules.engine.language.tree import (
     Symbol,
     Term,
 )
+from pbj_rules.runtime.rule_caches import cache_with_rules
 
 __all__ = ["DurableEvaluator"]
 
@@ -66,7 +66,7 @@ class DurableEvaluator(Walker):
     """Walks a case on durable-rules' C core, through its guard."""
 
     @staticmethod
-    @lru_cache(_AGENDAS_KEPT)
+    @cache_with_rules(_AGENDAS_KEPT)
     def compile_agenda(agenda: Agenda) -> Matcher:
         try:
             return _Network(agenda).match

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from functools import lru_cache
 from typing import Any
 
 from attrs import evolve
@@ -15,11 +14,12 @@ from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.vocabulary import Fact
 from pbj_rules.inputs import node_from_python
 from pbj_rules.inputs.shapes import parse_shape
+from pbj_rules.runtime.rule_caches import cache_with_rules
 
 __all__ = ["fill_fallbacks", "find_place", "trim_case"]
 
 
-@lru_cache
+@cache_with_rules()
 def _list_facts(regulation: Regulation) -> tuple[Fact, ...]:
     return tuple(fact for fact in regulation.fakta.values() if fact.dari or fact.bawaan is not None)
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from functools import lru_cache
 from typing import Any
 
 from attrs import evolve
@@ -17,6 +16,7 @@ from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.vocabulary import Fact
 from pbj_rules.engine.sanctions.screening import can_be_contested, entries_for_rules
 from pbj_rules.runtime.records import frozen
+from pbj_rules.runtime.rule_caches import cache_with_rules
 from pbj_rules.values.npwp import canonical_npwp
 
 __all__ = ["Memory", "memory_of"]
@@ -66,7 +66,7 @@ class Memory:
         }
 
 
-@lru_cache
+@cache_with_rules()
 def _settings(regulation: Regulation) -> Mapping[str, Any]:
     return {name: item.nilai for name, item in regulation.parameter.items()}
 

@@ -7,7 +7,6 @@ and a walk takes a whole stretch at a time.
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from functools import lru_cache
 from typing import Any
 
 from attrs import field
@@ -15,6 +14,7 @@ from attrs import field
 from pbj_rules.engine.evaluation.program import Program, Rule, RuleKind, arrival, stage_after
 from pbj_rules.engine.evaluation.trace import PARTS_KEPT, Firing, Leg
 from pbj_rules.runtime.records import frozen
+from pbj_rules.runtime.rule_caches import cache_with_rules
 
 __all__ = ["Stretch", "stretches_of"]
 
@@ -54,7 +54,7 @@ class Stretch:
         return reached[-1]
 
 
-@lru_cache(PARTS_KEPT)
+@cache_with_rules(PARTS_KEPT)
 def _leg(stretch: Stretch, visits: tuple[int, ...]) -> Leg:
     """What fires on a stretch whose rows are at these visits, that before it first."""
     rows = iter(visits)

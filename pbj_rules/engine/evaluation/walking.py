@@ -7,7 +7,6 @@ matched once, and cases that say the same there reuse its outcome.
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from functools import lru_cache
 from typing import Any, Final
 
 from pbj_rules.engine.evaluation.answers import AnswerCounter
@@ -17,6 +16,7 @@ from pbj_rules.engine.evaluation.steps import Agenda, Compiler, Matcher, Outcome
 from pbj_rules.engine.evaluation.stretches import stretches_of
 from pbj_rules.engine.evaluation.trace import MAX_LEGS, PARTS_KEPT, PROGRAMS_KEPT, Leg, Trace, looping
 from pbj_rules.engine.regulation.decisions import Branch, Decision
+from pbj_rules.runtime.rule_caches import cache_with_rules
 
 __all__ = ["Walker"]
 
@@ -35,8 +35,8 @@ class _Steps(dict[str, Step]):
         return self.setdefault(stage, Step(self.program, stage, self.stretches, self.compile_agenda))
 
 
-_get_steps: Final = lru_cache(PROGRAMS_KEPT)(_Steps)
-_take_once: Final[Callable[..., Outcome]] = lru_cache(PARTS_KEPT)(Step.take)
+_get_steps: Final = cache_with_rules(PROGRAMS_KEPT)(_Steps)
+_take_once: Final[Callable[..., Outcome]] = cache_with_rules(PARTS_KEPT)(Step.take)
 
 
 class Walker:

@@ -307,7 +307,8 @@ class _RuleParser(Parser[Condition]):
             raise self.error("suku kondisi tidak ada", token, expected="nama, bilangan, tanggal, ya atau tidak")
         if token.text in ("ya", "tidak"):
             return Literal(token.text == "ya", Type(Kind.FLAG))
-        if hint is not None and hint.kind is Kind.CHOICE and token.text not in self.vocabulary.symbols:
+        is_name = token.text in self.vocabulary.symbols
+        if hint is not None and hint.kind is Kind.CHOICE and (token.text in hint.values or not is_name):
             return self.choice(hint, token)
         return self.resolve(token)
 
@@ -325,7 +326,10 @@ class _RuleParser(Parser[Condition]):
     def choice(self, of: Type, token: Token | None = None) -> Literal:
         token = token or self.word("kata pilihan")
         if token.text not in of.values:
-            raise self.unknown("pilihan", token, of.values)
+            # Only a slip of the pen gets a guess: another value of a decision is often its opposite.
+            close = difflib.get_close_matches(token.text, of.values, n=1, cutoff=0.7)
+            remedy = f"mungkin maksudnya `{close[0]}`" if close else f"pakai salah satu dari {', '.join(of.values)}"
+            raise self.error(f"pilihan `{token.text}` tidak dikenal", token, remedy=remedy)
         return Literal(token.text, Type(Kind.CHOICE, of.values))
 
     def of_kind(self, symbol: Symbol, kind: Kind, token: Token) -> Symbol:

@@ -10,7 +10,6 @@ from __future__ import annotations
 import ast
 from collections.abc import Callable, Mapping, Sequence
 from datetime import date, timedelta
-from functools import lru_cache
 from typing import Any, Final, TypeAlias
 
 from pbj_rules.engine.language.tree import (
@@ -31,6 +30,7 @@ from pbj_rules.engine.language.tree import (
     Symbol,
     Term,
 )
+from pbj_rules.runtime.rule_caches import cache_with_rules
 
 __all__ = [
     "Collections",
@@ -64,13 +64,13 @@ _SIGNS: Final[Mapping[Operator, type[ast.cmpop]]] = {
 }
 
 
-@lru_cache(_KEPT)
+@cache_with_rules(_KEPT)
 def compile_condition(tree: Condition) -> Predicate:
     """The function that tells whether the condition holds."""
     return _function(_WRITER.condition(tree))
 
 
-@lru_cache(_KEPT)
+@cache_with_rules(_KEPT)
 def compile_term(term: Term) -> TermFunction:
     """The function that computes the term."""
     return _function(_WRITER.term(term))

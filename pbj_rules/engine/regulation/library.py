@@ -23,6 +23,7 @@ from pbj_rules.runtime.resources import (
     regulation_directories,
     require_folder,
 )
+from pbj_rules.runtime.rule_caches import count_rule_set
 
 if TYPE_CHECKING:
     from pbj_rules.engine.regulation.model import Regulation
@@ -59,6 +60,7 @@ class Library(Mapping[str, "Regulation"]):
             regulation = self._ready(f"peraturan {name} {self._day}", lambda: self._loaded(folder))
             log("rules read: %s, %s", regulation.id, regulation.versi)
             self._built.setdefault(name, regulation)
+            count_rule_set()
         return self._built[name]
 
     @property

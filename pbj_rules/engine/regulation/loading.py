@@ -39,6 +39,7 @@ __all__ = ["Files", "load_regulation", "named_folders", "survey_regulation"]
 
 # Most cases need none of these, so start-up does not unpickle them.
 _RARELY_READ = ("satuan_waktu", "tenggat", "tahapan", "hari_naskah", "besaran", "dasar_pemeriksaan", "pemeriksaan")
+_DATE = {"id": "tanggal", "judul": "Tanggal kasus", "tipe": "tanggal", "asal": "kasus", "pertanyaan": "Tanggal kasus?"}
 
 
 def load_regulation(directory: Path, *over: Path, day: date = date.min) -> Regulation:
@@ -126,6 +127,27 @@ def _files_in(directory: Path, problems: list[Problem]) -> Files:
     )
 
 
+def _declare_date(files: Files, base: Path) -> Files:
+    """Every case has a date, so ``tanggal`` is a fact of the case whatever a regulation declares."""
+    part = files.parts.get("fakta") or Node({"fakta": Node([])}, file=str(base / "fakta.yaml"))
+    facts = part.value.get("fakta") if isinstance(part.value, dict) else None
+    if (
+        facts is None
+        or not isinstance(facts.value, list)
+        or not all(isinstance(one.value, dict) for one in facts.value)
+    ):
+        return files  # its shape reports that
+    own = next((one for one in facts.value if one.value.get("id", Node(None)).value == _DATE["id"]), None)
+    said = {key: Node(value) for key, value in _DATE.items()}
+    if own is not None and (
+        own.value.keys() & {"asal", "turunan", "dari"} or own.value.get("tipe", own).value != "tanggal"
+    ):
+        return files
+    declared = Node(said) if own is None else evolve(own, value=said | own.value)
+    facts = evolve(facts, value=[declared, *(one for one in facts.value if one is not own)])
+    return Files({**files.parts, "fakta": evolve(part, value=part.value | {"fakta": facts})}, files.tables)
+
+
 def _misnamed(files: Mapping[str, Node]) -> Iterator[Problem]:
     """Parts of the vocabulary in a file of another name, which would be taken for a table."""
     for name, node in files.items():
@@ -162,6 +184,7 @@ class _Loader:
         files, gone = self.settings.split(_files_in(self.base, self.problems)), dict[str, str]()
         if self.layers is not None or self.over or self.settings.is_pending:
             files, gone = self.laid_over(files)
+        written, files = files, _declare_date(files, self.base)
         if not files.tables:
             wanted = "satu berkas setiap SOP"
             self.problems.append(Problem("peraturan tanpa tabel SOP", str(self.base), expected=wanted))
@@ -172,7 +195,7 @@ class _Loader:
         self.stop_on_problems()
         assert head is not None  # a file that cannot be read is a problem, and problems have stopped us
         known = _known(declared, tables, self.overrides(), gone)
-        return self.build(head, files, evolve(known, settings=self.settings.in_force))
+        return self.build(head, files, written, evolve(known, settings=self.settings.in_force))
 
     def part(self, name: str, files: Files, known: Known | None = None) -> dict[str, Any]:
         """What a file of the vocabulary declares; most regulations can do without some of them."""
@@ -207,7 +230,7 @@ class _Loader:
         standing = self.layers.standing if self.layers is not None else {}
         return {name: each.override for name, each in standing.items()}
 
-    def build(self, head: Head, files: Files, known: Known) -> Regulation:
+    def build(self, head: Head, files: Files, written: Files, known: Known) -> Regulation:
         """The model of files that have their shape; what stands in them must still hold together."""
         for name in FILES:
             known.names |= self.part(name, files, known)  # what cannot be read stays as far as it was
@@ -239,7 +262,7 @@ class _Loader:
                 head,
                 layers and (top.id, top.judul, layers.berlaku, layers.ended),
                 self.overrides(),
-                files,
+                written,
                 *self.deferred,
                 *((*key, one.sumber) for key, one in sorted(known.settings.items()) if one.is_formal),
             ),
@@ -297,7 +320,17 @@ class _Loader:
             raise RuleError(self.list_problems())
 
     def list_problems(self) -> tuple[Problem, ...]:
-        return tuple(dict.fromkeys(renumber_path(problem, self.written) for problem in self.problems))
+        return tuple(dict.fromkeys(self.name_law(renumber_path(problem, self.written)) for problem in self.problems))
+
+    def name_law(self, problem: Problem) -> Problem:
+        """An office's rule lies over every law, and may be wrong under one of them only."""
+        if self.layers is None or not any(Path(problem.file or "").is_relative_to(one) for one in self.over):
+            return problem
+        return (
+            evolve(problem, message=f"menurut `{self.layers.top.id}`, {problem.message}")
+            if self.layers.top
+            else problem
+        )
 
 
 def _digest(*said: Any) -> str:

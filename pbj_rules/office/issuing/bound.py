@@ -34,7 +34,7 @@ def issue_bound(
     before = _bind(prepared, numbers)
     if not before.pending and find_failed_winner(before) is None:
         return Numbered(before, before.bound.issue_as_is(only, numbers, originals))
-    wanted = chosen(prepared.productions, only, prepared.typed.kasus, final=True)
+    wanted = chosen(prepared.productions, only, prepared.typed.kasus, final=True, result=prepared.result)
     order = [(one.id, one.number) for one in prepared.productions if (one.id, one.number) in wanted]
     old = ["{}.{}".format(*key) for key in order if key in before.in_force]
     new = ["{}.{}".format(*key) for key in order if key not in before.in_force]

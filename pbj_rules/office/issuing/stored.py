@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from datetime import datetime
 from typing import TYPE_CHECKING, Any, Final, TypeAlias
@@ -28,6 +29,7 @@ if TYPE_CHECKING:
 
 
 _ADOPTED: Final = "naskah-lama"
+_PAPER: Final = re.compile(r"isian\.([^.\[]+)(?:\[([0-9]+)\])?")
 _SHOWN: Final = 10  # differences
 
 
@@ -99,10 +101,16 @@ class StoredIssue:
         if given.typed.to_dict() != stored.file:
             own = office.prepare(read_stored(office, stored))
             differences, added = _compare(given.typed, Binding(own, before), kept.cases.history(stored.id))
+        if corrected := _read_corrections(given.typed, own.typed, differences):
+            name = name_paper(given, corrected.papers[0])
+            by = (authorize or _record_library)(name)
+            case = office.prepare(with_values(read_stored(office, stored), corrected.values)).typed
+            stored = kept.cases.change(stored, case, by.who, by.when, reason=by.reason, acting_for=by.acting_for)
+            own, differences = office.prepare(read_stored(office, stored)), []
         if differences and any(_asks_new(view, only, before, originals) for view in (given, own)):
-            raise InputError(differences)
+            raise _refuse(differences)
         records = {}
-        for key in sorted(chosen(own.productions, only, own.typed.kasus, final=True)):
+        for key in sorted(chosen(own.productions, only, own.typed.kasus, final=True, result=own.result)):
             records[key] = (authorize or _record_library)(name_paper(own, key))
         return cls(kept, stored, own, before, originals, records, differences, added)
 
@@ -120,7 +128,7 @@ class StoredIssue:
         adopted = {one.code for one in self.originals}
         has_made = any(one.code not in adopted for one in new)
         if self.differences and (has_made or any(one.dibuat_ulang for one in papers)):
-            raise InputError(self.differences)
+            raise _refuse(self.differences)
         stored = self.stored
         for paper in new:
             by = self.records[paper.letter.place[:2]]
@@ -150,6 +158,28 @@ def _fix_days(prepared: PreparedCase, file: Mapping[str, Any], paper: str, numbe
     return prepared.office.engine.read(with_values(file, {**earlier, **days}))
 
 
+@frozen
+class _Corrections:
+    papers: Sequence[PaperKey]
+    values: Mapping[str, Any]
+
+
+def _read_corrections(given: Case, own: Case, differences: Sequence[Problem]) -> _Corrections | None:
+    """Return what a file changes, if all of it lies in papers for which the file states a new ``koreksi``."""
+    file, places = given.to_dict(), [one.path for one in differences if one.path]
+    stored = own.to_dict()
+    papers: dict[PaperKey, None] = {}
+    for place in places:
+        found = _PAPER.match(place)
+        if found is None:
+            return None
+        correction = f"{found[0]}.koreksi"
+        if value_at(file, correction) in (None, value_at(stored, correction)):
+            return None
+        papers[found[1], int(found[2] or 1)] = None
+    return _Corrections(list(papers), {place: value_at(file, place) for place in places}) if papers else None
+
+
 def _record(
     cases: CaseFiles, stored: StoredCase, own: PreparedCase, paper: IssuedPaper, by: IssueRecord, *, is_adopted: bool
 ) -> StoredCase:
@@ -158,6 +188,12 @@ def _record(
         return cases.record(stored, by.who, by.when, _ADOPTED, by.reason, by.acting_for, details)
     dated = _fix_days(own, read_stored(own.office, stored), *paper.letter.place[:2])
     return cases.change(stored, dated, by.who, by.when, issued=by.paper, reason=by.reason, acting_for=by.acting_for)
+
+
+def _refuse(differences: Sequence[Problem]) -> InputError:
+    """The summary has no path, and always stays."""
+    shown = [one for one in differences if one.path][:_SHOWN]
+    return InputError(one for one in differences if not one.path or one in shown)
 
 
 def _record_library(paper: str) -> IssueRecord:
@@ -196,7 +232,7 @@ def _compare(given: Case, binding: Binding, history: Sequence[Change]) -> tuple[
             path=place,
             kode="berkas-berbeda-dari-paket",
         )
-        for place in differing[:_SHOWN]
+        for place in differing
     ]
     if problems:
         message = f"berkas ini berbeda di {len(differing)} tempat dari paket `{given.kasus}` yang tersimpan di kantor"

@@ -47,7 +47,7 @@ class Backup:
 def write_backup(
     store: Store, files: Iterable[tuple[str, bytes]], file: Path, label: Mapping[str, str], *, migrate: bool = True
 ) -> None:
-    """Write a new backup and verify it. An SQLite source is left as it is, even one of an earlier version."""
+    """Write a new backup and verify it. The source is left as it is, even one of an earlier version."""
     file.touch(0o600)
     copy = Store(file)
     if store.is_file and store.exists():
@@ -55,7 +55,7 @@ def write_backup(
         if migrate and copy.needs_migration():
             copy.create()
     else:
-        with store.reading() as source, copy.writing() as target:
+        with store.inspecting() as source, copy.writing() as target:
             copy_tables(source.connection, target.connection)
     with _explain_errors(copy), closing(sqlite3.connect(file)) as database, database:
         for table in (_FILES, _LABEL, CHECKSUMS):  # the source may itself have been a backup

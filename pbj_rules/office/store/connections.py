@@ -6,16 +6,18 @@ No connection outlives its request, so the last one folds the WAL into the file,
 from __future__ import annotations
 
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from contextvars import ContextVar
 from os import getpid
 from pathlib import Path
-from threading import Lock, get_ident
-from typing import Final
+from threading import Event, Lock, Thread, get_ident
+from typing import Any, Final
 
 from sqlalchemy import URL, Connection, Engine
 
-__all__ = ["connect", "find_held", "hold", "share_connections"]
+from pbj_rules.office.store import locks
+
+__all__ = ["connect", "find_held", "hold", "keep_alive", "share_connections"]
 
 
 class _Idle:
@@ -97,6 +99,26 @@ def connect(engine: Engine) -> Iterator[Connection]:
         raise
     if not connection.closed:  # by `Numbering.keep`
         idle.put(key, connection)
+
+
+@contextmanager
+def keep_alive(connection: Connection) -> Iterator[None]:
+    """Renew the lease of a PostgreSQL transaction while this process works on something else, such as rendering."""
+    done = Event()
+    arguments = connection.connection.driver_connection, done
+    Thread(target=_renew_lease, args=arguments, name="pbj-sewa", daemon=True).start()
+    try:
+        yield
+    finally:
+        done.set()
+
+
+def _renew_lease(driver: Any, done: Event) -> None:
+    while not done.wait(locks.LEASE_SECONDS / 4):
+        # Beneath the driver's `execute`, which would begin a transaction if this one has just ended.
+        with suppress(Exception), driver.lock:
+            if driver.info.transaction_status.name == "INTRANS":
+                driver.pgconn.exec_(b"SELECT 1")
 
 
 def _identify_file(engine: Engine) -> object:

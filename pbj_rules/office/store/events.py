@@ -9,8 +9,9 @@ from __future__ import annotations
 
 import logging
 import re
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from datetime import datetime, timedelta
+from inspect import isawaitable
 from typing import Any, Final
 from zlib import crc32
 
@@ -174,6 +175,19 @@ class EventLog:
         self.connection.execute(_ADD, row | {"rincian": dict(details or {})})
         self.connection.info[_PENDING] = True
 
+    def identify_pending(self) -> tuple[int, str, str] | None:
+        """Return what `has` knows this transaction's last event by; None if it has logged nothing."""
+        of = _EVENTS.c
+        pending = select(of.id, of.jenis, of.waktu).where(of.urut.is_(None)).order_by(of.id.desc())
+        row = self.connection.execute(pending).first()
+        return None if row is None else (row.id, row.jenis, row.waktu)
+
+    def has(self, number: int, kind: str, when: str) -> bool:
+        """Return whether an event was committed."""
+        of = _EVENTS.c
+        wanted = select(of.id).where(of.id == number, of.jenis == kind, of.waktu == when, of.urut.is_not(None))
+        return self.connection.execute(wanted).first() is not None
+
     def add_failed_login(self, when: datetime, details: Mapping[str, Any]) -> None:
         """Log a wrong password, within limits: anybody can cause one. The last to be logged says so."""
         latest = select(_EVENTS).where(_IS_FAILED).order_by(_EVENTS.c.id.desc()).limit(_FAILURES_ALL)
@@ -245,9 +259,22 @@ def notify(address: URL, events: Iterable[Event]) -> None:
     for event in events:
         for callback in _CALLBACKS.get(address, {}).copy().values():
             try:
-                callback(event)
+                if isawaitable(answer := callback(event)):
+                    _await(answer)
             except Exception:
                 logging.getLogger("pbj_rules").exception("Callback untuk peristiwa %s gagal", event.id)
+
+
+def _await(answer: Awaitable[object]) -> None:
+    """Run an async callback to its end. A thread that already runs a loop cannot start another."""
+    import asyncio  # commands start without it
+    from concurrent.futures import ThreadPoolExecutor
+
+    async def wait() -> None:
+        await answer
+
+    with ThreadPoolExecutor(1) as thread:
+        thread.submit(asyncio.run, wait()).result()
 
 
 def _format_cursor(row: Row[Any]) -> str:

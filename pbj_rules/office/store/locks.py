@@ -18,6 +18,7 @@ from attrs import Factory, define
 from sqlalchemy import Connection
 
 __all__ = [
+    "LEASE_SECONDS",
     "Lock",
     "defer",
     "is_shared",
@@ -33,6 +34,8 @@ __all__ = [
 _T = TypeVar("_T")
 _OFFICE: Final = 0x70626A72  # "pbjr"; earlier releases take it too
 _COMMIT: Final = 0x70626A65  # "pbje"
+# The server ends a transaction that is silent for this long, and with it the locks of a frozen process.
+LEASE_SECONDS: Final = 40
 _SHARE: Final = "share"
 _POLLS: Final = 25
 _POLL_SECONDS: Final = 0.02
@@ -70,7 +73,8 @@ def lock_office(connection: Connection, timeout: float, packages: Iterable[int] 
     """Begin a transaction that holds these packages, or with None the whole office."""
     calls = [f"pg_advisory_xact_lock{'' if packages is None else '_shared'}({_OFFICE})"]
     calls += (f"pg_advisory_xact_lock({Lock.PACKAGE:d}, {key})" for key in _sort_keys(packages or ()))
-    connection.exec_driver_sql("; SELECT ".join((f"SET LOCAL lock_timeout = {int(timeout * 1000)}", *calls)))
+    limits = f"SET LOCAL lock_timeout = {int(timeout * 1000)}; SELECT {_set_lease()}"
+    connection.exec_driver_sql("; SELECT ".join((limits, *calls)))
     connection.info[_SHARE] = None if packages is None else _Share(connection.get_transaction())
 
 
@@ -92,12 +96,12 @@ def lock(connection: Connection, kind: Lock, keys: Iterable[int | str] = (0,), *
 
 def lock_unshared(connection: Connection, kind: Lock, key: str) -> None:
     """Wait for a lock in a transaction on PostgreSQL that holds nothing of the office."""
-    connection.exec_driver_sql(f"SELECT pg_advisory_xact_lock({kind:d}, {_sort_keys([key])[0]})")
+    connection.exec_driver_sql(f"SELECT pg_advisory_xact_lock({kind:d}, {_sort_keys([key])[0]}), {_set_lease()}")
 
 
 def try_lock(connection: Connection, kind: Lock, key: str) -> bool:
     """Take a lock if it is free, in any transaction on PostgreSQL."""
-    query = f"SELECT pg_try_advisory_xact_lock({kind:d}, {_sort_keys([key])[0]})"
+    query = f"SELECT pg_try_advisory_xact_lock({kind:d}, {_sort_keys([key])[0]}), {_set_lease()}"
     return bool(connection.exec_driver_sql(query).scalar())
 
 
@@ -146,6 +150,10 @@ def lock_commit(connection: Connection, *, has_events: bool) -> None:
     for write in writes:
         write()
     connection.info.pop(_SHARE, None)
+
+
+def _set_lease() -> str:
+    return f"set_config('idle_in_transaction_session_timeout', '{int(LEASE_SECONDS * 1000)}', true)"
 
 
 def _find_share(connection: Connection) -> _Share | None:

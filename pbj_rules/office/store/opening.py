@@ -7,6 +7,7 @@ import sqlite3
 from collections.abc import Callable, Collection, Iterable, Iterator
 from contextlib import contextmanager, nullcontext, suppress
 from functools import cache, partial
+from operator import call
 from os import getpid, lstat
 from threading import RLock
 from typing import Any, Final
@@ -22,10 +23,10 @@ from pbj_rules.office.store.access import AccessRecords
 from pbj_rules.office.store.addresses import describe_address, parse_address
 from pbj_rules.office.store.attachments import AttachmentRecords
 from pbj_rules.office.store.cases import CaseFiles
-from pbj_rules.office.store.connections import connect, find_held, hold
+from pbj_rules.office.store.connections import connect, find_held, hold, keep_alive
 from pbj_rules.office.store.events import Event, EventLog, commit_events, notify, subscribe
 from pbj_rules.office.store.faults import busy, missing_store, saying
-from pbj_rules.office.store.locks import Lock, lock, lock_office, lock_unshared, try_lock
+from pbj_rules.office.store.locks import Lock, lock, lock_commit, lock_office, lock_unshared, try_lock
 from pbj_rules.office.store.numbers import GivenNumber, Numbering
 from pbj_rules.office.store.package_list.listing import Listing
 from pbj_rules.office.store.package_list.purchases import PurchaseBook
@@ -56,6 +57,8 @@ class Kept:
     """What is read together is of one moment; what is written together is kept together, or not at all."""
 
     connection: Connection
+    # At most one. It is given the commit, and does the rest of the act around it.
+    committers: list[Callable[[Callable[[], object]], object]] = field(factory=list, init=False, eq=False)
 
     @property
     def cases(self) -> CaseFiles:
@@ -194,10 +197,12 @@ class Store:
         ``packages``: the ids of all stored packages that it will change, possibly none. PostgreSQL then locks only
         those. By default, and on SQLite, every other writer waits.
         """
+        committed: list[Event] = []
         with self._queue(packages), self._opened(to_write=True) as connection:
             self._take_turn(connection, packages)
-            yield Kept(connection)
-            committed = commit_events(connection)
+            yield (kept := Kept(connection))
+            (committer,) = kept.committers or [call]
+            committer(lambda: committed.extend(commit_events(connection)))
         notify(self.address, committed)
 
     @contextmanager
@@ -220,7 +225,7 @@ class Store:
         if self.is_file:
             yield True
             return
-        with saying(self.address), self._open_connection(to_write=False) as connection:
+        with saying(self.address), self._open_connection(to_write=False) as connection, keep_alive(connection):
             yield try_lock(connection, Lock.TASK, task)
 
     @contextmanager
@@ -231,6 +236,34 @@ class Store:
                 snapshot = "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY"
                 connection.exec_driver_sql("BEGIN" if connection.dialect.name == "sqlite" else snapshot)
             yield Kept(connection)
+
+    @contextmanager
+    def inspecting(self) -> Iterator[Kept]:
+        """Like `reading`, but a store of an earlier version stays as it is: its migration is rolled back.
+
+        Until then the writers of that version wait. Reads within the block join it.
+        """
+        if not self.needs_migration():
+            with self.reading() as kept:
+                yield kept
+            return
+        with self.connect_bare() as connection, hold(connection):
+            self._take_turn(connection)
+            upgrade(connection)
+            yield Kept(connection)
+
+    def require_turn(self, seconds: float) -> None:
+        """Raise StoreUnavailableError unless a writer would get its locks within this time. Changes nothing."""
+        with evolve(self, timeout=seconds)._queue(()), self.connect_bare() as connection:
+            if self.is_file:
+                connection.exec_driver_sql(f"PRAGMA busy_timeout = {int(seconds * 1000)}")
+                try:
+                    connection.exec_driver_sql("BEGIN IMMEDIATE")
+                finally:  # the request may use the connection again
+                    connection.exec_driver_sql(f"PRAGMA busy_timeout = {int(self.timeout * 1000)}")
+            else:
+                lock_office(connection, seconds, ())
+                lock_commit(connection, has_events=True)
 
     def numbers(self) -> tuple[GivenNumber, ...]:
         """Every number that was given, by office, paper, year and number."""
@@ -299,7 +332,8 @@ class Store:
             engine = _get_engine(self, to_write=to_write and not self.is_file, immutable=immutable)
             with engine.connect() if immutable else connect(engine) as connection:  # its cached pages would go stale
                 connection.info["immutable"] = immutable
-                yield connection
+                with keep_alive(connection) if to_write and not self.is_file else nullcontext():
+                    yield connection
 
     @contextmanager
     def _queue(self, packages: Collection[int] | None) -> Iterator[None]:
@@ -384,6 +418,8 @@ def _create_engine(store: Store, *, to_write: bool, immutable: bool) -> Engine:
         return create_engine(store.address, poolclass=NullPool, connect_args=file)
     size, overflow = _WRITERS if to_write else _READERS
     most: dict[str, Any] = {"pool_size": size, "max_overflow": overflow, "pool_timeout": store.timeout}
+    if to_write:  # a stricter default would take its snapshot before the lock
+        most["isolation_level"] = "READ COMMITTED"
     server = {"connect_timeout": 10, "client_encoding": "utf8"}  # from SQL_ASCII, psycopg would return bytes
     try:
         return create_engine(store.address, pool_pre_ping=True, connect_args=server, **most)

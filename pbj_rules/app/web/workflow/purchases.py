@@ -18,6 +18,7 @@ from pbj_rules.app.purchases.drafting import LINE
 from pbj_rules.app.purchases.service import KEY, USED_KEY, Act, Purchases
 from pbj_rules.app.web.access import Asking, Requested, desk_of
 from pbj_rules.app.web.rendering import describe_problem, page
+from pbj_rules.documents.fields.declared import MAX_ROWS
 from pbj_rules.errors import InputError, Problem, reraise_outage
 from pbj_rules.inputs.places import value_at
 from pbj_rules.office.purchase_terms import load_definition
@@ -27,10 +28,12 @@ __all__ = ["ROUTES"]
 
 ROUTES: Final = APIRouter(include_in_schema=False)
 _BUDGET: Final = "paket.pagu"
+_MOST_FIELDS: Final = 12 * MAX_ROWS  # an item's cells, and those that its papers ask for
 
 
 async def _read_form(request: Request) -> dict[str, str]:
-    return {name: str(value).replace("\r\n", "\n") for name, value in (await request.form()).items()}
+    form = await request.form(max_fields=_MOST_FIELDS)
+    return {name: str(value).replace("\r\n", "\n") for name, value in form.items()}
 
 
 @ROUTES.get("/belanja")
