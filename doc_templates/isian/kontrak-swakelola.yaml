@@ -18,6 +18,12 @@ isian:
       tahapan: {judul: syarat pembayaran, tipe: paragraf}
       persen: {judul: persen nilai kontrak, tipe: bilangan}
   ketentuan_lain: {judul: ketentuan lain, tipe: paragraf, wajib: false}
+  ketentuan_tambahan: # boleh ditulis sebagai daftar teks
+    judul: ketentuan tambahan
+    tipe: daftar
+    wajib: false
+    kolom:
+      bunyi: {judul: bunyi ketentuan tambahan, tipe: paragraf}
 turunan:
   keluaran: {judul: keluaran pekerjaan, pakai: {yang_ada: [sebelumnya.kak_swakelola.keluaran]}}
   nilai: {pakai: {yang_ada: [sebelumnya.kak_swakelola.jumlah_rab]}}
