@@ -14,3 +14,5 @@ isian:
     tipe: daftar
     kolom:
       uraian: {judul: pertimbangan PA/KPA, tipe: paragraf}
+turunan:
+  diktum: {sertakan: diktum-tambahan}

@@ -10,4 +10,5 @@ isian:
   sertifikat: {judul: nomor sertifikat Pejabat Pengadaan, tipe: teks}
   beban_biaya: {judul: pembebanan biaya, tipe: teks}
 turunan:
+  diktum: {sertakan: diktum-tambahan}
   beban_biaya: {pakai: {yang_ada: [sumber_dana]}}

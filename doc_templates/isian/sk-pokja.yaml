@@ -8,4 +8,5 @@ isian:
     kolom:
       uraian: {judul: uraian tugas, tipe: paragraf}
 turunan:
+  diktum: {sertakan: diktum-tambahan}
   beban_biaya: {pakai: {yang_ada: [sumber_dana]}}

@@ -6,3 +6,5 @@ premis: {swakelola-tipe: [i, ii, iii, iv]}
 isian:
   sk_pelaksana: {judul: nomor dan tanggal keputusan penetapan Tim Pelaksana, tipe: teks} # tipe II dan III
   sk_pelaksana_tanggal: {judul: tanggal keputusan penetapan Tim Pelaksana, tipe: tanggal, wajib: false}
+turunan:
+  diktum: {sertakan: diktum-tambahan}
