@@ -20,6 +20,7 @@ isian:
       selesai: {judul: selesai atau belum, tipe: ya-tidak}
   pengembalian: {judul: pembayaran retensi atau pengembalian jaminan, tipe: paragraf}
 turunan:
+  ketentuan: {sertakan: ketentuan-kontrak}
   perbaikan:
     setiap:
       dari: perbaikan

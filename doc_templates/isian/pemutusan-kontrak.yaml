@@ -26,6 +26,7 @@ isian:
   prestasi: {judul: pekerjaan yang diterima dalam persen, tipe: bilangan}
   pencairan: {judul: jaminan yang dicairkan, tipe: rupiah}
 turunan:
+  ketentuan: {sertakan: ketentuan-kontrak}
   tahap: {menurut: {nilai: naskah_ke, isi: {"1": pemberitahuan}, lain: pemutusan}}
   nomor_pemberitahuan: {ambil: {dari: sebelumnya.pemutusan_kontrak, kolom: nomor}}
   tanggal_pemberitahuan: {ambil: {dari: sebelumnya.pemutusan_kontrak, kolom: tanggal}}

@@ -13,6 +13,7 @@ isian:
   nilai_bagian: {judul: nilai bagian kontrak yang terlambat sebelum PPN, tipe: rupiah, wajib: false}
   jumlah: {judul: jumlah denda, tipe: rupiah}
 turunan:
+  ketentuan: {sertakan: ketentuan-kontrak}
   keterlambatan: {sertakan: keterlambatan}
   diserahkan: {pakai: {yang_ada: [akhir_pekerjaan]}}
   akhir_hitungan:

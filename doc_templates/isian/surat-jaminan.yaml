@@ -12,6 +12,7 @@ isian:
   alamat_penerbit: {judul: alamat penerbit jaminan, tipe: teks, wajib: false}
   sebab_pencairan: {judul: sebab jaminan dicairkan, tipe: paragraf, wajib: false}
   rekening_kas: {judul: nomor rekening kas umum daerah, tipe: teks, wajib: false}
+  # Dibaca pemeriksaan. Permintaan kebenaran tidak mencetaknya, karena jawaban baru ada sesudah surat itu dikirim.
   jawaban_penerbit: {judul: jawaban penerbit, tipe: pilihan, wajib: false, pilihan: [benar, tidak benar, belum dijawab]}
   jenis: {judul: jenis jaminan, tipe: teks}
   penerbit: {judul: penerbit jaminan, tipe: teks}
@@ -20,6 +21,7 @@ isian:
   mulai: {judul: jaminan berlaku mulai, tipe: tanggal}
   selesai: {judul: jaminan berlaku sampai, tipe: tanggal}
 turunan:
+  ketentuan: {sertakan: ketentuan-kontrak}
   jaminan_ke: {hitung: {tambah: [naskah_ke]}}
   jenis: {ambil: {dari: kontrak.jaminan, kolom: jenis, ke: jaminan_ke}}
   penerbit: {ambil: {dari: kontrak.jaminan, kolom: penerbit, ke: jaminan_ke}}
@@ -27,3 +29,7 @@ turunan:
   nilai: {ambil: {dari: kontrak.jaminan, kolom: nilai, ke: jaminan_ke}}
   mulai: {ambil: {dari: kontrak.jaminan, kolom: mulai, ke: jaminan_ke}}
   selesai: {ambil: {dari: kontrak.jaminan, kolom: selesai, ke: jaminan_ke}}
+  # Jaminan dari masa pemilihan tidak diatur kontrak.
+  hukum_umum: {kalimat: {bunyi: "Pasal 30 ayat (4) {perpres}"}}
+  dasar_pencairan:
+    tabel: {baris: [{bila: {jenis: {ada: ya, kata: [pelaksanaan, uang muka, pemeliharaan]}}, maka: "{rujukan_jaminan}"}, {maka: "{hukum_umum}"}]}

@@ -18,6 +18,7 @@ isian:
   batas: {judul: akhir masa uji coba, tipe: tanggal}
   capaian: {judul: kemajuan pada akhir masa uji coba, tipe: bilangan, wajib: false}
 turunan:
+  ketentuan: {sertakan: ketentuan-kontrak}
   ke: {hitung: {tambah: [naskah_ke]}}
   urutan: {menurut: {nilai: ke, isi: {"1": pertama, "2": kedua, "3": ketiga}, lain: berikutnya}}
   terakhir: {menurut: {nilai: ke, sejak: {"3": terakhir}}}
