@@ -79,6 +79,7 @@ nav:
       - hukum/tinjauan.md
       - hukum/pemeriksaan.md
       - hukum/pajak.md
+      - hukum/kontrak.md
       - hukum/uang.md
       - hukum/keaslian.md
       - hukum/buku-aturan.md
