@@ -32,3 +32,8 @@ turunan:
         - maka: "{jumlah_diketik}"
   jumlah_akhir: {judul: nilai perolehan, pakai: {yang_ada: [nilai_perolehan]}}
   selisih: {sertakan: selisih-kontrak}
+  akhir_pemeliharaan:
+    judul: akhir masa pemeliharaan menurut serah terima pertama
+    tabel:
+      baris:
+        - {bila: {sebelumnya.bast_pertama.pemeliharaan_selesai: {ada: ya}}, maka: "{sebelumnya.bast_pertama.pemeliharaan_selesai}"}
