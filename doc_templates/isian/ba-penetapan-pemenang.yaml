@@ -19,3 +19,15 @@ turunan: # negosiasi jasa konsultansi dilakukan setelah masa sanggah (Pasal 50 a
     judul: negosiasi sebelum naskah ini
     tabel: {baris: [{bila: {keputusan.negosiasi_biaya: tidak-tercapai}, maka: 0}, {maka: "{banyak_negosiasi}"}]}
   tempat: {cadangan: true, pakai: {yang_ada: [sebelumnya.ba_reviu_dpp.tempat]}}
+  rujukan_bahp:
+    judul: nomor dan tanggal BAHP
+    tabel:
+      baris:
+        - {bila: {bahp.nomor: {ada: ya}, bahp.tanggal: {ada: ya}}, maka: "Nomor {bahp.nomor} tanggal {bahp.tanggal}"}
+  menurut_pasal_9: # kantor boleh memakai ambang yang lebih rendah, tetapi dasarnya bukan pasal itu
+    tabel:
+      baris:
+        - {bila: {pagu: {ada: ya, di_atas: 100000000000}}, maka: 1}
+        - {bila: {pagu: {ada: ya, di_atas: 10000000000}, jenis_paket: konsultansi}, maka: 1}
+        - maka: 0
+  sebutan_perpres: {sertakan: perpres}

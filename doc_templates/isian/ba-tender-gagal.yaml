@@ -104,3 +104,8 @@ turunan:
   tanpa_sebab:
     judul: naskah ini menyatakan pemilihan gagal tanpa menyebut sebabnya
     tabel: {baris: [{bila: {masih_ada_penawar: ya, banyak_sebab: {ada: tidak}}, maka: true}]}
+  kurang_dari_kuorum: # menurut Pasal 51 ayat (2) huruf b Perpres 16/2018 satu penawaran cukup, jadi dasarnya bukan Perpres itu
+    tabel:
+      baris:
+        - {bila: {keputusan.kuorum_penawaran_perpanjangan: gagal, fakta.jumlah_penawaran_perpanjangan: {ada: ya, di_atas: 0}}, maka: 1}
+        - maka: 0

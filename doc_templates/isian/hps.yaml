@@ -30,3 +30,6 @@ turunan:
   tarif: {sertakan: tarif-ppn}
   ppn: {hitung: {tambah: [jumlah_rincian, keuntungan_overhead], kali: [aturan_ppn.persen], bagi: [100], sen: [rincian, hps]}}
   jumlah_seluruhnya: {judul: jumlah seluruhnya, hitung: {tambah: [jumlah_rincian, keuntungan_overhead, ppn]}}
+  masa_dibatasi: # Perpres 46/2025 menghapus Pasal 26 ayat (8)
+    tabel: {baris: [{bila: {tanggal: {ada: ya, sebelum: 2025-04-30}}, maka: 1}, {maka: 0}]}
+  sebutan_perpres: {sertakan: perpres}

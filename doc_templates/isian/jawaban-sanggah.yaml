@@ -41,3 +41,6 @@ turunan:
   menolak_tanpa_banding: # menurut Perbup, sanggah yang baru diterima dalam banding juga "diterima"
     judul: surat ini menyatakan sanggah, atau semua pokoknya, tidak benar
     tabel: {baris: [{bila: {menolak: ya, jawaban_sanggah_banding.tanggal: {ada: tidak}}, maka: true}]}
+  banding_lima_hari: # sejak Peraturan LKPP 3/2026; naskah peraturan sebelumnya belum dibaca
+    tabel: {baris: [{bila: {hari_akun: {sejak: 2026-09-22}}, maka: 1}, {maka: 0}]}
+  sebutan_perpres: {sertakan: perpres}

@@ -390,6 +390,11 @@ tembusan:
     - Kelompok Kerja Pemilihan yang bersangkutan
     - Kepala Bagian Pengadaan Barang dan Jasa
   bahp: [Kepala Bagian Pengadaan Barang dan Jasa]
+  ba-penetapan-pemenang: # hanya bila penetapannya kewenangan PA
+    - Kepala Bagian Pengadaan Barang dan Jasa
+    - Pejabat Pembuat Komitmen yang bersangkutan
+    - Inspektorat Kabupaten Balangan
+  usulan-daftar-hitam: [Inspektorat Kabupaten Balangan, Kepala Bagian Pengadaan Barang dan Jasa, Penyedia yang bersangkutan]
   sppbj:
     - Pengguna Anggaran yang bersangkutan
     - Inspektorat Kabupaten Balangan
