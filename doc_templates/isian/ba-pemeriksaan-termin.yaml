@@ -62,3 +62,5 @@ turunan:
     judul: sebab selisih
     tabel: {baris: [{bila: {kemajuan: {bukan: kemajuan_hitungan}}, maka: selisih menurut penilaian pemeriksa}, {maka: pembulatan}]}
   penyesuaian: {sertakan: selisih}
+  # Tanpa baris "Jumlah": jumlah angka yang dibulatkan dapat melebihi 100%.
+  baris_penyesuaian: {judul: baris selisih, saring: {dari: baris_selisih, kolom: uraian, selain: [Jumlah]}}
