@@ -20,3 +20,10 @@ turunan:
   tambahan_hari: {hari: {dari: mulai, sampai: berakhir}}
   kemajuan: {ambil: {dari: sebelumnya.ba_pemeriksaan_termin, kolom: kemajuan}}
   tanggal_pemeriksaan: {ambil: {dari: sebelumnya.ba_pemeriksaan_termin, kolom: tanggal}}
+  selang_hari: {judul: lama keadaan kahar, hari: {dari: mulai, sampai: berakhir}}
+  menurut_tanggal:
+    tabel:
+      baris:
+        - {bila: {selang_hari: {ada: tidak}}, maka: 0}
+        - {bila: {tambahan_hari: {bukan: selang_hari}}, maka: 0}
+        - maka: 1
