@@ -27,10 +27,11 @@ isian:
     kolom:
       uraian: {judul: uraian, tipe: paragraf}
 turunan:
+  nama_berkas: {sertakan: berkas}
   naskah_pemilihan:
     judul: naskah pemilihan
     saring:
-      dari: berkas_terdahulu
+      dari: berkas_bernama
       kolom: naskah
       sama:
         - pengumuman-prakualifikasi
@@ -45,7 +46,7 @@ turunan:
     setiap:
       dari: naskah_pemilihan
       turunan:
-        tahapan: {judul: tahapan, pakai: {yang_ada: [dokumen]}}
+        tahapan: {judul: tahapan, pakai: {yang_ada: [nama]}}
         hasil: {judul: nomor naskah, pakai: {yang_ada: [nomor]}}
   banyak_penawar: {judul: jumlah penawaran, banyak: {dari: penawar}}
   belum_dinilai: {judul: penawaran yang belum dinilai, saring: {dari: penawar, kolom: hasil, selain: [Lulus, Gugur]}}

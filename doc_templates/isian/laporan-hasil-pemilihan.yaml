@@ -35,10 +35,11 @@ turunan:
       dari: sanggah
       dengan: {dijawab: sebelumnya.jawaban_sanggah}
       turunan: {penyanggah: {pakai: {yang_ada: [dijawab.penyanggah]}}}
+  nama_berkas: {sertakan: berkas}
   naskah_pemilihan:
     judul: naskah pemilihan
     saring:
-      dari: berkas_terdahulu
+      dari: berkas_bernama
       kolom: naskah
       sama:
         - pengumuman-prakualifikasi
@@ -55,5 +56,13 @@ turunan:
     setiap:
       dari: naskah_pemilihan
       turunan:
-        tahapan: {judul: tahapan, pakai: {yang_ada: [dokumen]}}
+        tahapan: {judul: tahapan, pakai: {yang_ada: [nama]}}
         keterangan: {judul: nomor naskah, pakai: {yang_ada: [nomor]}}
+  # Jawaban dilampirkan bila sudah bernomor dan bertanggal, supaya laporan tidak menunggunya.
+  jawaban_bernomor: {saring: {dari: sebelumnya.jawaban_sanggah, kolom: nomor, ada: true}}
+  jawaban_bertanggal: {saring: {dari: jawaban_bernomor, kolom: tanggal, ada: true}}
+  banding_bernomor: {saring: {dari: sebelumnya.jawaban_sanggah_banding, kolom: nomor, ada: true}}
+  banding_bertanggal: {saring: {dari: banding_bernomor, kolom: tanggal, ada: true}}
+  berkas_jawaban: {setiap: {dari: jawaban_bertanggal, turunan: {nama: {kalimat: {bunyi: Jawaban Sanggah}}}}}
+  berkas_banding: {setiap: {dari: banding_bertanggal, turunan: {nama: {kalimat: {bunyi: Jawaban Sanggah Banding}}}}}
+  berkas_lain: {setiap: {dari: lampiran_lain, turunan: {nama: {judul: dokumen, pakai: {yang_ada: [dokumen]}}}}}
