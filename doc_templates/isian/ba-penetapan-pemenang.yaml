@@ -19,11 +19,8 @@ turunan: # negosiasi jasa konsultansi dilakukan setelah masa sanggah (Pasal 50 a
     judul: negosiasi sebelum naskah ini
     tabel: {baris: [{bila: {keputusan.negosiasi_biaya: tidak-tercapai}, maka: 0}, {maka: "{banyak_negosiasi}"}]}
   tempat: {cadangan: true, pakai: {yang_ada: [sebelumnya.ba_reviu_dpp.tempat]}}
-  rujukan_bahp:
-    judul: nomor dan tanggal BAHP
-    tabel:
-      baris:
-        - {bila: {bahp.nomor: {ada: ya}, bahp.tanggal: {ada: ya}}, maka: "Nomor {bahp.nomor} tanggal {bahp.tanggal}"}
+  # BAHP disebut menurut tanggalnya saja: membaca nomornya membuat penetapan menunggu BAHP terbit.
+  bahp_dirujuk: {saring: {dari: sebelumnya.bahp, kolom: tanggal, ada: true}}
   menurut_pasal_9: # kantor boleh memakai ambang yang lebih rendah, tetapi dasarnya bukan pasal itu
     tabel:
       baris:

@@ -58,11 +58,7 @@ turunan:
       turunan:
         tahapan: {judul: tahapan, pakai: {yang_ada: [nama]}}
         keterangan: {judul: nomor naskah, pakai: {yang_ada: [nomor]}}
-  # Jawaban dilampirkan bila sudah bernomor dan bertanggal, supaya laporan tidak menunggunya.
-  jawaban_bernomor: {saring: {dari: sebelumnya.jawaban_sanggah, kolom: nomor, ada: true}}
-  jawaban_bertanggal: {saring: {dari: jawaban_bernomor, kolom: tanggal, ada: true}}
-  banding_bernomor: {saring: {dari: sebelumnya.jawaban_sanggah_banding, kolom: nomor, ada: true}}
-  banding_bertanggal: {saring: {dari: banding_bernomor, kolom: tanggal, ada: true}}
-  berkas_jawaban: {setiap: {dari: jawaban_bertanggal, turunan: {nama: {kalimat: {bunyi: Jawaban Sanggah}}}}}
-  berkas_banding: {setiap: {dari: banding_bertanggal, turunan: {nama: {kalimat: {bunyi: Jawaban Sanggah Banding}}}}}
+  # Jawaban disebut menurut tanggalnya saja: membaca nomornya membuat laporan menunggu jawaban itu terbit.
+  jawaban_terlampir: {saring: {dari: sebelumnya.jawaban_sanggah, kolom: tanggal, ada: true}}
+  banding_terlampir: {saring: {dari: sebelumnya.jawaban_sanggah_banding, kolom: tanggal, ada: true}}
   berkas_lain: {setiap: {dari: lampiran_lain, turunan: {nama: {judul: dokumen, pakai: {yang_ada: [dokumen]}}}}}
