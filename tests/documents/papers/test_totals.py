@@ -15,7 +15,8 @@ NUMBER = re.compile(r"(-|minus )?(?:Rp)?(-)?(\d[\d.]*(?:,\d+)?)%?(?: \(.*\))?")
 FORMULA = re.compile(r"\((\d+(?: [-+] \d+)+)\)")
 TOTAL = re.compile(r"Jumlah|Total|Nilai|Harga Kontrak|Kemajuan seluruh")
 NET = re.compile(r"Jumlah (yang )?diterima|Diterima bersih", re.IGNORECASE)
-GROSS = re.compile(r"Jumlah uang|Pembayaran Ini|Uang muka, termasuk")
+GROSS = re.compile(r"Jumlah uang|Pembayaran Ini|Uang muka, termasuk|Jumlah pembayaran")
+DIFFERENCES = {"Prestasi yang dibayar sekarang": ("2", "3"), "Prestasi yang belum dibayar": ("1", "2")}
 FILLED = sorted(file.stem for file in samples_directory().glob("*/*.yaml") if b"\nisian:" in file.read_bytes())
 
 
@@ -37,6 +38,9 @@ def list_sums(rows):
         if formula := FORMULA.search(label):
             terms = re.findall(r"([-+]?) ?(\d+)", formula[1])
             yield label, amounts[0], sum(numbered[term] * (-1 if sign == "-" else 1) for sign, term in terms)
+        elif label in DIFFERENCES and numbered and all(one[0] != "1a." for one in rows):
+            whole, part = DIFFERENCES[label]
+            yield label, amounts[0], max(numbered[whole] - numbered[part], 0)
         elif NET.match(label) and net is not None:
             yield label, amounts[0], max(net, 0)
         elif rows[0][0] == "No." and len(row) < len(rows[0]) and TOTAL.match(label):
