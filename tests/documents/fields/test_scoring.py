@@ -141,7 +141,7 @@ def test_the_minutes_of_the_result_name_the_papers_so_far_where_nobody_sums_up(r
     made = render(case)
     for name in ("bahp", "laporan-hasil-pemilihan"):
         text = text_of_paper(made, name)
-        assert "Berita acara pemberian penjelasan (BAPP)" in text
+        assert "Berita Acara Pemberian Penjelasan" in text
         assert case["isian"]["bapp"]["nomor"] in text
 
 

@@ -242,7 +242,7 @@ WORDINGS: dict[tuple[str, str], Wordings] = {
         "sesuai-surat-tugas": ("auditor-surat-tugas", 1, "1 April 2020 sampai dengan 30 Juni 2020"),
     },
     ("usulan-perubahan", "adendum"): {
-        "persetujuan-ppk": ("tender", 1, "Ya, yaitu Kerangka Acuan Kerja/spesifikasi teknis dan rancangan kontrak"),
+        "persetujuan-ppk": ("tender", 1, "menyangkut Kerangka Acuan Kerja/spesifikasi teknis dan rancangan kontrak"),
         "adendum": ("tender-sanggah-adendum-lain", 1, "MATERI ADENDUM DOKUMEN PEMILIHAN"),
     },
 }  # fmt: skip

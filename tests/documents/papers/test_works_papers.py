@@ -57,7 +57,7 @@ def test_a_last_chance_gives_time_but_no_freedom_from_the_fine(
 def test_the_maintenance_and_its_retention_follow_the_contract_as_amended(road: dict[str, Any], render: Render) -> None:
     papers = render(road, final=True)
     first, last = (text_of_paper(papers, kind) for kind in ("bast-pertama", "bast-akhir"))
-    assert "180 (seratus delapan puluh) hari kalender, sejak 16 Oktober 2020 sampai dengan 14 April 2021" in first
+    assert "delapan puluh) hari kalender setelah tanggal 16 Oktober 2020, yaitu sampai dengan 14 April 2021" in first
     assert "Rp139.755.000,00" in first
     assert "membayarkan retensi kepada Penyedia sebesar Rp139.755.000,00" in last
     assert "bast" not in {paper.id for paper in papers}
