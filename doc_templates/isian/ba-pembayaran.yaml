@@ -256,4 +256,4 @@ turunan:
         - {bila: {persen_belum: {ada: ya, sampai: 0}}, maka: true}
         - {bila: {sisa_kontrak: {ada: ya, sampai: 0}}, maka: true}
         - {bila: {kemajuan_belum: {ada: ya, sampai: 0}, banyak_pemeriksaan: 0}, maka: true}
-  sebutan_perpres: {sertakan: perpres}
+  ketentuan: {sertakan: ketentuan-kontrak}
