@@ -72,6 +72,7 @@ OWN_TEMPLATES = {
 PURCHASE = {
     "paket.nama": "Kertas",
     "paket.kode_rekening": "5.1.02.01.01.0024",
+    "isian.belanja.jenis": "barang biasa",
     "fakta.katalog_elektronik": "tidak-tersedia",
     "penyedia[1].nama": "Toko Contoh",
     "penyedia[1].pkp": "ya",

@@ -10,6 +10,7 @@ from starlette.testclient import TestClient
 
 from pbj_rules.app.workflow.beginning import new_package
 from tests.app.packages_in_work import PURCHASE, WHO, load_unnumbered
+from tests.app.web.clerk import KIND
 from tests.app.web.conftest import ADDRESS, KEY, create_app, desk, program  # noqa: F401
 from tests.app.web.stage_clerk import find_value
 from tests.staff import UNIT, staff_office
@@ -33,7 +34,6 @@ VALUES = {
     "*.kemajuan": "100",
     **{f"penyedia[{at}].penawaran.peringkat": str(at) for at in (1, 2, 3)},
 }
-KIND = "isian.belanja.jenis"
 BY_KIND = {"hari/bulan/tahun": "2/11/2026", "Rp": "300 juta"}
 
 

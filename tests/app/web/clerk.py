@@ -5,17 +5,20 @@ from fnmatch import fnmatchcase
 
 from playwright.sync_api import expect
 
+KIND = "isian.belanja.jenis"
+
 
 class Clerk:
     """Fills in only what the page asks for, and fails on a question that the test did not foresee.
 
     ``values``: text by place (`isian.hps.rincian[1].uraian`); `*` matches anything, and the first match wins.
+    The kind of spending is ordinary goods unless they name another.
     ``answers``: the option or text, by words of the question; a list answers repeated questions in turn.
     ``entered`` lists every value, clicked choices included; ``typed`` only those that were typed as text.
     """
 
     def __init__(self, page, values, answers):
-        self.page, self.values, self.answers = page, values, answers
+        self.page, self.values, self.answers = page, {KIND: "barang biasa"} | values, answers
         self.entered, self.typed, self.issued = [], [], []
         self.package_url = ""
         self._asked = Counter()
@@ -67,6 +70,17 @@ class Clerk:
     def fill_paper(self):
         """Fill in the open paper's blanks. Numbers come from the register."""
         self.state_results()
+        self.fill_blanks()
+        if self.page.locator(f'#utama [name="tempat"][value="{KIND}"]').count():
+            self.choose_kind()
+            self.fill_blanks()
+
+    def choose_kind(self):
+        form = self.page.locator("#utama")
+        self.enter(form.get_by_label("Apa yang dibeli"), KIND, self.values[KIND])
+        self.follow(form.get_by_role("button", name="Simpan"))
+
+    def fill_blanks(self):
         while (button := self.page.locator("[data-berikut]")).count():
             if not self.page.locator(".sunting").count():
                 button.click()

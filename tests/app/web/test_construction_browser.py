@@ -11,7 +11,7 @@ from playwright.sync_api import expect
 from pbj_rules import Desk
 from pbj_rules.office.setup import create_blank_office
 from tests.app.web import test_tender_browser as tender
-from tests.app.web.clerk import Clerk
+from tests.app.web.clerk import KIND, Clerk
 from tests.app.web.conftest import KEY
 from tests.app.web.new_office import UNIT, set_up_office
 from tests.app.web.stage_clerk import StageClerk
@@ -27,6 +27,7 @@ ANSWERS = tender.ANSWERS | {
     "tender_ulang": "tidak",
 }
 VALUES = tender.VALUES | {
+    KIND: "pekerjaan konstruksi",
     "*.rincian[1].uraian": "Panel pagar beton",
     "*.uraian_singkat": "Pembangunan pagar puskesmas",
     "*.syarat_peserta[1].uraian": "memiliki sertifikat badan usaha konstruksi",
@@ -71,6 +72,7 @@ SPK_ANSWERS = {"katalog elektronik": "tidak-tersedia", "yang diundang": "disepak
 SPK_PRICES = "450.000,00 1.200.472,86 28.500,00 385.250,00 268.400,00 48.650,00 325.000,00 385.000,00"  # before PPN
 SPK_VOLUMES = "1 bh; 1 ls; 144 m2; 144 m2; 144 m2; 412,75 m2; 86,4 m1; 32 titik"
 SPK_VALUES = {
+    KIND: "pekerjaan konstruksi",
     "tempel:isian.hps.rincian": Path(__file__).with_name("rab.tsv").read_text(encoding="utf-8"),
     "paket.kode_rup": "61234567",
     "paket.lokasi": "Puskesmas Sukarimba",

@@ -71,6 +71,7 @@ EVERY_TIME = {
     "Untuk keperluan apa": "Alat tulis kantor",
     "Perangkat daerah": "Dinas Kesehatan",
     "Jenis pengadaan": "barang",
+    "Apa yang dibeli": "barang biasa",
     "katalog elektronik": "tidak-tersedia",
     "Tempel tabel": STATIONERY,
     "sudah diterima": "ya",

@@ -8,6 +8,7 @@ from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
 from tests.app.packages_in_work import load_unnumbered
+from tests.app.web.clerk import Clerk
 from tests.app.web.test_browser import browser, photograph, serving  # noqa: F401
 from tests.app.web.test_separation import staffed  # noqa: F401
 from tests.app.web.test_tender_browser import serve
@@ -101,6 +102,7 @@ def test_three_accounts_take_a_purchase_to_its_receipt_by_their_turns(browser, s
         take_turn("ppk", "Berita acara serah terima pembelian")
         issue()
         take_turn("bendahara", "Kuitansi")
+        Clerk(page, {}, {}).choose_kind()
         issue()
         assert list_turns("bendahara").count() == 0
     assert desk.search().kasus[0].keadaan == "selesai"

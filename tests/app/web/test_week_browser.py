@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from pbj_rules.values.formatting import tanggal_panjang
-from tests.app.web.clerk import Clerk
+from tests.app.web.clerk import KIND, Clerk
 from tests.app.web.clock import NOW
 from tests.app.web.test_browser import browser, photograph, serving  # noqa: F401
 from tests.app.web.test_tender_browser import PASTE
@@ -113,7 +113,7 @@ def test_stationery_is_corrected_as_a_set_and_copied_for_snacks(hire, tmp_path):
     assert next(one["nomor"] for one in state["naskah"] if one["id"] == SET[0]) in receipt
 
     start = NOW.date() + timedelta(40)
-    copier = hire({"penyedia[1].nama": "Warung Sedap", "isian.belanja.jenis": "makanan dari restoran atau warung"})
+    copier = hire({"penyedia[1].nama": "Warung Sedap", KIND: "makanan dari restoran atau warung"})
     page.goto(clerk.package_url)
     copier.follow(page.get_by_role("link", name="Paket baru seperti ini"))
     for label, text in {"Nama paket": "Kudapan rapat", "Pagu": "3 juta", "Tanggal mulai": start.isoformat()}.items():
@@ -135,7 +135,8 @@ def test_stationery_is_corrected_as_a_set_and_copied_for_snacks(hire, tmp_path):
 def test_a_vehicle_service_is_typed_row_by_row(hire):
     rows = {"[1].uraian": "Ganti oli", "[1].volume": "1 paket", "[1].harga_satuan": "850.000"}
     rows |= {"[2].uraian": "Ganti ban", "[2].volume": "4 buah", "[2].harga_satuan": "875.000"}
-    clerk = hire({"penyedia[1].nama": "Bengkel Maju", **{ROWS + cell: text for cell, text in rows.items()}})
+    cells = {ROWS + cell: text for cell, text in rows.items()}
+    clerk = hire({"penyedia[1].nama": "Bengkel Maju", KIND: "jasa biasa", **cells})
     clerk.order("Servis kendaraan dinas", "Jasa Lainnya", "5 juta")
     clerk.fill_paper()
     clerk.page.reload()

@@ -19,6 +19,7 @@ from pbj_rules.app.purchases import service
 from pbj_rules.app.purchases.service import Purchases
 from pbj_rules.office.store.number_doubts import record_restore
 from tests.app.packages_in_work import WHO, read_words
+from tests.app.web.clerk import KIND
 from tests.app.web.conftest import ADDRESS, KEY, create_app
 from tests.staff import PASSWORD, UNIT, staff_office
 
@@ -32,6 +33,7 @@ USUAL = {
     "paket.nama": "Alat tulis",
     "paket.perangkat_daerah": UNIT,
     "paket.jenis": "barang",
+    KIND: "barang biasa",
     "fakta.katalog_elektronik": "tidak-tersedia",
     "diterima": "ya",
 }
@@ -124,12 +126,13 @@ def test_stationery_then_printing_from_the_remembered_shop(client, desk):
 
 def test_snacks_ask_for_the_deciding_facts(client, desk):
     values = USUAL | {"paket.nama": "Snack rapat", "penyedia[1].nama": "Dapur Contoh", "paket.kode_rekening": "5.1"}
-    screen = Screen(client).fill(values | {"diterima": ""} | row("Snack", "150 kotak", "17.500")).send("terbit")
+    screen = Screen(client).fill(values | {"diterima": "", KIND: ""} | row("Snack", "150 kotak", "17.500"))
+    screen.send("terbit")
     missing = screen.tree.get_element_by_id("ringkas").text_content()
     assert screen.answer.status_code == 422
     assert "Apa yang dibeli" in missing
     assert "sudah diterima" in missing
-    screen.fill({"isian.belanja.jenis": "barang biasa", "diterima": "ya"})
+    screen.fill({KIND: "barang biasa", "diterima": "ya"})
     assert "(PKP)" in screen.tree.get_element_by_id("ringkas").text_content()
     screen.fill({"penyedia[1].pkp": "tidak", "penyedia[1].status_pph": "tanpa NPWP"})
     assert "Rp78.750,00" in read_words(desk, screen.issue(), "kuitansi")
@@ -140,6 +143,7 @@ def test_a_vehicle_service_asks_what_its_tax_needs(client, desk):
         "tempelan": "",
         "paket.nama": "Servis mobil",
         "paket.jenis": "jasa-lainnya",
+        KIND: "jasa biasa",
         "penyedia[1].pkp": "tidak",
     }
     screen = Screen(client).fill(values | row("Servis", "1 kali", "4.000.000") | row("Cuci", "7 kali", "50.000", 2))
