@@ -61,7 +61,7 @@ def forget_payments(desk):
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", [1, *(pytest.param(seed, marks=pytest.mark.lama) for seed in range(2, 12))])
 def test_totals_equal_the_files_through_corrections_and_cancellations(desk, seed):
-    random, files, states = Random(seed), {}, {}
+    random, files, states, paid = Random(seed), {}, {}, {}
 
     def draw():
         return {
@@ -86,10 +86,14 @@ def test_totals_equal_the_files_through_corrections_and_cancellations(desk, seed
             states[number] = desk.closing.archive(number, WHO, "selesai").stored.closed if act == "archive" else ""
         elif act == "edit":  # it changes nothing until a correction is issued
             desk.fill(number, WHO, draw())
+        elif act == "cancel":
+            paid[number] = len(paid) % 2 == 1
+            states[number] = desk.closing.cancel(number, WHO, "alasan", paid=paid[number]).stored.closed
         else:
-            states[number] = getattr(desk.closing, act)(number, WHO, "alasan").stored.closed
+            states[number] = desk.closing.reopen(number, WHO, "alasan").stored.closed
         recap = desk.recap.read(2026)
-        printed = {number: read_file(files[number]) for number, state in states.items() if state != "dibatalkan"}
+        counted = [number for number, state in states.items() if state != "dibatalkan" or paid[number]]
+        printed = {number: read_file(files[number]) for number in counted}
         assert sorted((one.kasus, (one.bruto, one.ppn, one.pph, one.bersih)) for one in recap.pembayaran) == sorted(
             printed.items()
         )
