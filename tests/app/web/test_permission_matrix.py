@@ -58,6 +58,8 @@ MATRIX = [
     ("GET /paket/{number}/belanja", READERS),
     ("GET /paket/{number}/pagu", READERS),
     ("POST /paket/{number}/pagu", EDITORS),
+    ("GET /paket/{number}/jumlah", READERS, {"p": "isian.kontrak.disetor"}),
+    ("POST /paket/{number}/jumlah", EDITORS),
     ("GET /ringkasan", KNOWN),
     ("GET /api/ringkasan", KNOWN),
     ("GET /rekap", KNOWN),
