@@ -19,9 +19,12 @@ from pbj_rules.office.issuing.doubts import Doubt, Level
 from pbj_rules.office.store.number_doubts import record_restore
 from tests.app.issuing.test_stage_screens import Screen as Stage
 from tests.app.packages_in_work import WHO
+from tests.app.records.test_recap import buy
+from tests.app.web.clerk import KIND
 from tests.app.web.conftest import ADDRESS, KEY, create_app
 from tests.app.web.workflow.test_purchases import FIRST, PAPERS, Screen, plan, row
 from tests.documents.bidders.tender import INPUTS, load_award
+from tests.documents.fields.payments import prepare
 from tests.office.store.conftest import address, postgresql  # noqa: F401
 
 pytestmark = pytest.mark.slow
@@ -31,6 +34,8 @@ TODAY = date.today()
 LATER = TODAY + timedelta(2)
 ORDER = "isian.nota-pesanan"
 REASON = "Sudah dibahas dengan PPK"
+BACKDATED = "mendahului naskah terbit yang nilainya ikut berubah"
+ROUTES = ["paper_page", "stage_page", "api", "api_set", "desk", "command", "library"]
 # kind: the words that name it, what a person needs, and what a program needs
 KINDS = {
     "date": ("sesudah hari ini", "tick", None),
@@ -43,7 +48,9 @@ KINDS = {
 
 
 class Work:
-    """An office, and the routes by which the order of a purchase can be issued."""
+    """An office, and the routes by which a paper can be issued: the order of a purchase, unless `paper` is set."""
+
+    paper = PAPERS[0]
 
     def __init__(self, folder, register=None):
         self.folder, self.office = folder, Office.open(folder, register=register)
@@ -66,10 +73,10 @@ class Work:
         return number
 
     def has_issued(self, number):
-        return bool(self.desk.package(number).left)
+        return self.paper in [one.letter.paper for one in self.desk.package(number).left]
 
     def by_paper_page(self, number, consents):
-        path = f"/paket/{number}/naskah/{PAPERS[0]}"
+        path = f"/paket/{number}/naskah/{self.paper}"
         (form,) = html.fromstring(self.client.get(path).text).xpath("//form[contains(@action, '/terbit')]")
         sent = dict(form.form_values())
         if consents:
@@ -81,36 +88,36 @@ class Work:
         return html.fromstring(answer.text).text_content()
 
     def by_stage_page(self, number, consents):
-        screen = Stage(self.client, self.client.get(f"/paket/{number}/tahap?hanya={PAPERS[0]}"))
+        screen = Stage(self.client, self.client.get(f"/paket/{number}/tahap?hanya={self.paper}"))
         typed = {"alasan_terbit": REASON} if consents and screen.has("alasan_terbit") else {}
         return screen.send(typed=typed if consents else {"pasti": ""}).text
 
     def by_api(self, number, consents):
         query = {"alasan_terbit": REASON} if consents else {}
-        answer = self.client.post(f"/api/kasus/{number}/naskah/{PAPERS[0]}/terbit", params=query).json()
+        answer = self.client.post(f"/api/kasus/{number}/naskah/{self.paper}/terbit", params=query).json()
         return json.dumps(answer.get("peringatan") or answer.get("kesalahan"), ensure_ascii=False)
 
     def by_api_set(self, number, consents):
         query = {"alasan_terbit": REASON} if consents else {}
-        answer = self.client.post(f"/api/kasus/{number}/terbit", json={"naskah": PAPERS[:1]}, params=query).json()
+        answer = self.client.post(f"/api/kasus/{number}/terbit", json={"naskah": [self.paper]}, params=query).json()
         return json.dumps(answer.get("peringatan") or answer.get("kesalahan"), ensure_ascii=False)
 
     def by_desk(self, number, consents):
         try:
-            return (self.desk.despite_return(REASON) if consents else self.desk).issue(number, WHO, PAPERS[0]).catatan
+            return (self.desk.despite_return(REASON) if consents else self.desk).issue(number, WHO, self.paper).catatan
         except ReasonRequiredError as error:
             return str(error)
 
     def by_command(self, number, consents, capsys):
         file = self.folder.parent / "kasus.yaml"
         file.write_bytes(self.client.get(f"/paket/{number}/berkas").content)
-        options = ["--kantor", str(self.folder), "--final", "--only", PAPERS[0], "--out", str(file.parent / "keluar")]
+        options = ["--kantor", str(self.folder), "--final", "--only", self.paper, "--out", str(file.parent / "keluar")]
         status = main(["run", str(file), *options, *(["--alasan-terbit", REASON] if consents else [])])
         assert status == (0 if self.has_issued(number) else 2)
         return " ".join(capsys.readouterr().err.split())
 
     def by_library(self, number, _consents):
-        (paper,) = self.office.render(self.desk.package(number).stored.file, only=PAPERS[:1], final=True)
+        (paper,) = self.office.render(self.desk.package(number).stored.file, only=[self.paper], final=True)
         return paper.catatan
 
 
@@ -134,7 +141,7 @@ def raise_everywhere(kind, work, monkeypatch):
         monkeypatch.setattr(doubts, "FINDERS", [*doubts.FINDERS, find])
 
 
-@pytest.mark.parametrize("route", ["paper_page", "stage_page", "api", "api_set", "desk", "command", "library"])
+@pytest.mark.parametrize("route", ROUTES)
 @pytest.mark.parametrize("kind", KINDS)
 def test_each_route_treats_each_doubt_as_the_table_says(kind, route, work, monkeypatch, capsys):
     words, of_person, of_program = KINDS[kind]
@@ -191,6 +198,63 @@ def test_only_a_person_must_state_each_bidders_result(route, tmp_path):
     }
     assert "belum ada yang menyatakan hasilnya" in issue[route]()
     assert work.has_issued(1) == (route != "page")
+
+
+@pytest.mark.parametrize("route", ROUTES)
+def test_only_a_person_must_choose_the_kind_of_spending(route, work, capsys):
+    number, work.paper = buy(work.desk, changes={KIND: None}, issue=False), "kuitansi"
+    if route == "paper_page":  # it offers no form to issue with
+        said = work.client.post(f"/paket/{number}/naskah/{work.paper}/terbit").text
+    elif route == "stage_page":
+        said = (
+            Stage(work.client, work.client.get(f"/paket/{number}/tahap?hanya={work.paper}")).send(typed={KIND: ""}).text
+        )
+    else:
+        said = getattr(work, f"by_{route}")(number, False, *([capsys] if route == "command" else []))
+    is_person = route.endswith("page")
+    assert ("Pilih dahulu apa yang dibeli" in said) == is_person
+    assert work.has_issued(number) != is_person
+    assert bool(work.office.store.numbers()) != is_person
+
+
+def amend_after_handover(work, changes):
+    """Issue a handover of 27 November 2026, then draft an addendum of 20 October. Return the package's number."""
+    case = prepare("09", {"isian.adendum-kontrak": None, KIND: "barang biasa"}).typed.to_dict()
+    number = work.desk.begin(case, WHO).id
+    work.desk.issue(number, WHO, "bast")
+    addendum = {"tanggal": "2026-10-20", "sebab": "kondisi lapangan", "justifikasi": "Ruang bertambah"}
+    work.desk.fill(number, WHO, {"isian.adendum-kontrak": addendum | changes})
+    work.paper = "adendum-kontrak"
+    return number
+
+
+@pytest.mark.parametrize("route", ROUTES)
+def test_a_backdated_addendum_needs_a_reason_from_all_but_the_library(route, work, capsys):
+    number = amend_after_handover(work, {"nilai_baru": 115_000_000})
+    issue, extra = getattr(work, f"by_{route}"), (capsys,) if route == "command" else ()
+    said = issue(number, False, *extra)
+    assert BACKDATED in said
+    assert "1/BAST" in said
+    assert work.has_issued(number) == (route == "library")
+    if route != "library":
+        assert not work.office.store.numbers()
+        issue(number, True, *extra)
+        assert work.has_issued(number)
+        assert REASON in work.desk.history(number)[0].reason
+
+
+@pytest.mark.parametrize(
+    "changes",
+    [
+        {"nilai_baru": 115_000_000, "tanggal": "2026-11-30"},
+        {"perubahan": [{"hal": "Warna", "semula": "Biru", "menjadi": "Hijau"}]},
+    ],
+    ids=["dated after the handover", "changes nothing that it printed"],
+)
+def test_another_addendum_is_not_called_backdated(changes, work):
+    number = amend_after_handover(work, changes)
+    shown = work.desk.paper_sets.preview(number, [work.paper])
+    assert doubts.BACKDATED not in [one.kind for one in shown.doubts]
 
 
 def test_the_table_has_every_caller_at_every_level():
