@@ -347,7 +347,7 @@ def test_a_name_typed_over_another_shop_is_asked_about(client, desk):
 
 def test_a_correction_that_overdraws_the_line_needs_its_own_reason(client, desk):
     line = plan(desk, 5_000_000)
-    number = draw(client, line, "6 juta").issue({"rencana.melebihi": "Pagu ditambah"})
+    number = draw(client, line, "6 juta").fill({"paket.pagu": "6 juta"}).issue({"rencana.melebihi": "Pagu ditambah"})
     desk.corrections.begin(number, WHO, PAPERS[0], "Salah harga", PAPERS[1:])
     desk.fill(number, WHO, {"isian.nota-pesanan.rincian[1].harga_satuan": 7_000_000})
     assert "ke?p=paket.pagu" in client.get(f"/paket/{number}").text
