@@ -58,7 +58,7 @@ MATRIX = [
     ("GET /paket/{number}/belanja", READERS),
     ("GET /paket/{number}/pagu", READERS),
     ("POST /paket/{number}/pagu", EDITORS),
-    ("GET /paket/{number}/jumlah", READERS, {"p": "isian.kontrak.disetor"}),
+    ("GET /paket/{number}/jumlah", READERS, {"p": "isian.hps.rincian[2].harga_satuan"}),
     ("POST /paket/{number}/jumlah", EDITORS),
     ("GET /ringkasan", KNOWN),
     ("GET /api/ringkasan", KNOWN),
