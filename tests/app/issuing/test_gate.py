@@ -69,7 +69,7 @@ class Work:
 
     def draft(self, line):
         number = int(self.fill(line).send("konsep").answer.url.path.split("/")[2])
-        assert not self.has_issued(number)
+        assert not self.desk.package(number).left
         return number
 
     def has_issued(self, number):
@@ -189,6 +189,7 @@ def test_the_purchase_screen_asks_a_reason_for_each_doubt(kind, work, monkeypatc
 def test_only_a_person_must_state_each_bidders_result(route, tmp_path):
     (tmp_path / "profil.yaml").write_bytes((INPUTS / "profil.yaml").read_bytes())
     work = Work(tmp_path)
+    work.paper = "ba-evaluasi"
     case = work.desk.begin(load_award(), WHO).stored.file
     issue = {
         "page": lambda: work.client.post("/paket/1/naskah/ba-evaluasi/terbit").text,
