@@ -18,7 +18,7 @@ from uvicorn import Config, Server
 
 from pbj_rules import Desk
 from pbj_rules.office.setup import create_blank_office
-from tests.app.web.clerk import Clerk
+from tests.app.web.clerk import KIND, Clerk
 from tests.app.web.conftest import KEY, create_app
 from tests.app.web.new_office import GROUP, UNIT, set_up_office
 from tests.app.web.test_browser import browser  # noqa: F401
@@ -173,7 +173,7 @@ def read_text(content):
 
 
 @IN_JANUARY
-def test_a_new_district_pays_its_first_tender_with_at_most_80_values(browser, tmp_path):  # noqa: F811
+def test_a_new_district_pays_its_first_tender_with_at_most_81_values(browser, tmp_path):  # noqa: F811
     create_blank_office(tmp_path / "kantor")  # as `pbj serve` does with an empty folder
     desk = Desk.open(tmp_path / "kantor")
     with serve(desk) as address, browser.new_context(base_url=address) as context:
@@ -203,4 +203,5 @@ def test_a_new_district_pays_its_first_tender_with_at_most_80_values(browser, tm
     assert "Rp799.200.000" in texts["ba-pembayaran"]
     assert not [one for one in package.result.pemeriksaan if one.tingkat == "salah"]
     assert "katalog-belum-ditimbang" not in {one.id for one in package.result.pemeriksaan}
-    assert len(clerk.entered) <= 80
+    assert clerk.entered.count(KIND) == 1
+    assert len(clerk.entered) <= 81
