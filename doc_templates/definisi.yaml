@@ -112,6 +112,7 @@ pembayaran: # yang masuk rekap bendahara
     bruto: [Jumlah uang, Pembayaran Ini]
     ppn: [PPN yang dipungut, Potongan PPN]
     pph: [PPh yang dipungut, Potongan PPh, "PPh Pasal * yang dipungut atas *"]
+    pph_bahan: [PPh Pasal 22 atas suku cadang, Suku cadang dikenai PPh Pasal 22] # awal kalimat yang berakhir dengan jumlahnya
     denda: [Denda keterlambatan, Potongan denda]
     bersih: [Diterima bersih, Jumlah Diterima]
     penyedia: ["Yang menerima:", "Yang menerima,", Pelaksana]

@@ -15,6 +15,8 @@ from pbj_rules.office.model import Office
 
 __all__ = ["arguments", "run"]
 
+_OTHER_COLUMNS = 40  # characters
+
 
 def arguments(command: Parser) -> None:
     command.add_argument("id", metavar="ID", help="id naskah, mis. bapp")
@@ -46,10 +48,15 @@ def run(options: argparse.Namespace, office: Office) -> int:
     if extra is not None:
         console.print(Text(f"Naskah pelengkap, tidak disebut dalam Perbup: {extra.title}."))
         console.print(Text(f"Dibuat bila kasus memuat `isian.{options.id}`, meskipun kosong ({{}}): {extra.when}."))
-    table = plain_table("Isian templat", "Jenis", "Diisi di", "Asal", "Wajib", whole=(0,))
+    table = plain_table("Isian templat", "Jenis", "Diisi di", "Asal", "Wajib", whole=(0, 2))
     for field in fields:
         needed = "ya" if field.wajib else "bila dicetak" if field.bersyarat else "–"
         table.add_row(Text(field.nama, style="cyan"), field.tipe, field.isi, field.asal, needed)
+    # A name or place that is cut or folded cannot be copied.
+    names, places = (
+        max(map(len, texts), default=0) for texts in ([one.nama for one in fields], [one.isi for one in fields])
+    )
+    console.width = max(console.width, names + places + _OTHER_COLUMNS)
     console.print(table)
     if any(field.asal == NUMBERED for field in fields):
         console.print(

@@ -62,7 +62,16 @@ def read_payment(issued: bytes, labels: PaymentLabels, form: PaymentForm) -> Pay
             found[name] = 0
         elif len(amounts) == 1:
             found[name] = parse_money(amounts.pop(), FORM)
-    return Payment(**found)
+    return Payment(**found, **_read_parts_tax(issued, labels.pph_bahan))
+
+
+def _read_parts_tax(content: bytes, openings: Sequence[str]) -> dict[str, Any]:
+    """Return the part of the PPh that a sentence says is of another kind."""
+    text = join_text(parse(unpack(content)[BODY]))
+    for opening in openings:
+        if found := re.search(rf"{re.escape(opening)}.{{1,100}}?yaitu ({_AMOUNT.pattern})", text):
+            return {"pph_bahan": parse_money(found[1], FORM), "jenis_pph_bahan": name_pph(opening)}
+    return {}
 
 
 def _list_lines(content: bytes) -> Iterator[str]:

@@ -327,7 +327,7 @@ def sign(session: Session, number: int | str, who: str, *, agreed: bool, note: s
             remedy = "selesaikan atau tolak dahulu setiap catatan yang masih terbuka"
             raise InputError.of(f"{count} catatan masih terbuka", remedy=remedy, kode="catatan-masih-terbuka")
         if agreed:
-            note = " ".join(filter(None, (note, describe_unapplied(review.unapplied))))
+            note = " · ".join(filter(None, (note, describe_unapplied(review.unapplied))))
         access.kept.signoffs.add(int(number), SignOff(access.who, session.now(), agreed, note, review.basis))
 
 

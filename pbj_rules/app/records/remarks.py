@@ -38,7 +38,10 @@ MAX_TEXT: Final = 4000
 MAX_PER_FILE: Final = 500
 MAX_FILE_TEXT: Final = 200_000  # every page of the package reads its history
 
-_BY_HAND: Final = "ubah di naskahnya bila masih perlu, lalu tutup catatan ini dengan alasan"
+_BY_HAND: Final = (
+    "ubah di naskahnya bila masih perlu (kalimat baku: lewat ketentuan tambahan atau templat kantor), "
+    "lalu tutup catatan ini dengan alasan"
+)
 
 
 @frozen

@@ -36,8 +36,13 @@ def list_unapplied(package: Package, points: Iterable[Point]) -> list[Point]:
 
 def describe_unapplied(points: Iterable[Point]) -> str:
     """Return the sentence that an approval adds about them; an empty text without any."""
-    named = ", ".join(f"{one.id} ({one.judul})" for one in points)
+    named = "; ".join(map(_describe_point, points))
     return f"Disetujui tanpa perubahan kata yang diminta dalam catatan {named}." if named else ""
+
+
+def _describe_point(point: Point) -> str:
+    reason = f", ditutup dengan alasan “{point.alasan:.200}”" if point.alasan else ""
+    return f"{point.id} ({point.judul}): {point.remark.summary:.200}{reason}"
 
 
 def render_paper(package: Package, paper: str) -> Original:

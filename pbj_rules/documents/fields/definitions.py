@@ -254,6 +254,9 @@ def read_definitions(files: Sequence[Path], fields: Fields) -> Definitions:
     }
     dates = {f"{paper}.{one.name}" for paper in papers for one in fields.entries_of(paper) if one.kind == "tanggal"}
     roles = fields.roles.keys() - {"pokja"}  # a team cannot take the place of one person
+    if fields.replaced:  # the shipped definitions still name their entries
+        dates |= {text for text in node.texts() if text.partition(".")[0] in fields.replaced}
+        columns |= dates
     declared = _Declared({"peran": roles, "naskah": papers, "kolom teks": columns, "isian tanggal": dates}, str(base))
     definitions, found = read_shape(Made(Definitions), node, str(files[-1]), declared)
     if problems or found:

@@ -112,8 +112,13 @@ def _made(
     if problems:
         raise InputError([one for one in problems if one.kode.startswith("format-")][:1] or problems)
     made |= {file.stem: PaperFields(id=file.stem, file=str(file)) for file in bare}
-    fields = evolve(declared, papers=made, part_files=parts)
-    if problems := unknown_names(fields):
+    home = common[0].parent
+    own = (name for name, files in papers if files[0].parent.parent != home)
+    replaced = tuple(name for name in own if is_file(home / "isian" / f"{name}.yaml"))
+    fields = evolve(declared, papers=made, part_files=parts, replaced=replaced)
+    # Shipped papers that read a replaced one belong to the shipped laws, not to the office's.
+    problems = [one for one in unknown_names(fields) if not (replaced and Path(one.file or "").is_relative_to(home))]
+    if problems:
         raise InputError(problems)
     return fields
 

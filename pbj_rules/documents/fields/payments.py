@@ -68,6 +68,7 @@ class PaymentLabels:
     bruto: tuple[str, ...] = key(_LABELS, default=())
     ppn: tuple[str, ...] = key(_LABELS, default=())
     pph: tuple[str, ...] = key(_LABELS, default=())
+    pph_bahan: tuple[str, ...] = key(_LABELS, default=())  # opens a sentence that ends with the amount
     denda: tuple[str, ...] = key(_LABELS, default=())
     bersih: tuple[str, ...] = key(_LABELS, default=())
     penyedia: tuple[str, ...] = key(_LABELS, default=())

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Final
 
-from attrs import field, frozen
+from attrs import evolve, field, frozen
 
 from pbj_rules.errors import blame_office
 from pbj_rules.inputs.formats import read_versioned
@@ -33,6 +33,7 @@ if TYPE_CHECKING:
     from pbj_rules.documents.fields.definitions import Definitions
     from pbj_rules.documents.fields.meanings import Meaning, Value
     from pbj_rules.engine.regulation.model import Regulation
+    from pbj_rules.inputs import Node
     from pbj_rules.inputs.shapes import Shape
 
 __all__ = ["SHIPPED", "TemplateFolder", "name_of"]
@@ -167,6 +168,8 @@ class TemplateFolder:
             if not is_file(file := self._declaring / WORDINGS):
                 return {}
             node = read_versioned(file, "templat")
+            if self.fields.replaced:
+                node = _drop_papers(node, self.fields.replaced)
             said: Mapping[str, Any] = parse_shape(self.fields.usual_shape(), node, str(file))
         return said
 
@@ -215,6 +218,15 @@ def _near(place: Path) -> Iterable[Path]:
 
 def _blocks_in(folder: Path) -> dict[str, Path]:
     return {name_of(path)[0]: path for path in list_word_files(folder)}
+
+
+def _drop_papers(wordings: Node, papers: Collection[str]) -> Node:
+    """Return the default wordings without those of some papers."""
+    kinds = {
+        kind: evolve(said, value={name: one for name, one in said.value.items() if name not in papers})
+        for kind, said in wordings.value.items()
+    }
+    return evolve(wordings, value=kinds)
 
 
 def name_of(block: Path) -> tuple[str, tuple[str, ...]]:

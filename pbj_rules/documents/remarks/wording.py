@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from typing import Final
 
 from attrs import evolve
@@ -11,6 +12,9 @@ from pbj_rules.documents.remarks.originals import Original
 from pbj_rules.documents.remarks.stories import join_old
 
 _FEWEST_WORDS: Final = 4  # fewer mend a sentence
+# Words that point to the sentence before. "Kontrak ini" and its like do not.
+_REFERS_BACK: Final = re.compile(r"\b(?:tersebut|itu|dimaksud|di atas|(?:ketentuan|hal|ayat|pasal|angka) ini)\b", re.I)
+_QUOTED_WORDS: Final = 12
 _OFFER: Final = "Bila diterima, kalimat ini menjadi satu ketentuan tambahan paket ini, di akhir ketentuan yang lain."
 
 
@@ -18,10 +22,12 @@ def propose_clause(remark: Remark, original: Original) -> Remark:
     """Return a remark that inserts a sentence with that sentence as a proposed clause; any other as it is."""
     sentence = _find_insertion(remark)
     is_sentence = len(sentence.split()) >= _FEWEST_WORDS and (sentence.endswith((".", ";")) or sentence[0].isupper())
-    if original.clauses is None or remark.usulan or not is_sentence:
+    if original.clauses is None or remark.usulan or not is_sentence or sentence.endswith("?"):
         return remark
     sources = (original.clauses, *remark.sumber)
     clause = sentence.replace(" ¶ ", "\n")
+    if sentence[0].islower() or _REFERS_BACK.search(sentence):
+        clause = f"Sesudah ketentuan yang berbunyi “{_quote_preceding(remark, original)}” ditambahkan: {clause}"
     return evolve(remark, usulan=clause, formulir=original.name, sumber=sources, keterangan=_OFFER)
 
 
@@ -40,6 +46,13 @@ def _find_insertion(remark: Remark) -> str:
     if new.startswith(old):
         return new.removeprefix(old).strip(" ¶")
     return new.removesuffix(old).strip(" ¶") if new.endswith(old) else ""
+
+
+def _quote_preceding(remark: Remark, original: Original) -> str:
+    """Return the opening of the paragraph that an insertion follows, so that a clause elsewhere keeps its meaning."""
+    paragraphs = (one for story in original.stories for one in join_old(story.chars).splitlines())
+    words = next((one for one in paragraphs if _is_quoted(remark.kutipan, _fold(one))), remark.kutipan).split()
+    return " ".join(words[:_QUOTED_WORDS]) + (" …" if len(words) > _QUOTED_WORDS else "")
 
 
 def _is_quoted(quotation: str, text: str) -> bool:

@@ -116,7 +116,8 @@ class SheetPages:
         return sorted(groups.values(), key=lambda same: same[0].nilai is None)
 
     def _name_departure(self, same: Sequence[Perbedaan]) -> str:
-        return self._say(f"{same[0].judul} ({same[0].pasal})")
+        is_open = same[0].nilai_berlaku == ""
+        return self._say(f"{same[0].judul} ({same[0].pasal}){': belum dijawab, jadi belum tentu berbeda' * is_open}")
 
     def _describe_departure(self, same: Sequence[Perbedaan]) -> dict[str, str]:
         rows = "; ".join(dict.fromkeys(self._names.plain(one.baris) for one in same))

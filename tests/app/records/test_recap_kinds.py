@@ -117,7 +117,6 @@ def test_a_store_of_version_9_gets_a_fine_from_its_word_file(own_folder, desk):
     assert (stored.jenis_pph, stored.denda) == ("PPh 22", FINE)
 
 
-@pytest.mark.xfail(strict=True, reason="the PPh 22 on the parts is counted as PPh 23")
 def test_a_store_of_version_9_gets_both_kinds_of_a_repair(own_folder, desk):
     buy(desk, "servis", REPAIR)
     make_version_9(own_folder / "berkas.sqlite")

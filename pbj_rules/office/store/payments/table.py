@@ -40,6 +40,7 @@ def save_payment(connection: Connection, issued: int, payment: Payment, labels: 
 def complete_payment(connection: Connection, issued: int, payment: Payment) -> None:
     """Give a row of version 9 its fine and its kind of PPh. Its other amounts were stored at issue, and stay."""
     values = {"jenis_pph": payment.jenis_pph, "denda_sen": _to_sen(payment.denda)}
+    values |= {"jenis_pph_bahan": payment.jenis_pph_bahan, "pph_bahan_sen": _to_sen(payment.pph_bahan)}
     connection.execute(update(PAYMENTS).where(PAYMENTS.c.terbit == issued), values)
 
 
