@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from pbj_rules import Engine, Office, documents
-from pbj_rules.runtime.resources import default_profile, samples_directory
+from pbj_rules.runtime.resources import default_profile
 from tests.compat.test_adapters import remove_numbers
 
 pytestmark = pytest.mark.filterwarnings("ignore:.* is deprecated; use :DeprecationWarning")
@@ -21,7 +21,7 @@ EXAMPLES = {
     for file in sorted(HERE.glob("*/examples.md"))
     for name, code in re.findall(r"## (\S+)\n\n```python\n(.*?)```", file.read_text("utf-8"), re.DOTALL)
 }
-COMPLETE = samples_directory() / "registrasi-penyedia" / "pendaftaran-dengan-naskah-lengkap.yaml"
+COMPLETE = "pendaftaran-dengan-naskah-lengkap.yaml"  # each release's own sample
 # These need servers or clusters. Today's manual has the very same code, and its tests run it.
 APPLICATIONS = ["integrator-6", *(f"data-engineers-{n}" for n in range(2, 6))]
 
@@ -45,7 +45,7 @@ def given(release):
     else:
         office = Office.open(register="register.sqlite")
         engine, profile = office.engine, office.profile
-    case = engine.read(COMPLETE)
+    case = engine.read(HERE / release / COMPLETE)
     return {"engine": engine, "office": office, "profile": profile, "case": case, "result": engine.evaluate(case)}
 
 
@@ -88,7 +88,7 @@ def test_redline(release, given, capsys):
 
 @pytest.mark.slow
 def test_review(release, given):
-    Path("lembar.docx").write_bytes(Office.open().prepare(COMPLETE).reference.sheet().content)
+    Path("lembar.docx").write_bytes(Office.open().prepare(HERE / release / COMPLETE).reference.sheet().content)
     after = run_example(release, "review-1", **given, path=Path("lembar.docx"))
     assert after["changes"] == []
     assert after["sheet"].content == Path("lembar.docx").read_bytes()
@@ -110,7 +110,7 @@ def test_verification(release, given):
 
 
 def test_schedule():
-    shutil.copy(samples_directory() / "proses-utama" / "pengadaan-lengkap-jalan.yaml", "kasus.yaml")
+    shutil.copy(HERE / "0be4d61" / "pengadaan-lengkap-jalan.yaml", "kasus.yaml")
     assert evaluate_last_line("0be4d61", "jadwal-1") > Engine.default().read("kasus.yaml").tanggal
 
 
@@ -124,7 +124,7 @@ def test_logging(monkeypatch, caplog, capsys):
 
 def test_own_register():
     application, office = run_example("0be4d61", "integrator-3"), Office.open()
-    case = office.engine.read(remove_numbers(office.engine.read(COMPLETE)))
+    case = office.engine.read(remove_numbers(office.engine.read(HERE / "0be4d61" / COMPLETE)))
     with application["transaction"]() as database:
         numbers = application["register"](database, "kantor")
         first, again = (office.render(case, final=True, numbers=numbers) for _ in range(2))

@@ -1,5 +1,6 @@
-"""The Python examples in the README and manual of each release since 0.2.0 run unchanged."""
+"""The Python examples in the README and manual of each release since 0.2.0 run unchanged, on that release's sample."""
 
+import ast
 import re
 import shutil
 from pathlib import Path
@@ -19,12 +20,21 @@ pytestmark = pytest.mark.filterwarnings("ignore:.* is deprecated; use :Deprecati
 HTTP = "docs/integration/http.md"
 PACKAGES = "docs/integration/packages.md"
 BULK = "docs/integration/data-engineers.md"
+GUIDE = "docs/integration/guide.md"
+HERE = Path(__file__).parent
+# The examples that a corrected result stops: the reason, and each problem's code and field.
+STOPPED = {
+    ("e8163de", GUIDE): (
+        "issuing stops: the inspection report cites the supplier's request, and the sample lacks its date",
+        {("naskah-belum-lengkap", f"isian.ba-pemeriksaan-hasil[{n}].permohonan_tanggal") for n in (1, 2)},
+    ),
+}
 
 
 def read_released_pages():
     """Return the text of each page, by its release and path."""
     pages = {}
-    for file in sorted(Path(__file__).parent.glob("*/pages.md")):
+    for file in sorted(HERE.glob("*/pages.md")):
         _, *parts = re.split(r"^## (\S+)$", file.read_text("utf-8"), flags=re.MULTILINE)
         for page, text in zip(parts[::2], parts[1::2], strict=True):
             pages[file.parent.name, page] = text
@@ -49,6 +59,7 @@ def open_page(tmp_path, monkeypatch):
     def create_runner(release, page):
         monkeypatch.setitem(PAGES, page, RELEASED[release, page])
         runner = PageRunner(page)
+        shutil.copy(HERE / release / "tender-yang-diketik.yaml", "kasus.yaml")
         if page in (HTTP, PACKAGES):  # the number that they print has the example's pattern, not that of `pbj init`
             shutil.copy(default_profile(), "kantor/profil.yaml")
         return runner
@@ -57,9 +68,36 @@ def open_page(tmp_path, monkeypatch):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("release", "page"), [key for key in RELEASED if key[1] not in (HTTP, BULK)])
+@pytest.mark.parametrize(
+    ("release", "page"), [key for key in RELEASED if key[1] not in (HTTP, BULK) and key not in STOPPED]
+)
 def test_released_page_runs(release, page, open_page):
-    open_page(release, page).run()
+    runner = open_page(release, page)
+    runner.run()
+    assert not runner.variables.get("problems"), "the example caught an error"
+    if page == GUIDE:
+        assert any(Path("terbit").glob("*.docx"))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("release", "page"), STOPPED)
+def test_corrected_result_stops_the_example(release, page, open_page):
+    reason, expected = STOPPED[release, page]
+    runner = open_page(release, page)
+    runner.run()
+    assert {(one.kode, one.path) for one in runner.variables.get("problems", ())} == expected, reason
+    assert not any(Path("terbit").glob("*.docx"))
+
+
+@pytest.mark.parametrize(("release", "page"), RELEASED)
+def test_no_example_hides_an_error(release, page):
+    """A handler must print the error, raise, or keep it in `problems`, where the tests above look."""
+    for _, language, code in FENCE.findall(RELEASED[release, page]):
+        if language != "python":
+            continue
+        for node in ast.walk(ast.parse(code)):
+            if isinstance(node, ast.ExceptHandler):
+                assert re.search(r"\bprint\(|\braise\b|\bproblems = ", ast.unparse(node))
 
 
 @pytest.mark.slow
@@ -70,15 +108,16 @@ def test_http_client_and_mounted_application_run(release, open_page, monkeypatch
     monkeypatch.setenv("KUNCI", KEY)
     monkeypatch.setattr(httpx2, "Client", lambda base_url, headers, **_: TestClient(app, base_url, headers=headers))
     runner.run()
+    if release == "e8163de":  # it had no application to mount
+        return
     host = TestClient(runner.variables["app"], "http://pengadaan.example", headers=runner.variables["key"])
     assert host.get("/pbj/api/kasus/1").json()["kasus"]["paket"]["lokasi"] == "Paringin"
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("release", list_releases(BULK))
-def test_arrow_program_runs(release, engine, tmp_path):
-    arrow, *_ = list_examples(release, BULK)
-    run_beside(engine, tmp_path, arrow, 200)
+def test_arrow_programs_run(engine, tmp_path_factory):
+    for arrow in {list_examples(release, BULK)[0] for release in list_releases(BULK)}:
+        run_beside(engine, tmp_path_factory.mktemp("arrow"), arrow, 200)
 
 
 @pytest.mark.parametrize("release", list_releases(BULK))
