@@ -9,7 +9,7 @@ import pytest
 from starlette.testclient import TestClient
 
 from pbj_rules import Desk
-from pbj_rules.cli.init import write_office
+from pbj_rules.cli.main import main
 from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.documents.ooxml.wording import paragraphs_in
 from tests.app.web.conftest import KEY, create_app
@@ -17,9 +17,10 @@ from tests.docs.harness import PAGES, SAMPLES, find_blocks
 
 
 @pytest.fixture
-def app(tmp_path, monkeypatch):
+def app(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
-    write_office(Path("kantor"))
+    assert main(["init", "kantor"]) == 0
+    capsys.readouterr()
     return create_app(Desk.open("kantor"))
 
 
@@ -34,7 +35,7 @@ def test_guide_reaches_a_verified_paper_in_40_lines(page, app, monkeypatch, caps
     assert len(code.splitlines()) <= 40
     exec(code, {})
     assert capsys.readouterr().out.splitlines() == re.findall(r"^# -> (.*)", code, re.MULTILINE)
-    assert "027/1/HPS/2020" in "".join(paragraphs_in(open_paper(Path("hps.docx").read_bytes())))
+    assert "027/1/HPS/DINAS-KESEHATAN/VII/2020" in "".join(paragraphs_in(open_paper(Path("hps.docx").read_bytes())))
 
 
 def test_route_table_matches_the_api(app):
