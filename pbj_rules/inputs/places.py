@@ -89,6 +89,7 @@ def flatten_merge_patch(target: Mapping[str, Any], patch: Mapping[str, Any], par
             values |= flatten_merge_patch(old, value, f"{place}.")
         else:
             values[place] = _strip_nulls(value)
+            values |= dict.fromkeys(_list_nulls(value, place))  # no effect, but one may be misspelt
     return values
 
 
@@ -164,6 +165,12 @@ def values_at_places(value: Any, place: str = "", *, beside: Any = None) -> Iter
             yield from values_at_places(item, f"{place}[{number}]")
     else:
         yield place, value
+
+
+def _list_nulls(value: Any, place: str) -> Iterator[str]:
+    for name, part in value.items() if isinstance(value, Mapping) else ():
+        if steps_to(str(name)) == (name,):
+            yield from [f"{place}.{name}"] if part is None else _list_nulls(part, f"{place}.{name}")
 
 
 def _strip_nulls(value: Any) -> Any:

@@ -92,10 +92,12 @@ def test_a_removed_row_with_a_later_one_warns(desk):
     assert desk.fill(1, "Sari", {"penyedia[2]": None, "penyedia[1].nama": "Y"}).moved == ()
 
 
-@pytest.mark.parametrize("place", ["paket.lokasii", "isian.hpss", "isian.hps.nomorr", "fakta.jumlah_penawar", "pakett"])
+@pytest.mark.parametrize("place", ["paket.lokasii", "isian.hpss", "isian.hps.rincian[1].uraiann", "fakta.jumlah_penawar", "pakett"])
 def test_a_misspelt_removal_warns(desk, place):
     desk.begin(TENDER, "Sari")
-    assert f"`{place}` tidak dikenal" in " ".join(desk.fill(1, "Sari", {place: None}).moved)
+    unchanged = desk.fill(1, "Sari", {place: None})
+    assert f"`{place}` tidak dikenal" in " ".join(unchanged.moved)
+    assert unchanged.revision == 1
     assert (
         desk.fill(1, "Sari", dict.fromkeys(["paket.lokasi", "paket.jenis", "isian.hps", "isian.hps.nomor"])).moved == ()
     )

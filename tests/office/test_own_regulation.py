@@ -96,6 +96,7 @@ def test_a_gap_or_overlap_is_the_fault_of_the_office(old, new, tmp_path):
     for route in ("/api/evaluasi", "/api/kasus"):
         answer = client.post(route, json=build_case(anggota=True))
         assert (answer.status_code, answer.json()["kesalahan"][0]["kode"]) == (503, "aturan-tidak-menjawab")
+        assert str(tmp_path) not in answer.text
 
 
 def test_a_choice_wins_over_a_fact_of_its_name(tmp_path, capsys):

@@ -65,7 +65,7 @@ def templates_of(office: Office) -> dict[str, Template]:
     shared = [
         Template(
             f"{_BLOCK}{name}" if name in here.files else name,
-            name.replace("_", " ").capitalize(),
+            name.replace("_", " ").capitalize() + (" (blok)" if name in here.files else ""),
             file,
             folder and folder / BLOCKS / f"{file.stem}.docx",
             shared=True,

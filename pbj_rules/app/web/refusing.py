@@ -24,7 +24,7 @@ from pbj_rules.app.web.access import UnknownPersonError, desk_of, entrance_of, k
 from pbj_rules.app.web.people import ask_who
 from pbj_rules.app.web.reasons import ask_reason
 from pbj_rules.app.web.rendering import describe_problem, moment, rendered
-from pbj_rules.errors import InputError, OfficeError, PbjError, Problem, StoreUnavailableError
+from pbj_rules.errors import EvaluationError, InputError, OfficeError, PbjError, Problem, StoreUnavailableError
 from pbj_rules.office.store import Change
 from pbj_rules.values.parse import format_value
 
@@ -59,7 +59,7 @@ _BROKEN: Final = Problem(
     remedy="hubungi administrator; sebabnya tercatat dalam log server",
     kode="kantor-tidak-dapat-dipakai",
 )
-_FOLDERS: Final = re.compile(r"(?<![^\s`\"])(?:[A-Za-z]:\\|/)(?:[^\s`\"/\\]+[/\\])+")
+_FOLDERS: Final = re.compile(r"(?<![^\s`\"(])(?:[A-Za-z]:\\|/)(?:[^\s`\"/\\]+[/\\])+")
 _GONE: Final = Problem(
     "paket ini tidak menghasilkan naskah itu", remedy="lihat naskahnya di halaman paket", kode="naskah-tidak-dihasilkan"
 )
@@ -126,7 +126,8 @@ def _report_office_fault(request: Request, error: InputError) -> Response:
     logging.getLogger("pbj_rules").error("%s", error)
     is_known = getattr(request.state, "person", None) or entrance_of(request).is_owners(key_of(request))
     details = map(_hide_folders, error.problems) if is_known else ()
-    return refusal(request, 503, InputError((*details, _BROKEN)))
+    is_told = is_known and isinstance(error, EvaluationError)  # no outage, so waiting will not help
+    return refusal(request, 503, InputError(details if is_told else (*details, _BROKEN)))
 
 
 def _hide_folders(problem: Problem) -> Problem:

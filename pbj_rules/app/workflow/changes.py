@@ -49,6 +49,9 @@ def save_values(access: Access, package: Package, now: datetime, values: Mapping
 
 def save_patch(access: Access, package: Package, now: datetime, values: Mapping[str, Any]) -> Package:
     """Save a program's values, with a warning for each that may not do what the program meant."""
+    misspelt = _describe_misspelt(package, [place for place, value in values.items() if value is None])
+    access.refuse_secrets(package.stored, values)
+    values = {place: value for place, value in values.items() if place not in misspelt}
     saved = save_values(access, package, now, values)
     dropped = list_dropped(access.find_redaction(package.stored).redact_case(package.stored).file, values)
     warnings = [
@@ -56,22 +59,26 @@ def save_patch(access: Access, package: Package, now: datetime, values: Mapping[
         for place, lost in dropped.items()
     ]
     warnings += describe_shifted(values)
-    warnings += _describe_misspelt(package, [place for place, value in values.items() if value is None])
+    warnings += misspelt.values()
     return evolve(saved, moved=(*saved.moved, *warnings)) if warnings else saved
 
 
-def _describe_misspelt(package: Package, removed: list[str]) -> list[str]:
+def _describe_misspelt(package: Package, removed: list[str]) -> dict[str, str]:
     """Return a warning for each removal of a place that no case can have."""
-    file, warnings = package.file, []
+    file, warnings = package.file, dict[str, str]()
     for place in removed:
         if value_at(file, place) is not None:
             continue
+        try:
+            tried = with_values(file, {place: "?"})
+        except InputError:  # saving refuses it, or knows a proposed row there
+            continue
         with Refusal() as refusal:
-            package.office.engine.read(with_values(file, {place: "?"}))
+            package.office.engine.read(tried)
         for one in refusal.problems:
             if one.kode.endswith("-tidak-dikenal") and not one.kode.startswith(("pilihan", "nilai")):
                 remedy = f" {one.remedy[0].upper()}{one.remedy[1:]}." if one.remedy else ""
-                warnings.append(f"`{place}` tidak dikenal, jadi tidak ada yang dihapus.{remedy}")
+                warnings[place] = f"`{place}` tidak dikenal, jadi tidak ada yang dihapus.{remedy}"
     return warnings
 
 
