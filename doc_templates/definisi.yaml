@@ -195,6 +195,8 @@ besaran:
     tipe: rupiah
     tempat: isian.hps.rincian
     nilai:
+      - bila: ada hps.diskon
+        nilai: hps.sebelum_ppn
       - bila: ada hps.keuntungan_overhead
         nilai: hps.keuntungan_overhead + jumlah b.jumlah untuk setiap b dalam hps.rincian
       - nilai: jumlah b.jumlah untuk setiap b dalam hps.rincian

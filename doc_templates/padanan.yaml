@@ -36,6 +36,7 @@ konteks:
   # menyebut `pemilik` isian itu dan selebihnya hanya memuat kata umum, sifat, atau netral.
   sifat: [mulai, selesai, akhir, jangka, masa, lokasi, kegiatan, metode, perusahaan, badan, usaha, direktur, pimpinan, pemilik,
           wakil, nib, email, bank, rekening, peringkat, teknis, sebelum, ppn, kantor, dinas, unit, kerja]
+  tunggal: [kegiatan, metode] # sebuah surat hanya mempunyai satu, jadi tanda yang sama tetap satu isian
   netral: [dari, sejak, sampai, hingga, s, d, selama, pada, di, oleh, kepada, yth, adalah, yaitu, terhitung, dimulai, berakhir,
            berlaku, dilaksanakan, kalender, sesuai, berdasarkan, untuk, atas]
   kelipatan: [ribu, ribuan, rb, juta, jutaan, jt, miliar, milyar, miliaran, triliun] # sesudah angka

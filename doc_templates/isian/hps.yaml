@@ -1,5 +1,5 @@
 # Isian naskah hps: lihat ../isian.yaml untuk arti kuncinya.
-# Nilai HPS sendiri adalah paket.hps; jumlahnya dihitung dari rincian, keuntungan_overhead, dan ppn.
+# Nilai HPS sendiri adalah paket.hps; jumlahnya dihitung dari rincian, keuntungan_overhead, diskon, dan ppn.
 
 kop: perangkat-daerah
 mungkin: [persetujuan-spek-rab, pendampingan-hps]
@@ -21,6 +21,7 @@ isian:
       harga_satuan: {judul: harga satuan, tipe: rupiah}
       jumlah: {judul: jumlah harga, tipe: rupiah}
   keuntungan_overhead: {judul: keuntungan dan biaya tidak langsung, tipe: rupiah, wajib: false}
+  diskon: {judul: diskon sebelum PPN, tipe: rupiah, wajib: false}
   ppn: {judul: Pajak Pertambahan Nilai, tipe: rupiah}
   batas_akhir: {judul: batas akhir pemasukan, tipe: tanggal, wajib: false}
 turunan:
@@ -28,8 +29,9 @@ turunan:
   jumlah_rincian: {judul: jumlah rincian, jumlah: {dari: rincian, kolom: jumlah}}
   hari_tarif: {pakai: {yang_ada: [tanggal, hari_akun]}} # selama HPS belum bertanggal: hari kasus
   tarif: {sertakan: tarif-ppn}
-  ppn: {hitung: {tambah: [jumlah_rincian, keuntungan_overhead], kali: [aturan_ppn.persen], bagi: [100], sen: [rincian, hps]}}
-  jumlah_seluruhnya: {judul: jumlah seluruhnya, hitung: {tambah: [jumlah_rincian, keuntungan_overhead, ppn]}}
+  sebelum_ppn: {judul: jumlah sebelum PPN, hitung: {tambah: [jumlah_rincian, keuntungan_overhead], kurang: [diskon], paling_sedikit: 0}}
+  ppn: {hitung: {tambah: [sebelum_ppn], kali: [aturan_ppn.persen], bagi: [100], sen: [rincian, hps]}}
+  jumlah_seluruhnya: {judul: jumlah seluruhnya, hitung: {tambah: [sebelum_ppn, ppn]}}
   masa_dibatasi: # Perpres 46/2025 menghapus Pasal 26 ayat (8)
     tabel: {baris: [{bila: {tanggal: {ada: ya, sebelum: 2025-04-30}}, maka: 1}, {maka: 0}]}
   sebutan_perpres: {sertakan: perpres}

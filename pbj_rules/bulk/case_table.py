@@ -105,8 +105,10 @@ class CaseTable:
             for row in read_package_rows(Table(sheet, self.headers[sheet.name]), converter, account, "paket."):
                 if helpers.columns and (reason := adjust_package(helpers.convert(row).values, "paket.")[1]):
                     account.skip(row.line, reason, sheet.name)
-                else:
-                    yield sheet.name, row
+                    continue
+                if row.doubt:  # evaluating it stores nothing
+                    account.doubt(row.line, row.doubt.reason, sheet.name)
+                yield sheet.name, row
 
 
 def _name_case(record: Record) -> str:

@@ -4,27 +4,34 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from datetime import date
-from typing import Any
+from itertools import islice
+from typing import Any, Final
 
 from attrs import evolve, frozen
 
 from pbj_rules.app.admin.import_batches import BatchWriter, match_packages
+from pbj_rules.app.admin.import_grid import describe_update
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.changes import fill_package
 from pbj_rules.app.workflow.known_values import list_presets
 from pbj_rules.documents.tables.account import Account
 from pbj_rules.documents.tables.rivals import Choice
+from pbj_rules.engine.case.model import written_value
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import value_at, with_values
 from pbj_rules.office.importing.headings import Headings
-from pbj_rules.office.importing.incoming import Fault, Record, load_source, read_rows, validate_rows
+from pbj_rules.office.importing.incoming import AGENCY, Answers, Fault, Record, load_source, read_rows, validate_rows
 from pbj_rules.office.importing.matching import Arrival, identify_bidder, match_rows
 from pbj_rules.office.importing.starts import Starts, parse_start
-from pbj_rules.office.importing.targets import BIDDERS_PLACE, PACKAGES_PLACE, target_named
+from pbj_rules.office.importing.targets import BIDDERS_PLACE, DISCOUNT, PACKAGES_PLACE, target_named
 from pbj_rules.office.model import Office
 from pbj_rules.runtime.jobs import Report, ignore_progress
+from pbj_rules.values.formatting import angka
+from pbj_rules.values.money import Money
 
-__all__ = ["Arrival", "Importing", "import_packages", "settle_account"]
+__all__ = ["Arrival", "Importing", "import_packages", "require_rows", "settle_account"]
+
+_SHOWN_UPDATES: Final = 50
 
 
 @frozen
@@ -79,7 +86,13 @@ class Importing:
         return Arrival(tuple(record.value for record in records), {}, 0, (), replaced)
 
     def take(
-        self, records: Sequence[Record], who: str, *, known_too: bool, report: Report = ignore_progress
+        self,
+        records: Sequence[Record],
+        who: str,
+        *,
+        known_too: bool,
+        report: Report = ignore_progress,
+        discount: Money = 0,
     ) -> Arrival:
         """Store what is new, and return the match. With ``known_too``, also update what is already there."""
         if self.package is None:
@@ -87,8 +100,25 @@ class Importing:
         now, arrival = self.session.package(self.package).stored, self.arrival(records)
         there = now.file.get(self.place, ()) if self.place == BIDDERS_PLACE else ()  # a paper's table is a new one
         joined = [arrival.changed.get(at, one) if known_too else one for at, one in enumerate(there)]
-        fill_package(self.session, self.package, who, lambda _: {self.place: [*joined, *arrival.new]}, now.revision)
+        values: dict[str, Any] = {self.place: [*joined, *arrival.new]}
+        if discount:
+            values[self._discount_place] = written_value(discount)
+        fill_package(self.session, self.package, who, lambda _: values, now.revision)
         return arrival
+
+    @property
+    def _discount_place(self) -> str:
+        return f"{self.place.rpartition('.')[0]}.{DISCOUNT}"
+
+    def note_doubts(self, records: Sequence[Record], account: Account) -> None:
+        """Note what the table leaves open: whose packages they are, or what becomes of an earlier discount."""
+        if self.package is None and (count := sum(AGENCY not in one.value for one in records)):
+            effect = "jadi hanya dicocokkan lewat kodenya, atau dengan paket yang juga tanpa perangkat daerah"
+            account.note(
+                f"{angka(count)} baris tidak menyebut perangkat daerah, {effect}; periksa milik siapa daftar ini."
+            )
+        elif self.package is not None and not account.discounts and value_at(self.beginning(), self._discount_place):
+            account.note("Diskon yang sudah ada dalam naskah tetap dipakai; periksa apakah masih berlaku.")
 
 
 def import_packages(
@@ -99,19 +129,28 @@ def import_packages(
     report: Report,
     start: date | None = None,
     columns: Sequence[str] = (),
+    *,
+    agency: str = "",
+    multiplies: bool | None = None,
+    ticked: Sequence[int] = (),
 ) -> dict[str, Any]:
     """Import a table by its recognised columns, and return counts and refused rows as JSON values.
 
     ``take``: ``baru``, ``semua`` to update known packages too, or ``tidak`` to store nothing.
-    ``start``: as in `Importing`. ``columns``: which to use where several mean one field. Raises InputError.
+    ``start``: as in `Importing`. ``columns``: which to use where several mean one field.
+    ``agency``, ``multiplies`` and the ``ticked`` lines answer the doubts of its report. Raises InputError.
     """
     report("Membaca tabel", 0, 0)
-    into, office, account = Importing(session, PACKAGES_PLACE, start=start), session.office(), Account()
+    into, office, account = Importing(session, PACKAGES_PLACE, start=start), session.office(), Account(by_row=True)
     office.profile.require_set_up()
     target = target_named(office, PACKAGES_PLACE)
     source = evolve(load_source(content), choice=Choice(tuple(columns)))
     tables = Headings(office.folder, target).find_tables(source, account)
-    records = read_rows(target, tables, account, how="sebutkan judul atau huruf kolom yang dipakai dalam `kolom`")
+    tables = [table.with_multiplier(multiplies) for table in tables]
+    answers = Answers({(table.sheet.name, line): True for table in tables[:1] for line in ticked}, agency.strip())
+    how = "sebutkan judul atau huruf kolom yang dipakai dalam `kolom`"
+    records = read_rows(target, tables, account, how=how, answers=answers)
+    require_rows(records, account)
     valid = validate_rows(office, into.beginning(), target, records, report)
     if take == "tidak":
         arrival = into.arrival(valid.records)
@@ -120,11 +159,26 @@ def import_packages(
     faults = (*valid.faults, *arrival.faults)
     settle_account(account, records, faults)
     into.explain_starts(arrival, account)
+    into.note_doubts(records, account)
+    updates = (
+        describe_update(target.columns, arrival.matched[one.key], one.value)
+        for one in valid.records
+        if one.key in arrival.matched
+    )
+    for update in islice(filter(None, updates), _SHOWN_UPDATES):
+        account.note(f"Tabel ini {update}.")
     refused = [
         {"lembar": one.sheet, "baris": one.row, "kolom": one.heading, "pesan": str(one.problem)} for one in faults
     ]
     counts = {"baru": len(arrival.new), "berbeda": len(arrival.changed), "sama": arrival.same}
     return {**counts, "ditolak": refused, "laporan": list(account.lines())}
+
+
+def require_rows(records: Sequence[Record], account: Account) -> None:
+    """Raise InputError for a table that has nothing below its headings."""
+    if not records and set(account.reasons.values()) <= {"di atas judul kolom"}:
+        message, remedy = "tabel ini hanya berisi judul kolom, tanpa baris", "isi barisnya, lalu pilih lagi"
+        raise InputError.of(message, remedy=remedy, kode="bukan-tabel")
 
 
 def settle_account(account: Account, records: Sequence[Record], faults: Sequence[Fault]) -> None:

@@ -54,7 +54,7 @@ def parse_clipboard(text: str, headings: Headings, cursor: str, tender: str = ""
     ``shown``: the columns that the paper prints, in its order.
     Raises InputError for a table that is too large or has no data row.
     """
-    account, target = Account(), headings.target
+    account, target = Account(), evolve(headings.target, takes_discount=False)  # a paste fills only the table
     source = load_source(text, separator="\t")
     table = _find_headed_table(source, headings) or _lay_out(source.sheets[0], target, cursor, shown)
     records = read_rows(target, [table], account, tender)

@@ -110,7 +110,8 @@ class _Reader:
         ]
         if optional and self.problems[before:]:
             del self.problems[before:]
-            return None
+            if amounts[-1] is None:  # an earlier alternative may be for a field that older papers lack
+                return None
         self.subjects[name] = Subject(formula.judul, Type(formula.tipe))
         self.names[name] = Name(self.subjects[name], methodcaller("get", name), formula.tempat)
         return tuple(one for one in amounts if one is not None)

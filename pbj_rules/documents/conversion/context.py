@@ -157,7 +157,7 @@ def is_fragment(place: Occurrence) -> bool:
 def is_words(place: Occurrence) -> bool:
     """Whether the mark spells out a number."""
     said = {*split_words(place.name), *(word.lower() for sign, word in place.switches if sign == "*")}
-    return not said.isdisjoint({"terbilang", "huruf", "cardtext", "dollartext"})
+    return any(word.startswith("terbil") for word in said) or not said.isdisjoint({"huruf", "cardtext", "dollartext"})
 
 
 def follows_figure(place: Occurrence, *, across_lines: bool) -> bool:

@@ -11,7 +11,7 @@ from typing import Final
 from attrs import evolve, frozen
 from lxml import etree
 
-from pbj_rules.documents.conversion.vocabulary import fold, is_ownerless
+from pbj_rules.documents.conversion.vocabulary import fold, may_differ
 from pbj_rules.documents.ooxml.markup import SPACE, STRAIGHT_QUOTES, Element, parse, w
 from pbj_rules.documents.ooxml.package import Package, write
 from pbj_rules.documents.ooxml.packing import BODY, pack, read_archive
@@ -36,6 +36,9 @@ _MARK: Final = re.compile(
     r"\{\{\s*(\w{1,80})\s*\}\}|\$?\{([#/%]?\w[\w .-]{0,80})\}"
     r"|\{\{[^{}]*\}\}|\{%[^{}]*%\}"  # real tags stay as they are
     r"|\[\[?([^\[\]{}\0]{2,200})\]\]?|«([^«»\0]{2,80})»|<<([^<>\0]{2,80})>>"
+)
+_FOREIGN_MARK: Final = re.compile(
+    r"(?<![\w{])(?:#[^\W\d][\w .-]{0,60}\w#|%[^\W\d]\w{1,60}%|@[^\W\d]\w{1,60}@)(?![\w}])"
 )
 _MERGE_NAME: Final = re.compile(r'\s*MERGEFIELD\s+(?:"([^"]+)"|([^\s\\]+))', re.IGNORECASE)
 _SWITCH: Final = re.compile(r'\\([*@#bf])\s*(?:"([^"]*)"|([^\s\\]+))')
@@ -118,6 +121,10 @@ def _replace_in_part(
         lead, previous = stories.get(story, ("", ""))
         lead += "\t" if _continues_row(paragraph) else "\n"
         text, done, edits = "".join(map(_read_text, nodes)), 0, []
+        for foreign in _FOREIGN_MARK.findall(text):
+            yield Change(
+                place, f"“{foreign}” tampak seperti tanda, tetapi tercetak apa adanya; tulis sebagai [{foreign[1:-1]}]"
+            )
         for start, end, found in _find_marks(nodes, fields, join=join):
             lead = (lead + text[done:start])[-_LEAD:]
             labelled = labels.assign(evolve(found, place=place, lead=lead, previous=previous), paragraph)
@@ -176,7 +183,7 @@ class _Labels:
 
     def assign(self, found: Occurrence, paragraph: Element) -> Occurrence:
         name = found.mark.lower()
-        if is_ownerless(found.name) and not found.is_automatic:
+        if may_differ(found.name) and not found.is_automatic:
             # Word stores a text box twice, for new and old readers.
             branch = next(paragraph.iterancestors("{*}Choice", "{*}Fallback"), None)
             self._seen[name, branch] += 1

@@ -94,7 +94,11 @@ class Proposer:
         self._join_words(places)
         for place in places:
             one = self._found[place.mark]
-            if one.chosen.rpartition(".")[2] == "nomor" and context.is_fragment(place):
+            if self._may_spell_amount(one, place):
+                one.ask(
+                    "tanda dalam kurung sesudah jumlah uang biasanya terbilangnya; pilih jumlah itu dengan bentuk terbilang"
+                )
+            elif one.chosen.rpartition(".")[2] == "nomor" and context.is_fragment(place):
                 one.ask("tanda ini hanya sebagian dari sebuah nomor, sedangkan isian nomor memuat nomor lengkap")
             elif context.find_date_part(place) == "tanggal" and context.has_fixed_month(place):
                 one.ask("bulan sesudah tanda ini diketik tetap, jadi tidak akan mengikuti tanggalnya")
@@ -102,6 +106,13 @@ class Proposer:
                 one.kind = "bilangan"
                 one.ask(f"surat menulis angka ini dalam “{scale}”, sedangkan isian yang ada tercetak utuh")
         return self._found
+
+    def _may_spell_amount(self, one: Proposal, place: Occurrence) -> bool:
+        """As a free text, such a mark could name another amount than the figure before it."""
+        figure = self._found.get(place.previous)
+        if figure is None or one.leader or one.chosen or self._get_kind(figure) != "rupiah":
+            return False
+        return re.search(rf"{MASK}(?:,-|,00)?\s*\(\s*$", place.lead) is not None
 
     def _verify_choice(self, one: Proposal, place: Occurrence) -> None:
         """A mark has one value, so each of its places must agree with the choice."""

@@ -13,7 +13,7 @@ from pbj_rules.runtime.resources import templates_directory
 
 __all__ = [
     "DATE_PARTS", "FORMAT_WORDS", "drop_attributes", "fold", "is_generic", "is_ownerless", "list_words",
-    "load_vocabulary", "split_words",
+    "load_vocabulary", "may_differ", "split_words",
 ]  # fmt: skip
 
 FORMAT_WORDS: Final = frozenset({"terbilang", "huruf", "angka", "romawi", "dalam"})
@@ -62,3 +62,8 @@ def drop_attributes(text: str) -> str:
 def is_ownerless(name: str) -> bool:
     """Whether a name is generic, or says what its value is but not whose: a contract and a leave both have a start."""
     return is_generic(drop_attributes(name))
+
+
+def may_differ(name: str) -> bool:
+    """Whether two marks of this name may mean different values. A letter is about one `kegiatan`."""
+    return is_ownerless(name) and set(split_words(name)).isdisjoint(load_vocabulary()["konteks"]["tunggal"])

@@ -2,17 +2,21 @@
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Iterable
-from typing import Final
+from collections import Counter, deque
+from collections.abc import Collection, Iterable
+from typing import Final, TypeAlias
 
 from attrs import Factory, define
 
 from pbj_rules.values.formatting import angka
+from pbj_rules.values.money import Money
 
-__all__ = ["Account"]
+__all__ = ["Account", "RowKey"]
+
+RowKey: TypeAlias = tuple[str, int]  # a sheet and a line
 
 _EXAMPLES: Final = 5  # line numbers kept per reason
+_MAX_TOTALS: Final = 2_000
 _MAX_REASONS: Final = 20  # reasons may quote cells, and memory must not grow with the table
 
 
@@ -41,13 +45,23 @@ class _Tally:
 
 @define
 class Account:
-    """``sheets``: rows taken per sheet. ``unread``: why each other sheet was left. ``unused``: column headings."""
+    """``sheets``: rows taken per sheet. ``unread``: why each other sheet was left. ``unused``: column headings.
+
+    ``totals``: the lines and amounts of the last total rows. ``discounts``: those that a paper takes.
+    With ``by_row``, it also keeps the ``reasons`` to skip each row and the ``doubts`` about each.
+    """
 
     file: str = ""
     sheets: Counter[str] = Factory(Counter)
     unread: dict[str, str] = Factory(dict)
     unused: list[str] = Factory(list)
     notes: list[str] = Factory(list)
+    totals: deque[tuple[int, Money]] = Factory(lambda: deque(maxlen=_MAX_TOTALS))
+    discounts: dict[RowKey, Money] = Factory(dict)
+    by_row: bool = False
+    reasons: dict[RowKey, str] = Factory(dict)
+    doubts: dict[RowKey, str] = Factory(dict)
+    _doubted: _Tally = Factory(_Tally)
     _skipped: _Tally = Factory(_Tally)
     _refused: _Tally = Factory(_Tally)
 
@@ -69,6 +83,21 @@ class Account:
     def skip(self, line: int, reason: str, sheet: str = "") -> None:
         """Records a row that is not data, such as a title or a total."""
         self._skipped.add(line, reason, sheet)
+        if self.by_row:
+            self.reasons[sheet, line] = reason
+
+    def take_back(self, keys: Collection[RowKey]) -> None:
+        """Count rows that a person ticked as no longer skipped. Needs ``by_row``."""
+        self._skipped = _Tally()
+        self.reasons = {key: reason for key, reason in self.reasons.items() if key not in keys}
+        for (sheet, line), reason in self.reasons.items():
+            self._skipped.add(line, reason, sheet)
+
+    def doubt(self, line: int, reason: str, sheet: str = "") -> None:
+        """Record a row that may not be meant, whether it is taken or not."""
+        self._doubted.add(line, f"{reason}; periksa apakah baris itu berlaku", sheet)
+        if self.by_row:
+            self.doubts[sheet, line] = reason
 
     def refuse(self, line: int, reason: str, sheet: str = "") -> None:
         """Records a data row that could not be read."""
@@ -90,7 +119,11 @@ class Account:
         if len(self.sheets) + len(self.unread) > 1:
             lines += [f"Lembar “{name}”: {angka(count)} baris diambil." for name, count in self.sheets.items() if name]
         lines += [f"Lembar “{name}” tidak dibaca: {reason.rstrip('.')}." for name, reason in self.unread.items()]
-        lines += [*self._skipped.describe("dilewati"), *self._refused.describe("ditolak")]
+        lines += [
+            *self._skipped.describe("dilewati"),
+            *self._refused.describe("ditolak"),
+            *self._doubted.describe("diragukan"),
+        ]
         if self.unused:
             lines.append(f"Kolom yang tidak dipakai: {', '.join(' '.join(one.split())[:60] for one in self.unused)}.")
         return lines + self.notes

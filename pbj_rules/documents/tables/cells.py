@@ -16,6 +16,7 @@ from pbj_rules.values.formatting import angka, ya_tidak
 __all__ = [
     "BadCell",
     "Cell",
+    "Doubt",
     "Limits",
     "Merge",
     "Row",
@@ -49,12 +50,19 @@ class BadCell:
 Cell: TypeAlias = str | bool | int | float | Decimal | date | time | list[Any] | dict[str, Any] | BadCell | None
 
 
+class Doubt(NamedTuple):
+    """Why a row may not be meant. Unless ``is_taken``, it is left out until a person ticks it."""
+
+    reason: str
+    is_taken: bool = False
+
+
 class Row(NamedTuple):
     """``line`` counts from 1. ``problem`` says why the row is unreadable; ``hidden`` is Excel's hide or filter.
 
     ``width`` counts trailing empty cells too, in formats where a stray separator can shift cells; elsewhere it is 0.
     ``added``: values by place that other rows give it, such as the agency of its section.
-    ``struck``: one of its cells is struck through.
+    ``struck``: one of its cells is struck through. ``scaled``: the columns whose format shows thousands or millions.
     """
 
     line: int
@@ -64,6 +72,8 @@ class Row(NamedTuple):
     width: int = 0
     added: dict[str, Any] | None = None
     struck: bool = False
+    scaled: tuple[int, ...] = ()
+    doubt: Doubt | None = None
 
 
 class Merge(NamedTuple):

@@ -72,11 +72,16 @@ class _Column:
 
 @frozen
 class Converter:
-    """Converts the rows of one table. It can be pickled for worker processes."""
+    """Converts the rows of one table. It can be pickled for worker processes.
+
+    ``scaled``: the headings that name a unit although their cells' format already scales them.
+    """
 
     columns: tuple[_Column, ...]
     sheet: str = ""
     file: str | None = None
+    scaled: tuple[str, ...] = ()
+    multiplies: bool | None = None
 
     @classmethod
     def from_rows(cls, header: Header, rows: Iterable[Row], sheet: str = "", file: str | None = None) -> Converter:
@@ -90,17 +95,24 @@ class Converter:
         }
         scanners = {at: ColumnScanner(field.kind, units.get(at, heading), field.zone) for at, heading, field in used}
         scanned = [(at, scanner) for at, scanner in scanners.items() if scanner.kind in SCANNED_KINDS]
+        multiplied, scaled = {at for at, scanner in scanned if scanner.scale > 1}, set[int]()
         for row in rows if scanned else ():
+            for at in multiplied.intersection(row.scaled) if row.scaled else ():
+                scaled.add(at)
+                scanners[at].scale = scanners[at].scale if header.multiplies else 1
             for at, scanner in () if row.problem else scanned:
                 if at < len(row.cells) and not isinstance(row.cells[at], BadCell):
                     scanner.add(row.cells[at])
         conventions = [one.convention(scanners.values()) for one in scanners.values()]
-        return cls(tuple(_Column(*one, how) for one, how in zip(used, conventions, strict=True)), sheet, file)
+        columns = tuple(_Column(*one, how) for one, how in zip(used, conventions, strict=True))
+        return cls(columns, sheet, file, tuple(header.headings[at] for at in sorted(scaled)), header.multiplies)
 
     @property
     def notes(self) -> list[str]:
         """What was assumed or changed, for the account."""
-        return [f"Kolom {column.heading}: {note}." for column in self.columns for note in column.convention.notes]
+        notes = [f"Kolom {column.heading}: {note}." for column in self.columns for note in column.convention.notes]
+        doubt = "format selnya sudah menampilkan angka dalam satuan itu, jadi tidak dikalikan lagi; periksa jumlahnya"
+        return notes + [f"Kolom {heading}: {doubt}." for heading in self.scaled if self.multiplies is None]
 
     def convert(self, row: Row) -> Record:
         values: dict[str, Any] = {}

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import zip_longest
 from typing import Final
 
-from attrs import evolve, frozen
+from attrs import Factory, evolve, frozen
 
 from pbj_rules.documents.tables.cells import Row, cell_text
 from pbj_rules.documents.tables.layout import Field, Layout, Role, is_unit, normalize_heading
@@ -27,6 +27,8 @@ class Header:
 
     ``units``: the titles and footnotes that state the scale of amounts, as `(dalam juta rupiah)` does.
     ``doubts``: the places that several columns claim, with those columns. None of them has the field.
+    ``shared``: for a column that adds to an earlier one's value, that column.
+    ``multiplies``: whether the unit applies to amounts that their format already scales; None if nobody said.
     """
 
     rows: tuple[Row, ...]
@@ -34,6 +36,8 @@ class Header:
     fields: tuple[Field | None, ...]
     units: tuple[str, ...] = ()
     doubts: tuple[tuple[str, tuple[int, ...]], ...] = ()
+    shared: Mapping[int, int] = Factory(dict)
+    multiplies: bool | None = None
 
     @property
     def places(self) -> frozenset[str]:

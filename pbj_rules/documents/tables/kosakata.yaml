@@ -50,6 +50,8 @@ pola:
     - (dibuat|disusun|dihitung|diperiksa|disetujui|ditetapkan|dicetak|diunduh) (oleh|di|pada|dari|tanggal)( .*)?
     - nip [0-9 ]+
   benar: ["1", "1 0", "true", "ya", "y", pemenang, menang]
+  kolom_catatan: ["(catatan|keterangan|ket|status|note|remarks?)( .*)?"]
+  ditarik: [(di)?batal(kan)?, dicabut, dihapus, dicoret, ditunda, "tidak (jadi|dilaksanakan)"]
   batal: [(tender |paket )?(gagal|batal|dibatalkan)( .*)?]
   # Kata dalam judul kolom, juga di antara kurung, yang membedakan dua kolom untuk satu isian.
   kolom_usang:

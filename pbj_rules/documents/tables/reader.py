@@ -16,6 +16,7 @@ from pbj_rules.documents.tables.layout import Field, Layout
 from pbj_rules.documents.tables.rivals import ask_about_rivals, find_qualified_field, settle_rivals
 from pbj_rules.documents.tables.rows import NUMBER_KINDS, UNIT_NOTE, classify_rows
 from pbj_rules.documents.tables.scales import find_unit_note
+from pbj_rules.documents.tables.shared_columns import can_share, join_row
 from pbj_rules.documents.tables.sources import Source
 from pbj_rules.errors import InputError, Problem
 
@@ -44,7 +45,8 @@ class Table:
 
     @property
     def unused(self) -> list[str]:
-        return [heading for heading, field in zip(self.headings, self.fields, strict=True) if field is None]
+        columns = enumerate(zip(self.headings, self.fields, strict=True))
+        return [heading for at, (heading, field) in columns if field is None and at not in self.header.shared]
 
     def with_fields(self, fields: Iterable[Field | None]) -> Table:
         """The same table with other fields for its columns. Of two columns for one place, the first is used."""
@@ -54,6 +56,26 @@ class Table:
         places = {field.place for field in unique if field}
         doubts = tuple(doubt for doubt in self.header.doubts if doubt[0] not in places)
         return evolve(self, header=evolve(self.header, fields=tuple(unique), doubts=doubts))
+
+    def share_fields(self, fields: Sequence[Field | None]) -> Table:
+        """Like `with_fields`, but a later column for a volume or a text adds to the first."""
+        firsts = {at: fields.index(field) for at, field in enumerate(fields) if field and can_share(field)}
+        table = self.with_fields(fields)
+        shared = {at: first for at, first in firsts.items() if at != first}
+        return evolve(table, header=evolve(table.header, shared=shared))
+
+    def with_multiplier(self, multiplies: bool | None) -> Table:
+        """Return the table with an answer to `Header.multiplies`."""
+        return self if multiplies is None else evolve(self, header=evolve(self.header, multiplies=multiplies))
+
+    def join_shared(self) -> Table:
+        """Return the table with the whole of each value in one column."""
+        if not self.header.shared:
+            return self
+        rows = [
+            join_row(row, self.fields, self.header.shared) if row.line > self.line else row for row in self.sheet.rows()
+        ]
+        return evolve(self, sheet=evolve(self.sheet, rows=rows.__iter__))
 
     def list_questions(self, how: str = "") -> list[Problem]:
         """What must be answered before the rows are read. ``how``: the route's way to answer."""

@@ -43,6 +43,8 @@ _MAX_ELEMENT: Final = 16_000_000  # bytes of XML held at once
 _DIGITS: Final = 15  # Excel keeps no more of a number
 _MAX_COLUMNS: Final = 16_384
 _TRUE: Final = ("1", "true")
+_SCALED: Final = ","
+_RAISED: Final = str.maketrans("0123456789", "⁰¹²³⁴⁵⁶⁷⁸⁹")
 _MERGE: Final = re.compile(rb"""<(?:\w+:)?mergeCell\s+ref=["']([A-Z]{1,3})(\d{1,7}):([A-Z]{1,3})(\d{1,7})["']""")
 _ESCAPE: Final = re.compile(r"_x(00[0-9A-Fa-f]{2})_")
 _LITERAL: Final = re.compile(r'"[^"]*"|[\\_*].|\[[^\]]*\]')  # of a number format
@@ -140,7 +142,7 @@ class _Strikes:
 
 @frozen
 class _Workbook:
-    """``formats``: by style number, ``date``, ``%`` or a run of zeros, where the format changes what a number means."""
+    """``formats``: by style number, ``date``, ``%``, ``,`` or a run of zeros, where the format changes a number."""
 
     parts: _Parts
     strings: Sequence[str]
@@ -154,14 +156,17 @@ class _Workbook:
         for row in self.parts.elements(part, "row"):
             line = int(float(row.get("r", line + 1)))
             cells: list[Cell] = []
-            column = -1
+            column, scaled = -1, []
             for element in row:
                 reference = element.get("r")
                 column = column_index_from_string(reference.rstrip("0123456789")) - 1 if reference else column + 1
                 if len(element):
                     cells += [None] * (column + 1 - len(cells))
                     cells[column] = self._read_cell(element, line, column)
-            yield Row(line, trim_cells(cells), hidden=row.get("hidden") in _TRUE, struck=self.strikes.is_struck(row))
+                    if self.formats.get(element.get("s", "0")) == _SCALED:
+                        scaled.append(column)
+            is_hidden, is_struck = row.get("hidden") in _TRUE, self.strikes.is_struck(row)
+            yield Row(line, trim_cells(cells), hidden=is_hidden, struck=is_struck, scaled=tuple(scaled))
 
     def _read_cell(self, element: Any, line: int, column: int) -> Cell:
         kind, text, formula = element.get("t", "n"), None, None
@@ -238,7 +243,11 @@ def _join_text(element: Any) -> str:
     if len(element) == 1 and not len(first := element[0]):
         text: str = first.text or ""
     else:
-        text = "".join(one.text or "" for one in element.iter("{*}t") if not one.getparent().tag.endswith("rPh"))
+        text = ""
+        for run in (one for one in element.iter("{*}t") if not one.getparent().tag.endswith("rPh")):
+            is_raised = run.getparent().find("{*}rPr/{*}vertAlign[@val='superscript']") is not None
+            is_footnote = is_raised and not text[-1:].isalpha()  # the 2 of m2 is none
+            text += (run.text or "").translate(_RAISED) if is_footnote else run.text or ""
     return _ESCAPE.sub(lambda found: chr(int(found[1], 16)), text) if "_x" in text else text
 
 
@@ -274,6 +283,8 @@ def _classify_format(code: str) -> str:
         return "date"
     if "%" in bare:
         return "%"
+    if re.search("[0#?],+(?![0#?,])", bare):  # each trailing comma hides three digits
+        return _SCALED
     return bare if re.fullmatch("00+", bare) else ""
 
 

@@ -127,12 +127,15 @@ def find_tax(sums: Sums, stated: Sequence[Stated], cuts: Sequence[Stated], net: 
     return base, round_money(last if is_whole else last + sum(others))
 
 
-def check_discounts(cuts: Sequence[Stated]) -> Iterator[str]:
+def check_discounts(cuts: Sequence[Stated], taken: Sequence[Stated]) -> Iterator[str]:
+    """``taken``: those that go into the paper's own field."""
     for cut in cuts[:_EXAMPLES]:
-        yield (
-            f"Baris {cut.line} (“{cut.label:.40}”) adalah diskon {rupiah(cut.amount)} dan tidak diambil, karena naskah "
-            "tidak mempunyai baris diskon; periksa, dan turunkan harga satuannya supaya jumlahnya sama dengan RAB."
-        )
+        said = f"Baris {cut.line} (“{cut.label:.40}”) adalah diskon {rupiah(cut.amount)}"
+        if cut in taken:
+            yield f"{said}, dan mengisi diskon naskahnya; periksa apakah itu memang potongan harga."
+        else:
+            remedy = "ketik diskon sebelum PPN pada isian diskon naskahnya bila ada, atau turunkan harga satuannya"
+            yield f"{said} dan tidak diambil; periksa, dan {remedy}."
 
 
 def check_scale(table: Table, sums: Sums, remarks: Sequence[str]) -> Iterator[str]:

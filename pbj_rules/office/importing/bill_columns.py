@@ -15,7 +15,15 @@ from pbj_rules.documents.tables.rows import is_figure, is_ordinal
 from pbj_rules.documents.tables.vocabulary import is_blank
 from pbj_rules.office.importing.products import Figures, Product, includes_tax, mentions_tax
 
-__all__ = ["find_product", "fit_columns", "join_split_cells", "list_rivals", "locate_roles", "names_units"]
+__all__ = [
+    "find_product",
+    "fit_columns",
+    "is_volume_proved",
+    "join_split_cells",
+    "list_rivals",
+    "locate_roles",
+    "names_units",
+]
 
 _SAMPLE_ROWS: Final = 100
 _UNIT_LENGTH: Final = 12
@@ -57,6 +65,12 @@ def find_product(products: Sequence[Product], roles: Mapping[Role, int]) -> Prod
     wanted = roles.get(Role.QUANTITY), roles.get(Role.PRICE), roles.get(Role.AMOUNT)
     fitting = [one for one in products if wanted[0] in one.factors and wanted[1:] == (one.prices[0], one.amount)]
     return max(fitting, key=lambda one: (one.hits, one.exact, -len(one.columns)), default=None)
+
+
+def is_volume_proved(table: Table) -> bool:
+    """Return whether the one column of volumes, times the price, gives every amount."""
+    product = find_product(Figures.from_table(table).find_products(), locate_roles(table))
+    return product is not None and len(product.factors) == 1 and product.share == 1
 
 
 def list_rivals(figures: Figures, products: Sequence[Product], chosen: Product) -> list[int]:

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from decimal import Decimal
+from math import inf
 from typing import Any, Final
 
 from attrs import evolve, frozen
@@ -40,7 +41,7 @@ from pbj_rules.values.numbers import format_number
 from pbj_rules.values.parse import parse_value
 from pbj_rules.values.quantities import quantity_amount, quantity_unit
 
-__all__ = ["Bill", "read_bill"]
+__all__ = ["Bill", "read_as_items", "read_bill"]
 
 _ZERO: Final = Decimal(0)
 _FACTOR: Final = "_faktor"
@@ -72,14 +73,17 @@ class _Skips(Account):
 
     def __init__(self) -> None:
         super().__init__()
-        self.reasons: dict[int, str] = {}
+        self.by_line: dict[int, str] = {}
 
     def skip(self, line: int, reason: str, sheet: str = "") -> None:  # noqa: ARG002
-        self.reasons[line] = reason
+        self.by_line[line] = reason
 
 
-def read_bill(table: Table, account: Account, *, one_of_several: bool = False) -> Bill:
-    """Sections, totals, taxes and the result of the checks are recorded in ``account``."""
+def read_bill(table: Table, account: Account, *, one_of_several: bool = False, takes_discount: bool = False) -> Bill:
+    """Sections, totals, taxes and the result of the checks are recorded in ``account``.
+
+    ``takes_discount``: the paper has a field for a discount before tax.
+    """
     roles, skips = locate_roles(table), _Skips()
     numbers = {row.line: _find_number(row, roles) for row in table.sheet.rows()}
     table = join_split_cells(table)
@@ -92,13 +96,13 @@ def read_bill(table: Table, account: Account, *, one_of_several: bool = False) -
     places = {field.role: field.place for field in table.fields if field and field.role}
     records = (_excuse_lost_amount(_merge_helpers(one, table), places, skips) for one in table.records(skips))
     lines = [Line.from_record(_complete_lump_sum(record, table), places, numbers[record.line]) for record in records]
-    rows = {row.line: row for row in table.sheet.rows() if row.line in skips.reasons}
+    rows = {row.line: row for row in table.sheet.rows() if row.line in skips.by_line}
     stated = [one for row in rows.values() if row.line > table.line and (one := _read_stated(table, row))]
     untaxed = [one for one in stated if not one.amount]
     stated = [one for one in stated if one.amount]
     lines, cuts, reduced = find_discounts(table, lines, stated)
     stated = sorted((*stated, *reduced))
-    skips.reasons |= {one.line: "diskon" for one in cuts} | {one.line: TOTAL for one in reduced}
+    skips.by_line |= {one.line: "diskon" for one in cuts} | {one.line: TOTAL for one in reduced}
     taxed = product is not None and product.tax is not None
     stored = {line.record.line: _store(line, places, taxed=taxed) for line in lines}
     if taxed:  # the totals may be with or without the tax
@@ -115,12 +119,12 @@ def read_bill(table: Table, account: Account, *, one_of_several: bool = False) -
 
     items = {item.record.line: item for item in sums.items}
     labels = [Label(line, item.number, item.label, True) for line, item in items.items()]
-    for line, reason in skips.reasons.items():
+    for line, reason in skips.by_line.items():
         cells = rows[line].cells if line in rows and reason == SECTION and Role.DESCRIPTION in roles else ()
         text = "".join(map(cell_text, cells[roles.get(Role.DESCRIPTION, 0) :][:1]))
         labels += [Label(line, numbers[line] if text else "", text, False)] if line > table.line else []
     texts, used = join_descriptions(sorted(labels))
-    for line, reason in sorted(skips.reasons.items()):
+    for line, reason in sorted(skips.by_line.items()):
         account.skip(line, "digabungkan ke uraian butirnya" if line in used else reason, table.sheet.name)
 
     counted = {one.line for one in stated}
@@ -128,12 +132,16 @@ def read_bill(table: Table, account: Account, *, one_of_several: bool = False) -
     heading = table.header.rows[0].cells if table.header.rows else None
     tables = 1 + sum(row.cells == heading for row in rows.values())
     repeats = sums.whole is None and tables > 1 and len(items) < tables * _ANALYSIS_ROWS
+    first_tax = min((one.line for one in stated if one.is_tax and one.line), default=inf)
+    taken_cuts = [one for one in cuts if takes_discount and one.line < first_tax and not taxed]
+    account.discounts |= {(table.sheet.name, one.line): one.amount for one in taken_cuts}
+    account.totals += ((one.line, one.amount) for one in stated if not one.is_tax and one.line < first_tax)
     tax_doubts = list(check_tax(table, sums, stated, remarks, taxed=taxed))
     notes = [
         *skips.notes,
         *_check_columns(table, figures, products, product, sums),
         *check_rows(sums, places, taxed=taxed),
-        *check_discounts(cuts),
+        *check_discounts(cuts, taken_cuts),
         *tax_doubts,
         *check_scale(table, sums, remarks),
     ]
@@ -153,6 +161,20 @@ def read_bill(table: Table, account: Account, *, one_of_several: bool = False) -
         frozenset(round(item.amount) for item, found in volumes if item.amount and (not found or found[0] == 1)),
         None if tax_doubts else find_tax(sums, [*stated, *untaxed], cuts, total),
     )
+
+
+def read_as_items(table: Table, lines: Container[int]) -> list[Record]:
+    """Read some rows as items, whatever they look like."""
+    table = join_split_cells(table)
+    if product := find_product(Figures.from_table(table).find_products(), locate_roles(table)):
+        table = _add_helpers(table, product)
+    places = {field.role: field.place for field in table.fields if field and field.role}
+    items = []
+    for row in (one for one in table.sheet.rows() if one.line in lines):
+        record = _complete_lump_sum(_merge_helpers(table.converter.convert(row), table), table)
+        values, _ = _store(Line.from_record(record, places, ""), places, taxed=False)
+        items.append(evolve(record, values=values))
+    return items
 
 
 def _adds_tax(gross: Product, net: Product) -> bool:

@@ -43,7 +43,7 @@ def rank_sheets(tables: Sequence[Table], account: Account) -> list[Table]:
     """The bill first: of the sheets with volumes and prices, the largest that is not a price analysis."""
     if len(tables) < 2:
         return list(tables)
-    bills = [read_bill(_shorten(table), Account()) for table in tables]
+    bills = [read_bill(_shorten(table).join_shared(), Account()) for table in tables]
     ranks = []
     for table, bill in zip(tables, bills, strict=True):
         is_analysis = bill.repeats or any(_feeds(bill, other) for other in bills if other is not bill)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Mapping, Sequence
+from functools import partial
 from itertools import islice
 from typing import Final, NamedTuple
 
@@ -89,9 +90,12 @@ def guess_description(table: Table, columns: Sequence[Field], unknown: Sequence[
     return table
 
 
-def read_items(tables: Sequence[Table], account: Account, rule: TaxRule | None = None) -> list[tuple[Table, Record]]:
+def read_items(
+    tables: Sequence[Table], account: Account, rule: TaxRule | None = None, *, takes_discount: bool = False
+) -> list[tuple[Table, Record]]:
     """The items of a bill's sheets. Sections, totals, taxes and doubts are recorded in ``account``."""
-    bills = [(table, read_bill(table, account, one_of_several=len(tables) > 1)) for table in tables]
+    read = partial(read_bill, one_of_several=len(tables) > 1, takes_discount=takes_discount)
+    bills = [(table, read(table, account)) for table in tables]
     overlaps = list(check_overlap({table.sheet.name: bill for table, bill in bills}))
     for note in overlaps:
         account.note(note)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
+from itertools import pairwise
 from typing import Final, NamedTuple
 
 from pbj_rules.office.importing.products import includes_tax
@@ -30,7 +31,8 @@ def join_descriptions(labels: Sequence[Label]) -> tuple[dict[int, str], set[int]
     used: set[int] = set()
     parents: list[tuple[Label, list[int]]] = []
     item: Label | None = None  # the item that the next row may continue
-    for label, following in zip(labels, [*labels[1:], None], strict=True):
+    for label, following in pairwise([*labels, None]):
+        assert label is not None
         styles = [number_style(parent.number) for parent, _ in parents]
         if label.number and (style := number_style(label.number)) in styles:
             del parents[styles.index(style) :]

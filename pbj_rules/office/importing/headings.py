@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from pathlib import Path
@@ -12,10 +13,11 @@ from attrs import frozen
 from pbj_rules.documents.tables.account import Account
 from pbj_rules.documents.tables.layout import Field, Layout, Role, find_alias, normalize_heading
 from pbj_rules.documents.tables.reader import Table, find_tables
+from pbj_rules.documents.tables.shared_columns import can_share
 from pbj_rules.documents.tables.sources import Source
 from pbj_rules.documents.tables.vocabulary import ALIAS_FILE, UNUSED, load_aliases, matches, read_alias_file
 from pbj_rules.engine.case.writer import case_text
-from pbj_rules.office.importing.bill_columns import fit_columns
+from pbj_rules.office.importing.bill_columns import fit_columns, is_volume_proved
 from pbj_rules.office.importing.bill_sheets import find_unnamed_bills, rank_sheets
 from pbj_rules.office.importing.bills import bill_aliases, correct_fields, guess_description
 from pbj_rules.office.importing.exports import complete_portal_columns
@@ -25,6 +27,7 @@ from pbj_rules.runtime.files import write_files
 
 __all__ = ["Headings", "choose_places", "headings_of_packages", "list_places"]
 
+_SEQUEL: Final = re.compile("^sub ?| ?[2-4]$")
 _ABOUT: Final = "# Arti judul kolom tabel yang diimpor, seperti dipilih terakhir kali; `-` bila tidak dipakai.\n"
 
 
@@ -93,12 +96,33 @@ class Headings:
                 fields[at] = _find_similar(heading, [one for one in free if one.role in (None, Role.DESCRIPTION)])
         table = fit_columns(table.with_fields(fields), self.target.columns, layout)
         unknown = [at for at, heading in enumerate(table.headings) if heading and not find_alias(aliases, heading)]
-        return guess_description(table, self.target.columns, unknown)
+        return self._share_sequels(guess_description(table, self.target.columns, unknown), layout)
+
+    def _share_sequels(self, table: Table, layout: Layout) -> Table:
+        """`Vol 2` beside `Vol`, and `Sub Uraian` beside `Uraian`, add to it. So does what the office chose before."""
+        own = read_alias_file(self.folder / ALIAS_FILE).get(self.target.place, {}) if self.folder else {}
+        names, fields = list(map(normalize_heading, table.headings)), list(table.fields)
+        sequels: dict[int, Field] = {}
+        for at, name in enumerate(names):
+            first = _SEQUEL.sub("", name)
+            field = layout.find_field(first) if first != name and first in names[:at] else None
+            if field and field.role and can_share(field):
+                sequels |= {names.index(first): field, at: field}
+            elif fields[at] is None and table.headings[at] in own:
+                fields[at] = layout.find_field(table.headings[at])
+        if is_volume_proved(table) or not any(one.role is Role.QUANTITY for one in sequels.values()):
+            sequels = {at: one for at, one in sequels.items() if one.role is Role.DESCRIPTION}
+        roles = {one.role for one in sequels.values()}
+        if any(one and one.role in roles - {Role.UNIT} and at not in sequels for at, one in enumerate(fields)):
+            return table  # another column has the whole value
+        kept = [None if one and one.role in roles else one for one in fields]
+        return table.share_fields([sequels.get(at, one) for at, one in enumerate(kept)])
 
 
 def list_places(table: Table) -> tuple[str, ...]:
     """The place of each column, empty for an unused one."""
-    return tuple(field.place if field else "" for field in table.fields)
+    fields = (table.fields[table.header.shared.get(at, at)] for at in range(len(table.fields)))
+    return tuple(field.place if field else "" for field in fields)
 
 
 def choose_places(tables: Sequence[Table], target: Target, places: Sequence[str]) -> list[Table]:
@@ -107,11 +131,12 @@ def choose_places(tables: Sequence[Table], target: Target, places: Sequence[str]
     fields = {column.place: column for column in target.columns}
     if len(places) != len(first.headings) or not fields.keys() >= set(filter(None, places)):
         return list(tables)
-    first = first.with_fields(map(fields.get, places))
-    chosen = {heading: field for heading, field in zip(first.headings, first.fields, strict=True) if heading}
+    wanted = list(map(fields.get, places))
+    first = first.share_fields(wanted)
+    chosen = {heading: field for heading, field in zip(first.headings, wanted, strict=True) if heading}
     for at, table in enumerate(others):
         same = table.headings == first.headings
-        others[at] = table.with_fields(first.fields if same else map(chosen.get, table.headings, table.fields))
+        others[at] = table.share_fields(wanted if same else list(map(chosen.get, table.headings, table.fields)))
     return [first, *others]
 
 

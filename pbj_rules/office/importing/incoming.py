@@ -2,17 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from bisect import bisect_left
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from functools import cache
 from itertools import islice
-from typing import Any, Final
+from operator import attrgetter
+from typing import Any, Final, TypeAlias
 
-from attrs import evolve, frozen
+from attrs import Factory, evolve, frozen
 
 from pbj_rules.documents.fields.declared import MAX_ROWS as MAX_PAPER_ROWS
 from pbj_rules.documents.tables import reader
-from pbj_rules.documents.tables.account import Account
-from pbj_rules.documents.tables.cells import Limits, Sheet
+from pbj_rules.documents.tables.account import Account, RowKey
+from pbj_rules.documents.tables.cells import Doubt, Limits, Sheet
 from pbj_rules.documents.tables.conversion import restore_code
 from pbj_rules.documents.tables.reader import Table
 from pbj_rules.documents.tables.sources import Source, open_source
@@ -20,6 +22,7 @@ from pbj_rules.documents.tables.vocabulary import matches
 from pbj_rules.engine.case.model import written_value
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.inputs.places import with_values
+from pbj_rules.office.importing.bill_reader import read_as_items
 from pbj_rules.office.importing.bills import read_items
 from pbj_rules.office.importing.exports import (
     START,
@@ -30,13 +33,27 @@ from pbj_rules.office.importing.exports import (
     is_cancelled,
 )
 from pbj_rules.office.importing.package_rows import read_package_rows
+from pbj_rules.office.importing.row_doubts import find_doubt, list_remark_columns
 from pbj_rules.office.importing.targets import BIDDERS_PLACE, PACKAGES_PLACE, Target
 from pbj_rules.office.model import Office
 from pbj_rules.runtime.jobs import Report, ignore_progress
 
-__all__ = ["MAX_ROWS", "Fault", "Incoming", "Record", "load_source", "read_rows", "row_limit", "validate_rows"]
+__all__ = [
+    "AGENCY",
+    "MAX_ROWS",
+    "Answers",
+    "Fault",
+    "Incoming",
+    "Record",
+    "load_source",
+    "read_rows",
+    "row_limit",
+    "validate_rows",
+]
 
+AGENCY: Final = "perangkat_daerah"
 MAX_ROWS: Final = 50_000
+_UNTICKED: Final = "tidak dicentang"
 _SPARE_ROWS: Final = 1_000  # for titles, sections and totals
 _LIMITS: Final = Limits(columns=100, unpacked=250_000_000)
 _HEAD: Final = ("kasus", "sop", "regulasi", "tanggal")
@@ -56,7 +73,7 @@ class Fault:
 class Record:
     """A row as a case file holds it, without the cells that have ``faults``. ``cancelled``: a failed tender.
 
-    ``when``: the date or month in which a package starts, as the table writes it.
+    ``when``: the date or month in which a package starts, as the table writes it. ``is_ticked``: a person wants it.
     """
 
     row: int
@@ -65,6 +82,19 @@ class Record:
     faults: tuple[Fault, ...] = ()
     cancelled: bool = False
     when: str = ""
+    is_ticked: bool = False
+
+    @property
+    def key(self) -> RowKey:
+        return self.sheet, self.row
+
+
+@frozen
+class Answers:
+    """What a person says beside the file: the ``ticks`` that they changed, and the ``agency`` of rows without one."""
+
+    ticks: Mapping[RowKey, bool] = Factory(dict)
+    agency: str = ""
 
 
 @frozen
@@ -94,7 +124,12 @@ def load_source(content: bytes | str, separator: str = "") -> Source:
 
 
 def read_rows(
-    target: Target, tables: Sequence[Table], account: Account, tender: str = "", how: str = ""
+    target: Target,
+    tables: Sequence[Table],
+    account: Account,
+    tender: str = "",
+    how: str = "",
+    answers: Answers | None = None,
 ) -> list[Record]:
     """The data rows of the tables; of a bidder export, those of ``tender``.
 
@@ -102,35 +137,95 @@ def read_rows(
     """
     if questions := [question for table in tables for question in table.list_questions(how)]:
         raise InputError(questions)
+    tables, answers = [table.join_shared() for table in tables], answers or Answers()
     for table in tables:
         account.ignore_columns(heading for heading in table.unused if not matches("nomor_urut", heading))
         Limits(rows=row_limit(target)).check_size(sum(1 for _ in table.sheet.rows()) - _SPARE_ROWS, 0)
-    if target.is_bill:
-        read = read_items(tables, account, target.tax)
-    else:
-        read_table = _read_packages if target.place == PACKAGES_PLACE else Table.records
-        read = [(table, row) for table in tables for row in read_table(table, account)]
+    read = _apply_ticks(target, tables, _read_tables(target, tables, account), account, answers.ticks)
     Limits(rows=row_limit(target)).check_size(len(read), 0)
     tenders = {restore_code(row.values[TENDER]) for _, row in read if TENDER in row.values}
     records = []
     for table, row in read:
-        values, reason = row.values, ""
+        values, reason, is_ticked = row.values, "", answers.ticks.get((row.sheet, row.line), False)
         if target.place == PACKAGES_PLACE:
             values, reason = adjust_package(values, methods=target.methods)
+            values = {AGENCY: answers.agency} | values if values and answers.agency else values
         elif target.place == BIDDERS_PLACE:
             values, reason = adjust_bidder(values), _check_tender(row, tender, len(tenders))
-        if reason or not (values or row.problems):
+        if (reason and not is_ticked) or not (values or row.problems):
             account.skip(row.line, reason or "tidak ada isi di kolom yang dipakai", row.sheet)
             continue
         if row.values.get("penawaran.harga") == 0:
             account.note("Harga 0 dibaca sebagai tidak menawar.")
         faults = tuple(Fault(row.line, _heading(table, one.path), one, row.sheet) for one in row.problems)
         value = written_value(with_values({}, values))
-        records.append(Record(row.line, value, row.sheet, faults, is_cancelled(row.values), row.values.get(START, "")))
+        start = row.values.get(START, "")
+        records.append(Record(row.line, value, row.sheet, faults, is_cancelled(row.values), start, is_ticked))
     if target.methods and (unknown := _list_unknown_methods(records)):
         account.note(f"Metode yang tidak dikenal: {', '.join(unknown)[:300]}. Pilih metodenya di halaman tiap paket.")
     if cancelled := sum(record.cancelled for record in records):
         account.note(f"{cancelled} baris berstatus gagal atau batal; masing-masing menjadi paket sendiri.")
+    return records
+
+
+_Read: TypeAlias = tuple[Table, reader.Record]
+
+
+def _read_tables(target: Target, tables: Sequence[Table], account: Account) -> list[tuple[_Read, Doubt | None]]:
+    """Return the rows that the guesses take for data, each with its doubt."""
+    if target.place == PACKAGES_PLACE:
+        return [((table, row), doubt) for table in tables for row, doubt in _read_packages(table, account)]
+    if target.is_bill:
+        read = read_items(tables, account, target.tax, takes_discount=target.takes_discount)
+    else:
+        read = [(table, row) for table in tables for row in table.records(account)]
+    doubts: dict[RowKey, Doubt | None] = {}
+    for table in tables:
+        remarks = list_remark_columns(table)
+        doubts |= {(table.sheet.name, row.line): find_doubt(row, remarks) for row in table.sheet.rows()}
+    return [((table, row), doubts.get((row.sheet, row.line))) for table, row in read]
+
+
+def _apply_ticks(
+    target: Target,
+    tables: Sequence[Table],
+    read: Sequence[tuple[_Read, Doubt | None]],
+    account: Account,
+    ticks: Mapping[RowKey, bool],
+) -> list[_Read]:
+    """Return the ticked rows. They follow the guesses, so that one tick never changes another row."""
+    taken, known = [], set(account.discounts)
+    for (table, row), doubt in read:
+        known.add(key := (row.sheet, row.line))
+        if doubt:
+            account.doubt(row.line, doubt.reason, row.sheet)
+        if ticks.get(key, doubt is None or doubt.is_taken):
+            taken.append((table, row))
+        else:
+            account.skip(row.line, doubt.reason if doubt and key not in ticks else _UNTICKED, row.sheet)
+    added = {key for key, is_ticked in ticks.items() if is_ticked and key not in known}
+    if added or len(taken) < len(read):  # the sum of a bill was that of other rows
+        account.notes = [note for note in account.notes if "Jumlah semua butir" not in note and "cocok" not in note]
+    account.discounts = {key: amount for key, amount in account.discounts.items() if ticks.get(key, True)}
+    if added:
+        account.take_back(added)
+        taken += ((table, row) for table in tables for row in _read_added(target, table, added, read))
+    order = [table.sheet.name for table in tables]
+    return sorted(taken, key=lambda one: (order.index(one[1].sheet), one[1].line)) if added else taken
+
+
+def _read_added(
+    target: Target, table: Table, added: Collection[RowKey], read: Sequence[tuple[_Read, Doubt | None]]
+) -> list[reader.Record]:
+    """Read the rows that a person ticked although they did not look like data."""
+    lines = {line for sheet, line in added if sheet == table.sheet.name and line > table.line}
+    if target.is_bill:
+        return read_as_items(table, lines)
+    records = [table.converter.convert(row) for row in table.sheet.rows() if row.line in lines]
+    others = [row for (_, row), _ in read if row.sheet == table.sheet.name and AGENCY in row.values]
+    for at, record in enumerate(records if others else ()):  # its agency is that of the rows that it heads
+        following = others[min(bisect_left(others, record.line, key=attrgetter("line")), len(others) - 1)]
+        records[at] = evolve(record, values={AGENCY: following.values[AGENCY], **record.values})
     return records
 
 
@@ -158,14 +253,14 @@ def _list_unknown_methods(records: Sequence[Record]) -> list[str]:
     return sorted({one.value.get("metode_pemilihan", "") for one in records if "metode" not in one.value} - {""})
 
 
-def _read_packages(table: Table, account: Account) -> Iterator[reader.Record]:
+def _read_packages(table: Table, account: Account) -> Iterator[tuple[reader.Record, Doubt | None]]:
     for note in table.converter.notes:
         account.note(note)
-    for row in read_package_rows(table, table.converter, account):
+    for row in read_package_rows(table, table.converter, account, window=MAX_ROWS):
         record = table.converter.convert(row)
         if (excused := excuse_mixed_kind(record, table.fields)) is not record:
             account.note("Paket berjenis campuran diambil tanpa jenis. Pilih jenisnya di halaman paket itu.")
-        yield excused
+        yield excused, row.doubt
 
 
 def _check_tender(row: reader.Record, tender: str, tenders: int) -> str:

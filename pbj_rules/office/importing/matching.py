@@ -7,6 +7,7 @@ from typing import Any, NamedTuple
 
 from attrs import field, frozen
 
+from pbj_rules.documents.tables.account import RowKey
 from pbj_rules.errors import Problem
 from pbj_rules.inputs.places import values_at_places, with_values
 from pbj_rules.office.importing.incoming import Fault, Record
@@ -23,6 +24,7 @@ class Arrival:
 
     ``sources``: the records of the ``new`` rows, where they were matched.
     ``hidden``: the records of the ``changed`` rows that the caller may not see.
+    ``matched``: the stored row of each record that has one, and that the caller may see.
     """
 
     new: tuple[Row, ...]
@@ -32,19 +34,26 @@ class Arrival:
     replaced: int = 0
     sources: tuple[Record, ...] = ()
     hidden: Mapping[int, Record] = field(factory=dict)
+    matched: Mapping[RowKey, Row] = field(factory=dict)
 
 
 class Identity(NamedTuple):
-    """The first of the ``keys`` that two rows both have decides. The last, a name, counts only within its ``scope``."""
+    """The first of the ``keys`` that two rows both have decides. The last, a name, counts only within its ``scope``.
+
+    A row without the first part of the scope matches only others without it. ``traits`` tell namesakes apart.
+    """
 
     keys: tuple[str, ...]
     scope: tuple[str, ...] = ()
+    traits: tuple[str, ...] = ()
 
 
 def identify_package(package: Row) -> Identity:
     """One RUP entry may be tendered several times, and units reuse each other's package names every year."""
     keys = _fold(package, "kode_tender", "kode_rup", "nama")
-    return Identity(keys, _fold(package, "perangkat_daerah", "tahun_anggaran"))
+    return Identity(
+        keys, _fold(package, "perangkat_daerah", "tahun_anggaran"), _fold(package, "perangkat_daerah", "lokasi", "pagu")
+    )
 
 
 def identify_bidder(bidder: Row) -> Identity:
@@ -72,18 +81,28 @@ def match_rows(
     faults = []
     for at, record in enumerate(records):
         identity = identify(record.value)
-        twins = (seen.find(identity, level) for level in range(len(identity.keys)))
-        if (twin := next((one for one in twins if one is not None), None)) is None:
+        twins = (seen.find(identity, level, len(identity.traits)) for level in range(len(identity.keys)))
+        twin = next((one for one in twins if one is not None), None)
+        if twin is None or record.is_ticked:
             seen.add(identity, at)
             unique[at] = identity
         else:
             faults.append(_duplicate(record, records[twin]))
     # Stronger keys match first, and a repeated tender before the one that failed.
-    attempts = [(level, records[at].cancelled, at) for at, one in unique.items() for level in range(len(one.keys))]
+    # Of namesakes, the most alike match first.
+    attempts = [
+        (level, -traits, records[at].cancelled, at)
+        for at, one in unique.items()
+        for level in range(len(one.keys))
+        for traits in (range(len(one.traits) + 1) if level == len(one.keys) - 1 else (0,))
+    ]
+    visible: dict[RowKey, Row] = {}
     matched: dict[int, Row] = {}
     hidden: dict[int, Record] = {}
-    for level, _, at in sorted(attempts):
-        if at in unique and (found := known.find(unique[at], level, matched)) is not None:
+    for level, traits, _, at in sorted(attempts):
+        if at in unique and (found := known.find(unique[at], level, -traits, matched)) is not None:
+            if sees(stored[found]):
+                visible[records[at].key] = stored[found]
             matched[found] = with_values(stored[found], dict(values_at_places(records[at].value)))
             del unique[at]
             if matched[found] != stored[found] and not sees(stored[found]):
@@ -95,29 +114,34 @@ def match_rows(
     updates |= {position: record.value for position, record in hidden.items()}
     new = tuple(records[at] for at in unique)
     same = len(matched) - len(changed)
-    return Arrival(tuple(one.value for one in new), updates, same, tuple(faults), sources=new, hidden=hidden)
+    return Arrival(
+        tuple(one.value for one in new), updates, same, tuple(faults), sources=new, hidden=hidden, matched=visible
+    )
 
 
 class _Index:
     """Positions by key, grouped by which stronger keys they have, so that a common name needs no scan."""
 
     def __init__(self) -> None:
-        self.groups: dict[tuple[int, str], dict[tuple[bool, ...], list[tuple[int, Identity]]]] = {}
+        self.groups: dict[tuple[object, ...], dict[tuple[bool, ...], list[tuple[int, Identity]]]] = {}
 
     def add(self, identity: Identity, position: int) -> None:
         for level, key in enumerate(identity.keys):
-            if key:
-                stronger = tuple(map(bool, identity.keys[:level]))
-                self.groups.setdefault((level, key), {}).setdefault(stronger, []).append((position, identity))
+            stronger = tuple(map(bool, identity.keys[:level]))
+            for traits in range(len(identity.traits) + 1 if level == len(identity.keys) - 1 else 1) if key else ():
+                group = self.groups.setdefault((level, key, *identity.traits[:traits]), {})
+                group.setdefault(stronger, []).append((position, identity))
 
-    def find(self, identity: Identity, level: int, taken: Container[int] = ()) -> int | None:
-        scope = identity.scope if level == len(identity.keys) - 1 else ()
-        for stronger, rows in self.groups.get((level, identity.keys[level]), {}).items():
+    def find(self, identity: Identity, level: int, traits: int, taken: Container[int] = ()) -> int | None:
+        """``traits``: how many of them a namesake must share."""
+        scope, alike = (identity.scope, identity.traits[:traits]) if level == len(identity.keys) - 1 else ((), ())
+        for stronger, rows in self.groups.get((level, identity.keys[level], *alike), {}).items():
             if any(map(all, zip(stronger, identity.keys, strict=False))):
                 continue
             for position, other in rows:
                 differs = any(a and b and a != b for a, b in zip(scope, other.scope, strict=False))
-                if not differs and position not in taken:
+                lacks_owner = bool(scope) and not scope[0] and bool(other.scope[0])
+                if not (differs or lacks_owner) and position not in taken:
                     return position
         return None
 

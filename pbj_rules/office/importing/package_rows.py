@@ -22,6 +22,7 @@ from pbj_rules.errors import Problem
 from pbj_rules.office.importing.agencies import find_title_agency, is_agency
 from pbj_rules.office.importing.exports import is_too_small
 from pbj_rules.office.importing.package_sums import SUB_LEVEL, Amount, Package, Sums, find_level
+from pbj_rules.office.importing.row_doubts import find_doubt, list_remark_columns, mark_sums
 
 __all__ = ["read_package_rows"]
 
@@ -61,8 +62,13 @@ class _Line:
         return cell_text(self.cells.get(place))
 
 
-def read_package_rows(table: Table, converter: Converter, account: Account, prefix: str = "") -> Iterator[Row]:
-    """One row for each package; other rows are recorded in ``account``. ``prefix`` leads each place."""
+def read_package_rows(
+    table: Table, converter: Converter, account: Account, prefix: str = "", window: int = _WINDOW
+) -> Iterator[Row]:
+    """One row for each package, some with a doubt; other rows are recorded in ``account``.
+
+    ``prefix`` leads each place. ``window``: how many rows one may be the sum of.
+    """
     reader = _Reader(table, converter, account, prefix)
     if "nama" not in reader.columns or "kasus" in reader.columns:  # named cases are no hand-made list
         return table.rows(account)
@@ -71,7 +77,8 @@ def read_package_rows(table: Table, converter: Converter, account: Account, pref
     rows = fill_dittos(table.classify(account), copied, reader.columns["nama"], account)
     agency = find_title_agency(table, _AGENCY in reader.columns, account)
     lines = reader.join_names(reader.assign_agencies(starmap(reader.read_line, rows), agency))
-    return reader.sums.check_totals(reader.sums.drop_parents(map(reader.measure, reader.group(lines))))
+    packages = reader.sums.drop_parents(map(reader.measure, reader.group(lines)))
+    return reader.sums.check_totals(mark_sums(packages, reader.columns["nama"], window))
 
 
 class _Reader:
@@ -85,6 +92,7 @@ class _Reader:
         names = (merge for merge in table.sheet.merged() if merge.left == self.columns.get("nama"))
         self.merged = {merge.top: merge.bottom for merge in names}
         self.sums = Sums(account, self.sheet)
+        self.remarks = list_remark_columns(table)
         budgets = tuple(one for one in converter.columns if one.field.place == f"{prefix}pagu")
         self.budgets = evolve(converter, columns=budgets)
 
@@ -115,6 +123,7 @@ class _Reader:
             if line.reason or (title and is_section_number(number)):
                 if line.reason == TOTAL and (stated := self._read_budget(line.row)):
                     self.sums.totals.append((line.row.line, stated))
+                    self.account.totals.append((line.row.line, stated))
                 opens = opens or line.reason == TOTAL or bool(title)
                 self.skip(line, line.reason or SECTION)
                 continue
@@ -211,6 +220,7 @@ class _Reader:
     def measure(self, group: list[_Line]) -> Package:
         """A package's one row, with what the sums need to know of it."""
         row, head = self.combine(group), group[0]
+        row = row._replace(doubt=find_doubt(row, self.remarks))
         return Package(row, self._read_budget(row), head.level, bool(head.details), head.opens, head.get_text(_AGENCY))
 
     def _read_budget(self, row: Row) -> Amount | None:

@@ -17,17 +17,18 @@ from pbj_rules.office.importing.bills import TaxRule, assign_roles
 from pbj_rules.office.importing.exports import BIDDER_HELPERS, PACKAGE_HELPERS, Spellings, list_method_spellings
 from pbj_rules.office.model import Office
 
-__all__ = ["BIDDERS_PLACE", "PACKAGES_PLACE", "Target", "build_target", "target_named"]
+__all__ = ["BIDDERS_PLACE", "DISCOUNT", "PACKAGES_PLACE", "Target", "build_target", "target_named"]
 
 PACKAGES_PLACE: Final = "paket"
 BIDDERS_PLACE: Final = "penyedia"
+DISCOUNT: Final = "diskon"
 
 
 @frozen
 class Target:
     """``place``: where in a case file its rows go. ``optional``: the places that a row may leave empty.
 
-    ``tax``: how the paper of one package computes PPN on these rows.
+    ``tax``: how the paper of one package computes PPN on these rows. ``takes_discount``: it has a field for a discount.
     """
 
     place: str
@@ -36,6 +37,7 @@ class Target:
     optional: frozenset[str] = frozenset()
     methods: Spellings = ()
     tax: TaxRule | None = None
+    takes_discount: bool = False
 
     @property
     def is_bill(self) -> bool:
@@ -67,7 +69,8 @@ def target_named(office: Office, place: str) -> Target:
     entry = entry_at(fields.entries_of(paper), table)
     if entry is None or entry.kind != "daftar":
         raise InputError.of("di sini tidak ada tabel yang dapat diisi", path=place, kode="kunci-tidak-dikenal")
-    return build_target(place, entry.title[0].upper() + entry.title[1:], entry.columns, fields.words)
+    target = build_target(place, entry.title[0].upper() + entry.title[1:], entry.columns, fields.words)
+    return evolve(target, takes_discount=target.is_bill and entry_at(fields.entries_of(paper), DISCOUNT) is not None)
 
 
 def build_target(place: str, title: str, entries: Iterable[Entry], words: Mapping[str, str]) -> Target:

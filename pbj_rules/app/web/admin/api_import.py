@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import date
+from functools import partial
 from typing import Annotated, Final, Literal
 
 from fastapi import APIRouter, Depends, Query, Request, Response
@@ -27,8 +28,12 @@ def start_import(
     ambil: Literal["tidak", "baru", "semua"] = "baru",
     tanggal: Annotated[date | None, Query(description="mulai paket yang waktunya tidak ada dalam tabel")] = None,
     kolom: Annotated[tuple[str, ...], Query(description="judul atau huruf kolom yang dipakai, bila ada dua")] = (),
+    perangkat_daerah: Annotated[str, Query(max_length=200, description="pemilik baris yang tidak menyebutnya")] = "",
+    pengali: Annotated[bool | None, Query(description="kalikan juga angka yang formatnya sudah ribuan")] = None,
+    baris: Annotated[tuple[int, ...], Query(description="baris lembar pertama yang diambil meskipun diragukan")] = (),
 ) -> Response:
     """Import packages from Excel or CSV. `ambil`: `tidak` only counts, `semua` also updates known packages."""
     desk, (_, content) = desk_of(request), take_single(sent)
     check_size(content)
-    return start_job(request, lambda report: import_packages(desk, content, who.name, ambil, report, tanggal, kolom))
+    run = partial(import_packages, agency=perangkat_daerah, multiplies=pengali, ticked=baris)
+    return start_job(request, lambda report: run(desk, content, who.name, ambil, report, tanggal, kolom))

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from importlib.util import find_spec
-from itertools import islice
 from typing import Annotated, Final
 from urllib.parse import quote
 
@@ -13,21 +12,21 @@ from fastapi import APIRouter, Depends, Request, Response
 from fastapi.responses import RedirectResponse
 from starlette.datastructures import FormData, UploadFile
 
-from pbj_rules.app.admin.bill_preview import preview_bill
-from pbj_rules.app.admin.importing import Importing, settle_account
+from pbj_rules.app.admin.import_grid import Grid
+from pbj_rules.app.admin.importing import Importing, require_rows, settle_account
 from pbj_rules.app.desk import Desk
 from pbj_rules.app.editor.filling import Filling
 from pbj_rules.app.editor.paper_tax import add_tax_rule
 from pbj_rules.app.packages.refusals import ReasonRequiredError
 from pbj_rules.app.web.access import Asking, desk_of
 from pbj_rules.app.web.admin.import_doubts import load_doubts, save_doubts
+from pbj_rules.app.web.admin.import_ticks import format_shown, format_ticks, read_ticks
 from pbj_rules.app.web.jobs import run_page
 from pbj_rules.app.web.reasons import ask_reason
 from pbj_rules.app.web.rendering import describe_problem, page
 from pbj_rules.app.web.uploads import MAX_TABLE_BYTES, MAX_TABLE_REQUEST, pack_upload, unpack_upload
 from pbj_rules.app.workflow.tables import describe_table
 from pbj_rules.documents.tables.account import Account
-from pbj_rules.documents.tables.cells import cell_text
 from pbj_rules.documents.tables.reader import Table
 from pbj_rules.documents.tables.sources import SUFFIXES
 from pbj_rules.engine.case.writer import case_text
@@ -36,17 +35,17 @@ from pbj_rules.inputs import read_text
 from pbj_rules.inputs.places import value_at
 from pbj_rules.office.importing.exports import TENDER
 from pbj_rules.office.importing.headings import Headings, choose_places, list_places
-from pbj_rules.office.importing.incoming import Record, load_source, read_rows, row_limit, validate_rows
+from pbj_rules.office.importing.incoming import AGENCY, Answers, load_source, read_rows, row_limit, validate_rows
 from pbj_rules.office.importing.starts import parse_start
 from pbj_rules.office.importing.targets import BIDDERS_PLACE, PACKAGES_PLACE, Target, target_named
 from pbj_rules.runtime.jobs import Report
-from pbj_rules.values.formatting import angka
+from pbj_rules.values.formatting import angka, rupiah
 from pbj_rules.values.parse import format_value
 
 __all__ = ["ROUTES", "check_size"]
 
 ROUTES: Final = APIRouter(include_in_schema=False)
-_EXAMPLES: Final = 3
+_ANSWERS: Final = {"ya": True, "tidak": False}
 _MEGABYTES: Final = MAX_TABLE_BYTES // 1_000_000
 
 
@@ -167,7 +166,7 @@ def _brought(request: Request, who: str, into: Importing, sent: Sent, report: Re
     start = str(sent.form.get("tanggal", "")).strip()
     with Refusal() as unreadable:
         into = evolve(into, start=parse_start(into.office(), start, into.session.now().date()))
-    office, file, account = into.office(), into.beginning(), Account()
+    office, file, account = into.office(), into.beginning(), Account(by_row=True)
     target = target_named(office, into.place)
     if into.package is not None and target.is_bill:
         target = add_tax_rule(target, into.session.package(into.package), into.place)
@@ -182,19 +181,39 @@ def _brought(request: Request, who: str, into: Importing, sent: Sent, report: Re
     # Columns that were chosen for another sheet do not carry over.
     same_sheet = not sheets or sent.seen.startswith(f"{proposed[0].sheet.name}/")
     tables = choose_places(proposed, target, sent.places if same_sheet else ())
-    places = list_places(tables[0])
+    places, names = list_places(tables[0]), [table.sheet.name for table in found]
+    agency, multiplier = (str(sent.form.get(key, "")).strip()[:200] for key in (AGENCY, "pengali"))
+    tables = [table.with_multiplier(_ANSWERS.get(multiplier)) for table in tables]
+    answers = Answers(read_ticks(sent.form, names), agency)
     tender = sent.tender or str(value_at(file, "paket.kode_tender") or "")
     try:
-        records, problems = read_rows(target, tables, account, tender, "pilih kolomnya di bawah “Kolomnya”"), []
+        records, problems = (
+            read_rows(target, tables, account, tender, "pilih kolomnya di bawah “Kolomnya”", answers),
+            [],
+        )
+        require_rows(records, account)
     except InputError as error:
         if len(found) == 1 and not tables[0].header.doubts:
             return _choosing(request, into, error.problems)
         records, problems = [], list(error.problems)  # another sheet or column can still be chosen
     brought = validate_rows(office, file, target, records, report)
     seen = sheets + " ".join(places) + (tender if TENDER in places else "")
-    if sent.take and sent.seen == seen and brought.records and not unreadable.problems:
+    ticks = format_ticks(answers.ticks, names)
+    seen += "".join(f"|{one}" for one in (ticks, multiplier == "ya") if one)
+    into.note_doubts(records, account)
+    # An agency changes which packages are updated, and that must be seen first.
+    is_seen = sent.seen == seen and (
+        agency == str(sent.form.get("pemilik_dilihat", "")) or not into.arrival(brought.records).matched
+    )
+    if sent.take and is_seen and brought.records and not unreadable.problems:
         with Refusal() as refusal:  # valid rows may still clash with the package, as a second winner does
-            into.take(brought.records, who, known_too=sent.take == "semua", report=report)
+            into.take(
+                brought.records,
+                who,
+                known_too=sent.take == "semua",
+                report=report,
+                discount=sum(account.discounts.values()),
+            )
         problems += refusal.problems
         if not refusal.problems:
             headings.remember(proposed[0], places)
@@ -207,6 +226,9 @@ def _brought(request: Request, who: str, into: Importing, sent: Sent, report: Re
     faults = sorted((*brought.faults, *arrival.faults), key=lambda fault: (fault.sheet, fault.row))
     settle_account(account, records, faults)
     into.explain_starts(arrival, account)
+    grid = Grid(target, tables, records, faults, arrival, account)
+    number = _read_page_number(sent.form, grid.page_count)
+    rows = grid.list_rows(number)
     return page(
         request,
         "impor_tabel.html",
@@ -220,16 +242,32 @@ def _brought(request: Request, who: str, into: Importing, sent: Sent, report: Re
         tempat=places,
         lembar={table.sheet.name: table.sheet.name not in account.unread for table in found},
         tender=tender if TENDER in places else None,
-        contoh=_examples(tables[0], brought.records),
+        kisi=grid,
+        rupiah=rupiah,
+        baris=rows,
+        halaman=number,
+        semua_lembar=names,
+        centang=ticks,
+        tampil=format_shown(rows, names),
+        pemilik=agency
+        if agency or (into.package is None and any(AGENCY not in one.value for one in records))
+        else None,
+        berskala=[heading for table in tables for heading in table.converter.scaled],
+        pengali=multiplier,
         datang=arrival,
-        butir=preview_bill(target, arrival.new),
         tanggal=start or format_value("tanggal", file["tanggal"]),
         tanggal_salah=[describe_problem(one) for one in unreadable.problems],
         salah=faults,
         masalah=problems,
         laporan=account,
-        berubah=bool(sent.take) and sent.seen != seen,
+        berubah=bool(sent.take) and not is_seen,
     )
+
+
+def _read_page_number(form: FormData, count: int) -> int:
+    """A button names the next page, and a hidden field the one that was shown."""
+    text = str(form.get("ke_halaman") or form.get("halaman", ""))
+    return min(max(int(text), 1), count) if text.isdecimal() and len(text) < 6 else 1
 
 
 def check_size(content: bytes | str) -> None:
@@ -245,16 +283,3 @@ def _choose_sheets(tables: Sequence[Table], target: Target, names: Sequence[str]
         if table not in chosen:
             account.skip_sheet(table.sheet.name, "tidak dipilih")
     return chosen
-
-
-def _examples(table: Table, records: Sequence[Record]) -> list[list[str]]:
-    """The first values of each column as they were understood; of one that is not stored, as they are written."""
-    lines = {record.row for record in records[:_EXAMPLES] if record.sheet == table.sheet.name}
-    body = (row for row in table.sheet.rows() if row.line in lines) if lines else table.rows(Account())
-    rows = list(islice(body, _EXAMPLES))
-    return [
-        [format_value(field.kind, value_at(record.value, field.place)) for record in records[:_EXAMPLES]]
-        if field and records and not field.place.startswith("_")
-        else [cell_text(cell) for row in rows for cell in row.cells[at : at + 1]]
-        for at, field in enumerate(table.fields)
-    ]

@@ -80,7 +80,7 @@ def test_packages_come_from_sirup_and_never_twice(program: TestClient, desk: Des
     page = shown(program, "/impor", SIRUP.encode("cp1252"))
     assert "2 paket baru" in page
     assert "Baris 8, Total Pagu (Rp): “belum tahu” tidak terbaca" in page
-    assert "1.250.000.000 · 850.000" in page  # as they were understood
+    assert "<td>1.250.000.000</td>" in page  # as they were understood
     assert desk.packages() == ()
     take(program, "/impor", SIRUP.encode("cp1252"))
     take(program, "/impor", SIRUP.encode("utf-16"))
@@ -157,7 +157,7 @@ def test_the_office_says_once_what_a_column_is(program: TestClient, desk: Desk) 
     table = "Pekerjaan\tUang\nMeja Contoh\t1.500.000\n"
     sent = fields(shown(program, "/impor", table)) | {"kolom": ["nama", "pagu"], "ambil": "baru"}
     page = program.post("/impor", data=sent)
-    assert "Pilihan kolomnya berubah" in page.text
+    assert "Pilihan Anda berubah" in page.text
     assert desk.packages() == ()
     program.post("/impor", data=fields(page.text) | {"ambil": "baru"}, follow_redirects=False)
     assert desk.packages()[0].case.paket["pagu"] == 1_500_000
@@ -298,7 +298,7 @@ def test_an_open_quote_costs_only_its_row(program: TestClient) -> None:
 
 def test_a_formula_is_no_value(program: TestClient) -> None:
     page = shown(program, "/impor", 'Nama Paket;Pagu;Kode RUP\nMeja;=1+1;\nKursi;1000;4,5E+7\n="007";1000;\n')
-    assert page.count("bukan isi sel yang utuh") == 2
+    assert page.partition("<table")[0].count("bukan isi sel yang utuh") == 2
     assert "1 paket baru" in page
 
 

@@ -1,0 +1,152 @@
+"""The preview of an import: each row of the file, whether it is taken, and what will be stored of it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from decimal import Decimal
+from functools import cached_property
+from math import ceil
+from typing import Any, Final, NamedTuple
+
+from attrs import frozen
+
+from pbj_rules.documents.tables.account import Account, RowKey
+from pbj_rules.documents.tables.cells import Row, cell_text
+from pbj_rules.documents.tables.layout import Field, Role
+from pbj_rules.documents.tables.reader import Table
+from pbj_rules.inputs.places import value_at, values_at_places
+from pbj_rules.office.importing.bill_checks import multiply
+from pbj_rules.office.importing.incoming import AGENCY, Fault, Record
+from pbj_rules.office.importing.matching import Arrival
+from pbj_rules.office.importing.targets import PACKAGES_PLACE, Target
+from pbj_rules.values.formatting import rupiah
+from pbj_rules.values.parse import format_value
+
+__all__ = ["PAGE_ROWS", "Grid", "GridRow", "describe_update"]
+
+PAGE_ROWS: Final = 200
+_LONGEST_CELL: Final = 300
+
+
+class GridRow(NamedTuple):
+    """``cells``: as they will be stored if the row is taken, else as written. ``notes``: why, and what else happens."""
+
+    sheet: str
+    line: int
+    is_taken: bool
+    is_doubtful: bool
+    cells: Sequence[str]
+    amount: str
+    notes: Sequence[str]
+
+
+@frozen(slots=False)
+class Grid:
+    """``records``: the rows that were ticked, of which those with ``faults`` cannot be taken."""
+
+    target: Target
+    tables: Sequence[Table]
+    records: Sequence[Record]
+    faults: Sequence[Fault]
+    arrival: Arrival
+    account: Account
+
+    @property
+    def page_count(self) -> int:
+        return max(1, ceil(len(self._rows) / PAGE_ROWS))
+
+    @cached_property
+    def taken(self) -> dict[RowKey, Record]:
+        """The rows that will be stored, or that are there already."""
+        return {one.key: one for one in self.records if one.key not in self._faults}
+
+    @cached_property
+    def total(self) -> Decimal:
+        """The sum of the ticked rows, less a ticked discount."""
+        amounts = (self._read_amount(one) for one in self.taken.values())
+        return sum(filter(None, amounts), Decimal(0)) - sum(self.account.discounts.values())
+
+    @property
+    def stated(self) -> tuple[int, Decimal] | None:
+        """The line and amount of the file's own total: the one that agrees with the ticked rows, else the largest."""
+        totals = [(line, Decimal(amount)) for line, amount in self.account.totals]
+        return max(totals, key=lambda one: (one[1] == self.total, one[1]), default=None)
+
+    @cached_property
+    def doubtful_pages(self) -> list[int]:
+        """The pages with a row that needs a look."""
+        doubtful = self.account.doubts.keys() | self._faults.keys()
+        found = (at for at, (table, row) in enumerate(self._rows) if (table.sheet.name, row.line) in doubtful)
+        return sorted({at // PAGE_ROWS + 1 for at in found})
+
+    def list_rows(self, page: int) -> list[GridRow]:
+        """Return the rows of a page, counted from 1."""
+        return [self._describe(*one) for one in self._rows[(page - 1) * PAGE_ROWS : page * PAGE_ROWS]]
+
+    @cached_property
+    def _rows(self) -> list[tuple[Table, Row]]:
+        return [(table, row) for table in self.tables for row in table.sheet.rows() if row.line > table.line]
+
+    @cached_property
+    def _faults(self) -> dict[RowKey, Fault]:
+        return {(one.sheet, one.row): one for one in reversed(self.faults)}
+
+    def _describe(self, table: Table, row: Row) -> GridRow:
+        key = (table.sheet.name, row.line)
+        record, fault, discount = self.taken.get(key), self._faults.get(key), self.account.discounts.get(key)
+        amount = -discount if discount else record and self._read_amount(record)
+        doubt = self.account.doubts.get(key)
+        notes = [doubt or self.account.reasons.get(key, "")]
+        if fault:
+            notes.append(": ".join(filter(None, (fault.heading, fault.problem.message))))
+        if record:
+            notes += self._describe_effect(table, record)
+        return GridRow(
+            sheet=table.sheet.name,
+            line=row.line,
+            is_taken=bool(record or discount),
+            is_doubtful=bool(doubt or fault),
+            cells=[self._format_cell(table, row, record, at) for at in range(len(self.tables[0].headings))],
+            amount=rupiah(amount) if amount else "",
+            notes=[note for note in notes if note],
+        )
+
+    def _format_cell(self, table: Table, row: Row, record: Record | None, at: int) -> str:
+        """Another sheet may have its columns in another order than the first, whose headings the grid has."""
+        first = self.tables[0]
+        field = first.fields[at]
+        if record and field and not field.place.startswith("_"):
+            return format_value(field.kind, value_at(record.value, field.place))
+        if table.headings != first.headings:
+            at = table.headings.index(first.headings[at]) if first.headings[at] in table.headings else len(row.cells)
+        return "".join(map(cell_text, row.cells[at : at + 1]))[:_LONGEST_CELL]
+
+    def _describe_effect(self, table: Table, record: Record) -> Iterator[str]:
+        stored = self.arrival.matched.get(record.key)
+        if stored is not None:
+            yield describe_update(self.target.columns, stored, record.value) or "sudah ada, tetap sama"
+        elif AGENCY in record.value and AGENCY not in table.header.places:
+            yield str(record.value[AGENCY])
+
+    def _read_amount(self, record: Record) -> Decimal | None:
+        if self.target.place == PACKAGES_PLACE:
+            return Decimal(record.value.get("pagu") or 0)
+        places = {one.role: one.place for one in self.target.columns if one.role}
+        values = {place: record.value.get(place) for place in places.values()}
+        for role in (Role.PRICE, Role.AMOUNT):  # a file holds an amount with sen as text
+            if values.get(places.get(role, "")):
+                values[places[role]] = Decimal(values[places[role]] or 0)
+        amount, product = values.get(places.get(Role.AMOUNT, "")), multiply(values, places)
+        return Decimal(product[1]) if amount is None and product else amount
+
+
+def describe_update(columns: Sequence[Field], stored: Mapping[str, Any], row: Mapping[str, Any]) -> str:
+    """Return whose package a row changes, with each old and new value; an empty text if it changes nothing."""
+    fields = {one.place: one for one in columns}
+    changes = []
+    for place, new in values_at_places(row):
+        if (old := value_at(stored, place)) != new:
+            title, kind = (fields[place].title, fields[place].kind) if place in fields else (place, "")
+            changes.append(f"{title} dari {format_value(kind, old) or '(kosong)'} menjadi {format_value(kind, new)}")
+    owner = f" milik {stored[AGENCY]}" if AGENCY in stored else ""
+    return f"memperbarui “{stored.get('nama', '')}”{owner}: {'; '.join(changes)}" if changes else ""

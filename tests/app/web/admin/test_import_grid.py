@@ -1,0 +1,201 @@
+"""The import grid shows what will be stored, and a person can change it."""
+
+import io
+import random
+import re
+from pathlib import Path
+
+import docx
+import pytest
+from lxml import html
+
+from pbj_rules.app.admin import import_grid
+from pbj_rules.app.admin.importing import import_packages
+from pbj_rules.runtime.jobs import ignore_progress
+from pbj_rules.values.formatting import rupiah
+from pbj_rules.values.parse import parse_value
+from tests.documents.reading_word import whole_text
+from tests.reviewer import load_short_case
+from tests.trials import subset
+
+pytestmark = pytest.mark.slow
+
+TABLES = Path(__file__).with_name("tables")
+HPS = "/paket/1/impor?ke=isian.hps.rincian"
+
+
+class Preview:
+    """Sends the form as a browser would."""
+
+    def __init__(self, client, table, address="/impor"):
+        self.client, self.address = client, address
+        content = table.encode() if "\n" in table else next(TABLES.glob(f"{table}-*")).read_bytes()
+        self._show(client.post(address, files={"berkas": ("tabel", content)}))
+
+    def _show(self, answer):
+        self.answer, self.tree = answer, html.fromstring(answer.text)
+        self.text = " ".join(self.tree.text_content().split())
+
+    def send(self, **values):
+        form = {}
+        for name, value in self.tree.xpath("//main//form")[0].form_values():
+            form.setdefault(name, []).append(value or "")
+        self._show(self.client.post(self.address, data=form | values))
+        return self
+
+    def tick(self, *lines):
+        for line in lines:
+            (box,) = self.tree.xpath(f"//input[@name='baris'][@value='0:{line}']")
+            box.checked = not box.checked
+        return self
+
+    def take(self, how="baru"):
+        self.send(ambil=how)
+        assert self.answer.history, self.text
+
+    def list_ticked(self):
+        rows = self.tree.xpath("//tbody/tr[.//input[@checked]]")
+        return [[cell.text_content() for cell in row.findall("td")] for row in rows]
+
+
+def list_packages(desk):
+    with desk.office().store.reading() as kept:
+        return [one.package for one in sorted(kept.cases.list_heads(), key=lambda one: one.id)]
+
+
+def run_import(desk, name, **answers):
+    content = next(TABLES.glob(f"{name}-*")).read_bytes()
+    return import_packages(desk, content, "Sari", "semua", ignore_progress, **answers)
+
+
+@pytest.fixture
+def package(desk):
+    case = load_short_case()
+    del case["paket"]["hps"], case["isian"]["hps"]["rincian"]
+    case["isian"]["hps"].pop("ppn", None)
+    case["isian"]["hps"].pop("keuntungan_overhead", None)
+    return desk.begin(case, "Sari")
+
+
+@pytest.mark.parametrize(
+    ("name", "budgets", "doubt"),
+    [
+        ("3a", [45_000_000, 8_000_000], "tidak dikalikan lagi"),
+        ("3b", [150_000_000], ""),
+        ("6a", [150_000_000, 200_000_000], "jumlah baris-baris di bawahnya"),
+        ("6b", [50_000_000, 75_000_000], ""),
+        ("6c", [7_000_000], "Dicabut dari RUP"),
+    ],
+)
+def test_a_plan_reads_rightly_for_people_and_programs(desk, program, name, budgets, doubt):
+    preview = Preview(program, name)
+    assert f"Yang akan disimpan: {len(budgets)} baris, {rupiah(sum(budgets))}" in preview.text
+    assert doubt in preview.text
+    preview.take()
+    assert [one["pagu"] for one in list_packages(desk)] == budgets
+    report = run_import(desk, name)
+    assert (report["baru"], report["sama"]) == (0, len(budgets))
+    assert not doubt or any(doubt in line and "; periksa" in line for line in report["laporan"])
+
+
+def test_a_list_without_an_agency_changes_no_agencys_package(desk, program):
+    run_import(desk, "2a")
+    assert "periksa milik siapa" in " ".join(run_import(desk, "2b")["laporan"])
+    assert run_import(desk, "2b")["sama"] == 1
+    assert [one["pagu"] for one in list_packages(desk)] == [50_000_000, 70_000_000, 12_000_000]
+    preview = Preview(program, "2b").send(perangkat_daerah="Dinas Pendidikan", ambil="semua")
+    assert re.search(r"milik Dinas Pendidikan: pagu dari \D*70\.000\.000\S* menjadi \D*12\.000\.000", preview.text)
+    preview.take("semua")
+    assert [one["pagu"] for one in list_packages(desk)] == [50_000_000, 12_000_000, 12_000_000]
+
+
+def test_the_multiplier_is_asked(desk, program):
+    assert "Rp53.000.000.000,00" in Preview(program, "3a").send(pengali="ya").text
+    run_import(desk, "3a", multiplies=True)
+    assert list_packages(desk)[0]["pagu"] == 45_000_000_000
+
+
+@pytest.mark.parametrize(("kind", "text", "value"), [("rupiah", "150.000¹", 150_000), ("ukuran", "12 m²", "12 m²")])
+def test_a_footnote_mark_is_no_digit(kind, text, value):
+    assert parse_value(kind, text) == value
+
+
+@pytest.mark.parametrize(
+    ("name", "column", "values", "total"),
+    [
+        ("3c", "uraian", ["Meja", "Lemari"], 5_000_000),
+        ("5a", "volume", ["5 Orang x 12 Bulan", "1 Orang x 12 Bulan", "20 Buah"], 228_700_000),
+        ("5b", "volume", ["5 Orang x 12 Bulan", "1 Orang x 12 Bulan", "20 Buah"], 228_700_000),
+        ("5d", "uraian", ["Belanja Barang: Nasi kotak rapat", "Belanja Barang: Kudapan rapat"], 2_350_000),
+        ("7", "uraian", ["Laptop", "Printer"], 128_250_000),
+    ],
+)
+@pytest.mark.usefixtures("package")
+def test_a_bill_reads_rightly(desk, program, name, column, values, total):
+    preview = Preview(program, name, HPS)
+    assert f"Yang akan disimpan: {len(values)} baris, {rupiah(total)}" in preview.text
+    preview.take()
+    assert [row[column] for row in desk.package(1).stored.file["isian"]["hps"]["rincian"]] == values
+    assert rupiah(total * 110 // 100) in whole_text(desk.download(1, "hps"))
+
+
+@pytest.mark.usefixtures("package")
+def test_a_discount_is_printed_and_can_be_unticked(desk, program):
+    Preview(program, "7", HPS).tick(5).send().take()
+    assert "diskon" not in whole_text(desk.download(1, "hps"))
+    Preview(program, "7", HPS).take()
+    assert re.search(r"Dikurangi diskon\W+Rp6\.750\.000", whole_text(desk.download(1, "hps")))
+    assert not [one for one in desk.package(1).result.pemeriksaan if one.id.startswith(("hps-jumlah", "hps-ppn"))]
+
+
+@pytest.mark.usefixtures("package")
+def test_a_table_without_rows_says_so(program):
+    preview = Preview(program, "5c", HPS)
+    assert (preview.answer.status_code, "hanya berisi judul kolom" in preview.text) == (422, True)
+
+
+def test_a_change_is_shown_before_it_is_stored(desk, program):
+    preview = Preview(program, "6c").tick(2).send(ambil="baru")
+    assert "2 baris, Rp12.000.000,00" in preview.text
+    assert list_packages(desk) == []
+
+
+@pytest.mark.parametrize("seed", subset(range(60), range(5)))
+def test_what_is_stored_is_what_the_grid_showed(desk, program, monkeypatch, seed):
+    monkeypatch.setattr(import_grid, "PAGE_ROWS", 6)
+    draw, lines = random.Random(seed), ["Nama Paket;Rincian X;Satuan Kerja;Pagu;Keterangan"]
+    for _ in range(draw.randint(7, 17)):
+        name, remark = draw.choice(["Jalan", "PROGRAM", "<b>Meja</b>", "Jumlah"]), draw.choice(["", "", "batal"])
+        lines.append(f"{name};{draw.choice(['', 'Desa Satu'])};Dinas Kesehatan;{draw.randint(1, 3)}000000;{remark}")
+    preview = Preview(program, "\n".join(lines))
+    if draw.random() < 0.5:
+        preview.send(kolom=["nama", "nama", "perangkat_daerah", "pagu", ""])
+    pages = range(1, (len(lines) + 4) // 6 + 1)
+    for page in pages:
+        boxes = preview.send(ke_halaman=str(page)).tree.xpath("//input[@name='baris']/@value")
+        preview.tick(*(box.partition(":")[2] for box in boxes if draw.random() < 0.3))
+    shown = [row for page in pages for row in preview.send(ke_halaman=str(page)).list_ticked()]
+    total = re.search(r"disimpan: \d+ baris, (Rp[0-9.,]+\d)", preview.text)[1]
+    monkeypatch.setattr("pbj_rules.office.importing.headings.write_files", list)  # the office is shared
+    preview.take()
+    stored = list_packages(desk)
+    assert [(one["nama"], rupiah(one["pagu"])) for one in stored] == [(row[0], row[-1]) for row in shown]
+    assert rupiah(sum(one["pagu"] for one in stored)) == total
+
+
+def read_marks(desk, content):
+    letter = desk.letters.read(content, {"judul": "Surat"})
+    return {one["tanda"]: one for one in letter["tanda"]}, letter["perubahan"]
+
+
+@pytest.mark.usefixtures("own_folder")
+def test_the_words_of_an_amount_follow_it_or_are_in_doubt(desk):
+    marks, _ = read_marks(desk, (TABLES / "4-surat-terbilang.docx").read_bytes())
+    assert [name for name in marks if "kegiatan" in name] == ["${nama_kegiatan}"]
+    assert marks["${terbilkontrak}"]["ikut"] == "${nilaiKontrak}"
+    letter = docx.Document()
+    letter.add_paragraph("Sebesar [pagu] ([sebutannya]) untuk #nama#.")
+    letter.save(file := io.BytesIO())
+    marks, changes = read_marks(desk, file.getvalue())
+    assert "terbilangnya" in marks["[sebutannya]"]["ragu"]
+    assert any("#nama#" in one for one in changes)
