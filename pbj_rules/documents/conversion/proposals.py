@@ -96,7 +96,7 @@ class Proposer:
             one = self._found[place.mark]
             if self._may_spell_amount(one, place):
                 one.ask(
-                    "tanda dalam kurung sesudah jumlah uang biasanya terbilangnya; pilih jumlah itu dengan bentuk terbilang"
+                    "tanda dalam kurung sesudah jumlah uang biasanya terbilangnya; pilih jumlah itu, berbentuk kata"
                 )
             elif one.chosen.rpartition(".")[2] == "nomor" and context.is_fragment(place):
                 one.ask("tanda ini hanya sebagian dari sebuah nomor, sedangkan isian nomor memuat nomor lengkap")
