@@ -1,5 +1,7 @@
 """A regulation about equipment loans, which inherits nothing from procurement."""
 
+import gc
+
 import docx
 import pytest
 from starlette.testclient import TestClient
@@ -7,6 +9,8 @@ from starlette.testclient import TestClient
 from pbj_rules import Engine, EvaluationError, Office, OfficeError, RuleError, create_app
 from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.runtime import rule_caches
 from tests.documents.reading_word import whole_text
 
 pytestmark = pytest.mark.slow
@@ -122,3 +126,18 @@ def test_an_error_under_one_law_names_that_law_and_its_values(tmp_path):
     ) as raised:
         Office.open(tmp_path / "kantor").evaluate(case)
     assert "maksudnya" not in str(raised.value)
+
+
+def test_replaced_rules_are_freed(tmp_path, monkeypatch):
+    monkeypatch.setattr(rule_caches, "MOST_RULE_SETS", 5)
+    make_office(tmp_path)
+
+    def count_after(edits):
+        for days in edits:
+            (tmp_path / "aturan/fakta.yaml").write_text(FACTS.replace("Berapa hari?", f"Lebih dari {days} hari?"))
+            Office.open(tmp_path).evaluate(build_case())
+        gc.collect()
+        return sum(type(one) is Regulation for one in gc.get_objects())
+
+    before = count_after(range(10))
+    assert count_after(range(10, 50)) <= before + 5

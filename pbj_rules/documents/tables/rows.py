@@ -32,7 +32,7 @@ UNIT_NOTE: Final = "keterangan satuan angka"
 _TAX: Final = "baris pajak, yang dihitung sendiri oleh naskah"
 _SIGNATURE: Final = "tanda tangan"
 
-_FIGURE: Final = re.compile(r"[-(=' ]*(?:(?:rp|idr)[. \xa0]*)?[0-9*]", re.IGNORECASE)
+_FIGURE: Final = re.compile(r"[-\u2212(=' ]*(?:(?:rp|idr)[. \xa0]*)?[0-9*]", re.IGNORECASE)
 _ZERO: Final = re.compile(r"(?:rp[. ]*)?0(?:[.,]0+)?", re.IGNORECASE)
 _ORDINAL: Final = re.compile(r"\(?(?:[IVX]{1,5}|[A-Za-z]|[0-9]{1,5})(?:\.[0-9a-z]{1,2})*[.)]?")
 _SECTION_NUMBER: Final = re.compile(r"(?:[IVX]{1,5}|[A-Z])[.)]?")

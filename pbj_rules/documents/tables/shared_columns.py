@@ -44,6 +44,8 @@ def _move_units(cells: list[Cell], groups: Sequence[tuple[Field, Sequence[int]]]
     for volume, unit in zip(volumes, units, strict=True) if len(volumes) == len(units) > 1 else ():
         if not (is_blank(cells[volume]) or is_blank(cells[unit]) or isinstance(cells[volume], BadCell)):
             cells[volume], cells[unit] = f"{cell_text(cells[volume])} {cell_text(cells[unit])}", None
+        elif is_blank(cells[volume]) and not all(is_blank(cells[at]) for at in volumes):
+            cells[unit] = None  # it is no unit of the other volumes
 
 
 def _join_cells(field: Field, parts: Sequence[Cell]) -> Cell:

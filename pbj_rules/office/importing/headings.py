@@ -105,7 +105,7 @@ class Headings:
         sequels: dict[int, Field] = {}
         for at, name in enumerate(names):
             first = _SEQUEL.sub("", name)
-            field = layout.find_field(first) if first != name and first in names[:at] else None
+            field = layout.find_field(first) if first != name and first in names else None
             if field and field.role and can_share(field):
                 sequels |= {names.index(first): field, at: field}
             elif fields[at] is None and table.headings[at] in own:

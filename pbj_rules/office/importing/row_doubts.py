@@ -7,10 +7,11 @@ from collections.abc import Iterable, Iterator, Sequence
 from decimal import Decimal
 from itertools import islice
 from typing import Final, NamedTuple
+from unicodedata import normalize
 
 from pbj_rules.documents.tables.cells import Doubt, Row, cell_text
 from pbj_rules.documents.tables.reader import Table
-from pbj_rules.documents.tables.vocabulary import matches, mentions
+from pbj_rules.documents.tables.vocabulary import matches, mentions, remove_mentions
 from pbj_rules.office.importing.package_sums import Amount, Package
 
 __all__ = ["find_doubt", "list_remark_columns", "mark_sums"]
@@ -31,7 +32,7 @@ def find_doubt(row: Row, remarks: Iterable[int]) -> Doubt | None:
         return Doubt("dicoret")
     for at in remarks:
         remark = "".join(map(cell_text, row.cells[at : at + 1]))
-        if mentions("ditarik", remark):
+        if mentions("ditarik", remove_mentions(("tidak_ditarik",), normalize("NFKC", remark))):
             return Doubt(f"keterangannya “{remark:.60}”")
     return None
 

@@ -104,7 +104,9 @@ def test_a_list_without_an_agency_changes_no_agencys_package(desk, program):
     assert run_import(desk, "2b")["sama"] == 1
     assert [one["pagu"] for one in list_packages(desk)] == [50_000_000, 70_000_000, 12_000_000]
     preview = Preview(program, "2b").send(perangkat_daerah="Dinas Pendidikan", ambil="semua")
-    assert re.search(r"milik Dinas Pendidikan: pagu dari \D*70\.000\.000\S* menjadi \D*12\.000\.000", preview.text)
+    assert re.search(
+        r"milik Dinas Pendidikan: pagu anggaran dari \D*70\.000\.000\S* menjadi \D*12\.000\.000", preview.text
+    )
     preview.take("semua")
     assert [one["pagu"] for one in list_packages(desk)] == [50_000_000, 12_000_000, 12_000_000]
 
@@ -152,6 +154,19 @@ def test_a_discount_is_printed_and_can_be_unticked(desk, program):
 def test_a_table_without_rows_says_so(program):
     preview = Preview(program, "5c", HPS)
     assert (preview.answer.status_code, "hanya berisi judul kolom" in preview.text) == (422, True)
+
+
+@pytest.mark.usefixtures("package")
+@pytest.mark.parametrize(
+    ("table", "total"),
+    [
+        ("Harga;Vol 2;Satuan 2;Vol;Satuan;Uraian\n1000;12;Bulan;5;Orang;Satpam\n", 60_000),
+        ("Uraian;Vol;Satuan;Harga;Jumlah\nMeja;2;unit;1000;2000\nDiskon;;;;\u2212500\n", 1_500),
+        ("Uraian;Vol;Satuan;Harga;Ket\nMeja;2;unit;1000;tidak dibatalkan\nKursi;1;unit;500;BATAL\n", 2_000),
+    ],
+)
+def test_other_spellings_give_the_same_total(program, table, total):
+    assert f"disimpan: 1 baris, {rupiah(total)}" in Preview(program, table, HPS).text
 
 
 def test_a_change_is_shown_before_it_is_stored(desk, program):

@@ -408,3 +408,19 @@ def test_the_first_purchase_after_a_restore_is_held_for_its_numbers(desk, client
     assert "mungkin sudah pernah terbit" in screen.send("terbit").text
     assert desk.packages() == ()
     assert list_issued(desk, screen.issue({"pasti.nomor": "sudah dicocokkan dengan arsip"})) == PAPERS
+
+
+def test_a_long_list_that_needs_an_hps_can_be_issued(client, desk):
+    count = 400  # more fields than a form takes by default
+    table = "Nama Barang\tJumlah\tSatuan\tHarga Satuan\n" + "".join(
+        f"Obat {at}\t1\tbuah\t50000\n" for at in range(count)
+    )
+    screen = Screen(client).fill(FIRST | {"tempelan": table})
+    prices = {f"isian.hps.rincian[{at}].harga_satuan": "46000" for at in range(1, count + 1)}
+    others = {
+        "isian.hps.sumber_data[1].uraian": "Harga dua toko",
+        "paket.sumber_dana": "APBD",
+        "paket.kode_rup": "99001",
+    }
+    screen.fill(prices | {name: value for name, value in others.items() if name in screen.fields})
+    assert list_issued(desk, screen.issue()) == ["hps", *PAPERS]
