@@ -101,8 +101,8 @@ class Importing:
         there = now.file.get(self.place, ()) if self.place == BIDDERS_PLACE else ()  # a paper's table is a new one
         joined = [arrival.changed.get(at, one) if known_too else one for at, one in enumerate(there)]
         values: dict[str, Any] = {self.place: [*joined, *arrival.new]}
-        if discount:
-            values[self._discount_place] = written_value(discount)
+        if discount or value_at(now.file, self._discount_place):  # an earlier one belonged to the earlier rows
+            values[self._discount_place] = written_value(discount or None)
         fill_package(self.session, self.package, who, lambda _: values, now.revision)
         return arrival
 
@@ -118,7 +118,7 @@ class Importing:
                 f"{angka(count)} baris tidak menyebut perangkat daerah, {effect}; periksa milik siapa daftar ini."
             )
         elif self.package is not None and not account.discounts and value_at(self.beginning(), self._discount_place):
-            account.note("Diskon yang sudah ada dalam naskah tetap dipakai; periksa apakah masih berlaku.")
+            account.note("Diskon yang ada dalam naskah ikut dihapus; periksa, dan ketik lagi bila masih berlaku.")
 
 
 def import_packages(

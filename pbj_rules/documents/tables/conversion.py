@@ -54,6 +54,10 @@ class _Column:
                 self.cache[cell] = value
         return value
 
+    def parse_unscaled(self, cell: Cell) -> Any:
+        """Read a cell whose format, and not its value, is in the column's unit."""
+        return evolve(self, convention=self.convention._replace(scale=1))._parse(cell)
+
     def _parse(self, cell: Cell) -> Any:
         field = self.field
         if field.kind == RAW:
@@ -96,13 +100,18 @@ class Converter:
         scanners = {at: ColumnScanner(field.kind, units.get(at, heading), field.zone) for at, heading, field in used}
         scanned = [(at, scanner) for at, scanner in scanners.items() if scanner.kind in SCANNED_KINDS]
         multiplied, scaled = {at for at, scanner in scanned if scanner.scale > 1}, set[int]()
+        plain = set[int]()
         for row in rows if scanned else ():
-            for at in multiplied.intersection(row.scaled) if row.scaled else ():
-                scaled.add(at)
-                scanners[at].scale = scanners[at].scale if header.multiplies else 1
+            for at in multiplied:
+                if at in row.scaled:
+                    scaled.add(at)
+                elif any(row.cells[at : at + 1]):
+                    plain.add(at)
             for at, scanner in () if row.problem else scanned:
                 if at < len(row.cells) and not isinstance(row.cells[at], BadCell):
                     scanner.add(row.cells[at])
+        for at in () if header.multiplies else scaled - plain:
+            scanners[at].scale = 1
         conventions = [one.convention(scanners.values()) for one in scanners.values()]
         columns = tuple(_Column(*one, how) for one, how in zip(used, conventions, strict=True))
         return cls(columns, sheet, file, tuple(header.headings[at] for at in sorted(scaled)), header.multiplies)
@@ -111,7 +120,7 @@ class Converter:
     def notes(self) -> list[str]:
         """What was assumed or changed, for the account."""
         notes = [f"Kolom {column.heading}: {note}." for column in self.columns for note in column.convention.notes]
-        doubt = "format selnya sudah menampilkan angka dalam satuan itu, jadi tidak dikalikan lagi; periksa jumlahnya"
+        doubt = "sel yang formatnya sudah menampilkan satuan itu tidak dikalikan lagi; periksa jumlahnya"
         return notes + [f"Kolom {heading}: {doubt}." for heading in self.scaled if self.multiplies is None]
 
     def convert(self, row: Row) -> Record:
@@ -129,8 +138,9 @@ class Converter:
             if isinstance(cell, BadCell):
                 problems.append(cell.problem(place))
                 continue
+            read = column.parse_unscaled if column.index in row.scaled and not self.multiplies else column.parse
             try:
-                if (value := parse(cell, column.parse) if parse else column.parse(cell)) is not None:
+                if (value := parse(cell, read) if parse else read(cell)) is not None:
                     values[place] = value
             except InputError as error:
                 problems += (evolve(one, path=one.path or place) for one in error.problems)

@@ -51,7 +51,7 @@ pola:
     - nip [0-9 ]+
   benar: ["1", "1 0", "true", "ya", "y", pemenang, menang]
   kolom_catatan: ["(catatan|keterangan|ket|status|note|remarks?)( .*)?"]
-  ditarik: [(di)?batal(kan)?, dicabut, dihapus, dicoret, ditunda, "tidak (jadi|dilaksanakan)"]
+  ditarik: [(di)?batal(kan)?, dicabut, dihapus, dicoret, ditunda, drop, mengundurkan diri, "tidak (jadi|dilaksanakan)"]
   tidak_ditarik: ["(tidak|tdk|bukan|belum|jangan)( jadi| boleh| dapat)? ((di)?batal(kan)?|dicabut|dihapus|dicoret|ditunda)"]
   batal: [(tender |paket )?(gagal|batal|dibatalkan)( .*)?]
   # Kata dalam judul kolom, juga di antara kurung, yang membedakan dua kolom untuk satu isian.

@@ -202,11 +202,15 @@ def _apply_ticks(
         if ticks.get(key, doubt is None or doubt.is_taken):
             taken.append((table, row))
         else:
-            account.skip(row.line, doubt.reason if doubt and key not in ticks else _UNTICKED, row.sheet)
+            account.skip(row.line, _UNTICKED if key in ticks else "diragukan", row.sheet)
     added = {key for key, is_ticked in ticks.items() if is_ticked and key not in known}
     if added or len(taken) < len(read):  # the sum of a bill was that of other rows
         account.notes = [note for note in account.notes if "Jumlah semua butir" not in note and "cocok" not in note]
-    account.discounts = {key: amount for key, amount in account.discounts.items() if ticks.get(key, True)}
+        if account.discounts or any("RAB menyebut PPN" in note for note in account.notes):
+            account.note("Diskon dan PPN dalam RAB dihitung dari semua barisnya; periksa apakah masih benar.")
+    for key in [key for key in account.discounts if not ticks.get(key, True)]:
+        del account.discounts[key]
+        account.notes = [note for note in account.notes if not (f"Baris {key[1]} (" in note and "diskon" in note)]
     if added:
         account.take_back(added)
         taken += ((table, row) for table in tables for row in _read_added(target, table, added, read))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import ChainMap
 from collections.abc import Callable, Container, Mapping, Sequence
 from typing import Any, NamedTuple
 
@@ -101,6 +102,15 @@ def match_rows(
     hidden: dict[int, Record] = {}
     for level, traits, _, at in sorted(attempts):
         if at in unique and (found := known.find(unique[at], level, -traits, matched)) is not None:
+            is_guess = level == len(unique[at].keys) - 1 and -traits < len(unique[at].traits)
+            if (
+                is_guess
+                and known.find(unique[at], level, -traits, ChainMap({found: stored[found]}, matched)) is not None
+            ):
+                if not records[at].is_ticked:
+                    faults.append(_refuse_namesakes(records[at]))
+                    del unique[at]
+                continue
             if sees(stored[found]):
                 visible[records[at].key] = stored[found]
             matched[found] = with_values(stored[found], dict(values_at_places(records[at].value)))
@@ -153,6 +163,12 @@ def _fold(row: Row, *keys: str) -> tuple[str, ...]:
 def _refuse_closed(record: Record, state: str) -> Fault:
     message, remedy = f"paketnya sudah {state}, jadi tidak diperbarui", "buka kembali paket itu, lalu ulangi impornya"
     return Fault(record.row, "", Problem(message, remedy=remedy, kode="paket-ditutup"), record.sheet)
+
+
+def _refuse_namesakes(record: Record) -> Fault:
+    message = "ada beberapa paket senama yang tersimpan, dan tidak jelas mana yang diperbarui"
+    remedy = "beri kode RUP atau lokasinya, atau centang untuk mengambilnya sebagai paket baru"
+    return Fault(record.row, "", Problem(message, remedy=remedy, kode="baris-ganda"), record.sheet)
 
 
 def _duplicate(record: Record, first: Record) -> Fault:

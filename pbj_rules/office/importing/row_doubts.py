@@ -89,7 +89,8 @@ def _is_heading(package: Package, parts: Sequence[_Branch], name: int) -> bool:
     is_capital = _read(row, name).isupper() and not any(_read(one, name).isupper() for one in rows)
     is_above = all(part.is_parent for part in parts) and len(parts) > 1
     lacks_details = not package.has_details and all(part.package.has_details for part in parts) and len(parts) > 1
-    return is_above or lacks_details or (is_capital and (len(parts) > 1 or parts[0].is_parent))
+    is_labelled = matches("label_kelompok", " ".join(_read(row, name).removeprefix("Sub").split()[:1]))
+    return is_labelled or is_above or lacks_details or (is_capital and (len(parts) > 1 or parts[0].is_parent))
 
 
 def _read(row: Row, at: int) -> str:

@@ -6,6 +6,7 @@ import re
 from pathlib import Path
 
 import docx
+import openpyxl
 import pytest
 from lxml import html
 
@@ -167,6 +168,37 @@ def test_a_table_without_rows_says_so(program):
 )
 def test_other_spellings_give_the_same_total(program, table, total):
     assert f"disimpan: 1 baris, {rupiah(total)}" in Preview(program, table, HPS).text
+
+
+@pytest.mark.usefixtures("package")
+def test_a_discount_goes_with_the_rows_that_it_came_with(desk, program):
+    Preview(program, "7", HPS).take()
+    Preview(program, "5d", HPS).take()
+    assert "diskon" not in whole_text(desk.download(1, "hps"))
+
+
+def test_an_update_does_not_pick_one_of_two_namesakes(desk, program):
+    run_import(desk, "6b")
+    preview = Preview(program, "Nama Paket;Satuan Kerja;Pagu\nJalan Lingkungan;Dinas Kesehatan;51000000\n")
+    assert "tidak jelas mana yang diperbarui" in preview.text
+    preview.tick(2).send().take()
+    assert [one["pagu"] for one in list_packages(desk)] == [50_000_000, 75_000_000, 51_000_000]
+
+
+def test_a_hierarchy_without_codes_is_known_by_its_names(program):
+    rows = {"Program Sehat": 100, "Kegiatan Sarana": 70, "Meja": 30, "Kursi": 40, "Kegiatan Obat": 30, "Obat": 30}
+    table = "Nama Paket;Pagu\n" + "".join(f"{name};{amount}000000\n" for name, amount in rows.items())
+    assert [row[0] for row in Preview(program, table).list_ticked()] == ["Meja", "Kursi", "Obat"]
+
+
+def test_only_the_cells_that_their_format_scales_are_not_multiplied(desk):
+    book = openpyxl.Workbook()
+    for row in (["Nama Paket", "Pagu (Rp ribu)"], ["Meja", 25_000_000], ["Kursi", 31_000]):
+        book.active.append(row)
+    book.active["B2"].number_format = "#,##0,"
+    book.save(file := io.BytesIO())
+    import_packages(desk, file.getvalue(), "Sari", "baru", ignore_progress)
+    assert [one["pagu"] for one in list_packages(desk)] == [25_000_000, 31_000_000]
 
 
 def test_a_change_is_shown_before_it_is_stored(desk, program):
