@@ -115,6 +115,7 @@ turunan:
   # ======== hanya untuk pemeriksaan: volume yang kurang, dan keterlambatan
   # Temuan menahan naskah yang mencetak sumber pertama nilainya. Karena itu `bruto` disebut lebih dahulu, di sini dan di bawah.
   di_atas_diterima: {hitung: {tambah: [bruto, dibayar_sebelumnya], kurang: [nilai_diterima], paling_sedikit: 0}}
+  bruto_dikurangi: {tabel: {baris: [{bila: {bruto: {ada: ya}, sudah_dikurangkan: {di_atas: 0}}, maka: 1}, {maka: 0}]}}
   diterima_belum_dibayar: {hitung: {tambah: [nilai_diterima], kurang: [dibayar_sebelumnya], paling_sedikit: 0}}
   nilai_awal: {pakai: {yang_ada: [kontrak.nilai_awal]}}
   hari_lewat: {hari: {dari: harus_selesai, sampai: akhir_pekerjaan}}

@@ -2263,7 +2263,7 @@ pemeriksaan:
           dan p.harga_butir_diterima < p.harga_butir dan p.di_atas_diterima > 1
         pesan: "Volume yang diterima bernilai {p.nilai_diterima}, jadi dengan pembayaran ke-{p.ke} sebesar {p.bruto} penyedia dibayar lebih {p.di_atas_diterima}. Buat adendum kontrak yang mengurangi volumenya, atau ketik nilai prestasi paling banyak {p.diterima_belum_dibayar}."
       - bertanya: true
-        bila: p.bruto > 0 dan p.dibayar_kurang = 1 dan p.di_atas_diterima <= 1 dan p.nilai_diterima < p.nilai_kontrak
+        bila: p.bruto > 0 dan p.dibayar_kurang = 1 dan p.di_atas_diterima <= 1 dan p.bruto_dikurangi = 1
         pesan: "Yang diterima bernilai {p.nilai_diterima} dari kontrak {p.nilai_kontrak}, dan hanya itu yang dibayar. Volume yang berubah seharusnya dimuat dalam adendum kontrak."
       - bila: >-
           ada p.butir_kurang dan p.butir_kurang > 0 dan p.bruto > 0 dan p.sisa_kontrak = 0 dan p.nilai_kontrak >= p.nilai_awal

@@ -195,10 +195,12 @@ def test_no_shipped_template_decides_by_a_free_text():
         own = {one.name for one in fields.entries_of(file.stem)} if file.stem in fields.papers else set()
         names = "|".join(draft_states.list_free_texts(fields) - own)
         harmless = re.compile(rf"(\{{\{{|else) ({names})( \| upper)? (\}}\}}|if|or)|({names}) is string")
+        # Such a test decides only whether the text itself is repeated after an official's title.
+        repeated = re.compile(rf"not \(({names}) \| lower in \w+\.jabatan \| lower\)")
         with ZipFile(file) as parts:
             text = "".join(parts.read(one).decode() for one in parts.namelist() if one.endswith(".xml"))
         for tag in re.findall(r"\{[{%].*?[%}]\}", re.sub("<[^>]+>", "", text)):
-            assert not re.search(rf"(?<![.\w])({names})\b", harmless.sub("", tag)), (file.name, tag)
+            assert not re.search(rf"(?<![.\w])({names})\b", harmless.sub("", repeated.sub("", tag))), (file.name, tag)
 
 
 def test_each_form_has_its_own_skipped_checks():

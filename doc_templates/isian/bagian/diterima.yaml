@@ -62,21 +62,27 @@ turunan:
         diragukan: # mungkin diterima pada pemeriksaan lain
           tabel:
             baris:
-              - {bila: {banyak_senama: 0, banyak_dikenal: {ada: ya, di_atas: 0}, kuantitas: {ada: ya, di_atas: 0}}, maka: 1}
-              - {bila: {banyak_senama: 0}, maka: 0}
-              - {bila: {senama.satuan_datang: {bukan: satuan}}, maka: 0}
-              - {bila: {cara_menilai: lengkap, banyak_kurang: 0, semua_dipesan: {ada: ya, di_atas: semua_datang}}, maka: 1}
-              - maka: 0
+              - {bila: {banyak_senama: 0, banyak_dikenal: {ada: ya, di_atas: 0}, kuantitas: {ada: ya, di_atas: 0}}, maka: ragu}
+              - {bila: {banyak_senama: 0}, maka: pasti}
+              - {bila: {senama.satuan_datang: {bukan: satuan}}, maka: pasti}
+              - {bila: {cara_menilai: lengkap, banyak_kurang: 0, semua_dipesan: {ada: ya, di_atas: semua_datang}}, maka: ragu}
+              - maka: pasti
         harga: {hitung: {tambah: [kuantitas], kali: [harga_satuan]}}
         harga_diterima: {judul: harga yang diterima, hitung: {tambah: [kuantitas_diterima], kali: [harga_satuan]}}
   harga_butir: {jumlah: {dari: butir_dinilai, kolom: harga}}
   harga_butir_diterima: {judul: harga butir yang diterima, jumlah: {dari: butir_dinilai, kolom: harga_diterima}}
-  butir_diragukan: {saring: {dari: butir_dinilai, kolom: diragukan, sama: [1]}}
+  butir_diragukan: {saring: {dari: butir_dinilai, kolom: diragukan, sama: [ragu]}}
   sebutan_diragukan: {judul: butir yang tidak seluruhnya diperiksa, gabung: {dari: butir_diragukan, kolom: uraian, pemisah: ";"}}
-  # Sebanding dengan kontrak seperti ditandatangani: harga satuan mungkin belum termasuk PPN, dan adendum mungkin hanya mengubah nilainya.
-  nilai_menurut_awal: {hitung: {tambah: [kontrak.nilai_awal], kali: [harga_butir_diterima], bagi: [kontrak.jumlah_barang_awal], paling_banyak: kontrak.nilai}}
-  nilai_menurut_kini: {hitung: {tambah: [kontrak.nilai], kali: [harga_butir_diterima], bagi: [harga_butir]}}
-  nilai_diterima: {judul: nilai pekerjaan yang diterima, pakai: {yang_ada: [nilai_menurut_awal, nilai_menurut_kini]}}
+  # Sebanding, karena harga satuan mungkin belum termasuk PPN. Adendum yang menurunkan nilai sebesar kekurangan itu tidak dipotong lagi.
+  nilai_menurut_awal: {hitung: {tambah: [kontrak.nilai_awal], kali: [harga_butir_diterima], bagi: [kontrak.jumlah_barang_awal]}}
+  di_atas_awal: {hitung: {tambah: [kontrak.nilai], kurang: [nilai_menurut_awal], paling_sedikit: 0}}
+  di_bawah_awal: {hitung: {tambah: [nilai_menurut_awal], kurang: [kontrak.nilai], paling_sedikit: 0}}
+  harga_dinilai:
+    tabel:
+      baris:
+        - {bila: {di_atas_awal: {ada: ya, sampai: 1}, di_bawah_awal: {ada: ya, sampai: 1000}, kontrak.banyak_adendum: {di_atas: 0}}, maka: "{harga_butir}"}
+        - maka: "{harga_butir_diterima}"
+  nilai_diterima: {judul: nilai pekerjaan yang diterima, hitung: {tambah: [kontrak.nilai], kali: [harga_dinilai], bagi: [harga_butir]}}
   kurang_diterima:
     tabel:
       baris:

@@ -42,17 +42,6 @@ class Explainer:
         kind = "Kata-kata ini dipilih oleh keputusan itu." if anchor.chosen else f"Nilai: {self.titles(anchor.names)}."
         return [made[0], kind, *made[1:]]
 
-    def list_comments(self, anchors: Iterable[Anchor]) -> list[list[str]]:
-        """The comments of a draft. Where the same decisions come again, only they and their rows are repeated."""
-        comments, explained = [], set[str]()
-        for anchor in anchors:
-            lines, decided = self.comment(anchor), {one.id for one in self.decisions(anchor.names)}
-            if decided and decided <= explained:
-                lines = [*lines[:3], "Dasarnya ada pada komentar pertama tentang keputusan ini."]
-            explained |= decided
-            comments.append(lines)
-        return comments
-
     def why(self, names: Sequence[str]) -> str:
         """The same in one line: rows and bases."""
         said = [

@@ -88,8 +88,10 @@ def test_a_changed_file_still_gets_what_was_issued(desk, file, run, tmp_path):
     code, said = run(with_values(file, {PRICE: 520_000_000}), "hps")
     assert (code, PRICE in said, (tmp_path / "out" / issued.name).read_bytes()) == (0, True, issued.content)
     correction = {"isian.hps.koreksi": {"nomor": issued.nomor, "sebab": "salah ketik"}}
-    assert run(with_values(file, correction), "hps")[0] != 0
+    assert run(with_values(file, correction | {"paket.lokasi": "Juai"}), "hps")[0] != 0
     assert list_issues(desk) == [("hps", WHO)]
+    assert run(with_values(file, correction), "hps")[0] == 0
+    assert len(list_issues(desk)) == 2
 
 
 def test_all_papers_are_issued_or_none(desk, run):

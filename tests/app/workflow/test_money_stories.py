@@ -90,7 +90,7 @@ def test_goods_paid_for_that_never_came_are_settled_and_claimed_back(desk):
 
 
 def test_a_shortfall_that_an_addendum_took_off_the_value_is_not_deducted_again(desk):
-    story = Story(desk, contract("Pengadaan Meja Lipat", [("Meja", 40, 2_220_000)], SHORT))
+    story = Story(desk, contract("Pengadaan Meja Susun", [("Meja", 40, 2_220_000)], SHORT))
     story.record("adendum-kontrak", "2026-08-20", sebab="kondisi lapangan", nilai_baru=77_700_000)
     story.hand_over("2026-09-02", 35)
     assert story.pay("2026-09-04").gross == 77_700_000

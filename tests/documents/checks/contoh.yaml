@@ -721,6 +721,17 @@
   pokok: nilai-tetap-tetapi-berubah
   salah: {kasus: spk-lengkap-barang, ubah: {isian.adendum-kontrak: {sebab: administrasi, perubahan: [{hal: Nilai kontrak, semula: Rp90.000.000, menjadi: Rp80.000.000}]}}}
   boleh: {kasus: spk-lengkap-barang, ubah: {isian.adendum-kontrak: {sebab: kondisi lapangan, nilai_baru: 80000000}}, karena: nilai baru diketik pada isiannya}
+- pemeriksaan: adendum-kosong-atau-bertentangan
+  pokok: nilai-naik-tetapi-volume-turun
+  salah:
+    kasus: spk-lengkap-barang
+    ubah:
+      isian.adendum-kontrak: {sebab: kondisi lapangan, nilai_baru: 130000000, volume: [{uraian: Kursi tunggu empat dudukan, satuan: unit, semula: 40, menjadi: 38, harga_satuan: 3219000}]}
+  boleh:
+    kasus: spk-lengkap-barang
+    ubah:
+      isian.adendum-kontrak: {sebab: kondisi lapangan, volume: [{uraian: Kursi tunggu empat dudukan, satuan: unit, semula: 40, menjadi: 38, harga_satuan: 3219000}]}
+    karena: nilainya mengikuti volumenya
 - pemeriksaan: aset-melebihi-yang-diterima
   salah: {kasus: spk-lengkap-barang, ubah: {'isian.ba-pemeriksaan-hasil.hasil_periksa[1].volume_diterima': 38 unit, isian.penyerahan-ke-pa: {nilai_perolehan: 200000000}}}
   boleh: {kasus: spk-lengkap-barang, ubah: {'isian.ba-pemeriksaan-hasil.hasil_periksa[1].volume_diterima': 38 unit, isian.penyerahan-ke-pa: {}}, karena: nilainya dihitung dari yang diterima}

@@ -54,7 +54,7 @@ def test_a_paper_that_the_case_does_not_make_is_refused_with_those_that_it_makes
     first, second = map(str, refused.value.problems)
     assert "tidak menghasilkan naskah `bap`" in first
     assert "adendum" in first
-    assert "`bapp`" in first.partition(")")[2]
+    assert "maksudnya" not in first  # it would be another official paper
     assert "tidak menghasilkan naskah `bapp.2`" in second
 
 

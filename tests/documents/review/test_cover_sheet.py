@@ -17,6 +17,7 @@ from attrs import evolve
 
 from pbj_rules import Engine
 from pbj_rules.documents import Profile, ReviewSheet, read_sheet, review_sheet
+from pbj_rules.documents.fields.names import PROGRAM
 from pbj_rules.documents.fields.template_folder import TemplateFolder
 from pbj_rules.documents.ooxml.packing import pack, unpack
 from pbj_rules.documents.ooxml.seal import short_code
@@ -162,7 +163,7 @@ def test_the_pages_hold_every_statement(name: str, make: Any, engine: Engine, of
         for one in paper["pernyataan"]:
             # A long sentence is shown by its beginning and its end.
             assert bare(one["isi"])[:100] in shown
-            assert bare(one["sumber"].split(".")[0]) in shown
+            assert {"aturan": "keputusan", PROGRAM: "hitungan"}.get(one["asal"], bare(one["asal"])) in shown
     assert short_code(sheet.data["segel"]) in shown
     (tmp_path / "lembar-tinjauan.docx").write_bytes(sheet.content)
     assert faults(tmp_path / "lembar-tinjauan.docx") == []

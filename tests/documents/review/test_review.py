@@ -13,6 +13,7 @@ from lxml import etree
 
 from pbj_rules import Engine, Result
 from pbj_rules.documents import Profile, Review, review_papers
+from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.documents.review.explaining import Explainer
 from pbj_rules.documents.templates.compiled import compile_template
 from pbj_rules.engine.result import Keputusan
@@ -178,7 +179,7 @@ def _assert_cited(text: str, decision: Keputusan, engine: Engine) -> None:
         assert f"Baris {decision.baris} (Pasal 4 ayat (1)" in text
     else:
         assert f"Baris {decision.baris}, aturan" in text
-        assert decision.sumber.pasal in text
+        assert SHIPPED.definitions.cite_as_amended(decision.sumber.pasal) in text
     assert f"Bunyi peraturan: “{decision.kutipan}”" in text
     for name in decision.fakta:
         assert f"{engine.regulation.fakta[name].symbol.title} = " in text

@@ -98,7 +98,7 @@ def test_a_large_order_needs_a_guarantee_since_2025(day, needed):
     case = make_case(day, "e-purchasing", 900_000_000) | {"isian": {"kontrak": {"nilai": 900_000_000}}}
     assert any("Rp45.000.000" in one.pesan for one in OFFICE.prepare(case).findings) == needed
     text = render_text(case, "surat-pesanan")
-    assert ("jaminan pelaksanaan" in text) == needed
+    assert ("menyerahkan jaminan pelaksanaan" in text) == needed
     assert "oleh Pejabat Pembuat Komitmen" in text
 
 
