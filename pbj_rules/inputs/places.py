@@ -89,7 +89,8 @@ def flatten_merge_patch(target: Mapping[str, Any], patch: Mapping[str, Any], par
             values |= flatten_merge_patch(old, value, f"{place}.")
         else:
             values[place] = _strip_nulls(value)
-            values |= dict.fromkeys(_list_nulls(value, place))  # no effect, but one may be misspelt
+            if old is None:  # they have no effect, but one may be misspelt
+                values |= dict.fromkeys(_list_nulls(value, place))
     return values
 
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from typing import Final
 from unicodedata import normalize
 
@@ -16,12 +15,10 @@ _SIGNS: Final = {
     # NFKC would turn these into digits: a footnote mark must not lengthen the number before it.
     **dict.fromkeys(map(ord, "⁰¹²³⁴⁵⁶⁷⁸⁹"), "^"),
 }
-# NFKC would make it one more digit. After a letter it is a power, as in m².
-_FOOTNOTE: Final = re.compile(r"(?<![^\W\d_])⁽?[⁰¹²³⁴-⁹]+[⁾)]?(?![⁄/])")
 
 
 def normalize_text(text: str) -> str:
     """Return the text in lower case with plain spaces and dashes, without a spreadsheet's leading apostrophe."""
     if not text.isascii():
-        text = normalize("NFKC", _FOOTNOTE.sub("", text).translate(_SIGNS))
+        text = normalize("NFKC", text.translate(_SIGNS))
     return " ".join(text.lower().split()).removeprefix("'")

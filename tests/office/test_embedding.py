@@ -92,7 +92,9 @@ def test_a_removed_row_with_a_later_one_warns(desk):
     assert desk.fill(1, "Sari", {"penyedia[2]": None, "penyedia[1].nama": "Y"}).moved == ()
 
 
-@pytest.mark.parametrize("place", ["paket.lokasii", "isian.hpss", "isian.hps.rincian[1].uraiann", "fakta.jumlah_penawar", "pakett"])
+@pytest.mark.parametrize(
+    "place", ["paket.lokasii", "isian.hpss", "isian.hps.rincian[1].uraiann", "fakta.jumlah_penawar", "pakett"]
+)
 def test_a_misspelt_removal_warns(desk, place):
     desk.begin(TENDER, "Sari")
     unchanged = desk.fill(1, "Sari", {place: None})

@@ -45,6 +45,7 @@ _MAX_COLUMNS: Final = 16_384
 _TRUE: Final = ("1", "true")
 _SCALED: Final = ","
 _RAISED: Final = str.maketrans("0123456789", "⁰¹²³⁴⁵⁶⁷⁸⁹")
+_AMOUNT: Final = re.compile(r"(?i)(?:rp\.? ?)?[0-9][0-9.,]{3,}-? ?")
 _MERGE: Final = re.compile(rb"""<(?:\w+:)?mergeCell\s+ref=["']([A-Z]{1,3})(\d{1,7}):([A-Z]{1,3})(\d{1,7})["']""")
 _ESCAPE: Final = re.compile(r"_x(00[0-9A-Fa-f]{2})_")
 _LITERAL: Final = re.compile(r'"[^"]*"|[\\_*].|\[[^\]]*\]')  # of a number format
@@ -246,8 +247,10 @@ def _join_text(element: Any) -> str:
         text = ""
         for run in (one for one in element.iter("{*}t") if not one.getparent().tag.endswith("rPh")):
             is_raised = run.getparent().find("{*}rPr/{*}vertAlign[@val='superscript']") is not None
-            is_footnote = is_raised and not text[-1:].isalpha()  # the 2 of m2 is none
-            text += (run.text or "").translate(_RAISED) if is_footnote else run.text or ""
+            if not is_raised or text[-1:].isalpha():  # the 2 of m2 is no footnote
+                text += run.text or ""
+            elif not _AMOUNT.fullmatch(text):
+                text += (run.text or "").translate(_RAISED)
     return _ESCAPE.sub(lambda found: chr(int(found[1], 16)), text) if "_x" in text else text
 
 

@@ -76,7 +76,7 @@ def test_a_short_delivery_is_certified_and_paid_as_received(desk):
 
 
 def test_goods_paid_for_that_never_came_are_settled_and_claimed_back(desk):
-    story = Story(desk, contract("Pengadaan Meja Rapat", [("Meja", 50, 2_220_000)], SHORT, cara_bayar="bulanan"))
+    story = Story(desk, contract("Pengadaan Meja Bundar", [("Meja", 50, 2_220_000)], SHORT, cara_bayar="bulanan"))
     story.progress("2026-08-03", 90)
     story.pay("2026-08-04")
     story.issue(story.hand_over("2026-09-02", 40))

@@ -14,7 +14,6 @@ from pbj_rules.app.admin import import_grid
 from pbj_rules.app.admin.importing import import_packages
 from pbj_rules.runtime.jobs import ignore_progress
 from pbj_rules.values.formatting import rupiah
-from pbj_rules.values.parse import parse_value
 from tests.documents.reading_word import whole_text
 from tests.reviewer import load_short_case
 from tests.trials import subset
@@ -116,11 +115,6 @@ def test_the_multiplier_is_asked(desk, program):
     assert "Rp53.000.000.000,00" in Preview(program, "3a").send(pengali="ya").text
     run_import(desk, "3a", multiplies=True)
     assert list_packages(desk)[0]["pagu"] == 45_000_000_000
-
-
-@pytest.mark.parametrize(("kind", "text", "value"), [("rupiah", "150.000¹", 150_000), ("ukuran", "12 m²", "12 m²")])
-def test_a_footnote_mark_is_no_digit(kind, text, value):
-    assert parse_value(kind, text) == value
 
 
 @pytest.mark.parametrize(
