@@ -39,81 +39,46 @@ nav:
   - Start:
       - Overview: README.md
       - installation.md
+      - concepts.md
       - reference/scope.md
       - reference/compatibility.md
-      - reference/glossary.md
       - CHANGELOG.md
-  - Staf:
-      - staf/mulai.md
-      - staf/metode.md
-      - staf/lampiran.md
-      - staf/impor.md
-      - staf/rab.md
-      - staf/dari-ekspor.md
-      - staf/nilai.md
-      - staf/daftar-hitam.md
-      - staf/berkas-kasus.md
-      - staf/pertanyaan.md
-      - staf/jadwal.md
-      - staf/borongan.md
-  - Kantor:
-      - kantor/windows.md
-      - kantor/profil.md
-      - kantor/server-dan-akun.md
-      - kantor/pemisahan-tugas.md
-      - kantor/penerbitan.md
-      - kantor/templat-dari-surat.md
-      - kantor/ubah-templat.md
-      - kantor/berkas-word.md
-      - kantor/aturan.md
-      - kantor/aturan-paket.md
-      - kantor/definisi.md
-      - kantor/aturan-sendiri.md
-      - kantor/beberapa-proses.md
-      - kantor/nginx.md
-      - kantor/layanan.md
-      - kantor/cadangan.md
-      - kantor/pembaruan.md
-      - kantor/skala.md
-  - Hukum:
-      - hukum/tinjauan.md
-      - hukum/pemeriksaan.md
-      - hukum/pajak.md
-      - hukum/kontrak.md
-      - hukum/uang.md
-      - hukum/keaslian.md
-      - hukum/buku-aturan.md
-      - hukum/versi.md
-      - hukum/mengubah-aturan.md
-      - hukum/perubahan.md
-      - hukum/uji-aturan.md
   - Integration:
       - integration/guide.md
       - integration/own-rules.md
       - integration/packages.md
-      - integration/events.md
-      - integration/recap.md
-      - integration/applications.md
       - integration/http.md
-      - integration/permissions.md
+      - integration/applications.md
       - integration/data-engineers.md
-      - integration/bpmn.md
+  - Staf:
+      - staf/mulai.md
+      - staf/metode.md
+      - staf/impor.md
+      - staf/daftar-hitam.md
+      - staf/baris-perintah.md
+  - Kantor:
+      - kantor/windows.md
+      - kantor/profil.md
+      - kantor/akun.md
+      - kantor/penerbitan.md
+      - kantor/server.md
+      - kantor/cadangan.md
+  - Hukum:
+      - hukum/tinjauan.md
+      - hukum/pemeriksaan.md
+      - hukum/pajak.md
+      - hukum/versi.md
+      - hukum/mengubah-aturan.md
+      - hukum/templat.md
   - Reference:
       - reference/api.md
       - reference/cli.md
-      - reference/configuration.md
       - reference/json.md
-      - reference/errors.md
       - reference/rule-language.md
       - reference/templates.md
       - reference/tables.md
-      - reference/proof.md
-      - reference/matrix.md
+      - reference/audit.md
   - Development:
       - development/design.md
-      - development/one-value.md
-      - development/one-save.md
-      - development/caches.md
-      - development/windows.md
       - development/benchmarks.md
       - CONTRIBUTING.md

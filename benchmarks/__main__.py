@@ -24,7 +24,6 @@ from benchmarks.report import format_result, write_report
 from benchmarks.results import Result, describe_machine, load_results, measure, save_results
 from benchmarks.rule_change import rule_change
 from benchmarks.saving import saving
-from benchmarks.scale import write_scale
 from benchmarks.starting import start
 
 
@@ -69,7 +68,6 @@ def main() -> None:
         ordered = {part: results[part] for part in (*parts, "load") if part in results}
         save_results(ordered)
         write_report(ordered)
-        write_scale(ordered)
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-# Definisi yang dipakai naskah dan pemeriksaan bersama-sama (docs/kantor/definisi.md).
+# Definisi yang dipakai naskah dan pemeriksaan bersama-sama (docs/hukum/templat.md).
 # Kantor menulis hanya yang berbeda dalam definisi.yaml di foldernya. Daftar dalam [ ] diganti seluruhnya.
 
 pemenang: # penawar peringkat 1 yang tidak gugur

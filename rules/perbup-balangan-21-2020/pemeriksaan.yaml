@@ -10,7 +10,7 @@
 #   bertanya true: temuan ini bertingkat periksa, apa pun tingkat pemeriksaannya
 #   tingkat  salah: naskah final yang memuatnya tidak dicetak, kecuali petugas menulis alasannya. periksa: ditanyakan
 #
-# Kantor mengubah atau mematikan suatu pemeriksaan dalam aturan/pemeriksaan.yaml (docs/kantor/aturan.md).
+# Kantor mengubah atau mematikan suatu pemeriksaan dalam aturan/pemeriksaan.yaml (docs/hukum/mengubah-aturan.md).
 # Arti `pemenang`, `harga_akhir`, `batas_penawaran`, jumlah HPS, dan nama tahap ada dalam doc_templates/definisi.yaml.
 
 besaran: # nilai yang berubah menurut hari atau paketnya; yang pertama syaratnya benar berlaku

@@ -1,4 +1,4 @@
-# Yang diharapkan dari kasus di folder ini, dibandingkan oleh `pbj test`. Cara menulisnya: docs/hukum/uji-aturan.md
+# Yang diharapkan dari kasus di folder ini, dibandingkan oleh `pbj test`. Cara menulisnya: docs/hukum/mengubah-aturan.md
 
 tahap-pesanan-tanpa-anggaran:
   status: dibatalkan

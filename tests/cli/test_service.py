@@ -1,4 +1,4 @@
-"""The units of docs/kantor/layanan.md are valid, and their commands work as printed."""
+"""The units of docs/kantor/server.md are valid, and their commands work as printed."""
 
 import re
 import shlex
@@ -21,7 +21,7 @@ PASSWORD = "sandi-yang-panjang"
 @pytest.fixture
 def units(tmp_path):
     """By file name. Only the paths and the port differ from the manual."""
-    texts = (block.code for block in find_blocks("docs/kantor/layanan.md") if block.language == "ini")
+    texts = (block.code for block in find_blocks("docs/kantor/server.md") if block.language == "ini")
     moved = (text.replace("/opt/pbj/bin", str(Path(sys.executable).parent)).replace("8731", "0") for text in texts)
     return {re.search(r"system/(\S+)", one)[1]: re.sub(r"/var/(\w+)/pbj", rf"{tmp_path}/\1", one) for one in moved}
 

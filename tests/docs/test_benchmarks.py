@@ -1,8 +1,8 @@
-"""The benchmark pages say what was measured."""
+"""The benchmark page says what was measured."""
 
 import pytest
 
-from benchmarks import report, scale
+from benchmarks import report
 from benchmarks.measuring import costs, faster
 from benchmarks.results import check_target, load_results
 
@@ -22,10 +22,9 @@ def test_a_missed_figure_never_reads_as_its_limit(must, figure, printed, verdict
     assert (said.split()[1], found) == (printed, verdict)
 
 
-@pytest.mark.parametrize(("module", "write"), [(report, report.write_report), (scale, scale.write_scale)])
-def test_page_matches_the_stored_results(module, write, tmp_path, monkeypatch):
-    published = module.PAGE.read_text(encoding="utf-8")
-    monkeypatch.setattr(module, "PAGE", tmp_path / "page.md")
+def test_page_matches_the_stored_results(tmp_path, monkeypatch):
+    published = report.PAGE.read_text(encoding="utf-8")
+    monkeypatch.setattr(report, "PAGE", tmp_path / "page.md")
     monkeypatch.setattr(report, "CHART", tmp_path / "chart.svg")
-    write(load_results())
-    assert module.PAGE.read_text(encoding="utf-8") == published
+    report.write_report(load_results())
+    assert report.PAGE.read_text(encoding="utf-8") == published

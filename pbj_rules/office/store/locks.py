@@ -1,7 +1,7 @@
 """PostgreSQL's advisory locks, which let writers of different packages run at once.
 
 A writer holds either the whole office, or a share of it and the locks of what it changes. All last until the commit.
-They are taken in the order of `Lock`; see docs/development/one-save.md. On SQLite, and for a writer that holds the
+They are taken in the order of `Lock`; see docs/development/design.md. On SQLite, and for a writer that holds the
 whole office, the functions here lock nothing.
 """
 

@@ -159,7 +159,7 @@ def test_simultaneous_retries_change_a_package_once(address):
 
 
 def test_the_guides_callback_prints_what_it_says(own_folder, monkeypatch, capsys):
-    guide = (Path(__file__).parents[3] / "docs/integration/events.md").read_text("utf-8")
+    guide = (Path(__file__).parents[3] / "docs/integration/http.md").read_text("utf-8")
     (code,) = re.findall(r"```python\n(.*?)```", guide, re.DOTALL)
     monkeypatch.chdir(own_folder.parent)
     exec(code, {})

@@ -50,7 +50,7 @@ def test_papers_and_checks_share_winner_and_price(tmp_path, override, bid, other
 
 
 def test_the_documented_overrides_take_effect(tmp_path):
-    page = (Path(__file__).parents[3] / "docs/kantor/definisi.md").read_text(encoding="utf-8")
+    page = (Path(__file__).parents[3] / "docs/hukum/templat.md").read_text(encoding="utf-8")
     office = open_office(tmp_path, "".join(re.findall(r"```yaml\n(.*?)```", page, re.DOTALL)))
     assert find_ids(build_case("Setor amplop"), office) == [EARLY]
 

@@ -1,4 +1,4 @@
-"""A new paper begins as a copy of another, as docs/kantor/ubah-templat.md tells staff."""
+"""A new paper begins as a copy of another, as docs/hukum/templat.md tells staff."""
 
 from __future__ import annotations
 

@@ -14,7 +14,7 @@ from tests.app.web.admin.test_importing import take
 from tests.releases.office import open_office
 from tests.yaml_files import load_yaml
 
-GUIDE = (Path(__file__).parents[4] / "docs" / "staf/dari-ekspor.md").read_text(encoding="utf-8")
+GUIDE = (Path(__file__).parents[4] / "docs" / "staf/impor.md").read_text(encoding="utf-8")
 BLOCKS = dict(re.findall(r"```(\w+)\n(.*?)```", GUIDE, re.DOTALL))
 ANSWERS = {
     "perlu_asistensi": False,
