@@ -1,4 +1,4 @@
-"""Run the load trial, and update the benchmark and capacity pages. Needs Linux, wrk, PostgreSQL and LibreOffice."""
+"""Run the load trial, and update the benchmark page. Needs Linux, wrk, PostgreSQL and LibreOffice."""
 
 from __future__ import annotations
 
@@ -7,7 +7,6 @@ import argparse
 from benchmarks.load import SECONDS, load
 from benchmarks.report import format_result, write_report
 from benchmarks.results import load_results, measure, save_results
-from benchmarks.scale import write_scale
 
 
 def main() -> int:
@@ -20,7 +19,7 @@ def main() -> int:
     print(*map(format_result, measured), sep="\n")
     if not options.no_write:
         results = load_results() | {"load": measured}
-        for write in (save_results, write_report, write_scale):
+        for write in (save_results, write_report):
             write(results)
     return int(any(verdict != "met" for one in measured for _, _, verdict in one.targets))
 
