@@ -18,3 +18,40 @@ anggapan:
 
 menurut: # isian yang ditetapkan aturan menurut nilai paket, sehingga ikut bersandar pada anggapannya
   isian.kontrak.bentuk: paket.bentuk_kontrak
+
+# Halaman hanya menanyakan usulan yang berupa dugaan. Dalam dua daftar ini, * berarti apa saja.
+dihitung: # mengikuti nilai lain menurut tabel pajak atau naskah terdahulu, seperti halnya hitungan
+  - isian.*.ppn
+  - isian.*.pph
+  - isian.*.pph_persen
+  - isian.*.jenis_pph
+  - isian.*.pemungut_pajak
+  - isian.kontrak.nilai
+  - isian.ba-uang-muka.nilai
+  - isian.ba-pembayaran.kemajuan
+  - isian.ba-pembayaran.persen
+  - isian.ba-pemeriksaan-termin.pekerjaan.uraian
+  - isian.ba-pemeriksaan-termin.pekerjaan.lalu
+  - isian.ba-pemeriksaan-hasil.hasil_periksa.uraian
+  - isian.ba-pemeriksaan-hasil.hasil_periksa.volume_kontrak
+  - isian.bast-akhir.pengembalian
+
+didahulukan: # mengubah uang atau akibat hukum, seperti setiap jumlah rupiah
+  - penyedia.*
+  - paket.bentuk_kontrak
+  - isian.belanja.*
+  - isian.*.perlakuan_pp?
+  - isian.*.cara_pembayaran
+  - isian.*.tanggal_faktur
+  - isian.*.tahun_beban
+  - isian.*_persen
+  - isian.*.pemeliharaan_*
+  - isian.*.benar
+  - isian.kontrak.jenis
+  - isian.kontrak.denda
+  - isian.kontrak.cara_bayar
+  - isian.kontrak.mulai
+  - isian.kontrak.selesai
+  - isian.kontrak.masa_hari
+  - isian.bast*.tanggal
+  - isian.bast-pembelian.rincian*

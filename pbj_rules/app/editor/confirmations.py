@@ -2,45 +2,103 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+import re
 from decimal import Decimal
-from typing import Any
+from typing import Any, Final
 
-from attrs import frozen
+from attrs import field, frozen
 
 from pbj_rules.app.packages.package import Package
-from pbj_rules.app.packages.places import called, entry_of, quoted
+from pbj_rules.app.packages.places import called, entries_in, entry_of, quoted
+from pbj_rules.documents.forms.form import Form
+from pbj_rules.documents.papers.printed_values import index_place
+from pbj_rules.documents.papers.sources import is_listed
 from pbj_rules.engine.case.model import written_value
-from pbj_rules.inputs.places import strip_indexes
+from pbj_rules.inputs.places import strip_indexes, value_at
+from pbj_rules.values.formatting import rupiah
 from pbj_rules.values.money import round_money
 from pbj_rules.values.numbers import format_number
 
 __all__ = ["Proposal", "list_shown_proposals"]
 
+_CELL: Final = re.compile(r"(?P<row>(?P<table>isian\.[^.]+\.[^\[]+|penyedia)\[(?P<number>[0-9]+)\])\..+")
+_REUSED_KINDS: Final = ("pilihan", "teks", "jumlah")  # an equal date or amount in another paper is a coincidence
+
 
 @frozen
 class Proposal:
-    """One proposed value, table or column. ``texts``: one for each row."""
+    """One proposed value, table, or value of the bidders.
+
+    Attributes:
+        texts: One for each place, or for each row of a table that is proposed whole.
+        lines: The same as people read it, each row under its name.
+        is_guess: False if it follows from other values, or an issued paper confirmed it.
+        is_weighty: Whether it changes money or a legal effect.
+    """
 
     places: tuple[str, ...]
     title: str
     texts: tuple[str, ...]
+    lines: tuple[str, ...] = field(default=(), eq=False)
+    is_guess: bool = field(default=True, eq=False)
+    is_weighty: bool = field(default=False, eq=False)
 
 
-def list_shown_proposals(package: Package, proposed: Mapping[str, Any]) -> tuple[Proposal, ...]:
-    """Return proposals by place as people read them; the cells of a column stand together."""
-    columns: dict[str, list[str]] = {}
-    for place in proposed:
-        paper, dot, rest = place.removeprefix("isian.").partition(".")
-        columns.setdefault(paper + dot + strip_indexes(rest), []).append(place)
-    return tuple(
-        Proposal(
-            tuple(places),
-            called(package, places[0]),
-            tuple(text for one in places for text in _say(package, one, proposed[one])),
-        )
-        for places in columns.values()
-    )
+def list_shown_proposals(package: Package, form: Form) -> tuple[Proposal, ...]:
+    """Return a paper's proposals in words, the weighty ones first."""
+    confirmed = _list_confirmed(package)
+    groups: dict[tuple[str, bool], list[str]] = {}
+    for place, value in form.proposals.items():
+        is_guess = place not in form.computed and not _is_confirmed(package, place, value, confirmed)
+        group = place
+        if cell := _CELL.fullmatch(place):
+            group = strip_indexes(place) if cell["table"] == "penyedia" else cell["table"]
+        groups.setdefault((group, is_guess), []).append(place)
+    found = [_describe(package, form, group, places, is_guess) for (group, is_guess), places in groups.items()]
+    return tuple(sorted(found, key=lambda one: not one.is_weighty))
+
+
+def _describe(package: Package, form: Form, group: str, places: list[str], is_guess: bool) -> Proposal:
+    texts = tuple(text for place in places for text in _say(package, place, form.proposals[place]))
+    entries = [entry_of(package, place) for place in places]
+    is_weighty = any(entry is not None and entry.kind == "rupiah" for entry in entries)
+    is_weighty |= any(is_listed(place, "didahulukan") for place in places)
+    if len(places) == 1:
+        return Proposal(tuple(places), called(package, places[0]), texts, texts, is_guess, is_weighty)
+    rows: dict[str, list[str]] = {}
+    for place, entry in zip(places, entries, strict=True):
+        text = " · ".join(_say(package, place, form.proposals[place]))
+        column = f"{entry.title} " if entry is not None and group.startswith("isian.") else ""
+        rows.setdefault(_name_row(package, form, place), []).append(column + text)
+    lines = tuple(f"{name}: {', '.join(cells)}" for name, cells in rows.items())
+    if group.startswith("penyedia") and len(set(texts)) == 1:
+        lines = (f"{texts[0]} ({len(places)} peserta)",)
+    return Proposal(tuple(places), called(package, group), texts, lines, is_guess, is_weighty)
+
+
+def _name_row(package: Package, form: Form, place: str) -> str:
+    """Return the number of a cell's row, with what its first column says."""
+    cell = _CELL.fullmatch(place)
+    assert cell is not None  # only cells are grouped
+    first = f"{cell['row']}.{entries_in(package, cell['table'])[0].name}"
+    name = form.values[first].value if first in form.values else value_at(package.stored.file, first)
+    return f"{cell['number']}. {name}" if name else f"Butir ke-{cell['number']}"
+
+
+def _list_confirmed(package: Package) -> dict[str, Any]:
+    """Return the proposals that the papers in force confirmed, by place. Some were stored without their value."""
+    papers = [one for key, one in package.binding.in_force.items() if key not in package.binding.pending]
+    return {at: one.values.get(at) for one in papers if one.values for at in map(index_place, one.usulan)}
+
+
+def _is_confirmed(package: Package, place: str, value: Any, confirmed: dict[str, Any]) -> bool:
+    """A choice or text also counts as confirmed where another paper confirmed it under the same name."""
+    if index_place(place) in confirmed:
+        return confirmed[index_place(place)] in (None, value)
+    entry = entry_of(package, place)
+    if entry is None or entry.kind not in _REUSED_KINDS or not place.startswith("isian.") or place.count(".") > 2:
+        return False
+    return any(at.endswith(f".{entry.name}") and earlier == value for at, earlier in confirmed.items())
 
 
 def _say(package: Package, place: str, value: Any) -> list[str]:
@@ -57,4 +115,6 @@ def _say(package: Package, place: str, value: Any) -> list[str]:
     entry = entry_of(package, place)
     if isinstance(value, Decimal):
         value = round_money(value) if entry is not None and entry.kind == "rupiah" else format_number(value)
+    if entry is not None and entry.kind == "rupiah" and isinstance(value, int | Decimal):
+        return [rupiah(round_money(Decimal(value)))]
     return [value if isinstance(value, str) else quoted(package, place, written_value(value))]

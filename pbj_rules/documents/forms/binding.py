@@ -26,6 +26,7 @@ from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.review.origins import Origins
 from pbj_rules.documents.templates.jinja.printout import BEGIN, END, Printout
 from pbj_rules.documents.templates.jinja.source_names import alternatives, is_ruled
+from pbj_rules.runtime.tracking import drop_origins
 
 __all__ = ["VALUE", "VALUE_END", "Binder", "Bound", "FormPrintout", "unmarked"]
 
@@ -229,7 +230,8 @@ class Binder:
         parts = name.split(".")
         for at in range(len(parts) - 1, 0, -1):
             record = self._value(".".join(parts[:at]), rows)
-            if isinstance(record, Mapping) and (place := self._place_of(record)):
+            # Looking for a record computes values on which the paper does not rest.
+            if isinstance(record, Mapping) and (place := drop_origins(self._place_of, record)):
                 return ".".join((place, *parts[at:]))
         return ""
 

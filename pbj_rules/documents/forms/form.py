@@ -22,6 +22,7 @@ from pbj_rules.documents.papers.parties import find_signers
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.documents.papers.rendering import BoundTemplate, ready_paper
+from pbj_rules.documents.papers.sources import find_computed
 from pbj_rules.documents.review.explaining import find_foreign
 from pbj_rules.documents.review.origins import SCHEDULE, Origins
 from pbj_rules.documents.review.reviewing import explainer_of
@@ -77,6 +78,7 @@ class Form:
         lists: The paths of lists that accept more rows.
         findings: The failed checks that concern it.
         proposals: The proposed values that it prints or computes from, by path.
+        computed: The paths of those proposals that only follow from other values.
         amounts: The title and text of each sum of money that it computes and prints outside the rows of tables.
     """
 
@@ -91,6 +93,7 @@ class Form:
     _notes: Callable[[], tuple[FormNote, ...]] = field(eq=False, repr=False)
     draft: BoundTemplate | None = field(default=None, eq=False, repr=False)  # what the page was printed from
     proposals: Mapping[str, Any] = field(factory=dict, kw_only=True)
+    computed: Collection[str] = field(default=(), kw_only=True)
     amounts: tuple[tuple[str, str], ...] = field(default=(), kw_only=True)
 
     @property
@@ -124,9 +127,10 @@ def form_of(
     traced = made.trace(printouts)
     pages, sources = traced.value, traced.origins
     proposals = made.select_proposals(sources)
+    computed = find_computed(sources)
     lacks = made.blanks.paths()
     digest = made.compiled.digest({name: unmarked(data) for name, data in pages.items()})
-    values = _Values(origins, proposals)
+    values = _Values(origins, proposals.keys() - computed)
     shown = [(one.place, values.state(one)) for one in printed]
     anchors = {number: names for one in printouts.values() for number, (names, _) in one.anchors.items()}
     foreign = find_foreign(anchors, regulation, result, made.production)
@@ -148,6 +152,7 @@ def form_of(
         lambda: tuple(_notes(noted, result, profile, regulation, made)),
         made,
         proposals=proposals,
+        computed=computed,
         amounts=tuple(dict.fromkeys((one.meaning.title, str(one.shown)) for one in printed if _is_amount(one))),
     )
 

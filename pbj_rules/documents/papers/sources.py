@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import fnmatch
+import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from functools import cache, cached_property
 from itertools import takewhile
@@ -123,6 +125,27 @@ def find_assumptions(place: str, stated: Any) -> Iterator[Assumption]:
 def list_proposals(sources: Iterable[ValueSource]) -> dict[str, Any]:
     """Return the proposed values, by place, among those that a computation read."""
     return {place: value for one in sources for place, value in one.proposals.items()}
+
+
+def find_computed(sources: Iterable[ValueSource]) -> frozenset[str]:
+    """Return the places of the proposals that are no guess of their own, because they follow from other values."""
+    found: set[str] = set()
+    for source in sources:
+        if source.formula is not None and source.proposals:
+            is_exact = _is_exact(source.formula, source.formulas)
+            found.update(place for place in source.proposals if is_exact or is_listed(place, "dihitung"))
+    return frozenset(found)
+
+
+def is_listed(place: str, section: str) -> bool:
+    """Return whether a list of ``anggapan.yaml`` has a pattern for a place."""
+    return _load_patterns(section).match(strip_indexes(place)) is not None
+
+
+@cache
+def _load_patterns(section: str) -> re.Pattern[str]:
+    patterns = read_file(templates_directory() / "anggapan.yaml", cached=True).value[section].plain()
+    return re.compile("|".join(map(fnmatch.translate, patterns)))
 
 
 def _is_exact(formula: Derived, siblings: Sequence[Derived]) -> bool:
