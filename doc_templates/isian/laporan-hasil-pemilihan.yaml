@@ -34,7 +34,10 @@ turunan:
     setiap:
       dari: sanggah
       dengan: {dijawab: sebelumnya.jawaban_sanggah}
-      turunan: {penyanggah: {pakai: {yang_ada: [dijawab.penyanggah]}}}
+      turunan:
+        penyanggah: {pakai: {yang_ada: [dijawab.penyanggah]}}
+        pokok: {gabung: {dari: dijawab.pokok_sanggah, kolom: uraian, pemisah: ";"}}
+        jawaban: {gabung: {dari: dijawab.pokok_sanggah, kolom: jawaban, pemisah: ";"}}
   nama_berkas: {sertakan: berkas}
   naskah_pemilihan:
     judul: naskah pemilihan

@@ -11,15 +11,17 @@ salin: {hps: {tabel: rincian, kolom: [uraian, volume]}}
 bagian:
   toko:
     - {tempat: "penyedia[1].nama", judul: Nama toko, wajib: true}
-    - {tempat: "penyedia[1].npwp", judul: NPWP atau NIK toko}
+    - {tempat: "penyedia[1].npwp", judul: NPWP atau NIK toko, petunjuk: "Wajib, kecuali status PPh-nya tanpa NPWP"}
     - {tempat: "penyedia[1].pkp", judul: "Apakah toko ini Pengusaha Kena Pajak (PKP)?"}
     - {tempat: "penyedia[1].status_pph", judul: Status PPh toko, petunjuk: Pilih bila toko tanpa NPWP atau punya surat keterangan}
+    - {tempat: "penyedia[1].perorangan", judul: "Apakah penyedianya perorangan, bukan badan usaha?", petunjuk: "Wajib untuk jasa, kecuali dari PT, CV, atau koperasi"}
+    - {tempat: isian.kuitansi.pph_persen, judul: "Tarif PPh dalam persen, menurut bendahara", petunjuk: Wajib untuk jasa dari perorangan; selain itu dihitung sendiri}
   belanja:
     - {tempat: paket.nama, judul: Untuk keperluan apa, petunjuk: Menjadi nama paket, wajib: true}
     - {tempat: paket.perangkat_daerah, judul: Perangkat daerah, wajib: true}
     - {tempat: paket.jenis, judul: Jenis pengadaan, wajib: true}
     - {tempat: isian.belanja.jenis, judul: Apa yang dibeli, petunjuk: Menentukan pajaknya, wajib: true}
-    - {tempat: paket.kode_rekening, judul: Kode rekening}
+    - {tempat: paket.kode_rekening, judul: Kode rekening, petunjuk: Wajib}
     - {tempat: paket.sumber_dana, judul: Sumber dana}
     - {tempat: paket.pagu, judul: Pagu untuk belanja ini}
   tanggal:
@@ -34,12 +36,11 @@ bagian:
     - {tempat: isian.kuitansi.pajak_daerah, judul: Pajak daerah yang dipotong}
     - {tempat: isian.nota-pesanan.tempat, judul: Tempat penyerahan}
     - {tempat: paket.kegiatan, judul: Kegiatan dalam DPA}
+diingat: [paket.jenis, fakta.katalog_elektronik] # dari belanja terakhir di toko itu; apa yang dibeli dipilih setiap kali
 # Judul isian yang hanya tampil bila naskah memerlukannya.
 judul:
-  penyedia[1].perorangan: Apakah penyedianya perorangan, bukan badan usaha?
   isian.hps.rincian.harga_satuan: Harga satuan sebelum PPN menurut HPS
   isian.hps.sumber_data.uraian: Sumber harga untuk HPS
-  isian.kuitansi.pph_persen: Tarif PPh dalam persen, menurut bendahara
   isian.kuitansi.pph: Atau jumlah seluruh PPh, dalam rupiah
 # Isian yang boleh diketik sebagai ganti isian lain.
 pengganti: {isian.kuitansi.pph_persen: isian.kuitansi.pph}

@@ -154,6 +154,22 @@ def put_unit(profile: dict[str, Any], old: str, name: str, letterhead: Mapping[s
         unit["alias"] = [one for one in (*(unit.get("alias") or ()), old) if fold_name(str(one)) != fold_name(name)]
 
 
+def get_abbreviation(unit: Mapping[str, Any]) -> str:
+    """Return the alias that a unit's numbers bear: its first of one word."""
+    return next((str(one) for one in unit.get("alias") or () if str(one).isalnum()), "")
+
+
+def put_abbreviation(unit: dict[str, Any], abbreviation: str) -> None:
+    """Set it. A former one stays an alias, as packages may name it. Raises InputError."""
+    if not abbreviation.isalnum():
+        expected = "satu kata tanpa spasi dan tanda baca, mis. DPUPR"
+        raise InputError.of(
+            "singkatan bukan satu kata", path="singkatan", expected=expected, kode="teks-tidak-sesuai-bentuk"
+        )
+    others = [one for one in unit.get("alias") or () if fold_name(str(one)) != fold_name(abbreviation)]
+    unit["alias"] = [abbreviation, *others]
+
+
 def locate_post(profile: dict[str, Any], role: str, unit: str, group: str) -> tuple[dict[str, Any], str]:
     """Return the mapping and key under which a working group, or a role of a unit or the office, is written."""
     owner, part = (find_unit(profile, unit) if unit else profile), "kelompok_kerja" if group else "pejabat"

@@ -88,6 +88,14 @@ class Parties:
             raise InputError.of(message, path="kunci", remedy=remedy, kode="pilihan-tidak-dikenal")
         return party
 
+    def load_last_file(self, key: str) -> Mapping[str, Any]:
+        """Return the file of a party's latest package as the caller sees it; an empty one if there is none."""
+        with self._session.open_access() as access:
+            for case in PartyIndex(access.kept.connection, access.scope).list_cases(key.partition(_AT)[0], 1):
+                stored = load_case(access.kept, case)
+                return access.find_redaction(stored).redact_case(stored).file
+        return {}
+
     def pick(self, number: int, who: str, place: str, key: str, seen: int | None = None) -> Package:
         """Copy a party's record into a package. Bids and terms of office at that place stay."""
         return fill_package(

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from datetime import date
 from decimal import Decimal
 from typing import Any, Final
@@ -36,6 +36,7 @@ __all__ = [
     "load_latest",
     "propose_answer",
     "propose_budget",
+    "recall_officials",
 ]
 
 _LATEST: Final = 10  # packages
@@ -62,6 +63,25 @@ def propose_budget(access: Access, unit: str, kind: str, start: date) -> dict[st
             texts = filter(None, (value_at(one, place) for one in alike))
             if counts := Counter(move_budget_year(one, lambda _: start.year) for one in texts):
                 found.setdefault(name, counts.most_common(1)[0][0])
+    return found
+
+
+def recall_officials(access: Access, unit: str) -> dict[str, Any]:
+    """Return, by place, what the unit's latest packages had to add about its officials, such as a rank.
+
+    A detail counts only if an issued paper printed it for the same person.
+    """
+    found: dict[str, Any] = {}
+    for stored in load_latest(access, unit):
+        for role, typed in (stored.file.get("pejabat") or {}).items():
+            holder = access.office.defaults.find_official(role, {"perangkat_daerah": unit})[1]
+            if not isinstance(typed, Mapping) or "nama" in typed or not isinstance(holder, Mapping):
+                continue
+            issued = (one.values for one in access.kept.numbers.issued_in(stored.id))
+            printed = [values.get(f"pejabat.{role}") or {} for values in issued if values]
+            if any(one.get("nama") == holder.get("nama") for one in printed):
+                for name in typed.keys() - {name for name, value in holder.items() if value}:
+                    found.setdefault(f"pejabat.{role}.{name}", typed[name])
     return found
 
 

@@ -20,7 +20,7 @@ from pbj_rules.engine.case.terms import TEAM, Post, list_people
 from pbj_rules.errors import InputError, Refusal
 from pbj_rules.inputs.places import strip_indexes, value_at, values_at_places, with_values
 from pbj_rules.office.profile_file import apply_patch
-from pbj_rules.office.setup import find_unit, locate_post, put_official, put_unit
+from pbj_rules.office.setup import find_unit, get_abbreviation, locate_post, put_abbreviation, put_official, put_unit
 from pbj_rules.values.parse import parse_value
 
 __all__ = ["ROUTES"]
@@ -137,7 +137,9 @@ def show_unit(request: Request, _: Managing, unit: str = "") -> Response:
     desk = desk_of(request)
     state = desk.settings.read()
     entry = find_unit(state["profil"], unit) if unit else {"kop": {"induk": desk.office().profile.kop.induk[:1]}}
-    return _render(request, "kantor_unit", _fill_form(state, entry), unit=unit)
+    return _render(
+        request, "kantor_unit", _fill_form(state, {**entry, "singkatan": get_abbreviation(entry)}), unit=unit
+    )
 
 
 @ROUTES.post("/kantor/unit")
@@ -149,6 +151,8 @@ def submit_unit(request: Request, form: Sent, unit: str = "") -> Response:
         else:
             put_unit(profile, unit, form.require("nama"), form.read_letterhead())
             apply_patch(find_unit(profile, form["nama"]), {"pola_nomor": form["pola_nomor"] or None})
+            if form["singkatan"]:
+                put_abbreviation(find_unit(profile, form["nama"]), form["singkatan"])
 
     return _edit(request, "kantor_unit", form, change, unit=unit)
 
