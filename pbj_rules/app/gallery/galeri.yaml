@@ -1,5 +1,6 @@
 # Skenario contoh di halaman. `kasus` dijawab sampai `tanya`, pertanyaan yang menentukan, dan dimulai hari ini; karena itu
 # tidak memuat tanggal. `jawaban` adalah yang dibandingkan (bawaan: semua pilihannya). {hari: N} berarti N hari lagi.
+# `hasil`: untuk setiap jawaban, kasus terisi dalam samples/mulai/ beserta keputusan dan naskah yang menyatakannya.
 paket:
   perangkat_daerah: Dinas Kesehatan
   sumber_dana: APBD
@@ -12,6 +13,9 @@ kelompok:
       uraian: Batas pemasukan penawaran tender sudah lewat. Cukupkah penawarannya?
       tanya: jumlah_penawaran
       jawaban: [3, 2]
+      hasil:
+        - {judul: "Kuorum terpenuhi: berita acara evaluasi", kasus: kuorum-terpenuhi, keputusan: kuorum-penawaran, naskah: ba-evaluasi}
+        - {judul: "Tetap kurang: berita acara tender gagal", kasus: kuorum-gagal, keputusan: kuorum-penawaran-perpanjangan, naskah: ba-tender-gagal}
       kasus:
         sop: tender-seleksi
         paket: {nama: Pengadaan Mobil Ambulans, jenis: barang, metode: tender, pagu: 2400000000, hps: 2352000000}
@@ -21,6 +25,9 @@ kelompok:
       uraian: Evaluasi tender konstruksi sudah selesai. Pagunya menentukan siapa yang menetapkan pemenang.
       tanya: paket.pagu
       jawaban: [100000000000, 120000000000]
+      hasil:
+        - {judul: Penetapan pemenang oleh Pokja, kasus: pemenang-oleh-pokja, keputusan: penetap-pemenang, naskah: ba-penetapan-pemenang}
+        - {judul: Penetapan pemenang oleh PA/KPA, kasus: pemenang-oleh-pa, keputusan: penetap-pemenang, naskah: ba-penetapan-pemenang}
       kasus:
         sop: tender-seleksi
         paket: {nama: Pembangunan Gedung Rumah Sakit, jenis: konstruksi, metode: tender, hps: 99000000000}
@@ -38,6 +45,9 @@ kelompok:
       judul: Pemeriksaan daftar hitam
       uraian: Sebuah CV mendaftar di LPSE. Verifikator memeriksa daftar hitam.
       tanya: masuk_daftar_hitam
+      hasil:
+        - {judul: "Masuk daftar hitam: hasil pemeriksaannya", kasus: daftar-hitam-ditolak, keputusan: daftar-hitam, naskah: hasil-daftar-hitam}
+        - {judul: "Tidak masuk: hasil pemeriksaannya", kasus: daftar-hitam-bersih, keputusan: daftar-hitam, naskah: hasil-daftar-hitam}
       kasus:
         sop: registrasi-penyedia
         penyedia:
@@ -47,6 +57,9 @@ kelompok:
       uraian: Auditor meminta akun. Surat tugasnya mungkin tidak menyebut kapan audit berakhir.
       tanya: masa_audit_selesai
       jawaban: [null, {hari: 14}]
+      hasil:
+        - {judul: Surat akun untuk 30 hari, kasus: audit-30-hari, keputusan: masa-audit, naskah: surat-info-akun}
+        - {judul: Surat akun menurut surat tugas, kasus: audit-sesuai-surat-tugas, keputusan: masa-audit, naskah: surat-info-akun}
       kasus:
         sop: registrasi-auditor
         fakta: {berkas_lengkap: ya, sudah_pelatihan: ya}

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from datetime import date, timedelta
 from functools import cache
@@ -14,6 +14,7 @@ from attrs import frozen
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.beginning import begin_named
+from pbj_rules.documents import Paper
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.evaluation.question import Question
 from pbj_rules.engine.explanation.cases import CaseTeller
@@ -23,6 +24,7 @@ from pbj_rules.engine.result import Keputusan
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import read_file
 from pbj_rules.office.model import Office
+from pbj_rules.runtime.resources import samples_directory
 
 __all__ = [
     "Comparison",
@@ -32,6 +34,7 @@ __all__ = [
     "compare_answers",
     "list_playable",
     "list_scenarios",
+    "render_outcome",
     "require_demo",
 ]
 
@@ -49,6 +52,7 @@ class Scenario:
     tanya: str
     kasus: Mapping[str, Any]
     jawaban: tuple[Any, ...] = ()
+    hasil: Sequence[Mapping[str, str]] = ()
 
 
 @frozen
@@ -131,6 +135,17 @@ def compare_answers(office: Office, scenario: Scenario, today: date) -> Comparis
             )
         )
     return Comparison(scenario, case, names, question, tuple(outcomes), bool(office.engine.questions(case)))
+
+
+def render_outcome(outcome: Mapping[str, str]) -> tuple[Paper, str]:
+    """Return the filled paper of an entry of `Scenario.hasil`, and the quotation behind its decision.
+
+    The shipped example renders it, so that no number of the office's register is taken.
+    """
+    prepared = Office.open().prepare(samples_directory() / "mulai" / f"{outcome['kasus']}.yaml")
+    paper = next(one for one in prepared.render(final=True) if one.id == outcome["naskah"])
+    decision = next(one for one in prepared.result.keputusan if one.id == outcome["keputusan"])
+    return paper, decision.kutipan
 
 
 def begin_scenario(session: Session, who: str, scenario: Scenario, answer: int | None = None) -> Package:

@@ -13,12 +13,16 @@ from pbj_rules.app.gallery.scenarios import (
     compare_answers,
     list_playable,
     list_scenarios,
+    render_outcome,
     require_demo,
 )
 from pbj_rules.app.web.access import Asking, desk_of
+from pbj_rules.app.web.describing import WORD
+from pbj_rules.app.web.files import send_download
 from pbj_rules.app.web.rendering import page
 from pbj_rules.app.workflow.beginning import example
 from pbj_rules.app.workflow.overview import name_status
+from pbj_rules.documents.forms.stored_page import render_stored
 
 __all__ = ["ROUTES"]
 
@@ -51,6 +55,21 @@ def show_scenario(request: Request, _: Asking, skenario: str) -> Response:
     require_demo(desk.office())
     compared = compare_answers(desk.office(), _find(skenario), desk.now().date())
     return page(request, "skenario.html", contoh=compared, nama_keadaan=name_status)
+
+
+@ROUTES.get("/contoh/{skenario}/{kasus}")
+def show_outcome(request: Request, _: Asking, skenario: str, kasus: str, unduh: str = "") -> Response:
+    """Show the filled paper that states one outcome of a scenario, or send its Word file."""
+    require_demo(desk_of(request).office())
+    scenario = _find(skenario)
+    outcome = next((one for one in scenario.hasil if one["kasus"] == kasus), None)
+    if outcome is None:
+        raise HTTPException(404)
+    paper, quotation = render_outcome(outcome)
+    if unduh:
+        return send_download(paper.name, paper.content, WORD)
+    shown = {"skenario": scenario, "hasil": outcome, "naskah": paper, "kutipan": quotation}
+    return page(request, "galeri_naskah.html", lembar=render_stored(paper.content), **shown)
 
 
 @ROUTES.post("/contoh/{skenario}")
