@@ -31,6 +31,7 @@ __all__ = ["FieldList", "ListedField"]
 # Each has a control of its own, which does more than set the value.
 _CORRECTION: Final = "koreksi"
 _METHOD: Final = "metode"
+_TABLE_CELLS: Final = 120  # shown at once, to keep a form small
 _OF_PAPER: Final = re.compile(r"(?P<paper>isian\.[a-z0-9-]+(\[[1-9][0-9]{0,2}\])?)\.(?P<field>\w+)")
 
 
@@ -57,6 +58,25 @@ class ListedField:
         """The proposed value, as people type it."""
         is_text = isinstance(self.proposed, str)  # a derived text may stand where a date or amount is declared
         return self.proposed if is_text else format_value(self.entry.kind, written_value(self.proposed))
+
+    def holds(self, *places: str) -> bool:
+        """Return whether one of the places is this field or lies within it."""
+        return any(one == self.place or one.startswith((f"{self.place}.", f"{self.place}[")) for one in places)
+
+    def select_rows(self, opened: str) -> range:
+        """Return the indexes of a table's rows on the page that holds the opened place."""
+        if not self.parts:
+            return range(0)
+        size = max(1, _TABLE_CELLS // len(list(self.parts[0].walk())))
+        first = next((at for at, row in enumerate(self.parts) if row.holds(opened)), 0) // size * size
+        return range(first, min(first + size, len(self.parts)))
+
+    def list_visible(self, opened: str) -> Iterator[ListedField]:
+        """Yield the single values in it, of each table only those of `select_rows`."""
+        if not self.entry.columns:
+            yield self
+        for at in self.select_rows(opened) if self.entry.kind == "daftar" else range(len(self.parts)):
+            yield from self.parts[at].list_visible(opened)
 
     def walk(self) -> Iterator[ListedField]:
         """Yield this field and all beneath it."""

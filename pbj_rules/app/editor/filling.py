@@ -73,19 +73,9 @@ class Filling:
             if not (texts or add or remove):
                 one_paper(package, self.paper)  # nothing below would refuse an unknown paper
             self._check(package, {place: text for place, text in seen.items() if place in texts})
-            found = self._read(package, texts)
-            if row := add or remove:
-                of, number = _row(row)
-                table = FieldList(package, self.paper, of).by_place.get(of)
-                if table is None or table.entry.kind != "daftar":
-                    raise _unknown(row)
-                if number > len(table.parts) + bool(add) or (remove and revision != str(package.revision)):
-                    raise StaleError
-                if not add:  # what was typed in the row goes with it
-                    found = {place: value for place, value in found.items() if not place.startswith(row)} | {row: None}
-                elif number > len(table.parts):
-                    found[row] = {}
-            return found
+            if remove and revision != str(package.revision):
+                raise StaleError
+            return self.plan_row(package, self._read(package, texts), add, remove)
 
         self._fill(values)
 
@@ -155,6 +145,21 @@ class Filling:
     def plan(self, package: Package, texts: Mapping[str, str]) -> dict[str, Any]:
         """Return the values that `type` would store, for a caller with its own transaction."""
         return complete_failed_bids(package, self._read(package, texts))
+
+    def plan_row(self, package: Package, values: dict[str, Any], add: str, remove: str) -> dict[str, Any]:
+        """Return ``values`` with those that append the row ``add``, or else take away the row ``remove``."""
+        if not (row := add or remove):
+            return values
+        of, number = _row(row)
+        table = FieldList(package, self.paper, of).by_place.get(of)
+        if table is None or table.entry.kind != "daftar":
+            raise _unknown(row)
+        if number > len(table.parts) + bool(add):
+            raise StaleError
+        if add:
+            return values | ({row: {}} if number > len(table.parts) else {})
+        # What was typed in the row goes with it.
+        return {place: value for place, value in values.items() if not place.startswith(row)} | {row: None}
 
     def _fill(self, values: Callable[[Package], Mapping[str, Any]]) -> Sheet:
         """Changes the package as it stands."""

@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, Final
 
+from pbj_rules.app.editor.inputs import list_suggestions
 from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.app.permissions.access import Access
 from pbj_rules.app.workflow.known_values import load_latest
@@ -30,10 +31,9 @@ def proposals(sheet: Sheet, others: Iterable[StoredCase]) -> dict[str, tuple[str
     before = _written_before(others) if any(one.kind in _KINDS for one in blanks) else {}
     texts = {one.place: before.get(strip_indexes(one.place), {}) for one in blanks if one.kind in _KINDS}
     found = texts | {one.place: days for one in blanks if one.kind == "tanggal"}
-    profile = sheet.package.office.profile
-    known = {"paket.kelompok_kerja": profile.kelompok_kerja, "paket.perangkat_daerah": profile.perangkat_daerah}
+    known = {place: list_suggestions(sheet.package.office.profile, place) for place in found}
     shown = {place: tuple(said)[:_MOST] for place, said in found.items() if said}
-    return shown | {place: tuple(names) for place, names in known.items() if names and place in found}
+    return shown | {place: names for place, names in known.items() if names}
 
 
 def load_earlier(access: Access, package: StoredCase) -> Iterator[StoredCase]:

@@ -10,6 +10,7 @@ from attrs import frozen
 from markupsafe import Markup
 
 from pbj_rules.app.editor.confirmations import Proposal, list_shown_proposals
+from pbj_rules.app.editor.inputs import Input, build_input
 from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.issued import IssuedCopy, load_copies
 from pbj_rules.app.packages.package import Package, PaperState
@@ -17,13 +18,13 @@ from pbj_rules.app.packages.places import entries_in, entry_of
 from pbj_rules.app.packages.repeats import NumberForecast, Repeat
 from pbj_rules.app.workflow.corrections import list_repeating
 from pbj_rules.documents import IssuedPaper, Paper
+from pbj_rules.documents.fields.blanks import PartlyBlank
 from pbj_rules.documents.forms.form import Form, FormValue
 from pbj_rules.documents.forms.stored_page import render_stored
 from pbj_rules.documents.papers.contradicting import SkippedCheck
 from pbj_rules.engine.result import Dokumen, Pemeriksaan
 from pbj_rules.inputs.places import strip_indexes, value_at
 from pbj_rules.office.prepared import PreparedCase
-from pbj_rules.values.parse import format_value
 
 _BLANK: Final = re.compile(r'class="isi kosong" data-p="([^"]+)"')
 
@@ -207,7 +208,12 @@ class Sheet:
     @cached_property
     def proposals(self) -> tuple[Proposal, ...]:
         """What issuing it would confirm."""
-        return () if self.issued is not None else list_shown_proposals(self.package, self.form.proposals)
+        return () if self.issued is not None else list_shown_proposals(self.package, self.form)
+
+    @property
+    def guesses(self) -> list[Proposal]:
+        """The proposals that a person is asked about."""
+        return [one for one in self.proposals if one.is_guess]
 
     @property
     def unstated(self) -> list[str]:
@@ -226,14 +232,18 @@ class Sheet:
         return [f"{self.place}.{one.name}" for one in entries_in(self.package, self.place) if one.is_main]
 
     @property
-    def asked_first(self) -> list[FormValue]:
-        """The controls for `unchosen` and `main`, with what was typed in them."""
-        found = []
-        for place in (*self.unchosen, *self.main):
-            if (entry := entry_of(self.package, place)) is not None:
-                text = format_value(entry.kind, value_at(self.package.stored.file, place))
-                found.append(FormValue(place, entry.title, entry.kind, entry.choices, text, "kosong"))
-        return found
+    def asked_first(self) -> list[Input]:
+        """The inputs for `unchosen` and `main`."""
+        entries = ((place, entry_of(self.package, place)) for place in (*self.unchosen, *self.main))
+        inputs = (build_input(self.package, place, title=entry.title) for place, entry in entries if entry)
+        return [one for one in inputs if one]
+
+    @property
+    def number_form(self) -> str:
+        """Its number, with dots for the parts that are not known before it is issued."""
+        number = self.form.draft.context["nomor"] if self.form.draft is not None else None
+        pieces = number.pieces if isinstance(number, PartlyBlank) else (number,)
+        return "".join(one if isinstance(one, str) else "…" for one in pieces)
 
     @cached_property
     def repeating(self) -> tuple[PaperState, ...]:

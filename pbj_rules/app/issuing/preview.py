@@ -13,7 +13,7 @@ from typing import Any, Final, Generic, TypeVar
 
 from attrs import field, frozen
 
-from pbj_rules.app.editor.confirmations import Proposal, list_shown_proposals
+from pbj_rules.app.editor.confirmations import Proposal
 from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.package import Package
@@ -89,7 +89,23 @@ class SetPreview:
     @cached_property
     def proposals(self) -> tuple[Shared[Proposal], ...]:
         """The values that nobody typed, and that issuing confirms."""
-        return self._merge(lambda one: list_shown_proposals(self.package, one.form.proposals))
+        return self._merge(lambda one: one.proposals)
+
+    @property
+    def guesses(self) -> list[Shared[Proposal]]:
+        """The proposals that a person is asked about, the weighty ones first."""
+        guesses = [one for one in self.proposals if one.item.is_guess]
+        return sorted(guesses, key=lambda one: not one.item.is_weighty)
+
+    @property
+    def computed(self) -> list[Shared[Proposal]]:
+        """The proposals that follow from other values, or were confirmed before."""
+        return [one for one in self.proposals if not one.item.is_guess]
+
+    @property
+    def number_forms(self) -> dict[str, str]:
+        """What the number of each paper will look like, as it cannot be changed once issued."""
+        return {one.name: one.number_form for one in self.sheets if one.number_form.strip("…")}
 
     @cached_property
     def amounts(self) -> tuple[Shared[Amount], ...]:

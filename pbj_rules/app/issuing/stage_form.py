@@ -41,6 +41,7 @@ class StageForm:
         extended: A table that gets an empty row.
         emptied: The tables of which it was said that they have no rows.
         added: A supplementary paper to add.
+        new_row: A row to append among the fields of its only paper. ``old_row``: one to remove.
     """
 
     papers: tuple[str, ...]
@@ -54,13 +55,14 @@ class StageForm:
     extended: str = ""
     emptied: Collection[str] = ()
     added: str = ""
+    new_row: str = ""
+    old_row: str = ""
 
     def save(self, session: Session, number: int, who: str) -> tuple[Package, list[str]]:
         """Store all or nothing. Return the package, and an account of each paste. Raises InputError, StaleError."""
         notes: list[str] = []
-        if not (
-            self.texts or self.pasted or self.picked or self.reasons or self.extended or self.emptied or self.added
-        ):
+        typed = (self.texts, self.pasted, self.picked, self.reasons, self.emptied)
+        if not any((*typed, self.extended, self.added, self.new_row, self.old_row)):
             if (package := session.package(number)).revision != self.revision:
                 raise StaleError
             return package, notes
@@ -89,7 +91,8 @@ class StageForm:
                 values |= {f"alasan.{check}": require_reason(text) for check, text in self.reasons.items()}
             if problems:
                 raise InputError(problems)
-            return values
+            filling = Filling(session, number, next(iter(self.papers), ""), who)
+            return filling.plan_row(package, values, self.new_row, self.old_row)
 
         return fill_package(session, number, who, plan, self.revision), notes
 

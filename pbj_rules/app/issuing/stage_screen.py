@@ -10,6 +10,8 @@ from typing import Final
 from attrs import evolve, frozen
 
 from pbj_rules.app.editor.confirmations import Proposal
+from pbj_rules.app.editor.field_list import FieldList
+from pbj_rules.app.editor.inputs import Input, build_input
 from pbj_rules.app.editor.parties import Parties, Party
 from pbj_rules.app.issuing.bid_table import BidRow, list_bid_rows
 from pbj_rules.app.issuing.preview import SetPreview, Shared
@@ -21,10 +23,8 @@ from pbj_rules.app.workflow.drafts import Addable, find_addable
 from pbj_rules.app.workflow.progress import papers_by_sop
 from pbj_rules.app.workflow.route_papers import list_route_papers
 from pbj_rules.app.workflow.tables import describe_table, list_rows
-from pbj_rules.documents.fields.declared import Entry
 from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.inputs.places import value_at
-from pbj_rules.values.parse import format_value
 
 _MAX_BLANKS: Final = 400  # shown at once, as a form may have 1,000 fields
 _CELL: Final = re.compile(r"(isian\.[^.]+\.[^\[]+)\[([0-9]+)\]\..+")
@@ -41,16 +41,6 @@ class StagePaper:
     stage: str
     owners: Mapping[str, str]
     is_open: bool  # else it is secret, or the reader may issue nothing
-
-
-@frozen
-class Input:
-    """A value to type. ``text``: what the file says, as people type it."""
-
-    place: str
-    title: str
-    entry: Entry
-    text: str
 
 
 @frozen
@@ -71,11 +61,15 @@ class Table:
 
 @frozen
 class StageScreen:
-    """``ticked``: the names of the chosen papers; by default all that are the reader's own."""
+    """``ticked``: the names of the chosen papers; by default all that are the reader's own.
+
+    ``opened``: the place to show among `fields`.
+    """
 
     session: Session
     package: Package
     ticked: Collection[str] | None = None
+    opened: str = ""
 
     @cached_property
     def papers(self) -> tuple[StagePaper, ...]:
@@ -90,7 +84,7 @@ class StageScreen:
                 owner = access.find_owner(package, one.id) if is_open else None
                 owners = {} if owner is None else {owner.actor: owner.name}
                 row = one.baris or route.get(paper_named(one.id)[0], "")
-                found.append(StagePaper(one, stages.get(row, "Naskah pelengkap"), owners, is_open))
+                found.append(StagePaper(one, stages.get(row, "Naskah lain"), owners, is_open))
         return tuple(found)
 
     @cached_property
@@ -170,6 +164,8 @@ class StageScreen:
             cells.setdefault(table, [])
         if any(place.startswith(_BIDDERS) for place in self.blanks) and not self.package.typed.penyedia:
             cells[_BIDDERS] = []
+        if self.fields is not None:  # an opened table stands there, with all its cells
+            cells = {table: places for table, places in cells.items() if not self.opened.startswith(f"{table}[")}
         return tuple(self._build_table(table, places) for table, places in cells.items())
 
     @cached_property
@@ -185,14 +181,10 @@ class StageScreen:
         return self._list_inputs(at for at in self._typed_places if not _find_table(at))
 
     @property
-    def proposals(self) -> dict[str, list[Shared[Proposal]]]:
-        """The proposals by the title of the paper that holds them; under an empty one, those of the package."""
-        found: dict[str, list[Shared[Proposal]]] = {}
-        for one in self.preview.proposals:
-            if one.item.places[0] in (*self.unstated, *self._asked_first):  # these are asked outright
-                continue
-            found.setdefault(one.item.title.partition(": ")[0] if ": " in one.item.title else "", []).append(one)
-        return found
+    def guesses(self) -> list[Shared[Proposal]]:
+        """The guesses, except those that are asked outright."""
+        asked = (*self.unstated, *self._asked_first)
+        return [one for one in self.preview.guesses if one.item.places[0] not in asked]
 
     @cached_property
     def replacements(self) -> dict[str, Input]:
@@ -214,8 +206,38 @@ class StageScreen:
         return [found for kind in kinds if kind not in drafts and (found := find_addable(self.package, kind))]
 
     @cached_property
+    def fields(self) -> FieldList | None:
+        """All that the chosen paper can read, if only one is chosen."""
+        return FieldList(self.package, self.chosen[0].state.id, self.opened) if len(self.chosen) == 1 else None
+
+    @cached_property
+    def others(self) -> dict[str, Input]:
+        """By place, the inputs for those of `fields` that the form does not offer anyway."""
+        found = {}
+        for section in self.fields.sections if self.fields else ():
+            for field in section.list_visible(self.opened):
+                title = field.entry.title if field.entry.required else f"{field.entry.title} (bila ada)"
+                hint = field.proposal and f"Bila dikosongkan: {field.proposal}"
+                one = build_input(self.package, field.place, field.entry, title=title, hint=hint)
+                if one is not None and one.place not in self._offered:
+                    found[one.place] = one
+        return found
+
+    @cached_property
     def texts(self) -> dict[str, str]:
         """What each input says before anything is typed."""
+        return self._offered | {place: one.text for place, one in self.others.items()}
+
+    @cached_property
+    def presets(self) -> dict[str, str]:
+        """What blank inputs are filled with: the office's only working group, unless assigning one is an act."""
+        with self.session.open_access() as access:
+            is_assigned = access.separated
+        blanks = (one for one in self.inputs if not one.text and not is_assigned)
+        return {one.place: one.suggestions[0] for one in blanks if len(one.suggestions) == 1}
+
+    @cached_property
+    def _offered(self) -> dict[str, str]:
         cells = (cell for table in self.tables for row in table.rows.values() for cell in row)
         inputs = (*self.inputs, *cells, *self.typed, *self.replacements.values())
         return {one.place: one.text for one in inputs} | self._bid_texts
@@ -231,13 +253,8 @@ class StageScreen:
         )
 
     def _list_inputs(self, places: Iterable[str]) -> tuple[Input, ...]:
-        package, taken = self.package, {*_OWN_CONTROL, *self._bid_texts}
-        entries = ((place, entry_of(package, place)) for place in places if place not in taken)
-        return tuple(
-            Input(place, called(package, place), entry, format_value(entry.kind, value_at(package.stored.file, place)))
-            for place, entry in entries
-            if entry is not None and not entry.columns
-        )
+        taken = {*_OWN_CONTROL, *self._bid_texts}
+        return tuple(filter(None, (build_input(self.package, place) for place in places if place not in taken)))
 
     def _build_table(self, place: str, cells: Iterable[str]) -> Table:
         package, columns = self.package, entries_in(self.package, place)
@@ -247,7 +264,7 @@ class StageScreen:
             number = cell.place.removeprefix(f"{place}[").partition("]")[0]
             name = printed.get(f"{place}[{number}].{columns[0].name}")
             title = f"{number}. {name}" if name else f"Butir ke-{number}" if count > 1 else ""
-            rows.setdefault(title, []).append(evolve(cell, title=cell.entry.title))
+            rows.setdefault(title, []).append(evolve(cell, title=cell.title.rpartition(": ")[2]))
         titles = tuple(one.title for one in columns if one.required and not one.columns)
         summary = describe_table(package, place) if count else ""
         return Table(place, called(package, place), titles, summary, count, rows, can_be_none(package, place))

@@ -8,6 +8,7 @@ from typing import Any, Final
 
 from attrs import Factory, define
 
+from pbj_rules.app.editor.inputs import Input, list_suggestions, name_choices
 from pbj_rules.app.editor.parties import Parties
 from pbj_rules.app.issuing.preview import SetPreview
 from pbj_rules.app.packages.issuers import name_actor
@@ -16,9 +17,15 @@ from pbj_rules.app.packages.places import called
 from pbj_rules.app.permissions.access import UNIT, Access
 from pbj_rules.app.permissions.duties import Duties
 from pbj_rules.app.permissions.session import Session
-from pbj_rules.app.purchases.form import Field, Form, Items, read_items
+from pbj_rules.app.purchases.form import Form, Items, read_items
 from pbj_rules.app.purchases.plan_lines import PlanLine, list_lines, load_line
-from pbj_rules.app.workflow.known_values import GUESSED_BUDGET, find_only_unit, list_presets, propose_budget
+from pbj_rules.app.workflow.known_values import (
+    GUESSED_BUDGET,
+    find_only_unit,
+    list_presets,
+    propose_budget,
+    recall_officials,
+)
 from pbj_rules.app.workflow.unstored import open_unstored
 from pbj_rules.documents.fields.declared import Entry
 from pbj_rules.documents.fields.places import find_entry, list_entries
@@ -70,6 +77,7 @@ class Draft:
     detour: str = ""
     waits_for: str = ""  # the owner of a question that was left to them
     doubts: list[Doubt] = Factory(list)  # about the shop
+    last_answers: dict[str, tuple[Any, str]] = Factory(dict)  # to the rules' questions, as in `Form.known`
 
     @classmethod
     def read(cls, session: Session, access: Access, form: Form) -> Draft:
@@ -115,7 +123,7 @@ class Draft:
                 self.line = load_line(access, chosen)
             choices.setdefault(chosen, self.line.package.title if self.line else "tidak dapat dipakai")
         if choices:
-            form.fields[LINE] = Field(
+            form.fields[LINE] = Input(
                 LINE, "Dari rencana", "pilihan", "belanja", chosen, choices, fallback="tanpa rencana"
             )
         form.known["tanggal"] = form.today.isoformat(), "hari ini"
@@ -130,7 +138,7 @@ class Draft:
         suggestions, namesakes = self._recall_shop(parties)
         self.values = {place: value for place, (value, _) in form.known.items()}
         received = definition[_RECEIVED]
-        question = Field(
+        question = Input(
             _RECEIVED, received["pertanyaan"], "ya-tidak", "tanggal", "", _FLAGS, hint=received["petunjuk"]
         )
         self.is_received = form.ask(question, required=True)
@@ -146,11 +154,10 @@ class Draft:
         self._check_npwp(parties)
         if len(namesakes) > 1:
             title = "Ada beberapa toko bernama ini. Yang mana?"
-            form.fields[_SHOP] = Field(
+            form.fields[_SHOP] = Input(
                 _SHOP, title, "pilihan", _SHOP, form.get_text(_SHOP), namesakes, fallback="toko lain"
             )
         form.update(f"{definition['penyedia']}.nama", suggestions=suggestions)
-        form.update(UNIT, suggestions=tuple(office.profile.perangkat_daerah))
         unit = self.values[UNIT] = office.defaults.find_unit({"perangkat_daerah": self.values.get(UNIT) or ""}) or None
         planned = self.line and value_at(self.line.package.stored.file, UNIT)
         if unit and planned and office.defaults.unit_key(unit) != office.defaults.unit_key(planned):
@@ -159,6 +166,8 @@ class Draft:
         usual = propose_budget(self.access, unit or "", self.values.get(_KIND) or "", start)
         self.values |= {"tanggal": start.isoformat(), f"paket.{PROPOSED}": usual, _METHOD: definition["metode"]}
         self.values[self.items.place] = self.items.rows
+        for place, value in recall_officials(self.access, unit or "").items():
+            form.known[place], self.values[place] = (value, "diingat"), value
         for name, value in usual.items():
             if f"paket.{name}" not in form.known:
                 form.update(f"paket.{name}", fallback=str(value), origin="seperti biasanya")
@@ -176,10 +185,24 @@ class Draft:
             if name and fold_name(one.isi.get("nama", "")) == fold_name(name)
             if not number or re.sub(r"\D", "", one.isi.get("npwp", number)).lstrip("0") == number.lstrip("0")
         }
-        shop = next(iter(same.values())) if len(same) == 1 else same.get(form.get_text(_SHOP), {})
+        key = next(iter(same)) if len(same) == 1 else form.get_text(_SHOP)
+        shop = same.get(key, {})
+        if shop:
+            self._recall_answers(parties.load_last_file(key))
         form.known |= {at: (value, "diingat") for at, value in values_at_places(shop, place) if self._find_entry(at)}
         namesakes = {key: one.get("npwp") or one.get("alamat") or one["nama"] for key, one in same.items()}
         return tuple(dict.fromkeys(one.isi["nama"] for one in found if "nama" in one.isi)), namesakes
+
+    def _recall_answers(self, file: Mapping[str, Any]) -> None:
+        """Take over what was answered at the last purchase from the shop, unless this one is of another kind."""
+        kind = self.form.get_text(_KIND) or self.form.known.get(_KIND, ("",))[0]
+        if kind not in ("", value_at(file, _KIND)):
+            return
+        for place in load_definition()["diingat"]:
+            value = value_at(file, place)
+            if value is not None and not isinstance(value, list):
+                known = self.last_answers if place.startswith("fakta.") else self.form.known
+                known.setdefault(place, (value, "belanja terakhir di toko ini"))
 
     def _compare_shop(self) -> None:
         """Say what was typed otherwise than it is remembered. A typed account replaces the remembered one whole."""
@@ -287,7 +310,9 @@ class Draft:
             choices = _FLAGS if asked.tipe == "ya-tidak" else {one: package.names.value(one) for one in asked.pilihan}
             owner = self._find_asker(package, place)
             hint = f"Ini pertanyaan untuk {owner}. Kosongkan untuk meneruskannya; menjawabnya sendiri perlu alasan."
-            field = Field(place, asked.pertanyaan, asked.tipe, "pertanyaan", choices=choices, hint=owner and hint)
+            field = Input(place, asked.pertanyaan, asked.tipe, "pertanyaan", choices=choices, hint=owner and hint)
+            if place in self.last_answers and not owner:
+                self.form.known[place] = self.last_answers[place]
             self.values[place] = self.form.ask(field, required=not owner)
             if self.values[place] is None:
                 self.waits_for = owner
@@ -339,15 +364,15 @@ class Draft:
         for proposal in (one.item for one in preview.proposals):
             field = form.fields.get(proposal.places[0])
             if field and not field.fallback and not field.is_missing and len(proposal.texts) == 1:
-                form.update(field.name, fallback=proposal.texts[0], origin="diusulkan")
+                form.update(field.place, fallback=proposal.texts[0], origin="diusulkan")
 
     def _refuse_early_dates(self) -> bool:
         """Report the dates before the order. Their papers cannot take its amount, and would ask for a bid instead."""
         dates = (one for one in self.form.fields.values() if one.kind == one.section == "tanggal" and one.text)
-        early = [one for one in dates if (day := self.values.get(one.name)) and str(day) < self.values["tanggal"]]
+        early = [one for one in dates if (day := self.values.get(one.place)) and str(day) < self.values["tanggal"]]
         for one in early:
             message = f"{one.title} mendahului tanggal pesanan, jadi pembayarannya tidak dapat dihitung"
-            self.form.problems.append(Problem(message, path=one.name, kode="kunci-wajib-tidak-ada"))
+            self.form.problems.append(Problem(message, path=one.place, kode="kunci-wajib-tidak-ada"))
         return bool(early)
 
     def _ask_extra(self, place: str, entry: Entry) -> Any:
@@ -363,13 +388,14 @@ class Draft:
         title = title or ": ".join(filter(None, (owner, entry.title)))
         return self.form.ask(self._build_field(place, entry, title, _EXTRA, hint))
 
-    def _build_field(self, place: str, entry: Entry, title: str, section: str, hint: str) -> Field:
+    def _build_field(self, place: str, entry: Entry, title: str, section: str, hint: str) -> Input:
         fact = self.access.office.engine.regulation.fakta.get(place)
         if fact is not None and fact.nilai:
             choices = {one: self._names.value(one) for one in fact.nilai}
-            return Field(place, title, "pilihan", section, choices=choices, hint=hint)
-        choices = _FLAGS if entry.kind == "ya-tidak" else {one: one for one in entry.choices}
-        return Field(place, title, entry.kind, section, choices=choices, hint=hint)
+            return Input(place, title, "pilihan", section, choices=choices, hint=hint)
+        choices = name_choices(entry.kind, entry.choices, self._names)
+        suggestions = list_suggestions(self.access.office.profile, place)
+        return Input(place, title, entry.kind, section, choices=choices, suggestions=suggestions, hint=hint)
 
     @property
     def _names(self) -> ShortNames:

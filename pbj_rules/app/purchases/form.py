@@ -9,6 +9,7 @@ from typing import Any, Final
 
 from attrs import Factory, define, evolve, frozen
 
+from pbj_rules.app.editor.inputs import Input
 from pbj_rules.app.editor.pasting import parse_clipboard
 from pbj_rules.documents.fields.declared import MAX_ROWS, Entry
 from pbj_rules.documents.fields.places import list_entries
@@ -21,28 +22,11 @@ from pbj_rules.office.model import Office
 from pbj_rules.office.purchase_terms import load_definition
 from pbj_rules.values.parse import format_value, parse_value
 
-__all__ = ["PASTED", "Field", "Form", "Items", "read_items"]
+__all__ = ["PASTED", "Form", "Items", "read_items"]
 
 PASTED: Final = "tempelan"
 _CELL: Final = re.compile(r"butir\.([1-9][0-9]{0,2})\.\w+")
 _EMPTY_ROWS: Final = 2
-
-
-@frozen
-class Field:
-    """A control. ``choices``: words by value. ``fallback``: what counts while it is empty, ``origin`` says whence."""
-
-    name: str
-    title: str
-    kind: str
-    section: str
-    text: str = ""
-    choices: Mapping[str, str] = Factory(dict)
-    suggestions: tuple[str, ...] = ()
-    hint: str = ""
-    fallback: str = ""
-    origin: str = ""
-    is_missing: bool = False
 
 
 @define
@@ -51,7 +35,7 @@ class Form:
 
     texts: Mapping[str, str]
     today: date
-    fields: dict[str, Field] = Factory(dict)
+    fields: dict[str, Input] = Factory(dict)
     known: dict[str, tuple[Any, str]] = Factory(dict)  # by place: the value for an empty field, and its origin
     problems: list[Problem] = Factory(list)
 
@@ -59,16 +43,16 @@ class Form:
         """Return what was typed in a field."""
         return self.texts.get(name, "").strip()
 
-    def ask(self, field: Field, *, required: bool = False) -> Any:
+    def ask(self, field: Input, *, required: bool = False) -> Any:
         """Add a field and return its value. What cannot be read is a problem, and has no value."""
-        text, value = self.get_text(field.name), None
-        known, origin = self.known.get(field.name, (None, ""))
+        text, value = self.get_text(field.place), None
+        known, origin = self.known.get(field.place, (None, ""))
         with collect_problems(self.problems):
-            typed = parse_value(field.kind, text, tuple(field.choices), self.today, field.name)
+            typed = parse_value(field.kind, text, tuple(field.choices), self.today, field.place)
             value = known if typed is None else written_value(typed)
         fallback = format_value(field.kind, known)
         fallback, is_missing = field.choices.get(fallback, fallback), required and value is None
-        self.fields[field.name] = evolve(field, text=text, fallback=fallback, origin=origin, is_missing=is_missing)
+        self.fields[field.place] = evolve(field, text=text, fallback=fallback, origin=origin, is_missing=is_missing)
         return value
 
     def update(self, name: str, **changes: Any) -> None:
@@ -109,7 +93,7 @@ def read_items(form: Form, office: Office) -> Items:
     inputs = range(1, min(max(used, default=0) + _EMPTY_ROWS, MAX_ROWS) + 1)
     for at in inputs:
         cells = {
-            one.name: form.ask(Field(f"butir.{at}.{one.name}", one.title, one.kind, "butir"), required=at in used)
+            one.name: form.ask(Input(f"butir.{at}.{one.name}", one.title, one.kind, "butir"), required=at in used)
             for one in columns
         }
         rows += [_drop_empty(cells)] if at in used else []

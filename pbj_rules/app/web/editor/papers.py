@@ -12,6 +12,7 @@ from fastapi import APIRouter, Depends, Form, HTTPException, Request, Response
 from fastapi.responses import JSONResponse, RedirectResponse
 
 from pbj_rules.app.editor.filling import Filling, OvertakenError
+from pbj_rules.app.editor.inputs import Input
 from pbj_rules.app.editor.proposals import load_earlier, proposals
 from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.app.issuing.preview import SetPreview, join_marks
@@ -184,11 +185,12 @@ def _told(
     """What the templates of a paper are given. ``isian``: what can be filled in, which issued papers have no more."""
     form, package = sheet.form, f"/paket/{sheet.package.stored.id}"
     open_values = () if sheet.issued else (*form.values.values(), *sheet.unseen, *form.optional)
+    inputs = (_build_input(sheet, one) for one in open_values if one.place not in sheet.numbers)
     return {
         "lembar": sheet,
         "alamat_paket": package,
         "alamat_naskah": f"{package}/naskah/{sheet.name}",
-        "isian": {one.place: _described(sheet, one) for one in open_values if one.place not in sheet.numbers},
+        "isian": {one.place: _describe_input(one) for one in inputs},
         "salah": refused.problems if refused else (),
         "sebut": partial(called, sheet.package),
         "perbaikan": partial(remedy, sheet.package),
@@ -203,24 +205,29 @@ def _told(
     }
 
 
-def _described(sheet: Sheet, one: FormValue) -> dict[str, Any]:
-    """A value as the script of the page knows it. ``dulu``: what was typed there, which is compared when it changes."""
-    given = value_at(sheet.package.stored.file, one.place)
+def _build_input(sheet: Sheet, one: FormValue) -> Input:
+    """Return the input for a value of the sheet. ``fallback`` is what the sheet prints for it."""
+    package = sheet.package
     elsewhere = one.place.startswith("isian.") and not one.place.startswith(f"{sheet.place}.")
-    shared = one.place.startswith(("paket.", "penyedia[", "pejabat."))
-    is_issued = index_place(one.place) in sheet.package.binding.places and sheet.prepared is sheet.package.bound
-    about = (
-        "dari naskah yang sudah terbit" if is_issued else _SOURCES.get(one.source, ""),
-        "sama di semua naskah" if shared else "",
+    is_issued = index_place(one.place) in package.binding.places and sheet.prepared is package.bound
+    origins = ["dari naskah yang sudah terbit" if is_issued else _SOURCES.get(one.source, "")]
+    if one.place.startswith(("paket.", "penyedia[", "pejabat.")):
+        origins.append("sama di semua naskah")
+    return Input(
+        one.place,
+        called(package, one.place) if elsewhere else one.title,
+        one.kind,
+        text=format_value(one.kind, value_at(package.stored.file, one.place)),
+        choices={choice: choice for choice in one.choices},
+        fallback=format_value(one.kind, one.value),
+        origin=" · ".join(filter(None, origins)),
     )
-    return {
-        "judul": called(sheet.package, one.place) if elsewhere else one.title,
-        "jenis": one.kind,
-        "pilihan": one.choices,
-        "isi": format_value(one.kind, one.value if given is None else given),
-        "dulu": format_value(one.kind, given),
-        "asal": " · ".join(filter(None, about)),
-    }
+
+
+def _describe_input(one: Input) -> dict[str, Any]:
+    """Return an input as the page's script reads it. ``dulu`` is sent back, to notice another person's change."""
+    about = {"judul": one.title, "jenis": one.kind, "pilihan": list(one.choices), "asal": one.origin}
+    return about | {"isi": one.text or one.fallback, "dulu": one.text}
 
 
 def _changed(request: Request, change: Callable[[], tuple[Sheet, str]]) -> Response:

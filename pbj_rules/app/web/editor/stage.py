@@ -31,29 +31,31 @@ from pbj_rules.errors import Problem, Refusal
 from pbj_rules.office.issuing.consent import list_unconfirmed
 
 ROUTES: Final = APIRouter(prefix="/paket/{number}/tahap", include_in_schema=False)
-_STALE: Final = "Paket ini baru saja berubah. Ketikan Anda masih ada di bawah; periksa lagi, lalu ulangi."
+STALE: Final = "Paket ini baru saja berubah. Ketikan Anda masih ada di bawah; periksa lagi, lalu ulangi."
+_MOST_FIELDS: Final = 3000
 _QUOTED: Final = re.compile(r"`([^`]*)`")
 
 
 async def _read_form(request: Request, _: Asking) -> FormData:
-    return await request.form()
+    return await request.form(max_fields=_MOST_FIELDS)
 
 
 @ROUTES.get("")
-def show_stage(request: Request, package: Requested, hanya: str = "", terbit: str = "") -> Response:
-    """``hanya``: the papers to tick. ``terbit``: those that were just issued."""
+def show_stage(request: Request, package: Requested, hanya: str = "", terbit: str = "", p: str = "") -> Response:
+    """``hanya``: the papers to tick. ``terbit``: those that were just issued. ``p``: the place to open."""
     if package.faults:
         return RedirectResponse(f"/paket/{package.id}", 303)
-    screen = StageScreen(desk_of(request), package, hanya.split(",") if hanya else None)
-    return _render(request, screen, terbit=_list_issued(package, terbit.split(",")))
+    screen = StageScreen(desk_of(request), package, hanya.split(",") if hanya else None, p)
+    return render_stage(request, screen, terbit=_list_issued(package, terbit.split(",")))
 
 
 @ROUTES.post("")
 def submit_stage(
-    request: Request, who: Asking, package: Requested, sent: Annotated[FormData, Depends(_read_form)]
+    request: Request, who: Asking, package: Requested, sent: Annotated[FormData, Depends(_read_form)], p: str = ""
 ) -> Response:
     """Save what was typed; then issue, if that button was pressed and nothing new came of it."""
     desk, form, is_issuing = desk_of(request), _parse_form(sent), "terbitkan" in sent
+    opened = form.new_row or form.old_row.rpartition("[")[0] or str(sent.get("buka", "")) or p
     with desk.open_access(who.name) as access:
         access.require("mengisi", package.stored.file)
     done = RedirectResponse(f"/paket/{package.id}/tahap?{urlencode({'terbit': ','.join(form.papers)})}", 303)
@@ -65,20 +67,20 @@ def submit_stage(
     try:
         with Refusal() as refusal:
             package, notes = form.save(desk, package.id, who.name)
-            unsaved, screen = False, StageScreen(desk, package, form.papers)
+            unsaved, screen = False, StageScreen(desk, package, form.papers, opened)
             if is_issuing and not (obstacles := form.list_obstacles(screen)):
                 form.issue(screen, who.name)
                 return done
             notes = ["Tersimpan.", *notes] if package.revision != form.revision else notes
             shown = {"kabar": notes, "halangan": obstacles, "dilihat": form.marks, "dipastikan": form.confirmed}
-            return _render(request, screen, 200, None, **shown)
+            return render_stage(request, screen, 200, None, **shown)
         problems: Sequence[Problem] = refusal.problems
     except ReasonRequiredError as error:
         problems, needs, status = (), error, 403
         obstacles = [f"{one.message}." for one in error.problems]
     except StaleError:
-        problems, obstacles, status = (), [_STALE], 409
-    screen = StageScreen(desk, desk.package(package.id), form.papers)
+        problems, obstacles, status = (), [STALE], 409
+    screen = StageScreen(desk, desk.package(package.id), form.papers, p)
     if unconfirmed := list_unconfirmed(problems):
         obstacles = [
             "Pastikan tanggal, nomor, atau hal berikut.",
@@ -87,8 +89,8 @@ def submit_stage(
         problems, status = (), 200
     errors = {one.path or f"#{at}": _describe(screen.package, one) for at, one in enumerate(problems)}
     shown = {"halangan": obstacles, "dilihat": form.marks, "dipastikan": form.confirmed, "salah": errors}
-    shown["ditagih"] = unconfirmed
-    return _render(request, screen, status, needs, kiriman=form if unsaved else None, **shown)
+    shown |= {"ditagih": unconfirmed, "diketik": form.texts if unsaved else {}}
+    return render_stage(request, screen, status, needs, kiriman=form if unsaved else None, **shown)
 
 
 def _parse_form(sent: FormData) -> StageForm:
@@ -105,7 +107,8 @@ def _parse_form(sent: FormData) -> StageForm:
         bid = place.rpartition(".")[0]
         if not any(fields.get(f"{bid}.{name}", "").strip() for name in ("memenuhi", "tahap_gugur", "gugur")):
             texts[place] = "ya"
-    added = fields.get("tambah_naskah", "")
+    added, extended = fields.get("tambah_naskah", ""), fields.get("tambah", "")
+    is_row = extended.endswith("]")
     return StageForm(
         tuple(dict.fromkeys(filter(None, (*map(str, sent.getlist("naskah")), added)))),
         int(fields["revisi"]),
@@ -115,9 +118,11 @@ def _parse_form(sent: FormData) -> StageForm:
         select("pihak:"),
         select("alasan:"),
         fields.get("pasti", "").split(),
-        fields.get("tambah", ""),
+        "" if is_row else extended,
         tuple(map(str, sent.getlist("tanpa_butir"))),
         added,
+        extended if is_row else "",
+        fields.get("hapus", ""),
     )
 
 
@@ -133,9 +138,10 @@ def _describe(package: Package, problem: Problem) -> str:
     return _QUOTED.sub(lambda found: titles.get(found[1], found[1]), describe_problem(problem))
 
 
-def _render(
+def render_stage(
     request: Request, screen: StageScreen, status: int = 200, needs: ReasonRequiredError | None = None, **shown: Any
 ) -> Response:
+    """Return the page of a stage. ``shown``: what became of a form that was sent."""
     package, reasons = screen.package, desk_of(request).reasons
     actors: Mapping[str, str] = {actor: name for one in screen.chosen for actor, name in one.owners.items()}
     method = describe_method(package)
@@ -154,7 +160,6 @@ def _render(
         "perbaikan": partial(remedy, package),
         "tanda": list_marks,
     }
-    empty: dict[str, Any] = {"terbit": (), "kabar": (), "halangan": (), "salah": {}, "dipastikan": ()}
-    return page(
-        request, "tahap.html", status, **values, **(empty | {"kiriman": None, "dilihat": None, "ditagih": []} | shown)
-    )
+    unsent: dict[str, Any] = {"terbit": (), "kabar": (), "halangan": (), "salah": {}, "dipastikan": (), "diketik": {}}
+    unsent |= {"kiriman": None, "dilihat": None, "ditagih": []}
+    return page(request, "tahap.html", status, **values, **(unsent | shown))

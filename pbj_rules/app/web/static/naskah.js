@@ -14,7 +14,7 @@ const buat = (nama, sifat = {}, ...isi) => { const e = Object.assign(document.cr
 const tombol = (teks, onclick, className = "") => buat("button", { type: "button", onclick, className }, teks);
 const besar = (teks) => teks.charAt(0).toUpperCase() + teks.slice(1);
 const dapatDiisi = () => [...document.querySelectorAll("#lembar .isi[data-p], #samping .isi[data-p]")].filter((e) => e.dataset.p in isian);
-const alamatDaftar = (tempat) => `${alamat}/semua?p=${encodeURIComponent(tempat)}#${encodeURIComponent(tempat)}`;
+const alamatDaftar = (tempat) => `${alamat.replace(/naskah\/([^/]+)$/, "tahap?hanya=$1")}&p=${encodeURIComponent(tempat)}#${encodeURIComponent(tempat)}`;
 const kosong = (e) => e.classList.contains("kosong");
 const barisDari = (tempat) => tempat.match(/\[(\d+)\]\.[^[\]]*$/)?.[1];
 
